@@ -51,7 +51,7 @@ test('the search finds an unfenced violation, opens it as a run with a link, and
   const why = page.getByRole('tabpanel', { name: 'Why' })
   await expect(why.getByText('Rule, with its numbers')).toBeVisible()
   await expect(page.locator('.caption')).toContainText('conflict')
-  await expect(page).toHaveURL(/#\/distributed-lock\?.*at=/)
+  await expect(page).toHaveURL(/#\/distributed-lock\/.*at=/)
 
   await page.getByLabel('Token check of the storage').selectOption('published')
   await page.getByRole('tab', { name: /Challenges/ }).click()

@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test'
 import { preview } from 'vite'
 import { installedEngine } from '../src/cli/engines.mjs'
 import { labIds } from '../src/labs/catalog.ts'
-import { readLink } from '../src/scenario/codec.ts'
+import { readLink, shortLinkOf } from '../src/scenario/codec.ts'
 import { clock } from '../src/units.ts'
 import type { Frame } from '../src/worker/protocol.ts'
 import { catalog } from './page.ts'
@@ -69,11 +69,11 @@ type Ask = <Answer>(question: (values: Pair) => Promise<Answer>, values: Pair) =
 /** The digests of an engine beside those of Node: each lab's last run from its link to Share, the others in the worker. */
 async function compareDigests(ask: Ask): Promise<void> {
   const script = `assets/${readdirSync('dist/assets').find((file) => /^entry-.*\.js$/.test(file))}`
-  for (const id of labIds) {
-    const runs = golden.filter(([name]) => name.startsWith(`${id}/`))
-    const links = runs.map(([, { link }]) => link)
-    const last = links.pop() ?? ''
-    const others = links.map((link) => readLink(link, catalog)).map((read) => read.kind === 'lab' && read.shared)
+  for (const lab of catalog) {
+    const runs = golden.filter(([name]) => name.startsWith(`${lab.id}/`))
+    const reads = runs.map(([, { link }]) => readLink(link, catalog))
+    const others = reads.flatMap((read) => (read.kind === 'lab' ? [read.shared] : []))
+    const last = shortLinkOf(others.pop()!, lab)
     const digests = await ask(digestsOf, [script, JSON.stringify(others)])
     digests.push(await ask(digestOf, [last, clock(Number(/&at=(\d+)/.exec(last)?.[1]))]))
     expect(runs.map(([name], place) => [name, digests[place]])).toEqual(

@@ -83,7 +83,7 @@ test('a run survives a reload, to the event', async ({ page }) => {
   await playPast(page, 3000)
   await page.getByRole('button', { name: /Burst/ }).click()
   await page.keyboard.press('.')
-  await expect(page).toHaveURL(/acts=/)
+  await expect(page).toHaveURL(/#\/circuit-breaker\/outage\?s=\d+&plus=[\d.]+:burst&/)
   const event = await eventOf(page)
   const clock = await clockOf(page)
   await page.reload()

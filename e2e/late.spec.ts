@@ -53,7 +53,7 @@ test('a simulation that cannot be loaded says so, and a page loaded anew has the
   await expect.poll(() => clockOf(page)).toBeGreaterThanOrEqual(clock)
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible()
   await page.getByRole('button', { name: 'Pause', exact: true }).click()
-  await expect(page).toHaveURL(/acts=[^&]*burst/)
+  await expect(page).toHaveURL(/plus=[^&]*burst/)
 
   await without(page, '**/entry-*.js')
   await page.reload()

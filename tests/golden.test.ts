@@ -4,7 +4,7 @@ import type { AnyLab } from '../src/lab/lab.ts'
 import type { Preset } from '../src/lab/lesson.ts'
 import type { Params } from '../src/lab/param.ts'
 import { loadLabs } from '../src/labs/catalog.ts'
-import { linkOf, readLink } from '../src/scenario/codec.ts'
+import { linkOf, readLink, shortLinkOf } from '../src/scenario/codec.ts'
 import { interventions, setupOf } from '../src/scenario/run.ts'
 import { presetScenario, type Shared, withDesign } from '../src/scenario/scenario.ts'
 import { Simulation } from '../src/sim/simulation.ts'
@@ -52,11 +52,23 @@ function fingerprintOf(link: string): Fingerprint {
 const recorded = existsSync(FILE) ? (JSON.parse(readFileSync(FILE, 'utf8')) as Golden) : {}
 const update = process.env['UPDATE_GOLDEN']
 
+/** Short links leave out what their preset says, so a recorded preset may change only with its lab's semantics. */
+function checkShortLinks(name: string, link: string): void {
+  const [before, now] = [recorded[name]?.link ?? link, link].map((text) => new URLSearchParams(text.split('?')[1]))
+  if (name.endsWith('/your-design') || before!.get('s') !== now!.get('s')) return
+  const changed = [...before!.keys(), 'acts'].find((key) => key !== 'at' && before!.get(key) !== now!.get(key))
+  if (changed)
+    throw new Error(
+      `${name} has another ${changed}: raise its lab's semantics, or delete the record if it is not released`,
+    )
+}
+
 /** What is recorded, once the labs that are to be recorded anew are. */
 const golden: Golden = update
   ? Object.fromEntries(
       presets.map(({ name, link }) => {
         const kept = update === '1' || name.startsWith(`${update}/`) ? undefined : recorded[name]
+        if (!kept) checkShortLinks(name, link)
         return [name, kept ?? { link, ...fingerprintOf(link) }]
       }),
     )
@@ -69,6 +81,14 @@ test.each(presets)('the recorded link of $name is the preset of today', ({ name,
 
 test.each(Object.entries(golden))('%s does what was recorded, and runs to the same digest', (_, known) => {
   expect({ link: known.link, ...fingerprintOf(known.link) }).toEqual(known)
+})
+
+test.each(presets)('the short link of $name opens what its long one opens', ({ name, link }) => {
+  const read = readLink(link, labs)
+  if (read.kind !== 'lab') throw new Error(`${link} is not legal`)
+  const short = shortLinkOf(read.shared, labs.find(({ id }) => id === read.shared.scenario.lab)!)
+  expect(readLink(short, labs)).toEqual(read)
+  if (!name.endsWith('/your-design')) expect(short).toMatch(/^[\w/-]+\?s=\d+&at=[\d.~]+&end$/)
 })
 
 test('no preset is recorded that there is no more', () => {

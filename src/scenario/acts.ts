@@ -3,6 +3,7 @@ import type { PlannedAct } from '../lab/lesson.ts'
 import type { NumberParam, Params, ParamValue } from '../lab/param.ts'
 import { declaredParam, entriesOf, legalOr, legalTime, type Report } from './legal.ts'
 import { quoted } from './notice.ts'
+import { inOrder } from './scenario.ts'
 
 /** More acts than anyone does in one run; what follows is left out. */
 export const MOST_ACTS = 10_000
@@ -19,7 +20,7 @@ export function legalActs(raw: unknown, lab: AnyLab, report: Report): readonly P
   const acts = raw.slice(0, MOST_ACTS).flatMap((act) => legalAct(act, lab, report))
   if (acts.every(({ at }, index) => index === 0 || at >= (acts[index - 1] as PlannedAct).at)) return acts
   report('the acts were not in order of time and were sorted')
-  return acts.sort((one, other) => one.at - other.at)
+  return inOrder(acts)
 }
 
 /** The act, legal, or nothing when no legal part of it would do anything. */

@@ -6,7 +6,7 @@ import { untrustedLink } from './link-text.ts'
 import { FORMAT, type Migration, migrations } from './migration.ts'
 import { packed, withPackedDesign } from './packing.ts'
 import { type Read, readOf } from './read.ts'
-import type { Shared } from './scenario.ts'
+import { inOrder, presetScenario, type Scenario, type Shared } from './scenario.ts'
 import { numberText, recordText, valueText } from './value-text.ts'
 
 /** Acts are packed when their text is longer. */
@@ -25,23 +25,62 @@ export type Opened =
   | { readonly kind: 'symptom'; readonly name: string }
   | { readonly kind: 'page'; readonly page: (typeof pages)[number] }
 
+type Pairs = readonly (readonly [key: string, text: string])[]
+
 /** The fragment of a link, without its `#`: the whole scenario as plain text, with many acts packed. */
-export function linkOf({ scenario, position, breakpoints, goals = [], trial, versus }: Shared): string {
-  const acts = actsText(scenario.acts)
-  const pairs: readonly (readonly [string, string])[] = [
-    ['v', String(FORMAT)],
-    ['s', String(scenario.semantics)],
-    ['seed', numberText(scenario.seed)],
-    ...Object.entries(withPackedDesign(scenario.params)).map(([name, value]) => [name, valueText(value)] as const),
-    ...(acts.length > LONGEST_ACTS ? [['packed', packed(acts)] as const] : acts ? [['acts', acts] as const] : []),
-    ...(position ? [['at', positionText(position)] as const] : []),
-    ...(breakpoints.length > 0 ? [['stop', breakpoints.join(',')] as const] : []),
-    ...(goals.length > 0 ? [['goals', goals.join(',')] as const] : []),
-    ...(trial ? [['trial', recordText({ ...trial })] as const] : []),
-    ...(versus ? [['versus', recordText(withPackedDesign(versus))] as const] : []),
-  ]
-  return `/${encoded(scenario.lab)}?${pairs.map(([key, text]) => `${encoded(key)}=${encoded(text)}`).join('&')}&end`
+export function linkOf(shared: Shared): string {
+  const { lab, semantics, seed, params, acts } = shared.scenario
+  const pairs = pairsOf({ v: FORMAT, s: semantics, seed, ...withPackedDesign(params) })
+  return `/${encoded(lab)}${queryOf([...pairs, ...(acts.length > 0 ? actPairs(acts) : []), ...studyPairs(shared)])}`
 }
+
+/**
+ * A link to the same run that names the nearest preset, `/circuit-breaker/outage`, and only what differs from it. It
+ * relies on a rule that the golden runs guard: a preset changes only together with its lab's `semantics`.
+ */
+export function shortLinkOf(shared: Shared, lab: AnyLab): string {
+  const { semantics, seed, params, acts } = shared.scenario
+  const values = Object.entries({ seed, ...withPackedDesign(params) })
+  const [allActs, study] = [actPairs(acts), studyPairs(shared)]
+  const links = lab.presets.map(({ key }) => {
+    const preset = presetScenario(lab, key)
+    const given: Scenario['params'] = { seed: preset.seed, ...preset.params }
+    const changed = pairsOf(Object.fromEntries(values.filter(([name, value]) => given[name] !== value)))
+    const pairs = [...changed, ...(addedActs(preset.acts, acts) ?? allActs), ...study]
+    return { key, query: pairs.length === 0 ? '' : queryOf([...pairsOf({ s: semantics }), ...pairs]) }
+  })
+  const { key, query } = links.reduce((best, next) => (next.query.length < best.query.length ? next : best))
+  return `/${encoded(lab.id)}/${encoded(key)}${query}`
+}
+
+/** The acts that a run has besides those of a preset; undefined when it lacks one of them, or has too many to list. */
+function addedActs(given: Scenario['acts'], acts: Scenario['acts']): Pairs | undefined {
+  const known = new Set(given.map((act) => actsText([act])))
+  const added = acts.filter((act) => !known.has(actsText([act])))
+  const text = actsText(added)
+  if (text.length > LONGEST_ACTS || actsText(inOrder([...given, ...added])) !== actsText(acts)) return undefined
+  return text === '' ? [] : [[given.length === 0 ? 'acts' : 'plus', text]]
+}
+
+function actPairs(acts: Scenario['acts']): Pairs {
+  const text = actsText(acts)
+  return [text.length > LONGEST_ACTS ? ['packed', packed(text)] : ['acts', text]]
+}
+
+const studyPairs = ({ position, breakpoints, goals = [], trial, versus }: Shared): Pairs =>
+  pairsOf({
+    ...(position && { at: positionText(position) }),
+    ...(breakpoints.length > 0 && { stop: breakpoints.join(',') }),
+    ...(goals.length > 0 && { goals: goals.join(',') }),
+    ...(trial && { trial: recordText({ ...trial }) }),
+    ...(versus && { versus: recordText(withPackedDesign(versus)) }),
+  })
+
+const pairsOf = (values: Scenario['params']): Pairs =>
+  Object.entries(values).map(([name, value]) => [name, valueText(value)])
+
+const queryOf = (pairs: Pairs): string =>
+  `?${pairs.map(([key, text]) => `${encoded(key)}=${encoded(text)}`).join('&')}&end`
 
 const positionText = ({ time, event }: Position): string =>
   event === LAST_EVENT ? numberText(time) : `${numberText(time)}~${numberText(event)}`

@@ -54,7 +54,7 @@ export function readFile(text: string, labs: readonly AnyLab[], steps: readonly 
     (setpoint ?? FORMAT) === FORMAT
       ? unknown.map((name) => `the field ${quoted(name)} is unknown and was left out`)
       : []
-  return readOf({ ...raw, format: setpoint }, labs, 'file', steps, faults)
+  return readOf({ ...raw, format: setpoint, plus: undefined }, labs, 'file', steps, faults)
 }
 
 const unreadable = (reason: string): FileRead => ({ kind: 'unreadable', notice: `${reason} Nothing was changed.` })

@@ -15,6 +15,7 @@ export const linkKeys: readonly string[] = [
   'seed',
   'preset',
   'acts',
+  'plus',
   'packed',
   'at',
   'stop',
@@ -25,7 +26,7 @@ export const linkKeys: readonly string[] = [
 ]
 
 /** Keys whose value is a list, with the mark between its members: a cut list loses its last member only. */
-const lists: Readonly<Record<string, string>> = { acts: ';', packed: '', stop: ',', goals: ',', versus: ';' }
+const lists: Readonly<Record<string, string>> = { acts: ';', plus: ';', packed: '', stop: ',', goals: ',', versus: ';' }
 
 /** A link taken apart, its values unvalidated. */
 export interface LinkText {
@@ -42,9 +43,9 @@ export function untrustedLink(text: string): LinkText {
   if (fragment.length > LONGEST_LINK)
     report(`the link is longer than ${LONGEST_LINK} characters and was read up to there`)
   const [path = '', ...query] = fragment.slice(0, LONGEST_LINK).split('?')
-  const lab = (decoded(path) ?? path).replace(/^\/+|\/+$/g, '')
+  const named = (decoded(path) ?? path).replace(/^\/+|\/+$/g, '')
   const values = valuesOf(query.join('?'), report)
-  return { path: lab, raw: untrusted(lab, values, report), faults }
+  return { path: named, raw: untrusted(named, values, report), faults }
 }
 
 function fragmentOf(text: string): string {
@@ -88,7 +89,9 @@ function valuesOf(query: string, report: Report): ReadonlyMap<string, string> {
 
 const upToLast = (text: string, separator: string): string => text.slice(0, Math.max(0, text.lastIndexOf(separator)))
 
-function untrusted(lab: string, values: ReadonlyMap<string, string>, report: Report): Untrusted {
+function untrusted(path: string, values: ReadonlyMap<string, string>, report: Report): Untrusted {
+  const [lab, preset] = path.split(/\/(.*)/s)
+  if (preset !== undefined && values.has('preset')) report('the preset stands twice and the first was used')
   const value = (key: string, read: (text: string) => unknown = typed): unknown => {
     const text = values.get(key)
     return text === undefined ? undefined : read(text)
@@ -108,8 +111,9 @@ function untrusted(lab: string, values: ReadonlyMap<string, string>, report: Rep
     format: value('v'),
     semantics: value('s'),
     seed: value('seed'),
-    preset: values.get('preset'),
+    preset: preset ?? values.get('preset'),
     acts: acts === undefined ? undefined : actsOf(acts),
+    plus: value('plus', actsOf),
     position: at === undefined ? undefined : positionOf(at),
     breakpoints: list('stop'),
     goals: list('goals'),

@@ -12,6 +12,8 @@ export interface Untrusted {
   readonly preset?: unknown
   readonly params?: unknown
   readonly acts?: unknown
+  /** Acts besides those of the preset. */
+  readonly plus?: unknown
   readonly position?: unknown
   readonly breakpoints?: unknown
   readonly goals?: unknown

@@ -67,6 +67,9 @@ export function withSettings(scenario: Scenario, settings: Scenario['params']): 
   return { ...scenario, params: { ...scenario.params, ...settings }, acts }
 }
 
+/** Acts in order of time; those of the same time keep their order. */
+export const inOrder = (acts: readonly PlannedAct[]): readonly PlannedAct[] => [...acts].sort((a, b) => a.at - b.at)
+
 /** Whether two acts say the same. */
 export const sameAct = (a: PlannedAct, b: PlannedAct): boolean => JSON.stringify(a) === JSON.stringify(b)
 

@@ -1,5 +1,6 @@
 import { conditionOf, goalOf } from '../lab/condition.ts'
 import type { AnyLab } from '../lab/lab.ts'
+import { nearNames } from '../lab/near.ts'
 import { defaults, type ParamValue, together } from '../lab/param.ts'
 import { DESIGN, designOf, labOf } from '../lab/seat.ts'
 import type { Position } from '../sim/model.ts'
@@ -7,7 +8,7 @@ import { legalActs } from './acts.ts'
 import { declaredParam, entriesOf, LAST_EVENT, legalOr, legalTime, MOST_SEEDS, type Report } from './legal.ts'
 import { FORMAT, type Untrusted } from './migration.ts'
 import { quoted } from './notice.ts'
-import { presetScenario, type Scenario, type Shared, type Study, type Trial } from './scenario.ts'
+import { inOrder, presetScenario, type Scenario, type Shared, type Study, type Trial } from './scenario.ts'
 
 /** A scenario that is legal, and what had to be replaced or left out to make it so. */
 export interface Checked {
@@ -31,7 +32,8 @@ export function validated(raw: Untrusted, lab: AnyLab): Checked {
     const [fault] = lab.seat?.review(designOf(params)).faults ?? []
     report(`the design cannot run (line ${fault?.line}: ${fault?.says.slice(0, -1)})`)
   }
-  const acts = raw.acts === undefined ? base.acts : legalActs(raw.acts, lab, report)
+  const given = raw.acts === undefined ? base.acts : legalActs(raw.acts, lab, report)
+  const acts = raw.plus === undefined ? given : inOrder([...given, ...legalActs(raw.plus, lab, report)])
   const seed = legalSeed(raw.seed, base.seed, report)
   const position = legalPosition(raw.position, report)
   const breakpoints = legalConditions(raw.breakpoints, 'breakpoint', (text) => conditionOf(fitted, text), report)
@@ -52,8 +54,10 @@ function baseOf(raw: Untrusted, lab: AnyLab, report: Report): Scenario {
   }
   const found = lab.presets.find(({ key }) => key === preset)
   if (preset !== undefined && !found) {
-    const first = lab.presets[0]
-    report(`the preset ${quoted(preset)} is unknown${first ? ` and “${first.key}” was used` : ''}`)
+    const keys = lab.presets.map(({ key }) => key)
+    const [near] = typeof preset === 'string' ? nearNames(preset, keys) : []
+    const hint = near === undefined || near === keys[0] ? '' : ` (there is one called “${near}”)`
+    report(`the preset ${quoted(preset)} is unknown${hint} and “${keys[0]}” was used`)
   }
   return presetScenario(lab, found?.key)
 }

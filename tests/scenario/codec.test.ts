@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { loadLabs } from '../../src/labs/catalog.ts'
-import { linkOf, readLink } from '../../src/scenario/codec.ts'
+import { linkOf, readLink, shortLinkOf } from '../../src/scenario/codec.ts'
 import { LAST_EVENT } from '../../src/scenario/legal.ts'
 import type { Migration, Untrusted } from '../../src/scenario/migration.ts'
 import { presetScenario, type Shared } from '../../src/scenario/scenario.ts'
@@ -33,6 +33,7 @@ test.each([toyLab, ...catalog])('any legal scenario of $id comes back from its l
     fc.property(legalShared(lab), (shared) => {
       const read = readLink(linkOf(shared), [lab])
       expect(read).toEqual({ kind: 'lab', shared, notices: [], faults: [] })
+      expect(readLink(shortLinkOf(shared, lab), [lab])).toEqual(read)
     }),
     { numRuns: 60 },
   )
@@ -64,6 +65,29 @@ describe('a link may be short:', () => {
     const params = { ...calm.params, rate: 4 }
     expect(opened('/toy-gate?preset=calm&rate=4&seed=9').scenario).toEqual({ ...calm, params, seed: 9 })
     expect(opened('/toy-gate?preset=breaking&acts=').scenario).toEqual({ ...breaking, acts: [] })
+  })
+
+  const [early, same] = [1000, 2000].map((at) => ({ at, set: { rate: 4 } }))
+  test.each([
+    ['calm', calm],
+    ['calm?s=3&seed=9&rate=4&end', { ...calm, seed: 9, params: { ...calm.params, rate: 4 } }],
+    ['breaking?s=3&acts=&end', { ...breaking, acts: [] }],
+    ['breaking?s=3&plus=1000:rate=4;2000:rate=4&end', { ...breaking, acts: [early!, ...breaking.acts, same!] }],
+    ['breaking?s=3&acts=2000:rate=4;2000:burst(calls=9)&end', { ...breaking, acts: [same!, ...breaking.acts] }],
+  ])('the page writes the nearest preset and what differs from it: %s', (link, scenario) => {
+    expect(shortLinkOf({ scenario, breakpoints: [] }, toyLab)).toBe(`/toy-gate/${link}`)
+    expect(opened(`/toy-gate/${link}`)).toMatchObject({ scenario, notices: [] })
+  })
+
+  test('a cut one says so, and does not trust its last value', () => {
+    const faults = [expect.stringContaining('its end is missing')]
+    expect(opened('/toy-gate/calm?s=3&rate=1')).toMatchObject({ scenario: calm, faults })
+  })
+
+  test('a mistyped preset is answered with the nearest name', () => {
+    expect(opened('/toy-gate/clam').faults).toEqual([
+      'the preset “clam” is unknown (there is one called “calm”) and “breaking” was used',
+    ])
   })
 
   test('a time alone is a position after all events due then', () => {

@@ -1,5 +1,5 @@
 import type { AnyLab } from '../../lab/lab.ts'
-import { linkOf, type Opened, readLink } from '../../scenario/codec.ts'
+import { linkOf, type Opened, readLink, shortLinkOf } from '../../scenario/codec.ts'
 import { type FileRead, fileOf, readFile } from '../../scenario/file.ts'
 import { LAST_EVENT } from '../../scenario/legal.ts'
 import { LONGEST_LINK } from '../../scenario/link-text.ts'
@@ -8,6 +8,7 @@ import type { Millis } from '../../units.ts'
 import { openDialog } from './dialogs.ts'
 import { recordLeft } from './progress.ts'
 import { notice, type Offer, type Session, useSession } from './session.ts'
+import { onShelf } from './shelf.ts'
 import { each, fields, like, nameHere, storedText, storeText, valueIn } from './stored.ts'
 
 /** A run as it was left. */
@@ -159,6 +160,7 @@ export function sharedNow({
 
 /** The link to a run; undefined when it would be longer than is read. */
 export function shortLink(shared: Shared): string | undefined {
-  const link = linkOf(shared)
+  const lab = onShelf(shared.scenario.lab)
+  const link = lab ? shortLinkOf(shared, lab) : linkOf(shared)
   return link.length > LONGEST_LINK ? undefined : link
 }

@@ -21,7 +21,8 @@ export async function fetchLabs(): Promise<readonly AnyLab[]> {
   return useShelf.getState().labs
 }
 
-const onShelf = (id: string): AnyLab | undefined => useShelf.getState().labs.find((lab) => lab.id === id)
+/** The lab of this name, if it is loaded. */
+export const onShelf = (id: string): AnyLab | undefined => useShelf.getState().labs.find((lab) => lab.id === id)
 
 const inOrder = (labs: readonly AnyLab[]): readonly AnyLab[] =>
   labs.toSorted((one, other) => labIds.indexOf(one.id) - labIds.indexOf(other.id))

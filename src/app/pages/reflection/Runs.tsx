@@ -1,5 +1,5 @@
 import { Play, RotateCcw } from 'lucide-react'
-import { untrustedLink } from '../../../scenario/link-text.ts'
+import { labNamed } from '../../../scenario/codec.ts'
 import { duration } from '../../../units.ts'
 import { AddMomentButton } from '../../panels/notes/Entries.tsx'
 import SmallStage from '../../panels/SmallStage.tsx'
@@ -13,7 +13,7 @@ import { type CardKey, cards } from './questions.ts'
 function noteOf(run: Clip): string {
   const { link, until, speed } = run
   if (until === undefined) return 'From your notes'
-  const lab = listedLabs([]).find(({ id }) => id === untrustedLink(link).path)
+  const lab = listedLabs([]).find(({ id }) => id === labNamed(link))
   return `${lab?.title} · ${duration(until - startOf(run))} at speed ${speed}`
 }
 
