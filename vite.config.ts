@@ -4,6 +4,7 @@ import { defineConfig } from 'vitest/config'
 import { licences } from './src/cli/licences.mjs'
 import { markdown } from './src/cli/markdown.mjs'
 import { offline } from './src/cli/offline.mjs'
+import { site } from './src/cli/site.mjs'
 import { entryAlone } from './src/cli/worker-entry.mjs'
 
 /** Which scripts the page may run: its own files. Hosts may send the same. */
@@ -40,7 +41,7 @@ const withGlobals = ['tests/app/**/*.test.ts', 'tests/**/*.test.tsx', 'tests/**/
 export default defineConfig({
   // Relative, so that the built site works from any folder of any file host.
   base: './',
-  plugins: [markdown(), react(), contentSecurityPolicy(), licences(), offline()],
+  plugins: [markdown(), react(), contentSecurityPolicy(), licences(), site(process.env), offline()],
   worker: { format: 'es', plugins: () => [markdown(), entryAlone(), licences()] },
   // So that every journey in a browser shows that the page runs where the host sends this.
   preview: { headers: { 'Content-Security-Policy': scripts } },

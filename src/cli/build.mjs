@@ -1,12 +1,11 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { fingerprint } from './fingerprint.mjs'
+import { fingerprint, inputs } from './fingerprint.mjs'
 import { ensureInstalled } from './install.mjs'
 import { reportSize } from './size.mjs'
 import { runTool } from './tool.mjs'
 
-const inputs = ['index.html', 'package.json', 'package-lock.json', 'public', 'src', 'tsconfig.json', 'vite.config.ts']
 const stampFile = 'node_modules/.setpoint/build'
 
 /** Builds the site into `dist`; false when it cannot be built. */

@@ -17,13 +17,26 @@ export function fingerprint(paths) {
 }
 
 /**
+ * The file at a path, or all files under it.
+ *
  * @param {string} path
  * @returns {readonly string[]}
  */
-function filesUnder(path) {
+export function filesUnder(path) {
   if (!existsSync(path)) return []
   if (!statSync(path).isDirectory()) return [path]
   return readdirSync(path)
     .sort()
     .flatMap((name) => filesUnder(join(path, name)))
 }
+
+/** All that the page is built from. */
+export const inputs = [
+  'index.html',
+  'package.json',
+  'package-lock.json',
+  'public',
+  'src',
+  'tsconfig.json',
+  'vite.config.ts',
+]

@@ -1,6 +1,9 @@
 import { PageBar } from '../panels/PageBar.tsx'
 import { Backup } from './Backup.tsx'
 
+/** Given by the build, `cli/site.mjs`. */
+declare const SITE: { readonly version: string; readonly source: string }
+
 const libraries = [
   { name: 'React', what: 'the page' },
   { name: 'zustand', what: 'the page’s stores' },
@@ -27,6 +30,9 @@ export default function About() {
           Setpoint is a playground for the mechanisms that keep distributed systems steady. One lab answers one question
           by experiment: a simulation runs in your browser, its diagram is alive, and everything that happened can be
           rewound and asked about.
+        </p>
+        <p>
+          This is version {SITE.version}. <a href={SITE.source}>Its source</a> is open.
         </p>
         <h2>What runs here</h2>
         <p>

@@ -1,0 +1,46 @@
+import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join, resolve } from 'node:path'
+import { strFromU8, unzipSync } from 'fflate'
+import { build, type Rolldown } from 'vite'
+import { expect, onTestFinished, test } from 'vitest'
+import { site } from '../../src/cli/site.mjs'
+
+/** Builds the page's own HTML around a script of one line; gives the content of a file by its ending. */
+async function built(env: Record<string, string>) {
+  const root = realpathSync(mkdtempSync(join(tmpdir(), 'setpoint-')))
+  onTestFinished(() => rmSync(root, { recursive: true }))
+  writeFileSync(join(root, 'index.html'), readFileSync('index.html', 'utf8').replace('/src/app/main.tsx', '/main.js'))
+  writeFileSync(join(root, 'main.js'), 'document.title = SITE.source')
+  const options = { root, base: './', publicDir: resolve('public'), plugins: [site(env)], build: { write: false } }
+  const { output } = (await build({ ...options, configFile: false, logLevel: 'silent' })) as Rolldown.RolldownOutput
+  return (ending: string) => {
+    const file = output.find(({ fileName }) => fileName.endsWith(ending))
+    return file?.type === 'chunk' ? file.code : file?.source
+  }
+}
+
+test('a published page names its picture by the full address, and links to its repository', async () => {
+  const file = await built({ SITE_URL: 'https://example.org/play/', SOURCE_URL: 'https://example.org/repo' })
+  expect(file('.html')).toMatch(/property="og:image" content="https:\/\/example.org\/play\/preview.png"/)
+  expect(file('.js')).toContain('https://example.org/repo')
+  expect(file('.zip')).toBeUndefined()
+})
+
+test('without a repository the page comes with its source', async () => {
+  const file = await built({})
+  expect(file('.js')).toContain('./source.zip')
+  const files = unzipSync(file('source.zip') as Uint8Array)
+  expect(strFromU8(files['setpoint/src/units.ts']!)).toBe(readFileSync('src/units.ts', 'utf8'))
+})
+
+test('the picture has the size that the tags promise', () => {
+  const png = readFileSync('public/preview.png')
+  const html = readFileSync('index.html', 'utf8')
+  expect(html).toContain(`"og:image:width" content="${png.readUInt32BE(16)}"`)
+  expect(html).toContain(`"og:image:height" content="${png.readUInt32BE(20)}"`)
+})
+
+test('an address that is none ends the build with one sentence', () => {
+  expect(() => site({ SITE_URL: 'example.org' })).toThrow('SITE_URL must be a web address')
+})
