@@ -1,5 +1,6 @@
 import type { PartText } from '../machine/part.ts'
 import { duration, number, quantity, roughly, type Unit } from '../units.ts'
+import type { Score } from './chart.ts'
 import type { AnyLab } from './lab.ts'
 import type { PlannedAct } from './lesson.ts'
 import type { Param, Params, ParamValue, Setting } from './param.ts'
@@ -81,16 +82,33 @@ export const visitText = (
 /** The words on an act's flag: its own, or what it sets. */
 export function flagText(lab: AnyLab, act: PlannedAct, values: Readonly<Record<string, ParamValue>>): string {
   const declared = act.do === undefined ? undefined : lab.acts[act.do]
-  if (declared) {
-    const args = Object.entries(declared.args ?? {}) as [string, Param][]
-    const texts = args.map(([name, arg]) => [name, bare(arg, act.with?.[name] ?? arg.default)])
-    return fill(declared.flag, { ...paramTexts(lab.params, values), ...Object.fromEntries(texts) })
-  }
   const parts = Object.entries(act.set ?? {}).flatMap(([name, value]) => {
     const param = (lab.params as Params)[name]
     return param ? [`${param.label} ${valueText(param, value)}`.toLowerCase()] : []
   })
-  return parts.join(', ')
+  if (!declared) return parts.join(', ')
+  const args = Object.entries(declared.args ?? {}) as [string, Param][]
+  const texts = args.map(([name, arg]) => [name, bare(arg, act.with?.[name] ?? arg.default)])
+  const words = fill(declared.flag, {
+    ...paramTexts(lab.params, { ...values, ...act.set }),
+    ...Object.fromEntries(texts),
+  })
+  return [words, ...parts].join(', ')
+}
+
+/** The scores that a lab shows under these settings, each with its `value` as text and its `note` filled in. */
+export function scoreTexts(
+  lab: AnyLab,
+  params: Readonly<Record<string, ParamValue>>,
+  readings: Readonly<Record<string, number>>,
+): readonly (Score<Params> & { readonly value: string })[] {
+  const texts = storyTexts(lab, params, readings)
+  return (lab.scores as readonly Score<Params>[])
+    .filter(({ shownWhen }) => shownWhen?.(params as never) ?? true)
+    .map((score) => {
+      const value = texts[score.probe] ?? '–'
+      return { ...score, value, note: value === '–' ? (score.none ?? '') : fill(score.note, texts) }
+    })
 }
 
 /** Texts for what a preset says at its moment: probes and parameters there, and `against.` the counterpart's probes. */

@@ -55,6 +55,7 @@ export function frameOf(
     ...(underway ? { underway } : {}),
     ...(request.detail ? { detail: detailOf(running, acts, request.detail) } : {}),
     ...(request.view === undefined ? {} : viewOf(running, request.view)),
+    ...(request.kind === 'look' && request.log ? { log: running.recorder.log(position, Infinity) } : {}),
     ...(done.stop ? { stop: done.stop } : {}),
     ...(done.why ? { why: done.why } : {}),
     ...(run.abandoned ? { abandoned: run.abandoned.end } : {}),

@@ -54,8 +54,8 @@ export type Command =
   | { readonly kind: 'resume' }
   /** Gives up what is under way: the run stays where it has come to. */
   | { readonly kind: 'stay' }
-  /** Nothing but a new frame, with the digest. */
-  | { readonly kind: 'look' }
+  /** Nothing but a new frame, with the digest; with `log`, with the log too. */
+  | { readonly kind: 'look'; readonly log?: boolean }
 
 /**
  * Every command carries a number that the answer repeats and, when the frame shall have its details, the chart window.
@@ -203,6 +203,8 @@ export interface Frame {
   readonly view?: { readonly key: string; readonly data: unknown }
   /** Present when the request asked for it; the page keeps the last one. */
   readonly detail?: Detail
+  /** All entries up to the position that are still kept, if they were asked for. */
+  readonly log?: readonly LogEntry[]
   /** A run that plays could not keep up within the budget. */
   readonly behind: boolean
   /** The command is not done: `resume` goes on with it, `stay` gives it up. */

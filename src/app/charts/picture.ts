@@ -1,32 +1,51 @@
+import inter from '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2?url'
+import { svgElement } from '../diagram/svg-element.ts'
+
 /** Properties that give a shape of SVG its look. */
 const LOOKS = [
   ...['fill', 'fill-opacity', 'stroke', 'stroke-width', 'stroke-dasharray', 'stroke-linecap', 'stroke-linejoin'],
   ...['opacity', 'paint-order', 'text-anchor', 'font-size', 'font-weight', 'font-family', 'font-variant-numeric'],
+  ...['stroke-opacity', 'dominant-baseline', 'visibility'],
 ]
 
-const NAMESPACE = 'http://www.w3.org/2000/svg'
+/** Pixels of room around a drawing. */
+const MARGIN = 16
 
 /** What the page shows of an element as one SVG that needs nothing else: shapes in their colours, text as text. */
-export function pictureOf(root: HTMLElement, ground: string): string {
+export function pictureOf(root: HTMLElement): Promise<string> {
   const box = root.getBoundingClientRect()
-  const picture = document.createElementNS(NAMESPACE, 'svg')
-  picture.setAttribute('xmlns', NAMESPACE)
-  for (const [name, value] of Object.entries({ width: box.width, height: box.height })) {
-    picture.setAttribute(name, String(Math.ceil(value)))
-  }
-  picture.setAttribute('viewBox', `0 0 ${Math.ceil(box.width)} ${Math.ceil(box.height)}`)
-  const back = document.createElementNS(NAMESPACE, 'rect')
-  back.setAttribute('width', '100%')
-  back.setAttribute('height', '100%')
-  back.setAttribute('fill', ground)
-  picture.append(back)
+  const parts = layers(root).flatMap((child) => (child instanceof Text ? textsAt(child, box) : drawingAt(child, box)))
+  return svgText(box, parts)
+}
+
+/** The same of one drawing, whole and at its own size, however it is zoomed or cut off in the page. */
+export function wholeDrawing(svg: SVGSVGElement): Promise<string> {
+  const { x, y, width, height } = svg.viewBox.baseVal
+  const group = svgElement('g', { transform: `translate(${MARGIN - x} ${MARGIN - y})` })
+  // Labels have the colour of what lies behind the drawing, which is not in the picture.
+  svg.style.setProperty('--ground', 'var(--bg)')
+  group.append(...styled(svg).childNodes)
+  svg.style.removeProperty('--ground')
+  return svgText({ width: width + 2 * MARGIN, height: height + 2 * MARGIN }, [group])
+}
+
+async function svgText(size: Pick<DOMRect, 'width' | 'height'>, parts: readonly SVGElement[]): Promise<string> {
+  const [width, height] = [Math.ceil(size.width), Math.ceil(size.height)]
+  const picture = svgElement('svg', { width, height, viewBox: `0 0 ${width} ${height}` })
+  const ground = svgElement('rect', { width, height, fill: getComputedStyle(document.body).backgroundColor })
   const hatches = document.getElementById('hatches')
   if (hatches instanceof SVGSVGElement) picture.append(styled(hatches).querySelector('defs') ?? '')
-  for (const child of layers(root)) {
-    if (child instanceof SVGSVGElement) picture.append(drawingAt(child, box))
-    else for (const text of textsAt(child, box)) picture.append(text)
-  }
+  const style = svgElement('style')
+  // Without the page's font the picture is still right.
+  style.textContent = await fontFace().catch(() => '')
+  picture.append(ground, ...parts, style)
   return new XMLSerializer().serializeToString(picture)
+}
+
+async function fontFace(): Promise<string> {
+  const bytes = new Uint8Array(await (await fetch(inter)).arrayBuffer())
+  const data = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))
+  return `@font-face{font-family:"Inter Variable";font-weight:100 900;src:url(data:font/woff2;base64,${data})}`
 }
 
 /** Drawings and texts in the order in which the page paints them. */
@@ -45,18 +64,16 @@ function layers(root: HTMLElement): readonly (SVGSVGElement | Text)[] {
 function drawingAt(svg: SVGSVGElement, box: DOMRect): SVGElement {
   const { left, top, width, height } = svg.getBoundingClientRect()
   const copy = styled(svg)
-  const group = document.createElementNS(NAMESPACE, 'g')
+  const group = svgElement('g')
   const clip = svg.closest('.chart-clip')?.getBoundingClientRect()
-  const inner = document.createElementNS(NAMESPACE, 'svg')
   const frame = clip ?? { left, top, width, height }
-  const attributes = {
+  const inner = svgElement('svg', {
     x: frame.left - box.left,
     y: frame.top - box.top,
     width: frame.width,
     height: frame.height,
     overflow: clip ? 'hidden' : 'visible',
-  }
-  for (const [name, value] of Object.entries(attributes)) inner.setAttribute(name, String(value))
+  })
   group.setAttribute('transform', `translate(${left - frame.left} ${top - frame.top})`)
   const view = svg.getAttribute('viewBox')?.split(/\s+/).map(Number)
   if (view?.[2] && view[2] !== width)
@@ -74,13 +91,15 @@ function styled(svg: SVGSVGElement): SVGSVGElement {
     const original = originals[i]
     if (!original || (element.closest('defs') !== null && original.tagName === 'clipPath')) return
     const style = getComputedStyle(original)
-    element.removeAttribute('class')
-    element.removeAttribute('style')
+    if (style.display === 'none' && !element.closest('defs, marker')) element.remove()
+    for (const name of ['class', 'style', 'tabindex', 'role']) element.removeAttribute(name)
+    if (original instanceof SVGCircleElement) element.setAttribute('r', style.getPropertyValue('r'))
     for (const name of LOOKS) {
       const value = style.getPropertyValue(name)
       if (value !== '') element.setAttribute(name, plainReference(value))
     }
-    if (!(original instanceof SVGTextElement)) return
+    // A text of several lines has no one length.
+    if (!(original instanceof SVGTextElement) || original.querySelector('[x]')) return
     element.setAttribute('textLength', String(original.getComputedTextLength()))
     element.setAttribute('lengthAdjust', 'spacingAndGlyphs')
   })
@@ -100,8 +119,7 @@ function textsAt(node: Text, box: DOMRect): readonly SVGElement[] {
   const place = range.getBoundingClientRect()
   if (place.width === 0) return []
   const style = getComputedStyle(parent)
-  const text = document.createElementNS(NAMESPACE, 'text')
-  const look = {
+  const text = svgElement('text', {
     x: place.left - box.left,
     y: place.top - box.top + place.height / 2,
     dy: '0.35em',
@@ -112,17 +130,17 @@ function textsAt(node: Text, box: DOMRect): readonly SVGElement[] {
     // The font may be another one where the file is opened: the room that the text takes stays the same.
     textLength: place.width,
     lengthAdjust: 'spacingAndGlyphs',
-  }
-  for (const [name, value] of Object.entries(look)) text.setAttribute(name, String(value))
+  })
   text.textContent = content
   return [text]
 }
 
 /** The same as pixels, twice as fine as the page's. */
-export async function pixelsOf(svg: string, width: number, height: number): Promise<Blob> {
+export async function pixelsOf(svg: string): Promise<Blob> {
   const image = new Image()
   image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`
   await image.decode()
+  const { width, height } = image
   const canvas = document.createElement('canvas')
   canvas.width = width * 2
   canvas.height = height * 2

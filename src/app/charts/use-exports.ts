@@ -36,13 +36,11 @@ export function useExports({ lab, charts, detail, view, figure, taker }: Exporte
   const drawn = () => {
     if (!figure.current) throw new Error('there are no charts')
     flushSync(() => taker.redrawAll())
-    const { width, height } = figure.current.getBoundingClientRect()
-    const ground = getComputedStyle(figure.current).getPropertyValue('--bg')
     // The axis stays in sight on the page; in the picture it stands at its place.
     figure.current.dataset['still'] = ''
-    const svg = pictureOf(figure.current, ground)
+    const svg = pictureOf(figure.current)
     delete figure.current.dataset['still']
-    return { svg, width: Math.ceil(width), height: Math.ceil(height) }
+    return svg
   }
   return {
     said,
@@ -51,13 +49,12 @@ export function useExports({ lab, charts, detail, view, figure, taker }: Exporte
       await navigator.clipboard.writeText(csvOf(charts, detail, view))
       return 'Copied.'
     }),
-    saveDrawing: doing(() => {
-      saveBlob(new Blob([drawn().svg], { type: 'image/svg+xml' }), `${lab.id}-charts.svg`)
+    saveDrawing: doing(async () => {
+      saveBlob(new Blob([await drawn()], { type: 'image/svg+xml' }), `${lab.id}-charts.svg`)
       return 'Saved.'
     }),
     savePixels: doing(async () => {
-      const { svg, width, height } = drawn()
-      saveBlob(await pixelsOf(svg, width, height), `${lab.id}-charts.png`)
+      saveBlob(await pixelsOf(await drawn()), `${lab.id}-charts.png`)
       return 'Saved.'
     }),
   }

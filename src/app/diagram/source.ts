@@ -2,6 +2,7 @@ import type { AnyLab } from '../../lab/lab.ts'
 import type { Param, ParamValue } from '../../lab/param.ts'
 import { type Drawing, type DrawingOptions, type Drawn, mermaidOf } from '../../machine/mermaid.ts'
 import { quantity } from '../../units.ts'
+import type { Frame } from '../../worker/protocol.ts'
 
 export type LabDiagram = AnyLab['diagrams'][number]
 
@@ -14,6 +15,10 @@ export const drawnOf = (lab: AnyLab, diagram: LabDiagram): Drawn => lab.book.dia
 /** Keys of the parts that a diagram does not draw: its lab omits them and they were never taken. */
 export const omittedOf = (diagram: LabDiagram, values: Values, taken: (part: string) => boolean): readonly string[] =>
   (diagram.omits?.(values as never, taken) ?? []).filter((part) => !taken(part))
+
+/** The same in a run. */
+export const omittedAt = (lab: AnyLab, diagram: LabDiagram, { counts, params }: Frame): readonly string[] =>
+  omittedOf(diagram, params, (part) => (counts[lab.book.names.indexOf(`${diagram.key}.${part}`)] ?? 0) > 0)
 
 /** What is drawn: the Mermaid source with the lab's default parameters in its labels. */
 export const drawingOf = (lab: AnyLab, diagram: LabDiagram, options: Omit<DrawingOptions, 'labels'> = {}): Drawing =>

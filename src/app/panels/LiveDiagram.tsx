@@ -1,9 +1,8 @@
 import { useContext, useMemo } from 'react'
 import type { AnyLab } from '../../lab/lab.ts'
 import { DESIGN } from '../../lab/seat.ts'
-import type { Frame } from '../../worker/protocol.ts'
 import { stateAt } from '../charts/segments.ts'
-import { omittedOf } from '../diagram/source.ts'
+import { omittedAt } from '../diagram/source.ts'
 import { showGuide } from '../state/guide.ts'
 import { pin, toggleBreakpoint } from '../state/inspection.ts'
 import { usePreferences } from '../state/preferences.ts'
@@ -23,14 +22,6 @@ interface LiveDiagramProps {
   readonly direction?: 'LR' | undefined
   /** Nothing in it can be picked. */
   readonly idle?: boolean
-}
-
-type LabDiagram = AnyLab['diagrams'][number]
-
-/** Parts of a diagram that are not drawn now: the lab omits them, and they were never taken. */
-function omittedAt(lab: AnyLab, diagram: LabDiagram, { counts, params }: Pick<Frame, 'counts' | 'params'>) {
-  const taken = (part: string): boolean => (counts[lab.book.names.indexOf(`${diagram.key}.${part}`)] ?? 0) > 0
-  return omittedOf(diagram, params, taken)
 }
 
 const inspect = (part: string): void => {

@@ -1,8 +1,6 @@
 import { useRef } from 'react'
-import type { Score } from '../../lab/chart.ts'
 import type { AnyLab } from '../../lab/lab.ts'
-import type { Params } from '../../lab/param.ts'
-import { fill, paramTexts, readingTexts } from '../../lab/text.ts'
+import { readingTexts, scoreTexts } from '../../lab/text.ts'
 import type { Millis } from '../../units.ts'
 import { ToneShape } from '../../view/ToneShape.tsx'
 import { useSession } from '../state/session.ts'
@@ -48,21 +46,17 @@ export function Scoreboard({ lab }: { readonly lab: AnyLab }) {
   const readings = useReadings()
   const other = useOther()
   if (!params) return <dl className="scores" />
-  const texts = { ...paramTexts(lab.params, params), ...readingTexts(lab.probes, readings) }
   const others = readingTexts(lab.probes, other?.readings ?? nothing)
-  const scores = (lab.scores as readonly Score<Params>[]).filter(
-    ({ shownWhen }) => shownWhen?.(params as never) ?? true,
-  )
   return (
     <dl className="scores">
-      {scores.map(({ label, tone, probe, note, none = '' }) => (
+      {scoreTexts(lab, params, readings).map(({ label, tone, probe, value, note }) => (
         <div key={label} className="score">
           <dt>
             {tone && <ToneShape tone={tone} />}
             {label}
           </dt>
           <dd>
-            <strong>{texts[probe]}</strong> <span>{texts[probe] === '–' ? none : fill(note, texts)}</span>
+            <strong>{value}</strong> <span>{note}</span>
             {other && (
               <small>
                 <span className="score-other">{other.title} </span>

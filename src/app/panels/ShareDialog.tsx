@@ -3,6 +3,8 @@ import { useEffect, useId, useRef, useState } from 'react'
 import { fileOf } from '../../scenario/file.ts'
 import { clock } from '../../units.ts'
 import type { Frame } from '../../worker/protocol.ts'
+import { SwitchControl } from '../controls/SwitchControl.tsx'
+import { FormatList } from '../share/FormatList.tsx'
 import { openFile } from '../state/address.ts'
 import { sharedNow, shortLink } from '../state/places.ts'
 import { useSession } from '../state/session.ts'
@@ -12,6 +14,8 @@ import { Dialog } from './Dialog.tsx'
 
 /** The link and the file that hold the run to this moment, and the digest by which another machine can check it. */
 export default function ShareDialog({ onClose }: { readonly onClose: () => void }) {
+  const lab = useSession((state) => state.lab)
+  const [atMoment, setAtMoment] = useState(true)
   const [frame, setFrame] = useState<Frame>()
   const [refused, setRefused] = useState<string>()
   const open = async (file: File): Promise<void> => {
@@ -24,8 +28,9 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
   }, [])
   return (
     <Dialog onClose={onClose} title="Share this run" onFile={(file) => void open(file)}>
-      <p>The link holds the settings, the seed, your acts and this moment. It gives the same run everywhere.</p>
-      <LinkField />
+      <p>The link holds the settings, the seed and your acts. It gives the same run everywhere.</p>
+      <SwitchControl label="Open at this moment, paused" on={atMoment} onChange={setAtMoment} />
+      <LinkField link={addressNow(atMoment)} />
       <dl className="facts">
         <div>
           <dt>Moment</dt>
@@ -46,22 +51,29 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
       <p role="alert" className="failed-text">
         {refused}
       </p>
+      {lab && frame && <FormatList lab={lab} frame={frame} address={addressNow(true)} />}
     </Dialog>
   )
 }
 
-function LinkField() {
+/** The address of the run at hand, with or without its position; empty before its first frame, undefined if too long. */
+function addressNow(atMoment: boolean): string | undefined {
   const shared = sharedNow(useSession.getState())
-  const fragment = shared && shortLink(shared)
-  const link = fragment === undefined ? '' : `${location.href.split('#')[0]}#${fragment}`
+  if (!shared) return ''
+  const { position: _, ...fromStart } = shared
+  const fragment = shortLink(atMoment ? shared : fromStart)
+  return fragment && `${location.href.split('#')[0]}#${fragment}`
+}
+
+function LinkField({ link }: { readonly link: string | undefined }) {
   const [copied, setCopied] = useState<boolean>()
   const field = useRef<HTMLInputElement>(null)
   const id = useId()
   useEffect(() => {
     // Safari copies only when asked for it, which is no failure here.
-    if (link !== '') void copyText(link).then((done) => done && setCopied(true))
+    if (link) void copyText(link).then((done) => done && setCopied(true))
   }, [link])
-  if (shared && link === '') return <p role="status">This run is too long for a link. Save it as a file instead.</p>
+  if (link === undefined) return <p role="status">This run is too long for a link. Save it as a file instead.</p>
   return (
     <div className="link-field">
       <label htmlFor={id} className="unseen">

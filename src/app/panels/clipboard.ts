@@ -8,6 +8,23 @@ export async function copyText(text: string): Promise<boolean> {
   }
 }
 
+/**
+ * Copies what is still being made: Safari allows it only during the click. False when the browser does not allow it;
+ * rejects as `content` does.
+ */
+export async function copyWhenReady(
+  type: 'text/plain' | 'image/png',
+  content: Promise<string | Blob>,
+): Promise<boolean> {
+  const blob = content.then((ready) => new Blob([ready], { type }))
+  const write = async (): Promise<boolean> => {
+    await navigator.clipboard.write([new ClipboardItem({ [type]: blob })])
+    return true
+  }
+  const [copied] = await Promise.all([write().catch(() => false), blob])
+  return copied
+}
+
 /** Hands a text to the visitor as a file. */
 export const saveText = (name: string, text: string, type = 'text/plain'): void =>
   saveBlob(new Blob([text], { type }), name)

@@ -1,0 +1,51 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from '@playwright/test'
+import { complaints, openAt } from './page.ts'
+
+test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
+
+test('a moment leaves as a short link, as pictures, as Markdown and as tables', async ({ page }) => {
+  const found = complaints(page)
+  await openAt(page, '/circuit-breaker/outage', 8000)
+  await expect(page.locator('#picture .d-drawing')).toBeVisible()
+  await page.getByRole('button', { name: 'Share' }).click()
+  const dialog = page.getByRole('dialog')
+  const link = dialog.getByLabel('Link', { exact: true })
+  await expect(link).toHaveValue(/#\/circuit-breaker\/outage\?s=\d+&at=8000~\d+&end$/)
+  const address = await link.inputValue()
+  await dialog.getByRole('switch').uncheck()
+  await expect(link).toHaveValue(/#\/circuit-breaker\/outage$/)
+  const copied = async (format: string): Promise<string> => {
+    await dialog.getByRole('button', { name: `${format}: Copy` }).click()
+    await expect(dialog.getByText(`${format} is copied.`)).toBeVisible()
+    return page.evaluate(() => navigator.clipboard.readText())
+  }
+  const mermaid = await copied('Diagram as Mermaid')
+  expect(mermaid).toMatch(/^stateDiagram-v2\n.*class open\w* current\n$/s)
+  const markdown = await copied('Moment as Markdown')
+  expect(markdown).toContain(`[Circuit breaker, 8 s](${address})`)
+  expect(markdown).toContain(mermaid)
+  expect(markdown).toContain(`**${await page.locator('.score strong').first().textContent()}**`)
+  expect(await copied('Charts as CSV')).toMatch(/^time \(ms\),state,.*\n7000,closed,/s)
+  const svg = await copied('Diagram as SVG')
+  expect(svg).toMatch(/^<svg .*>Half-open</is)
+  expect(svg).not.toContain('var(--')
+  await copied('Diagram as PNG')
+  const width = await page.evaluate(async () => {
+    const [item] = await navigator.clipboard.read()
+    return (await createImageBitmap(await item!.getType('image/png'))).width
+  })
+  expect(svg).toContain(`viewBox="0 0 ${width / 2} `)
+  const download = page.waitForEvent('download')
+  await dialog.getByRole('button', { name: 'Log as CSV: Download' }).click()
+  expect(readFileSync(await (await download).path(), 'utf8')).toMatch(/^time \(ms\),event,.*,machine\.opens,/s)
+  expect(found).toEqual([])
+})
+
+test('About names the version and leads to the source, and a preview finds its picture', async ({ page, request }) => {
+  await page.goto('./#/about')
+  await expect(page.getByText(`version ${JSON.parse(readFileSync('package.json', 'utf8')).version}`)).toBeVisible()
+  const typeAt = async (address: string | null) => (await request.head(address ?? '')).headers()['content-type']
+  expect(await typeAt(await page.getByRole('link', { name: 'source' }).getAttribute('href'))).toBe('application/zip')
+  expect(await typeAt(await page.locator('[property="og:image"]').getAttribute('content'))).toBe('image/png')
+})
