@@ -37,7 +37,7 @@ async function digestOf([link, moment]: readonly [string, string]): Promise<stri
     const share = await found('button', /^Share$/)
     share.click()
     const digest = await found('dialog [data-testid="digest"]', /^\w{16}$/)
-    const run = document.querySelector('dialog input')?.getAttribute('value')
+    const run = document.querySelector('dialog .link-field input')?.getAttribute('value')
     document.querySelector<HTMLElement>('dialog [aria-label="Close"]')?.click()
     if (run?.endsWith(`#${link}`)) return digest.textContent
   }
@@ -172,8 +172,8 @@ function journeys(name: string, start: () => Promise<Driven>): void {
     await visitor.type(',')
     await expect.poll(event).toBe(before)
     await visitor.drag('[aria-label="Position in the run"]', 0.5)
-    // Half of 30 s, to the pixel.
-    await expect.poll(time).toMatch(/^00:1(4\.9|5\.0)/)
+    // Half of 60 s, to the pixel.
+    await expect.poll(time).toMatch(/^00:(29\.[89]|30\.[01])/)
     await visitor.drag('input[type="range"]', 0.5)
     await expect.poll(() => textOf('[data-testid="changed"]')).toMatch(/changed/)
     await visitor.press('Burst of calls')

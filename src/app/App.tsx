@@ -45,6 +45,7 @@ const HelpDialog = late('The help', () => import('./panels/HelpDialog.tsx'), dia
 const ShareDialog = late('This dialog', () => import('./panels/ShareDialog.tsx'), dialog)
 const ExportDialog = late('The export', () => import('./panels/ExportDialog.tsx'), dialog)
 const ImportDialog = late('The import', () => import('./panels/ImportDialog.tsx'), dialog)
+const PlanDialog = late('The plan', () => import('./plan/PlanDialog.tsx'), dialog)
 const SweepDialog = late('The sweep', () => import('./panels/study/SweepDialog.tsx'), dialog)
 const TheoryDialog = late('The theory', () => import('./panels/TheoryDialog.tsx'), dialog)
 
@@ -111,6 +112,7 @@ function ShownDialog() {
           onClose={closeDialog}
         />
       )}
+      {dialog.shown === 'plan' && lab && <PlanDialog key={lab.id} lab={lab} act={dialog.act} onClose={closeDialog} />}
       {dialog.shown === 'sweep' && lab && <SweepDialog key={lab.id} lab={lab} onClose={closeDialog} />}
       {dialog.shown === 'theory' && lab && <TheoryDialog lab={lab} law={dialog.law} onClose={closeDialog} />}
     </>

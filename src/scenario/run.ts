@@ -4,6 +4,7 @@ import { type ParamValue, together } from '../lab/param.ts'
 import { DESIGN, labOf } from '../lab/seat.ts'
 import type { Intervention } from '../sim/model.ts'
 import type { Setup } from '../sim/simulation.ts'
+import type { Millis } from '../units.ts'
 import type { Scenario } from './scenario.ts'
 
 /** The parameters of a lab whose types are forgotten. */
@@ -26,6 +27,10 @@ export function deedOf(lab: AnyLab, act: Omit<PlannedAct, 'at'>): Omit<Intervent
 export function interventions(lab: AnyLab, scenario: Scenario): readonly Intervention<AnyParams, unknown>[] {
   return scenario.acts.map((act) => ({ at: act.at, ...deedOf(lab, act) }))
 }
+
+/** The parameters that the acts of a scenario have set by a time, those at that time included. */
+export const paramsAt = (lab: AnyLab, { params, acts }: Scenario, time: Millis): AnyParams =>
+  Object.assign({}, params, ...acts.filter(({ at }) => at <= time).map((act) => deedOf(lab, act).set))
 
 /** What a run of the scenario begins with: `new Simulation(setupOf(lab, scenario))`, then `plan(interventions(…))`. */
 export function setupOf(lab: AnyLab, scenario: Scenario): Setup<AnyParams, unknown, unknown, string> {

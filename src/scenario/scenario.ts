@@ -4,6 +4,7 @@ import { defaults, type ParamValue } from '../lab/param.ts'
 import { DESIGN } from '../lab/seat.ts'
 import type { Position } from '../sim/model.ts'
 import type { Millis } from '../units.ts'
+import { actsText } from './act-text.ts'
 
 /** A run as a value: the same scenario gives the same run, bit for bit, everywhere. */
 export interface Scenario {
@@ -71,7 +72,7 @@ export function withSettings(scenario: Scenario, settings: Scenario['params']): 
 export const inOrder = (acts: readonly PlannedAct[]): readonly PlannedAct[] => [...acts].sort((a, b) => a.at - b.at)
 
 /** Whether two acts say the same. */
-export const sameAct = (a: PlannedAct, b: PlannedAct): boolean => JSON.stringify(a) === JSON.stringify(b)
+export const sameAct = (a: PlannedAct, b: PlannedAct): boolean => a.at === b.at && actsText([a]) === actsText([b])
 
 /**
  * The preset that a scenario began as: the same parameters, seed and first acts; undefined for one's own. Where one

@@ -32,8 +32,11 @@ interface StateStripProps {
   readonly onCursor?: (time: Millis | undefined) => void
 }
 
+/** The room at either end of the bar, in pixels; phones have more. */
+export const STRIP_PAD = 8
+
 /** Where the parts of the strip lie, in pixels from its top. */
-const DESK = { top: 26, bar: 12, bracket: 40, axis: 47, total: 66, pad: 8 }
+const DESK = { top: 26, bar: 12, bracket: 40, axis: 47, total: 66, pad: STRIP_PAD }
 const PHONE = { top: 18, bar: 12, bracket: 0, axis: 0, total: 44, pad: 12 }
 
 /** The height of the strip. */
@@ -84,6 +87,7 @@ export function StateStrip(props: StateStripProps) {
           <Now {...props} places={places} bar={bar} />
         </g>
       </svg>
+      <span className="strip-grip" style={{ translate: places.pad + (position / total) * bar }} />
     </div>
   )
 }

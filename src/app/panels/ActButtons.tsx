@@ -1,7 +1,11 @@
+import { SlidersHorizontal } from 'lucide-react'
 import { useId } from 'react'
 import type { Act, AnyLab } from '../../lab/lab.ts'
 import type { Group } from '../../lab/param.ts'
 import { actIcon } from '../controls/icons.ts'
+import { fieldsOf } from '../plan/act-fields.ts'
+import { DRAGGED_ACT } from '../plan/PlanLine.tsx'
+import { openDialog } from '../state/dialogs.ts'
 import { useTourStep } from '../state/progress.ts'
 import { act } from '../state/run.ts'
 
@@ -16,7 +20,13 @@ export function ActButtons({ lab, group }: { readonly lab: AnyLab; readonly grou
   return (
     <div className="acts">
       {own.map(([name, declared]) => (
-        <ActButton key={name} name={name} act={declared} wanted={name === wanted} />
+        <ActButton
+          key={name}
+          name={name}
+          act={declared}
+          wanted={name === wanted}
+          sized={fieldsOf(lab, { do: name }).length > 0}
+        />
       ))}
     </div>
   )
@@ -27,9 +37,11 @@ interface ActButtonProps {
   readonly act: AnyAct
   /** The tour asks for it. */
   readonly wanted: boolean
+  /** It has numbers that can be edited. */
+  readonly sized: boolean
 }
 
-function ActButton({ name, act: { label, help, icon, key }, wanted }: ActButtonProps) {
+function ActButton({ name, act: { label, help, icon, key }, wanted, sized }: ActButtonProps) {
   const id = useId()
   const Icon = actIcon(icon)
   return (
@@ -42,11 +54,27 @@ function ActButton({ name, act: { label, help, icon, key }, wanted }: ActButtonP
         aria-keyshortcuts={key.toUpperCase()}
         aria-describedby={id}
         onClick={() => void act(name)}
+        draggable
+        onDragStart={(event) => event.dataTransfer.setData(DRAGGED_ACT, name)}
       >
         <Icon size={16} strokeWidth={1.75} aria-hidden />
-        <span className="act-label">{label}</span>
+        <span id={`${id}-label`} className="act-label">
+          {label}
+        </span>
         <kbd aria-hidden>{key.toUpperCase()}</kbd>
       </button>
+      {sized && (
+        <button
+          type="button"
+          className="button act-size"
+          aria-label="Edit its numbers"
+          aria-describedby={`${id}-label`}
+          data-hint="Edit its numbers, or plan it for later"
+          onClick={() => openDialog({ shown: 'plan', act: name })}
+        >
+          <SlidersHorizontal size={14} strokeWidth={1.75} aria-hidden />
+        </button>
+      )}
       <span id={id} className="unseen">
         {help}
       </span>

@@ -2,12 +2,11 @@ import { useId, useState } from 'react'
 import { conditionText } from '../../lab/condition.ts'
 import type { AnyLab } from '../../lab/lab.ts'
 import type { Condition } from '../../lab/lesson.ts'
-import { LONGEST_RUN } from '../../scenario/legal.ts'
+import { Amount, scaled, seconds } from '../controls/Amount.tsx'
 import { drawnLabel, partWords } from './part-words.ts'
 
 /** The subject that is neither a probe nor a part. */
 const CLOCK = ':clock'
-const seconds = { unit: 's', min: 0, max: LONGEST_RUN / 1000 }
 
 interface ConditionFormProps {
   readonly lab: AnyLab
@@ -60,7 +59,7 @@ export function ConditionForm({ lab, label, goal = false, onAdd }: ConditionForm
 }
 
 function conditionIn(lab: AnyLab, subject: string, form: FormData): Condition {
-  const typed = (name: string, factor = 1): number => Number((Number(form.get(name)) * factor).toPrecision(12))
+  const typed = (name: string, factor = 1): number => scaled(Number(form.get(name)), factor)
   const probe = lab.probes[subject]
   if (subject === CLOCK) return { at: typed('at', 1000) }
   if (!probe) return { part: subject, ...(typed('times') > 0 && { times: typed('times') }) }
@@ -90,21 +89,4 @@ function PartOptions({ lab }: { readonly lab: AnyLab }) {
         ))}
     </optgroup>
   ))
-}
-
-interface AmountProps extends React.ComponentProps<'input'> {
-  readonly before?: string
-  readonly unit: string
-}
-
-function Amount({ before, unit, ...input }: AmountProps) {
-  return (
-    <label>
-      {before}
-      <span className="number-field">
-        <input type="number" step="any" {...input} />
-        {unit !== '' && <span className="unit">{unit}</span>}
-      </span>
-    </label>
-  )
 }

@@ -18,7 +18,10 @@ function faultOf(lab: AnyLab, preset: string | undefined, frame: Frame | undefin
   const last = frame?.scenario.acts.findLast(
     (one) => one.at <= frame.position.time && (one.do === does || one.do === back),
   )
-  const inForce = sets.length > 0 ? sets.every(([name, value]) => frame?.params[name] === value) : last?.do === does
+  const inForce =
+    sets.length > 0
+      ? sets.every(([name, value]) => frame?.params[name] === (last?.set?.[name] ?? value))
+      : last?.do === does
   return inForce && back !== undefined ? back : does
 }
 

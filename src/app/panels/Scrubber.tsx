@@ -1,10 +1,12 @@
-import { Undo2 } from 'lucide-react'
+import { FlagTriangleRight, Undo2 } from 'lucide-react'
 import { useRef } from 'react'
 import type { AnyLab } from '../../lab/lab.ts'
 import { clock } from '../../units.ts'
 import { useWidth } from '../../view/use-width.ts'
 import { StateStrip, stripHeight } from '../charts/StateStrip.tsx'
 import { followedSpan } from '../charts/view.ts'
+import { PlanLine } from '../plan/PlanLine.tsx'
+import { openDialog } from '../state/dialogs.ts'
 import { point } from '../state/inspection.ts'
 import { restore } from '../state/run.ts'
 import { useSession } from '../state/session.ts'
@@ -14,13 +16,22 @@ import { stripTotal } from './strip-total.ts'
 
 const none: readonly never[] = []
 
-/** The whole run as a bar to move in, and the way back to a future that was left. */
+/** The whole run as a bar to move in and to plan on, and the way back to a future that was left. */
 export function Scrubber({ lab, phone }: { readonly lab: AnyLab; readonly phone: boolean }) {
-  const area = useRef<HTMLElement>(null)
+  const area = useRef<HTMLDivElement>(null)
   const width = useWidth(area)
   return (
-    <section ref={area} className="scrubber" aria-label="Scrubber">
-      {width > 0 && <Strip lab={lab} phone={phone} width={width} />}
+    <section className="scrubber" aria-label="Scrubber">
+      <div ref={area}>{width > 0 && <Strip lab={lab} phone={phone} width={width} />}</div>
+      <button
+        type="button"
+        className="plan-button"
+        data-hint="Add, move or remove faults. You can also drag a fault's button onto the line."
+        onClick={() => openDialog({ shown: 'plan' })}
+      >
+        <FlagTriangleRight size={16} strokeWidth={1.75} aria-hidden />
+        Plan
+      </button>
       <Restore />
     </section>
   )
@@ -41,14 +52,15 @@ function Strip({ lab, phone, width }: StripProps) {
   if (!frame) return <div style={{ height: stripHeight(phone) }} />
   const { position, end } = frame
   const rewound = end.time > position.time
-  return (
+  const total = stripTotal(Math.max(end.time, frame.scenario.acts.at(-1)?.at ?? 0), followedSpan(lab.every, 1))
+  const strip = (
     <StateStrip
       lab={lab}
       spans={detail?.spans ?? none}
       flags={flags}
       position={position.time}
       end={end.time}
-      total={stripTotal(end.time, followedSpan(lab.every, 1))}
+      total={total}
       view={view}
       {...(stopped && { breakpoints: [position.time] })}
       {...(rewound && !stopped && { note: 'future kept until you change something' })}
@@ -57,6 +69,14 @@ function Strip({ lab, phone, width }: StripProps) {
       onSeek={seek}
       onCursor={point}
     />
+  )
+  // A finger on a phone's short line means the position.
+  return phone ? (
+    strip
+  ) : (
+    <PlanLine lab={lab} total={total} width={width}>
+      {strip}
+    </PlanLine>
   )
 }
 

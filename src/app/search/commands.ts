@@ -30,8 +30,9 @@ export function commandsIn(lab: AnyLab | undefined): readonly Entry[] {
       ? command('End the comparison', 'compare', stopComparing)
       : command('Compare two runs', 'side by side', compare),
     command('Export', 'configuration, download, yaml', () => openDialog({ shown: 'export' })),
-    command('Share', 'link, copy link, save', () => openDialog({ shown: 'share' })),
+    command('Share', 'link, copy link, save, png, svg, mermaid, markdown, csv', () => openDialog({ shown: 'share' })),
     command('Sweep a setting', 'many runs', () => openDialog({ shown: 'sweep' })),
+    command('Plan the run', 'schedule a fault, size, duration, timeline', () => openDialog({ shown: 'plan' })),
     command('Begin anew', 'reset, restart', reset),
     command('New seed', 'random', () => newSeed()),
     command('Undo', '', undo),

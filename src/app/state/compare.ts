@@ -132,8 +132,8 @@ function due({ frame: first, playing, view }: Session): Command | undefined {
   if (second.stop?.by === 'limit' && second.position.time <= first.position.time) return undefined
   const act = wanted.acts[shown.acts.length]
   if (act) {
-    // Acts are repeated in their order, each at its time; one from before that time means another past.
-    if (act.at < second.position.time) {
+    // Acts are repeated in their order, each at its time. An earlier one means another past, a later one another plan.
+    if (act.at < second.position.time || act.at > first.position.time) {
       shown = wanted
       return { kind: 'open', scenario: wanted, position: atTime(first) }
     }

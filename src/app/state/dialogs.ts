@@ -1,9 +1,11 @@
 import { create } from 'zustand'
+import type { PlannedAct } from '../../lab/lesson.ts'
 
 /** What may lie over the page; `law`, `target` and `source` name what theory, export and import show. */
 export type Dialogs =
   | { readonly shown: 'help' | 'switcher' | 'share' | 'sweep' | 'none' }
   | { readonly shown: 'export'; readonly target?: string }
+  | { readonly shown: 'plan'; readonly act?: PlannedAct | string }
   | { readonly shown: 'theory'; readonly law: string }
   | { readonly shown: 'import'; readonly source: string; readonly text?: string }
 

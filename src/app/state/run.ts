@@ -22,7 +22,7 @@ import { ownSpeed, paceAt, sinceWhen } from './pace.ts'
 import { patient } from './patience.ts'
 import { waysOn } from './places.ts'
 import { preferDiagram, usePreferences } from './preferences.ts'
-import { otherSeed, presetNamed, reseeded, startedOver } from './scenario-edits.ts'
+import { aimed, otherSeed, presetNamed, reseeded, startedOver } from './scenario-edits.ts'
 import { notice, retract, type Session, tell, untouched, useSession, type Waypoint } from './session.ts'
 import { useShelf } from './shelf.ts'
 
@@ -250,7 +250,7 @@ export function openShared(lab: AnyLab, shared: Shared, play: boolean, undoable 
 /** Opens a preset of the lab, running; the first one when the key is unknown. */
 export function openPreset(lab: AnyLab, key?: string): Promise<Frame> {
   const preset = lab.presets.find((candidate) => candidate.key === key) ?? lab.presets[0]
-  remember(`preset ${preset?.title ?? ''}`, lab)
+  remember(`preset ${preset?.title ?? ''}`, { lab })
   // A design stays in its seat, so that it can be tried in every situation.
   const design = lab.main === DESIGN ? useSession.getState().design : ''
   const scenario = withDesign(lab, presetScenario(lab, preset?.key), design)
@@ -272,15 +272,15 @@ export function openForVisitor(): Promise<unknown> {
   })
 }
 
-/** Keeps where the run stands, for undo; of one that is being opened, where it is to begin. */
-function remember(change: string, lab = useSession.getState().lab): void {
+/** Keeps where the run stands, or is being opened, for undo. Quick repeats are one step, unless each stands `alone`. */
+export function remember(change: string, { lab = useSession.getState().lab, alone = false } = {}): void {
   const { frame, preset, past, lab: present } = useSession.getState()
   const { scenario, position = { time: 0, event: 0 } } = opening?.command ?? frame ?? {}
   if (!scenario || lab?.id !== present?.id || scenario.lab !== lab?.id) return
   const before = past.at(-1)
   const again = before && before.change === change && gesture?.waypoint === before && now() - gesture.wall < ONE_GESTURE
   const waypoint = again ? before : { scenario, position, preset, change }
-  gesture = { waypoint, wall: now() }
+  gesture = alone ? undefined : { waypoint, wall: now() }
   if (!again) useSession.setState({ past: [...past.slice(1 - MOST_WAYPOINTS), waypoint], future: [] })
 }
 
@@ -305,11 +305,9 @@ function intervene(deed: Omit<PlannedAct, 'at'>): Promise<Frame> {
 export function act(name: string, given?: Readonly<Record<string, number>>): Promise<Frame> {
   const { lab } = useSession.getState()
   const declared = lab?.acts[name]
-  const numbers = given ?? (lab?.main === DESIGN ? lab.seat?.aims[name] : undefined)
-  if (!declared) throw new Error(`no act is called ${name}`)
-  remember(declared.label)
-  gesture = undefined
-  return intervene({ do: name, ...(numbers && { with: numbers }) })
+  if (!lab || !declared) throw new Error(`no act is called ${name}`)
+  remember(declared.label, { alone: true })
+  return intervene(aimed(lab, name, given))
 }
 
 /** Sets a parameter at the present position; one that sizes the world begins the run anew. */
@@ -336,7 +334,13 @@ export function reset(): void {
   const { lab, frame, preset, breakpoints } = useSession.getState()
   if (!lab || !frame) return
   remember('reset')
-  void open({ lab, scenario: startedOver(lab, frame.scenario, preset), preset, breakpoints, play: true })
+  void open({
+    lab,
+    scenario: startedOver(lab, frame.scenario, preset, frame.end.time),
+    preset,
+    breakpoints,
+    play: true,
+  })
 }
 
 /** Begins the same situation anew under another seed. */
@@ -353,7 +357,7 @@ export function restartWith(values: Readonly<Record<string, ParamValue>>, change
   const { lab, frame, preset, breakpoints } = useSession.getState()
   if (!lab || !frame) return
   remember(change)
-  const over = startedOver(lab, frame.scenario, preset)
+  const over = startedOver(lab, frame.scenario, preset, frame.end.time)
   const params = together(lab.params, { ...over.params, ...values })
   void open({ lab, scenario: { ...over, params }, preset, breakpoints, play: true })
 }

@@ -1,6 +1,7 @@
 import type { Act, AnyLab } from '../../lab/lab.ts'
-import type { Challenge, Preset } from '../../lab/lesson.ts'
+import type { Challenge, PlannedAct, Preset } from '../../lab/lesson.ts'
 import type { Params } from '../../lab/param.ts'
+import { DESIGN } from '../../lab/seat.ts'
 import { presetScenario, type Scenario, sameAct } from '../../scenario/scenario.ts'
 
 /** Seeds that are easy to say and to type. */
@@ -10,11 +11,17 @@ const SEEDS = 10_000
 export const presetNamed = (lab: AnyLab | undefined, key: string | undefined): Preset<Params> | undefined =>
   (lab?.presets as readonly Preset<Params>[] | undefined)?.find((preset) => preset.key === key)
 
-/** The scenario from its beginning with the visitor's settings in force and without the visitor's acts. */
-export function startedOver(lab: AnyLab, scenario: Scenario, preset: string | undefined): Scenario {
+/** An act of a lab with the numbers given; without any, it is aimed at the learner's design if one runs. */
+export function aimed(lab: AnyLab, name: string, given?: PlannedAct['with']): Omit<PlannedAct, 'at'> {
+  const numbers = given ?? (lab.main === DESIGN ? lab.seat?.aims[name] : undefined) ?? {}
+  return { do: name, ...(Object.keys(numbers).length > 0 && { with: numbers }) }
+}
+
+/** The scenario from its beginning with the visitor's settings up to the time `played`, and without the visitor's acts. */
+export function startedOver(lab: AnyLab, scenario: Scenario, preset: string | undefined, played = Infinity): Scenario {
   const planned = presetNamed(lab, preset)?.acts ?? []
   const own = scenario.acts.filter((act) => !planned.some((other) => sameAct(act, other)))
-  const set = own.filter((act) => act.do === undefined).map((act) => act.set)
+  const set = own.filter((act) => act.do === undefined && act.at <= played).map((act) => act.set)
   return { ...scenario, params: Object.assign({}, scenario.params, ...set), acts: planned }
 }
 

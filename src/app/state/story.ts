@@ -2,6 +2,7 @@ import { useMemo } from 'react'
 import { create } from 'zustand'
 import type { Preset } from '../../lab/lesson.ts'
 import type { Params } from '../../lab/param.ts'
+import { actsText } from '../../scenario/act-text.ts'
 import type { Millis } from '../../units.ts'
 import type { Flag, Story } from '../../worker/protocol.ts'
 import { READ } from './news.ts'
@@ -36,7 +37,7 @@ const REMINDER: Millis = 10_000
 const untouched = ({ design, frame }: Session, preset: Preset<Params>): boolean =>
   design === '' &&
   frame?.scenario.acts.length === preset.acts.length &&
-  frame.scenario.acts.every((act, place) => act.at === preset.acts[place]?.at && act.do === preset.acts[place]?.do)
+  actsText(frame.scenario.acts) === actsText(preset.acts)
 
 /** Whether the run at hand stands at the key moment of its story. */
 export const atMoment = (session: Session, { preset, story, over }: Telling): boolean =>

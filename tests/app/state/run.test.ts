@@ -1,5 +1,6 @@
 import { beforeEach, expect, test } from 'vitest'
 import type { Client } from '../../../src/app/state/conductor.ts'
+import { addActs, removeAct, replaceAct } from '../../../src/app/state/plan.ts'
 import { act, conduct, openPreset, redo, refresh, reset, restore, set, undo } from '../../../src/app/state/run.ts'
 import { useSession } from '../../../src/app/state/session.ts'
 import { tellStories, useStory } from '../../../src/app/state/story.ts'
@@ -284,4 +285,34 @@ test('the chart of a whole run does not widen with the speed', async () => {
   const { view } = state()
   useSession.setState({ whole: false })
   expect(view.to).toBeLessThan(60_000)
+})
+
+test('a planned act waits for its time, outlasts what is done before it, and each edit is one step of undo', async () => {
+  const planned = { at: 5000, set: { rate: 40 } }
+  const times = () => state().frame?.scenario.acts.map(({ at }) => at)
+  const { params } = known()
+  const steps: readonly [() => unknown, readonly number[], unknown][] = [
+    [() => seek(2000), [], params?.['rate']],
+    [() => addActs([planned]), [5000], params?.['rate']],
+    [() => act('oil'), [2000, 5000], params?.['rate']],
+    [() => replaceAct(planned, { ...planned, at: 1000 }), [1000, 2000], 40],
+    [() => removeAct({ at: 2000, do: 'oil' }), [1000], 40],
+    [() => removeAct({ ...planned, at: 1000 }), [], params?.['rate']],
+    [undo, [1000], 40],
+  ]
+  for (const [step, acts, rate] of steps) {
+    step()
+    await pictures(5)
+    expect([time(), times(), known().params?.['rate']]).toEqual([2000, acts, rate])
+  }
+})
+
+test('beginning anew does not bring in a setting that was only planned', async () => {
+  const before = known()
+  addActs([{ at: 5000, set: { rate: 40 } }])
+  await pictures(5)
+  reset()
+  pause()
+  await pictures(5)
+  expect(known()).toEqual(before)
 })
