@@ -34,10 +34,11 @@ test('a flood has a size, and the act that stops it has none', () => {
   expect(fieldsOf(gateway, { do: 'calm' })).toEqual([])
 })
 
-test('a fault ends with its opposite, a setting with the value before it, and a single event not at all', () => {
+test('settings end with the values before them, an event with its opposite if it has one', () => {
   const acts = [10, 20].map((noisyRate) => ({ at: noisyRate * 100, set: { noisyRate } }))
   const before = paramsAt(gateway, { ...presetScenario(gateway), acts }, 1500)
-  expect(endOf(gateway, { do: 'break' }, before)).toEqual({ do: 'heal' })
+  expect(endOf(gateway, { do: 'break' }, before)).toEqual({ set: { backend3: 'healthy' } })
+  expect(endOf(labs.find(({ id }) => id === 'split-brain')!, { do: 'part' }, {})).toEqual({ do: 'heal' })
   expect(endOf(gateway, { set: { noisyRate: 500 } }, before)).toEqual({ set: { noisyRate: 10 } })
   expect(endOf(gateway, { do: 'newKey' }, before)).toBeUndefined()
 })

@@ -46,17 +46,16 @@ export function withFields(act: PlannedAct, fields: readonly ActField[]): Planne
   return { at: act.at, ...(act.do !== undefined && { do: act.do }), ...Object.fromEntries(given) }
 }
 
-/** What ends an act: the opposite that a preset names, or else the settings that were in force before it. */
+/** What ends an act: the settings that were in force before it, or, for an event, the opposite that a preset names. */
 export function endOf(
   lab: AnyLab,
   act: Omit<PlannedAct, 'at'>,
   before: Readonly<Record<string, ParamValue>>,
 ): Omit<PlannedAct, 'at'> | undefined {
-  const presets: readonly Preset<Params>[] = lab.presets
-  const opposite = presets.find(({ fault }) => fault?.[0] === act.do && fault?.[1])?.fault?.[1]
-  if (opposite !== undefined) return { do: opposite }
   const declared = lab.acts[act.do ?? '']
   const names = Object.keys({ ...declared?.sets, ...act.set })
-  if (names.length === 0 || declared?.event) return undefined
-  return { set: Object.fromEntries(names.map((name) => [name, before[name]!])) }
+  if (!declared?.event) return { set: Object.fromEntries(names.map((name) => [name, before[name]!])) }
+  const presets: readonly Preset<Params>[] = lab.presets
+  const opposite = presets.find(({ fault }) => fault?.[0] === act.do && fault?.[1])?.fault?.[1]
+  return opposite === undefined ? undefined : { do: opposite }
 }
