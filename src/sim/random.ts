@@ -58,14 +58,24 @@ export class Random {
 
   /** Log-normal with the given mean and coefficient of variation (deviation ÷ mean). */
   lognormal(mean: number, variation: number): number {
-    const variance = log(1 + variation * variation)
-    return mean * exp(this.normal(-variance / 2, Math.sqrt(variance)))
+    if (variation !== underlying.variation) deriveUnderlying(variation)
+    return mean * exp(this.normal(underlying.mean, underlying.deviation))
   }
 
   /** Pareto with the given mean and shape (above 1): heavy tail, smallest value mean · (shape − 1) ÷ shape. */
   pareto(mean: number, shape: number): number {
     return ((mean * (shape - 1)) / shape) * exp(-log(1 - this.uniform()) / shape)
   }
+}
+
+/** The normal distribution beneath the log-normal that was drawn last: most runs draw from one only. */
+const underlying = { variation: NaN, mean: NaN, deviation: NaN }
+
+function deriveUnderlying(variation: number): void {
+  const variance = log(1 + variation * variation)
+  underlying.variation = variation
+  underlying.mean = -variance / 2
+  underlying.deviation = Math.sqrt(variance)
 }
 
 /** What was drawn last. A number that is handed over in an array needs no box on the heap. */

@@ -34,6 +34,8 @@ export interface Score {
 interface Order {
   readonly command: Command
   readonly done?: (frame: Frame) => void
+  /** The wall time that a step of a playing run stands for. */
+  readonly elapsed?: Millis
 }
 
 /** A gap longer than this between two pictures does not count, neither as played nor as waited: the tab slept. */
@@ -42,7 +44,8 @@ const DETAIL_EVERY = 125
 
 /**
  * Sends one command at a time, at most one per picture while playing; the page's animation frame is its only clock. What
- * takes longer than one answer goes on by itself, until something else is ordered.
+ * takes longer than one answer goes on by itself, until something else is ordered. An answer that has missed a picture
+ * is followed by the next command at once, so that the worker computes while the page draws.
  */
 export class Conductor {
   readonly #score: Score
@@ -50,7 +53,11 @@ export class Conductor {
   #orders: Order[] = []
   #busy = false
   #waiting = false
+  /** The newest picture that came while a command was in flight. */
+  #missed: Millis | undefined
+  /** The wall time up to which the run has been played, and its own time there. */
   #played: Millis | undefined
+  #reached: Millis = 0
   #detailed: Millis = -Infinity
   #detailDue = false
   /** The last command is not done yet, and who waits for it. */
@@ -103,7 +110,7 @@ export class Conductor {
 
   /** Looks before the next picture whether there is something to send. */
   wake(): void {
-    if (this.#waiting || this.#busy) return
+    if (this.#waiting) return
     this.#waiting = true
     this.#score.nextFrame((wall) => {
       this.#waiting = false
@@ -112,7 +119,11 @@ export class Conductor {
   }
 
   #next(wall: Millis): void {
-    if (this.#busy) return
+    if (this.#busy) {
+      this.#missed = wall
+      this.wake()
+      return
+    }
     const order = this.#orders.shift()
     if (order) {
       this.#played = undefined
@@ -128,13 +139,16 @@ export class Conductor {
     const elapsed = this.#played === undefined ? 16 : Math.min(Math.max(0, wall - this.#played), LONGEST_STEP)
     const command = this.#score.playTo(elapsed)
     this.#played = command ? wall : undefined
-    if (command) this.#send({ command }, due ? this.#score.window() : undefined)
+    if (command) this.#send({ command, elapsed }, due ? this.#score.window() : undefined)
     // After a failure there is no run to look at until one is ordered.
     else if (this.#detailDue && this.#client) this.#send({ command: { kind: 'look' } }, this.#score.window())
   }
 
-  #send({ command, done }: Order, detail: ChartWindow | undefined): void {
+  #send(order: Order, detail: ChartWindow | undefined): void {
+    const { command, done } = order
     this.#busy = true
+    this.#missed = undefined
+    this.wake()
     if (detail) this.#detailed = this.#score.wall()
     this.#detailDue = !detail
     this.#client ??= this.#score.connect()
@@ -144,15 +158,25 @@ export class Conductor {
         if (client !== this.#client) return
         this.#busy = false
         this.#underway = frame.underway !== undefined
+        this.#carryOver(order, frame)
         this.#score.arrived(frame)
         // The view may have followed the position to where these details do not reach.
         if (detail && !sameWindow(detail, this.#score.window())) this.#detailDue = true
         if (done) this.#awaited.push(done)
         if (!this.#underway) for (const call of this.#awaited.splice(0)) call(frame)
-        this.wake()
+        // Whoever waited for this frame may want to order something before the run plays on.
+        if (this.#missed !== undefined && (this.#underway || order.elapsed !== undefined)) this.#next(this.#missed)
       },
       (failure: unknown) => client === this.#client && this.#recover(failure),
     )
+  }
+
+  /** What a step did not play within its budget is added to the next, which `LONGEST_STEP` still limits. */
+  #carryOver({ command, elapsed = 0 }: Order, { behind, position }: Frame): void {
+    if (behind && command.kind === 'go' && this.#played !== undefined && command.to.time > position.time) {
+      this.#played -= (elapsed * (command.to.time - position.time)) / (command.to.time - this.#reached)
+    }
+    this.#reached = position.time
   }
 
   #recover(failure: unknown): void {

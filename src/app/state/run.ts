@@ -26,8 +26,8 @@ import { aimed, otherSeed, presetNamed, reseeded, startedOver } from './scenario
 import { notice, retract, type Session, tell, untouched, useSession, type Waypoint } from './session.ts'
 import { useShelf } from './shelf.ts'
 
-/** Wall time that a step of a playing run may take before it answers. */
-const PLAY_BUDGET: Millis = 8
+/** Wall time that a step of a playing run may take before it answers: a pause or an act waits so long at most. */
+const PLAY_BUDGET: Millis = 32
 /** Changes of the same setting within this wall time are one step of undo. */
 const ONE_GESTURE: Millis = 1200
 const MOST_WAYPOINTS = 100

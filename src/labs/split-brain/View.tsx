@@ -83,12 +83,12 @@ function Side({ decides, nodes, now, passages, recent, running, travel }: Pictur
   )
 }
 
-function Log({ entries, terms = false }: NodePicture & { readonly terms?: boolean }) {
+function Log({ entries, last, terms = false }: NodePicture & { readonly terms?: boolean }) {
   const open = entries.filter(({ state }) => state === 'open').length
   return (
     <span className="brain-log" role="img" aria-label={`${open} of the last ${entries.length} entries unconfirmed`}>
       {entries.toReversed().map(({ index, state, term }) => (
-        <i key={index} className="brain-entry" data-entry={state} data-even={term % 2 === 0}>
+        <i key={last - index} className="brain-entry" data-entry={state} data-even={term % 2 === 0}>
           {terms && term}
         </i>
       ))}
