@@ -18,14 +18,16 @@ interface WithMachineProps {
  */
 export function WithMachine({ beside = false, children, className, machine, ref }: WithMachineProps) {
   return (
-    <div className="with-machine" data-beside={beside}>
-      <div>
-        <div className="with-machine-picture">
-          <div className={className} ref={ref}>
-            {children}
+    <div className="with-machine-place">
+      <div className="with-machine" data-beside={beside}>
+        <div>
+          <div className="with-machine-picture">
+            <div className={className} ref={ref}>
+              {children}
+            </div>
           </div>
+          <div className="with-machine-diagram">{machine}</div>
         </div>
-        <div className="with-machine-diagram">{machine}</div>
       </div>
     </div>
   )

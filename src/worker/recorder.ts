@@ -131,7 +131,7 @@ export class Recorder implements Observer<unknown> {
     this.#known = number
     if (acted > this.actEvents.length) this.actEvents.push(number)
     for (const invariant of this.#lab.invariants as readonly Invariant<never, unknown>[]) {
-      if (this.#broken.has(invariant.key) || invariant.holds(world, params as never, now) !== false) continue
+      if (invariant.holds(world, params as never, now) !== false || this.#broken.has(invariant.key)) continue
       this.#broken.set(invariant.key, { time: now, event: number })
       this.violation = invariant.key
       this.#simulation.stop()

@@ -172,3 +172,52 @@ test('after a failure the last good position is opened in a new connection', asy
   expect(connections).toBe(2)
   expect(opened).toEqual([{ kind: 'look' }])
 })
+
+/** A run at 10× whose worker answers only when told to. */
+function slowRun() {
+  const goals: number[] = []
+  const state = { time: 0, playing: true }
+  let give = (_: Frame): void => undefined
+  const { conductor, picture } = bench({
+    connect: () => ({
+      send: (command) =>
+        new Promise((resolve) => {
+          if (command.kind === 'go') goals.push(command.to.time)
+          give = resolve
+        }),
+      run: () => Promise.reject(new Error('no jobs here')),
+      close: () => undefined,
+    }),
+    playTo: (elapsed) =>
+      state.playing ? { kind: 'go', to: { time: state.time + 10 * elapsed, event: Infinity }, budget: 8 } : undefined,
+  })
+  const reach = async (time: number): Promise<void> => {
+    state.time = time
+    give({ position: { time, event: 0 }, behind: time !== goals.at(-1) } as Frame)
+    await new Promise((resolve) => setImmediate(resolve))
+  }
+  conductor.wake()
+  return { goals, picture, reach, state }
+}
+
+test('an answer that missed a picture is followed by the next step at once, but a hidden tab does not play on', async () => {
+  const { goals, picture, reach } = slowRun()
+  for (const wall of [16, 32, 48]) await picture(wall)
+  await reach(160)
+  expect(goals).toEqual([160, 480])
+  await reach(480)
+  expect(goals).toEqual([160, 480])
+})
+
+test('what a step fell behind is made up for, up to 100 ms of wall time and not after a pause', async () => {
+  const { goals, picture, reach, state } = slowRun()
+  await picture(16)
+  await reach(40)
+  for (const wall of [32, 128]) await picture(wall)
+  await reach(50)
+  expect(goals).toEqual([160, 320, 1050])
+  state.playing = false
+  await picture(144)
+  await reach(60)
+  expect(goals).toHaveLength(3)
+})
