@@ -92,21 +92,34 @@ function testOf(lab: AnyLab, run: AnyRun, condition: Condition): () => boolean {
   return () => watch.sample(run.now, readingOf(lab, run, condition.probe))
 }
 
+/** Plays sample by sample until a condition is met, and gives the time of the sample before. Undefined if it is not met. */
+function playUntilMet(lab: AnyLab, run: AnyRun, condition: Condition, until: Millis): Millis | undefined {
+  const found = testOf(lab, run, condition)
+  const end = 'at' in condition ? Math.min(condition.at, until) : until
+  let before: Millis = 0
+  run.advance({ time: 0, event: Infinity })
+  while (!found()) {
+    before = run.now
+    if (before >= end || run.excess !== undefined) return undefined
+    run.advance({ time: Math.min(before + lab.every, end), event: Infinity })
+  }
+  return before
+}
+
+/** Whether a scenario gets to `until` without a condition coming about. A run that outgrows its limits does not get there. */
+export function avoids(lab: AnyLab, scenario: Scenario, condition: Condition, until: Millis): boolean {
+  const run = begun(lab, scenario)
+  return playUntilMet(lab, run, condition, until) === undefined && run.excess === undefined
+}
+
 /**
  * Plays a scenario to just after the event that brings a condition about, or to the time that does. Undefined when it
  * has not come by `until`.
  */
 export function playedTo(lab: AnyLab, scenario: Scenario, condition: Condition, until: Millis): AnyRun | undefined {
   const scout = begun(lab, scenario)
-  const found = testOf(lab, scout, condition)
-  const end = 'at' in condition ? Math.min(condition.at, until) : until
-  let before: Millis = 0
-  scout.advance({ time: 0, event: Infinity })
-  while (!found()) {
-    before = scout.now
-    if (before >= end || scout.excess !== undefined) return undefined
-    scout.advance({ time: Math.min(before + lab.every, end), event: Infinity })
-  }
+  const before = playUntilMet(lab, scout, condition, until)
+  if (before === undefined) return undefined
   if ('at' in condition || ('probe' in condition && condition.for)) return scout
   const run = begun(lab, scenario)
   const met = testOf(lab, run, condition)

@@ -3,7 +3,7 @@ import type { Warning } from '../lab/lesson.ts'
 import { defaults, type Params, together } from '../lab/param.ts'
 import { type Scenario, withSettings } from '../scenario/scenario.ts'
 import type { Millis } from '../units.ts'
-import { playedTo } from './condition.ts'
+import { avoids, playedTo } from './condition.ts'
 import type { Pair } from './difference.ts'
 
 /** A run that comes to the harm of a warning at a time, beside one with the remedy that never does. */
@@ -11,14 +11,14 @@ export interface Proof extends Pair {
   readonly time: Millis
 }
 
-/** The proof of a warning with these settings; undefined when the harm does not come, or comes with the remedy too. */
+/** The proof of a warning with these settings; undefined when the harm does not come, or the remedy does not avoid it. */
 export function proofOf(lab: AnyLab, warning: Warning<Params>, settings: object, seed = 1): Proof | undefined {
   const { acts, harm, until } = warning
   const params = together(lab.params, { ...defaults(lab.params as Params), ...settings })
   const scenario = { lab: lab.id, semantics: lab.semantics, seed, params, acts }
   const versus = warning.remedy as object as Scenario['params']
   const harmed = playedTo(lab, scenario, harm, until)
-  return harmed && !playedTo(lab, withSettings(scenario, versus), harm, until)
+  return harmed && avoids(lab, withSettings(scenario, versus), harm, until)
     ? { scenario, versus, time: harmed.now }
     : undefined
 }

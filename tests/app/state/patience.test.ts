@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Client } from '../../../src/app/state/conductor.ts'
 import { patient } from '../../../src/app/state/patience.ts'
-import type { Frame } from '../../../src/worker/protocol.ts'
+import type { Frame, Progress } from '../../../src/worker/protocol.ts'
 
 const frame = { position: { time: 0, event: 0 } } as Frame
 
@@ -55,4 +55,45 @@ test('an answer is passed on, and then nobody looks at the clock any more', asyn
 test('time in which the machine slept, or the worker loads a lab, does not count', async () => {
   expect(await bench().pictures(5, 60_000)).toBeUndefined()
   expect(await bench(() => false).pictures(2000, 16)).toBeUndefined()
+})
+
+/** A job that never ends, and tells of progress only when told to. */
+function endlessJob(cancel?: AbortSignal) {
+  const calls: ((wall: number) => void)[] = []
+  const worker = { report: (): void => undefined, ended: false }
+  const client: Client = {
+    send: () => Promise.resolve(frame),
+    run(_job, onProgress, signal) {
+      worker.report = () => onProgress({ done: 1, total: 9 } as Progress)
+      signal?.addEventListener('abort', () => Object.assign(worker, { ended: true }))
+      return new Promise(() => undefined)
+    },
+    close: () => undefined,
+  }
+  const watched = patient(client, (call) => void calls.push(call))
+  const answer = watched.run({ kind: 'story', lab: 'toy', preset: 'first' }, () => undefined, cancel)
+  let wall = 0
+  const pass = async (time: number): Promise<void> => {
+    for (const end = wall + time; wall < end; wall += 100) for (const call of calls.splice(0)) call(wall)
+    await new Promise((resolve) => setImmediate(resolve))
+  }
+  return { answer, pass, worker }
+}
+
+test('a job may take any time while it makes progress, and is ended after two minutes without', async () => {
+  const { answer, pass, worker } = endlessJob()
+  await pass(110_000)
+  worker.report()
+  await pass(110_000)
+  expect(worker.ended).toBe(false)
+  await pass(11_000)
+  expect(worker.ended).toBe(true)
+  await expect(answer).rejects.toThrow('It did not answer for 2 min.')
+})
+
+test('a job that is watched can still be cancelled', () => {
+  const cancel = new AbortController()
+  const { worker } = endlessJob(cancel.signal)
+  cancel.abort()
+  expect(worker.ended).toBe(true)
 })
