@@ -58,6 +58,11 @@ export interface ChoiceParam<Key extends string = string> extends Common {
   readonly default: Key
   /** Segmented buttons (few, short) or a menu. */
   readonly as?: 'segments' | 'menu'
+  /** Fits what an option brings to the settings in force: a majority depends on the size of its cluster. */
+  readonly fits?: (
+    brings: Readonly<Record<string, ParamValue>>,
+    params: Readonly<Record<string, ParamValue>>,
+  ) => Readonly<Record<string, ParamValue>>
 }
 
 export interface SwitchParam extends Common {
@@ -128,6 +133,16 @@ export function changeOf(
 ): Readonly<Record<string, ParamValue>> {
   const param = params[name]
   return { [name]: value, ...(param?.kind === 'number' && param.brings?.(Number(value), before)) }
+}
+
+/** The settings that come with an option, given those in force. */
+export function broughtBy(
+  { fits, options }: ChoiceParam,
+  option: string,
+  params: Readonly<Record<string, ParamValue>>,
+): Readonly<Record<string, ParamValue>> {
+  const brings = options[option]?.brings ?? {}
+  return { ...brings, ...fits?.(brings, params) }
 }
 
 /** The declared defaults. */

@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import type { ChoiceParam, ParamValue } from '../../lab/param.ts'
+import { broughtBy, type ChoiceParam, type ParamValue } from '../../lab/param.ts'
 import { ChoiceControl } from './ChoiceControl.tsx'
 
 type Values = Readonly<Record<string, ParamValue>>
@@ -28,7 +28,8 @@ const ownOf = ({ options }: ChoiceParam, values: Values): Values => {
  */
 export function BringingChoice({ name, param, values, first, onChange }: BringingChoiceProps) {
   const value = String(values[name] ?? param.default)
-  const { brings = {}, label = value } = param.options[value] ?? {}
+  const label = param.options[value]?.label ?? value
+  const brings = broughtBy(param, value, values)
   const comes = Object.keys(brings).length > 0
   const theirs = comes && holds(brings, values)
   // What the visitor had set before a library's defaults took its place.
@@ -36,7 +37,7 @@ export function BringingChoice({ name, param, values, first, onChange }: Bringin
   if (!theirs) kept.current = ownOf(param, values)
   const mine = kept.current ?? ownOf(param, first)
   const choose = (next: string): void => {
-    const coming = param.options[next]?.brings ?? {}
+    const coming = broughtBy(param, next, values)
     onChange({ [name]: next, ...(Object.keys(coming).length > 0 ? { ...mine, ...coming } : mine) })
   }
   return (

@@ -45,7 +45,7 @@ export const profiles = {
   kafka: { label: 'Kafka, acks=1', help: 'The leader confirms before any follower has the record.', brings: kafka },
   kafkaAll: {
     label: 'Kafka, acks=all',
-    help: 'With min.insync.replicas=3. Real Kafka waits for all replicas in sync, and elects only among them.',
+    help: 'With a majority as min.insync.replicas. Real Kafka waits for all replicas in sync, and elects only among them.',
     brings: { ...kafka, copiesNeeded: 3 },
   },
   none: {

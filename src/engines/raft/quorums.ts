@@ -1,3 +1,5 @@
+import { majority } from './node.ts'
+
 /** The size of a cluster and of its two quorums. */
 export interface Quorums {
   readonly nodes: number
@@ -18,6 +20,14 @@ export const isSafe = (quorums: Quorums): boolean => electionsOverlap(quorums) &
 /** Whether `size` running nodes can commit: they have the copies, and a leader or the votes to elect one. */
 export const canCommit = ({ copiesNeeded, votesNeeded }: Quorums, size: number, hasLeader: boolean): boolean =>
   size >= copiesNeeded && (hasLeader || size >= votesNeeded)
+
+/** The quorums that change when a cluster gets this many nodes: one that was a majority `before` stays one. */
+export const resized = (nodes: number, before: Partial<Record<keyof Quorums, unknown>>): Record<string, number> =>
+  Object.fromEntries(
+    (['votesNeeded', 'copiesNeeded'] as const)
+      .filter((name) => before[name] === majority(Number(before.nodes)))
+      .map((name) => [name, majority(nodes)]),
+  )
 
 /** The probability that at least `needed` of `nodes` run, if each does so independently with probability `up`. */
 export function availability(nodes: number, needed: number, up: number): number {

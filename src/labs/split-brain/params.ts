@@ -1,23 +1,15 @@
-import { majority } from '../../engines/raft/node.ts'
 import { profiles } from '../../engines/raft/profiles.ts'
+import { resized } from '../../engines/raft/quorums.ts'
 import { amount, choice, group, notAbove, share, time, toggle, when } from '../../lab/declare.ts'
 import { messageTravel } from '../../lab/groups.ts'
-import { defineParams, type NumberParam, type Values } from '../../lab/param.ts'
+import { defineParams, type Values } from '../../lab/param.ts'
 
 /** The largest cluster, and the most sides that a partition has. */
 export const MOST_NODES = 7
 export const SIDES = 3
 
-/** A quorum that was the majority of the old size becomes that of the new one. */
-const majorities: NonNullable<NumberParam['brings']> = (nodes, before) =>
-  Object.fromEntries(
-    ['votesNeeded', 'copiesNeeded']
-      .filter((name) => before[name] === majority(Number(before['nodes'])))
-      .map((name) => [name, majority(nodes)]),
-  )
-
 const rate = { min: 0, max: 200, scale: 'log' } as const
-const size = { min: 3, max: MOST_NODES, restarts: true, brings: majorities }
+const size = { min: 3, max: MOST_NODES, restarts: true, brings: resized }
 const quorum = { min: 1, max: MOST_NODES, within: notAbove('nodes') }
 const timeout = { min: 100, max: 60_000, step: 10 }
 const travel = messageTravel(20, 0)
@@ -33,8 +25,9 @@ export const params = defineParams({
     profile: {
       kind: 'choice',
       label: 'Start from',
-      help: 'Sets quorums, timeouts and reads like a known system with five nodes.',
+      help: 'Sets quorums, timeouts and reads like a known system.',
       options: profiles,
+      fits: (brings, { nodes }) => resized(Number(nodes), { ...brings, nodes: 5 }),
       default: 'etcd',
       as: 'menu',
     },

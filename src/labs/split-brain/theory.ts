@@ -1,15 +1,15 @@
-import { createNode, leads, majority, type RaftEffects, type RaftMessage } from '../../engines/raft/node.ts'
+import { majority } from '../../engines/raft/node.ts'
 import { availability } from '../../engines/raft/quorums.ts'
-import { dueAt, step, tick } from '../../engines/raft/raft.ts'
 import { defaults } from '../../lab/param.ts'
 import { law, type Theory } from '../../lab/theory.ts'
 import type { Random } from '../../sim/random.ts'
 import { Simulation } from '../../sim/simulation.ts'
 import type { Millis } from '../../units.ts'
+import { downtime } from '../../world/replicas/downtime.ts'
 import { book } from './book.ts'
 import { model } from './model.ts'
 import { type ClusterParams, params } from './params.ts'
-import { type ClusterEvent, configOf } from './world.ts'
+import type { ClusterEvent } from './world.ts'
 
 const idle = { ...defaults(params), writeRate: 0, readRate: 0 }
 
@@ -54,45 +54,20 @@ const takingOver = law<'timeout', 'nodes'>({
   ...afterPartition(book.parts.roles.wins),
 })
 
-/** The experiment of the paper, on the engine alone: four survivors whose timeouts begin together. At most 10 s. */
-function downtime(timeout: Millis, spread: Millis, random: Random): Millis {
-  const config = configOf({ ...idle, electionTimeout: timeout, preVote: false, checkQuorum: false })
-  const nodes = [0, 1, 2, 3].map((id) => ({ ...createNode(id, 5, 4), patience: timeout + spread * random.uniform() }))
-  const inFlight: { at: Millis; to: number; message: RaftMessage }[] = []
-  const ignore = () => undefined
-  let now = 0
-  const effects: RaftEffects = {
-    send(to, message) {
-      const at = now + (message.kind === 'ask' ? 2.5 : 12.5) * (0.5 + random.uniform())
-      if (to < nodes.length) inFlight.push({ at, to, message })
-    },
-    draw: () => (random.uniform() * spread) / timeout,
-    took: ignore,
-    committed: ignore,
-    overwritten: ignore,
-    restored: ignore,
-  }
-  while (now < 10_000 && !nodes.some(leads)) {
-    const [next] = inFlight.sort((a, b) => a.at - b.at)
-    now = Math.min(next?.at ?? Infinity, ...nodes.map((node) => dueAt(node, config)))
-    if (next?.at === now) step(nodes[next.to]!, inFlight.shift()!.message, now, config, effects)
-    else for (const node of nodes) tick(node, now, config, effects)
-  }
-  return now - (random.uniform() * timeout) / 2
-}
-
 const elections = law({
   key: 'raft-elections',
   title: 'Why timeouts are random',
   law: 'without split votes the median is about 0.75 T + 0.16 × spread + 15 ms; what lies above is their cost',
   source: 'Ongaro and Ousterhout 2014, Figure 16',
-  pitfall: 'A vote request takes 2.5 ms of the round trip of 15 ms. That share was fitted to the published 287 ms.',
+  pitfall:
+    'A vote request takes 2.5 ms of the round trip of 15 ms. That share was fitted to the published 287 ms. ' +
+    'All logs are equal here. In the paper two survivors could not win.',
   x: { name: 'spread', label: 'Spread of the timeouts, ms', min: 2, max: 150, log: true },
   y: { label: 'Median time without a leader, ms' },
   curves: [{ timeout: 150 }],
   expected: ({ spread, timeout }) => 0.75 * timeout + 0.16 * spread + 15,
   once: ({ spread, timeout }, random) =>
-    Array.from({ length: 201 }, () => downtime(timeout, spread, random)).sort((a, b) => a - b)[100]!,
+    Array.from({ length: 201 }, () => downtime(timeout, spread, 15, random)).sort((a, b) => a - b)[100]!,
   replications: 5,
   rows: [
     { at: { timeout: 150, spread: 5 }, printed: 287, relative: 0.2 },
@@ -100,22 +75,24 @@ const elections = law({
   ],
 })
 
-const shortTimeouts = law<'timeout', 'nodes'>({
+const shortTimeouts = law<'timeout', 'trip'>({
   key: 'short-timeouts',
   title: 'How short timeouts can be',
-  law: 'with timeouts from T to 2T and no split votes the mean is about 0.95 T + 15 ms',
+  law: 'with timeouts from T to 2T and no split votes the mean is about 0.95 T + one round trip',
   source: 'Ongaro and Ousterhout 2014, Figure 16, lower graph',
   pitfall:
-    'At 12–24 ms the model gives about 44 ms, a quarter more than published. Its delays were fitted to the upper graph.',
+    'At 12–24 ms candidates often time out before their votes are back, so the round trip counts several times. ' +
+    'The paper says “roughly 15 ms”. With 15 the model gives 44 ms; the published 35 ms need 13, which is a fit.',
   x: { name: 'timeout', label: 'Election timeout T, ms', min: 12, max: 150, log: true },
   y: { label: 'Mean time without a leader, ms' },
-  curves: [{ nodes: 5 }],
-  expected: ({ timeout }) => 0.95 * timeout + 15,
-  once: ({ timeout }, random) => downtime(timeout, timeout, random),
+  curves: [{ trip: 15 }, { trip: 13 }],
+  expected: ({ timeout, trip }) => 0.95 * timeout + trip,
+  once: ({ timeout, trip }, random) => downtime(timeout, timeout, trip, random),
   replications: 1000,
   rows: [
-    { at: { timeout: 12, nodes: 5 }, printed: 35, relative: 0.35 },
-    { at: { timeout: 150, nodes: 5 }, relative: 0.1 },
+    { at: { timeout: 12, trip: 15 }, printed: 35, relative: 0.35 },
+    { at: { timeout: 12, trip: 13 }, printed: 35, relative: 0.08 },
+    { at: { timeout: 150, trip: 15 }, relative: 0.1 },
   ],
 })
 
