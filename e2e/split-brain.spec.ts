@@ -39,3 +39,26 @@ test('the fault button heals a partition that is in force', async ({ page }) => 
   await expect(page.getByText('5 of 5: may decide')).toBeVisible()
   await expect(page.locator('.fault-button')).toHaveText('Part the network')
 })
+
+test('the strip over the charts follows the node that is chosen', async ({ page }) => {
+  await openAt(page, '/split-brain', 8000)
+  const cursor = page.getByRole('slider', { name: 'Cursor of the charts' })
+  await node(page, 'A').click()
+  await page.getByLabel('Follow in the charts').check()
+  await expect(page.locator('.chart-strip-title')).toHaveText('Node A')
+  await expect(cursor).toHaveAttribute('aria-valuetext', /Asking/)
+  await page.getByLabel('Follow in the charts').uncheck()
+  await expect(cursor).toHaveAttribute('aria-valuetext', /One leader/)
+})
+
+test('on a phone the sides are one above the other', async ({ page }) => {
+  await openAt(page, '/split-brain', 8000)
+  await page.setViewportSize({ width: 390, height: 844 })
+  await expect(page.locator('.partition')).toHaveAttribute('data-stacked', 'true')
+  await node(page, 'B').click()
+  await page.getByRole('button', { name: 'Move down' }).click()
+  const small = await page.getByText('1 of 5: may not decide').boundingBox()
+  const large = await page.getByText('4 of 5: may decide').boundingBox()
+  expect(large!.x).toBe(small!.x)
+  expect(large!.y).toBeGreaterThan(small!.y)
+})

@@ -130,6 +130,11 @@ export interface Lab<
   readonly views?: readonly View<P, World>[]
   /** The diagram key of the machine whose outer state colours strip and scrubber, if one is the main one. */
   readonly main?: keyof D & string
+  /**
+   * A machine that each node runs, so that the strip can follow one node. Its transitions give the node as their first
+   * number. `states` are those of all nodes in a world.
+   */
+  readonly perNode?: { readonly machine: keyof D & string; readonly states: (world: World) => readonly string[] }
   readonly probes: Readonly<Record<string, Probe<P, World>>>
   readonly charts: readonly Chart<P>[]
   /**

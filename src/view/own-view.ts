@@ -14,6 +14,9 @@ export interface OwnViewProps {
   readonly speed: number
   /** Whether time is running. */
   readonly playing?: boolean
+  /** The node whose states the strip over the charts shows, in a lab that has a machine per node. */
+  readonly followed?: number | undefined
+  readonly onFollow?: (node: number | undefined) => void
   readonly onSet: (name: string, value: Setting) => void
   /** Does an act of the lab now, with its default numbers or those given. */
   readonly onAct: (name: string, numbers?: Readonly<Record<string, number>>) => void

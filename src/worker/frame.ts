@@ -95,7 +95,7 @@ function detailOf({ recorder, run }: Running, acts: readonly PlannedAct[], windo
     lamps: recorder.lamps(position, params),
     log: recorder.log(position, LOG_LINES),
     flags: recorder.flags(acts),
-    spans: recorder.spans(run.end.time, window.from, window.to),
+    ...recorder.spans(run.end.time, window.from, window.to),
     samples: recorder.history.samples(window, now, world, params),
     paths: recorder.paths(position),
     window,

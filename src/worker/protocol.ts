@@ -172,6 +172,8 @@ export interface Detail {
   readonly flags: readonly Flag[]
   /** States of the main machine over the whole branch, the future included. */
   readonly spans: readonly Span[]
+  /** The same for each node, in a lab that has a machine per node. */
+  readonly nodeSpans?: readonly (readonly Span[])[]
   readonly samples: Samples
   readonly paths: readonly Path[]
   /** The window that the samples answer. */

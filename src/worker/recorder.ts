@@ -8,7 +8,7 @@ import type { Simulation } from '../sim/simulation.ts'
 import type { Millis } from '../units.ts'
 import { Breakpoints, type Hit } from './breakpoints.ts'
 import { History } from './history.ts'
-import type { Lamp, LogEntry, Path, Span } from './protocol.ts'
+import type { Detail, Lamp, LogEntry, Path, Span } from './protocol.ts'
 
 /** Log lines kept; the oldest quarter goes when there are more. */
 const MOST_LINES = 20_000
@@ -35,12 +35,12 @@ interface Way {
   readonly steps: { readonly part: string; readonly event: number }[]
 }
 
-/** The outer state that a part of the main machine leads to, when it leaves another outer state; by part number. */
-function outerTargets(lab: AnyLab): readonly (string | undefined)[] {
-  const machine = lab.main === undefined ? undefined : (lab.book.diagrams[lab.main] as Machine)
+/** The outer state that a part of a machine leads to, when it leaves another outer state; by part number. */
+function outerTargets(lab: AnyLab, wanted: string | undefined): readonly (string | undefined)[] {
+  const machine = wanted === undefined ? undefined : (lab.book.diagrams[wanted] as Machine)
   return lab.book.names.map((name: string) => {
     const [diagram, key = ''] = name.split('.')
-    if (!machine || diagram !== lab.main) return undefined
+    if (!machine || diagram !== wanted) return undefined
     const edge = machine.edges[key]
     if (!edge) return undefined
     const sources = typeof edge.from === 'string' ? [edge.from] : edge.from
@@ -55,12 +55,15 @@ export class Recorder implements Observer<unknown> {
   readonly #texts: readonly PartText[]
   /** The outer state that each part leads to, if it is a transition of the main machine. */
   readonly outer: readonly (string | undefined)[]
+  /** The same for the machine that each node runs. */
+  readonly #nodeTargets: readonly (string | undefined)[]
   readonly #flows: readonly (string | undefined)[]
   readonly history: History
   #lines: Line[] = []
   /** The texts of settings that were in force. */
   readonly #words = new WeakMap<object, Readonly<Record<string, string>>>()
   #spans: Span[] = []
+  #nodeSpans: Span[][]
   #ways = new Map<string, Way>()
   #broken = new Map<string, Position>()
   #known = 0
@@ -81,7 +84,11 @@ export class Recorder implements Observer<unknown> {
     this.#lab = lab
     this.#simulation = simulation
     this.#texts = lab.book.texts
-    this.outer = outerTargets(lab)
+    this.outer = outerTargets(lab, lab.main)
+    this.#nodeTargets = outerTargets(lab, lab.perNode?.machine)
+    this.#nodeSpans = (lab.perNode?.states(simulation.world) ?? []).map((state) => [
+      { from: 0, event: 0, state: outer(state) },
+    ])
     this.#flows = lab.book.names.map((name: string) => {
       const diagram = name.split('.')[0] ?? ''
       return lab.book.diagrams[diagram]?.kind === 'flow' ? diagram : undefined
@@ -96,6 +103,8 @@ export class Recorder implements Observer<unknown> {
     const event = this.#simulation.number
     if (this.armed && event !== this.passing) this.#pause(this.breakpoints.visited(part))
     if (this.#flows[part] !== undefined) this.#follow(part, a)
+    const role = this.#nodeTargets[part]
+    if (role !== undefined && event > this.#known) this.#enter(this.#nodeSpans[a]!, role)
     if (this.#texts[part]?.quiet) return
     if (this.stopAtNews) this.#simulation.stop()
     if (event <= this.#known) return
@@ -103,9 +112,12 @@ export class Recorder implements Observer<unknown> {
     this.#lines.push({ time, event, part, numbers: [a, b, c, d], params: params as object })
     if (this.#lines.length > MOST_LINES) this.#lines = this.#lines.slice(MOST_LINES / 4)
     const state = this.outer[part]
-    if (state === undefined) return
-    this.#spans.push({ from: time, event, state })
-    if (this.#spans.length > MOST_SPANS) this.#spans = this.#spans.slice(MOST_SPANS / 4)
+    if (state !== undefined) this.#enter(this.#spans, state)
+  }
+
+  #enter(spans: Span[], state: string): void {
+    spans.push({ from: this.#simulation.now, event: this.#simulation.number, state })
+    if (spans.length > MOST_SPANS) spans.splice(0, MOST_SPANS / 4)
   }
 
   #follow(part: number, subject: number): void {
@@ -164,7 +176,9 @@ export class Recorder implements Observer<unknown> {
   truncate(position: Position): void {
     this.#known = Math.min(this.#known, position.event)
     this.#lines = this.#lines.filter((line) => line.event <= position.event)
-    this.#spans = this.#spans.filter((span) => span.event <= position.event)
+    const stays = (span: Span): boolean => span.event <= position.event
+    this.#spans = this.#spans.filter(stays)
+    this.#nodeSpans = this.#nodeSpans.map((spans) => spans.filter(stays))
     for (const [key, at] of this.#broken) if (at.event > position.event) this.#broken.delete(key)
     for (const [key, way] of this.#ways) if (way.steps.some((s) => s.event > position.event)) this.#ways.delete(key)
     while ((this.actEvents.at(-1) ?? 0) > position.event) this.actEvents.pop()
@@ -202,13 +216,15 @@ export class Recorder implements Observer<unknown> {
     return { time, event, part: this.#lab.book.names[part] as string, tone: text.tone ?? 'plain', text: says }
   }
 
-  /** Spans of the main machine; between `window` all of them, elsewhere those long enough to be seen. */
-  spans(end: Millis, from: Millis, to: Millis): Span[] {
+  /** Spans of the main machine and of the nodes; between `window` all of them, elsewhere those long enough to be seen. */
+  spans(end: Millis, from: Millis, to: Millis): Pick<Detail, 'spans' | 'nodeSpans'> {
     const least = end / 1500
-    return this.#spans.filter((span, i) => {
-      const until = this.#spans[i + 1]?.from ?? Infinity
-      return until - span.from >= least || (until >= from && span.from <= to)
-    })
+    const visible = (spans: readonly Span[]): Span[] =>
+      spans.filter((span, i) => {
+        const until = spans[i + 1]?.from ?? Infinity
+        return until - span.from >= least || (until >= from && span.from <= to)
+      })
+    return { spans: visible(this.#spans), nodeSpans: this.#nodeSpans.map(visible) }
   }
 
   /** The ways of the latest subjects as far as they had come by `position`, latest last. */

@@ -2,7 +2,8 @@ import { goalsOf } from '../../scenario/trial.ts'
 import './charts.css'
 import { type RefObject, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import type { Chart } from '../../lab/chart.ts'
-import { clock, type Millis } from '../../units.ts'
+import type { Machine } from '../../machine/machine.ts'
+import { clock, letter, type Millis } from '../../units.ts'
 import { ChartRow, type Newest } from './ChartRow.tsx'
 import { ChartsBelow } from './ChartsBelow.tsx'
 import { ChartTools } from './ChartTools.tsx'
@@ -114,24 +115,26 @@ interface Placed extends ChartsProps {
   readonly plot: number
 }
 
-/** The strip of the main machine: drawn anew with new details, moved along with the view in between. */
-function States({ lab, detail, end, view, places, strip, plot }: Placed & { readonly strip: RowPlace }) {
+/** What the strip shows: the node that is followed, or else the main machine. */
+function stripOf({ lab, detail, followed = -1 }: ChartsProps) {
+  const spans = detail?.nodeSpans?.[followed]
+  if (!spans || !lab.perNode) return { title: 'State', machine: mainMachine(lab), spans: detail?.spans ?? [] }
+  return { title: `Node ${letter(followed)}`, machine: lab.book.diagrams[lab.perNode.machine] as Machine, spans }
+}
+
+/** The strip of states: drawn anew with new details, moved along with the view in between. */
+function States(props: Placed & { readonly strip: RowPlace }) {
+  const { detail, end, view, places, strip, plot } = props
+  const { title, machine, spans } = stripOf(props)
   const latest = { end, view }
   // biome-ignore lint/correctness/useExhaustiveDependencies: end and view are those at the arrival of the details
   const drawn = useMemo(() => latest, [detail, plot])
   return (
     <div className="chart-row" style={{ top: strip.top, height: strip.height }}>
-      <p className="chart-title chart-strip-title">State</p>
+      <p className="chart-title chart-strip-title">{title}</p>
       <div className="chart-plot chart-clip" style={{ left: places.label, width: plot, height: strip.height }}>
         <Shifted drawn={drawn.view} width={plot}>
-          <StateRow
-            machine={mainMachine(lab)}
-            spans={detail?.spans ?? []}
-            end={drawn.end}
-            view={drawn.view}
-            width={plot}
-            place={strip}
-          />
+          <StateRow machine={machine} spans={spans} end={drawn.end} view={drawn.view} width={plot} place={strip} />
         </Shifted>
       </div>
     </div>
@@ -170,9 +173,9 @@ function Pointer(props: Placed) {
   )
 }
 
-/** The cursor in words: its moment, and the state of the main machine then. */
-function spoken({ lab, detail }: ChartsProps, at: Millis): string {
-  const machine = mainMachine(lab)
-  const state = machine && stateAt(detail?.spans ?? [], at)
+/** The cursor in words: its moment, and the state in the strip then. */
+function spoken(props: ChartsProps, at: Millis): string {
+  const { machine, spans } = stripOf(props)
+  const state = machine && stateAt(spans, at)
   return state === undefined ? clock(at) : `${clock(at)}, ${labelOf(machine, state)}`
 }

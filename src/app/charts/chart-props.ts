@@ -13,6 +13,8 @@ export interface Beside {
 /** What the charts need of a run, and what they tell of the user. All times are virtual. */
 export interface ChartsProps {
   readonly lab: AnyLab
+  /** The node whose states the strip shows, in place of those of the main machine. */
+  readonly followed?: number | undefined
   readonly params: Readonly<Record<string, ParamValue>>
   /** The newest details; without them the rows stand empty with their axes. */
   readonly detail: Detail | undefined

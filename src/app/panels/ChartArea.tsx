@@ -66,6 +66,7 @@ function LiveCharts({ lab, phone = false, only, folded, onUnfold, width }: LiveC
   const flags = useFlags()
   const view = useShown((state) => state.view)
   const zoomed = useShown((state) => state.zoomed)
+  const followed = useShown((state) => state.followed)
   const cursor = useShown((state) => state.cursor)
   const playing = useShown((state) => state.playing)
   // Traffic first: the charts are the heaviest part of the page.
@@ -83,6 +84,7 @@ function LiveCharts({ lab, phone = false, only, folded, onUnfold, width }: LiveC
       view={view}
       zoomed={zoomed}
       cursor={cursor}
+      followed={followed}
       playing={playing}
       width={width}
       phone={phone}

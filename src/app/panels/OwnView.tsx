@@ -3,6 +3,7 @@ import type { Plane } from '../../lab/chart.ts'
 import type { AnyLab } from '../../lab/lab.ts'
 import type { OwnViewProps } from '../../view/own-view.ts'
 import { setOther } from '../state/compare.ts'
+import { followNode } from '../state/inspection.ts'
 import { act, set } from '../state/run.ts'
 import { useSession } from '../state/session.ts'
 import { ShownRun, useShown } from '../state/shown-run.ts'
@@ -34,6 +35,7 @@ export function OwnView({ lab, view, maps }: Props) {
   const frame = useShown((state) => state.frame)
   const speed = useShown((state) => state.speed)
   const playing = useShown((state) => state.playing)
+  const followed = useSession((state) => state.followed)
   const first = useContext(ShownRun) === useSession
   const Component = components[lab.id]
   if (frame?.view?.key !== view) return waiting
@@ -46,6 +48,8 @@ export function OwnView({ lab, view, maps }: Props) {
       params={frame.params}
       speed={speed}
       playing={playing}
+      followed={followed}
+      onFollow={followNode}
       onSet={first ? set : setOther}
       onAct={(name, numbers) => void act(name, numbers)}
       diagram={(name, direction) => <LiveDiagram lab={lab} name={name} compact direction={direction} idle={!first} />}

@@ -32,3 +32,6 @@ export function toggleBreakpoint(breakpoint: string): void {
 export function point(cursor: Millis | undefined): void {
   if (useSession.getState().cursor !== cursor) useSession.setState({ cursor })
 }
+
+/** Lets the strip over the charts show the states of a node, or of the main machine again. */
+export const followNode = (followed: number | undefined): void => useSession.setState({ followed })

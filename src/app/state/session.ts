@@ -58,6 +58,8 @@ export interface Session {
   readonly whole: boolean
   /** The visitor chose the span by zooming; else it follows the clock. */
   readonly zoomed: boolean
+  /** The node whose states the strip over the charts shows, in place of the main machine's. */
+  readonly followed: number | undefined
   /** The lab's own view that is shown, if one is. */
   readonly ownView: string | undefined
   /** The moment under the pointer in charts and scrubber. */
@@ -91,6 +93,7 @@ export const untouched = {
   zoomed: false,
   cursor: undefined,
   pinned: undefined,
+  followed: undefined,
   why: undefined,
   breakpoints: [],
   stop: undefined,

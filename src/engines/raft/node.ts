@@ -129,6 +129,9 @@ export const createNode = (id: number, nodes: number, kept = 2048): RaftNode => 
 /** Whether the node takes itself for the leader. */
 export const leads = ({ role }: RaftNode): boolean => role === 'leader.confirmed' || role === 'leader.unheard'
 
+/** How many copies a leader knows of its oldest entry that is not committed. No later entry has more. */
+export const copiesOf = ({ commit, match }: RaftNode): number => match.filter((index) => index > commit).length
+
 /** More than half of so many nodes. */
 export const majority = (nodes: number): number => Math.floor(nodes / 2) + 1
 

@@ -17,9 +17,9 @@ export const copiesOverlap = ({ copiesNeeded, nodes, votesNeeded }: Quorums): bo
 /** Whether no committed entry can be lost or contradicted. */
 export const isSafe = (quorums: Quorums): boolean => electionsOverlap(quorums) && copiesOverlap(quorums)
 
-/** Whether `size` running nodes can commit: they have the copies, and a leader or the votes to elect one. */
-export const canCommit = ({ copiesNeeded, votesNeeded }: Quorums, size: number, hasLeader: boolean): boolean =>
-  size >= copiesNeeded && (hasLeader || size >= votesNeeded)
+/** How many running nodes it takes to commit: the copies, and without a leader also the votes to elect one. */
+export const nodesNeeded = ({ copiesNeeded, votesNeeded }: Quorums, hasLeader: boolean): number =>
+  hasLeader ? copiesNeeded : Math.max(copiesNeeded, votesNeeded)
 
 /** The quorums that change when a cluster gets this many nodes: one that was a majority `before` stays one. */
 export const resized = (nodes: number, before: Partial<Record<keyof Quorums, unknown>>): Record<string, number> =>

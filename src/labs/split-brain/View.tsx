@@ -1,10 +1,11 @@
+import { Crown } from 'lucide-react'
 import type { Tone } from '../../machine/part.ts'
 import { letter, number } from '../../units.ts'
 import { Legend } from '../../view/Legend.tsx'
 import type { OwnViewProps } from '../../view/own-view.ts'
 import { Lane } from '../../view/system/Lane.tsx'
 import { PartitionMap } from '../../view/system/PartitionMap.tsx'
-import { between, FASTEST, type Travel, travelAt } from '../../view/system/travel.ts'
+import { between, FASTEST, travelAt } from '../../view/system/travel.ts'
 import { useStill } from '../../view/system/use-still.ts'
 import { WithMachine } from '../../view/WithMachine.tsx'
 import type { NodePicture, Picture, SidePicture } from './picture.ts'
@@ -24,22 +25,30 @@ const roles: Readonly<Record<NodePicture['role'], readonly [words: string, tone:
 const roleOf = ({ leader, role }: NodePicture) =>
   role === 'follower.following' ? `follows ${letter(leader)}` : roles[role][0]
 
-/** How long a log is. A leader that no majority answers also says how much of it waits for copies. */
-const lengthOf = ({ commit, last, role }: NodePicture): string =>
-  `log ${number(last)}${role === 'leader.unheard' && last > commit ? `, ${number(last - commit)} unconfirmed` : ''}`
+/** How long a log is. A leader that no majority answers says how much of it waits for copies. */
+const lengthOf = ({ commit, copies, last, role }: NodePicture, needed: number): string =>
+  role === 'leader.unheard' && last > commit
+    ? `${number(last - commit)} with ${copies} of ${needed} copies`
+    : `log ${number(last)}`
+
+/** The entries that fit into the widest node of the map. */
+const IN_NODE = 16
 
 /** The partition map, the logs, or what resolvers would do. */
-export default function View({ data, diagram, onAct, params, speed, view }: OwnViewProps) {
+export default function View({ data, diagram, params, speed, view, ...page }: OwnViewProps) {
   const picture = data as Picture
   const still = useStill() || speed > FASTEST
   if (view === 'logs') return <Logs {...picture} />
   if (view === 'resolvers') return <Resolvers {...picture} />
   const travel = travelAt(speed, Number(params['writeRate']))
+  const copies = Number(params['copiesNeeded'])
   const deciding: Tone = picture.sides.filter(({ decides }) => decides).length > 1 ? 'caution' : 'fine'
   const grounds = picture.sides.map((side) => ({
     ...side,
     tone: side.decides ? deciding : ('failed' as const),
-    content: <Side {...picture} {...side} passages={still ? [] : side.passages} travel={travel} />,
+    title: `${side.running.length} of ${picture.nodes.length}: may ${side.decides ? '' : 'not '}decide`,
+    note: outcomesOf(side),
+    lanes: <Users {...between(still ? [] : side.passages, picture.now, travel)} decides={side.decides} />,
   }))
   const nodes = picture.nodes.map((node) => ({
     ...node,
@@ -47,9 +56,10 @@ export default function View({ data, diagram, onAct, params, speed, view }: OwnV
     down: node.role === 'down',
     content: (
       <>
-        {roleOf(node)} <span className="brain-term">term {node.term}</span>
-        <Log {...node} />
-        <span className="brain-length">{lengthOf(node)}</span>
+        {roleOf(node)} {node.role.startsWith('leader') && <Crown size={14} aria-hidden />}
+        <span className="brain-term">term {node.term}</span>
+        <Log {...node} entries={node.entries.slice(-IN_NODE)} />
+        <span className="brain-length">{lengthOf(node, copies)}</span>
       </>
     ),
   }))
@@ -60,25 +70,22 @@ export default function View({ data, diagram, onAct, params, speed, view }: OwnV
   })
   return (
     <WithMachine className="brain-view" machine={diagram('roles', 'LR')}>
-      <PartitionMap grounds={grounds} nodes={nodes} messages={messages} onAct={onAct} />
+      <PartitionMap {...page} grounds={grounds} nodes={nodes} messages={messages} />
     </WithMachine>
   )
 }
 
-/** What a side may do, and what its users got lately. */
-function Side({ decides, nodes, now, passages, recent, running, travel }: Picture & SidePicture & { travel: Travel }) {
-  const { back, there } = between(passages, now, travel)
+/** What the users of a side got lately. */
+function outcomesOf({ recent }: SidePicture): string {
   const counts = Object.entries(recent).flatMap(([outcome, count]) => (count > 0 ? [`${count} ${outcome}`] : []))
+  return counts.length > 0 ? `last 5 s: ${counts.join(' · ')}` : ''
+}
+
+function Users({ back, decides, there }: ReturnType<typeof between> & { readonly decides: boolean }) {
   return (
     <>
-      <div className="brain-side">
-        <b>{`${running.length} of ${nodes.length}: may ${decides ? '' : 'not '}decide`}</b>
-        {counts.length > 0 && <span>last 5 s: {counts.join(' · ')}</span>}
-      </div>
-      <div className="brain-users">
-        <Lane signs={there}>users</Lane>
-        <Lane signs={back} way="back" idle={!decides} />
-      </div>
+      <Lane signs={there}>users</Lane>
+      <Lane signs={back} way="back" idle={!decides} />
     </>
   )
 }

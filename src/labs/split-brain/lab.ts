@@ -117,6 +117,7 @@ export const splitBrain = defineLab({
     { key: 'resolvers', tab: 'Resolvers', read: pictureOf },
   ],
   main: 'leaders',
+  perNode: { machine: 'roles', states: ({ nodes }) => nodes.map(({ role }) => role) },
   probes,
   charts,
   scores,

@@ -1,6 +1,6 @@
 import { decisionAt, termAt } from '../../engines/raft/log.ts'
-import { leads, type RaftNode } from '../../engines/raft/node.ts'
-import { canCommit } from '../../engines/raft/quorums.ts'
+import { copiesOf, leads, type RaftNode } from '../../engines/raft/node.ts'
+import { nodesNeeded } from '../../engines/raft/quorums.ts'
 import { resolvers } from '../../engines/resolvers.ts'
 import type { Millis } from '../../units.ts'
 import { connects } from '../../world/network.ts'
@@ -33,13 +33,15 @@ function sideOf(world: ClusterWorld, params: ClusterParams, now: Millis, side: n
   const running = members.filter(({ role }) => role !== 'down').map(({ id }) => id)
   const recent = world.recent.filter(({ second }) => second > now / 1000 - RECENT)
   const sum = (outcome: keyof Outcomes) => recent.reduce((total, { sides }) => total + sides[side]![outcome], 0)
+  const quorum = nodesNeeded(params, members.some(leads))
   const moves = lately(world.passing, now).filter(([what]) => what % SIDES === side)
   return {
     side,
     /** A leader first. */
     members: members.toSorted((a, b) => Number(leads(b)) - Number(leads(a))).map(({ id }) => id),
     running,
-    decides: canCommit(params, running.length, members.some(leads)),
+    quorum,
+    decides: running.length >= quorum,
     recent: {
       decided: sum('decided'),
       read: sum('fresh'),
@@ -72,6 +74,7 @@ export function pictureOf(world: ClusterWorld, params: ClusterParams, now: Milli
       cutTo,
       entries,
       commit,
+      copies: copiesOf(node),
       last: log.last,
       side: network.side[id]!,
       clock: clocks.rate[id]!,

@@ -1,3 +1,4 @@
+import { copiesOf } from '../../engines/raft/node.ts'
 import { electionsOverlap, isSafe } from '../../engines/raft/quorums.ts'
 import type { Chart, Probe, Score } from '../../lab/chart.ts'
 import { bars, count, level, lines, mark, score, series, when } from '../../lab/declare.ts'
@@ -121,10 +122,9 @@ export function caption({ params: values, world }: Look<P, ClusterWorld>): Capti
     const believes = `${letter(old.id)} still believes that it leads term ${number(old.term)}`
     const both = `**${third ? 'Several' : 'Two'} leaders**: ${leading}. ${believes}`
     if (!isSafe(values)) return { tone: 'failed', text: `${both}. What it confirms now can be lost.` }
-    return {
-      tone: 'caution',
-      text: `${both}, but lacks the copies for ${counted(old.log.last - old.commit, 'decisions')}.`,
-    }
+    const waiting = old.log.last - old.commit
+    const lacking = `has only ${copiesOf(old)} of ${values.copiesNeeded} copies for ${counted(waiting, 'decisions')}`
+    return { tone: 'caution', text: `${both}, but ${waiting > 0 ? lacking : 'cannot decide'}.` }
   }
   if (leader.role === 'leader.unheard') return { tone: 'caution', text: `${leading}, but **no majority answers** it.` }
   const reached = world.nodes.filter(

@@ -2,14 +2,20 @@ import { type CSSProperties, type KeyboardEvent, type PointerEvent, type ReactNo
 import type { Tone } from '../../machine/part.ts'
 import { letter } from '../../units.ts'
 import type { OwnViewProps } from '../own-view.ts'
+import { useWidth } from '../use-width.ts'
 import './partition.css'
 
-/** One side of a partition. Its first member stands above the others. */
+/** One side of a partition. Its first member stands apart from the others. */
 interface Ground {
   readonly side: number
   readonly members: readonly number[]
   readonly tone: Tone
-  readonly content: ReactNode
+  readonly title: string
+  /** How many running nodes it needs. */
+  readonly quorum: number
+  /** Shown where there is room: a line beside the title, and lanes that lead to the first member. */
+  readonly note: string
+  readonly lanes: ReactNode
 }
 
 /** A node; its place in the list is its number. */
@@ -33,8 +39,8 @@ interface Travelling {
   readonly tone: Tone
 }
 
-interface PartitionMapProps {
-  /** From left to right, empty ones too. */
+interface PartitionMapProps extends Pick<OwnViewProps, 'followed' | 'onFollow'> {
+  /** From left to right, or top to bottom in a narrow place; empty ones too. */
   readonly grounds: readonly Ground[]
   readonly nodes: readonly MapNode[]
   readonly messages: readonly Travelling[]
@@ -47,6 +53,8 @@ interface Place {
   readonly x: number
   readonly y: number
   readonly room: number
+  /** Where its links end, from the left. */
+  readonly port: number
   readonly ground: number
 }
 
@@ -54,7 +62,33 @@ interface Place {
 const EMPTY = 4
 const DRAG = 6
 
-/** Grounds are as wide as their members need. */
+/** Up to this width in pixels the grounds are stacked; `partition.css` has the same number. */
+const NARROW = 520
+/** Pixels that a row of nodes and an empty ground need when they are stacked. */
+const ROW = 38
+const EMPTY_ROW = 16
+
+/** Grounds one above the other: the first member on the left, under the title, and a row for each other one. */
+function stack(grounds: readonly Ground[]) {
+  const heights = grounds.map(({ members }) =>
+    members.length > 0 ? ROW * Math.max(1.5, members.length - 1) + 8 : EMPTY_ROW,
+  )
+  const minHeight = heights.reduce((sum, one) => sum + one)
+  const places: Place[] = []
+  let top = 0
+  for (const [ground, { members }] of grounds.entries()) {
+    const height = heights[ground]!
+    for (const [rank, id] of members.entries()) {
+      const below = rank === 0 ? ROW / 4 : ROW * (rank - members.length / 2)
+      const [x, port] = rank === 0 ? [23, 43] : [77, 57]
+      places[id] = { x, port, y: (100 * (top + height / 2 + below)) / minHeight, room: 46, ground }
+    }
+    top += height
+  }
+  return { places, sizes: heights.map((height) => (100 * height) / minHeight), minHeight }
+}
+
+/** Grounds side by side, as wide as their members need. */
 function layOut(grounds: readonly Ground[]) {
   const weights = grounds.map(({ members }) => (members.length > 0 ? members.length + 1.5 : 0))
   const free = 100 - EMPTY * weights.filter((weight) => weight === 0).length
@@ -65,11 +99,12 @@ function layOut(grounds: readonly Ground[]) {
     const width = widths[ground]!
     for (const [rank, id] of members.entries()) {
       const room = rank === 0 ? width : width / (members.length - 1)
-      places[id] = { x: left + room * (Math.max(rank, 1) - 0.5), y: rank === 0 ? 34 : 80, room, ground }
+      const x = left + room * (Math.max(rank, 1) - 0.5)
+      places[id] = { x, port: x, y: rank === 0 ? 34 : 80, room, ground }
     }
     left += width
   }
-  return { places, widths }
+  return { places, sizes: widths, minHeight: 156 }
 }
 
 /** Nodes on the sides of a partition. Drag one or press the arrow keys to move it; click a link to cut it. */
@@ -77,39 +112,65 @@ export function PartitionMap(props: PartitionMapProps) {
   const { grounds, nodes } = props
   const [focused, setFocused] = useState(0)
   const [selected, select] = useState<number>()
-  const { places, widths } = layOut(grounds)
+  const area = useRef<HTMLDivElement>(null)
+  const width = useWidth(area)
+  const stacked = width > 0 && width <= NARROW
+  const { minHeight, places, sizes } = stacked ? stack(grounds) : layOut(grounds)
   return (
-    <div
-      className="partition"
-      role="toolbar"
-      aria-orientation="vertical"
-      aria-label="Nodes. Up and down choose one, left and right move it."
-    >
-      {grounds.map(({ content, members, side, tone }, index) => (
-        <div
-          key={side}
-          className="partition-ground"
-          data-side={side}
-          data-state={members.length > 0 ? tone : 'empty'}
-          style={{ width: `${widths[index]}%` }}
-        >
-          {members.length > 0 ? content : index === 0 && <span>Drag here</span>}
-        </div>
-      ))}
-      <Links {...props} places={places} />
-      {nodes.map((node) => (
-        <Member
-          key={node.id}
-          {...props}
-          node={node}
-          place={places[node.id]!}
-          open={selected === node.id}
-          select={select}
-          tabStop={node.id === focused % nodes.length}
-          onFocus={() => setFocused(node.id)}
-        />
-      ))}
+    <div ref={area} className="partition-place" style={{ minHeight }}>
+      <div
+        className="partition"
+        data-stacked={stacked}
+        role="toolbar"
+        aria-orientation="vertical"
+        aria-label="Nodes. Up and down choose one, left and right move it."
+      >
+        {grounds.map((ground, index) => (
+          <div
+            key={ground.side}
+            className="partition-ground"
+            data-side={ground.side}
+            data-state={ground.members.length > 0 ? ground.tone : 'empty'}
+            style={{ '--size': `${sizes[index]}%` } as CSSProperties}
+          >
+            {ground.members.length > 0 ? <Side {...props} {...ground} /> : index === 0 && <span>Drag here</span>}
+          </div>
+        ))}
+        <Links {...props} places={places} />
+        {nodes.map((node) => (
+          <Member
+            key={node.id}
+            {...props}
+            node={node}
+            place={places[node.id]!}
+            open={selected === node.id}
+            select={select}
+            tabStop={node.id === focused % nodes.length}
+            onFocus={() => setFocused(node.id)}
+            stacked={stacked}
+          />
+        ))}
+      </div>
     </div>
+  )
+}
+
+/** What a side may do. It has a dot for each node, filled for those that run here, and a bar after the quorum. */
+function Side({ lanes, members, nodes, note, quorum, title }: PartitionMapProps & Ground) {
+  const running = members.filter((id) => !nodes[id]!.down).length
+  return (
+    <>
+      <div className="partition-title">
+        <b>{title}</b>
+        <span className="partition-quorum" role="img" aria-label={`${quorum} needed`} data-hint={`${quorum} needed`}>
+          {nodes.map(({ id }) => (
+            <i key={id} data-filled={id < running} data-last={id + 1 === quorum} />
+          ))}
+        </span>
+        <span className="partition-note">{note}</span>
+      </div>
+      <div className="partition-lanes">{lanes}</div>
+    </>
   )
 }
 
@@ -120,7 +181,7 @@ function Links({ grounds, messages, nodes, onAct, places }: PartitionMapProps & 
     <svg aria-hidden>
       {links.map(([from, to]) => {
         const [a, b] = [places[from]!, places[to]!]
-        const ends = { x1: `${a.x}%`, y1: `${a.y}%`, x2: `${b.x}%`, y2: `${b.y}%` }
+        const ends = { x1: `${a.port}%`, y1: `${a.y}%`, x2: `${b.port}%`, y2: `${b.y}%` }
         const cut = nodes[from]!.cutTo.includes(to) || nodes[to]!.cutTo.includes(from)
         return (
           // biome-ignore lint/a11y/noStaticElementInteractions: the keyboard cuts links in the menu of a node
@@ -132,7 +193,7 @@ function Links({ grounds, messages, nodes, onAct, places }: PartitionMapProps & 
       })}
       {messages.map(({ from, gone, key, to, tone }) => {
         const [a, b] = [places[from]!, places[to]!]
-        const at = { cx: `${a.x + gone * (b.x - a.x)}%`, cy: `${a.y + gone * (b.y - a.y)}%` }
+        const at = { cx: `${a.port + gone * (b.port - a.port)}%`, cy: `${a.y + gone * (b.y - a.y)}%` }
         return a.ground === b.ground && <circle key={key} r="4" data-state={tone} {...at} />
       })}
     </svg>
@@ -168,6 +229,7 @@ function useDrag(onDrop: (side: number) => void, onClick: () => void) {
 interface MemberProps extends PartitionMapProps {
   readonly node: MapNode
   readonly place: Place
+  readonly stacked: boolean
   /** The map is one tab stop: the node that had the focus last. */
   readonly tabStop: boolean
   readonly onFocus: () => void
@@ -202,7 +264,10 @@ function Member(props: MemberProps) {
         type="button"
         className="partition-node"
         data-state={node.tone}
-        data-hint={open || translate ? undefined : 'Drag it, or press ← →. Next node: ↓. Click for links and faults.'}
+        data-hint={
+          open || translate ? undefined : 'Drag it, or press ← →. Next node: ↓. Click to follow it, and for faults.'
+        }
+        aria-current={props.followed === node.id}
         aria-expanded={open}
         tabIndex={tabStop ? 0 : -1}
         onFocus={onFocus}
@@ -220,19 +285,16 @@ function Member(props: MemberProps) {
 }
 
 /** All that can be done to a node, without dragging. */
-function NodeMenu({ close, grounds, node, nodes, onAct, place }: MemberProps & { readonly close: () => void }) {
+function NodeMenu(props: MemberProps & { readonly close: () => void }) {
+  const { close, followed, grounds, node, nodes, onAct, onFollow, place, stacked } = props
   const { clock, cutTo, down, id } = node
   const [oneWay, setOneWay] = useState(false)
-  const item = (label: string, act: string, numbers: Readonly<Record<string, number>>) => (
-    <button
-      key={label}
-      type="button"
-      className="button"
-      onClick={() => {
-        onAct(act, numbers)
-        close()
-      }}
-    >
+  const act = (name: string, numbers: Readonly<Record<string, number>>): void => {
+    onAct(name, numbers)
+    close()
+  }
+  const item = (label: string, ...deed: Parameters<typeof act>) => (
+    <button key={label} type="button" className="button" onClick={() => act(...deed)}>
       {label}
     </button>
   )
@@ -252,11 +314,19 @@ function NodeMenu({ close, grounds, node, nodes, onAct, place }: MemberProps & {
       <label>
         <input type="checkbox" checked={oneWay} onChange={() => setOneWay(!oneWay)} /> One way
       </label>
-      {left && item('Move left', 'move', { node: id, side: left.side })}
-      {right && item('Move right', 'move', { node: id, side: right.side })}
+      {left && item(stacked ? 'Move up' : 'Move left', 'move', { node: id, side: left.side })}
+      {right && item(stacked ? 'Move down' : 'Move right', 'move', { node: id, side: right.side })}
       {down ? item('Restart', 'restart', { node: id }) : item('Crash', 'crash', { node: id })}
       {!down &&
         (clock < 1 ? item('True clock', 'clock', { node: id, rate: 1 }) : item('Slow clock', 'clock', { node: id }))}
+      <label>
+        <input
+          type="checkbox"
+          checked={followed === id}
+          onChange={() => onFollow?.(followed === id ? undefined : id)}
+        />{' '}
+        Follow in the charts
+      </label>
     </fieldset>
   )
 }

@@ -11,6 +11,8 @@ import { pictureOf } from '../../../src/labs/split-brain/picture.ts'
 import type { ClusterWorld } from '../../../src/labs/split-brain/world.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { letter } from '../../../src/units.ts'
+import type { Command } from '../../../src/worker/protocol.ts'
+import { Session } from '../../../src/worker/session.ts'
 import { begun } from '../../contract/running.ts'
 
 /** A preset with other settings or acts; `at` plays on to a time and reads a probe there. */
@@ -140,4 +142,22 @@ test.each([
 ])('the challenge %s is not solved by %j', (key, set) => {
   const challenge = lab.challenges.find((one) => one.key === key) as unknown as Challenge<never>
   expect(challenge.seeds.every((seed) => verdict(lab, challenge, set, seed).passed)).toBe(false)
+})
+
+test('the roles of a node are recorded once however often they are played, and forgotten on another branch', () => {
+  const session = new Session([lab], () => 0)
+  const rolesOfA = (command: Command) => {
+    const { detail } = session.handle({ ...command, id: 0, detail: { from: 0, to: 20_000, points: 10 } })
+    return detail?.nodeSpans?.[0]?.map(({ state }) => state)
+  }
+  expect(rolesOfA({ kind: 'open', scenario: presetScenario(lab) })).toEqual(['leader'])
+  for (const time of [16_000, 1000, 16_000, 1000]) {
+    expect(rolesOfA({ kind: 'go', to: { time, event: Infinity }, budget: 1 })).toEqual([
+      'leader',
+      'follower',
+      'asking',
+      'follower',
+    ])
+  }
+  expect(rolesOfA({ kind: 'act', act: { do: 'crash' } })).toEqual(['leader', 'down'])
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { changeOf, defaults } from '../../../src/lab/param.ts'
+import { broughtBy, changeOf, defaults } from '../../../src/lab/param.ts'
 import { splitBrain as lab } from '../../../src/labs/split-brain/lab.ts'
 import type { ClusterParams } from '../../../src/labs/split-brain/params.ts'
 
@@ -61,4 +61,14 @@ test('majorities follow the size of the cluster, and other quorums stay', () => 
   const resized = (nodes: number, set = {}) => changeOf(lab.params, 'nodes', nodes, { ...defaults(lab.params), ...set })
   expect(resized(7)).toEqual({ nodes: 7, votesNeeded: 4, copiesNeeded: 4 })
   expect(resized(3, { copiesNeeded: 1 })).toEqual({ nodes: 3, votesNeeded: 2 })
+})
+
+test.each([
+  ['etcd', 3, 2, 2],
+  ['etcd', 7, 4, 4],
+  ['sentinel', 6, 4, 1],
+  ['sentinelReplica', 7, 4, 2],
+  ['elasticsearch', 7, 1, 1],
+])('the profile %s with %i nodes needs %i votes and %i copies', (profile, nodes, votesNeeded, copiesNeeded) => {
+  expect(broughtBy(lab.params.profile, profile, { nodes })).toMatchObject({ votesNeeded, copiesNeeded })
 })

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest'
+import { proofOf } from '../../src/experiment/proof.ts'
+import type { Warning } from '../../src/lab/lesson.ts'
+import type { Params } from '../../src/lab/param.ts'
+import { crowdingLab, doorLab } from '../worker/door.ts'
+
+/** With the remedy the door jams after one visitor, so ten never get in. */
+const warning: Warning<typeof doorLab.params> = {
+  param: 'jamsAfter',
+  when: () => true,
+  text: 'Too many get in.',
+  acts: [],
+  harm: { probe: 'inside', atLeast: 10 },
+  until: 10_000,
+  says: 'Ten are inside.',
+  example: {},
+  remedy: { jamsAfter: 1 },
+}
+const asked = warning as unknown as Warning<Params>
+
+test('a remedy that gets to the end without the harm proves a warning', () => {
+  expect(proofOf(doorLab, asked, {})).toMatchObject({ versus: { jamsAfter: 1 } })
+})
+
+test('a remedy whose run outgrows its limits proves nothing', () => {
+  expect(proofOf(crowdingLab, asked, {})).toBeUndefined()
+})
