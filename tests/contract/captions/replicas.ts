@@ -1,3 +1,4 @@
+import { termAt } from '../../../src/engines/raft/log.ts'
 import type { SteeringWorld } from '../../../src/labs/push-or-pull/world.ts'
 import type { ClusterWorld } from '../../../src/labs/split-brain/world.ts'
 import { letter, quantity } from '../../../src/units.ts'
@@ -48,11 +49,13 @@ const elected = (run: Counted) =>
 export const cluster: readonly Claim[] = [
   [/([A-G]) leads term (\d+)/, elected],
   [
-    /([A-G]) still believes that it leads term (\d+)(?:, but lacks the copies for (\d+))?/,
+    /([A-G]) still believes that it leads term (\d+)(?:, but has only (\d+) of (\d+) copies for (\d+))?/,
     (run) => {
       const [newest] = elected(run)
-      const old = (run.world as ClusterWorld).nodes.find(({ id, leader }) => leader === id && letter(id) !== newest)!
-      return [letter(old.id), old.term, old.match[old.id]! - old.commit]
+      const { nodes } = run.world as ClusterWorld
+      const old = nodes.find(({ id, leader }) => leader === id && letter(id) !== newest)!
+      const copies = nodes.filter(({ log }) => termAt(log, old.commit + 1) === old.term).length
+      return [letter(old.id), old.term, copies, run.setting('copiesNeeded'), old.match[old.id]! - old.commit]
     },
   ],
   [
