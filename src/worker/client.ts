@@ -85,13 +85,23 @@ const KEPT_WARM: Millis = 1000
 
 /** Workers that have finished a sweep, and the timers that end them. */
 const idle = new Map<Worker, ReturnType<typeof setTimeout>>()
+let holders = 0
 
 function keepWarm(worker: Worker): void {
   const end = (): void => {
     idle.delete(worker)
-    worker.terminate()
+    if (holders > 0) keepWarm(worker)
+    else worker.terminate()
   }
   idle.set(worker, setTimeout(end, KEPT_WARM))
+}
+
+/** Keeps the workers of sweeps, and the code that they have compiled, until the function that it gives is called. */
+export function holdWorkers(): () => void {
+  holders += 1
+  return () => {
+    holders -= 1
+  }
 }
 
 function takeWorker(): Worker {

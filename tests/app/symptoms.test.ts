@@ -11,7 +11,7 @@ import {
   type Play,
   scenarioOf,
 } from '../../src/app/symptoms/diagnosis.ts'
-import { faultIn, numbersIn, queryOf, textsIn } from '../../src/app/symptoms/numbers.ts'
+import { faultIn, numbersIn, queryOf, roundingIn, textsIn } from '../../src/app/symptoms/numbers.ts'
 import type { Field, Numbers } from '../../src/app/symptoms/symptom.ts'
 import { type SymptomKey, symptomKeys } from '../../src/app/symptoms/titles.ts'
 import { measureRun } from '../../src/experiment/sweep.ts'
@@ -73,7 +73,10 @@ describe.each(symptomKeys)('%s', (key) => {
 
   test('changes lines in every export that it names', () => {
     const changes = changesOf(caseOf(key))
-    expect(changes).toHaveLength(symptoms[key].exports.length)
+    const { symptom, numbers } = caseOf(key, key === 'two-leaders' ? { votes: 1 } : {})
+    const named = [...symptom.exports, ...Object.keys(symptom.substitutes?.(numbers) ?? {})]
+    expect(changesOf(caseOf(key, numbers))).toHaveLength(named.length)
+    expect(changes.length).toBeGreaterThan(1)
     expect(changes[0]?.lines).toContainEqual({ kind, text: expect.stringContaining(line) })
     expect(changes[0]?.file.includes(line)).toBe(kind === 'added')
   })
@@ -112,6 +115,33 @@ test.each<[SymptomKey, object]>([
 ])('what the page of %s warns of is no cure: %o', async (key, change) => {
   const asked = caseOf(key)
   expect((await outcomeOf(asked, scenarioOf(asked, { ...change }), playOneSeed)).verdict).not.toBe('fine')
+})
+
+test.each<[SymptomKey, string]>([
+  ['retries', 'envoy'],
+  ['retries', 'finagle'],
+  ['bursts', 'nginx'],
+])('%s is also cured by what %s has instead', async (key, system) => {
+  const asked = caseOf(key)
+  const { symptom, numbers } = asked
+  const params = symptom.substitutes?.(numbers)[system]?.params
+  const scenario = scenarioOf(asked, { ...symptom.cure(numbers).params, ...params })
+  expect(scenario).not.toEqual(curedScenario(asked))
+  expect((await outcomeOf(asked, scenario, play)).verdict).toBe('fine')
+})
+
+test('a queue that fills only after the end of the run is said to fill', async () => {
+  const { symptom, numbers, yours } = await diagnose(caseOf('queue-grows', { sent: 102, room: 1200 }), play)
+  expect(symptom.says(yours.mean, numbers)[yours.verdict]).toMatch(/full after about 10\smin/)
+})
+
+test('a number between two steps of the lab is taken, and the field says as what', () => {
+  const symptom = symptoms.autoscaler
+  const window = symptom.fields['window'] as Field
+  expect(numbersIn(symptom, textsIn(symptom, 'window=100'))).toMatchObject({ window: 105 })
+  expect(roundingIn(window, '100')).toBe('Simulated with 105: the lab has steps of 15.')
+  expect(roundingIn(window, '105')).toBeUndefined()
+  expect(faultIn(window, '3601')).toBe('Enter a number from 0 to 3,600.')
 })
 
 test('a short outage at little load is over at once', async () => {

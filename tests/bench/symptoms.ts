@@ -6,10 +6,15 @@ import { median, plain, printTable } from './table.ts'
 
 /** Milliseconds from the next event of a type to a new verdict on the screen, by the page's own clock. */
 async function verdictAfter(page: Page, type: string, cause: () => Promise<unknown>): Promise<number> {
-  await page.evaluate((name) => addEventListener(name, () => performance.mark('asked'), { once: true, capture: true }), type)
+  await page.evaluate(
+    (name) => addEventListener(name, () => performance.mark('asked'), { once: true, capture: true }),
+    type,
+  )
   await cause()
   const shown = await page.waitForFunction(
-    () => document.querySelector('[aria-busy="false"] .symptom-verdict') && performance.measure('verdict', 'asked').duration,
+    () =>
+      document.querySelector('[aria-busy="false"] .symptom-verdict') &&
+      performance.measure('verdict', 'asked').duration,
   )
   return Number(await shown.jsonValue())
 }

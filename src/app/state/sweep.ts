@@ -78,11 +78,20 @@ function play(
   return Promise.all(lists.map((runs) => work({ kind: 'sweep', lab, sweep, runs }, hear, signal)))
 }
 
-/** All results of a sweep in the order of its runs. Rejects when it is cancelled or a worker fails. */
+/**
+ * All results of a few short runs, in their order. Rejects when it is cancelled or a worker fails. A new worker spends more
+ * on compiling than on such runs: so each gets two cores, and a cancelled one has `REST` to finish its run and be kept.
+ */
 export async function playSweep(sweep: Sweep, signal: AbortSignal): Promise<readonly RunResult[]> {
-  signal.throwIfAborted()
   const results: RunResult[] = []
-  await play(sweep, dealt(runsOf(sweep)), results, signal)
+  const waiting = [...runsOf(sweep)]
+  const overdue = new AbortController()
+  signal.addEventListener('abort', () => setTimeout(() => overdue.abort(), REST))
+  const playWaiting = async (): Promise<void> => {
+    while (waiting.length > 0 && !signal.aborted) await play(sweep, [waiting.splice(0, 1)], results, overdue.signal)
+  }
+  await Promise.all(Array.from({ length: Math.floor(navigator.hardwareConcurrency / 2) || 1 }, playWaiting))
+  signal.throwIfAborted()
   return results.sort((one, other) => one.run - other.run)
 }
 

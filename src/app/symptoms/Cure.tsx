@@ -68,6 +68,7 @@ function Configuration({ changes }: { readonly changes: readonly Change[] }) {
           </button>
         ))}
       </fieldset>
+      {shown.note && <p>{shown.note}</p>}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling text must be reachable by keyboard */}
       <section className="code" tabIndex={0} aria-label={`Changed lines for ${shown.label}`}>
         <code>

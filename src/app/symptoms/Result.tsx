@@ -1,8 +1,9 @@
+import { memo } from 'react'
 import { duration, quantity } from '../../units.ts'
 import { ToneShape } from '../../view/ToneShape.tsx'
 import { late } from '../panels/late.tsx'
 import { type Border, borderText } from './border.ts'
-import { type Diagnosis, type Outcome, SEEDS } from './diagnosis.ts'
+import { type Diagnosis, type Finding, type Outcome, SEEDS } from './diagnosis.ts'
 import type { Symptom, Verdict } from './symptom.ts'
 
 const VariantChart = late('This chart', () => import('../charts/VariantChart.tsx'))
@@ -11,8 +12,20 @@ const verdictWords: Readonly<Record<Verdict, string>> = { fine: 'fine', caution:
 
 type Variant = Outcome & { readonly name: string }
 
-/** The verdict with its border, and both variants as charts and figures. */
-export function Result({ diagnosis, border }: { readonly diagnosis: Diagnosis; readonly border: Border | undefined }) {
+/** The verdict with its border. */
+export function VerdictLine({ finding, border }: { readonly finding: Finding; readonly border: Border | undefined }) {
+  const { symptom, numbers, yours } = finding
+  return (
+    <div className="symptom-verdict" role="status">
+      <ToneShape tone={yours.verdict} />
+      <strong>{symptom.says(yours.mean, numbers)[yours.verdict]}</strong>
+      <p>{border ? borderText(finding, border) : 'Measuring where it tips…'}</p>
+    </div>
+  )
+}
+
+/** Both variants as charts and figures. Typing does not draw them anew. */
+export const Result = memo(function Result({ diagnosis }: { readonly diagnosis: Diagnosis }) {
   const { lab, symptom, numbers, yours, changed } = diagnosis
   const { until, fault } = symptom.situation(numbers)
   const variants = [
@@ -23,11 +36,6 @@ export function Result({ diagnosis, border }: { readonly diagnosis: Diagnosis; r
   const unit = lab.probes[symptom.chart.probe]?.unit === 'share' ? 'share' : ''
   return (
     <>
-      <div className="symptom-verdict" role="status">
-        <ToneShape tone={yours.verdict} />
-        <strong>{symptom.says(yours.mean, numbers)[yours.verdict]}</strong>
-        <p>{border ? borderText(diagnosis, border) : 'Measuring where it tips…'}</p>
-      </div>
       <h3>{symptom.chart.title}</h3>
       {variants.map(({ name, verdict, curve }) => (
         <figure key={name}>
@@ -51,7 +59,7 @@ export function Result({ diagnosis, border }: { readonly diagnosis: Diagnosis; r
       </small>
     </>
   )
-}
+})
 
 function Figures({ symptom, variants }: { readonly symptom: Symptom; readonly variants: readonly Variant[] }) {
   const figures = Object.entries(symptom.figures)

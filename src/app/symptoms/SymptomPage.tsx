@@ -8,8 +8,8 @@ import { lastNumbers } from '../state/symptom-numbers.ts'
 import { Cure } from './Cure.tsx'
 import { symptoms } from './catalog.ts'
 import { labAddress } from './diagnosis.ts'
-import { faultIn, numbersIn, queryOf, type Texts, textsIn } from './numbers.ts'
-import { Result } from './Result.tsx'
+import { faultIn, numbersIn, queryOf, roundingIn, type Texts, textsIn } from './numbers.ts'
+import { Result, VerdictLine } from './Result.tsx'
 import { SymptomList } from './SymptomList.tsx'
 import type { Field, Numbers } from './symptom.ts'
 import { type SymptomKey, symptomTitles } from './titles.ts'
@@ -62,7 +62,7 @@ function useNumbers(name: SymptomKey) {
 function Columns({ name }: { readonly name: SymptomKey }) {
   const symptom = symptoms[name]
   const { texts, numbers, conflict, legal, type, measureAgain } = useNumbers(name)
-  const { diagnosis, border, failure } = useDiagnosis(symptom, numbers)
+  const { finding, diagnosis, border, failure } = useDiagnosis(symptom, numbers)
   const busy = failure === undefined && diagnosis?.numbers !== numbers
   const kept = Object.entries(symptom.fields).map(([key, { suffix }]) => `${numbers[key]} ${suffix}`.trim())
   return (
@@ -84,10 +84,19 @@ function Columns({ name }: { readonly name: SymptomKey }) {
           {diagnosis && <a href={labAddress(diagnosis)}>Change this in the lab</a>}
         </p>
       </section>
-      <section className="symptom-result" aria-label="What happens" aria-busy={busy}>
+      <section className="symptom-result" aria-label="What happens">
         <h2>What happens{busy && ' · measuring…'}</h2>
         {failure !== undefined && <Failure what="The verdict" failure={failure} onAgain={measureAgain} />}
-        {diagnosis && <Result diagnosis={diagnosis} border={border} />}
+        {finding && (
+          <div aria-busy={finding.numbers !== numbers}>
+            <VerdictLine finding={finding} border={border} />
+          </div>
+        )}
+        {diagnosis && (
+          <div className="symptom-variants" aria-busy={busy}>
+            <Result diagnosis={diagnosis} />
+          </div>
+        )}
       </section>
       <section aria-label="What to change" aria-busy={busy}>
         <h2>What to change</h2>
@@ -121,7 +130,7 @@ function NumberField({ field, text, onType }: NumberFieldProps) {
         {field.suffix}
       </label>
       <small id={id} className={fault && 'symptom-fault'} aria-live="polite">
-        {fault ?? field.help}
+        {fault ?? roundingIn(field, text) ?? field.help}
       </small>
     </div>
   )

@@ -16,6 +16,8 @@ export interface Change {
   readonly lines: readonly Line[]
   /** The whole file with the cure, and with its comments. */
   readonly file: string
+  /** How it differs from the cure that was measured. */
+  readonly note: string | undefined
 }
 
 const settingsIn = (file: string): string[] => file.split('\n').filter((line) => !/^\s*(#|\/\/|$)/.test(line))
@@ -37,11 +39,14 @@ function changedLines(before: string, after: string): readonly Line[] {
 export function changesOf(asked: Case): readonly Change[] {
   const [before, after] = [scenarioOf(asked).params, curedScenario(asked).params]
   const replaced = asked.lab.takeHome.find(({ key }) => key === asked.symptom.replaces)
-  return asked.symptom.exports
+  const substitutes = asked.symptom.substitutes?.(asked.numbers) ?? {}
+  return [...asked.symptom.exports, ...Object.keys(substitutes)]
     .flatMap((key) => asked.lab.takeHome.filter((target) => target.key === key))
-    .map(({ label, text }) => {
-      const file = text(after as never)
-      return { label, file, lines: changedLines((replaced?.text ?? text)(before as never), file) }
+    .map(({ key, label, text }) => {
+      const { params, note, added } = substitutes[key] ?? {}
+      const file = text({ ...after, ...params } as never)
+      const old = added ? '' : (replaced?.text ?? text)(before as never)
+      return { label, file, note, lines: changedLines(old, file) }
     })
     .filter(({ lines }) => lines.length > 0)
 }

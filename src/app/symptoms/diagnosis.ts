@@ -1,6 +1,6 @@
 import type { AnyLab } from '../../lab/lab.ts'
 import { defaults, legalValue, type Params, together } from '../../lab/param.ts'
-import { linkOf } from '../../scenario/codec.ts'
+import { shortLinkOf } from '../../scenario/codec.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import type { RunResult, Sweep } from '../../scenario/sweep.ts'
 import { type Numbers, SECOND, type Symptom, type Verdict } from './symptom.ts'
@@ -28,9 +28,13 @@ export interface Outcome {
   readonly curve: readonly number[]
 }
 
-/** A case, measured as it is and with the cure. */
-export interface Diagnosis extends Case {
+/** A case, measured as it is. */
+export interface Finding extends Case {
   readonly yours: Outcome
+}
+
+/** A case, measured as it is and with the cure. */
+export interface Diagnosis extends Finding {
   readonly changed: Outcome
 }
 
@@ -55,7 +59,7 @@ export function labAddress(asked: Case, compared = false): string {
   const scenario = scenarioOf(asked)
   const changes = Object.entries(curedScenario(asked).params).filter(([name, value]) => value !== scenario.params[name])
   const versus = compared && changes.length > 0 ? Object.fromEntries(changes) : undefined
-  return `#${linkOf({ scenario, breakpoints: [], versus })}`
+  return `#${shortLinkOf({ scenario, breakpoints: [], versus }, asked.lab)}`
 }
 
 /** Plays a scenario of a case under all seeds. Rejects when a run cannot be played to its end. */
@@ -100,11 +104,9 @@ function meanOf(values: readonly number[]): number {
   return read.reduce((sum, value) => sum + value, 0) / read.length
 }
 
-/** Measures both variants of a case. */
-export async function diagnose(asked: Case, play: Play): Promise<Diagnosis> {
-  const [yours, changed] = await Promise.all([
-    outcomeOf(asked, scenarioOf(asked), play),
-    outcomeOf(asked, curedScenario(asked), play),
-  ])
-  return { ...asked, yours, changed }
+/** Measures both variants of a case. `onFinding` hears the verdict before the cure is tried. */
+export async function diagnose(asked: Case, play: Play, onFinding?: (finding: Finding) => void): Promise<Diagnosis> {
+  const finding = { ...asked, yours: await outcomeOf(asked, scenarioOf(asked), play) }
+  onFinding?.(finding)
+  return { ...finding, changed: await outcomeOf(asked, curedScenario(asked), play) }
 }

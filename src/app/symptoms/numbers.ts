@@ -2,6 +2,8 @@ import { number } from '../../units.ts'
 import { typedValue } from '../controls/field-text.ts'
 import type { Field, Numbers, Symptom } from './symptom.ts'
 
+const FINEST_STEP = 1e-6
+
 /** What stands in the fields, by name. */
 export type Texts = Readonly<Record<string, string>>
 
@@ -19,12 +21,18 @@ export const queryOf = (numbers: Numbers): string =>
     .map(([name, value]) => `${name}=${value}`)
     .join('&')
 
-/** What a field says when its text is not one of its values. */
+/** What a field says when its text is not a number in its range. */
 export function faultIn(field: Field, text = ''): string | undefined {
-  const { value, says } = typedValue(field, text)
+  const whole = field.step === 1
+  const { value, says } = typedValue(whole ? field : { ...field, step: FINEST_STEP }, text)
   if (value !== undefined && says === undefined) return undefined
-  const range = `from ${number(field.min)} to ${number(field.max)}`
-  return field.step === 1 ? `Enter a whole number ${range}.` : `Enter a number ${range}, in steps of ${field.step}.`
+  return `Enter a ${whole ? 'whole number' : 'number'} from ${number(field.min)} to ${number(field.max)}.`
+}
+
+/** What a field says when its number lies between two that the lab can play. */
+export function roundingIn(field: Field, text: string): string | undefined {
+  const { value, says } = typedValue(field, text)
+  return says && `Simulated with ${number(value ?? NaN)}: the lab has steps of ${field.step}.`
 }
 
 /** The numbers of the fields; undefined when one of them has a fault. */

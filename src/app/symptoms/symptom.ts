@@ -38,6 +38,14 @@ export interface Situation {
   readonly fault?: { readonly label: string; readonly from: Millis; readonly to: Millis }
 }
 
+/** What a system does in place of the cure: the settings that differ from it, and the difference in words. */
+interface Substitute {
+  readonly params?: Scenario['params']
+  readonly note: string
+  /** The file is new, and replaces none. */
+  readonly added?: true
+}
+
 /** The readings of probes at the end of a run, and as `peak` the highest point of its chart. */
 type Readings<Probe extends string> = Numbers<Probe | 'peak'>
 
@@ -68,6 +76,8 @@ export interface Symptom<Name extends string = string, Probe extends string = st
   cure(numbers: Numbers<Name>): { readonly params: Scenario['params']; readonly name: string; readonly advice: string }
   /** Keys of the lab's exports that can express the cure. */
   readonly exports: readonly string[]
+  /** Further exports, by key, of systems that cannot do exactly what the runs show. */
+  substitutes?(numbers: Numbers<Name>): Readonly<Record<string, Substitute>>
   /** The export that the visitor has now, where the cure is a file of another kind. */
   readonly replaces?: string
   readonly price: string

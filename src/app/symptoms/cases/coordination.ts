@@ -66,6 +66,11 @@ export const jobTwice = defineSymptom({
       'The comments of the whole file show how.',
   }),
   exports: ['redis'],
+  substitutes: () => ({
+    redlock: {
+      note: 'Redlock renews, but has no token. A standstill of over two thirds of the lock can still do harm.',
+    },
+  }),
   price: 'The work of a worker that comes too late is thrown away.',
   trap: 'Comparing a token only with the highest one written lets a late write pass until the new holder has written.',
 })
@@ -122,7 +127,10 @@ export const healthyDead = defineSymptom({
     return {
       params: { suspicionMultiplier },
       name: `Multiplier ${suspicionMultiplier}`,
-      advice: `Let a suspicion outlast the silence: use a multiplier of ${suspicionMultiplier}. The lab goes up to 10.`,
+      advice:
+        needed > suspicionMultiplier
+          ? `Use a multiplier of ${suspicionMultiplier}, the most for this cluster here, and shorten the silence itself.`
+          : `Let a suspicion outlast the silence: use a multiplier of ${suspicionMultiplier}.`,
     }
   },
   exports: ['consul', 'memberlist', 'serf'],
@@ -172,9 +180,11 @@ export const twoLeaders = defineSymptom({
       advice: `Ask for a majority twice: ${majority} votes to lead, and ${majority} copies before a write is confirmed.`,
     }
   },
-  exports: ['kafka', 'sentinel'],
+  exports: ['kafka'],
+  substitutes: () => ({
+    sentinel: { note: 'Redis never waits for copies by itself. This only shortens the time in which writes are lost.' },
+    elasticsearch: { note: 'This sets the votes only.' },
+  }),
   price: 'The smaller side confirms nothing during a split, and every write waits for its copies.',
-  trap:
-    'A majority of votes alone does not stop the old leader from confirming writes. ' +
-    'Redis never waits for copies by itself: min-replicas-to-write only shortens the time in which writes are lost.',
+  trap: 'A majority of votes alone does not stop the old leader from confirming writes.',
 })

@@ -39,6 +39,15 @@ export const bursts = defineSymptom({
     advice: 'Count in a window that slides. A fixed window forgets everything at its turn.',
   }),
   exports: ['kong'],
+  substitutes({ limit, window }) {
+    // A bucket lets through its capacity and its refill: together they must not exceed the limit.
+    const capacity = Math.floor(limit / 2)
+    const bucket = {
+      params: { focus: 'tokenBucket', capacity, refill: (limit - capacity) / window },
+      note: 'This has no sliding window. A bucket of half the limit keeps to it too, but halves what a steady client gets.',
+    }
+    return { nginx: bucket, envoyLocal: bucket, bucket4j: bucket, goRate: bucket }
+  },
   price: 'The sliding counter is an estimate, and can let a few more pass. Kong has it only in its paid edition.',
   trap: 'If each replica counts alone, each allows the whole limit, whatever the window. Check that first.',
 })
@@ -135,9 +144,12 @@ export const queueGrows = defineSymptom({
   },
   judge: ({ lost, peak }) => (lost > 0 ? 'failed' : graded(peak, 200, Infinity)),
   rule: 'A run is fine when fewer than 200 messages wait. It fails when one is lost.',
-  says: ({ lost, p99, peak }) => ({
+  says: ({ lost, p99, peak }, { sent, finished, room }) => ({
     failed: `The queue fills up and loses ${counted(Math.round(lost), 'messages')}. Others wait ${duration(p99)}.`,
-    caution: `The queue grows to ${counted(Math.round(peak), 'messages')}, and may fill.`,
+    caution:
+      sent > finished
+        ? `The queue keeps growing. At this rate it is full after about ${duration(Math.ceil(room / (sent - finished)) * SECOND)}.`
+        : `The queue grows to ${counted(Math.round(peak), 'messages')}, and may fill.`,
     fine: 'The queue stays short, and nothing is lost.',
   }),
   border: { field: 'sent', words: 'producers at #/s' },
@@ -148,6 +160,9 @@ export const queueGrows = defineSymptom({
       'Let producers send only what the consumers have asked for: 32 messages each. A buffer that drops hides this demand.',
   }),
   exports: ['reactiveStreams'],
+  substitutes: () => ({
+    node: { note: 'A stream gives no credit. Producers that await send() lose nothing, but the queue stays longer.' },
+  }),
   price: 'The surplus stays with the producers, who must store, drop or refuse it.',
   trap: 'A longer queue loses later and waits longer. Pausing producers at a mark still loses when the signal is late.',
 })

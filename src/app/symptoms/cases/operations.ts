@@ -135,6 +135,7 @@ export const badRelease = defineSymptom({
     advice: 'Send 5% of the traffic first. Check its errors every 10 s, and roll back at the third check above 5%.',
   }),
   exports: ['argo'],
+  substitutes: () => ({ flagger: { added: true, note: 'Keep your Deployment: Flagger’s Canary refers to it.' } }),
   replaces: 'deployment',
   price: 'A good release takes minutes longer, and you need a router that splits traffic.',
   trap: 'A canary misses errors well below its limit, and those that begin after its last step.',

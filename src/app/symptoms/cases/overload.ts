@@ -112,6 +112,13 @@ export const retries = defineSymptom({
     advice: 'Give retries a budget, and let the service drop a call when its caller gives up.',
   }),
   exports: ['grpc'],
+  substitutes: () => ({
+    envoy: { params: { budget: 'envoy' }, note: 'The runs show gRPC’s budget. Envoy’s limits the retries in flight.' },
+    finagle: {
+      params: { budget: 'finagle' },
+      note: 'The runs show gRPC’s budget. Finagle’s is a share of recent requests.',
+    },
+  }),
   price: 'While the budget is empty, a call that a retry would have saved fails.',
   trap: 'The budget alone leaves the old queue to be worked off. Your service must also stop work on cancelled calls.',
 })
