@@ -50,8 +50,11 @@ export function shortLinkOf(shared: Shared, lab: AnyLab): string {
     return { key, query: pairs.length === 0 ? '' : queryOf([...pairsOf({ s: semantics }), ...pairs]) }
   })
   const { key, query } = links.reduce((best, next) => (next.query.length < best.query.length ? next : best))
-  return `/${encoded(lab.id)}/${encoded(key)}${query}`
+  return presetLink(lab.id, key) + query
 }
+
+/** The link to a preset as it was written, without its `#`. */
+export const presetLink = (lab: string, preset: string): string => `/${encoded(lab)}/${encoded(preset)}`
 
 /** The acts that a run has besides those of a preset; undefined when it lacks one of them, or has too many to list. */
 function addedActs(given: Scenario['acts'], acts: Scenario['acts']): Pairs | undefined {

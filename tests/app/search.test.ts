@@ -63,10 +63,28 @@ const queries: Readonly<Record<string, readonly string[]>> = {
   'glossary?term=jitter': ['what is jitter'],
   'glossary?term=fencing%20token': ['fencing token'],
   'glossary?term=CRDT': ['crdt'],
-  'circuit-breaker?preset=flapping': ['flapping backend'],
-  'distributed-lock?preset=jump': ['clock jump'],
+  'circuit-breaker/flapping': ['flapping backend'],
+  'distributed-lock/jump': ['clock jump'],
 }
-const pairs = Object.entries(queries).flatMap(([address, all]) => all.map((query) => [query, address] as const))
+
+/** Sentences and messages with words that no entry has, words typed as one, and keys of configuration files. */
+const looseQueries: typeof queries = {
+  'why/job-twice': ['sqs message delivered twice', 'cron job ran twice'],
+  'why/queue-grows': ['OOMKilled', 'celery backlog since tuesday', 'rabbitmq queue keeps growing'],
+  'why/retries': ['service wont recover after outage'],
+  'why/two-leaders': ['mongodb two primaries'],
+  'why/cache-expires': ['cache miss storm', 'postgres cpu 100%'],
+  'circuit-breaker': ['how does a circuit breaker work', 'istio outlier detection', 'waitDurationInOpenState'],
+  'rate-limiting': ['ratelimit', 'token bucket vs leaky bucket', 'lambda throttled'],
+  'cascading-timeouts': ['context deadline exceeded', '504 gateway timeout', 'p99 latency spike'],
+  'api-gateway': ['502 bad gateway', 'no healthy upstream'],
+  gossip: ['SWIM protocol'],
+  'push-or-pull': ['polling vs webhooks'],
+  'glossary?term=quorum': ['what is a quorum'],
+}
+const pairs = [...Object.entries(queries), ...Object.entries(looseQueries)].flatMap(([address, all]) =>
+  all.map((query) => [query, address] as const),
+)
 
 test.each(pairs)('“%s” finds %s first', (query, address) => {
   const found = search(query)
@@ -98,10 +116,16 @@ test('commands that need a run are offered only in a lab', () => {
   expect(commandsIn(undefined).map(({ title }) => title)).not.toContain('Export')
 })
 
-test.each(['zzzzqq', '(*', 'x'.repeat(5000)])('what matches nothing gets three symptoms (%#)', (query) => {
-  expect(search(query)).toMatchObject({ nearest: true, entries: Array(3).fill({ kind: 'Symptom' }) })
-})
+test.each(['zzzzqq', 'pizza recipe', '(*', 'x'.repeat(5000)])(
+  'what matches nothing gets three symptoms (%#)',
+  (query) => {
+    expect(search(query)).toMatchObject({ nearest: true, entries: Array(3).fill({ kind: 'Symptom' }) })
+  },
+)
 
 test('the nearest symptom is the one with most of the words', () => {
-  expect(search('celery backlog since tuesday').entries[0]?.target).toBe('#/why/queue-grows')
+  expect(search('messages vanish since tuesday')).toMatchObject({
+    nearest: true,
+    entries: [{ target: '#/why/queue-grows' }, {}, {}],
+  })
 })

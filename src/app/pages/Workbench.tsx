@@ -11,6 +11,7 @@ import { FOR_BOTH, showControls, showGuide } from '../state/guide.ts'
 import { type GuideTab, usePreferences } from '../state/preferences.ts'
 import { refresh } from '../state/run.ts'
 import { useSession } from '../state/session.ts'
+import { useSoughtSetting } from '../state/sought-setting.ts'
 import { tellStories, useStory } from '../state/story.ts'
 import { useMedia } from '../state/use-media.ts'
 
@@ -19,6 +20,7 @@ export default function Workbench() {
   const lab = useSession((state) => state.lab)
   const phone = useMedia('(max-width: 699px)')
   useEffect(tellStories, [])
+  useSoughtSetting()
   if (!lab) return null
   return phone ? <PhoneBench key={lab.id} lab={lab} /> : <DeskBench key={lab.id} lab={lab} />
 }

@@ -12,6 +12,7 @@ import { prefer } from '../state/preferences.ts'
 import { set, setAll } from '../state/run.ts'
 import { changedNames, originals } from '../state/scenario-edits.ts'
 import { useSession } from '../state/session.ts'
+import { useSought } from '../state/sought-setting.ts'
 import { useBelow } from '../state/use-below.ts'
 import { ActButtons } from './ActButtons.tsx'
 import { EditedRun } from './Comparison.tsx'
@@ -159,6 +160,8 @@ interface MoreProps {
 /** Rarely used parameters, folded; one that is not at its default or has a warning stays in sight. */
 function More({ params, foldable, row }: MoreProps) {
   const [open, setOpen] = useState(false)
+  const sought = useSought((state) => params.some(([name]) => name === state.name))
+  if (sought && !open) setOpen(true)
   if (params.length === 0) return null
   const folded = params.filter(foldable)
   const names = folded.map(([, { label }]) => label.toLowerCase()).join(', ')
@@ -183,7 +186,15 @@ interface ParamControlProps {
   readonly first: Values
 }
 
-function ParamControl({ name, param, values, first }: ParamControlProps) {
+function ParamControl(props: ParamControlProps) {
+  return (
+    <div data-param={props.name}>
+      <ControlOfKind {...props} />
+    </div>
+  )
+}
+
+function ControlOfKind({ name, param, values, first }: ParamControlProps) {
   const present = values[name] ?? param.default
   const original = first[name] ?? param.default
   const second = useComparison(({ on, editing }) => on && editing === 'second')

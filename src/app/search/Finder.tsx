@@ -4,21 +4,21 @@ import { listedLabs } from '../pages/lab-list.ts'
 import { useAllLabs } from '../pages/use-all-labs.ts'
 import { usePage } from '../state/address.ts'
 import { closeDialog } from '../state/dialogs.ts'
-import { prefer } from '../state/preferences.ts'
 import { useSession } from '../state/session.ts'
 import { setPageKeys } from '../state/shortcuts.ts'
+import { seekSetting } from '../state/sought-setting.ts'
 import { commandsIn } from './commands.ts'
 import { type Entry, entriesOf } from './entries.ts'
 import { type Found, searchIn } from './search.ts'
 
 const openLab = () => (usePage.getState().page.kind === 'lab' ? useSession.getState().lab : undefined)
 
-function choose({ kind, lab, target }: Entry): void {
+function choose({ lab, setting, target }: Entry): void {
   closeDialog()
-  if (kind === 'Setting') prefer({ controlsOpen: true })
+  if (lab && setting) seekSetting(lab, setting)
   if (typeof target !== 'string') target()
   // A setting of the open lab leaves its run as it is.
-  else if (kind !== 'Setting' || lab !== openLab()?.id) location.hash = target
+  else if (!setting || lab?.id !== openLab()?.id) location.hash = target
 }
 
 function useFound(typed: string, palette: boolean): Found {
@@ -84,7 +84,7 @@ function Hits({ id, found, lit }: { readonly id: string; readonly found: Found; 
   return (
     <div className="finder-hits">
       <p className="finder-none" role="status">
-        {found.nearest && 'Nothing matches all of that. The nearest symptoms:'}
+        {found.nearest && 'Nothing matches. The nearest symptoms:'}
       </p>
       {/* A click must leave the focus in the field, or the list would close under it. */}
       <div

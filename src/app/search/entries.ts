@@ -1,5 +1,6 @@
 import type { AnyLab } from '../../lab/lab.ts'
-import type { Params } from '../../lab/param.ts'
+import { defaults, type Params } from '../../lab/param.ts'
+import { presetLink } from '../../scenario/codec.ts'
 import { terms } from '../pages/glossary-terms.ts'
 import type { Listed } from '../pages/lab-list.ts'
 import { symptomKeys, symptomTitles } from '../symptoms/titles.ts'
@@ -15,20 +16,25 @@ export interface Entry {
   /** Other names for it, separated by commas. */
   readonly words?: string
   /** The lab that it belongs to. */
-  readonly lab?: string
+  readonly lab?: AnyLab
+  /** The name of the parameter that it is. */
+  readonly setting?: string
+  /** Keys of real configuration files that lead to it. They take time to collect. */
+  readonly keys?: () => string
   /** Where it leads, or what it does. */
   readonly target: string | (() => void)
 }
 
-function partsOf({ id, title, presets, params }: AnyLab): readonly Entry[] {
+function partsOf(lab: AnyLab): readonly Entry[] {
+  const { id, title, presets, params } = lab
   return [
     ...presets.map(
       (preset): Entry => ({
         kind: 'Situation',
         title: preset.title,
         note: `${title} · ${preset.look}`,
-        lab: id,
-        target: `#/${id}?preset=${preset.key}`,
+        lab,
+        target: `#${presetLink(id, preset.key)}`,
       }),
     ),
     ...Object.entries(params as Params).map(
@@ -37,16 +43,30 @@ function partsOf({ id, title, presets, params }: AnyLab): readonly Entry[] {
         title: label,
         note: `${title} · ${help}`,
         words: name,
-        lab: id,
+        lab,
+        setting: name,
         target: `#/${id}`,
       }),
     ),
   ]
 }
 
+/** The names in camel case or with underscores in a lab's exports: “periodSeconds”, “outlier_detection”. */
+function keysOf({ params, takeHome }: AnyLab): string {
+  const files = takeHome.map(({ text }) => text(defaults(params as Params) as never)).join('\n')
+  return [...new Set(files.match(/\b[A-Z]?[a-z]+[A-Z_]\w+/g))].join()
+}
+
 function labEntry({ id, number, title, question, lab }: Listed): Entry {
   const exports = lab?.takeHome.map(({ label }) => `${label} configuration`) ?? []
-  return { kind: 'Lab', title, note: question, words: [number, labWords[id], ...exports].join(), target: `#/${id}` }
+  return {
+    kind: 'Lab',
+    title,
+    note: question,
+    words: [number, labWords[id], ...exports].join(),
+    keys: () => (lab ? keysOf(lab) : ''),
+    target: `#/${id}`,
+  }
 }
 
 /** Labs, symptoms and terms, and the presets and parameters of the labs that are loaded. */
