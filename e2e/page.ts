@@ -4,6 +4,21 @@ import { loadLabs } from '../src/labs/catalog.ts'
 /** All labs, as they are declared. */
 export const catalog = await loadLabs()
 
+/** The windows in which every journey is made. */
+export const screens = Object.entries({
+  desktop: { width: 1440, height: 900 },
+  laptop: { width: 1366, height: 768 },
+  phone: { width: 390, height: 844 },
+})
+
+/** Opens a tab of the guide: from its rail, its panel or the phone's sheet. */
+export function openGuide(page: Page, name: string): Promise<void> {
+  return page
+    .getByRole('tab', { name })
+    .or(page.locator('.rail-button', { hasText: name }))
+    .click()
+}
+
 /** Collects what the browser complains about; a journey must leave it empty. */
 export function complaints(page: Page): readonly string[] {
   const found: string[] = []
