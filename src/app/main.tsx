@@ -31,7 +31,7 @@ function start(): void {
   conduct(createClient, (call) => requestAnimationFrame(call))
   fetchAhead(() => import('./diagram/Diagram.tsx'))
   fetchAhead(() => import('./pages/Workbench.tsx'))
-  fetchAhead(() => import('./panels/SmallStage.tsx'))
+  fetchAhead(() => import('./pages/Showcase.tsx'))
   followAddress()
   takeDroppedFiles()
   whenIdle(() => soon.forEach(fetchAhead))

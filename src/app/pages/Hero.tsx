@@ -9,7 +9,7 @@ import { useSession } from '../state/session.ts'
 import type { Listed } from './lab-list.ts'
 
 const Finder = late('The search', () => import('../search/Finder.tsx'), { waiting: <div className="filter" /> })
-const SmallStage = late('This run', () => import('../panels/SmallStage.tsx'))
+const Showcase = late('This run', () => import('./Showcase.tsx'))
 
 /** The page's one line, the search, and a lab that runs. */
 export function Hero({ listed }: { readonly listed: readonly Listed[] }) {
@@ -72,10 +72,4 @@ function Continue({ listed }: { readonly listed: readonly Listed[] }) {
       </button>
     </p>
   )
-}
-
-function Showcase({ lab }: { readonly lab: AnyLab }) {
-  const preset = useSession((state) => lab.presets.find(({ key }) => key === state.preset))
-  const main = lab.diagrams.find(({ key }) => key === lab.main) ?? lab.diagrams[0]
-  return <SmallStage title={`${lab.number} · ${lab.title}`} note={preset?.title} pictures={main && [main.key]} />
 }

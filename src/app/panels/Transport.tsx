@@ -15,12 +15,7 @@ export function Transport({ lab, phone }: { readonly lab: AnyLab; readonly phone
     <section className="transport" aria-label="Transport">
       <div className="transport-row">
         <Clock />
-        <TransportButton label="Step back" hint="Step one event back (,)" onClick={() => stepEvents(-1)}>
-          <StepBack size={size} strokeWidth={1.75} aria-hidden />
-        </TransportButton>
-        <TransportButton label="Step" hint="Step one event (.)" onClick={() => stepEvents(1)}>
-          <StepForward size={size} strokeWidth={1.75} aria-hidden />
-        </TransportButton>
+        <StepButtons size={size} />
         <Speed />
       </div>
       <div className="transport-row">
@@ -37,6 +32,21 @@ export function Transport({ lab, phone }: { readonly lab: AnyLab; readonly phone
         )}
       </div>
     </section>
+  )
+}
+
+/** One event back, and one on. */
+export function StepButtons({ size }: { readonly size: number }) {
+  return (
+    <>
+      {' '}
+      <TransportButton label="Step back" hint="Step one event back (,)" onClick={() => stepEvents(-1)}>
+        <StepBack size={size} strokeWidth={1.75} aria-hidden />
+      </TransportButton>
+      <TransportButton label="Step" hint="Step one event (.)" onClick={() => stepEvents(1)}>
+        <StepForward size={size} strokeWidth={1.75} aria-hidden />
+      </TransportButton>
+    </>
   )
 }
 

@@ -1,5 +1,6 @@
 import { Search } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react'
+import type { Millis } from '../../units.ts'
 import { listedLabs } from '../pages/lab-list.ts'
 import { useAllLabs } from '../pages/use-all-labs.ts'
 import { usePage } from '../state/address.ts'
@@ -21,8 +22,16 @@ function choose({ lab, setting, target }: Entry): void {
   else if (!setting || lab?.id !== openLab()?.id) location.hash = target
 }
 
+/** Labs that are loaded within this time of one another are indexed together. */
+const SETTLED: Millis = 150
+
 function useFound(typed: string, palette: boolean): Found {
-  const labs = useAllLabs()
+  const loaded = useAllLabs()
+  const [labs, setLabs] = useState(loaded)
+  useEffect(() => {
+    const settled = setTimeout(() => setLabs(loaded), SETTLED)
+    return () => clearTimeout(settled)
+  }, [loaded])
   const search = useMemo(() => {
     const lab = openLab()
     return searchIn([...entriesOf(listedLabs(labs)), ...(palette ? commandsIn(lab) : [])], {
