@@ -148,7 +148,7 @@ export const queueGrows = defineSymptom({
     failed: `The queue fills up and loses ${counted(Math.round(lost), 'messages')}. Others wait ${duration(p99)}.`,
     caution:
       sent > finished
-        ? `The queue keeps growing. At this rate it is full after about ${duration(Math.ceil(room / (sent - finished)) * SECOND)}.`
+        ? `The queue grows, and is full after about ${duration(Math.ceil(room / (sent - finished)) * SECOND)}.`
         : `The queue grows to ${counted(Math.round(peak), 'messages')}, and may fill.`,
     fine: 'The queue stays short, and nothing is lost.',
   }),
