@@ -1,25 +1,52 @@
 import { expect, test } from '@playwright/test'
-import { complaints, openAt } from './page.ts'
+import { clockOf, complaints, openAt } from './page.ts'
 
-test('one request’s waterfall is read lane by lane, by pointer and by keyboard', async ({ page }) => {
+test('one request’s waterfall is read bar by bar, and a bar leads to Why', async ({ page }) => {
   const found = complaints(page)
   await openAt(page, '/cascading-timeouts', 14_000)
-  const lanes = page.getByRole('group', { name: 'Lanes of the request' }).getByRole('radio')
+  const bars = page.getByRole('listbox', { name: 'Bars of the request' })
   const reading = page.locator('.chain-reading')
-  await expect(lanes).toHaveCount(4)
-  await expect(reading).toHaveText('A’s deadline is 11 ms before B’s.')
+  await expect(reading).toContainText('A’s deadline is 11 ms before B’s.')
 
-  await lanes.first().click()
-  await expect(reading).toHaveText(/^User: waits for A, 10 s; an error after 5\.01 s/)
-  await page.keyboard.press('ArrowDown')
-  await expect(reading).toHaveText(/^A: .*waits for B, 5 s; gave up/)
-  await page.keyboard.press('ArrowDown')
-  await page.keyboard.press('ArrowDown')
-  await expect(lanes.last()).toBeFocused()
-  await expect(lanes.last()).toHaveAccessibleName(/^C: waited .+ in line; .*for nobody/)
+  await bars.locator('[data-item]').first().click()
+  await expect(reading).toContainText('User: waits for A, 10 s; an error after 5.01 s')
+  await expect(page.locator('#guide [data-part="request.fails"]')).toBeVisible()
+  await page.keyboard.press('End')
+  await page.keyboard.press('ArrowLeft')
+  await expect(bars.getByRole('option')).toHaveAccessibleName('C: goes on for nobody.')
+  await page.keyboard.press('Enter')
+  await expect(page.locator('#guide [data-part="request.timeoutA"]')).toBeVisible()
+  await expect(page.locator('#guide .rule')).toContainText('5 s ≥ 5 s')
 
   await page.keyboard.press('Tab')
   await page.keyboard.press('ArrowRight')
   await expect(page.getByText('A: 5.1 s of 10 s')).toBeVisible()
   expect(found).toEqual([])
+})
+
+test('a worker leads to its request, and the diagrams to a service, without moving the clock', async ({ page }) => {
+  await openAt(page, '/cascading-timeouts', 14_000)
+  const workers = page.getByRole('listbox', { name: 'Workers of C' })
+  const shown = page.locator('.chain-reading b')
+  await workers.press('Home')
+  const request = (await workers.getByRole('option').getAttribute('aria-label'))?.match(/request (\d+)/)?.[1]
+  await expect(shown).not.toHaveText(`Request ${request}.`)
+  await workers.press('Enter')
+  await expect(shown).toHaveText(`Request ${request}.`)
+
+  await page.getByRole('tab', { name: 'Calls' }).click()
+  const calling = page.locator('.diagram-population > div', { hasText: 'Calling' }).locator('dd')
+  await expect(calling).toHaveText('0')
+  await page.locator('#picture').getByRole('radio', { name: 'A', exact: true }).press('Space')
+  await expect(calling).toHaveText(/^[1-9]/)
+  await expect.poll(() => clockOf(page)).toBe(14_000)
+})
+
+test('on a phone time runs downwards, and the timeout is dragged that way', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  await openAt(page, '/cascading-timeouts', 14_000)
+  await expect(page.locator('.time-columns')).toContainText('for nobody')
+  const handle = page.locator('#picture').getByRole('slider', { name: 'Call timeout' })
+  await handle.press('ArrowDown')
+  await expect(handle).toHaveValue('5100')
 })

@@ -32,6 +32,8 @@ interface Place {
   readonly more?: boolean
   /** Setting it begins a new run with the same seed. */
   readonly restarts?: boolean
+  /** Chooses what is watched and changes no event: setting it replays the run to where it stands. */
+  readonly replays?: boolean
   readonly shownWhen?: Shown
 }
 

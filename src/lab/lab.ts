@@ -50,6 +50,8 @@ export interface Diagram<P extends Params, World> {
   readonly key: string
   /** Short name on its tab. */
   readonly tab: string
+  /** A parameter of choice that says whom it follows: offered above the diagram. */
+  readonly chooser?: string
   readonly lit: (world: World, params: Values<P>, now: Millis) => Lit
   /**
    * Labels of edges that show the parameters in force: part key → lines of text. Must be about as long as the declared

@@ -13,6 +13,8 @@ interface Common {
   readonly more?: boolean
   /** Changes the size of the world: setting it begins a new run with the same seed. */
   readonly restarts?: boolean
+  /** Chooses what is watched and changes no event: setting it replays the run to where it stands. */
+  readonly replays?: boolean
   /** Shown only while this holds; a hidden parameter keeps its value. */
   readonly shownWhen?: (params: Readonly<Record<string, ParamValue>>) => boolean
 }

@@ -18,11 +18,16 @@ interface HandleProps {
   readonly top?: number
   /** Grows to the left: a second handle for the same value, which the keyboard does not need. */
   readonly mirrored?: boolean
+  /** Grows downwards: `left` and `width` are then measured from the upper edge, `top` from the left one. */
+  readonly upright?: boolean
   readonly onSet: (value: number) => void
 }
 
 /** A value that can be dragged where it stands in a picture. */
-export function Handle({ label, left, max, min = 0, mirrored, onSet, step, text, top, value, width }: HandleProps) {
+export function Handle(props: HandleProps) {
+  const { label, left, max, min = 0, mirrored, onSet, step, text, top, upright, value, width } = props
+  const [start, length] = [left - THUMB / 2, width + THUMB]
+  const across = { left: start, width: length, ...(top === undefined ? { bottom: 0 } : { top }) }
   return (
     <input
       className="handle"
@@ -34,7 +39,8 @@ export function Handle({ label, left, max, min = 0, mirrored, onSet, step, text,
       max={max}
       step={step}
       value={value}
-      style={{ left: left - THUMB / 2, width: width + THUMB, ...(top === undefined ? { bottom: 0 } : { top }) }}
+      aria-orientation={upright ? 'vertical' : undefined}
+      style={upright ? { top: start, height: length, left: top } : across}
       onChange={({ target }) => onSet(Number(target.value))}
     />
   )

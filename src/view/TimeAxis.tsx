@@ -7,16 +7,15 @@ interface TimeAxisProps {
   readonly to: Millis
   readonly now: Millis
   readonly x: Scale
-  readonly width: number
   readonly top: number
   readonly bottom: number
 }
 
 /** The time axis: ticks over the whole picture, and the present. */
-export function TimeAxis({ bottom, from, now, to, top, width, x }: TimeAxisProps) {
+export function TimeAxis({ bottom, from, now, to, top, x }: TimeAxisProps) {
   return (
     <>
-      {ticks(from, to, width).map(({ at, text }) => (
+      {ticks(from, to, x(to) - x(from)).map(({ at, text }) => (
         <g key={at} className="time-tick">
           <path d={`M${x(at)} ${top}V${bottom}`} />
           <text x={x(at)} y={top - 9}>

@@ -20,11 +20,15 @@ interface TimeBarProps {
 const LETTER = 6.8
 const MARGIN = 14
 
+/** The first of these texts that fits into a bar of this width. */
+export const fitting = (words: readonly string[], width: number): string | undefined =>
+  words.find((text) => text.length * LETTER + MARGIN < width)
+
 /** A stretch of time in a lane. */
 export function TimeBar({ from, height, look, to, words = [], x, y }: TimeBarProps) {
   const left = x(from)
   const width = Math.max(1, x(to) - left)
-  const said = words.find((text) => text.length * LETTER + MARGIN < width)
+  const said = fitting(words, width)
   return (
     <g className="time-bar" data-look={look}>
       <rect x={left} y={y} width={width} height={height} rx={Math.min(3, width / 2)} />

@@ -15,14 +15,19 @@ const APART = 56
 export type Scale = (time: Millis) => number
 
 /** A linear scale between two times over a width; times outside are held at its ends. */
-export function scaled(from: Millis, to: Millis, width: number, label = LABEL): Scale {
-  const wide = Math.max(80, width - label - RIGHT)
+export function scaled(from: Millis, to: Millis, width: number, label = LABEL, right = RIGHT): Scale {
+  const wide = Math.max(80, width - label - right)
   return (time) => label + ((Math.min(Math.max(time, from), to) - from) * wide) / (to - from)
 }
 
-/** Times at which the axis has a tick, and their words. */
-export function ticks(from: Millis, to: Millis, width: number): readonly { at: Millis; text: string }[] {
-  const step = STEPS.find((length) => ((to - from) / length) * APART <= width - LABEL - RIGHT) ?? 300_000
+/** Times at which an axis of `length` pixels has a tick, at least `apart` pixels from the next, and their words. */
+export function ticks(
+  from: Millis,
+  to: Millis,
+  length: number,
+  apart = APART,
+): readonly { at: Millis; text: string }[] {
+  const step = STEPS.find((time) => ((to - from) / time) * apart <= length) ?? 300_000
   const first = Math.ceil(from / step)
   return Array.from({ length: Math.max(0, Math.floor(to / step) - first + 1) }, (_, i) => ({
     at: (first + i) * step,

@@ -77,3 +77,14 @@ export function sampleRate(of: Latencies, now: Millis, window: Millis): number {
   while (count < Math.min(kept, of.total) && of.times[(of.total - 1 - count) % kept]! >= now - window) count += 1
   return (count * 1000) / (count < kept ? window : Math.max(1, now - of.times[of.total % kept]!))
 }
+
+/** The mean of the samples that are kept and not older than `window`. NaN when there is none. */
+export function sampleMean({ times, total, values }: Latencies, now: Millis, window: Millis): Millis {
+  let [sum, count] = [0, 0]
+  for (let at = Math.min(total, times.length) - 1; at >= 0; at -= 1) {
+    if (times[at]! < now - window) continue
+    sum += values[at]!
+    count += 1
+  }
+  return sum / count
+}

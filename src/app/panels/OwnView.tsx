@@ -3,7 +3,8 @@ import type { Plane } from '../../lab/chart.ts'
 import type { AnyLab } from '../../lab/lab.ts'
 import type { OwnViewProps } from '../../view/own-view.ts'
 import { setOther } from '../state/compare.ts'
-import { followNode } from '../state/inspection.ts'
+import { showGuide } from '../state/guide.ts'
+import { followNode, pinEvent } from '../state/inspection.ts'
 import { act, set } from '../state/run.ts'
 import { useSession } from '../state/session.ts'
 import { ShownRun, useShown } from '../state/shown-run.ts'
@@ -30,6 +31,11 @@ interface Props {
   readonly maps: boolean
 }
 
+function explain(part: string, event: number): void {
+  showGuide('why')
+  pinEvent(part, event)
+}
+
 /** A picture that the lab draws itself. */
 export function OwnView({ lab, view, maps }: Props) {
   const frame = useShown((state) => state.frame)
@@ -52,6 +58,7 @@ export function OwnView({ lab, view, maps }: Props) {
       onFollow={followNode}
       onSet={first ? set : setOther}
       onAct={(name, numbers) => void act(name, numbers)}
+      onWhy={first && maps ? explain : undefined}
       diagram={(name, direction) => <LiveDiagram lab={lab} name={name} compact direction={direction} idle={!first} />}
       map={(name) => maps && <MapView lab={lab} name={name} />}
     />

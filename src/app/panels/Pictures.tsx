@@ -5,6 +5,7 @@ import type { AnyMap } from '../../scenario/cell.ts'
 import { refresh } from '../state/run.ts'
 import { useSession } from '../state/session.ts'
 import { ShownRun } from '../state/shown-run.ts'
+import { DiagramChooser } from './DiagramChooser.tsx'
 import { LiveDiagram } from './LiveDiagram.tsx'
 import { late } from './late.tsx'
 import { CurveView, MapView } from './MapView.tsx'
@@ -72,6 +73,7 @@ export function ShownPictures({
       {shown.map(({ key, tab, own, map, curve }) => (
         <section key={key} className="picture" aria-label={tab}>
           {sideBySide && <h2>{tab}</h2>}
+          {!compared && !small && <DiagramChooser lab={lab} diagram={key} />}
           {key === DESIGN && !compared && !small ? (
             <DesignPanel lab={lab} />
           ) : own && key !== DESIGN ? (

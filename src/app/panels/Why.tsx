@@ -49,6 +49,7 @@ function Subject({ name, words }: { readonly name: string; readonly words: PartW
   const count = useSession((state) => state.frame?.counts[words.number] ?? 0)
   const last = useSession((state) => state.frame?.lastTime[words.number] ?? Number.NaN)
   const event = useSession((state) => state.frame?.lastEvent[words.number] ?? 0)
+  const chosen = useSession((state) => (state.pinnedEvent === undefined ? undefined : state.why?.taken?.position))
   const times =
     count === 0 ? 'Never taken up to here.' : count === 1 ? 'Taken once, at ' : `Taken ${count} times, last at `
   return (
@@ -66,6 +67,11 @@ function Subject({ name, words }: { readonly name: string; readonly words: PartW
         {count > 0 && <TimeLink time={last} event={event} />}
         {count > 0 && '. '} {words.text.means}
       </p>
+      {chosen && (
+        <p className="why-means">
+          You chose the one at <TimeLink {...chosen} />.
+        </p>
+      )}
     </section>
   )
 }

@@ -4,8 +4,18 @@ import { useSession } from './session.ts'
 
 /** Shows in Why how a part was last taken, or at the event given; the same part again lets it go. */
 export function pin(part: string, event?: number): void {
-  useSession.setState({ pinned: part, ...(useSession.getState().why?.part !== part && { why: undefined }) })
+  useSession.setState({
+    pinned: part,
+    pinnedEvent: undefined,
+    ...(useSession.getState().why?.part !== part && { why: undefined }),
+  })
   void order({ kind: 'why', part, ...(event !== undefined && { event }) })
+}
+
+/** Shows in Why how a part was taken at an earlier event, and stays with that while the run goes on. */
+export function pinEvent(part: string, event: number): void {
+  pin(part, event)
+  useSession.setState({ pinnedEvent: event })
 }
 
 /** Shows nothing in Why. */
@@ -13,10 +23,10 @@ export function unpin(): void {
   useSession.setState({ pinned: undefined, why: undefined })
 }
 
-/** Asks again about the pinned part, since time has passed. */
+/** Asks again about the pinned part, since time has passed. A pinned event is let go when the run is rewound past it. */
 export function askAgain(): void {
-  const { pinned } = useSession.getState()
-  if (pinned !== undefined) void order({ kind: 'why', part: pinned })
+  const { frame, pinned, pinnedEvent = Infinity } = useSession.getState()
+  if (pinned !== undefined && pinnedEvent > (frame?.position.event ?? 0)) pin(pinned)
 }
 
 /** Pauses the run at a condition (`lab/condition.ts`); or no longer does. */

@@ -317,9 +317,10 @@ export function set(name: string, value: ParamValue): void {
   if (!lab || !param || !frame || frame.params[name] === value) return
   remember(param.label)
   const change = changeOf(lab.params, name, value, frame.params)
-  if (param.restarts) {
+  if (param.restarts || param.replays) {
     const scenario = withSettings(frame.scenario, change)
-    void open({ lab, scenario, preset, breakpoints, play: playing })
+    const position = param.replays ? (opening?.command.position ?? frame.position) : undefined
+    void open({ lab, scenario, position, preset, breakpoints, play: playing })
   } else void intervene({ set: change })
 }
 

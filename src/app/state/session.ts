@@ -66,6 +66,8 @@ export interface Session {
   readonly cursor: Millis | undefined
   /** The part shown in Why. */
   readonly pinned: string | undefined
+  /** The event that Why stays with; without one it follows the last time that the part was taken. */
+  readonly pinnedEvent: number | undefined
   readonly why: Why | undefined
   readonly breakpoints: readonly string[]
   /** Goals, trial and comparison; they stay while other scenarios of the lab are opened. */
@@ -94,6 +96,7 @@ export const untouched = {
   cursor: undefined,
   pinned: undefined,
   followed: undefined,
+  pinnedEvent: undefined,
   why: undefined,
   breakpoints: [],
   stop: undefined,

@@ -7,6 +7,8 @@ interface FollowerConfig {
   /** They are woken when the value is there, look again every `poll`, or get an error at once. */
   readonly followers: 'joined' | 'polling' | 'refused'
   readonly poll: Millis
+  /** Each interval is longer or shorter by a uniform share of up to this. */
+  readonly pollJitter: number
   /** After so long a follower recomputes for itself and stores nothing. 0 is never. */
   readonly followerPatience: Millis
   /** Those who wait for one recomputation get its error too; else they look again. */
@@ -63,6 +65,7 @@ export const cacheProfiles = {
     lockTtl: 5000,
     followers: 'polling',
     poll: 500,
+    pollJitter: 0,
     followerPatience: 5000,
   },
   /** The same with `proxy_cache_use_stale updating` and `proxy_cache_background_update` (ngx_http_upstream.c). */
@@ -72,6 +75,7 @@ export const cacheProfiles = {
     lockTtl: 5000,
     followers: 'polling',
     poll: 500,
+    pollJitter: 0,
     followerPatience: 5000,
     grace: 600_000,
     background: true,

@@ -13,6 +13,7 @@ interface Caching {
   readonly background?: boolean
   readonly followers?: 'polling'
   readonly poll?: Millis
+  readonly pollJitter?: number
   readonly lockTtl?: Millis
   readonly followerPatience?: Millis
 }
@@ -98,6 +99,7 @@ function nginxCache(block: Block, among: number): Read {
       background: own('background_update') === 'on',
       followers: 'polling',
       poll: 500,
+      pollJitter: 0,
       lockTtl,
       // To nginx 0 means at once, not never.
       followerPatience: Math.max(10, followerPatience),

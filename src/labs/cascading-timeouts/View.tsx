@@ -1,6 +1,6 @@
 import type { OwnViewProps } from '../../view/own-view.ts'
 import type { Traced, WorkOfC } from './readings.ts'
-import { Waterfall } from './view/Waterfall.tsx'
+import { OneRequest } from './view/OneRequest.tsx'
 import { Workers } from './view/Workers.tsx'
 import './view.css'
 
@@ -9,6 +9,6 @@ export default function View(props: OwnViewProps) {
   return props.view === 'work' ? (
     <Workers work={props.data as WorkOfC} />
   ) : (
-    <Waterfall {...props} traced={props.data as Traced} />
+    <OneRequest {...props} traced={props.data as Traced} />
   )
 }

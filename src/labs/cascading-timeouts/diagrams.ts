@@ -36,6 +36,15 @@ const use = defineMachine({
   },
 })
 
+const timeout = {
+  label: 'timeout',
+  means: 'The caller gives up. What is done below from now on is done for nobody.',
+  numbers: ['call', 'waited:ms', 'allowed:ms'],
+  rule: '{waited} ≥ {allowed}',
+  says: 'The caller gives up on call {call} after {waited}',
+  tone: 'failed',
+} as const
+
 /** The traced request on its way. */
 const request = defineSequence({
   title: 'One request',
@@ -53,6 +62,8 @@ const request = defineSequence({
     answersB: { from: 'c', to: 'b', label: 'answer', reply: true, means: 'C is done while its caller waits.' },
     answersA: { from: 'b', to: 'a', label: 'answer', reply: true, means: 'The answer goes up.' },
     answers: { from: 'a', to: 'user', label: 'answer', reply: true, means: 'The user has what they came for.' },
+    timeoutA: { from: 'a', to: 'a', ...timeout },
+    timeoutB: { from: 'b', to: 'b', ...timeout },
     fails: { from: 'a', to: 'user', label: 'error', reply: true, means: 'The user gets an error, or leaves.' },
     stopsB: { from: 'a', to: 'b', label: 'stop', means: 'A gave up and says so.' },
     stopsC: { from: 'b', to: 'c', label: 'stop', means: 'C is told that nobody waits.' },
@@ -76,7 +87,9 @@ const request = defineSequence({
         {
           label: 'somebody gives up',
           pieces: [
+            'timeoutA',
             'fails',
+            'timeoutB',
             { frame: 'opt', branches: [{ label: 'cancellation', pieces: ['stopsB', 'stopsC'] }] },
             'inVain',
           ],

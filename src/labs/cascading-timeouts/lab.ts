@@ -48,7 +48,9 @@ const diagrams: readonly Diagram<typeof params, ChainWorld>[] = [
   {
     key: 'call',
     tab: 'Calls',
+    chooser: 'watched',
     lit: ({ requests }, values) => ({ current: [], population: callsByState(requests, watchedService(values)) }),
+    omits: (values) => (watchedService(values) === values.depth - 1 ? ['asks', 'retries', 'fails'] : []),
   },
   {
     key: 'request',
@@ -56,10 +58,10 @@ const diagrams: readonly Diagram<typeof params, ChainWorld>[] = [
     lit: () => ({ current: [] }),
     omits: (values) => [
       ...(rulesOf(values).cancels ? [] : ['stopsB', 'stopsC']),
-      ...(values.depth > 2 ? [] : ['callsB', 'answersA']),
+      ...(values.depth > 2 ? [] : ['callsB', 'answersA', 'timeoutB']),
     ],
   },
-  { key: 'retry', tab: 'Retry flow', lit: () => ({ current: [] }), omits: retryOmits },
+  { key: 'retry', tab: 'Retry flow', chooser: 'hop', lit: () => ({ current: [] }), omits: retryOmits },
   { key: 'use', tab: 'What C works for', lit: ({ use }) => ({ current: [use] }) },
 ]
 
@@ -69,7 +71,7 @@ export const cascadingTimeouts = defineLab({
   number: 9,
   title: 'Cascading timeouts',
   question: 'Every service waits 5 s and the last one needs 4: why does one more request a second stop everything?',
-  semantics: 2,
+  semantics: 3,
   params,
   acts,
   model,

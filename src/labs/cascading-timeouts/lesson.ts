@@ -63,6 +63,7 @@ export const presets: readonly Preset<typeof params>[] = [
     params: { arrivalRate: 2.6 },
     acts: [],
     seed: 2,
+    speed: 10,
     shows: { by: 120_000, parts: { 'call.answers': 90, 'use.tips': 1, 'call.forNobody': 100 } },
   },
   {
@@ -178,6 +179,13 @@ export const tour: readonly TourStep<typeof params>[] = [
     preset: 'storm',
     diagram: 'retry',
     waits: 'use.tips',
+  },
+  {
+    title: 'A budget of 20%',
+    text: 'Take the budget of Envoy. It refuses most retries, yet C still gets more than it can do.',
+    does: { set: { budget: 'envoy' } },
+    diagram: 'retry',
+    waits: 'retry.spent',
   },
   {
     title: 'Pay for retries',

@@ -19,7 +19,7 @@ import { type ChainEvent, type ChainMoment, type ChainWorld, newWorld, SLOW, str
 
 const { call, retry, use } = book.parts
 
-/** An estimate rests on so many calls, and is their median. */
+/** An estimate rests on so many calls. */
 const ESTIMATED_FROM = 100
 const UNLIMITED = 10_000
 
@@ -59,7 +59,7 @@ const kit: RequestKit<ChainWorld, ChainMoment> = new RequestKit<ChainWorld, Chai
   },
   orphaned(world, row, moment) {
     const { calls } = world.requests
-    forsaken(world, row, moment.now)
+    forsaken(world, row, moment)
     chain.orphaned(world, row, moment.now)
     if (!isWatched(world, row, moment)) return
     if (calls.place[row] === IN_LINE) moment.visit(call.forsakenInLine, calls.number[row], age(world, row, moment))
@@ -69,10 +69,24 @@ const kit: RequestKit<ChainWorld, ChainMoment> = new RequestKit<ChainWorld, Chai
   left,
 })
 
-const chain = new Callers<ChainWorld, ChainMoment>(kit, retry, (world, row, service, deadline, moment) => {
-  world.requests.calls.worker[row] = -1
-  if (service === 0) world.arrivals.atC[push(world.arrivals)] = world.requests.services.reached.at(-1)!
-  note(world, row, service, deadline, moment)
+const chain = new Callers<ChainWorld, ChainMoment>(kit, {
+  sends(world, row, service, deadline, moment) {
+    const { calls, services } = world.requests
+    calls.worker[row] = -1
+    if (service === 0) world.arrivals.atC[push(world.arrivals)] = services.reached.at(-1)!
+    else if (calls.orphan[row] === 0 && service - 1 === watchedService(moment.params))
+      moment.visit(
+        calls.attempt[row] === 1 ? call.asks : call.retries,
+        calls.number[calls.caller[row]!],
+        calls.attempt[row],
+      )
+    note(world, row, service, deadline, moment)
+  },
+  takes({ requests: { calls } }, caller, edge, moment) {
+    const { depth, hop } = moment.params
+    const shown = hop === 'all' || calls.service[caller] === (hop === 'first' ? 0 : depth - 2)
+    if (shown) moment.visit(retry[edge], calls.number[caller])
+  },
 })
 
 const isC = ({ requests: { calls, services } }: ChainWorld, row: number): boolean =>
@@ -90,7 +104,7 @@ function begins(world: ChainWorld, row: number, moment: ChainMoment): Millis {
   const service = calls.service[row]!
   const waited = now - calls.sentAt[row]!
   const estimate =
-    rules.begins === 'canFinish' ? percentile(world.times[service]!, 0.5, now, Infinity, ESTIMATED_FROM) : 0
+    rules.begins === 'canFinish' ? percentile(world.times[service]!, params.estimate, now, Infinity, ESTIMATED_FROM) : 0
   if (!worthBeginning(rules.begins, calls.deadline[row]!, estimate, now)) return NOT_BEGUN
   began(world, row, moment)
   const number = calls.number[row]!

@@ -1,4 +1,4 @@
-import { above, amount, choice, group, time, toggle } from '../../lab/declare.ts'
+import { above, amount, choice, group, share, time, toggle, when } from '../../lab/declare.ts'
 import { callers, serviceTimes } from '../../lab/groups.ts'
 import { defineParams, type Values } from '../../lab/param.ts'
 import {
@@ -9,6 +9,9 @@ import {
   waitingUsers,
   workersAndLine,
 } from '../../world/requests/params.ts'
+
+const services = { a: ['A', 'The first service.'], b: ['B', 'The second.'], c: ['C', 'The last.'] } as const
+const hops = { all: ['All', 'Every hop.'], first: ['From A', 'The first hop.'], last: ['To C', 'The last.'] } as const
 
 const chain = group(
   'mechanism',
@@ -22,10 +25,16 @@ const chain = group(
       'Workers wait too',
       'A worker stays with its call while the service below works: one thread for each request.',
     ),
-    watched: choice('c', 'Calls shown', 'The service whose calls the diagram “Calls” follows from now on.', {
-      a: ['A', 'The first service.'],
-      b: ['B', 'The second service.'],
-      c: ['C', 'The last service.'],
+    estimate: share(0.5, 'Estimate', 'The percentile of its last 100 times that a service expects a call to take.', {
+      shownWhen: when('begins', 'canFinish'),
+    }),
+    watched: choice('c', 'Calls shown', 'The service that the diagram “Calls” follows.', services, { replays: true }),
+    hop: choice('all', 'Hop shown', 'Whose attempts the diagram “Retry flow” follows.', hops, { replays: true }),
+    followed: amount(0, '', 'Request shown', 'This request is followed to its end. A click on a worker sets it.', {
+      min: 0,
+      max: 100_000_000,
+      replays: true,
+      shownWhen: above('followed'),
     }),
     depth: amount(3, '', 'Services', 'Length of the chain. A is the first, C the last.', {
       min: 2,

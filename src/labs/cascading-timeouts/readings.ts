@@ -1,12 +1,12 @@
 import type { Caption, Evidence, Look, View } from '../../lab/lab.ts'
 import { agree, counted, duration, type Millis, number, quantity, roughly } from '../../units.ts'
 import { tellsRequest } from '../../world/requests/readings.ts'
-import { type WorstCase, worstCases } from '../../world/requests/worst-case.ts'
+import { worstCases } from '../../world/requests/worst-case.ts'
 import { oldest, placeOf } from '../../world/table.ts'
 import { capacity, probes, timeAllowed } from './charts.ts'
 import { book } from './diagrams.ts'
 import type { ChainParams, params } from './params.ts'
-import { type ChainEvent, type ChainWorld, MOST_SPANS, type Span } from './world.ts'
+import type { ChainEvent, ChainWorld } from './world.ts'
 
 type ChainLook = Look<typeof params, ChainWorld>
 
@@ -109,44 +109,33 @@ export function tells(event: ChainEvent): string | undefined {
 }
 
 /** What the waterfall draws. */
-export interface Traced {
-  readonly now: Millis
-  readonly depth: number
-  readonly user: number
-  readonly spans: readonly Readonly<Span>[]
-  /** Workers of C, at most 20: 0 free, 1 at work for somebody, 2 for nobody. */
-  readonly workers: readonly number[]
-  readonly more: number
-  readonly worst: readonly WorstCase[]
-  /** Whom C works for by and large. */
-  readonly use: ChainWorld['use']
-}
+export type Traced = ReturnType<typeof traced>
 
 /** The rows of what the drawn workers of C are at work on. */
 function benched({ bench, requests: { calls } }: ChainWorld): readonly number[] {
   const rows: number[] = []
   for (let row = 0; row < calls.era.length; row += 1) {
     const worker = calls.worker[row]!
-    if (worker >= 0 && bench[worker] === calls.number[row]) rows.push(row)
+    if (worker >= 0 && bench[worker] !== 0 && bench[worker] === calls.number[row]) rows.push(row)
   }
   return rows
 }
 
-function traced(world: ChainWorld, params: ChainParams, now: Millis): Traced {
-  const { bench, requests, trace } = world
+function traced(world: ChainWorld, params: ChainParams, now: Millis) {
+  const { bench, requests, trace, use } = world
   const { calls } = requests
-  const workers: number[] = Array.from(bench.subarray(0, params.workers), (at) => (at === 0 ? 0 : 1))
+  // Each worker that is drawn has a sign of a `Field`, and the request that it works for; 0 while it is free.
+  const workers = Array.from(bench.subarray(0, params.workers), () => ({ sign: '.', request: 0 }))
   for (const row of benched(world)) {
     const worker = calls.worker[row]!
-    if (calls.orphan[row] === 1 && worker < workers.length) workers[worker] = 2
+    if (worker < workers.length) workers[worker] = { sign: calls.orphan[row] ? 'x' : 'o', request: calls.request[row]! }
   }
-  const spans = trace.spans.map((span) => ({ ...span }))
+  const spans = structuredClone(trace.spans)
   for (let row = 0; row < calls.era.length; row += 1) {
-    const span = calls.held[row]! >= 2 ? spans[calls.span[row]! - trace.user * MOST_SPANS] : undefined
+    const span = calls.held[row]! >= 2 && calls.request[row] === trace.user ? spans[calls.span[row]!] : undefined
     if (span && span.begunAt > 0) span.due = calls.answerAt[row]!
   }
-  const more = Math.max(0, params.workers - bench.length)
-  return { now, depth: params.depth, user: trace.user, spans, workers, more, worst: worstCases(params), use: world.use }
+  return { ...trace, spans, now, depth: params.depth, workers, worst: worstCases(params), use }
 }
 
 /** A call that a worker of C had: for whom, and from when to when. */

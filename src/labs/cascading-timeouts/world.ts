@@ -18,6 +18,9 @@ export type ChainEvent =
 export const streams = ['arrivals', 'service', 'faults', 'backoff', 'throttle'] as const
 export type ChainMoment = Moment<ChainParams, ChainEvent, (typeof streams)[number]>
 
+/** A message of the sequence, and the event at which it was sent: what Why is asked about. */
+export type Reason = readonly [message: string, event: number]
+
 /** One call of the traced request; times that have not come are 0. */
 export interface Span {
   readonly service: number
@@ -34,6 +37,9 @@ export interface Span {
   outcome: number
   /** When C will be done with it. */
   due: Millis
+  /** The event that made it an orphan, and the reasons of its steps. */
+  orphanBy: number
+  readonly why: Partial<Record<'sent' | 'begun' | 'left' | 'ended', Reason>>
 }
 
 /** A user who waits longer than this is not served well, for the challenge about the slowest answers. */
@@ -41,9 +47,8 @@ export const SLOW: Millis = 230
 
 /** The workers of C that are drawn. */
 const SHOWN_WORKERS = 20
-/** Calls of one request that are followed: at each service, and in the longest chain. */
+/** Calls of one request that are followed at each service. */
 export const SPANS_EACH = 4
-export const MOST_SPANS = 6 * SPANS_EACH
 
 export function newWorld(params: ChainParams, now: Millis) {
   return {
@@ -53,10 +58,12 @@ export function newWorld(params: ChainParams, now: Millis) {
       /** Its place among the spans, and its worker among those drawn; −1 for none. */
       span: new Int32Array(),
       worker: new Int32Array(),
+      /** The number of the user's request that it serves. */
+      request: new Int32Array(),
     }),
     /** How long each service took for what it finished. */
     times: Array.from({ length: params.depth }, (): Latencies => latencies()),
-    trace: { wanted: true, user: 0, endedAt: 0, open: 0, spans: [] as Span[] },
+    trace: { wanted: true, user: 0, endedAt: 0, open: 0, calls: 0, spans: [] as Span[] },
     /** By worker of C that is drawn: the call that it works on, 0 for none. */
     bench: new Int32Array(SHOWN_WORKERS),
     /** What C has finished: by which worker, from when to when, after how long in line, and whether for nobody. */

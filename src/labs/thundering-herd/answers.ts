@@ -35,7 +35,8 @@ export function serve(
   const { now } = moment
   reads[stale ? 'stale' : readers.since[row]! < now ? 'waited' : 'fresh'] += 1
   if (version < readers.version[row]!) reads.outdated += 1
-  if (readers.follows[row] === 1 && readers.entry[row] === 0 && !stale) moment.visit(book.parts.refresh.wakes)
+  if (readers.follows[row] === 1 && readers.entry[row] === world.watched && !stale)
+    moment.visit(book.parts.refresh.wakes)
   score.oldest = Math.max(score.oldest, now - readAt)
   sample(world.recent.ages, now, now - readAt)
   leave(world, row, false, now)

@@ -3,7 +3,7 @@ import { bars, count, level, lines, mark, score, series } from '../../lab/declar
 import type { Invariant } from '../../lab/lesson.ts'
 import type { Millis } from '../../units.ts'
 import { quantile } from '../../world/histogram.ts'
-import { percentile } from '../../world/latencies.ts'
+import { percentile, sampleMean } from '../../world/latencies.ts'
 import { rowsOf } from '../../world/lists.ts'
 import { type params, rulesOf } from './params.ts'
 import { type HerdWorld, SLOW } from './world.ts'
@@ -37,7 +37,7 @@ export const probes = {
   p99: lately('Wait, p99', 'waits', 0.99),
   p999: gauge('Wait, p99.9 of the run', 'ms', ({ waits }) => quantile(waits, 0.999)),
   slowest: gauge('Longest wait of the run', 'ms', ({ waits }) => quantile(waits, 1)),
-  age: lately('Median age of served values', 'ages', 0.5),
+  age: gauge('Mean age of served values', 'ms', ({ recent }, _, now) => sampleMean(recent.ages, now, 500)),
   oldestNow: lately('Oldest value served lately', 'ages', 1),
   oldest: gauge('Oldest value served', 'ms', ({ score }) => score.oldest),
   recovery: gauge('Time until nobody waited', 'ms', ({ score }) => score.recovery || NaN),
@@ -70,7 +70,7 @@ export const charts: readonly Chart<typeof params>[] = [
   }),
   bars('queries', 'Queries', 'per second', NO_QUERY, kinds, { floor: 5 }),
   lines('waits', 'Wait', 'ms', NO_READ, waits, { floor: 100 }),
-  lines('ages', 'Age of values', 'ms', NO_READ, [series('age', 'median'), series('oldestNow', 'oldest', 'dotted')], {
+  lines('ages', 'Age of values', 'ms', NO_READ, [series('age', 'mean'), series('oldestNow', 'oldest', 'dotted')], {
     marks: [
       mark('TTL', ({ ttl }) => ttl),
       mark('TTL + grace', (values) => (rulesOf(values).grace > 0 ? values.ttl + rulesOf(values).grace : undefined)),

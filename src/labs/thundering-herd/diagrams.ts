@@ -23,11 +23,12 @@ const refresh = defineSequence({
     repeats: { from: 'others', to: 'database', label: 'the same query', means: 'Nothing held this reader back.' },
     old: { from: 'cache', to: 'others', label: 'old value', reply: true, means: 'They need not wait.' },
     wait: { from: 'cache', to: 'others', label: 'wait', reply: true, means: 'There is nothing to serve.' },
+    again: { from: 'others', to: 'cache', label: 'get again', means: 'A poll is due, or the lock is free.' },
     value: { from: 'database', to: 'first', label: 'value', reply: true, means: 'The query is done.' },
     stores: { from: 'first', to: 'cache', label: 'store', means: 'A new TTL begins.' },
     wakes: { from: 'cache', to: 'others', label: 'new value', reply: true, means: 'The wait is over.' },
   },
-  order: ['gets', 'queries', 'repeats', 'old', 'wait', 'value', 'stores', 'wakes'],
+  order: ['gets', 'queries', 'repeats', 'old', 'wait', 'again', 'value', 'stores', 'wakes'],
 })
 
 /** All parts of this lab that can be taken, numbered. */
@@ -35,13 +36,13 @@ export const book = partBook({ entry: entryMachine, read: readFlow, refresh })
 
 const graceParts = ['ages', 'graceEnds', 'replaces', 'staysOld', 'replaced', 'dropsStale']
 
-/** The machine and the sequence follow the first key; the flow shows every read. */
+/** The machine and the sequence follow the watched entry; the flow shows every read. */
 export const diagrams: readonly Diagram<typeof params, HerdWorld>[] = [
   {
     key: 'entry',
     tab: 'State machine',
-    lit: ({ cache, trace }) => ({
-      current: [stateOf(cache, 0)],
+    lit: ({ cache, trace, watched }) => ({
+      current: [stateOf(cache, watched)],
       since: trace.life.at(-1)!.from,
       ...(cache.state.length > 1 && { population: populationOf(cache) }),
     }),
@@ -59,6 +60,6 @@ export const diagrams: readonly Diagram<typeof params, HerdWorld>[] = [
     key: 'refresh',
     tab: 'Messages',
     lit: () => ({ current: [] }),
-    omits: (values, taken) => (rulesOf(values).scope !== 'none' || taken('wait') ? [] : ['wait', 'wakes']),
+    omits: (values, taken) => (rulesOf(values).scope !== 'none' || taken('wait') ? [] : ['wait', 'again', 'wakes']),
   },
 ]

@@ -42,12 +42,12 @@ export const thunderingHerd = defineLab({
   number: 8,
   title: 'Thundering herd',
   question: 'Ten thousand clients want one key as it expires: who recomputes it, and what do the others get?',
-  semantics: 1,
+  semantics: 2,
   params,
   acts: {
     expire: fault('expire', 'x', 'hourglass', 'Expire the key', 'The TTL of every key ends now.'),
     purge: fault('purge', 'p', 'ban', 'Purge', 'Every entry is deleted: there is no old value to serve.'),
-    write: fault('write', 'w', 'plus', 'Write', 'The first key gets a new version, and its entry is deleted.'),
+    write: fault('write', 'w', 'plus', 'Write', 'Key 1 gets a new version, and its entry is deleted.'),
     kill: fault('kill', 'k', 'skull', 'Kill the refresher', 'The oldest one dies, or else the next. Its lock stays.'),
     killAll: fault('killAll', 'q', 'bomb', 'Kill all queries', 'Every query in the database fails now.'),
     crowd: act<typeof params, HerdEvent>('load', 'Everybody at once', 'Every client reads once more.', {
@@ -98,7 +98,6 @@ export const thunderingHerd = defineLab({
     'Clients keep reading however badly they are served. Above 30,000 waiting readers or queries, more are refused.',
     'Waiting readers are woken all at once; Varnish wakes them in steps. Nobody calls Forget of singleflight.',
     'nginx counts validity in whole seconds, and has no time limit on updating. Here the lock TTL limits it.',
-    'Readers poll at a fixed interval, without jitter. With many keys, the diagrams follow the first.',
     'A killed query frees its cores at once.',
   ],
   tells: ({ type }) => told[type],

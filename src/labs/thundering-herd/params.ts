@@ -89,6 +89,7 @@ const mechanism = group('mechanism', {
 const details = {
   followers: choice('joined', 'The others', 'What they do without a value.', followers, whenCoordinated('followers')),
   poll: time(50, 'Poll every', 'Time between looks.', { ...WAITS, min: 20, ...open('poll', 'followers', 'polling') }),
+  pollJitter: share(0.5, 'Poll jitter', 'Each wait varies by up to this.', open('pollJitter', 'followers', 'polling')),
   followerPatience: time(0, 'Bypass after', 'A waiting reader then queries for itself. 0 is never.', {
     ...WAITS,
     ...whenCoordinated('followerPatience'),
@@ -97,6 +98,19 @@ const details = {
   guards: choice('all', 'Guarded entries', 'Which are locked.', guarded, open('guards', 'scope', 'process', 'shared')),
   refreshPause: time(0, 'Pause after an error', 'No refresh for so long, while there is an old value.', WAITS),
   staleIfError: time(0, 'Stale if error', 'How long after its expiry a value stands in for a failed query.', AGES),
+  watched: amount(
+    1,
+    '',
+    'Entry shown',
+    'The entry that pictures and diagrams follow; the last one if there are fewer.',
+    {
+      min: 1,
+      max: 20_000,
+      restarts: true,
+      replays: true,
+      shownWhen: ({ cacheIn, keys }) => keys !== 1 || cacheIn === 'server',
+    },
+  ),
   cacheIn: choice('shared', 'Cache', 'Where values are kept.', places, { restarts: true }),
   servers: amount(20, '', 'Servers', 'Processes that take the reads, at random.', {
     min: 1,

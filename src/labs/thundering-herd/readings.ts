@@ -3,7 +3,7 @@ import type { Caption, Look } from '../../lab/lab.ts'
 import { outer } from '../../machine/machine.ts'
 import { agree, counted, duration, type Millis, number, roughly } from '../../units.ts'
 import { sampleRate } from '../../world/latencies.ts'
-import { rowsOf } from '../../world/lists.ts'
+import { NONE } from '../../world/lists.ts'
 import { rateAt } from '../../world/load.ts'
 import type { HerdParams, params } from './params.ts'
 import type { HerdWorld } from './world.ts'
@@ -13,15 +13,16 @@ export const queriesText = (count: number): string => `${number(count)} ${agree(
 
 /** One line under the picture: what readers get, and who recomputes. */
 export function caption({ now, world }: Look<typeof params, HerdWorld>): Caption {
-  const { cache, queries, readers, rules, trace, versions } = world
+  const { cache, queries, readers, rules, trace, versions, watched } = world
+  const current = versions[watched % rules.keys]!
   const { from, state, version } = trace.life.at(-1)!
   const waiting = readers.used > 1 ? `${number(readers.used)} readers wait` : `${readers.used || 'no'} reader waits`
   const load = `The database has **${queriesText(queries.used)}**, and ${waiting}.`
   const tone = queries.used > rules.cores ? 'failed' : readers.used > 0 ? 'caution' : 'fine'
-  if (state !== 'absent' && version < versions[0]!)
+  if (state !== 'absent' && version < current)
     return {
       tone: 'failed',
-      text: `Readers get **version ${version} of ${versions[0]}**: it was read before the write.`,
+      text: `Readers get **version ${version} of ${current}**: it was read before the write.`,
     }
   if (rules.database === 'down')
     return world.failing
@@ -42,30 +43,43 @@ export function caption({ now, world }: Look<typeof params, HerdWorld>): Caption
 /** The database is drawn with so many cells. */
 export const CELLS = { columns: 40, rows: 25 }
 
-/** The running queries as signs of a `Field`. Each keeps its cell, and leaves an outline; a cell stands for `each`. */
+/**
+ * The running queries as signs of a `Field`. Each keeps its cell, and leaves an outline. A cell stands for `each`; the
+ * columns tell of the oldest one in it.
+ */
 function cellsOf({ busy, queries, running, score }: HerdWorld) {
-  const signs = new Array<string>(CELLS.columns * CELLS.rows).fill(' ')
-  const each = Math.max(1, Math.ceil(busy.most / signs.length))
-  if (busy.most > 0) signs.fill('.', 0, Math.floor((score.queries - busy.first) / each) + 1)
+  const most = CELLS.columns * CELLS.rows
+  const each = Math.max(1, Math.ceil(busy.most / most))
+  const length = busy.most > 0 ? Math.min(most, Math.floor((score.queries - busy.first) / each) + 1) : 0
+  const signs = new Array<string>(length).fill('.')
+  const oldest = new Float64Array(length).fill(NONE)
   let wasted = 0
-  for (const row of rowsOf(running, 0)) {
-    const cell = Math.floor((queries.number[row]! - busy.first) / each) % signs.length
-    const needed = queries.duplicate[row] === 0 && queries.orphan[row] === 0
-    signs[cell] = needed || signs[cell] === '*' ? '*' : '#'
-    if (!needed) wasted += 1
+  for (let row = running.first[0]!; row !== NONE; row = running.next[row]!) {
+    const cell = Math.floor((queries.number[row]! - busy.first) / each) % most
+    if (oldest[cell] === NONE) [oldest[cell], signs[cell]] = [row, '#']
+    if (queries.duplicate[row] === 0 && queries.orphan[row] === 0) signs[cell] = '*'
+    else wasted += 1
   }
-  return { signs: signs.join(''), each, wasted, running: queries.used }
+  const column = (name: 'read' | 'since' | 'event' | 'stores') => oldest.map((row) => queries[name][row] ?? 0)
+  const columns = { read: column('read'), since: column('since'), event: column('event'), stores: column('stores') }
+  return { signs: signs.join(''), each, wasted, running: queries.used, ...columns }
 }
+
+/** “Key 7”, with its server where each has a cache. */
+export const entryName = (entry: number, { cacheIn, keys }: HerdParams): string =>
+  `Key ${number((entry % keys) + 1)}${cacheIn === 'server' ? `, server ${Math.floor(entry / keys) + 1}` : ''}`
 
 /** What the picture of the system draws. Rates are per second. */
 export function systemOf(world: HerdWorld, _: HerdParams, now: Millis) {
-  const { cache, readers, recent, rules, trace, versions } = world
+  const { cache, readers, recent, rules, trace, versions, watched } = world
+  const current = versions[watched % rules.keys]!
   const { from, state, version } = trace.life.at(-1)!
   return {
     now,
     state,
-    time: state === 'fresh' ? `${roughly(cache.expiresAt[0]! - now)} left` : `for ${roughly(now - from)}`,
-    value: state === 'absent' ? 'no value' : `version ${version}${version < versions[0]! ? ` of ${versions[0]}` : ''}`,
+    name: cache.state.length > 1 ? entryName(watched, rules) : 'Cached key',
+    time: state === 'fresh' ? `${roughly(cache.expiresAt[watched]! - now)} left` : `for ${roughly(now - from)}`,
+    value: state === 'absent' ? 'no value' : `version ${version}${version < current ? ` of ${current}` : ''}`,
     capacity: `${counted(rules.cores, 'cores')}, ${duration(rules.recomputeTime)} a query`,
     scope: rules.scope,
     waiting: readers.used,
@@ -76,11 +90,13 @@ export function systemOf(world: HerdWorld, _: HerdParams, now: Millis) {
   }
 }
 
-/** The last refill of the first key. */
+/** The last refill of the watched entry. */
 export const herdOf = ({ trace }: HerdWorld, _: HerdParams, now: Millis) => ({ now, ...structuredClone(trace) })
 
 const wallSigns: Readonly<Record<string, string>> = { fresh: 'o', stale: '!', absent: 'x' }
 
 /** The first 5,000 entries by state, as signs of a `Field`. */
-export const wallOf = ({ cache }: HerdWorld): string =>
-  Array.from(cache.state.subarray(0, 5000), (_, entry) => wallSigns[outer(stateOf(cache, entry))]).join('')
+export const wallOf = ({ cache, watched }: HerdWorld) => ({
+  watched,
+  signs: Array.from(cache.state.subarray(0, 5000), (_, entry) => wallSigns[outer(stateOf(cache, entry))]).join(''),
+})

@@ -24,15 +24,16 @@ const REFUSAL_TAKES: Millis = 4
 /** The speed of a core: 1 as usual. */
 export const powerOf = ({ database }: HerdParams): number => (database === 'slow' ? 0.25 : 1)
 
-/** To be called after each verb of the cache: sets the entry's timer, and shows what the first entry did. */
+/** To be called after each verb of the cache: sets the entry's timer, and shows what the watched entry did. */
 export function afterCache(world: HerdWorld, entry: number, moment: HerdMoment): void {
   const { alarms, cache, rules, trace } = world
   const { count, edges, numbers } = cache.trail
   setAlarm(alarms.age, entry, nextDue(cache, rules, entry), { type: 'age', entry }, moment)
-  if (entry > 0 || count === 0) return
-  for (let step = 0; step < count; step += 1) moment.visit(machine[edges[step]!], 1, numbers[step * 4 + 1])
+  if (entry !== world.watched || count === 0) return
+  const key = (entry % rules.keys) + 1
+  for (let step = 0; step < count; step += 1) moment.visit(machine[edges[step]!], key, numbers[step * 4 + 1])
   if (trace.life.at(-1)!.state === 'fresh') trace.goneBy = moment.number
-  traceState(trace, outer(stateOf(cache, 0)), cache.version[0]!, moment.now)
+  traceState(trace, outer(stateOf(cache, entry)), cache.version[entry]!, moment.now)
 }
 
 /** A client reads a key at a random server. Retries draw on their own, so that compared runs get the same traffic. */
@@ -68,6 +69,7 @@ export function look(world: HerdWorld, row: number, moment: HerdMoment): number 
   const servable = found !== 'expired' && found !== 'nothing'
   if (cache.trail.count > 0) afterCache(world, entry, moment)
   if (readers.follows[row] === 1) moment.visit(flow.looksAgain, readers.read[row])
+  if (readers.follows[row] === 1 && entry === world.watched) moment.visit(refresh.again)
   moment.visit(ways[found], readers.read[row])
   if (found !== 'fresh') {
     const [key, server] = [readers.key[row]!, readers.server[row]!]
@@ -78,7 +80,7 @@ export function look(world: HerdWorld, row: number, moment: HerdMoment): number 
       if (!servable || !rules.background) return lock
     } else if (!servable) return follow(world, row, lock, moment)
     moment.visit(flow.getsOld, readers.read[row])
-    if (entry === 0) moment.visit(refresh.old)
+    if (entry === world.watched) moment.visit(refresh.old)
   }
   if (now > cache.storedAt[entry]! + world.audit.longestTtl + rules.grace) world.violations.age += 1
   serveCached(world, row, found === 'stale', moment)
@@ -89,7 +91,7 @@ function follow(world: HerdWorld, row: number, lock: number, moment: HerdMoment)
   const { readers, rules } = world
   const era = readers.era[row]!
   moment.visit(flow.waits, readers.read[row])
-  if (readers.entry[row] === 0) moment.visit(refresh.wait)
+  if (readers.entry[row] === world.watched) moment.visit(refresh.wait)
   if (readers.follows[row] === 0 && rules.followerPatience > 0)
     moment.after(rules.followerPatience, { type: 'bypass', row, era })
   readers.follows[row] = 1
@@ -98,7 +100,8 @@ function follow(world: HerdWorld, row: number, lock: number, moment: HerdMoment)
     return lock
   }
   unlink(world.followers, row)
-  if (rules.followers === 'polling') moment.after(rules.poll, { type: 'poll', row, era })
+  const jitter = rules.pollJitter * (2 * moment.random.polls.uniform() - 1)
+  if (rules.followers === 'polling') moment.after(rules.poll * (1 + jitter), { type: 'poll', row, era })
   else fail(world, row, moment)
   return NONE
 }
@@ -154,7 +157,7 @@ function countQuery(world: HerdWorld, row: number, moment: HerdMoment): void {
     audit.holder[lock] = score.queries
     audit.until[lock] = rules.scope === 'process' ? Infinity : moment.now + rules.lockTtl
   }
-  if (entry > 0) return
+  if (entry !== world.watched) return
   if (trace.life.at(-1)!.state !== 'fresh' && trace.goneBy < moment.number) moment.because(trace.goneBy)
   traceStart(trace, score.queries, moment.now)
   if (!duplicate) moment.visit(refresh.gets)

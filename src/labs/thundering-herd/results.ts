@@ -35,7 +35,7 @@ export function endRefresh(
     good ? serve(world, to, queries.version[row]!, queries.since[row]!, moment) : serveError(world, to, moment)
   if (!stored) moment.visit(good ? flow.discards : flow.fails, queries.read[row])
   if (result === 'error') world.pausedUntil[entry] = now + rules.refreshPause
-  if (entry === 0) traceEnd(world.trace, queries.number[row]!, queries.since[row]!, stored, now)
+  if (entry === world.watched) traceEnd(world.trace, queries.number[row]!, queries.since[row]!, stored, now)
   refreshEnds(cache, rules, entry, now)
   afterCache(world, entry, moment)
   if (readers.era[reader] === queries.readerEra[row]) answer(reader)
@@ -60,14 +60,14 @@ function storeResult(world: HerdWorld, row: number, moment: HerdMoment): boolean
   const { now, random } = moment
   const [entry, key, version] = [queries.entry[row]!, queries.key[row]!, queries.version[row]!]
   moment.because(queries.event[row]!)
-  if (entry === 0) moment.visit(refresh.value)
+  if (entry === world.watched) moment.visit(refresh.value)
   if (queries.stores[row] === 0 || !mayStore(refreshers, rules, key, queries.number[row]!, now)) return false
   store(cache, rules, entry, version, now - queries.since[row]!, random.jitter.uniform(), now)
   afterCache(world, entry, moment)
   const outdated = version < versions[key]!
   moment.visit(outdated ? flow.storesOutdated : flow.stores, queries.read[row], version, versions[key])
   if (outdated && rules.scope === 'lease') world.violations.outdated += 1
-  if (entry === 0) moment.visit(refresh.stores)
+  if (entry === world.watched) moment.visit(refresh.stores)
   return true
 }
 

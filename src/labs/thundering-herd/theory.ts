@@ -27,17 +27,16 @@ export const theory: readonly Theory[] = [
   law({
     key: 'cliff',
     title: 'The herd slows its own query',
-    law: 'first value after t₀ · e^(δ ÷ t₀ − 1), where t₀ = cores ÷ λ < δ and λ = 1,000 reads a second',
-    source:
-      'Processor sharing: at time t the first query runs at cores ÷ λt of its speed. Random arrivals add a few per cent',
+    law: 'first value after t₀ · e^(δ ÷ t₀ − 1 + 1.5 ÷ cores), where t₀ = cores ÷ λ < δ and λ = 1,000 reads a second',
+    source: 'Processor sharing: at time t a query runs at cores ÷ λt of its speed. Poisson arrivals add 1.5 ÷ cores',
     pitfall: 'The growth is exponential. A query that gets a little slower can turn a blip into an outage.',
     x: { name: 'work', label: 'Recompute time δ in ms', min: 100, max: 250 },
     y: { label: 'Milliseconds until the first value', log: true },
     curves: [{ cores: 50 }, { cores: 100 }],
-    expected: ({ cores, work }) => cores * exp(work / cores - 1),
+    expected: ({ cores, work }) => cores * exp(work / cores - 1 + 1.5 / cores),
     once: ({ cores, work }, random) => played({ cores, recomputeTime: work }, random).cache.cost[0]!,
-    replications: 300,
-    rows: [100, 150, 200].map((work) => ({ at: { cores: 50, work }, relative: 0.05 })),
+    replications: 1000,
+    rows: [100, 150, 200].map((work) => ({ at: { cores: 50, work }, relative: 0.03 })),
   }),
   law({
     key: 'processes',

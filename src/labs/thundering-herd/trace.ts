@@ -1,6 +1,6 @@
 import type { Millis } from '../../units.ts'
 
-/** One query for the first key. `nth` counts from 0 within its herd; `to` is ∞ while it runs. */
+/** One query for the watched entry. `nth` counts from 0 within its herd; `to` is ∞ while it runs. */
 export interface Bar {
   readonly query: number
   readonly nth: number
@@ -14,7 +14,7 @@ const MOST_BARS = 200
 /** The queries of one refill. Every `stride`th has a bar, and so has the one whose value was stored first. */
 const newHerd = (from: Millis) => ({ from, size: 0, stride: 1, filledAt: Infinity, bars: [] as Bar[] })
 
-/** What is remembered of the first key: its last herd, its last states, and the event that took its value away. */
+/** What is remembered of the watched entry: its last herd, its last states, and the event that took its value away. */
 export const newTrace = () => ({ herd: newHerd(0), life: [{ from: 0, state: 'fresh', version: 1 }], goneBy: 0 })
 
 export type Trace = ReturnType<typeof newTrace>

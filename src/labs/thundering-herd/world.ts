@@ -23,7 +23,17 @@ export type HerdEvent =
   | { readonly type: 'done' | 'timeout' | 'expire' | 'purge' | 'write' | 'kill' | 'killAll' }
 
 /** The streams of chance. */
-export const streams = ['arrivals', 'crowd', 'routing', 'early', 'jitter', 'work', 'faults', 'retries'] as const
+export const streams = [
+  'arrivals',
+  'crowd',
+  'routing',
+  'early',
+  'jitter',
+  'work',
+  'faults',
+  'retries',
+  'polls',
+] as const
 export type HerdMoment = Moment<HerdParams, HerdEvent, (typeof streams)[number]>
 
 /** A read that waits longer than this counts as slow. */
@@ -82,6 +92,8 @@ export function newWorld(values: HerdParams) {
     /** Kept apart from the engine, for the invariants. */
     audit: { holder: new Int32Array(locks), until: new Float64Array(locks), longestTtl: 0 },
     violations: { exclusion: 0, outdated: 0, age: 0 },
+    /** The entry that `trace` and the diagrams follow. */
+    watched: Math.min(values.watched, entries) - 1,
     trace: newTrace(),
   }
 }

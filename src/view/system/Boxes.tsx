@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react'
+import type { ReactNode, Ref } from 'react'
 import type { Tone } from '../../machine/part.ts'
 import { ToneShape } from '../ToneShape.tsx'
 import './system.css'
@@ -7,13 +7,14 @@ interface SystemProps {
   /** What the picture shows, in a sentence with its numbers: for those who do not see it. */
   readonly says: string
   readonly className?: string
+  readonly ref?: Ref<HTMLElement>
   readonly children: ReactNode
 }
 
 /** The picture of a system: its parts side by side, in the middle of whatever room there is. */
-export function System({ children, className = '', says }: SystemProps) {
+export function System({ children, className = '', ref, says }: SystemProps) {
   return (
-    <section className={`system ${className}`} aria-label="The system">
+    <section className={`system ${className}`} aria-label="The system" ref={ref}>
       <p className="system-words">{says}</p>
       <div className="system-row">{children}</div>
     </section>

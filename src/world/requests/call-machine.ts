@@ -1,6 +1,6 @@
 import { defineMachine } from '../../machine/machine.ts'
 import { NO_ANSWER, NO_FAULT, REFUSED } from '../faults.ts'
-import { CANCELLED, IN_LINE, type Requests, SERVICE } from './calls.ts'
+import { AT_WORK, CANCELLED, IN_LINE, type Requests, SERVICE } from './calls.ts'
 
 /** One call at a service: where its work goes. The lab's parameter `watched` names the service. */
 export const callMachine = defineMachine({
@@ -8,7 +8,16 @@ export const callMachine = defineMachine({
   initial: 'waiting',
   states: {
     waiting: { label: 'Waiting', means: 'In line for a worker, and its caller still waits.', tone: 'caution' },
-    working: { label: 'Working', means: 'A worker has it, and its caller still waits.', tone: 'fine' },
+    working: {
+      label: 'Working',
+      means: 'A worker has it, and its caller still waits.',
+      tone: 'fine',
+      initial: 'own',
+      inner: {
+        own: { label: 'Own work', means: 'The service does its own part.' },
+        calling: { label: 'Calling', means: 'It waits for the next service, or backs off before a retry.' },
+      },
+    },
     orphan: {
       label: 'Orphan',
       means: 'Somebody above has given up. Whatever the service does for this call, it does for nobody.',
@@ -38,6 +47,22 @@ export const callMachine = defineMachine({
       numbers: ['call', 'waited:ms', 'left:ms'],
       says: '{watched} begins call {call} after {waited} in line: {left} are left',
       rule: '{left} left of {callTimeout}',
+    },
+    asks: {
+      from: 'working.own',
+      to: 'working.calling',
+      label: 'asks the next',
+      means: 'The own work is done, and the next service is called. The last service calls nobody.',
+      says: '{watched} asks the next service for call {call}',
+    },
+    retries: {
+      from: 'working.calling',
+      to: 'working.calling',
+      label: 'tries again',
+      means: 'A retry or a hedged copy is sent.',
+      numbers: ['call', 'attempt'],
+      says: '{watched} sends attempt {attempt} for call {call}',
+      tone: 'caution',
     },
     refuses: {
       from: 'waiting',
@@ -121,12 +146,13 @@ export const callMachine = defineMachine({
 
 /** The calls at a service by state. */
 export function callsByState({ calls }: Requests, service: number): Readonly<Record<string, number>> {
-  const counted = { waiting: 0, working: 0, orphan: 0 }
+  const counted = { waiting: 0, 'working.own': 0, 'working.calling': 0, orphan: 0 }
   for (let row = 0; row < calls.era.length; row += 1) {
     const waits = calls.place[row] === IN_LINE
     const here = (calls.held[row]! & SERVICE) !== 0 && calls.service[row] === service
+    const working = calls.place[row] === AT_WORK ? 'working.own' : 'working.calling'
     if (here && (waits || calls.begunAt[row]! > 0))
-      counted[calls.orphan[row] === 1 ? 'orphan' : waits ? 'waiting' : 'working'] += 1
+      counted[calls.orphan[row] === 1 ? 'orphan' : waits ? 'waiting' : working] += 1
   }
   return counted
 }

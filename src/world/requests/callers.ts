@@ -11,7 +11,6 @@ import {
   type RetryBudget,
   retryRules,
 } from '../../engines/retry-budget.ts'
-import type { Part } from '../../machine/part.ts'
 import type { Moment } from '../../sim/model.ts'
 import type { Millis } from '../../units.ts'
 import { NO_ANSWER, NO_FAULT, REFUSED, SERVER_ERROR } from '../faults.ts'
@@ -97,24 +96,27 @@ interface Users extends Load {
 
 type CallersMoment = Moment<Users, RequestEvent, 'arrivals' | 'backoff' | 'throttle'>
 
+type RetryEdge = keyof typeof retryFlow.edges
+
+/** What a lab hears of its callers. */
+interface Watch<World, M> {
+  /** A call is about to be sent. */
+  readonly sends: (world: World, row: number, service: number, deadline: Millis, moment: M) => void
+  /** The call `caller` takes an edge of `retryFlow`. */
+  readonly takes: (world: World, caller: number, edge: RetryEdge, moment: M) => void
+}
+
 /**
  * Users who ask the first service, and services in a row that each call the next one, all by `Rules`: with timeouts,
  * retries that are paid for, second copies, circuit breakers and throttles.
  */
 export class Callers<World extends CallersWorld, M extends CallersMoment> {
   readonly #kit: RequestKit<World, M>
-  readonly #retry: Readonly<Record<keyof (typeof retryFlow)['edges'], Part>>
-  readonly #sends: (world: World, row: number, service: number, deadline: Millis, moment: M) => void
+  readonly #watch: Watch<World, M>
 
-  /** `retry` are the parts of `retryFlow`, which are visited; `sends` hears of each call before it is sent. */
-  constructor(
-    kit: RequestKit<World, M>,
-    retry: Readonly<Record<keyof (typeof retryFlow)['edges'], Part>>,
-    sends: (world: World, row: number, service: number, deadline: Millis, moment: M) => void,
-  ) {
+  constructor(kit: RequestKit<World, M>, watch: Watch<World, M>) {
     this.#kit = kit
-    this.#retry = retry
-    this.#sends = sends
+    this.#watch = watch
   }
 
   /** A user, or the service that has the call `caller`, wants an answer: for `Points.asks`. */
@@ -134,7 +136,7 @@ export class Callers<World extends CallersWorld, M extends CallersMoment> {
   }
 
   #send(world: World, row: number, service: number, deadline: Millis, moment: M): void {
-    this.#sends(world, row, service, deadline, moment)
+    this.#watch.sends(world, row, service, deadline, moment)
     this.#kit.send(world, row, service, deadline, moment)
   }
 
@@ -160,12 +162,12 @@ export class Callers<World extends CallersWorld, M extends CallersMoment> {
     } else if (copies) {
       calls.price[caller] = mayRetry(budget, retryRules[rules.budget], false, guards[service]!.active, now)
       if (calls.price[caller] === 0) return
-    } else moment.visit(this.#retry.waited, calls.number[caller])
+    } else this.#watch.takes(world, caller, 'waited', moment)
     calls.tries[caller] = attempt
     const admission = rules.breaker ? admit(breaker, breakerRules, now) : 'call'
     const held = rules.throttle && !mayCall(throttle, throttleRules, now, moment.random.throttle.uniform())
     if (admission === 'refused' || held) {
-      moment.visit(this.#retry.held, calls.number[caller])
+      this.#watch.takes(world, caller, 'held', moment)
       // What the breaker let through and the throttle holds back is told to it as ignored.
       if (rules.breaker && admission !== 'refused') record(breaker, breakerRules, breaker.era, 'ignored', 0, now)
       forgetRetry(world, caller)
@@ -173,7 +175,7 @@ export class Callers<World extends CallersWorld, M extends CallersMoment> {
       return
     }
     if (!first) {
-      if (!copies) moment.visit(this.#retry.sent, calls.number[caller])
+      if (!copies) this.#watch.takes(world, caller, 'sent', moment)
       if (attempt > calls.allowed[caller]!) world.beyond += 1
     }
     guards[service]!.active += 1
@@ -228,18 +230,16 @@ export class Callers<World extends CallersWorld, M extends CallersMoment> {
   /** An attempt of a service was in vain. Unless there may be another one, its own caller hears of the failure. */
   #failed(world: World, caller: number, outcome: number, moment: M): void {
     const { calls } = world.requests
-    const number = calls.number[caller]!
-    moment.visit(this.#retry.counts, number)
+    this.#watch.takes(world, caller, 'counts', moment)
     const pause =
       world.rules.hedgeAfter > 0 ? 0 : waitBefore(world.rules, calls.tries[caller]!, moment.random.backoff.uniform())
-    const end =
-      outcome === RETRIED ? this.#retry.noMore : this.#endOfRetries(world, caller, outcome === NO_ANSWER, pause, moment)
+    const end = outcome === RETRIED ? 'noMore' : this.#endOfRetries(world, caller, outcome === NO_ANSWER, pause, moment)
     if (end === undefined) {
-      moment.visit(this.#retry.paid, number)
+      this.#watch.takes(world, caller, 'paid', moment)
       this.#kit.askAgain(world, caller, calls.tries[caller]! + 1, pause, moment)
       return
     }
-    moment.visit(end, number)
+    this.#watch.takes(world, caller, end, moment)
     // While a second copy is out, the answer may still come.
     if (calls.newest[caller]! >= 0) return
     const { retriesAt, retryAttempts } = world.rules
@@ -248,20 +248,19 @@ export class Callers<World extends CallersWorld, M extends CallersMoment> {
   }
 
   /** The way out of the retry flow that a caller has to take; undefined when it may try again, which is then paid for. */
-  #endOfRetries(world: World, caller: number, afterTimeout: boolean, pause: Millis, moment: M): Part | undefined {
+  #endOfRetries(world: World, caller: number, afterTimeout: boolean, pause: Millis, moment: M): RetryEdge | undefined {
     const { guards, rules } = world
     const { calls } = world.requests
     const service = calls.service[caller]!
-    const number = calls.number[caller]!
     calls.allowed[caller] = mostAttempts(rules, service, guards.length)
-    if (calls.tries[caller]! >= calls.allowed[caller]!) return this.#retry.noMore
-    moment.visit(this.#retry.more, number)
-    if (moment.now + pause >= calls.until[caller]!) return this.#retry.tooLate
-    moment.visit(this.#retry.inTime, number)
+    if (calls.tries[caller]! >= calls.allowed[caller]!) return 'noMore'
+    this.#watch.takes(world, caller, 'more', moment)
+    if (moment.now + pause >= calls.until[caller]!) return 'tooLate'
+    this.#watch.takes(world, caller, 'inTime', moment)
     const { active, budget, ledger: kept } = guards[service]!
     forgetRetry(world, caller)
     calls.price[caller] = mayRetry(budget, retryRules[rules.budget], afterTimeout, active, moment.now)
-    if (calls.price[caller] === 0) return this.#retry.spent
+    if (calls.price[caller] === 0) return 'spent'
     kept.retries += 1
     if (!withinBudget(kept, retryRules[rules.budget], budget.retrying, active, moment.now)) world.overdrawn += 1
     return undefined

@@ -12,6 +12,7 @@ import {
 const usual = {
   ...cacheProfiles.aside,
   ttlJitter: 0,
+  pollJitter: 0,
   lockTtl: 10_000,
   poll: 50,
   ttl: 5000,

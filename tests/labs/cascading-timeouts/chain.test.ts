@@ -168,3 +168,29 @@ test('after a short stop at low load, recovery takes seconds', () => {
   expect(run.world.score.recovery).toBeGreaterThan(0)
   expect(run.world.score.recovery).toBeLessThan(3000)
 })
+
+test('the retry flow and the inner states count one hop: for each retry of A, B makes two', () => {
+  const counts = (set: Partial<ChainParams>) =>
+    ran(3000, { retryAttempts: 1, retryBackoff: 1, errorShare: 1, ...set }).tally.counts
+  const sent = (hop: ChainParams['hop']) => counts({ hop })[book.parts.retry.sent]!
+  const byA = counts({ watched: 'a' })[book.parts.call.retries]!
+  expect(byA).toBeGreaterThan(5)
+  expect([sent('first'), sent('last'), sent('all')]).toEqual([byA, 2 * byA, 3 * byA])
+})
+
+test('a chosen request is followed through every service, and the choice changes no call', () => {
+  const [chosen, usual] = [ran(8000, { followed: 20, hop: 'last', watched: 'a' }), ran(8000)]
+  expect(chosen.world.trace).toMatchObject({ user: 20, spans: [{ service: 0 }, { service: 1 }, { service: 2 }] })
+  expect([chosen.position, chosen.world.requests.served]).toEqual([usual.position, usual.world.requests.served])
+})
+
+test('a call that is sent after its user has gone is traced as work for nobody', () => {
+  const { counts } = ran(3000, { patience: 100, ownWork: 200, serviceTime: 100 }).tally
+  expect([counts[book.parts.request.inVain], counts[book.parts.request.answersB]]).toEqual([1, 0])
+})
+
+test('a higher estimate refuses more calls', () => {
+  const refused = (estimate: number) =>
+    ran(60_000, { estimate, begins: 'canFinish', serviceDistribution: 'exponential' }).world.requests.served.refused
+  expect(refused(0.9)).toBeGreaterThan(refused(0.1))
+})

@@ -6,6 +6,7 @@ import { thunderingHerd as lab } from '../../../src/labs/thundering-herd/lab.ts'
 import type { HerdParams } from '../../../src/labs/thundering-herd/params.ts'
 import { presetScenario, type Scenario } from '../../../src/scenario/scenario.ts'
 import { begun } from '../../contract/running.ts'
+import { runnerOf } from '../runner.ts'
 
 /** Plays on to each time that it is asked for, and gives all probes there. */
 function playing(scenario: Scenario) {
@@ -125,4 +126,21 @@ test('reads that fail quickly are no recovery: it lasts until they are served ag
   const at = expiring({ scope: 'shared', database: 'down' }, { at: 3000, set: { database: 'up' } })
   expect(at(2900).recovery).toBeNaN()
   expect(at(4000).recovery).toBeCloseTo(2200, -2)
+})
+
+test('jitter spreads the polls of readers who came together', () => {
+  const crowd = { at: 1000, do: 'crowd', with: { spread: 0 } }
+  const polling = { clients: 1000, readEvery: 600_000, scope: 'shared', followers: 'polling', poll: 1000 } as const
+  const waiting = (pollJitter: number) =>
+    [1499, 1999, 2500].map(expiring({ ...polling, pollJitter }, crowd)).map((at) => Math.round(at.waiting / 100) * 100)
+  expect(waiting(0)).toEqual([1000, 1000, 0])
+  expect(waiting(0.5)).toEqual([1000, 500, 0])
+})
+
+test('the machine follows the entry that is shown, and the choice changes no read', () => {
+  const { play, taken } = runnerOf(lab, lab.model)
+  const watching = (watched: number) => play(1000, { keys: 2, watched }, [{ at: 100, do: 'write' }])
+  const [written, other] = [watching(1), watching(2)]
+  expect([taken(written, 'entry.drops'), taken(other, 'entry.drops')]).toEqual([1, 0])
+  expect([other.position, other.world.reads]).toEqual([written.position, written.world.reads])
 })

@@ -50,7 +50,7 @@ function Drawing({ checks, flags, height, now, seconds, width }: Past & Record<'
   )
   return (
     <>
-      <TimeAxis from={from} to={to} now={now} x={x} width={width} top={TOP} bottom={height} />
+      <TimeAxis from={from} to={to} now={now} x={x} top={TOP} bottom={height} />
       {['Version 1', 'Version 2', 'Traffic', 'Checks'].map((name, place) => (
         <text key={name} y={Math.min(height - 9, foot(place + 0.55))}>
           {name}

@@ -77,7 +77,7 @@ function Lane({ checked, picture, title, width }: LaneProps) {
         <Outcome verdicts={outcome} />
       </h2>
       <svg className="lock-chart" width={width} height={bottom} aria-hidden>
-        <TimeAxis from={from} to={to} now={now} x={x} width={width} top={TOP} bottom={bottom} />
+        <TimeAxis from={from} to={to} now={now} x={x} top={TOP} bottom={bottom} />
         {clients.map((client, index) => (
           <Row
             key={client}

@@ -66,7 +66,7 @@ function Chart({ height, timeline, width }: ChartProps) {
   const bottom = storage + bar / 2 + 2
   return (
     <g className="lock-chart">
-      <TimeAxis from={from} to={to} now={now} x={x} width={width} top={TOP} bottom={bottom} />
+      <TimeAxis from={from} to={to} now={now} x={x} top={TOP} bottom={bottom} />
       {locks.map((resource) => (
         <Row
           key={resource}

@@ -1,33 +1,33 @@
-import { counted, number } from '../../../units.ts'
-import { Field } from '../../../view/Field.tsx'
+import { useState } from 'react'
+import { counted, number, roughly } from '../../../units.ts'
+import { FieldPicker } from '../../../view/Field.tsx'
 import type { OwnViewProps } from '../../../view/own-view.ts'
 import { Mechanism, People, Station, System } from '../../../view/system/Boxes.tsx'
 import { Lane } from '../../../view/system/Lane.tsx'
 import { FASTEST, streamAt } from '../../../view/system/travel.ts'
 import { useStill } from '../../../view/system/use-still.ts'
+import { ToneShape } from '../../../view/ToneShape.tsx'
 import { params as declared } from '../params.ts'
 import { CELLS, queriesText, type systemOf } from '../readings.ts'
 
 type Props = OwnViewProps & { readonly system: ReturnType<typeof systemOf> }
 
-/** Clients, the cache with its first entry, and the database with a cell for each query. */
-export function CacheSystem({ diagram, onSet, params, speed, system }: Props) {
-  const { answers, capacity, cells, now, queries, reads, scope, state, time, value, waiting } = system
-  const { each, running, signs, wasted } = cells
+/** Clients, the cache with its watched entry, and the database with a cell for each query. */
+export function CacheSystem(props: Props) {
+  const { diagram, onAct, onSet, params, speed, system } = props
+  const { answers, cells, name, now, queries, reads, scope, state, time, value, waiting } = system
   const still = useStill() || speed > FASTEST
   // Four signs on a lane stand for all reads.
   const stream = (rate: number) =>
     still ? [] : streamAt(Math.min(4, Math.ceil((4 * rate) / (reads || 1))), now, speed).signs
   const back = stream(answers).map((sign) => ({ ...sign, at: 1 - sign.at, tone: 'fine' as const }))
   const tone = state === 'fresh' ? 'fine' : state === 'stale' ? 'caution' : waiting > 0 ? 'failed' : 'idle'
-  const health =
-    running > Number(params['cores']) && params['database'] === 'up' ? 'overloaded' : String(params['database'])
   const choose = (next: string): void => {
     if (params['profile'] !== 'own') onSet('profile', 'own')
     onSet('scope', next)
   }
   return (
-    <System className="herd" says={`The key is ${state}. The database has ${queriesText(running)}.`}>
+    <System className="herd" says={`The key is ${state}. The database has ${queriesText(cells.running)}.`}>
       <Station title={counted(Number(params['clients']), 'clients')} note={`${number(reads)} reads/s`}>
         <People />
       </Station>
@@ -37,9 +37,20 @@ export function CacheSystem({ diagram, onSet, params, speed, system }: Props) {
           {answers > 0 ? 'values' : 'nothing'}
         </Lane>
       </div>
-      <Mechanism title={`${params['keys'] === 1 ? 'Cached key' : 'First key'}: ${state}`} tone={tone} note={time}>
+      <Mechanism title={`${name}: ${state}`} tone={tone} note={time}>
         <p className="herd-value" data-state={state}>
-          <b>{value}</b> {number(waiting)} waiting
+          <select
+            className="menu"
+            aria-label="Act on the cache"
+            value=""
+            onChange={({ target }) => onAct(target.value)}
+          >
+            <option value="" label={value} hidden />
+            <option value="expire" label="Expire" />
+            <option value="purge" label="Purge" />
+            <option value="write" label="Write key 1" />
+          </select>
+          {number(waiting)} waiting
         </p>
         <label className="herd-scope">
           Who recomputes it?
@@ -54,18 +65,34 @@ export function CacheSystem({ diagram, onSet, params, speed, system }: Props) {
       <Lane signs={stream(queries)} idle={queries === 0}>
         queries
       </Lane>
-      <Station
-        title="Database"
-        state={[health === 'up' ? 'fine' : health === 'down' ? 'failed' : 'caution', health]}
-        note={each > 1 && running > 0 ? `${capacity}; a cell is ${each}` : capacity}
-      >
-        <div className="herd-count">
-          <b data-tone="fine">● {number(running - wasted)} needed</b>
-          <b data-tone="failed">■ {number(wasted)} wasted</b>
-          {signs.includes('.') && <span>□ done</span>}
-        </div>
-        <Field signs={signs} row={CELLS.columns} />
-      </Station>
+      <Database {...props} />
     </System>
+  )
+}
+
+/** A cell for each query: it tells who asked and when, and leads to Why. */
+function Database({ onWhy, params, system: { capacity, cells, now } }: Props) {
+  const { each, event, read, running, signs, since, stores, wasted } = cells
+  const [cursor, onMove] = useState(-1)
+  const health =
+    running > Number(params['cores']) && params['database'] === 'up' ? 'overloaded' : String(params['database'])
+  const tone = health === 'up' ? 'fine' : health === 'down' ? 'failed' : 'caution'
+  const text = read[cursor] ? `Read ${number(read[cursor])} asked ${roughly(now - since[cursor]!)} ago` : 'Done'
+  const onOpen = (cell: number) => event[cell] && onWhy?.(stores[cell] ? 'read.queries' : 'read.bypasses', event[cell])
+  const picking = { label: 'Queries', hint: 'Choose a query to see why it runs', cursor, text, onMove, onOpen }
+  const note = `${read[cursor] ? text : capacity}${each > 1 && running > 0 ? `; a cell is ${each}` : ''}`
+  return (
+    <Station title="Database" state={[tone, health]} note={note}>
+      <div className="herd-count">
+        <b data-tone="fine">
+          <ToneShape tone="fine" /> {number(running - wasted)} needed
+        </b>
+        <b data-tone="failed">
+          <ToneShape tone="failed" /> {number(wasted)} wasted
+        </b>
+        {signs.includes('.') && <span>outlined: done</span>}
+      </div>
+      <FieldPicker signs={signs} row={CELLS.columns} rows={CELLS.rows} {...picking} />
+    </Station>
   )
 }

@@ -33,7 +33,7 @@ export function Herd({ herd, life, now }: ReturnType<typeof herdOf>) {
     }
     return (
       <>
-        <TimeAxis from={from} to={to} now={now} x={x} width={width} top={TOP} bottom={height} />
+        <TimeAxis from={from} to={to} now={now} x={x} top={TOP} bottom={height} />
         {bars.filter(({ end }) => end !== 'used').map(query)}
         {bars.filter(({ end }) => end === 'used').map(query)}
         {life.map(({ from: since, state, version }, n) => {

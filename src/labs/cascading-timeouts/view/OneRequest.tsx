@@ -1,0 +1,96 @@
+import { useRef, useState } from 'react'
+import { agree, duration, number } from '../../../units.ts'
+import { FieldPicker } from '../../../view/Field.tsx'
+import type { OwnViewProps } from '../../../view/own-view.ts'
+import { Mechanism, System } from '../../../view/system/Boxes.tsx'
+import { ToneShape } from '../../../view/ToneShape.tsx'
+import { useWidth } from '../../../view/use-width.ts'
+import { Waterfall } from '../../../view/Waterfall.tsx'
+import type { Traced } from '../readings.ts'
+import { firstDeadline, inWords, lanesOf } from './lanes.ts'
+
+/** The axis reaches the timeout, unless that is more than so many service times: quick requests would be slivers. */
+const SERVICE_TIMES = 5
+/** Below this width time runs downwards. */
+const NARROW = 480
+
+type Props = OwnViewProps & { readonly traced: Traced }
+
+/** One request over time, a lane for each service that waits, and what C does for it. */
+export function OneRequest(props: Props) {
+  const { diagram, onSet, onWhy, params, traced } = props
+  const place = useRef<HTMLElement>(null)
+  const upright = useWidth(place) < NARROW
+  const [cursor, onMove] = useState(-1)
+  const { lanes, more } = lanesOf(traced)
+  const bars = lanes.flatMap(inWords)
+  const text = bars[cursor]?.text
+  const timeout = Number(params['callTimeout'])
+  const onOpen = (item: number): void => {
+    const why = bars[item]?.why
+    if (why) onWhy?.(`request.${why[0]}`, why[1])
+  }
+  const busy = traced.workers.filter(({ request }) => request > 0).length
+  const useless = traced.workers.filter(({ sign }) => sign === 'x').length
+  return (
+    <System ref={place} className="chain-view" says={`C works on ${busy} calls, ${useless} of them for nobody.`}>
+      <Waterfall
+        lanes={lanes}
+        now={traced.now - (traced.spans[0]?.sentAt ?? traced.now)}
+        least={Math.min(timeout, SERVICE_TIMES * Number(params['serviceTime']))}
+        upright={upright}
+        picking={{ label: 'Bars of the request', hint: 'Choose a bar to see why', cursor, text, onMove, onOpen }}
+        limit={{ label: 'Call timeout', value: timeout, onSet: (value) => onSet('callTimeout', value) }}
+      />
+      <p className="chain-reading">
+        {traced.user > 0 && <b>Request {number(traced.user)}.</b>} {text ?? firstDeadline(traced)}
+        {more > 0 && ` ${number(more)} more ${agree(more, 'try is', 'tries are')} not drawn.`}
+      </p>
+      <Mechanism
+        title={`C works for ${traced.use}`}
+        tone={traced.use === 'users' ? 'fine' : 'failed'}
+        note={`${busy} busy, ${useless} for nobody`}
+      >
+        <div className="chain-machine">{diagram('use', 'LR')}</div>
+      </Mechanism>
+      <div className="chain-beside">
+        <Workers {...props} />
+        <WorstCases worst={traced.worst} />
+      </div>
+    </System>
+  )
+}
+
+/** A sign for each worker of C, which leads to the request that it works for. */
+function Workers({ onSet, params, traced: { workers } }: Props) {
+  const [cursor, onMove] = useState(-1)
+  const { request, sign } = workers[cursor] ?? {}
+  const text = `Worker ${cursor + 1}: ${request ? `request ${request}` : 'free'}${sign === 'x' ? ', for nobody' : ''}`
+  const onOpen = (worker: number) => workers[worker]?.request && onSet('followed', workers[worker].request)
+  const picking = { label: 'Workers of C', hint: 'Choose a worker to follow its request', cursor, text, onMove, onOpen }
+  return (
+    <section>
+      <h2>{workers.length < Number(params['workers']) ? `Workers 1–${workers.length}` : 'Workers of C'}</h2>
+      <FieldPicker signs={workers.map((worker) => worker.sign).join('')} row={10} {...picking} />
+    </section>
+  )
+}
+
+/** What each service may need at worst, beside what its caller allows. */
+function WorstCases({ worst }: { readonly worst: Traced['worst'] }) {
+  return (
+    <section className="chain-worst">
+      <h2>At worst</h2>
+      <ul>
+        {worst.map(({ allowed, attempts, fits, name, worst: most }) => (
+          <li key={name} data-fits={fits}>
+            <ToneShape tone={fits ? 'fine' : 'failed'} />
+            {name}: {attempts > 1 ? `${attempts} tries, ` : ''}
+            {duration(most)} of {duration(allowed)}
+            {!fits && ', too long'}
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
