@@ -11,6 +11,19 @@ export const comments = (mark: string, sentences: readonly (string | undefined)[
 /** A duration in seconds as Protocol Buffers, Envoy and gRPC write it: "1.5s". */
 export const seconds = (time: Millis): string => `${Number((time / 1000).toFixed(3))}s`
 
+/** The same to six significant digits, for times that may have fractions of a millisecond. */
+export const preciseSeconds = (time: Millis): string => `${Number((time / 1000).toPrecision(6))}s`
+
+/** A duration for readers that know no fractions: "2s", or else whole milliseconds, "1500ms". */
+export const wholeDuration = (time: Millis): string =>
+  time > 0 && time % 1000 === 0 ? `${time / 1000}s` : `${Math.round(time)}ms`
+
+/** A duration in Go: "2 * time.Second". */
+export function goDuration(time: Millis): string {
+  if (time === 0) return '0'
+  return time % 1000 === 0 ? `${time / 1000} * time.Second` : `${Math.round(time)} * time.Millisecond`
+}
+
 /** A CloudWatch alarm that triggers the scaling policy of the same name. */
 interface Alarm {
   readonly name: string

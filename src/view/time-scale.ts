@@ -7,7 +7,7 @@ export const TOP = 24
 /** A bar is so much lower than its row. */
 const GAP = 10
 
-const STEPS: readonly Millis[] = [100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 60_000, 120_000]
+const STEPS: readonly Millis[] = [100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 30_000, 60_000, 120_000]
 /** Ticks stand at least so far apart. */
 const APART = 56
 

@@ -1,6 +1,7 @@
 import { useRef } from 'react'
 import { clock, duration, type Millis, quantity } from '../../../units.ts'
 import { Legend } from '../../../view/Legend.tsx'
+import { scaled, ticks } from '../../../view/time-scale.ts'
 import { useWidth } from '../../../view/use-width.ts'
 import type { ActionMark, InstanceBar, InstanceLives, Stage } from '../reading/instances.ts'
 
@@ -13,8 +14,6 @@ const HIGHEST_ROW = 28
 const TOP = 44
 /** The picture shows at least so much time. */
 const LEAST: Millis = 120_000
-const STEPS: readonly Millis[] = [10_000, 20_000, 30_000, 60_000, 120_000]
-const LONGEST_STEP: Millis = 300_000
 /** Labels of actions nearer than this to the one before are left out. */
 const APART = 46
 
@@ -44,14 +43,13 @@ const second = (time: Millis): string => clock(time).slice(0, -4)
 function Bars({ lives, width }: { readonly lives: InstanceLives; readonly width: number }) {
   const { actions, bars, from, hidden, now } = lives
   const to = Math.max(from + LEAST, now)
-  const wide = Math.max(120, width - LABEL - RIGHT)
-  const x = (time: Millis): number => LABEL + (Math.min(Math.max(time, from), to) - from) * (wide / (to - from))
+  const x = scaled(from, to, width, LABEL, RIGHT)
   const row = Math.min(HIGHEST_ROW, Math.max(LOWEST_ROW, Math.floor(ROOM / Math.max(1, bars.length))))
   const height = TOP + Math.max(1, bars.length) * row + 8
   return (
     <div className="scaling-timeline">
       <svg width={width} height={height} aria-hidden>
-        <Ticks from={from} to={to} wide={wide} height={height} x={x} />
+        <Ticks from={from} to={to} height={height} x={x} />
         {bars.map((bar, i) => (
           <Bar key={bar.id} bar={bar} y={TOP + i * row} high={row - 5} x={x} />
         ))}
@@ -71,16 +69,12 @@ function Bars({ lives, width }: { readonly lives: InstanceLives; readonly width:
 interface TicksProps {
   readonly from: Millis
   readonly to: Millis
-  readonly wide: number
   readonly height: number
   readonly x: (time: Millis) => number
 }
 
-function Ticks({ from, to, wide, height, x }: TicksProps) {
-  const step = STEPS.find((length) => (to - from) / length <= wide / 64) ?? LONGEST_STEP
-  const first = Math.ceil(from / step)
-  const count = Math.floor(to / step) - first + 1
-  return Array.from({ length: Math.max(0, count) }, (_, i) => (first + i) * step).map((time) => (
+function Ticks({ from, to, height, x }: TicksProps) {
+  return ticks(from, to, x(to) - x(from), 64).map(({ at: time }) => (
     <g key={time} className="tick">
       <path d={`M${x(time)} ${TOP - 4}V${height - 4}`} />
       <text x={x(time)} y={14}>

@@ -1,7 +1,7 @@
 import { pressesFrom, refusesFrom } from '../../../engines/backpressure/marks.ts'
 import type { Overflow } from '../../../engines/backpressure/queue.ts'
-import { comments, fileText } from '../../../lab/export.ts'
-import { type PressureNumbers, plain, seconds } from './numbers.ts'
+import { comments, fileText, preciseSeconds } from '../../../lab/export.ts'
+import { type PressureNumbers, plain } from './numbers.ts'
 
 /** Envoy's overload manager, and the bound of its queue before a cluster. */
 export function envoyOverload(numbers: PressureNumbers): string {
@@ -74,9 +74,9 @@ export function envoyAdaptive({ limit, serviceTime }: PressureNumbers): string {
     '      value: 50',
     '    concurrency_limit_params:',
     `      max_concurrency_limit: ${limit.mostLimit}`,
-    `      concurrency_update_interval: ${seconds(Math.max(100, serviceTime))}`,
+    `      concurrency_update_interval: ${preciseSeconds(Math.max(100, serviceTime))}`,
     '    min_rtt_calc_params:',
-    `      interval: ${seconds(Math.max(30_000, CALM * serviceTime))}`,
+    `      interval: ${preciseSeconds(Math.max(30_000, CALM * serviceTime))}`,
     '      request_count: 50',
     `      min_concurrency: ${limit.leastLimit}`,
     '      jitter:',

@@ -16,6 +16,3 @@ export interface PressureNumbers {
 
 /** A number without the noise of binary fractions. */
 export const plain = (value: number): number => Number(value.toPrecision(6))
-
-/** A duration in seconds, as plain as it can be written. */
-export const seconds = (time: Millis): string => `${plain(time / 1000)}s`

@@ -1,6 +1,6 @@
-import { comments, fileText, seconds } from '../../../lab/export.ts'
+import { comments, fileText, seconds, wholeDuration } from '../../../lab/export.ts'
 import type { BreakerParams } from '../params.ts'
-import { failuresNeeded, overTime, percent, type Source, sourceOf, span, unforgiving } from './translation.ts'
+import { failuresNeeded, overTime, percent, type Source, sourceOf, unforgiving } from './translation.ts'
 
 /** Outlier detection of an Envoy cluster: the sidecar's circuit breaker, host by host. */
 export function envoy(params: BreakerParams): string {
@@ -36,7 +36,7 @@ export function istio(params: BreakerParams): string {
   const key = params.countsServerErrors ? 'consecutive5xxErrors' : 'consecutiveLocalOriginFailures'
   return fileText([
     ...comments('#', [...notes, ...notesOf(source)]),
-    `# The VirtualService ends a call that takes longer: timeout: ${span(params.callTimeout)}`,
+    `# The VirtualService ends a call that takes longer: timeout: ${wholeDuration(params.callTimeout)}`,
     'apiVersion: networking.istio.io/v1',
     'kind: DestinationRule',
     'metadata:',
@@ -48,8 +48,8 @@ export function istio(params: BreakerParams): string {
     params.countsServerErrors ? undefined : '      splitExternalLocalOriginErrors: true',
     params.countsServerErrors ? undefined : '      consecutive5xxErrors: 0 # else five in a row eject too',
     `      ${key}: ${failures}`,
-    `      interval: ${span(overTime(config).time)}`,
-    `      baseEjectionTime: ${span(config.openWait)}`,
+    `      interval: ${wholeDuration(overTime(config).time)}`,
+    `      baseEjectionTime: ${wholeDuration(config.openWait)}`,
     '      maxEjectionPercent: 100',
     '      minHealthPercent: 0',
   ])

@@ -1,6 +1,6 @@
-import { comments, fileText } from '../../../lab/export.ts'
+import { comments, fileText, wholeDuration } from '../../../lab/export.ts'
 import type { BreakerParams } from '../params.ts'
-import { overCalls, percent, type Source, sourceOf, span } from './translation.ts'
+import { overCalls, percent, type Source, sourceOf } from './translation.ts'
 
 /** Spring Boot configuration of resilience4j 2. */
 export function resilience4j(params: BreakerParams): string {
@@ -23,13 +23,13 @@ export function resilience4j(params: BreakerParams): string {
     ...slowCalls(source),
     ...waiting(source),
     `        permittedNumberOfCallsInHalfOpenState: ${permits(source)}`,
-    `        maxWaitDurationInHalfOpenState: ${span(config.halfOpenLongest)}`,
+    `        maxWaitDurationInHalfOpenState: ${wholeDuration(config.halfOpenLongest)}`,
     `        automaticTransitionFromOpenToHalfOpenEnabled: ${config.recovery === 'timer'}`,
     ...exceptions(params),
     '  timelimiter:',
     '    instances:',
     '      backend:',
-    `        timeoutDuration: ${span(params.callTimeout)}`,
+    `        timeoutDuration: ${wholeDuration(params.callTimeout)}`,
   ])
 }
 
@@ -58,7 +58,7 @@ const slowCalls = ({ config }: Source): readonly string[] =>
   config.slow
     ? [
         `        slowCallRateThreshold: ${percent(config.slowRateToOpen)}`,
-        `        slowCallDurationThreshold: ${span(config.slowAfter)}`,
+        `        slowCallDurationThreshold: ${wholeDuration(config.slowAfter)}`,
       ]
     : [
         '        slowCallRateThreshold: 100 # slow calls do not matter: the defaults',
@@ -66,12 +66,12 @@ const slowCalls = ({ config }: Source): readonly string[] =>
       ]
 
 function waiting({ config }: Source): readonly string[] {
-  const lines = [`        waitDurationInOpenState: ${span(config.openWait)}`]
+  const lines = [`        waitDurationInOpenState: ${wholeDuration(config.openWait)}`]
   if (config.openWaitGrowth > 1) {
     lines.push(
       '        enableExponentialBackoff: true',
       `        exponentialBackoffMultiplier: ${config.openWaitGrowth}`,
-      `        exponentialMaxWaitDurationInOpenState: ${span(config.openWaitLongest)}`,
+      `        exponentialMaxWaitDurationInOpenState: ${wholeDuration(config.openWaitLongest)}`,
     )
   }
   if (config.openWaitJitter > 0 && config.openWaitGrowth === 1) {

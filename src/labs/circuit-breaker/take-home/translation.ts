@@ -1,4 +1,5 @@
 import { type BreakerConfig, neededCalls } from '../../../engines/circuit-breaker/policy.ts'
+import { wholeDuration } from '../../../lab/export.ts'
 import type { Millis } from '../../../units.ts'
 import type { BreakerParams } from '../params.ts'
 import { configOf } from '../rules.ts'
@@ -96,9 +97,6 @@ export function overTime(config: BreakerConfig): Translation & { readonly time: 
 /** A share in per cent, without the noise of binary fractions. */
 export const percent = (share: number): number => Number((share * 100).toFixed(4))
 
-/** A duration as a configuration file writes it: whole seconds as seconds, all else as milliseconds. */
-export const span = (time: Millis): string => (time > 0 && time % 1000 === 0 ? `${time / 1000}s` : `${time}ms`)
-
 /** What a system with a single probe loses of half-open. */
 export function singleProbe({ config }: Source, name: string): readonly string[] {
   const several = config.probes !== 1 || config.probesToClose > 1 || config.verdict === 'rate'
@@ -109,4 +107,6 @@ export function singleProbe({ config }: Source, name: string): readonly string[]
 
 /** What a system without a slow-call rate loses. */
 export const noSlowRate = ({ config }: Source, name: string): readonly string[] =>
-  config.slow ? [`${name} does not count slow calls; a timeout of ${span(config.slowAfter)} would fail them.`] : []
+  config.slow
+    ? [`${name} does not count slow calls; a timeout of ${wholeDuration(config.slowAfter)} would fail them.`]
+    : []

@@ -1,6 +1,6 @@
 import { etcdLease, grantedTtl } from '../../../engines/lock/lease.ts'
-import { comments, fileText } from '../../../lab/export.ts'
-import { fencingNotes, goDuration, type LockTerms } from './terms.ts'
+import { comments, fileText, goDuration } from '../../../lab/export.ts'
+import { fencingNotes, type LockTerms } from './terms.ts'
 
 /** Whole seconds of the lease, not below what etcd with its usual election timeout allows. */
 export const leaseSeconds = (terms: LockTerms): number => grantedTtl(etcdLease, terms.ttl) / 1000

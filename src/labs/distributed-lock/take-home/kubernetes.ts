@@ -1,7 +1,7 @@
 import { JITTER, spareTime } from '../../../engines/lock/election.ts'
-import { comments, fileText } from '../../../lab/export.ts'
+import { comments, fileText, goDuration, wholeDuration } from '../../../lab/export.ts'
 import type { Millis } from '../../../units.ts'
-import { goDuration, type LockTerms } from './terms.ts'
+import type { LockTerms } from './terms.ts'
 
 /** The three durations of a leader election by a Lease. */
 export interface Election {
@@ -92,8 +92,6 @@ export function kubernetes(terms: LockTerms): string {
   ])
 }
 
-const yamlDuration = (time: Millis): string => (time % 1000 === 0 ? `${time / 1000}s` : `${time}ms`)
-
 /** The same for a component that reads the usual block of its configuration. */
 export function leaderElection(terms: LockTerms): string {
   const { leaseDuration, renewDeadline, retryPeriod } = electionOf(terms)
@@ -102,8 +100,8 @@ export function leaderElection(terms: LockTerms): string {
     'leaderElection:',
     '  leaderElect: true',
     '  resourceLock: leases',
-    `  leaseDuration: ${yamlDuration(leaseDuration)}`,
-    `  renewDeadline: ${yamlDuration(renewDeadline)}`,
-    `  retryPeriod: ${yamlDuration(retryPeriod)}`,
+    `  leaseDuration: ${wholeDuration(leaseDuration)}`,
+    `  renewDeadline: ${wholeDuration(renewDeadline)}`,
+    `  retryPeriod: ${wholeDuration(retryPeriod)}`,
   ])
 }

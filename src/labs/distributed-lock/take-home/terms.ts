@@ -37,10 +37,6 @@ export const asLock = (terms: LockTerms): LockTerms =>
 /** A number with at most so many decimals, without trailing zeros. */
 export const decimal = (value: number, digits: number): string => String(Number(value.toFixed(digits)))
 
-/** Time as Go writes it. */
-export const goDuration = (time: Millis): string =>
-  time % 1000 === 0 ? `${time / 1000} * time.Second` : `${Math.round(time)} * time.Millisecond`
-
 /** What a storage needs for the fencing that was chosen; `token` says where its token comes from. */
 export function fencingNotes({ fencing }: LockTerms, token: string): readonly string[] {
   if (fencing === 'none') {

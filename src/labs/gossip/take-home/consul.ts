@@ -1,5 +1,4 @@
-import { comments, fileText } from '../../../lab/export.ts'
-import type { Millis } from '../../../units.ts'
+import { comments, fileText, wholeDuration } from '../../../lab/export.ts'
 import type { GossipParams } from '../params.ts'
 import { memberlistNotes, suspicionMultiplier } from './settings.ts'
 
@@ -12,8 +11,6 @@ const kept: Partial<Record<keyof GossipParams, { readonly value: number | boolea
   gossipToDead: { value: 30_000, what: 'the dead are told for 30 s' },
   exchangeInterval: { value: 30_000, what: 'full exchanges stay at 30 s' },
 }
-
-const span = (time: Millis): string => (time % 1000 === 0 ? `${time / 1000}s` : `${time}ms`)
 
 /** The gossip block of a Consul agent. */
 export function consul(params: GossipParams): string {
@@ -28,11 +25,11 @@ export function consul(params: GossipParams): string {
     '# consul.hcl',
     ...comments('#', notes),
     'gossip_lan {',
-    `  probe_interval  = "${span(params.probeInterval)}"`,
-    `  probe_timeout   = "${span(Math.min(params.probeTimeout, params.probeInterval))}"`,
+    `  probe_interval  = "${wholeDuration(params.probeInterval)}"`,
+    `  probe_timeout   = "${wholeDuration(Math.min(params.probeTimeout, params.probeInterval))}"`,
     `  suspicion_mult  = ${suspicionMultiplier(params)}`,
     `  retransmit_mult = ${params.retransmitMultiplier}`,
-    `  gossip_interval = "${span(params.gossipInterval)}"`,
+    `  gossip_interval = "${wholeDuration(params.gossipInterval)}"`,
     `  gossip_nodes    = ${params.gossipFanout}`,
     '}',
   ])

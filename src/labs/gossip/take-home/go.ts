@@ -1,16 +1,10 @@
-import { comments, fileText } from '../../../lab/export.ts'
-import type { Millis } from '../../../units.ts'
+import { comments, fileText, goDuration } from '../../../lab/export.ts'
 import type { GossipParams } from '../params.ts'
 import { memberlistNotes, suspicionMultiplier, whole } from './settings.ts'
 
 /** memberlist switches local health off when its score has no room above 0. */
 const NO_HEALTH = 1
 const LIFEGUARD_HEALTH = 8
-
-const goDuration = (time: Millis): string => {
-  if (time === 0) return '0'
-  return time % 1000 === 0 ? `${time / 1000} * time.Second` : `${time} * time.Millisecond`
-}
 
 /** Assignments to a `memberlist.Config` named so. */
 function settings(name: string, params: GossipParams): readonly string[] {

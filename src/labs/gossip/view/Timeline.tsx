@@ -1,5 +1,7 @@
 import { clock, duration, type Millis } from '../../../units.ts'
 import { Legend } from '../../../view/Legend.tsx'
+import { TimeAxis } from '../../../view/TimeAxis.tsx'
+import { scaled } from '../../../view/time-scale.ts'
 import type { Detection, DetectionRow, Seen, Stretch } from '../reading/detection.ts'
 import { StateShape } from './StateShape.tsx'
 import { useSurface } from './surface.ts'
@@ -9,8 +11,6 @@ const RIGHT = 72
 const ROW = 30
 const BAR = 20
 const TOP = 26
-const STEPS: readonly Millis[] = [1000, 2000, 5000, 10_000, 20_000, 30_000]
-const LONGEST_STEP: Millis = 60_000
 /** Two who came to know within this came to know together. */
 const TOGETHER: Millis = 10
 /** The picture shows at least so much time. */
@@ -29,28 +29,16 @@ export function Timeline({ data }: { readonly data: unknown }) {
 function Lines({ detection, width }: { readonly detection: Detection; readonly width: number }) {
   const { from, member, now, rows } = detection
   const to = Math.max(from + LEAST, Math.ceil((now + 1) / 5000) * 5000)
-  const wide = Math.max(120, width - LABEL - RIGHT)
-  const x = (time: Millis): number => LABEL + (Math.min(Math.max(time, from), to) - from) * (wide / (to - from))
-  const step = STEPS.find((length) => (to - from) / length <= wide / 48) ?? LONGEST_STEP
-  const ticks = Array.from(
-    { length: Math.floor((to - from) / step) + 1 },
-    (_, i) => (Math.ceil(from / step) + i) * step,
-  )
+  const x = scaled(from, to, width, LABEL, RIGHT)
   const first = firstDeath(detection)
   const height = TOP + rows.length * ROW + 8
   return (
     <div className="gossip-timeline">
       <svg width={width} height={height} aria-hidden>
-        {ticks.map((time) => (
-          <g key={time} className="tick">
-            <path d={`M${x(time)} ${TOP - 4}V${height - 4}`} />
-            <text x={x(time)} y={14}>{`${time / 1000} s`}</text>
-          </g>
-        ))}
+        <TimeAxis from={from} to={to} now={now} x={x} top={TOP - 4} bottom={height - 4} />
         {rows.map((row, i) => (
           <Line key={row.node} row={row} y={TOP + i * ROW} member={member} now={now} x={x} first={first} />
         ))}
-        <path className="now" d={`M${x(now)} ${TOP - 8}V${height - 4}`} />
       </svg>
       <Legend signs={signs} />
       <ul className="unseen">

@@ -42,10 +42,6 @@ export interface HealthSettings {
 /** A number to three decimals, without trailing zeros. */
 export const plain = (value: number): number => Number(value.toFixed(3))
 
-/** A duration in whole seconds or else in whole milliseconds, for readers that know no fractions. */
-export const span = (time: Millis): string =>
-  time > 0 && time % 1000 === 0 ? `${time / 1000}s` : `${Math.round(time)}ms`
-
 /** A name that may stand in a configuration file without quotes. */
 export const slug = (name: string): string =>
   name

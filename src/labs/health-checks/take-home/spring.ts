@@ -1,6 +1,6 @@
 import { endpointPath, type Reads } from '../../../engines/health/endpoint.ts'
-import { comments, fileText } from '../../../lab/export.ts'
-import { type ExportedCheck, type HealthSettings, list, slug, span } from './settings.ts'
+import { comments, fileText, wholeDuration } from '../../../lab/export.ts'
+import { type ExportedCheck, type HealthSettings, list, slug } from './settings.ts'
 
 /** Spring Boot Actuator: health groups, their contributors, and how statuses become HTTP. */
 export function spring(settings: HealthSettings): string {
@@ -14,7 +14,7 @@ export function spring(settings: HealthSettings): string {
     '    health:',
     '      show-components: always',
     '      show-details: always',
-    ...(ttl === undefined ? [] : ['      cache:', `        time-to-live: ${span(ttl)}`]),
+    ...(ttl === undefined ? [] : ['      cache:', `        time-to-live: ${wholeDuration(ttl)}`]),
     '      probes:',
     '        enabled: true',
     '      status:',
@@ -50,7 +50,7 @@ function notesOf({ checks, rules }: HealthSettings): readonly (string | undefine
     'Checks run when somebody asks, one after the other, and the answer is cached as a whole.',
     checks.length > 0
       ? 'Timeouts are set in the clients of each dependency: ' +
-        `${list(checks.map(({ name, timeout }) => `${slug(name)} ${span(timeout)}`))}.`
+        `${list(checks.map(({ name, timeout }) => `${slug(name)} ${wholeDuration(timeout)}`))}.`
       : undefined,
     checks.some(({ rise, fall }) => rise > 1 || fall > 1)
       ? 'Every result counts at once: results in a row have no counterpart here.'

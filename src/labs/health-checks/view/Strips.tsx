@@ -1,6 +1,8 @@
 import { useRef } from 'react'
 import { duration, type Millis } from '../../../units.ts'
 import { Legend } from '../../../view/Legend.tsx'
+import { TimeAxis } from '../../../view/TimeAxis.tsx'
+import { scaled } from '../../../view/time-scale.ts'
 import { useWidth } from '../../../view/use-width.ts'
 import type { Strip, StripChart } from '../reading/strips.ts'
 
@@ -29,13 +31,7 @@ export function Strips({ data }: { readonly data: unknown }) {
 function Lines({ chart, width }: { readonly chart: StripChart; readonly width: number }) {
   const { from, now, strips } = chart
   const to = Math.max(from + LEAST, now)
-  const wide = Math.max(120, width - LABEL - RIGHT)
-  const x = (time: Millis): number => LABEL + (Math.min(Math.max(time, from), to) - from) * (wide / (to - from))
-  const step = 10_000
-  const ticks = Array.from(
-    { length: Math.floor((to - Math.ceil(from / step) * step) / step) + 1 },
-    (_, i) => (Math.ceil(from / step) + i) * step,
-  )
+  const x = scaled(from, to, width, LABEL, RIGHT)
   const services = new Set(strips.map(({ service }) => service)).size
   const each = strips.length / services
   const y = (row: number): number => TOP + row * ROW + Math.floor(row / each) * GAP
@@ -43,16 +39,10 @@ function Lines({ chart, width }: { readonly chart: StripChart; readonly width: n
   return (
     <>
       <svg width={width} height={height} aria-hidden>
-        {ticks.map((time) => (
-          <g key={time} className="tick">
-            <path d={`M${x(time)} ${TOP - 4}V${height - 4}`} />
-            <text x={x(time)} y={14}>{`${time / 1000} s`}</text>
-          </g>
-        ))}
+        <TimeAxis from={from} to={to} now={now} x={x} top={TOP - 4} bottom={height - 4} />
         {strips.map((strip, row) => (
           <Line key={`${strip.service} ${strip.what}`} strip={strip} y={y(row)} x={x} now={now} />
         ))}
-        <path className="now" d={`M${x(now)} ${TOP - 6}V${height - 4}`} />
       </svg>
       <Legend signs={signs} note="Of a check: replicas where it passes. Of a rotation: replicas available." />
       <ul className="unseen">

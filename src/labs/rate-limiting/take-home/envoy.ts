@@ -1,16 +1,6 @@
-import { comments, fileText } from '../../../lab/export.ts'
+import { comments, fileText, preciseSeconds } from '../../../lab/export.ts'
 import type { Millis } from '../../../units.ts'
-import {
-  addressOf,
-  burstOf,
-  hasBucket,
-  hasWindow,
-  type LimiterNumbers,
-  perUnit,
-  plain,
-  seconds,
-  waitingOf,
-} from './numbers.ts'
+import { addressOf, burstOf, hasBucket, hasWindow, type LimiterNumbers, perUnit, plain, waitingOf } from './numbers.ts'
 
 /** The shortest fill interval that the filter accepts. */
 const SHORTEST: Millis = 50
@@ -29,7 +19,7 @@ export function envoyLocal(numbers: LimiterNumbers): string {
     '  token_bucket:',
     `    max_tokens: ${bucket.depth}`,
     `    tokens_per_fill: ${bucket.fill}`,
-    `    fill_interval: ${seconds(bucket.interval)}`,
+    `    fill_interval: ${preciseSeconds(bucket.interval)}`,
     '  filter_enabled:',
     '    runtime_key: local_rate_limit_enabled',
     ...everything,
@@ -58,7 +48,7 @@ const localNotes = (numbers: LimiterNumbers): readonly (string | undefined)[] =>
     ? 'Windows have no counterpart here: a bucket of the same limit and mean rate, up to twice as many in one window.'
     : undefined,
   numbers.algorithm === 'hybrid'
-    ? `The limit of ${numbers.limit} in ${seconds(numbers.window)} is left out.`
+    ? `The limit of ${numbers.limit} in ${preciseSeconds(numbers.window)} is left out.`
     : undefined,
   numbers.algorithm === 'leakyQueue' || waitingOf(numbers) > 0 ? nothingWaits : undefined,
   numbers.ratePerSecond === 0 && hasBucket(numbers) ? 'A rate of 0 cannot be said: one token a day.' : undefined,

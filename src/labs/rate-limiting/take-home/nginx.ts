@@ -1,4 +1,4 @@
-import { comments, fileText } from '../../../lab/export.ts'
+import { comments, fileText, preciseSeconds } from '../../../lab/export.ts'
 import {
   addressOf,
   burstOf,
@@ -7,7 +7,6 @@ import {
   type LimiterNumbers,
   plain,
   replicasNote,
-  seconds,
   waitingOf,
 } from './numbers.ts'
 
@@ -86,7 +85,7 @@ function notesOf(numbers: LimiterNumbers, zones: readonly Zone[]): readonly (str
   const windowed = hasWindow(numbers) || addressOf(numbers) !== undefined
   return [
     waitingOf(numbers) > 0
-      ? `1 + delay pass at once; the rest of burst waits for its turn, ${seconds(numbers.longestWait ?? 0)} at most.`
+      ? `1 + delay pass at once; the rest of burst waits for its turn, ${preciseSeconds(numbers.longestWait ?? 0)} at most.`
       : 'burst counts what comes beyond the request that is due: 1 + burst pass at once.',
     replicasNote(numbers),
     ...(windowed

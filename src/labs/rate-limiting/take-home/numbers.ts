@@ -67,9 +67,6 @@ export function addressOf(numbers: LimiterNumbers): { readonly limit: number; re
 /** A number without the noise of binary fractions. */
 export const plain = (value: number): number => Number(value.toPrecision(6))
 
-/** A duration in seconds, as plain as it can be written. */
-export const seconds = (time: Millis): string => `${plain(time / 1000)}s`
-
 const units = { second: 1000, minute: 60_000, hour: 3_600_000, day: 86_400_000 } as const
 
 export type TimeUnit = keyof typeof units
