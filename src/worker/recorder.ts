@@ -48,6 +48,25 @@ function outerTargets(lab: AnyLab, wanted: string | undefined): readonly (string
   })
 }
 
+type Check = Invariant<never, unknown>['holds']
+
+/** Whether any check gives false. The first eight get a call site each, so that they can be inlined; in a loop they cannot. */
+function anyFails(checks: readonly Check[]): Check {
+  const none: Check = () => undefined
+  const [a = none, b = none, c = none, d = none, e = none, f = none, g = none, h = none, ...more] = checks
+  const rest = more.length > 0 ? anyFails(more) : none
+  return (world, params, now) =>
+    a(world, params, now) === false ||
+    b(world, params, now) === false ||
+    c(world, params, now) === false ||
+    d(world, params, now) === false ||
+    e(world, params, now) === false ||
+    f(world, params, now) === false ||
+    g(world, params, now) === false ||
+    h(world, params, now) === false ||
+    rest(world, params, now)
+}
+
 /** Watches a run for the page: what was logged, sampled, violated. What is known of the future stays until a branch. */
 export class Recorder implements Observer<unknown> {
   readonly #lab: AnyLab
@@ -66,6 +85,7 @@ export class Recorder implements Observer<unknown> {
   #nodeSpans: Span[][]
   #ways = new Map<string, Way>()
   #broken = new Map<string, Position>()
+  readonly #anyFails: Check
   #known = 0
   /** Event numbers of the interventions made so far, in order. */
   readonly actEvents: number[] = []
@@ -93,6 +113,7 @@ export class Recorder implements Observer<unknown> {
       const diagram = name.split('.')[0] ?? ''
       return lab.book.diagrams[diagram]?.kind === 'flow' ? diagram : undefined
     })
+    this.#anyFails = anyFails(lab.invariants.map(({ holds }) => holds))
     this.history = new History(lab)
     this.breakpoints = new Breakpoints(lab, simulation, [])
     const main = lab.main === undefined ? undefined : (lab.book.diagrams[lab.main] as Machine)
@@ -142,6 +163,7 @@ export class Recorder implements Observer<unknown> {
     if (number <= this.#known) return
     this.#known = number
     if (acted > this.actEvents.length) this.actEvents.push(number)
+    if (!this.#anyFails(world, params as never, now)) return
     for (const invariant of this.#lab.invariants as readonly Invariant<never, unknown>[]) {
       if (invariant.holds(world, params as never, now) !== false || this.#broken.has(invariant.key)) continue
       this.#broken.set(invariant.key, { time: now, event: number })

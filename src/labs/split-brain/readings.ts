@@ -81,25 +81,34 @@ export const scores: readonly Score<P>[] = [
   score('Cost', 'lost', 'decisions lost'),
 ]
 
-/** An invariant that Raft promises only with quorums that overlap. */
-const given = (overlap: typeof isSafe, key: string, label: string, violations: (world: ClusterWorld) => number) => ({
-  key,
-  label,
-  holds: (world: ClusterWorld) => (overlap(world.weakest) ? violations(world) === 0 : undefined),
-  unchecked: 'The votes and copies needed in this run are, or were, too few to promise it.',
-})
+const unchecked = 'The votes and copies needed in this run are, or were, too few to promise it.'
 
 /** The safety properties of Raft, and what reads and fencing add. */
 export const invariants: readonly Invariant<P, ClusterWorld>[] = [
-  given(electionsOverlap, 'leader', 'At most one leader per term', ({ safety }) => safety.secondLeaders),
-  given(electionsOverlap, 'logs', 'Logs that agree on an entry agree before it', ({ safety }) => safety.mismatches),
-  given(
-    isSafe,
-    'kept',
-    'No decision is lost or contradicted',
-    ({ ledger }) => ledger.population.lost + ledger.contradicted,
-  ),
-  given(isSafe, 'reads', 'No confirmed read is stale', ({ counts }) => counts.staleConfirmed),
+  {
+    key: 'leader',
+    label: 'At most one leader per term',
+    holds: ({ safety, weakest }) => (electionsOverlap(weakest) ? safety.secondLeaders === 0 : undefined),
+    unchecked,
+  },
+  {
+    key: 'logs',
+    label: 'Logs that agree on an entry agree before it',
+    holds: ({ safety, weakest }) => (electionsOverlap(weakest) ? safety.mismatches === 0 : undefined),
+    unchecked,
+  },
+  {
+    key: 'kept',
+    label: 'No decision is lost or contradicted',
+    holds: ({ ledger, weakest }) => (isSafe(weakest) ? ledger.population.lost + ledger.contradicted === 0 : undefined),
+    unchecked,
+  },
+  {
+    key: 'reads',
+    label: 'No confirmed read is stale',
+    holds: ({ counts, weakest }) => (isSafe(weakest) ? counts.staleConfirmed === 0 : undefined),
+    unchecked,
+  },
   { key: 'terms', label: 'Terms never fall', holds: ({ safety }) => safety.termsFallen === 0 },
   { key: 'votes', label: 'One vote per node and term', holds: ({ safety }) => safety.secondVotes === 0 },
   {
