@@ -41,6 +41,7 @@ const doors = Object.entries({
   '@codemirror': '^src/app/design/code-mirror[.]ts$',
   recharts: '^src/app/charts/',
   zustand: '^src/app/state/',
+  'qrcode.react': '^src/app/present/',
   minisearch: '^src/app/search/',
   diff: '^src/app/symptoms/',
   fflate: '^src/(scenario|app)/',

@@ -1,5 +1,6 @@
 import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page, test } from '@playwright/test'
+import { sequenceLink } from '../src/scenario/sequence.ts'
 import { catalog, clockOf, complaints, openAt } from './page.ts'
 import { declared, keysIn, type Lab, show } from './pictures.ts'
 
@@ -17,12 +18,14 @@ const overflow = (page: Page): Promise<number> =>
 const smallestText = (page: Page): Promise<string> =>
   page.evaluate(() => {
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
+    const slide = document.querySelector<HTMLElement>('.slide')
+    const scale = slide ? slide.getBoundingClientRect().height / slide.offsetHeight : 1
     let smallest = { size: 99, text: '' }
     for (let node = walker.nextNode(); node; node = walker.nextNode()) {
       const element = node.parentElement
       if (!element?.checkVisibility({ visibilityProperty: true }) || !node.textContent?.trim()) continue
       if (element.closest('.unseen, script, style, option')) continue
-      const drawn = element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : 1
+      const drawn = element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : scale
       const size = Number.parseFloat(getComputedStyle(element).fontSize) * drawn
       if (size > 0 && size < smallest.size) smallest = { size, text: node.textContent }
     }
@@ -32,7 +35,7 @@ const smallestText = (page: Page): Promise<string> =>
 /** How many charts stand whole within the stage. */
 const wholeCharts = (page: Page): Promise<number> =>
   page.locator('.chart-row[data-below]').evaluateAll((rows) => {
-    const edge = rows[0]?.closest('.stage-body, .dock')?.getBoundingClientRect().bottom ?? 0
+    const edge = rows[0]?.closest('.stage-body, .dock, .chart-fitted')?.getBoundingClientRect().bottom ?? 0
     return rows.filter((row) => row.getBoundingClientRect().bottom <= edge).length
   })
 
@@ -63,6 +66,8 @@ const machineInSight = (page: Page): Promise<boolean> =>
     }),
   )
 
+const hasMachine = (lab: Lab): boolean => lab.diagrams.some(({ key }) => lab.book.diagrams[key].kind === 'machine')
+
 /** What the product is known by is in sight at this size, with whole charts and text that can be read. */
 async function checkSize(page: Page, lab: Lab, [width, height]: readonly [number, number], charts: number) {
   await page.setViewportSize({ width, height })
@@ -72,7 +77,7 @@ async function checkSize(page: Page, lab: Lab, [width, height]: readonly [number
   for (const part of [...buttons, ...parts.map((selector) => page.locator(selector))]) {
     await expect(part, where).toBeInViewport({ ratio: 1 })
   }
-  if (lab.diagrams.some(({ key }) => lab.book.diagrams[key].kind === 'machine')) {
+  if (hasMachine(lab)) {
     await expect.poll(() => machineInSight(page), `the machine ${where}`).toBe(true)
   }
   await expect.poll(() => wholeCharts(page), `whole charts ${where}`).toBeGreaterThanOrEqual(charts)
@@ -99,6 +104,7 @@ async function checkOpening(page: Page, lab: Lab): Promise<void> {
   await checkSize(page, lab, LAPTOP, 1)
   await openAt(page, `/${lab.id}`, at + 4000)
   await checkSize(page, lab, PHONE, 1)
+  await checkSize(page, lab, [844, 390], 1)
   await page.setViewportSize({ width: 1440, height: 900 })
   await expect(page.getByRole('button', { name: 'Controls', exact: true })).toBeVisible()
   await page.keyboard.press('v')
@@ -106,7 +112,27 @@ async function checkOpening(page: Page, lab: Lab): Promise<void> {
   await checkSize(page, lab, DESKTOP, 2)
 }
 
+/** On a projector and in the smallest embed. */
+async function checkElsewhere(page: Page, lab: Lab): Promise<void> {
+  const link = `/${lab.id}?at=${(lab.presets[0]?.from ?? 0) + 3000}`
+  await page.setViewportSize({ width: 1920, height: 1080 })
+  await page.goto(`./#${sequenceLink({ title: '', moments: [{ link, title: '', caption: '', speed: 1 }] })}`)
+  for (const part of ['.scan', '.score >> nth=3', '.play-button', '.fault-button']) {
+    await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 })
+  }
+  await expect(page.locator('.diagram-wait')).toHaveCount(0)
+  if (hasMachine(lab)) await expect.poll(() => machineInSight(page), 'the machine on a slide').toBe(true)
+  await expect.poll(() => smallestText(page), 'text on a slide').toMatch(/^(1[89]|2\d)\./)
+  await page.goto(`./#/embed${link}`)
+  await expect(page.getByRole('link', { name: 'Open in Setpoint' })).toBeVisible()
+  await checkSize(page, lab, [800, 450], 1)
+  await checkSize(page, lab, [480, 360], 1)
+  expect(await overflow(page)).toBe(0)
+}
+
 for (const lab of catalog) {
+  test(`${lab.id}: can be read on a projector and in an embed`, ({ page }) => checkElsewhere(page, lab))
+
   test(`${lab.id}: opens calmly at every size; its diagrams are the shipped ones, its pictures accessible`, async ({
     page,
   }) => {

@@ -3,7 +3,8 @@
 // The theme stands before the first paint, so that no page flashes in the other one.
 let theme
 try {
-  theme = JSON.parse(localStorage.getItem(`setpoint.preferences ${new URL('.', location).pathname}`) ?? '{}').theme
+  const name = `setpoint.preferences ${new URL('.', location).pathname}`
+  if (!location.hash.startsWith('#/embed/')) theme = JSON.parse(localStorage.getItem(name) ?? '{}').theme
 } catch {}
 const dark = theme === 'dark' || (theme !== 'light' && matchMedia('(prefers-color-scheme: dark)').matches)
 document.documentElement.dataset.theme = dark ? 'dark' : 'light'

@@ -11,6 +11,7 @@ import { Notices } from './panels/Notices.tsx'
 import { PageBar } from './panels/PageBar.tsx'
 import { type Page, show, usePage } from './state/address.ts'
 import { closeDialog, useDialogs } from './state/dialogs.ts'
+import { embedded } from './state/embedded.ts'
 import { placeNow } from './state/places.ts'
 import { useSession } from './state/session.ts'
 import { listenForKeys } from './state/shortcuts.ts'
@@ -31,6 +32,8 @@ const Workbench = late('This lab', () => import('./pages/Workbench.tsx'), page)
 const Glossary = late('The glossary', () => import('./pages/Glossary.tsx'), page)
 const Reflection = late('This page', () => import('./pages/reflection/Reflection.tsx'), page)
 const SymptomPage = late('This page', () => import('./symptoms/SymptomPage.tsx'), page)
+const SequencePage = late('This sequence', () => import('./present/SequencePage.tsx'), page)
+const Embed = late('This figure', () => import('./figure/Embed.tsx'))
 const About = late('This page', () => import('./pages/About.tsx'), page)
 
 const dialog = {
@@ -43,6 +46,7 @@ const dialog = {
 const Palette = late('The search', () => import('./search/Palette.tsx'), dialog)
 const HelpDialog = late('The help', () => import('./panels/HelpDialog.tsx'), dialog)
 const ShareDialog = late('This dialog', () => import('./panels/ShareDialog.tsx'), dialog)
+const SequenceDialog = late('This dialog', () => import('./present/SequenceDialog.tsx'), dialog)
 const ExportDialog = late('The export', () => import('./panels/ExportDialog.tsx'), dialog)
 const ImportDialog = late('The import', () => import('./panels/ImportDialog.tsx'), dialog)
 const PlanDialog = late('The plan', () => import('./plan/PlanDialog.tsx'), dialog)
@@ -58,9 +62,11 @@ export function App() {
   return (
     <>
       <Hatches />
-      <button type="button" className="skip-link" onClick={skip}>
-        Skip to the content
-      </button>
+      {!embedded && (
+        <button type="button" className="skip-link" onClick={skip}>
+          Skip to the content
+        </button>
+      )}
       <Boundary key={page.kind === 'lab' ? lab : page.kind} what="This page" frame={alone}>
         {() => <Shown page={page} />}
       </Boundary>
@@ -72,13 +78,16 @@ export function App() {
 }
 
 function Shown({ page }: { readonly page: Page }) {
+  if (embedded) return <Embed page={page} />
   switch (page.kind) {
     case 'starting':
       return location.hash.length > 2 ? null : <Home />
     case 'home':
       return <Home />
     case 'lab':
-      return <Workbench />
+      return <Workbench presented={page.presented === true} />
+    case 'present':
+      return <SequencePage key={placeNow()} />
     case 'unknown':
       return <UnknownLab name={page.name} near={page.near} />
     case 'missing':
@@ -102,6 +111,7 @@ function ShownDialog() {
       {dialog.shown === 'help' && <HelpDialog onClose={closeDialog} />}
       {dialog.shown === 'switcher' && <Palette onClose={closeDialog} />}
       {dialog.shown === 'share' && <ShareDialog onClose={closeDialog} />}
+      {dialog.shown === 'sequence' && <SequenceDialog onClose={closeDialog} />}
       {dialog.shown === 'export' && lab && <ExportDialog lab={lab} target={dialog.target} onClose={closeDialog} />}
       {dialog.shown === 'import' && lab && (
         <ImportDialog
@@ -133,6 +143,7 @@ const titles: Readonly<Record<Page['kind'], string>> = {
   glossary: 'Glossary · Setpoint',
   reflection: 'Reflection · Setpoint',
   symptom: 'Symptoms · Setpoint',
+  present: 'Present · Setpoint',
   about: 'About · Setpoint',
   missing: 'Setpoint',
   unknown: 'Unknown lab · Setpoint',

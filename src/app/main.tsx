@@ -13,10 +13,12 @@ import { createClient } from '../worker/client.ts'
 import { App } from './App.tsx'
 import { followAddress } from './state/address.ts'
 import { takeDroppedFiles } from './state/dropped.ts'
+import { embedded } from './state/embedded.ts'
 import { isMissing, loaded } from './state/loaded.ts'
 import { keepPreferences } from './state/preferences.ts'
 import { keepProgress } from './state/progress.ts'
 import { conduct } from './state/run.ts'
+import { followForgetting } from './state/stored.ts'
 import { whenIdle } from './state/when-idle.ts'
 
 /** Milliseconds after which a visitor who is still here has seen the first things happen. */
@@ -30,9 +32,11 @@ function start(): void {
   createRoot(root, { onCaughtError: report }).render(<App />)
   conduct(createClient, (call) => requestAnimationFrame(call))
   fetchAhead(() => import('./diagram/Diagram.tsx'))
+  followAddress()
+  if (embedded) return
   fetchAhead(() => import('./pages/Workbench.tsx'))
   fetchAhead(() => import('./pages/Showcase.tsx'))
-  followAddress()
+  followForgetting()
   takeDroppedFiles()
   whenIdle(() => soon.forEach(fetchAhead))
   if (import.meta.env.PROD) setTimeout(() => whenIdle(() => void keepForOffline()), SETTLED)

@@ -13,7 +13,7 @@ import { numberText, recordText, valueText } from './value-text.ts'
 const LONGEST_ACTS = 1_500
 
 /** The pages besides the home page and the labs. */
-const pages = ['glossary', 'about', 'reflection'] as const
+const pages = ['glossary', 'about', 'reflection', 'present'] as const
 
 /** The path of a symptom's page begins with this. */
 const SYMPTOM = /^why(\/|$)/

@@ -22,6 +22,9 @@ export const linkKeys: readonly string[] = [
   'goals',
   'trial',
   'versus',
+  'say',
+  'picture',
+  'speed',
   'end',
 ]
 

@@ -11,3 +11,37 @@ export interface SavedMoment {
   /** Key of the picture that was shown; the lab's first when absent. */
   readonly picture?: string
 }
+
+/** Whether a value from a file or from storage is a saved moment. Its link is judged when it is opened. */
+export function isMoment(value: unknown): value is SavedMoment {
+  const { link, title, caption, speed, picture = '' } = (value ?? {}) as Readonly<Record<string, unknown>>
+  return [link, title, caption, picture].every((text) => typeof text === 'string') && Number.isFinite(speed)
+}
+
+/** How the sender of a link shows its run. None of it changes the run. */
+export interface Look {
+  /** Stands in place of the preset's sentence to watch. */
+  readonly say?: string | undefined
+  readonly picture?: string | undefined
+  readonly speed?: number | undefined
+}
+
+/** The characters of a sentence that has room above the picture. */
+export const LONGEST_SENTENCE = 100
+
+/** A link that also says how its run is shown. */
+export function withLook(link: string, look: Look): string {
+  const pairs = Object.entries(look).flatMap(([key, value]) => (value ? [[key, String(value)]] : []))
+  if (pairs.length === 0) return link
+  return `${link.replace(/&end$/, '')}${link.includes('?') ? '&' : '?'}${new URLSearchParams(pairs)}&end`
+}
+
+/** How a link wants its run shown. Never throws. */
+export function lookOf(link: string): Look {
+  const query = new URLSearchParams(link.replace(/^[^?]*/, ''))
+  return {
+    say: query.get('say')?.slice(0, LONGEST_SENTENCE) || undefined,
+    picture: query.get('picture') ?? undefined,
+    speed: Number(query.get('speed')) || undefined,
+  }
+}

@@ -17,3 +17,15 @@ export function useSize(element: React.RefObject<HTMLElement | null>): readonly 
 
 /** The inner width of an element, and whenever it changes. */
 export const useWidth = (element: React.RefObject<HTMLElement | null>): number => useSize(element)[0]
+
+/** Pixels of the window for each of an element's own: above 1 on a slide, which is scaled. */
+export const scaleOf = (element: Element): number =>
+  element instanceof HTMLElement && element.offsetWidth > 0
+    ? element.getBoundingClientRect().width / element.offsetWidth
+    : 1
+
+/** Where a pointer is within the element that listens to it, in that element's own pixels. */
+export function pointerIn({ clientX, clientY, currentTarget }: React.PointerEvent): readonly [x: number, y: number] {
+  const [{ left, top }, scale] = [currentTarget.getBoundingClientRect(), scaleOf(currentTarget)]
+  return [(clientX - left) / scale, (clientY - top) / scale]
+}

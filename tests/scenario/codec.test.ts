@@ -135,8 +135,8 @@ test('a link of a newer format says so and keeps what is understood', () => {
 
 describe('an older format is brought up to date:', () => {
   const renamed = (raw: Untrusted): Untrusted => {
-    const { speed, ...params } = raw.params as Record<string, unknown>
-    return { ...raw, params: { ...params, rate: speed } }
+    const { flow, ...params } = raw.params as Record<string, unknown>
+    return { ...raw, params: { ...params, rate: flow } }
   }
   const minutes = (raw: Untrusted): Untrusted => ({ ...raw, position: { time: Number(raw.seed) * 60_000, event: 7 } })
   const steps: readonly Migration[] = [
@@ -145,7 +145,7 @@ describe('an older format is brought up to date:', () => {
   ]
 
   test('one step after the other, whatever their order in the list', () => {
-    const read = readLink('/toy-gate?v=0&s=3&seed=2&speed=12&end', labs, steps)
+    const read = readLink('/toy-gate?v=0&s=3&seed=2&flow=12&end', labs, steps)
     expect(read).toMatchObject({
       notices: [],
       shared: { scenario: { params: { rate: 12 } }, position: { time: 120_000, event: 7 } },

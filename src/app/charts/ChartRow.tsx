@@ -1,4 +1,4 @@
-import { memo, type RefObject, useMemo, useRef } from 'react'
+import { type CSSProperties, memo, type RefObject, useMemo, useRef } from 'react'
 import type { Chart } from '../../lab/chart.ts'
 import type { AnyLab } from '../../lab/lab.ts'
 import { clock, type Millis } from '../../units.ts'
@@ -62,7 +62,7 @@ export const ChartRow = memo(function ChartRow(props: ChartRowProps) {
   const summary = chart.series.map((series, i) => `${series.label} ${values[i]}`).join(', ')
   return (
     <div ref={element} className="chart-row" data-below={chart.title} style={{ top: place.top, height: place.height }}>
-      <div className="chart-label" style={{ width: label }}>
+      <div className="chart-label" style={{ '--label': `${label}px`, '--top': `${place.top}px` } as CSSProperties}>
         <Legend chart={chart} values={values} phone={phone} hidden={hidden} onToggle={onToggle} />
       </div>
       <div

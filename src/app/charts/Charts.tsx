@@ -9,7 +9,7 @@ import { ChartsBelow } from './ChartsBelow.tsx'
 import { ChartTools } from './ChartTools.tsx'
 import { Cursor, TimeAxis } from './Cursor.tsx'
 import type { ChartsProps } from './chart-props.ts'
-import { type ChartPlaces, chartPlaces, type RowPlace, shownCharts } from './heights.ts'
+import { type ChartPlaces, chartPlaces, type Fit, fittedPlaces, type RowPlace, shownCharts } from './heights.ts'
 import { type DrawnMark, goalMarks, levelsDrawn, marksOf } from './marks.ts'
 import { Shifted, ShownView } from './Shifted.tsx'
 import { StateRow } from './StateRow.tsx'
@@ -24,10 +24,10 @@ const NO_MARKS: readonly DrawnMark[] = []
 
 /** The charts of a lab on one time axis, under the strip of its main machine, with one cursor through all. */
 export default function Charts(props: ChartsProps) {
-  const { lab, params, detail, beside, cursor, playing, position, phone = false, only } = props
+  const { lab, params, detail, beside, cursor, playing, position, phone = false, only, fit } = props
   const figure = useRef<HTMLElement>(null)
   const charts = useMemo(() => shownCharts(lab, params, only), [lab, params, only])
-  const places = useMemo(() => chartPlaces(lab, charts, phone), [lab, charts, phone])
+  const places = useMemo(() => placesOf(lab, charts, phone, fit), [lab, charts, phone, fit])
   const newest = useNewest({ samples: detail?.samples, beside: beside?.samples, view: props.view })
   const width = Math.max(80, props.width - places.label - places.right)
   const marks = useMarks(props, params, charts)
@@ -71,6 +71,9 @@ export default function Charts(props: ChartsProps) {
     </figure>
   )
 }
+
+const placesOf = (lab: ChartsProps['lab'], charts: readonly Chart[], phone: boolean, fit?: Fit): ChartPlaces =>
+  fit && charts[0] ? fittedPlaces(lab, charts[0], fit) : chartPlaces(lab, charts, phone)
 
 /** What rows take over at their turn, without being drawn anew for it before. */
 function useNewest(newest: Newest): RefObject<Newest> {

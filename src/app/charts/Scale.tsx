@@ -56,8 +56,11 @@ export const Marks = memo(function Marks({ marks, range, width, height }: MarksP
         {drawn.map(({ y, text }, i) => {
           // Below the line where the words would leave the plot or meet those of a mark just above.
           const below = y < 8 || drawn.some((other, j) => j < i && Math.abs(other.y - y) < 14)
+          // Above and below are not enough for three: close ones then stand side by side.
+          const close = drawn.length > 2 ? drawn.slice(0, i).filter((other) => Math.abs(other.y - y) < 28) : []
+          const x = close.reduce((sum, other) => sum + 7 * (other.text.length + 1), 6)
           return (
-            <text key={text} className="chart-mark-text" x="6" y={below ? y + 12 : y - 4.5}>
+            <text key={text} className="chart-mark-text" x={x} y={below ? y + 12 : y - 4.5}>
               {text}
             </text>
           )

@@ -2,6 +2,7 @@ import './state-strip.css'
 import { type KeyboardEvent, memo, type PointerEvent, useMemo, useRef } from 'react'
 import type { AnyLab } from '../../lab/lab.ts'
 import { clock, type Millis } from '../../units.ts'
+import { pointerIn } from '../../view/use-width.ts'
 import type { Flag, Span } from '../../worker/protocol.ts'
 import { FlagMark } from './FlagMark.tsx'
 import { Stretches } from './Stretches.tsx'
@@ -49,7 +50,7 @@ export function StateStrip(props: StateStripProps) {
   const bar = Math.max(1, width - 2 * places.pad)
   const held = useRef(false)
   const timeAt = (event: PointerEvent): Millis => {
-    const x = event.clientX - event.currentTarget.getBoundingClientRect().left - places.pad
+    const x = pointerIn(event)[0] - places.pad
     return Math.round((Math.min(Math.max(x, 0), bar) / bar) * total)
   }
   const state = stateAt(spans, position)

@@ -2,6 +2,7 @@ import type { AnyLab } from '../../lab/lab.ts'
 import type { ParamValue } from '../../lab/param.ts'
 import type { Millis } from '../../units.ts'
 import type { Detail, Flag, Samples } from '../../worker/protocol.ts'
+import type { Fit } from './heights.ts'
 import type { View } from './view.ts'
 
 /** The run that this one is compared with: its values count for the scales, so that both have the same. */
@@ -36,6 +37,8 @@ export interface ChartsProps {
   readonly playing: boolean
   /** Width of the whole block in CSS pixels, label column included. */
   readonly width: number
+  /** One chart fills its place so. */
+  readonly fit?: Fit | undefined
   readonly phone?: boolean
   /** Keys of the charts to show; all of the lab's when absent. */
   readonly only?: readonly string[]

@@ -58,6 +58,37 @@ export function chartPlaces(lab: AnyLab, charts: readonly Chart[], phone = false
   return { label: phone ? 148 : 168, right: phone ? 16 : 24, strip, rows, axis, total: axis + AXIS }
 }
 
+/** How one chart and its legend share a place, in pixels. */
+export interface Fit {
+  /** Width left of the plot. */
+  readonly label: number
+  /** Height below the legend. */
+  readonly height: number
+  /** Of the legend, where it stands above the plot; 0 where it stands beside it. */
+  readonly columns: number
+}
+
+/** The legend stands above the plot, or beside it in a low and wide place. */
+export function fitOf(chart: Chart, width: number, height: number): Fit {
+  if (width > 2.2 * height) return { label: 172, height, columns: 0 }
+  const columns = Math.max(1, Math.floor(width / 130))
+  return { label: 40, height: height - (1 + Math.ceil(chart.series.length / columns)) * LINE - 6, columns }
+}
+
+/** Lays out one chart to fill its place. The strip is left out where the plot needs its room. */
+export function fittedPlaces(lab: AnyLab, chart: Chart, { label, height: total }: Fit): ChartPlaces {
+  const strip = lab.main === undefined || total < 150 ? undefined : { key: 'strip', top: FLAGS, height: STRIP }
+  const [top, axis] = [strip ? FLAGS + STRIP + 12 : FLAGS + 4, total - AXIS]
+  return {
+    label,
+    right: 20,
+    strip,
+    rows: [{ key: chart.key, top, height: Math.max(LINE, axis - top) }],
+    axis,
+    total,
+  }
+}
+
 /** The height to reserve for the charts of a lab (for those named in `only`) with the parameters in force. */
 export function chartsHeight(lab: AnyLab, phone = false, only?: readonly string[], params?: Values): number {
   return chartPlaces(lab, shownCharts(lab, params, only), phone).total

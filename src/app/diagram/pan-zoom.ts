@@ -19,7 +19,7 @@ export function panZoom(frame: HTMLElement, svg: SVGSVGElement, drawing: Size): 
   const byHand = () => frame.hasAttribute('data-by-hand')
   let last: { readonly at: number; readonly element?: Element } = { at: Number.NEGATIVE_INFINITY }
   let later: ReturnType<typeof setTimeout> | undefined
-  const placeOf = placeFinder(svg)
+  const placeOf = placeFinder(svg, drawing)
   const look = (next: View) => {
     position(svg, drawing, next, view)
     view = next
@@ -46,7 +46,7 @@ export function panZoom(frame: HTMLElement, svg: SVGSVGElement, drawing: Size): 
     last = { ...last, element }
     clearTimeout(later)
     if (!overflows(view, drawing, room) || (byHand() && !always)) return
-    const next = following(view, placeOf(element, view.scale), drawing, room)
+    const next = following(view, placeOf(element), drawing, room)
     if (next.x === view.x && next.y === view.y) return
     // A run that has paused meanwhile sends no further frame.
     later = !always && now - last.at < followPeriod ? setTimeout(() => follow(element), followPeriod) : undefined
@@ -84,12 +84,13 @@ function position({ style }: SVGSVGElement, drawing: Size, { scale, x, y }: View
 }
 
 /** Tells where elements lie in the drawing's own units. Each is measured once: to measure is to lay out the page. */
-function placeFinder(svg: SVGSVGElement): (element: Element, scale: number) => DOMRectReadOnly {
+function placeFinder(svg: SVGSVGElement, drawing: Size): (element: Element) => DOMRectReadOnly {
   const places = new WeakMap<Element, DOMRectReadOnly>()
-  return (element, scale) => {
+  return (element) => {
     const known = places.get(element)
     if (known) return known
     const [box, origin] = [element.getBoundingClientRect(), svg.getBoundingClientRect()]
+    const scale = origin.width / drawing.width
     const [x, y] = [(box.x - origin.x) / scale, (box.y - origin.y) / scale]
     const place = new DOMRect(x, y, box.width / scale, box.height / scale)
     places.set(element, place)

@@ -15,6 +15,7 @@ const libraries = [
   { name: 'MiniSearch', what: 'the search' },
   { name: 'jsdiff', what: 'changed lines of a configuration' },
   { name: 'fflate', what: 'packing of long links' },
+  { name: 'qrcode.react', what: 'the code that students scan' },
   { name: 'Lucide', what: 'the icons' },
   { name: 'Inter, JetBrains Mono', what: 'the type' },
 ] as const

@@ -19,8 +19,8 @@ export function Backup() {
     <>
       <h2>Take your work to another browser</h2>
       <p>
-        One file holds your progress, your notes with their saved moments, and your last run. Restoring it adds to what
-        a browser has and overwrites nothing.
+        One file holds your progress, your notes with their saved moments, your sequences and your last run. Restoring
+        it adds to what a browser has and overwrites nothing.
       </p>
       <div className="dialog-buttons">
         <button

@@ -4,34 +4,38 @@ import type { AnyLab } from '../../lab/lab.ts'
 import { Controls } from '../panels/Controls.tsx'
 import { Dock } from '../panels/Dock.tsx'
 import { Guide, useGuideTabs } from '../panels/Guide.tsx'
+import { late } from '../panels/late.tsx'
 import { Sheet } from '../panels/Sheet.tsx'
 import { Stage } from '../panels/Stage.tsx'
 import { TopBar } from '../panels/TopBar.tsx'
+import { usePage } from '../state/address.ts'
+import { useComparison } from '../state/compare.ts'
 import { FOR_BOTH, showControls, showGuide } from '../state/guide.ts'
 import { type GuideTab, usePreferences } from '../state/preferences.ts'
-import { refresh } from '../state/run.ts'
 import { useSession } from '../state/session.ts'
 import { useSoughtSetting } from '../state/sought-setting.ts'
 import { tellStories, useStory } from '../state/story.ts'
 import { useMedia } from '../state/use-media.ts'
+import { useWholeRun } from '../state/use-whole-run.ts'
+
+const Slide = late('Present', () => import('../present/Slide.tsx'))
+const LowBench = late('This lab', () => import('../figure/LowBench.tsx'))
+
+const stopPresenting = (): void => usePage.setState({ page: { kind: 'lab' } })
 
 /** A lab: its story between two rails, which open to panels and make it a workbench; a sheet on a phone. */
-export default function Workbench() {
+export default function Workbench({ presented }: { readonly presented: boolean }) {
   const lab = useSession((state) => state.lab)
   const phone = useMedia('(max-width: 699px)')
+  const low = useMedia('(min-width: 480px) and (max-height: 559px)')
+  const comparing = useComparison((state) => state.on)
   useEffect(tellStories, [])
   useSoughtSetting()
   if (!lab) return null
+  if (presented) return <Slide onLeave={stopPresenting} />
+  // Two runs have no room in a figure: there the page scrolls.
+  if (low && !comparing) return <LowBench key={lab.id} lab={lab} />
   return phone ? <PhoneBench key={lab.id} lab={lab} /> : <DeskBench key={lab.id} lab={lab} />
-}
-
-/** Has the charts show the whole run instead of following the clock. */
-function useWholeRun(whole: boolean): void {
-  useEffect(() => {
-    useSession.setState({ whole })
-    refresh()
-    return () => useSession.setState({ whole: false })
-  }, [whole])
 }
 
 function PhoneBench({ lab }: { readonly lab: AnyLab }) {

@@ -1,7 +1,8 @@
-import { useMemo, useRef, useState } from 'react'
+import { type CSSProperties, useMemo, useRef, useState } from 'react'
+import type { Chart } from '../../lab/chart.ts'
 import type { AnyLab } from '../../lab/lab.ts'
-import { useWidth } from '../../view/use-width.ts'
-import { chartsHeight, shownCharts } from '../charts/heights.ts'
+import { useSize, useWidth } from '../../view/use-width.ts'
+import { chartsHeight, type Fit, fitOf, shownCharts } from '../charts/heights.ts'
 import { useBeside } from '../state/beside.ts'
 import { point } from '../state/inspection.ts'
 import { useShown } from '../state/shown-run.ts'
@@ -52,13 +53,34 @@ export function ChartArea({ only, ...props }: ChartAreaProps) {
   )
 }
 
-interface LiveChartsProps extends ChartAreaProps {
-  readonly folded: readonly string[]
-  readonly onUnfold: () => void
-  readonly width: number
+/** One chart that fills the place it is given. */
+export function FittedChart({ lab, chart }: { readonly lab: AnyLab; readonly chart: Chart }) {
+  const area = useRef<HTMLElement>(null)
+  const [width, height] = useSize(area)
+  const only = useMemo(() => [chart.key], [chart])
+  const fit = useMemo(() => fitOf(chart, width, height), [chart, width, height])
+  const style = { '--legend': `${height - fit.height}px`, '--columns': fit.columns } as CSSProperties
+  return (
+    <section
+      ref={area}
+      className="chart-area chart-fitted"
+      data-above={fit.columns > 0}
+      aria-label="Main chart"
+      style={style}
+    >
+      {width > 0 && <LiveCharts lab={lab} phone only={only} width={width} fit={fit} />}
+    </section>
+  )
 }
 
-function LiveCharts({ lab, phone = false, only, folded, onUnfold, width }: LiveChartsProps) {
+interface LiveChartsProps extends ChartAreaProps {
+  readonly folded?: readonly string[]
+  readonly onUnfold?: () => void
+  readonly width: number
+  readonly fit?: Fit
+}
+
+function LiveCharts({ lab, phone = false, only, width, ...rest }: LiveChartsProps) {
   const frame = useShown((state) => state.frame)
   const detail = useShown((state) => state.detail)
   const beside = useBeside()
@@ -89,8 +111,7 @@ function LiveCharts({ lab, phone = false, only, folded, onUnfold, width }: LiveC
       width={width}
       phone={phone}
       {...(only && { only })}
-      folded={folded}
-      onUnfold={onUnfold}
+      {...rest}
       onCursor={point}
       onSeek={seek}
       onView={zoomTo}

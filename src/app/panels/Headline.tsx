@@ -1,8 +1,6 @@
-import type { AnyLab } from '../../lab/lab.ts'
-import type { Preset } from '../../lab/lesson.ts'
-import type { Params } from '../../lab/param.ts'
 import { DESIGN } from '../../lab/seat.ts'
 import { fill, storyTexts } from '../../lab/text.ts'
+import { presetNamed } from '../state/scenario-edits.ts'
 import { useSession } from '../state/session.ts'
 import { atMoment, useStory } from '../state/story.ts'
 
@@ -18,10 +16,25 @@ export function useSaid(): readonly [headline: string, result: string] | undefin
 }
 
 /** The one thing to watch in the situation at hand; at its moment, what happened. */
-export function Headline({ lab }: { readonly lab: AnyLab }) {
-  const preset = useSession((state) => state.preset)
+export function useHeadline(): string {
   const said = useSaid()
-  if (lab.main === DESIGN) return <p className="headline">{lab.seat?.title} decides.</p>
-  const { watch = lab.question } = (lab.presets as readonly Preset<Params>[]).find(({ key }) => key === preset) ?? {}
-  return <p className="headline">{said?.[0] ?? watch}</p>
+  const watch = useSession(
+    ({ lab, preset, sentence }) =>
+      sentence ||
+      (lab?.main === DESIGN ? `${lab.seat?.title} decides.` : (presetNamed(lab, preset)?.watch ?? lab?.question)),
+  )
+  return said?.[0] ?? watch ?? ''
+}
+
+/** Characters from which a headline is set smaller. */
+const LONG = 64
+
+/** The sentence above the picture. */
+export function Headline() {
+  const text = useHeadline()
+  return (
+    <p className="headline" data-long={text.length > LONG || undefined}>
+      {text}
+    </p>
+  )
 }

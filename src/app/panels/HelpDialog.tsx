@@ -3,6 +3,7 @@ import { prefer, usePreferences } from '../state/preferences.ts'
 import { useSession } from '../state/session.ts'
 import { shortcuts } from '../state/shortcuts.ts'
 import { Dialog } from './Dialog.tsx'
+import { Forget } from './Forget.tsx'
 
 /** How the page is used: what to do, the shortcuts, and a switch for those of a single key. */
 export default function HelpDialog({ onClose }: { readonly onClose: () => void }) {
@@ -27,6 +28,7 @@ export default function HelpDialog({ onClose }: { readonly onClose: () => void }
         <KeyRow keys={['Ctrl', 'K']} does="Search, or run a command" />
         <KeyRow keys={['Ctrl', 'Z']} does="Undo the last change" />
         <KeyRow keys={['Ctrl', 'Shift', 'Z']} does="Redo it" />
+        <KeyRow keys={['PgDn', 'PgUp']} does="Change the moment in Present" />
         {acts.map(([name, { key, label }]) => (
           <KeyRow key={name} keys={[key.toUpperCase()]} does={label} />
         ))}
@@ -37,6 +39,7 @@ export default function HelpDialog({ onClose }: { readonly onClose: () => void }
         on={singleKeys}
         onChange={(on) => prefer({ singleKeys: on })}
       />
+      <Forget />
     </Dialog>
   )
 }

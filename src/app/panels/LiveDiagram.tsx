@@ -1,4 +1,4 @@
-import { useContext, useMemo } from 'react'
+import { createContext, useContext, useMemo } from 'react'
 import type { AnyLab } from '../../lab/lab.ts'
 import { DESIGN } from '../../lab/seat.ts'
 import { stateAt } from '../charts/segments.ts'
@@ -13,6 +13,9 @@ import { late } from './late.tsx'
 
 const waiting = <div className="diagram-wait" />
 const Diagram = late('This diagram', () => import('../diagram/Diagram.tsx'), { waiting })
+
+/** True on a slide and in an embed. They have no guide, so nothing is picked in a diagram, and no design is edited. */
+export const Unguided = createContext(false)
 
 interface LiveDiagramProps {
   readonly lab: AnyLab
@@ -48,6 +51,7 @@ export function LiveDiagram({ lab, name: asked, compact = false, direction, idle
   const atCursor = useMemo(() => (hovered === undefined ? [] : [hovered]), [hovered])
   const omitted = useShown(({ frame }) => (diagram && frame ? omittedAt(lab, diagram, frame).join(' ') : undefined))
   const omittedParts = useMemo(() => (omitted ? omitted.split(' ') : []), [omitted])
+  const unguided = useContext(Unguided)
   const run = useContext(ShownRun)
   const subscribe = useMemo(() => framesOf(run), [run])
   if (!diagram) return null
@@ -68,7 +72,7 @@ export function LiveDiagram({ lab, name: asked, compact = false, direction, idle
       breakpoints={breakpoints}
       stopped={stopped}
       pinned={pinned}
-      {...(!idle && { onPick: inspect, onToggleBreakpoint: toggleBreakpoint })}
+      {...(!idle && !unguided && { onPick: inspect, onToggleBreakpoint: toggleBreakpoint })}
     />
   )
 }

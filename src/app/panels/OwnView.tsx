@@ -1,4 +1,5 @@
 import { type ComponentType, useContext } from 'react'
+import { createPortal } from 'react-dom'
 import type { Plane } from '../../lab/chart.ts'
 import type { AnyLab } from '../../lab/lab.ts'
 import type { OwnViewProps } from '../../view/own-view.ts'
@@ -8,7 +9,7 @@ import { followNode, pinEvent } from '../state/inspection.ts'
 import { act, set } from '../state/run.ts'
 import { useSession } from '../state/session.ts'
 import { ShownRun, useShown } from '../state/shown-run.ts'
-import { LiveDiagram } from './LiveDiagram.tsx'
+import { LiveDiagram, Unguided } from './LiveDiagram.tsx'
 import { late } from './late.tsx'
 import { MapView } from './MapView.tsx'
 
@@ -29,6 +30,8 @@ interface Props {
   readonly view: string
   /** Whether the maps that it has a place for are worked out and shown. */
   readonly maps: boolean
+  /** Its diagrams are drawn there instead of within it. */
+  readonly diagramsIn?: Element
 }
 
 function explain(part: string, event: number): void {
@@ -37,12 +40,13 @@ function explain(part: string, event: number): void {
 }
 
 /** A picture that the lab draws itself. */
-export function OwnView({ lab, view, maps }: Props) {
+export function OwnView({ lab, view, maps, diagramsIn }: Props) {
   const frame = useShown((state) => state.frame)
   const speed = useShown((state) => state.speed)
   const playing = useShown((state) => state.playing)
   const followed = useSession((state) => state.followed)
   const first = useContext(ShownRun) === useSession
+  const unguided = useContext(Unguided)
   const Component = components[lab.id]
   if (frame?.view?.key !== view) return waiting
   if (lab.views?.find(({ key }) => key === view)?.plane) return <PlanePlot plane={frame.view.data as Plane} />
@@ -58,8 +62,11 @@ export function OwnView({ lab, view, maps }: Props) {
       onFollow={followNode}
       onSet={first ? set : setOther}
       onAct={(name, numbers) => void act(name, numbers)}
-      onWhy={first && maps ? explain : undefined}
-      diagram={(name, direction) => <LiveDiagram lab={lab} name={name} compact direction={direction} idle={!first} />}
+      onWhy={first && maps && !unguided ? explain : undefined}
+      diagram={(name, direction) => {
+        const diagram = <LiveDiagram lab={lab} name={name} compact direction={direction} idle={!first} />
+        return diagramsIn ? createPortal(diagram, diagramsIn) : diagram
+      }}
       map={(name) => maps && <MapView lab={lab} name={name} />}
     />
   )

@@ -6,7 +6,7 @@ import { refresh } from '../state/run.ts'
 import { useSession } from '../state/session.ts'
 import { ShownRun } from '../state/shown-run.ts'
 import { DiagramChooser } from './DiagramChooser.tsx'
-import { LiveDiagram } from './LiveDiagram.tsx'
+import { LiveDiagram, Unguided } from './LiveDiagram.tsx'
 import { late } from './late.tsx'
 import { CurveView, MapView } from './MapView.tsx'
 import { OwnView } from './OwnView.tsx'
@@ -49,6 +49,8 @@ interface PicturesProps {
   readonly compared?: boolean
   /** On the small stage: no tabs, no map within a picture, and nothing to pick in a diagram, which lies across. */
   readonly small?: boolean
+  /** Whether a lab's own picture shows the map that it has a place for. */
+  readonly maps?: boolean
 }
 
 /** The pictures that are shown of a run. */
@@ -60,7 +62,9 @@ export function ShownPictures({
   sideBySide,
   compared = false,
   small = false,
+  maps = !small,
 }: PicturesProps) {
+  const unguided = useContext(Unguided)
   const second = useContext(ShownRun) !== useSession
   return (
     <div
@@ -74,10 +78,10 @@ export function ShownPictures({
         <section key={key} className="picture" aria-label={tab}>
           {sideBySide && <h2>{tab}</h2>}
           {!compared && !small && <DiagramChooser lab={lab} diagram={key} />}
-          {key === DESIGN && !compared && !small ? (
+          {key === DESIGN && !compared && !small && !unguided ? (
             <DesignPanel lab={lab} />
           ) : own && key !== DESIGN ? (
-            <OwnView lab={lab} view={key} maps={!small} />
+            <OwnView lab={lab} view={key} maps={maps} />
           ) : curve ? (
             <CurveView lab={lab} name={key} />
           ) : map ? (

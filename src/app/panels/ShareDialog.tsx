@@ -1,20 +1,24 @@
-import { Check, Copy, FileDown, FileUp } from 'lucide-react'
+import { FileDown, FileUp } from 'lucide-react'
 import { useEffect, useId, useRef, useState } from 'react'
-import { fileOf } from '../../scenario/file.ts'
+import { withLook } from '../../scenario/saved-moment.ts'
 import { clock } from '../../units.ts'
 import type { Frame } from '../../worker/protocol.ts'
 import { SwitchControl } from '../controls/SwitchControl.tsx'
+import { EmbedCode } from '../figure/EmbedCode.tsx'
+import { AddToSequence } from '../present/AddToSequence.tsx'
 import { FormatList } from '../share/FormatList.tsx'
 import { openFile } from '../state/address.ts'
+import { addressOf, saveRun } from '../state/moment.ts'
 import { sharedNow, shortLink } from '../state/places.ts'
 import { useSession } from '../state/session.ts'
 import { halt } from '../state/time.ts'
-import { copyText, saveText } from './clipboard.ts'
+import { CopyField } from './CopyField.tsx'
 import { Dialog } from './Dialog.tsx'
 
 /** The link and the file that hold the run to this moment, and the digest by which another machine can check it. */
 export default function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const lab = useSession((state) => state.lab)
+  const sentence = useSession((state) => state.sentence)
   const [atMoment, setAtMoment] = useState(true)
   const [frame, setFrame] = useState<Frame>()
   const [refused, setRefused] = useState<string>()
@@ -30,7 +34,7 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
     <Dialog onClose={onClose} title="Share this run" onFile={(file) => void open(file)}>
       <p>The link holds the settings, the seed and your acts. It gives the same run everywhere.</p>
       <SwitchControl label="Open at this moment, paused" on={atMoment} onChange={setAtMoment} />
-      <LinkField link={addressNow(atMoment)} />
+      <LinkField link={addressNow(atMoment, sentence)} />
       <dl className="facts">
         <div>
           <dt>Moment</dt>
@@ -47,56 +51,29 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
           </dd>
         </div>
       </dl>
+      <AddToSequence />
+      <EmbedCode paused={atMoment} />
       <FileButtons onFile={(file) => void open(file)} />
       <p role="alert" className="failed-text">
         {refused}
       </p>
-      {lab && frame && <FormatList lab={lab} frame={frame} address={addressNow(true)} />}
+      {lab && frame && <FormatList lab={lab} frame={frame} address={addressNow(true, sentence)} />}
     </Dialog>
   )
 }
 
 /** The address of the run at hand, with or without its position; empty before its first frame, undefined if too long. */
-function addressNow(atMoment: boolean): string | undefined {
+function addressNow(atMoment: boolean, say: string | undefined): string | undefined {
   const shared = sharedNow(useSession.getState())
   if (!shared) return ''
   const { position: _, ...fromStart } = shared
   const fragment = shortLink(atMoment ? shared : fromStart)
-  return fragment && `${location.href.split('#')[0]}#${fragment}`
+  return fragment && addressOf(withLook(fragment, { say }))
 }
 
 function LinkField({ link }: { readonly link: string | undefined }) {
-  const [copied, setCopied] = useState<boolean>()
-  const field = useRef<HTMLInputElement>(null)
-  const id = useId()
-  useEffect(() => {
-    // Safari copies only when asked for it, which is no failure here.
-    if (link) void copyText(link).then((done) => done && setCopied(true))
-  }, [link])
   if (link === undefined) return <p role="status">This run is too long for a link. Save it as a file instead.</p>
-  return (
-    <div className="link-field">
-      <label htmlFor={id} className="unseen">
-        Link
-      </label>
-      <input ref={field} id={id} readOnly value={link} onFocus={(event) => event.target.select()} />
-      <button
-        type="button"
-        className="button primary"
-        onClick={() => {
-          field.current?.select()
-          void copyText(link).then(setCopied)
-        }}
-      >
-        {copied ? <Check size={16} aria-hidden /> : <Copy size={16} aria-hidden />}
-        Copy
-      </button>
-      <p role="status" className="field-note">
-        {copied === true && 'Copied.'}
-        {copied === false && 'The browser did not allow copying. Select the link and copy it yourself.'}
-      </p>
-    </div>
-  )
+  return <CopyField label="Link" text={link} main />
 }
 
 function FileButtons({ onFile }: { readonly onFile: (file: File) => void }) {
@@ -104,7 +81,7 @@ function FileButtons({ onFile }: { readonly onFile: (file: File) => void }) {
   const picker = useRef<HTMLInputElement>(null)
   return (
     <div className="dialog-buttons">
-      <button type="button" className="button" onClick={saveFile}>
+      <button type="button" className="button" onClick={saveRun}>
         <FileDown size={16} strokeWidth={1.75} aria-hidden />
         Save as file
       </button>
@@ -128,9 +105,4 @@ function FileButtons({ onFile }: { readonly onFile: (file: File) => void }) {
       />
     </div>
   )
-}
-
-function saveFile(): void {
-  const shared = sharedNow(useSession.getState())
-  if (shared) saveText(`setpoint-${shared.scenario.lab}.json`, fileOf(shared), 'application/json')
 }

@@ -67,7 +67,7 @@ export default function SmallStage({ clip, title, note, sentence, children, ...p
 }
 
 /** Opens a clip. Gives what stands in place of the run while it loads, or when it cannot be opened. */
-function useOpening(clip: Clip | undefined): ReactNode {
+export function useOpening(clip: Clip | undefined): ReactNode {
   const [outcome, setOutcome] = useState<{ readonly clip: Clip; readonly failure?: unknown }>()
   const failure = outcome?.clip === clip ? outcome?.failure : undefined
   useEffect(() => {

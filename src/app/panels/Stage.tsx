@@ -1,9 +1,10 @@
 import { ChevronDown, Columns2, Images, Maximize } from 'lucide-react'
-import { useRef } from 'react'
+import type { ReactNode } from 'react'
 import type { AnyLab } from '../../lab/lab.ts'
 import { DESIGN } from '../../lab/seat.ts'
 import { useComparison } from '../state/compare.ts'
 import { prefer, preferDiagram, usePreferences } from '../state/preferences.ts'
+import { setFullScreen } from '../state/present.ts'
 import { CaptionBar } from './CaptionBar.tsx'
 import { ChartArea } from './ChartArea.tsx'
 import { Lanes } from './Comparison.tsx'
@@ -24,31 +25,32 @@ interface StageProps {
   readonly phone: boolean
   /** Both panels are folded: the story has the room. */
   readonly folded: boolean
+  /** On a slide: stands in place of the tabs. There is one picture then, and no chart. */
+  readonly head?: ReactNode
 }
 
 /** What to watch, the pictures, what just happened, what it comes to, and the charts. */
-export function Stage({ lab, phone, folded }: StageProps) {
-  const stage = useRef<HTMLElement>(null)
+export function Stage({ lab, phone, folded, head }: StageProps) {
   const pictures = picturesOf(lab)
   const preferred = usePreferences((state) => state.diagram[lab.id])
   const wanted = usePreferences((state) => state.sideBySide)
   const chosen = pictures.find(({ key }) => key === preferred) ?? pictures[0]
   const comparing = useComparison((state) => state.on)
-  const sideBySide = wanted && !phone && pictures.length > 1 && !comparing && chosen?.key !== DESIGN
+  const sideBySide = wanted && !head && !phone && pictures.length > 1 && !comparing && chosen?.key !== DESIGN
   // A frame carries the data of one own view.
   const ownShown = chosen?.own ? chosen : pictures.find(({ own }) => own)
   const shown = pictures.filter((picture) => (sideBySide ? !picture.own || picture === ownShown : picture === chosen))
   const pictured = { lab, phone, shown, chosen, sideBySide }
   useOwnView(shown.find(({ own }) => own)?.key)
   return (
-    <main ref={stage} id="main" className="stage" tabIndex={-1} aria-label={lab.title}>
+    <main id="main" className="stage" tabIndex={-1} aria-label={lab.title}>
       <h1 className="unseen">{lab.title}</h1>
       <header className="stage-head">
-        {(folded || phone) && <Headline lab={lab} />}
-        <PictureChoice lab={lab} phone={phone} folded={folded} chosen={chosen?.key ?? ''} />
+        {(folded || phone) && <Headline />}
+        {head ?? <PictureChoice lab={lab} phone={phone} folded={folded} chosen={chosen?.key ?? ''} />}
         {!folded && !phone && (
           <span className="stage-tools">
-            <StageTools several={pictures.length > 1} stage={stage} />
+            <StageTools several={pictures.length > 1} />
           </span>
         )}
       </header>
@@ -60,7 +62,7 @@ export function Stage({ lab, phone, folded }: StageProps) {
                 <ShownPictures {...pictured} lab={laneLab} compared />
                 <CaptionBar />
                 <Scoreboard lab={laneLab} />
-                <ChartArea lab={laneLab} phone={phone} />
+                {!head && <ChartArea lab={laneLab} phone={phone} />}
               </>
             )}
           </Lanes>
@@ -74,22 +76,33 @@ export function Stage({ lab, phone, folded }: StageProps) {
           </CaptionBar>
           <Scoreboard lab={lab} />
           {!folded && <ChartArea lab={lab} phone={phone} />}
-          {phone && <Lamps phone />}
+          {phone && !head && <Lamps phone />}
         </div>
       )}
     </main>
   )
 }
 
+/** All pictures of a lab behind one button. */
+export function PictureMenu({ lab }: { readonly lab: AnyLab }) {
+  const preferred = usePreferences((state) => state.diagram[lab.id])
+  const all = picturesOf(lab)
+  const chosen = all.find(({ key }) => key === preferred) ?? all[0]
+  const items = all.map(({ key, tab }) => ({
+    key,
+    label: tab,
+    checked: key === chosen?.key,
+    onSelect: () => preferDiagram(lab.id, key),
+  }))
+  const icon = <Images size={20} strokeWidth={1.75} aria-hidden />
+  return <Menu label="More pictures" className="icon-button" align="end" button={icon} items={items} />
+}
+
 /** Tabs for as many pictures as have room, and a menu for the rest. */
 function PictureChoice({ lab, phone, folded, chosen }: StageProps & { readonly chosen: string }) {
+  if (phone) return <PictureMenu lab={lab} />
   const choose = (key: string): void => preferDiagram(lab.id, key)
   const all = picturesOf(lab).map(({ key, tab }) => ({ key, label: tab, onSelect: () => choose(key) }))
-  if (phone) {
-    const items = all.map((item) => ({ ...item, checked: item.key === chosen }))
-    const icon = <Images size={20} strokeWidth={1.75} aria-hidden />
-    return <Menu label="More pictures" className="icon-button" align="end" button={icon} items={items} />
-  }
   const tabs = all.filter(({ key }, place) => !folded || place < TABS || key === chosen)
   const rest = all.filter((item) => !tabs.includes(item))
   const more = (
@@ -106,12 +119,7 @@ function PictureChoice({ lab, phone, folded, chosen }: StageProps & { readonly c
   )
 }
 
-interface ToolsProps {
-  readonly several: boolean
-  readonly stage: React.RefObject<HTMLElement | null>
-}
-
-function StageTools({ several, stage }: ToolsProps) {
+function StageTools({ several }: { readonly several: boolean }) {
   const counts = usePreferences((state) => state.counts)
   const sideBySide = usePreferences((state) => state.sideBySide)
   return (
@@ -142,18 +150,10 @@ function StageTools({ several, stage }: ToolsProps) {
         className="icon-button"
         aria-label="Full screen"
         data-hint="Full screen"
-        onClick={() => void toggleFullScreen(stage.current)}
+        onClick={() => void setFullScreen(!document.fullscreenElement)}
       >
         <Maximize size={16} strokeWidth={1.75} aria-hidden />
       </button>
     </>
   )
-}
-
-async function toggleFullScreen(stage: HTMLElement | null): Promise<void> {
-  try {
-    await (document.fullscreenElement ? document.exitFullscreen() : stage?.requestFullscreen())
-  } catch {
-    // A browser that refuses full screen leaves the page as it is.
-  }
 }

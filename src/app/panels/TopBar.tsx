@@ -1,9 +1,11 @@
-import { ChartSpline, ChevronDown, Download, Ellipsis, Redo2, Share2, Undo2 } from 'lucide-react'
+import { ChartSpline, ChevronDown, Download, Ellipsis, Presentation, Redo2, Share2, Undo2 } from 'lucide-react'
 import type { AnyLab } from '../../lab/lab.ts'
 import { compare, stopComparing, useComparison } from '../state/compare.ts'
 import { openDialog } from '../state/dialogs.ts'
 import { usePreferences } from '../state/preferences.ts'
+import { presentRun } from '../state/present.ts'
 import { newSeed, openPreset, redo, reset, undo } from '../state/run.ts'
+import { chosenIn, useSequences } from '../state/sequences.ts'
 import { useSession } from '../state/session.ts'
 import { stepTransition } from '../state/time.ts'
 import { Brand } from './Brand.tsx'
@@ -42,6 +44,10 @@ export function TopBar({ lab, phone }: TopBarProps) {
             <Download size={16} strokeWidth={1.75} aria-hidden />
             <span className="wide-only">Export</span>
           </button>
+          <button type="button" className="button plain" aria-label="Present" onClick={present}>
+            <Presentation size={16} strokeWidth={1.75} aria-hidden />
+            <span className="wide-only">Present</span>
+          </button>
           <span className="bar-line" />
           <ThemeButton />
           <HelpButton />
@@ -49,6 +55,12 @@ export function TopBar({ lab, phone }: TopBarProps) {
       )}
     </header>
   )
+}
+
+/** Presents the run at hand. Whoever has a sequence chooses between the two first. */
+function present(): void {
+  if (chosenIn(useSequences.getState()).moments.length > 0) openDialog({ shown: 'sequence' })
+  else presentRun()
 }
 
 /** A tool of the workbench: the story opens without it. */
@@ -167,6 +179,7 @@ function PhoneBar({ lab }: { readonly lab: AnyLab }) {
             onSelect: redo,
           },
           { key: 'export', label: 'Export', onSelect: () => openDialog({ shown: 'export' }) },
+          { key: 'present', label: 'Present', onSelect: present },
           { key: 'help', label: 'Help', onSelect: () => openDialog({ shown: 'help' }) },
         ]}
       />

@@ -117,7 +117,8 @@ export function EventNumber() {
   )
 }
 
-function Speed() {
+/** Chooses how fast the run at hand plays. */
+export function Speed() {
   const speed = useSession((state) => state.speed)
   return (
     <select

@@ -3,6 +3,7 @@ import { compare, stopComparing, useComparison } from '../state/compare.ts'
 import { openDialog } from '../state/dialogs.ts'
 import { togglePanels } from '../state/guide.ts'
 import { prefer } from '../state/preferences.ts'
+import { presentRun } from '../state/present.ts'
 import { act, newSeed, redo, reset, undo } from '../state/run.ts'
 import type { Entry } from './entries.ts'
 
@@ -17,6 +18,8 @@ const everywhere = [
   command('Dark colours', 'dark mode, theme, night', () => prefer({ theme: 'dark' })),
   command('Light colours', 'light mode, theme', () => prefer({ theme: 'light' })),
   command('Help', 'keyboard shortcuts', () => openDialog({ shown: 'help' })),
+  command('Your sequences', 'sequence, present a sequence, lecture, slides', () => openDialog({ shown: 'sequence' })),
+  command('Forget everything', 'delete my data', () => openDialog({ shown: 'help' })),
   command('Home', 'all labs, symptoms', '#/'),
   command('Glossary', 'terms', '#/glossary'),
   command('About', 'version, licence, backup', '#/about'),
@@ -31,6 +34,9 @@ export function commandsIn(lab: AnyLab | undefined): readonly Entry[] {
       : command('Compare two runs', 'side by side', compare),
     command('Export', 'configuration, download, yaml', () => openDialog({ shown: 'export' })),
     command('Share', 'link, copy link, save, png, svg, mermaid, markdown, csv', () => openDialog({ shown: 'share' })),
+    command('Present', 'projector, full screen, QR code', presentRun),
+    command('Add to sequence', '', () => openDialog({ shown: 'share' })),
+    command('Embed in a page', 'embed, iframe', () => openDialog({ shown: 'share' })),
     command('Sweep a setting', 'many runs', () => openDialog({ shown: 'sweep' })),
     command('Plan the run', 'schedule a fault, size, duration, timeline', () => openDialog({ shown: 'plan' })),
     command('Begin anew', 'reset, restart', reset),

@@ -3,9 +3,11 @@ import { labIds } from '../../labs/catalog.ts'
 import { labNamed, readLink } from '../../scenario/codec.ts'
 import { readFile } from '../../scenario/file.ts'
 import type { Read } from '../../scenario/read.ts'
+import { type Look, lookOf } from '../../scenario/saved-moment.ts'
 import { textOfFile } from '../panels/file-text.ts'
 import { type SymptomKey, symptomKeys } from '../symptoms/titles.ts'
-import { compareWith, stopComparing } from './compare.ts'
+import { openStudy, stopComparing } from './compare.ts'
+import { EMBED, embedded, namesEmbed } from './embedded.ts'
 import {
   keepRun,
   keepRunAtHand,
@@ -18,9 +20,10 @@ import {
   stepsOf,
   waysOn,
 } from './places.ts'
+import { preferDiagram } from './preferences.ts'
 import { record } from './progress.ts'
 import { openPreset, openShared, prepare } from './run.ts'
-import { changeStudy, notice, tell, useSession } from './session.ts'
+import { notice, tell, useSession } from './session.ts'
 import { fetchLab, fetchLabs, useShelf } from './shelf.ts'
 import { SPEEDS, setSpeed } from './time.ts'
 
@@ -28,7 +31,8 @@ import { SPEEDS, setSpeed } from './time.ts'
 export type Page =
   | { readonly kind: 'starting' }
   | { readonly kind: 'home' }
-  | { readonly kind: 'lab' }
+  | { readonly kind: 'lab'; readonly presented?: true }
+  | { readonly kind: 'present' }
   | { readonly kind: 'glossary' }
   | { readonly kind: 'about' }
   | { readonly kind: 'symptom'; readonly name: SymptomKey | undefined }
@@ -53,6 +57,7 @@ export function followAddress(): void {
     if (placeNow() === place) return
     place = placeNow()
     leave()
+    if (namesEmbed() !== embedded) return location.reload()
     // What was said of the run before is not about this one.
     useSession.setState({ notices: [] })
     void show()
@@ -71,7 +76,7 @@ export async function show(): Promise<void> {
   asked += 1
   const mine = asked
   const place = placeNow()
-  const link = location.hash
+  const link = embedded ? location.hash.slice(EMBED.length) : location.hash
   const name = labNamed(link)
   settleAt(undefined)
   if (name !== undefined) prepare(name)
@@ -87,14 +92,23 @@ export async function show(): Promise<void> {
   const before = left && readRun(left, labs)
   const opened = before?.kind === 'lab' ? before : readLink(link, labs)
   if (opened.kind === 'lab') {
-    const speed = SPEEDS.find((one) => one === left?.speed)
-    void showLab(opened, left?.playing).then(() => mine === asked && settleAt(place))
-    if (speed !== undefined) setSpeed(speed)
+    void showLab(opened, left?.playing).then(() => mine === asked && !embedded && settleAt(place))
+    showAs({ ...lookOf(link), ...(left && { speed: left.speed }) })
     if (left) useSession.setState(stepsOf(opened.shared.scenario.lab, left) ?? {})
-  } else if (opened.kind === 'home') void showHome()
+  } else if (embedded) usePage.setState({ page: { kind: 'unknown', name: link, near: [] } })
+  else if (opened.kind === 'home') void showHome()
   else if (opened.kind === 'symptom') showSymptom(opened.name)
   else if (opened.kind === 'page') usePage.setState({ page: { kind: opened.page } })
   else usePage.setState({ page: opened })
+}
+
+/** Shows the run at hand as its sender did. A speed that cannot be chosen is left out. */
+export function showAs({ say, picture, speed }: Look): void {
+  const { lab } = useSession.getState()
+  const known = SPEEDS.find((one) => one === speed)
+  useSession.setState({ sentence: say })
+  if (lab && picture !== undefined) preferDiagram(lab.id, picture)
+  if (known !== undefined) setSpeed(known)
 }
 
 /** What follows the question mark in the address. */
@@ -131,9 +145,7 @@ function showLab({ shared, notices }: ReadLab, playing?: boolean, undoable = fal
   record(lab.id, { opened: true })
   usePage.setState({ page: { kind: 'lab' } })
   const opened = openShared(lab, shared, playing ?? shared.position === undefined, undoable)
-  changeStudy({ goals: shared.goals, trial: shared.trial })
-  if (shared.versus) compareWith(shared.versus)
-  else stopComparing()
+  openStudy(shared)
   for (const text of notices) tell(text)
   return opened
 }

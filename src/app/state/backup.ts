@@ -1,3 +1,4 @@
+import { type Sequence, sequenceOf } from '../../scenario/sequence.ts'
 import { counted } from '../../units.ts'
 import { isBlank } from './notebook.ts'
 import { jsonOf, notebookIn } from './notebook-text.ts'
@@ -11,6 +12,7 @@ import {
   recordLeft,
   useProgress,
 } from './progress.ts'
+import { areSequencesKept, keepSequence, useSequences } from './sequences.ts'
 import { valueIn } from './stored.ts'
 
 const VERSION = 1
@@ -18,10 +20,16 @@ const VERSION = 1
 /** What restoring a file came to, in words; `left` is the run at which its owner stopped. */
 export type Restored = { readonly done: string; readonly left?: Progress['left'] } | { readonly failed: string }
 
-/** Progress, the last run, and the notes with their saved moments as one file. Deleted notes are left out. */
+/** Progress, the last run, sequences, and the notes with their saved moments as one file. Deleted notes are left out. */
 export function backupText(): string {
   const notes = useNotes.getState().notebook.filter((entry) => !entry.removed && !isBlank(entry))
-  const backup = { setpointBackup: VERSION, progress: useProgress.getState(), notebook: valueIn(jsonOf(notes)) }
+  const sequences = Object.values(useSequences.getState().all)
+  const backup = {
+    setpointBackup: VERSION,
+    progress: useProgress.getState(),
+    notebook: valueIn(jsonOf(notes)),
+    sequences,
+  }
   return `${JSON.stringify(backup, undefined, 2)}\n`
 }
 
@@ -34,17 +42,28 @@ export function restoreBackup(text: string): Restored {
   if (file['setpointBackup'] !== VERSION) return refused('This backup is from another version of Setpoint.')
   const progress = progressShape(file['progress'])
   const notes = notebookIn(JSON.stringify(file['notebook'] ?? null))
-  if (!notes || !progress || JSON.stringify(progress) !== JSON.stringify(file['progress']))
+  const sequences = sequencesIn(file['sequences'] ?? [])
+  if (!notes || !sequences || !progress || JSON.stringify(progress) !== JSON.stringify(file['progress']))
     return refused('This backup is damaged.')
   const { added } = previewImport(notes)
   if (!importNotes(notes)) return refused('Its notes do not fit into the notebook.')
   const solved = addProgress({ ...useProgress.getState(), ...progress })
   const moments = added.flatMap((entry) => entry.moments).length
+  const kept = sequences.filter(keepSequence).length
   const done =
-    `Added ${counted(solved, 'solved challenges')}, ${counted(added.length, 'notes')} ` +
+    `Added ${counted(solved, 'solved challenges')}, ${counted(added.length, 'notes')}` +
+    (kept > 0 ? `, ${counted(kept, 'sequences')} ` : ' ') +
     `and ${counted(moments, 'saved moments')}.`
-  const lost = isProgressKept() ? '' : ' This browser’s storage is full or switched off: keep the file.'
+  const lost =
+    isProgressKept() && areSequencesKept() ? '' : ' This browser’s storage is full or switched off: keep the file.'
   return { done: done + lost, ...(progress.left?.link && { left: progress.left }) }
+}
+
+/** Undefined if any of them is damaged. */
+function sequencesIn(list: unknown): readonly Sequence[] | undefined {
+  if (!Array.isArray(list)) return undefined
+  const whole = list.map(sequenceOf).flatMap((read) => (read?.faults.length === 0 ? [read.sequence] : []))
+  return whole.length === list.length ? whole : undefined
 }
 
 /** Gives the number of solved challenges that are new. */

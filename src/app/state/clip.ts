@@ -1,6 +1,8 @@
 import { labNamed } from '../../scenario/codec.ts'
-import type { SavedMoment } from '../../scenario/saved-moment.ts'
+import type { Look, SavedMoment } from '../../scenario/saved-moment.ts'
 import type { Millis } from '../../units.ts'
+import { showAs } from './address.ts'
+import { openStudy } from './compare.ts'
 import { type LeftRun, readRun } from './places.ts'
 import { openShared, prepare } from './run.ts'
 import { tell, useSession } from './session.ts'
@@ -13,6 +15,8 @@ export interface Clip extends Pick<SavedMoment, 'link' | 'speed'> {
   readonly until?: Millis
   /** It waits for Play. */
   readonly paused?: boolean
+  /** It has the whole stage: it is shown so, and with the comparison that its link holds. */
+  readonly look?: Look
   /** The visitor was here before: the run as it was left. */
   readonly left?: LeftRun | undefined
 }
@@ -36,6 +40,10 @@ export async function openClip(clip: Clip, signal: AbortSignal): Promise<void> {
   const opened = openShared(lab, read.shared, run.playing)
   if (!left) useSession.setState({ past: [], future: [] })
   setSpeed(SPEEDS.find((known) => known === speed) ?? 1)
+  if (clip.look) {
+    showAs(clip.look)
+    openStudy(read.shared)
+  }
   for (const text of read.notices) tell(text)
   if (until === undefined) return
   zoomTo({ from: startOf(clip), to: until })

@@ -3,7 +3,7 @@ import type { PlannedAct } from '../../lab/lesson.ts'
 import { changeOf, type ParamValue } from '../../lab/param.ts'
 import { designOf, labOf } from '../../lab/seat.ts'
 import { LAST_EVENT } from '../../scenario/legal.ts'
-import { type Scenario, sameAct, withSettings } from '../../scenario/scenario.ts'
+import { type Scenario, type Study, sameAct, withSettings } from '../../scenario/scenario.ts'
 import type { Millis } from '../../units.ts'
 import type { Command, Frame, Pair } from '../../worker/protocol.ts'
 import { windowOf } from '../charts/view.ts'
@@ -55,6 +55,13 @@ export function compareWith(other: Values, editing: Comparison['editing'] = 'sec
   client = connectAnother()
   stopFollowing = useSession.subscribe(follow)
   follow(useSession.getState())
+}
+
+/** Takes up the goals, the trial and the comparison of a link or file. */
+export function openStudy({ goals, trial, versus }: Study): void {
+  changeStudy({ goals, trial })
+  if (versus) compareWith(versus)
+  else stopComparing()
 }
 
 /** Opens two runs beside each other, at rest at a time. The controls set the first. */

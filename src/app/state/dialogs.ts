@@ -3,7 +3,7 @@ import type { PlannedAct } from '../../lab/lesson.ts'
 
 /** What may lie over the page; `law`, `target` and `source` name what theory, export and import show. */
 export type Dialogs =
-  | { readonly shown: 'help' | 'switcher' | 'share' | 'sweep' | 'none' }
+  | { readonly shown: 'help' | 'switcher' | 'share' | 'sequence' | 'sweep' | 'none' }
   | { readonly shown: 'export'; readonly target?: string }
   | { readonly shown: 'plan'; readonly act?: PlannedAct | string }
   | { readonly shown: 'theory'; readonly law: string }

@@ -1,4 +1,4 @@
-import type { SavedMoment } from '../../scenario/saved-moment.ts'
+import { isMoment, type SavedMoment } from '../../scenario/saved-moment.ts'
 import type { Millis } from '../../units.ts'
 import { type Entry, entriesFor, HEADINGS, isBlank, NO_QUESTION, type Note, type Notebook } from './notebook.ts'
 import { valueIn } from './stored.ts'
@@ -93,11 +93,6 @@ export function notebookIn(json: string): Notebook | undefined {
 const fieldsOf = (value: unknown) => (value ?? {}) as Readonly<Record<string, unknown>>
 const areTexts = (...values: readonly unknown[]): boolean => values.every((value) => typeof value === 'string')
 const areNumbers = (...values: readonly unknown[]): boolean => values.every(Number.isFinite)
-
-function isMoment(value: unknown): value is SavedMoment {
-  const { link, title, caption, speed, picture = '' } = fieldsOf(value)
-  return areTexts(link, title, caption, picture) && areNumbers(speed)
-}
 
 function isNote(value: unknown): value is Note {
   const { id, question, text, moments, written, changed } = fieldsOf(value)

@@ -1,7 +1,8 @@
 import { create } from 'zustand'
 import type { SavedMoment } from '../../scenario/saved-moment.ts'
-import { agree, type Millis, number, roughly } from '../../units.ts'
+import { agree, type Millis, number } from '../../units.ts'
 import { saveText } from '../panels/clipboard.ts'
+import { momentOf } from './moment.ts'
 import {
   blankEntry,
   type Change,
@@ -19,9 +20,8 @@ import {
   purged,
 } from './notebook.ts'
 import { jsonOf, markdownOf, notebookIn } from './notebook-text.ts'
-import { sharedNow, shortLink } from './places.ts'
 import { notice, type Session } from './session.ts'
-import { nameHere, storedText, storeText } from './stored.ts'
+import { isForgotten, nameHere, storedText, storeText } from './stored.ts'
 
 interface Notes {
   readonly notebook: Notebook
@@ -126,20 +126,16 @@ export function entriesToEdit(notebook: Notebook, question: number): readonly [E
 
 /** Adds the moment at which a session stands to the entry at hand, unless it is there already. */
 export function addMoment(session: Session, picture: string | undefined): void {
-  const { lab, frame, speed } = session
-  const shared = sharedNow({ ...session, breakpoints: [] })
-  if (!lab || !frame || !shared) return
-  const link = shortLink(shared)
-  if (link === undefined) {
+  if (!session.frame) return
+  const moment = momentOf(session, picture)
+  if (!moment) {
     notice('This run is too long for a link.', ['The moment was not added. Share saves the run as a file.'])
     return
   }
   const { notebook, question } = useNotes.getState()
   const [entry] = entriesToEdit(notebook, question)
-  const title = `${lab.title}, ${roughly(frame.position.time)}`
-  const moment = { link, title, caption: frame.caption.text.replaceAll('**', ''), speed, ...(picture && { picture }) }
-  if (entry.moments.some((other) => other.link === link)) report('This moment is there already')
-  else if (edit(entry, { moments: [...entry.moments, moment] })) report(`Added: ${title}`)
+  if (entry.moments.some((other) => other.link === moment.link)) report('This moment is there already')
+  else if (edit(entry, { moments: [...entry.moments, moment] })) report(`Added: ${moment.title}`)
 }
 
 /** What importing these notes would come to. */
@@ -181,7 +177,7 @@ function keepNotes(): void {
   addEventListener('beforeunload', (event) => {
     flush()
     const { storage, notebook } = useNotes.getState()
-    if (storage === 'refused' && notebook.length > 0) event.preventDefault()
+    if (storage === 'refused' && notebook.length > 0 && !isForgotten()) event.preventDefault()
   })
 }
 

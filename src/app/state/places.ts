@@ -3,6 +3,7 @@ import { linkOf, type Opened, readLink, shortLinkOf } from '../../scenario/codec
 import { type FileRead, fileOf, readFile } from '../../scenario/file.ts'
 import { LAST_EVENT } from '../../scenario/legal.ts'
 import { LONGEST_LINK } from '../../scenario/link-text.ts'
+import { withLook } from '../../scenario/saved-moment.ts'
 import type { Shared } from '../../scenario/scenario.ts'
 import type { Millis } from '../../units.ts'
 import { openDialog } from './dialogs.ts'
@@ -117,7 +118,7 @@ function writeAddress(): void {
   const shared = sharedNow(useSession.getState())
   if (!shared || home === undefined) return
   const link = shortLink(shared)
-  const address = `#${link ?? `/${shared.scenario.lab}`}`
+  const address = `#${withLook(link ?? `/${shared.scenario.lab}`, { say: useSession.getState().sentence })}`
   if (address !== location.hash) history.replaceState(history.state, '', address)
   if (link === undefined && !long) {
     const share: Offer = { label: 'Save it as a file', take: () => openDialog({ shown: 'share' }) }

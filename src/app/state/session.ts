@@ -41,6 +41,8 @@ export interface Session {
   readonly detail: Detail | undefined
   /** The caption, for as long as it takes to read it. */
   readonly caption: News | undefined
+  /** What the sender of a link says to watch, in place of the preset's sentence. */
+  readonly sentence: string | undefined
   readonly playing: boolean
   /** How fast the run really plays, when that is less than the speed chosen. */
   readonly pace: number | undefined
@@ -86,6 +88,7 @@ export const untouched = {
   frame: undefined,
   detail: undefined,
   caption: undefined,
+  sentence: undefined,
   playing: false,
   pace: undefined,
   since: undefined,

@@ -1,5 +1,6 @@
 import { usePage } from './address.ts'
 import { openDialog, useDialogs } from './dialogs.ts'
+import { embedded } from './embedded.ts'
 import { showGuide, togglePanels, uncoverStage } from './guide.ts'
 import { toggleBreakpoint } from './inspection.ts'
 import { loaded } from './loaded.ts'
@@ -30,7 +31,8 @@ export const shortcuts: readonly Shortcut[] = [
   { keys: ['?'], does: 'This help' },
 ]
 
-const steps: Readonly<Record<string, () => void>> = {
+/** The keys of a run, wherever it has the page. */
+const runKeys: Readonly<Record<string, () => void>> = {
   ' ': toggle,
   '.': () => stepEvents(1),
   '>': stepTransition,
@@ -40,6 +42,10 @@ const steps: Readonly<Record<string, () => void>> = {
   '[': () => setSpeed(nextSpeed(useSession.getState().speed, -1)),
   ']': () => setSpeed(nextSpeed(useSession.getState().speed, 1)),
   r: reset,
+}
+
+const labKeys: typeof runKeys = {
+  ...runKeys,
   v: togglePanels,
   Escape: uncoverStage,
   b: breakOnPinned,
@@ -64,6 +70,12 @@ export function setPageKeys(keys: typeof pageKeys): () => void {
   return () => {
     pageKeys = {}
   }
+}
+
+function keysOfPage(): typeof pageKeys {
+  const { page } = usePage.getState()
+  if (page.kind === 'lab') return embedded || page.presented ? runKeys : labKeys
+  return page.kind === 'present' ? runKeys : pageKeys
 }
 
 function breakOnPinned(): void {
@@ -98,12 +110,12 @@ export function listenForKeys(): () => void {
 
 function withControl(event: KeyboardEvent): boolean {
   const key = event.key.toLowerCase()
-  if (key === 'k') {
+  if (key === 'k' && !embedded) {
     openDialog({ shown: 'switcher' })
     return true
   }
   if (key !== 'z' && key !== 'y') return false
-  if (taken(event.target, event.key) || usePage.getState().page.kind !== 'lab') return false
+  if (taken(event.target, event.key) || keysOfPage() === pageKeys) return false
   if (key === 'y' || event.shiftKey) redo()
   else undo()
   return true
@@ -118,14 +130,15 @@ function letterOf({ key, code, shiftKey }: KeyboardEvent): string {
 function single(event: KeyboardEvent): void {
   if (!usePreferences.getState().singleKeys || taken(event.target, event.key)) return
   if (useDialogs.getState().shown !== 'none') return
-  if (event.key === '?') {
+  if (event.key === '?' && !embedded) {
     event.preventDefault()
     openDialog({ shown: 'help' })
     return
   }
-  const inLab = usePage.getState().page.kind === 'lab'
+  const keys = keysOfPage()
+  const inLab = keys !== pageKeys
   const letter = letterOf(event)
-  const step = (inLab ? steps : pageKeys)[letter]
+  const step = keys[letter]
   const own =
     inLab && Object.entries(useSession.getState().lab?.acts ?? {}).find(([, { key }]) => key.toLowerCase() === letter)
   if (!step && !own) return

@@ -1,4 +1,5 @@
 import type { StoreApi } from 'zustand'
+import { embedded } from './embedded.ts'
 import { notice } from './session.ts'
 
 type Entries = Readonly<Record<string, unknown>>
@@ -46,8 +47,43 @@ export const nameHere = (key: string): string => `${key} ${new URL('.', document
 
 const local = (): Storage => localStorage
 
+let forgotten = false
+
+/** Whether the page is about to load anew because everything was forgotten. */
+export const isForgotten = (): boolean => forgotten
+
+const FORGET = 'setpoint.forget'
+
+/** Deletes all that this copy of the site keeps of the visitor, and begins at the home page. So do its other tabs. */
+export function forgetEverything(): void {
+  storeText(nameHere(FORGET), 'now')
+  forgetHere()
+}
+
+/** Forgets when another tab does: this one would otherwise write back what it has. */
+export const followForgetting = (): void =>
+  addEventListener('storage', ({ key, newValue }) => key === nameHere(FORGET) && newValue !== null && forgetHere())
+
+function forgetHere(): void {
+  forgotten = true
+  const isOurs = (name: string): boolean => {
+    const [key = '', folder] = name.split(' ')
+    return key.startsWith('setpoint.') && (folder === undefined || `${key} ${folder}` === nameHere(key))
+  }
+  try {
+    for (const storage of [localStorage, sessionStorage]) {
+      for (const name of Object.keys(storage).filter(isOurs)) storage.removeItem(name)
+    }
+  } catch {
+    // A browser that keeps nothing has nothing to forget.
+  }
+  history.replaceState(null, '', '#/')
+  location.reload()
+}
+
 /** The text kept under a name; undefined when there is none, or when the browser keeps nothing. */
 export function storedText(name: string, storage = local): string | undefined {
+  if (embedded) return undefined
   try {
     return storage().getItem(name) ?? undefined
   } catch {
@@ -57,6 +93,7 @@ export function storedText(name: string, storage = local): string | undefined {
 
 /** Keeps a text; false when the browser has no room for it, or keeps nothing. */
 export function storeText(name: string, text: string, storage = local): boolean {
+  if (embedded || forgotten) return false
   try {
     storage().setItem(name, text)
     return true
@@ -97,7 +134,7 @@ export function keep<T extends object>(
   })
   addEventListener('storage', (event) => {
     const stored = event.key === name && event.newValue !== null ? shape(valueIn(event.newValue)) : undefined
-    if (!stored || !follow) return
+    if (!stored || !follow || embedded) return
     const mine = store.getState()
     // It stands there already: written again, it would go back and forth between the tabs.
     written = { ...mine, ...follow(mine, stored) }

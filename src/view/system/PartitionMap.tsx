@@ -2,7 +2,7 @@ import { type CSSProperties, type KeyboardEvent, type PointerEvent, type ReactNo
 import type { Tone } from '../../machine/part.ts'
 import { letter } from '../../units.ts'
 import type { OwnViewProps } from '../own-view.ts'
-import { useWidth } from '../use-width.ts'
+import { scaleOf, useWidth } from '../use-width.ts'
 import './partition.css'
 
 /** One side of a partition. Its first member stands apart from the others. */
@@ -211,7 +211,8 @@ function useDrag(onDrop: (side: number) => void, onClick: () => void) {
     },
     onPointerMove({ clientX, clientY, currentTarget, pointerId }: PointerEvent) {
       if (!currentTarget.hasPointerCapture(pointerId)) return
-      const [x, y] = [clientX - start.current.x, clientY - start.current.y]
+      const scale = scaleOf(currentTarget)
+      const [x, y] = [(clientX - start.current.x) / scale, (clientY - start.current.y) / scale]
       start.current.dragged ||= Math.abs(x) + Math.abs(y) > DRAG
       if (start.current.dragged) setTranslate(`${x}px ${y}px`)
     },

@@ -4,6 +4,7 @@ import { backupText, restoreBackup } from '../../../src/app/state/backup.ts'
 import { blankEntry } from '../../../src/app/state/notebook.ts'
 import { edit, useNotes } from '../../../src/app/state/notes.ts'
 import { recordLeft, recordSolved, useProgress } from '../../../src/app/state/progress.ts'
+import { keepSequence, useSequences } from '../../../src/app/state/sequences.ts'
 
 const moment = { link: '/gossip?at=500', title: 'Gossip', caption: 'All know.', speed: 1 }
 const left = { lab: 'gossip', link: '/gossip?at=900', at: 900 }
@@ -11,6 +12,7 @@ let file = ''
 
 function newBrowser(): void {
   useProgress.setState(useProgress.getInitialState())
+  useSequences.setState(useSequences.getInitialState())
   useNotes.setState(useNotes.getInitialState())
 }
 
@@ -57,4 +59,18 @@ test.each([
 ])('a file that cannot be taken whole changes nothing: %s', (reason, part, other) => {
   expect(restoreBackup(file.replace(part, other))).toEqual({ failed: expect.stringContaining(reason) })
   expect([useProgress.getState().labs, useNotes.getState().notebook]).toEqual([{}, []])
+})
+
+test('sequences arrive once, beside those that are here; a damaged one refuses the file', () => {
+  keepSequence({ title: 'Theirs', moments: [moment] })
+  const text = backupText()
+  newBrowser()
+  keepSequence({ title: 'Mine', moments: [] })
+  expect(restoreBackup(text.replace('"caption"', '"other"'))).toHaveProperty('failed')
+  expect(restoreBackup(text)).toMatchObject({ done: expect.stringContaining('1 sequence and') })
+  restoreBackup(text)
+  expect(Object.values(useSequences.getState().all)).toEqual([
+    { title: 'Mine', moments: [] },
+    { title: 'Theirs', moments: [moment] },
+  ])
 })

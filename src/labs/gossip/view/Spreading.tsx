@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { OwnViewProps } from '../../../view/own-view.ts'
+import { pointerIn } from '../../../view/use-width.ts'
 import { WithMachine } from '../../../view/WithMachine.tsx'
 import { CONDEMNED, LOOK, looks, type NodeLook, type Propagation, SLOW, SUSPECTED } from '../reading/propagation.ts'
 import { CIRCLE } from '../run/place.ts'
@@ -121,10 +122,7 @@ function Nodes({ picture }: { readonly picture: Propagation }) {
     <div
       className="gossip-picture"
       ref={place}
-      onPointerMove={({ clientX, clientY, currentTarget }) => {
-        const box = currentTarget.getBoundingClientRect()
-        setPointed(nearest(layout, clientX - box.left, clientY - box.top))
-      }}
+      onPointerMove={(event) => setPointed(nearest(layout, ...pointerIn(event)))}
       onPointerLeave={() => setPointed(-1)}
     >
       <canvas ref={canvas} aria-hidden />

@@ -7,8 +7,8 @@ export function useSurface() {
   useEffect(() => {
     const root = document.documentElement
     const measure = (): void => {
-      const box = place.current?.getBoundingClientRect()
-      setSize({ width: box?.width ?? 0, height: box?.height ?? 0, theme: root.dataset['theme'] ?? '' })
+      const box = place.current
+      setSize({ width: box?.offsetWidth ?? 0, height: box?.offsetHeight ?? 0, theme: root.dataset['theme'] ?? '' })
     }
     const sizes = new ResizeObserver(measure)
     const themes = new MutationObserver(measure)

@@ -1,0 +1,103 @@
+import { readFileSync } from 'node:fs'
+import { createServer, get, type RequestListener, type Server } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { expect, test } from '@playwright/test'
+import { clockOf, complaints, expectAccessible } from './page.ts'
+
+/** The policy that the README says is enough. */
+const [POLICY] = /default-src[^`]+/.exec(readFileSync('README.md', 'utf8').split('a policy sent with Setpoint')[1]!)!
+
+const servers: Server[] = []
+
+/** Starts a server for one test, and gives its port. */
+async function serve(listener: RequestListener): Promise<number> {
+  const server = createServer(listener)
+  servers.push(server)
+  await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening))
+  return (server.address() as AddressInfo).port
+}
+
+test.afterEach(() => {
+  for (const server of servers.splice(0)) server.close().closeAllConnections()
+})
+
+/** Serves Setpoint, and on another site an article with the figure far down; each under a strict policy. */
+async function publish(code: string, baseURL: string): Promise<string> {
+  const setpoint = await serve(({ url = '' }, response) =>
+    get(new URL(url, baseURL), (file) =>
+      file.pipe(response.writeHead(200, { ...file.headers, 'content-security-policy': POLICY })),
+    ),
+  )
+  const [origin, gap] = [`http://127.0.0.1:${setpoint}/`, '<br>'.repeat(60)]
+  const article = await serve((_, response) =>
+    response
+      .writeHead(200, {
+        'content-type': 'text/html',
+        'content-security-policy': `default-src 'none'; frame-src ${origin}`,
+      })
+      .end(`<!doctype html><input autofocus>${gap}${code.replace(baseURL, origin)}${gap}`),
+  )
+  return `http://localhost:${article}/`
+}
+
+test.use({ serviceWorkers: 'allow' })
+
+test('the code from Share runs in a foreign page under strict policies, and leaves that page alone', async ({
+  page,
+  baseURL,
+}) => {
+  await page.goto('./#/circuit-breaker?at=1000')
+  await page.getByRole('button', { name: 'Share' }).click()
+  await page.getByRole('button', { name: 'Embed in a page' }).click()
+  await page.getByRole('switch', { name: 'Open at this moment' }).click()
+  const found = complaints(page)
+  await page.goto(await publish(await page.getByLabel('Code', { exact: true }).inputValue(), baseURL!))
+  const host = () =>
+    page.evaluate(() => ({ top: scrollY, places: history.length, focus: document.activeElement?.tagName }))
+  const { places } = await host()
+  const figure = page.frameLocator('iframe')
+  const play = figure.locator('.play-button')
+  await expect(figure.getByTestId('clock')).toHaveText('00:03.000')
+  await expect(play).toHaveAttribute('aria-label', 'Play')
+  await page.keyboard.type(' .')
+  await expect(page.locator('input')).toHaveValue(' .')
+  expect(await host()).toEqual({ top: 0, places, focus: 'INPUT' })
+
+  await page.locator('iframe').scrollIntoViewIfNeeded()
+  const { top } = await host()
+  // By then a lab would have registered its service worker.
+  await expect(figure.locator('.mechanism')).toContainText('Circuit breaker: open', { timeout: 60_000 })
+  expect(await host()).toEqual({ top, places, focus: 'INPUT' })
+  await figure.locator('.diagram-window').hover()
+  await page.mouse.wheel(0, -2000)
+  await expect(play).toHaveAttribute('aria-label', 'Play')
+  await figure.locator('.fault-button').click()
+  await expect(play).toHaveAttribute('aria-label', 'Pause')
+  await figure.locator('.headline').click()
+  await page.keyboard.press('Space')
+  await expect(play).toHaveAttribute('aria-label', 'Play')
+
+  const kept = await play.evaluate(async () => [
+    ...[localStorage, sessionStorage].flatMap(Object.keys),
+    ...(await caches.keys()),
+    ...(await navigator.serviceWorker.getRegistrations()),
+  ])
+  expect(kept).toEqual([])
+  const [lab] = await Promise.all([page.context().waitForEvent('page'), figure.getByRole('link').click()])
+  await expect(lab.getByTestId('clock')).toHaveText((await figure.getByTestId('clock').textContent()) ?? '')
+  await expect(lab.locator('.score strong')).toHaveText(await figure.locator('.score strong').allTextContents())
+  expect(await host()).toMatchObject({ places })
+  expect(found).toEqual([])
+})
+
+test('the smallest embed is accessible, shares its moment, and says when it names no lab', async ({ page }) => {
+  await page.setViewportSize({ width: 480, height: 360 })
+  await page.goto('./#/embed/circuit-breaker?at=9000&say=Mine')
+  await expect.poll(() => clockOf(page)).toBe(9000)
+  await expect(page.locator('.chart-row')).toBeVisible()
+  await expectAccessible(page)
+  await page.getByRole('button', { name: 'Share' }).click()
+  await expect(page.getByLabel('Link')).toHaveValue(/#\/circuit-breaker.*at=9000.*say=Mine/)
+  await page.goto('./#/embed/about')
+  await expect(page.getByText('names no lab')).toBeVisible()
+})

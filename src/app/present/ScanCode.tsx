@@ -1,0 +1,62 @@
+import { FileDown } from 'lucide-react'
+import { QRCodeSVG } from 'qrcode.react'
+import { memo, useState } from 'react'
+import { withLook } from '../../scenario/saved-moment.ts'
+import { Dialog } from '../panels/Dialog.tsx'
+import { addressOf, linkTo, lookAt, saveRun } from '../state/moment.ts'
+import { usePreferences } from '../state/preferences.ts'
+import { type Session, useSession } from '../state/session.ts'
+
+/** The code of an address with more characters is too fine to be scanned across a room. */
+const LONGEST_SCANNED = 300
+/** Nobody types an address with more characters. */
+const LONGEST_TYPED = 64
+
+/** The same for as long as the code stays the same: it must hold still while the run plays. */
+const stampOf = ({ frame, playing, speed, sentence }: Session): string =>
+  JSON.stringify([frame?.scenario, playing || [frame?.position, speed], sentence])
+
+/** The address of a paused run at its moment, of a playing one at its start. Its look is left out where it does not fit. */
+function scanned(session: Session): string | undefined {
+  const link = linkTo(session, session.playing ? 'start' : 'position')
+  const look = { ...lookAt(session), ...(session.playing && { speed: undefined }) }
+  const links = link === undefined ? [] : [withLook(link, look), link]
+  return links.map(addressOf).find(({ length }) => length <= LONGEST_SCANNED)
+}
+
+/** The way from the projector to the phones in the room: a QR code of the run at hand. A click enlarges it. */
+export const ScanCode = memo(function ScanCode() {
+  const [large, setLarge] = useState(false)
+  useSession(stampOf)
+  usePreferences((state) => state.diagram)
+  const session = useSession.getState()
+  if (!session.frame) return null
+  const address = scanned(session)
+  if (address === undefined) return <FileInstead />
+  const typed = addressOf(linkTo(session, 'start') ?? '').replace(/^https?:\/\//, '')
+  const code = <QRCodeSVG value={address} marginSize={4} role="img" aria-label="QR code of this run" />
+  return (
+    <div className="scan">
+      <p>Try it yourself {typed.length <= LONGEST_TYPED && <strong>{typed}</strong>}</p>
+      <button type="button" aria-label="Enlarge the code" onClick={() => setLarge(true)}>
+        {code}
+      </button>
+      {large && (
+        <Dialog title="Scan to get this run" onClose={() => setLarge(false)}>
+          {code}
+        </Dialog>
+      )}
+    </div>
+  )
+})
+
+function FileInstead() {
+  return (
+    <div className="scan">
+      <p>This run is too long for a code.</p>
+      <button type="button" className="button" onClick={saveRun}>
+        <FileDown size={16} strokeWidth={1.75} aria-hidden /> Save as file
+      </button>
+    </div>
+  )
+}

@@ -1,0 +1,88 @@
+import './present.css'
+import { Maximize, X } from 'lucide-react'
+import { type MouseEvent, type ReactNode, useEffect, useRef } from 'react'
+import { useSize } from '../../view/use-width.ts'
+import { FaultButton } from '../panels/FaultButton.tsx'
+import { IconButton } from '../panels/IconButton.tsx'
+import { Unguided } from '../panels/LiveDiagram.tsx'
+import { Scrubber } from '../panels/Scrubber.tsx'
+import { PictureMenu, Stage } from '../panels/Stage.tsx'
+import { Clock, PlayButton } from '../panels/Transport.tsx'
+import { Underway } from '../panels/Underway.tsx'
+import { setFullScreen } from '../state/present.ts'
+import { useSession } from '../state/session.ts'
+import { ScanCode } from './ScanCode.tsx'
+
+/** The slide is laid out at this height and scaled up: the smallest text, 11 px, then has 18 px at 1080 lines. */
+const HEIGHT = 658
+/** It is scaled less where it would have less width than this. */
+const LEAST_WIDTH = 860
+
+interface SlideProps {
+  readonly onLeave: () => void
+  /** Stands in place of the stage: the run is loading, or cannot be opened. */
+  readonly instead?: ReactNode
+  /** The buttons that change the moment. */
+  readonly children?: ReactNode
+}
+
+/** The story's stage for a projector, scaled with the height of the window. */
+export default function Slide({ onLeave, instead, children }: SlideProps) {
+  const lab = useSession((state) => state.lab)
+  const screen = useRef<HTMLDivElement>(null)
+  const [width, height] = useSize(screen)
+  const scale = Math.max(1, Math.min(height / HEIGHT, width / LEAST_WIDTH))
+  const phone = width > 0 && width < 700
+  useLeaving(onLeave)
+  // After a click, Space must play and not press that button again.
+  const keepFocus = (event: MouseEvent): void => {
+    if (event.target instanceof Element && event.target.closest('button')) event.preventDefault()
+  }
+  return (
+    <div ref={screen} className="present" onMouseDownCapture={keepFocus}>
+      <div className="slide" style={{ width: `${100 / scale}%`, height: `${100 / scale}%`, scale }}>
+        {instead || !lab ? (
+          <main id="main" className="stage">
+            {instead}
+          </main>
+        ) : (
+          <Unguided value>
+            <Stage key={lab.id} lab={lab} phone={phone} folded head={<ScanCode />} />
+          </Unguided>
+        )}
+        <Underway />
+        <section className="slide-dock" aria-label="Time">
+          <PlayButton size={18} />
+          {lab && <FaultButton lab={lab} />}
+          {lab && <Scrubber lab={lab} phone />}
+          <Clock />
+          {children}
+          {lab && <PictureMenu lab={lab} />}
+          <IconButton label="Full screen" name="enlarge" icon={Maximize} onClick={() => void setFullScreen(true)} />
+          <IconButton label="Leave (Esc)" icon={X} onClick={onLeave} />
+        </section>
+      </div>
+    </div>
+  )
+}
+
+/** Escape leaves, unless it closes something. In full screen the browser takes that key, and only ends full screen. */
+function useLeaving(leave: () => void): void {
+  useEffect(() => {
+    const aborter = new AbortController()
+    const options = { signal: aborter.signal, capture: true }
+    const escaped = (): void => {
+      if (document.querySelector('dialog[open], [role="menu"]')) return
+      // Some browsers report both the key and the end of full screen.
+      aborter.abort()
+      leave()
+    }
+    addEventListener('keydown', ({ key }) => key === 'Escape' && escaped(), options)
+    addEventListener('fullscreenchange', () => document.fullscreenElement ?? escaped(), options)
+    return () => {
+      aborter.abort()
+      // One presentation may follow another.
+      if (!document.querySelector('.present') && !location.hash.startsWith('#/present')) void setFullScreen(false)
+    }
+  }, [leave])
+}

@@ -1,0 +1,27 @@
+import { type Sequence, sequenceLink } from '../../scenario/sequence.ts'
+import { usePage } from './address.ts'
+import { closeDialog } from './dialogs.ts'
+
+/** Gives the page the whole screen, or gives it back. */
+export async function setFullScreen(on: boolean): Promise<void> {
+  try {
+    await (on ? document.documentElement.requestFullscreen() : document.exitFullscreen())
+  } catch {
+    // A browser that refuses leaves the page as it is.
+  }
+}
+
+/** Presents the run of the open lab as it stands. */
+export function presentRun(): void {
+  closeDialog()
+  usePage.setState({ page: { kind: 'lab', presented: true } })
+  void setFullScreen(true)
+}
+
+/** Presents a sequence from one of its moments, counted from 0, at a new place of the tab's history. */
+export function presentSequence(sequence: Sequence, index = 0): void {
+  closeDialog()
+  history.pushState(null, '', `#${sequenceLink(sequence)}&moment=${index + 1}`)
+  dispatchEvent(new PopStateEvent('popstate'))
+  void setFullScreen(true)
+}
