@@ -119,7 +119,7 @@ export const callMachine = defineMachine({
     takenAllTheSame: {
       from: 'orphan.inLine',
       to: 'orphan.atWork',
-      label: 'taken all the same',
+      label: 'taken',
       means: 'A worker begins a call whose user has gone: all of this work is for nobody.',
       numbers: ['call', 'waited:ms'],
       says: '{watched} begins call {call} for nobody, after {waited} in line',
