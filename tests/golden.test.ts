@@ -36,9 +36,9 @@ const presets = labs.flatMap((lab) => [
     name: `${lab.id}/${preset.key}`,
     link: linkOf(shared(lab, preset)),
   })),
-  ...(lab.seat?.tasks.slice(-1) ?? []).map(({ solution }) => ({
-    name: `${lab.id}/your-design`,
-    link: linkOf(shared(lab, lab.presets[0]!, solution)),
+  ...(lab.seat?.all() ?? []).map(({ tasks }, index) => ({
+    name: `${lab.id}/your-design${index === 0 ? '' : `-${index + 1}`}`,
+    link: linkOf(shared(lab, lab.presets[0]!, tasks.at(-1)!.solution)),
   })),
 ])
 

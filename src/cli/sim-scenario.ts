@@ -31,7 +31,8 @@ export function asked(args: Arguments, labs: readonly AnyLab[]): Asked {
   const { shared, notices } = args.source === undefined ? ofLab(args, labs) : ofSource(args, args.source, labs)
   const { scenario } = shared
   const named = labs.find(({ id }) => id === scenario.lab) as AnyLab
-  const design = args.design === undefined ? {} : { ...named.seat?.needs, [DESIGN]: fileText(args.design) }
+  const written = args.design === undefined ? undefined : fileText(args.design)
+  const design = written === undefined ? {} : { ...named.seat?.namedBy(written).needs, [DESIGN]: written }
   const settings = Object.fromEntries(args.set.map((text) => setting(text, named)))
   const params = { ...scenario.params, ...design, ...settings }
   const lab = labOf(named, params)

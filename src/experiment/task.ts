@@ -1,7 +1,7 @@
 import type { AnyLab } from '../lab/lab.ts'
 import type { Goal } from '../lab/lesson.ts'
 import { defaults } from '../lab/param.ts'
-import { DESIGN, designOf, labOf, type Task } from '../lab/seat.ts'
+import { countedIn, DESIGN, designOf, labOf, type Task } from '../lab/seat.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { Random, seededStreams } from '../sim/random.ts'
 import type { Millis } from '../units.ts'
@@ -23,14 +23,13 @@ export interface TaskRun extends Verdict {
 
 /**
  * One world of a task. Seed and acts are drawn from the design's text: a repeat gives the same verdict, and no outage can
- * be learnt by heart. Of the learner's settings only the sliders that a design can read count.
+ * be learnt by heart. Of the learner's settings only those of `countedIn` count.
  */
 function taskScenario(lab: AnyLab, task: Task, settings: Scenario['params'], world: number): Scenario {
   const random = new Random(seededStreams(world, [designOf(settings)]), 0)
   const between = (least: number, most: number): number => least + random.below(most - least + 1)
-  const counts = (name: string) =>
-    name === DESIGN || lab.seat?.words.some(({ kind, text }) => kind === 'slider' && text === name)
-  const own = Object.fromEntries(Object.entries(settings).filter(([name]) => counts(name)))
+  const counted = [DESIGN, ...countedIn(lab.seat!, task)]
+  const own = Object.fromEntries(Object.entries(settings).filter(([name]) => counted.includes(name)))
   const params = { ...defaults(lab.params), ...own, ...task.fixed, ...lab.seat?.needs }
   return { lab: lab.id, semantics: lab.semantics, seed: between(1, 10_000), params, acts: task.draw(between) }
 }

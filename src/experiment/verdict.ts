@@ -44,7 +44,7 @@ export function verdict(
 ): Verdict {
   const scenario = challengeScenario(lab, challenge, params, seed)
   const run = begun(lab, scenario)
-  const held = Object.keys(lab.seat?.needs ?? {}).find(
+  const held = Object.keys(labOf(lab, params).seat?.needs ?? {}).find(
     (name) => name in challenge.fixed && run.params[name] !== scenario.params[name],
   )
   if (held && designOf(params) !== '')

@@ -68,6 +68,8 @@ export interface Task {
   /** What happens in the world, and which word tells it. The third hint is the solution. */
   readonly hints: readonly [string, string]
   readonly solution: string
+  /** Settings that the solution needs besides its text. The learner's own values of them count. */
+  readonly solvedWith?: Settings
 }
 
 /** What a lab gives a learner to start from and to solve. */
@@ -96,9 +98,13 @@ export interface Seat<Lab> extends Course {
   /** The event that wants an answer. */
   readonly question: string
   readonly words: readonly Word[]
+  /** All seats of the lab, this one included. */
+  readonly all: () => readonly Seat<Lab>[]
+  /** The seat that a text names in a line such as `%% seat: client`, or the lab's first. `review` and `fit` use that one. */
+  readonly namedBy: (text: string) => Seat<Lab>
   /** Never throws, whatever the text. */
   readonly review: (text: string) => Review
-  /** The lab with this design in the seat; the lab as it is shipped for a text that is empty or cannot run. */
+  /** The lab with this design in its `seat`; the lab as it is shipped for a text that is empty or cannot run. */
   readonly fit: (text: string) => Lab
 }
 
@@ -110,6 +116,15 @@ export const designOf = (params: Settings | undefined): string => String(params?
 /** The lab that runs these parameters. It may be given with any design in its seat, or with none. */
 export const labOf = <Lab extends { readonly seat?: Seat<Lab> }>(lab: Lab, params: Settings): Lab =>
   lab.seat?.fit(designOf(params)) ?? lab
+
+/** The names of the learner's settings that count in a task, besides the design. */
+export const countedIn = (
+  { words }: Pick<Seat<unknown>, 'words'>,
+  { fixed, solvedWith = {} }: Task,
+): readonly string[] => [
+  ...words.filter(({ kind, text }) => kind === 'slider' && !(text in fixed)).map(({ text }) => text),
+  ...Object.keys(solvedWith),
+]
 
 const design: DesignParam = {
   kind: 'design',

@@ -1,3 +1,4 @@
+import type { Flow } from '../machine/flow.ts'
 import type { AnyLab } from '../lab/lab.ts'
 import type { Invariant } from '../lab/lesson.ts'
 import { flagText, paramTexts, visitText } from '../lab/text.ts'
@@ -37,10 +38,10 @@ interface Way {
 
 /** The outer state that a part of a machine leads to, when it leaves another outer state; by part number. */
 function outerTargets(lab: AnyLab, wanted: string | undefined): readonly (string | undefined)[] {
-  const machine = wanted === undefined ? undefined : (lab.book.diagrams[wanted] as Machine)
+  const machine = wanted === undefined ? undefined : (lab.book.diagrams[wanted] as Machine | Flow)
   return lab.book.names.map((name: string) => {
     const [diagram, key = ''] = name.split('.')
-    if (!machine || diagram !== wanted) return undefined
+    if (machine?.kind !== 'machine' || diagram !== wanted) return undefined
     const edge = machine.edges[key]
     if (!edge) return undefined
     const sources = typeof edge.from === 'string' ? [edge.from] : edge.from
@@ -116,8 +117,8 @@ export class Recorder implements Observer<unknown> {
     this.#anyFails = anyFails(lab.invariants.map(({ holds }) => holds))
     this.history = new History(lab)
     this.breakpoints = new Breakpoints(lab, simulation, [])
-    const main = lab.main === undefined ? undefined : (lab.book.diagrams[lab.main] as Machine)
-    if (main) this.#spans.push({ from: 0, event: 0, state: outer(main.initial) })
+    const main = lab.main === undefined ? undefined : (lab.book.diagrams[lab.main] as Machine | Flow)
+    if (main?.kind === 'machine') this.#spans.push({ from: 0, event: 0, state: outer(main.initial) })
   }
 
   visited(part: number, a: number, b: number, c: number, d: number): void {

@@ -8,19 +8,30 @@ import { simulate } from '../../src/cli/sim-run.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { mermaidOf } from '../../src/machine/mermaid.ts'
 import { fileOf, readFile } from '../../src/scenario/file.ts'
-import { designed } from './running.ts'
+import { designed, exerciseOf } from './running.ts'
 
 const labs = (await loadLabs()).filter(({ seat }) => seat)
 const breaker = labs[0]!
 const { solution } = breaker.seat!.tasks[0]!
 
-test.each(labs)('the examples of $id are valid Mermaid as written, as exported and as drawn', async ({ seat }) => {
-  for (const text of [seat!.empty, seat!.reference, ...seat!.tasks.map((task) => task.solution)]) {
-    const { book, takeHome } = seat!.fit(text)
+const seats = labs.flatMap(({ seat }) => seat!.all())
+
+test.each(seats)('the examples of $title are valid Mermaid as written, as exported and as drawn', async (seat) => {
+  for (const text of [seat.empty, seat.reference, ...seat.tasks.map((task) => task.solution)]) {
+    const { book, takeHome } = seat.fit(text)
     for (const source of [text, takeHome[0]!.text({}), mermaidOf(book.diagrams.design).text]) {
       await expect(mermaid.parse(source), source).resolves.toBeTruthy()
     }
   }
+})
+
+test('the flowcharts of the exercises are valid Mermaid as drawn', async () => {
+  const flows = labs
+    .filter(({ number }) => number <= 7)
+    .flatMap((lab) => [1, 2, 3].map((number) => lab.seat!.fit(exerciseOf(lab, number)).book.diagrams.design))
+    .filter((diagram) => diagram?.kind === 'flow')
+  expect(flows).toHaveLength(12)
+  for (const flow of flows) await expect(mermaid.parse(mermaidOf(flow).text)).resolves.toBeTruthy()
 })
 
 test('the export keeps the name of a state that has rules', () => {

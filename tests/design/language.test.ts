@@ -3,9 +3,11 @@ import { expect, test } from 'vitest'
 import { taskRun } from '../../src/experiment/task.ts'
 import { circuitBreaker as lab } from '../../src/labs/circuit-breaker/lab.ts'
 import { driver } from '../../src/labs/circuit-breaker/run/design.ts'
+import type { Flow } from '../../src/machine/flow.ts'
 import { linkOf, readLink } from '../../src/scenario/codec.ts'
 import { type Scenario, withSettings } from '../../src/scenario/scenario.ts'
 import { stateDiagram } from '../../src/world/design/seat.ts'
+import { hostileTexts } from './hostile.ts'
 import { designed, play } from './running.ts'
 
 const { exercise = '', fit: labWith, reference, review, tasks } = lab.seat!
@@ -148,6 +150,10 @@ test('of a thousand bad lines the first fifty are listed', () => {
   expect(review('-\n'.repeat(1000)).faults).toHaveLength(50)
 })
 
+test('no text of the greatest length throws, when it is read or when it runs', () => {
+  for (const text of hostileTexts) if (review(text).runs) expect(play(lab, designed(lab, text), 300).run.now).toBe(300)
+})
+
 test('no damaged text throws, when it is read or when it runs', () => {
   const flow = 'flowchart TD\nS[Start] --> Q{calls > 1?}\nQ -->|Yes| R[n += 1<br/>refuse]\nQ -- No --> S'
   const pieces = [
@@ -186,4 +192,24 @@ test('a flowchart starts at its top for every question, also after a dead end, a
   }
   expect(play(lab, scenario, 200).seat.answer).toBe('pass')
   expect(play(lab, scenario, 300).seat).toMatchObject({ answer: 'refuse', instances: [{ variables: [3] }] })
+})
+
+test('a flowchart is drawn as it was written, with its shapes, labels and direction', () => {
+  const flow =
+    'graph LR\nS([Call]) ==> Q{calls > 2?} -- Yes --> R[n += 1<br/>refuse]\nQ -.->|No| P\nP & R --> E((Done))'
+  const { direction, edges, kind, nodes }: Flow = labWith(flow).book.diagrams.design
+  expect([kind, direction, review(flow).faults]).toEqual(['flow', 'LR', []])
+  expect(Object.values(nodes).map(({ shape }) => shape)).toEqual(['start', 'question', 'step', 'step', 'end'])
+  expect(Object.values(edges).map(({ label, to }) => `${label} ${nodes[to]!.label}`.trim())).toEqual([
+    'calls > 2?',
+    'Yes n += 1<br/>refuse',
+    'No P',
+    'Done',
+    'Done',
+  ])
+})
+
+test('a fault in the question of a flowchart is mended where the question stands', () => {
+  const { faults } = review('flowchart TD\nQ{cals > 2?}\nQ -->|Yes| R[refuse]\nQ -->|No| P')
+  expect(faults).toMatchObject([{ line: 2, fix: { lines: 'Q{calls > 2?}' } }])
 })

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { begun } from '../../src/experiment/condition.ts'
 import { taskRun, WORLDS } from '../../src/experiment/task.ts'
 import type { AnyLab } from '../../src/lab/lab.ts'
@@ -18,11 +19,14 @@ export function play(lab: AnyLab, scenario: Scenario, until: number) {
 
 /** The keys of the tasks in whose first world a design passes. */
 export const tasksPassed = (lab: AnyLab, design: string): readonly string[] =>
-  lab.seat!.tasks.filter((task) => taskRun(lab, task, { design }, 0).passed).map(({ key }) => key)
+  lab
+    .seat!.namedBy(design)
+    .tasks.filter((task) => taskRun(lab, task, { design }, 0).passed)
+    .map(({ key }) => key)
 
 /** Whether a design passes a task in all its worlds. */
 export function passesTask(lab: AnyLab, key: string, design: string): boolean {
-  const task = lab.seat!.tasks.find((one) => one.key === key)!
+  const task = lab.seat!.namedBy(design).tasks.find((one) => one.key === key)!
   return Array.from({ length: WORLDS }).every((_, world) => taskRun(lab, task, { design }, world).passed)
 }
 
@@ -32,3 +36,7 @@ export function afterAllButtons(lab: AnyLab, text: string, presses = 40): string
   if (fault && presses === 0) throw new Error(`the button “${fault.fix?.label}” does not mend its fault`)
   return fault ? afterAllButtons(lab, mended(text, fault), presses - 1) : text
 }
+
+/** One of the three diagrams of a lab's exercise, letter by letter. */
+export const exerciseOf = (lab: AnyLab, number: number): string =>
+  readFileSync(`tests/design/exercises/${lab.id}-${number}.mmd`, 'utf8').trimEnd()

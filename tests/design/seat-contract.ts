@@ -6,18 +6,21 @@ import { brokenIn } from '../../src/experiment/verdict.ts'
 import type { AnyLab } from '../../src/lab/lab.ts'
 import type { Task } from '../../src/lab/seat.ts'
 import { linkOf, readLink } from '../../src/scenario/codec.ts'
+import { withDesign } from '../../src/scenario/scenario.ts'
 import { Session } from '../../src/worker/session.ts'
-import { stateDiagram } from '../../src/world/design/seat.ts'
 import { afterAllButtons, designed, play } from './running.ts'
 
 /** What holds of every lab with a seat. Each solution is played in `draws` worlds. */
-export function seatContract(lab: AnyLab, draws = 30): void {
-  const { empty, exercise, fit: labWith, question, reference, review, tasks, words } = lab.seat!
+export function seatContract(lab: AnyLab, draws = 30, seat = lab.seat!): void {
+  const { empty, exercise, fit: labWith, question, reference, review, tasks, words } = seat
   const sought = labWith(reference).searches![0]!
   const { until } = sought
   const found = (design: string) => [...search(lab, sought, { ...tasks[0]!.fixed, design }, 1, 20)].at(-1)?.found
   const worlds = (count: number) => Array.from({ length: count }, (_, world) => world)
-  const fails = (task: Task, design: string) => (world: number) => !taskRun(lab, task, { design }, world).passed
+  const fails =
+    (task: Task, design: string, settings = {}) =>
+    (world: number) =>
+      !taskRun(lab, task, { ...settings, design }, world).passed
 
   test('the lab’s own machine decides as the engine under random seeds and acts, and the empty page does not', () => {
     expect(found(reference)).toBeUndefined()
@@ -28,7 +31,7 @@ export function seatContract(lab: AnyLab, draws = 30): void {
     const [yours, engine] = [reference, ''].map((design) => {
       const { run } = play(
         lab,
-        taskRun(lab, { ...tasks[0]!, fixed: { ...tasks[0]!.fixed, design } }, {}, 0).scenario,
+        withDesign(lab, taskRun(lab, tasks[0]!, { design: reference }, 0).scenario, design),
         tasks[0]!.until,
       )
       return lab.scores.slice(0, 2).map(({ probe }) => readingOf(lab, run, probe))
@@ -41,7 +44,7 @@ export function seatContract(lab: AnyLab, draws = 30): void {
       if (kind === 'answer') return `${question} / ${text}`
       return kind === 'reading' || kind === 'slider' ? `[${text} > 0]` : text
     })
-    const texts = rules.map((rule) => stateDiagram('[*] --> One', `One --> Two : ${rule}`))
+    const texts = rules.map((rule) => `${empty}\nOne --> Two : ${rule}`)
     for (const text of [...texts, empty, reference, ...tasks.map(({ solution }) => solution)]) {
       expect(
         review(text).faults.filter(({ weight }) => weight !== 'note'),
@@ -54,7 +57,7 @@ export function seatContract(lab: AnyLab, draws = 30): void {
   test.each(tasks.map((task, step) => [task.title, task, tasks[step - 1]?.solution ?? empty] as const))(
     '“%s” is passed by its solution, and neither by the one before nor by the empty page',
     (_, task, before) => {
-      expect(worlds(draws).filter(fails(task, task.solution))).toEqual([])
+      expect(worlds(draws).filter(fails(task, task.solution, task.solvedWith))).toEqual([])
       for (const design of [before, empty]) expect(worlds(WORLDS).some(fails(task, design))).toBe(true)
     },
   )

@@ -1,6 +1,7 @@
 import type { Chart } from '../../lab/chart.ts'
 import type { AnyLab } from '../../lab/lab.ts'
 import type { Params, ParamValue } from '../../lab/param.ts'
+import { mainMachine } from './tones.ts'
 
 type Values = Readonly<Record<string, ParamValue>>
 
@@ -47,7 +48,7 @@ export function shownCharts(lab: AnyLab, params?: Values, only?: readonly string
 
 /** Lays out the rows of a lab's charts, with the strip of its main machine above them if there is one. */
 export function chartPlaces(lab: AnyLab, charts: readonly Chart[], phone = false): ChartPlaces {
-  const strip = lab.main === undefined ? undefined : { key: 'strip', top: FLAGS, height: STRIP }
+  const strip = mainMachine(lab) === undefined ? undefined : { key: 'strip', top: FLAGS, height: STRIP }
   let top = strip ? FLAGS + STRIP + 14 : FLAGS + 4
   const rows = charts.map((chart) => {
     const row = { key: chart.key, top, height: plotHeight(chart) }

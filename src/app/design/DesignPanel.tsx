@@ -4,7 +4,7 @@ import type { AnyLab } from '../../lab/lab.ts'
 import { DESIGN, type Seat } from '../../lab/seat.ts'
 import { LiveDiagram } from '../panels/LiveDiagram.tsx'
 import { Menu } from '../panels/Menu.tsx'
-import { runDesign, useDraft } from '../state/design.ts'
+import { chooseSeat, runDesign, useDraft } from '../state/design.ts'
 import { pin } from '../state/inspection.ts'
 import { progressIn, useProgress } from '../state/progress.ts'
 import { useSession } from '../state/session.ts'
@@ -30,9 +30,25 @@ function useSettled(text: string): string {
 
 /** The learner's own machine: its text, its live drawing, how it compares with the reference, and the tasks. */
 export default function DesignPanel({ lab }: { readonly lab: AnyLab }) {
-  const seat = lab.seat!
+  const [text] = useDraft(lab)
+  const seat = lab.seat!.namedBy(text)
   return (
     <div className="design">
+      {seat.all().length > 1 && (
+        <fieldset className="design-seats" aria-label="What you design">
+          {seat.all().map((one) => (
+            <button
+              key={one.title}
+              type="button"
+              className="button small"
+              aria-pressed={one === seat}
+              onClick={() => one !== seat && chooseSeat(lab, one, text)}
+            >
+              {one.title}
+            </button>
+          ))}
+        </fieldset>
+      )}
       <div className="design-halves">
         <Source lab={lab} seat={seat} />
         <div className="design-drawing">
@@ -53,7 +69,7 @@ export default function DesignPanel({ lab }: { readonly lab: AnyLab }) {
           )}
         </div>
       </div>
-      <Ladder lab={lab} />
+      <Ladder key={seat.title} lab={lab} seat={seat} />
     </div>
   )
 }

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useState } from 'react'
 import { boundWords } from '../../lab/condition.ts'
 import type { AnyLab } from '../../lab/lab.ts'
-import { DESIGN, designOf, type Task } from '../../lab/seat.ts'
+import { countedIn, DESIGN, designOf, type Seat, type Task } from '../../lab/seat.ts'
 import { LAST_EVENT } from '../../scenario/legal.ts'
 import { quantity } from '../../units.ts'
 import { ToneShape } from '../../view/ToneShape.tsx'
@@ -14,9 +14,9 @@ import { progressIn, useProgress } from '../state/progress.ts'
 import { openScenario } from '../state/run.ts'
 import { useSession } from '../state/session.ts'
 
-/** The tasks of a lab. The one that is chosen is measured whenever another design runs. */
-export function Ladder({ lab }: { readonly lab: AnyLab }) {
-  const { tasks } = lab.seat!
+/** The tasks of a seat. The one that is chosen is measured whenever another design runs. */
+export function Ladder({ lab, seat }: { readonly lab: AnyLab; readonly seat: Seat<AnyLab> }) {
+  const { tasks } = seat
   const passed = useProgress((state) => progressIn(state, lab.id).designs)
   const design = useSession((state) => state.design)
   const [task, setTask] = useState(tasks.find(({ key }) => !passed[key]) ?? tasks[0]!)
@@ -43,12 +43,13 @@ interface StepProps {
   readonly onNext: (() => void) | undefined
 }
 
-/** Measures a task with the design that runs: at once, and again when a slider that it can read has moved. */
+/** Measures a task with the design that runs: at once, and again when a setting that counts has changed. */
 function useVerdict(lab: AnyLab, task: Task) {
   const job = useJob()
-  const sliders = lab.seat!.words.filter(({ kind, text }) => kind === 'slider' && !(text in task.fixed))
+  const counted = countedIn(lab.seat!, task)
+  const runs = lab.main === DESIGN && lab.seat!.tasks.includes(task)
   const settings = useSession(({ frame }) =>
-    lab.main === DESIGN ? frame && sliders.map(({ text }) => frame.params[text]).join() : undefined,
+    runs ? frame && counted.map((name) => frame.params[name]).join() : undefined,
   )
   const measure = useEffectEvent(() => {
     const params = useSession.getState().frame?.params ?? {}

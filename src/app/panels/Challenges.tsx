@@ -33,7 +33,8 @@ export default function Challenges({ lab }: { readonly lab: AnyLab }) {
         <article className="card" aria-label="Design it yourself">
           <h3>Design it yourself</h3>
           <p className="note">
-            Write a state machine that runs in place of this lab’s, and take it through {lab.seat.tasks.length} tasks.
+            Write a state machine that runs in place of this lab’s, and take it through{' '}
+            {lab.seat.all().flatMap(({ tasks }) => tasks).length} tasks.
           </p>
           <button type="button" className="button" onClick={() => preferDiagram(lab.id, DESIGN)}>
             Open the editor

@@ -35,7 +35,7 @@ export function picturesOf(lab: AnyLab): readonly Picture[] {
   const diagrams = lab.diagrams.map(({ key, tab }) => ({ key, tab, own: false }))
   const all = [...own(true), ...diagrams, ...own(false), ...maps, ...curves].filter(({ key }) => key !== DESIGN)
   if (!lab.seat) return all
-  const design = { key: DESIGN, tab: lab.seat.title, own: true }
+  const design = { key: DESIGN, tab: lab.seat.all().length > 1 ? 'Your design' : lab.seat.title, own: true }
   return lab.main === DESIGN ? [design, ...all] : [...all, design]
 }
 

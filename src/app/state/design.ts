@@ -1,5 +1,5 @@
 import type { AnyLab } from '../../lab/lab.ts'
-import { DESIGN, type DesignReport, designOf } from '../../lab/seat.ts'
+import { DESIGN, type DesignReport, designOf, type Seat } from '../../lab/seat.ts'
 import { withDesign } from '../../scenario/scenario.ts'
 import { progressIn, record, useProgress } from './progress.ts'
 import { openScenario } from './run.ts'
@@ -29,6 +29,13 @@ export function runDesign(text: string): void {
   const { scenario } = frame
   if (text !== '' && text !== designOf(scenario.params)) record(scenario.lab, { draft: text, draftOver: text })
   openScenario(withDesign(lab, scenario, text), true, { preset })
+}
+
+/** Turns the editor to another seat of the lab and brings the reference back. `text` is kept for its own seat. */
+export function chooseSeat(lab: AnyLab, seat: Seat<AnyLab>, text: string): void {
+  const drafts = { ...progressIn(useProgress.getState(), lab.id).drafts, [seat.namedBy(text).title]: text }
+  record(lab.id, { drafts, draft: drafts[seat.title] ?? seat.empty, draftOver: '' })
+  if (lab.main === DESIGN) runDesign('')
 }
 
 /** Remembers the design that passed a task. */

@@ -21,6 +21,8 @@ export interface LabProgress {
   /** The text in the editor, and the design that ran when it was typed. */
   readonly draft?: string
   readonly draftOver?: string
+  /** The text that was in the editor when a seat was left for another, by its title. */
+  readonly drafts?: Readonly<Record<string, string>>
 }
 
 /** What the visitor has done in all labs. */
@@ -78,6 +80,7 @@ export const progressShape = fields<Progress>({
       designs: each(like('')),
       draft: like(''),
       draftOver: like(''),
+      drafts: each(like('')),
     }),
   ),
   left: (value) => {

@@ -47,8 +47,7 @@ export function say(
 
 /**
  * A timer of the outbox is due. Timers of a node that is down or of an earlier life of it do nothing, and so do
- * timers of
- * a suspicion that is over.
+ * timers of a suspicion that is over. `verdict` is the state that a failed probe declares; ALIVE declares nothing.
  */
 export function timerFires(
   swim: Swim,
@@ -59,6 +58,7 @@ export function timerFires(
   era: number,
   now: Millis,
   chance: Chance,
+  verdict = config.suspicion ? SUSPECT : DEAD,
 ): void {
   clear(swim.out)
   if (kind === RELAY) {
@@ -71,7 +71,7 @@ export function timerFires(
     return
   }
   if (swim.era[node] !== era) return
-  if (kind === PROBE) probePeriod(swim, config, node, now, chance)
+  if (kind === PROBE) probePeriod(swim, config, node, now, chance, verdict)
   else if (kind === PROBE_TIMEOUT) askOthers(swim, config, node, chance)
   else if (kind === GOSSIP) gossip(swim, config, node, now, chance)
   else if (kind === EXCHANGE) beginExchange(swim, config, node, now, chance)
@@ -86,10 +86,10 @@ export function armFirst(swim: Swim, config: SwimConfig, node: number, now: Mill
 }
 
 /** A period of `node` begins: the last probe is judged, the next member probed. */
-function probePeriod(swim: Swim, config: SwimConfig, node: number, now: Millis, chance: Chance): void {
+function probePeriod(swim: Swim, config: SwimConfig, node: number, now: Millis, chance: Chance, verdict: number): void {
   const era = swim.era[node] as number
   arm(swim.out, PROBE, node, NONE, era, now + config.probeInterval)
-  if (swim.acked[node] === 0 && unanswered(swim, config, node, now)) return
+  if (swim.acked[node] === 0 && unanswered(swim, config, node, now, verdict)) return
   const order = swim.order[node]
   const target = nextTarget(swim, config, node, chance)
   const probe = ((swim.probe[node] as number) + 1) | 0
@@ -112,7 +112,7 @@ function probePeriod(swim: Swim, config: SwimConfig, node: number, now: Millis, 
  * periods pass: true (memberlist: `probeNode` blocks, and missed ticks are skipped). Else it accuses the target as it
  * knew it when the probe left, and itself for every helper that did not even say that it failed too.
  */
-function unanswered(swim: Swim, config: SwimConfig, node: number, now: Millis): boolean {
+function unanswered(swim: Swim, config: SwimConfig, node: number, now: Millis, verdict: number): boolean {
   const target = swim.target[node] as number
   if (target === NONE) return false
   const patience = swim.patience[node] as number
@@ -122,8 +122,28 @@ function unanswered(swim: Swim, config: SwimConfig, node: number, now: Millis): 
   }
   const asked = swim.asked[node] as number
   worsen(swim, config, node, asked > 0 ? asked - (swim.nacks[node] as number) : 1)
-  hear(swim, config, node, target, beliefOf(config.suspicion ? SUSPECT : DEAD, swim.known[node] as number), node, now)
+  if (verdict !== ALIVE) hear(swim, config, node, target, beliefOf(verdict, swim.known[node] as number), node, now)
   return false
+}
+
+/** The member whose probe fails if the period of `node` ends now; NONE also if later news has made that probe void. */
+export function failingTarget(swim: Swim, node: number): number {
+  const target = swim.target[node] as number
+  if (target === NONE || swim.acked[node] === 1 || (swim.patience[node] as number) > 0) return NONE
+  return viewOf(swim, node, target) > beliefOf(SUSPECT, swim.known[node] as number) ? NONE : target
+}
+
+/** `node` calls a known member SUSPECT or DEAD at its present incarnation, for reasons of its own. */
+export function declares(
+  swim: Swim,
+  config: SwimConfig,
+  node: number,
+  member: number,
+  state: number,
+  now: Millis,
+): void {
+  clear(swim.out)
+  hear(swim, config, node, member, beliefOf(state, incarnationOf(viewOf(swim, node, member))), node, now)
 }
 
 /** The direct answer is late: others are asked to probe, each at most once; the target is asked once more. */

@@ -5,6 +5,7 @@ import { book } from './book.ts'
 import { caption } from './caption.ts'
 import { challenges } from './challenges.ts'
 import { charts, EVERY, scores } from './charts.ts'
+import { clientSeat } from './client-seat.ts'
 import { diagrams } from './diagrams.ts'
 import { evidence, sinceThen, tells } from './evidence.ts'
 import { imports } from './imports.ts'
@@ -26,7 +27,7 @@ const lab = defineLab({
   number: 3,
   title: 'Distributed lock',
   question: 'Who holds the lock, and who may write?',
-  semantics: 3,
+  semantics: 4,
   params,
   acts,
   model,
@@ -66,4 +67,4 @@ const lab = defineLab({
 })
 
 /** Locks, the clients that hold them, and the data that they are to protect. */
-export const distributedLock = withSeat(lab, seat)
+export const distributedLock = withSeat(lab, seat, clientSeat)

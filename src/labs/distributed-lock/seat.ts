@@ -15,7 +15,7 @@ const safely = (writes: number) => [
   { probe: 'rightWrites', atLeast: writes },
 ]
 
-const ONE_HOLDER = ['[*] --> Free', 'Free --> Held : acquire / grant', 'Held --> Free : release [valid]']
+const ONE_HOLDER = ['[*] --> Free', 'Free --> Held : acquire', 'Held --> Free : release [valid]']
 const EXPIRING = [...ONE_HOLDER, 'Held --> Free : after ttl']
 const EXTENDING = [...EXPIRING, 'Held --> Held : extend [valid]']
 
@@ -30,7 +30,7 @@ const tasks: readonly Task[] = [
     goals: safely(50),
     hints: [
       'A lock that says nothing denies everybody.',
-      'Answer “acquire” with “grant” on an arrow, and return on “release”.',
+      'An arrow on “acquire” grants the lock. Return on “release”.',
     ],
     solution: stateDiagram(...ONE_HOLDER),
   },
@@ -48,7 +48,7 @@ const tasks: readonly Task[] = [
   {
     key: 'extend',
     title: 'Keep it for the living',
-    text: 'Work now takes 3 s, with a heartbeat every 500 ms. Then try “Find a violation”: no lock is safe without fencing.',
+    text: 'Work now takes 3 s, with a heartbeat every 500 ms. After this, go on to “Your client”.',
     fixed: { ...fixed, workTime: 3000 },
     draw: crashes,
     until: 40_000,

@@ -25,7 +25,7 @@ const lab = defineLab({
   number: 6,
   title: 'Gossip membership',
   question: 'How does everyone learn something when nobody is in charge?',
-  semantics: 4,
+  semantics: 5,
   params,
   acts,
   model,

@@ -3,115 +3,137 @@ import { tallyProbe } from '../../world/design/driver.ts'
 import { type SeatDeclaration, stateDiagram } from '../../world/design/seat.ts'
 import type { GossipParams } from './params.ts'
 import { DESIGNED, driver } from './run/design.ts'
-import { reconsider } from './run/heartbeats.ts'
-import type { GossipWorld } from './run/world.ts'
+import { reconsider } from './run/membership.ts'
+import { type GossipWorld, MOST_JOINS } from './run/world.ts'
 
 const NODES = 8
-const fixed = { loss: 0, heartbeatInterval: 1000 }
+/** The other nodes wait long, so that a design cannot leave its work to them. */
+const fixed = { loss: 0, probeInterval: 1000, suspicionMultiplier: 10, localHealth: false }
 const crash = (at: number) => ({ at, do: 'crash', with: { node: 1 } })
-const buriedAlive = (atMost: number) => ({ probe: 'buriedAlive', atMost })
-const unburied = (atMost: number) => ({ probe: 'unburied', atMost })
-const RETURNS = 'Dead --> Alive : heartbeat'
+const NOBODY_BURIED = { probe: 'buriedAlive', atMost: 0 }
 
-const suspecting = (suspect: string, dead: string, ...more: readonly string[]): string =>
+/** For 3 s node 1 hears everything too late to answer a probe in time. */
+const stall = (at: number) => [
+  { at, do: 'distance', with: { node: 1, delay: 1100 } },
+  { at: at + 3000, do: 'distance', with: { node: 1, delay: 0 } },
+]
+
+const stallThenCrash: Task['draw'] = (between) => [...stall(between(2000, 20_000)), crash(between(30_000, 40_000))]
+
+/** The group shrinks to three nodes or grows to 32. Node 1 stalls four times, and crashes. */
+const smallOrLarge: Task['draw'] = (between) => [
+  ...(between(0, 1) === 0
+    ? [3, 4, 5, 6, 7].map((node) => ({ at: 100, do: 'leave', with: { node } }))
+    : Array.from({ length: MOST_JOINS }, () => ({ at: 100, do: 'join' }))),
+  { at: 10_000, set: { gossipInterval: 0 } },
+  ...[11_000, 19_000, 27_000, 35_000].flatMap((at) => stall(at + between(0, 3000))),
+  crash(between(50_000, 55_000)),
+]
+
+const SUSPECTING = [
+  '[*] --> Alive',
+  'Alive --> Suspect : silent',
+  'Alive --> Suspect : accused',
+  'Suspect --> Dead : declared dead',
+  'Suspect : asked / suspect',
+  'Dead : asked / dead',
+]
+
+const waiting = (wait: string): string =>
   stateDiagram(
-    '[*] --> Alive',
-    `Alive --> Suspect : [silence >= ${suspect}]`,
-    `Suspect --> Alive : heartbeat [silence < ${suspect}]`,
-    `Suspect --> Dead : [silence >= ${dead}]`,
-    'Suspect : asked / suspect',
-    'Dead : asked / dead',
-    ...more,
+    ...SUSPECTING,
+    `Suspect --> Dead : after ${wait}`,
+    'Suspect --> Alive : alive anew',
+    'Dead --> Alive : alive anew',
+    'Alive --> Dead : declared dead',
   )
-
-const delayed = (at: number, node: number, delay: number) => ({ at, do: 'distance', with: { node, delay } })
-
-/** A small or a large group, of which up to a third hears late. Node 0 does so too, before or after the crash. */
-const unreliableGroup: Task['draw'] = (between) => {
-  const joins = 16 * between(0, 1)
-  const [early, late] = [between(5000, 8000), between(20_000, 23_000)]
-  const [crashAt, delayAt] = between(0, 1) === 0 ? [early, late] : [late, early]
-  return [
-    ...Array.from({ length: joins }, () => ({ at: 500, do: 'join' })),
-    ...Array.from({ length: Math.floor((NODES + joins) / 3) }, (_, index) => delayed(3000, 2 + index, 5000)),
-    delayed(delayAt, DESIGNED, 9000),
-    delayed(delayAt + 9000, DESIGNED, 0),
-    crash(crashAt),
-  ].toSorted((a, b) => a.at - b.at)
-}
 
 const tasks: readonly Task[] = [
   {
     key: 'notice',
     title: 'Notice a crash',
-    text: 'Every node sends a heartbeat each second, until node 1 crashes.',
+    text: 'Every node probes one other each second. Node 1 crashes.',
     fixed,
     draw: (between) => [crash(between(5000, 20_000))],
     until: 40_000,
-    goals: [unburied(4000), buriedAlive(0)],
-    hints: ['A crashed node sends no message that says so.', 'Look at its “silence”, and answer “asked” with “dead”.'],
-    solution: stateDiagram('[*] --> Alive', 'Alive --> Dead : [silence >= 3 s]', 'Dead : asked / dead'),
+    goals: [{ probe: 'unburied', atMost: 10_000 }, NOBODY_BURIED],
+    hints: [
+      'A crashed node answers no probe. Mostly another node finds that out before you do.',
+      'Leave Alive on “silent” and on “accused”, and answer “asked” with “dead”.',
+    ],
+    solution: stateDiagram(
+      '[*] --> Alive',
+      'Alive --> Dead : silent',
+      'Alive --> Dead : accused',
+      'Dead : asked / dead',
+    ),
   },
   {
     key: 'suspect',
     title: 'Do not bury the living',
-    text: 'One heartbeat in five is lost. Stop trusting a silent node as soon as before, but declare no running one dead.',
-    fixed: { ...fixed, loss: 0.2 },
-    draw: (between) => [crash(between(10_000, 20_000))],
-    until: 40_000,
-    goals: [{ probe: 'trustedDead', atMost: 4000 }, unburied(12_000), buriedAlive(0)],
+    text: 'Node 1 is slow for 3 s, and crashes later. Stop trusting it as soon as before, but declare no running node dead.',
+    fixed,
+    draw: stallThenCrash,
+    until: 60_000,
+    goals: [{ probe: 'trustedDead', atMost: 10_000 }, { probe: 'doubtedAlive', atMost: 300_000 }, NOBODY_BURIED],
     hints: [
-      'A few lost heartbeats in a row look like a crash.',
-      'Answer “suspect” first, and let a “heartbeat” clear it.',
+      'To one probe, a slow node looks like a crashed one.',
+      'Answer “suspect” first, until it is “declared dead”.',
     ],
-    solution: suspecting('3 s', '10 s'),
+    solution: stateDiagram(...SUSPECTING),
   },
   {
     key: 'return',
-    title: 'Let it come back',
-    text: 'Node 1 crashes, and starts again after it was declared dead.',
+    title: 'Let the accused answer',
+    text: 'The same again. Trust a node that refutes, and declare one dead that does not, sooner than the others would.',
     fixed,
-    draw: (between) => [crash(between(3000, 8000)), { at: between(24_000, 30_000), do: 'restart', with: { node: 1 } }],
-    until: 40_000,
-    goals: [unburied(12_000), buriedAlive(2000)],
-    hints: ['Dead is a belief, and may turn out wrong.', 'A “heartbeat” can lead out of any state.'],
-    solution: suspecting('3 s', '10 s', RETURNS),
+    draw: stallThenCrash,
+    until: 60_000,
+    goals: [{ probe: 'doubtedAlive', atMost: 12_000 }, { probe: 'waited', atMost: 6000 }, NOBODY_BURIED],
+    hints: [
+      'A node that hears of its suspicion raises its incarnation, and that news spreads.',
+      'Return on “alive anew”, and give up “after” a few seconds.',
+    ],
+    solution: waiting('4 s'),
   },
   {
     key: 'group',
     title: 'Size the wait by the group',
-    text: 'Of 8 or 24 nodes, up to a third hear everything late, and for 9 s so do you. One heartbeat in five is lost.',
-    fixed: { ...fixed, loss: 0.2, suspectAfter: 3500 },
-    draw: unreliableGroup,
-    until: 40_000,
-    goals: [unburied(7000), buriedAlive(0)],
+    text: 'The group has 3 or 32 nodes, and news travels only on probes. A refutation takes longer in the large one.',
+    fixed,
+    draw: smallOrLarge,
+    until: 80_000,
+    goals: [{ probe: 'waitedPerDoubling', atMost: 2600 }, NOBODY_BURIED],
     hints: [
-      'Silence may be your own fault, and a node that hears late accuses everybody.',
-      'Wait long by yourself, but no longer once the “accusers” are more than half of the “members”.',
+      'The suspicion must reach the accused, and its answer must reach you. Each doubling of the group adds to both.',
+      'A wait can be calculated from “members”.',
     ],
-    solution: suspecting('3 s', '20 s', 'Suspect --> Dead : [accusers > members / 2]', RETURNS),
+    solution: waiting('3 s + members * 250 ms'),
   },
 ]
 
-/** The learner's own failure detector, in one node. */
+/** The learner's own failure detector, in one node of a SWIM group. */
 export const seat: SeatDeclaration<GossipWorld, GossipParams> = {
   driver,
   about:
-    'Eight nodes watch each other by heartbeats, not by SWIM. Your machine is what node 0 believes, with a copy for each ' +
-    'member; that for node 1 is drawn. The others keep their fixed timeouts.',
+    'Your machine is what node 0 of a SWIM group believes, with a copy for each member; that for node 1 is drawn. Whom you ' +
+    'suspect or declare dead is gossiped. Probes, incarnations and merging stay the lab’s: its pictures show the merged news.',
   replaces: 'members',
-  needs: { nodes: NODES, watch: 'heartbeat', declares: 'each', observer: DESIGNED, rumors: false },
-  aims: { crash: { node: 1 }, restart: { node: 1 } },
+  needs: { nodes: NODES, watch: 'swim', suspicion: true, forgetAfter: 0, observer: DESIGNED, rumors: false },
+  aims: { crash: { node: 1 }, restart: { node: 1 }, slow: { node: 1 }, recover: { node: 1 } },
   hides: ['rumor'],
   unchecked: [],
   probes: {
-    buriedAlive: tallyProbe('buriedAlive', 'Running, but taken for dead', 'ms'),
+    buriedAlive: tallyProbe('buriedAlive', 'Running nodes declared dead'),
+    doubtedAlive: tallyProbe('doubtedAlive', 'Running, but not trusted', 'ms'),
     trustedDead: tallyProbe('trustedDead', 'Crashed, but taken for alive', 'ms'),
     unburied: tallyProbe('unburied', 'Crashed, but not declared dead', 'ms'),
+    waited: tallyProbe('waited', 'From accused to dead', 'ms'),
+    waitedPerDoubling: tallyProbe('waitedPerDoubling', 'From accused to dead, per doubling of the group', 'ms'),
   },
   moved: reconsider,
-  search: { acts: ['crash', 'partition', 'heal'], until: 30_000 },
+  search: { acts: ['crash', 'restart', 'join', 'leave', 'slow', 'partition', 'heal'], until: 30_000 },
   empty: stateDiagram('[*] --> Alive'),
-  reference: suspecting('suspectAfter', 'suspectAfter + deadAfter', RETURNS),
+  reference: waiting('suspicion timeout'),
   tasks,
 }

@@ -1,3 +1,4 @@
+import type { Flow, NodeShape } from '../../machine/flow.ts'
 import type { Tone } from '../../machine/part.ts'
 import type { Millis, Unit } from '../../units.ts'
 
@@ -58,6 +59,8 @@ export interface Vocabulary<World = unknown, Values = unknown> {
   readonly events: Readonly<Record<string, { readonly means: string; readonly count?: string }>>
   /** The first is given when a design says nothing. */
   readonly answers: Readonly<Record<string, Answer>>
+  /** The answer of an arrow that the question takes, if it names none. Without this the state reached answers. */
+  readonly arrowAnswer?: string
   readonly readings: Readonly<Record<string, Reading<World, Values>>>
   /** Names of the parameters that a design may read. */
   readonly sliders: readonly string[]
@@ -122,6 +125,8 @@ export interface State {
   readonly name: string
   readonly label: string
   readonly line: number
+  /** Of a node of a flowchart. */
+  readonly shape: NodeShape | undefined
   /** Index of the state around it; its own if there is none. */
   readonly outer: number
   /** Index of the state that entering it rests in. */
@@ -136,7 +141,8 @@ export interface State {
 
 /** A text, understood: tables and closures that no run changes. */
 export interface Design {
-  readonly flowchart: boolean
+  /** The direction of a flowchart; undefined for a state diagram. */
+  readonly flowchart: Flow['direction'] | undefined
   readonly states: readonly State[]
   readonly arrows: readonly Rule[]
   readonly initial: number

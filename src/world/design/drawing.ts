@@ -1,4 +1,5 @@
-import { defineMachine, type Edge, type Machine, type OuterState } from '../../machine/machine.ts'
+import { defineFlow, type Flow, type FlowEdge, type FlowNode } from '../../machine/flow.ts'
+import { defineMachine, type Machine, type OuterState } from '../../machine/machine.ts'
 import type { Tone } from '../../machine/part.ts'
 import { type Design, NEVER, type Rule, type State, type Vocabulary } from './design.ts'
 import { placeholder } from './expression.ts'
@@ -23,7 +24,7 @@ function described({ answers, label, rules }: State) {
   return { label, means: `Answers ${answers.join(' or ') || 'nothing'}.${written}` }
 }
 
-function edgeOf(design: Design, arrow: Rule, vocabulary: Vocabulary): Edge<string> {
+function edgeOf(design: Design, arrow: Rule, vocabulary: Vocabulary): FlowEdge<string> {
   const [from, to] = [design.states[arrow.from]!, design.states[arrow.to!]!]
   const never = arrow.trigger === NEVER
   return {
@@ -31,10 +32,10 @@ function edgeOf(design: Design, arrow: Rule, vocabulary: Vocabulary): Edge<strin
     to: stateKey(design, arrow.to!),
     label: arrow.label,
     means: `Line ${arrow.line} of your design${never ? ' is left out' : ''}.`,
-    says: `${from.label} → ${to.label}: ${oneLine(arrow.label)}`,
+    says: oneLine(`${from.label} → ${to.label}${arrow.label && `: ${arrow.label}`}`),
     numbers: arrow.compared.map((named) => `${placeholder(named)}:${named.unit ?? ''}`),
     ...(arrow.condition !== '' && { rule: arrow.condition }),
-    quiet: design.flowchart || from.outer === to.outer,
+    quiet: from.outer === to.outer,
     tone: never ? 'idle' : toneOf(to, vocabulary),
   }
 }
@@ -55,6 +56,27 @@ export function machineOf(design: Design, vocabulary: Vocabulary): Machine {
   }
   const edges = Object.fromEntries(design.arrows.map((arrow) => [arrowKey(arrow), edgeOf(design, arrow, vocabulary)]))
   return defineMachine({ title: `Your ${vocabulary.thing}`, initial: stateKey(design, design.initial), states, edges })
+}
+
+/** A flowchart as a flow like those of the labs. Its subjects are the questions, counted from 1. */
+export function flowOf(design: Design, vocabulary: Vocabulary): Flow {
+  const toneIn = (node: State): Tone => (node.answers.length > 0 ? toneOf(node, vocabulary) : 'plain')
+  const nodes = design.states.map((node, index): [string, FlowNode] => [
+    stateKey(design, index),
+    { ...described(node), shape: node.shape!, tone: toneIn(node) },
+  ])
+  const edges = design.arrows.map((arrow): [string, FlowEdge<string>] => {
+    const { numbers = [], ...edge } = edgeOf(design, arrow, vocabulary)
+    const tone = arrow.trigger === NEVER ? 'idle' : toneIn(design.states[arrow.to!]!)
+    return [arrowKey(arrow), { ...edge, numbers: ['decision', ...numbers], quiet: true, tone }]
+  })
+  return defineFlow<string, string, string>({
+    title: `Your ${vocabulary.thing}`,
+    direction: design.flowchart!,
+    subject: 'Decision',
+    nodes: Object.fromEntries(nodes),
+    edges: Object.fromEntries(edges),
+  })
 }
 
 /** The text for other pages. There a line `A : …` replaces the name in the box, unless the state is declared first. */

@@ -112,7 +112,12 @@ class LabTurn<World extends HasSeat, Values> implements Turn {
   taking({ compared: [a, b, c, d], index }: Rule): void {
     if (!this.drawn) return
     const { enteredBy, firstPart } = this.world.seat!
-    this.#moment.visit(firstPart + 1 + index, a?.read(this), b?.read(this), c?.read(this), d?.read(this))
+    const part = firstPart + 1 + index
+    if (this.design.flowchart) {
+      this.#moment.visit(part, this.instance.counts[QUESTION], a?.read(this), b?.read(this), c?.read(this))
+      return
+    }
+    this.#moment.visit(part, a?.read(this), b?.read(this), c?.read(this), d?.read(this))
     if (enteredBy > 0 && enteredBy < this.#moment.number) this.#moment.because(enteredBy)
   }
 

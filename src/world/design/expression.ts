@@ -111,21 +111,21 @@ function checkScale({ kind, name, unit }: Operand, other: Operand): void {
 /** Recursive descent over the tokens of one expression. */
 class Parser {
   readonly names = new Set<Named>()
-  readonly #tokens: readonly RegExpExecArray[]
+  readonly #tokens: readonly string[]
   /** Each token in its usual spelling. */
   readonly #signs: readonly string[]
   readonly #scope: Scope
   #at = 0
 
   constructor(text: string, scope: Scope) {
-    this.#tokens = [...text.matchAll(TOKEN)]
-    this.#signs = this.#tokens.map(([token]) => spellings.get(token) ?? token.toLowerCase())
+    this.#tokens = text.match(TOKEN) ?? []
+    this.#signs = this.#tokens.map((token) => spellings.get(token) ?? token.toLowerCase())
     this.#scope = scope
   }
 
   whole(): Term {
     const term = this.#level(0, 0)
-    const [rest] = this.#tokens[this.#at] ?? []
+    const rest = this.#tokens[this.#at]
     if (rest !== undefined) throw new Unreadable(`“${rest}” is not expected here.`, rest)
     return term
   }
@@ -157,7 +157,7 @@ class Parser {
 
   #operand(depth: number): Term {
     if (this.#accept(['-'])) return combine('-', constant(0), this.#level(levels.length, depth + 1))
-    const extreme = this.#tokens[this.#at + 1]?.[0] === '(' ? this.#accept(['min', 'max']) : undefined
+    const extreme = this.#tokens[this.#at + 1] === '(' ? this.#accept(['min', 'max']) : undefined
     if (!this.#accept(['('])) return this.#value()
     let term = this.#level(0, depth + 1)
     if (extreme) while (this.#accept([','])) term = combine(extreme, term, this.#level(0, depth + 1))
@@ -166,11 +166,10 @@ class Parser {
   }
 
   #value(): Operand {
-    const [token, digits, unit] = this.#tokens[this.#at] ?? []
+    const token = this.#tokens[this.#at]
     this.#at += 1
     if (token === undefined) throw new Unreadable('A number is missing at the end.')
-    if (digits !== undefined)
-      return { ...amount(Number(digits), unit?.normalize('NFKC').toLowerCase()), written: token }
+    if (/^\.?\d/.test(token)) return amount(token)
     if (!/^[\p{L}_]/u.test(token)) throw new Unreadable(`A number is missing before “${token}”.`, token)
     const named = this.#scope.get(keyOf(token))
     if (!named) throw noNumber(token, [...this.#scope.values()])
@@ -179,10 +178,12 @@ class Parser {
   }
 }
 
-function amount(value: number, unit: string | undefined): Term {
-  if (unit === undefined) return constant(value, value === 0 ? undefined : '')
-  if (unit === '%') return constant(value / 100, 'share')
-  return constant(value * (milliseconds[unit] ?? milliseconds[unit[0]!]!), 'ms')
+function amount(written: string): Operand {
+  const value = Number.parseFloat(written)
+  const unit = written.replace(/^[\d. ]+/, '').normalize('NFKC').toLowerCase()
+  if (unit === '') return { written, unit: value === 0 ? undefined : '', read: () => value }
+  if (unit === '%') return { written, ...constant(value / 100, 'share') }
+  return { written, ...constant(value * (milliseconds[unit] ?? milliseconds[unit[0]!]!), 'ms') }
 }
 
 function noNumber(word: string, known: readonly Named[]): Unreadable {

@@ -41,9 +41,9 @@ export class Faults {
   add(weight: Fault['weight'], line: number, says: string, words = '', instead?: string): void {
     if (this.all.length >= MOST_FAULTS && this.stops) return
     const written = this.#lines[line - 1] ?? ''
-    const found = words === '' ? undefined : find(written, words)
-    const column = found?.index ?? written.length - written.trimStart().length
-    const { length } = found?.[0] ?? written.trim()
+    const found = find(written, words)
+    const column = found?.column ?? written.length - written.trimStart().length
+    const { length } = found ?? written.trim()
     const lines = written.slice(0, column) + (instead ?? '') + written.slice(column + length)
     const fixable = instead !== undefined && (found !== undefined || words === '')
     this.#note({ line, column, length, weight, says, ...(fixable && { fix: { label: `Write ${instead}`, lines } }) })
@@ -57,14 +57,27 @@ export class Faults {
     this.#note({ line, column: indent.length, length: written.trim().length, weight, says, fix })
   }
 
+  /** Stops the design at the first of some things that is one too many. */
+  limit(things: readonly { readonly line: number }[], most: number, what: string): void {
+    const extra = things[most]
+    if (extra) this.add('stops', extra.line, `A design has at most ${most} ${what}.`)
+  }
+
   #note(fault: Fault): void {
     if (!this.all.some(({ line, says }) => line === fault.line && says === fault.says)) this.all.push(fault)
   }
 }
 
 /** Whole words in a line, however they are spaced; those after the colon first. */
-function find(line: string, words: string): RegExpExecArray | undefined {
-  const pattern = words.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replaceAll(' ', '\\s+')
-  const found = [...line.matchAll(new RegExp(`(?<!\\w)${pattern}(?!\\w)`, 'g'))]
-  return found.find(({ index }) => index > line.indexOf(':')) ?? found[0]
+function find(line: string, words: string): Pick<Fault, 'column' | 'length'> | undefined {
+  const [dense, sought] = [line.replace(/\s/g, ''), words.replace(/\s/g, '')]
+  if (sought === '') return undefined
+  const columns = [...Array(line.length).keys()].filter((column) => line[column]!.trim() !== '')
+  for (const start of [dense.indexOf(':') + 1, 0]) {
+    for (let at = dense.indexOf(sought, start); at >= 0; at = dense.indexOf(sought, at + sought.length)) {
+      const [column, end] = [columns[at]!, columns[at + sought.length - 1]! + 1]
+      if (!/\w/.test(line.charAt(column - 1) + line.charAt(end))) return { column, length: end - column }
+    }
+  }
+  return undefined
 }

@@ -1,32 +1,57 @@
+import { LONGEST_DESIGN } from '../../lab/param.ts'
 import { labelLines } from '../../machine/mermaid-words.ts'
-import { keyOf, QUESTION, type Vocabulary } from './design.ts'
-import type { Faults } from './faults.ts'
+import { keyOf, MOST, QUESTION, type Vocabulary } from './design.ts'
+import { type Faults, Unreadable } from './faults.ts'
 import { boxOf, type Labelled, type Line, type Outline } from './outline.ts'
-import { actionsOf, assignment, phraseFor } from './rule.ts'
+import { actionsOf, assignment, type Context, phraseFor } from './rule.ts'
 
-const NODE = /^(?:\|([^|]*)\| ?)?([\p{L}\d_]+) ?(?:\(\[(.*)\]\)|\[(.*)\]|\((.*)\)|\{\{?([^}]*)\}\}?)?$/u
+/** One node with the label of the edge before it, and what follows it: an arrow, `&`, or the end of the line. */
+const LABEL = String.raw`(?:\|([^|]*)\| ?)?`
+const SHAPE = String.raw`\[\(([^\]]*)\)\]|\(\[([^\]]*)\]\)|\[("[^"]*"|[^\]]*)\]|\(\((.*?)\)\)|\((.*?)\)`
+const ASKS = String.raw`\{\{?([^}]*)\}\}?`
+const LINK = String.raw`(&)|-{2,}>|-\.+->|={2,}>|-- ([^-]+) -->|$`
+const NODE = new RegExp(String.raw`${LABEL}([\p{L}\d_]+) ?(?:${ASKS}|${SHAPE})? ?(${LINK}) ?`, 'guy')
+
+interface Node extends Line {
+  readonly asks: boolean
+}
+
+interface Graph {
+  readonly nodes: Map<string, Node>
+  readonly edges: Labelled[]
+}
 
 const unquoted = (text: string): string => text.trim().replace(/^"(.*)"$/, '$1')
 
-/** The nodes with their words, and the edges with theirs. */
-function graphOf(lines: readonly Line[], faults: Faults) {
-  const nodes = new Map<string, Line>()
-  const edges: Labelled[] = []
-  for (const { line, text } of lines.filter((one) => !/^(subgraph |end$)/.test(one.text))) {
-    let from: string | undefined
-    for (const piece of text.replace(/-- ([^-]+) -->/g, '-->|$1|').split('-->')) {
-      const [, label = '', name, ...shapes] = NODE.exec(piece.trim()) ?? []
-      if (name === undefined) {
-        faults.add('stops', line, 'A line of a flowchart is written A[words] -->|label| B{question?}.')
-        break
-      }
-      const words = shapes.find(Boolean)
-      if (words !== undefined || !nodes.has(name)) nodes.set(name, { line, text: unquoted(words ?? name) })
-      if (from !== undefined) edges.push({ line, text: unquoted(label), from, to: name })
-      from = name
-    }
+/** Adds a line such as `A & B -->|label| C --> D`. False if it cannot be read to its end. */
+function addLine({ edges, nodes }: Graph, { line, text }: Line): boolean {
+  let sources: string[] = []
+  let targets: string[] = []
+  let label = ''
+  for (const [, piped, name = '', question, ...rest] of text.matchAll(NODE)) {
+    const [link, and, inline = ''] = rest.splice(-3)
+    const words = question ?? rest.find(Boolean)
+    if (words !== undefined || !nodes.has(name))
+      nodes.set(name, { line, text: unquoted(words ?? name), asks: question !== undefined })
+    label = piped ?? label
+    // Too many edges stop the design, so no more are made.
+    if (edges.length <= MOST.arrows)
+      edges.push(...sources.map((from) => ({ line, text: unquoted(label), from, to: name })))
+    targets.push(name)
+    if (link === '') return true
+    if (!and) [sources, targets, label] = [targets, [], inline]
   }
-  return { nodes, edges }
+  return false
+}
+
+/** The nodes with their words, and the edges with theirs. */
+function graphOf(lines: readonly Line[], faults: Faults): Graph {
+  const graph: Graph = { nodes: new Map(), edges: [] }
+  for (const line of lines) {
+    if (/^(subgraph |end$)/.test(line.text) || addLine(graph, line)) continue
+    faults.add('stops', line.line, 'A line of a flowchart is written A[words] -->|label| B{question?}.')
+  }
+  return graph
 }
 
 /** The lines of a node that do something; the others are prose. */
@@ -40,38 +65,61 @@ function actionsIn(words: string, vocabulary: Vocabulary): readonly string[] {
   })
 }
 
-function guardOf(label: string, node: string): string {
-  const question = labelLines(node).join(' ').replace(/\?$/, '')
-  if (/^yes$/i.test(label)) return `[${question}]`
-  return /^no$/i.test(label) ? `[not (${question})]` : `[${label}]`
+/** An edge as an arrow. Its condition is its label, or for Yes and No the question of the node that it leaves. */
+function arrowOf(edge: Labelled, node: Node, vocabulary: Vocabulary, faults: Faults): Labelled {
+  const { line, text } = /^(yes|no)$/i.test(edge.text) ? node : edge
+  const words = labelLines(text).join(' ').replace(/\?$/, '')
+  const [, meant] = /^\[(.*)\]$/.exec(phraseFor(words, vocabulary) ?? '') ?? []
+  if (meant) faults.add('note', line, `“${words}” runs as “${meant}”.`, words, meant)
+  const guard = /^no$/i.test(edge.text) ? `not (${meant ?? words})` : (meant ?? words)
+  return { ...edge, text: `[${guard}]`, caption: edge.text, askedIn: line }
+}
+
+/** Throws `Unreadable` for the rule of an edge that repeats another, or whose condition is only prose. */
+export function checkEdge(rule: string, { scope }: Context): void {
+  if (rule === '') throw new Unreadable('Of several edges with one label, only the first is taken.')
+  const [, words] = /^[^[]*\[(?:not \()?([\p{L} -]+)\)?\]$/u.exec(rule) ?? []
+  const known = (name: string): boolean => ['', 'else'].includes(name.trim()) || scope.has(keyOf(name))
+  if (words && !words.split(/\b(?:and|or|not)\b/).every(known))
+    throw new Unreadable(`“${words}” cannot be checked: write a comparison of numbers.`, words)
 }
 
 /**
- * A flowchart as a machine: it rests in its first node, leaves it when the question comes, follows arrows that wait for
- * nothing, and returns from where no arrow leads on.
+ * A flowchart as a machine: it rests in its first node, leaves it when the question comes, and follows arrows that wait
+ * for nothing.
  */
 export function flowOutline(lines: readonly Line[], vocabulary: Vocabulary, faults: Faults): Outline {
   const { nodes, edges } = graphOf(lines.slice(1), faults)
-  const outline: Outline = { boxes: new Map(), labels: [] }
+  const outline: Outline = { boxes: new Map(), labels: [], flowchart: / (LR|RL)$/.test(lines[0]!.text) ? 'LR' : 'TB' }
   const [first] = edges
-  if (!first) {
-    faults.add('stops', lines[0]?.line ?? 1, 'A flowchart needs an arrow.')
-    return outline
-  }
+  if (!first && !faults.stops) faults.add('stops', lines[0]!.line, 'A flowchart needs an arrow.')
+  faults.limit(edges, MOST.arrows, 'arrows and rules')
+  if (edges.reduce((sum, { text }) => sum + text.length, 0) > LONGEST_DESIGN)
+    faults.add('stops', lines[0]!.line, `The labels of all edges have at most ${LONGEST_DESIGN} characters together.`)
+  if (!first || faults.stops) return outline
+  const answered = new Set<string>()
   for (const edge of edges) {
+    const way = `${edge.from} ${edge.text.toLowerCase()}`
     const event = edge.from === first.from ? Object.keys(vocabulary.events)[QUESTION] : ''
-    outline.labels.push({ ...edge, text: `${event} ${guardOf(edge.text, nodes.get(edge.from)?.text ?? '')}` })
+    // A flow goes one way at a time. Of equal edges the first is taken, and the others have no rule.
+    if (answered.has(way)) outline.labels.push({ ...edge, text: '', caption: edge.text })
+    else {
+      const arrow = arrowOf(edge, nodes.get(edge.from)!, vocabulary, faults)
+      outline.labels.push({ ...arrow, text: `${event} ${arrow.text}` })
+    }
+    answered.add(way)
   }
   const assigned = new Set<string | undefined>()
-  for (const [name, { line, text }] of nodes) {
-    const leadsOn = edges.some(({ from }) => from === name)
-    if (!leadsOn && !edges.some(({ to }) => to === name)) continue
-    boxOf(outline, name, line).label = labelLines(text).at(-1) || name
-    const actions = actionsIn(text, vocabulary)
+  const [sources, targets] = [new Set(edges.map(({ from }) => from)), new Set(edges.map(({ to }) => to))]
+  for (const [name, { asks, line, text }] of nodes) {
+    if (!sources.has(name) && !targets.has(name)) continue
+    const box = boxOf(outline, name, line)
+    box.label = text || name
+    box.shape = asks ? 'question' : name === first.from ? 'start' : sources.has(name) ? 'step' : 'end'
+    const actions = asks ? [] : actionsIn(text, vocabulary)
     const when = name === first.from ? 'exit' : 'entry'
     for (const action of actions) assigned.add(assignment(action)?.[0])
     if (actions.length > 0) outline.labels.push({ line, from: name, text: `${when} / ${actions.join(', ')}` })
-    if (!leadsOn) outline.labels.push({ line, from: name, to: first.from, text: '[]' })
   }
   const given = Object.entries(vocabulary.firstValues ?? {}).filter(([name]) => assigned.has(name))
   const setup = given.map(([name, value]) => `${name} = ${value}`).join(', ')

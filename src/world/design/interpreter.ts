@@ -125,8 +125,6 @@ export function start(turn: Turn): void {
 export function hear(turn: Turn, event: number): void {
   const { instance } = turn
   turn.answer = undefined
-  // A flowchart starts at its top, even if no arrow was open somewhere last time.
-  if (turn.design.flowchart) instance.state = turn.design.initial
   instance.counts[event]! += 1
   if (event !== QUESTION) {
     instance.inRow = instance.last === event ? instance.inRow + 1 : 1
@@ -135,6 +133,8 @@ export function hear(turn: Turn, event: number): void {
   const arrow = first(stateOf(turn).arrows, event, turn)
   if (arrow) take(turn, arrow)
   settle(turn)
+  // A flowchart ends where no arrow is open, and waits at its top.
+  if (turn.design.flowchart) instance.state = turn.design.initial
   if (event !== QUESTION && turn.steps > 0) return
   let ran = false
   for (const rule of stateOf(turn).rules) {

@@ -1,4 +1,5 @@
-import type { Vocabulary } from './design.ts'
+import type { NodeShape } from '../../machine/flow.ts'
+import type { Design, Vocabulary } from './design.ts'
 import type { Faults } from './faults.ts'
 import { triggerOf } from './rule.ts'
 
@@ -16,6 +17,7 @@ export interface Box {
   outer?: string
   initial?: string
   choice?: boolean
+  shape?: NodeShape
 }
 
 /** An arrow, or words about a state. */
@@ -23,12 +25,16 @@ export interface Labelled extends Line {
   readonly from: string
   readonly to?: string
   readonly note?: boolean
+  /** Of an edge of a flowchart: its own words, and the line in which its condition stands. */
+  readonly caption?: string
+  readonly askedIn?: number
 }
 
 /** The boxes and arrows of a diagram, before any label is understood. */
 export interface Outline {
   readonly boxes: Map<string, Box>
   readonly labels: Labelled[]
+  readonly flowchart?: Design['flowchart']
   /** The state that it starts in, with the label of that arrow. */
   start?: Labelled
 }
@@ -53,6 +59,12 @@ export function linesOf(source: string): readonly Line[] {
     else if (text !== '' && !DECORATION.test(text)) lines.push({ line: index + 1, text })
   }
   return lines
+}
+
+/** The name in the comment `%% seat: client`, by which a text chooses among the seats of a lab. */
+export function seatLine(source: string): Line | undefined {
+  const found = /%% *seat: *(\w+)/i.exec(source)
+  return found ? { line: source.slice(0, found.index).split('\n').length, text: found[1]!.toLowerCase() } : undefined
 }
 
 /** The box of a name, which is made when the name is first met. */

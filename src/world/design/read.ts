@@ -1,5 +1,6 @@
 import { LONGEST_DESIGN } from '../../lab/param.ts'
 import type { Fault } from '../../lab/seat.ts'
+import { labelLines } from '../../machine/mermaid-words.ts'
 import { advise } from './advice.ts'
 import {
   AFTER,
@@ -16,10 +17,10 @@ import {
   type State,
   type Vocabulary,
 } from './design.ts'
-import { combine, type Scope } from './expression.ts'
+import { combine, constant, type Scope } from './expression.ts'
 import { Faults, Unreadable } from './faults.ts'
-import { flowOutline } from './flowchart.ts'
-import { type Box, type Labelled, type Line, linesOf, type Outline, stateOutline } from './outline.ts'
+import { checkEdge, flowOutline } from './flowchart.ts'
+import { type Box, type Labelled, type Line, linesOf, type Outline, seatLine, stateOutline } from './outline.ts'
 import { actionsOf, type Context, compile, compileActions, cut, headOf, phraseFor, triggerOf } from './rule.ts'
 import { contextOf } from './scope.ts'
 
@@ -42,19 +43,27 @@ function urgency({ fix, weight }: Fault): number {
 /** Reads a Mermaid state diagram or flowchart in the words of a lab. Never throws, whatever the text. */
 export function readDesign(text: string, vocabulary: Vocabulary, scope: Scope): Understood {
   const faults = new Faults(text)
-  if (text.length > LONGEST_DESIGN) {
-    faults.add('stops', 1, `A design has at most ${LONGEST_DESIGN} characters; this one has ${text.length}.`)
-    return { design: undefined, faults: faults.all, states: [] }
-  }
-  const lines = linesOf(text)
+  const lines = text.length > LONGEST_DESIGN ? [] : linesOf(text)
+  checkText(text, lines[0], vocabulary, faults)
+  if (faults.stops) return { design: undefined, faults: faults.all, states: [] }
   const flowchart = /^(flowchart|graph)\b/.test(lines[0]?.text ?? '')
   const outline = flowchart ? flowOutline(lines, vocabulary, faults) : stateOutline(lines, vocabulary, faults)
   checkOutline(outline, faults)
   const tables = faults.stops ? undefined : tablesOf(outline, vocabulary, scope, faults)
-  const design = tables && { ...tables, flowchart, ...(flowchart && { states: tables.states.map(asNode) }) }
+  const design = tables && flowchart ? { ...tables, states: tables.states.map(asNode) } : tables
   if (design) advise(design, vocabulary, faults)
   faults.all.sort((a, b) => urgency(a) - urgency(b) || a.line - b.line)
   return { design, faults: faults.all, states: flowchart ? [] : [...outline.boxes.keys()] }
+}
+
+/** Stops a text that is too long, of another kind, or for another seat. */
+function checkText(text: string, first: Line | undefined, { thing }: Vocabulary, faults: Faults): void {
+  if (text.length > LONGEST_DESIGN)
+    faults.add('stops', 1, `A design has at most ${LONGEST_DESIGN} characters; this one has ${text.length}.`)
+  if (first && /^((sequence|class|er)Diagram|gantt|journey|mindmap|pie|timeline)$/.test(first.text))
+    faults.add('stops', first.line, 'Only a state diagram or a flowchart can run.')
+  const seat = seatLine(text)
+  if (seat && seat.text !== thing) faults.add('stops', seat.line, `This lab has no seat “${seat.text}”.`, seat.text)
 }
 
 /** A node of a flowchart is passed through, so it answers only what it says itself. */
@@ -65,15 +74,10 @@ const asNode = (state: State): State => ({
   ),
 })
 
-function checkCount(things: readonly { readonly line: number }[], most: number, what: string, faults: Faults): void {
-  const extra = things[most]
-  if (extra) faults.add('stops', extra.line, `A design has at most ${most} ${what}.`)
-}
-
 function checkOutline({ boxes, labels, start }: Outline, faults: Faults): void {
   const all = [...boxes.values()]
-  checkCount(all, MOST.states, 'states', faults)
-  checkCount(labels, MOST.arrows, 'arrows and rules', faults)
+  faults.limit(all, MOST.states, 'states')
+  faults.limit(labels, MOST.arrows, 'arrows and rules')
   for (const { initial, line, name } of all.filter(({ choice }) => choice)) {
     const entered = start?.from === name || all.some((box) => box.initial === name)
     const misused = labels.some(({ from, to }) => from === name && (to === undefined || boxes.get(to)?.choice))
@@ -83,12 +87,12 @@ function checkOutline({ boxes, labels, start }: Outline, faults: Faults): void {
 }
 
 /** What `read` gives; a line that it cannot read is reported and left out. */
-function attempt<T>({ line, text }: Line, faults: Faults, read: () => T): T | undefined {
+function attempt<T>({ askedIn, line, text }: Labelled, faults: Faults, read: () => T): T | undefined {
   try {
     return read()
   } catch (error) {
     if (!(error instanceof Unreadable)) throw error
-    faults.add('left out', line, error.message, error.words || text, error.instead)
+    faults.add('left out', askedIn ?? line, error.message, error.words || text, error.instead)
     return undefined
   }
 }
@@ -122,16 +126,25 @@ function writtenOut(label: Labelled, vocabulary: Vocabulary, faults: Faults): La
   return { ...label, text: rule }
 }
 
-function behaviourOf({ text, to }: Labelled, context: Context): Behaviour {
+function behaviourOf({ caption, text, to }: Labelled, context: Context): Behaviour {
+  if (caption !== undefined) checkEdge(text, context)
   if (text === '') throw new Unreadable('This arrow does not say when, so it is never taken.')
-  const behaviour = compile(cut(text, context.vocabulary), context)
+  // A visit has four numbers. In a flow the first is its subject.
+  const behaviour = compile(cut(text, context.vocabulary), context, caption === undefined ? 4 : 3)
   const { trigger } = behaviour
   if (to === undefined && trigger === ALWAYS) throw new Unreadable('A rule within a state starts with an event.')
   if (to !== undefined && (trigger === ENTRY || trigger === EXIT)) {
     throw new Unreadable('“entry” and “exit” belong to a state, not to an arrow.')
   }
-  return behaviour
+  return caption === undefined ? behaviour : { ...behaviour, label: shortened(caption) }
 }
+
+/** Words as they are drawn: at most four lines of 40 characters, with nothing that a template or Markdown would read. */
+const shortened = (words: string): string =>
+  labelLines(words.replace(/[{}]/g, '').replaceAll('*', '×'))
+    .slice(0, 4)
+    .map((line) => line.slice(0, 40))
+    .join('<br/>')
 
 const leftOut = (text: string): Behaviour => ({
   trigger: NEVER,
@@ -139,7 +152,7 @@ const leftOut = (text: string): Behaviour => ({
   guard: undefined,
   otherwise: false,
   actions: [],
-  label: `${text.replace(/[{}]/g, '').slice(0, 40)}<br/>(left out)`,
+  label: `${shortened(text)}<br/>(left out)`,
   condition: '',
   compared: [],
 })
@@ -160,6 +173,7 @@ function joined(first: Behaviour, second: Behaviour): Behaviour {
 
 /** One arrow for each way through a choice. */
 function withoutChoices(all: readonly Compiled[], { boxes }: Outline, faults: Faults): readonly Compiled[] {
+  let made = 0
   return all.flatMap((arrow) => {
     if (boxes.get(arrow.from)?.choice) {
       const waits = arrow.behaviour.trigger !== ALWAYS && arrow.behaviour.trigger !== NEVER
@@ -167,39 +181,44 @@ function withoutChoices(all: readonly Compiled[], { boxes }: Outline, faults: Fa
       return []
     }
     if (!boxes.get(arrow.to ?? '')?.choice) return [arrow]
-    const ways = all.filter(({ from }) => from === arrow.to)
+    // Too many arrows stop the design, so no more are made.
+    const ways = made > MOST.arrows ? [] : all.filter(({ from }) => from === arrow.to)
+    made += ways.length
     return ways.map((way) => ({ ...way, from: arrow.from, behaviour: joined(arrow.behaviour, way.behaviour) }))
   })
+}
+
+/** Gives the lab's `arrowAnswer` to an arrow that waits for the question and names no answer. */
+function withArrowAnswer(arrow: Behaviour, { arrowAnswer: answer }: Vocabulary): Behaviour {
+  const { actions, label, trigger } = arrow
+  if (answer === undefined || trigger !== QUESTION || actions.some((action) => 'answer' in action)) return arrow
+  return { ...arrow, actions: [...actions, { answer, value: constant(0) }], label: `${label}<br/>/ ${answer}` }
 }
 
 /** Arrows before rules, each in the order of their lines with `[else]` last. */
 const rank = ({ text, to }: Labelled): number => (to === undefined ? 2 : 0) + (/\[ ?else ?\]/.test(text) ? 1 : 0)
 
-function tablesOf(
-  outline: Outline,
-  vocabulary: Vocabulary,
-  scope: Scope,
-  faults: Faults,
-): Omit<Design, 'flowchart'> | undefined {
+function tablesOf(outline: Outline, vocabulary: Vocabulary, scope: Scope, faults: Faults): Design | undefined {
   const start = outline.start!
   for (const label of outline.labels) checkDescription(label, vocabulary, faults)
   const labels = outline.labels
     .filter((label) => isRule(label, vocabulary))
     .map((label) => writtenOut(label, vocabulary, faults))
   const context = contextOf([start, ...labels], vocabulary, scope, faults)
+  if (faults.stops) return undefined
   const compiled = labels
     .toSorted((a, b) => rank(a) - rank(b))
     .map((label) => ({
       ...label,
-      behaviour: attempt(label, faults, () => behaviourOf(label, context)) ?? leftOut(label.text),
+      behaviour: attempt(label, faults, () => behaviourOf(label, context)) ?? leftOut(label.caption ?? label.text),
     }))
   const boxes = [...outline.boxes.values()].filter(({ choice }) => !choice)
   const ways = withoutChoices(compiled, outline, faults)
-  checkCount(ways, MOST.arrows, 'arrows and rules', faults)
+  faults.limit(ways, MOST.arrows, 'arrows and rules')
   if (faults.stops) return undefined
   const rules = ways.map(
     ({ behaviour, line, from, to }, index): Rule => ({
-      ...behaviour,
+      ...(to === undefined || outline.flowchart ? behaviour : withArrowAnswer(behaviour, vocabulary)),
       index,
       line,
       from: indexOf(boxes, from),
@@ -207,6 +226,7 @@ function tablesOf(
     }),
   )
   return {
+    flowchart: outline.flowchart,
     states: boxes.map((box) => stateOf(box, boxes, rules, vocabulary)),
     arrows: rules.filter(({ to }) => to !== undefined),
     initial: indexOf(boxes, start.from),
@@ -232,7 +252,8 @@ function stateOf(box: Box, boxes: readonly Box[], all: readonly Rule[], vocabula
   if (!certain) answers.add(Object.keys(vocabulary.answers)[0]!)
   return {
     name,
-    label: label.replace(/[{}]/g, '').replaceAll('*', '×').slice(0, 40),
+    label: shortened(label),
+    shape: box.shape,
     line,
     outer,
     initial: indexOf(boxes, box.initial ?? name),

@@ -114,7 +114,7 @@ function delayOf(event: string, scope: Scope): Expression {
 }
 
 function setting([name, written]: readonly [string, string], { scope, variables }: Context): Action {
-  const variable = variables.findIndex((one) => keyOf(one.name) === keyOf(name))
+  const variable = variables.indexOf(scope.get(keyOf(name))!)
   if (variable < 0) throw new Unreadable(`“${name}” belongs to the lab and can only be read.`, name)
   const value = expression(written, scope)
   if (clash(value.unit, variables[variable]?.unit))
@@ -174,14 +174,16 @@ function noEvent({ event, guard }: RuleText, vocabulary: Vocabulary): Unreadable
   )
 }
 
-/** Compiles a rule. Throws `Unreadable`. */
-export function compile(text: RuleText, context: Context): Behaviour {
+/** Compiles a rule, and keeps the first `shown` numbers of its guard for "Why?". Throws `Unreadable`. */
+export function compile(text: RuleText, context: Context, shown: number): Behaviour {
   const { scope, vocabulary } = context
   const trigger = triggerOf(text.event, vocabulary)
   if (trigger === undefined) throw noEvent(text, vocabulary)
   const delay = trigger === AFTER ? delayOf(text.event, scope) : undefined
+  if (/^[\d.]+%? ?[-–] ?[\d.]+%?$/.test(text.guard))
+    throw new Unreadable(`The range “${text.guard}” does not say of what: write two comparisons.`, text.guard)
   const guard = text.guard === '' || text.guard === 'else' ? undefined : expression(text.guard, scope)
-  const compared = guard?.names.filter(({ kind }) => kind !== 'slider').slice(0, 4) ?? []
+  const compared = guard?.names.filter(({ kind }) => kind !== 'slider').slice(0, shown) ?? []
   const lines = [
     delay ? `after ${filling(delay)}` : text.event,
     text.guard && `[${guard ? wrapped(filling(guard)) : 'else'}]`,

@@ -69,7 +69,10 @@ export function contextOf(labels: readonly Line[], vocabulary: Vocabulary, given
   for (const { key, line, name } of assigned) {
     if (variables.has(key)) continue
     const index = variables.size
-    if (index === MOST.variables) faults.add('stops', line, `A design has at most ${MOST.variables} variables.`, name)
+    if (index === MOST.variables) {
+      faults.add('stops', line, `A design has at most ${MOST.variables} variables.`, name)
+      break
+    }
     variables.set(key, {
       name,
       kind: 'variable',

@@ -8,8 +8,9 @@ import type { Moment } from '../../sim/model.ts'
 import { clock, type Millis } from '../../units.ts'
 import { reachable } from './advice.ts'
 import { type Design, MOST, type Named, QUESTION, type Sight } from './design.ts'
-import { arrowKey, beside, machineOf, portable, stateKey, toneOf } from './drawing.ts'
+import { arrowKey, beside, flowOf, machineOf, portable, stateKey, toneOf } from './drawing.ts'
 import { type DesignTimer, type Driver, type HasSeat, remembering } from './driver.ts'
+import { seatLine } from './outline.ts'
 
 /** What a lab says of its seat. */
 export interface SeatDeclaration<World extends HasSeat, Values> extends Course {
@@ -38,27 +39,33 @@ type AnyDriver = AnySeat['driver']
 /** A state diagram of these lines. */
 export const stateDiagram = (...lines: readonly string[]): string => ['stateDiagram-v2', ...lines].join('\n  ')
 
-/** The lab with a seat for the learner's design. Without a design it runs as before, to the bit. */
+/** The lab with seats for the learner's design, of which a run fills one. Without a design it runs as before, to the bit. */
 export function withSeat<Lab extends AnyLab, World extends HasSeat, Values>(
   plain: Lab,
-  declaration: SeatDeclaration<World, Values>,
+  ...declarations: readonly SeatDeclaration<World, Values>[]
 ): Lab {
-  // The seat is only ever given the worlds and parameters of its own lab.
-  const declared = declaration as unknown as AnySeat
-  const { about, aims = {}, driver, empty, exercise, needs = {}, reference, replaces, tasks } = declared
-  const seat: Seat<AnyLab> = {
-    ...{ about, aims, empty, needs, reference, replaces, tasks },
-    ...(exercise && { exercise }),
-    title: `Your ${driver.adapter.thing}`,
-    question: Object.keys(driver.adapter.events)[QUESTION]!,
-    words: wordsOf(driver),
-    review: (text) => review(driver, text),
-    fit: remembering((text) => {
-      const { design } = driver.read(text)
-      return design ? fitted(lab, declared, design, text) : lab
+  // A seat is only ever given the worlds and parameters of its own lab.
+  const declared = declarations as unknown as readonly AnySeat[]
+  const things = declared.map(({ driver }) => driver.adapter.thing)
+  const indexFor = (text: string): number => Math.max(0, things.indexOf(seatLine(text)?.text ?? ''))
+  const fit = remembering((text): AnyLab => {
+    const index = indexFor(text)
+    const { design } = declared[index]!.driver.read(text)
+    return design ? fitted({ ...lab, seat: seats[index]! }, declared[index]!, design, text) : lab
+  })
+  const seats: readonly Seat<AnyLab>[] = declared.map(
+    ({ about, aims = {}, driver, empty, exercise, needs = {}, reference, replaces, tasks }) => ({
+      ...{ about, aims, empty, fit, needs, reference, replaces, tasks },
+      ...(exercise && { exercise }),
+      title: `Your ${driver.adapter.thing}`,
+      question: Object.keys(driver.adapter.events)[QUESTION]!,
+      words: wordsOf(driver),
+      all: () => seats,
+      namedBy: (text) => seats[indexFor(text)]!,
+      review: (text) => review(declared[indexFor(text)]!.driver, text),
     }),
-  }
-  const lab: Lab = { ...plain, seat }
+  )
+  const lab: Lab = { ...plain, seat: seats[0] }
   return lab
 }
 
@@ -113,7 +120,7 @@ function picturesOf({ adapter, scope }: AnyDriver, design: Design) {
     .map((state) => stateKey(design, state))
   const notes = Object.fromEntries(
     design.states.flatMap(({ answers, outer }, state) =>
-      design.flowchart || outer !== state ? [] : [[stateKey(design, state), answers.join(' or ')]],
+      outer !== state ? [] : [[stateKey(design, state), answers.join(' or ')]],
     ),
   )
   const instanceIn = (world: HasSeat) => world.seat!.instances[member]!
@@ -123,6 +130,7 @@ function picturesOf({ adapter, scope }: AnyDriver, design: Design) {
   }
   return {
     lit(world: HasSeat): Lit {
+      if (design.flowchart) return { current: [], unreachable }
       const { since, state } = instanceIn(world)
       return { current: [stateKey(design, state)], since, unreachable, notes }
     },
@@ -168,7 +176,7 @@ const withoutControls = (params: Params, names: readonly string[]): Params => ({
 /** The lab with a design as its main machine. The design's parts are numbered after the lab's own. */
 function fitted(lab: AnyLab, declared: AnySeat, design: Design, text: string): AnyLab {
   const { changes, driver, hides, probes, replaces, search } = declared
-  const machine = machineOf(design, driver.adapter)
+  const diagram = (design.flowchart ? flowOf : machineOf)(design, driver.adapter)
   const pictures = picturesOf(driver, design)
   const shown = ({ key }: { readonly key: string }): boolean => key !== replaces && !hides.includes(key)
   const isOwn = (part: number): boolean => part < lab.book.names.length
@@ -182,11 +190,11 @@ function fitted(lab: AnyLab, declared: AnySeat, design: Design, text: string): A
   return {
     ...lab,
     model: modelOf(lab, declared, text),
-    book: partBook({ ...lab.book.diagrams, beside, [DESIGN]: machine }),
+    book: partBook({ ...lab.book.diagrams, beside, [DESIGN]: diagram }),
     params: withoutControls(lab.params, Object.keys(declared.needs ?? {})),
     main: DESIGN,
-    diagrams: [{ key: DESIGN, tab: machine.title, lit: pictures.lit }, ...lab.diagrams.filter(shown)],
-    views: [...(lab.views ?? []).filter(shown), { key: DESIGN, tab: machine.title, read: pictures.read }],
+    diagrams: [{ key: DESIGN, tab: diagram.title, lit: pictures.lit }, ...lab.diagrams.filter(shown)],
+    views: [...(lab.views ?? []).filter(shown), { key: DESIGN, tab: diagram.title, read: pictures.read }],
     maps: lab.maps?.filter(shown) ?? [],
     charts: lab.charts.filter(shown),
     probes: { ...lab.probes, ...probes },
@@ -197,7 +205,7 @@ function fitted(lab: AnyLab, declared: AnySeat, design: Design, text: string): A
     searches: [difference, ...(lab.searches ?? [])],
     warnings: [],
     takeHome: [
-      { key: DESIGN, label: machine.title, language: 'mermaid', text: () => portable(text, design) },
+      { key: DESIGN, label: diagram.title, language: 'mermaid', text: () => portable(text, design) },
       ...lab.takeHome,
     ],
     tells: (event: object) => (isTimer(event) ? 'A timer of your design ran out' : lab.tells(event)),

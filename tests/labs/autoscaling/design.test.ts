@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { autoscaling as lab } from '../../../src/labs/autoscaling/lab.ts'
 import { withSettings } from '../../../src/scenario/scenario.ts'
-import { designed, passesTask, play, tasksPassed } from '../../design/running.ts'
+import { designed, exerciseOf, passesTask, play, tasksPassed } from '../../design/running.ts'
 import { seatContract } from '../../design/seat-contract.ts'
 
 seatContract(lab)
@@ -34,4 +34,29 @@ test.each(['add', 'noise'])('a fixed fleet does not pass the task “%s”, when
       const design = `[*] --> X\nX : evaluation [now >= ${minutes} min] / add ${size} - instances`
       expect(passesTask(lab, task, design), design).toBe(false)
     }
+})
+
+test('the exercise’s flowchart has no cooldown until it remembers which way it decided, and when', () => {
+  const flow = exerciseOf(lab, 1)
+  const remembering = flow
+    .replace('Scale Up', 'way = 1')
+    .replace('Scale Down', 'way = -1')
+    .replace('In Cooldown', 'now <= until')
+    .replace(
+      'Apply --> Cooldown',
+      'Apply -->|way > 0| Up[add addStep]\nApply -->|else| Down[remove removeStep]\nUp & Down --> Cooldown',
+    )
+    .replace('3 minutes', 'until = now + 3 min')
+  const settings = {
+    rate: 2000,
+    upper: 0.8,
+    lower: 0.3,
+    cooldownFrom: 'decision',
+    cooldownUp: 180_000,
+    cooldownDown: 180_000,
+  }
+  const differenceOf = (text: string) =>
+    play(lab, withSettings(designed(lab, text), settings), 1_800_000).seat.difference
+  expect(differenceOf(flow)).toMatchObject({ yours: 'add 1', reference: 'hold' })
+  expect(differenceOf(remembering)).toBeUndefined()
 })

@@ -1,7 +1,9 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { search } from '../../../src/experiment/search.ts'
+import { taskRun } from '../../../src/experiment/task.ts'
 import { distributedLock as lab } from '../../../src/labs/distributed-lock/lab.ts'
-import { designed, play } from '../../design/running.ts'
+import { withSettings } from '../../../src/scenario/scenario.ts'
+import { designed, passesTask, play } from '../../design/running.ts'
 import { seatContract } from '../../design/seat-contract.ts'
 
 seatContract(lab)
@@ -26,4 +28,66 @@ test('the search breaks even the right lock until the storage checks tokens', ()
     [...search(lab, lab.searches![0]!, { design: lab.seat!.reference, fencing }, 1, 40)].at(-1)?.found
   expect(found('none')).toBeDefined()
   expect(found('published')).toBeUndefined()
+})
+
+test.each([
+  ['X --> X : acquire', 'grant'],
+  ['X --> X : acquire / deny', 'deny'],
+  ['X : acquire / n = in line', 'deny'],
+])('“%s” answers “%s”', (line, answer) => {
+  expect(play(lab, designed(lab, `[*] --> X\n${line}`), 3000).seat.answer).toBe(answer)
+})
+
+describe('client 1', () => {
+  const seat = lab.seat!.all()[1]!
+  const client = (...rules: readonly string[]) => [seat.empty, ...rules.map((rule) => `Idle : ${rule}`)].join('\n')
+
+  seatContract(lab, 30, seat)
+
+  test('a text names its seat, and one that the lab lacks stops it', () => {
+    expect([seat.empty, exercise].map((text) => seat.fit(text).seat?.title)).toEqual(['Your client', 'Your lock'])
+    expect(review('[*] --> X\n%% seat: storage').faults).toMatchObject([{ line: 2, weight: 'stops' }])
+  })
+
+  test('it hears what becomes of its lock, and reads its own clock', () => {
+    const design = client(
+      'granted / got++',
+      'renewed / kept++',
+      'no answer / missed++',
+      'refused / lost++',
+      'no answer / rest = left',
+    )
+    const scenario = {
+      ...withSettings(designed(lab, design), {
+        clients: 1, heartbeat: 500, ttl: 1500,
+        thinkTime: 10,
+        workTime: 10_000,
+        workDistribution: 'constant',
+      }),
+      acts: [
+        { at: 1400, do: 'cut' },
+        { at: 3400, do: 'heal' },
+      ],
+    }
+    const at = (time: number) => play(lab, scenario, time).seat.instances[0]!.variables
+    expect(at(1400)).toEqual([1, 2, 0, 0, 0])
+    expect(at(3900).slice(1, 4)).toEqual([2, 4, 1])
+    expect(at(3900)[4]).toBeLessThan(0)
+  })
+
+  test.each([
+    ['write / write'],
+    ['write [left < 1 s] / stop'],
+    ['write [left < 1 s] / stop', 'write / look first'],
+    ['granted / tries = 0', 'write [tries > 0] / stop', 'write / tries++, look first'],
+  ])('a client with “%s” (%#) writes stale data until the storage checks tokens', (...rules) => {
+    const conflicts = (fencing: string) =>
+      taskRun(lab, seat.tasks[2]!, { design: client(...rules), fencing }, 0).goals[0]!.value
+    expect(conflicts('none')).toBeGreaterThan(0)
+    expect(conflicts('published')).toBe(0)
+  })
+
+  test('a client that never writes passes nothing', () => {
+    for (const { key } of seat.tasks) expect(passesTask(lab, key, client('write / stop'))).toBe(false)
+  })
 })

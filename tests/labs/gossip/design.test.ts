@@ -1,14 +1,17 @@
 import { expect, test } from 'vitest'
+import { ALIVE } from '../../../src/engines/gossip/member.ts'
+import { viewOf } from '../../../src/engines/gossip/swim.ts'
 import { verdict } from '../../../src/experiment/verdict.ts'
 import { gossip as lab } from '../../../src/labs/gossip/lab.ts'
-import { withSettings } from '../../../src/scenario/scenario.ts'
+import type { GossipWorld } from '../../../src/labs/gossip/run/world.ts'
+import { type Scenario, withSettings } from '../../../src/scenario/scenario.ts'
 import { designed, passesTask, play } from '../../design/running.ts'
 import { seatContract } from '../../design/seat-contract.ts'
 
 seatContract(lab)
 
 test('the crash of a preset hits the member whose machine is drawn', () => {
-  expect(play(lab, designed(lab, lab.seat!.reference), 15_000).seat.answer).toBe('dead')
+  expect(play(lab, designed(lab, lab.seat!.reference), 25_000).seat.answer).toBe('dead')
 })
 
 test('a challenge for a large group is not won in the small group of a design', () => {
@@ -16,27 +19,35 @@ test('a challenge for a large group is not won in the small group of a design', 
   expect(() => verdict(lab, challenge as never, { design: lab.seat!.reference }, 1)).toThrow('A design cannot run with')
 })
 
-test.each(['silence >= 5 s', 'silence >= 7 s', 'silence >= 12 s', 'accusers >= 3', 'accusers >= 5', 'accusers >= 13'])(
-  '“%s” does not fit groups of both sizes',
-  (guard) => {
-    const design = lab.seat!.tasks[3]!.solution.replace('accusers > members / 2', guard)
-    expect(passesTask(lab, 'group', design)).toBe(false)
-  },
-)
+test.each([3, 4, 5, 8, 12])('a wait of %d s does not fit groups of both sizes', (seconds) => {
+  const design = lab.seat!.tasks[3]!.solution.replace(/after .*/, `after ${seconds} s`)
+  expect(passesTask(lab, 'group', design)).toBe(false)
+})
 
-test('accusers count while they are heard from, until they take it back', () => {
-  const scenario = {
-    ...withSettings(designed(lab, '[*] --> X\nX : asked / n = accusers'), {
-      loss: 0,
-      heartbeatInterval: 1000,
-      suspectAfter: 3000,
-    }),
-    acts: [
-      { at: 5000, do: 'crash', with: { node: 1 } },
-      { at: 15_000, do: 'crash', with: { node: 2 } },
-      { at: 25_000, do: 'restart', with: { node: 1 } },
-    ],
-  }
-  const accusersAt = (time: number) => play(lab, scenario, time).seat.instances[1]!.variables[0]
-  expect([6000, 14_000, 24_000, 30_000].map(accusersAt)).toEqual([0, 6, 5, 0])
+test.each(['X : asked / suspect', 'X --> Y : declared dead\nY : asked / dead'])('“%s” passes no task', (lines) => {
+  for (const { key } of lab.seat!.tasks) expect(passesTask(lab, key, `[*] --> X\n${lines}`), key).toBe(false)
+})
+
+/** Half a minute of a group that loses nothing. */
+function after(lines: string, acts: Scenario['acts'] = []) {
+  const scenario = { ...withSettings(designed(lab, `[*] --> X\n${lines}`), { loss: 0, gossipInterval: 200 }), acts }
+  const { run, seat } = play(lab, scenario, 30_000)
+  return { swim: (run.world as GossipWorld).swim!, variables: seat.instances[1]!.variables }
+}
+
+test('a suspicion of the design reaches the accused, and its refutation comes back', () => {
+  const { swim, variables } = after('X : asked / suspect\nX --> Y : alive anew / refuted++')
+  expect([swim.incarnation[1], ...variables]).toEqual([1, 1])
+})
+
+test('failed probes accuse nobody while the design says “alive”', () => {
+  const crashes = [1, 2, 3, 4, 5, 6, 7].map((node) => ({ at: 0, do: 'crash', with: { node } }))
+  const { swim, variables } = after('X : silent / n++', [{ at: 0, set: { localHealth: false } }, ...crashes])
+  expect(variables[0]).toBeGreaterThan(1)
+  expect(viewOf(swim, 0, 1)).toBe(ALIVE)
+})
+
+test('accusers are counted while a suspicion lasts, up to the three that make it shortest', () => {
+  const crash = { at: 1000, do: 'crash', with: { node: 1 } }
+  expect(after('X : asked / most = max(most, accusers), last = accusers', [crash]).variables).toEqual([3, 0])
 })

@@ -35,6 +35,7 @@ export const driver = new Driver<ScalingWorld, ScalingParams>(params, {
     'evaluation [CPU < lower] / remove removeStep': ['Under-utilized'],
     'evaluation / add addStep': ['Scale up'],
     'evaluation / remove removeStep': ['Scale down'],
+    '[CPU >= 30% and CPU <= 80%]': ['CPU from 30% to 80%', '30-80%'],
     ready: ['Action taken'],
     'after cooldownUp': ['Timer expires'],
   },

@@ -25,11 +25,15 @@ export const driver = new Driver<PressureWorld, PressureParams>(params, {
   },
   sliders: ['high', 'low'],
   phrases: {
-    '[size > high mark]': ['Above the high mark', 'Size > High Watermark (80%)'],
-    '[size < low mark]': ['Below the low mark', 'Size < Low Watermark (60%)'],
+    '[size > high mark]': ['Above the high mark', 'Size > High Watermark (80%)', '> 800'],
+    '[size < low mark]': ['Below the low mark', 'Size < Low Watermark (60%)', '< 600'],
+    '[size >= low mark and size <= high mark]': ['Between the marks', '600-800'],
     '[size >= capacity]': ['Full', 'Size ≥ Max (100%)'],
     '[size > capacity]': ['Size > Max (100%)'],
     '[size < capacity]': ['Not full', 'Size < Max'],
+    'item / green': ['Green signal'],
+    'item / yellow': ['Yellow signal'],
+    'item / red': ['Red signal'],
   },
   habits: { Pressuring: 'item / yellow', Rejecting: 'item / red' },
 })

@@ -3,6 +3,7 @@ import { createService } from '../../../engines/lock/service.ts'
 import type { Millis } from '../../../units.ts'
 import { Driver, tallied } from '../../../world/design/driver.ts'
 import { type LockParams, params } from '../params.ts'
+import { designsClient } from './client-design.ts'
 import type { LockEvent } from './event.ts'
 import { ACQUIRE, EXTEND, RELEASE, RETRY } from './kinds.ts'
 import { FIRST_TOKEN, type LockMoment, type LockWorld } from './world.ts'
@@ -19,9 +20,17 @@ export const driver = new Driver<LockWorld, LockParams>(params, {
   },
   answers: {
     deny: { means: 'The client has to ask again.', tone: 'caution' },
-    grant: { means: 'The client gets the lock and a new token, whoever had it.', tone: 'fine' },
+    grant: {
+      means: 'The client gets the lock and a new token, whoever had it. An arrow on “acquire” grants by itself.',
+      tone: 'fine',
+    },
   },
+  arrowAnswer: 'grant',
   readings: {
+    'in line': {
+      means: 'Clients that were denied and wait to ask again.',
+      read: ({ world }) => world.members.filter(({ lock }) => lock.state === 'waiting.backoff').length,
+    },
     valid: {
       means: '1 if the last message came from the holder, else 0.',
       read: ({ world }) => tallied(world, 'valid'),
@@ -30,7 +39,7 @@ export const driver = new Driver<LockWorld, LockParams>(params, {
   },
   sliders: ['ttl'],
   phrases: {
-    'acquire / grant': ['Client acquires'],
+    acquire: ['Client acquires'],
     'extend [valid]': ['Client extends TTL', 'Further extensions'],
     'release [valid]': ['Client releases'],
     'after ttl': ['TTL exceeded'],
@@ -38,6 +47,9 @@ export const driver = new Driver<LockWorld, LockParams>(params, {
   },
   habits: {},
 })
+
+/** Whether the learner's design is the lock. */
+export const designsLock = (world: LockWorld): boolean => world.seat !== undefined && !designsClient(world)
 
 /** A lock is free in a state that would grant it to anybody. */
 export const isFree = (world: LockWorld): boolean => driver.stateIn(world).answers.join() === 'grant'

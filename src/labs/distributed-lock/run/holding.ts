@@ -15,6 +15,7 @@ import { wallTime } from '../../../world/clocks.ts'
 import { sample } from '../../../world/latencies.ts'
 import { guardOf } from '../rules.ts'
 import { keepPlace, think } from './asking.ts'
+import { tellClient } from './client-design.ts'
 import { followClient } from './client-trail.ts'
 import { following, happening, type LockEvent } from './event.ts'
 import { CALLED, EXTEND, RELEASE, STAMP } from './kinds.ts'
@@ -64,6 +65,7 @@ export function begin(world: LockWorld, moment: LockMoment, member: Member): voi
     moment.after(params.heartbeat, happening('heartbeat', timer))
   }
   awaitLapse(world, moment, member)
+  tellClient(world, moment, lock, 'granted')
   member.stamping = params.fencing === 'stamped' && lock.token > 0
   if (member.stamping) stamp(world, moment, member)
   else work(world, moment, member)
@@ -131,6 +133,7 @@ export function prolong(
   const config = moment.params.service === 'quorum' ? world.config.quorumClient : world.config.client
   renewed(lock, config, owner, ttl, from, clientReads(world, moment, lock.number))
   followClient(lock, moment)
+  if (holds(lock) && owner === lock.owner) tellClient(world, moment, lock, 'renewed')
 }
 
 /** No answer came to a heartbeat. */
@@ -140,6 +143,7 @@ export function unheard(world: LockWorld, event: LockEvent, moment: LockMoment, 
   if (moment.params.service === 'quorum') closed(world, moment, member, EXTEND)
   unanswered(lock, clientReads(world, moment, lock.number))
   followClient(lock, moment)
+  tellClient(world, moment, lock, 'no answer')
 }
 
 /** Sets the timer by which a client that looks at its clock finds its lock over. */
@@ -164,6 +168,7 @@ export function letGo(world: LockWorld, moment: LockMoment, member: Member, why:
   lose(lock, why, clientReads(world, moment, lock.number))
   followClient(lock, moment)
   closeSpan(world.spans, member.open[BELIEVES] as number, moment.now)
+  tellClient(world, moment, lock, 'refused')
   moment.after(STOPPING, happening('stop', { client: lock.number, era: lock.era }))
 }
 
@@ -183,6 +188,7 @@ export function giveBack(world: LockWorld, moment: LockMoment, member: Member): 
   finish(lock, clientReads(world, moment, client))
   followClient(lock, moment)
   closeSpan(world.spans, member.open[BELIEVES] as number, moment.now)
+  tellClient(world, moment, lock, 'released')
   if (moment.params.service === 'quorum') releaseNodes(world, moment, member)
   else toServer(world, moment, happening('deliver', { client, kind: RELEASE, resource, owner, token }))
   think(moment, member)

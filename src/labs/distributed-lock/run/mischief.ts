@@ -5,6 +5,7 @@ import { stepClock } from '../../../world/clocks.ts'
 import { plan } from '../../../world/mishaps.ts'
 import { block, heal } from '../../../world/network.ts'
 import { NEVER } from './account.ts'
+import { tellClient } from './client-design.ts'
 import { followCandidate, followClient } from './client-trail.ts'
 import { happening, type LockEvent } from './event.ts'
 import { ACQUIRE, EXTEND, READ, RELEASE, UPDATE } from './kinds.ts'
@@ -79,6 +80,7 @@ function fall(world: LockWorld, moment: LockMoment, member: Member): void {
   totals.crashes += 1
   crash(lock)
   followClient(lock, moment)
+  tellClient(world, moment, lock, 'crashed')
   fallCandidate(member.candidate)
   followCandidate(member.candidate, moment)
   open[DOWN] = openSpan(spans, DOWN, lock.number, 0, 0, moment.now)

@@ -2,7 +2,7 @@ import { acquire, expire, extend, forget, leave, release } from '../../../engine
 import { type Lock, type LockService, lockOf, nextDue } from '../../../engines/lock/service.ts'
 import type { Millis } from '../../../units.ts'
 import { wallTime } from '../../../world/clocks.ts'
-import { driver, hearDesign, isFree } from './design.ts'
+import { designsLock, driver, hearDesign, isFree } from './design.ts'
 import { following, happening, type LockEvent } from './event.ts'
 import {
   ACQUIRE,
@@ -40,8 +40,8 @@ export function atNode(world: LockWorld, event: LockEvent, moment: LockMoment): 
   const { lock: config } = world.config
   const now = reads(world, moment, serverNode(world, server))
   const claim = { client, owner }
-  const mayGrant = !world.seat || hearDesign(world, event, moment, now)
-  if (world.seat && kind !== RELEASE) followDesign(world, moment, 0, mayGrant)
+  const mayGrant = !designsLock(world) || hearDesign(world, event, moment, now)
+  if (designsLock(world) && kind !== RELEASE) followDesign(world, moment, 0, mayGrant)
   if (!mayGrant && (kind === ACQUIRE || kind === RETRY)) {
     toClient(world, moment, following(event, HELD))
     return
@@ -70,7 +70,7 @@ export function atNode(world: LockWorld, event: LockEvent, moment: LockMoment): 
       const answer = release(node, config, resource, claim, now)
       if (answer === 'released' && holder !== owner && config.releaseBy === 'owner') world.account.foreignReleases += 1
       settled(world, moment, server, resource, era)
-      if (world.seat) followDesign(world, moment, 0)
+      if (designsLock(world)) followDesign(world, moment, 0)
       toClient(world, moment, following(event, RELEASED))
       break
     }
@@ -137,7 +137,7 @@ function awaitExpiry(world: LockWorld, moment: LockMoment, server: number, resou
   const lock = lockOf(nodeOf(world, server), resource)
   const due = nextDue(config, lock)
   const unnoticed = moment.params.noticed === 'asked' && config.waiting === 'none' && lock.state !== 'expired'
-  if (due === Infinity || unnoticed || world.seat) return
+  if (due === Infinity || unnoticed || designsLock(world)) return
   const at = whenReads(world, moment, serverNode(world, server), due)
   moment.at(at, happening('expire', { server, resource, era: lock.era }))
 }
@@ -164,7 +164,7 @@ export function forgetAll(world: LockWorld, moment: LockMoment): void {
   const node = nodeOf(world, 0)
   const now = reads(world, moment, serverNode(world, 0))
   if (world.reference) forget(world.reference, 0, now)
-  if (world.seat) driver.tell(world, moment, 'restart')
+  if (designsLock(world)) driver.tell(world, moment, 'restart')
   for (let resource = 0; resource < world.unchecked.length; resource += 1) {
     const { era } = lockOf(node, resource)
     forget(node, resource, now)

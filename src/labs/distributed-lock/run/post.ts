@@ -61,7 +61,7 @@ export const arrowOf: readonly (Part | undefined)[] = Object.assign([] as Part[]
 })
 
 /** What the clock of a node shows, by the kind of clock in use. */
-export const reads = (world: LockWorld, moment: LockMoment, node: number): Millis =>
+export const reads = (world: LockWorld, moment: Pick<LockMoment, 'now' | 'params'>, node: number): Millis =>
   readsWall(moment.params) ? wallTime(world.clocks, node, moment.now) : monotonicTime(world.clocks, node, moment.now)
 
 /** When the clock of a node will show `shown`. */
@@ -71,7 +71,7 @@ export const whenReads = (world: LockWorld, moment: LockMoment, node: number, sh
     : whenMonotonicShows(world.clocks, node, shown, moment.now)
 
 /** What a client's clock shows. */
-export const clientReads = (world: LockWorld, moment: LockMoment, client: number): Millis =>
+export const clientReads = (world: LockWorld, moment: Pick<LockMoment, 'now' | 'params'>, client: number): Millis =>
   reads(world, moment, clientNode(client))
 
 /** Puts a message on its way; an arrow of a sequence lights if it concerns the client that is followed. */

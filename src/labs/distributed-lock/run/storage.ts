@@ -1,6 +1,8 @@
 import { violations, wrote } from '../../../engines/lock/safety.ts'
 import { checksTokens, learn, type Stored, write } from '../../../engines/lock/storage.ts'
+import { count } from '../../../world/design/driver.ts'
 import { book } from '../book.ts'
+import { designsClient } from './client-design.ts'
 import { following, type LockEvent } from './event.ts'
 import { ACCEPTED, PUBLISH, PUBLISHED, REJECTED, STAMP, STAMPED } from './kinds.ts'
 import { betweenServers, fromStorage } from './post.ts'
@@ -49,6 +51,7 @@ function written(world: LockWorld, event: LockEvent, moment: LockMoment): void {
   noteWrite(writes, client, resource, token, event.time, now, moment.number, fate)
   if (accepted) totals.accepted += 1
   else totals.rejected += 1
+  if (accepted && designsClient(world, client)) count(world, harmless ? 'ownWrites' : 'ownConflicts')
   draw(world, event, moment, accepted, highest)
   if (accepted && !harmless) conflict(world, event, moment)
   fromStorage(world, moment, following(event, accepted ? ACCEPTED : REJECTED))

@@ -6,6 +6,7 @@ import { lockOf } from '../../../engines/lock/service.ts'
 import type { Trail } from '../../../machine/trail.ts'
 import { book } from '../book.ts'
 import { NEVER } from './account.ts'
+import { designsLock } from './design.ts'
 import { closeSpan, GRANTED, openSpan } from './spans.ts'
 import { type LockMoment, type LockWorld, memberOf } from './world.ts'
 
@@ -43,7 +44,7 @@ export function followLock(world: LockWorld, moment: LockMoment, server: number,
     if (edge === 'expires' || edge === 'invalid') totals.expired += 1
     if (edge === 'releases' || edge === 'snatches') totals.released += 1
     if (edge === 'snatches') totals.snatched += 1
-    if (lock === 1 && !world.seat)
+    if (lock === 1 && !designsLock(world))
       moment.visit(life[edge], a, b, trail.numbers[at + 2] as number, trail.numbers[at + 3] as number)
   }
 }

@@ -1,5 +1,6 @@
 import { mayRely } from '../../../engines/lock/client.ts'
 import { guardOf } from '../rules.ts'
+import { askClient, designsClient } from './client-design.ts'
 import { happening, type LockEvent } from './event.ts'
 import { belongs, giveBack, letGo, stamp, workOn } from './holding.ts'
 import { CHECK, WRITE } from './kinds.ts'
@@ -13,10 +14,18 @@ export function look(world: LockWorld, event: LockEvent, moment: LockMoment): vo
   if (!belongs(member, event) || member.writing) return
   const { params } = moment
   const guard = guardOf(params)
-  if (guard === 'service') inquire(world, moment, member)
+  if (designsClient(world, event.client)) followDesign(world, moment, member)
+  else if (guard === 'service') inquire(world, moment, member)
   else if (guard === 'none') write(world, moment, member)
   else if (mayRely(member.lock, clientReads(world, moment, event.client))) soon(moment, member)
   else letGo(world, moment, member, 'lapses')
+}
+
+function followDesign(world: LockWorld, moment: LockMoment, member: Member): void {
+  const answer = askClient(world, moment, member.lock)
+  if (answer === 'write') write(world, moment, member)
+  else if (answer === 'stop') giveBack(world, moment, member)
+  else inquire(world, moment, member)
 }
 
 /** The client has seen that it may write, and does so a moment later. */

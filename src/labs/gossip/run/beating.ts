@@ -15,8 +15,6 @@ export interface Beating {
   /** By member: how many observers take it for dead or gone; and which of its lives it lives. */
   readonly buried: Int32Array
   readonly life: Int32Array
-  /** By sender: whom its newest heartbeat to the node that runs a design accused. */
-  accused?: Record<number, readonly number[]>
   sent: number
 }
 

@@ -1,85 +1,113 @@
-import { silence } from '../../../engines/gossip/heartbeat.ts'
-import { ALIVE, DEAD, SUSPECT, stateOf, UNKNOWN } from '../../../engines/gossip/member.ts'
-import type { Sight } from '../../../world/design/design.ts'
+import { ALIVE, DEAD, memberStates, SUSPECT, stateOf, UNKNOWN } from '../../../engines/gossip/member.ts'
+import { find, NONE } from '../../../engines/gossip/news.ts'
+import { type Swim, UP, viewOf } from '../../../engines/gossip/swim.ts'
+import { log } from '../../../sim/exact.ts'
 import { count, Driver } from '../../../world/design/driver.ts'
 import { runs } from '../../../world/replicas/nodes.ts'
 import { type GossipParams, params } from '../params.ts'
-import type { Beating } from './beating.ts'
-import type { EventOf } from './event.ts'
 import { type GossipMoment, type GossipWorld, MOST_JOINS } from './world.ts'
 
 /** The node whose beliefs a design decides. */
 export const DESIGNED = 0
 
-const beliefs: Readonly<Record<string, number>> = { alive: ALIVE, suspect: SUSPECT, dead: DEAD }
+/** What a design hears when news of a state is merged: ALIVE, SUSPECT, DEAD. */
+const NEWS = ['alive anew', 'accused', 'declared dead'] as const
 
-/** The members that a node takes for suspect or dead. */
-export const accusedBy = ({ members, views }: Beating, node: number): readonly number[] =>
-  [...views.subarray(node * members, (node + 1) * members)].flatMap((view, member) =>
-    view !== UNKNOWN && (stateOf(view) === SUSPECT || stateOf(view) === DEAD) ? [member] : [],
-  )
+/** The state of a member by the news that the node has merged. One that has left counts as dead. */
+export const merged = (swim: Swim, member: number): number => Math.min(DEAD, stateOf(viewOf(swim, DESIGNED, member)))
 
-/** Keeps whom a heartbeat accuses, unless a newer one has overtaken it. */
-export function noteAccused(beating: Beating, { accused = [], from, sentAt }: EventOf<'pulse'>): void {
-  beating.accused ??= {}
-  if (silence(beating.heard, DESIGNED, from, sentAt) >= 0) beating.accused[from] = accused
-}
+/** The node's record of a suspicion; NONE without one. */
+const suspicionOf = (swim: Swim, member: number): number =>
+  merged(swim, member) === SUSPECT ? find(swim.news, DESIGNED, member) : NONE
 
-function accusers({ member, now, params: { suspectAfter }, world }: Sight<GossipWorld, GossipParams>): number {
-  const { accused = {}, heard } = world.beating!
-  return Object.entries(accused).filter(
-    ([from, members]) => members.includes(member) && silence(heard, DESIGNED, Number(from), now) < suspectAfter,
-  ).length
-}
-
-/** The words of a failure detector that the learner designs. One instance runs for each member. */
+/** The words of a SWIM member that the learner designs. One instance runs for each other member. */
 export const driver = new Driver<GossipWorld, GossipParams>(params, {
   thing: 'detector',
   subject: (member) => `node ${member}`,
   members: ({ nodes }) => nodes + MOST_JOINS,
   drawn: 1,
   events: {
-    asked: { means: 'At each heartbeat, sent or heard, and after a timeout: what is this member?' },
-    heartbeat: { means: 'A heartbeat of this member arrives.', count: 'heartbeats' },
+    asked: { means: 'After every event and timeout, and once in each probe interval: what is this member?' },
+    silent: { means: 'Your probe of it got no answer, neither directly nor through others.', count: 'silences' },
+    accused: { means: 'Gossip says that another node suspects it.', count: 'accusations' },
+    'alive anew': { means: 'It has refuted with a higher incarnation, or joined.' },
+    'declared dead': { means: 'Gossip says that it is dead or has left.' },
   },
   answers: {
     alive: { means: 'It runs.', tone: 'fine' },
-    suspect: { means: 'It may have crashed.', tone: 'suspect' },
-    dead: { means: 'It has crashed.', tone: 'failed' },
+    suspect: { means: 'It may have crashed. The group is told, so that it can refute.', tone: 'suspect' },
+    dead: { means: 'It has crashed. The group is told.', tone: 'failed' },
   },
   readings: {
-    silence: {
-      means: 'The age of its newest heartbeat.',
-      unit: 'ms',
-      read: ({ world, member, now }) => silence(world.beating!.heard, DESIGNED, member, now) || 0,
-    },
     accusers: {
-      means: 'How many others call it suspect or dead in their newest heartbeat, if that is younger than suspectAfter.',
-      read: accusers,
+      means: 'Nodes that suspect it, yours included. As in memberlist, counting stops once the timeout is shortest.',
+      read: ({ member, world: { swim } }) => swim!.news.accused[suspicionOf(swim!, member)] ?? 0,
     },
-    members: { means: 'The size of the group.', read: ({ world }) => world.replicas.nodes.used },
+    members: { means: 'The size of the group.', read: ({ world }) => world.swim!.members },
+    'suspicion timeout': {
+      means: 'How long the reference waits: longer in a large group, shorter with more accusers.',
+      unit: 'ms',
+      read: ({ member, world }) => world.designed?.[member]?.timeout || world.swim!.timeouts[0]!,
+    },
   },
-  sliders: ['suspectAfter', 'deadAfter', 'heartbeatInterval'],
-  phrases: { '[silence >= suspectAfter]': ['Silent'], heartbeat: ['Alive anew'] },
+  sliders: ['probeInterval', 'suspicionMultiplier'],
+  phrases: { silent: ['Probe fails'], 'alive anew': ['Refuted'], 'after suspicion timeout': ['Timer expires'] },
   habits: { Suspect: 'asked / suspect', Dead: 'asked / dead' },
 })
 
-/** What the design believes of a member, of which the fixed timeouts believe `reference`. */
-export function askDesign(world: GossipWorld, moment: GossipMoment, member: number, reference: number): number {
-  const { answer } = driver.ask(world, moment, member)
-  driver.compare(world, moment, member, answer, Object.keys(beliefs).find((word) => beliefs[word] === reference)!)
-  return beliefs[answer]!
+function recordOf(world: GossipWorld, member: number) {
+  world.designed ??= {}
+  world.designed[member] ??= { answer: ALIVE, timeout: 0 }
+  return world.designed[member]
 }
 
-/** Holds a belief against the truth, for one heartbeat interval. */
-export function audit(
-  world: GossipWorld,
-  { params: { heartbeatInterval } }: GossipMoment,
-  member: number,
-  belief: number,
-): void {
-  const up = runs(world.replicas, member)
-  if (up && belief === DEAD) count(world, 'buriedAlive', heartbeatInterval)
-  if (!up && belief === ALIVE) count(world, 'trustedDead', heartbeatInterval)
-  if (!up && belief < DEAD) count(world, 'unburied', heartbeatInterval)
+/** Whether the node runs, and knows of this other member. */
+export const watches = ({ replicas, swim }: GossipWorld, member: number): boolean =>
+  member !== DESIGNED && runs(replicas, DESIGNED) && viewOf(swim!, DESIGNED, member) !== UNKNOWN
+
+/** Keeps the timeouts that the engine's last verb set in the node, and gives the members of whom it has news. */
+export function followChanges(world: GossipWorld): readonly number[] {
+  const { out, timeouts } = world.swim!
+  const members = new Set<number>()
+  for (let i = 0; i < out.changes; i += 1) {
+    const member = out.member[i]!
+    if (out.observer[i] !== DESIGNED || member === DESIGNED) continue
+    const record = recordOf(world, member)
+    const running = out.before[i] === out.after[i] ? record.timeout : Infinity
+    record.timeout = stateOf(out.after[i]!) === SUSPECT ? Math.min(running, timeouts[out.confirmations[i]!]!) : 0
+    members.add(member)
+  }
+  return [...members]
+}
+
+/** Tells the design the node's latest news of a member. */
+export const tellNews = (world: GossipWorld, moment: GossipMoment, member: number): void =>
+  driver.tell(world, moment, NEWS[merged(world.swim!, member)]!, member)
+
+/** The state that the design gives a member, compared with the engine's. `silent`: its probe has just failed. */
+export function askDesign(world: GossipWorld, moment: GossipMoment, member: number, silent = false): number {
+  const swim = world.swim!
+  const record = recordOf(world, member)
+  if (silent) driver.tell(world, moment, 'silent', member)
+  const { answer } = driver.ask(world, moment, member)
+  const overdue = moment.now >= (swim.news.since[suspicionOf(swim, member)] ?? Infinity) + record.timeout
+  const reference = overdue ? DEAD : silent ? SUSPECT : merged(swim, member)
+  driver.compare(world, moment, member, answer, memberStates[reference]!)
+  const state = (memberStates as readonly string[]).indexOf(answer)
+  if (state === DEAD && record.answer !== DEAD && swim.up[member] === UP) count(world, 'buriedAlive')
+  record.answer = state
+  return state
+}
+
+/** Holds the design's last answer against the truth, for one probe interval. */
+export function audit(world: GossipWorld, { params: { probeInterval } }: GossipMoment, member: number): void {
+  const swim = world.swim!
+  const { answer } = recordOf(world, member)
+  if (swim.up[member] === UP && answer !== ALIVE) count(world, 'doubtedAlive', probeInterval)
+  if (runs(world.replicas, member) || answer === DEAD || swim.counts[member] === 0) return
+  count(world, 'unburied', probeInterval)
+  if (answer === ALIVE) count(world, 'trustedDead', probeInterval)
+  if (merged(swim, member) === ALIVE) return
+  count(world, 'waited', probeInterval)
+  count(world, 'waitedPerDoubling', (probeInterval * log(2)) / log(Math.max(2, swim.members)))
 }

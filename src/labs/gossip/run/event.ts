@@ -42,8 +42,6 @@ export type GossipEvent =
       readonly type: 'pulse'
       readonly life: number
       readonly sentAt: Millis
-      /** Whom the sender takes for suspect or dead. Only a node that runs a design is told. */
-      readonly accused?: readonly number[]
     })
   /** An observer checks how long a member has been silent. */
   | { readonly type: 'check'; readonly node: number; readonly member: number }

@@ -17,7 +17,6 @@ import type { Millis } from '../../../units.ts'
 import { post, runs } from '../../../world/replicas/nodes.ts'
 import type { GossipParams } from '../params.ts'
 import type { Beating } from './beating.ts'
-import { accusedBy, askDesign, audit, DESIGNED, driver, noteAccused } from './design.ts'
 import type { EventOf } from './event.ts'
 import { note } from './notes.ts'
 import { knownByAll, type Watch } from './watch.ts'
@@ -70,30 +69,9 @@ export function beat(world: GossipWorld, event: EventOf<'beat'>, moment: GossipM
   if (!beating || beating.life[node] !== life || !runs(world.replicas, node)) return
   moment.after(moment.params.heartbeatInterval, event)
   for (let other = 0; other < world.replicas.nodes.used; other += 1) {
-    if (other === node) continue
-    const sent = { type: 'pulse', node: other, from: node, life, sentAt: moment.now } as const
-    tell(
-      world,
-      beating,
-      moment,
-      world.seat && other === DESIGNED ? { ...sent, accused: accusedBy(beating, node) } : sent,
-    )
-    if (node !== DESIGNED || !world.seat) continue
-    reconsider(world, moment, other)
-    audit(world, moment, other, stateOf(beating.views[node * beating.members + other]!))
+    if (other !== node)
+      tell(world, beating, moment, { type: 'pulse', node: other, from: node, life, sentAt: moment.now })
   }
-}
-
-/** The node that runs the learner's design asks it about a member that it knows, or has just `heard`. */
-export function reconsider(world: GossipWorld, moment: GossipMoment, member: number, heard = false): void {
-  const beating = world.beating!
-  const view = beating.views[DESIGNED * beating.members + member]!
-  if (!runs(world.replicas, DESIGNED) || (!heard && (view === UNKNOWN || stateOf(view) === LEFT))) return
-  if (heard) driver.tell(world, moment, 'heartbeat', member)
-  const belief = askDesign(world, moment, member, judge(world, beating, moment, DESIGNED, member))
-  // A belief gets milder only by way of alive.
-  if (belief < stateOf(view)) believe(world, beating, moment, DESIGNED, member, ALIVE, member)
-  believe(world, beating, moment, DESIGNED, member, belief, DESIGNED)
 }
 
 function tell(
@@ -115,11 +93,6 @@ export function pulse(world: GossipWorld, event: EventOf<'pulse'>, moment: Gossi
   const left = beating.views[at] !== UNKNOWN && stateOf(beating.views[at] as number) === LEFT
   if (left && life !== beating.life[from]) return
   beats(beating.heard, node, from, sentAt)
-  if (world.seat && node === DESIGNED) {
-    noteAccused(beating, event)
-    reconsider(world, moment, from, true)
-    return
-  }
   if (detector === 'phi') {
     const gaps = beating.gaps[at] ?? createGaps(phiConfigOf(moment.params))
     heartbeat(gaps, phiConfigOf(moment.params), moment.now, maths)

@@ -2,11 +2,14 @@ import { deliver } from '../../../engines/gossip/delivery.ts'
 import { crashes, enters, leaves, starts } from '../../../engines/gossip/life.ts'
 import { connected, copied } from '../../../engines/gossip/mail.ts'
 import { ALIVE, stateOf, UNKNOWN } from '../../../engines/gossip/member.ts'
-import { timerFires } from '../../../engines/gossip/protocol.ts'
+import { NONE } from '../../../engines/gossip/news.ts'
+import { PROBE as PERIOD, SUSPICION } from '../../../engines/gossip/outbox.ts'
+import { declares, failingTarget, timerFires } from '../../../engines/gossip/protocol.ts'
 import { createSwim, rescale, type Swim, viewOf } from '../../../engines/gossip/swim.ts'
 import { exp, log } from '../../../sim/exact.ts'
 import { send, stream } from '../../../world/network.ts'
 import { post, runs, UNSEEN } from '../../../world/replicas/nodes.ts'
+import { askDesign, audit, DESIGNED, followChanges, merged, tellNews, watches } from './design.ts'
 import type { EventOf } from './event.ts'
 import { beginBeating, countViews, endBeating, startBeating } from './heartbeats.ts'
 import { type Change, note, tracked } from './notes.ts'
@@ -41,6 +44,7 @@ export function mailed(world: GossipWorld, event: EventOf<'mail'>, moment: Gossi
   if (!swim) return
   deliver(swim, moment.params, event.slot, moment.now)
   carry(world, swim, moment)
+  if (world.seat) passOn(world, moment, followChanges(world))
 }
 
 /** A timer of a member is due. */
@@ -48,8 +52,48 @@ export function timed(world: GossipWorld, event: EventOf<'timer'>, moment: Gossi
   const { swim } = world
   if (!swim) return
   const { about, era, kind, node } = event
-  timerFires(swim, moment.params, kind, node, about, era, moment.now, moment.random.members)
+  const designed = world.seat !== undefined && node === DESIGNED
+  if (designed && kind === SUSPICION) reconsider(world, moment, swim.news.member[about]!)
+  else if (designed && kind === PERIOD && swim.era[node] === era) designedPeriod(world, swim, moment, era)
+  else {
+    timerFires(swim, moment.params, kind, node, about, era, moment.now, moment.random.members)
+    carry(world, swim, moment)
+  }
+}
+
+/** A period of the node that runs a design: the design judges a failed probe, and is asked about every member. */
+function designedPeriod(world: GossipWorld, swim: Swim, moment: GossipMoment, era: number): void {
+  const silent = failingTarget(swim, DESIGNED)
+  const verdict = silent === NONE ? ALIVE : askDesign(world, moment, silent, true)
+  timerFires(swim, moment.params, PERIOD, DESIGNED, NONE, era, moment.now, moment.random.members, verdict)
   carry(world, swim, moment)
+  followChanges(world)
+  for (const member of watched(world)) {
+    reconsider(world, moment, member)
+    audit(world, moment, member)
+  }
+}
+
+const watched = (world: GossipWorld): readonly number[] =>
+  [...world.seat!.instances.keys()].filter((member) => watches(world, member))
+
+/** The design hears the news of these members, and answers. */
+function passOn(world: GossipWorld, moment: GossipMoment, members: readonly number[]): void {
+  for (const member of members) {
+    tellNews(world, moment, member)
+    reconsider(world, moment, member)
+  }
+}
+
+/** Asks the design about a member. An answer that is graver than the node's news becomes news, and spreads. */
+export function reconsider(world: GossipWorld, moment: GossipMoment, member: number): void {
+  if (!watches(world, member)) return
+  const swim = world.swim!
+  const state = askDesign(world, moment, member)
+  if (state <= merged(swim, member)) return
+  declares(swim, moment.params, DESIGNED, member, state, moment.now)
+  carry(world, swim, moment)
+  followChanges(world)
 }
 
 /** Does what the engine's last verb wants: timers, messages; and takes note of what it changed. */
@@ -162,6 +206,7 @@ export function enterWatching(world: GossipWorld, node: number, contact: number,
   if (!swim) return
   enters(swim, moment.params, maths, node, contact, moment.now, moment.random.members)
   carry(world, swim, moment)
+  if (world.seat && node === DESIGNED) passOn(world, moment, watched(world))
   if (tracked(world, node)) startRow(world, swim, moment, node)
 }
 

@@ -61,6 +61,8 @@ export interface Totals {
 
 /** All that there is in a run. */
 export interface GossipWorld extends HasSeat {
+  /** Under a design, by member: its last answer, and how long the engine would let the present suspicion last. */
+  designed?: Record<number, { answer: number; timeout: number }>
   readonly replicas: Replicas
   rumor: Rumor
   config: RumorConfig

@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest'
+import { brokenIn } from '../../src/experiment/verdict.ts'
+import type { AnyLab } from '../../src/lab/lab.ts'
+import { loadLabs } from '../../src/labs/catalog.ts'
+import { clock } from '../../src/units.ts'
+import { afterAllButtons, designed, exerciseOf, play } from './running.ts'
+
+const labs = (await loadLabs()).filter(({ number }) => number <= 7)
+
+/** What a text does in the lab's first preset. */
+function outcome(lab: AnyLab, text: string): string {
+  const until = lab.presets[0]!.shows.by
+  const { run, seat } = play(lab, designed(lab, text), until)
+  expect(brokenIn(lab.seat!.fit(text), run)).toBeUndefined()
+  if (!seat.difference) return `as the reference until ${clock(until)}`
+  const { reference, time, yours } = seat.difference
+  return `“${yours}” in place of “${reference}” at ${clock(time)}`
+}
+
+function report(lab: AnyLab, text: string): readonly string[] {
+  const { faults, lines, runs } = lab.seat!.review(text)
+  const said = faults.map(
+    ({ fix, line, says, weight }) => `line ${line}, ${weight}: ${says}${fix ? ` [${fix.label}]` : ''}`,
+  )
+  if (!runs) return said
+  return [
+    `read: a ${lab.seat!.fit(text).book.diagrams.design.kind} with ${Object.keys(lines).length} arrows`,
+    ...said,
+    `as written: ${outcome(lab, text)}`,
+    `after all buttons: ${outcome(lab, afterAllButtons(lab, text))}`,
+  ]
+}
+
+test.each(labs)('the diagrams of the exercise on $id are read, mended and run as recorded', async (lab) => {
+  const texts = [1, 2, 3].map((number) => exerciseOf(lab, number))
+  if (lab.seat!.exercise) expect(texts).toContain(lab.seat!.exercise)
+  const reports = texts.map((text, index) => [`Diagram ${index + 1}`, ...report(lab, text)].join('\n  '))
+  await expect(`${reports.join('\n')}\n`).toMatchFileSnapshot(`exercises/${lab.id}.txt`)
+})

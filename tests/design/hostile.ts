@@ -1,0 +1,47 @@
+import { LONGEST_DESIGN } from '../../src/lab/param.ts'
+
+/** A text of the greatest length, with a piece repeated between its start and its end. `#` counts the pieces. */
+function filled(start: string, piece: string, end = ''): string {
+  let text = start
+  for (let count = 0; ; count += 1) {
+    const next = piece.replaceAll('#', String(count))
+    if (text.length + next.length + end.length > LONGEST_DESIGN) return text + end
+    text += next
+  }
+}
+
+const MACHINE = '[*] --> X\n'
+const FLOW = 'flowchart TD\n'
+
+/** Places in which the reader looks for something else. */
+const places = [
+  [MACHINE, ''],
+  [`${MACHINE}state `, ''],
+  [`${MACHINE}X --> Y `, ''],
+  [`${MACHINE}X --> Y : `, '>1'],
+  [`${MACHINE}X --> Y : call [`, '1]'],
+  [`${MACHINE}X --> Y : after `, '1'],
+  [`${MACHINE}X : call / `, ''],
+  [`${MACHINE}X : call / n = `, '1'],
+  [FLOW, 'X'],
+  [`${FLOW}X --> Y[`, ']'],
+  [`${FLOW}X{`, '1} -->|Yes| Y\nX -->|No| Z'],
+] as const
+
+const signs = [...'xX1 -([/,:|%.≥', 'x ', 'x-', 'xY', '1+', '()', 'x if ', '-- ', '<br/>']
+const words = ['now+', 'Calls or ', 'n++,', 'n=n,', 'n#=1,', 'n=n+#,', 'n++<br>', 'X&', 'X-->', 'X#&X#-->']
+const lines = [
+  '-\n',
+  'S#\n',
+  'X-->Y:failurs# in a ro\n',
+  'X --> Y : failure [failurs in a ro# > 1] / n = recnt failure#\n',
+]
+
+/** Texts that are made to keep a reader busy. */
+export const hostileTexts: readonly string[] = [
+  ...places.flatMap(([start, end]) => [...signs, ...words].map((piece) => filled(start, piece, end))),
+  ...[MACHINE, FLOW].flatMap((start) => lines.map((line) => filled(start, line))),
+  filled(`${FLOW}X -->|`, 'now+', `1| ${'Y & '.repeat(70)}Y`),
+  filled(`${FLOW}${[...'BCDEFGHIJKLMNOPQRSTUVW'].join('&')} -->|`, 'now+', '1| Y'),
+  filled(`${MACHINE}state C <<choice>>\n${'X-->C:call\nC-->X:[1]\n'.repeat(39)}X-->C:call/`, 'n++,'),
+]
