@@ -1,7 +1,7 @@
 import type { Act, AnyLab } from '../lab/lab.ts'
 import type { PlannedAct, Search } from '../lab/lesson.ts'
 import { defaults, legalValue, type NumberParam, type Params, type ParamValue } from '../lab/param.ts'
-import { labOf } from '../lab/seat.ts'
+import { DESIGN, labOf } from '../lab/seat.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Position } from '../sim/model.ts'
 import { Random, seededStreams } from '../sim/random.ts'
@@ -70,7 +70,8 @@ function drawn(lab: AnyLab, sought: AnySearch, params: Values, random: Random): 
   const seed = 1 + Math.floor(random.uniform() * SEEDS)
   const varied = Object.entries(sought.varies).map(([name, values]) => [name, picked(values ?? [], random)])
   const count = sought.acts.length === 0 ? 0 : Math.floor(random.uniform() * (sought.mostActs + 1))
-  const acts = Array.from({ length: count }, () => drawnAct(lab, sought, random)).sort((a, b) => a.at - b.at)
+  const fitted = labOf(lab, params)
+  const acts = Array.from({ length: count }, () => drawnAct(fitted, sought, random)).sort((a, b) => a.at - b.at)
   const values: Values = { ...defaults(lab.params as Params), ...params, ...Object.fromEntries(varied) }
   return { lab: lab.id, semantics: lab.semantics, seed, params: values, acts }
 }
@@ -80,7 +81,8 @@ function drawnAct(lab: AnyLab, sought: AnySearch, random: Random): PlannedAct {
   const at = Math.round(random.uniform() * sought.until)
   const declared = lab.acts[name] as Act<Params, unknown> | undefined
   const args = Object.entries(declared?.args ?? {}).map(([arg, range]) => [arg, drawnNumber(range, random)])
-  return { at, do: name, ...(args.length > 0 && { with: Object.fromEntries(args) as Record<string, number> }) }
+  const aim = lab.main === DESIGN ? lab.seat?.aims[name] : undefined
+  return { at, do: name, ...(args.length > 0 && { with: { ...Object.fromEntries(args), ...aim } }) }
 }
 
 const drawnNumber = (range: NumberParam, random: Random): number =>

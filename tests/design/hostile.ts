@@ -2,12 +2,10 @@ import { LONGEST_DESIGN } from '../../src/lab/param.ts'
 
 /** A text of the greatest length, with a piece repeated between its start and its end. `#` counts the pieces. */
 function filled(start: string, piece: string, end = ''): string {
-  let text = start
-  for (let count = 0; ; count += 1) {
-    const next = piece.replaceAll('#', String(count))
-    if (text.length + next.length + end.length > LONGEST_DESIGN) return text + end
-    text += next
-  }
+  const pieces: string[] = []
+  for (let room = LONGEST_DESIGN - start.length - end.length; room >= 0; room -= pieces.at(-1)!.length)
+    pieces.push(piece.replaceAll('#', String(pieces.length)))
+  return start + pieces.slice(0, -1).join('') + end
 }
 
 const MACHINE = '[*] --> X\n'

@@ -51,7 +51,7 @@ export default function DesignPanel({ lab }: { readonly lab: AnyLab }) {
       )}
       <div className="design-halves">
         <Source lab={lab} seat={seat} />
-        <div className="design-drawing">
+        <div className="design-drawing" data-direction={lab.book.diagrams[DESIGN]?.direction}>
           {lab.main === DESIGN ? (
             <>
               <LiveDiagram lab={lab} name={DESIGN} />

@@ -18,7 +18,7 @@ export function Editor(props: EditorProps) {
       ({ createEditor }) => {
         if (ended || !holder.current) return
         const caret = document.activeElement === field.current ? field.current?.selectionEnd : undefined
-        made = createEditor(holder.current, label, () => latest.current, caret)
+        made = createEditor(holder.current, () => latest.current, caret)
         setEditor(made)
       },
       () => undefined,
@@ -27,7 +27,8 @@ export function Editor(props: EditorProps) {
       ended = true
       made?.end()
     }
-  }, [label])
+  }, [])
+  useEffect(() => editor?.adopt(seat, label), [editor, seat, label])
   useEffect(() => editor?.show(text), [editor, text])
   useEffect(() => editor?.mark(marked), [editor, marked])
   return (

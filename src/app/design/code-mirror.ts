@@ -1,7 +1,7 @@
 import { autocompletion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete'
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands'
 import { type Diagnostic, linter, lintKeymap } from '@codemirror/lint'
-import { Annotation, type Extension } from '@codemirror/state'
+import { Annotation, Compartment, type Extension } from '@codemirror/state'
 import {
   Decoration,
   EditorView,
@@ -32,6 +32,8 @@ export interface EditorProps {
 export interface CodeEditor {
   /** Replaces the text, as one step of the editor's undo. */
   show(text: string): void
+  /** Takes on the words and the name of a seat. Text, caret and undo stay. */
+  adopt(seat: Seat<AnyLab>, label: string): void
   mark(line: number | undefined): void
   end(): void
 }
@@ -92,11 +94,12 @@ function keywords({ words }: Seat<AnyLab>): Extension {
 }
 
 /** Puts an editor into `parent`; with a `caret` it takes the focus. Tab leaves it, F8 goes to the next fault. */
-export function createEditor(parent: HTMLElement, label: string, props: () => EditorProps, caret?: number): CodeEditor {
+export function createEditor(parent: HTMLElement, props: () => EditorProps, caret?: number): CodeEditor {
   const run = ({ state }: EditorView): boolean => {
     props().onRun(state.doc.toString())
     return true
   }
+  const seated = new Compartment()
   const view = new EditorView({
     parent,
     doc: props().text,
@@ -105,12 +108,12 @@ export function createEditor(parent: HTMLElement, label: string, props: () => Ed
       lineNumbers(),
       history(),
       highlightActiveLine(),
-      keywords(props().seat),
+      seated.of([]),
       linter((linted) => diagnostics(linted, props()), { delay: 150 }),
       autocompletion({ override: [(context) => completions(context, props())], icons: false }),
       keymap.of([{ key: 'Mod-Enter', run }, ...defaultKeymap, ...historyKeymap, ...lintKeymap]),
       EditorView.lineWrapping,
-      EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
+      EditorView.contentAttributes.of({ tabindex: '0' }),
       EditorView.updateListener.of(({ docChanged, selectionSet, state, transactions }) => {
         if (transactions.some((transaction) => transaction.annotation(shown))) return
         if (docChanged) props().onChange(state.doc.toString())
@@ -124,6 +127,11 @@ export function createEditor(parent: HTMLElement, label: string, props: () => Ed
       const { doc } = view.state
       if (text !== doc.toString())
         view.dispatch({ changes: { from: 0, to: doc.length, insert: text }, annotations: shown.of(true) })
+    },
+    adopt(seat, label) {
+      view.dispatch({
+        effects: seated.reconfigure([keywords(seat), EditorView.contentAttributes.of({ 'aria-label': label })]),
+      })
     },
     mark(line) {
       const { doc } = view.state

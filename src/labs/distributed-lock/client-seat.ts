@@ -77,7 +77,7 @@ export const clientSeat: SeatDeclaration<LockWorld, LockParams> = {
   driver: clientDriver,
   about:
     'Your machine is client 1, and decides before each write. The reference and the other clients ask the service first. ' +
-    'Acquiring and heartbeats stay the lab’s. Your timeouts run on true time, also in a pause.',
+    'Acquiring and heartbeats stay the lab’s. Your timeouts run on true time, also in a pause. Keep the line “%% seat”.',
   replaces: 'client',
   needs: { service: 'single', guard: 'service' },
   hides: ['election'],
@@ -87,6 +87,7 @@ export const clientSeat: SeatDeclaration<LockWorld, LockParams> = {
     ownWrites: tallyProbe('ownWrites', 'Writes in turn of client 1'),
   },
   search: { acts: ['pause', 'crash', 'cut', 'heal', 'delayWrite', 'restart'], until: 12_000 },
+  violation: 'The storage accepts a stale write of your client',
   empty: client(),
   reference: LOOKING,
   tasks,

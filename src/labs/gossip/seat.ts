@@ -120,7 +120,7 @@ export const seat: SeatDeclaration<GossipWorld, GossipParams> = {
     'suspect or declare dead is gossiped. Probes, incarnations and merging stay the lab’s: its pictures show the merged news.',
   replaces: 'members',
   needs: { nodes: NODES, watch: 'swim', suspicion: true, forgetAfter: 0, observer: DESIGNED, rumors: false },
-  aims: { crash: { node: 1 }, restart: { node: 1 }, slow: { node: 1 }, recover: { node: 1 } },
+  aims: Object.fromEntries(['crash', 'restart', 'leave', 'slow', 'recover'].map((act) => [act, { node: 1 }])),
   hides: ['rumor'],
   unchecked: [],
   probes: {

@@ -109,3 +109,12 @@ export const beside = defineMachine({
     },
   },
 })
+
+/** The one part that a lab takes when the design has caused what must not happen. */
+export const violationOf = (says: string): Machine =>
+  defineMachine({
+    title: 'Violations of your design',
+    initial: 'running',
+    states: { running: { label: 'Running', means: 'Your design decides.', tone: 'idle' } },
+    edges: { caused: { from: 'running', to: 'running', label: 'violation', means: `${says}.`, says, tone: 'failed' } },
+  })

@@ -187,6 +187,11 @@ export class Driver<World extends HasSeat, Values> {
     moment.visit(seat.firstPart)
   }
 
+  /** Takes the part of the seat's `violation`, which follows the arrows. */
+  violated(world: World, moment: AnyMoment<Values>): void {
+    moment.visit(world.seat!.firstPart + 1 + this.designIn(world).arrows.length)
+  }
+
   /** Starts all instances. Arrows that wait for nothing follow in an event of their own, so that they are logged. */
   start(world: World, moment: AnyMoment<Values>, text: string, firstPart: number): void {
     world.seat = { text, firstPart, instances: [], tally: {}, enteredBy: 0, answer: '', wentRound: false }

@@ -8,7 +8,7 @@ import type { Moment } from '../../sim/model.ts'
 import { clock, type Millis } from '../../units.ts'
 import { reachable } from './advice.ts'
 import { type Design, MOST, type Named, QUESTION, type Sight } from './design.ts'
-import { arrowKey, beside, flowOf, machineOf, portable, stateKey, toneOf } from './drawing.ts'
+import { arrowKey, beside, flowOf, machineOf, portable, stateKey, toneOf, violationOf } from './drawing.ts'
 import { type DesignTimer, type Driver, type HasSeat, remembering } from './driver.ts'
 import { seatLine } from './outline.ts'
 
@@ -27,6 +27,8 @@ export interface SeatDeclaration<World extends HasSeat, Values> extends Course {
   readonly probes: Readonly<Record<string, Probe<Params, World>>>
   /** The acts among which a search looks for a difference, and the length of its runs. */
   readonly search: { readonly acts: readonly string[]; readonly until: Millis }
+  /** What the log says when the lab calls `violated`. The lab's searches then look for that, not for faults of others. */
+  readonly violation?: string
   /** A timeout or a slider has moved an instance, while the lab was not asking. */
   moved?(world: World, moment: Moment<Values, unknown>, member: number): void
   /** What else the lab declares otherwise under a design. */
@@ -175,7 +177,7 @@ const withoutControls = (params: Params, names: readonly string[]): Params => ({
 
 /** The lab with a design as its main machine. The design's parts are numbered after the lab's own. */
 function fitted(lab: AnyLab, declared: AnySeat, design: Design, text: string): AnyLab {
-  const { changes, driver, hides, probes, replaces, search } = declared
+  const { changes, driver, hides, probes, replaces, search, violation } = declared
   const diagram = (design.flowchart ? flowOf : machineOf)(design, driver.adapter)
   const pictures = picturesOf(driver, design)
   const shown = ({ key }: { readonly key: string }): boolean => key !== replaces && !hides.includes(key)
@@ -190,7 +192,12 @@ function fitted(lab: AnyLab, declared: AnySeat, design: Design, text: string): A
   return {
     ...lab,
     model: modelOf(lab, declared, text),
-    book: partBook({ ...lab.book.diagrams, beside, [DESIGN]: diagram }),
+    book: partBook({
+      ...lab.book.diagrams,
+      beside,
+      [DESIGN]: diagram,
+      ...(violation && { violation: violationOf(violation) }),
+    }),
     params: withoutControls(lab.params, Object.keys(declared.needs ?? {})),
     main: DESIGN,
     diagrams: [{ key: DESIGN, tab: diagram.title, lit: pictures.lit }, ...lab.diagrams.filter(shown)],
@@ -202,7 +209,10 @@ function fitted(lab: AnyLab, declared: AnySeat, design: Design, text: string): A
     evidence: (part, look) => (isOwn(part) ? lab.evidence?.(part, look) : undefined),
     sinceThen: (part, look) => (isOwn(part) && lab.sinceThen?.(part, look)) || [],
     invariants: invariantsOf(lab, declared),
-    searches: [difference, ...(lab.searches ?? [])],
+    searches: [
+      difference,
+      ...(lab.searches ?? []).map((one) => (violation ? { ...one, part: 'violation.caused' } : one)),
+    ],
     warnings: [],
     takeHome: [
       { key: DESIGN, label: diagram.title, language: 'mermaid', text: () => portable(text, design) },

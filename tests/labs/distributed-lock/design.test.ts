@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { search } from '../../../src/experiment/search.ts'
-import { taskRun } from '../../../src/experiment/task.ts'
 import { distributedLock as lab } from '../../../src/labs/distributed-lock/lab.ts'
 import { withSettings } from '../../../src/scenario/scenario.ts'
 import { designed, passesTask, play } from '../../design/running.ts'
@@ -41,6 +40,8 @@ test.each([
 describe('client 1', () => {
   const seat = lab.seat!.all()[1]!
   const client = (...rules: readonly string[]) => [seat.empty, ...rules.map((rule) => `Idle : ${rule}`)].join('\n')
+  const violation = (design: string, fencing: string, runs: number) =>
+    [...search(lab, seat.fit(design).searches![1]!, { design, fencing }, 1, runs)].at(-1)?.found
 
   seatContract(lab, 30, seat)
 
@@ -59,7 +60,9 @@ describe('client 1', () => {
     )
     const scenario = {
       ...withSettings(designed(lab, design), {
-        clients: 1, heartbeat: 500, ttl: 1500,
+        clients: 1,
+        heartbeat: 500,
+        ttl: 1500,
         thinkTime: 10,
         workTime: 10_000,
         workDistribution: 'constant',
@@ -80,14 +83,14 @@ describe('client 1', () => {
     ['write [left < 1 s] / stop'],
     ['write [left < 1 s] / stop', 'write / look first'],
     ['granted / tries = 0', 'write [tries > 0] / stop', 'write / tries++, look first'],
-  ])('a client with “%s” (%#) writes stale data until the storage checks tokens', (...rules) => {
-    const conflicts = (fencing: string) =>
-      taskRun(lab, seat.tasks[2]!, { design: client(...rules), fencing }, 0).goals[0]!.value
-    expect(conflicts('none')).toBeGreaterThan(0)
-    expect(conflicts('published')).toBe(0)
+  ])('the search breaks a client with “%s” (%#) until the storage checks tokens', (...rules) => {
+    expect(violation(client(...rules), 'none', 400)).toBeDefined()
+    expect(violation(client(...rules), 'published', 40)).toBeUndefined()
+    expect(passesTask(lab, 'alone', client(...rules))).toBe(false)
   })
 
-  test('a client that never writes passes nothing', () => {
+  test('a client that never writes passes nothing, and is not blamed for the others', () => {
+    expect(violation(client('write / stop'), 'none', 100)).toBeUndefined()
     for (const { key } of seat.tasks) expect(passesTask(lab, key, client('write / stop'))).toBe(false)
   })
 })

@@ -51,3 +51,14 @@ test('accusers are counted while a suspicion lasts, up to the three that make it
   const crash = { at: 1000, do: 'crash', with: { node: 1 } }
   expect(after('X : asked / most = max(most, accusers), last = accusers', [crash]).variables).toEqual([3, 0])
 })
+
+test('the lab’s own machine decides as the engine in a partition, where its own probes shorten suspicions', () => {
+  const acts = [
+    { at: 2000, do: 'partition' },
+    { at: 20_000, do: 'crash', with: { node: 0 } },
+    { at: 25_000, do: 'heal' },
+    { at: 30_000, do: 'restart', with: { node: 0 } },
+  ]
+  for (let seed = 1; seed <= 20; seed += 1)
+    expect(play(lab, { ...designed(lab, lab.seat!.reference), seed, acts }, 45_000).seat.difference).toBeUndefined()
+})

@@ -2,7 +2,7 @@ import { violations, wrote } from '../../../engines/lock/safety.ts'
 import { checksTokens, learn, type Stored, write } from '../../../engines/lock/storage.ts'
 import { count } from '../../../world/design/driver.ts'
 import { book } from '../book.ts'
-import { designsClient } from './client-design.ts'
+import { clientDriver, designsClient } from './client-design.ts'
 import { following, type LockEvent } from './event.ts'
 import { ACCEPTED, PUBLISH, PUBLISHED, REJECTED, STAMP, STAMPED } from './kinds.ts'
 import { betweenServers, fromStorage } from './post.ts'
@@ -93,6 +93,7 @@ function blame(world: LockWorld, moment: LockMoment, client: number): void {
 function conflict(world: LockWorld, { client, resource }: LockEvent, moment: LockMoment): void {
   const { account, checkers, marks, totals } = world
   totals.conflicts += 1
+  if (designsClient(world, client)) clientDriver.violated(world, moment)
   blame(world, moment, client)
   const granted = marks.granted[client - 1] as number
   const expiry = marks.expiry[resource] as number

@@ -88,6 +88,8 @@ export const tellNews = (world: GossipWorld, moment: GossipMoment, member: numbe
 export function askDesign(world: GossipWorld, moment: GossipMoment, member: number, silent = false): number {
   const swim = world.swim!
   const record = recordOf(world, member)
+  // A new accuser may have ended a timeout.
+  driver.wake(world, moment, member)
   if (silent) driver.tell(world, moment, 'silent', member)
   const { answer } = driver.ask(world, moment, member)
   const overdue = moment.now >= (swim.news.since[suspicionOf(swim, member)] ?? Infinity) + record.timeout
