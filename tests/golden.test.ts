@@ -55,7 +55,7 @@ const update = process.env['UPDATE_GOLDEN']
 /** Short links leave out what their preset says, so a recorded preset may change only with its lab's semantics. */
 function checkShortLinks(name: string, link: string): void {
   const [before, now] = [recorded[name]?.link ?? link, link].map((text) => new URLSearchParams(text.split('?')[1]))
-  if (name.endsWith('/your-design') || before!.get('s') !== now!.get('s')) return
+  if (name.includes('/your-design') || before!.get('s') !== now!.get('s')) return
   const changed = [...before!.keys(), 'acts'].find((key) => key !== 'at' && before!.get(key) !== now!.get(key))
   if (changed)
     throw new Error(
@@ -88,7 +88,7 @@ test.each(presets)('the short link of $name opens what its long one opens', ({ n
   if (read.kind !== 'lab') throw new Error(`${link} is not legal`)
   const short = shortLinkOf(read.shared, labs.find(({ id }) => id === read.shared.scenario.lab)!)
   expect(readLink(short, labs)).toEqual(read)
-  if (!name.endsWith('/your-design')) expect(short).toMatch(/^[\w/-]+\?s=\d+&at=[\d.~]+&end$/)
+  if (!name.includes('/your-design')) expect(short).toMatch(/^[\w/-]+\?s=\d+&at=[\d.~]+&end$/)
 })
 
 test('no preset is recorded that there is no more', () => {

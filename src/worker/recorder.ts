@@ -1,7 +1,7 @@
-import type { Flow } from '../machine/flow.ts'
 import type { AnyLab } from '../lab/lab.ts'
 import type { Invariant } from '../lab/lesson.ts'
 import { flagText, paramTexts, visitText } from '../lab/text.ts'
+import type { Flow } from '../machine/flow.ts'
 import { type Machine, outer } from '../machine/machine.ts'
 import type { PartText } from '../machine/part.ts'
 import type { Observer, Position } from '../sim/model.ts'

@@ -180,7 +180,10 @@ class Parser {
 
 function amount(written: string): Operand {
   const value = Number.parseFloat(written)
-  const unit = written.replace(/^[\d. ]+/, '').normalize('NFKC').toLowerCase()
+  const unit = written
+    .replace(/^[\d. ]+/, '')
+    .normalize('NFKC')
+    .toLowerCase()
   if (unit === '') return { written, unit: value === 0 ? undefined : '', read: () => value }
   if (unit === '%') return { written, ...constant(value / 100, 'share') }
   return { written, ...constant(value * (milliseconds[unit] ?? milliseconds[unit[0]!]!), 'ms') }
