@@ -165,7 +165,7 @@ export const electionMachine = defineMachine({
     stops: {
       from: 'leader',
       to: 'ended',
-      label: 'renew deadline',
+      label: 'renew<br/>deadline',
       means: 'It could not renew in time: it stops its work, and its process ends.',
       numbers: ['client', 'tried:ms', 'deadline:ms'],
       rule: 'tried to renew for {tried} ≥ renew deadline {deadline}',

@@ -23,6 +23,12 @@ const looks: readonly (readonly [what: number, look: string])[] = [
   [GRANTED, 'granted'],
 ]
 
+/** From when a pause is drawn over a stretch; its end if none is. */
+function coveredFrom({ from, to, what }: Stretch, row: readonly Stretch[]): number {
+  const pauses = what === PAUSED ? [] : row.filter((other) => other.what === PAUSED && other.to > from)
+  return Math.min(to, ...pauses.map((pause) => pause.from))
+}
+
 /** One client over time: what it believed, when it stood still, and when the lock was its own in truth. */
 export function Row({ bar, name, stretches, words, x, y }: RowProps) {
   return (
@@ -40,6 +46,7 @@ export function Row({ bar, name, stretches, words, x, y }: RowProps) {
               look={look}
               stretch={stretch}
               words={words(stretch)}
+              until={coveredFrom(stretch, stretches)}
               bar={bar}
               x={x}
               y={y}
@@ -53,6 +60,8 @@ export function Row({ bar, name, stretches, words, x, y }: RowProps) {
 interface BarProps {
   readonly look: string
   readonly stretch: Stretch
+  /** The time at which the room for words ends. */
+  readonly until: number
   readonly words: readonly [long: string, short: string]
   readonly bar: number
   readonly x: Scale
@@ -69,11 +78,11 @@ const placeOf = (look: string, y: number, bar: number): readonly [top: number, h
   return look === 'granted' ? [y + bar - 5, 5] : [y, bar]
 }
 
-function Bar({ bar, look, stretch: { from, to }, words, x, y }: BarProps) {
+function Bar({ bar, look, stretch: { from, to }, until, words, x, y }: BarProps) {
   const left = x(from)
   const width = Math.max(1, x(to) - left)
   const [top, height] = placeOf(look, y, bar)
-  const said = words.find((text) => text !== '' && width > text.length * LETTER + MARGIN)
+  const said = words.find((text) => text !== '' && x(until) - left > text.length * LETTER + MARGIN)
   return (
     <g className={`bar ${look}`}>
       <rect x={left} y={top} width={width} height={height} rx={height > 5 ? 3 : 1} />
