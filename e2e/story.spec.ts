@@ -15,6 +15,8 @@ for (const [screen, size] of screens) {
     await page.goto('./')
     await page.getByRole('button', { name: 'Pause' }).click()
     await fault.click()
+    await page.keyboard.press('Home')
+    await expect.poll(() => clockOf(page)).toBe(0)
     await expect(page.getByRole('region', { name: 'Load and fault' }).getByRole('slider')).toHaveCount(2)
     // What was done on the home page must leave the story as it is.
     await page.getByRole('link', { name: 'Open this lab' }).click()

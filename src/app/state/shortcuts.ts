@@ -75,6 +75,8 @@ export function setPageKeys(keys: typeof pageKeys): () => void {
 function keysOfPage(): typeof pageKeys {
   const { page } = usePage.getState()
   if (page.kind === 'lab') return embedded || page.presented ? runKeys : labKeys
+  // Elsewhere on the home page, Space, Home and End scroll.
+  if (document.querySelector('.showcase:focus-within')) return { ...runKeys, ...pageKeys }
   return page.kind === 'present' ? runKeys : pageKeys
 }
 
