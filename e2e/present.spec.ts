@@ -81,6 +81,7 @@ for (const [device, width, height] of [
     await button(student, 'Close').click()
     await student.getByRole(device === 'phone' ? 'tab' : 'button', { name: /^Challenges/ }).click()
     await expect(student.getByRole('tabpanel', { name: /^Challenges/ })).toBeVisible()
+    await expect(student.getByText('Why is it still open?')).toBeVisible()
     if (device === 'phone') await expectAccessible(student)
     await student.context().close()
 
@@ -116,7 +117,10 @@ test('a broken moment is skipped and named, a comparison keeps both runs, and a 
 
 test('a sequence survives a reload, is forgotten with everything else, and comes back from its file', async ({
   page,
+  context,
 }) => {
+  const otherTab = await context.newPage()
+  await openPaused(otherTab, 'circuit-breaker', 500)
   await openPaused(page, 'circuit-breaker', 1000)
   await addMoment(page, 'All is well.')
   await page.reload()
@@ -129,7 +133,8 @@ test('a sequence survives a reload, is forgotten with everything else, and comes
   await page.evaluate(() => localStorage.setItem('setpoint.progress /another-copy/', '{}'))
   await button(page, 'Help').click()
   await button(page, 'Forget everything').click()
-  await Promise.all([page.waitForEvent('load'), page.getByText('Delete it all').click()])
+  await Promise.all([page.waitForEvent('load'), otherTab.waitForEvent('load'), page.getByText('Delete it all').click()])
+  await otherTab.close()
   expect(await page.evaluate(() => [localStorage, sessionStorage].flatMap(Object.keys))).toEqual([
     'setpoint.progress /another-copy/',
   ])

@@ -38,3 +38,9 @@ export function Headline() {
     </p>
   )
 }
+
+/** The workbench has no headline, but what the sender of a link says is shown there too. */
+export function SentSentence() {
+  const sentence = useSession((state) => state.sentence)
+  return sentence ? <p className="sent-sentence">{sentence}</p> : null
+}

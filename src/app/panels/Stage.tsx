@@ -8,7 +8,7 @@ import { setFullScreen } from '../state/present.ts'
 import { CaptionBar } from './CaptionBar.tsx'
 import { ChartArea } from './ChartArea.tsx'
 import { Lanes } from './Comparison.tsx'
-import { Headline } from './Headline.tsx'
+import { Headline, SentSentence } from './Headline.tsx'
 import { Lamps } from './Lamps.tsx'
 import { Menu } from './Menu.tsx'
 import { picturesOf, ShownPictures, useOwnView } from './Pictures.tsx'
@@ -45,6 +45,7 @@ export function Stage({ lab, phone, folded, head }: StageProps) {
   return (
     <main id="main" className="stage" tabIndex={-1} aria-label={lab.title}>
       <h1 className="unseen">{lab.title}</h1>
+      {!folded && !phone && <SentSentence />}
       <header className="stage-head">
         {(folded || phone) && <Headline />}
         {head ?? <PictureChoice lab={lab} phone={phone} folded={folded} chosen={chosen?.key ?? ''} />}
