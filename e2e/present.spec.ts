@@ -129,7 +129,9 @@ test('a sequence survives a reload, is forgotten with everything else, and comes
   await button(page, 'Undo').click()
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as file').click()])
   await button(page, 'Present this run').click()
-  await button(page, 'Leave (Esc)').click()
+  await expect(page.locator(':fullscreen .scan')).toBeVisible()
+  // What Escape does in a browser with a window.
+  await page.evaluate(() => document.exitFullscreen())
   await page.evaluate(() => localStorage.setItem('setpoint.progress /another-copy/', '{}'))
   await button(page, 'Help').click()
   await button(page, 'Forget everything').click()

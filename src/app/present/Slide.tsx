@@ -9,7 +9,7 @@ import { Scrubber } from '../panels/Scrubber.tsx'
 import { PictureMenu, Stage } from '../panels/Stage.tsx'
 import { Clock, PlayButton } from '../panels/Transport.tsx'
 import { Underway } from '../panels/Underway.tsx'
-import { setFullScreen } from '../state/present.ts'
+import { setFullScreen, visitorLeftFullScreen } from '../state/present.ts'
 import { useSession } from '../state/session.ts'
 import { ScanCode } from './ScanCode.tsx'
 
@@ -78,7 +78,7 @@ function useLeaving(leave: () => void): void {
       leave()
     }
     addEventListener('keydown', ({ key }) => key === 'Escape' && escaped(), options)
-    addEventListener('fullscreenchange', () => document.fullscreenElement ?? escaped(), options)
+    addEventListener('fullscreenchange', () => visitorLeftFullScreen() && escaped(), options)
     return () => {
       aborter.abort()
       // One presentation may follow another.
