@@ -43,7 +43,7 @@ export function HealthSystem({ data, diagram, speed }: OwnViewProps) {
   const { back, there } = between(still ? [] : passages, now, travelAt(speed, rate, 5))
   const killed = `${number(restarts)} ${restarts === 1 ? 'restart' : 'restarts'}`
   const title = `Pods: ${number(ready)} of ${number(pods.length)} ready`
-  const down = names.filter((_, place) => dependencies[place] !== 'up').map((name, i) => `${name} ${dependencies[i]}`)
+  const down = names.flatMap((name, place) => (dependencies[place] === 'up' ? [] : `${name} ${dependencies[place]}`))
   const says = `${title}, ${killed}. Liveness ${asks[liveReads]}. ${down.join(', ') || 'All dependencies are up'}.`
   return (
     <System className="health" says={says}>
