@@ -3,6 +3,7 @@ import type { Millis, Unit } from '../units.ts'
 import type { Chart, Mark, Plane, Probe, Score, Series } from './chart.ts'
 import type { Act, Lit, View } from './lab.ts'
 import type {
+  Argument,
   ChoiceParam,
   Group,
   NumberParam,
@@ -133,13 +134,26 @@ export const notAbove =
   (name: string): Within =>
   (params) => ({ max: Number(params[name]) })
 
+/** An argument of an act that is chosen by name. The first of the `names` has the value `min`. */
+export const oneOf = (
+  standing: number,
+  label: string,
+  help: string,
+  names: readonly string[],
+  min = 0,
+): Bare<Argument> => ({
+  ...amount(standing, '', label, help, { min, max: min + names.length - 1 }),
+  as: 'menu',
+  nameOf: (value) => names[value - min] ?? '',
+})
+
 /** Something that the user does once: with numbers of its own (`args`), parameters that it sets, or an event. */
 export function act<P extends Params, Event>(
   name: Group,
   label: string,
   help: string,
   does: Omit<Act<NoInfer<P>, NoInfer<Event>>, 'group' | 'label' | 'help' | 'args'> & {
-    readonly args?: Readonly<Record<string, Bare<NumberParam>>>
+    readonly args?: Readonly<Record<string, Bare<Argument>>>
   },
 ): Act<P, Event> {
   const { args, ...rest } = does

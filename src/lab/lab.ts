@@ -4,7 +4,7 @@ import type { Millis } from '../units.ts'
 import type { Chart, Probe, Score } from './chart.ts'
 import type { Challenge, Import, Invariant, Preset, Search, TakeHome, TourStep, Try, Warning } from './lesson.ts'
 import type { OutcomeCurve, SweepMap } from './map.ts'
-import type { NumberParam, Params, Values } from './param.ts'
+import type { Argument, Params, Values } from './param.ts'
 import type { Seat } from './seat.ts'
 import type { Theory } from './theory.ts'
 
@@ -20,7 +20,9 @@ export interface Act<P extends Params, Event> {
   /** The words on its flag in charts and scrubber: "burst of 50". `{name}` is filled with an argument or parameter. */
   readonly flag: string
   /** Numbers that a link may carry with the act; the button uses their defaults. */
-  readonly args?: Readonly<Record<string, NumberParam>>
+  readonly args?: Readonly<Record<string, Argument>>
+  /** The act that ends its event after a planned duration. It gets the arguments that both have. */
+  readonly endedBy?: string
   /** Parameters that it sets. */
   readonly sets?: Partial<Values<P>>
   /** The event that it inserts. */

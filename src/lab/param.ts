@@ -43,6 +43,14 @@ export interface NumberParam extends Common {
   ) => Readonly<Record<string, ParamValue>>
 }
 
+/** A number that an act carries. `within` limits what the page offers; a link may hold any value of the range. */
+export interface Argument extends NumberParam {
+  /** What a value is called in the pictures, if it is a code and no amount: "orders-2", "the leader". */
+  readonly nameOf?: (value: number) => string
+  /** Its field: a menu of names, a switch for 0 and 1, or a checkbox for each bit. Without it the number is typed. */
+  readonly as?: 'menu' | 'switch' | 'bits'
+}
+
 export interface Option {
   readonly label: string
   readonly help: string

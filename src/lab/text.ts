@@ -96,6 +96,17 @@ export function flagText(lab: AnyLab, act: PlannedAct, values: Readonly<Record<s
   return [words, ...parts].join(', ')
 }
 
+/** An act in full: its flag, and the arguments for which that has no room. "crash (node: B)". */
+export function actWords(lab: AnyLab, act: PlannedAct, values: Readonly<Record<string, ParamValue>>): string {
+  const { args = {}, flag = '' } = lab.acts[act.do ?? ''] ?? {}
+  const details = Object.entries(args).flatMap(([name, arg]) => {
+    const [label, value] = [arg.label.toLowerCase(), act.with?.[name] ?? arg.default]
+    if (arg.as === 'switch') return value === 1 ? [label] : []
+    return flag.includes(`{${name}}`) ? [] : [`${label}: ${arg.nameOf?.(value) ?? bare(arg, value)}`]
+  })
+  return flagText(lab, act, values) + (details.length > 0 ? ` (${details.join(', ')})` : '')
+}
+
 /** The scores that a lab shows under these settings, each with its `value` as text and its `note` filled in. */
 export function scoreTexts(
   lab: AnyLab,

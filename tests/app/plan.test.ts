@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { endOf, fieldsOf, withFields } from '../../src/app/plan/act-fields.ts'
+import { endOf, fieldsOf, withBrought, withFields } from '../../src/app/plan/act-fields.ts'
+import { actWords } from '../../src/lab/text.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { readLink, shortLinkOf } from '../../src/scenario/codec.ts'
 import { interventions, paramsAt, setupOf } from '../../src/scenario/run.ts'
@@ -7,7 +8,8 @@ import { presetScenario } from '../../src/scenario/scenario.ts'
 import { Simulation } from '../../src/sim/simulation.ts'
 
 const labs = await loadLabs()
-const gateway = labs.find(({ id }) => id === 'api-gateway')!
+const labNamed = (name: string) => labs.find(({ id }) => id === name)!
+const gateway = labNamed('api-gateway')
 
 test.each(labs)('every act of $id runs with its numbers at either end, and comes back from its link', (lab) => {
   for (const name of Object.keys(lab.acts)) {
@@ -38,7 +40,32 @@ test('settings end with the values before them, an event with its opposite if it
   const acts = [10, 20].map((noisyRate) => ({ at: noisyRate * 100, set: { noisyRate } }))
   const before = paramsAt(gateway, { ...presetScenario(gateway), acts }, 1500)
   expect(endOf(gateway, { do: 'break' }, before)).toEqual({ set: { backend3: 'healthy' } })
-  expect(endOf(labs.find(({ id }) => id === 'split-brain')!, { do: 'part' }, {})).toEqual({ do: 'heal' })
+  expect(endOf(labNamed('split-brain'), { do: 'part' }, {})).toEqual({ do: 'heal' })
   expect(endOf(gateway, { set: { noisyRate: 500 } }, before)).toEqual({ set: { noisyRate: 10 } })
   expect(endOf(gateway, { do: 'newKey' }, before)).toBeUndefined()
+})
+
+test('a crash ends with the restart of the same node, and every act that ends another one exists', () => {
+  expect(endOf(labNamed('gossip'), { do: 'crash', with: { node: 7 } }, {})).toEqual({
+    do: 'restart',
+    with: { node: 7 },
+  })
+  expect(endOf(labNamed('split-brain'), { do: 'part', with: { sides: 3 } }, {})).toEqual({ do: 'heal' })
+  expect(labs.flatMap(({ acts }) => Object.values(acts).filter(({ endedBy }) => endedBy && !acts[endedBy]))).toEqual([])
+})
+
+test.each([
+  ['health-checks', 'kill', { replica: 4 }, 'process killed (replica: orders-2)'],
+  ['health-checks', 'cut', { service: 0, dependency: 2 }, 'service cut off (service: Auth, dependency: Cache)'],
+  ['split-brain', 'part', { sides: 10 }, 'partition (cut off: B D)'],
+  ['split-brain', 'link', { oneWay: 1 }, 'link A–C (one way)'],
+  ['gossip', 'crash', { node: 17 }, 'crash (node: n17)'],
+])('in %s the act %s names what it hits as the picture does', (lab, name, numbers, words) => {
+  expect(actWords(labNamed(lab), { at: 0, do: name, with: numbers }, {})).toBe(words)
+})
+
+test('a planned choice of a library brings its defaults, as its control does', () => {
+  const lab = labNamed('circuit-breaker')
+  const { set } = withBrought(lab, { at: 0, set: { profile: 'resilience4j' } }, presetScenario(lab).params)
+  expect(set).toMatchObject({ profile: 'resilience4j', openWait: 60_000 })
 })

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'react'
 import type { AnyLab } from '../../lab/lab.ts'
 import type { PlannedAct } from '../../lab/lesson.ts'
 import type { Params } from '../../lab/param.ts'
-import { flagText } from '../../lab/text.ts'
+import { actWords, flagText } from '../../lab/text.ts'
 import { clock, number } from '../../units.ts'
 import type { Frame } from '../../worker/protocol.ts'
 import { Dialog } from '../panels/Dialog.tsx'
@@ -50,7 +50,8 @@ function Plan({ lab, frame, act, onClose }: PlanDialogProps & { readonly frame: 
   const [edited, setEdited] = useState(typeof act === 'object' ? act : undefined)
   const [chosen, choose] = useState(typeof act === 'string' ? act : (lab.presets[0]?.fault?.[0] ?? ''))
   const form = useRef<HTMLElement>(null)
-  const focus = (): void => form.current?.querySelector<HTMLElement>(act || edited ? 'input' : 'select')?.focus()
+  const focus = (): void =>
+    form.current?.querySelector<HTMLElement>(act || edited ? 'form :is(input, select)' : 'select')?.focus()
   useEffect(focus, [act, edited])
   const now = frame.position.time
   const setting = chosen.slice(SETTING.length)
@@ -144,7 +145,7 @@ function ActList({ lab, frame: { scenario, position, params }, onEdit, onRemove 
       <h3>In this run</h3>
       <ol className="act-list">
         {acts.slice(from, from + MOST_LISTED).map((act, place) => {
-          const text = flagText(lab, act, params)
+          const text = actWords(lab, act, params)
           const name = `${text} at ${clock(act.at)}`
           return (
             // biome-ignore lint/suspicious/noArrayIndexKey: two acts may say the same

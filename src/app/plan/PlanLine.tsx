@@ -1,7 +1,7 @@
 import { memo, useRef, useState } from 'react'
 import type { AnyLab } from '../../lab/lab.ts'
 import type { PlannedAct } from '../../lab/lesson.ts'
-import { flagText } from '../../lab/text.ts'
+import { actWords } from '../../lab/text.ts'
 import { clock, type Millis } from '../../units.ts'
 import { STRIP_PAD } from '../charts/StateStrip.tsx'
 import { openDialog } from '../state/dialogs.ts'
@@ -75,7 +75,7 @@ const Handles = memo(function Handles(props: HandlesProps) {
     .filter(({ at }, place, all) => placeOf(all[place + 1]?.at ?? Infinity, props) - placeOf(at, props) >= HANDLE)
     .map((act, place) => (
       // biome-ignore lint/suspicious/noArrayIndexKey: a flag that gets another time keeps the focus
-      <Handle key={place} {...props} act={act} text={flagText(props.lab, act, scenario.params)} />
+      <Handle key={place} {...props} act={act} text={actWords(props.lab, act, scenario.params)} />
     ))
 })
 

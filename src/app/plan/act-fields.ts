@@ -1,6 +1,6 @@
 import type { AnyLab } from '../../lab/lab.ts'
-import type { PlannedAct, Preset } from '../../lab/lesson.ts'
-import type { Param, Params, ParamValue } from '../../lab/param.ts'
+import type { PlannedAct } from '../../lab/lesson.ts'
+import { broughtBy, changeOf, type Param, type Params, type ParamValue } from '../../lab/param.ts'
 
 /** A value of an act that can be edited: one of its arguments, or a parameter that it sets. */
 export interface ActField {
@@ -46,7 +46,7 @@ export function withFields(act: PlannedAct, fields: readonly ActField[]): Planne
   return { at: act.at, ...(act.do !== undefined && { do: act.do }), ...Object.fromEntries(given) }
 }
 
-/** What ends an act: the settings that were in force before it, or, for an event, the opposite that a preset names. */
+/** What ends an act: the settings that were in force before it, or, for an event, the act that it names. */
 export function endOf(
   lab: AnyLab,
   act: Omit<PlannedAct, 'at'>,
@@ -55,7 +55,22 @@ export function endOf(
   const declared = lab.acts[act.do ?? '']
   const names = Object.keys({ ...declared?.sets, ...act.set })
   if (!declared?.event) return { set: Object.fromEntries(names.map((name) => [name, before[name]!])) }
-  const presets: readonly Preset<Params>[] = lab.presets
-  const opposite = presets.find(({ fault }) => fault?.[0] === act.do && fault?.[1])?.fault?.[1]
-  return opposite === undefined ? undefined : { do: opposite }
+  if (declared.endedBy === undefined) return undefined
+  const end = { do: declared.endedBy }
+  const shared = Object.entries(act.with ?? {}).filter(([name]) => lab.acts[end.do]?.args?.[name])
+  return shared.length > 0 ? { ...end, with: Object.fromEntries(shared) } : end
+}
+
+/** A change of settings with what they bring, as their controls do it: a library comes with its defaults. */
+export function withBrought(lab: AnyLab, act: PlannedAct, before: Readonly<Record<string, ParamValue>>): PlannedAct {
+  if (act.do !== undefined) return act
+  const params: Params = lab.params
+  const brought = Object.entries(act.set ?? {}).flatMap(([name, value]) => {
+    const param = params[name]
+    return Object.entries(
+      param?.kind === 'choice' ? broughtBy(param, String(value), before) : changeOf(params, name, value, before),
+    )
+  })
+  const changed = brought.filter(([name, value]) => value !== before[name] && !params[name]?.restarts)
+  return { ...act, set: { ...act.set, ...Object.fromEntries(changed) } }
 }

@@ -1,3 +1,4 @@
+import { group, oneOf } from '../../lab/declare.ts'
 import type { Act } from '../../lab/lab.ts'
 import { SERVER_ERROR } from '../../world/faults.ts'
 import type { BreakerParams, params } from './params.ts'
@@ -44,19 +45,15 @@ export const acts = {
     icon: 'step-forward',
     key: '2',
     flag: 'one call',
-    args: {
-      fault: {
-        kind: 'number',
-        group: 'load',
-        label: 'Ends with',
-        help: '0 an answer, 1 a connection error, 2 no answer, 3 a 5xx, 4 a 4xx.',
-        unit: '',
-        min: 0,
-        max: 4,
-        step: 1,
-        default: 0,
-      },
-    },
+    args: group('load', {
+      fault: oneOf(0, 'Ends with', 'What the backend does with it.', [
+        'an answer',
+        'a connection error',
+        'no answer',
+        'a 5xx',
+        'a 4xx',
+      ]),
+    }),
     event: ({ fault = 0 }) => ({ type: 'single', fault }),
   },
   badCall: {
@@ -102,6 +99,7 @@ export const acts = {
     icon: 'pin',
     key: 'o',
     flag: 'forced open',
+    endedBy: 'reset',
     event: () => ({ type: 'force' }),
   },
   disable: {
@@ -111,6 +109,7 @@ export const acts = {
     icon: 'split',
     key: 'd',
     flag: 'breaker disabled',
+    endedBy: 'reset',
     event: () => ({ type: 'disable' }),
   },
 } as const satisfies Readonly<Record<string, BreakerAct>>

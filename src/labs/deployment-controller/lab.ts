@@ -1,6 +1,6 @@
 import { limitsOf, percent } from '../../engines/rollout/deployment.ts'
 import { type Command, isDeployment, isReleasing } from '../../engines/rollout/rollout.ts'
-import { act, amount, share } from '../../lab/declare.ts'
+import { act, amount, oneOf, share } from '../../lab/declare.ts'
 import { type Act, type Diagram, defineLab } from '../../lab/lab.ts'
 import { withSeat } from '../../world/design/seat.ts'
 import { challenges, presets, tour, tries, verdicts } from './lesson.ts'
@@ -39,7 +39,7 @@ const acts: Readonly<Record<string, ReleaseAct>> = {
     flag: '{pods} killed',
     args: {
       pods: amount(3, '', 'Pods', 'How many are lost.', { min: 1, max: 50 }),
-      version: amount(0, '', 'Version', '0 is either.', { min: 0, max: 2 }),
+      version: oneOf(0, 'Version', 'Which version they run.', ['either', '1', '2']),
     },
     event: ({ pods = 0, version = 0 }) => ({ type: 'kill', pods, version }),
   }),

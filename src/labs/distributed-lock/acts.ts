@@ -1,21 +1,24 @@
 import type { Act } from '../../lab/lab.ts'
-import type { NumberParam } from '../../lab/param.ts'
+import type { Argument, NumberParam } from '../../lab/param.ts'
 import type { params } from './params.ts'
 import { happening, type LockEvent, type LockEventType } from './run/event.ts'
 import { ACQUIRE, EXTEND, RELEASE, WRITE } from './run/kinds.ts'
 
 type LockAct = Act<typeof params, LockEvent>
 
-const client: NumberParam = {
+const client: Argument = {
   kind: 'number',
   group: 'faults',
   label: 'Client',
-  help: '0 is the holder of lock 1, or the next one to hold it.',
+  help: 'The holder is the client that holds lock 1, or the next one to hold it.',
   unit: '',
   min: 0,
   max: 16,
   step: 1,
   default: 0,
+  within: ({ clients }) => ({ max: Number(clients) }),
+  as: 'menu',
+  nameOf: (named) => (named === 0 ? 'the holder' : String(named)),
 }
 
 const span = (label: string, help: string, standing: number): NumberParam => ({
@@ -89,6 +92,7 @@ export const acts = {
     icon: 'unlink',
     key: 'c',
     flag: 'cut off',
+    endedBy: 'heal',
     args: { client },
     event: to('cut'),
   },
@@ -117,7 +121,7 @@ export const acts = {
     icon: 'minus',
     key: 'l',
     flag: 'release lost or late',
-    args: { late: span('Late by', '0 loses it.', 0) },
+    args: { late: span('Late by', 'With 0 it never arrives.', 0) },
     event: mishap(RELEASE),
   },
   delayRenewal: {
@@ -163,14 +167,18 @@ export const acts = {
         kind: 'number',
         group: 'faults',
         label: 'By',
-        help: 'Forward, or back below 0.',
+        help: 'A negative time sets the clocks back.',
         unit: 'ms',
         min: -60_000,
         max: 60_000,
         step: 10,
         default: 10_000,
       },
-      client: { ...client, help: 'A client whose clock jumps too; 0 none.' },
+      client: {
+        ...client,
+        help: 'A client whose clock jumps too.',
+        nameOf: (named) => (named === 0 ? 'none' : String(named)),
+      },
     },
     event: ({ nodes = 0, by = 0, client: named = 0 }) => happening('step', { server: nodes, time: by, client: named }),
   },

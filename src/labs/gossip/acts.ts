@@ -10,7 +10,7 @@ export const acts = {
     icon: 'megaphone',
     key: '1',
     flag: 'rumor',
-    args: nodeArgument('Where it begins. −1 is any node.'),
+    args: nodeArgument('Where it begins.'),
     event: ({ node = -1 }) => ({ type: 'rumor', node }),
   }),
   ...replicaActs,

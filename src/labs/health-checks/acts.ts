@@ -1,20 +1,21 @@
+import { amount, group, oneOf } from '../../lab/declare.ts'
 import type { Act } from '../../lab/lab.ts'
-import type { NumberParam } from '../../lab/param.ts'
+import type { Argument } from '../../lab/param.ts'
+import { hostName, SERVICES, serviceNames } from './fleet.ts'
 import type { params } from './params.ts'
 import { type HealthEvent, happening } from './run/event.ts'
 
 type HealthAct = Act<typeof params, HealthEvent>
 
-const number = (
-  label: string,
-  help: string,
-  min: number,
-  max: number,
-  value: number,
-  group: NumberParam['group'] = 'faults',
-): NumberParam => ({ kind: 'number', group, label, help, unit: '', min, max, step: 1, default: value })
-
-const replica = (help: string) => ({ replica: number('Replica', `${help} −1 is any that is in rotation.`, -1, 23, -1) })
+const replica = (help: string): { readonly replica: Argument } => ({
+  replica: {
+    ...amount(-1, '', 'Replica', help, { min: -1, max: 23 }),
+    group: 'faults',
+    within: ({ replicas }) => ({ max: Number(replicas) * SERVICES - 1 }),
+    as: 'menu',
+    nameOf: (host) => (host < 0 ? 'any in rotation' : hostName(host)),
+  },
+})
 
 const on =
   (type: HealthEvent['type']) =>
@@ -30,7 +31,7 @@ export const acts = {
     icon: 'zap',
     key: '1',
     flag: 'burst of {requests}',
-    args: { requests: number('Requests', 'So many at once.', 1, 500, 100, 'load') },
+    args: group('load', { requests: amount(100, '', 'Requests', 'So many at once.', { min: 1, max: 500 }) }),
     event: ({ requests = 0 }) => happening('burst', 0, 0, 0, requests),
   },
   cacheDown: {
@@ -62,15 +63,15 @@ export const acts = {
   },
   cut: {
     label: 'Cut a service off',
-    help: 'One service no longer reaches one dependency; the others do. Here it is Orders and the API.',
+    help: 'One service no longer reaches one dependency; the others do. By default Orders and the API.',
     group: 'faults',
     icon: 'unlink',
     key: 'x',
     flag: 'service cut off',
-    args: {
-      service: number('Service', '0 Auth, 1 Orders, 2 Search; −1 all of them.', -1, 2, 1),
-      dependency: number('Dependency', '0 the database, 1 the API, 2 the cache, 3 the queue.', 0, 3, 1),
-    },
+    args: group('faults', {
+      service: oneOf(1, 'Service', 'Which service is cut off.', ['all', ...serviceNames], -1),
+      dependency: oneOf(1, 'Dependency', 'What it no longer reaches.', ['Database', 'API', 'Cache', 'Queue']),
+    }),
     event: ({ service = 0, dependency = 0 }) => happening('cut', service, 0, 0, dependency),
   },
   kill: {

@@ -21,12 +21,14 @@ const acts: Readonly<Record<string, Act<typeof params, BudgetEvent>>> = {
     icon: 'unlink',
     key: 'x',
     flag: 'cell 1 cut off',
+    endedBy: 'heal',
     event: () => ({ type: 'cuts', cells: 1 }),
   }),
   cutAll: act('faults', 'Parent away', 'No cell reaches the parent.', {
     icon: 'power',
     key: 'a',
     flag: 'parent away',
+    endedBy: 'heal',
     event: () => ({ type: 'cuts', cells: CELLS }),
   }),
   heal: act('faults', 'Heal', 'Every cell reaches the parent again.', {

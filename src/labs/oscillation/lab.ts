@@ -21,13 +21,13 @@ const acts: Readonly<Record<string, Act<typeof params, LoopEvent>>> = {
   more: act('load', '20% more load', 'From now on 1,200 requests a second come.', {
     icon: 'zap',
     key: '1',
-    flag: '20% more load',
+    flag: 'more load',
     sets: { load: 1200 },
   }),
   less: act('load', '20% less load', 'From now on 800 requests a second come.', {
     icon: 'minus',
     key: '2',
-    flag: '20% less load',
+    flag: 'less load',
     sets: { load: 800 },
   }),
   usual: act('load', 'The usual load', 'From now on 1,000 requests a second come.', {

@@ -1,9 +1,9 @@
 import { isSafe } from '../../engines/raft/quorums.ts'
-import { act, amount, group } from '../../lab/declare.ts'
+import { act, amount } from '../../lab/declare.ts'
 import { type Act, type Diagram, defineLab, type Lit } from '../../lab/lab.ts'
 import { outer } from '../../machine/machine.ts'
 import { letter } from '../../units.ts'
-import { nodeArgument, replicaActs, smallGroupActs } from '../../world/replicas/acts.ts'
+import { letterArgument, replicaActs, smallGroupActs } from '../../world/replicas/acts.ts'
 import { replicaTells } from '../../world/replicas/readings.ts'
 import { book } from './book.ts'
 import { imports } from './imports.ts'
@@ -17,14 +17,31 @@ import { theory } from './theory.ts'
 import { warnings } from './warnings.ts'
 import type { ClusterEvent, ClusterWorld } from './world.ts'
 
-const which = (help: string) => group('faults', nodeArgument(help, MOST_NODES - 1))
+const which = (help: string, open?: string) => ({
+  node: { ...letterArgument('nodes', 'Node', help, open), max: MOST_NODES - 1 },
+})
+
+/** A set of nodes: A is bit 0. */
+const cutOff = {
+  ...amount(0, '', 'Cut off', 'The nodes of one side. If none is chosen, the leader with at most half of all.', {
+    min: 0,
+    max: (1 << MOST_NODES) - 1,
+    within: ({ nodes }) => ({ max: (1 << Number(nodes)) - 1 }),
+  }),
+  as: 'bits' as const,
+  nameOf(bits: number): string {
+    const letters = Array.from({ length: MOST_NODES }, (_, node) => letter(node))
+    return letters.filter((_, node) => (bits >> node) & 1).join(' ') || 'the side of the leader'
+  },
+}
 
 const acts: Readonly<Record<string, Act<typeof params, ClusterEvent>>> = {
   part: act('faults', 'Part the network', 'Cuts the network in two, with the leader on the smaller side.', {
     icon: 'split',
     key: 'p',
     flag: 'partition',
-    args: { sides: amount(0, '', 'Cut off', 'A sum: A is 1, B 2, C 4 and so on.', { min: 0, max: 127 }) },
+    endedBy: 'heal',
+    args: { sides: cutOff },
     event: ({ sides = 0 }) => ({ type: 'partition', sides, oneWay: false }),
   }),
   heal: replicaActs.heal,
@@ -32,12 +49,12 @@ const acts: Readonly<Record<string, Act<typeof params, ClusterEvent>>> = {
     ...replicaActs.crash,
     label: 'Crash leader',
     help: 'The newest leader stops. It keeps its log, term and vote.',
-    args: which('Which node crashes. −1 is the leader.'),
+    args: which('Which node crashes.', 'the leader'),
   },
-  restart: { ...replicaActs.restart, args: which('Which node starts. −1 is the one that crashed last.') },
+  restart: { ...replicaActs.restart, args: which('Which node starts.', 'the last to crash') },
   ...smallGroupActs(MOST_NODES, SIDES),
-  slow: replicaActs.slow,
-  recover: replicaActs.recover,
+  slow: { ...replicaActs.slow, args: which('Which node becomes slow.') },
+  recover: { ...replicaActs.recover, args: which('Which node recovers.', 'all') },
 }
 
 /** The roles that nodes have, with their letters. */

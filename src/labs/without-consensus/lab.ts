@@ -1,7 +1,7 @@
 import { inHand } from '../../engines/replicated/rights.ts'
 import { act, census } from '../../lab/declare.ts'
 import { type Act, type Diagram, defineLab } from '../../lab/lab.ts'
-import { replicaActs } from '../../world/replicas/acts.ts'
+import { letterArgument, replicaActs } from '../../world/replicas/acts.ts'
 import { replicaTells } from '../../world/replicas/readings.ts'
 import { book } from './diagrams.ts'
 import { challenges, presets, searches, tour, tries } from './lesson.ts'
@@ -18,6 +18,7 @@ const acts: Readonly<Record<string, Act<typeof params, ShopEvent>>> = {
     icon: 'split',
     key: 'x',
     flag: 'line cut',
+    endedBy: 'heal',
     event: () => ({ type: 'partition', sides: 0, oneWay: false }),
   }),
   heal: act('faults', 'Mend the line', 'Every shop reaches every other one again.', {
@@ -26,11 +27,17 @@ const acts: Readonly<Record<string, Act<typeof params, ShopEvent>>> = {
     flag: 'line mended',
     event: () => ({ type: 'heal' }),
   }),
-  crash: { ...replicaActs.crash, label: 'Close a shop', help: 'It sells and answers nothing. Its copy is kept.' },
+  crash: {
+    ...replicaActs.crash,
+    label: 'Close a shop',
+    help: 'It sells and answers nothing. Its copy is kept.',
+    args: { node: letterArgument('shops', 'Shop', 'Which shop closes.') },
+  },
   restart: {
     ...replicaActs.restart,
     label: 'Open it again',
     help: 'The shop that was closed last goes on with its copy.',
+    args: { node: letterArgument('shops', 'Shop', 'Which shop opens.', 'the last to close') },
   },
 }
 

@@ -1,6 +1,7 @@
 import { act, amount, share } from '../../lab/declare.ts'
 import type { Act } from '../../lab/lab.ts'
-import type { Params } from '../../lab/param.ts'
+import type { Argument, Params } from '../../lab/param.ts'
+import { letter } from '../../units.ts'
 import type { ReplicaEvent } from './points.ts'
 
 /** An act that sets no parameters: it fits every lab whose world has replicas. */
@@ -10,8 +11,26 @@ type Names = 'join' | 'leave' | 'crash' | 'restart' | 'slow' | 'recover' | 'dist
 /** The highest number that a node can have in any lab. */
 const MOST = 10_100
 
-/** The argument that names a node; −1 leaves it open. */
-export const nodeArgument = (help: string, max = MOST) => ({ node: amount(-1, '', 'Node', help, { min: -1, max }) })
+/** The argument that names a node by its number. −1 leaves the choice to the lab, and is called `open`. */
+export const nodeArgument = (help: string, open = 'any') => ({
+  node: {
+    ...amount(-1, '', 'Node', `${help} Type 7 for n7.`, { min: -1, max: MOST }),
+    nameOf: (node: number) => (node < 0 ? open : `n${node}`),
+  },
+})
+
+/** The same where nodes have letters. The parameter `size` says how many there are. */
+export const letterArgument = (size: string, label: string, help: string, open = 'any'): Argument => ({
+  ...amount(-1, '', label, help, { min: -1, max: MOST, within: (params) => ({ max: Number(params[size]) - 1 }) }),
+  group: 'faults',
+  as: 'menu',
+  nameOf: (node) => (node < 0 ? open : letter(node)),
+})
+
+const oneWayArgument = (help: string) => ({
+  ...amount(0, '', 'One way', help, { min: 0, max: 1 }),
+  as: 'switch' as const,
+})
 
 /** What a user does to nodes and to the network between them. A node that is not named is drawn among those that will do. */
 export const replicaActs: Readonly<Record<Names, ReplicaAct>> = {
@@ -25,35 +44,37 @@ export const replicaActs: Readonly<Record<Names, ReplicaAct>> = {
     icon: 'minus',
     key: 'l',
     flag: 'leave',
-    args: nodeArgument('Which node leaves. −1 is any.'),
+    args: nodeArgument('Which node leaves.'),
     event: ({ node: named = -1 }) => ({ type: 'leave', node: named }),
   }),
   crash: act('faults', 'Crash a node', 'A random node stops without a word and loses what it knew.', {
     icon: 'power',
     key: 'k',
     flag: 'crash',
-    args: nodeArgument('Which node crashes. −1 is any.'),
+    endedBy: 'restart',
+    args: nodeArgument('Which node crashes.'),
     event: ({ node: named = -1 }) => ({ type: 'crash', node: named }),
   }),
   restart: act('faults', 'Restart', 'The node that fell last starts again.', {
     icon: 'rotate-ccw',
     key: 'u',
     flag: 'restart',
-    args: nodeArgument('Which node starts. −1 is the one that fell last.'),
+    args: nodeArgument('Which node starts.', 'the last to stop'),
     event: ({ node: named = -1 }) => ({ type: 'restart', node: named }),
   }),
   slow: act('faults', 'Slow a node', 'What reaches a random node waits there before it is looked at.', {
     icon: 'snail',
     key: 's',
     flag: 'slow node',
-    args: nodeArgument('Which node becomes slow. −1 is any.'),
+    endedBy: 'recover',
+    args: nodeArgument('Which node becomes slow.'),
     event: ({ node: named = -1 }) => ({ type: 'slow', node: named }),
   }),
   recover: act('faults', 'Speed up', 'All slow nodes are as quick as the others again.', {
     icon: 'zap',
     key: 'f',
     flag: 'slow nodes recover',
-    args: nodeArgument('Which node recovers. −1 is all of them.'),
+    args: nodeArgument('Which node recovers.', 'all'),
     event: ({ node: named = -1 }) => ({ type: 'recover', node: named }),
   }),
   distance: act('faults', 'Far node', 'What reaches a random node takes 3 s longer, always the same.', {
@@ -61,7 +82,7 @@ export const replicaActs: Readonly<Record<Names, ReplicaAct>> = {
     key: 'd',
     flag: 'far node',
     args: {
-      ...nodeArgument('Which node is far. −1 is any.'),
+      ...nodeArgument('Which node is far.'),
       delay: amount(3000, 'ms', 'Longer by', 'How much longer everything takes to reach it.', {
         min: 0,
         max: 20_000,
@@ -74,16 +95,10 @@ export const replicaActs: Readonly<Record<Names, ReplicaAct>> = {
     icon: 'split',
     key: 'p',
     flag: 'partition',
+    endedBy: 'heal',
     args: {
-      oneWay: amount(
-        0,
-        '',
-        'One way',
-        '1: the smaller side still reaches the larger one, but hears nothing from it. TCP needs both ways.',
-        {
-          min: 0,
-          max: 1,
-        },
+      oneWay: oneWayArgument(
+        'The smaller side still reaches the larger one, but hears nothing from it. TCP needs both ways.',
       ),
     },
     event: ({ oneWay = 0 }) => ({ type: 'partition', sides: 0, oneWay: oneWay === 1 }),
@@ -98,7 +113,13 @@ export const replicaActs: Readonly<Record<Names, ReplicaAct>> = {
 
 /** Acts on single nodes and links of a group so small that its nodes have letters: at most `nodes`, on `sides` sides. */
 export function smallGroupActs(nodes: number, sides: number): Readonly<Record<'move' | 'link' | 'clock', ReplicaAct>> {
-  const named = (standing: number, help: string) => amount(standing, 'node', 'Node', help, { min: 0, max: nodes - 1 })
+  const named = (standing: number, help: string, label = 'Node'): Argument => ({
+    ...letterArgument('nodes', label, help),
+    unit: 'node',
+    min: 0,
+    max: nodes - 1,
+    default: standing,
+  })
   return {
     move: act(
       'faults',
@@ -123,10 +144,11 @@ export function smallGroupActs(nodes: number, sides: number): Readonly<Record<'m
         icon: 'unlink',
         key: 'x',
         flag: 'link {from}–{to}',
+        endedBy: 'link',
         args: {
-          from: named(0, 'One end of the link.'),
-          to: named(2, 'The other end.'),
-          oneWay: amount(0, '', 'One way', '1: only what the first node sends is stopped.', { min: 0, max: 1 }),
+          from: named(0, 'One end of the link.', 'From'),
+          to: named(2, 'The other end.', 'To'),
+          oneWay: oneWayArgument('Only what the first node sends is stopped.'),
         },
         event: ({ from = 0, oneWay = 0, to = 0 }) => ({ type: 'link', from, to, oneWay: oneWay === 1 }),
       },
