@@ -16,6 +16,13 @@ export interface DrawingOptions {
   readonly compact?: boolean
   /** One line where several edges lead around one state of a machine: dagre draws no more than one. */
   readonly oneLoop?: boolean
+  /**
+   * For other programs: a line that stands for several edges has the words of all, and edges have no ids, which Mermaid 10
+   * cannot read.
+   */
+  readonly portable?: boolean
+  /** A further line in the label of a state or a node, by its key. */
+  readonly notes?: Readonly<Record<string, string>>
   /** Keys of parts that are not drawn, nor the states and nodes that only they touch. */
   readonly omit?: readonly string[]
 }
@@ -87,8 +94,10 @@ function linesOf(machine: Machine, { compact = false, oneLoop = false, omit = []
 const boxOf = ({ from, to }: Line): string | undefined =>
   from.includes('.') && to.includes('.') && outer(from) === outer(to) ? outer(from) : undefined
 
+const noted = (label: string, note: string | undefined): string => inline(note ? `${label}\n${note}` : label)
+
 function machineText(machine: Machine, options: DrawingOptions): Drawing {
-  const { labels = {}, direction, compact = false } = options
+  const { labels = {}, notes = {}, direction, compact = false, portable } = options
   const named = naming()
   const spots: Record<string, Spot> = {}
   const parts: Record<string, string[]> = {}
@@ -102,21 +111,21 @@ function machineText(machine: Machine, options: DrawingOptions): Drawing {
     return `edge${edges - 1}`
   }
   const writeLine = (indent: string, { keys, from, to }: Line) => {
-    const [first = ''] = keys
-    const id = write(indent, spots[from]?.id ?? '', spots[to]?.id ?? '', labels[first] ?? machine.edges[first]?.label)
+    const words = (portable ? keys : keys.slice(0, 1)).flatMap((key) => labels[key] ?? machine.edges[key]?.label ?? [])
+    const id = write(indent, spots[from]?.id ?? '', spots[to]?.id ?? '', [...new Set(words)].join(' /\n'))
     for (const key of keys) parts[key] = [...(parts[key] ?? []), id]
   }
   for (const [key, state] of Object.entries(machine.states)) {
     if (!touched.has(key)) continue
     const composite = state.inner !== undefined && !compact
     spots[key] = { kind: composite ? 'composite' : 'state', id: named(key) }
-    text.push(`  state "${inline(state.label)}" as ${spots[key].id}${composite ? ' {' : ''}`)
+    text.push(`  state "${noted(state.label, notes[key])}" as ${spots[key].id}${composite ? ' {' : ''}`)
     if (!composite) continue
     text.push('    direction TB')
     for (const [name, inner] of Object.entries(state.inner ?? {})) {
       const spot: Spot = { kind: 'state', id: named(`${key}_${name}`) }
       spots[`${key}.${name}`] = spot
-      text.push(`    state "${inline(inner.label)}" as ${spot.id}`)
+      text.push(`    state "${noted(inner.label, notes[`${key}.${name}`])}" as ${spot.id}`)
     }
     for (const line of lines) if (boxOf(line) === key) writeLine('    ', line)
     text.push('  }')
@@ -147,7 +156,7 @@ const brackets: Readonly<Record<NodeShape, readonly [string, string]>> = {
 }
 
 function flowText(flow: Flow, options: DrawingOptions): Drawing {
-  const { labels = {}, direction, compact = false, omit = [] } = options
+  const { labels = {}, notes = {}, direction, compact = false, omit = [], portable } = options
   const edges = Object.entries(flow.edges).filter(([key]) => !omit.includes(key))
   const touched = new Set(edges.flatMap(([, { from, to }]) => [from, to]))
   const named = naming()
@@ -161,7 +170,7 @@ function flowText(flow: Flow, options: DrawingOptions): Drawing {
     if (!node) return
     const [open, close] = brackets[node.shape]
     const sign = toneSigns[node.tone ?? 'plain']
-    text.push(`${indent}${spots[key]?.id}${open}"${inline(`${sign} ${node.label}`.trim())}"${close}`)
+    text.push(`${indent}${spots[key]?.id}${open}"${noted(`${sign} ${node.label}`.trim(), notes[key])}"${close}`)
   }
   for (const [key, { group }] of nodes) {
     if (group === undefined) write('  ', key)
@@ -176,7 +185,7 @@ function flowText(flow: Flow, options: DrawingOptions): Drawing {
       const id = named(key)
       const label = labels[key] ?? declared
       const words = label ? `|"${inline(label)}"|` : ''
-      text.push(`  ${spots[from]?.id} ${id}@-->${words} ${spots[to]?.id}`)
+      text.push(`  ${spots[from]?.id} ${portable ? '' : `${id}@`}-->${words} ${spots[to]?.id}`)
       return [key, [id]]
     }),
   )

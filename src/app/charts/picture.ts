@@ -10,6 +10,8 @@ const LOOKS = [
 
 /** Pixels of room around a drawing. */
 const MARGIN = 16
+/** Pixels for one entry of the legend below a drawing. */
+const ENTRY = { width: 170, height: 22 }
 
 /** What the page shows of an element as one SVG that needs nothing else: shapes in their colours, text as text. */
 export function pictureOf(root: HTMLElement): Promise<string> {
@@ -18,15 +20,29 @@ export function pictureOf(root: HTMLElement): Promise<string> {
   return svgText(box, parts)
 }
 
-/** The same of one drawing, whole and at its own size, however it is zoomed or cut off in the page. */
-export function wholeDrawing(svg: SVGSVGElement): Promise<string> {
+/** The same of one drawing, whole and at its own size, however it is zoomed or cut off in the page, over a `legend`. */
+export function wholeDrawing(svg: SVGSVGElement, legend: readonly string[]): Promise<string> {
   const { x, y, width, height } = svg.viewBox.baseVal
   const group = svgElement('g', { transform: `translate(${MARGIN - x} ${MARGIN - y})` })
   // Labels have the colour of what lies behind the drawing, which is not in the picture.
   svg.style.setProperty('--ground', 'var(--bg)')
   group.append(...styled(svg).childNodes)
   svg.style.removeProperty('--ground')
-  return svgText({ width: width + 2 * MARGIN, height: height + 2 * MARGIN }, [group])
+  const columns = Math.max(1, Math.floor(width / ENTRY.width))
+  const { color, fontFamily } = getComputedStyle(document.body)
+  const entries = legend.map((entry, place) => {
+    const text = svgElement('text', {
+      x: MARGIN + (place % columns) * ENTRY.width,
+      y: MARGIN + height + (Math.floor(place / columns) + 1) * ENTRY.height,
+      fill: color,
+      'font-family': fontFamily,
+      'font-size': 13,
+    })
+    text.textContent = entry
+    return text
+  })
+  const below = Math.ceil(legend.length / columns) * ENTRY.height
+  return svgText({ width: width + 2 * MARGIN, height: height + below + 2 * MARGIN }, [group, ...entries])
 }
 
 async function svgText(size: Pick<DOMRect, 'width' | 'height'>, parts: readonly SVGElement[]): Promise<string> {

@@ -1,9 +1,12 @@
 import type { AnyLab } from '../../lab/lab.ts'
+import { labelLines } from '../../machine/mermaid-words.ts'
+import { number } from '../../units.ts'
 import type { Detail, Frame } from '../../worker/protocol.ts'
 import { csvOf } from '../charts/csv.ts'
 import { shownCharts } from '../charts/heights.ts'
 import { pixelsOf, wholeDrawing } from '../charts/picture.ts'
-import type { LabDiagram } from '../diagram/source.ts'
+import { drawnOf, type LabDiagram } from '../diagram/source.ts'
+import { placeOf } from '../diagram/topology.ts'
 import { order } from '../state/run.ts'
 import { logCsv, markdownAt, mermaidAt } from './texts.ts'
 
@@ -23,6 +26,14 @@ export const drawingInPage = ({ key }: LabDiagram): SVGSVGElement | undefined =>
     (svg) => svg.getClientRects().length > 0,
   )
 
+/** How many members are in each state of a machine, which the page lists beside its drawing: "Ready: 9". */
+function populationOf(lab: AnyLab, diagram: LabDiagram, frame: Frame): readonly string[] {
+  const drawn = drawnOf(lab, diagram)
+  return Object.entries(frame.lit[diagram.key]?.population ?? {}).map(
+    ([key, count]) => `${labelLines(placeOf(drawn, key).label).join(' ')}: ${number(count)}`,
+  )
+}
+
 function needed<T>(value: T | undefined, otherwise: string): T {
   if (value === undefined) throw new Error(otherwise)
   return value
@@ -36,7 +47,11 @@ export function formatsOf(
   address: string | undefined,
 ): readonly Format[] {
   const name = `${lab.id}-${diagram.key}`
-  const svg = () => wholeDrawing(needed(drawingInPage(diagram), `open the picture “${diagram.tab}” first`))
+  const svg = () =>
+    wholeDrawing(
+      needed(drawingInPage(diagram), `open the picture “${diagram.tab}” first`),
+      populationOf(lab, diagram, frame),
+    )
   const charts = (detail: Detail) => csvOf(shownCharts(lab, frame.params), detail, detail.window)
   return [
     {
@@ -54,7 +69,7 @@ export function formatsOf(
     },
     {
       label: 'Moment as Markdown',
-      hint: 'link, diagram and scores',
+      hint: 'link, diagram, scores, acts',
       file: `${lab.id}.md`,
       content: async () => markdownAt(lab, diagram, frame, needed(address, 'this run is too long for a link')),
     },
@@ -62,7 +77,7 @@ export function formatsOf(
       label: 'Log as CSV',
       hint: 'the newest 20,000 at most',
       file: `${lab.id}-log.csv`,
-      content: async () => logCsv((await order({ kind: 'look', log: true })).log ?? []),
+      content: async () => logCsv(lab, await order({ kind: 'look', log: true })),
     },
     {
       label: 'Charts as CSV',
