@@ -42,6 +42,14 @@ test('a moment leaves as a short link, as pictures, as Markdown and as tables', 
   expect(found).toEqual([])
 })
 
+test('the picture of a sequence ends below its last message', async ({ page }) => {
+  await openAt(page, '/without-consensus', 1000)
+  await page.getByRole('tab', { name: 'Two shops meet' }).click()
+  const drawing = page.locator('#picture [data-diagram="meet"] .d-drawing')
+  await expect(drawing.locator('.d-overlay')).toBeAttached()
+  expect(await drawing.evaluate((svg: SVGSVGElement) => svg.viewBox.baseVal.height)).toBeLessThan(450)
+})
+
 test('About names the version and leads to the source, and a preview finds its picture', async ({ page, request }) => {
   await page.goto('./#/about')
   await expect(page.getByText(`version ${JSON.parse(readFileSync('package.json', 'utf8')).version}`)).toBeVisible()

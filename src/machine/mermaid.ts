@@ -21,7 +21,7 @@ export interface DrawingOptions {
    * cannot read.
    */
   readonly portable?: boolean
-  /** A further line in the label of a state or a node, by its key. */
+  /** A further line in the label of a state, node or participant, by its key. */
   readonly notes?: Readonly<Record<string, string>>
   /** Keys of parts that are not drawn, nor the states and nodes that only they touch. */
   readonly omit?: readonly string[]
@@ -192,7 +192,7 @@ function flowText(flow: Flow, options: DrawingOptions): Drawing {
   return { text: `${text.join('\n')}\n`, parts, spots, groups, frames: [] }
 }
 
-function sequenceText(sequence: Sequence, { labels = {}, omit = [] }: DrawingOptions): Drawing {
+function sequenceText(sequence: Sequence, { labels = {}, notes = {}, omit = [] }: DrawingOptions): Drawing {
   const named = naming()
   const spots: Record<string, Spot> = {}
   const parts: Record<string, readonly string[]> = {}
@@ -200,7 +200,7 @@ function sequenceText(sequence: Sequence, { labels = {}, omit = [] }: DrawingOpt
   const text = ['sequenceDiagram']
   for (const [key, { label }] of Object.entries(sequence.participants)) {
     spots[key] = { kind: 'participant', id: named(key) }
-    text.push(`  participant ${spots[key].id} as ${inline(label)}`)
+    text.push(`  participant ${spots[key].id} as ${noted(label, notes[key])}`)
   }
   let signals = 0
   const write = (indent: string, line: string) => {

@@ -70,6 +70,9 @@ const ringRoom = 7
 
 /** Shows all that was drawn: labels and composites may have grown. */
 function frameContent(svg: SVGSVGElement): { readonly width: number; readonly height: number } {
+  // Mermaid gives lifelines a fixed length, and relies on its own frame to cut them.
+  const frame = svg.viewBox.baseVal
+  for (const line of svg.querySelectorAll('.actor-line')) line.setAttribute('y2', String(frame.y + frame.height))
   const { x, y, width, height } = svg.getBBox()
   const size = { width: width + 2 * ringRoom, height: height + 2 * ringRoom }
   svg.setAttribute('viewBox', [x - ringRoom, y - ringRoom, size.width, size.height].map(tenth).join(' '))
