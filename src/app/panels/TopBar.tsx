@@ -164,6 +164,7 @@ function PhoneBar({ lab }: { readonly lab: AnyLab }) {
             label: comparing ? 'End the comparison' : 'Compare two runs',
             onSelect: comparing ? stopComparing : compare,
           },
+          { key: 'plan', label: 'Plan the run', onSelect: () => openDialog({ shown: 'plan' }) },
           { key: 'sweep', label: 'Sweep a setting', onSelect: () => openDialog({ shown: 'sweep' }) },
           { key: 'labs', label: 'Another lab', onSelect: () => openDialog({ shown: 'switcher' }) },
           {

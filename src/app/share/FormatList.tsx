@@ -4,6 +4,7 @@ import { useState } from 'react'
 import type { AnyLab } from '../../lab/lab.ts'
 import type { Frame } from '../../worker/protocol.ts'
 import { copyWhenReady, saveBlob } from '../panels/clipboard.ts'
+import { useComparison } from '../state/compare.ts'
 import { drawingInPage, type Format, formatsOf } from './formats.ts'
 
 interface FormatListProps {
@@ -16,6 +17,7 @@ interface FormatListProps {
 export function FormatList({ lab, frame, address }: FormatListProps) {
   const [said, say] = useState('')
   const [chosen, choose] = useState(lab.main)
+  const comparing = useComparison((state) => state.on)
   const shown = lab.diagrams.filter(drawingInPage)
   const among = shown.length > 0 ? shown : lab.diagrams
   const diagram = among.find(({ key }) => key === chosen) ?? among[0]!
@@ -23,7 +25,7 @@ export function FormatList({ lab, frame, address }: FormatListProps) {
     void work.then(say, ({ message }: Error) => say(`Not done: ${message}.`))
   return (
     <section className="formats">
-      <h3>For a document</h3>
+      <h3>For a document{comparing && ', from run A'}</h3>
       {among.length > 1 && (
         <select
           className="menu"

@@ -93,7 +93,8 @@ export const refresh = (): void => conductor?.refresh()
 function playTo(elapsed: Millis): Command | undefined {
   const { playing, frame, speed, halt } = useSession.getState()
   if (!playing || !frame) return undefined
-  const time = frame.position.time + elapsed * speed
+  // Whole microseconds: a link carries the time of each act and pause with all its digits.
+  const time = Math.max(frame.position.time, Math.round((frame.position.time + elapsed * speed) * 1000) / 1000)
   const to = halt && time >= halt.time ? halt : { time, event: Infinity }
   return { kind: 'go', to, budget: PLAY_BUDGET }
 }
