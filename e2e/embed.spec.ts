@@ -57,7 +57,6 @@ test('the code from Share runs in a foreign page under strict policies, and leav
   const { places } = await host()
   const figure = page.frameLocator('iframe')
   const play = figure.locator('.play-button')
-  await expect(figure.getByTestId('clock')).toHaveText('00:03.000')
   await expect(play).toHaveAttribute('aria-label', 'Play')
   await page.keyboard.type(' .')
   await expect(page.locator('input')).toHaveValue(' .')

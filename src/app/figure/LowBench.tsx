@@ -12,6 +12,7 @@ import { openDialog } from '../state/dialogs.ts'
 import { drawSheet, useSheet } from '../state/guide.ts'
 import { useWholeRun } from '../state/use-whole-run.ts'
 import { Figure } from './Figure.tsx'
+import './low-bench.css'
 
 /** A lab on a phone held sideways: the embed's layout, a drawer with the phone's bar and sheet, and the rest below. */
 export default function LowBench({ lab }: { readonly lab: AnyLab }) {
