@@ -2,15 +2,24 @@ import { duration, type Millis } from '../../units.ts'
 import type { Progress } from '../../worker/protocol.ts'
 import { type Client, LONGEST_STEP } from './conductor.ts'
 
+/** How long a worker may be silent, and what is said after that time. */
+interface Patience {
+  readonly time: Millis
+  readonly says: (time: string) => string
+}
+
 /** A command is answered within milliseconds, a long one in pieces; who owes an answer for so long will not give it. */
-const PATIENCE: Millis = 10_000
+const PATIENCE: Patience = { time: 10_000, says: (time) => `It did not answer for ${time}.` }
 /** A job answers only between its runs, and one run of a large world can take many seconds. */
-const JOB_PATIENCE: Millis = 120_000
+const JOB_PATIENCE: Patience = {
+  time: 120_000,
+  says: (time) => `It was stopped after ${time} without a result. Try a shorter run or less load.`,
+}
 
 type NextFrame = (call: (wall: Millis) => void) => void
 
 /** The answer, or an error after `patience` of silence. The silence begins anew at each picture at which `lives` is true. */
-function within<Answer>(answer: Promise<Answer>, patience: Millis, lives: () => boolean, nextFrame: NextFrame) {
+function within<Answer>(answer: Promise<Answer>, patience: Patience, lives: () => boolean, nextFrame: NextFrame) {
   return new Promise<Answer>((resolve, reject) => {
     let open = true
     let waited = 0
@@ -19,8 +28,8 @@ function within<Answer>(answer: Promise<Answer>, patience: Millis, lives: () => 
       if (!open) return
       waited = lives() ? 0 : waited + Math.min(wall - (before ?? wall), LONGEST_STEP)
       before = wall
-      if (waited < patience) nextFrame(look)
-      else reject(new Error(`It did not answer for ${duration(patience)}.`))
+      if (waited < patience.time) nextFrame(look)
+      else reject(new Error(patience.says(duration(patience.time))))
     }
     nextFrame(look)
     answer.then(resolve, reject).finally(() => {

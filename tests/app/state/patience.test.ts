@@ -88,7 +88,7 @@ test('a job may take any time while it makes progress, and is ended after two mi
   expect(worker.ended).toBe(false)
   await pass(11_000)
   expect(worker.ended).toBe(true)
-  await expect(answer).rejects.toThrow('It did not answer for 2 min.')
+  await expect(answer).rejects.toThrow('It was stopped after 2 min without a result. Try a shorter run or less load.')
 })
 
 test('a job that is watched can still be cancelled', () => {
