@@ -49,7 +49,9 @@ export function firstTaken(lab: AnyLab, scenario: Scenario, part: string, until:
  * run. What is found is shrunk: acts dropped, settings put back, numbers and times made round, as long as the part is
  * still taken. That nothing is found proves nothing.
  */
-export function* search(lab: AnyLab, sought: AnySearch, params: Values, seed: number, runs: number): Generator<Sought> {
+export function* search(lab: AnyLab, sought: AnySearch, given: Values, seed: number, runs: number): Generator<Sought> {
+  // A diagram that follows only some nodes must not hide what the others do.
+  const params = Object.fromEntries(Object.entries(given).filter(([name]) => !lab.params[name]?.replays))
   const random = new Random(seededStreams(seed, [`search ${sought.key}`]), 0)
   const find = (scenario: Scenario) => firstTaken(lab, scenario, sought.part, sought.until)
   for (let run = 1; run <= runs; run += 1) {

@@ -23,6 +23,8 @@ export interface Act<P extends Params, Event> {
   readonly args?: Readonly<Record<string, Argument>>
   /** The act that ends its event after a planned duration. It gets the arguments that both have. */
   readonly endedBy?: string
+  /** The numbers that its button and key use instead, to act on what is watched. */
+  aim?(params: Values<P>): Readonly<Record<string, number>>
   /** Parameters that it sets. */
   readonly sets?: Partial<Values<P>>
   /** The event that it inserts. */

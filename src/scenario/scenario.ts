@@ -83,7 +83,9 @@ export function presetOf(lab: AnyLab, scenario: Scenario): string | undefined {
     const preset = presetScenario(lab, key)
     return (
       preset.seed === scenario.seed &&
-      Object.entries(preset.params).every(([name, value]) => scenario.params[name] === value) &&
+      Object.entries(preset.params).every(
+        ([name, value]) => scenario.params[name] === value || lab.params[name]?.replays,
+      ) &&
       preset.acts.every((act) => scenario.acts.some((other) => sameAct(act, other)))
     )
   })

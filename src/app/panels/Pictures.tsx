@@ -77,7 +77,7 @@ export function ShownPictures({
       {shown.map(({ key, tab, own, map, curve }) => (
         <section key={key} className="picture" aria-label={tab}>
           {sideBySide && <h2>{tab}</h2>}
-          {!compared && !small && <DiagramChooser lab={lab} diagram={key} />}
+          {!small && <DiagramChooser lab={lab} diagram={key} />}
           {key === DESIGN && !compared && !small && !unguided ? (
             <DesignPanel lab={lab} />
           ) : own && key !== DESIGN ? (

@@ -8,10 +8,9 @@ import { followedSpan } from '../charts/view.ts'
 import { PlanLine } from '../plan/PlanLine.tsx'
 import { openDialog } from '../state/dialogs.ts'
 import { point } from '../state/inspection.ts'
-import { restore } from '../state/run.ts'
 import { useSession } from '../state/session.ts'
 import { useFlags } from '../state/story.ts'
-import { seek } from '../state/time.ts'
+import { restore, seek } from '../state/time.ts'
 import { stripTotal } from './strip-total.ts'
 
 const none: readonly never[] = []

@@ -105,7 +105,8 @@ interface ActMenuProps {
 
 function ActMenu({ lab, frame, chosen, choose }: ActMenuProps) {
   const settings = Object.entries(lab.params as Params).filter(
-    ([, param]) => !param.restarts && param.kind !== 'trace' && param.shownWhen?.(frame.params) !== false,
+    ([, param]) =>
+      !param.restarts && !param.replays && param.kind !== 'trace' && param.shownWhen?.(frame.params) !== false,
   )
   return (
     <div className="act-row act-menu">

@@ -10,7 +10,7 @@ import { windowOf } from '../charts/view.ts'
 import { type Client, sameWindow } from './conductor.ts'
 import { newsAfter } from './news.ts'
 import { waysOn } from './places.ts'
-import { connectAnother, openScenario } from './run.ts'
+import { connectAnother, openScenario, set } from './run.ts'
 import { changeStudy, notice, type Session, tell, untouched, useSession } from './session.ts'
 
 type Values = Readonly<Record<string, ParamValue>>
@@ -89,6 +89,11 @@ export const edit = (editing: Comparison['editing']): void => useComparison.setS
 export function setOther(name: string, value: ParamValue): void {
   const { other } = useComparison.getState()
   const { frame, lab } = useSession.getState()
+  // Both runs watch the same thing: else that would be found as their first difference.
+  if (lab?.params[name]?.replays) {
+    set(name, value)
+    return
+  }
   const change = changeOf(lab?.params ?? {}, name, value, { ...frame?.params, ...other })
   const differs = ([key]: [string, ParamValue]): boolean => !(key in change) || change[key] !== frame?.params[key]
   const versus = Object.fromEntries(Object.entries({ ...other, ...change }).filter(differs))

@@ -304,11 +304,11 @@ function intervene(deed: Omit<PlannedAct, 'at'>): Promise<Frame> {
 
 /** Does an act of the lab at the present position, with its default numbers or those given. */
 export function act(name: string, given?: Readonly<Record<string, number>>): Promise<Frame> {
-  const { lab } = useSession.getState()
+  const { frame, lab } = useSession.getState()
   const declared = lab?.acts[name]
   if (!lab || !declared) throw new Error(`no act is called ${name}`)
   remember(declared.label, { alone: true })
-  return intervene(aimed(lab, name, given))
+  return intervene(aimed(lab, name, given ?? (frame && declared.aim?.(frame.params))))
 }
 
 /** Sets a parameter at the present position; one that sizes the world begins the run anew. */
@@ -318,11 +318,19 @@ export function set(name: string, value: ParamValue): void {
   if (!lab || !param || !frame || frame.params[name] === value) return
   remember(param.label)
   const change = changeOf(lab.params, name, value, frame.params)
-  if (param.restarts || param.replays) {
-    const scenario = withSettings(frame.scenario, change)
-    const position = param.replays ? (opening?.command.position ?? frame.position) : undefined
-    void open({ lab, scenario, position, preset, breakpoints, play: playing })
+  if (param.replays) replay(frame, change)
+  else if (param.restarts) {
+    void open({ lab, scenario: withSettings(frame.scenario, change), preset, breakpoints, play: playing })
   } else void intervene({ set: change })
+}
+
+/** Plays the same run again with something else watched. The stop of its story and the zoom of its charts stay. */
+function replay(frame: Frame, watched: Scenario['params']): void {
+  const { scenario, position } = opening?.command ?? frame
+  const { breakpoints, pinned } = useSession.getState()
+  useSession.setState({ caption: undefined, pinnedEvent: undefined, why: undefined })
+  void begin({ kind: 'open', scenario: withSettings(scenario, watched), breakpoints, ...(position && { position }) })
+  if (pinned !== undefined) void order({ kind: 'why', part: pinned })
 }
 
 /** Sets several parameters at once, as the tour does. */
@@ -393,6 +401,3 @@ function travel(from: 'past' | 'future', to: 'past' | 'future'): void {
   useSession.setState({ [from]: state[from].slice(0, -1), [to]: [...state[to], here] })
   void open({ ...waypoint, lab: there, breakpoints: lab === there ? breakpoints : [], play: false, undoable: true })
 }
-
-/** Takes up the future that was left by acting in the past. */
-export const restore = (): Promise<Frame> => order({ kind: 'restore' })

@@ -120,3 +120,6 @@ export function zoomTo(view: View | undefined): void {
   useSession.setState(view ? { view, zoomed: true } : { zoomed: false })
   refresh()
 }
+
+/** Takes up the future that was left by acting in the past. */
+export const restore = (): Promise<Frame> => order({ kind: 'restore' })
