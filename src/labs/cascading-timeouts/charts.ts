@@ -47,6 +47,7 @@ export const probes = {
   inC: level('In C', 'calls', (world, { depth }) => callsAt(world, depth - 1)),
   line: level('Line of C', 'calls', ({ requests: { services } }) => services.waiting.at(-1)!),
   forNobody: level('Work of C for nobody', 'share', (world, _, now) => shareForNobody(world, now)),
+  wasted: level('Work of C for nobody, from the beginning', 'share', ({ score }) => score.wasted / score.worked),
   ...callerProbes,
   goodRate: level('Users answered a second, from the beginning', '/s', ({ requests: { served } }, _, now) =>
     now > 0 ? (served.answered * 1000) / now : NaN,
@@ -82,7 +83,7 @@ export const scores: readonly Score<typeof params>[] = [
   score('Answered', 'answered', 'of {offered} users', { tone: 'fine' }),
   score('Failed', 'failed', 'and {refused} refused', { tone: 'failed' }),
   score('Recovery', 'recovery', 'after the return of C', { none: 'C has not been away' }),
-  score('Cost', 'forNobody', 'of the work of C is for nobody', { none: 'C has finished nothing' }),
+  score('Cost', 'wasted', 'of the work of C was for nobody', { none: 'C has finished nothing' }),
 ]
 
 /** The charts under the picture. */

@@ -49,7 +49,7 @@ export const presets: readonly Preset<typeof params>[] = [
     moment: { part: 'call.forNobody', times: 20 },
     says: [
       'C works at full speed, for nobody.',
-      '**{forNobody}** of its work came after the users had gone. {answered} of {offered} users were answered; ' +
+      '**{wasted}** of its work was for users who gave up. {answered} of {offered} users were answered; ' +
         '{against.answered} if C begins only what can finish.',
     ],
     against: { title: 'if C begins only what can finish', set: { begins: 'canFinish' } },

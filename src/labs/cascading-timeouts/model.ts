@@ -144,6 +144,8 @@ function left(world: ChainWorld, row: number, place: number, outcome: number, mo
   done.to[at] = now
   done.waited[at] = begunAt - calls.sentAt[row]!
   done.orphan[at] = orphan ? 1 : 0
+  world.score.worked += now - begunAt
+  if (orphan) world.score.wasted += now - begunAt
   judge(world, moment)
 }
 

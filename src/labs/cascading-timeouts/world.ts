@@ -88,6 +88,9 @@ export function newWorld(params: ChainParams, now: Millis) {
     score: {
       /** Users who waited longer than `SLOW`. */
       slow: 0,
+      /** Time that the workers of C spent on calls that have ended, and the part of it on calls for nobody. */
+      worked: 0,
+      wasted: 0,
       /** Share of users who got nothing before C was first stopped or slowed; −1 until then. */
       failedBefore: -1,
       /** When C came back; −1 while it is away or never was, or once 95 of 100 users are answered again. */

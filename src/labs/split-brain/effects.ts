@@ -6,7 +6,7 @@ import { checkElection } from '../../engines/raft/safety.ts'
 import { noteCommitted, noteOverwritten, noteRestored, type Witness } from '../../world/replicas/ledger.ts'
 import { post, UNSEEN } from '../../world/replicas/nodes.ts'
 import { book } from './book.ts'
-import { finish, type Step } from './users.ts'
+import { finish, type Step, show } from './users.ts'
 import { type ClusterMoment, type ClusterWorld, leadersOf } from './world.ts'
 
 const { parts } = book
@@ -33,7 +33,7 @@ export class Effects implements Step, Witness {
   took(node: RaftNode, edge: RoleEdge): void {
     const { moment, world } = this
     moment.visit(parts.roles[edge], node.id, node.term, node.votes.filter((vote) => vote === 1).length)
-    if (edge === 'outdated') moment.visit(parts.request.deposes, node.id)
+    if (edge === 'outdated') show(this, parts.request.deposes, node.id)
     if (edge === 'wins') {
       checkElection(world.safety, node)
       if (Number.isNaN(world.faultAt)) world.counts.needless += 1
@@ -53,7 +53,7 @@ export class Effects implements Step, Witness {
 
   committed(node: RaftNode, from: number): void {
     const { moment, world } = this
-    moment.visit(leads(node) ? parts.request.stored : parts.request.commits, node.id)
+    show(this, leads(node) ? parts.request.stored : parts.request.commits, node.id)
     for (let index = Math.max(from, node.log.base) + 1; index <= node.commit; index += 1) {
       noteCommitted(world.ledger, node, decisionAt(node.log, index), moment.params.fencing, moment.now, this)
     }

@@ -72,7 +72,7 @@ function unusedRoles({ preVote }: ClusterParams, taken: (part: string) => boolea
 
 const diagrams: readonly Diagram<typeof params, ClusterWorld>[] = [
   { key: 'roles', tab: 'Roles', lit: roles, omits: unusedRoles },
-  { key: 'request', tab: 'Request', lit: () => ({ current: [] }) },
+  { key: 'request', tab: 'Request', chooser: 'watched', lit: () => ({ current: [] }) },
   {
     key: 'decision',
     tab: 'Decision',

@@ -13,6 +13,11 @@ const size = { min: 3, max: MOST_NODES, restarts: true, brings: resized }
 const quorum = { min: 1, max: MOST_NODES, within: notAbove('nodes') }
 const timeout = { min: 100, max: 60_000, step: 10 }
 const travel = messageTravel(20, 0)
+const sides = {
+  all: ['All', 'Every node.'],
+  majority: ['Majority', 'The side that has more than half of the nodes.'],
+  minority: ['Minority', 'The other sides, while the network is parted.'],
+} as const
 
 /** The defaults are those of etcd with five nodes. */
 export const params = defineParams({
@@ -66,6 +71,7 @@ export const params = defineParams({
         stale: ['Stale reads', 'It answers reads from its own state.'],
         queue: ['Queue', 'It keeps up to 100 decisions for the next leader. Their numbers may change.'],
       }),
+      watched: choice('all', 'Side shown', 'The nodes that the diagram “Request” follows.', sides, { replays: true }),
     },
     { more: true },
   ),

@@ -24,6 +24,17 @@ export const RECENT = 5
 
 const isOpen = ({ requests }: ClusterWorld, { era, row }: Ticket): boolean => requests.era[row] === era
 
+function inMinority({ replicas }: ClusterWorld, node: number): boolean {
+  const { side } = replicas.network
+  return side.reduce((sum, other) => sum + Number(other === side[node]), 0) < majority(side.length)
+}
+
+/** Lights a message of the sequence diagram, if the node is on the side that is shown. */
+export function show({ moment, world }: Step, message: number, node: number): void {
+  const { watched } = moment.params
+  if (watched === 'all' || inMinority(world, node) === (watched === 'minority')) moment.visit(message, node)
+}
+
 /** A request arrives at a random node, which forwards it to the leader that it believes in. */
 export function arrive(step: Step): void {
   const { moment, world } = step
@@ -34,9 +45,7 @@ export function arrive(step: Step): void {
   const row = addRow(requests)
   const era = requests.era[row]!
   const ticket = { type: 'forwarded', to: node.leader, row, era } as const
-  const { side } = replicas.network
-  const together = side.reduce((sum, other) => sum + Number(other === side[node.id]), 0)
-  requests.minority[row] = Number(together < majority(side.length))
+  requests.minority[row] = Number(inMinority(world, node.id))
   requests.write[row] = Number(write)
   requests.node[row] = node.id
   requests.at[row] = now
@@ -44,8 +53,8 @@ export function arrive(step: Step): void {
   requests.newest[row] = ledger.newest
   requests.rival[row] = ledger.rival
   world[write ? 'writes' : 'reads'].asked += 1
-  if (write) passed(world.passing, side[node.id]!, now)
-  moment.visit(parts.asks, node.id)
+  if (write) passed(world.passing, replicas.network.side[node.id]!, now)
+  show(step, parts.asks, node.id)
   if (node.role === 'down') finish(step, ticket, 'refused')
   else if (!write && params.reads === 'any') read(step, ticket, node)
   else if (leads(node) || node.leader === NOBODY) serve(step, ticket, node)
@@ -74,7 +83,7 @@ export function serve(step: Step, { era, row }: Ticket, node: RaftNode): void {
 }
 
 function append(step: Step, { era, row }: Ticket, leader: RaftNode): void {
-  step.moment.visit(parts.appends, leader.id)
+  show(step, parts.appends, leader.id)
   propose(leader, noteProposed(step.world.ledger, leader, row, era), step.world.config, step)
 }
 
@@ -115,7 +124,8 @@ export function proposeQueued(step: Step, node: RaftNode): void {
 }
 
 /** Ends a request, unless it is over already. */
-export function finish({ moment, world }: Step, ticket: Ticket, outcome: keyof Outcomes): void {
+export function finish(step: Step, ticket: Ticket, outcome: keyof Outcomes): void {
+  const { moment, world } = step
   if (!isOpen(world, ticket)) return
   const { recent, requests } = world
   const { now } = moment
@@ -132,6 +142,6 @@ export function finish({ moment, world }: Step, ticket: Ticket, outcome: keyof O
     world.counts.minority += requests.minority[row]!
   } else if (outcome === 'refused' && requests.write[row]) passed(world.passing, 2 * SIDES + side, now)
   else if (outcome === 'fresh' || outcome === 'stale') sample(world.readTimes, now, now - requests.at[row]!)
-  moment.visit(parts[outcome], requests.node[row])
+  show(step, parts[outcome], requests.node[row]!)
   removeRow(requests, row)
 }

@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import { number } from '../../units.ts'
 import { FieldPicker } from '../../view/Field.tsx'
 import type { OwnViewProps } from '../../view/own-view.ts'
@@ -14,7 +14,8 @@ const states: Readonly<Record<string, string>> = { o: 'fresh', '!': 'stale', x: 
 /** Every entry as a cell. The other pictures follow the one that is chosen. */
 function Wall({ data, onSet, params }: OwnViewProps) {
   const { signs, watched } = data as ReturnType<typeof wallOf>
-  const [cursor = watched, onMove] = useState<number>()
+  const [cursor, onMove] = useState(watched)
+  useEffect(() => onMove(watched), [watched])
   const text = `${entryName(cursor, params as HerdParams)} is ${states[signs.charAt(cursor)] ?? 'not drawn'}.`
   const follows = cursor === watched ? 'The diagrams follow it.' : 'Press Enter to follow it.'
   const picking = { label: 'Keys', hint: 'Choose the key that the diagrams follow', cursor, text, onMove }

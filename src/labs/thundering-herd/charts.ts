@@ -77,7 +77,9 @@ export const charts: readonly Chart<typeof params>[] = [
     ],
   }),
   lines('waiting', 'Readers waiting', 'readers', NO_READ, [series('waiting', 'waiting')], { floor: 10 }),
-  bars('outdated', 'Outdated reads', 'per second', 'No read was outdated.', [series('outdated', 'outdated', 'failed')]),
+  bars('outdated', 'Outdated reads', 'per second', 'No read missed a write.', [
+    series('outdated', 'outdated', 'failed'),
+  ]),
 ]
 
 const underScope = (key: string, scope: string, broken: keyof HerdWorld['violations'], label: string) => ({

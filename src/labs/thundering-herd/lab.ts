@@ -1,4 +1,4 @@
-import { act, time } from '../../lab/declare.ts'
+import { act, amount, time } from '../../lab/declare.ts'
 import { type Act, defineLab } from '../../lab/lab.ts'
 import { readCaching } from '../../lab/read/caching.ts'
 import { Settings } from '../../lab/read/settings.ts'
@@ -11,7 +11,7 @@ import { caption, herdOf, systemOf, wallOf } from './readings.ts'
 import { takeHome } from './take-home.ts'
 import { theory } from './theory.ts'
 import { warnings } from './warnings.ts'
-import type { HerdEvent } from './world.ts'
+import { type HerdEvent, watchedEntry } from './world.ts'
 
 const told: Readonly<Record<HerdEvent['type'], string>> = {
   arrive: 'A client read',
@@ -32,7 +32,7 @@ const told: Readonly<Record<HerdEvent['type'], string>> = {
   killAll: 'All queries killed',
 }
 
-type Fault = 'expire' | 'purge' | 'write' | 'kill' | 'killAll'
+type Fault = 'expire' | 'purge' | 'kill' | 'killAll'
 const fault = (type: Fault, key: string, icon: string, label: string, help: string): Act<typeof params, HerdEvent> =>
   act('faults', label, help, { icon, key, flag: told[type].toLowerCase(), event: () => ({ type }) })
 
@@ -47,7 +47,14 @@ export const thunderingHerd = defineLab({
   acts: {
     expire: fault('expire', 'x', 'hourglass', 'Expire the key', 'The TTL of every key ends now.'),
     purge: fault('purge', 'p', 'ban', 'Purge', 'Every entry is deleted: there is no old value to serve.'),
-    write: fault('write', 'w', 'plus', 'Write', 'Key 1 gets a new version, and its entry is deleted.'),
+    write: act<typeof params, HerdEvent>('faults', 'Write', 'The key gets a new version, and its entry is deleted.', {
+      icon: 'plus',
+      key: 'w',
+      flag: 'data written',
+      args: { key: amount(1, '', 'Key', 'The last one if there are fewer.', { min: 1, max: params.keys.max }) },
+      aim: (values) => ({ key: (watchedEntry(values) % values.keys) + 1 }),
+      event: ({ key = 1 }) => ({ type: 'write', key: key - 1 }),
+    }),
     kill: fault('kill', 'k', 'skull', 'Kill the refresher', 'The oldest one dies, or else the next. Its lock stays.'),
     killAll: fault('killAll', 'q', 'bomb', 'Kill all queries', 'Every query in the database fails now.'),
     crowd: act<typeof params, HerdEvent>('load', 'Everybody at once', 'Every client reads once more.', {

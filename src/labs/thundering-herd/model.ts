@@ -22,17 +22,17 @@ function scheduleRead({ loadEra: era, rules }: HerdWorld, moment: HerdMoment): v
   if (due < Infinity) moment.at(due, { type: 'arrive', era })
 }
 
-/** Applies a verb of the cache to every `step`th entry. */
-function forEntries(world: HerdWorld, verb: typeof pass, moment: HerdMoment, step = 1): void {
-  for (let entry = 0; entry < world.cache.state.length; entry += step) {
+/** Applies a verb of the cache to every `step`th entry from `first` on. */
+function forEntries(world: HerdWorld, verb: typeof pass, moment: HerdMoment, first = 0, step = 1): void {
+  for (let entry = first; entry < world.cache.state.length; entry += step) {
     verb(world.cache, world.rules, entry, moment.now)
     afterCache(world, entry, moment)
   }
 }
 
-function voidLeases({ audit, refreshers, rules }: HerdWorld, keys: number, { now }: HerdMoment): void {
-  for (let key = 0; key < keys; key += 1) dataChanged(refreshers, rules, key, now)
-  if (rules.scope === 'lease') audit.until.fill(0, 0, keys)
+function voidLeases({ audit, refreshers, rules }: HerdWorld, { now }: HerdMoment, from = 0, to = rules.keys): void {
+  for (let key = from; key < to; key += 1) dataChanged(refreshers, rules, key, now)
+  if (rules.scope === 'lease') audit.until.fill(0, from, to)
 }
 
 function timeOut(world: HerdWorld, moment: HerdMoment): void {
@@ -109,12 +109,13 @@ export const model: Model<HerdParams, HerdWorld, HerdEvent, (typeof streams)[num
     expire: (world, _, moment) => forEntries(world, expireNow, moment),
     purge(world, _, moment) {
       forEntries(world, drop, moment)
-      voidLeases(world, world.rules.keys, moment)
+      voidLeases(world, moment)
     },
-    write(world, _, moment) {
-      world.versions[0]! += 1
-      forEntries(world, drop, moment, world.rules.keys)
-      voidLeases(world, 1, moment)
+    write(world, event, moment) {
+      const key = Math.min(event.key, world.rules.keys - 1)
+      world.versions[key]! += 1
+      forEntries(world, drop, moment, key, world.rules.keys)
+      voidLeases(world, moment, key, key + 1)
     },
     kill(world, _, moment) {
       const oldest = rowsOf(world.running, 0).find((row) => world.queries.orphan[row] === 0)
@@ -130,7 +131,7 @@ export const model: Model<HerdParams, HerdWorld, HerdEvent, (typeof streams)[num
     world.rules = rules
     world.audit.longestTtl = longestTtl(world)
     // A lock that was taken before is no lease: it may have missed a write.
-    if (rules.scope !== before.scope) voidLeases(world, rules.keys, moment)
+    if (rules.scope !== before.scope) voidLeases(world, moment)
     if (rules.grace !== before.grace) forEntries(world, pass, moment)
     if (rules.database === 'down' && before.database !== 'down') killAll(world, moment)
     dispatch(world, moment)

@@ -46,8 +46,9 @@ export function endRefresh(
   }
   finish(world.refreshers, queries.server[row]!, queries.key[row]!, queries.number[row]!, now)
   if (audit.holder[lock] === queries.number[row]) audit.until[lock] = 0
-  const shares = good ? stored : rules.sharesError
-  for (const follower of shares ? rowsOf(world.followers, lock) : []) {
+  for (const follower of good || rules.sharesError ? rowsOf(world.followers, lock) : []) {
+    // A result that may not be stored is still shared, as after Forget of singleflight, but not with reads after a write.
+    if (good && !stored && readers.version[follower]! > queries.version[row]!) continue
     if (good) moment.visit(flow.woken, readers.read[follower])
     answer(follower)
   }

@@ -20,7 +20,8 @@ export type HerdEvent =
   | { readonly type: 'poll' | 'bypass' | 'refused' | 'crash'; readonly row: number; readonly era: number }
   | { readonly type: 'age'; readonly entry: number }
   | { readonly type: 'unlocked'; readonly lock: number }
-  | { readonly type: 'done' | 'timeout' | 'expire' | 'purge' | 'write' | 'kill' | 'killAll' }
+  | { readonly type: 'write'; readonly key: number }
+  | { readonly type: 'done' | 'timeout' | 'expire' | 'purge' | 'kill' | 'killAll' }
 
 /** The streams of chance. */
 export const streams = [
@@ -43,10 +44,15 @@ const whole = new Int32Array()
 const real = new Float64Array()
 const flag = new Uint8Array()
 
+const entriesOf = ({ cacheIn, keys, servers }: HerdParams): number => (cacheIn === 'server' ? keys * servers : keys)
+
+/** The entry that pictures and diagrams follow, from 0. */
+export const watchedEntry = (values: HerdParams): number => Math.min(values.watched, entriesOf(values)) - 1
+
 /** An empty cache before an idle database. Locks are numbered by key; after them come those of each process. */
 export function newWorld(values: HerdParams) {
-  const { cacheIn, keys, servers } = values
-  const entries = cacheIn === 'server' ? keys * servers : keys
+  const { keys, servers } = values
+  const entries = entriesOf(values)
   const locks = keys * (1 + servers)
   // `version` is what the database held when the read or query began.
   const read = { read: real, key: whole, server: whole, entry: whole, since: real, version: whole }
@@ -92,8 +98,7 @@ export function newWorld(values: HerdParams) {
     /** Kept apart from the engine, for the invariants. */
     audit: { holder: new Int32Array(locks), until: new Float64Array(locks), longestTtl: 0 },
     violations: { exclusion: 0, outdated: 0, age: 0 },
-    /** The entry that `trace` and the diagrams follow. */
-    watched: Math.min(values.watched, entries) - 1,
+    watched: watchedEntry(values),
     trace: newTrace(),
   }
 }

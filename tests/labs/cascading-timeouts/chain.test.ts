@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { begun, readingOf } from '../../../src/experiment/condition.ts'
 import { differences } from '../../../src/experiment/difference.ts'
 import { verdict } from '../../../src/experiment/verdict.ts'
 import type { Challenge } from '../../../src/lab/lesson.ts'
@@ -193,4 +194,11 @@ test('a higher estimate refuses more calls', () => {
   const refused = (estimate: number) =>
     ran(60_000, { estimate, begins: 'canFinish', serviceDistribution: 'exponential' }).world.requests.served.refused
   expect(refused(0.9)).toBeGreaterThan(refused(0.1))
+})
+
+test('the cost of a run keeps the work that was wasted before it recovered', () => {
+  const run = begun(lab, presetScenario(lab))
+  run.advance({ time: 60_000, event: Infinity })
+  expect(readingOf(lab, run, 'forNobody')).toBeLessThan(0.1)
+  expect(readingOf(lab, run, lab.scores.at(-1)!.probe)).toBeGreaterThan(0.3)
 })

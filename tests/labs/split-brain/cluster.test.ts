@@ -14,6 +14,7 @@ import { letter } from '../../../src/units.ts'
 import type { Command } from '../../../src/worker/protocol.ts'
 import { Session } from '../../../src/worker/session.ts'
 import { begun } from '../../contract/running.ts'
+import { runnerOf } from '../runner.ts'
 
 /** A preset with other settings or acts; `at` plays on to a time and reads a probe there. */
 function play(key: string, seed: number, set: Partial<ClusterParams> = {}, acts?: readonly PlannedAct[]) {
@@ -160,4 +161,20 @@ test('the roles of a node are recorded once however often they are played, and f
     ])
   }
   expect(rolesOfA({ kind: 'act', act: { do: 'crash' } })).toEqual(['leader', 'down'])
+})
+
+test('the sequence diagram follows one side, and the choice changes nothing in the cluster', () => {
+  const runner = runnerOf(lab, lab.model)
+  const watching = (watched: ClusterParams['watched']) => runner.play(5000, { watched }, [{ at: 0, do: 'part' }])
+  const [minority, majority] = [watching('minority'), watching('majority')]
+  expect(runner.taken(minority, 'request.appends')).toBeGreaterThan(0)
+  expect(runner.taken(minority, 'request.decided')).toBe(0)
+  expect(runner.taken(majority, 'request.decided')).toBe(majority.world.writes.decided)
+  expect(minority.world.nodes).toEqual(majority.world.nodes)
+})
+
+test('a search finds the same stale read whichever side is shown', () => {
+  const sought = lab.searches!.find(({ key }) => key === 'stale') as AnySearch
+  const found = (watched: string) => [...search(lab, sought, { reads: 'any', watched }, 1, 1)][0]!.found!.position
+  expect(found('minority')).toEqual(found('all'))
 })

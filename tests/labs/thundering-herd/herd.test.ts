@@ -144,3 +144,22 @@ test('the machine follows the entry that is shown, and the choice changes no rea
   expect([taken(written, 'entry.drops'), taken(other, 'entry.drops')]).toEqual([1, 0])
   expect([other.position, other.world.reads]).toEqual([written.position, written.world.reads])
 })
+
+test('a write deletes its own key in every server, and no other', () => {
+  const write = { at: 100, do: 'write', with: { key: 2 } }
+  const { world } = runnerOf(lab, lab.model).play(100, { keys: 3, servers: 2, cacheIn: 'server' }, [write])
+  expect([...world.versions]).toEqual([1, 2, 1])
+  expect([...world.cache.version]).toEqual([1, 0, 1, 1, 0, 1])
+})
+
+test('waiting readers get a result whose lease has expired', () => {
+  const { failed, slowest } = expiring({ scope: 'lease', lockTtl: 150 })(7000)
+  expect(failed).toBe(0)
+  expect(slowest).toBeLessThanOrEqual(200)
+})
+
+test('a result whose lease a write has voided reaches only those who asked before the write', () => {
+  const at = expiring({ scope: 'lease' }, { at: 1100, do: 'write' })
+  const { waiting } = at(1100)
+  expect(at(1250)).toMatchObject({ waited: waiting, outdated: 0 })
+})

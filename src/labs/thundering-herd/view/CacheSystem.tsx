@@ -48,7 +48,7 @@ export function CacheSystem(props: Props) {
             <option value="" label={value} hidden />
             <option value="expire" label="Expire" />
             <option value="purge" label="Purge" />
-            <option value="write" label="Write key 1" />
+            <option value="write" label="Write" />
           </select>
           {number(waiting)} waiting
         </p>
@@ -77,10 +77,12 @@ function Database({ onWhy, params, system: { capacity, cells, now } }: Props) {
   const health =
     running > Number(params['cores']) && params['database'] === 'up' ? 'overloaded' : String(params['database'])
   const tone = health === 'up' ? 'fine' : health === 'down' ? 'failed' : 'caution'
-  const text = read[cursor] ? `Read ${number(read[cursor])} asked ${roughly(now - since[cursor]!)} ago` : 'Done'
+  const text = read[cursor]
+    ? `Read ${number(read[cursor])} asked ${roughly(now - since[cursor]!)} ago`
+    : 'This query has ended'
   const onOpen = (cell: number) => event[cell] && onWhy?.(stores[cell] ? 'read.queries' : 'read.bypasses', event[cell])
-  const picking = { label: 'Queries', hint: 'Choose a query to see why it runs', cursor, text, onMove, onOpen }
-  const note = `${read[cursor] ? text : capacity}${each > 1 && running > 0 ? `; a cell is ${each}` : ''}`
+  const picking = { label: 'Queries', hint: 'Choose a running query to see why', cursor, text, onMove, onOpen }
+  const note = `${signs[cursor] ? text : capacity}${each > 1 && running > 0 ? `; a cell is ${each}` : ''}`
   return (
     <Station title="Database" state={[tone, health]} note={note}>
       <div className="herd-count">
