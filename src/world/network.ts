@@ -134,3 +134,7 @@ export function delay(network: Network, config: NetworkConfig, to: number, rando
   if (config.jitter > 0) drawn += config.jitter * random.uniform()
   return slowness > 0 ? drawn + random.exponential(slowness) : drawn
 }
+
+/** Whether the side of a node has at most half of all nodes. */
+export const inMinority = ({ side }: Network, node: number): boolean =>
+  side.reduce((sum, other) => sum + Number(other === side[node]), 0) <= side.length / 2

@@ -1,8 +1,8 @@
-import { leads, majority, NOBODY, type RaftEffects, type RaftNode } from '../../engines/raft/node.ts'
+import { leads, NOBODY, type RaftEffects, type RaftNode } from '../../engines/raft/node.ts'
 import { mayRead, propose, sendHeartbeats, takesProposals } from '../../engines/raft/raft.ts'
 import { monotonicTime } from '../../world/clocks.ts'
 import { sample } from '../../world/latencies.ts'
-import { connects } from '../../world/network.ts'
+import { connects, inMinority } from '../../world/network.ts'
 import { passed } from '../../world/passing.ts'
 import { misses, noteProposed } from '../../world/replicas/ledger.ts'
 import { post, UNSEEN } from '../../world/replicas/nodes.ts'
@@ -24,15 +24,11 @@ export const RECENT = 5
 
 const isOpen = ({ requests }: ClusterWorld, { era, row }: Ticket): boolean => requests.era[row] === era
 
-function inMinority({ replicas }: ClusterWorld, node: number): boolean {
-  const { side } = replicas.network
-  return side.reduce((sum, other) => sum + Number(other === side[node]), 0) < majority(side.length)
-}
-
 /** Lights a message of the sequence diagram, if the node is on the side that is shown. */
 export function show({ moment, world }: Step, message: number, node: number): void {
   const { watched } = moment.params
-  if (watched === 'all' || inMinority(world, node) === (watched === 'minority')) moment.visit(message, node)
+  if (watched === 'all' || inMinority(world.replicas.network, node) === (watched === 'minority'))
+    moment.visit(message, node)
 }
 
 /** A request arrives at a random node, which forwards it to the leader that it believes in. */
@@ -45,7 +41,7 @@ export function arrive(step: Step): void {
   const row = addRow(requests)
   const era = requests.era[row]!
   const ticket = { type: 'forwarded', to: node.leader, row, era } as const
-  requests.minority[row] = Number(inMinority(world, node.id))
+  requests.minority[row] = Number(inMinority(replicas.network, node.id))
   requests.write[row] = Number(write)
   requests.node[row] = node.id
   requests.at[row] = now
