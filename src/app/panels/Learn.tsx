@@ -62,7 +62,7 @@ export default function Learn({ lab }: { readonly lab: AnyLab }) {
           </button>
         )}
       </section>
-      {open && <Rest lab={lab} html={rest} listed={html?.includes('?preset=') === true} />}
+      {open && <Rest lab={lab} html={rest} listed={html?.includes(`#/${lab.id}/`) === true} />}
     </>
   )
 }

@@ -21,7 +21,7 @@ const cooldown = (time: Millis): string => `cooldownUp=${time}&cooldownDown=${ti
 const surge = 'acts=3000000:surge(factor=3,lasts=300000)'
 const toTheHour = { speed: 100, until: 3_600_000, chart: 'load' }
 const cutOff = (alone: string) => ({
-  link: `/hierarchical-control?preset=cut-off&alone=${alone}`,
+  link: `/hierarchical-control/cut-off?alone=${alone}`,
   speed: 5,
   until: 70_000,
   chart: 'over',
@@ -32,7 +32,7 @@ export const cards = {
   late: {
     title: 'Old news',
     caption: 'Compare what the controller sees with what is there.',
-    link: '/oscillation?preset=late',
+    link: '/oscillation/late',
     speed: 2,
     until: 60_000,
     chart: 'requests',
@@ -41,7 +41,7 @@ export const cards = {
   prompt: {
     title: 'The same without delay',
     caption: 'Same rule, same load, but it sees the present.',
-    link: '/oscillation?preset=late&delay=0',
+    link: '/oscillation/late?delay=0',
     speed: 5,
     until: 60_000,
     chart: 'requests',
@@ -50,7 +50,7 @@ export const cards = {
   pause: {
     title: 'Slow or dead?',
     caption: 'Two believe that they hold the lock, and both write.',
-    link: '/distributed-lock?preset=pause',
+    link: '/distributed-lock/pause',
     speed: 1,
     until: 12_000,
     picture: 'fencing',
@@ -60,7 +60,7 @@ export const cards = {
   fenced: {
     title: 'Tokens decide',
     caption: 'The storage checks the token of a late write.',
-    link: '/distributed-lock?preset=fenced',
+    link: '/distributed-lock/fenced',
     speed: 1,
     until: 9900,
     picture: 'fencing',
@@ -70,7 +70,7 @@ export const cards = {
   tickets: {
     title: 'Nobody has the whole',
     caption: 'Every shop is right; together they sell too much.',
-    link: '/without-consensus?preset=tickets',
+    link: '/without-consensus/tickets',
     speed: 1,
     until: 20_000,
     result: 'Every shop was right by its own copy. Together they sold 90 or more of 60 tickets.',
@@ -78,7 +78,7 @@ export const cards = {
   shared: {
     title: 'Everybody says no',
     caption: 'One database fails, and every health check with it.',
-    link: '/health-checks?preset=shared',
+    link: '/health-checks/shared',
     speed: 2,
     until: 46_000,
     result: 'With the database down, under 20% were served. With a panic threshold, over half.',
@@ -86,7 +86,7 @@ export const cards = {
   forgetful: {
     title: 'The sender dies',
     caption: 'The controller forgets which commands to repeat.',
-    link: '/push-or-pull?preset=forgetful',
+    link: '/push-or-pull/forgetful',
     speed: 2,
     until: 25_000,
     result: 'With push, a few of 100 agents stay wrong. With pull or watch, all are right again.',
@@ -142,7 +142,7 @@ export const cards = {
   blind: {
     title: 'Steer it yourself, blind',
     caption: 'You see what was 6 s ago. At 45 s you see the truth.',
-    link: '/oscillation?preset=blind',
+    link: '/oscillation/blind',
     speed: 1,
     until: 60_000,
     result: 'Every order took 6 s to show. Did you order the same instances twice?',
@@ -150,7 +150,7 @@ export const cards = {
   lag: {
     title: 'Three minutes late',
     caption: 'One surge with fresh metrics, then one with old ones.',
-    link: '/autoscaling?preset=lag',
+    link: '/autoscaling/lag',
     speed: 100,
     until: 2_400_000,
     chart: 'load',
@@ -159,7 +159,7 @@ export const cards = {
   content: {
     title: 'The gauge says “content”',
     caption: 'Cells report what they used, not what they wanted.',
-    link: '/hierarchical-control?preset=hidden-want',
+    link: '/hierarchical-control/hidden-want',
     speed: 5,
     until: 60_000,
     result: 'Every cell kept its limit, yet about 17% of what the budget allowed was refused.',
