@@ -44,7 +44,7 @@ const doors = Object.entries({
   'qrcode.react': '^src/app/present/',
   minisearch: '^src/app/search/',
   diff: '^src/app/symptoms/',
-  fflate: '^src/(scenario|app)/',
+  fflate: '^src/(scenario/packing[.]ts|cli/site[.]mjs)$',
   'lucide-react': '^src/app/',
   '@fontsource-variable': '^src/app/',
   'react-dom': '^src/app/',

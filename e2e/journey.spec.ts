@@ -16,7 +16,7 @@ test('a newcomer watches the breaker trip, steps back to it, asks why, and sends
     .first()
     .click()
   await expect.poll(() => clockOf(page)).toBeLessThan(10_000)
-  await expect(page.getByText('future kept until you change something')).toBeVisible()
+  await expect(page.getByText('future kept')).toBeVisible()
 
   await page.getByRole('tab', { name: 'Why' }).click()
   const why = page.getByRole('tabpanel', { name: 'Why' })

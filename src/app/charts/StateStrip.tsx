@@ -24,8 +24,8 @@ interface StateStripProps {
   readonly total: Millis
   /** The charted span, shown as a bracket. */
   readonly view?: View
-  /** Words beside the handle: what becomes of the future. */
-  readonly note?: string
+  /** Words beside the handle: what becomes of the future. The first that has room is shown. */
+  readonly notes?: readonly string[]
   readonly width: number
   readonly phone?: boolean
   readonly onSeek: (time: Millis) => void
@@ -189,7 +189,7 @@ const Times = memo(function Times({ whole, bar, y }: { whole: View; bar: number;
 })
 
 /** The position: the covered future, the stops in it, and the handle. */
-function Now({ position, end, total, flags, breakpoints, note, places, bar, phone = false }: Inner) {
+function Now({ position, end, total, flags, breakpoints, notes, places, bar, phone = false }: Inner) {
   const x = (Math.min(position, total) / total) * bar
   const future = (Math.min(end, total) / total) * bar - x
   const middle = places.top + places.bar / 2
@@ -205,8 +205,8 @@ function Now({ position, end, total, flags, breakpoints, note, places, bar, phon
         <>
           <rect className="strip-now" x={x - 1} y="15" width="2" height={places.top + places.bar + 3 - 15} />
           <circle className="strip-handle" cx={x} cy="10" r="6" strokeWidth="2" />
-          {note !== undefined && (
-            <Note text={note} x={x + 12} bar={bar} flags={placeFlags(flags, { from: 0, to: total }, bar, x)} />
+          {notes !== undefined && (
+            <Note texts={notes} x={x + 12} bar={bar} flags={placeFlags(flags, { from: 0, to: total }, bar, x)} />
           )}
         </>
       )}
@@ -215,9 +215,20 @@ function Now({ position, end, total, flags, breakpoints, note, places, bar, phon
 }
 
 /** Words beside the handle, where they meet neither a flag nor the end of the strip. */
-function Note({ text, x, bar, flags }: { text: string; x: number; bar: number; flags: readonly PlacedFlag[] }) {
-  const right = x + text.length * 6
-  if (right > bar || flags.some((flag) => meets(flag, x, right))) return null
+function Note({
+  texts,
+  x,
+  bar,
+  flags,
+}: {
+  texts: readonly string[]
+  x: number
+  bar: number
+  flags: readonly PlacedFlag[]
+}) {
+  const fits = (right: number): boolean => right <= bar && !flags.some((flag) => meets(flag, x, right))
+  const text = texts.find(({ length }) => fits(x + length * 6))
+  if (text === undefined) return null
   return (
     <text className="strip-note" x={x} y="14">
       {text}

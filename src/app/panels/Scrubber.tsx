@@ -62,7 +62,7 @@ function Strip({ lab, phone, width }: StripProps) {
       total={total}
       view={view}
       {...(stopped && { breakpoints: [position.time] })}
-      {...(rewound && !stopped && { note: 'future kept until you change something' })}
+      {...(rewound && !stopped && { notes: ['future kept until you change something', 'future kept'] })}
       width={width}
       phone={phone}
       onSeek={seek}

@@ -21,6 +21,8 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
   const sentence = useSession((state) => state.sentence)
   const [atMoment, setAtMoment] = useState(true)
   const [frame, setFrame] = useState<Frame>()
+  // The dialog has its full height before the run has halted, so that nothing moves under the pointer.
+  const shown = frame ?? useSession.getState().frame
   const [refused, setRefused] = useState<string>()
   const open = async (file: File): Promise<void> => {
     const fault = await openFile(file)
@@ -57,7 +59,7 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
       <p role="alert" className="failed-text">
         {refused}
       </p>
-      {lab && frame && <FormatList lab={lab} frame={frame} address={addressNow(true, sentence)} />}
+      {lab && shown && <FormatList lab={lab} frame={shown} address={addressNow(true, sentence)} />}
     </Dialog>
   )
 }

@@ -1,10 +1,10 @@
-import { Crown } from 'lucide-react'
 import type { Tone } from '../../machine/part.ts'
 import { letter, number } from '../../units.ts'
 import { Legend } from '../../view/Legend.tsx'
 import type { OwnViewProps } from '../../view/own-view.ts'
 import { Lane } from '../../view/system/Lane.tsx'
 import { PartitionMap } from '../../view/system/PartitionMap.tsx'
+import { Crown } from '../../view/system/Signs.tsx'
 import { between, FASTEST, travelAt } from '../../view/system/travel.ts'
 import { useStill } from '../../view/system/use-still.ts'
 import { WithMachine } from '../../view/WithMachine.tsx'
@@ -56,7 +56,7 @@ export default function View({ data, diagram, params, speed, view, ...page }: Ow
     down: node.role === 'down',
     content: (
       <>
-        {roleOf(node)} {node.role.startsWith('leader') && <Crown size={14} aria-hidden />}
+        {roleOf(node)} {node.role.startsWith('leader') && <Crown />}
         <span className="brain-term">term {node.term}</span>
         <Log {...node} entries={node.entries.slice(-IN_NODE)} />
         <span className="brain-length">{lengthOf(node, copies)}</span>

@@ -19,3 +19,10 @@ export function Signs({ signs }: { readonly signs: readonly Sign[] }) {
     </i>
   ))
 }
+
+/** Marks a leader, beside the word that says so. */
+export const Crown = () => (
+  <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
+    <path d="M2 12 1 4l3.5 2.5L7 2l2.5 4.5L13 4l-1 8Z" fill="currentColor" />
+  </svg>
+)
