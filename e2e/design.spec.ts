@@ -94,3 +94,22 @@ test('the lock has a second seat, and each keeps its text', async ({ page }) => 
   await expect(editorOf(page)).toContainText('Idle --> Holding')
   expect(found).toEqual([])
 })
+
+test('the reference runs beside a design, with the scores that it has alone', async ({ page }) => {
+  await openAt(page, withDesign(tasks[0]!.solution), 45_000)
+  await expect(page.locator('.chart-strip-title')).toHaveText(['Yours', 'Reference'])
+  await expect(page.locator('.chart-strip').last()).toContainText(/Open.*Closed/i)
+  const beside = await page.locator('.score small b').allTextContents()
+  await expect(page.locator('.score strong')).not.toHaveText(beside)
+  await openAt(page, '/circuit-breaker', 45_000)
+  await expect(page.locator('.score strong')).toHaveText(beside)
+  await expect(page.locator('.chart-strip-title')).toHaveText(['State'])
+})
+
+test('a link with nothing but a design is compared with the reference of its seat', async ({ page }) => {
+  const { reference } = catalog.find(({ id }) => id === 'rate-limiting')!.seat!
+  await openAt(page, `/rate-limiting?design=${encodeURIComponent(reference)}`, 6000)
+  const yours = page.locator('.score strong')
+  await expect(yours.first()).toHaveText(/^[1-9]/)
+  await expect(page.locator('.score small b')).toHaveText(await yours.allTextContents())
+})

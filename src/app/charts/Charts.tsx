@@ -8,7 +8,7 @@ import { ChartRow, type Newest } from './ChartRow.tsx'
 import { ChartsBelow } from './ChartsBelow.tsx'
 import { ChartTools } from './ChartTools.tsx'
 import { Cursor, TimeAxis } from './Cursor.tsx'
-import type { ChartsProps } from './chart-props.ts'
+import type { ChartsProps, Strip } from './chart-props.ts'
 import { type ChartPlaces, chartPlaces, type Fit, fittedPlaces, type RowPlace, shownCharts } from './heights.ts'
 import { type DrawnMark, goalMarks, levelsDrawn, marksOf } from './marks.ts'
 import { Shifted, ShownView } from './Shifted.tsx'
@@ -25,9 +25,10 @@ const NO_MARKS: readonly DrawnMark[] = []
 /** The charts of a lab on one time axis, under the strip of its main machine, with one cursor through all. */
 export default function Charts(props: ChartsProps) {
   const { lab, params, detail, beside, cursor, playing, position, phone = false, only, fit } = props
+  const paired = props.reference !== undefined
   const figure = useRef<HTMLElement>(null)
   const charts = useMemo(() => shownCharts(lab, params, only), [lab, params, only])
-  const places = useMemo(() => placesOf(lab, charts, phone, fit), [lab, charts, phone, fit])
+  const places = useMemo(() => placesOf(lab, charts, phone, paired, fit), [lab, charts, phone, paired, fit])
   const newest = useNewest({ samples: detail?.samples, beside: beside?.samples, view: props.view })
   const width = Math.max(80, props.width - places.label - places.right)
   const marks = useMarks(props, params, charts)
@@ -42,7 +43,7 @@ export default function Charts(props: ChartsProps) {
   return (
     <figure ref={figure} className="charts" style={{ width: props.width, height: places.total }} aria-label="Charts">
       <ShownView value={props.view}>
-        {places.strip && <States {...props} places={places} strip={places.strip} plot={width} />}
+        <Strips {...props} places={places} plot={width} />
         {charts.map((chart, i) => (
           <ChartRow
             key={chart.key}
@@ -72,8 +73,13 @@ export default function Charts(props: ChartsProps) {
   )
 }
 
-const placesOf = (lab: ChartsProps['lab'], charts: readonly Chart[], phone: boolean, fit?: Fit): ChartPlaces =>
-  fit && charts[0] ? fittedPlaces(lab, charts[0], fit) : chartPlaces(lab, charts, phone)
+const placesOf = (
+  lab: ChartsProps['lab'],
+  charts: readonly Chart[],
+  phone: boolean,
+  paired: boolean,
+  fit?: Fit,
+): ChartPlaces => (fit && charts[0] ? fittedPlaces(lab, charts[0], fit) : chartPlaces(lab, charts, phone, paired))
 
 /** What rows take over at their turn, without being drawn anew for it before. */
 function useNewest(newest: Newest): RefObject<Newest> {
@@ -119,19 +125,29 @@ interface Placed extends ChartsProps {
 }
 
 /** What the strip shows: the node that is followed, or else the main machine. */
-function stripOf({ lab, detail, followed = -1 }: ChartsProps) {
+function stripOf({ lab, detail, end, followed = -1, reference }: ChartsProps): Strip {
   const spans = detail?.nodeSpans?.[followed]
-  if (!spans || !lab.perNode) return { title: 'State', machine: mainMachine(lab), spans: detail?.spans ?? [] }
-  return { title: `Node ${letter(followed)}`, machine: lab.book.diagrams[lab.perNode.machine] as Machine, spans }
+  if (!spans || !lab.perNode)
+    return { title: reference ? 'Yours' : 'State', machine: mainMachine(lab), spans: detail?.spans ?? [], end }
+  return { title: `Node ${letter(followed)}`, machine: lab.book.diagrams[lab.perNode.machine] as Machine, spans, end }
 }
 
-/** The strip of states: drawn anew with new details, moved along with the view in between. */
-function States(props: Placed & { readonly strip: RowPlace }) {
-  const { detail, end, view, places, strip, plot } = props
-  const { title, machine, spans } = stripOf(props)
+function Strips(props: Placed) {
+  const { places, reference } = props
+  return (
+    <>
+      {places.strip && <States {...props} {...stripOf(props)} strip={places.strip} />}
+      {places.reference && reference && <States {...props} {...reference} strip={places.reference} />}
+    </>
+  )
+}
+
+/** A strip of states: drawn anew with new details, moved along with the view in between. */
+function States(props: Placed & Strip & { readonly strip: RowPlace }) {
+  const { detail, end, view, places, strip, plot, title, machine, spans } = props
   const latest = { end, view }
   // biome-ignore lint/correctness/useExhaustiveDependencies: end and view are those at the arrival of the details
-  const drawn = useMemo(() => latest, [detail, plot])
+  const drawn = useMemo(() => latest, [detail, spans, plot])
   return (
     <div className="chart-row" style={{ top: strip.top, height: strip.height }}>
       <p className="chart-title chart-strip-title">{title}</p>

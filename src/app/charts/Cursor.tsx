@@ -113,7 +113,7 @@ function Rewound({ from, to, width, bottom, flags }: RewoundProps) {
 }
 
 function Flags({ flags, places }: { flags: readonly PlacedFlag[]; places: ChartPlaces }) {
-  const from = places.strip ? places.strip.top + places.strip.height : FLAGS
+  const from = places.strip ? (places.reference ?? places.strip).top + places.strip.height : FLAGS
   return flags.map((flag, i) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: two acts may share their moment and their words
     <g key={i}>

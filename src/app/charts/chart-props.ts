@@ -1,7 +1,8 @@
 import type { AnyLab } from '../../lab/lab.ts'
 import type { ParamValue } from '../../lab/param.ts'
+import type { Machine } from '../../machine/machine.ts'
 import type { Millis } from '../../units.ts'
-import type { Detail, Flag, Samples } from '../../worker/protocol.ts'
+import type { Detail, Flag, Samples, Span } from '../../worker/protocol.ts'
 import type { Fit } from './heights.ts'
 import type { View } from './view.ts'
 
@@ -9,6 +10,15 @@ import type { View } from './view.ts'
 export interface Beside {
   readonly params: Readonly<Record<string, ParamValue>>
   readonly samples: Samples | undefined
+}
+
+/** The states of a machine over time. */
+export interface Strip {
+  readonly title: string
+  readonly machine: Machine | undefined
+  readonly spans: readonly Span[]
+  /** How far its run was played. */
+  readonly end: Millis
 }
 
 /** What the charts need of a run, and what they tell of the user. All times are virtual. */
@@ -20,6 +30,8 @@ export interface ChartsProps {
   /** The newest details; without them the rows stand empty with their axes. */
   readonly detail: Detail | undefined
   readonly beside?: Beside | undefined
+  /** The machine that a design has replaced, in a run of its own. */
+  readonly reference?: Strip | undefined
   /** The visitor's goals, drawn as marks. */
   readonly goals?: readonly string[] | undefined
   /** Acts, and the key moment of a story. */

@@ -20,6 +20,8 @@ export interface ChartPlaces {
   readonly right: number
   /** The strip of the main machine, when the lab has one. */
   readonly strip: RowPlace | undefined
+  /** The strip of the reference, under that of a design. */
+  readonly reference?: RowPlace | undefined
   readonly rows: readonly RowPlace[]
   /** Where the time axis begins: the lower edge of the last plot. */
   readonly axis: number
@@ -47,16 +49,17 @@ export function shownCharts(lab: AnyLab, params?: Values, only?: readonly string
 }
 
 /** Lays out the rows of a lab's charts, with the strip of its main machine above them if there is one. */
-export function chartPlaces(lab: AnyLab, charts: readonly Chart[], phone = false): ChartPlaces {
+export function chartPlaces(lab: AnyLab, charts: readonly Chart[], phone = false, withReference = false): ChartPlaces {
   const strip = mainMachine(lab) === undefined ? undefined : { key: 'strip', top: FLAGS, height: STRIP }
-  let top = strip ? FLAGS + STRIP + 14 : FLAGS + 4
+  const reference = strip && withReference ? { ...strip, key: 'reference', top: FLAGS + STRIP + 3 } : undefined
+  let top = strip ? (reference ?? strip).top + STRIP + 14 : FLAGS + 4
   const rows = charts.map((chart) => {
     const row = { key: chart.key, top, height: plotHeight(chart) }
     top += row.height + 18
     return row
   })
   const axis = top - 18
-  return { label: phone ? 148 : 168, right: phone ? 16 : 24, strip, rows, axis, total: axis + AXIS }
+  return { label: phone ? 148 : 168, right: phone ? 16 : 24, strip, reference, rows, axis, total: axis + AXIS }
 }
 
 /** How one chart and its legend share a place, in pixels. */
@@ -78,7 +81,7 @@ export function fitOf(chart: Chart, width: number, height: number): Fit {
 
 /** Lays out one chart to fill its place. The strip is left out where the plot needs its room. */
 export function fittedPlaces(lab: AnyLab, chart: Chart, { label, height: total }: Fit): ChartPlaces {
-  const strip = lab.main === undefined || total < 150 ? undefined : { key: 'strip', top: FLAGS, height: STRIP }
+  const strip = mainMachine(lab) === undefined || total < 150 ? undefined : { key: 'strip', top: FLAGS, height: STRIP }
   const [top, axis] = [strip ? FLAGS + STRIP + 12 : FLAGS + 4, total - AXIS]
   return {
     label,
@@ -91,6 +94,12 @@ export function fittedPlaces(lab: AnyLab, chart: Chart, { label, height: total }
 }
 
 /** The height to reserve for the charts of a lab (for those named in `only`) with the parameters in force. */
-export function chartsHeight(lab: AnyLab, phone = false, only?: readonly string[], params?: Values): number {
-  return chartPlaces(lab, shownCharts(lab, params, only), phone).total
+export function chartsHeight(
+  lab: AnyLab,
+  phone = false,
+  only?: readonly string[],
+  params?: Values,
+  withReference = false,
+): number {
+  return chartPlaces(lab, shownCharts(lab, params, only), phone, withReference).total
 }

@@ -1,3 +1,4 @@
+import { useEffect } from 'react'
 import type { AnyLab } from '../../lab/lab.ts'
 import { DESIGN, type Disagreement } from '../../lab/seat.ts'
 import { clock } from '../../units.ts'
@@ -5,7 +6,8 @@ import { ToneShape } from '../../view/ToneShape.tsx'
 import { Failure } from '../panels/Failure.tsx'
 import { useJob } from '../panels/use-job.ts'
 import { compareWith } from '../state/compare.ts'
-import { reportOf, runDesign } from '../state/design.ts'
+import { playReference, referenceSettings, runDesign } from '../state/design.ts'
+import { reportOf } from '../state/reference.ts'
 import { openScenario } from '../state/run.ts'
 import { tell, useSession } from '../state/session.ts'
 import { seekEvent } from '../state/time.ts'
@@ -20,6 +22,7 @@ export function Beside({ lab }: { readonly lab: AnyLab }) {
   const said = useSession((state) => sentence(reportOf(state)?.difference))
   const event = useSession((state) => reportOf(state)?.difference?.event)
   const known = useSession((state) => reportOf(state) !== undefined)
+  useEffect(playReference, [])
   const job = useJob()
   const search = (): void => {
     const { design, frame } = useSession.getState()
@@ -46,7 +49,7 @@ export function Beside({ lab }: { readonly lab: AnyLab }) {
         type="button"
         className="button small"
         aria-label="Compare with the reference"
-        onClick={() => compareWith({ [DESIGN]: '' }, 'first')}
+        onClick={() => compareWith(referenceSettings(), 'first')}
       >
         Compare
       </button>

@@ -10,6 +10,8 @@ const lines = Object.entries({
   'A : event / answer, n += 1': 'What A does without leaving. Also on “entry” and “exit”.',
   '+ - * / min max and or not': 'For numbers such as 5, 250 ms, 3 min and 50%.',
   'flowchart TD': 'A flowchart runs too: once from its first node for each question.',
+  'A[n += 1] --> B{n > 3?}': 'In a flowchart: a step that sets a variable, and a question.',
+  'B -->|Yes| C[answer]': 'A way out of a question, Yes or No, to a node that answers.',
 }).map(([text, means]) => ({ text, means }))
 
 const titles = {

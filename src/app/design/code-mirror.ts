@@ -14,7 +14,7 @@ import {
 } from '@codemirror/view'
 import type { AnyLab } from '../../lab/lab.ts'
 import { mended, type Seat } from '../../lab/seat.ts'
-import { reportOf } from '../state/design.ts'
+import { reportOf } from '../state/reference.ts'
 import { useSession } from '../state/session.ts'
 
 export interface EditorProps {

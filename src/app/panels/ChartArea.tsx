@@ -3,7 +3,7 @@ import type { Chart } from '../../lab/chart.ts'
 import type { AnyLab } from '../../lab/lab.ts'
 import { useSize, useWidth } from '../../view/use-width.ts'
 import { chartsHeight, type Fit, fitOf, shownCharts } from '../charts/heights.ts'
-import { useBeside } from '../state/beside.ts'
+import { useBeside, useReferenceStrip } from '../state/beside.ts'
 import { point } from '../state/inspection.ts'
 import { useShown } from '../state/shown-run.ts'
 import { useFlags } from '../state/story.ts'
@@ -33,6 +33,7 @@ export function ChartArea({ only, ...props }: ChartAreaProps) {
   const area = useRef<HTMLElement>(null)
   const width = useWidth(area)
   const params = useShown((state) => state.frame?.params)
+  const reference = useReferenceStrip()
   const room = useRoom()
   const [all, setAll] = useState(false)
   const charts = shownCharts(props.lab, params, only)
@@ -46,7 +47,7 @@ export function ChartArea({ only, ...props }: ChartAreaProps) {
       ref={area}
       className="chart-area"
       aria-label="Charts"
-      style={{ minHeight: chartsHeight(props.lab, props.phone ?? false, shown, params) }}
+      style={{ minHeight: chartsHeight(props.lab, props.phone ?? false, shown, params, reference !== undefined) }}
     >
       {width > 0 && <LiveCharts {...props} only={shown} folded={folded} onUnfold={() => setAll(true)} width={width} />}
     </section>
@@ -84,6 +85,7 @@ function LiveCharts({ lab, phone = false, only, width, ...rest }: LiveChartsProp
   const frame = useShown((state) => state.frame)
   const detail = useShown((state) => state.detail)
   const beside = useBeside()
+  const reference = useReferenceStrip()
   const goals = useShown((state) => state.study.goals)
   const flags = useFlags()
   const view = useShown((state) => state.view)
@@ -99,6 +101,7 @@ function LiveCharts({ lab, phone = false, only, width, ...rest }: LiveChartsProp
       params={frame.params}
       detail={detail}
       beside={beside}
+      reference={reference}
       goals={goals}
       flags={flags}
       position={frame.position.time}

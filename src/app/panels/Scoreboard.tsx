@@ -3,6 +3,7 @@ import type { AnyLab } from '../../lab/lab.ts'
 import { readingTexts, scoreTexts } from '../../lab/text.ts'
 import type { Millis } from '../../units.ts'
 import { ToneShape } from '../../view/ToneShape.tsx'
+import { useReference } from '../state/reference.ts'
 import { useSession } from '../state/session.ts'
 import { useShown } from '../state/shown-run.ts'
 import { atMoment, useStory } from '../state/story.ts'
@@ -14,10 +15,10 @@ type Readings = Readonly<Record<string, number>>
 
 const nothing: Readings = {}
 
-/** What the probes say of the run shown, slowly enough to be read. */
-function useReadings(): Readings {
-  const here = useShown((state) => state.detail?.samples.here)
-  const playing = useShown((state) => state.playing)
+/** What the probes say of a run, slowly enough to be read. */
+function useReadings(useRun: typeof useShown): Readings {
+  const here = useRun((state) => state.detail?.samples.here)
+  const playing = useRun((state) => state.playing)
   const kept = useRef({ here, at: 0 })
   const now = performance.now()
   if (here !== kept.current.here && (!playing || now - kept.current.at >= CALM)) kept.current = { here, at: now }
@@ -30,10 +31,13 @@ interface Other {
   readonly readings: Readings
 }
 
-/** What the scores are compared with: the counterpart at the key moment, or the story in the visitor's own run. */
+/** What the scores are compared with: a design's reference, the counterpart at the key moment, or the story. */
 function useOther(): Other | undefined {
   const telling = useStory()
   const there = useSession((state) => atMoment(state, telling))
+  const reference = useReadings(useReference)
+  const designing = useReference((state) => state.lab !== undefined)
+  if (designing) return { title: 'reference', readings: reference }
   const { preset, story, over } = telling
   if (over && story) return { title: 'in the story', readings: story.here }
   const against = preset?.against
@@ -43,7 +47,7 @@ function useOther(): Other | undefined {
 /** What the run has come to, in four numbers: served, failed, recovery, cost. */
 export function Scoreboard({ lab }: { readonly lab: AnyLab }) {
   const params = useShown((state) => state.frame?.params)
-  const readings = useReadings()
+  const readings = useReadings(useShown)
   const other = useOther()
   if (!params) return <dl className="scores" />
   const others = readingTexts(lab.probes, other?.readings ?? nothing)

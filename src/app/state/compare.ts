@@ -1,17 +1,13 @@
 import { create } from 'zustand'
-import type { PlannedAct } from '../../lab/lesson.ts'
 import { changeOf, type ParamValue } from '../../lab/param.ts'
-import { designOf, labOf } from '../../lab/seat.ts'
 import { LAST_EVENT } from '../../scenario/legal.ts'
-import { type Scenario, type Study, sameAct, withSettings } from '../../scenario/scenario.ts'
+import type { Study } from '../../scenario/scenario.ts'
 import type { Millis } from '../../units.ts'
-import type { Command, Frame, Pair } from '../../worker/protocol.ts'
-import { windowOf } from '../charts/view.ts'
-import { type Client, sameWindow } from './conductor.ts'
-import { newsAfter } from './news.ts'
+import type { Pair } from '../../worker/protocol.ts'
+import { Follower } from './follower.ts'
 import { waysOn } from './places.ts'
-import { connectAnother, openScenario, set } from './run.ts'
-import { changeStudy, notice, type Session, tell, untouched, useSession } from './session.ts'
+import { openScenario, set } from './run.ts'
+import { changeStudy, notice, type Session, useSession } from './session.ts'
 
 type Values = Readonly<Record<string, ParamValue>>
 
@@ -32,17 +28,7 @@ export const useComparison = create<Comparison>()(() => alone)
 /** The second run, as the page knows it; what is no run of its own (speed, span, cursor) follows the first. */
 export const useSecond = create<Session>()(() => ({ ...useSession.getInitialState() }))
 
-/** Wall time that a step of the second run may take before it answers. */
-const BUDGET = 8
-/** Details are fetched at most this often, in wall time. */
-const DETAIL_EVERY = 125
-
-let client: Client | undefined
-let busy = false
-/** The scenario that the second run was opened with or brought to. */
-let shown: Scenario | undefined
-let detailed = Number.NEGATIVE_INFINITY
-let stopFollowing: (() => void) | undefined
+let follower: Follower | undefined
 
 /** Begins to compare: the second run is the same at first, and the controls set it. */
 export const compare = (): void => compareWith({})
@@ -52,9 +38,8 @@ export function compareWith(other: Values, editing: Comparison['editing'] = 'sec
   stopComparing()
   useComparison.setState({ on: true, editing, other })
   changeStudy({ versus: other })
-  client = connectAnother()
-  stopFollowing = useSession.subscribe(follow)
-  follow(useSession.getState())
+  const settings = (): Values => useComparison.getState().other
+  follower = new Follower(useSecond, { name: 'The second run of the comparison', settings, ended })
 }
 
 /** Takes up the goals, the trial and the comparison of a link or file. */
@@ -72,13 +57,8 @@ export function openPair({ scenario, versus }: Pair, time: Millis): void {
 
 /** Ends the comparison; the first run goes on. */
 export function stopComparing(): void {
-  stopFollowing?.()
-  client?.close()
-  client = undefined
-  shown = undefined
-  busy = false
   useComparison.setState(alone)
-  useSecond.setState({ ...untouched, lab: undefined })
+  follower?.close()
   changeStudy({ versus: undefined })
 }
 
@@ -110,116 +90,9 @@ export function keepSecond(): void {
   openScenario(frame.scenario, playing, { position: frame.position })
 }
 
-function follow(first: Session): void {
-  const { lab, preset, playing, speed, view, zoomed, ownView, cursor, study } = first
-  if (lab?.id !== (useSecond.getState().lab?.id ?? lab?.id)) {
-    stopComparing()
-    return
-  }
-  useSecond.setState({
-    lab: useSecond.getState().lab ?? lab,
-    preset,
-    playing,
-    speed,
-    view,
-    zoomed,
-    ownView,
-    cursor,
-    study,
-  })
-  pump()
-}
-
-/** What the second run has to do to stand where the first one does; undefined when it does. */
-function due({ frame: first, playing, view }: Session): Command | undefined {
-  if (!first) return undefined
-  const wanted = withSettings(first.scenario, useComparison.getState().other)
-  const { frame: second } = useSecond.getState()
-  if (!shown || !second || !sameBeginning(shown, wanted)) {
-    shown = wanted
-    return { kind: 'open', scenario: wanted, position: atTime(first) }
-  }
-  if (second.underway) return { kind: 'resume' }
-  // A run that has met its limit waits there for other settings, or for the first one to come back to it.
-  if (second.stop?.by === 'limit' && second.position.time <= first.position.time) return undefined
-  const act = wanted.acts[shown.acts.length]
-  if (act) {
-    // Acts are repeated in their order, each at its time. An earlier one means another past, a later one another plan.
-    if (act.at < second.position.time || act.at > first.position.time) {
-      shown = wanted
-      return { kind: 'open', scenario: wanted, position: atTime(first) }
-    }
-    if (act.at > second.position.time) return goTo({ ...first, position: { time: act.at, event: 0 } })
-    const { at: _, ...deed } = act
-    shown = { ...shown, acts: wanted.acts.slice(0, shown.acts.length + 1) }
-    return { kind: 'act', act: deed }
-  }
-  if (first.position.time !== second.position.time) return goTo(first)
-  // Playing, a moved window is reason enough to look; at rest, everything shown must be that of this very position.
-  const known = useSecond.getState().detail?.window
-  const moved = !known || !sameWindow(known, windowOf(view))
-  const stale = playing ? !second.detail && moved : !second.detail || moved
-  return stale ? { kind: 'look' } : undefined
-}
-
-const atTime = ({ position }: Pick<Frame, 'position'>) => ({ time: position.time, event: Number.MAX_SAFE_INTEGER })
-
-const goTo = (to: Pick<Frame, 'position'>): Command => ({ kind: 'go', to: atTime(to), jump: true, budget: BUDGET })
-
-const sameActs = (one: readonly PlannedAct[], other: readonly PlannedAct[]): boolean =>
-  one.every((act, i) => {
-    const twin = other[i]
-    return twin !== undefined && sameAct(act, twin)
-  })
-
-function sameBeginning(known: Scenario, wanted: Scenario): boolean {
-  return (
-    known.lab === wanted.lab &&
-    designOf(known.params) === designOf(wanted.params) &&
-    known.seed === wanted.seed &&
-    Object.entries(wanted.params).every(([name, value]) => known.params[name] === value) &&
-    sameActs(known.acts, wanted.acts)
-  )
-}
-
-/** Sends one command after the other until the second run stands where the first one does. */
-function pump(): void {
-  if (busy || !client) return
-  const first = useSession.getState()
-  const command = due(first)
-  if (!command) return
-  busy = true
-  const mine = client
-  const now = performance.now()
-  const detail = !first.playing || now - detailed >= DETAIL_EVERY ? windowOf(first.view) : undefined
-  if (detail) detailed = now
-  mine.send(command, detail, first.ownView).then(
-    (frame) => {
-      if (mine !== client) return
-      busy = false
-      arrived(frame)
-      pump()
-    },
-    (failure: unknown) => {
-      if (mine !== client) return
-      const { other } = useComparison.getState()
-      stopComparing()
-      const reason = failure instanceof Error ? failure.message : String(failure)
-      const again = waysOn(() => compareWith(other))
-      notice('The second run failed, so the comparison ended.', [reason], again)
-    },
-  )
-}
-
-function arrived(frame: Frame): void {
-  const { caption, lab } = useSecond.getState()
-  if (frame.stop?.by === 'limit') tell(`The second run of the comparison stopped. ${frame.stop.what}`)
-  useSecond.setState({
-    frame,
-    lab: lab && labOf(lab, frame.scenario.params),
-    ...(frame.detail && { detail: frame.detail }),
-    ...((frame.detail || !caption) && {
-      caption: newsAfter(caption, frame.caption, performance.now(), useSecond.getState().playing),
-    }),
-  })
+function ended(failure?: string): void {
+  const { other } = useComparison.getState()
+  stopComparing()
+  const again = waysOn(() => compareWith(other))
+  if (failure !== undefined) notice('The second run failed, so the comparison ended.', [failure], again)
 }

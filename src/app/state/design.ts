@@ -1,13 +1,32 @@
 import type { AnyLab } from '../../lab/lab.ts'
-import { DESIGN, type DesignReport, designOf, type Seat } from '../../lab/seat.ts'
-import { withDesign } from '../../scenario/scenario.ts'
+import { DESIGN, designOf, type Seat } from '../../lab/seat.ts'
+import { type Scenario, withDesign } from '../../scenario/scenario.ts'
+import { Follower } from './follower.ts'
 import { progressIn, record, useProgress } from './progress.ts'
+import { useReference } from './reference.ts'
 import { openScenario } from './run.ts'
-import { type Session, useSession } from './session.ts'
+import { notice, useSession } from './session.ts'
 
-/** How the design stands in a run, while its tab is shown. */
-export const reportOf = ({ frame }: Session): DesignReport | undefined =>
-  frame?.view?.key === DESIGN ? (frame.view.data as DesignReport) : undefined
+/** The settings that put the reference in the design's place. A link written by hand lacks those that its seat needs. */
+export function referenceSettings(): Scenario['params'] {
+  const { frame, lab } = useSession.getState()
+  const lacking = Object.entries(lab?.seat?.needs ?? {}).filter(
+    ([name, value]) => frame?.scenario.params[name] !== value,
+  )
+  return { ...Object.fromEntries(lacking), [DESIGN]: '' }
+}
+
+/** Plays the reference beside the design, into `useReference`. Gives the way to stop. */
+export function playReference(): () => void {
+  const follower = new Follower(useReference, {
+    name: 'The run of the reference',
+    settings: referenceSettings,
+    ended(failure) {
+      if (failure !== undefined) notice('The run of the reference failed, so its scores are not shown.', [failure])
+    },
+  })
+  return () => follower.close()
+}
 
 /**
  * The text in the editor, and the way to change it. What was typed is kept in the browser. A design that comes by a link

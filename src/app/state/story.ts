@@ -7,6 +7,7 @@ import type { Millis } from '../../units.ts'
 import type { Flag, Story } from '../../worker/protocol.ts'
 import { READ } from './news.ts'
 import { progressIn, record, useProgress } from './progress.ts'
+import { reportOf, useReference } from './reference.ts'
 import { openForVisitor, openPreset, refresh, work } from './run.ts'
 import { missingAct, presetNamed } from './scenario-edits.ts'
 import { type Session, useSession } from './session.ts'
@@ -49,7 +50,7 @@ export const atMoment = (session: Session, { preset, story, over }: Telling): bo
 
 const none: readonly Flag[] = []
 
-/** The flags of a run's acts, with that of its key moment while the run is still that of the story. */
+/** The flags of a run's acts, with that of its key moment while it is that of the story, or of a design's first difference. */
 export function useFlags(): readonly Flag[] {
   const flags = useShown((state) => state.detail?.flags ?? none)
   const telling = useStory()
@@ -57,7 +58,14 @@ export function useFlags(): readonly Flag[] {
   const at = useSession((session) =>
     !over && preset?.key === session.preset && preset && untouched(session, preset) ? story?.moment.time : undefined,
   )
-  return useMemo(() => (at === undefined ? flags : [...flags, { at, text: 'key moment', moment: true }]), [flags, at])
+  // A comparison has a first difference of its own.
+  const designing = useReference((state) => state.lab !== undefined)
+  const differs = useSession((session) => (designing ? reportOf(session)?.difference?.time : undefined))
+  return useMemo(() => {
+    if (at !== undefined) return [...flags, { at, text: 'key moment', moment: true }]
+    if (differs === undefined) return flags
+    return [...flags, { at: differs, text: 'first difference', moment: true as const }].sort((a, b) => a.at - b.at)
+  }, [flags, at, differs])
 }
 
 /**

@@ -174,6 +174,12 @@ export const probes = {
     read: ({ totals }) => totals.admittedFirst[laneOf.gates] as number,
   },
   sharedAdmitted: ofLane('admitted', 'distributed', 'Admitted by the distributed limiter'),
+  most: {
+    label: 'Most in any window',
+    unit: 'calls',
+    kind: 'level',
+    read: ({ measures }, { focus }) => measures.most[laneOf[focus]] ?? NaN,
+  },
   sharedMost: most('distributed', 'Most admitted by the distributed limiter in any window'),
   hybridRefused: ofLane('refused', 'hybrid', 'Refused by the hybrid'),
   hybridMost: most('hybrid', 'Most admitted by the hybrid in any window'),
