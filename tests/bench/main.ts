@@ -12,6 +12,7 @@ import { sections } from './sections.ts'
 const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds number] [--page] [--sweep] [--ends [lab…]]
        npm run bench -- --against checkout [lab…]
        npm run bench -- --symptoms [symptom…]
+       npm run bench -- --designs
   --quick   a fifth of the events and three rounds: for a first look
   --only    one section: ${sections.join(', ')}
   --rounds  how often each system runs each workload (5); the median counts
@@ -19,6 +20,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --sweep   400 runs of the breaker lab on the built page, also cancelled and continued
   --ends    the memory of the built page with each lab, or those named, at the ends of its sliders; with --quick one run each
   --symptoms the time to a verdict on the page of each symptom, or of those named
+  --designs the time to read a design, hostile texts included
   --against the labs, or those named, against another checkout of this repository: a ratio for each`
 
 /** What a process of the bench may be started for. */
@@ -57,6 +59,7 @@ const { values, positionals } = parseArgs({
     page: { type: 'boolean', default: false },
     sweep: { type: 'boolean', default: false },
     symptoms: { type: 'boolean', default: false },
+    designs: { type: 'boolean', default: false },
     ends: { type: 'boolean', default: false },
     against: { type: 'string' },
     measure: { type: 'string' },
@@ -75,6 +78,7 @@ if (values.measure !== undefined) {
 } else if (values.symptoms) {
   await (await import('./symptoms.ts')).reportSymptoms(Number(values.rounds ?? (values.quick ? 3 : 5)), positionals)
 } else if (values.ends) await (await import('./ends.ts')).reportEnds(values.quick, positionals)
+else if (values.designs) (await import('./designs.ts')).reportDesigns(Number(values.rounds ?? 5))
 else if (values.sweep) await (await import('./sweep.ts')).reportSweep()
 else if (values.page) await (await import('./page.ts')).reportPage()
 else {

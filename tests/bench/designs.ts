@@ -1,0 +1,25 @@
+import { driver } from '../../src/labs/circuit-breaker/run/design.ts'
+import { seat } from '../../src/labs/circuit-breaker/seat.ts'
+import { readDesign } from '../../src/world/design/read.ts'
+import { hostileTexts } from '../design/hostile.ts'
+import { median, plain, printTable } from './table.ts'
+
+/** Milliseconds to read a text, past the driver's memo. */
+function timeToRead(text: string): number {
+  const since = performance.now()
+  readDesign(text, driver.adapter, driver.scope)
+  return performance.now() - since
+}
+
+/** How long the reader of designs takes for usual texts, and for those made to keep it busy. */
+export function reportDesigns(rounds: number): void {
+  const kinds = {
+    'solutions of the breaker': seat.tasks.map(({ solution }) => solution),
+    'hostile texts': hostileTexts,
+  }
+  const rows = Object.entries(kinds).map(([kind, texts]) => {
+    const times = texts.map((text) => median(Array.from({ length: rounds }, () => timeToRead(text))))
+    return [`${texts.length} ${kind}`, plain(median(times)), plain(Math.max(...times)), '20']
+  })
+  printTable(`Milliseconds to read a design, median of ${rounds}`, [['texts', 'typical', 'slowest', 'goal'], ...rows])
+}
