@@ -22,6 +22,7 @@ const places = [
   [`${MACHINE}X : call / `, ''],
   [`${MACHINE}X : call / n = `, '1'],
   [FLOW, 'X'],
+  [`${FLOW}subgraph `, '\nX --> Y'],
   [`${FLOW}X --> Y[`, ']'],
   [`${FLOW}X{`, '1} -->|Yes| Y\nX -->|No| Z'],
 ] as const

@@ -26,6 +26,8 @@ test.each([
   ['X --> Half-Open : failure', 'stops', 'one word', 'X --> HalfOpen : failure'],
   ['Half Open --> X : failure', 'stops', 'one word', 'HalfOpen --> X : failure'],
   ['X -> Y : failure', 'stops', 'An arrow is written -->', 'X --> Y : failure'],
+  ['X -->|Yes| Y[refuse]', 'stops', 'line of a flowchart', undefined],
+  ['X --> Y : [log > 1]', 'left out', 'no number “log”', undefined],
   ['state f <<fork>>', 'stops', 'one state at a time', undefined],
   ['X --> Y : fail', 'left out', 'It hears call, success, failure and reset.', 'X --> Y : failure'],
   ['X --> Y : [failurs >= 3]', 'left out', 'no number “failurs”', 'X --> Y : [failures >= 3]'],
@@ -212,4 +214,32 @@ test('a flowchart is drawn as it was written, with its shapes, labels and direct
 test('a fault in the question of a flowchart is mended where the question stands', () => {
   const { faults } = review('flowchart TD\nQ{cals > 2?}\nQ -->|Yes| R[refuse]\nQ -->|No| P')
   expect(faults).toMatchObject([{ line: 2, fix: { lines: 'Q{calls > 2?}' } }])
+})
+
+test.each([
+  ['Q -->|Yes| R[Deny]\nQ -->|No| pass', '“Deny” is not an answer'],
+  ['Q -->|Yes| pass', 'Q has only one way out'],
+  ['Q --> refuse', 'Q is never asked'],
+  ['Q -->|Yes| pass --> refuse\nQ -->|No| refuse', 'the first answer counts'],
+  ['Q -->|Yes| pass\nQ -->|No| refuse\nT --> S', 'No arrow leads to T'],
+  ['Q -> refuse', 'An arrow is written -->'],
+])('a flowchart that goes on with %j is told: %s', (lines, says) => {
+  expect(review(`flowchart TD\nS --> Q{calls > 2?}\n${lines}`).faults).toMatchObject([
+    { says: expect.stringContaining(says) },
+  ])
+})
+
+test('a flowchart may say True and False, and list actions in one line', () => {
+  const flow = 'flowchart TD\nS-->Q{calls > 2}\nQ--True-->pass\nQ--False-->R[Refuse, n = min(7, 8); m++]'
+  const scenario = { ...withSettings(designed(lab, flow), { arrivalRate: 0 }), acts: call }
+  expect(review(flow).faults).toEqual([])
+  expect(play(lab, scenario, 100).seat).toMatchObject({ answer: 'refuse', instances: [{ variables: [7, 1] }] })
+})
+
+test('a flowchart keeps its subgraphs, and the whole of a long formula', () => {
+  const formula = 'tokens = min(10, tokens + (now - in state) / 500 ms)'
+  const flow = `graph TD\nS --> R\nsubgraph "One"\nR[${formula}]\nsubgraph x [Two]\nT\nend\nR --> T\nend\nT --> pass`
+  const { groups, nodes }: Flow = labWith(flow).book.diagrams.design
+  const drawn = Object.values(nodes).map(({ group = '', label }) => [label, groups[group]?.label])
+  expect(Object.fromEntries(drawn)).toEqual({ S: undefined, [formula]: 'One', T: 'Two', pass: undefined })
 })

@@ -25,7 +25,7 @@ const lab = defineLab({
   number: 5,
   title: 'Autoscaling',
   question: 'How many instances, and why does the answer flap?',
-  semantics: 3,
+  semantics: 4,
   params,
   acts,
   model,

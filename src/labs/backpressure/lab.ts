@@ -26,7 +26,7 @@ const lab = defineLab({
   number: 4,
   title: 'Backpressure',
   question: 'What should a full queue do to those who fill it?',
-  semantics: 3,
+  semantics: 4,
   params,
   acts,
   model,

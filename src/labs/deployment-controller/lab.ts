@@ -94,7 +94,7 @@ const lab = defineLab({
   number: 12,
   title: 'Deployment controller',
   question: 'How few users need to meet a bad release?',
-  semantics: 1,
+  semantics: 2,
   params,
   acts,
   model,

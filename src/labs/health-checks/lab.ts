@@ -25,7 +25,7 @@ const lab = defineLab({
   number: 7,
   title: 'Health checks',
   question: 'Is this service healthy, and what should act on the answer?',
-  semantics: 4,
+  semantics: 5,
   params,
   acts,
   model,

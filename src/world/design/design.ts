@@ -127,6 +127,8 @@ export interface State {
   readonly line: number
   /** Of a node of a flowchart. */
   readonly shape: NodeShape | undefined
+  /** The subgraph that a node stands in. */
+  readonly group: { readonly line: number; readonly label: string } | undefined
   /** Index of the state around it; its own if there is none. */
   readonly outer: number
   /** Index of the state that entering it rests in. */

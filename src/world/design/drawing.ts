@@ -63,8 +63,14 @@ export function flowOf(design: Design, vocabulary: Vocabulary): Flow {
   const toneIn = (node: State): Tone => (node.answers.length > 0 ? toneOf(node, vocabulary) : 'plain')
   const nodes = design.states.map((node, index): [string, FlowNode] => [
     stateKey(design, index),
-    { ...described(node), shape: node.shape!, tone: toneIn(node) },
+    {
+      ...described(node),
+      shape: node.shape!,
+      tone: toneIn(node),
+      ...(node.group && { group: `group${node.group.line}` }),
+    },
   ])
+  const groups = design.states.flatMap(({ group }) => (group ? [[`group${group.line}`, { label: group.label }]] : []))
   const edges = design.arrows.map((arrow): [string, FlowEdge<string>] => {
     const { numbers = [], ...edge } = edgeOf(design, arrow, vocabulary)
     const tone = arrow.trigger === NEVER ? 'idle' : toneIn(design.states[arrow.to!]!)
@@ -74,6 +80,7 @@ export function flowOf(design: Design, vocabulary: Vocabulary): Flow {
     title: `Your ${vocabulary.thing}`,
     direction: design.flowchart!,
     subject: 'Decision',
+    groups: Object.fromEntries(groups),
     nodes: Object.fromEntries(nodes),
     edges: Object.fromEntries(edges),
   })

@@ -1,4 +1,4 @@
-import { nearNames } from '../../lab/near.ts'
+import { distance, nearNames } from '../../lab/near.ts'
 import type { Fault } from '../../lab/seat.ts'
 
 /** Thrown within the reader when a rule cannot be understood: the words in question, and what to write instead. */
@@ -13,9 +13,19 @@ export class Unreadable extends Error {
   }
 }
 
+/** Short words are near each other by chance: “last” is no slip for “cost”, but “lfet” is one for “left”. */
+const resembles = (word: string, name: string): boolean =>
+  word.length > 4 ||
+  [...word.toLowerCase()].every((letter) => name.toLowerCase().includes(letter)) ||
+  distance(word, name) < 2
+
 /** An unknown word, with the nearest known one as its fix. */
 export const unknown = (says: string, word: string, known: readonly string[]): Unreadable =>
-  new Unreadable(says, word, known.find((name) => name.startsWith(word)) ?? nearNames(word, known)[0])
+  new Unreadable(
+    says,
+    word,
+    known.find((name) => name.startsWith(word)) ?? nearNames(word, known).find((name) => resembles(word, name)),
+  )
 
 /** "a, b and c". */
 export const listed = (words: readonly string[]): string =>

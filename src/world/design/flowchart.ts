@@ -9,7 +9,7 @@ import { actionsOf, assignment, type Context, phraseFor } from './rule.ts'
 const LABEL = String.raw`(?:\|([^|]*)\| ?)?`
 const SHAPE = String.raw`\[\(([^\]]*)\)\]|\(\[([^\]]*)\]\)|\[("[^"]*"|[^\]]*)\]|\(\((.*?)\)\)|\((.*?)\)`
 const ASKS = String.raw`\{\{?([^}]*)\}\}?`
-const LINK = String.raw`(&)|-{2,}>|-\.+->|={2,}>|-- ([^-]+) -->|$`
+const LINK = String.raw`(&)|-{2,}>|-\.+->|={2,}>|--([^->][^-]*)-->|$`
 const NODE = new RegExp(String.raw`${LABEL}([\p{L}\d_]+) ?(?:${ASKS}|${SHAPE})? ?(${LINK}) ?`, 'guy')
 
 interface Node extends Line {
@@ -19,12 +19,16 @@ interface Node extends Line {
 interface Graph {
   readonly nodes: Map<string, Node>
   readonly edges: Labelled[]
+  /** The subgraphs whose `end` has not come yet, each with its title. */
+  readonly open: Line[]
+  /** By node, the first subgraph that names it. Of nested ones only the inner is drawn around it. */
+  readonly groups: Map<string, Line>
 }
 
 const unquoted = (text: string): string => text.trim().replace(/^"(.*)"$/, '$1')
 
 /** Adds a line such as `A & B -->|label| C --> D`. False if it cannot be read to its end. */
-function addLine({ edges, nodes }: Graph, { line, text }: Line): boolean {
+function addLine({ edges, groups, nodes, open }: Graph, { line, text }: Line): boolean {
   let sources: string[] = []
   let targets: string[] = []
   let label = ''
@@ -33,6 +37,7 @@ function addLine({ edges, nodes }: Graph, { line, text }: Line): boolean {
     const words = question ?? rest.find(Boolean)
     if (words !== undefined || !nodes.has(name))
       nodes.set(name, { line, text: unquoted(words ?? name), asks: question !== undefined })
+    if (open.length > 0 && !groups.has(name)) groups.set(name, open.at(-1)!)
     label = piped ?? label
     // Too many edges stop the design, so no more are made.
     if (edges.length <= MOST.arrows)
@@ -44,34 +49,46 @@ function addLine({ edges, nodes }: Graph, { line, text }: Line): boolean {
   return false
 }
 
+function reportLine({ line, text }: Line, faults: Faults): void {
+  const mended = text.replace(/(?<![-.=])[-=]>|→/g, '-->')
+  if (mended !== text) faults.add('stops', line, 'An arrow is written -->.', text, mended)
+  else faults.add('stops', line, 'A line of a flowchart is written A[words] -->|label| B{question?}.')
+}
+
 /** The nodes with their words, and the edges with theirs. */
 function graphOf(lines: readonly Line[], faults: Faults): Graph {
-  const graph: Graph = { nodes: new Map(), edges: [] }
+  const graph: Graph = { nodes: new Map(), edges: [], open: [], groups: new Map() }
   for (const line of lines) {
-    if (/^(subgraph |end$)/.test(line.text) || addLine(graph, line)) continue
-    faults.add('stops', line.line, 'A line of a flowchart is written A[words] -->|label| B{question?}.')
+    const [, titled, title = titled] = /^subgraph (?:[^["]+\[(.*)\]|(.*))$/.exec(line.text) ?? []
+    if (title !== undefined) graph.open.push({ ...line, text: unquoted(title) })
+    else if (line.text === 'end') graph.open.pop()
+    else if (!addLine(graph, line)) reportLine(line, faults)
   }
   return graph
 }
 
-/** The lines of a node that do something; the others are prose. */
+/** The lines of a node that do something; the others are prose. A line may list several actions. */
 function actionsIn(words: string, vocabulary: Vocabulary): readonly string[] {
   const answers = Object.entries(vocabulary.answers)
-  return labelLines(words).flatMap((text) => {
+  const meant = (text: string): readonly string[] => {
     if (text.endsWith('?')) return []
     const [verb = ''] = text.split(' ')
     const answer = answers.some(([name, { amount }]) => keyOf(name) === keyOf(amount === undefined ? text : verb))
     return answer || assignment(text) ? [text] : actionsOf(phraseFor(text, vocabulary) ?? '')
+  }
+  return labelLines(words).flatMap((text) => {
+    const listed = actionsOf(`/ ${text.replaceAll(';', ',')}`).map(meant)
+    return listed.length > 1 && listed.every((actions) => actions.length > 0) ? listed.flat() : meant(text)
   })
 }
 
 /** An edge as an arrow. Its condition is its label, or for Yes and No the question of the node that it leaves. */
 function arrowOf(edge: Labelled, node: Node, vocabulary: Vocabulary, faults: Faults): Labelled {
-  const { line, text } = /^(yes|no)$/i.test(edge.text) ? node : edge
+  const { line, text } = /^(yes|no|true|false)$/i.test(edge.text) ? node : edge
   const words = labelLines(text).join(' ').replace(/\?$/, '')
   const [, meant] = /^\[(.*)\]$/.exec(phraseFor(words, vocabulary) ?? '') ?? []
   if (meant) faults.add('note', line, `“${words}” runs as “${meant}”.`, words, meant)
-  const guard = /^no$/i.test(edge.text) ? `not (${meant ?? words})` : (meant ?? words)
+  const guard = /^(no|false)$/i.test(edge.text) ? `not (${meant ?? words})` : (meant ?? words)
   return { ...edge, text: `[${guard}]`, caption: edge.text, askedIn: line }
 }
 
@@ -89,7 +106,7 @@ export function checkEdge(rule: string, { scope }: Context): void {
  * for nothing.
  */
 export function flowOutline(lines: readonly Line[], vocabulary: Vocabulary, faults: Faults): Outline {
-  const { nodes, edges } = graphOf(lines.slice(1), faults)
+  const { nodes, edges, groups } = graphOf(lines.slice(1), faults)
   const outline: Outline = { boxes: new Map(), labels: [], flowchart: / (LR|RL)$/.test(lines[0]!.text) ? 'LR' : 'TB' }
   const [first] = edges
   if (!first && !faults.stops) faults.add('stops', lines[0]!.line, 'A flowchart needs an arrow.')
@@ -115,6 +132,7 @@ export function flowOutline(lines: readonly Line[], vocabulary: Vocabulary, faul
     if (!sources.has(name) && !targets.has(name)) continue
     const box = boxOf(outline, name, line)
     box.label = text || name
+    box.group = groups.get(name)
     box.shape = asks ? 'question' : name === first.from ? 'start' : sources.has(name) ? 'step' : 'end'
     const actions = asks ? [] : actionsIn(text, vocabulary)
     const when = name === first.from ? 'exit' : 'entry'

@@ -18,6 +18,7 @@ export interface Box {
   initial?: string
   choice?: boolean
   shape?: NodeShape
+  group?: Line | undefined
 }
 
 /** An arrow, or words about a state. */
@@ -92,6 +93,8 @@ class StateDiagram {
     if (text === '}' || text === 'end') this.#close(line, text)
     else if (/^--$|<<(fork|join)>>/.test(text)) this.#faults.add('stops', line, 'A machine is in one state at a time.')
     else if (text.startsWith('state ')) this.#declare(line, text)
+    else if (/--> ?\||^\w+[[{(].*-->/.test(head))
+      this.#faults.add('stops', line, 'This is a line of a flowchart, whose first line is “flowchart TD”.')
     else if (/[-=]>|→/.test(head)) this.#arrow(line, head, label)
     else {
       const from = this.#box(noted ?? head, line, noted === undefined).name

@@ -1,7 +1,7 @@
 import { LONGEST_DESIGN } from '../../lab/param.ts'
 import type { Fault } from '../../lab/seat.ts'
 import { labelLines } from '../../machine/mermaid-words.ts'
-import { advise } from './advice.ts'
+import { advise, adviseFlow } from './advice.ts'
 import {
   AFTER,
   ALWAYS,
@@ -51,7 +51,7 @@ export function readDesign(text: string, vocabulary: Vocabulary, scope: Scope): 
   checkOutline(outline, faults)
   const tables = faults.stops ? undefined : tablesOf(outline, vocabulary, scope, faults)
   const design = tables && flowchart ? { ...tables, states: tables.states.map(asNode) } : tables
-  if (design) advise(design, vocabulary, faults)
+  if (design) (flowchart ? adviseFlow : advise)(design, vocabulary, faults)
   faults.all.sort((a, b) => urgency(a) - urgency(b) || a.line - b.line)
   return { design, faults: faults.all, states: flowchart ? [] : [...outline.boxes.keys()] }
 }
@@ -139,11 +139,13 @@ function behaviourOf({ caption, text, to }: Labelled, context: Context): Behavio
   return caption === undefined ? behaviour : { ...behaviour, label: shortened(caption) }
 }
 
-/** Words as they are drawn: at most four lines of 40 characters, with nothing that a template or Markdown would read. */
-const shortened = (words: string): string =>
+/** Words as they are drawn: at most four lines, cut with an ellipsis, with nothing that a template or Markdown would read. */
+const shortened = (words: string, longest = 40): string =>
   labelLines(words.replace(/[{}]/g, '').replaceAll('*', '×'))
+    .map((line, index, all) =>
+      line.length > longest || (index === 3 && all.length > 4) ? `${line.slice(0, longest)}…` : line,
+    )
     .slice(0, 4)
-    .map((line) => line.slice(0, 40))
     .join('<br/>')
 
 const leftOut = (text: string): Behaviour => ({
@@ -252,8 +254,10 @@ function stateOf(box: Box, boxes: readonly Box[], all: readonly Rule[], vocabula
   if (!certain) answers.add(Object.keys(vocabulary.answers)[0]!)
   return {
     name,
-    label: shortened(label),
+    // The words of a node are its formulas.
+    label: shortened(label, box.shape && 100),
     shape: box.shape,
+    group: box.group && { line: box.group.line, label: shortened(box.group.text) || ' ' },
     line,
     outer,
     initial: indexOf(boxes, box.initial ?? name),

@@ -1,7 +1,16 @@
 import type { Probe } from '../../lab/chart.ts'
 import type { AnyLab, Caption, Lit } from '../../lab/lab.ts'
 import type { Params } from '../../lab/param.ts'
-import { type Course, DESIGN, type DesignReport, DIFFERS, type Review, type Seat, type Word } from '../../lab/seat.ts'
+import {
+  type Course,
+  DESIGN,
+  type DesignReport,
+  DIFFERS,
+  type Fault,
+  type Review,
+  type Seat,
+  type Word,
+} from '../../lab/seat.ts'
 import { plainly } from '../../lab/text.ts'
 import { partBook } from '../../machine/part.ts'
 import type { Moment } from '../../sim/model.ts'
@@ -10,7 +19,8 @@ import { reachable } from './advice.ts'
 import { type Design, MOST, type Named, QUESTION, type Sight } from './design.ts'
 import { arrowKey, beside, flowOf, machineOf, portable, stateKey, toneOf, violationOf } from './drawing.ts'
 import { type DesignTimer, type Driver, type HasSeat, remembering } from './driver.ts'
-import { seatLine } from './outline.ts'
+import { Faults } from './faults.ts'
+import { linesOf, seatLine } from './outline.ts'
 
 /** What a lab says of its seat. */
 export interface SeatDeclaration<World extends HasSeat, Values> extends Course {
@@ -64,7 +74,7 @@ export function withSeat<Lab extends AnyLab, World extends HasSeat, Values>(
       words: wordsOf(driver),
       all: () => seats,
       namedBy: (text) => seats[indexFor(text)]!,
-      review: (text) => review(declared[indexFor(text)]!.driver, text),
+      review: (text) => review(declared[indexFor(text)]!.driver, text, missingSeatLine(declared, text)),
     }),
   )
   const lab: Lab = { ...plain, seat: seats[0] }
@@ -82,10 +92,24 @@ function wordsOf({ adapter: { answers, events, phrases }, scope }: AnyDriver): r
   ]
 }
 
-function review(driver: AnyDriver, text: string): Review {
+/** Offers the line `%% seat` to a text without one, if a later seat understands more of it than the first. */
+function missingSeatLine([first, ...others]: readonly AnySeat[], text: string): readonly Fault[] {
+  const leftOut = ({ driver }: AnySeat): number =>
+    driver.read(text).faults.filter(({ weight }) => weight !== 'note').length
+  const meant = seatLine(text)
+    ? undefined
+    : others.find((other) => leftOut(other) < leftOut(first!))?.driver.adapter.thing
+  if (meant === undefined) return []
+  const faults = new Faults(text)
+  const says = `These are words of the ${meant}, but the text runs as the ${first!.driver.adapter.thing}.`
+  faults.lacks('note', linesOf(text)[0]!.line, says, `%% seat: ${meant}`)
+  return faults.all
+}
+
+function review(driver: AnyDriver, text: string, before: readonly Fault[]): Review {
   const { design, faults, states } = driver.read(text)
   const lines = Object.fromEntries(design?.arrows.map((arrow) => [`${DESIGN}.${arrowKey(arrow)}`, arrow.line]) ?? [])
-  return { faults, states, lines, runs: design !== undefined }
+  return { faults: [...before, ...faults], states, lines, runs: design !== undefined }
 }
 
 const isTimer = (event: { readonly type?: string }): event is DesignTimer => event.type === 'designTimer'

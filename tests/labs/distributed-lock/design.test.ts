@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { search } from '../../../src/experiment/search.ts'
 import { distributedLock as lab } from '../../../src/labs/distributed-lock/lab.ts'
 import { withSettings } from '../../../src/scenario/scenario.ts'
-import { designed, passesTask, play } from '../../design/running.ts'
+import { afterAllButtons, designed, passesTask, play } from '../../design/running.ts'
 import { seatContract } from '../../design/seat-contract.ts'
 
 seatContract(lab)
@@ -93,4 +93,9 @@ describe('client 1', () => {
     expect(violation(client('write / stop'), 'none', 100)).toBeUndefined()
     for (const { key } of seat.tasks) expect(passesTask(lab, key, client('write / stop'))).toBe(false)
   })
+})
+
+test('a client that has lost its line “%% seat” is offered it', () => {
+  const { reference } = lab.seat!.all()[1]!
+  expect(afterAllButtons(lab, reference.replace('\n  %% seat: client', ''))).toBe(reference)
 })
