@@ -96,13 +96,15 @@ test('the lock has a second seat, and each keeps its text', async ({ page }) => 
 })
 
 test('the reference runs beside a design, with the scores that it has alone', async ({ page }) => {
+  await openAt(page, '/circuit-breaker', 45_000)
+  await expect(page.locator('.chart-strip')).toContainText(/Open.*Closed/i)
+  const alone = await page.locator('.score strong').allTextContents()
   await openAt(page, withDesign(tasks[0]!.solution), 45_000)
   await expect(page.locator('.chart-strip-title')).toHaveText(['Yours', 'Reference'])
   await expect(page.locator('.chart-strip').last()).toContainText(/Open.*Closed/i)
-  const beside = await page.locator('.score small b').allTextContents()
-  await expect(page.locator('.score strong')).not.toHaveText(beside)
-  await openAt(page, '/circuit-breaker', 45_000)
-  await expect(page.locator('.score strong')).toHaveText(beside)
+  await expect(page.locator('.score small b')).toHaveText(alone)
+  await expect(page.locator('.score strong')).not.toHaveText(alone)
+  await button(page, 'Back to the reference').click()
   await expect(page.locator('.chart-strip-title')).toHaveText(['State'])
 })
 

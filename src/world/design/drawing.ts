@@ -70,7 +70,9 @@ export function flowOf(design: Design, vocabulary: Vocabulary): Flow {
       ...(node.group && { group: `group${node.group.line}` }),
     },
   ])
-  const groups = design.states.flatMap(({ group }) => (group ? [[`group${group.line}`, { label: group.label }]] : []))
+  const groups = design.states.flatMap(({ group }) =>
+    group ? [[`group${group.line}`, { label: oneLine(group.label) }]] : [],
+  )
   const edges = design.arrows.map((arrow): [string, FlowEdge<string>] => {
     const { numbers = [], ...edge } = edgeOf(design, arrow, vocabulary)
     const tone = arrow.trigger === NEVER ? 'idle' : toneIn(design.states[arrow.to!]!)
