@@ -46,8 +46,8 @@ export function drawingOptions(layout: Layout) {
       padding: times(0.7),
       minNodeWidth: times(3.75),
       wrappingWidth: times(9.4),
-      // Dagre leaves no room for the name of a group.
-      ...(layout === 'dagre' && { subGraphTitleMargin: { top: 0, bottom: times(1.25) } }),
+      // Dagre leaves no room for the name of a group, and turns a group that no edge leaves.
+      ...(layout === 'dagre' && { inheritDir: true, subGraphTitleMargin: { top: 0, bottom: times(1.25) } }),
       nodeSpacing: times(2),
       rankSpacing: times(2.4),
     },
