@@ -40,7 +40,8 @@ const latency: Chart = {
   ],
 }
 
-const lab = (main: string | undefined) => ({ charts: [calls, latency], main, params: {} }) as unknown as AnyLab
+const book = { diagrams: { machine: { kind: 'machine' } } }
+const lab = (main: string | undefined) => ({ book, charts: [calls, latency], main, params: {} }) as unknown as AnyLab
 
 test('rows lie below one another and never overlap', () => {
   const { strip, rows, axis, total } = chartPlaces(lab('machine'), [calls, latency])

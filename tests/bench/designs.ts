@@ -18,7 +18,9 @@ export function reportDesigns(rounds: number): void {
     'hostile texts': hostileTexts,
   }
   const rows = Object.entries(kinds).map(([kind, texts]) => {
-    const times = texts.map((text) => median(Array.from({ length: rounds }, () => timeToRead(text))))
+    // Round by round, so that a busy moment of the machine does not fall on all readings of one text.
+    const all = Array.from({ length: rounds }, () => texts.map(timeToRead))
+    const times = texts.map((_, index) => median(all.map((round) => round[index]!)))
     return [`${texts.length} ${kind}`, plain(median(times)), plain(Math.max(...times)), '20']
   })
   printTable(`Milliseconds to read a design, median of ${rounds}`, [['texts', 'typical', 'slowest', 'goal'], ...rows])
