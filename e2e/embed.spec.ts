@@ -100,3 +100,12 @@ test('the smallest embed is accessible, shares its moment, and says when it name
   await page.goto('./#/embed/about')
   await expect(page.getByText('names no lab')).toBeVisible()
 })
+
+test('an embed of a comparison says that it shows run A, has its sliders, and links to both runs', async ({ page }) => {
+  await page.goto('./#/embed/circuit-breaker?at=1000&versus=arrivalRate=5')
+  await expect.poll(() => clockOf(page)).toBe(1000)
+  await expect(page.getByText('Run A only')).toBeVisible()
+  await expect(page.locator('.dials .number-field input').first()).toHaveValue('10')
+  await page.getByRole('button', { name: 'Share' }).click()
+  await expect(page.getByLabel('Link')).toHaveValue(/versus=arrivalRate=5/)
+})

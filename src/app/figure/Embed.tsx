@@ -17,6 +17,7 @@ import { Figure } from './Figure.tsx'
 /** A lab as a figure in another page. */
 export default function Embed({ page }: { readonly page: Page }) {
   const lab = useSession((state) => state.lab)
+  const compared = useSession((state) => state.study.versus !== undefined)
   useEffect(playInSight, [])
   useEffect(tellStories, [])
   useWholeRun(true)
@@ -33,6 +34,7 @@ export default function Embed({ page }: { readonly page: Page }) {
   return (
     <Unguided value>
       <Figure key={lab.id} lab={lab}>
+        {compared && <span className="figure-note">Run A only</span>}
         <ShareButton />
         <OpenLink />
       </Figure>

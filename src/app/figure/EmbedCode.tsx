@@ -26,7 +26,8 @@ export function EmbedCode({ paused }: { readonly paused: boolean }) {
 
 function Html({ paused }: { readonly paused: boolean }) {
   const session = useSession()
-  const link = linkTo({ ...session, study: { goals: session.study.goals } }, paused ? 'position' : 'start')
+  const { goals, versus } = session.study
+  const link = linkTo({ ...session, study: { goals, versus } }, paused ? 'position' : 'start')
   if (link === undefined) return <p>This run is too long for a link, so it cannot be embedded.</p>
   // From its start a story has its own speeds.
   const look = { ...lookAt(session), ...(!paused && { speed: undefined }) }
@@ -40,7 +41,7 @@ function Html({ paused }: { readonly paused: boolean }) {
         {paused
           ? 'The figure waits at this moment. Turn off the switch above to have it play from the start.'
           : 'The figure plays from the start when the reader scrolls to it.'}
-        {session.study.versus && ' It shows run A only.'}
+        {versus && ' It shows run A only; its link opens both runs.'}
       </p>
       <CopyField label="Code" text={html} />
     </>

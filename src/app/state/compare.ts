@@ -4,6 +4,7 @@ import { LAST_EVENT } from '../../scenario/legal.ts'
 import type { Study } from '../../scenario/scenario.ts'
 import type { Millis } from '../../units.ts'
 import type { Pair } from '../../worker/protocol.ts'
+import { embedded } from './embedded.ts'
 import { Follower } from './follower.ts'
 import { waysOn } from './places.ts'
 import { openScenario, set } from './run.ts'
@@ -45,7 +46,9 @@ export function compareWith(other: Values, editing: Comparison['editing'] = 'sec
 /** Takes up the goals, the trial and the comparison of a link or file. */
 export function openStudy({ goals, trial, versus }: Study): void {
   changeStudy({ goals, trial })
-  if (versus) compareWith(versus)
+  // An embed has room for one run. It keeps the other for its link to the lab.
+  if (embedded) changeStudy({ versus })
+  else if (versus) compareWith(versus)
   else stopComparing()
 }
 
