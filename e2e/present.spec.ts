@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test'
 import jsQR from 'jsqr'
-import { sequenceLink } from '../src/scenario/sequence.ts'
+import { sequenceFile, sequenceLink } from '../src/scenario/sequence.ts'
 import { clockOf, complaints, expectAccessible } from './page.ts'
 
 test.use({ reducedMotion: 'reduce' })
@@ -113,6 +113,42 @@ test('a broken moment is skipped and named, a comparison keeps both runs, and a 
   await expect(page.locator('.headline')).toHaveText('Long')
   await expect(button(page, 'Save as file')).toBeVisible()
   await expect(button(page, 'Enlarge the code')).toHaveCount(0)
+})
+
+const week = { title: 'Week 4', moments: ['One', 'Two'].map((title) => moment('/circuit-breaker?at=1000', title)) }
+
+test('on another machine the file of a sequence is presented, dropped or opened in Share', async ({ page }) => {
+  const text = sequenceFile(week)
+  await openPaused(page, 'circuit-breaker', 500)
+  await page.evaluate((content) => {
+    const dataTransfer = new DataTransfer()
+    dataTransfer.items.add(new File([content], 'week.json'))
+    dispatchEvent(new DragEvent('drop', { dataTransfer }))
+  }, text)
+  await expect(page.locator('.slide .headline')).toHaveText('One')
+  await button(page, 'Leave (Esc)').click()
+  await share(page)
+  const buffer = Buffer.from(text.replace('"link"', '"lost"'))
+  await page.getByLabel('Scenario file').setInputFiles({ name: 'week.json', mimeType: 'application/json', buffer })
+  await expect(page.locator('.slide .headline')).toHaveText('Two')
+  await expect(page.getByText('Moment 1 is damaged and was skipped.')).toBeVisible()
+})
+
+test('a clicker works after Back from Share, after a click on the line, and on the enlarged code', async ({ page }) => {
+  await page.goto(`./#${sequenceLink(week)}`)
+  await expect.poll(() => clockOf(page)).toBe(1000)
+  await page.keyboard.press('Escape')
+  await share(page)
+  await page.goBack()
+  await expect(page.locator('.slide .headline')).toHaveText('One')
+  await page.locator('.slide .scrubber').click()
+  await expect.poll(() => clockOf(page)).toBeGreaterThan(1000)
+  await page.keyboard.press('ArrowRight')
+  await expect(page.locator('.headline')).toHaveText('Two')
+  await button(page, 'Enlarge the code').click()
+  await expect(page.getByRole('dialog')).toBeVisible()
+  await page.keyboard.press('PageDown')
+  await expect(page.getByRole('dialog')).toHaveCount(0)
 })
 
 test('a sequence survives a reload, is forgotten with everything else, and comes back from its file', async ({

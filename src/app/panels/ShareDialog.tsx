@@ -10,6 +10,7 @@ import { FormatList } from '../share/FormatList.tsx'
 import { openFile } from '../state/address.ts'
 import { addressOf, saveRun } from '../state/moment.ts'
 import { sharedNow, shortLink } from '../state/places.ts'
+import { presentFile } from '../state/present.ts'
 import { useSession } from '../state/session.ts'
 import { halt } from '../state/time.ts'
 import { CopyField } from './CopyField.tsx'
@@ -25,6 +26,7 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
   const shown = frame ?? useSession.getState().frame
   const [refused, setRefused] = useState<string>()
   const open = async (file: File): Promise<void> => {
+    if (await presentFile(file)) return
     const fault = await openFile(file)
     if (fault === undefined) onClose()
     setRefused(fault)

@@ -12,14 +12,19 @@ const LONGEST_SCANNED = 300
 /** Nobody types an address with more characters. */
 const LONGEST_TYPED = 64
 
-/** The same for as long as the code stays the same: it must hold still while the run plays. */
-const stampOf = ({ frame, playing, speed, sentence }: Session): string =>
-  JSON.stringify([frame?.scenario, playing || [frame?.position, speed], sentence])
+/** Whether the run plays, or is on its way to a moment. */
+const isMoving = ({ playing, frame }: Session): boolean => playing || frame?.underway !== undefined
+
+/** The same for as long as the code stays the same: it must hold still while the run moves. */
+function stampOf(session: Session): string {
+  const { frame, speed, sentence } = session
+  return JSON.stringify([frame?.scenario, isMoving(session) || [frame?.position, speed], sentence])
+}
 
 /** The address of a paused run at its moment, of a playing one at its start. Its look is left out where it does not fit. */
 function scanned(session: Session): string | undefined {
-  const link = linkTo(session, session.playing ? 'start' : 'position')
-  const look = { ...lookAt(session), ...(session.playing && { speed: undefined }) }
+  const link = linkTo(session, isMoving(session) ? 'start' : 'position')
+  const look = { ...lookAt(session), ...(isMoving(session) && { speed: undefined }) }
   const links = link === undefined ? [] : [withLook(link, look), link]
   return links.map(addressOf).find(({ length }) => length <= LONGEST_SCANNED)
 }

@@ -4,6 +4,7 @@ import { useRef, useState } from 'react'
 import { LONGEST_LINK } from '../../scenario/link-text.ts'
 import type { SavedMoment } from '../../scenario/saved-moment.ts'
 import { readSequenceFile, type Sequence, sequenceFile, sequenceLink } from '../../scenario/sequence.ts'
+import { counted } from '../../units.ts'
 import { CopyField } from '../panels/CopyField.tsx'
 import { saveText } from '../panels/clipboard.ts'
 import { Dialog } from '../panels/Dialog.tsx'
@@ -55,7 +56,7 @@ export default function SequenceDialog({ onClose }: { readonly onClose: () => vo
 async function openFile(file: File): Promise<Done> {
   const read = await textOfFile(file).then(readSequenceFile, () => undefined)
   if (!read)
-    return { text: 'This file is no sequence of this version of Setpoint, or it is cut off. Nothing was changed.' }
+    return { text: 'This file is not a sequence from this version of Setpoint, or it is cut off. Nothing was changed.' }
   keepSequence(read.sequence)
   return { text: [`Opened “${read.sequence.title}”.`, ...read.faults].join(' ') }
 }
@@ -95,9 +96,9 @@ function Choice({ onDelete }: { readonly onDelete: () => void }) {
           value={state.chosen}
           onChange={({ target }) => useSequences.setState({ chosen: target.value })}
         >
-          {all.map(([id, { title }]) => (
+          {all.map(([id, { title, moments }]) => (
             <option key={id} value={id}>
-              {title}
+              {title} ({counted(moments.length, 'moments')})
             </option>
           ))}
         </select>
@@ -123,7 +124,8 @@ interface ButtonsProps {
 function Buttons({ sequence, inLab, onFile }: ButtonsProps) {
   const picker = useRef<HTMLInputElement>(null)
   const empty = sequence.moments.length === 0
-  const save = () => saveText('setpoint-sequence.json', sequenceFile(sequence), 'application/json')
+  const name = ['setpoint', ...(sequence.title.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['sequence'])].join('-')
+  const save = () => saveText(`${name}.json`, sequenceFile(sequence), 'application/json')
   const take = ({ target }: React.ChangeEvent<HTMLInputElement>): void => {
     if (target.files?.[0]) onFile(target.files[0])
     target.value = ''

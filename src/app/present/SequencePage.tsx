@@ -11,8 +11,9 @@ import { useOpening } from '../panels/SmallStage.tsx'
 import { addressQuery, goOn } from '../state/address.ts'
 import { openDialog } from '../state/dialogs.ts'
 import { sharedNow } from '../state/places.ts'
+import { tellSkipped } from '../state/present.ts'
 import { keepSequence } from '../state/sequences.ts'
-import { notice, useSession } from '../state/session.ts'
+import { useSession } from '../state/session.ts'
 import Slide from './Slide.tsx'
 
 const hasLab = ({ link }: SavedMoment): boolean => labIds.includes(labNamed(link) ?? '')
@@ -23,7 +24,7 @@ export default function SequencePage() {
   useEffect(() => {
     const broken = read?.sequence.moments.filter((moment) => !hasLab(moment)) ?? []
     const faults = [...(read?.faults ?? []), ...broken.map(({ title }) => `“${title}” names no lab and was skipped.`)]
-    if (faults.length > 0) notice('Part of this sequence cannot be shown.', faults)
+    tellSkipped(faults)
   }, [read])
   if (read?.sequence.moments.some(hasLab)) return <Moments sequence={read.sequence} />
   return (
@@ -109,10 +110,13 @@ function useClicker(move: (by: number) => void): void {
     const onKey = (event: KeyboardEvent): void => {
       const by = moves[event.key]
       if (!by || event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey) return
-      if (document.querySelector('dialog[open]')) return
+      const dialog = document.querySelector<HTMLDialogElement>('dialog[open]')
+      if (dialog && !dialog.closest('.scan')) return
       event.preventDefault()
       event.stopPropagation()
-      move(by)
+      // A clicker has no other way to close the enlarged code.
+      if (dialog) dialog.close()
+      else move(by)
     }
     const { signal } = aborter
     addEventListener('keydown', (event) => event.key.startsWith('Page') && onKey(event), { signal, capture: true })

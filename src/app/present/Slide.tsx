@@ -34,9 +34,9 @@ export default function Slide({ onLeave, instead, children }: SlideProps) {
   const scale = Math.max(1, Math.min(height / HEIGHT, width / LEAST_WIDTH))
   const phone = width > 0 && width < 700
   useLeaving(onLeave)
-  // After a click, Space must play and not press that button again.
+  // After a click, Space must still play and the arrows still change the moment.
   const keepFocus = (event: MouseEvent): void => {
-    if (event.target instanceof Element && event.target.closest('button')) event.preventDefault()
+    if (event.target instanceof Element && event.target.closest('button, [role="slider"]')) event.preventDefault()
   }
   return (
     <div ref={screen} className="present" onMouseDownCapture={keepFocus}>

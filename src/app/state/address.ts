@@ -7,6 +7,7 @@ import { type Look, lookOf } from '../../scenario/saved-moment.ts'
 import { textOfFile } from '../panels/file-text.ts'
 import { type SymptomKey, symptomKeys } from '../symptoms/titles.ts'
 import { openStudy, stopComparing } from './compare.ts'
+import { closeDialog, useDialogs } from './dialogs.ts'
 import { EMBED, embedded, namesEmbed } from './embedded.ts'
 import {
   keepRun,
@@ -60,6 +61,7 @@ export function followAddress(): void {
     if (namesEmbed() !== embedded) return location.reload()
     // What was said of the run before is not about this one.
     useSession.setState({ notices: [] })
+    if (useDialogs.getState().shown === 'share') closeDialog()
     void show()
   })
 }

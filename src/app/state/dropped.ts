@@ -4,7 +4,7 @@ import { isMissing, loaded } from './loaded.ts'
 import { waysOn } from './places.ts'
 import { notice } from './session.ts'
 
-/** Opens a scenario or a configuration that is dropped on the page; an open dialog takes what is dropped there itself. */
+/** Opens a scenario, sequence or configuration that is dropped on the page; an open dialog takes its own files. */
 export function takeDroppedFiles(): void {
   addEventListener('dragover', (event) => {
     if (event.dataTransfer?.types.includes('Files')) event.preventDefault()
@@ -22,6 +22,8 @@ async function open(file: File): Promise<void> {
   const fault = await openFile(file)
   if (fault === undefined) return
   try {
+    const { presentFile } = await loaded(() => import('./present.ts'))
+    if (await presentFile(file)) return
     const { importFile } = await loaded(() => import('./importing.ts'))
     if (!(await importFile(file))) notice(fault)
   } catch (failure) {

@@ -1,6 +1,9 @@
-import { type Sequence, sequenceLink } from '../../scenario/sequence.ts'
+import { readSequenceFile, type Sequence, sequenceLink } from '../../scenario/sequence.ts'
+import { textOfFile } from '../panels/file-text.ts'
 import { usePage } from './address.ts'
 import { closeDialog } from './dialogs.ts'
+import { keepSequence } from './sequences.ts'
+import { notice } from './session.ts'
 
 let wanted = false
 
@@ -30,4 +33,19 @@ export function presentSequence(sequence: Sequence, index = 0): void {
   history.pushState(null, '', `#${sequenceLink(sequence)}&moment=${index + 1}`)
   dispatchEvent(new PopStateEvent('popstate'))
   void setFullScreen(true)
+}
+
+/** Names the parts of a sequence that are skipped, if there are any. */
+export function tellSkipped(faults: readonly string[]): void {
+  if (faults.length > 0) notice('Part of this sequence cannot be shown.', faults)
+}
+
+/** Keeps the sequence that a file holds and presents it. False for any other file. */
+export async function presentFile(file: Blob): Promise<boolean> {
+  const read = await textOfFile(file).then(readSequenceFile, () => undefined)
+  if (!read) return false
+  keepSequence(read.sequence)
+  presentSequence(read.sequence)
+  tellSkipped(read.faults)
+  return true
 }
