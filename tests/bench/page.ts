@@ -23,8 +23,8 @@ declare global {
 }
 
 const LAB = '#/circuit-breaker'
-const CROWD = '#/gossip?preset=rumor&nodes=10000'
-const HERD = '#/thundering-herd?preset=publish'
+const CROWD = '#/gossip/rumor?nodes=10000'
+const HERD = '#/thundering-herd/publish'
 const PLAY = 10_000
 const TEN_MINUTES = 600_000
 const HOUR = 3_600_000
@@ -85,22 +85,33 @@ async function measureCrowd(browser: Browser, address: string, title: string): P
   await page.waitForTimeout(REST)
   await page.goto(address)
   await page.waitForFunction(() => window.noted.moving > 0)
+  const first = await play(page, '1')
+  await keptOffline(page)
+  await page.goto('about:blank')
+  await page.goto(address)
+  await page.waitForFunction(() => window.noted.moving > 0)
   const playing = await play(page, '1')
   await pause(page)
   const seeks = await seek(page)
+  await context.close()
   printTable(title, [
     ['what', 'measured', 'goal'],
     ...smoothness(playing, 'at 1×'),
+    ['frames a second on a first visit, while the offline copy loads', plain(first.rate), '60'],
     ['a seek, median, ms', plain(median(seeks)), '300'],
     ['… 9 of 10 within, ms', plain(quantile(seeks, 0.9)), '300'],
   ])
 }
+
+/** Waits until the service worker has all files. */
+const keptOffline = (page: Page): Promise<boolean> => page.evaluate(() => navigator.serviceWorker.ready.then(Boolean))
 
 /** Five nodes of Raft at the highest speed. The address rests at a moment, so that no story stops the run. */
 async function measureCluster(browser: Browser, address: string): Promise<void> {
   const context = await watched(browser)
   const page = await context.newPage()
   await page.goto(`${address}#/split-brain?at=20000`)
+  await keptOffline(page)
   await page.waitForFunction(() => window.noted.moving > 0)
   await page.getByRole('button', { name: 'Play', exact: true }).click()
   const playing = await play(page, '1000')
