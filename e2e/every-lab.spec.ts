@@ -126,6 +126,7 @@ async function checkElsewhere(page: Page, lab: Lab): Promise<void> {
   await page.goto(`./#/embed${link}`)
   await expect(page.getByRole('link', { name: 'Open in Setpoint' })).toBeVisible()
   await checkSize(page, lab, [800, 450], 1)
+  await checkSize(page, lab, [700, 600], 1)
   await checkSize(page, lab, [480, 360], 1)
   expect(await overflow(page)).toBe(0)
 }

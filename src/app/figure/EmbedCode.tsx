@@ -33,7 +33,7 @@ function Html({ paused }: { readonly paused: boolean }) {
   const look = { ...lookAt(session), ...(!paused && { speed: undefined }) }
   const address = addressOf(EMBED.slice(1) + withLook(link, look)).replaceAll('&', '&amp;')
   const html =
-    `<iframe src="${address}" title="${session.lab?.title} · Setpoint" width="100%" height="450" ` +
+    `<iframe src="${address}" title="${session.lab?.title} · Setpoint" width="100%" height="600" ` +
     `loading="lazy" sandbox="${SANDBOX}" allow="clipboard-write"></iframe>`
   return (
     <>

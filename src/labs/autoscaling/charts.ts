@@ -150,7 +150,7 @@ function bound(values: ScalingParams, which: 'upper' | 'lower'): number | undefi
 export const scores: readonly Score<typeof params>[] = [
   score('Served', 'servedShare', 'of {arrived} requests', { tone: 'fine', none: 'no request yet' }),
   score('Too late', 'slowShare', 'lost or over {latencyGoal}', { tone: 'failed', none: 'no request yet' }),
-  score('Changes', 'actions', 'of the number of instances'),
+  score('Changes', 'actions', 'scaling actions'),
   score('Cost', 'instanceHours', 'instance-hours'),
 ]
 
