@@ -1,3 +1,4 @@
+// @vitest-environment happy-dom
 import { expect, test } from 'vitest'
 import { listedLabs } from '../../src/app/pages/lab-list.ts'
 import { commandsIn } from '../../src/app/search/commands.ts'
