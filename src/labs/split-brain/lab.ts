@@ -122,7 +122,7 @@ export const splitBrain = defineLab({
   number: 10,
   title: 'Split brain',
   question: 'Two leaders: which one may decide?',
-  semantics: 1,
+  semantics: 2,
   params,
   acts,
   model,
