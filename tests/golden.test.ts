@@ -31,14 +31,15 @@ function shared(lab: AnyLab, { key, shows }: Preset<Params>, design = ''): Share
   return { scenario, position: simulation.position, breakpoints: [] }
 }
 
+/** A preset's link takes a run to compute, so it is computed only on request. */
 const presets = labs.flatMap((lab) => [
   ...(lab.presets as readonly Preset<Params>[]).map((preset) => ({
     name: `${lab.id}/${preset.key}`,
-    link: encodeLink(shared(lab, preset)),
+    computeLink: () => encodeLink(shared(lab, preset)),
   })),
   ...(lab.designSlot?.all() ?? []).map(({ tasks }, index) => ({
     name: `${lab.id}/your-design${index === 0 ? '' : `-${index + 1}`}`,
-    link: encodeLink(shared(lab, lab.presets[0]!, tasks.at(-1)!.solution)),
+    computeLink: () => encodeLink(shared(lab, lab.presets[0]!, tasks.at(-1)!.solution)),
   })),
 ])
 
@@ -66,24 +67,27 @@ function checkShortLinks(name: string, link: string): void {
 /** The golden entries after any requested update. */
 const golden: Golden = update
   ? Object.fromEntries(
-      presets.map(({ name, link }) => {
+      presets.map(({ name, computeLink }) => {
         const kept = update === '1' || name.startsWith(`${update}/`) ? undefined : recorded[name]
-        if (!kept) checkShortLinks(name, link)
-        return [name, kept ?? { link, ...fingerprintOf(link) }]
+        if (kept) return [name, kept]
+        const link = computeLink()
+        checkShortLinks(name, link)
+        return [name, { link, ...fingerprintOf(link) }]
       }),
     )
   : recorded
 if (update) writeFileSync(FILE, `${JSON.stringify(golden, undefined, 2)}\n`)
 
-test.each(presets)('the recorded link of $name matches the current preset', ({ name, link }) => {
-  expect(golden[name]?.link).toBe(link)
+test.each(presets)('the recorded link of $name matches the current preset', ({ name, computeLink }) => {
+  expect(golden[name]?.link).toBe(computeLink())
 })
 
 test.each(Object.entries(golden))('%s reproduces its recorded behaviour and digest', (_, known) => {
   expect({ link: known.link, ...fingerprintOf(known.link) }).toEqual(known)
 })
 
-test.each(presets)('the short link of $name opens what its long one opens', ({ name, link }) => {
+test.each(presets)('the short link of $name opens what its long one opens', ({ name, computeLink }) => {
+  const link = golden[name]?.link ?? computeLink()
   const read = readLink(link, labs)
   if (read.kind !== 'lab') throw new Error(`${link} is not legal`)
   const short = encodeShortLink(read.shared, labs.find(({ id }) => id === read.shared.scenario.lab)!)
