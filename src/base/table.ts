@@ -1,6 +1,12 @@
 /** A typed array that holds one field of every row. */
 export type Column = Float64Array | Int32Array | Uint8Array
 
+/** A column whose cells hold only the given small integers. 0, the value of a new cell, must be one of them. */
+export type CodeColumn<Code extends number> = Uint8Array & { [row: number]: Code }
+
+/** Declares a column of codes in a schema. */
+export const codeColumn = <Code extends number>(): CodeColumn<Code> => new Uint8Array() as CodeColumn<Code>
+
 /** A schema: an empty typed array for each field. */
 export type Columns = Readonly<Record<string, Column>>
 

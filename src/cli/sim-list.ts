@@ -1,7 +1,6 @@
 import { describeValidValues } from '../api/request.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Param, Params } from '../contract/param.ts'
-import { exportEvidence } from '../scenario/export-evidence.ts'
 
 function section(title: string, rows: readonly (readonly [name: string, text: string])[]): string {
   const width = Math.max(...rows.map(([name]) => name.length))
@@ -26,16 +25,7 @@ export const listLabs = (labs: readonly AnyLab[]): string =>
   )
 
 /** Lists the keys that command-line options accept for one lab. */
-export const listLabKeys = ({
-  id,
-  exporters,
-  presets,
-  params,
-  acts,
-  probes,
-  maps = [],
-  importers = [],
-}: AnyLab): string =>
+export const listLabKeys = ({ exporters, presets, params, acts, probes, maps = [], importers = [] }: AnyLab): string =>
   [
     section(
       'Presets (--preset)',
@@ -69,6 +59,6 @@ export const listLabKeys = ({
     ),
     section(
       'Export formats (--export)',
-      exporters.map(({ key, label }) => [key, `${label} (${exportEvidence[id]?.[key]?.level ?? 'unchecked'})`]),
+      exporters.map(({ evidence, key, label }) => [key, `${label} (${evidence?.level ?? 'unchecked'})`]),
     ),
   ].join('')

@@ -193,6 +193,16 @@ export interface Invariant<P extends Params, World> {
   readonly unchecked?: string
 }
 
+/**
+ * How an export format was tested. `compared`: the real program ran it, and its results were compared with the
+ * simulation. `validated`: a program or schema accepted it. Parsing the syntax alone does not count as validation.
+ */
+export interface ExportEvidence {
+  readonly level: 'compared' | 'validated'
+  readonly tool: string
+  readonly note?: string | undefined
+}
+
 /** Converts the lab's settings into configuration for a real system. */
 export interface Exporter<P extends Params> extends Scoped {
   readonly key: string
@@ -211,6 +221,8 @@ export interface Exporter<P extends Params> extends Scoped {
     | 'scala'
     | 'conf'
     | 'mermaid'
+  /** How the format was tested. Without it, the export says that it is unchecked. */
+  readonly evidence?: ExportEvidence | undefined
   /**
    * Returns the configuration, with comments on minor approximations. `name` is the name of the imported resource, if
    * any. It starts with a letter and contains only ASCII letters, digits, `_`, `.` and `-`.

@@ -5,14 +5,14 @@ export const fileText = (lines: readonly (string | undefined)[]): string =>
   `${lines.filter((line) => line !== undefined).join('\n')}\n`
 
 /** Formats each sentence as a line comment, skipping undefined entries. */
-export const comments = (marker: string, sentences: readonly (string | undefined)[]): readonly string[] =>
+export const formatComments = (marker: string, sentences: readonly (string | undefined)[]): readonly string[] =>
   sentences.flatMap((sentence) => (sentence === undefined ? [] : [`${marker} ${sentence}`]))
 
 /** Formats a duration in seconds with millisecond precision, such as "1.5s". */
-export const seconds = (time: Millis): string => `${Number((time / 1000).toFixed(3))}s`
+export const formatSeconds = (time: Millis): string => `${Number((time / 1000).toFixed(3))}s`
 
 /** Formats a duration in seconds to six significant digits, preserving fractions of a millisecond. */
-export const preciseSeconds = (time: Millis): string => `${Number((time / 1000).toPrecision(6))}s`
+export const formatPreciseSeconds = (time: Millis): string => `${Number((time / 1000).toPrecision(6))}s`
 
 /** Formats a duration for parsers that accept only integers, such as "2s" or "1500ms". */
 export const wholeDuration = (time: Millis): string =>

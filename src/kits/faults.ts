@@ -12,6 +12,21 @@ export const SERVER_ERROR = 3
 export const CLIENT_ERROR = 4
 /** The request is rejected immediately because the service is full or cannot meet the deadline. */
 export const REFUSED = 5
+/** The caller cancelled the request. */
+export const CANCELLED = 6
+/** The callee has exhausted its own retries, so the caller should not retry. */
+export const RETRIED = 7
+
+/** How a request ended. */
+export type Outcome =
+  | typeof OK
+  | typeof CONNECTION_ERROR
+  | typeof TIMEOUT
+  | typeof SERVER_ERROR
+  | typeof CLIENT_ERROR
+  | typeof REFUSED
+  | typeof CANCELLED
+  | typeof RETRIED
 
 /** The probability of each fault per request, from 0 to 1. */
 export interface FaultRates {
@@ -25,7 +40,7 @@ export interface FaultRates {
  * Draws a request's outcome from exactly one random number. If the rates sum to more than 1, earlier faults take
  * precedence.
  */
-export function drawFault(rates: FaultRates, random: Random): number {
+export function drawFault(rates: FaultRates, random: Random): Outcome {
   const at = random.uniform()
   let cumulative = rates.connectionErrors
   if (at < cumulative) return CONNECTION_ERROR

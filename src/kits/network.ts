@@ -33,8 +33,8 @@ export interface Network {
   /** Counts of messages sent, randomly lost, blocked by a partition, and duplicated. */
   sent: number
   lost: number
-  stopped: number
-  doubled: number
+  partitioned: number
+  duplicated: number
 }
 
 /** Creates a fully connected network with every node on side 0. */
@@ -48,13 +48,13 @@ export const createNetwork = (nodes: number, sides = 2): Network => ({
   delays: new Float64Array(2),
   sent: 0,
   lost: 0,
-  stopped: 0,
-  doubled: 0,
+  partitioned: 0,
+  duplicated: 0,
 })
 
 /** Blocks or unblocks traffic from one side to another, in that direction only. */
-export function blockDirection(network: Network, from: number, to: number, stopped = true): void {
-  network.blocked[from * network.sides + to] = stopped ? 1 : 0
+export function blockDirection(network: Network, from: number, to: number, isBlocked = true): void {
+  network.blocked[from * network.sides + to] = isBlocked ? 1 : 0
 }
 
 /** Blocks all traffic between different sides. Nodes on the same side stay connected. */
@@ -105,7 +105,7 @@ export function sendReliable(
   network.sent += 1
   network.delays[0] = drawNetworkDelay(network, config, to, random)
   if (canConnect(network, from, to)) return 1
-  network.stopped += 1
+  network.partitioned += 1
   return 0
 }
 
@@ -126,7 +126,7 @@ export function sendDatagram(
   const twice = random.uniform() < config.duplication
   network.delays[0] = drawNetworkDelay(network, config, to, random)
   if (!canReach(network, from, to)) {
-    network.stopped += 1
+    network.partitioned += 1
     return 0
   }
   if (lost) {
@@ -134,7 +134,7 @@ export function sendDatagram(
     return 0
   }
   if (!twice) return 1
-  network.doubled += 1
+  network.duplicated += 1
   network.delays[1] = drawNetworkDelay(network, config, to, random)
   return 2
 }

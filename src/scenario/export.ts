@@ -31,7 +31,7 @@ export function renderExport(
 ): RenderedExport {
   const body = exporter.text(values as never, name === undefined ? undefined : safeName(name))
   if (exporter.key === DESIGN) return { text: body, evidence: '', limitations: [] }
-  const evidence = describeEvidence(lab.id, exporter.key)
+  const evidence = describeEvidence(exporter.evidence)
   const limitations = exporter.limitations?.(values as never) ?? []
   const header = [
     ...(limitations.length > 0 ? [LIMITATIONS_WARNING, ...limitations.map((sentence) => `- ${sentence}`)] : []),

@@ -79,8 +79,8 @@ describe('loss and duplication', () => {
     const arrived = delays({ loss: 0.2, duplication: 0.1 }, 20_000, network)
     expect(network.sent).toBe(20_000)
     expect(Math.abs(network.lost - 4000)).toBeLessThan(230)
-    expect(Math.abs(network.doubled - 1600)).toBeLessThan(150)
-    expect(arrived).toHaveLength(network.sent - network.lost + network.doubled)
+    expect(Math.abs(network.duplicated - 1600)).toBeLessThan(150)
+    expect(arrived).toHaveLength(network.sent - network.lost + network.duplicated)
   })
 
   test('a copy has a delay of its own', () => {
@@ -112,7 +112,7 @@ describe('partitions', () => {
       canReach(network, 3, 1),
     ]).toEqual([true, true, false, false])
     expect(sendDatagram(network, plain, 0, 2, chance())).toBe(0)
-    expect([network.stopped, network.lost]).toEqual([1, 0])
+    expect([network.partitioned, network.lost]).toEqual([1, 0])
   })
 
   test('can be one way, among several sides, and heal', () => {

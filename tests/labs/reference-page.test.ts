@@ -7,7 +7,6 @@ import type { AnyLab } from '../../src/contract/lab.ts'
 import type { Params } from '../../src/contract/param.ts'
 import { type Grid, validRange } from '../../src/contract/range.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
-import { exportEvidence } from '../../src/scenario/export-evidence.ts'
 
 const INTRODUCTION = `# Labs
 
@@ -46,7 +45,7 @@ function ranges(lab: AnyLab): string {
 function section(lab: AnyLab): string {
   const folders = sharedFolders(lab.id).map((folder) => `\`${folder}\``)
   const formats = lab.exporters.map(
-    ({ key, label }) => `${escapeText(label)} (\`${key}\`, ${exportEvidence[lab.id]?.[key]?.level ?? 'unchecked'})`,
+    ({ evidence, key, label }) => `${escapeText(label)} (\`${key}\`, ${evidence?.level ?? 'unchecked'})`,
   )
   return [
     `## ${lab.number}. ${lab.title}`,

@@ -4,17 +4,11 @@ import { runSimCommand } from '../../src/cli/sim-command.ts'
 import type { Exporter } from '../../src/contract/lesson.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { LIMITATIONS_WARNING, renderExport } from '../../src/scenario/export.ts'
-import { exportEvidence } from '../../src/scenario/export-evidence.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 
 const labs = await loadLabs()
 const run = (command: string) => runSimCommand(command.split(' '), labs)
 const parseYaml = (text: string) => parseAllDocuments(text).map((document) => [document.toJS(), document.errors.length])
-
-test('the evidence table lists exactly the exports that exist', () => {
-  const listed = Object.entries(exportEvidence).flatMap(([id, rows]) => Object.keys(rows).map((key) => `${id}/${key}`))
-  expect(listed.sort()).toEqual(labs.flatMap(({ id, exporters }) => exporters.map(({ key }) => `${id}/${key}`)).sort())
-})
 
 test.each(labs)('$id: the header states the evidence and run without changing the configuration', (lab) => {
   const { params } = presetScenario(lab)

@@ -1,5 +1,13 @@
 import { formatDuration, type Millis } from '../../base/units.ts'
-import { applicable, comments, fileText, grpcTimeout, kubernetesName, seconds } from '../../formats/export.ts'
+import {
+  applicable,
+  fileText,
+  formatComments,
+  formatSeconds,
+  grpcTimeout,
+  kubernetesName,
+} from '../../formats/export.ts'
+import { COMPARED_ONCE, compared, customResource, envoySchema, TESTED_NGINX } from '../../formats/export-evidence.ts'
 import { backoffs, resolveCallSettings } from '../requests/settings.ts'
 import { type ChainSettings, computeWorstCaseDurations } from '../requests/worst-case.ts'
 import type { SharedExporter } from './exporter.ts'
@@ -10,7 +18,7 @@ const headerComments = (
   values: ChainSettings,
   ...notes: readonly (string | undefined)[]
 ): readonly string[] =>
-  comments(mark, [
+  formatComments(mark, [
     ...computeWorstCaseDurations(values).map(({ allowed, attempts, fits, name, timeout, worst }) => {
       const tries = `${attempts} ${attempts === 1 ? 'attempt' : 'attempts'} of at most ${formatDuration(timeout)}`
       if (allowed === Infinity) return `${name} takes up to ${formatDuration(worst)} (${tries}).`
@@ -74,13 +82,19 @@ function grpc(values: ChainSettings, name = ''): string {
     name: [grpcSelector(name)],
     timeout: grpcTimeout(callTimeout),
     ...(hedgeAfter > 0
-      ? { hedgingPolicy: { maxAttempts: 2, hedgingDelay: seconds(hedgeAfter), nonFatalStatusCodes: ['UNAVAILABLE'] } }
+      ? {
+          hedgingPolicy: {
+            maxAttempts: 2,
+            hedgingDelay: formatSeconds(hedgeAfter),
+            nonFatalStatusCodes: ['UNAVAILABLE'],
+          },
+        }
       : retryAttempts > 0 && grpcStatuses(values).length > 0
         ? {
             retryPolicy: {
               maxAttempts: max,
-              initialBackoff: seconds(retryBackoff),
-              maxBackoff: seconds(maxBackoff(retryBackoff)),
+              initialBackoff: formatSeconds(retryBackoff),
+              maxBackoff: formatSeconds(maxBackoff(retryBackoff)),
               backoffMultiplier: backoff === 'fixed' ? 1 : 2,
               retryableStatusCodes: grpcStatuses(values),
             },
@@ -110,17 +124,17 @@ function envoy(values: ChainSettings, name = 'next'): string {
     ...headerComments('#', values),
     'route:',
     `  cluster: ${name}`,
-    `  timeout: ${seconds(routeTimeout(values))} # all attempts together`,
+    `  timeout: ${formatSeconds(routeTimeout(values))} # all attempts together`,
     ...(retryAttempts > 0
       ? [
           '  retry_policy:',
           `    retry_on: ${applicable(...on, codes.length > 0 && 'retriable-status-codes').join(',')}`,
           codes.length > 0 ? `    retriable_status_codes: [${codes.join(', ')}]` : undefined,
           `    num_retries: ${retryAttempts}`,
-          perAttempt ? `    per_try_timeout: ${seconds(callTimeout)}` : undefined,
+          perAttempt ? `    per_try_timeout: ${formatSeconds(callTimeout)}` : undefined,
           '    retry_back_off:',
-          `      base_interval: ${seconds(retryBackoff)}`,
-          `      max_interval: ${seconds(maxBackoff(retryBackoff))}`,
+          `      base_interval: ${formatSeconds(retryBackoff)}`,
+          `      max_interval: ${formatSeconds(maxBackoff(retryBackoff))}`,
         ]
       : []),
     '---',
@@ -146,12 +160,12 @@ function istio(values: ChainSettings, name = 'next'): string {
     '  http:',
     '    - route:',
     `        - destination: { host: ${name} }`,
-    `      timeout: ${seconds(routeTimeout(values))}`,
+    `      timeout: ${formatSeconds(routeTimeout(values))}`,
     '      retries:',
     `        attempts: ${retryAttempts}`,
-    retryAttempts > 0 && perAttempt ? `        perTryTimeout: ${seconds(callTimeout)}` : undefined,
+    retryAttempts > 0 && perAttempt ? `        perTryTimeout: ${formatSeconds(callTimeout)}` : undefined,
     ...(retryAttempts > 0
-      ? [`        retryOn: ${[...on, ...codes].join(',')}`, `        backoff: ${seconds(retryBackoff)}`]
+      ? [`        retryOn: ${[...on, ...codes].join(',')}`, `        backoff: ${formatSeconds(retryBackoff)}`]
       : []),
   ])
 }
@@ -281,11 +295,17 @@ function nginx(values: ChainSettings, name = 'next'): string {
 
 /** Exports the timeout and retry policy of one hop. Each lab adds its own limitations. */
 export const callPolicyFormats = [
-  { key: 'grpc', label: 'gRPC', language: 'javascript', text: grpc },
-  { key: 'envoy', label: 'Envoy', language: 'yaml', text: envoy },
-  { key: 'istio', label: 'Istio', language: 'yaml', text: istio },
+  { key: 'grpc', label: 'gRPC', evidence: compared('grpc-js 1.14.7'), language: 'javascript', text: grpc },
+  { key: 'envoy', label: 'Envoy', evidence: envoySchema, language: 'yaml', text: envoy },
+  { key: 'istio', label: 'Istio', evidence: customResource, language: 'yaml', text: istio },
   { key: 'resilience4j', label: 'resilience4j', language: 'yaml', text: resilience4j },
   { key: 'finagle', label: 'Finagle', language: 'scala', text: finagle },
-  { key: 'aws', label: 'AWS SDK', language: 'shell', text: aws },
-  { key: 'nginx', label: 'NGINX', language: 'nginx', text: nginx },
+  {
+    key: 'aws',
+    label: 'AWS SDK',
+    evidence: compared('AWS SDK for JavaScript 3.1189', `${COMPARED_ONCE} The “since 2026” profile uses its results.`),
+    language: 'shell',
+    text: aws,
+  },
+  { key: 'nginx', label: 'NGINX', evidence: compared(TESTED_NGINX), language: 'nginx', text: nginx },
 ] as const satisfies readonly SharedExporter<ChainSettings>[]

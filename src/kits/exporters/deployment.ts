@@ -1,7 +1,7 @@
 import type { Millis } from '../../base/units.ts'
 import { type ProbeConfig, type ProbeKind, probeKinds } from '../../engines/health/container.ts'
 import { type EndpointRules, endpointPath } from '../../engines/health/endpoint.ts'
-import { comments, fileText } from '../../formats/export.ts'
+import { fileText, formatComments } from '../../formats/export.ts'
 import { indentLines } from './format.ts'
 
 export interface DeploymentSettings {
@@ -29,7 +29,7 @@ const inSeconds = (time: Millis, min: number): number => Math.max(min, Math.ceil
 export function exportDeployment(settings: DeploymentSettings): string {
   const { containerLines = [], grace, name, probes, specLines = [] } = settings
   return fileText([
-    ...comments('#', notesOf(settings)),
+    ...formatComments('#', notesOf(settings)),
     'apiVersion: apps/v1',
     'kind: Deployment',
     'metadata:',

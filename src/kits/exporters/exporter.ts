@@ -2,7 +2,7 @@ import type { Exporter } from '../../contract/lesson.ts'
 import type { Params } from '../../contract/param.ts'
 
 /** An exporter that several labs use. It takes a mechanism's settings instead of one lab's parameters. */
-export interface SharedExporter<Settings> extends Pick<Exporter<Params>, 'key' | 'label' | 'language'> {
+export interface SharedExporter<Settings> extends Pick<Exporter<Params>, 'key' | 'label' | 'language' | 'evidence'> {
   readonly text: (settings: Settings, name?: string) => string
   readonly limitations?: (settings: Settings) => readonly string[]
 }

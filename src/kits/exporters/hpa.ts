@@ -1,12 +1,12 @@
 import type { HpaBehavior, HpaSpec, MetricSpec, ScalingRules } from '../../engines/autoscaling/hpa/spec.ts'
-import { comments, fileText, HPA_TOLERANCE_NOTES, kubernetesName } from '../../formats/export.ts'
+import { fileText, formatComments, HPA_TOLERANCE_NOTES, kubernetesName } from '../../formats/export.ts'
 import { formatDecimal, indentLines, toWholeSeconds } from './format.ts'
 
 /** Formats an autoscaling/v2 HorizontalPodAutoscaler manifest. `customMetric` names any per-pod metric. */
 export function formatHpa(spec: HpaSpec, notes: readonly string[], name: string, customMetric: string): string {
   const metrics = spec.metrics.flatMap((metric) => metricLines(metric, customMetric))
   return fileText([
-    ...comments('#', [...notes, ...metricNotes(spec.metrics, customMetric), ...toleranceNotes(spec.behavior)]),
+    ...formatComments('#', [...notes, ...metricNotes(spec.metrics, customMetric), ...toleranceNotes(spec.behavior)]),
     'apiVersion: autoscaling/v2',
     'kind: HorizontalPodAutoscaler',
     'metadata:',

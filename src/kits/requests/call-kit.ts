@@ -1,11 +1,10 @@
 import { addRow, removeRow } from '../../base/table.ts'
 import type { Millis } from '../../base/units.ts'
 import type { Handlers } from '../events.ts'
-import { OK, REFUSED, TIMEOUT } from '../faults.ts'
+import { CANCELLED, OK, type Outcome, REFUSED, TIMEOUT } from '../faults.ts'
 import { recordLatency } from '../latencies.ts'
 import {
   AWAITING_DOWNSTREAM,
-  CANCELLED,
   CREATED,
   dequeueCall,
   enqueueCall,
@@ -16,6 +15,7 @@ import {
   HOLDING_WORKER,
   MONITOR,
   nextCallNumber,
+  type Phase,
   PROCESSING,
   QUEUED,
   type Requests,
@@ -196,7 +196,9 @@ export class CallKit<World extends { readonly requests: Requests }, M extends Ca
     if (calls.generation[row] !== generation || calls.phase[row] !== PROCESSING) return
     calls.phase[row] = HOLDING_WORKER
     this.#hooks.onWorkDone(world, row, ctx)
-    if (calls.generation[row] === generation && calls.phase[row] !== FINISHED) this.scheduleTimeout(world, row, ctx)
+    // The hook may have responded, which the compiler cannot see.
+    const phase = calls.phase[row] as Phase
+    if (calls.generation[row] === generation && phase !== FINISHED) this.scheduleTimeout(world, row, ctx)
   }
 
   /** Returns a call's worker to the pool while the call waits for a downstream service. */
@@ -210,7 +212,7 @@ export class CallKit<World extends { readonly requests: Requests }, M extends Ca
   }
 
   /** Finishes a call at its service. The outcome TIMEOUT sends no response, so the caller waits until its deadline. */
-  respond(world: World, row: number, outcome: number, ctx: M): void {
+  respond(world: World, row: number, outcome: Outcome, ctx: M): void {
     const { calls, services, served } = world.requests
     const held = calls.held[row]!
     if ((held & HELD_BY_SERVICE) === 0) return
@@ -228,7 +230,7 @@ export class CallKit<World extends { readonly requests: Requests }, M extends Ca
     if (freed && services.waiting[service]! > 0) this.serve(world, service, ctx)
   }
 
-  #sendResponse(world: World, row: number, outcome: number, ctx: M): void {
+  #sendResponse(world: World, row: number, outcome: Outcome, ctx: M): void {
     const { calls } = world.requests
     const delay = this.#hooks.networkDelay(ctx, outcome, world, row)
     if (delay > 0) {
@@ -246,7 +248,7 @@ export class CallKit<World extends { readonly requests: Requests }, M extends Ca
   }
 
   /** Removes a call from its service and orphans its child calls. Returns whether a worker was freed. */
-  #leaveService(world: World, row: number, outcome: number, cancels: boolean, ctx: M): boolean {
+  #leaveService(world: World, row: number, outcome: Outcome, cancels: boolean, ctx: M): boolean {
     const { calls, services } = world.requests
     const phase = calls.phase[row]!
     const holds = phase === PROCESSING || phase === HOLDING_WORKER
@@ -275,7 +277,7 @@ export class CallKit<World extends { readonly requests: Requests }, M extends Ca
   }
 
   /** Completes a call on the caller's side, whether or not it was sent. */
-  end(world: World, row: number, outcome: number, ctx: M): void {
+  end(world: World, row: number, outcome: Outcome, ctx: M): void {
     const { calls, latencies, served } = world.requests
     const caller = calls.caller[row]!
     calls.outcome[row] = outcome

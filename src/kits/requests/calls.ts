@@ -1,5 +1,6 @@
 import { append, createLinkedLists, type LinkedLists, unlink } from '../../base/linked-list.ts'
-import { type Column, type Table, table } from '../../base/table.ts'
+import { type Column, codeColumn, type Table, table } from '../../base/table.ts'
+import type { Outcome } from '../faults.ts'
 import { createLatencies, type Latencies } from '../latencies.ts'
 
 /** Value of `caller` for a call that comes directly from a user. */
@@ -21,15 +22,22 @@ export const AWAITING_DOWNSTREAM = 5
 /** Call phase: the service has finished with the call. */
 export const FINISHED = 6
 
+/** Where a call is in its life cycle. */
+export type Phase =
+  | typeof CREATED
+  | typeof SENT
+  | typeof QUEUED
+  | typeof PROCESSING
+  | typeof HOLDING_WORKER
+  | typeof AWAITING_DOWNSTREAM
+  | typeof FINISHED
+
 /** Reference flag: the caller is still waiting. */
 export const HELD_BY_CALLER = 1
 /** Reference flag: the call is at the service or in transit to it. */
 export const HELD_BY_SERVICE = 2
 /** Reference flag: the lab has retained the row. */
 export const HELD_BY_LAB = 4
-
-/** Outcome of a call cancelled by its caller. Extends the outcome codes such as `OK` and `TIMEOUT`. */
-export const CANCELLED = 6
 
 const columns = {
   /** Call number shown in the UI. */
@@ -53,12 +61,12 @@ const columns = {
   startedAt: new Float64Array(),
   /** When local processing ends, later updated to when the response arrives. Initially 0. */
   responseAt: new Float64Array(),
-  phase: new Uint8Array(),
+  phase: codeColumn<Phase>(),
   /** Bitmask of the `HELD_BY_*` flags. The row is freed when none is set. */
   held: new Uint8Array(),
   /** 1 if an upstream caller has abandoned the call, so that further work is wasted. */
   orphan: new Uint8Array(),
-  outcome: new Uint8Array(),
+  outcome: codeColumn<Outcome>(),
 }
 
 type CallColumns = typeof columns

@@ -1,6 +1,8 @@
 import type { Millis } from '../../base/units.ts'
 import type { SimContext } from '../../sim/model.ts'
+import type { Outcome } from '../faults.ts'
 import type { Load } from '../load.ts'
+import type { Phase } from './calls.ts'
 
 /**
  * An event in a call's lifecycle. `call` is the displayed number, `row` and `generation` identify the table entry, and
@@ -21,7 +23,7 @@ export interface CallEvent {
   readonly row: number
   readonly generation: number
   readonly attempt: number
-  readonly outcome: number
+  readonly outcome: Outcome
 }
 
 /** A user request arrives, or a retry is due. For a retry, `row` and `generation` refer to the calling request. */
@@ -52,9 +54,9 @@ export const ADMITTED = -1
  */
 export interface CallHooks<World, M> {
   /** Returns the one-way network delay. `outcome` is set for responses. */
-  readonly networkDelay: (ctx: M, outcome: number | undefined, world: World, row: number) => Millis
+  readonly networkDelay: (ctx: M, outcome: Outcome | undefined, world: World, row: number) => Millis
   /** Returns ADMITTED, or the outcome with which to reject an arriving call. TIMEOUT drops it silently. */
-  readonly admit?: (world: World, row: number, ctx: M) => number
+  readonly admit?: (world: World, row: number, ctx: M) => Outcome | typeof ADMITTED
   readonly workers: (service: number, ctx: M) => number
   /** Returns the maximum number of queued calls. */
   readonly queueCapacity: (service: number, ctx: M) => number
@@ -69,11 +71,11 @@ export interface CallHooks<World, M> {
   /** Called when local processing ends. Should respond or call another service. */
   readonly onWorkDone: (world: World, row: number, ctx: M) => void
   /** Called when the caller receives a response or times out. */
-  readonly onComplete: (world: World, row: number, outcome: number, ctx: M) => void
+  readonly onComplete: (world: World, row: number, outcome: Outcome, ctx: M) => void
   /** Called when an upstream caller abandons the call. */
   readonly onOrphan?: (world: World, row: number, ctx: M) => void
   /** Called when a service finishes with a call. `phase` is the phase that the call was in. */
-  readonly onLeave?: (world: World, row: number, phase: number, outcome: number, ctx: M) => void
+  readonly onLeave?: (world: World, row: number, phase: Phase, outcome: Outcome, ctx: M) => void
   /** Creates the kit's events, for a lab that adds fields to them. */
   readonly createEvent?: (world: World, type: CallEvent['type'], row: number, ctx: M) => CallEvent
 }

@@ -1,6 +1,6 @@
 import { group, oneOf } from '../../contract/declare.ts'
 import type { Act } from '../../contract/lab.ts'
-import { SERVER_ERROR } from '../../kits/faults.ts'
+import { type Outcome, SERVER_ERROR } from '../../kits/faults.ts'
 import type { BreakerEvent } from './model/events.ts'
 import type { BreakerParams, params } from './params/index.ts'
 
@@ -54,7 +54,7 @@ export const acts = {
         'a 4xx',
       ]),
     }),
-    event: ({ fault = 0 }) => ({ type: 'single', fault }),
+    event: ({ fault = 0 }) => ({ type: 'single', fault: fault as Outcome }),
   },
   badCall: {
     label: 'Failing call',

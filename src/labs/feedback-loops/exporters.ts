@@ -1,6 +1,7 @@
 import { formatRoundedDuration } from '../../base/units.ts'
 import type { Exporter } from '../../contract/lesson.ts'
-import { applicable, comments, fileText, grpcTimeout, seconds } from '../../formats/export.ts'
+import { applicable, fileText, formatComments, formatSeconds, grpcTimeout } from '../../formats/export.ts'
+import { apiServer, envoySchema, TESTED_NGINX, validated } from '../../formats/export-evidence.ts'
 import { NOMINAL_CAPACITY } from './model/index.ts'
 import { type FeedbackParams, params } from './params.ts'
 
@@ -12,7 +13,7 @@ const attempts = ({ late, tries }: FeedbackParams): number => (late === 'again' 
 
 const envoy = (values: FeedbackParams): string =>
   fileText([
-    ...comments('#', [
+    ...formatComments('#', [
       'max_requests is at most timeout × capacity × 0.8, so that requests finish in time. Divide it among your proxies.',
       'Envoy stops counting a request that has timed out, so the service must also drop cancelled requests.',
       values.budget === 0
@@ -20,13 +21,13 @@ const envoy = (values: FeedbackParams): string =>
         : undefined,
     ]),
     'route:',
-    `  timeout: ${seconds(values.timeout + attempts(values) * (values.timeout + 2 * values.tryAfter))}`,
+    `  timeout: ${formatSeconds(values.timeout + attempts(values) * (values.timeout + 2 * values.tryAfter))}`,
     '  retry_policy:',
     '    retry_on: 5xx,reset,connect-failure',
     `    num_retries: ${attempts(values)}`,
-    `    per_try_timeout: ${seconds(values.timeout)}`,
+    `    per_try_timeout: ${formatSeconds(values.timeout)}`,
     values.tryAfter > 0
-      ? `    retry_back_off: { base_interval: ${seconds(2 * values.tryAfter)}, max_interval: ${seconds(2 * values.tryAfter)} }`
+      ? `    retry_back_off: { base_interval: ${formatSeconds(2 * values.tryAfter)}, max_interval: ${formatSeconds(2 * values.tryAfter)} }`
       : undefined,
     '---',
     '# Cluster configuration',
@@ -39,7 +40,7 @@ const envoy = (values: FeedbackParams): string =>
 
 /** gRPC uses one deadline for all attempts and retries only on errors. Successes refill its retry token bucket. */
 function grpc(values: FeedbackParams): string {
-  const backoff = seconds(Math.max(1, values.tryAfter))
+  const backoff = formatSeconds(Math.max(1, values.tryAfter))
   const retryPolicy = {
     maxAttempts: 1 + attempts(values),
     initialBackoff: backoff,
@@ -57,7 +58,7 @@ function grpc(values: FeedbackParams): string {
 
 const nginx = (values: FeedbackParams): string =>
   fileText([
-    ...comments('#', [
+    ...formatComments('#', [
       'max_conns limits the service’s queue to at most timeout × capacity × 0.8. Further requests get a 502.',
       'With several servers, divide max_conns and keep max_fails=0, or one timeout removes a server for 10 s.',
     ]),
@@ -79,7 +80,7 @@ const nginx = (values: FeedbackParams): string =>
  */
 const hpa = ({ strength }: FeedbackParams): string =>
   fileText([
-    ...comments('#', [
+    ...formatComments('#', [
       `Ten pods serve ${NOMINAL_CAPACITY} requests/s. Unlike the lab, an HPA scales up only above its target.`,
       'At this gain, the total scaling delay must stay below about ' +
         `${formatRoundedDuration((500 * Math.PI) / strength)}.`,
@@ -133,8 +134,29 @@ const hpaLimitations = (values: FeedbackParams): readonly string[] =>
 
 /** Exports the current settings as configuration for production systems. */
 export const exporters: readonly Exporter<typeof params>[] = [
-  { key: 'envoy', label: 'Envoy', language: 'yaml', text: envoy, limitations: envoyLimitations },
-  { key: 'grpc', label: 'gRPC service config', language: 'json', text: grpc, limitations: grpcLimitations },
-  { key: 'nginx', label: 'NGINX', language: 'nginx', text: nginx, limitations: nginxLimitations },
-  { key: 'hpa', label: 'Kubernetes HPA', language: 'yaml', text: hpa, limitations: hpaLimitations },
+  { key: 'envoy', label: 'Envoy', evidence: envoySchema, language: 'yaml', text: envoy, limitations: envoyLimitations },
+  {
+    key: 'grpc',
+    label: 'gRPC service config',
+    evidence: validated('grpc-js 1.14.7'),
+    language: 'json',
+    text: grpc,
+    limitations: grpcLimitations,
+  },
+  {
+    key: 'nginx',
+    label: 'NGINX',
+    evidence: validated(TESTED_NGINX),
+    language: 'nginx',
+    text: nginx,
+    limitations: nginxLimitations,
+  },
+  {
+    key: 'hpa',
+    label: 'Kubernetes HPA',
+    evidence: apiServer,
+    language: 'yaml',
+    text: hpa,
+    limitations: hpaLimitations,
+  },
 ]

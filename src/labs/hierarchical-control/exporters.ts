@@ -1,5 +1,6 @@
 import type { Exporter } from '../../contract/lesson.ts'
-import { applicable, comments, fileText, seconds } from '../../formats/export.ts'
+import { applicable, fileText, formatComments, formatSeconds } from '../../formats/export.ts'
+import { apiServer, envoySchema } from '../../formats/export-evidence.ts'
 import { CELL_COUNT } from './model/index.ts'
 import type { BudgetParams, params } from './params.ts'
 
@@ -12,9 +13,9 @@ function doorman(values: BudgetParams): string {
   const { alone, budget, lease, reportEvery } = values
   const refresh = whole(reportEvery)
   return fileText([
-    ...comments('#', [
-      `Refresh five times as often as the load shifts: at least every ${seconds(values.moveEvery / 5)} for this load.`,
-      reportEvery % 1000 === 0 ? undefined : `The ${seconds(reportEvery)} interval was rounded to whole seconds.`,
+    ...formatComments('#', [
+      `Refresh five times as often as the load shifts: at least every ${formatSeconds(values.moveEvery / 5)} for this load.`,
+      reportEvery % 1000 === 0 ? undefined : `The ${formatSeconds(reportEvery)} interval was rounded to whole seconds.`,
       'Include rejected requests in reported demand. Otherwise throttling hides the real demand.',
     ]),
     'resources:',
@@ -35,7 +36,7 @@ function doorman(values: BudgetParams): string {
 /** Refills about ten times per second. The interval is rounded up, so that the rate is never exceeded. */
 function refillFields(rate: number): readonly string[] {
   const tokens = Math.ceil(rate / 10)
-  return [`    tokens_per_fill: ${tokens}`, `    fill_interval: ${seconds(Math.ceil((1000 * tokens) / rate))}`]
+  return [`    tokens_per_fill: ${tokens}`, `    fill_interval: ${formatSeconds(Math.ceil((1000 * tokens) / rate))}`]
 }
 
 /** Formats an Envoy local rate limit for `rate` requests per second, with a half-second burst. */
@@ -53,7 +54,7 @@ const localLimit = (rate: number): readonly string[] => [
 
 const envoy = (values: BudgetParams): string =>
   fileText([
-    ...comments('#', [
+    ...formatComments('#', [
       'Local token bucket for each cell, set to its safe capacity. It needs no coordination.',
       'To rebalance, the parent updates max_tokens and tokens_per_fill through xDS.',
     ]),
@@ -80,10 +81,10 @@ const envoyGlobal = ({ alone, budget }: BudgetParams): string =>
 
 const quota = (values: BudgetParams): string =>
   fileText([
-    ...comments('#', [
+    ...formatComments('#', [
       'Use one namespace per cell. Quotas limit resources, so this assumes 10m of CPU per request/s.',
       'A ResourceQuota is static. To rebalance, your own controller must update it every ' +
-        `${seconds(values.reportEvery)}.`,
+        `${formatSeconds(values.reportEvery)}.`,
     ]),
     'apiVersion: v1',
     'kind: ResourceQuota',
@@ -118,7 +119,28 @@ const globalLimitations = ({ alone, way }: BudgetParams): readonly string[] =>
 /** Exports the current settings as configuration for production systems. */
 export const exporters: readonly Exporter<typeof params>[] = [
   { key: 'doorman', label: 'Doorman', language: 'yaml', text: doorman, limitations: doormanLimitations },
-  { key: 'envoy', label: 'Envoy: local limit', language: 'yaml', text: envoy, limitations: staticLimitations },
-  { key: 'global', label: 'Envoy: global limit', language: 'yaml', text: envoyGlobal, limitations: globalLimitations },
-  { key: 'quota', label: 'Kubernetes quota', language: 'yaml', text: quota, limitations: staticLimitations },
+  {
+    key: 'envoy',
+    label: 'Envoy: local limit',
+    evidence: envoySchema,
+    language: 'yaml',
+    text: envoy,
+    limitations: staticLimitations,
+  },
+  {
+    key: 'global',
+    label: 'Envoy: global limit',
+    evidence: envoySchema,
+    language: 'yaml',
+    text: envoyGlobal,
+    limitations: globalLimitations,
+  },
+  {
+    key: 'quota',
+    label: 'Kubernetes quota',
+    evidence: apiServer,
+    language: 'yaml',
+    text: quota,
+    limitations: staticLimitations,
+  },
 ]

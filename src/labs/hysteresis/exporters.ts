@@ -3,11 +3,12 @@ import type { Exporter } from '../../contract/lesson.ts'
 import {
   applicable,
   cloudWatchAlarmLines,
-  comments,
   fileText,
+  formatComments,
   HPA_TOLERANCE_NOTES,
   hpaWindowField,
 } from '../../formats/export.ts'
+import { apiServer, compared, envoySchema } from '../../formats/export-evidence.ts'
 import { type params, type SwitchingParams, userSwitchRules } from './params.ts'
 
 /** Evaluation interval of exported rules, in seconds. One lab reading maps to one evaluation. */
@@ -18,7 +19,7 @@ function prometheus(values: SwitchingParams): string {
   const metric = averaged > 1 ? `avg_over_time(pool_utilization[${averaged}m])` : 'pool_utilization'
   const firing = 'ALERTS{alertname="SecondPoolNeeded", alertstate="firing"}'
   return fileText([
-    ...comments('#', ['Each lab reading corresponds to a one-minute evaluation.']),
+    ...formatComments('#', ['Each lab reading corresponds to a one-minute evaluation.']),
     'groups:',
     '  - name: pool',
     `    interval: ${EVERY}s`,
@@ -36,7 +37,7 @@ function cloudWatch(values: SwitchingParams): string {
   const { averaged, high, hold, inARow, low } = userSwitchRules(values)
   const alarm = { metric: 'Utilization', minutes: averaged, evaluationPeriods: inARow }
   return fileText([
-    ...comments('#', [
+    ...formatComments('#', [
       'Each lab reading corresponds to one minute. Unlike the lab’s moving average, periods do not overlap.',
       hold > 0 ? `The scaling policies need a cooldown of ${Math.ceil(hold) * EVERY} s.` : undefined,
     ]),
@@ -50,7 +51,7 @@ function netty(values: SwitchingParams): string {
   // With a low watermark of 0, the channel would never become writable again.
   const bytes = (share: number): number => Math.max(1, Math.round(share * 64 * 1024))
   return fileText([
-    ...comments('//', [
+    ...formatComments('//', [
       'Assumes a 64 KiB buffer. The channel becomes unwritable above the high watermark and writable below the ' +
         'low one.',
     ]),
@@ -67,7 +68,7 @@ function hpa(values: SwitchingParams): string {
     `    ${hpaWindowField(name, inARow > 1 ? inARow * 15 - 1 : 0)}`,
   ]
   return fileText([
-    ...comments('#', [
+    ...formatComments('#', [
       'The tolerance is relative to the target.',
       ...HPA_TOLERANCE_NOTES,
       'The stabilization window emulates consecutive readings: all of its evaluations, 15 s apart, must agree.',
@@ -82,7 +83,7 @@ function hpa(values: SwitchingParams): string {
 
 const envoy = ({ inARow }: SwitchingParams): string =>
   fileText([
-    ...comments('#', [
+    ...formatComments('#', [
       'Health checks only pass or fail, so only the number of consecutive readings is exported.',
       'Without retriable_statuses, a single error status marks a host unhealthy regardless of the threshold.',
     ]),
@@ -128,6 +129,7 @@ export const exporters: readonly Exporter<typeof params>[] = [
   {
     key: 'prometheus',
     label: 'Prometheus rule',
+    evidence: compared('promtool 2.42.0'),
     language: 'yaml',
     text: prometheus,
     limitations: prometheusLimitations,
@@ -146,10 +148,18 @@ export const exporters: readonly Exporter<typeof params>[] = [
     text: netty,
     limitations: omits('averaged', 'inARow', 'hold'),
   },
-  { key: 'hpa', label: 'Kubernetes HPA behavior', language: 'yaml', text: hpa, limitations: omits('averaged', 'hold') },
+  {
+    key: 'hpa',
+    label: 'Kubernetes HPA behavior',
+    evidence: apiServer,
+    language: 'yaml',
+    text: hpa,
+    limitations: omits('averaged', 'hold'),
+  },
   {
     key: 'envoy',
     label: 'Envoy health checks',
+    evidence: envoySchema,
     language: 'yaml',
     text: envoy,
     limitations: omits('band', 'averaged', 'hold'),

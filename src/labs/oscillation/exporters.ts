@@ -2,11 +2,12 @@ import type { Exporter } from '../../contract/lesson.ts'
 import {
   applicable,
   cloudWatchAlarmLines,
-  comments,
   fileText,
+  formatComments,
   HPA_TOLERANCE_NOTES,
   hpaWindowField,
 } from '../../formats/export.ts'
+import { apiServer, goCompiler } from '../../formats/export-evidence.ts'
 import { CONTROL_PERIOD } from '../../kits/control/loop.ts'
 import type { LoopParams, params } from './params.ts'
 
@@ -47,7 +48,7 @@ function go(values: LoopParams): string {
     averages: `Pass the mean of the last ${averaged} differences.`,
   }
   return fileText([
-    ...comments('//', [
+    ...formatComments('//', [
       `Call Desired every ${CONTROL_PERIOD} ms with difference = required - observed instances.`,
       mitigationNotes[cure],
     ]),
@@ -79,7 +80,7 @@ function hpa({ band, cure, delay, gain, most: max, rule, step, wait }: LoopParam
     `    policies: [${policy}]`,
   ]
   return fileText([
-    ...comments('#', [
+    ...formatComments('#', [
       ...(steps && band > 0 ? HPA_TOLERANCE_NOTES : []),
       cure === 'remembers'
         ? 'The HPA accounts for pending changes by counting pods that are not ready yet.'
@@ -120,7 +121,7 @@ function stepScaling({ averaged, band, cure, delay, step }: LoopParams): string 
     }),
   ]
   return fileText([
-    ...comments('#', [
+    ...formatComments('#', [
       'One lab evaluation maps to one minute. Publish InstancesMissing as required minus in-service instances.',
       'Warming instances count toward capacity, which compensates for the delay. Scale-in has no equivalent.',
     ]),
@@ -155,7 +156,14 @@ const stepLimitations = ({ cure, delay, goesOn, rule }: LoopParams): readonly st
 
 /** Exports the current settings as configuration for production systems. */
 export const exporters: readonly Exporter<typeof params>[] = [
-  { key: 'go', label: 'Controller in Go', language: 'go', text: go, limitations: goLimitations },
-  { key: 'hpa', label: 'Kubernetes HPA behavior', language: 'yaml', text: hpa, limitations: hpaLimitations },
+  { key: 'go', label: 'Controller in Go', evidence: goCompiler, language: 'go', text: go, limitations: goLimitations },
+  {
+    key: 'hpa',
+    label: 'Kubernetes HPA behavior',
+    evidence: apiServer,
+    language: 'yaml',
+    text: hpa,
+    limitations: hpaLimitations,
+  },
   { key: 'steps', label: 'AWS step scaling', language: 'hcl', text: stepScaling, limitations: stepLimitations },
 ]

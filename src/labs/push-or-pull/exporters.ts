@@ -1,11 +1,12 @@
 import { formatDuration } from '../../base/units.ts'
 import type { Exporter } from '../../contract/lesson.ts'
-import { applicable, comments, fileText, seconds } from '../../formats/export.ts'
+import { applicable, fileText, formatComments, formatSeconds } from '../../formats/export.ts'
+import { customResource } from '../../formats/export-evidence.ts'
 import type { FleetParams, params } from './params.ts'
 
 const reconciler = ({ resyncEvery }: FleetParams): string =>
   fileText([
-    ...comments('//', [
+    ...formatComments('//', [
       'Reconcile on every change and also periodically, because workers can die without an event.',
       resyncEvery === 0 ? 'Resync is disabled, so drift persists until the next change.' : undefined,
     ]),
@@ -26,7 +27,7 @@ const reconciler = ({ resyncEvery }: FleetParams): string =>
 
 const informer = ({ resyncEvery }: FleetParams): string =>
   fileText([
-    ...comments('//', [
+    ...formatComments('//', [
       'A resync replays every cached object to the handler. It does not query the server. The minimum period is 1 s.',
       'The reflector reconnects with jittered exponential backoff, from 0.8 s up to 30 s.',
     ]),
@@ -36,7 +37,7 @@ const informer = ({ resyncEvery }: FleetParams): string =>
 const ansible = ({ pullEvery }: FleetParams): string => {
   const minutes = Math.max(1, Math.round(pullEvery / 60_000))
   return fileText([
-    ...comments('#', [
+    ...formatComments('#', [
       'The random sleep spreads the hosts’ polls over the interval. flock prevents overlapping runs.',
       pullEvery < 60_000
         ? `Raised the poll interval from ${formatDuration(pullEvery)} to cron’s minimum of one minute.`
@@ -56,7 +57,7 @@ const flux = ({ pullEvery }: FleetParams): string =>
     'metadata:',
     '  name: agents',
     'spec:',
-    `  interval: ${seconds(Math.max(60_000, pullEvery))} # corrects drift even without a change; minimum one minute`,
+    `  interval: ${formatSeconds(Math.max(60_000, pullEvery))} # corrects drift even without a change; minimum one minute`,
     '  prune: true',
     '  sourceRef: { kind: GitRepository, name: site }',
     '  path: ./agents',
@@ -77,5 +78,5 @@ export const exporters: readonly Exporter<typeof params>[] = [
   { key: 'reconciler', label: 'controller-runtime', language: 'go', text: reconciler, limitations: watchLimitations },
   { key: 'informer', label: 'client-go informer', language: 'go', text: informer, limitations: watchLimitations },
   { key: 'ansible', label: 'Ansible pull', language: 'shell', text: ansible, limitations: pullLimitations },
-  { key: 'flux', label: 'Flux', language: 'yaml', text: flux, limitations: pullLimitations },
+  { key: 'flux', label: 'Flux', evidence: customResource, language: 'yaml', text: flux, limitations: pullLimitations },
 ]

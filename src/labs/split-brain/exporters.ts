@@ -3,6 +3,7 @@ import type { Exporter } from '../../contract/lesson.ts'
 import { majority } from '../../engines/raft/node.ts'
 import { hasElectionOverlap, hasWriteOverlap } from '../../engines/raft/quorums.ts'
 import { applicable, fileText } from '../../formats/export.ts'
+import { compared, validated } from '../../formats/export-evidence.ts'
 import type { ClusterParams, params } from './params.ts'
 
 type Target = Exporter<typeof params>
@@ -87,20 +88,23 @@ const target = (key: keyof typeof limitations, label: string, language: Target['
 
 /** Exports the current settings as configuration or code for real systems. */
 export const exporters: readonly Target[] = [
-  target('etcd', 'etcd', 'yaml', ({ electionTimeout, heartbeat, preVote }) => {
-    const timeout = Math.min(50_000, Math.max(electionTimeout, 5 * heartbeat))
-    return [
-      '# etcd always uses majorities and check-quorum. Reads are linearizable unless a client requests serializable.',
-      '# Without a leader, requests wait unless the client uses WithRequireLeader. A timed-out write may still commit.',
-      '# Keep election-timeout above your longest fsync (etcd_disk_wal_fsync_duration_seconds).',
-      timeout === electionTimeout
-        ? undefined
-        : `# Adjusted from ${electionTimeout} ms because etcd requires between 5 heartbeat intervals and 50 s.`,
-      `election-timeout: ${timeout}`,
-      `heartbeat-interval: ${heartbeat}`,
-      `pre-vote: ${preVote}`,
-    ]
-  }),
+  {
+    ...target('etcd', 'etcd', 'yaml', ({ electionTimeout, heartbeat, preVote }) => {
+      const timeout = Math.min(50_000, Math.max(electionTimeout, 5 * heartbeat))
+      return [
+        '# etcd always uses majorities and check-quorum. Reads are linearizable unless a client requests serializable.',
+        '# Without a leader, requests wait unless the client uses WithRequireLeader. A timed-out write may still commit.',
+        '# Keep election-timeout above your longest fsync (etcd_disk_wal_fsync_duration_seconds).',
+        timeout === electionTimeout
+          ? undefined
+          : `# Adjusted from ${electionTimeout} ms because etcd requires between 5 heartbeat intervals and 50 s.`,
+        `election-timeout: ${timeout}`,
+        `heartbeat-interval: ${heartbeat}`,
+        `pre-vote: ${preVote}`,
+      ]
+    }),
+    evidence: compared('etcd 3.4.23'),
+  },
   target('consul', 'Consul', 'hcl', ({ electionTimeout, nodes }) => [
     '# Consul always uses majorities. Reads rely on a leader lease unless you pass ?consistent.',
     'server = true',
@@ -108,17 +112,25 @@ export const exporters: readonly Target[] = [
     '# The election timeout in whole seconds, from 1 to 10.',
     `performance { raft_multiplier = ${Math.min(10, Math.ceil(electionTimeout / 1000))} }`,
   ]),
-  target('sentinel', 'Redis Sentinel', 'conf', ({ copiesNeeded, electionTimeout, votesNeeded }, name = 'mymaster') => [
-    '# sentinel.conf. A failover needs this quorum and also a majority of all Sentinels.',
-    `sentinel monitor ${name} 192.0.2.1 6379 ${votesNeeded}`,
-    electionTimeout < MIN_DOWN_AFTER
-      ? `# Raised from ${electionTimeout} ms so that one slow command does not trigger a failover.`
-      : undefined,
-    `sentinel down-after-milliseconds ${name} ${Math.max(MIN_DOWN_AFTER, electionTimeout)}`,
-    '# redis.conf. Replication stays asynchronous, so these settings limit data loss but do not prevent it.',
-    `min-replicas-to-write ${copiesNeeded - 1}`,
-    'min-replicas-max-lag 10',
-  ]),
+  {
+    ...target(
+      'sentinel',
+      'Redis Sentinel',
+      'conf',
+      ({ copiesNeeded, electionTimeout, votesNeeded }, name = 'mymaster') => [
+        '# sentinel.conf. A failover needs this quorum and also a majority of all Sentinels.',
+        `sentinel monitor ${name} 192.0.2.1 6379 ${votesNeeded}`,
+        electionTimeout < MIN_DOWN_AFTER
+          ? `# Raised from ${electionTimeout} ms so that one slow command does not trigger a failover.`
+          : undefined,
+        `sentinel down-after-milliseconds ${name} ${Math.max(MIN_DOWN_AFTER, electionTimeout)}`,
+        '# redis.conf. Replication stays asynchronous, so these settings limit data loss but do not prevent it.',
+        `min-replicas-to-write ${copiesNeeded - 1}`,
+        'min-replicas-max-lag 10',
+      ],
+    ),
+    evidence: validated('Redis Sentinel'),
+  },
   target('kafka', 'Kafka', 'conf', ({ copiesNeeded, nodes }) => [
     '# Broker. The controller picks an in-sync replica as leader, so acks=all does not need a majority.',
     '# The replication factor applies only to new topics.',

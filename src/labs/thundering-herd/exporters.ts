@@ -1,6 +1,7 @@
 import type { Millis } from '../../base/units.ts'
 import type { Exporter } from '../../contract/lesson.ts'
-import { applicable, fileText, seconds } from '../../formats/export.ts'
+import { applicable, fileText, formatSeconds } from '../../formats/export.ts'
+import { compared, TESTED_NGINX, validated } from '../../formats/export-evidence.ts'
 import { type params, resolveCacheSettings } from './params.ts'
 
 type Rules = ReturnType<typeof resolveCacheSettings>
@@ -54,36 +55,42 @@ const useStale = (rules: Rules): string =>
   ).join(' ') || 'off'
 
 export const exporters: readonly Export[] = [
-  target('NGINX', 'nginx', ['grace', 'onError', 'coalescing', 'uncoalesced', 'shared', 'lockWait'], (rules) => [
-    '# Requests are coalesced within one NGINX instance.',
-    needsUpdating(rules) && rules.grace === 0
-      ? '# proxy_cache_lock ignores expired entries, so readers get the stale value during a refresh instead of waiting.'
-      : undefined,
-    'location / {',
-    '  proxy_pass http://backend;',
-    '  proxy_cache hot; # a keys_zone of proxy_cache_path',
-    `  proxy_cache_valid 200 ${wholeSeconds(rules.ttl)}s;`,
-    `  proxy_cache_lock ${rules.scope === 'none' || rules.guards === 'stale' ? 'off' : 'on'}; # for absent entries only`,
-    `  proxy_cache_lock_age ${rules.lockTtl}ms;`,
-    `  proxy_cache_lock_timeout ${rules.followerPatience || rules.patience}ms;`,
-    `  proxy_cache_use_stale ${useStale(rules)}; # no time limit; "updating" guards expired entries`,
-    `  proxy_cache_background_update ${rules.background ? 'on' : 'off'};`,
-    '}',
-  ]),
-  target('Varnish', 'vcl', ['grace', 'coalescing', 'shared'], ({ grace, ttl }) => [
-    '# Varnish collapses the requests of one instance, and refreshes in the background during grace.',
-    'sub vcl_backend_response {',
-    '  # Never cache an error or let it replace a stale value.',
-    '  if (beresp.status >= 500) {',
-    '    if (bereq.is_bgfetch) { return (abandon); }',
-    '    set beresp.uncacheable = true;',
-    '    return (deliver);',
-    '  }',
-    `  set beresp.ttl = ${seconds(ttl)};`,
-    `  set beresp.grace = ${seconds(grace)};`,
-    '  set beresp.keep = 0s; # only for conditional requests',
-    '}',
-  ]),
+  {
+    ...target('NGINX', 'nginx', ['grace', 'onError', 'coalescing', 'uncoalesced', 'shared', 'lockWait'], (rules) => [
+      '# Requests are coalesced within one NGINX instance.',
+      needsUpdating(rules) && rules.grace === 0
+        ? '# proxy_cache_lock ignores expired entries, so readers get the stale value during a refresh instead of waiting.'
+        : undefined,
+      'location / {',
+      '  proxy_pass http://backend;',
+      '  proxy_cache hot; # a keys_zone of proxy_cache_path',
+      `  proxy_cache_valid 200 ${wholeSeconds(rules.ttl)}s;`,
+      `  proxy_cache_lock ${rules.scope === 'none' || rules.guards === 'stale' ? 'off' : 'on'}; # for absent entries only`,
+      `  proxy_cache_lock_age ${rules.lockTtl}ms;`,
+      `  proxy_cache_lock_timeout ${rules.followerPatience || rules.patience}ms;`,
+      `  proxy_cache_use_stale ${useStale(rules)}; # no time limit; "updating" guards expired entries`,
+      `  proxy_cache_background_update ${rules.background ? 'on' : 'off'};`,
+      '}',
+    ]),
+    evidence: compared(TESTED_NGINX),
+  },
+  {
+    ...target('Varnish', 'vcl', ['grace', 'coalescing', 'shared'], ({ grace, ttl }) => [
+      '# Varnish collapses the requests of one instance, and refreshes in the background during grace.',
+      'sub vcl_backend_response {',
+      '  # Never cache an error or let it replace a stale value.',
+      '  if (beresp.status >= 500) {',
+      '    if (bereq.is_bgfetch) { return (abandon); }',
+      '    set beresp.uncacheable = true;',
+      '    return (deliver);',
+      '  }',
+      `  set beresp.ttl = ${formatSeconds(ttl)};`,
+      `  set beresp.grace = ${formatSeconds(grace)};`,
+      '  set beresp.keep = 0s; # only for conditional requests',
+      '}',
+    ]),
+    evidence: compared('Varnish 7.1.1'),
+  },
   target('Caffeine', 'java', ['age', 'grace', 'coalescing'], ({ early, grace, refreshAfter, ttl }) => [
     '// Loads are coalesced per process, not across processes. Refreshes run in the background.',
     'LoadingCache<Key, Value> cache = Caffeine.newBuilder()',
@@ -98,29 +105,40 @@ export const exporters: readonly Export[] = [
     `Cache-Control: max-age=${wholeSeconds(ttl)}, stale-while-revalidate=${wholeSeconds(grace)}, ` +
       `stale-if-error=${wholeSeconds(staleIfError)}`,
   ]),
-  target('Redis', 'shell', ['coalescing', 'shared'], ({ lockTtl, poll, ttl }) => [
-    '# One shared lock, released by its owner only. The others poll.',
-    'owner=$(uuidgen)',
-    'until value=$(redis-cli GET hot) && [ -n "$value" ]; do',
-    `  if [ "$(redis-cli SET hot:lock "$owner" NX PX ${lockTtl})" = OK ]; then`,
-    '    # Read again: the previous owner may have stored the value since the miss.',
-    '    value=$(redis-cli GET hot)',
-    `    [ -n "$value" ] || { value=$(recompute) && redis-cli SET hot "$value" PX ${ttl}; }`,
-    '    result=$?',
-    `    redis-cli EVAL 'if redis.call("GET", KEYS[1]) == ARGV[1] then redis.call("DEL", KEYS[1]) end' 1 hot:lock "$owner"`,
-    '    [ "$result" = 0 ] || exit "$result" # do not retry a failing database in a tight loop',
-    '    break',
-    `  else sleep ${poll / 1000}; fi`,
-    'done',
-  ]),
-  target('memcached', 'shell', ['age', 'lease', 'coalescing', 'shared'], ({ early, lockTtl, refreshAfter, ttl }) => [
-    '# Read. The client must check the flags: W means recompute, Z means that another client is recomputing.',
-    `mg hot v c N${wholeSeconds(lockTtl)}${early === 'age' && refreshAfter < ttl ? ` R${wholeSeconds(ttl - refreshAfter)}` : ''}`,
-    '# Store with the CAS value from that read. This fails if a write has deleted the key (md hot).',
-    `ms hot <length> T${wholeSeconds(ttl)} C<cas>`,
-    '# If recomputing a miss fails, release the lease. Otherwise other clients wait until it expires.',
-    'md hot C<cas>',
-  ]),
+  {
+    ...target('Redis', 'shell', ['coalescing', 'shared'], ({ lockTtl, poll, ttl }) => [
+      '# One shared lock, released by its owner only. The others poll.',
+      'owner=$(uuidgen)',
+      'until value=$(redis-cli GET hot) && [ -n "$value" ]; do',
+      `  if [ "$(redis-cli SET hot:lock "$owner" NX PX ${lockTtl})" = OK ]; then`,
+      '    # Read again: the previous owner may have stored the value since the miss.',
+      '    value=$(redis-cli GET hot)',
+      `    [ -n "$value" ] || { value=$(recompute) && redis-cli SET hot "$value" PX ${ttl}; }`,
+      '    result=$?',
+      `    redis-cli EVAL 'if redis.call("GET", KEYS[1]) == ARGV[1] then redis.call("DEL", KEYS[1]) end' 1 hot:lock "$owner"`,
+      '    [ "$result" = 0 ] || exit "$result" # do not retry a failing database in a tight loop',
+      '    break',
+      `  else sleep ${poll / 1000}; fi`,
+      'done',
+    ]),
+    evidence: compared('Redis 7.0.15'),
+  },
+  {
+    ...target(
+      'memcached',
+      'shell',
+      ['age', 'lease', 'coalescing', 'shared'],
+      ({ early, lockTtl, refreshAfter, ttl }) => [
+        '# Read. The client must check the flags: W means recompute, Z means that another client is recomputing.',
+        `mg hot v c N${wholeSeconds(lockTtl)}${early === 'age' && refreshAfter < ttl ? ` R${wholeSeconds(ttl - refreshAfter)}` : ''}`,
+        '# Store with the CAS value from that read. This fails if a write has deleted the key (md hot).',
+        `ms hot <length> T${wholeSeconds(ttl)} C<cas>`,
+        '# If recomputing a miss fails, release the lease. Otherwise other clients wait until it expires.',
+        'md hot C<cas>',
+      ],
+    ),
+    evidence: validated('memcached 1.6'),
+  },
   target('singleflight', 'go', ['coalescing'], ({ patience, ttl }) => [
     '// On a miss, runs one query per process. All waiters share its result or error.',
     'value, err, _ := group.Do(key, func() (any, error) {',

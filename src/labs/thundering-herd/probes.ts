@@ -1,8 +1,8 @@
 import { rowsOf } from '../../base/linked-list.ts'
 import type { Millis } from '../../base/units.ts'
 import { counter, gauge, timeUntil } from '../../contract/declare.ts'
-import { quantile } from '../../kits/histogram.ts'
 import { percentile, sampleMean } from '../../kits/latencies.ts'
+import { quantile } from './model/histogram.ts'
 import { countServedReads, type HerdWorld, SLOW_THRESHOLD } from './model/world.ts'
 import type { params } from './params.ts'
 

@@ -1,5 +1,6 @@
 import type { Exporter } from '../../contract/lesson.ts'
 import { applicable, fileText } from '../../formats/export.ts'
+import { validated } from '../../formats/export-evidence.ts'
 import {
   FULL_PACKET_BYTES,
   getClassifierField,
@@ -168,7 +169,16 @@ const shellScript = (lines: typeof script) =>
   ({ language: 'shell', text: (values: ShaperParams) => fileText([heading(values), ...lines(values)]) }) as const
 
 export const exporters: readonly Exporter<typeof params>[] = [
-  { key: 'tc', label: 'Linux tc', ...shellScript(script), limitations: tcLimitations },
+  {
+    key: 'tc',
+    label: 'Linux tc',
+    evidence: validated(
+      'Linux tc',
+      'Only HTB, TBF and FIFO were loaded. One HTB throughput check matched the simulation.',
+    ),
+    ...shellScript(script),
+    limitations: tcLimitations,
+  },
   { key: 'cake', label: 'CAKE', ...shellScript(cake), limitations: cakeLimitations },
   { key: 'cni', label: 'Containers', ...shellScript(container), limitations: cniLimitations },
 ]

@@ -1,6 +1,7 @@
 import type { Exporter } from '../../contract/lesson.ts'
 import { remainingQuota } from '../../engines/crdt/bounded-counter.ts'
-import { applicable, comments, fileText } from '../../formats/export.ts'
+import { applicable, fileText, formatComments } from '../../formats/export.ts'
+import { validated } from '../../formats/export-evidence.ts'
 import { shopName } from './lesson/captions.ts'
 import { PRIMARY_COUNT } from './model/quorum.ts'
 import { initialQuotas } from './model/world.ts'
@@ -14,7 +15,7 @@ function shares(values: ShopParams): readonly (readonly [shop: string, tickets: 
 
 const postgres = (values: ShopParams): string =>
   fileText([
-    ...comments('#', [
+    ...formatComments('#', [
       'Tickets are divided into quotas before the sale, so each shop sells without coordination.',
       'To keep selling during a partition, store each shop’s row in its own database.',
       values.asksBelow > 0
@@ -33,7 +34,7 @@ const postgres = (values: ShopParams): string =>
 
 const javascript = (values: ShopParams): string =>
   fileText([
-    ...comments('//', [
+    ...formatComments('//', [
       'A bounded counter CRDT. It tracks quota transfers and sales, and merges by per-entry maximum.',
     ]),
     `const first = ${JSON.stringify(Object.fromEntries(shares(values)))}`,
@@ -53,7 +54,7 @@ const levels = ['', 'ONE', 'QUORUM', 'ALL']
 
 const cassandra = ({ readAnswers: r, writeAnswers: w }: ShopParams): string =>
   fileText([
-    ...comments('#', [
+    ...formatComments('#', [
       `Three replicas; R = ${r}, W = ${w}: reads ${r + w > PRIMARY_COUNT ? 'always see the latest write' : 'may be stale'}.`,
       'Hints are stored for replicas that are down. They only count toward consistency level ANY, never a quorum.',
     ]),
@@ -66,7 +67,7 @@ const cassandra = ({ readAnswers: r, writeAnswers: w }: ShopParams): string =>
 
 const riak = ({ readAnswers: r, writeAnswers: w }: ShopParams): string =>
   fileText([
-    ...comments('#', [
+    ...formatComments('#', [
       'Likes use a counter CRDT and baskets use a set CRDT. Both merge automatically.',
       'For prices, r and w include fallback nodes. pr and pw count only primaries, so they can fail in a partition.',
     ]),
@@ -100,6 +101,7 @@ export const exporters: readonly Exporter<typeof params>[] = [
   {
     key: 'javascript',
     label: 'Bounded counter',
+    evidence: validated('Node.js'),
     language: 'javascript',
     text: javascript,
     limitations: quotaLimitations,

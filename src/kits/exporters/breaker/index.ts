@@ -1,3 +1,4 @@
+import { compared, envoySchema, validated } from '../../../formats/export-evidence.ts'
 import type { SharedExporter } from '../exporter.ts'
 import { breakerLimitations } from './limitations.ts'
 import { exportEnvoy, exportIstio } from './mesh.ts'
@@ -19,10 +20,25 @@ export const breakerExporters: readonly SharedExporter<BreakerExportSettings>[] 
   {
     key: 'opossum',
     label: 'opossum',
+    evidence: compared('opossum 9.0.0'),
     language: 'javascript',
     text: exportOpossum,
     limitations: breakerLimitations.opossum,
   },
-  { key: 'envoy', label: 'Envoy', language: 'yaml', text: exportEnvoy, limitations: breakerLimitations.envoy },
-  { key: 'istio', label: 'Istio', language: 'yaml', text: exportIstio, limitations: breakerLimitations.istio },
+  {
+    key: 'envoy',
+    label: 'Envoy',
+    evidence: envoySchema,
+    language: 'yaml',
+    text: exportEnvoy,
+    limitations: breakerLimitations.envoy,
+  },
+  {
+    key: 'istio',
+    label: 'Istio',
+    evidence: validated('the Istio schema'),
+    language: 'yaml',
+    text: exportIstio,
+    limitations: breakerLimitations.istio,
+  },
 ]

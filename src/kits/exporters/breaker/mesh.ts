@@ -1,4 +1,4 @@
-import { comments, fileText, kubernetesName, seconds, wholeDuration } from '../../../formats/export.ts'
+import { fileText, formatComments, formatSeconds, kubernetesName, wholeDuration } from '../../../formats/export.ts'
 import {
   type BreakerExportSettings,
   createExportSource,
@@ -26,15 +26,15 @@ export function exportEnvoy(params: BreakerExportSettings, name?: string): strin
   const grows = config.openWaitGrowth > 1
   return fileText([
     '# Part of an Envoy cluster',
-    ...comments('#', [...(isStreakRule(config) ? [] : toTimeWindowRule(source).notes), ...ejectionNotes]),
-    `# Set the call timeout on the route: timeout: ${seconds(params.callTimeout)}`,
+    ...formatComments('#', [...(isStreakRule(config) ? [] : toTimeWindowRule(source).notes), ...ejectionNotes]),
+    `# Set the call timeout on the route: timeout: ${formatSeconds(params.callTimeout)}`,
     name && `name: ${name}`,
     'outlier_detection:',
     ...(isStreakRule(config) ? [`  ${SWEEP_INTERVAL}`, ...consecutiveErrorFields(source)] : failurePercentage(source)),
     '  enforcing_success_rate: 0',
-    `  base_ejection_time: ${seconds(openWait)}`,
-    `  max_ejection_time: ${seconds(grows ? Math.max(openWait, openWaitLongest) : openWait)}`,
-    openWaitJitter > 0 ? `  max_ejection_time_jitter: ${seconds(openWait * openWaitJitter)}` : undefined,
+    `  base_ejection_time: ${formatSeconds(openWait)}`,
+    `  max_ejection_time: ${formatSeconds(grows ? Math.max(openWait, openWaitLongest) : openWait)}`,
+    openWaitJitter > 0 ? `  max_ejection_time_jitter: ${formatSeconds(openWait * openWaitJitter)}` : undefined,
     '  max_ejection_percent: 100',
     'common_lb_config:',
     '  healthy_panic_threshold:',
@@ -48,7 +48,7 @@ export function exportIstio(params: BreakerExportSettings, name = 'backend'): st
   const failures = failuresNeeded(config)
   const key = params.countsServerErrors ? 'consecutive5xxErrors' : 'consecutiveLocalOriginFailures'
   return fileText([
-    ...comments('#', ejectionNotes),
+    ...formatComments('#', ejectionNotes),
     `# Set the call timeout on the VirtualService: timeout: ${wholeDuration(params.callTimeout)}`,
     'apiVersion: networking.istio.io/v1',
     'kind: DestinationRule',
@@ -85,7 +85,7 @@ function failurePercentage({ config, params }: ExportSource): readonly string[] 
   const [used, other] = params.countsServerErrors ? ['', '_local_origin'] : ['_local_origin', '']
   return [
     params.countsServerErrors ? undefined : '  split_external_local_origin_errors: true',
-    `  interval: ${seconds(rule.time)} # each interval is evaluated separately`,
+    `  interval: ${formatSeconds(rule.time)} # each interval is evaluated separately`,
     `  failure_percentage_threshold: ${Math.ceil(toPercent(rule.share))}`,
     `  failure_percentage_request_volume: ${rule.needed}`,
     '  failure_percentage_minimum_hosts: 1',

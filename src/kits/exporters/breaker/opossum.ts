@@ -1,4 +1,4 @@
-import { comments, fileText } from '../../../formats/export.ts'
+import { fileText, formatComments } from '../../../formats/export.ts'
 import {
   type BreakerExportSettings,
   createExportSource,
@@ -20,7 +20,7 @@ export function exportOpossum(params: BreakerExportSettings, name?: string): str
   }
   if (config.recovery !== 'timer') notes.push('opossum enters half-open on a timer, even without calls.')
   return fileText([
-    ...comments('//', notes),
+    ...formatComments('//', notes),
     "import CircuitBreaker from 'opossum'",
     '',
     'export const breaker = new CircuitBreaker(callBackend, {',

@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import { comments, fileText } from '../../../formats/export.ts'
+import { fileText, formatComments } from '../../../formats/export.ts'
 import {
   type BreakerExportSettings,
   createExportSource,
@@ -23,7 +23,7 @@ export function exportPolly(params: BreakerExportSettings, name?: string): strin
   if (params.fallback)
     notes.push('For the fallback, handle BrokenCircuitException with AddFallback before the breaker.')
   return fileText([
-    ...comments('//', notes),
+    ...formatComments('//', notes),
     'using System.Net.Http;',
     'using Polly;',
     'using Polly.CircuitBreaker;',

@@ -1,4 +1,4 @@
-import { comments, fileText, wholeDuration } from '../../../formats/export.ts'
+import { fileText, formatComments, wholeDuration } from '../../../formats/export.ts'
 import {
   type BreakerExportSettings,
   createExportSource,
@@ -17,7 +17,7 @@ export function exportResilience4j(params: BreakerExportSettings, name = 'backen
   const size = timed ? Math.ceil(toTimeWindowRule(source).time / 1000) : rule.calls
   return fileText([
     '# application.yml, resilience4j 2 with Spring Boot',
-    ...comments('#', [...rule.notes, ...notesOf(source, name)]),
+    ...formatComments('#', [...rule.notes, ...notesOf(source, name)]),
     'resilience4j:',
     '  circuitbreaker:',
     '    instances:',

@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import { comments, fileText, preciseSeconds } from '../../../formats/export.ts'
+import { fileText, formatComments, formatPreciseSeconds } from '../../../formats/export.ts'
 import {
   addressLimitOf,
   allLimitsOf,
@@ -20,7 +20,7 @@ export function exportEnvoyLocal(settings: LimiterSettings, name = 'http_local_r
   const everything = ['    default_value:', '      numerator: 100', '      denominator: HUNDRED']
   return fileText([
     '# Envoy HTTP filter',
-    ...comments('#', localNotes(settings)),
+    ...formatComments('#', localNotes(settings)),
     'name: envoy.filters.http.local_ratelimit',
     'typed_config:',
     '  "@type": type.googleapis.com/envoy.extensions.filters.http.local_ratelimit.v3.LocalRateLimit',
@@ -28,7 +28,7 @@ export function exportEnvoyLocal(settings: LimiterSettings, name = 'http_local_r
     '  token_bucket:',
     `    max_tokens: ${bucket.depth}`,
     `    tokens_per_fill: ${bucket.fill}`,
-    `    fill_interval: ${preciseSeconds(bucket.interval)}`,
+    `    fill_interval: ${formatPreciseSeconds(bucket.interval)}`,
     '  filter_enabled:',
     '    runtime_key: local_rate_limit_enabled',
     ...everything,
@@ -62,7 +62,7 @@ export function exportEnvoyGlobal(settings: LimiterSettings): string {
   const limits = allLimitsOf(settings).flatMap(descriptorsOf)
   return fileText([
     '# The rate limit service (github.com/envoyproxy/ratelimit)',
-    ...comments('#', globalNotes(limits)),
+    ...formatComments('#', globalNotes(limits)),
     'domain: gateway',
     'descriptors:',
     ...limits.flatMap(({ key, value, unit, requests }) => [

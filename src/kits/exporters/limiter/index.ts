@@ -1,3 +1,4 @@
+import { COMPARED_ONCE, compared, envoySchema, TESTED_NGINX } from '../../../formats/export-evidence.ts'
 import type { SharedExporter } from '../exporter.ts'
 import { exportEnvoyGlobal, exportEnvoyLocal } from './envoy.ts'
 import { exportKong } from './kong.ts'
@@ -14,13 +15,14 @@ export interface LimiterExporter extends SharedExporter<LimiterSettings> {
 
 /** Exporters for real proxies and rate limiting libraries. */
 export const limiterExporters: readonly LimiterExporter[] = [
-  { key: 'nginx', label: 'NGINX', language: 'nginx', text: exportNginx },
-  { key: 'envoyLocal', label: 'Envoy local', language: 'yaml', text: exportEnvoyLocal },
+  { key: 'nginx', label: 'NGINX', evidence: compared(TESTED_NGINX), language: 'nginx', text: exportNginx },
+  { key: 'envoyLocal', label: 'Envoy local', evidence: envoySchema, language: 'yaml', text: exportEnvoyLocal },
   { key: 'envoyGlobal', label: 'Envoy global', language: 'yaml', text: exportEnvoyGlobal },
   { key: 'kong', label: 'Kong', language: 'yaml', text: exportKong },
   {
     key: 'rateLimiterFlexible',
     label: 'rate-limiter-flexible',
+    evidence: compared('rate-limiter-flexible 11.6', COMPARED_ONCE),
     language: 'javascript',
     text: exportRateLimiterFlexible,
   },

@@ -1,4 +1,4 @@
-import { comments, fileText } from '../../../formats/export.ts'
+import { fileText, formatComments } from '../../../formats/export.ts'
 import {
   addressLimitOf,
   allLimitsOf,
@@ -32,7 +32,7 @@ export function exportKong(settings: LimiterSettings): string {
   }
   return fileText([
     '# kong.yaml',
-    ...comments('#', notesOf(settings)),
+    ...formatComments('#', notesOf(settings)),
     '_format_version: "3.0"',
     'plugins:',
     ...plugins.flat(),

@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import { comments, fileText } from '../../../formats/export.ts'
+import { fileText, formatComments } from '../../../formats/export.ts'
 import { allLimitsOf, burstSize, hasBucket, type LimiterSettings, roundSignificant } from './settings.ts'
 
 /** A limiter reduced to a token bucket: burst size, refill rate and maximum wait. */
@@ -26,7 +26,7 @@ function bucketOf(settings: LimiterSettings): Bucket {
 }
 
 const notes = (settings: LimiterSettings, mark: string, ...more: readonly (string | undefined)[]): readonly string[] =>
-  comments(mark, [
+  formatComments(mark, [
     `Create one limiter ${scopes[settings.countBy ?? 'user']}.`,
     'State is in process memory, so each replica enforces its own limit.',
     settings.ratePerSecond === 0 && hasBucket(settings)

@@ -1,4 +1,4 @@
-import { applicable, preciseSeconds } from '../../../formats/export.ts'
+import { applicable, formatPreciseSeconds } from '../../../formats/export.ts'
 import { burstyLimitations } from './rate-limiter-flexible.ts'
 import { addressLimitOf, burstSize, hasBucket, hasWindow, type LimiterSettings, maxQueuedRequests } from './settings.ts'
 
@@ -10,7 +10,7 @@ const windows: Check = (settings) =>
   'Windows are not supported. A bucket with the same limit and mean rate can allow up to twice the limit per window.'
 
 const sustained: Check = ({ algorithm, limit, window }) =>
-  algorithm === 'hybrid' && `The sustained limit of ${limit} per ${preciseSeconds(window)} is omitted.`
+  algorithm === 'hybrid' && `The sustained limit of ${limit} per ${formatPreciseSeconds(window)} is omitted.`
 
 const singleBucket: Check = (settings) => sustained(settings) || windows(settings)
 

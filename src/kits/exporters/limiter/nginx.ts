@@ -1,4 +1,4 @@
-import { comments, fileText, preciseSeconds } from '../../../formats/export.ts'
+import { fileText, formatComments, formatPreciseSeconds } from '../../../formats/export.ts'
 import {
   addressLimitOf,
   allLimitsOf,
@@ -20,7 +20,7 @@ export function exportNginx(settings: LimiterSettings, zoneName = 'user'): strin
   )
   return fileText([
     `# In the http block. ${keys[settings.countBy ?? 'user'].note}`,
-    ...comments('#', notesOf(settings, zones)),
+    ...formatComments('#', notesOf(settings, zones)),
     ...zones.map(({ key, name, rate }) => `limit_req_zone ${key} zone=${name}:10m rate=${formatRate(rate)};`),
     'limit_req_status 429; # the default is 503',
     '',
@@ -113,7 +113,7 @@ function notesOf(settings: LimiterSettings, zones: readonly Zone[]): readonly (s
   return [
     maxQueuedRequests(settings) > 0
       ? '1 + delay requests pass immediately; the rest of the burst waits up to ' +
-        `${preciseSeconds(settings.longestWait ?? 0)}.`
+        `${formatPreciseSeconds(settings.longestWait ?? 0)}.`
       : 'burst counts only excess requests, so 1 + burst are accepted at once.',
     replicasNote(settings),
     settings.globalPerSecond === undefined ? undefined : keys.everyone.note,

@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import { comments, fileText } from '../../../formats/export.ts'
+import { fileText, formatComments } from '../../../formats/export.ts'
 import {
   addressLimitOf,
   burstSize,
@@ -17,7 +17,7 @@ export function exportRateLimiterFlexible(settings: LimiterSettings): string {
   const classes = [...new Set(limits.flatMap((limit) => limit.classes))].sort()
   const redis = ["import { Redis } from 'ioredis'", '', 'const storeClient = new Redis({ enableOfflineQueue: false })']
   return fileText([
-    ...comments('//', notesOf(settings, limits)),
+    ...formatComments('//', notesOf(settings, limits)),
     `import { ${classes.join(', ')} } from 'rate-limiter-flexible'`,
     ...(settings.algorithm === 'distributed' ? redis : []),
     '',

@@ -1,7 +1,8 @@
 import { percent } from '../../../base/math.ts'
 import type { Exporter } from '../../../contract/lesson.ts'
 import { type LimitScope, limitsInPhase } from '../../../engines/gateway/limits.ts'
-import { applicable, comments, fileText, goDuration, seconds } from '../../../formats/export.ts'
+import { applicable, fileText, formatComments, formatSeconds, goDuration } from '../../../formats/export.ts'
+import { compared, envoySchema, TESTED_NGINX } from '../../../formats/export-evidence.ts'
 import { backendValues, type GatewayParams, type params, usesBackendWeights } from '../params/index.ts'
 import { envoyLimitations, kongLimitations, nginxLimitations } from './limitations.ts'
 import { allLimits, countPer, healthCheckSettings, kongLimits, periodFor, servers, textIf } from './settings.ts'
@@ -54,7 +55,7 @@ const envoyToken = ({ skew, keysEvery }: GatewayParams) => `  - name: envoy.filt
           claim_to_headers: [{ header_name: x-user, claim_name: sub }]
           remote_jwks:
             http_uri: { uri: "https://login.example.com/jwks", cluster: login, timeout: 5s }
-            cache_duration: ${seconds(keysEvery)}
+            cache_duration: ${formatSeconds(keysEvery)}
       rules: [{ match: { prefix: / }, requires: { provider_name: login } }]
   # Your scopes go here, as policies of envoy.filters.http.rbac.`
 
@@ -64,12 +65,12 @@ routes:
   - match: { prefix: / }
     route:
       cluster: ${name}
-      timeout: ${seconds(values.timeout)}
+      timeout: ${formatSeconds(values.timeout)}
       retry_policy:
         ${envoyRetryOn(values)}
         num_retries: ${values.tries - 1}
-        per_try_timeout: ${seconds(values.tryTimeout)}
-        retry_back_off: { base_interval: ${seconds(Math.max(1, values.retryBackoff))} }
+        per_try_timeout: ${formatSeconds(values.tryTimeout)}
+        retry_back_off: { base_interval: ${formatSeconds(Math.max(1, values.retryBackoff))} }
         host_selection_retry_max_attempts: 5
         retry_host_predicate:
           - name: envoy.retry_host_predicates.previous_hosts
@@ -88,13 +89,13 @@ function envoy(values: GatewayParams, name = 'backends'): string {
     outlier_detection:
       consecutive_5xx: ${failures}
       enforcing_success_rate: 0
-      base_ejection_time: ${seconds(wait)}
+      base_ejection_time: ${formatSeconds(wait)}
       max_ejection_percent: ${ejects ? percent(values.mostEjected) : 100}
       always_eject_one_host: ${values.alwaysOne}`
   const endpoint = (host: string, weight: number) => `            - load_balancing_weight: ${weight}
               endpoint: { address: { socket_address: { address: ${host}, port_value: 8080 } } }`
   return fileText([
-    ...comments('#', [
+    ...formatComments('#', [
       'Envoy 1.34 or later: filters, route and cluster. Replace the issuer, its cluster and the addresses with ' +
         'your own.',
       textIf(balance === 'twoChoices', 'Unlike the lab, LEAST_REQUEST may sample the same backend twice.'),
@@ -144,7 +145,7 @@ function nginx(values: GatewayParams, name = 'backends'): string {
   const rate = (each: number) => (Number.isInteger(each) ? `${each}r/s` : `${countPer(each, 60)}r/m`)
   const method = balance === 'random' ? 'random' : usesBackendWeights(values) ? 'least_conn' : 'random two least_conn'
   return fileText([
-    ...comments('#', [
+    ...formatComments('#', [
       'NGINX, in the http block. Its limits always come before authentication, and it sends no Retry-After.',
       textIf(
         failures,
@@ -212,7 +213,7 @@ function kong(values: GatewayParams, name = 'backends'): string {
         healthy: { successes: ${values.probesToClose} }
         unhealthy: { interval: ${wait / 1000} }`
   return fileText([
-    ...comments('#', [
+    ...formatComments('#', [
       'Kong, declarative. Add your consumers with their keys and groups. Plugins run as jwt, acl, rate-limiting.',
       'Kong retries connection errors and timeouts. It has no overall request timeout.',
       textIf(limit, 'Kong uses fixed calendar windows with no burst setting, and does not count rejected requests.'),
@@ -241,7 +242,7 @@ services:
 function grpcServer({ longLived, maxConnectionAge, timeout }: GatewayParams): string {
   const hasAge = longLived && maxConnectionAge > 0
   return fileText([
-    ...comments('//', [
+    ...formatComments('//', [
       'grpc-go server options for each backend. The server sends GOAWAY at the maximum age, ±10%, and the client reconnects.',
       textIf(!hasAge, 'MaxConnectionAge is not set, so a connection stays on its backend indefinitely.'),
     ]),
@@ -254,8 +255,15 @@ function grpcServer({ longLived, maxConnectionAge, timeout }: GatewayParams): st
 
 /** Exports the settings as Envoy, NGINX, Kong or gRPC server configuration. */
 export const exporters: readonly Exporter<typeof params>[] = [
-  { key: 'envoy', label: 'Envoy', language: 'yaml', text: envoy, limitations: envoyLimitations },
-  { key: 'nginx', label: 'NGINX', language: 'nginx', text: nginx, limitations: nginxLimitations },
+  { key: 'envoy', label: 'Envoy', evidence: envoySchema, language: 'yaml', text: envoy, limitations: envoyLimitations },
+  {
+    key: 'nginx',
+    label: 'NGINX',
+    evidence: compared(TESTED_NGINX),
+    language: 'nginx',
+    text: nginx,
+    limitations: nginxLimitations,
+  },
   { key: 'kong', label: 'Kong', language: 'yaml', text: kong, limitations: kongLimitations },
   {
     key: 'grpc',

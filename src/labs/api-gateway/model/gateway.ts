@@ -56,7 +56,13 @@ const failures: Readonly<Record<number, AttemptFailure>> = {
   [REFUSED]: 'full',
   [SERVER_ERROR]: 'error',
 }
-const entries = { healthy: ADMITTED, slow: ADMITTED, fails: SERVER_ERROR, silent: TIMEOUT, refuses: CONNECTION_ERROR }
+const entries = {
+  healthy: ADMITTED,
+  slow: ADMITTED,
+  fails: SERVER_ERROR,
+  silent: TIMEOUT,
+  refuses: CONNECTION_ERROR,
+} as const
 const limitEdges = {
   before: [gates.beforeSkipped, gates.beforeAsked, gates.beforePassed, gates.beforeRefused],
   after: [gates.afterSkipped, gates.afterAsked, gates.afterPassed, gates.afterRefused],

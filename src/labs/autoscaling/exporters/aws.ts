@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import { applicable, comments, fileText } from '../../../formats/export.ts'
+import { applicable, fileText, formatComments } from '../../../formats/export.ts'
 import { formatDecimal, indentLines, toWholeSeconds } from '../../../kits/exporters/format.ts'
 import { instanceLimits, stepConfig } from '../model/config.ts'
 import type { ScalingParams } from '../params/index.ts'
@@ -66,7 +66,7 @@ export function exportStepScaling(params: ScalingParams, name = 'shop'): string 
     step(config.adjusts, -change, from, config.low.steps[i + 1]?.from, 'down'),
   )
   return fileText([
-    ...comments('#', notes),
+    ...formatComments('#', notes),
     ...policy(params, name, 'up', up),
     '',
     ...policy(params, name, 'down', down),

@@ -1,4 +1,5 @@
 import type { Exporter } from '../../../contract/lesson.ts'
+import { kubernetesSchema, validated } from '../../../formats/export-evidence.ts'
 import type { params } from '../params/index.ts'
 import { exportStepScaling, exportTargetTracking, stepLimitations, trackingLimitations } from './aws.ts'
 import { exportHpa } from './hpa.ts'
@@ -7,10 +8,18 @@ import { hpaLimitations } from './nearest-hpa.ts'
 
 /** Exports the current settings as configuration for production systems. */
 export const scalingExporters: readonly Exporter<typeof params>[] = [
-  { key: 'hpa', label: 'Kubernetes HPA', language: 'yaml', text: exportHpa, limitations: hpaLimitations },
+  {
+    key: 'hpa',
+    label: 'Kubernetes HPA',
+    evidence: kubernetesSchema,
+    language: 'yaml',
+    text: exportHpa,
+    limitations: hpaLimitations,
+  },
   {
     key: 'keda',
     label: 'KEDA',
+    evidence: validated('the KEDA schema'),
     language: 'yaml',
     text: exportKeda,
     limitations: (values) => (values.policy === 'scheduled' ? [] : hpaLimitations(values)),

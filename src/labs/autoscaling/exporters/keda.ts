@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import type { MetricSpec } from '../../../engines/autoscaling/hpa/spec.ts'
-import { comments, fileText, kubernetesName } from '../../../formats/export.ts'
+import { fileText, formatComments, kubernetesName } from '../../../formats/export.ts'
 import { formatDecimal, indentLines, toWholeSeconds } from '../../../kits/exporters/format.ts'
 import { behaviorLines, formatResourceQuantity, toleranceNotes } from '../../../kits/exporters/hpa.ts'
 import { scheduleOf } from '../model/config.ts'
@@ -18,7 +18,7 @@ export function exportKeda(params: ScalingParams, name = 'shop'): string {
     ...metricTriggers(params, spec.metrics, kubernetesName(name)),
   ]
   return fileText([
-    ...comments('#', [
+    ...formatComments('#', [
       ...(params.policy === 'scheduled' ? cronNotes(params) : notes),
       ...countNotes(triggers),
       ...addKedaToleranceNote(toleranceNotes(spec.behavior)),

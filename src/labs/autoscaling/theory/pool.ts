@@ -1,5 +1,5 @@
-import { createService, offerRequest, releaseWorker, type Service, takeNextRequest } from '../../../kits/service.ts'
 import type { Random } from '../../../sim/random.ts'
+import { createService, offerRequest, releaseWorker, type Service, takeNextRequest } from './service.ts'
 
 /** Queue capacity: a power of two that no stable pool will fill. */
 const QUEUE_CAPACITY = 1 << 20

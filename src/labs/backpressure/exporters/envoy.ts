@@ -1,5 +1,5 @@
 import { pressureThreshold, rejectThreshold } from '../../../engines/backpressure/watermarks.ts'
-import { comments, fileText, preciseSeconds } from '../../../formats/export.ts'
+import { fileText, formatComments, formatPreciseSeconds } from '../../../formats/export.ts'
 import { type QueueExportSettings, roundSignificant } from './settings.ts'
 
 /** A trigger at 100% of the heap would fire too late to prevent running out of memory. */
@@ -11,7 +11,7 @@ export function exportEnvoyOverload(numbers: QueueExportSettings): string {
   const share = (depth: number): number => roundSignificant(Math.min(MAX_HEAP_THRESHOLD, depth / queue.capacity))
   return fileText([
     '# Bootstrap',
-    ...comments('#', [
+    ...formatComments('#', [
       'The overload manager monitors memory, so the watermarks become fractions of the heap, capped at 95% for safety.',
       'Each action starts and ends at the same threshold. There is no low watermark.',
     ]),
@@ -31,7 +31,7 @@ export function exportEnvoyOverload(numbers: QueueExportSettings): string {
     ...action('stop_accepting_requests', share(rejectThreshold(queue)), 'rejection: return 503 immediately'),
     '---',
     '# Cluster: request queue',
-    ...comments('#', [
+    ...formatComments('#', [
       'Overflowing requests get a 503 with x-envoy-overloaded.',
       'Requests queue only while no connection is free, so use HTTP/1.1. Over HTTP/2, max_requests rejects them.',
     ]),
@@ -58,7 +58,7 @@ const MIN_RTT_INTERVAL = 600
 export function exportEnvoyAdaptive({ limit, serviceTime }: QueueExportSettings): string {
   return fileText([
     '# Envoy HTTP filter',
-    ...comments('#', [
+    ...formatComments('#', [
       'Envoy compares latency with a periodically measured minimum; Gradient2 uses a long-term average.',
       'While measuring minimum RTT, Envoy allows only min_concurrency requests and returns 503 for the rest.',
       'Headroom is always √limit and cannot be configured.',
@@ -71,9 +71,9 @@ export function exportEnvoyAdaptive({ limit, serviceTime }: QueueExportSettings)
     '      value: 50',
     '    concurrency_limit_params:',
     `      max_concurrency_limit: ${limit.maxLimit}`,
-    `      concurrency_update_interval: ${preciseSeconds(Math.max(100, serviceTime))}`,
+    `      concurrency_update_interval: ${formatPreciseSeconds(Math.max(100, serviceTime))}`,
     '    min_rtt_calc_params:',
-    `      interval: ${preciseSeconds(Math.max(30_000, MIN_RTT_INTERVAL * serviceTime))}`,
+    `      interval: ${formatPreciseSeconds(Math.max(30_000, MIN_RTT_INTERVAL * serviceTime))}`,
     '      request_count: 50',
     `      min_concurrency: ${limit.minLimit}`,
     '      jitter:',

@@ -1,5 +1,6 @@
 import type { Exporter } from '../../../contract/lesson.ts'
 import type { Params } from '../../../contract/param.ts'
+import { envoySchema, validated } from '../../../formats/export-evidence.ts'
 import { exportSettingsOf } from '../model/config.ts'
 import type { PressureParams, params } from '../params/index.ts'
 import { exportEnvoyAdaptive, exportEnvoyOverload } from './envoy.ts'
@@ -10,18 +11,30 @@ import type { QueueExportSettings } from './settings.ts'
 import { exportTrafficControl } from './traffic-control.ts'
 
 /** An exporter that takes engine settings instead of lab parameters. */
-export interface PressureExporter extends Pick<Exporter<Params>, 'label' | 'language'> {
+export interface PressureExporter extends Pick<Exporter<Params>, 'label' | 'language' | 'evidence'> {
   readonly key: PressureTarget
   readonly text: (numbers: QueueExportSettings) => string
 }
 
 export const pressureExporters: readonly PressureExporter[] = [
-  { key: 'node', label: 'Node stream', language: 'javascript', text: exportNodeStream },
+  {
+    key: 'node',
+    label: 'Node stream',
+    evidence: validated('Node.js 20'),
+    language: 'javascript',
+    text: exportNodeStream,
+  },
   { key: 'reactiveStreams', label: 'Reactive Streams', language: 'java', text: exportReactiveStreams },
-  { key: 'netty', label: 'Netty', language: 'java', text: exportNetty },
-  { key: 'envoyOverload', label: 'Envoy overload', language: 'yaml', text: exportEnvoyOverload },
-  { key: 'envoyAdaptive', label: 'Envoy adaptive', language: 'yaml', text: exportEnvoyAdaptive },
-  { key: 'trafficControl', label: 'Linux tc', language: 'shell', text: exportTrafficControl },
+  { key: 'netty', label: 'Netty', evidence: validated('Netty 4.1.48'), language: 'java', text: exportNetty },
+  { key: 'envoyOverload', label: 'Envoy overload', evidence: envoySchema, language: 'yaml', text: exportEnvoyOverload },
+  { key: 'envoyAdaptive', label: 'Envoy adaptive', evidence: envoySchema, language: 'yaml', text: exportEnvoyAdaptive },
+  {
+    key: 'trafficControl',
+    label: 'Linux tc',
+    evidence: validated('tc 6.1', 'CoDel was not tested.'),
+    language: 'shell',
+    text: exportTrafficControl,
+  },
 ]
 
 /** Exports the current parameters as configuration. */

@@ -1,7 +1,7 @@
 import { replenishThreshold } from '../../../engines/backpressure/credit.ts'
 import type { OverflowPolicy } from '../../../engines/backpressure/queue.ts'
 import { pressureThreshold, rejectThreshold, resumeThreshold } from '../../../engines/backpressure/watermarks.ts'
-import { comments, fileText } from '../../../formats/export.ts'
+import { fileText, formatComments } from '../../../formats/export.ts'
 import type { QueueExportSettings } from './settings.ts'
 
 const strategies: Readonly<Record<OverflowPolicy, string | undefined>> = {
@@ -16,7 +16,7 @@ export function exportReactiveStreams({ queue, credit, consumers }: QueueExportS
   const strategy = strategies[queue.overflow]
   const refill = replenishThreshold(credit)
   return fileText([
-    ...comments('//', [
+    ...formatComments('//', [
       'Requested, in-flight and queued items together never exceed the prefetch.',
       'A compliant publisher never overflows. The buffer is for sources that cannot wait.',
       strategy === undefined ? 'A source that can wait needs no buffer, because it sends only on demand.' : undefined,
@@ -64,7 +64,7 @@ export function exportNetty({ queue }: QueueExportSettings): string {
   const high = pressureThreshold(queue) - 1
   const low = resumeThreshold(queue) + 1
   return fileText([
-    ...comments('//', [
+    ...formatComments('//', [
       'Netty counts bytes, including a per-message overhead. Set ITEM_BYTES to your measured size.',
       'The channel is unwritable above the high watermark and writable below the low one, as in the simulation.',
       low > high ? 'The simulation uses a single threshold; Netty requires low ≤ high.' : undefined,

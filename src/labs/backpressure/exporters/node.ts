@@ -1,12 +1,12 @@
 import { pressureThreshold, rejectThreshold } from '../../../engines/backpressure/watermarks.ts'
-import { comments, fileText } from '../../../formats/export.ts'
+import { fileText, formatComments } from '../../../formats/export.ts'
 import type { QueueExportSettings } from './settings.ts'
 
 /** Exports a Node writable stream, where `write` signals backpressure and `drain` ends it. */
 export function exportNodeStream({ queue, consumers }: QueueExportSettings): string {
   const { overflow } = queue
   return fileText([
-    ...comments('//', [
+    ...formatComments('//', [
       'highWaterMark is advisory and never rejects a write, so send() enforces the capacity.',
       queue.rule === 'drain' ? undefined : 'There is no low watermark: drain fires when the stream is empty.',
       consumers > 1

@@ -1,4 +1,4 @@
-import { comments, fileText } from '../../../formats/export.ts'
+import { fileText, formatComments } from '../../../formats/export.ts'
 import { type QueueExportSettings, roundSignificant } from './settings.ts'
 
 /** Exports a Linux tc qdisc: codel or pfifo. */
@@ -6,7 +6,7 @@ export function exportTrafficControl({ queue }: QueueExportSettings): string {
   const { capacity, interval, overflow, target } = queue
   const kind = overflow === 'codel' ? 'codel' : 'pfifo'
   return fileText([
-    ...comments('#', [
+    ...formatComments('#', [
       'This qdisc queues outgoing packets below TCP. Each item corresponds to one packet.',
       overflow === 'codel'
         ? 'noecn drops packets, as in the simulation. With ecn they are marked instead.'

@@ -1,5 +1,5 @@
-import { OK, REFUSED, TIMEOUT } from '../../../kits/faults.ts'
-import { CANCELLED, HELD_BY_SERVICE, PROCESSING, QUEUED, type Requests } from '../../../kits/requests/calls.ts'
+import { CANCELLED, OK, type Outcome, REFUSED, TIMEOUT } from '../../../kits/faults.ts'
+import { HELD_BY_SERVICE, PROCESSING, QUEUED, type Requests } from '../../../kits/requests/calls.ts'
 import { defineMachine } from '../../../machine/machine.ts'
 
 /** Lifecycle of a call at the service selected by the `watched` parameter. */
@@ -178,7 +178,7 @@ export function countCallsByState({ calls }: Requests, service: number): Readonl
 export function exitTransition(
   { calls }: Requests,
   row: number,
-  outcome: number,
+  outcome: Outcome,
 ): keyof typeof callMachine.edges | undefined {
   const orphan = calls.orphan[row] === 1
   if (outcome === TIMEOUT) return undefined

@@ -1,8 +1,8 @@
-import { retryFlow } from '../../../kits/requests/retry-flow.ts'
 import { defineMachine } from '../../../machine/machine.ts'
 import { createPartRegistry } from '../../../machine/part.ts'
 import { defineSequence } from '../../../machine/sequence.ts'
 import { callMachine } from './call-machine.ts'
+import { retryFlow } from './retry-flow.ts'
 
 /** Whether service C's recent work is mostly useful or mostly wasted, or C is stopped or failing. Shown above the charts. */
 const use = defineMachine({

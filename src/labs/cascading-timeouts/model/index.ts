@@ -2,19 +2,19 @@ import { entryRow, push } from '../../../base/circular-log.ts'
 import type { Millis } from '../../../base/units.ts'
 import { passesDeadlineCheck } from '../../../engines/deadline.ts'
 import { createDispatcher } from '../../../kits/events.ts'
-import { CONNECTION_ERROR, OK, REFUSED, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
+import { CONNECTION_ERROR, OK, type Outcome, REFUSED, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
 import { MAX_CALLS } from '../../../kits/requests/call-kit.ts'
-import { Callers } from '../../../kits/requests/callers.ts'
-import { QUEUED, USER } from '../../../kits/requests/calls.ts'
+import { type Phase, QUEUED, USER } from '../../../kits/requests/calls.ts'
 import { ADMITTED, NOT_STARTED } from '../../../kits/requests/hooks.ts'
 import { RequestKit } from '../../../kits/requests/kit.ts'
 import { resolveCallSettings } from '../../../kits/requests/settings.ts'
-import { addRollingValue, readRollingPercentile } from '../../../kits/rolling-percentile.ts'
 import { drawServiceTime } from '../../../kits/service-time.ts'
 import type { Model } from '../../../sim/model.ts'
 import { exitTransition } from '../diagrams/call-machine.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { type ChainParams, selectedServiceIndex } from '../params/index.ts'
+import { Callers } from './callers.ts'
+import { addRollingValue, readRollingPercentile } from './rolling-percentile.ts'
 import {
   traceCallAbandoned,
   traceCallLeftService,
@@ -137,7 +137,7 @@ function startWork(world: ChainWorld, row: number, ctx: ChainContext): Millis {
 }
 
 /** Updates the trace, diagrams and statistics when a call leaves its service. */
-function handleLeave(world: ChainWorld, row: number, phase: number, outcome: number, ctx: ChainContext): void {
+function handleLeave(world: ChainWorld, row: number, phase: Phase, outcome: Outcome, ctx: ChainContext): void {
   const { calls } = world.requests
   const { now } = ctx
   const begunAt = calls.startedAt[row]!

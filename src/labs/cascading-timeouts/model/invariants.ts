@@ -1,8 +1,8 @@
 import type { Invariant } from '../../../contract/lesson.ts'
 import type { Params } from '../../../contract/param.ts'
-import type { CallersWorld } from '../../../kits/requests/callers.ts'
 import { requestInvariants } from '../../../kits/requests/probes.ts'
 import type { params } from '../params/index.ts'
+import type { CallersWorld } from './callers.ts'
 import type { ChainWorld } from './world.ts'
 
 /** Invariants for deadlines, retries and cancellation. */

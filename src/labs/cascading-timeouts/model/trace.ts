@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
-import { OK, TIMEOUT } from '../../../kits/faults.ts'
-import { CANCELLED, USER } from '../../../kits/requests/calls.ts'
+import { CANCELLED, OK, type Outcome, TIMEOUT } from '../../../kits/faults.ts'
+import { USER } from '../../../kits/requests/calls.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { type ChainContext, type ChainWorld, MAX_SPANS_PER_SERVICE, type TraceSpan } from './world.ts'
 
@@ -82,7 +82,7 @@ export function traceCallAbandoned(world: ChainWorld, row: number, ctx: ChainCon
 }
 
 /** Records that the service finished with the call. */
-export function traceCallLeftService(world: ChainWorld, row: number, outcome: number, ctx: ChainContext): void {
+export function traceCallLeftService(world: ChainWorld, row: number, outcome: Outcome, ctx: ChainContext): void {
   const span = spanOf(world, row)
   if (!span) return
   const { trace } = world
@@ -97,7 +97,7 @@ export function traceCallLeftService(world: ChainWorld, row: number, outcome: nu
 }
 
 /** Records the outcome seen by the caller. */
-export function traceCallOutcome(world: ChainWorld, row: number, outcome: number, ctx: ChainContext): void {
+export function traceCallOutcome(world: ChainWorld, row: number, outcome: Outcome, ctx: ChainContext): void {
   const span = spanOf(world, row)
   if (!span) return
   span.endedAt = ctx.now

@@ -1,12 +1,13 @@
 import { createCircularLog } from '../../../base/circular-log.ts'
 import type { Millis } from '../../../base/units.ts'
-import { callerColumns, createCallers } from '../../../kits/requests/callers.ts'
+import type { Outcome } from '../../../kits/faults.ts'
 import { createRequests } from '../../../kits/requests/calls.ts'
 import type { RequestEvent } from '../../../kits/requests/hooks.ts'
 import { resolveCallSettings } from '../../../kits/requests/settings.ts'
-import { createRollingPercentile } from '../../../kits/rolling-percentile.ts'
 import type { SimContext } from '../../../sim/model.ts'
 import type { ChainParams } from '../params/index.ts'
+import { callerColumns, createCallers } from './callers.ts'
+import { createRollingPercentile } from './rolling-percentile.ts'
 
 /** Request events, plus the burst, trace and flush actions. */
 export type ChainEvent =
@@ -34,7 +35,7 @@ export interface TraceSpan {
   orphanAt: Millis
   leftAt: Millis
   endedAt: Millis
-  outcome: number
+  outcome: Outcome
   /** When processing is due to finish. */
   due: Millis
   /** Number of the event that abandoned the call. */

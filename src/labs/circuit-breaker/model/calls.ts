@@ -1,7 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import type { Breaker } from '../../../engines/circuit-breaker/breaker.ts'
 import { recordActivity } from '../../../kits/activity-log.ts'
-import { CLIENT_ERROR, CONNECTION_ERROR, drawFault, OK, REFUSED, TIMEOUT } from '../../../kits/faults.ts'
+import { CLIENT_ERROR, CONNECTION_ERROR, drawFault, OK, type Outcome, REFUSED, TIMEOUT } from '../../../kits/faults.ts'
 import { CREATED, HELD_BY_CALLER, HELD_BY_SERVICE, USER } from '../../../kits/requests/calls.ts'
 import { ADMITTED } from '../../../kits/requests/hooks.ts'
 import { RequestKit } from '../../../kits/requests/kit.ts'
@@ -62,7 +62,7 @@ export const requestKit: RequestKit<BreakerWorld, BreakerContext> = new RequestK
 })
 
 /** Returns the outcome of a call to a backend that is down. */
-const outageOutcome = (kind: 'silent' | 'refusing'): number => (kind === 'refusing' ? CONNECTION_ERROR : TIMEOUT)
+const outageOutcome = (kind: 'silent' | 'refusing'): Outcome => (kind === 'refusing' ? CONNECTION_ERROR : TIMEOUT)
 
 /** Starts a call's first attempt with a random fault and service time. */
 export function startCall(world: BreakerWorld, ctx: BreakerContext): void {
@@ -73,12 +73,12 @@ export function startCall(world: BreakerWorld, ctx: BreakerContext): void {
 }
 
 /** Starts a deterministic call with the given injected fault and the mean service time. */
-export function startManualCall(world: BreakerWorld, ctx: BreakerContext, fault: number): void {
+export function startManualCall(world: BreakerWorld, ctx: BreakerContext, fault: Outcome): void {
   send(world, ctx, 0, fault, ctx.params.serviceTime)
 }
 
 /** Starts an attempt. `attempt` counts from 1; 0 marks a client that never retries. */
-function send(world: BreakerWorld, ctx: BreakerContext, attempt: number, fault: number, work: Millis): void {
+function send(world: BreakerWorld, ctx: BreakerContext, attempt: number, fault: Outcome, work: Millis): void {
   const { calls } = world.requests
   const row = requestKit.call(world, USER, attempt, ctx)
   ctx.recordPart(flow.asks, calls.number[row])
@@ -127,7 +127,7 @@ function scheduleRetry(world: BreakerWorld, ctx: BreakerContext, call: number, a
 }
 
 /** Completes a call on the client, then reports the result to the breaker. */
-function completeCall(world: BreakerWorld, ctx: BreakerContext, row: number, outcome: number): void {
+function completeCall(world: BreakerWorld, ctx: BreakerContext, row: number, outcome: Outcome): void {
   const { calls } = world.requests
   calls.took[row] = ctx.now - calls.sentAt[row]!
   recordActivity(world.passing, outcome, ctx.now)
@@ -143,7 +143,7 @@ function completeCall(world: BreakerWorld, ctx: BreakerContext, row: number, out
 }
 
 /** Counts a failure and links it to its cause: a backend outage or a raised error rate. */
-function attributeFailure(world: BreakerWorld, ctx: BreakerContext, row: number, outcome: number): void {
+function attributeFailure(world: BreakerWorld, ctx: BreakerContext, row: number, outcome: Outcome): void {
   const { milestones, requests, totals } = world
   totals.failed += 1
   world.failedAt = ctx.now

@@ -1,3 +1,4 @@
+import type { Outcome } from '../../../kits/faults.ts'
 import type { RequestEvent } from '../../../kits/requests/hooks.ts'
 
 /** Request events plus the events specific to this lab. */
@@ -7,7 +8,7 @@ export type BreakerEvent =
   | { readonly type: 'leave'; readonly call: number; readonly job: number }
   | { readonly type: 'burst'; readonly calls: number }
   /** A manual call with an injected fault. */
-  | { readonly type: 'single'; readonly fault: number }
+  | { readonly type: 'single'; readonly fault: Outcome }
   /** The breaker's timer and the manual overrides. */
   | { readonly type: 'timer' | 'reset' | 'force' | 'disable' }
 

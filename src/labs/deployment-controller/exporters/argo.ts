@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import { applicable, seconds } from '../../../formats/export.ts'
+import { applicable, formatSeconds } from '../../../formats/export.ts'
 import { type ReleaseParams, toRolloutConfig } from '../params/index.ts'
 import {
   lineIf,
@@ -36,10 +36,13 @@ const templateReference = (name: string): string => `
 function step(set: ReleaseParams, weight: number, index: number): string {
   const untilVerdict = initialDelay(set) - startupTime(set) + (set.failureLimit + 1) * set.interval
   const pause = set.analysis && index === 0 ? Math.max(set.pause, untilVerdict) : set.pause
-  const note = lineIf(pause > set.pause, ` # Raised from ${seconds(set.pause)} so that the analysis has time to fail.`)
+  const note = lineIf(
+    pause > set.pause,
+    ` # Raised from ${formatSeconds(set.pause)} so that the analysis has time to fail.`,
+  )
   return `
         - setWeight: ${weight}
-        ${lineIf(weight < 100, `- pause: { duration: ${seconds(pause)} }${note}`)}`
+        ${lineIf(weight < 100, `- pause: { duration: ${formatSeconds(pause)} }${note}`)}`
 }
 
 const routing = (set: ReleaseParams, name: string): string => `
@@ -71,15 +74,15 @@ function blueGreen(set: ReleaseParams, name: string): string {
 }
 
 function metric(set: ReleaseParams, name: string, limit: number, suffix: string, labels = ''): string {
-  const range = seconds(safeQueryWindow(set))
+  const range = formatSeconds(safeQueryWindow(set))
   const increase = (series: string, extraLabels = '') =>
     `sum(increase(http_request_duration_seconds_${series}{hash="{{args.hash}}"${extraLabels}}[${range}]))`
   const count = checkCount(set)
   const guard = set.noData === 'error' ? '' : 'len(result) > 0 && '
   return `
     - name: ${name}
-      initialDelay: ${seconds(initialDelay(set))} # Must cover pod startup and the first scrapes.
-      interval: ${seconds(set.interval)}
+      initialDelay: ${formatSeconds(initialDelay(set))} # Must cover pod startup and the first scrapes.
+      interval: ${formatSeconds(set.interval)}
       ${count > 0 ? `count: ${count} # At least failureLimit + 1.` : '# Without a count, it runs until the release ends.'}
       failureLimit: ${set.failureLimit}
       inconclusiveLimit: ${Math.min(set.inconclusiveLimit, (count || Infinity) - 1)}

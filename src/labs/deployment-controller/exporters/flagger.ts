@@ -1,5 +1,5 @@
 import { FLAGGER_MIN_INTERVAL } from '../../../engines/rollout/flagger.ts'
-import { applicable, seconds } from '../../../formats/export.ts'
+import { applicable, formatSeconds } from '../../../formats/export.ts'
 import { type ReleaseParams, toRolloutConfig } from '../params/index.ts'
 import {
   hasTerminationSettings,
@@ -31,14 +31,14 @@ ${manifestHeader('flagger.app/v1beta1', 'Canary', name)}
   progressDeadlineSeconds: ${set.deadline / 1000}
   service: { port: 80 }
   analysis:
-    ${lineIf(interval > set.interval, `# Raised from ${seconds(set.interval)}, because checks fail until the first scrapes.`)}
-    interval: ${seconds(interval)}
+    ${lineIf(interval > set.interval, `# Raised from ${formatSeconds(set.interval)}, because checks fail until the first scrapes.`)}
+    interval: ${formatSeconds(interval)}
     threshold: ${set.failureLimit + 1}
     ${steps(set)}
     metrics:
       - name: request-success-rate
         thresholdRange: { min: ${Number((100 - 100 * set.limit).toFixed(2))} }
-        interval: ${seconds(safeQueryWindow(set))}`)
+        interval: ${formatSeconds(safeQueryWindow(set))}`)
 }
 
 const NOT_SIMULATED = 'This file is a Flagger canary, which is not the simulated strategy.'

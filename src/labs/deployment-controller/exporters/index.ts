@@ -1,6 +1,7 @@
 import type { Exporter } from '../../../contract/lesson.ts'
 import { isDeployment } from '../../../engines/rollout/rollout.ts'
 import { applicable, kubernetesName } from '../../../formats/export.ts'
+import { COMPARED_ONCE, compared, customResource, goCompiler, validated } from '../../../formats/export-evidence.ts'
 import { hasCanaryAnalysis, type params, type ReleaseParams } from '../params/index.ts'
 import { argoLimitations, exportArgo } from './argo.ts'
 import { exportFlagger, flaggerLimitations } from './flagger.ts'
@@ -39,8 +40,29 @@ const manifest = (generate: typeof exportArgo) =>
 
 /** Exporters for Argo Rollouts, Kubernetes, Flagger and Go. */
 export const exporters: readonly Exporter<typeof params>[] = [
-  { key: 'argo', label: 'Argo Rollouts', ...manifest(exportArgo), limitations: argoLimitations },
-  { key: 'deployment', label: 'Deployment', ...manifest(exportDeployment), limitations: deploymentLimitations },
-  { key: 'flagger', label: 'Flagger', ...manifest(exportFlagger), limitations: flaggerLimitations },
-  { key: 'sprt', label: 'SPRT in Go', language: 'go', text: sprt, limitations: sprtLimitations },
+  {
+    key: 'argo',
+    label: 'Argo Rollouts',
+    evidence: validated(
+      'kube-apiserver 1.34.3 with the project’s CRDs',
+      'The error-rate query was compared using promtool 2.42.0. The Argo controller was not run.',
+    ),
+    ...manifest(exportArgo),
+    limitations: argoLimitations,
+  },
+  {
+    key: 'deployment',
+    label: 'Deployment',
+    evidence: compared('Kubernetes 1.34.3', COMPARED_ONCE),
+    ...manifest(exportDeployment),
+    limitations: deploymentLimitations,
+  },
+  {
+    key: 'flagger',
+    label: 'Flagger',
+    evidence: customResource,
+    ...manifest(exportFlagger),
+    limitations: flaggerLimitations,
+  },
+  { key: 'sprt', label: 'SPRT in Go', evidence: goCompiler, language: 'go', text: sprt, limitations: sprtLimitations },
 ]

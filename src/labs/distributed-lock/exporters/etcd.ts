@@ -1,5 +1,5 @@
 import { etcdLease, grantedTtl } from '../../../engines/lock/lease.ts'
-import { comments, fileText, goDuration } from '../../../formats/export.ts'
+import { fileText, formatComments, goDuration } from '../../../formats/export.ts'
 import { fencingNotes, type LockSettings } from './settings.ts'
 
 /** The lease TTL in whole seconds, raised to etcd's default minimum if needed. */
@@ -54,7 +54,7 @@ export const exportEtcd = (settings: LockSettings): string =>
     '\t"go.etcd.io/etcd/client/v3/concurrency"',
     ')',
     '',
-    ...comments('//', notesOf(settings)),
+    ...formatComments('//', notesOf(settings)),
     '',
     ...constants(settings),
     '',

@@ -1,4 +1,5 @@
 import type { Exporter } from '../../../contract/lesson.ts'
+import { validated } from '../../../formats/export-evidence.ts'
 import type { params } from '../params/index.ts'
 import { exportEtcd } from './etcd.ts'
 import { exportClientGo, exportLeaderElection } from './kubernetes.ts'
@@ -12,6 +13,7 @@ export const lockExporters: readonly Exporter<typeof params>[] = [
   {
     key: 'redis',
     label: 'Redis',
+    evidence: validated('Redis 7.0'),
     language: 'javascript',
     text: (settings) => exportRedis(toLockSettings(settings)),
     limitations: redisLimitations,
@@ -19,6 +21,7 @@ export const lockExporters: readonly Exporter<typeof params>[] = [
   {
     key: 'redlock',
     label: 'Redlock',
+    evidence: validated('redlock 5.0.0-beta.2'),
     language: 'javascript',
     text: (settings) => exportRedlock(toLockSettings(settings)),
     limitations: redlockLimitations,
@@ -26,6 +29,7 @@ export const lockExporters: readonly Exporter<typeof params>[] = [
   {
     key: 'etcd',
     label: 'etcd',
+    evidence: validated('etcd 3.4', 'Features that require etcd 3.5 were not tested.'),
     language: 'go',
     text: (settings) => exportEtcd(toLockSettings(settings)),
     limitations: etcdLimitations,

@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { JITTER_FACTOR, takeoverMargin } from '../../../engines/lock/election.ts'
-import { comments, fileText, goDuration, wholeDuration } from '../../../formats/export.ts'
+import { fileText, formatComments, goDuration, wholeDuration } from '../../../formats/export.ts'
 import type { LockSettings } from './settings.ts'
 
 /** The timing settings of Kubernetes leader election. */
@@ -77,7 +77,7 @@ export function exportClientGo(settings: LockSettings): string {
     '\t"k8s.io/client-go/tools/leaderelection/resourcelock"',
     ')',
     '',
-    ...comments('//', notesOf(settings)),
+    ...formatComments('//', notesOf(settings)),
     'func config(lock resourcelock.Interface, callbacks leaderelection.LeaderCallbacks) ' +
       'leaderelection.LeaderElectionConfig {',
     '\treturn leaderelection.LeaderElectionConfig{',
@@ -106,7 +106,7 @@ export function exportLeaderElection(simulated: LockSettings): string {
   const settings = isTooShort ? { ...simulated, ...componentDefaults } : simulated
   const { leaseDuration, renewDeadline, retryPeriod } = toElectionTimings(settings)
   return fileText([
-    ...comments('#', notesOf(settings)),
+    ...formatComments('#', notesOf(settings)),
     isTooShort
       ? `# Raised the ${simulated.ttl} ms TTL to the default, so that a slow API server does not stop the leader.`
       : undefined,

@@ -1,4 +1,4 @@
-import { comments, fileText } from '../../../formats/export.ts'
+import { fileText, formatComments } from '../../../formats/export.ts'
 import { fencingNotes, type LockSettings } from './settings.ts'
 
 /** Returns a JavaScript expression for the backoff delay after the zero-based `attempt`. */
@@ -98,7 +98,7 @@ const extending = ({ heartbeat }: LockSettings): readonly string[] =>
 /** Generates a Node.js Redis lock: SET NX PX, a token counter, and scripts that check the owner ID. */
 export const exportRedis = (settings: LockSettings): string =>
   fileText([
-    ...comments('//', notesOf(settings)),
+    ...formatComments('//', notesOf(settings)),
     "import { randomUUID } from 'node:crypto'",
     "import { setTimeout as sleep } from 'node:timers/promises'",
     "import Redis from 'ioredis'",

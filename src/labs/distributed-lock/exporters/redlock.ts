@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import { comments, fileText } from '../../../formats/export.ts'
+import { fileText, formatComments } from '../../../formats/export.ts'
 import { formatDecimal, type LockSettings } from './settings.ts'
 
 /** Converts the range of the first backoff delay into the library's fixed delay ± jitter. */
@@ -49,7 +49,7 @@ export function exportRedlock(settings: LockSettings): string {
   const extendAt = Math.max(0, Math.min(settings.ttl - settings.heartbeat, settings.ttl - MIN_EXTENSION_DELAY))
   const extended = settings.heartbeat > 0 && settings.heartbeat < settings.ttl
   return fileText([
-    ...comments('//', notesOf(settings)),
+    ...formatComments('//', notesOf(settings)),
     "import Redis from 'ioredis'",
     "import Redlock from 'redlock'",
     '',

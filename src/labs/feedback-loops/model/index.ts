@@ -14,7 +14,7 @@ import {
 } from '../../../engines/retry-budget.ts'
 import { CONTROL_PERIOD, createControlLoop, defineControlLoop, type EvaluateEvent } from '../../../kits/control/loop.ts'
 import { createDispatcher } from '../../../kits/events.ts'
-import { OK, REFUSED, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
+import { OK, type Outcome, REFUSED, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
 import { nextArrival } from '../../../kits/load.ts'
 import { createRequests, USER } from '../../../kits/requests/calls.ts'
 import type { RequestEvent } from '../../../kits/requests/hooks.ts'
@@ -120,7 +120,7 @@ function sendAttempt(world: FeedbackWorld, attempt: number, ctx: FeedbackContext
   kit.send(world, row, 0, now + params.timeout, ctx)
 }
 
-function onAttemptEnd(world: FeedbackWorld, row: number, outcome: number, ctx: FeedbackContext): void {
+function onAttemptEnd(world: FeedbackWorld, row: number, outcome: Outcome, ctx: FeedbackContext): void {
   const { calls, pendingRetries } = world.requests
   const { now, params, random } = ctx
   const attempt = calls.attempt[row]!

@@ -1,5 +1,5 @@
 import { formatNumber } from '../../../base/units.ts'
-import { applicable, comments, fileText } from '../../../formats/export.ts'
+import { applicable, fileText, formatComments } from '../../../formats/export.ts'
 import { log } from '../../../sim/exact.ts'
 import type { GossipParams } from '../params/index.ts'
 import { formatDecimal, initialSuspicionTimeout } from './settings.ts'
@@ -43,8 +43,8 @@ export function exportCassandra(params: GossipParams): string {
   }
   return fileText([
     '# cassandra.yaml',
-    ...comments('#', notes),
-    ...comments('#', [
+    ...formatComments('#', notes),
+    ...formatComments('#', [
       'Each second, Cassandra exchanges digests with one live node, and sometimes with a down node and a seed.',
       'The period, fan-out and stop rule are not configurable, and there is no suspect state:',
       'a convicted node is marked up again on its next heartbeat.',

@@ -1,4 +1,4 @@
-import { comments, fileText, wholeDuration } from '../../../formats/export.ts'
+import { fileText, formatComments, wholeDuration } from '../../../formats/export.ts'
 import type { GossipParams } from '../params/index.ts'
 import { memberlistNotes, suspicionMultiplier, swimLimitations } from './settings.ts'
 
@@ -30,7 +30,7 @@ export function exportConsul(params: GossipParams): string {
   ]
   return fileText([
     '# consul.hcl',
-    ...comments('#', notes),
+    ...formatComments('#', notes),
     'gossip_lan {',
     `  probe_interval  = "${wholeDuration(params.probeInterval)}"`,
     `  probe_timeout   = "${wholeDuration(Math.min(params.probeTimeout, params.probeInterval))}"`,

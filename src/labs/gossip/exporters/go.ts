@@ -1,4 +1,4 @@
-import { comments, fileText, goDuration } from '../../../formats/export.ts'
+import { fileText, formatComments, goDuration } from '../../../formats/export.ts'
 import type { GossipParams } from '../params/index.ts'
 import { memberlistNotes, roundUpMultiplier, suspicionMultiplier } from './settings.ts'
 
@@ -46,7 +46,7 @@ export function exportMemberlist(params: GossipParams): string {
     '\t"github.com/hashicorp/memberlist"',
     ')',
     '',
-    ...comments('//', notes),
+    ...formatComments('//', notes),
     'func config() *memberlist.Config {',
     '\tc := memberlist.DefaultLANConfig()',
     ...settings('c', params),
@@ -77,7 +77,7 @@ export function exportSerf(params: GossipParams): string {
     '\t"github.com/hashicorp/serf/serf"',
     ')',
     '',
-    ...comments('//', notes),
+    ...formatComments('//', notes),
     'func config() *serf.Config {',
     '\tm := memberlist.DefaultLANConfig()',
     ...settings('m', params),

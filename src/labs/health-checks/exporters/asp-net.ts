@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { type CheckScope, endpointPath } from '../../../engines/health/endpoint.ts'
-import { comments, fileText } from '../../../formats/export.ts'
+import { fileText, formatComments } from '../../../formats/export.ts'
 import { type ExportedCheck, type HealthSettings, roundToThousandths } from './settings.ts'
 
 const timeSpan = (time: Millis): string => `TimeSpan.FromMilliseconds(${roundToThousandths(time)})`
@@ -9,7 +9,7 @@ const timeSpan = (time: Millis): string => `TimeSpan.FromMilliseconds(${roundToT
 export function exportAspNet(settings: HealthSettings): string {
   const { checks, rules } = settings
   return fileText([
-    ...comments('//', notesOf(settings)),
+    ...formatComments('//', notesOf(settings)),
     'using Microsoft.AspNetCore.Diagnostics.HealthChecks;',
     'using Microsoft.Extensions.Diagnostics.HealthChecks;',
     '',

@@ -1,6 +1,6 @@
 import { endpointPath } from '../../../engines/health/endpoint.ts'
 import type { OutlierConfig } from '../../../engines/health/outlier.ts'
-import { comments, fileText, seconds } from '../../../formats/export.ts'
+import { fileText, formatComments, formatSeconds } from '../../../formats/export.ts'
 import { type HealthSettings, roundToThousandths } from './settings.ts'
 
 /** Higher jitter would make the minimum interval close to zero. */
@@ -13,7 +13,7 @@ export function exportEnvoy({ balancer }: HealthSettings): string {
   const percent = Math.round((200 * varied) / (1 - varied))
   return fileText([
     '# Part of an Envoy cluster',
-    ...comments('#', [
+    ...formatComments('#', [
       'The interval is measured from the end of the previous check.',
       jitter > 0 ? 'Envoy jitter only lengthens the interval, so this is the minimum interval.' : undefined,
       jitter > MAX_JITTER ? `Jitter is capped at ${100 * MAX_JITTER}% of the interval.` : undefined,
@@ -21,8 +21,8 @@ export function exportEnvoy({ balancer }: HealthSettings): string {
       outliers ? undefined : 'Outlier ejection is off, so there is no outlier_detection.',
     ]),
     'health_checks:',
-    `  - timeout: ${seconds(timeout)}`,
-    `    interval: ${seconds(Math.max(1, interval * (1 - varied)))}`,
+    `  - timeout: ${formatSeconds(timeout)}`,
+    `    interval: ${formatSeconds(Math.max(1, interval * (1 - varied)))}`,
     percent > 0 ? `    interval_jitter_percent: ${percent}` : undefined,
     `    healthy_threshold: ${rise}`,
     `    unhealthy_threshold: ${fall}`,
@@ -43,9 +43,9 @@ const detection = (outliers: OutlierConfig): readonly string[] => [
   ...(outliers.errorsInRow === 0
     ? ['  enforcing_consecutive_5xx: 0']
     : [`  consecutive_5xx: ${outliers.errorsInRow}`, '  enforcing_consecutive_5xx: 100']),
-  `  interval: ${seconds(outliers.interval)}`,
-  `  base_ejection_time: ${seconds(outliers.baseEjection)}`,
-  `  max_ejection_time: ${seconds(Math.max(outliers.baseEjection, outliers.maxEjectionTime))}`,
+  `  interval: ${formatSeconds(outliers.interval)}`,
+  `  base_ejection_time: ${formatSeconds(outliers.baseEjection)}`,
+  `  max_ejection_time: ${formatSeconds(Math.max(outliers.baseEjection, outliers.maxEjectionTime))}`,
   `  max_ejection_percent: ${Math.round(100 * outliers.maxEjectionRatio)}`,
   `  always_eject_one_host: ${outliers.alwaysOne}`,
   '  enforcing_success_rate: 0',

@@ -1,6 +1,7 @@
 import type { Exporter } from '../../../contract/lesson.ts'
 import type { Params } from '../../../contract/param.ts'
 import { applicable } from '../../../formats/export.ts'
+import { envoySchema, kubernetesSchema } from '../../../formats/export-evidence.ts'
 import { buildHealthConfig, getEnabledProbes } from '../model/config.ts'
 import { checkLabels } from '../model/topology.ts'
 import type { HealthParams, params } from '../params/index.ts'
@@ -54,6 +55,7 @@ export const healthExporters: readonly HealthExporter[] = [
   {
     key: 'kubernetes',
     label: 'Kubernetes probes',
+    evidence: kubernetesSchema,
     language: 'yaml',
     text: exportKubernetes,
     limitations: probeLimitations,
@@ -72,7 +74,14 @@ export const healthExporters: readonly HealthExporter[] = [
     text: exportAspNet,
     limitations: frameworkLimitations('parallel'),
   },
-  { key: 'envoy', label: 'Envoy', language: 'yaml', text: exportEnvoy, limitations: envoyLimitations },
+  {
+    key: 'envoy',
+    label: 'Envoy',
+    evidence: envoySchema,
+    language: 'yaml',
+    text: exportEnvoy,
+    limitations: envoyLimitations,
+  },
 ]
 
 /** Converts lab parameters to export settings for one example service. */

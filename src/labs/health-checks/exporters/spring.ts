@@ -1,5 +1,5 @@
 import { type CheckScope, endpointPath } from '../../../engines/health/endpoint.ts'
-import { comments, fileText, wholeDuration } from '../../../formats/export.ts'
+import { fileText, formatComments, wholeDuration } from '../../../formats/export.ts'
 import { type ExportedCheck, type HealthSettings, joinNames, slugify } from './settings.ts'
 
 /** Exports Spring Boot Actuator health groups and their HTTP status mapping. */
@@ -8,7 +8,7 @@ export function exportSpring(settings: HealthSettings): string {
   const ttl = shortestInterval(checks)
   return fileText([
     '# application.yml, Spring Boot 3 with Actuator',
-    ...comments('#', notesOf(settings)),
+    ...formatComments('#', notesOf(settings)),
     'management:',
     '  endpoint:',
     '    health:',

@@ -1,7 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import { propagatedDeadline } from '../../../engines/deadline.ts'
 import { recordRequest } from '../../../engines/retry-budget.ts'
-import { CONNECTION_ERROR, OK, REFUSED, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
+import { CONNECTION_ERROR, OK, type Outcome, REFUSED, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
 import { MAX_CALLS } from '../../../kits/requests/call-kit.ts'
 import { FINISHED, HELD_BY_CALLER } from '../../../kits/requests/calls.ts'
 import { pickReplica, releaseReplica } from '../policies/balancer.ts'
@@ -160,7 +160,7 @@ function releaseAttempt(world: SystemWorld, row: number, edge: EdgePlan, ctx: Sy
 }
 
 /** Handles an attempt's response or timeout. */
-export function completeAttempt(world: SystemWorld, row: number, outcome: number, ctx: SystemContext): void {
+export function completeAttempt(world: SystemWorld, row: number, outcome: Outcome, ctx: SystemContext): void {
   const { calls } = world.requests
   const edge = ctx.plan.edges[calls.edge[row]!]!
   const state = world.edges[edge.index]!
@@ -209,7 +209,7 @@ function retryOrFail(
   edge: EdgePlan,
   attempt: number,
   cacheKey: number,
-  outcome: number,
+  outcome: Outcome,
   ctx: SystemContext,
 ): void {
   const { calls } = world.requests
@@ -254,14 +254,20 @@ function endCall(
   caller: number,
   edge: EdgePlan,
   cacheKey: number,
-  outcome: number,
+  outcome: Outcome,
   ctx: SystemContext,
 ): void {
   finishRefresh(world.edges[edge.index]!, edge, cacheKey, ctx)
   returnToCaller(world, caller, edge, outcome, ctx)
 }
 
-function returnToCaller(world: SystemWorld, caller: number, edge: EdgePlan, outcome: number, ctx: SystemContext): void {
+function returnToCaller(
+  world: SystemWorld,
+  caller: number,
+  edge: EdgePlan,
+  outcome: Outcome,
+  ctx: SystemContext,
+): void {
   const { calls } = world.requests
   if (edge.from === CLIENTS) {
     ctx.kit.end(world, caller, outcome, ctx)

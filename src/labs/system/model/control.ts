@@ -1,4 +1,4 @@
-import { OK } from '../../../kits/faults.ts'
+import { OK, type Outcome } from '../../../kits/faults.ts'
 import { AWAITING_DOWNSTREAM, HELD_BY_SERVICE, MONITOR } from '../../../kits/requests/calls.ts'
 import { recordTrail } from '../../../machine/trail.ts'
 import { handleControlStep } from '../controllers/index.ts'
@@ -32,7 +32,7 @@ function sendProbe(world: SystemWorld, service: ServicePlan, run: ProbeRun, ctx:
 }
 
 /** Reports a probe's response in an event of its own, because a controller may be what ended the probe. */
-export function completeProbe(world: SystemWorld, row: number, outcome: number, ctx: SystemContext): void {
+export function completeProbe(world: SystemWorld, row: number, outcome: Outcome, ctx: SystemContext): void {
   const { calls } = world.requests
   const { firstSlot, index } = ctx.plan.bySlot[calls.service[row]!]!
   const step: ControlStep = {

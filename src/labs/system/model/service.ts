@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
-import { CONNECTION_ERROR, OK, REFUSED, SERVER_ERROR } from '../../../kits/faults.ts'
-import { HOLDING_WORKER, PROCESSING, QUEUED } from '../../../kits/requests/calls.ts'
+import { CONNECTION_ERROR, OK, type Outcome, REFUSED, SERVER_ERROR } from '../../../kits/faults.ts'
+import { HOLDING_WORKER, type Phase, PROCESSING, QUEUED } from '../../../kits/requests/calls.ts'
 import { ADMITTED } from '../../../kits/requests/hooks.ts'
 import { drawServiceTime } from '../../../kits/service-time.ts'
 import { isServing } from '../controllers/pool.ts'
@@ -17,7 +17,7 @@ const serviceOf = ({ requests }: SystemWorld, row: number, { plan }: SystemConte
   plan.bySlot[requests.calls.service[row]!]!
 
 /** Checks that the replica is up and that the rate limit allows the request. */
-export function admitRequest(world: SystemWorld, row: number, ctx: SystemContext): number {
+export function admitRequest(world: SystemWorld, row: number, ctx: SystemContext): Outcome | typeof ADMITTED {
   const { calls } = world.requests
   const service = serviceOf(world, row, ctx)
   const state = world.services[service.index]!
@@ -105,7 +105,7 @@ export function finishProcessing(world: SystemWorld, row: number, ctx: SystemCon
 }
 
 /** Returns the transition that a request takes when it leaves its replica in `phase`. */
-function exitPart({ parts }: ServicePlan, phase: number, outcome: number, hasCalled: boolean): number {
+function exitPart({ parts }: ServicePlan, phase: Phase, outcome: Outcome, hasCalled: boolean): number {
   const { request } = parts
   if (phase === QUEUED) return outcome === REFUSED ? request.shed : request.abortedInQueue
   if (phase === PROCESSING) return request.abortedInProcessing
@@ -119,8 +119,8 @@ function exitPart({ parts }: ServicePlan, phase: number, outcome: number, hasCal
 export function leaveService(
   world: SystemWorld,
   row: number,
-  phase: number,
-  outcome: number,
+  phase: Phase,
+  outcome: Outcome,
   ctx: SystemContext,
 ): void {
   const { calls } = world.requests

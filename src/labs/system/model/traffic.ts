@@ -1,4 +1,4 @@
-import { OK, REFUSED } from '../../../kits/faults.ts'
+import { OK, type Outcome, REFUSED } from '../../../kits/faults.ts'
 import { MAX_CALLS } from '../../../kits/requests/call-kit.ts'
 import { AWAITING_DOWNSTREAM, USER } from '../../../kits/requests/calls.ts'
 import { createRow, startCall } from './calls.ts'
@@ -44,7 +44,7 @@ export function handleArrival(world: SystemWorld, source: number, generation: nu
 }
 
 /** Counts the final outcome of a client request. */
-export function completeRequest(world: SystemWorld, row: number, outcome: number, ctx: SystemContext): void {
+export function completeRequest(world: SystemWorld, row: number, outcome: Outcome, ctx: SystemContext): void {
   const { total } = world.clients
   const took = ctx.now - world.requests.calls.sentAt[row]!
   world.totalLatency += took

@@ -2,10 +2,10 @@ import { unlink } from '../../../base/linked-list.ts'
 import { removeRow } from '../../../base/table.ts'
 import type { Millis } from '../../../base/units.ts'
 import { canServeStaleOnError } from '../../../engines/cache/cache.ts'
-import { addToHistogram, widenHistogram } from '../../../kits/histogram.ts'
 import { recordLatency } from '../../../kits/latencies.ts'
 import { MAX_PENDING_RETRIES, retryWait } from '../../../kits/retries.ts'
 import { partRegistry } from '../diagrams/parts.ts'
+import { addToHistogram, widenHistogram } from './histogram.ts'
 import { type HerdContext, type HerdWorld, SLOW_THRESHOLD } from './world.ts'
 
 function completeRead(world: HerdWorld, row: number, failed: boolean, now: Millis): void {

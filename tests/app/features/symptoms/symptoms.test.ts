@@ -92,7 +92,8 @@ describe.each(symptomKeys)('%s', (key) => {
     const files = listFixes(createCase(key)).offered.filter((fix) => fix.key !== 'capacity')
     for (const fix of files) {
       expect(fix.diff).not.toEqual([])
-      expect(fix.file).toMatchObject({ limitations: [], evidence: describeEvidence(symptoms[key].lab, fix.key) })
+      const { evidence } = createCase(key).lab.exporters.find((exporter) => exporter.key === fix.key)!
+      expect(fix.file).toMatchObject({ limitations: [], evidence: describeEvidence(evidence) })
       expect(fix.file?.text).toContain('Exported from Setpoint')
     }
     expect(files[0]?.diff).toContainEqual({ kind, text: expect.stringContaining(line) })

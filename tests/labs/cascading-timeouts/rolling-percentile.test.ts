@@ -1,6 +1,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { addRollingValue, createRollingPercentile, readRollingPercentile } from '../../src/kits/rolling-percentile.ts'
+import {
+  addRollingValue,
+  createRollingPercentile,
+  readRollingPercentile,
+} from '../../../src/labs/cascading-timeouts/model/rolling-percentile.ts'
 
 test('after every value, a percentile is the nearest rank of the newest values', () => {
   const series = fc.array(fc.integer({ min: 0, max: 30 }), { maxLength: 120, size: 'max' })

@@ -1,5 +1,5 @@
-import type { Millis } from '../base/units.ts'
-import type { SimContext } from '../sim/model.ts'
+import type { Millis } from '../../../base/units.ts'
+import type { SimContext } from '../../../sim/model.ts'
 
 /** Maximum delay of an alarm event, so that superseded events do not accumulate in the queue. */
 const HORIZON: Millis = 10_000

@@ -1,14 +1,14 @@
-import type { Millis } from '../../base/units.ts'
+import type { Millis } from '../../../base/units.ts'
 import {
   type AdaptiveThrottle,
   createThrottle,
   recordAccepted,
   tryAdmitRequest,
-} from '../../engines/adaptive-throttle.ts'
-import { type Breaker, createBreaker } from '../../engines/circuit-breaker/breaker.ts'
-import { admitCall, recordCallResult } from '../../engines/circuit-breaker/call.ts'
-import { createBreakerConfig } from '../../engines/circuit-breaker/configuration.ts'
-import { propagatedDeadline, timeoutAt } from '../../engines/deadline.ts'
+} from '../../../engines/adaptive-throttle.ts'
+import { type Breaker, createBreaker } from '../../../engines/circuit-breaker/breaker.ts'
+import { admitCall, recordCallResult } from '../../../engines/circuit-breaker/call.ts'
+import { createBreakerConfig } from '../../../engines/circuit-breaker/configuration.ts'
+import { propagatedDeadline, timeoutAt } from '../../../engines/deadline.ts'
 import {
   acquireRetry,
   createRetryBudget,
@@ -16,16 +16,16 @@ import {
   recordRequest,
   recordResult,
   retryBudgetPolicies,
-} from '../../engines/retry-budget.ts'
-import type { SimContext } from '../../sim/model.ts'
-import { CONNECTION_ERROR, OK, REFUSED, SERVER_ERROR, TIMEOUT } from '../faults.ts'
-import type { Load } from '../load.ts'
+} from '../../../engines/retry-budget.ts'
+import { CONNECTION_ERROR, OK, type Outcome, REFUSED, RETRIED, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
+import type { Load } from '../../../kits/load.ts'
+import { type Requests, USER } from '../../../kits/requests/calls.ts'
+import type { RequestEvent } from '../../../kits/requests/hooks.ts'
+import type { RequestKit } from '../../../kits/requests/kit.ts'
+import { type CallSettings, retryDelay, retryLimit } from '../../../kits/requests/settings.ts'
+import type { SimContext } from '../../../sim/model.ts'
+import type { retryFlow } from '../diagrams/retry-flow.ts'
 import { createRetryLedger, isWithinBudget } from './audit.ts'
-import { type Requests, USER } from './calls.ts'
-import type { RequestEvent } from './hooks.ts'
-import type { RequestKit } from './kit.ts'
-import type { retryFlow } from './retry-flow.ts'
-import { type CallSettings, retryDelay, retryLimit } from './settings.ts'
 
 /** Circuit breaker settings for every hop: the Hystrix defaults. */
 const breakerRules = createBreakerConfig('hystrix', {
@@ -48,9 +48,6 @@ const breakerRules = createBreakerConfig('hystrix', {
 
 /** K = 2 over two minutes, as in the SRE book. */
 const throttleRules = { multiplier: 2, windowTime: 120_000, windowBuckets: 60 }
-
-/** Outcome meaning that the callee has exhausted its retries and the caller should not retry. */
-const RETRIED = 7
 
 /** A service's client-side state for calling the next service. */
 interface ClientState {
@@ -214,7 +211,7 @@ export class Callers<World extends CallersWorld, M extends CallersContext> {
   }
 
   /** Records a call's outcome, then responds upstream or retries. Call this from `RequestHooks.onComplete`. */
-  handleComplete(world: World, row: number, outcome: number, ctx: M): void {
+  handleComplete(world: World, row: number, outcome: Outcome, ctx: M): void {
     const { clients, requests, rules } = world
     const { calls } = requests
     const caller = calls.caller[row]!
@@ -248,7 +245,7 @@ export class Callers<World extends CallersWorld, M extends CallersContext> {
   }
 
   /** Retries a failed attempt if allowed, and otherwise returns the failure upstream. */
-  #handleFailure(world: World, caller: number, outcome: number, ctx: M): void {
+  #handleFailure(world: World, caller: number, outcome: Outcome, ctx: M): void {
     const { calls } = world.requests
     this.#hooks.onRetryStep(world, caller, 'counts', ctx)
     const pause =
@@ -325,7 +322,7 @@ export class Callers<World extends CallersWorld, M extends CallersContext> {
   }
 }
 
-function matchesRetryPolicy(rules: CallSettings, outcome: number): boolean {
+function matchesRetryPolicy(rules: CallSettings, outcome: Outcome): boolean {
   if (outcome === TIMEOUT) return rules.retryTimeouts
   if (outcome === CONNECTION_ERROR) return rules.retryConnect ?? rules.retryErrors
   return outcome === REFUSED ? rules.retryRejections : rules.retryErrors

@@ -1,4 +1,4 @@
-import { dequeue, enqueue, intRingBuffer, type RingBuffer } from '../base/ring-buffer.ts'
+import { dequeue, enqueue, intRingBuffer, type RingBuffer } from '../../../base/ring-buffer.ts'
 
 /** A worker pool with a FIFO queue of request IDs. Each worker handles one request at a time. */
 export interface Service {

@@ -1,4 +1,4 @@
-import type { Millis } from '../base/units.ts'
+import type { Millis } from '../../../base/units.ts'
 
 /** Durations in equal-width buckets, for percentiles over an entire run. */
 export interface Histogram {

@@ -1,4 +1,4 @@
-import { defineFlow } from '../../machine/flow.ts'
+import { defineFlow } from '../../../machine/flow.ts'
 
 /** Flowchart of the retry decision after a failed attempt. */
 export const retryFlow = defineFlow({

@@ -1,9 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import { CLIENT_ERROR, CONNECTION_ERROR, drawFault, OK, SERVER_ERROR, TIMEOUT } from '../../src/kits/faults.ts'
-import { retryWait } from '../../src/kits/retries.ts'
-import { createService, offerRequest, releaseWorker, takeNextRequest } from '../../src/kits/service.ts'
-import { drawServiceTime, type ServiceTime } from '../../src/kits/service-time.ts'
-import { Random, seededStreams } from '../../src/sim/random.ts'
+import { CLIENT_ERROR, CONNECTION_ERROR, drawFault, OK, SERVER_ERROR, TIMEOUT } from '../../../src/kits/faults.ts'
+import { retryWait } from '../../../src/kits/retries.ts'
+import { drawServiceTime, type ServiceTime } from '../../../src/kits/service-time.ts'
+import {
+  createService,
+  offerRequest,
+  releaseWorker,
+  takeNextRequest,
+} from '../../../src/labs/autoscaling/theory/service.ts'
+import { Random, seededStreams } from '../../../src/sim/random.ts'
 
 const stream = (seed = 7) => new Random(seededStreams(seed, ['any']), 0)
 

@@ -1,5 +1,5 @@
-import type { Millis } from '../../base/units.ts'
-import type { RetryBudgetPolicy } from '../../engines/retry-budget.ts'
+import type { Millis } from '../../../base/units.ts'
+import type { RetryBudgetPolicy } from '../../../engines/retry-budget.ts'
 
 /** Creates independent counters for checking a caller's retry budget. */
 export const createRetryLedger = (since: Millis) => ({ since, requests: 0, successes: 0, retries: 0 })

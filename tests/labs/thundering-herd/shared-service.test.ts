@@ -6,7 +6,7 @@ import {
   createSharedService,
   nextCompletionTime,
   takeCompletedJob,
-} from '../../src/kits/shared-service.ts'
+} from '../../../src/labs/thundering-herd/model/shared-service.ts'
 
 /** When each job is done: jobs join at their times, in this order. */
 function finished(jobs: readonly (readonly [at: number, work: number])[], cores: number): readonly number[] {

@@ -1,4 +1,4 @@
-import type { Millis } from '../base/units.ts'
+import type { Millis } from '../../../base/units.ts'
 
 /**
  * A processor-sharing service. Jobs run at full speed while there are enough cores, and otherwise at cores ÷ jobs.
