@@ -8,6 +8,12 @@ const baseURL = `http://127.0.0.1:${port}/`
 const executablePath = installedBrowser()
 
 /**
+ * `npm test` runs the tests of these four files, except those tagged `@extended`. All other tests belong to
+ * `npm run test:extended`. Playwright matches the pattern against a test's file name, title and tags.
+ */
+const extended = /@extended|^(?!.* (every-lab|journey|lesson|system)\.spec\.ts )/
+
+/**
  * End-to-end tests against a built site. Set E2E_DIST and E2E_PORT to test several builds side by side, and E2E_BROWSER
  * to choose the Chromium executable.
  */
@@ -16,10 +22,12 @@ export default defineConfig({
   // Playwright empties this folder on startup, so concurrent runs each need their own.
   outputDir: `test-results/${port}`,
   projects: [
-    { name: 'core', grepInvert: /@extended/ },
-    { name: 'extended', grep: /@extended/ },
+    { name: 'core', grepInvert: extended },
+    { name: 'extended', grep: extended },
   ],
   forbidOnly: true,
+  // Workers and shards take single tests, so that one long file does not leave the others idle.
+  fullyParallel: true,
   workers: Math.min(4, availableParallelism()),
   // Slow machines get generous timeouts, but failed tests are never retried.
   timeout: 240_000,

@@ -45,6 +45,23 @@ const withGlobals = [
   'tests/compatibility/{pages,storage}.test.ts',
 ]
 
+/** Simulation-heavy tests, which `npm run test:extended` runs instead of `npm test`. */
+const slow = [
+  'tests/wide-ranges.test.ts',
+  'tests/cli/{sim,sim-many}.test.ts',
+  'tests/experiment/unfinished.test.ts',
+  'tests/labs/production-values.test.ts',
+  'tests/labs/system/incidents.test.ts',
+]
+const slowWithGlobals = [
+  'tests/app/diagram/prerendered.test.ts',
+  'tests/app/features/challenges/solution.test.ts',
+  'tests/app/features/symptoms/symptoms.test.ts',
+]
+
+/** These files run in both tiers, and register the contract rules of the tier that their project provides. */
+const labContracts = 'tests/labs/*/contract.test.ts'
+
 export default defineConfig({
   // Relative, so that the built site works from any folder of any file host.
   base: './',
@@ -74,9 +91,17 @@ export default defineConfig({
   },
   test: {
     projects: [
-      { extends: true, test: { name: 'page', include: withGlobals } },
+      { extends: true, test: { name: 'page', include: withGlobals, exclude: slowWithGlobals } },
       // The other tests have no side effects, so they share a process and load each lab once.
-      { extends: true, test: { name: 'pure', include: ['tests/**/*.test.ts'], exclude: withGlobals, isolate: false } },
+      {
+        extends: true,
+        test: { name: 'pure', include: ['tests/**/*.test.ts'], exclude: [...withGlobals, ...slow], isolate: false },
+      },
+      {
+        extends: true,
+        test: { name: 'slow', include: [...slow, labContracts], isolate: false, provide: { isSlowTier: true } },
+      },
+      { extends: true, test: { name: 'slow-page', include: slowWithGlobals } },
     ],
     maxWorkers: '100%',
     setupFiles: ['tests/setup.ts'],

@@ -101,11 +101,12 @@ for (const name of ['Firefox', 'WebKit'] as const) {
   if (programs) test.describe(name, extended, () => journeys(name, () => starters[name](programs)))
 }
 
-/** Declares an engine's tests, which share candidate browser. */
+/** Declares an engine's tests, which share one browser. */
 function journeys(name: string, start: () => Promise<WebDriverSession>): void {
   let session: WebDriverSession
   let user: BrowserUser
 
+  test.describe.configure({ mode: 'default' })
   test.beforeAll(async () => {
     session = await start()
     user = await createUser(session)

@@ -1,4 +1,4 @@
-# Runs the core and extended test suites in parallel on every pull request.
+# Runs the core suite and four shards of the extended suite in parallel on every pull request.
 name: Test
 on:
   pull_request:
@@ -16,7 +16,12 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        script: [test, "test:extended"]
+        script:
+          - test
+          - test:extended -- --shard=1/4
+          - test:extended -- --shard=2/4
+          - test:extended -- --shard=3/4
+          - test:extended -- --shard=4/4
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
@@ -24,7 +29,7 @@ jobs:
           node-version: 22
           cache: npm
       - name: Install WebKit
-        if: matrix.script == 'test:extended'
+        if: matrix.script != 'test'
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends webkit2gtk-driver xvfb
       - run: npm run ${{ matrix.script }}
       - uses: actions/upload-artifact@v4

@@ -18,15 +18,18 @@ const reports = mkdtempSync(join(tmpdir(), 'setpoint-'))
  * @param {string} report
  * @param {readonly string[]} filters
  */
-async function unitTests(report = 'vitest', filters = []) {
+async function unitTests(report, filters) {
   const file = join(reports, `${report}.json`)
   const args = ['run', '--reporter=default', '--reporter=json', `--outputFile.json=${file}`, ...filters]
   const { code } = await runTool('vitest', args)
   return tallyVitest(readReport(report), code)
 }
 
-/** @param {'core' | 'extended'} project a project of `playwright.config.ts` */
-async function browserTests(project) {
+/**
+ * @param {'core' | 'extended'} project a project of `playwright.config.ts`
+ * @param {readonly string[]} options
+ */
+async function browserTests(project, options = []) {
   const { ensureBrowser, BUNDLED_BROWSER } = await import('./browser.mjs')
   const { ensureEngines } = await import('./engines.mjs')
   const env = {
@@ -35,7 +38,7 @@ async function browserTests(project) {
     PLAYWRIGHT_JSON_OUTPUT_FILE: join(reports, 'playwright.json'),
   }
   const engines = project === 'extended' ? await ensureEngines() : undefined
-  const args = ['test', `--project=${project}`, '--reporter=list,json']
+  const args = ['test', `--project=${project}`, '--reporter=list,json', ...options]
   const { code } = await runTool('@playwright/test playwright', args, { env })
   if (engines) console.log(engines)
   return tallyPlaywright(readReport('playwright'), code)
@@ -66,23 +69,26 @@ async function step(name, work) {
   }
 }
 
+/** Test files that cover every lab and name it in their titles. */
+const sharedByLabs = ['tests/golden.test.ts', 'tests/log.test.ts', 'tests/wide-ranges.test.ts', 'tests/lessons/']
+
 /**
- * Runs the test files whose path contains `name`, and the golden tests of that lab.
+ * Runs the test files of both tiers whose path contains `name`, and that lab's tests in the shared files.
  *
  * @param {string} name
  */
 async function testsMatching(name) {
   const own = await step(`tests matching ${name}`, () => unitTests('own', [name, '--passWithNoTests']))
-  const recorded = ['tests/golden.test.ts', 'tests/log.test.ts', '-t', name]
-  return [own, await step(`golden tests of ${name}`, () => unitTests('recorded', recorded))]
+  const shared = [...sharedByLabs, '-t', name]
+  return [own, await step(`golden runs, ranges and lesson of ${name}`, () => unitTests('shared', shared))]
 }
 
 const buildIfStale = () => step('build', async () => tallyStep(isBuilt() || (await build())))
 
-/** `npm test`: static checks, all unit tests, the size budget, the main user journeys and every lab once. */
+/** `npm test`: static checks, the quick unit tests, the size budget, the main user journeys and every lab once. */
 async function coreSuite() {
   const checks = await step('static checks', check)
-  const units = await step('unit tests', () => unitTests())
+  const units = await step('unit tests', () => unitTests('vitest', ['--project=page', '--project=pure']))
   const built = await buildIfStale()
   if (built.failed > 0) {
     console.error('The size check and the browser tests cannot run because the build failed.')
@@ -92,21 +98,27 @@ async function coreSuite() {
   return [checks, units, built, size, await step('browser tests', () => browserTests('core'))]
 }
 
-/** `npm run test:extended`: the browser, viewport and accessibility matrices, and installation of the npm package. */
-async function extendedSuite() {
+/**
+ * `npm run test:extended`: every unit and browser test that `npm test` leaves out.
+ *
+ * @param {readonly string[]} options passed to both Vitest and Playwright, such as `--shard=1/3`
+ */
+async function extendedSuite(options) {
+  const units = await step('slow unit tests', () => unitTests('vitest', ['--project=slow*', ...options]))
   const built = await buildIfStale()
-  return [built.failed > 0 ? built : await step('extended browser tests', () => browserTests('extended'))]
+  if (built.failed > 0) return [units, built]
+  return [units, await step('extended browser tests', () => browserTests('extended', options))]
 }
 
-/** @param {string | undefined} selection `--extended`, the name of a lab or engine, or nothing for the core suite */
-async function runSelection(selection) {
+/** @param {readonly string[]} args `--extended` and its options, the name of a lab or engine, or nothing for the core suite */
+async function runSelection([selection, ...options]) {
   const installed = await step('install', async () => {
     await ensureInstalled()
     return tallyStep(true)
   })
   if (installed.failed > 0) return [installed]
   if (selection === undefined) return coreSuite()
-  return selection === '--extended' ? extendedSuite() : testsMatching(selection)
+  return selection === '--extended' ? extendedSuite(options) : testsMatching(selection)
 }
 
 function printSlowest() {
@@ -116,7 +128,7 @@ function printSlowest() {
 }
 
 try {
-  const tally = sumTallies(await runSelection(process.argv[2]))
+  const tally = sumTallies(await runSelection(process.argv.slice(2)))
   process.exitCode = tally.failed > 0 ? 1 : 0
   printSlowest()
   console.log(`\n${formatSummary(tally)}`)

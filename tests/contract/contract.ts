@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, inject, test } from 'vitest'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { behaviourRules } from './behaviour.ts'
 import { presetCaptionRules } from './captions/claims.ts'
@@ -19,13 +19,24 @@ import { thorough } from './thorough.ts'
 import { viewRules } from './views.ts'
 import { warningRules } from './warnings.ts'
 
-/** The rules that every lab must satisfy. */
-export const contractRules: readonly ContractRule[] = [
+declare module 'vitest' {
+  interface ProvidedContext {
+    /** Set by the `slow` project in `vite.config.ts`. */
+    isSlowTier?: boolean
+  }
+}
+
+/** Rules that read a lab's declarations or run it briefly. */
+const quickRules: readonly ContractRule[] = [
   ...declarationRules,
   ...teachingRules,
   ...openingRules,
   ...layoutRules,
   ...textRules,
+]
+
+/** Rules that simulate many scenarios. */
+const slowRules: readonly ContractRule[] = [
   ...determinismRules,
   ...behaviourRules,
   ...fuzzRules,
@@ -37,13 +48,20 @@ export const contractRules: readonly ContractRule[] = [
   ...presetCaptionRules,
   ...randomCaptionRules,
 ]
+
+/** The rules that every lab must satisfy. */
+export const contractRules: readonly ContractRule[] = [...quickRules, ...slowRules]
+
+/** The rules that a lab's `contract.test.ts` registers. The file runs once in each tier. */
+export const listTierRules = (): readonly ContractRule[] => (inject('isSlowTier') ? slowRules : quickRules)
+
 /** Test timeout: hours in thorough mode, and otherwise minutes to allow for fuzzing on a busy machine. */
 const timeout = thorough ? 1e8 : 900_000
 
 /** Registers one test per contract rule. */
-export function testContract(subject: LabUnderTest): void {
+export function testContract(subject: LabUnderTest, rules: readonly ContractRule[] = contractRules): void {
   describe(subject.lab.id, () => {
-    test.each(contractRules)(
+    test.each(rules)(
       '$name',
       async (check) => {
         expect(await findViolations(check, subject)).toEqual([])
@@ -58,5 +76,5 @@ export async function testLabContract(id: string): Promise<void> {
   const lab = await loadLab(id)
   if (!lab) throw new Error(`The catalog has no lab called ${id}.`)
   const path = `src/labs/${id}/lesson.md`
-  testContract({ lab, lesson: existsSync(path) ? readFileSync(path, 'utf8') : '' })
+  testContract({ lab, lesson: existsSync(path) ? readFileSync(path, 'utf8') : '' }, listTierRules())
 }
