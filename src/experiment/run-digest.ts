@@ -6,8 +6,14 @@ import { Digest } from '../sim/digest.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import digestKeys from './digest-keys.json' with { type: 'json' }
 
-/** Space-separated keys that each lab had when its digest was first released. Existing entries must never change. */
+/**
+ * Space-separated keys that each lab had when its digest was first released. Existing entries must never change.
+ * In the keys that a system generates, `*` stands for a name.
+ */
 const frozenKeys = new Map(Object.entries(digestKeys))
+
+const toPattern = (keys: string): RegExp =>
+  new RegExp(`^(?:${keys.replaceAll('.', '\\.').replaceAll('*', '[^.]+').replaceAll(' ', '|')})$`)
 
 /**
  * The sorted part or probe keys that a lab's digest covers: its frozen keys and all parts of a user design.
@@ -15,8 +21,10 @@ const frozenKeys = new Map(Object.entries(digestKeys))
  */
 export function listDigestKeys(lab: AnyLab, kind: 'parts' | 'probes'): readonly string[] {
   const keys = kind === 'parts' ? lab.partRegistry.names : Object.keys(lab.probes)
-  const frozen = new Set(frozenKeys.get(lab.id)?.[kind].split(' ') ?? keys)
-  return keys.filter((key) => frozen.has(key) || key.startsWith(`${DESIGN}.`)).sort()
+  const frozen = frozenKeys.get(lab.id)?.[kind]
+  if (frozen === undefined) return [...keys].sort()
+  const pattern = toPattern(frozen)
+  return keys.filter((key) => pattern.test(key) || key.startsWith(`${DESIGN}.`)).sort()
 }
 
 /**

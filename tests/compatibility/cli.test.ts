@@ -1,13 +1,16 @@
 import { describe, expect, test } from 'vitest'
+import { loadAllLabs } from '../../src/api/input.ts'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
-import { loadLabs } from '../../src/labs/catalog.ts'
 import { leaves, loadFixtures, missingLeaves } from './fixtures.ts'
 
-const labs = await loadLabs()
+const labs = await loadAllLabs()
 
 const INPUTS = 'tests/compatibility/inputs'
 const RUN = '--lab circuit-breaker --until 2s'
+const SYSTEM = `--system ${INPUTS}/system.yaml --until 2s`
 const TABLES = [
+  `--system ${INPUTS}/system.yaml --weak-points --seeds 1 --jobs 1`,
+  `${SYSTEM} --seeds 2 --sweep web.workers=1,2`,
   `${RUN} --series`,
   `${RUN} --act 100:kill --log`,
   `${RUN} --seeds 2 --sweep openWait=1000,2000`,
@@ -45,6 +48,24 @@ const CALLS = [
   `${RUN} --set failuresToOpen=20`,
   '--lab rate-limiting --map sizes --json',
   '--lab rate-limiting --map sizes --csv',
+  `${RUN} --export resilience4j`,
+  `${RUN} --link`,
+  `${RUN} --link --site https://example.org/`,
+  `${RUN} --seeds 2 --jobs 1 --site https://example.org/ --goal calls:atMost:0 --json`,
+  '--lab system --list',
+  '--lab system --preset cold-cache --until 100ms',
+  SYSTEM,
+  `${SYSTEM} --set web.workers=2 --act 1s:db.slow(factor=2) --json`,
+  `${SYSTEM} --series`,
+  `${SYSTEM} --log`,
+  `${SYSTEM} --save`,
+  `${SYSTEM} --link`,
+  `${SYSTEM} --export web.calls.db.retry.envoy`,
+  `${SYSTEM} --seeds 2 --goal successRate:atLeast:0.5 --json`,
+  `${SYSTEM} --seeds 2 --versus-system ${INPUTS}/other-system.yaml --json`,
+  `--system ${INPUTS}/system.yaml --list`,
+  `--system ${INPUTS}/system.yaml --weak-points --seeds 1 --jobs 1 --until 1m`,
+  `--system ${INPUTS}/application.yml`,
   ...TABLES.flatMap((call) => [call, `${call} --json`, `${call} --csv`, `${call} --jsonl`]),
 ]
 
@@ -58,14 +79,21 @@ function shapeOf(call: string, output: string): string[] {
   return /--(csv|series|log)$/.test(call) ? lines[0]!.split(',') : ['text']
 }
 
+/** Most calls are in several releases, and run only once. */
+const outcomes = new Map<string, { exitStatus: number; shape: string[] }>()
+
 async function execute(call: string): Promise<{ exitStatus: number; shape: string[] }> {
-  const result = await runSimCommand(call.split(' '), labs)
-  return { exitStatus: result.status, shape: shapeOf(call, result.stdout) }
+  if (!outcomes.has(call)) {
+    const result = await runSimCommand(call.split(' '), labs)
+    outcomes.set(call, { exitStatus: result.status, shape: shapeOf(call, result.stdout) })
+  }
+  return outcomes.get(call)!
 }
 
-const releases = await loadFixtures('cli', async () =>
-  Object.fromEntries(await Promise.all(CALLS.map(async (call) => [call, await execute(call)] as const))),
-)
+const releases = await loadFixtures('cli', async () => {
+  for (const call of CALLS) await execute(call)
+  return Object.fromEntries(outcomes)
+})
 
 describe.each(releases)('CLI of %s', (_, calls) => {
   for (const [call, released] of Object.entries(calls)) {

@@ -37,7 +37,12 @@ describe.each(releases)('designs of %s', (_, fixture) => {
       expect(ignoredLines, source).toEqual(expect.arrayContaining(current.ignoredLines))
     }
   })
+})
 
+/** The only release that had designs but did not interpret informal labels. */
+const literalReleases = releases.filter(([release]) => release === '3913a87')
+
+describe.each(literalReleases)('literal designs of %s', (_, fixture) => {
   test.each(Object.entries(fixture))('%s reads those without faults literally, also from a link', (id, designs) => {
     const lab = labs.find((candidate) => candidate.id === id)!
     const drawingOf = (text: string): string =>

@@ -3,6 +3,7 @@ import type { AnyLab } from '../../src/contract/lab.ts'
 import type { Params } from '../../src/contract/param.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { loadFixtures, missingLeaves } from './fixtures.ts'
+import { deriveSystem, readInput, SYSTEM_FILES, system } from './system-files.ts'
 
 const labs = await loadLabs()
 
@@ -48,7 +49,11 @@ function publicNames(lab: AnyLab): object {
   }
 }
 
-const allNames = (): object => Object.fromEntries(labs.map((lab) => [lab.id, publicNames(lab)]))
+const allNames = (): object =>
+  Object.fromEntries([
+    ...[...labs, system].map((lab) => [lab.id, publicNames(lab)]),
+    ...SYSTEM_FILES.map((name) => [name, publicNames(deriveSystem(readInput(name)))]),
+  ])
 
 test.each(await loadFixtures('names', allNames))('every public name of %s still exists', (_, names) => {
   expect(missingLeaves(names, allNames())).toEqual([])

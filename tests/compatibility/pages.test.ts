@@ -16,7 +16,9 @@ import { loadFixtures, missingLeaves } from './fixtures.ts'
 import { sampleDisplay, sampleSequence } from './samples.ts'
 
 const current = {
-  routes: ['/glossary', '/about', '/reflection', '/present'].filter((route) => readLink(route, []).kind === 'page'),
+  routes: ['/glossary', '/about', '/reflection', '/present', '/course'].filter(
+    (route) => readLink(route, []).kind === 'page',
+  ),
   embedPrefix: EMBED_PREFIX,
   symptomFields: Object.fromEntries(
     Object.entries(symptoms)

@@ -50,3 +50,12 @@ export const samplePreferences: Partial<Preferences> = {
   singleKeys: false,
   diagram: { 'circuit-breaker': 'machine' },
 }
+
+/** A system that the user built, and the invalid text that was then left in its YAML tab. */
+export const sampleSystem = {
+  text: 'title: Checkout\ntraffic: { to: web, rate: 40 }\nservices:\n  web: { workers: 37 } # measured\n',
+  draft: 'title: Checkout\ntraffic: { to: web, rate: 40 }\nservices:\n  web: { workers: 37, calls: [',
+}
+
+/** A lesson that the user has begun but not finished. */
+export const sampleLesson: Partial<LabProgress> = { opened: true, tourStep: 3 }

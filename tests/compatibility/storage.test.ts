@@ -4,10 +4,12 @@ import { loadFixtures, missingLeaves } from './fixtures.ts'
 import legacy from './releases/cfa346f/legacy-storage.json' with { type: 'json' }
 import {
   sampleLastRun,
+  sampleLesson,
   sampleNote,
   samplePreferences,
   sampleProgress,
   sampleSequence,
+  sampleSystem,
   sampleTabRun,
 } from './samples.ts'
 
@@ -84,6 +86,25 @@ describe.each(await loadFixtures('storage', writeSamples))('user data of %s', (_
     const page = await loadPage()
     page.importMarkdownFile(markdown)
     expect(page.loadedData()).toMatchObject({ notes: [sampleNote] })
+  })
+})
+
+async function writeWorkInProgress(): Promise<{ local: object; backup: object }> {
+  const page = await loadPage()
+  page.saveWorkInProgress()
+  return { local: dump(localStorage), backup: page.exportBackupFile() }
+}
+
+describe.each(await loadFixtures('work-in-progress', writeWorkInProgress))('unfinished work of %s', (_, released) => {
+  test('the system, its draft and the lesson step are loaded', async () => {
+    const page = await loadPage(released)
+    expect(page.loadedWorkInProgress()).toMatchObject({ systems: [sampleSystem], lesson: sampleLesson })
+  })
+
+  test('the system and its draft are restored from a backup', async () => {
+    const page = await loadPage()
+    page.importBackupFile(released.backup)
+    expect(page.loadedWorkInProgress()).toMatchObject({ systems: [sampleSystem] })
   })
 })
 

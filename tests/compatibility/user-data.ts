@@ -7,12 +7,15 @@ import { savedSymptomInputs } from '../../src/app/features/symptoms/store.ts'
 import { getHistoryEntryId, getSavedRun, saveRunForEntry } from '../../src/app/state/history.ts'
 import { persistPreferences, setPreferences, usePreferences } from '../../src/app/state/preferences.ts'
 import { persistProgress, recordLastRun, updateProgress, useProgress } from '../../src/app/state/progress.ts'
+import { rememberSystem, SYSTEM } from '../../src/app/state/system.ts'
 import {
   sampleLastRun,
+  sampleLesson,
   sampleNote,
   samplePreferences,
   sampleProgress,
   sampleSequence,
+  sampleSystem,
   sampleTabRun,
 } from './samples.ts'
 
@@ -31,6 +34,22 @@ export function saveSamples(): void {
   importNotes([sampleNote])
   savedSymptomInputs.setState({ 'retry-storm': 'rate=50' })
   saveRunForEntry(getHistoryEntryId(), sampleTabRun)
+}
+
+/** Saves a system with an unfinished draft, and an unfinished lesson. */
+export function saveWorkInProgress(): void {
+  rememberSystem(sampleSystem.text)
+  updateProgress(SYSTEM, { draft: sampleSystem.draft, draftOver: sampleSystem.text })
+  updateProgress('rate-limiting', sampleLesson)
+}
+
+/** The system and the unfinished lesson that the application currently holds. */
+export function loadedWorkInProgress(): Record<string, unknown> {
+  const { labs } = useProgress.getState()
+  return {
+    systems: [{ text: labs[SYSTEM]?.drafts?.[SYSTEM], draft: labs[SYSTEM]?.draft }],
+    lesson: labs['rate-limiting'],
+  }
 }
 
 /** The data that the application currently holds. */

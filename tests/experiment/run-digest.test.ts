@@ -76,6 +76,19 @@ test.each(
   expect(digestWith(changes)).not.toBe(digestWith())
 })
 
+test('the digest of a system covers released keys under any name, and no others', () => {
+  const lab = (names: readonly string[]): AnyLab => ({
+    ...breaker,
+    id: 'system',
+    partRegistry: { ...breaker.partRegistry, names },
+    probes: Object.fromEntries(names.map((key) => [key, breaker.probes['calls']!])),
+  })
+  const parts = ['my-db-request.starts', 'status.fails', 'web-目录-call.sent']
+  const probes = ['my-db.queue', 'p99', 'traffic.1.retries', 'web.calls.目录.timeouts']
+  expect(listDigestKeys(lab([...parts, 'web-request.added', 'web-added.starts']), 'parts')).toEqual(parts)
+  expect(listDigestKeys(lab([...probes, 'added', 'web.timeouts', 'web.calls.db.queue']), 'probes')).toEqual(probes)
+})
+
 test.each(labs)('$id: seeking and reading the digest change neither the digest nor the state', (lab) => {
   const scenario = presetScenario(lab)
   const hashesAfter = (...samples: number[]): unknown => {

@@ -1,0 +1,60 @@
+import { describe, expect, test } from 'vitest'
+import * as api from '../../src/api/index.ts'
+import { leaves, loadFixtures, missingLeaves } from './fixtures.ts'
+import { readInput } from './system-files.ts'
+
+/** The name of a function and its arguments. */
+type Call = readonly [name: string, ...args: unknown[]]
+
+const breaker = { lab: 'circuit-breaker' }
+const system = { system: readInput('system.yaml') }
+const short = { until: 2000, jobs: 1 }
+const changes = { set: { openWait: 2000 }, acts: [{ at: 100, do: 'burst', with: { calls: 5 } }], seed: 3 }
+const trial = { seeds: 2, goals: ['calls:atLeast:1', 'calls:atMost:0'], site: 'https://example.org/' }
+
+/** Calls that are recorded for a new release. */
+const CALLS: Readonly<Record<string, Call>> = {
+  'run a scenario': ['run', { ...breaker, preset: 'outage' }, { ...short, ...changes }],
+  'run a link': ['run', '#/circuit-breaker?seed=3&at=1000'],
+  'run goals and a comparison': ['run', breaker, { ...short, ...trial, versus: { workers: 1 } }],
+  'run the text of a system': ['run', system, { ...short, set: { 'web.workers': 2 } }],
+  'run a system object': ['run', { traffic: { to: 'web', rate: 5 }, services: { web: {} } }, short],
+  sweep: ['sweep', breaker, { ...short, seeds: 2, vary: { arrivalRate: [1, 50] }, probe: 'calls', best: 'highest' }],
+  importConfig: ['importConfig', breaker, readInput('application.yml'), { name: 'payments' }],
+  exportConfig: ['exportConfig', breaker, 'envoy', { name: 'payments', set: { openWait: 2000 } }],
+  'exportConfig of a system': ['exportConfig', system, 'web.calls.db.retry.envoy'],
+  toLink: ['toLink', breaker, { ...changes, ...trial, until: 2000 }],
+  listLabs: ['listLabs'],
+  'an unknown lab': ['run', { lab: 'unknown' }],
+  'an unknown option': ['run', breaker, { unknown: 1 }],
+  'an invalid system': ['run', { system: 'services:\n  web: { workers: many }\n' }],
+  'an invalid configuration': ['importConfig', breaker, 'resilience4j: [\n'],
+  'a run beyond the limits': ['run', { lab: 'gossip' }, { set: { nodes: 10_000, fanout: 100 } }],
+}
+
+/** The field paths and types of a call's result, or the code and fields of its error. */
+async function execute([name, ...args]: Call): Promise<string[]> {
+  const call = Reflect.get(api, name) as (...args: unknown[]) => Promise<unknown>
+  try {
+    return leaves({ result: await call(...args) }, (leaf) => typeof leaf)
+  } catch (error) {
+    if (!(error instanceof api.SetpointError)) throw error
+    return leaves({ error: { name: error.name, code: error.code, line: error.line } })
+  }
+}
+
+const releases = await loadFixtures('api', async () => {
+  const calls: Record<string, { call: Call; shape: string[] }> = {}
+  for (const [title, call] of Object.entries(CALLS)) calls[title] = { call, shape: await execute(call) }
+  return { exports: Object.keys(api), calls }
+})
+
+describe.each(releases)('API of %s', (_, { exports, calls }) => {
+  test('every export still exists', () => {
+    expect(missingLeaves(exports, Object.keys(api))).toEqual([])
+  })
+
+  test.each(Object.entries(calls))('%s', async (_title, { call, shape }) => {
+    expect(missingLeaves(shape, await execute(call))).toEqual([])
+  })
+})
