@@ -1,10 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from '@playwright/test'
 import { formatTimestamp } from '../src/base/units.ts'
-import { labIds } from '../src/labs/catalog.ts'
+import { runDigest } from '../src/experiment/run-digest.ts'
+import { labIds, loadSystemLab } from '../src/labs/catalog.ts'
 import { encodeShortLink, readLink } from '../src/scenario/codec.ts'
 import { installedEngine } from '../src/tooling/engines.mjs'
 import type { Frame } from '../src/worker/protocol.ts'
+import { recordedSystems, runRecorded } from '../tests/labs/system/recorded-systems.ts'
 import { type BrowserUser, createUser } from './browser-user.ts'
 import { catalog, extended } from './page.ts'
 import { dist, startPrivateServer } from './site.ts'
@@ -69,9 +71,10 @@ type Evaluate = <Result>(callback: (values: Pair) => Promise<Result>, values: Pa
 /** Compares a browser's digests with Node's. Each lab's last preset goes through the UI, the rest through the worker. */
 async function compareDigests(evaluate: Evaluate): Promise<void> {
   const script = `assets/${readdirSync(`${dist}/assets`).find((file) => /^entry-.*\.js$/.test(file))}`
-  for (const lab of catalog) {
+  const labs = [...catalog, await loadSystemLab()]
+  for (const lab of labs) {
     const runs = golden.filter(([name]) => name.startsWith(`${lab.id}/`))
-    const reads = runs.map(([, { link }]) => readLink(link, catalog))
+    const reads = runs.map(([, { link }]) => readLink(link, labs))
     const others = reads.flatMap((read) => (read.kind === 'lab' ? [read.shared] : []))
     const last = encodeShortLink(others.pop()!, lab)
     const digests = await evaluate(digestsOf, [script, JSON.stringify(others)])
@@ -80,6 +83,11 @@ async function compareDigests(evaluate: Evaluate): Promise<void> {
       runs.map(([name, { digest }]) => [name, digest]),
     )
   }
+  const systems = recordedSystems.map(runRecorded)
+  const shared = systems.map(({ run, scenario }) => ({ scenario, position: run.position, breakpoints: [] }))
+  expect(await evaluate(digestsOf, [script, JSON.stringify(shared)])).toEqual(
+    systems.map(({ lab, run }) => runDigest(lab, run)),
+  )
 }
 
 test('every preset has the same digest in Chromium as in Node', extended, async ({ page }) => {

@@ -20,10 +20,11 @@ export interface Fingerprint {
 
 /** Runs a scenario up to a position. */
 export function fingerprint(lab: AnyLab, scenario: Scenario, position: Position): Fingerprint {
+  const activeLab = labOf(lab, scenario.params)
   const run = new Simulation({ ...simulationSetup(lab, scenario), every: lab.sampleInterval * SAMPLE_STRIDE })
   const partTimes = new Map<number, Digest>()
   const behaviour = new Digest()
-  const probes = listDigestKeys(lab, 'probes')
+  const probes = listDigestKeys(activeLab, 'probes')
   run.plan(toInterventions(lab, scenario))
   run.observer = {
     onPart(part) {
@@ -34,12 +35,11 @@ export function fingerprint(lab: AnyLab, scenario: Scenario, position: Position)
     sampled(time) {
       for (const key of probes) {
         behaviour.text(key)
-        behaviour.number(lab.probes[key]!.read(run.world, run.params as never, time))
+        behaviour.number(activeLab.probes[key]!.read(run.world, run.params as never, time))
       }
     },
   }
   run.advance(position)
-  const activeLab = labOf(lab, scenario.params)
   const timesOf = (key: string): string | undefined =>
     partTimes.get(activeLab.partRegistry.names.indexOf(key))?.toString()
   behaviour.record(Object.fromEntries(listDigestKeys(activeLab, 'parts').map((key) => [key, timesOf(key)])))

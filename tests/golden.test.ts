@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { AnyLab } from '../src/contract/lab.ts'
 import type { Preset } from '../src/contract/lesson.ts'
 import type { Params } from '../src/contract/param.ts'
-import { loadLabs } from '../src/labs/catalog.ts'
+import { loadLabs, loadSystemLab } from '../src/labs/catalog.ts'
 import { encodeLink, encodeShortLink, readLink } from '../src/scenario/codec.ts'
 import { simulationSetup, toInterventions } from '../src/scenario/run.ts'
 import { presetScenario, type SharedScenario, withDesign } from '../src/scenario/scenario.ts'
@@ -20,7 +20,7 @@ const catalog = await loadLabs()
 type Golden = Readonly<Record<string, Fingerprint & { readonly link: string }>>
 
 const FILE = 'tests/golden.json'
-const labs: readonly AnyLab[] = [toyLab, ...catalog]
+const labs: readonly AnyLab[] = [toyLab, ...catalog, await loadSystemLab()]
 
 /** A preset's scenario, positioned at the last event by its `shows.by` time. */
 function shared(lab: AnyLab, { key, shows }: Preset<Params>, design = ''): SharedScenario {

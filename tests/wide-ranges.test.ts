@@ -1,10 +1,9 @@
 import { writeSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { labOf } from '../src/contract/derive.ts'
 import type { AnyLab } from '../src/contract/lab.ts'
 import type { NumberParam, Params, ParamValues } from '../src/contract/param.ts'
 import { roundToValid, validRange } from '../src/contract/range.ts'
-import { loadLabs, loadSystemLab } from '../src/labs/catalog.ts'
+import { loadLabs } from '../src/labs/catalog.ts'
 import { presetScenario, type Scenario } from '../src/scenario/scenario.ts'
 import { MAX_MEMORY } from '../src/sim/limits.ts'
 import { estimateBytes } from '../src/sim/memory-estimate.ts'
@@ -13,6 +12,7 @@ import { ungrammatical } from './contract/captions/claims.ts'
 import { findDisplayError } from './contract/fuzzing.ts'
 import { type NamedScenario, startRun, violatedInvariant } from './contract/running.ts'
 import { thorough } from './contract/thorough.ts'
+import { fullSystem } from './labs/system/full-system.ts'
 
 const EVENTS = thorough ? 20_000 : 1200
 /** Invariants are checked after every event, unless the state is so large that this would take minutes. */
@@ -91,43 +91,8 @@ function findError(lab: AnyLab, scenario: Scenario): string | undefined {
 }
 
 /** Declares every mechanism and optional setting, so that each numeric field of the format becomes a parameter. */
-const EVERY_MECHANISM = `
-traffic: { to: web, rate: 50, timeout: 2s, retry: { budget: 20% } }
-services:
-  web:
-    workers: 8
-    rateLimit: { rate: 100 }
-    calls:
-      api: { timeout: 500ms, retry: { backoff: 10ms, budget: 20% }, breaker: {}, cache: { ttl: 1s } }
-      search: { breaker: { profile: resilience4j } }
-      mail: { breaker: { profile: gobreaker } }
-  api:
-    replicas: 2
-    workers: 4
-    queue: 20
-    distribution: lognormal
-    cpuTime: 5ms
-    cores: 1
-    errorRate: 20%
-    loadShedding: { policy: codel }
-    autoscaler: { max: 4, period: 1s }
-    readinessProbe: { period: 1s }
-    livenessProbe: { period: 1s }
-    rollingUpdate: { maxSurge: 1, maxUnavailable: 25% }
-  search: {}
-  mail: {}
-`
-
-/** The builder's parameters depend on the system, so its only preset here is the system that has all of them. */
-async function loadFullSystem(): Promise<AnyLab> {
-  const params = { spec: EVERY_MECHANISM }
-  const lab = labOf(await loadSystemLab(), params)
-  expect(lab.params['spec'].default).toBe(EVERY_MECHANISM)
-  return { ...lab, presets: [{ ...lab.presets[0]!, params, acts: [] } as never] }
-}
-
 // To find a value that hangs or is slow, set TRACE_RANGES=1: each case is then printed before it runs.
-test.each([...(await loadLabs()), await loadFullSystem()].map((lab) => [lab.id, lab] as const))(
+test.each([...(await loadLabs()), fullSystem].map((lab) => [lab.id, lab] as const))(
   '%s runs with every number beyond its slider and at its limits',
   (_, lab) => {
     const errors: string[] = []

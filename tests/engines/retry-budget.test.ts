@@ -55,3 +55,12 @@ test('AWS charges 5 per retry, or 10 after a timeout, and refunds it on success'
   while (acquireRetry(budget, rule, false, 0, 0) > 0);
   expect(budget.tokens).toBe(1)
 })
+
+test('successes never raise the AWS quota above its 500 tokens', () => {
+  const rule = retryBudgetPolicies.aws
+  const budget = createRetryBudget(rule)
+  for (let n = 0; n < 50; n += 1) recordResult(budget, rule, true, 0)
+  let retries = 0
+  while (acquireRetry(budget, rule, false, 0, 0) > 0) retries += 1
+  expect(retries).toBe(100)
+})

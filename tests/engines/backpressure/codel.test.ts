@@ -93,3 +93,13 @@ test('the drop interval shrinks with the square root of the count', () => {
   expect(dropInterval({ target: 5, interval: 100 }, 4)).toBe(50)
   expect(dropInterval({ target: 5, interval: 100 }, 1)).toBe(100)
 })
+
+test('a late dequeue makes every drop that has become due', () => {
+  const driver = controlled()
+  driver.offerMany(50)
+  for (const now of [10, 110]) driver.take(now)
+  expect(driver.queue.lost).toBe(1)
+  // The next drops were due at 210, 280.7, 338.4 and 388.4 ms.
+  driver.take(400)
+  expect(driver.queue.lost).toBe(5)
+})

@@ -1,14 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { start } from './run.ts'
-
-const constant = (time: number, rest: object = {}) => ({ serviceTime: `${time}ms`, distribution: 'constant', ...rest })
-
-/** Ten evenly spaced requests per second to `a`, which takes no time and calls `b`. */
-const pair = (call: object, b: object, rest: { a?: object; traffic?: object; faults?: object[] } = {}) => ({
-  traffic: { to: 'a', rate: 10, arrivals: 'constant', ...rest.traffic },
-  services: { a: constant(0, { calls: { b: call }, ...rest.a }), b },
-  faults: rest.faults ?? [],
-})
+import { constant, pair } from './small-systems.ts'
 
 describe('services', () => {
   test('nothing is limited unless it is declared', () => {

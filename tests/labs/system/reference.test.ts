@@ -99,8 +99,8 @@ test('docs/system-reference.md matches the field table', async () => {
   await expect(`${blocks.join('\n\n')}\n`).toMatchFileSnapshot('../../../docs/system-reference.md')
 })
 
-test('every complete system in docs/system.md runs', () => {
-  const blocks = [...readFileSync('docs/system.md', 'utf8').matchAll(/```yaml\n(.*?)```/gs)].map(([, text]) => text!)
+test.each(['docs/system.md', 'docs/system-model.md'])('every complete system in %s runs', (page) => {
+  const blocks = [...readFileSync(page, 'utf8').matchAll(/```yaml\n(.*?)```/gs)].map(([, text]) => text!)
   const complete = blocks.filter((text) => /^services:/m.test(text) && /^traffic:/m.test(text))
   expect(complete).not.toEqual([])
   for (const text of complete) expect(start(text).until(5000).read('succeeded')).toBeGreaterThan(0)
