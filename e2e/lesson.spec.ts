@@ -155,7 +155,8 @@ test('a challenge’s results, buttons and controls fit a laptop together', exte
   await openTab(page, 'Challenges')
   await button(page, 'Check my settings').click()
   await expect(button(page, 'Check again')).toBeInViewport({ ratio: 1 })
-  await expect(page.locator('.verdict').first()).toBeInViewport({ ratio: 0.95 })
+  await expect(page.getByText('Goal missed')).toBeInViewport({ ratio: 1 })
+  await expect(page.locator('.goal-result').first()).toBeInViewport({ ratio: 0.95 })
   await expect(page.getByRole('slider', { name: 'Gain' })).toBeInViewport()
   // A trial click fails if the pinned buttons cover the last result.
   const last = page.locator('.verdict').last()

@@ -59,6 +59,10 @@ export const topLevelState = (name: string): string => {
   return dot < 0 ? name : name.slice(0, dot)
 }
 
+/** Whether a transition stays inside one composite state, so that a diagram of top-level states has no arrow for it. */
+export const isNestedTransition = (machine: Machine, from: string, to: string): boolean =>
+  topLevelState(from) === topLevelState(to) && (from !== to || machine.states[from]?.inner !== undefined)
+
 /** Interns a string by using it as a property key, so that the JavaScript engine can compare it by reference. */
 const interned = (text: string): string => Object.keys({ [text]: text })[0] as string
 

@@ -1,5 +1,5 @@
 import type { Flow, NodeShape } from './flow.ts'
-import { type Edge, type Machine, topLevelState } from './machine.ts'
+import { type Edge, isNestedTransition, type Machine, topLevelState } from './machine.ts'
 import { createIdAllocator, escapeLabel, placeholderFor, wrapLabel } from './mermaid-text.ts'
 import type { Tone } from './part.ts'
 import { messagesOf, type Sequence, type SequenceBranch, type SequenceItem } from './sequence.ts'
@@ -95,8 +95,7 @@ function listEdgeLines(
   })
   const merged = new Map<string, Line>()
   for (const { keys, from, to } of lines) {
-    const within = topLevelState(from) === topLevelState(to) && (from !== to || machine.states[from]?.inner)
-    if (compact && within) continue
+    if (compact && isNestedTransition(machine, from, to)) continue
     const ends = compact
       ? `${topLevelState(from)} ${topLevelState(to)}`
       : `${from} ${to}${mergeSelfLoops && from === to ? '' : merged.size}`

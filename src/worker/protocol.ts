@@ -5,6 +5,7 @@ import type { PlannedAct } from '../contract/lesson.ts'
 import type { DemonstrationRun } from '../contract/lesson-step.ts'
 import type { ParamValues } from '../contract/param.ts'
 import type { CausalChainEntry, RecentRequests, TracedCause, TraceQuery, TraceResult } from '../contract/tracing.ts'
+import type { VisibleDiagram } from '../contract/visible-parts.ts'
 import type { ChallengeResult } from '../experiment/challenge.ts'
 import type { RunDifferences, RunPair } from '../experiment/difference.ts'
 import type { PresetResult } from '../experiment/preset-result.ts'
@@ -41,8 +42,13 @@ export type Command =
     }
   /** Moves to a position. Used for playback, stepping and scrubbing. With `jump`, breakpoints are ignored. */
   | { readonly kind: 'go'; readonly to: Position; readonly budget: Millis; readonly jump?: boolean }
-  /** Advances to the next logged transition, up to a lookahead limit. */
-  | { readonly kind: 'transition'; readonly budget: Millis }
+  /** Moves to the next transition of the visible diagram or, with `back`, the previous one. Stays if there is none. */
+  | {
+      readonly kind: 'transition'
+      readonly budget: Millis
+      readonly back?: boolean
+      readonly diagram?: VisibleDiagram | undefined
+    }
   /** Performs an act or sets parameters at the current position. */
   | { readonly kind: 'act'; readonly act: Omit<PlannedAct, 'at'> }
   /** Replaces the breakpoints. See `contract/condition.ts` for their format. */

@@ -92,8 +92,6 @@ export class Recorder implements Observer<unknown> {
   breakpoints: Breakpoints
   /** Enables breakpoints. True during playback and false during seeks. */
   armed = false
-  /** Stops the run at the next log entry. */
-  stopAtLogEntry = false
   hit: BreakpointHit | undefined
   /** The event of the last breakpoint hit, which must not trigger again on resume. */
   resumedEvent = -1
@@ -131,7 +129,6 @@ export class Recorder implements Observer<unknown> {
     const role = this.#nodeTargets[part]
     if (role !== undefined && event > this.#known) this.#enter(this.#nodeSpans[a]!, role)
     if (this.#texts[part]?.quiet) return
-    if (this.stopAtLogEntry) this.#simulation.stop()
     if (event <= this.#known) return
     const { now: time, params } = this.#simulation
     this.#lines.push({ time, event, part, numbers: [a, b, c, d], params: params as object })

@@ -2,8 +2,9 @@ import { formatDuration, formatNumber, formatTimestamp, type Millis } from '../b
 import { labOf } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
-import type { Param } from '../contract/param.ts'
+import type { Param, ParamValues } from '../contract/param.ts'
 import type { TraceQuery } from '../contract/tracing.ts'
+import { listVisibleParts, type VisibleDiagram } from '../contract/visible-parts.ts'
 import { explainExceededLimit } from '../experiment/limit-diagnosis.ts'
 import { stepsToPosition } from '../scenario/position.ts'
 import { simulationSetup, toIntervention, toInterventions } from '../scenario/run.ts'
@@ -16,22 +17,20 @@ import { type ActiveRun, buildFrame, type CommandOutcome } from './frame.ts'
 import type { Command, CommandProgress, Frame, Request } from './protocol.ts'
 import { Recorder } from './recorder.ts'
 import { createRunHistory } from './run-history.ts'
+import { findNextTransition, findPreviousTransition } from './transition-search.ts'
 
 /** Default wall-clock time that a command may run before it reports progress. */
 const SLICE: Millis = 50
-/** The search for the next transition stops after this much virtual time or `MAX_LOOKAHEAD_EVENTS` events. */
-const MAX_LOOKAHEAD_TIME: Millis = 3_600_000
-const MAX_LOOKAHEAD_EVENTS = 5_000_000
 const START: Position = { time: 0, event: 0 }
 
-/** The response to stepping a run that has no pending events. */
-const nothingLeft: CommandOutcome = {
-  digest: false,
-  stop: { by: 'limit', what: 'This run has no more scheduled events.' },
-}
+/** The response to a step that leaves the position unchanged. */
+const staysBecause = (what: string): CommandOutcome => ({ digest: false, stop: { by: 'limit', what } })
+
+const nothingLeft = staysBecause('This run has no more scheduled events.')
 
 const findingCause: CommandProgress = { what: 'Looking for the setting that makes this run too large' }
 
+const findingTransition = (share: number): CommandProgress => ({ what: 'Looking for a transition', share })
 const tracingCauses = (share: number): CommandProgress => ({ what: 'Tracing the causes', share })
 const replayingRequests = (share: number): CommandProgress => ({ what: 'Replaying requests', share })
 
@@ -72,7 +71,9 @@ export class Session {
       case 'go':
         return this.#go(command.to, command.jump === true)
       case 'transition':
-        return this.#begin(this.#toNextTransition())
+        return this.#begin(
+          command.back ? this.#toPreviousTransition(command.diagram) : this.#toNextTransition(command.diagram),
+        )
       case 'act':
         return this.#act(command.act)
       case 'breakpoints':
@@ -158,37 +159,50 @@ export class Session {
     return yield* this.#finish({ digest: false })
   }
 
-  /** Plays for one time slice. Stops at a breakpoint, at a new violation, or optionally at the next log entry. */
-  #play(to: Position, untilLogEntry = false): AdvanceResult {
+  /** Plays for one time slice. Stops at a breakpoint or at a new violation. */
+  #play(to: Position): AdvanceResult {
     const { run, recorder } = this.#current
     recorder.armed = this.#breakpoints.length > 0
-    recorder.stopAtLogEntry = untilLogEntry
     const timeBreakpoint = recorder.breakpoints.nextTimeBreakpoint
     const end = { ...to, time: Math.min(to.time, timeBreakpoint?.to.time ?? Infinity) }
     // A seek could skip a breakpoint by jumping to a later checkpoint.
     const outcome = recorder.armed ? run.play(end, this.#budget) : run.seek(end, this.#budget)
     recorder.armed = false
-    recorder.stopAtLogEntry = false
     if (run.simulation.now === timeBreakpoint?.to.time) recorder.hit ??= timeBreakpoint
     return recorder.hit ? 'stopped' : outcome
   }
 
-  *#toNextTransition(): Work {
-    const { simulation } = this.#current.run
+  #visibleParts(diagram: VisibleDiagram | undefined): readonly number[] {
+    const { lab, run } = this.#current
+    const names = listVisibleParts(lab, run.simulation.params as ParamValues, diagram)
+    return names.map((name) => lab.partRegistry.names.indexOf(name))
+  }
+
+  *#toNextTransition(diagram: VisibleDiagram | undefined): Work {
+    const { run } = this.#current
+    const { simulation } = run
     if (simulation.next === Infinity) return nothingLeft
+    const search = findNextTransition(run, this.#visibleParts(diagram), this.#budget)
+    const { found, position } = yield* mapProgress(search, findingTransition)
     const from = simulation.position
-    const last = { time: from.time + MAX_LOOKAHEAD_TIME, event: from.event + MAX_LOOKAHEAD_EVENTS }
-    for (;;) {
-      const outcome = this.#play(last, true)
-      if (outcome === 'arrived') {
-        const what =
-          `No transition occurred in ${formatDuration(simulation.now - from.time)} of simulated time. Step again ` +
-          'to continue searching.'
-        return { digest: true, stop: { by: 'limit', what } }
-      }
-      if (outcome !== 'behind') return yield* this.#finish({ digest: true })
-      yield { what: 'Looking for the next transition', share: progressRatio(from, simulation.position, last) }
+    if (!found) {
+      return staysBecause(
+        `No next transition. This diagram takes none in the next ${formatDuration(position.time - from.time)} of ` +
+          'simulated time. Change a setting or inject a fault to cause one.',
+      )
     }
+    while (this.#play(position) === 'behind') {
+      yield { what: 'Advancing to the next transition', share: progressRatio(from, simulation.position, position) }
+    }
+    return yield* this.#finish({ digest: true })
+  }
+
+  *#toPreviousTransition(diagram: VisibleDiagram | undefined): Work {
+    const search = findPreviousTransition(this.#current.run, this.#visibleParts(diagram), this.#budget)
+    const position = yield* mapProgress(search, findingTransition)
+    if (!position) return staysBecause('No previous transition. This diagram took none earlier in the run.')
+    yield* this.#seek(position)
+    return yield* this.#finish({ digest: true })
   }
 
   /**

@@ -71,14 +71,13 @@ describe('long commands run in time slices:', () => {
 })
 
 describe('a step stops by itself', () => {
-  test('when no transition comes for an hour of the run', () => {
+  test('where it started when no transition comes for an hour of the run', () => {
     const { through } = opened()
     through({ kind: 'open', scenario })
-    through({ kind: 'transition', budget: 50 })
-    const jammed = through({ kind: 'transition', budget: 50 })
-    const { stop, position } = jammed.at(-1) as Frame
-    expect(stop?.what).toBe('No transition occurred in 60 min of simulated time. Step again to continue searching.')
-    expect(position.time).toBeGreaterThan(3_600_000)
+    const jammed = through({ kind: 'transition', budget: 50 }).at(-1) as Frame
+    const frames = through({ kind: 'transition', budget: 50 })
+    expect(frames.at(-1)?.stop?.what).toContain('This diagram takes none in the next 60 min')
+    for (const { position, end } of frames) expect([position, end]).toEqual([jammed.position, jammed.end])
   })
 
   test('when no events are pending', () => {

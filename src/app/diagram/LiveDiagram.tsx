@@ -1,4 +1,4 @@
-import { createContext, useContext, useMemo } from 'react'
+import { createContext, useContext, useEffect, useMemo } from 'react'
 import { DESIGN } from '../../contract/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../state/displayed-run.ts'
@@ -6,8 +6,9 @@ import { explainTransition, toggleBreakpoint } from '../state/inspection.ts'
 import { useRunningStep } from '../state/lesson.ts'
 import { showResultsTab } from '../state/panels.ts'
 import { usePreferences } from '../state/preferences.ts'
-import { createFrameSubscriber } from '../state/session.ts'
+import { createFrameSubscriber, useSession } from '../state/session.ts'
 import { stateAt } from '../state/spans.ts'
+import { useVisibleDiagram } from '../state/visible-diagram.ts'
 import { useWatchedScope } from '../state/watched-scopes.ts'
 import { lazyComponent } from '../ui/lazy.tsx'
 import type { DiagramHeights } from './fit.ts'
@@ -36,6 +37,16 @@ const inspect = (part: string): void => {
   explainTransition(part)
 }
 
+/** Makes stepping and Why follow this diagram while it is mounted. */
+function useStepping(key: string | undefined, compact: boolean): void {
+  useEffect(() => {
+    if (key === undefined) return undefined
+    const diagram = { key, compact }
+    useVisibleDiagram.setState({ diagram })
+    return () => useVisibleDiagram.setState((state) => (state.diagram === diagram ? { diagram: undefined } : state))
+  }, [key, compact])
+}
+
 /** Connects one of a lab's diagrams to the displayed run. */
 export function LiveDiagram({ lab, name: requested, compact = false, idle = false, ...sizing }: LiveDiagramProps) {
   // A user's design replaces a built-in state machine, so show whichever of the two is running.
@@ -61,6 +72,7 @@ export function LiveDiagram({ lab, name: requested, compact = false, idle = fals
   const isReadOnly = useContext(ReadOnlyContext)
   const run = useContext(DisplayedRunContext)
   const subscribe = useMemo(() => createFrameSubscriber(run), [run])
+  useStepping(run === useSession ? diagram?.key : undefined, compact)
   if (!diagram) return null
   // Wait for the first frame, which determines the transitions to hide.
   if (omitted === undefined) return waiting

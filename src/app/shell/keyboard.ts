@@ -7,9 +7,10 @@ import {
   goToEnd,
   goToStart,
   nextSpeed,
+  nextTransition,
+  previousTransition,
   setSpeed,
   stepEvents,
-  stepTransition,
   togglePlayback,
 } from '../state/playback.ts'
 import { usePreferences } from '../state/preferences.ts'
@@ -22,7 +23,8 @@ import { loadModule } from '../ui/module-loading.ts'
 const runKeys: KeyBindings = {
   ' ': togglePlayback,
   '.': () => stepEvents(1),
-  '>': stepTransition,
+  '>': nextTransition,
+  '<': previousTransition,
   ',': () => stepEvents(-1),
   Home: goToStart,
   End: goToEnd,
@@ -102,9 +104,10 @@ function handleModifiedKey(event: KeyboardEvent): boolean {
   return true
 }
 
-/** Normalises a key name. Shift+Period maps to ">" on every keyboard layout. */
+/** Normalises a key name. Shift+Period maps to ">" and Shift+Comma to "<" on every keyboard layout. */
 function normalizeKey({ key, code, shiftKey }: KeyboardEvent): string {
   if (shiftKey && code === 'Period') return '>'
+  if (shiftKey && code === 'Comma') return '<'
   return key.length === 1 ? key.toLowerCase() : key
 }
 

@@ -4,6 +4,7 @@ import type { Frame } from '../../worker/protocol.ts'
 import { useSession } from './session.ts'
 import { refreshFrameDetail, sendCommand, wakeScheduler } from './simulation-connection.ts'
 import type { TimeRange } from './time-range.ts'
+import { useVisibleDiagram } from './visible-diagram.ts'
 
 /** Selectable playback speeds, in virtual time per wall-clock time. */
 export const PLAYBACK_SPEEDS: readonly Speed[] = [0.1, 0.25, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 3600]
@@ -45,11 +46,20 @@ export function stepEvents(count: number): void {
   void sendCommand({ kind: 'go', to: { time: Infinity, event }, budget: JUMP_BUDGET })
 }
 
-/** Goes forward to the next transition. */
-export function stepTransition(): void {
+function stepTransition(back: boolean): void {
+  // Withdraw the notice of an earlier search that found nothing.
+  useSession.setState(({ notices, stop }) => ({
+    notices: notices.filter(({ title }) => !stop?.what.startsWith(title)),
+  }))
   hold()
-  void sendCommand({ kind: 'transition', budget: JUMP_BUDGET })
+  void sendCommand({ kind: 'transition', back, diagram: useVisibleDiagram.getState().diagram, budget: JUMP_BUDGET })
 }
+
+/** Goes to the visible diagram's next transition. */
+export const nextTransition = (): void => stepTransition(false)
+
+/** Goes to the visible diagram's previous transition. */
+export const previousTransition = (): void => stepTransition(true)
 
 /** Seeks to a time and pauses. Events due at exactly that time are processed. */
 export function seek(time: Millis): void {

@@ -9,6 +9,7 @@ export const shortcuts: readonly Shortcut[] = [
   { keys: ['.'], description: 'Step one event' },
   { keys: ['Shift', '.'], description: 'Step to the next transition' },
   { keys: [','], description: 'Step one event back' },
+  { keys: ['Shift', ','], description: 'Step to the previous transition' },
   { keys: ['Home'], description: 'Go to the start' },
   { keys: ['End'], description: 'Go to the end of the run so far' },
   { keys: ['['], description: 'Slower' },

@@ -7,8 +7,9 @@ import type { Challenge } from '../../../contract/lesson.ts'
 import type { ParamValues } from '../../../contract/param.ts'
 import { listStructureChanges } from '../../../contract/structure-changes.ts'
 import { formatParamValue, qualifiedLabel } from '../../../contract/text.ts'
+import { ToneShape } from '../../../view/ToneShape.tsx'
 import { useSession } from '../../state/session.ts'
-import type { SeedResult } from '../sweep/TrialResults.tsx'
+import { formatResult, type SeedResult } from '../sweep/TrialResults.tsx'
 
 interface DetailsProps {
   readonly lab: AnyLab
@@ -27,19 +28,26 @@ export function SystemNote({ challenge }: Pick<DetailsProps, 'challenge'>) {
   )
 }
 
-export function Goals({ lab, challenge }: DetailsProps) {
+/** Lists the goals. After a check, each has its value in the run on screen. */
+export function Goals({ lab, challenge, shown }: DetailsProps & { readonly shown: SeedResult | undefined }) {
   return (
     <ul className="goals">
-      {challenge.goals.map((goal) => (
-        <li key={goal.probe}>
-          {lab.probes[goal.probe]?.label ?? goal.probe}: <b>{describeBounds(lab, { ...goal, for: 0 })}</b>{' '}
-          {goal.for ? `from ${formatDuration(challenge.until - goal.for)} to` : 'after'}{' '}
-          {formatDuration(challenge.until)}
-        </li>
-      ))}
-      {challenge.seeds.length > 1 && (
-        <li>Required in {challenge.seeds.length} runs, each with its own seed (sequence of random numbers).</li>
-      )}
+      {challenge.goals.map((goal, index) => {
+        const measurement = shown?.goals[index]
+        return (
+          <li key={goal.probe}>
+            {lab.probes[goal.probe]?.label ?? goal.probe}: <b>{describeBounds(lab, { ...goal, for: 0 })}</b>{' '}
+            {goal.for ? `from ${formatDuration(challenge.until - goal.for)} to` : 'after'}{' '}
+            {formatDuration(challenge.until)}{' '}
+            {shown && measurement && (
+              <span className="goal-result">
+                <ToneShape tone={measurement.passed ? 'fine' : 'failed'} /> {measurement.passed ? 'Met' : 'Missed'} with
+                seed {shown.seed}: <b>{formatResult(lab, goal, measurement)}</b>
+              </span>
+            )}
+          </li>
+        )
+      })}
     </ul>
   )
 }
@@ -84,7 +92,7 @@ function describeSystemChanges(lab: AnyLab, values: ParamValues): string {
   return text === '' ? 'Checked the challenge’s system without changes.' : `Checked your changes: ${text}.`
 }
 
-/** States which values the results belong to, because the user may have changed the settings since. */
+/** States which values the results belong to. */
 export function CheckedSettings({ lab, challenge, settings }: DetailsProps & { readonly settings: ParamValues }) {
   if (lab.derive) return <p className="note">{describeSystemChanges(lab, challengeParams(lab, challenge, settings))}</p>
   const text = describeSettings(

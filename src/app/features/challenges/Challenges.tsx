@@ -1,6 +1,4 @@
 import { ChevronRight } from 'lucide-react'
-import { useEffect, useRef } from 'react'
-import { formatCount } from '../../../base/units.ts'
 import { canGrade } from '../../../contract/challenge-params.ts'
 import { labOf } from '../../../contract/derive.ts'
 import { DESIGN } from '../../../contract/design-slot.ts'
@@ -10,17 +8,18 @@ import type { ParamValues } from '../../../contract/param.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import { challengeScenario } from '../../state/challenge-scenario.ts'
 import { selectView } from '../../state/preferences.ts'
-import { recordSolvedChallenge, selectLabProgress, useProgress } from '../../state/progress.ts'
+import { selectLabProgress, useProgress } from '../../state/progress.ts'
 import { openScenario } from '../../state/run.ts'
-import { sendCommand } from '../../state/simulation-connection.ts'
-import { formatJobProgress, useBackgroundJob } from '../../state/use-job.ts'
+import { formatJobProgress } from '../../state/use-job.ts'
 import { LoadError } from '../../ui/LoadError.tsx'
 import { CustomGoals } from '../sweep/CustomGoals.tsx'
-import { type SeedResult, TrialResults } from '../sweep/TrialResults.tsx'
+import { TrialResults } from '../sweep/TrialResults.tsx'
 import { CheckedSettings, FixedSettings, Goals, Readings, SystemNote } from './ChallengeDetails.tsx'
+import { ChallengeVerdict } from './ChallengeVerdict.tsx'
 import { CounterexampleSearches } from './CounterexampleSearch.tsx'
 import { selectChallenge, useSelectedChallenge } from './selection.ts'
-import { showSolution, submittedSettings } from './solution.ts'
+import { showSolution } from './solution.ts'
+import { type Check, currentSettings, findShownSeed, useCheck } from './use-check.ts'
 
 type AnyChallenge = Challenge<Record<string, never>>
 
@@ -29,6 +28,7 @@ export default function Challenges({ lab }: { readonly lab: AnyLab }) {
   const challenges: readonly AnyChallenge[] = lab.challenges.toSorted(
     (a, b) => Number(canGrade(lab, b)) - Number(canGrade(lab, a)),
   )
+  const selected = useSelectedChallenge(lab)
   return (
     <div className="challenges">
       {challenges.map((challenge) => (
@@ -36,6 +36,7 @@ export default function Challenges({ lab }: { readonly lab: AnyLab }) {
           key={challenge.key}
           lab={lab.derive ? labOf(lab, challenge.fixed as ParamValues) : lab}
           challenge={challenge}
+          open={challenge.key === selected?.key}
         />
       ))}
       {lab.designSlot && (
@@ -63,22 +64,10 @@ interface CardProps {
 
 const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' })
 
-function ChallengeCard({ lab, challenge }: CardProps) {
-  const job = useBackgroundJob()
-  const open = useSelectedChallenge(lab)?.key === challenge.key
+function ChallengeCard({ lab, challenge, open }: CardProps & { readonly open: boolean }) {
+  const check = useCheck(lab, challenge)
+  const { job, results, complete, settings } = check
   const solved = useProgress((state) => selectLabProgress(state, lab.id).solved[challenge.key])
-  const verdicts: readonly SeedResult[] = job.progress?.result.kind === 'challenge' ? job.progress.result.seeds : []
-  const passed = verdicts.filter((verdict) => verdict.passed).length
-  const broken = verdicts.find((verdict) => verdict.broken)?.broken
-  const complete = !job.running && verdicts.length === challenge.seeds.length
-  const submitted = useRef<ParamValues>({})
-  const measure = async (): Promise<void> => {
-    submitted.current = await currentSettings(lab, challenge)
-    job.start({ kind: 'challenge', lab: lab.id, challenge: challenge.key, params: submitted.current })
-  }
-  useEffect(() => {
-    if (complete && passed === challenge.seeds.length) recordSolvedChallenge(lab.id, challenge.key, submitted.current)
-  }, [complete, passed, challenge, lab])
   return (
     <article className="card" aria-label={challenge.title} data-open={open}>
       <h3>
@@ -91,94 +80,75 @@ function ChallengeCard({ lab, challenge }: CardProps) {
           <ChevronRight size={15} strokeWidth={1.75} aria-hidden />
           {challenge.title}
         </button>
-        <ChallengeStatus solved={solved !== undefined} passed={passed} of={verdicts.length} />
+        {solved && (
+          <span className="badge" data-tone="fine">
+            <ToneShape tone="fine" />
+            Solved
+          </span>
+        )}
       </h3>
-      <p className="note">{challenge.text}</p>
+      <p className="note">
+        {challenge.text}
+        {challenge.seeds.length > 1 &&
+          ` Meet the goal in ${challenge.seeds.length} runs, each with its own seed (sequence of random numbers).`}
+      </p>
       <SystemNote challenge={challenge} />
-      <Goals lab={lab} challenge={challenge} />
-      {verdicts.length > 0 && (
-        <div ref={complete ? reveal : undefined} className="challenge-results">
-          {broken && <p className="note">Invariant violated: {broken}.</p>}
-          {complete && <CheckedSettings lab={lab} challenge={challenge} settings={submitted.current} />}
+      <Hints lab={lab} challenge={challenge} solved={solved} />
+      <FixedSettings lab={lab} challenge={challenge} />
+      {results.length > 0 && (
+        <div className="challenge-results">
+          {complete && settings && <CheckedSettings lab={lab} challenge={challenge} settings={settings} />}
+          {complete && <Readings lab={lab} challenge={challenge} results={results} />}
           {challenge.goals.map((goal) => (
             <TrialResults
               key={goal.probe}
               lab={lab}
               goal={goal}
-              seedResults={verdicts}
+              seedResults={results}
               showLabel={challenge.goals.length > 1}
             />
           ))}
-          {complete && <Readings lab={lab} challenge={challenge} results={verdicts} />}
         </div>
       )}
       {job.failure !== undefined && <LoadError what="The check" failure={job.failure} onRetry={job.retry} />}
-      <Buttons lab={lab} challenge={challenge} verdicts={verdicts} job={job} onMeasure={() => void measure()} />
-      <Hints lab={lab} challenge={challenge} solved={solved} />
-      <FixedSettings lab={lab} challenge={challenge} />
+      <CheckPanel lab={lab} challenge={challenge} check={check} />
+      {complete && <div ref={reveal} className="challenge-end" />}
     </article>
   )
 }
 
-/** Returns the settings to grade. Waits for pending worker commands, which may still be applying a solution. */
-const currentSettings = async (lab: AnyLab, challenge: AnyChallenge): Promise<ParamValues> =>
-  submittedSettings(lab, challenge, await sendCommand({ kind: 'inspect' }))
-
-function ChallengeStatus({
-  solved,
-  passed,
-  of,
-}: {
-  readonly solved: boolean
-  readonly passed: number
-  readonly of: number
-}) {
-  const failing = of > 0 && passed < of
-  if (!solved && of === 0) return null
-  const tone = failing ? 'failed' : 'fine'
-  return (
-    <span className="badge" data-tone={tone}>
-      <ToneShape tone={tone} />
-      {of > 0 && (failing || !solved) ? `${passed} of ${formatCount(of, 'seeds')}` : 'Solved'}
-    </span>
-  )
-}
-
-interface ButtonsProps extends CardProps {
-  readonly verdicts: readonly SeedResult[]
-  readonly job: ReturnType<typeof useBackgroundJob>
-  readonly onMeasure: () => void
-}
-
-const summarize = (verdicts: readonly SeedResult[], { seeds }: AnyChallenge): string =>
-  `Passed ${verdicts.filter(({ passed }) => passed).length} of ${formatCount(seeds.length, 'runs')}`
-
-function Buttons({ lab, challenge, verdicts, job, onMeasure }: ButtonsProps) {
-  const seed = verdicts.find(({ passed }) => !passed)?.seed ?? challenge.seeds[0] ?? 1
+/** The goal, the verdict and the buttons, which stay in view while the rest of the card scrolls. */
+function CheckPanel({ lab, challenge, check }: CardProps & { readonly check: Check }) {
+  const { job, results, complete, outdated, settings } = check
+  const seed = findShownSeed(challenge, results)
+  const isSolved = complete && results.every(({ passed }) => passed)
   const openSeed = async (): Promise<void> =>
     openScenario(challengeScenario(lab, challenge, await currentSettings(lab, challenge), seed), true)
   return (
-    <div className="card-buttons">
-      {job.running ? (
-        <button type="button" className="button" onClick={job.cancel}>
-          Cancel
+    <div className="challenge-check">
+      <Goals lab={lab} challenge={challenge} shown={results.find((result) => complete && result.seed === seed)} />
+      <div role="status">
+        {complete && <ChallengeVerdict lab={lab} challenge={challenge} results={results} />}
+        {job.running && <p className="note">{formatJobProgress(job)}</p>}
+        {outdated && !job.running && <p className="note">Your settings have changed since the last check.</p>}
+      </div>
+      <div className="card-buttons">
+        <button
+          type="button"
+          className={job.running || isSolved ? 'button' : 'button primary'}
+          onClick={job.running ? job.cancel : () => void check.start()}
+        >
+          {job.running ? 'Cancel' : settings && job.progress ? 'Check again' : 'Check my settings'}
         </button>
-      ) : (
-        <button type="button" className="button primary" onClick={onMeasure}>
-          {verdicts.length > 0 ? 'Check again' : 'Check my settings'}
+        <button
+          type="button"
+          className="button"
+          data-hint="Plays this challenge with your settings. Each seed is a different random run."
+          onClick={() => void openSeed()}
+        >
+          Watch seed {seed}
         </button>
-      )}
-      <button
-        type="button"
-        className="button"
-        data-hint="Plays this challenge with your settings. Each seed is a different random run."
-        onClick={() => void openSeed()}
-      >
-        Watch seed {seed}
-      </button>
-      <span className="card-note" role="status">
-        {job.running ? formatJobProgress(job) : verdicts.length > 0 && summarize(verdicts, challenge)}
-      </span>
+      </div>
     </div>
   )
 }

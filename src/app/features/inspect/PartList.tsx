@@ -1,13 +1,13 @@
 import { useState } from 'react'
+import { useShallow } from 'zustand/react/shallow'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { findTabDiagram } from '../../../contract/layout.ts'
 import { qualifiedLabel } from '../../../contract/text.ts'
+import { listVisibleParts } from '../../../contract/visible-parts.ts'
 import type { Drawable } from '../../../machine/part.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import { explainTransition, useOccurredParts } from '../../state/inspection.ts'
-import { useSelectedScope } from '../../state/scope.ts'
 import { useSession } from '../../state/session.ts'
-import { useSelectedTab } from '../../state/use-view-tab.ts'
+import { useVisibleDiagram } from '../../state/visible-diagram.ts'
 import { SwitchControl } from '../../ui/controls/SwitchControl.tsx'
 import { Breakpoints } from './Breakpoints.tsx'
 import { formatEdgeLabel, getPartLabels } from './part-labels.ts'
@@ -16,20 +16,17 @@ import { RequestPath } from './RequestPath.tsx'
 /** Lists the transitions that have occurred in the visible diagram, or all transitions on request. */
 export function PartList({ lab }: { readonly lab: AnyLab }) {
   const [showAll, setShowAll] = useState(false)
-  const tab = useSelectedTab(lab)
-  const visible = useSession(({ frame }) => findTabDiagram(lab, tab, frame?.params))
-  const scope = useSelectedScope()
+  const { diagram: shown } = useVisibleDiagram()
+  const visible = useSession(useShallow(({ frame }) => (frame ? listVisibleParts(lab, frame.params, shown) : [])))
   const diagramOf = (key: string) => lab.diagrams.find((diagram) => diagram.key === key)
   const occurred = useOccurredParts(lab)
   const groups = Object.entries(lab.partRegistry.diagrams as Readonly<Record<string, Drawable>>)
-    .filter(
-      ([key]) =>
-        showAll || visible === undefined || key === visible || (scope !== undefined && diagramOf(key)?.scope === scope),
-    )
     .map(([key, { title, partKeys }]) => ({
       key,
       title: qualifiedLabel({ ...diagramOf(key), label: diagramOf(key)?.tab ?? title }),
-      names: partKeys.map((part) => `${key}.${part}`).filter((name) => showAll || occurred.includes(name)),
+      names: partKeys
+        .map((part) => `${key}.${part}`)
+        .filter((name) => showAll || (visible.includes(name) && occurred.includes(name))),
     }))
     .filter(({ names }) => names.length > 0)
   return (
@@ -39,6 +36,7 @@ export function PartList({ lab }: { readonly lab: AnyLab }) {
         <p className="note">Select a transition here or in the diagram to see its guard, values and causes.</p>
         <SwitchControl label="Show all transitions" on={showAll} onChange={setShowAll} />
       </section>
+      {groups.length === 0 && <p className="panel-section note">This diagram has not taken a transition yet.</p>}
       {groups.map(({ key, title, names }) => (
         <section key={key} className="panel-section">
           <h4>{title}</h4>
@@ -50,7 +48,7 @@ export function PartList({ lab }: { readonly lab: AnyLab }) {
         </section>
       ))}
       <Breakpoints lab={lab} />
-      <RequestPath lab={lab} shown={visible} />
+      <RequestPath lab={lab} shown={shown?.key} />
     </>
   )
 }

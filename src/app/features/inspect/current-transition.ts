@@ -1,6 +1,7 @@
 import type { AnyLab } from '../../../contract/lab.ts'
 import { listViewTabs } from '../../../contract/layout.ts'
 import { formatGuard, formatParams, partMessage } from '../../../contract/text.ts'
+import { listVisibleParts, type VisibleDiagram } from '../../../contract/visible-parts.ts'
 import type { Frame } from '../../../worker/protocol.ts'
 import { getPartLabels } from './part-labels.ts'
 
@@ -10,23 +11,23 @@ interface CurrentTransition {
   readonly title: string
   /** The guard and its actual values, or the log message if the transition has no guard. */
   readonly reason: string
-  /** The tab that shows the transition, if it is not in the visible diagram. */
-  readonly otherTab: string | undefined
+  /** The tab that shows the transition. */
+  readonly tab: string | undefined
 }
 
 /**
- * Returns the transition that the frame's last event took. If it took several, prefers one in the visible diagram,
- * then one that is logged, then one with a guard.
+ * Returns the transition of the visible diagram that the frame's last event took. If it took several, prefers one that
+ * is logged, then one with a guard.
  */
 export function findCurrentTransition(
   lab: AnyLab,
   frame: Frame,
-  diagram: string | undefined,
+  diagram: VisibleDiagram | undefined,
 ): CurrentTransition | undefined {
   const { names, texts } = lab.partRegistry
-  const rank = (index: number): number =>
-    (names[index]?.startsWith(`${diagram}.`) ? 4 : 0) + (texts[index]?.quiet ? 0 : 2) + (texts[index]?.rule ? 1 : 0)
-  const [index = -1] = [...names.keys()]
+  const rank = (index: number): number => (texts[index]?.quiet ? 0 : 2) + (texts[index]?.rule ? 1 : 0)
+  const [index = -1] = listVisibleParts(lab, frame.params, diagram)
+    .map((name) => names.indexOf(name))
     .filter((i) => frame.counts[i] && frame.lastEvent[i] === frame.position.event)
     .sort((a, b) => rank(b) - rank(a) || b - a)
   const part = names[index] ?? ''
@@ -40,6 +41,6 @@ export function findCurrentTransition(
   const reason = guard
     ? prefix + guard.numbers
     : partMessage(labels.text, values, formatParams(lab.params, frame.params))
-  const otherTab = listViewTabs(lab).find(({ key }) => key !== diagram && part.startsWith(`${key}.`))?.label
-  return { part, title: labels.title, reason, otherTab }
+  const tab = listViewTabs(lab).find(({ key }) => part.startsWith(`${key}.`))?.label
+  return { part, title: labels.title, reason, tab }
 }

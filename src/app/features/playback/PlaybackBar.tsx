@@ -8,26 +8,41 @@ import { RunProgress } from './RunProgress.tsx'
 import { Timeline } from './Timeline.tsx'
 import { Clock, PlayButton, SpeedSelect, StepButtons, TransportButton } from './Transport.tsx'
 
-/** The bar at the bottom of a lab. The compact bar includes the fault button, because the settings scroll away. */
-export function PlaybackBar({ lab, compact }: { readonly lab: AnyLab; readonly compact: boolean }) {
+interface PlaybackBarProps {
+  readonly lab: AnyLab
+  /** For small windows. The bar includes the fault button, because the settings scroll away. */
+  readonly compact: boolean
+  /** For lessons: only Play, Previous transition, Next transition, the clock and the timeline. */
+  readonly simple?: boolean
+}
+
+/** The bar at the bottom of a lab. */
+export function PlaybackBar({ lab, compact, simple = false }: PlaybackBarProps) {
   return (
-    <section className="playback" aria-label="Playback">
+    <section className="playback" data-simple={simple || undefined} aria-label="Playback">
       <RunProgress />
       <div className="playback-buttons">
         <PlayButton />
-        <StepButtons />
-        {compact ? <FaultButton lab={lab} /> : <IconButton label="Restart run" icon={RotateCcw} onClick={restartRun} />}
+        <StepButtons simple={simple} />
+        {!simple &&
+          (compact ? (
+            <FaultButton lab={lab} />
+          ) : (
+            <IconButton label="Restart run" icon={RotateCcw} onClick={restartRun} />
+          ))}
       </div>
       <div className="playback-time">
-        <SpeedSelect />
+        {!simple && <SpeedSelect />}
         <Clock />
-        <Timeline lab={lab} compact={compact} />
-        <TransportButton
-          label="Schedule a fault"
-          hint="Add, move or remove scheduled actions. You can also drag an action onto the timeline."
-          icon={FlagTriangleRight}
-          onClick={() => openDialog({ shown: 'plan' })}
-        />
+        <Timeline lab={lab} compact={compact} editable={!compact && !simple} />
+        {!simple && (
+          <TransportButton
+            label="Schedule a fault"
+            hint="Add, move or remove scheduled actions. You can also drag an action onto the timeline."
+            icon={FlagTriangleRight}
+            onClick={() => openDialog({ shown: 'plan' })}
+          />
+        )}
       </div>
     </section>
   )

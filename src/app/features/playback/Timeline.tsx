@@ -14,26 +14,27 @@ import { PlanTimeline } from '../plan/PlanTimeline.tsx'
 
 const none: readonly never[] = []
 
+interface TimelineProps {
+  readonly lab: AnyLab
+  readonly compact: boolean
+  /** Whether scheduled actions can be dragged. Otherwise the timeline only seeks. */
+  readonly editable: boolean
+}
+
 /** The run's timeline, for seeking and for moving scheduled actions. */
-export function Timeline({ lab, compact }: { readonly lab: AnyLab; readonly compact: boolean }) {
+export function Timeline(props: TimelineProps) {
   const area = useRef<HTMLDivElement>(null)
   const width = useWidth(area)
   return (
     <section className="scrubber" aria-label="Timeline">
-      <div ref={area}>{width > 0 && <Strip lab={lab} compact={compact} width={width} />}</div>
+      <div ref={area}>{width > 0 && <Strip {...props} width={width} />}</div>
 
       <Restore />
     </section>
   )
 }
 
-interface StripProps {
-  readonly lab: AnyLab
-  readonly compact: boolean
-  readonly width: number
-}
-
-function Strip({ lab, compact, width }: StripProps) {
+function Strip({ lab, compact, editable, width }: TimelineProps & { readonly width: number }) {
   const frame = useSession((state) => state.frame)
   const detail = useSession((state) => state.detail)
   const view = useSession((state) => state.view)
@@ -63,10 +64,8 @@ function Strip({ lab, compact, width }: StripProps) {
       onCursor={setTimeCursor}
     />
   )
-  // The compact timeline is too small for dragging actions, so it only seeks.
-  return compact ? (
-    strip
-  ) : (
+  if (!editable) return strip
+  return (
     <PlanTimeline lab={lab} total={total} width={width}>
       {strip}
     </PlanTimeline>

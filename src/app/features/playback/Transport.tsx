@@ -1,6 +1,13 @@
-import { type LucideIcon, Pause, Play, SkipForward, StepBack, StepForward } from 'lucide-react'
+import { type LucideIcon, Pause, Play, SkipBack, SkipForward, StepBack, StepForward } from 'lucide-react'
 import { formatQuantity, formatTimestamp } from '../../../base/units.ts'
-import { PLAYBACK_SPEEDS, setSpeed, stepEvents, stepTransition, togglePlayback } from '../../state/playback.ts'
+import {
+  nextTransition,
+  PLAYBACK_SPEEDS,
+  previousTransition,
+  setSpeed,
+  stepEvents,
+  togglePlayback,
+} from '../../state/playback.ts'
 import { useSession } from '../../state/session.ts'
 
 interface TransportButtonProps {
@@ -41,16 +48,32 @@ export function PlayButton() {
   )
 }
 
-export function StepButtons() {
+/** Steps by transition and, unless `simple` is set, by event. */
+export function StepButtons({ simple = false }: { readonly simple?: boolean }) {
   return (
     <>
-      <TransportButton label="Step back" hint="Go back one event (,)" icon={StepBack} onClick={() => stepEvents(-1)} />
-      <TransportButton label="Step" hint="Advance one event (.)" icon={StepForward} onClick={() => stepEvents(1)} />
+      <TransportButton
+        label="Previous transition"
+        hint="Go back to the diagram’s previous transition (Shift ,)"
+        icon={SkipBack}
+        onClick={previousTransition}
+      />
+      {!simple && (
+        <>
+          <TransportButton
+            label="Step back"
+            hint="Go back one event (,)"
+            icon={StepBack}
+            onClick={() => stepEvents(-1)}
+          />
+          <TransportButton label="Step" hint="Advance one event (.)" icon={StepForward} onClick={() => stepEvents(1)} />
+        </>
+      )}
       <TransportButton
         label="Next transition"
-        hint="Advance to the next state transition (Shift .)"
+        hint="Advance to the diagram’s next transition (Shift .)"
         icon={SkipForward}
-        onClick={stepTransition}
+        onClick={nextTransition}
       />
     </>
   )

@@ -54,7 +54,7 @@ export default function Slide({ onLeave, placeholder, children }: SlideProps) {
           <RunProgress />
           <PlayButton />
           {lab && <FaultButton lab={lab} />}
-          {lab && <Timeline lab={lab} compact />}
+          {lab && <Timeline lab={lab} compact editable={false} />}
           <Clock />
           {children}
           {lab && <AllViewsMenu lab={lab} />}

@@ -2,6 +2,7 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import { startComparison, stopComparing, useComparison } from '../../state/compare.ts'
 import { openDialog } from '../../state/dialogs.ts'
 import { togglePanels } from '../../state/panels.ts'
+import { nextTransition, previousTransition } from '../../state/playback.ts'
 import { setPreferences } from '../../state/preferences.ts'
 import { redo, restartRun, restartWithSeed, triggerAction, undo } from '../../state/run.ts'
 import { presentRun } from '../present/actions.ts'
@@ -43,6 +44,8 @@ export function listCommands(lab: AnyLab | undefined): readonly SearchEntry[] {
     command('Schedule a fault', 'plan, schedule a fault, size, duration, timeline', () =>
       openDialog({ shown: 'plan' }),
     ),
+    command('Next transition', '', nextTransition),
+    command('Previous transition', '', previousTransition),
     command('Restart run', 'reset, restart', restartRun),
     command('New seed', 'random', () => restartWithSeed()),
     command('Undo', '', undo),

@@ -55,7 +55,7 @@ export function TrialResults({ lab, goal, seedResults, showLabel }: TrialResults
 }
 
 /** Formats a result. One that misses a limit but rounds to it is qualified, or it would appear to pass. */
-function formatResult(lab: AnyLab, { atLeast, atMost }: Goal, measurement: SeedResult['goals'][number]): string {
+export function formatResult(lab: AnyLab, { atLeast, atMost }: Goal, measurement: SeedResult['goals'][number]): string {
   const text = formatMeasurement(lab, measurement)
   if (measurement.unfinished) return text
   const roundsTo = (limit: number): boolean => formatMeasurement(lab, { ...measurement, value: limit }) === text

@@ -1,0 +1,53 @@
+import { formatCount } from '../../../base/units.ts'
+import type { AnyLab } from '../../../contract/lab.ts'
+import type { Challenge } from '../../../contract/lesson.ts'
+import { ToneShape } from '../../../view/ToneShape.tsx'
+import { selectLabProgress, useProgress } from '../../state/progress.ts'
+import type { SeedResult } from '../sweep/TrialResults.tsx'
+import { selectChallenge } from './selection.ts'
+
+interface VerdictProps {
+  readonly lab: AnyLab
+  readonly challenge: Challenge<Record<string, never>>
+  readonly results: readonly SeedResult[]
+}
+
+/** The outcome of a finished check. A solved challenge offers the next one. */
+export function ChallengeVerdict({ lab, challenge, results }: VerdictProps) {
+  const passed = results.filter((result) => result.passed).length
+  const isSolved = passed === results.length
+  const tone = isSolved ? 'fine' : 'failed'
+  const broken = results.find((result) => result.broken)?.broken
+  return (
+    <div className="challenge-verdict" data-tone={tone}>
+      <strong>
+        <ToneShape tone={tone} /> {isSolved ? 'Goal met' : 'Goal missed'}
+      </strong>
+      <span>
+        Passed {passed} of {formatCount(results.length, 'runs')}
+      </span>
+      {broken && <p>Invariant violated: {broken}.</p>}
+      {isSolved && <NextChallenge lab={lab} challenge={challenge} />}
+    </div>
+  )
+}
+
+function NextChallenge({ lab, challenge }: Omit<VerdictProps, 'results'>) {
+  const next = useProgress((state) => {
+    const { solved } = selectLabProgress(state, lab.id)
+    const index = lab.challenges.findIndex(({ key }) => key === challenge.key)
+    return [...lab.challenges.slice(index + 1), ...lab.challenges.slice(0, index)].find(({ key }) => !solved[key])
+  })
+  if (!next) {
+    return (
+      <a className="button primary" href="#/course">
+        Continue the course
+      </a>
+    )
+  }
+  return (
+    <button type="button" className="button primary" onClick={() => selectChallenge(next.key)}>
+      Next challenge: {next.title}
+    </button>
+  )
+}

@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest'
+import type { VisibleDiagram } from '../../src/contract/visible-parts.ts'
+import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
+import { presetScenario } from '../../src/scenario/scenario.ts'
+import type { Frame } from '../../src/worker/protocol.ts'
+import { Session } from '../../src/worker/session.ts'
+
+const key = circuitBreaker.main ?? ''
+const overview: VisibleDiagram = { key, compact: true }
+
+function openedAt(time: number): (back: boolean, diagram?: VisibleDiagram) => Frame {
+  const session = new Session([circuitBreaker], () => 0)
+  const scenario = presetScenario(circuitBreaker, 'outage')
+  session.handle({ id: 0, kind: 'open', scenario, position: { time, event: Infinity } })
+  return (back, diagram = overview) => session.handle({ id: 0, kind: 'transition', back, diagram, budget: Infinity })
+}
+
+const stateOf = (frame: Frame): string | undefined => frame.highlight[key]?.current[0]?.split('.')[0]
+
+test('Next transition skips nested transitions unless the diagram draws them', () => {
+  const step = openedAt(1000)
+  expect([step(false), step(false)].map(stateOf)).toEqual(['open', 'halfOpen'])
+  const nested = openedAt(1000)(false, { key, compact: false })
+  expect(stateOf(nested)).toBe('closed')
+  expect(nested.position.time).toBeLessThan(2000)
+})
+
+test.each([true, false])('Previous transition retraces Next transition (compact: %s)', (compact) => {
+  const step = openedAt(1000)
+  const visit = (back: boolean): unknown => {
+    const { position, digest } = step(back, { key, compact })
+    return [position, digest]
+  }
+  const forward = Array.from({ length: 4 }, () => visit(false))
+  expect(Array.from({ length: 3 }, () => visit(true))).toEqual(forward.slice(0, 3).reverse())
+})
+
+test('between transitions, Previous transition goes to the latest one', () => {
+  const opening = openedAt(1000)(false).position
+  expect(openedAt(opening.time + 500)(true).position).toEqual(opening)
+})
+
+test('without an earlier transition, the position does not change', () => {
+  const { position, stop } = openedAt(1000)(true)
+  expect(position.time).toBe(1000)
+  expect(stop?.what).toContain('No previous transition')
+})
