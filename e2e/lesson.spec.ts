@@ -160,8 +160,8 @@ test('a challenge’s results, buttons and controls fit a laptop together', exte
   await expect(page.getByRole('slider', { name: 'Gain' })).toBeInViewport()
   // A trial click fails if the pinned buttons cover the last result.
   const last = page.locator('.verdict').last()
-  await expect(last).toBeInViewport({ ratio: 0.95 })
   await last.click({ trial: true })
+  await expect(page.getByText('Goal missed')).toBeInViewport({ ratio: 1 })
 })
 
 for (const lab of catalog) {

@@ -62,8 +62,6 @@ interface CardProps {
   readonly challenge: AnyChallenge
 }
 
-const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' })
-
 function ChallengeCard({ lab, challenge, open }: CardProps & { readonly open: boolean }) {
   const check = useCheck(lab, challenge)
   const { job, results, complete, settings } = check
@@ -112,7 +110,6 @@ function ChallengeCard({ lab, challenge, open }: CardProps & { readonly open: bo
       )}
       {job.failure !== undefined && <LoadError what="The check" failure={job.failure} onRetry={job.retry} />}
       <CheckPanel lab={lab} challenge={challenge} check={check} />
-      {complete && <div ref={reveal} className="challenge-end" />}
     </article>
   )
 }

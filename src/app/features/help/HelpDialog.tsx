@@ -1,9 +1,9 @@
 import { setPreferences, usePreferences } from '../../state/preferences.ts'
 import { useSession } from '../../state/session.ts'
-import { shortcuts } from '../../state/shortcuts.ts'
 import { SwitchControl } from '../../ui/controls/SwitchControl.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { ClearStorage } from './ClearStorage.tsx'
+import { shortcuts } from './shortcuts.ts'
 
 /** Usage help, keyboard shortcuts and storage controls. */
 export default function HelpDialog({ onClose }: { readonly onClose: () => void }) {
