@@ -12,6 +12,8 @@ export interface LabViewProps {
   readonly params: Readonly<Record<string, Setting>>
   /** Virtual milliseconds per wall-clock millisecond. Used to keep animation durations constant at any speed. */
   readonly speed: number
+  /** True in a lesson, where the view has about 630 × 150 px, or 366 × 130 px on a phone. Omit legends and pickers. */
+  readonly compact?: boolean | undefined
   /** False while playback is paused. */
   readonly playing?: boolean
   /** The node shown in the state strip above the charts, in labs that have one state machine per node. */

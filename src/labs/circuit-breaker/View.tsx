@@ -1,77 +1,75 @@
 import { formatCount, formatNumber } from '../../base/units.ts'
-import type { Tone } from '../../machine/part.ts'
 import type { LabViewProps } from '../../view/lab-view.ts'
-import { MechanismBox, ServiceBox, SystemLayout, UserIcons } from '../../view/system/Boxes.tsx'
-import { computeLaneAnimation, MAX_ANIMATED_SPEED } from '../../view/system/lane-animation.ts'
+import { ServiceBox, SystemLayout } from '../../view/system/Boxes.tsx'
+import { Lane } from '../../view/system/Lane.tsx'
+import { RequestSign } from '../../view/system/LaneMarkers.tsx'
+import { computeStreamPhase, type LaneTraffic, mixMarkers } from '../../view/system/lane-animation.ts'
 import { useReducedMotion } from '../../view/system/use-reduced-motion.ts'
-import { ToneShape } from '../../view/ToneShape.tsx'
-import { BackendWorkers } from './view/BackendWorkers.tsx'
+import { Backend, describeBackend } from './view/Backend.tsx'
+import { BreakerBox, breakerStates } from './view/BreakerBox.tsx'
 import type { SystemViewData } from './view/data.ts'
-import { positionMarkers } from './view/markers.ts'
-import { SwitchLine } from './view/SwitchLine.tsx'
-import { TransitionProgress } from './view/TransitionProgress.tsx'
 import './view/view.css'
 
-const states: Readonly<
-  Record<SystemViewData['state'], readonly [word: string, tone: Tone, position: 'closed' | 'half' | 'open']>
-> = {
-  closed: ['closed', 'fine', 'closed'],
-  open: ['open', 'failed', 'open'],
-  halfOpen: ['half-open', 'caution', 'half'],
-  forcedOpen: ['forced open', 'failed', 'open'],
-  disabled: ['disabled', 'idle', 'closed'],
-}
+/** Markers that represent the users' own call rate, which leaves room on a lane for twice as many retries. */
+const MARKERS_AT_USER_RATE = 4
 
-const backends: Readonly<Record<SystemViewData['backend'], readonly [Tone, string]>> = {
-  up: ['fine', 'up'],
-  slow: ['caution', 'slow'],
-  down: ['failed', 'down'],
-}
+type Responses = readonly (LaneTraffic & { readonly label: string })[]
 
-/** Draws the breaker as a switch on the connection between the users and the backend. */
+/** Draws the users, the breaker unless it is disabled, and the backend with its queue. */
 export default function View({ data, speed }: LabViewProps) {
   const system = data as SystemViewData
-  const { backend, busy, fallback, rate, state, waits, workers } = system
-  const [word, tone, position] = states[state]
-  const still = useReducedMotion() || speed > MAX_ANIMATED_SPEED
-  const travel = computeLaneAnimation(speed, rate)
-  const { back, beyond, there } = positionMarkers(system, travel)
-  const idle = beyond === 0 && there.every(({ at }) => at < 0.5)
-  const calls = `${formatCount(rate, 'calls')} per second`
-  const answers = backend === 'down' ? 'no response' : `${formatNumber(busy)} of ${formatNumber(workers)} busy`
-  const message = `Users make ${calls}. The breaker is ${word}: ${waits}. The backend is ${backends[backend][1]}.`
+  const { callers, expired, now, queued, rate, state, traffic, waits } = system
+  const phase = computeStreamPhase(now, speed, useReducedMotion())
+  const mix = (kinds: readonly LaneTraffic[]) => mixMarkers(kinds, Math.max(1, rate / MARKERS_AT_USER_RATE), phase)
+  const attempts = traffic.sent + traffic.fallback + traffic.rejected
+  const retryShare = attempts > 0 ? Math.min(1, traffic.retried / attempts) : 0
+  const calls = (total: number) => mix([{ rate: total * (1 - retryShare) }, { rate: total * retryShare, retry: true }])
+  const fromBackend: Responses = [
+    { rate: traffic.succeeded, tone: 'fine', label: 'success' },
+    { rate: traffic.timedOut, tone: 'failed', label: 'timed out' },
+    { rate: traffic.failed, tone: 'failed', label: 'failed' },
+  ]
+  const toUsers: Responses = [
+    ...fromBackend,
+    { rate: traffic.fallback, tone: 'caution', label: 'fallback' },
+    { rate: traffic.rejected, tone: 'refused', label: 'rejected' },
+  ]
+  const commonest = toUsers.reduce((most, next) => (next.rate > most.rate ? next : most))
+  const hasBreaker = state !== 'disabled'
+  const summary =
+    `Users make ${formatCount(rate, 'calls')} per second. ` +
+    (hasBreaker ? `The breaker is ${breakerStates[state][0]}: ${waits}. ` : 'There is no breaker. ') +
+    `The backend is ${describeBackend(system)[1]}, with ${formatCount(queued, 'calls')} queued and ${formatNumber(expired)} expired.`
   return (
-    <SystemLayout className="breaker" summary={message}>
-      <ServiceBox title="Users" note={`${formatNumber(rate)} calls/s`}>
-        <UserIcons />
+    <SystemLayout className={hasBreaker ? 'breaker' : 'breaker breaker-absent'} summary={summary} dense>
+      <ServiceBox title="Users" note={`${formatNumber(callers)} waiting`} object="users">
+        <span>
+          <RequestSign /> {formatNumber(rate)} calls/s
+        </span>
+        {traffic.retried > 0 && (
+          <span>
+            <RequestSign retry /> {formatNumber(Math.round(traffic.retried))} retries/s
+          </span>
+        )}
       </ServiceBox>
-      <div className="breaker-middle">
-        <MechanismBox title={`Circuit breaker: ${word}`} tone={tone} note={waits}>
-          <div className="breaker-switch" aria-hidden>
-            <span>users</span>
-            <span>backend: {backend}</span>
-          </div>
-          <TransitionProgress system={system} />
-        </MechanismBox>
-        <SwitchLine
-          position={position}
-          tone={tone}
-          there={still ? [] : there}
-          back={still ? [] : back}
-          idle={idle}
-          instead={
-            <>
-              <ToneShape tone={fallback ? 'caution' : 'refused'} />
-              {fallback ? 'immediate fallback' : 'rejected immediately'}
-            </>
-          }
-          before={still ? `${formatNumber(rate)}/s` : undefined}
-          beyond={idle ? 'no calls' : still ? `${formatNumber(beyond)}/s` : undefined}
-        />
+      <div className="breaker-lanes">
+        <Lane markers={calls(attempts)} idle={attempts === 0} object="calls">
+          {retryShare >= 0.1 ? `${Math.round(retryShare * 100)}% retries` : 'calls'}
+        </Lane>
+        <Lane direction="back" markers={mix(toUsers)} idle={commonest.rate === 0} object="responses">
+          {commonest.rate > 0 && <span data-tone={commonest.tone}>{commonest.label}</span>}
+        </Lane>
       </div>
-      <ServiceBox title="Backend" state={backends[backend]} note={answers}>
-        <BackendWorkers system={system} />
-      </ServiceBox>
+      {hasBreaker && (
+        <>
+          <BreakerBox system={system} />
+          <div className="breaker-lanes">
+            <Lane markers={calls(traffic.sent)} idle={traffic.sent === 0} />
+            <Lane direction="back" markers={mix(fromBackend)} idle={fromBackend.every((kind) => kind.rate === 0)} />
+          </div>
+        </>
+      )}
+      <Backend system={system} />
     </SystemLayout>
   )
 }

@@ -2,19 +2,22 @@ import type { ReactNode, Ref } from 'react'
 import type { Tone } from '../../machine/part.ts'
 import { ToneShape } from '../ToneShape.tsx'
 import './system.css'
+import './dense.css'
 
 interface SystemLayoutProps {
   /** Text alternative for screen readers: one sentence that includes the current figures. */
   readonly summary: string
   readonly className?: string
+  /** Uses small boxes that fill the height and all stay visible on a phone. */
+  readonly dense?: boolean
   readonly ref?: Ref<HTMLElement>
   readonly children: ReactNode
 }
 
 /** Lays out the components of a system side by side, centered in the available space. */
-export function SystemLayout({ children, className = '', ref, summary }: SystemLayoutProps) {
+export function SystemLayout({ children, className = '', dense = false, ref, summary }: SystemLayoutProps) {
   return (
-    <section className={`system ${className}`} aria-label="System overview" ref={ref}>
+    <section className={`system ${className}`} aria-label="System overview" data-dense={dense || undefined} ref={ref}>
       <p className="system-words">{summary}</p>
       <div className="system-row">{children}</div>
     </section>
@@ -22,6 +25,8 @@ export function SystemLayout({ children, className = '', ref, summary }: SystemL
 }
 
 interface ServiceBoxProps {
+  /** The name by which lesson text points at the box. */
+  readonly object?: string
   readonly title: string
   /** Status badge shown beside the title. */
   readonly state?: readonly [tone: Tone, word: string] | undefined
@@ -31,9 +36,9 @@ interface ServiceBoxProps {
 }
 
 /** A box for a client or a service. */
-export function ServiceBox({ children, note, state, title }: ServiceBoxProps) {
+export function ServiceBox({ children, note, object, state, title }: ServiceBoxProps) {
   return (
-    <section className="station" aria-label={title} data-tone={state?.[0]}>
+    <section className="station" aria-label={title} data-tone={state?.[0]} data-object={object}>
       <h2>
         {title}
         {state && (
@@ -49,6 +54,8 @@ export function ServiceBox({ children, note, state, title }: ServiceBoxProps) {
 }
 
 interface MechanismBoxProps {
+  /** The name by which lesson text points at the box. */
+  readonly object?: string
   /** Name and state, such as "Circuit breaker: open". */
   readonly title: string
   readonly tone: Tone
@@ -58,9 +65,9 @@ interface MechanismBoxProps {
 }
 
 /** The box for the mechanism that the lab teaches. It is the only box filled with its status color. */
-export function MechanismBox({ children, note, title, tone }: MechanismBoxProps) {
+export function MechanismBox({ children, note, object, title, tone }: MechanismBoxProps) {
   return (
-    <section className="mechanism" aria-label={title} data-tone={tone}>
+    <section className="mechanism" aria-label={title} data-tone={tone} data-object={object}>
       <header>
         <h2>
           <ToneShape tone={tone} /> {title}

@@ -9,13 +9,21 @@ interface LaneProps {
   readonly idle?: boolean
   /** Highlights the most recently used lane. */
   readonly fresh?: boolean
+  /** The name by which lesson text points at the lane. */
+  readonly object?: string
   readonly children?: React.ReactNode
 }
 
 /** A labeled connection between two components, with markers for messages in transit. */
-export function Lane({ children, fresh = false, idle = false, markers = [], direction = 'there' }: LaneProps) {
+export function Lane({ children, fresh = false, idle = false, markers = [], object, direction = 'there' }: LaneProps) {
   return (
-    <div className="line" data-way={direction} data-idle={idle || undefined} data-fresh={fresh || undefined}>
+    <div
+      className="line"
+      data-way={direction}
+      data-idle={idle || undefined}
+      data-fresh={fresh || undefined}
+      data-object={object}
+    >
       {children !== undefined && <span className="line-words">{children}</span>}
       <div className="lane">
         <span className="wire" />

@@ -9,16 +9,28 @@ export interface LaneMarker {
   readonly at: number
   /** Status of a response. Undefined for a request. */
   readonly tone?: Tone | undefined
+  /** Draws a request as a ring, which sets retries apart from first attempts. */
+  readonly retry?: boolean | undefined
 }
 
 /** Draws requests as plain dots and responses with their status shape. */
 export function LaneMarkers({ markers }: { readonly markers: readonly LaneMarker[] }) {
-  return markers.map(({ at, key, tone }) => (
-    <i key={key} className="sign" style={{ insetInlineStart: `${(at * 100).toFixed(2)}%` }}>
+  return markers.map(({ at, key, retry, tone }) => (
+    <i
+      key={key}
+      className="sign"
+      data-retry={retry || undefined}
+      style={{ insetInlineStart: `${(at * 100).toFixed(2)}%` }}
+    >
       {tone && <ToneShape tone={tone} />}
     </i>
   ))
 }
+
+/** A request marker inside a line of text, which serves as the lane's legend. */
+export const RequestSign = ({ retry = false }: { readonly retry?: boolean }) => (
+  <i className="sign" data-inline data-retry={retry || undefined} />
+)
 
 /** Decorative icon shown next to a leader's label. */
 export const LeaderIcon = () => (

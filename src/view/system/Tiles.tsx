@@ -1,7 +1,7 @@
 import './tiles.css'
 
-/** Instance status: running, starting, requested, terminating, failing or removed. */
-export type TileVariant = 'works' | 'starts' | 'waits' | 'leaves' | 'fails' | 'gone'
+/** Status of an instance or worker. `waits` is requested but not started, and `leaves` is terminating. */
+export type TileVariant = 'works' | 'starts' | 'waits' | 'leaves' | 'fails' | 'gone' | 'idle' | 'blocked' | 'wasted'
 
 interface InstanceTilesProps {
   /** Instance count per status, in drawing order. */

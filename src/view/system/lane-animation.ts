@@ -53,6 +53,32 @@ export function computeMarkerStream(rate: number, now: Millis, speed: number): M
   return { markers, perMarker }
 }
 
+/** One kind of traffic on a lane: first attempts, retries or responses with one status. */
+export interface LaneTraffic extends Pick<LaneMarker, 'tone' | 'retry'> {
+  /** Messages per second. */
+  readonly rate: number
+}
+
+/** Returns how far a stream has moved along its lane, from 0 to 1. It stands still if motion is off or too fast. */
+export const computeStreamPhase = (now: Millis, speed: number, reducedMotion: boolean): number =>
+  reducedMotion || speed > MAX_ANIMATED_SPEED ? 1 / (2 * SLOTS.length) : (now / (CROSSING_MS * 2 * speed)) % 1
+
+/**
+ * Positions one marker for each `perMarker` messages per second, and at least one for each kind that is present.
+ * Kinds alternate in proportion, so a short lane can hide the later markers. Responses move from right to left.
+ */
+export function mixMarkers(traffic: readonly LaneTraffic[], perMarker: number, phase: number): readonly LaneMarker[] {
+  const present = traffic.filter(({ rate }) => rate > 0)
+  const total = present.reduce((sum, { rate }) => sum + rate, 0)
+  const count = Math.min(SLOTS.length, Math.max(present.length, Math.round(total / perMarker)))
+  const turns = present.flatMap(({ rate, ...look }) => SLOTS.map((_, nth) => ({ look, rate, due: nth / rate })))
+  turns.sort((a, b) => a.due - b.due || b.rate - a.rate)
+  return turns.slice(0, count).map(({ look }, key) => {
+    const at = (SLOTS[key]! / SLOTS.length + phase) % 1
+    return { ...look, key, at: look.tone ? 1 - at : at }
+  })
+}
+
 /** A recent request or response recorded by a lab for animation. */
 export interface LaneMessage {
   readonly at: Millis

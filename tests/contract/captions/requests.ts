@@ -30,14 +30,6 @@ const countedCalls = (run: RunRecorder): number => {
 }
 
 export const breakerClaims: readonly CaptionClaim[] = [
-  [
-    /closed: (\S+) of (\S+) calls? succeeded/,
-    (run) => {
-      const succeeded = run.probe('answered')
-      const failed = run.probe('failed')
-      return [formatRatio(succeeded / (succeeded + failed)), succeeded + failed]
-    },
-  ],
   [/(\S+) of the last (\S+) counts? as failed/, (run) => [failureCount(run), countedCalls(run)]],
   [
     /(\S+) of the last (\S+) calls failed: the breaker opens at (\S+)\.$/,

@@ -1,44 +1,48 @@
 import { expect, test } from 'vitest'
+import { circuitBreaker } from '../../../src/labs/circuit-breaker/lab.ts'
 import { readSystem } from '../../../src/labs/circuit-breaker/view/data.ts'
-import { positionMarkers } from '../../../src/labs/circuit-breaker/view/markers.ts'
-import { computeLaneAnimation } from '../../../src/view/system/lane-animation.ts'
+import { createRunState } from '../../../src/worker/explain.ts'
 import { type BreakerRun, play } from './run.ts'
 
 const quiet = { connectionErrors: 0, arrivals: 'even' } as const
 const outage = (until: number) => play(until, quiet, [{ at: 2000, do: 'kill' }])
 const viewData = (run: BreakerRun) => readSystem(run.world, run.params, run.now)
-const travel = computeLaneAnimation(1, 10)
+const overload = circuitBreaker.presets.find(({ key }) => key === 'overload')!
 
-test('while closed, every call and successful response is animated', () => {
-  const seen = viewData(play(5000, quiet))
-  const { back, beyond, there } = positionMarkers(seen, travel)
-  expect(seen.state).toBe('closed')
-  expect(beyond).toBe(10)
-  expect(there).toHaveLength(12)
-  expect(new Set(back.map(({ tone }) => tone))).toEqual(new Set(['fine']))
+test('while closed, every call reaches the backend and succeeds', () => {
+  expect(viewData(play(5000, quiet))).toMatchObject({
+    state: 'closed',
+    expired: 0,
+    wasted: 0,
+    traffic: { sent: 10, succeeded: 10, retried: 0, timedOut: 0, fallback: 0 },
+  })
 })
 
-test('once it has been open for a while nothing is beyond the switch, and every caller gets the fallback', () => {
+test('while open, nothing passes the breaker and every caller gets the fallback', () => {
   const seen = viewData(outage(6000))
-  const { back, beyond, there } = positionMarkers(seen, travel)
-  expect(seen).toMatchObject({ state: 'open', backend: 'down' })
+  expect(seen).toMatchObject({ state: 'open', backend: 'down', traffic: { sent: 0, succeeded: 0, fallback: 10 } })
   expect(seen.waits).toMatch(/^probes in \d\.\d s$/)
-  expect(beyond).toBe(0)
-  expect(there.length).toBeGreaterThan(0)
-  expect(Math.max(...there.map(({ at }) => at))).toBeLessThan(0.42)
-  expect(new Set(back.map(({ tone }) => tone))).toEqual(new Set(['caution']))
 })
 
-test('allowed calls are drawn past the switch when it opens', () => {
+test('no call is drawn past the breaker from the moment that it opens', () => {
   const run = outage(2000)
   while (run.world.audit.state === 'closed') run.advance({ time: Infinity, event: run.position.event + 1 })
-  const { there } = positionMarkers(viewData(run), travel)
-  expect(there.length).toBeGreaterThan(0)
-  expect(Math.min(...there.map(({ at }) => at))).toBeGreaterThanOrEqual(0.42)
+  expect(viewData(run).traffic.sent).toBe(0)
 })
 
-test('above twelve calls per wall-clock second, one marker represents several', () => {
-  expect(computeLaneAnimation(1, 12).perMarker).toBe(1)
-  expect(computeLaneAnimation(2, 10).perMarker).toBe(2)
-  expect(computeLaneAnimation(1, 500).perMarker).toBe(50)
+test('without a breaker, retries keep the queue full of expired calls and all work is wasted', () => {
+  const run = play(25_000, overload.params, [{ at: 0, do: 'disable' }, ...overload.acts], overload.seed)
+  const { busy, expired, queued, traffic, wasted } = viewData(run)
+  expect(queued).toBeGreaterThan(400)
+  expect(expired).toBe(queued - viewData(run).callers)
+  expect(wasted).toBe(busy)
+  expect(traffic.succeeded).toBe(0)
+  expect(traffic.retried).toBeGreaterThan(traffic.sent / 2)
+  const { text, tone } = circuitBreaker.caption(createRunState(circuitBreaker, run as never) as never)
+  expect([tone, text]).toEqual(['failed', expect.stringMatching(/no breaker.*queue.*retries/)])
+})
+
+test('no failure is drawn once the backend has recovered', () => {
+  const { traffic } = viewData(play(18_000, overload.params, overload.acts, overload.seed))
+  expect(traffic).toMatchObject({ timedOut: 0, failed: 0, fallback: 0 })
 })

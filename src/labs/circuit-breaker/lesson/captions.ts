@@ -21,6 +21,7 @@ import type { BreakerEvent } from '../model/events.ts'
 import { FAILED, recentResultSlots, SLOW } from '../model/history.ts'
 import { type BreakerWorld, NEVER } from '../model/world.ts'
 import type { params } from '../params/index.ts'
+import { countWastedWork, measureTraffic } from '../view/traffic.ts'
 
 type BreakerRunState = RunState<typeof params, BreakerWorld>
 
@@ -55,11 +56,28 @@ export function caption(state: BreakerRunState): Caption {
         text: `The breaker was **forced open** at ${since} and has rejected ${refused} since${instead}.`,
       }
     }
-    case 'disabled': {
-      const since = at(state, machine.disables)
-      return { tone: 'idle', text: `The breaker was **disabled** at ${since} and allows every call.` }
-    }
+    case 'disabled':
+      return unprotected(state)
   }
+}
+
+/** Describes the backend while the breaker is disabled. */
+function unprotected({ now, params, world }: BreakerRunState): Caption {
+  const start = 'There is **no breaker**'
+  const { failed, retried, timedOut } = measureTraffic(world, now)
+  const { expired, wasted } = countWastedWork(world)
+  if (params.backend === 'down')
+    return { tone: 'failed', text: `${start}, so calls still go to a backend that is down.` }
+  if (expired > 0 && wasted > 0) {
+    const cause = retried > 0 ? ' Their retries refill the queue.' : ''
+    const text = `${start}. Calls wait so long in the backend’s queue that callers time out before the work is done.`
+    return { tone: 'failed', text: text + cause }
+  }
+  if (params.backend === 'slow')
+    return { tone: 'caution', text: `${start}, so the slow backend still receives every call.` }
+  if (failed + timedOut > 0)
+    return { tone: 'caution', text: `${start}. Every call goes to the backend, and some fail.` }
+  return { tone: 'idle', text: `${start}, so every call goes straight to the backend.` }
 }
 
 /** Adds the failures that a closed breaker tolerates or does not count. */
@@ -113,10 +131,9 @@ function closed(state: BreakerRunState): Caption {
   if (succeeded + failed === 0) {
     return { tone: 'fine', text: 'The breaker is **closed** and allows every call. None has completed yet.' }
   }
-  const share = formatQuantity(succeeded / (succeeded + failed), 'share')
-  const sentence = `The breaker is **closed**: ${share} of ${calls(succeeded + failed)} succeeded`
-  if (seen.calls === 0) return { tone: 'fine', text: `${sentence}; none currently counts toward the threshold.` }
-  return { tone: 'fine', text: `${sentence}, and ${formatNumber(seen.failures)} ${describeWindow(world, seen)}.` }
+  const sentence = 'The breaker is **closed** and allows every call'
+  if (seen.calls === 0) return { tone: 'fine', text: `${sentence}. No result currently counts toward the threshold.` }
+  return { tone: 'fine', text: `${sentence}: ${formatNumber(seen.failures)} ${describeWindow(world, seen)}.` }
 }
 
 const describeSample = (some: number, among: number): string =>

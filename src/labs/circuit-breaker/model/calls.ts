@@ -20,7 +20,7 @@ import {
   recordInstantSection,
 } from './critical-section.ts'
 import { reportResult } from './results.ts'
-import { type BreakerContext, type BreakerWorld, FALLBACK, REJECTED_BY_BREAKER, SENT } from './world.ts'
+import { type BreakerContext, type BreakerWorld, FALLBACK, REJECTED_BY_BREAKER, RETRIED, SENT } from './world.ts'
 
 const { flow } = partRegistry.parts
 
@@ -36,6 +36,7 @@ export const requestKit: RequestKit<BreakerWorld, BreakerContext> = new RequestK
     else {
       const { params, random } = ctx
       world.totals.retries += 1
+      recordActivity(world.passing, RETRIED, ctx.now)
       const fault = drawFault(params, random.retryFaults)
       send(world, ctx, attempt, fault, drawServiceTime(params, random.retryService))
     }

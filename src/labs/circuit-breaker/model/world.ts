@@ -14,10 +14,11 @@ import { createThreadPool, type ThreadPool } from './threads.ts'
 /** Timestamp of an event that has not occurred. */
 export const NEVER: Millis = -1
 
-/** Animation event codes in addition to call outcomes: sent, served by the fallback, and rejected. */
+/** Animation event codes in addition to call outcomes: sent, served by the fallback, rejected and retried. */
 export const SENT = 16
 export const FALLBACK = 17
 export const REJECTED_BY_BREAKER = 18
+export const RETRIED = 19
 
 export type BreakerContext = SimContext<BreakerParams, BreakerEvent, BreakerRandomStream>
 

@@ -1,33 +1,22 @@
-import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
 import type { View } from '../../../contract/lab.ts'
 import { requiredProbeCount } from '../../../engines/circuit-breaker/policy.ts'
 import { measureTripProgress, openUntil } from '../../../engines/circuit-breaker/statistics.ts'
-import { recentActivity } from '../../../kits/activity-log.ts'
-import { OK } from '../../../kits/faults.ts'
 import { rateAt } from '../../../kits/load.ts'
 import { designDriver } from '../design/driver.ts'
 import { FAILED, recentResultSlots } from '../model/history.ts'
-import { type BreakerWorld, FALLBACK, NEVER, REJECTED_BY_BREAKER, SENT } from '../model/world.ts'
+import { type BreakerWorld, NEVER } from '../model/world.ts'
 import type { BreakerParams, params } from '../params/index.ts'
-
-/** A call or response to animate. */
-export interface TrafficEvent {
-  /** Sequence number among events of the same kind. */
-  readonly nth: number
-  readonly at: Millis
-  readonly as: 'sent' | 'answered' | 'failed' | 'fallback' | 'refused'
-}
+import { countWastedWork, measureTraffic, type Traffic, type WastedWork } from './traffic.ts'
 
 /** Data for the System view. */
-export interface SystemViewData {
+export interface SystemViewData extends WastedWork {
   readonly now: Millis
   readonly state: BreakerWorld['audit']['state']
-  readonly since: Millis
   /** Short description of progress toward the next transition. */
   readonly waits: string
   /** Recent call or probe results, oldest first. Pending probes are `idle`. */
   readonly results: readonly ('fine' | 'failed' | 'idle')[]
-  readonly rule: string
   /** Elapsed fraction of the recovery timeout; NaN unless the breaker is open. */
   readonly waited: number
   readonly fallback: boolean
@@ -37,7 +26,10 @@ export interface SystemViewData {
   readonly busy: number
   readonly workers: number
   readonly queued: number
-  readonly traffic: readonly TrafficEvent[]
+  readonly queueCapacity: number
+  /** Callers that are waiting for a response. */
+  readonly callers: number
+  readonly traffic: Traffic
 }
 
 /** Maximum number of results shown. */
@@ -45,14 +37,13 @@ const MAX = 10
 
 /** Builds the System view data from the simulation state. */
 export function readSystem(world: BreakerWorld, params: BreakerParams, now: Millis): SystemViewData {
-  const { audit, breaker, milestones, passing, requests } = world
+  const { audit, breaker, milestones, requests } = world
   const { state } = audit
   const opened = state === 'open' && milestones.openedAt !== NEVER
   const end = opened ? openUntil(breaker, world.config) : NaN
   return {
     now,
     state,
-    since: breaker.since,
     ...describeStatus(world, now, end),
     waited: opened ? Math.min(1, (now - breaker.since) / Math.max(1, end - breaker.since)) : NaN,
     fallback: params.fallback,
@@ -61,22 +52,17 @@ export function readSystem(world: BreakerWorld, params: BreakerParams, now: Mill
     busy: requests.services.busy[0]!,
     workers: params.workers,
     queued: requests.services.waiting[0]!,
-    traffic: recentActivity(passing, now).map(([what, nth, at]) => ({ nth, at, as: classifyOutcome(what) })),
+    queueCapacity: params.queueRoom,
+    callers: audit.inFlight,
+    ...countWastedWork(world),
+    traffic: measureTraffic(world, now),
   }
 }
 
-function classifyOutcome(what: number): TrafficEvent['as'] {
-  if (what === SENT) return 'sent'
-  if (what === FALLBACK) return 'fallback'
-  if (what === REJECTED_BY_BREAKER) return 'refused'
-  return what === OK ? 'answered' : 'failed'
-}
-
-type BreakerStatus = Pick<SystemViewData, 'waits' | 'results' | 'rule'>
+type BreakerStatus = Pick<SystemViewData, 'waits' | 'results'>
 
 function describeStatus(world: BreakerWorld, now: Millis, end: Millis): BreakerStatus {
-  if (world.designSlot)
-    return { waits: `your design is in ${designDriver.getState(world).label}`, results: [], rule: '' }
+  if (world.designSlot) return { waits: `your design is in ${designDriver.getState(world).label}`, results: [] }
   switch (world.audit.state) {
     case 'closed':
       return counting(world, now)
@@ -84,28 +70,24 @@ function describeStatus(world: BreakerWorld, now: Millis, end: Millis): BreakerS
       const left = Math.max(0, end - now)
       const countdown = left > 600_000 ? formatDuration(left) : `${(left / 1000).toFixed(1)} s`
       const waits = left > 0 ? `probes in ${countdown}` : 'the next call is a probe'
-      return { waits, results: [], rule: `waits ${formatDuration(Math.round(end - world.breaker.since))}` }
+      return { waits, results: [] }
     }
     case 'halfOpen':
       return probing(world)
     default:
-      return { waits: 'until it is reset', results: [], rule: '' }
+      return { waits: 'until it is reset', results: [] }
   }
 }
 
 function counting({ breaker, config, history }: BreakerWorld, now: Millis): BreakerStatus {
   const { failures, limit } = measureTripProgress(breaker, config, now)
   const max = config.trip === 'rate' || config.window === 'time' ? MAX : Math.min(MAX, config.windowCalls)
-  const above = config.operator === 'above' ? 'above' : 'at'
-  const mark =
-    config.trip === 'rate' ? formatQuantity(config.failureRateToOpen, 'share') : formatNumber(config.failuresToOpen)
   return {
     waits: `${formatNumber(failures)} failed, opens at ${formatNumber(limit)}`,
     results: recentResultSlots(history, max, false)
       .filter((_, i) => i < history.total - history.from)
       .map((index) => (((history.flags[index] as number) & FAILED) === 0 ? ('fine' as const) : ('failed' as const)))
       .reverse(),
-    rule: `opens ${above} ${mark} failed`,
   }
 }
 
@@ -117,7 +99,6 @@ function probing({ breaker, config }: BreakerWorld): BreakerStatus {
     results: Array.from({ length: Math.min(MAX, Math.max(ended, needed)) }, (_, i) =>
       i < failed ? 'failed' : i < ended ? 'fine' : 'idle',
     ),
-    rule: `closes at ${formatNumber(needed)}`,
   }
 }
 

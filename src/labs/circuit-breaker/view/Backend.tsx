@@ -1,0 +1,45 @@
+import { formatNumber } from '../../../base/units.ts'
+import type { Tone } from '../../../machine/part.ts'
+import { ServiceBox } from '../../../view/system/Boxes.tsx'
+import { Queue } from '../../../view/system/Queue.tsx'
+import { Workers } from '../../../view/system/Workers.tsx'
+import type { SystemViewData } from './data.ts'
+
+/** Returns the backend's status. A backend that runs at full speed is still overloaded while its queue holds expired calls. */
+export function describeBackend({ backend, expired, wasted }: SystemViewData): readonly [Tone, string] {
+  if (backend === 'down') return ['failed', 'down']
+  if (backend === 'slow') return [expired > 0 ? 'failed' : 'caution', 'slow']
+  return expired > 0 && wasted > 0 ? ['failed', 'overloaded'] : ['fine', 'up']
+}
+
+function describeWork({ backend, busy, wasted, workers }: SystemViewData): string {
+  if (backend === 'down') return 'no response'
+  if (wasted === 0) return `${formatNumber(busy)} of ${formatNumber(workers)} busy`
+  return wasted >= workers ? 'all work is wasted' : `${formatNumber(busy)} busy, ${formatNumber(wasted)} wasted`
+}
+
+/** The backend's queue and its workers. */
+export function Backend({ system }: { readonly system: SystemViewData }) {
+  const { backend, busy, expired, queueCapacity, queued, wasted, workers } = system
+  return (
+    <>
+      <Queue
+        label={
+          <>
+            Queue: {formatNumber(queued)}
+            {expired > 0 && <span>{formatNumber(expired)} expired</span>}
+          </>
+        }
+        groups={[
+          ['expired', expired],
+          ['waiting', queued - expired],
+        ]}
+        capacity={queueCapacity}
+        tone={expired > 0 ? 'failed' : undefined}
+      />
+      <ServiceBox title="Backend" state={describeBackend(system)} note={describeWork(system)} object="backend">
+        <Workers total={workers} working={busy - wasted} wasted={wasted} down={backend === 'down'} />
+      </ServiceBox>
+    </>
+  )
+}

@@ -1,0 +1,36 @@
+import type { Tone } from '../../../machine/part.ts'
+import { MechanismBox } from '../../../view/system/Boxes.tsx'
+import { ToneShape } from '../../../view/ToneShape.tsx'
+import type { SystemViewData } from './data.ts'
+
+/** The name and tone of each breaker state. */
+export const breakerStates: Readonly<Record<SystemViewData['state'], readonly [word: string, tone: Tone]>> = {
+  closed: ['closed', 'fine'],
+  open: ['open', 'failed'],
+  halfOpen: ['half-open', 'caution'],
+  forcedOpen: ['forced open', 'failed'],
+  disabled: ['disabled', 'idle'],
+}
+
+/** Draws the breaker as a switch, above what its next transition depends on: recent results or the recovery timer. */
+export function BreakerBox({ system: { results, state, waited, waits } }: { readonly system: SystemViewData }) {
+  const [word, tone] = breakerStates[state]
+  return (
+    <MechanismBox title={`Breaker: ${word}`} tone={tone} note={waits} object="breaker">
+      <div className="breaker-switch" data-state={state} aria-hidden>
+        <i />
+      </div>
+      <div className="breaker-evidence" aria-hidden>
+        {tone === 'failed' && <b>fails fast</b>}
+        {waited >= 0 && (
+          <i className="breaker-wait">
+            <i style={{ inlineSize: `${waited * 100}%` }} />
+          </i>
+        )}
+        {[...results.entries()].map(([place, result]) => (
+          <ToneShape key={place} tone={result} />
+        ))}
+      </div>
+    </MechanismBox>
+  )
+}

@@ -1,0 +1,35 @@
+import { formatNumber } from '../../base/units.ts'
+import type { Tone } from '../../machine/part.ts'
+import { ToneShape } from '../ToneShape.tsx'
+import './pieces.css'
+
+interface DroppedWorkProps {
+  readonly count: number
+  /** What happened to the work, shown after the count: "dropped", "rejected". */
+  readonly label: string
+  readonly tone?: Tone
+  readonly object?: string
+}
+
+const MAX_SHAPES = 10
+
+/** Work that left the system unfinished: a heap that gains a shape each time the count doubles. Empty at zero. */
+export function DroppedWork({ count, label, object = 'dropped', tone = 'failed' }: DroppedWorkProps) {
+  const shapes = Array.from({ length: MAX_SHAPES }, (_, power) => 2 ** power).filter((least) => count >= least)
+  return (
+    <div className="dropped-work" data-tone={tone} data-object={object}>
+      {count > 0 && (
+        <>
+          <span aria-hidden>
+            {shapes.map((least) => (
+              <ToneShape key={least} tone={tone} />
+            ))}
+          </span>
+          <b>
+            {formatNumber(count)} {label}
+          </b>
+        </>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,40 @@
+/** An ordinary item, a retry, one that has waited too long, or one that nobody is waiting for any more. */
+export type QueuedLook = 'waiting' | 'retry' | 'late' | 'expired'
+
+/** Consecutive items with the same look. */
+export type QueueGroup = readonly [look: QueuedLook, count: number]
+
+/**
+ * Returns the look of each filled cell, head first, where `cells` cells represent `capacity` items. A cell never
+ * represents less than one item, and a group with any items gets a cell while there is room.
+ */
+export function fillQueueCells(groups: readonly QueueGroup[], capacity: number, cells: number): readonly QueuedLook[] {
+  const total = groups.reduce((sum, [, count]) => sum + count, 0)
+  const cellsPerItem = Math.min(1, cells / Math.max(capacity, total))
+  const filled: QueuedLook[] = []
+  let items = 0
+  for (const [look, count] of groups) {
+    if (count <= 0) continue
+    items += count
+    const end = Math.min(cells, Math.max(filled.length + 1, Math.round(items * cellsPerItem)))
+    while (filled.length < end) filled.push(look)
+  }
+  return filled
+}
+
+/** Range of the distance between neighbouring cells, in pixels. */
+const MIN_PITCH = 9
+export const MAX_PITCH = 22
+
+/** Returns the grid with the largest cells that holds `capacity` items in a box, or the finest legible grid. */
+export function fitQueueGrid(
+  capacity: number,
+  width: number,
+  height: number,
+): readonly [columns: number, rows: number] {
+  for (let rows = Math.max(1, Math.floor(height / MAX_PITCH)); height / rows >= MIN_PITCH; rows += 1) {
+    const columns = Math.max(1, Math.ceil(capacity / rows))
+    if (width / columns >= Math.max(MIN_PITCH, (0.7 * height) / rows)) return [columns, rows]
+  }
+  return [Math.max(1, Math.floor(width / MIN_PITCH)), Math.max(1, Math.floor(height / MIN_PITCH))]
+}

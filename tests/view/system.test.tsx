@@ -1,0 +1,65 @@
+import { renderToStaticMarkup } from 'react-dom/server'
+import { expect, test } from 'vitest'
+import { DroppedWork } from '../../src/view/system/DroppedWork.tsx'
+import { computeLaneAnimation, mixMarkers } from '../../src/view/system/lane-animation.ts'
+import { fillQueueCells, fitQueueGrid } from '../../src/view/system/queue-cells.ts'
+import { Replicas } from '../../src/view/system/Replicas.tsx'
+import { Workers } from '../../src/view/system/Workers.tsx'
+
+test('a long queue is drawn in proportion, and a single item stays visible', () => {
+  const cells = fillQueueCells(
+    [
+      ['expired', 300],
+      ['waiting', 100],
+    ],
+    500,
+    10,
+  )
+  expect(cells).toEqual([...Array(6).fill('expired'), 'waiting', 'waiting'])
+  expect(fillQueueCells([['waiting', 1]], 500, 10)).toEqual(['waiting'])
+  expect(fillQueueCells([['waiting', 9000]], 500, 10)).toHaveLength(10)
+})
+
+test('a short queue has a cell for each item', () => {
+  const [columns, rows] = fitQueueGrid(20, 130, 66)
+  expect(fillQueueCells([['waiting', 20]], 20, columns * rows)).toHaveLength(20)
+  expect(columns * rows).toBeLessThan(20 + rows)
+})
+
+test('a lane shows each kind of traffic in proportion, and a rare kind at least once', () => {
+  const markers = mixMarkers([{ rate: 80 }, { rate: 160, retry: true }], 20, 0)
+  expect([markers.length, markers.filter(({ retry }) => retry).length]).toEqual([12, 8])
+  const responses = mixMarkers(
+    [
+      { rate: 79, tone: 'fine' },
+      { rate: 1, tone: 'failed' },
+    ],
+    20,
+    0,
+  )
+  expect(responses.map(({ tone }) => tone)).toEqual(['fine', 'failed', 'fine', 'fine'])
+})
+
+test('above twelve calls per wall-clock second, one marker represents several', () => {
+  expect(computeLaneAnimation(1, 12).perMarker).toBe(1)
+  expect(computeLaneAnimation(2, 10).perMarker).toBe(2)
+  expect(computeLaneAnimation(1, 500).perMarker).toBe(50)
+})
+
+test('a large worker pool is drawn in proportion', () => {
+  const markup = renderToStaticMarkup(<Workers total={100} wasted={20} blocked={10} working={10} max={10} />)
+  const looks = [...markup.matchAll(/data-look="(\w+)"/g)].map(([, look]) => look)
+  expect(looks).toEqual(['wasted', 'wasted', 'blocked', 'works', ...Array(6).fill('idle')])
+})
+
+test('dropped work shows its count, and nothing at zero', () => {
+  expect(renderToStaticMarkup(<DroppedWork count={1200} label="dropped" />)).toContain('1,200 dropped')
+  expect(renderToStaticMarkup(<DroppedWork count={0} label="lost" />)).not.toContain('lost')
+})
+
+test('a replica shows its actual status before the believed one', () => {
+  const hung = { key: 1, actual: ['failed', 'hung'], believed: ['fine', 'Ready'], mistaken: true } as const
+  expect(renderToStaticMarkup(<Replicas observer="Kubernetes sees" replicas={[hung]} />)).toMatch(
+    /data-mistaken.*hung.*Ready/,
+  )
+})
