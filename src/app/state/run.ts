@@ -136,18 +136,24 @@ export function openPresetWithoutActions(): Promise<unknown> {
   })
 }
 
+/** Returns the run that is opening, or else the one that is shown. An opening run may have no frame yet. */
+function getLatestRun(): Pick<UndoStep, 'scenario' | 'position'> | undefined {
+  const run = getPendingOpenCommand() ?? useSession.getState().frame
+  return run && { scenario: run.scenario, position: run.position ?? { time: 0, event: 0 } }
+}
+
 /** Pushes the current or pending run onto the undo stack. Rapid repeats are merged unless `separate` is set. */
 export function pushUndoStep(change: string, { lab = useSession.getState().lab, separate = false } = {}): void {
-  const { frame, preset, past, lab: present } = useSession.getState()
-  const { scenario, position = { time: 0, event: 0 } } = getPendingOpenCommand() ?? frame ?? {}
-  if (!scenario || lab?.id !== present?.id || scenario.lab !== lab?.id) return
+  const { preset, past, lab: present } = useSession.getState()
+  const run = getLatestRun()
+  if (!run || lab?.id !== present?.id || run.scenario.lab !== lab?.id) return
   const before = past.at(-1)
   const again =
     before &&
     before.change === change &&
     gesture?.step === before &&
     performance.now() - gesture.wall < UNDO_MERGE_WINDOW
-  const step = again ? before : { scenario, position, preset, change }
+  const step = again ? before : { ...run, preset, change }
   gesture = separate ? undefined : { step, wall: performance.now() }
   if (!again) useSession.setState({ past: [...past.slice(1 - MAX_UNDO_STEPS), step], future: [] })
 }
@@ -274,12 +280,13 @@ export const redo = (): void => moveInHistory('future', 'past')
 
 function moveInHistory(from: 'past' | 'future', to: 'past' | 'future'): void {
   const state = useSession.getState()
-  const { lab, frame, preset, breakpoints } = state
+  const { lab, preset, breakpoints } = state
+  const run = getLatestRun()
   const step = state[from].at(-1)
   const targetLab = step && [lab, ...useLoadedLabs.getState().labs].find((item) => item?.id === step.scenario.lab)
-  if (!targetLab || !frame || !step) return
+  if (!targetLab || !run || !step) return
   gesture = undefined
-  const here: UndoStep = { scenario: frame.scenario, position: frame.position, preset, change: step.change }
+  const here: UndoStep = { ...run, preset, change: step.change }
   useSession.setState({ [from]: state[from].slice(0, -1), [to]: [...state[to], here] })
   void openSession({
     ...step,

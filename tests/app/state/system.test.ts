@@ -9,7 +9,7 @@ import {
 } from '../../../src/app/state/compare.ts'
 import type { SimulationClient } from '../../../src/app/state/frame-scheduler.ts'
 import { pause, seek } from '../../../src/app/state/playback.ts'
-import { openSession, restartRun, triggerAction, undo } from '../../../src/app/state/run.ts'
+import { openSession, redo, restartRun, triggerAction, undo } from '../../../src/app/state/run.ts'
 import { updateExperimentConfig, useSession } from '../../../src/app/state/session.ts'
 import { connectSimulation, refreshFrameDetail, sendCommand } from '../../../src/app/state/simulation-connection.ts'
 import { specDifferences } from '../../../src/contract/derive.ts'
@@ -92,6 +92,19 @@ test('undo restores the earlier system at its position, and rewinding replays it
   expect(state().frame?.position.time).toBe(7000)
   expect(await digestAt(2000)).not.toBe(digest)
   expect(await digestAt(7000)).toBe(digest)
+})
+
+test('undo and redo work before the edited system has its first frame', async () => {
+  runSystem(smallShopText, 'edit')
+  undo()
+  await settle()
+  expect(state().frame).toMatchObject({ position: { time: 3000 }, params: { spec: shopText } })
+  redo()
+  undo()
+  redo()
+  await settle()
+  expect(state().frame).toMatchObject({ position: { time: 3000 }, params: { spec: smallShopText } })
+  expect(state().past.map(({ scenario }) => scenario.params['spec'])).toEqual([shopText])
 })
 
 test('a restart keeps the faults of the specification', async () => {
