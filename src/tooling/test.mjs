@@ -110,7 +110,7 @@ async function extendedSuite(options) {
   return [units, await step('extended browser tests', () => browserTests('extended', options))]
 }
 
-/** @param {readonly string[]} args `--extended` and its options, the name of a lab or engine, or nothing for the core suite */
+/** @param {readonly string[]} args `--extended` and its options, a lab or engine, or nothing for the core suite */
 async function runSelection([selection, ...options]) {
   const installed = await step('install', async () => {
     await ensureInstalled()

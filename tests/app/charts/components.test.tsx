@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { act } from 'react'
 import { createRoot, type Root } from 'react-dom/client'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import Charts from '../../../src/app/charts/Charts.tsx'
 import type { ChartsProps } from '../../../src/app/charts/chart-props.ts'
 import { StateStrip } from '../../../src/app/charts/StateStrip.tsx'
@@ -137,6 +137,9 @@ test('threshold lines follow the current parameters', () => {
 })
 
 test('exporting an image first redraws charts with pending updates', async () => {
+  // The export downloads the font that it embeds, and this document has no server.
+  const download = vi.spyOn(globalThis, 'fetch').mockResolvedValue(new Response('font'))
+  onTestFinished(() => download.mockRestore())
   const { samples } = shown
   charts({ playing: true })
   charts({ playing: true, detail: { ...shown, samples: { ...samples, here: { ...samples.here, time: 12_345 } } } })
@@ -145,7 +148,7 @@ test('exporting an image first redraws charts with pending updates', async () =>
   const save = [...page.querySelectorAll('button')].find((button) => button.textContent === 'Save as SVG')
   act(() => save?.click())
   expect(drawnNow()).toBe(toy.charts.length)
-  await act(async () => undefined)
+  await act(() => vi.waitFor(() => expect(download).toHaveBeenCalledOnce()))
 })
 
 test('legend values do not depend on the width', () => {
