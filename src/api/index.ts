@@ -56,7 +56,7 @@ export async function run(input: Input, options: RunOptions = {}): Promise<RunRe
   const skipped = listSkippedActWarnings(request, goals?.sweep.until)
   for (const message of [...skipped, ...(goals?.notices ?? []), ...finished.violations.map(describeViolation)])
     checked.onWarning?.(message)
-  return asJson({ ...summarizeRun(request, finished), ...goals?.json, ...comparison?.json }) as RunResult
+  return asJson<RunResult>({ ...summarizeRun(request, finished), ...goals?.json, ...comparison?.json })
 }
 
 /** Runs a scenario with each value of one or two parameters, on several seeds, and finds the best setting. */
@@ -67,7 +67,7 @@ export async function sweep(input: Input, options: SweepOptions): Promise<SweepR
   const axes = Object.entries(checked.vary).map(([name, values]) => ({ name, values }))
   const { table, analysis } = await runParameterSweep(request, { ...checked, axes }, execution)
   const best = analysis.best?.settings ?? null
-  return asJson({ rows: toRecords(table), best, summary: analysis.messages }) as SweepResult
+  return asJson<SweepResult>({ rows: toRecords(table), best, summary: analysis.messages })
 }
 
 /** Converts the text of a configuration file or load trace to settings for the input's lab. */
@@ -138,5 +138,10 @@ async function prepare(input: Input, options: LinkOptions, endsAtStart = false):
   return request
 }
 
+/** A result whose optional fields may still be undefined. */
+type BeforeJson<T> = T extends object
+  ? { readonly [Key in keyof T]: BeforeJson<T[Key]> | (undefined extends T[Key] ? undefined : never) }
+  : T
+
 /** Copies a result as JSON would: NaN becomes null and undefined fields disappear. */
-const asJson = (result: object): unknown => JSON.parse(JSON.stringify(result))
+const asJson = <Result>(result: BeforeJson<Result>): Result => JSON.parse(JSON.stringify(result)) as Result

@@ -3,7 +3,6 @@ import type { LinkTarget } from '../scenario/codec.ts'
 import type { FileReadResult } from '../scenario/file.ts'
 import { quoteUntrusted } from '../scenario/notice.ts'
 import { presetScenario, type SharedScenario, specScenario } from '../scenario/scenario.ts'
-import { withoutOutcome } from '../scenario/valid-values.ts'
 import { SetpointError } from './error.ts'
 import { suggestionSuffix } from './notation.ts'
 
@@ -44,10 +43,10 @@ export function fromParsed(read: LinkTarget | FileReadResult, source: string, la
   if (read.kind === 'unreadable') throw new SetpointError(read.notice)
   if (read.kind === 'unknown') requireLab(read.name, labs)
   if (read.kind !== 'lab') throw new SetpointError(`The link ${quoteUntrusted(source)} does not point to a lab.`)
-  if (read.errors.length > 0) throw new SetpointError(`Invalid scenario: ${listErrors(read.errors)}.`)
+  if (read.errors.length > 0) throw new SetpointError(`Invalid scenario: ${listErrors(read.problems)}.`)
   return { lab: requireLab(read.shared.scenario.lab, labs), shared: read.shared, notices: read.notices }
 }
 
 const listErrors = (errors: readonly string[]): string =>
-  errors.slice(0, MAX_LISTED_ERRORS).map(withoutOutcome).join('; ') +
+  errors.slice(0, MAX_LISTED_ERRORS).join('; ') +
   (errors.length > MAX_LISTED_ERRORS ? `; and ${errors.length - MAX_LISTED_ERRORS} more errors` : '')

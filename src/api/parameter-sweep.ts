@@ -43,8 +43,11 @@ export async function runParameterSweep(request: RunRequest, input: SweepInput, 
 }
 
 /** Converts a header row and data rows to one object per row. */
-export const toRecords = ([head = [], ...body]: readonly (readonly CsvField[])[]): readonly object[] =>
-  body.map((row) => Object.fromEntries(head.map((name, column) => [name, row[column]])))
+export const toRecords = <Field extends CsvField>([head = [], ...body]: readonly [
+  head?: readonly CsvField[],
+  ...body: (readonly Field[])[],
+]): readonly Readonly<Record<string, Field>>[] =>
+  body.map((row) => Object.fromEntries(head.map((name, column) => [name, row[column]!])))
 
 function resolveSweep({ lab, shared, notation }: RunRequest, input: SweepInput): SweepSpec {
   const scenario = trialScenario(lab, shared.scenario, shared.trial)

@@ -17,7 +17,7 @@ import {
   withSettings,
 } from '../scenario/scenario.ts'
 import { defaultTrial, listUserSettingChanges, trialScenario } from '../scenario/trial.ts'
-import { LAST_EVENT, toExactParamValue, withoutOutcome } from '../scenario/valid-values.ts'
+import { LAST_EVENT, toExactParamValue } from '../scenario/valid-values.ts'
 import { validateScenario } from '../scenario/validate.ts'
 import { formatActiveWarnings } from '../scenario/warnings.ts'
 import { SetpointError } from './error.ts'
@@ -90,7 +90,7 @@ export function resolveRequest(
     },
     lab,
   )
-  if (checked.errors[0]) throw new SetpointError(`Invalid options for ${lab.id}: ${withoutOutcome(checked.errors[0])}.`)
+  if (checked.problems[0]) throw new SetpointError(`Invalid options for ${lab.id}: ${checked.problems[0]}.`)
   const fitted = fitRunLength(lab, checked.shared.scenario, DEFAULT_END_TIME, notation.options.until)
   const end = position ?? { time: endsAtStart ? 0 : fitted.until, event: LAST_EVENT }
   const isFitted = !position && !shared.trial && !endsAtStart

@@ -19,10 +19,10 @@ export async function checkGoals(request: RunRequest, execution: Execution) {
   const results = await runBatch(request.lab, sweep, execution)
   const verdicts = sweep.goals.map((goal, i) => {
     const seeds = results.map(({ run, goals }) => ({
-      seed: sweep.scenarios[run]?.seed,
-      value: goals[i]?.value,
-      passed: goals[i]?.passed,
-      unfinished: goals[i]?.unfinished,
+      seed: sweep.scenarios[run]!.seed,
+      value: goals[i]!.value,
+      passed: goals[i]!.passed,
+      unfinished: goals[i]!.unfinished,
     }))
     const firstMiss = seeds.findIndex(({ passed }) => !passed)
     return {

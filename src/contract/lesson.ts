@@ -156,6 +156,8 @@ export type ImportResult<P extends Params> =
 /** The reason why an import failed. */
 export interface ImportFailure {
   readonly failed: string
+  /** Identifies the failures that callers treat differently. */
+  readonly code?: 'invalidYaml' | 'helmTemplate'
   /** Set if the text has nothing for this importer, so that another importer's error or another lab takes precedence. */
   readonly unrecognized?: true
   /** Strings that occur in the text in this order. The error is reported on the line of the last one. */

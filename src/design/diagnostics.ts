@@ -1,15 +1,26 @@
 import type { Diagnostic } from '../contract/design-slot.ts'
 import { editDistance, similarNames } from '../contract/similar-names.ts'
 
+/** The mistakes that the reader of informal labels treats differently from other invalid rules. */
+export type RuleErrorCode =
+  | 'unknownEvent'
+  | 'unknownAction'
+  | 'unknownValue'
+  | 'unexpectedToken'
+  | 'misplacedDecision'
+  | 'guardWithoutBrackets'
+
 /** An invalid rule, with the offending text and an optional replacement. The parser turns it into a diagnostic. */
 export class RuleError extends Error {
   readonly words: string
   readonly replacement: string | undefined
+  readonly code: RuleErrorCode | undefined
 
-  constructor(message: string, words = '', replacement?: string) {
+  constructor(message: string, words = '', replacement?: string, code?: RuleErrorCode) {
     super(message)
     this.words = words
     this.replacement = replacement
+    this.code = code
   }
 }
 
@@ -26,11 +37,17 @@ function resembles(word: string, name: string): boolean {
 }
 
 /** Creates the error for an unknown name, with the closest known name as its quick fix. */
-export const createUnknownNameError = (message: string, word: string, known: readonly string[]): RuleError =>
+export const createUnknownNameError = (
+  code: RuleErrorCode,
+  message: string,
+  word: string,
+  known: readonly string[],
+): RuleError =>
   new RuleError(
     message,
     word,
     known.find((name) => name.startsWith(word)) ?? similarNames(word, known).find((name) => resembles(word, name)),
+    code,
   )
 
 /** Formats a list as "a, b and c". */

@@ -132,7 +132,7 @@ class Parser {
   parse(): CompiledValue {
     const term = this.#level(0, 0)
     const rest = this.#tokens[this.#at]
-    if (rest !== undefined) throw new RuleError(`Unexpected “${rest}”.`, rest)
+    if (rest !== undefined) throw new RuleError(`Unexpected “${rest}”.`, rest, undefined, 'unexpectedToken')
     return term
   }
 
@@ -218,6 +218,7 @@ function createUnknownValueError(word: string, known: readonly NamedValue[]): Ru
   const readings = known.filter(({ kind }) => kind !== 'slider').map(({ name }) => name)
   const message = `Unknown value “${word}”. Use a slider or one of: ${readings.join(', ')}.`
   return createUnknownNameError(
+    'unknownValue',
     message,
     word,
     known.map(({ name }) => name),

@@ -95,22 +95,24 @@ class StateInterpreter {
   #hasTypo(text: string): boolean {
     const error = findRuleError(text, this.#context)
     if (!error || text === '') return false
-    if (/^(after [\d.]+$|entry\b|exit\b)/.test(text) || /^The decision/.test(error.message)) return true
-    if (/^Unknown action/.test(error.message) && error.replacement !== undefined) return true
+    const { code, replacement } = error
+    if (/^(after [\d.]+$|entry\b|exit\b)/.test(text) || code === 'misplacedDecision') return true
+    if (code === 'unknownAction' && replacement !== undefined) return true
     if (!text.includes('[')) return false
-    if (error.replacement !== undefined && !/^Unknown event/.test(error.message)) return true
-    if (!/^Unknown value/.test(error.message)) return !/^(Unknown (event|action)|Unexpected)/.test(error.message)
+    if (replacement !== undefined && code !== 'unknownEvent') return true
+    if (code !== 'unknownValue')
+      return code !== 'unknownEvent' && code !== 'unknownAction' && code !== 'unexpectedToken'
     const { isConsecutive, isThreshold, isTimer, outcome } = readWords(error.words)
     return !(isConsecutive || isThreshold || isTimer || outcome)
   }
 
   /** Returns the rule for `failure if calls > 3`, or for a self-transition such as `new request / reject`. */
   #respell(text: string, isLoop: boolean): string | undefined {
-    const { message = '', replacement = '', words = '' } = findRuleError(text, this.#context) ?? {}
+    const { code, replacement = '', words = '' } = findRuleError(text, this.#context) ?? {}
     const [decisionEvent] = Object.keys(this.#context.vocabulary.events)
     const decides = splitActions(text).some((action) => !parseAssignment(action))
     const isEveryCall = isLoop && decides && /^(?:\w+ )?(?:request|call)s?$/i.test(getRuleHead(text))
-    const head = isEveryCall ? decisionEvent : message.startsWith('Put the condition') ? replacement : undefined
+    const head = isEveryCall ? decisionEvent : code === 'guardWithoutBrackets' ? replacement : undefined
     const rule = head && text.replace(isEveryCall ? getRuleHead(text) : words, () => head)
     return rule && !findRuleError(rule, this.#context) ? rule : undefined
   }

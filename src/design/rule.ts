@@ -93,7 +93,8 @@ export function splitRule(label: string, vocabulary: DesignVocabulary): RuleText
   const actions = splitActions(label)
   const open = head.indexOf('[')
   const [event, guard] = looseGuard(head, vocabulary)
-  if (guard) throw new RuleError('Put the condition in square brackets.', head, `${event} [${guard}]`)
+  if (guard)
+    throw new RuleError('Put the condition in square brackets.', head, `${event} [${guard}]`, 'guardWithoutBrackets')
   if (open < 0 && COMPARISON.test(head)) return { event: '', guard: head, actions }
   if (open < 0) return { event: /^[\d.]+ ?(ms|s|min|h)$/.test(head) ? `after ${head}` : head, guard: '', actions }
   if (!head.endsWith(']')) throw new RuleError(head.includes(']') ? 'A / is missing after the ].' : 'A ] is missing.')
@@ -149,6 +150,7 @@ function compileDecision(action: string, trigger: number, { scope, vocabulary }:
   })
   if (answer === undefined)
     throw createUnknownNameError(
+      'unknownAction',
       `Unknown action “${action}”. The ${component} can decide: ${joinWithAnd(names)}.`,
       action,
       [...names, ...Object.values(answers).flatMap(({ alias }) => alias ?? [])],
@@ -157,6 +159,8 @@ function compileDecision(action: string, trigger: number, { scope, vocabulary }:
     throw new RuleError(
       `The decision “${answer}” is only valid in response to “${Object.keys(events)[DECISION_EVENT]}”.`,
       action,
+      undefined,
+      'misplacedDecision',
     )
   }
   const { amount, unit } = answers[answer]!
@@ -200,6 +204,7 @@ function createEventError({ event, guard }: RuleText, vocabulary: DesignVocabula
   if (counted && guard === '')
     return new RuleError('Write the count as a guard after the event.', event, `${counted} [${count} >= ${times}]`)
   return createUnknownNameError(
+    'unknownEvent',
     `Unknown event “${event}”. The ${vocabulary.component} receives ${joinWithAnd(names)}. ` +
       'For a timeout, write “after 5 s”.',
     event,

@@ -3,7 +3,14 @@ import type { PlannedAct } from '../contract/lesson.ts'
 import type { NumberParam, Params, ParamValue } from '../contract/param.ts'
 import { quoteUntrusted } from './notice.ts'
 import { sortActs } from './scenario.ts'
-import { declaredParam, type ErrorReporter, readObjectEntries, validateTime, validOrFallback } from './valid-values.ts'
+import {
+  declaredParam,
+  type ErrorReporter,
+  IGNORED,
+  readObjectEntries,
+  validateTime,
+  validOrFallback,
+} from './valid-values.ts'
 
 /** Acts beyond this limit are ignored. It far exceeds interactive use. */
 export const MAX_ACTS = 10_000
@@ -33,13 +40,13 @@ function validAct(raw: unknown, lab: AnyLab, report: ErrorReporter): readonly Pl
   }
   const declared = typeof name === 'string' && Object.hasOwn(lab.acts, name) ? (lab.acts[name] as AnyAct) : undefined
   if (name !== undefined && !declared) {
-    report(`the action ${quoteUntrusted(name)} is unknown and was ignored`)
+    report(`the action ${quoteUntrusted(name)} is unknown`, IGNORED)
     return []
   }
   const numbers = validArgs(args, name, declared, report)
   const values = validSet(set, lab, report)
   if (!declared && !values) {
-    report(`an action at ${at} ms has no effect and was ignored`)
+    report(`an action at ${at} ms has no effect`, IGNORED)
     return []
   }
   return [
@@ -66,7 +73,7 @@ function validArgs(
   for (const [name, value] of readObjectEntries(raw, 'the arguments of an action', report)) {
     const param = Object.hasOwn(known, name) ? known[name] : undefined
     if (param) args.push([name, validOrFallback(param, value, param.default, name, report) as number])
-    else report(`the argument ${quoteUntrusted(name)} of the action ${quoteUntrusted(act)} is unknown and was ignored`)
+    else report(`the argument ${quoteUntrusted(name)} of the action ${quoteUntrusted(act)} is unknown`, IGNORED)
   }
   return args.length > 0 ? Object.fromEntries(args) : undefined
 }
@@ -75,8 +82,8 @@ function validSet(raw: unknown, lab: AnyLab, report: ErrorReporter): PlannedAct[
   const set: [string, ParamValue][] = []
   for (const [name, value] of readObjectEntries(raw, 'the parameters of an action', report)) {
     const param = declaredParam(lab, name)
-    if (!param) report(`the parameter ${quoteUntrusted(name)} of an action is unknown and was ignored`)
-    else if (param.restarts) report(`${quoteUntrusted(name)} cannot change during a run and was ignored`)
+    if (!param) report(`the parameter ${quoteUntrusted(name)} of an action is unknown`, IGNORED)
+    else if (param.restarts) report(`${quoteUntrusted(name)} cannot change during a run`, IGNORED)
     else {
       const valid = validOrFallback(param, value, undefined, name, report)
       if (valid !== undefined) set.push([name, valid])

@@ -119,9 +119,9 @@ export function labIdInLink(text: string): string | undefined {
 
 /** Resolves a full URL or a fragment, with or without its `#`. Never throws. */
 export function readLink(text: string, labs: readonly AnyLab[], steps: readonly Migration[] = migrations): LinkTarget {
-  const { path, raw, errors } = parseLink(text)
+  const { path, raw, errors, problems } = parseLink(text)
   if (path === '') return { kind: 'home' }
   if (SYMPTOM.test(path)) return { kind: 'symptom', name: path.replace(SYMPTOM, '') }
   const page = pages.find((name) => name === path)
-  return page ? { kind: 'page', page } : readScenario(raw, labs, 'link', steps, { errors })
+  return page ? { kind: 'page', page } : readScenario(raw, labs, 'link', steps, { errors, problems })
 }

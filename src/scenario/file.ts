@@ -85,7 +85,11 @@ export function parseScenarioFile(
       errors.push(`the field ${quoteUntrusted(name)} is unknown (did you mean “${intended}”?)`)
   }
   const warnings = ignored.length > 0 ? [ignoredFieldsNotice(ignored)] : []
-  return readScenario({ ...raw, format: setpoint, plus: undefined }, labs, 'file', steps, { errors, warnings })
+  return readScenario({ ...raw, format: setpoint, plus: undefined }, labs, 'file', steps, {
+    errors,
+    problems: errors,
+    warnings,
+  })
 }
 
 const longForms: ReadonlyMap<string, ScenarioFileField> = new Map([

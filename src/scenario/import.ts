@@ -3,13 +3,19 @@ import type { Importer, ImportFailure, ImportResult } from '../contract/lesson.t
 import type { Params } from '../contract/param.ts'
 import { outOfRange, roundToValid } from '../contract/range.ts'
 import { lineAt } from '../formats/syntax/json-error.ts'
+import { capNotices, type NoticeLimit } from '../formats/syntax/notice.ts'
 import { findValueOffset } from './import-line.ts'
 import { sizeLimitNotice } from './notice.ts'
 
 /** The input limit in characters of an importer that declares none. */
 const DEFAULT_MAX_LENGTH = 2_000_000
-/** Notices kept from the start and the end of a longer list. Adjusted values are reported last, so both ends matter. */
-const KEPT_NOTICES = { first: 20, last: 10 } as const
+/** Adjusted values are reported last, so both ends of a long list are kept. */
+const NOTICE_LIMIT: NoticeLimit = {
+  max: 31,
+  first: 20,
+  last: 10,
+  describeOmitted: (count) => `${count} more notices are not shown. Import a smaller part of the file to see them.`,
+}
 const MAX_NOTICE_LENGTH = 1000
 
 type AnyImporter = Importer<Params>
@@ -87,7 +93,7 @@ export async function importText(
   const imported = results.filter((result) => 'set' in result)
   const isPastLimit = results.some((result) => 'failed' in result && result.value !== undefined)
   if (imported.length > 0 && !isPastLimit)
-    return imported.map((result) => ({ ...result, notices: capped(result.notices) }))
+    return imported.map((result) => ({ ...result, notices: capNotices(result.notices.map(shortened), NOTICE_LIMIT) }))
   const failures = results.filter((result) => 'failed' in result)
   const rejection =
     failures.find(({ value }) => value !== undefined) ?? failures.find(({ unrecognized }) => !unrecognized)
@@ -97,7 +103,7 @@ export async function importText(
   if (diagnosis) return { failed: diagnosis, cause: 'syntax' }
   const [only] = failures.length === 1 ? failures : []
   // A YAML reader reports a syntax error for any other language, which the diagnosis has just ruled out as the cause.
-  if (only && !only.failed.includes('not valid YAML')) return { failed: shortened(only.failed), cause: 'format' }
+  if (only && only.code !== 'invalidYaml') return { failed: shortened(only.failed), cause: 'format' }
   const expected = importers.map(contentOf).join(' or ')
   return { failed: `The format was not recognised. Expected ${expected}.`, cause: 'format' }
 }
@@ -138,12 +144,3 @@ function withLine({ failed, near = [] }: ImportFailure, text: string): string {
 
 const shortened = (notice: string): string =>
   notice.length > MAX_NOTICE_LENGTH ? `${notice.slice(0, MAX_NOTICE_LENGTH)}…` : notice
-
-function capped(notices: readonly string[]): readonly string[] {
-  const all = [...new Set(notices.map(shortened))]
-  const { first, last } = KEPT_NOTICES
-  const omitted = all.length - first - last
-  if (omitted < 2) return all
-  const summary = `${omitted} more notices are not shown. Import a smaller part of the file to see them.`
-  return [...all.slice(0, first), ...all.slice(-last), summary]
-}

@@ -2,7 +2,7 @@ import { parseActs } from './act-text.ts'
 import type { RawScenario } from './migration.ts'
 import { quoteUntrusted } from './notice.ts'
 import { decompressText, withUnpackedText } from './packing.ts'
-import type { ErrorReporter } from './valid-values.ts'
+import { collectErrors, type ErrorReporter, IGNORED, type ScenarioErrors } from './valid-values.ts'
 import { parseRecord, parseValue } from './value-text.ts'
 
 /** Longer links are truncated when read. The app offers a file instead of creating one. */
@@ -33,23 +33,21 @@ export const RESERVED_LINK_KEYS: readonly string[] = [
 const lists: Readonly<Record<string, string>> = { acts: ';', plus: ';', packed: '', stop: ',', goals: ',', versus: ';' }
 
 /** A parsed link whose values have not been validated. */
-export interface ParsedLink {
+export interface ParsedLink extends ScenarioErrors {
   readonly path: string
   readonly raw: RawScenario
-  readonly errors: readonly string[]
 }
 
 /** Parses a link's fragment and ignores everything before the `#`. Never throws. */
 export function parseLink(text: string): ParsedLink {
-  const errors: string[] = []
-  const report: ErrorReporter = (error) => errors.push(error)
+  const { errors, problems, report } = collectErrors()
   const fragment = fragmentOf(text)
   if (fragment.length > MAX_LINK_LENGTH)
     report(`the link is longer than ${MAX_LINK_LENGTH} characters and was truncated`)
   const [path = '', ...query] = fragment.slice(0, MAX_LINK_LENGTH).split('?')
   const named = (decodeComponent(path) ?? path).replace(/^\/+|\/+$/g, '')
   const values = valuesOf(query.join('?'), report)
-  return { path: named, raw: toRawScenario(named, values, report), errors }
+  return { path: named, raw: toRawScenario(named, values, report), errors, problems }
 }
 
 function fragmentOf(text: string): string {
@@ -80,7 +78,7 @@ function valuesOf(query: string, report: ErrorReporter): ReadonlyMap<string, str
     const key = decodeComponent(rawKey)
     const value = decodeComponent(rest.join('='))
     if (key === undefined || value === undefined)
-      report(`the part ${quoteUntrusted(part)} could not be decoded and was ignored`)
+      report(`the part ${quoteUntrusted(part)} could not be decoded`, IGNORED)
     else if (values.has(key)) report(`${quoteUntrusted(key)} appears twice and the first value was used`)
     else values.set(key, value)
     last = key ?? ''

@@ -2,7 +2,7 @@ import { deflateSync, Inflate, inflateSync, strFromU8, strToU8 } from 'fflate'
 import { SPEC } from '../contract/derive.ts'
 import { DESIGN } from '../contract/design-slot.ts'
 import type { Scenario } from './scenario.ts'
-import type { ErrorReporter } from './valid-values.ts'
+import { type ErrorReporter, IGNORED } from './valid-values.ts'
 
 /** Limits the decompressed size, so that a short link cannot exhaust memory. */
 export const MAX_UNPACKED_BYTES = 1_000_000
@@ -57,7 +57,7 @@ export function withUnpackedText(params: Readonly<Record<string, unknown>>, repo
     const { text, whole } = decompressText(value.slice(PACKED.length))
     if (whole) unpacked[name] = text
     else {
-      report(`the ${what} is damaged and was ignored`)
+      report(`the ${what} is damaged`, IGNORED)
       delete unpacked[name]
     }
   }

@@ -3,6 +3,7 @@ import { similarNames } from '../contract/similar-names.ts'
 import { type Migration, migrateScenario, type RawScenario } from './migration.ts'
 import { correctionsNotice, newerFormatNotice, type ScenarioSource, validationNotice } from './notice.ts'
 import type { SharedScenario } from './scenario.ts'
+import type { ScenarioErrors } from './valid-values.ts'
 import { validateScenario } from './validate.ts'
 
 /** Untrusted names are truncated to this length for display. */
@@ -10,19 +11,16 @@ const MAX_NAME_LENGTH = 40
 
 /** A validated scenario, or an unknown lab name with suggestions. */
 export type ScenarioReadResult =
-  | {
+  | (ScenarioErrors & {
       readonly kind: 'lab'
       readonly shared: SharedScenario
       /** At most one plain-text notice, whose first sentence is its title. */
       readonly notices: readonly string[]
-      /** One clause per value that was replaced or ignored. */
-      readonly errors: readonly string[]
-    }
+    })
   | { readonly kind: 'unknown'; readonly name: string; readonly near: readonly string[] }
 
 /** Problems found while parsing. Errors make the CLI reject the scenario; warnings do not. */
-interface ParseProblems {
-  readonly errors: readonly string[]
+interface ParseProblems extends ScenarioErrors {
   readonly warnings?: readonly string[]
 }
 
@@ -32,7 +30,7 @@ export function readScenario(
   labs: readonly AnyLab[],
   source: ScenarioSource,
   steps: readonly Migration[],
-  { errors, warnings = [] }: ParseProblems,
+  { errors, problems, warnings = [] }: ParseProblems,
 ): ScenarioReadResult {
   const current = migrateScenario(raw, steps)
   const lab = labs.find(({ id }) => id === current.lab)
@@ -49,7 +47,13 @@ export function readScenario(
   ]
   const notices = messages.length > 0 ? [messages.join(' ')] : []
   const newer = checked.newer ? ['its format is newer than this version'] : []
-  return { kind: 'lab', shared: checked.shared, notices, errors: [...newer, ...all] }
+  return {
+    kind: 'lab',
+    shared: checked.shared,
+    notices,
+    errors: [...newer, ...all],
+    problems: [...newer, ...problems, ...checked.problems],
+  }
 }
 
 function unknown(raw: unknown, labs: readonly AnyLab[]): ScenarioReadResult {

@@ -1,7 +1,6 @@
 import { formatCount, formatQuantity, type Unit } from '../base/units.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { formatTemplateValue } from '../contract/text.ts'
-import type { CsvField } from './csv.ts'
 import { defaultObjective, type SweepSpec, sweepableParams } from './question.ts'
 import type { Scenario } from './scenario.ts'
 import { isSignificantAdvantage } from './seed-noise.ts'
@@ -288,7 +287,7 @@ function describeMissingData(
 export const sweepToTable = (
   { axes, probe }: SweepSpec,
   { cells }: SweepAnalysis,
-): readonly (readonly CsvField[])[] => [
+): readonly [header: readonly string[], ...rows: (readonly number[])[]] => [
   [
     ...axes.map(({ param }) => param),
     ...percentiles.map((name) => `${probe}.${name}`),

@@ -12,8 +12,33 @@ export const LAST_EVENT = Number.MAX_SAFE_INTEGER
 /** Maximum number of seeds in a trial. */
 export const MAX_SEEDS = 200
 
-/** Collects a validation error, written as a lowercase clause without a full stop. */
-export type ErrorReporter = (error: string) => void
+/**
+ * Collects a validation error, written as a lowercase clause without a full stop. `outcome` continues the clause with
+ * what became of the value. Callers that reject the whole scenario show only the problem.
+ */
+export type ErrorReporter = (problem: string, outcome?: string) => void
+
+/** Validation errors, in two forms. */
+export interface ScenarioErrors {
+  /** One clause per value that was replaced or ignored. */
+  readonly errors: readonly string[]
+  /** The same clauses without their outcomes. */
+  readonly problems: readonly string[]
+}
+
+/** The outcome of a value that was dropped. */
+export const IGNORED = ' and was ignored'
+
+/** Creates empty lists of errors and the reporter that fills them. */
+export function collectErrors(): ScenarioErrors & { readonly report: ErrorReporter } {
+  const errors: string[] = []
+  const problems: string[] = []
+  const report: ErrorReporter = (problem, outcome = '') => {
+    errors.push(problem + outcome)
+    problems.push(problem)
+  }
+  return { errors, problems, report }
+}
 
 /** Returns the entries of an untrusted object. Reports an error and returns none if it is not an object. */
 export function readObjectEntries(
@@ -55,21 +80,18 @@ export function validOrFallback<V extends ParamValue | undefined>(
   if (exact !== undefined) return exact
   const valid = validValue(param, value)
   if (valid === undefined && param.kind === 'design' && typeof value === 'string')
-    report(`the design has ${value.length} characters, more than the limit of ${MAX_DESIGN_LENGTH}, and was ignored`)
+    report(`the design has ${value.length} characters, more than the limit of ${MAX_DESIGN_LENGTH}`, `,${IGNORED}`)
   else if (valid === undefined && param.kind === 'number' && typeof value === 'number' && !Number.isNaN(value)) {
     const outcome = fallback === undefined ? 'it was ignored' : `${quoteUntrusted(fallback)} was used instead`
-    report(`${quoteUntrusted(name)} was ${value}, but ${describeLimit(param, value, String)}, so ${outcome}`)
-  } else if (valid === undefined) report(`${quoteUntrusted(name)} was ${quoteUntrusted(value)} and ${isNow(fallback)}`)
-  else report(`${quoteUntrusted(name)} was ${quoteUntrusted(value)} and is now ${quoteUntrusted(valid)}`)
+    report(`${quoteUntrusted(name)} was ${value}, but ${describeLimit(param, value, String)}`, `, so ${outcome}`)
+  } else {
+    const problem = `${quoteUntrusted(name)} was ${quoteUntrusted(value)}`
+    const used = valid ?? fallback
+    if (used === undefined) report(problem, IGNORED)
+    else report(`${problem} and is now ${quoteUntrusted(used)}`)
+  }
   return valid ?? fallback
 }
-
-/** Removes what became of an out-of-range value from its error, for callers that reject the whole scenario. */
-export const withoutOutcome = (error: string): string =>
-  error.replace(/(, so (it was ignored|\S+ was used instead)| and was ignored)$/, '')
-
-const isNow = (value: ParamValue | undefined): string =>
-  value === undefined ? 'was ignored' : `is now ${quoteUntrusted(value)}`
 
 /** Clamps a time to `MAX_RUN_DURATION`. Returns undefined unless it is a non-negative number. */
 export function validateTime(raw: unknown, report: ErrorReporter): Millis | undefined {

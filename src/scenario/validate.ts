@@ -21,20 +21,21 @@ import {
   type TrialConfig,
 } from './scenario.ts'
 import {
+  collectErrors,
   declaredParam,
   type ErrorReporter,
+  IGNORED,
   LAST_EVENT,
   MAX_SEEDS,
   readObjectEntries,
+  type ScenarioErrors,
   validateTime,
   validOrFallback,
 } from './valid-values.ts'
 
 /** A valid scenario and the repairs that were needed to make it valid. */
-export interface ValidationResult {
+export interface ValidationResult extends ScenarioErrors {
   readonly shared: SharedScenario
-  /** One clause per invalid value. */
-  readonly errors: readonly string[]
   /** Values that were valid on their own but had to be clamped to fit other parameters, as sentences. */
   readonly adjustments: readonly string[]
   /** A notice about values that earlier releases clamped, unless the scenario is known to be newer. */
@@ -50,8 +51,7 @@ const isHandWritten = (raw: RawScenario): boolean => raw.semantics === undefined
 
 /** Builds a valid scenario from untrusted input and preserves every valid value. Never throws. */
 export function validateScenario(raw: RawScenario, named: AnyLab): ValidationResult {
-  const errors: string[] = []
-  const report: ErrorReporter = (error) => errors.push(error)
+  const { errors, problems, report } = collectErrors()
   const preset = baseOf(raw, named, report)
   const lab = derivedLab(raw.params, named, report) ?? (named.derive ? labOf(named, preset.params) : named)
   const base = specOfLab(lab) === specOf(preset.params) ? preset : specBase(raw, lab)
@@ -80,6 +80,7 @@ export function validateScenario(raw: RawScenario, named: AnyLab): ValidationRes
   return {
     shared,
     errors,
+    problems,
     adjustments,
     formerlyClamped: raw.semantics === lab.semantics || lab.derive ? [] : formerlyClamped(lab, explicit),
     corrections: correctionsSince(savedSemantics(raw.semantics, lab, report), lab, shared),
@@ -132,7 +133,7 @@ function validSettings(raw: unknown, lab: AnyLab, base: Scenario['params'], repo
     if (declared?.kind === 'spec') continue
     const valid = declared && validOrFallback(declared, value, base[name], name, report)
     if (valid !== undefined) params[name] = valid
-    if (!declared) report(`the parameter ${quoteUntrusted(name)} is unknown and was ignored`)
+    if (!declared) report(`the parameter ${quoteUntrusted(name)} is unknown`, IGNORED)
   }
   return params
 }
@@ -169,7 +170,7 @@ function validConditions(
   const retained = new Set<string>()
   for (const name of raw) {
     if (typeof name === 'string' && read(name)) retained.add(name)
-    else report(`the ${what} ${quoteUntrusted(name)} is unknown and was ignored`)
+    else report(`the ${what} ${quoteUntrusted(name)} is unknown`, IGNORED)
   }
   return [...retained]
 }
@@ -210,7 +211,7 @@ function validTrial(raw: unknown, report: ErrorReporter): TrialConfig | undefine
   const until = validateTime(time, report)
   const counted = typeof seeds === 'number' && Number.isInteger(seeds) && seeds >= 1 && seeds <= MAX_SEEDS
   if (counted && until && typeof fromStart === 'boolean') return { seeds, until, fromStart }
-  report(`the trial needs 1 to ${MAX_SEEDS} seeds and a duration, and was ignored`)
+  report(`the trial needs 1 to ${MAX_SEEDS} seeds and a duration`, `,${IGNORED}`)
   return undefined
 }
 

@@ -20,7 +20,7 @@ describe('goals, trial and comparison', () => {
   }
 
   test('round-trip through a link and a file', () => {
-    const whole = { kind: 'lab', shared, notices: [], errors: [] }
+    const whole = { kind: 'lab', shared, notices: [], errors: [], problems: [] }
     expect(readLink(encodeLink(shared), labs)).toEqual(whole)
     expect(parseScenarioFile(serializeScenarioFile(shared), labs)).toEqual(whole)
   })

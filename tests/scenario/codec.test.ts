@@ -34,7 +34,7 @@ test.each([toyLab, ...catalog])('any valid scenario of $id round-trips through a
   fc.assert(
     fc.property(validShared(lab), (shared) => {
       const read = readLink(encodeLink(shared), [lab])
-      expect(read).toEqual({ kind: 'lab', shared, notices: [], errors: [] })
+      expect(read).toEqual({ kind: 'lab', shared, notices: [], errors: [], problems: [] })
       expect(readLink(encodeShortLink(shared, lab), [lab])).toEqual(read)
     }),
     { numRuns: 60 },

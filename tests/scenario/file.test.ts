@@ -18,6 +18,7 @@ test.each([toyLab, ...catalog])('any valid scenario of $id round-trips through a
         shared,
         notices: [],
         errors: [],
+        problems: [],
       })
     }),
     { numRuns: 40 },

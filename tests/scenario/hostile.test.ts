@@ -30,7 +30,15 @@ function expectValid(read: FileReadResult | ReturnType<typeof readLink>): void {
     { ...shared.scenario, position: shared.position, breakpoints: shared.breakpoints },
     toyLab,
   )
-  expect(again).toEqual({ shared, errors: [], adjustments: [], formerlyClamped: [], corrections: [], newer: false })
+  expect(again).toEqual({
+    shared,
+    errors: [],
+    problems: [],
+    adjustments: [],
+    formerlyClamped: [],
+    corrections: [],
+    newer: false,
+  })
   expect(Object.keys(shared.scenario.params)).toEqual(Object.keys(toyLab.params))
   for (const notice of read.notices) expect(notice).toMatch(/^[A-Z\d][^\n<>]*\.$/u)
 }

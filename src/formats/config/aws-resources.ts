@@ -1,5 +1,6 @@
 import { camelCase, recordUsage } from '../syntax/accounting.ts'
 import { type Fields, isFields } from '../syntax/fields.ts'
+import type { Notice } from '../syntax/notice.ts'
 import { collectNested, fieldOf, findObjectsWith, itemsOf, scalarText } from '../syntax/source.ts'
 import { noticeIf, type ReadFailure } from './config.ts'
 
@@ -122,7 +123,7 @@ export class GroupIndex {
   /** Finds the group that a policy refers to. Only a policy without any reference falls back to the first group. */
   find(policy: AwsResource | undefined): {
     readonly group: AwsResource | undefined
-    readonly notices: readonly string[]
+    readonly notices: readonly Notice[]
   } {
     if (!policy) return { group: undefined, notices: [] }
     const [first, second] = this.#groups

@@ -1,6 +1,7 @@
 import type { Millis } from '../../base/units.ts'
 import { accountFor } from '../syntax/accounting.ts'
 import type { Fields } from '../syntax/fields.ts'
+import type { Notice } from '../syntax/notice.ts'
 import { FieldReader, fieldOf, findObjectsWith, itemsOf, scalarText } from '../syntax/source.ts'
 import { AlarmIndex, type AwsResource, directionOf, failureIn, findResources, GroupIndex } from './aws-resources.ts'
 import { type Config, type ConfigEntry, noticeIf, type Optional, type ReadFailure } from './config.ts'
@@ -25,7 +26,7 @@ export interface ScalingDirection {
   /** Whether changes are percentages of the group size rather than instance counts. */
   readonly inPercent: boolean
   readonly alarm: Optional<{ threshold: number; period: Millis; periods: number }>
-  readonly notices: readonly string[]
+  readonly notices: readonly Notice[]
 }
 
 /** Step or simple scaling. */

@@ -1,6 +1,7 @@
 import type { Millis } from '../../base/units.ts'
 import { describeIgnored } from '../syntax/accounting.ts'
 import { parseNginxDuration } from '../syntax/nginx.ts'
+import type { Notice } from '../syntax/notice.ts'
 import { FieldReader } from '../syntax/source.ts'
 import { type Named, selectEntry } from './choose.ts'
 import { noticeIf, type ReadFailure } from './config.ts'
@@ -13,7 +14,7 @@ interface HeaderImport {
     readonly grace: Millis
     readonly staleIfError: Millis
   }
-  readonly notices: readonly string[]
+  readonly notices: readonly Notice[]
   readonly names?: readonly string[]
 }
 

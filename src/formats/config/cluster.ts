@@ -1,6 +1,7 @@
 import type { Millis } from '../../base/units.ts'
 import { accountFor } from '../syntax/accounting.ts'
 import { type Fields, isFields } from '../syntax/fields.ts'
+import type { Notice } from '../syntax/notice.ts'
 import { collectNested, FieldReader, fieldOf, itemsOf, scalarText } from '../syntax/source.ts'
 import type { Named } from './choose.ts'
 import { type Config, type ConfigEntry, noticeIf, type ReadFailure } from './config.ts'
@@ -20,7 +21,7 @@ export interface OutlierDetection {
   /** Maximum fraction of hosts that may be ejected. */
   readonly mostEjected: number
   readonly alwaysOne: boolean
-  readonly notices: readonly string[]
+  readonly notices: readonly Notice[]
 }
 
 /** An Envoy cluster or the equivalent Istio traffic policy. */
@@ -35,7 +36,7 @@ export interface Ejection {
   readonly outliers: OutlierDetection | undefined
   /** Below this fraction of healthy hosts, traffic is sent to all hosts. */
   readonly panicThreshold: number
-  readonly notices: readonly string[]
+  readonly notices: readonly Notice[]
 }
 
 /** Returns the lowest enabled threshold, or 0 if all are disabled. */

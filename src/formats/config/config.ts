@@ -2,6 +2,7 @@ import type { ImportFailure } from '../../contract/lesson.ts'
 import { isFields } from '../syntax/fields.ts'
 import { readHcl, withVariables } from '../syntax/hcl.ts'
 import type { Construction } from '../syntax/javascript.ts'
+import { describeFailures, isUnreadableValue, type Notice } from '../syntax/notice.ts'
 import { cleanPastedText } from '../syntax/pasted.ts'
 import { withShellDefaults } from '../syntax/placeholders.ts'
 import { isProperties, readProperties } from '../syntax/properties.ts'
@@ -16,18 +17,18 @@ export interface Config {
   readonly text: string
   /** YAML, JSON, HCL or Java properties as plain values. */
   readonly documents: readonly unknown[]
-  /** One message per invalid YAML document. */
-  readonly errors: readonly string[]
+  /** One error per invalid YAML document. */
+  readonly errors: readonly ReadFailure[]
   /** The `new` expressions, if the text is JavaScript or TypeScript. */
   readonly constructions?: readonly Construction[]
   /** Assumptions made during parsing. */
-  readonly notices?: readonly string[]
+  readonly notices?: readonly Notice[]
 }
 
 /** A named breaker, limit or cluster found in a configuration. */
 export interface ConfigEntry extends Named {
   /** One message per setting that was ignored or approximated. */
-  readonly notices: readonly string[]
+  readonly notices: readonly Notice[]
 }
 
 /** The reason why the input could not be read. */
@@ -40,8 +41,7 @@ export type Optional<T> = { readonly [Key in keyof T]?: T[Key] | undefined }
 export const noticeIf = (reason: unknown, sentence: string): readonly string[] => (reason ? [sentence] : [])
 
 /** Whether the notices report a value that is set but could not be read. */
-export const hasUnreadableValue = (notices: readonly string[]): boolean =>
-  notices.some((notice) => / is not .* and was ignored\.$/.test(notice))
+export const hasUnreadableValue = (notices: readonly Notice[]): boolean => notices.some(isUnreadableValue)
 
 const YAML_KEY = /^[ \t{[-]*"?[\w.-]+"?:(\s|$)/
 /** A Maven placeholder such as `@project.version@`. It needs a prefix to be valid YAML. */
@@ -56,7 +56,7 @@ async function parse(text: string): Promise<Config> {
   }
   if (isProperties(text, isYaml)) return { text, documents: await readProperties(text), errors: [] }
   const read = await readYaml(text.replace(MAVEN_VALUE, '$1_$2'))
-  return 'failed' in read ? { text, documents: [], errors: isYaml ? [read.failed] : [] } : { text, ...read }
+  return 'failed' in read ? { text, documents: [], errors: isYaml ? [read] : [] } : { text, ...read }
 }
 
 /** Parses YAML, JSON, HCL or properties, including files embedded in ConfigMaps. Never throws. */
@@ -94,15 +94,15 @@ export async function readFirst<T extends ConfigEntry>(
   const config = await parseConfig(text)
   if ('failed' in config) return config
   const all = find(config)
-  const errors = [...all.flatMap((item) => ('failed' in item ? [item.failed] : [])), ...config.errors].slice(0, 5)
+  const errors = [...all.filter((item): item is ReadFailure => 'failed' in item), ...config.errors].slice(0, 5)
   const found = all.filter((item): item is T => !('failed' in item))
   if (found.length === 0)
-    return all.find((item) => 'failed' in item) ?? { failed: errors[0] ?? missing, unrecognized: true }
+    return all.find((item) => 'failed' in item) ?? { failed: missing, ...errors[0], unrecognized: true }
   const chosen = selectEntry(found, wanted)
   if ('failed' in chosen) return chosen
   return {
     ...chosen.taken,
     ...chosen.choice,
-    notices: [...chosen.notices, ...errors, ...(config.notices ?? []), ...chosen.taken.notices],
+    notices: [...chosen.notices, ...describeFailures(errors), ...(config.notices ?? []), ...chosen.taken.notices],
   }
 }

@@ -1,6 +1,7 @@
 import type { Millis } from '../../base/units.ts'
 import { accountFor, camelCase } from '../syntax/accounting.ts'
 import { isFields } from '../syntax/fields.ts'
+import type { Notice } from '../syntax/notice.ts'
 import { describePlaceholder } from '../syntax/placeholders.ts'
 import { FieldReader, fieldOf, itemsOf } from '../syntax/source.ts'
 import type { Cluster } from './cluster.ts'
@@ -72,7 +73,7 @@ function readMembers(group: FieldReader, path: string, key: string): readonly st
 }
 
 /** Reads the `management.health.<name>.enabled` switches. */
-function readSwitches(indicators: unknown, notices: string[]): ReadonlyMap<string, boolean | undefined> {
+function readSwitches(indicators: unknown, notices: Notice[]): ReadonlyMap<string, boolean | undefined> {
   return new Map(
     Object.keys(isFields(indicators) ? indicators : {}).map((name) => {
       const indicator = new FieldReader(fieldOf(indicators, camelCase(name)), `management.health.${name.slice(0, 60)}`)
@@ -84,7 +85,7 @@ function readSwitches(indicators: unknown, notices: string[]): ReadonlyMap<strin
 }
 
 function readHealthGroups(health: unknown, indicators: unknown): HealthGroups {
-  const notices: string[] = []
+  const notices: Notice[] = []
   const switches = readSwitches(indicators, notices)
   const switched = (state: boolean) => [...switches.keys()].filter((name) => switches.get(name) === state)
   const disabled = switched(false)

@@ -1,5 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import { describeIgnored } from '../syntax/accounting.ts'
+import type { Notice } from '../syntax/notice.ts'
 import type { SourceCode } from '../syntax/program.ts'
 
 /** A Redis command that sets a key only if it does not exist. */
@@ -7,7 +8,7 @@ export interface SetNx {
   /** The key's source text. */
   readonly key: string
   readonly ttl: Millis | undefined
-  readonly notices: readonly string[]
+  readonly notices: readonly Notice[]
 }
 
 /** `set(`, `call('SET',` or a command line. */

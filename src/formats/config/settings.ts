@@ -2,6 +2,7 @@ import { formatSetting } from '../../base/units.ts'
 import type { ImportFailure, ImportResult } from '../../contract/lesson.ts'
 import { type Param, type Params, type Values, validValue } from '../../contract/param.ts'
 import { outOfRange } from '../../contract/range.ts'
+import { type Notice, noticeText, noticeTexts } from '../syntax/notice.ts'
 import { type Config, type ConfigEntry, type ReadFailure, readFirst } from './config.ts'
 
 /** Imported parameter values. Undefined values leave the parameter unchanged. */
@@ -46,8 +47,8 @@ export class ImportedSettings<P extends Params> {
     return this.failure ?? { ...read, set: this.set, notices: [...this.notices, ...read.notices] }
   }
 
-  addNotice(sentence: string): void {
-    this.notices.push(sentence)
+  addNotice(notice: Notice): void {
+    this.notices.push(noticeText(notice))
   }
 }
 
@@ -55,14 +56,14 @@ export class ImportedSettings<P extends Params> {
 export function toImportResult<P extends Params>(
   params: P,
   input: ImportedValues<P>,
-  notices: readonly string[],
+  notices: readonly Notice[],
 ): ImportResult<P> {
   const settings = new ImportedSettings<Params>(params)
   for (const [name, value] of Object.entries(input)) if (value !== undefined) settings.put(name, value as never)
   return (
     settings.failure ?? {
       set: settings.set as Partial<Values<P>>,
-      notices: [...new Set([...notices, ...settings.notices])],
+      notices: [...new Set([...noticeTexts(notices), ...settings.notices])],
     }
   )
 }

@@ -70,6 +70,8 @@ export interface TcNode {
   readonly rest: string
   /** Notices about invalid values and assumed units. */
   readonly notices: readonly string[]
+  /** Whether an option has a value that only the shell can compute. */
+  readonly hasShellValue: boolean
 }
 
 /** Parses a number with its unit. Returns undefined if tc would reject it. */
@@ -103,12 +105,14 @@ function nodeOf(line: number, object: string, words: string[], shown: boolean): 
   )
   for (const name of ['refcnt', 'leaf', 'direct_packets_stat', ...(object === 'filter' ? ['prio'] : [])]) pull(name)
   const numbers: TcNode['numbers'] = {}
+  let hasShellValue = false
   for (const word of [...words]) {
     const option = (synonyms.get(word) ?? word) as TcOption
     // `prio` is also the name of a qdisc.
     if (!Object.hasOwn(unitsOf, option) || (option === 'prio' && object === 'qdisc')) continue
     const written = words.at(-1) === word ? '' : (pull(word) ?? '')
     const value = tcNumber(option, written)
+    hasShellValue ||= value === undefined && written.includes('$')
     if (value === undefined) notices.push(`“${word} ${written}” is not a valid value and was ignored.`)
     else if (/bps$/i.test(written)) notices.push(`${written} is in bytes per second, which is ${value / 1e6} Mbit/s.`)
     else if (bareUnits.has(unitsOf[option]) && value > 0 && /^[\d.]+$/.test(written))
@@ -117,7 +121,18 @@ function nodeOf(line: number, object: string, words: string[], shown: boolean): 
   }
   const action = words.find((word) => word === 'police' || word === 'mirred') ?? 'classify'
   const kind = object === 'filter' ? action : (words.shift() ?? parent)
-  return { line, object, device, parent, id, kind, numbers, notices, rest: [...words, ...framing].join(' ') }
+  return {
+    line,
+    object,
+    device,
+    parent,
+    id,
+    kind,
+    numbers,
+    notices,
+    hasShellValue,
+    rest: [...words, ...framing].join(' '),
+  }
 }
 
 /** Yields warnings for common tc mistakes in one node. */
@@ -240,14 +255,15 @@ export class TcConfig {
 
   /** Returns notices for invalid values, common mistakes and unconsumed options of the selected nodes. */
   notices(isSelected: (node: TcNode) => boolean): readonly string[] {
-    const messages = this.#nodes.filter(isSelected).flatMap((node) => {
+    const selected = this.#nodes.filter(isSelected)
+    const messages = selected.flatMap((node) => {
       const unused = this.#describeUnused(node)
       const left =
         unused && node.kind !== 'clsact' ? [`ignored, because the lab has no equivalent setting: ${unused}.`] : []
       const all = [...node.notices, ...findCommonMistakes(node, this.#nodes), ...left]
       return all.map((sentence) => `Line ${node.line}: ${sentence}`)
     })
-    const hint = messages.some((notice) => /\$.*not a valid value/.test(notice))
+    const hint = selected.some(({ hasShellValue }) => hasShellValue)
       ? ['Some values are known only when the script runs. Paste what tc qdisc show and tc class show print.']
       : []
     return [...hint, ...this.#notices, ...messages]

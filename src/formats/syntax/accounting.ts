@@ -1,4 +1,5 @@
 import { isFields } from './fields.ts'
+import type { Notice } from './notice.ts'
 
 /** Normalises a snake_case, kebab-case or PascalCase key. */
 export const camelCase = (key: string): string =>
@@ -48,10 +49,11 @@ const isEntered = (value: unknown, used: Ledger): boolean =>
 export const MAX_LISTED_KEYS = 40
 
 /** Returns the notice that lists the ignored keys of a scope, if there are any. */
-export function describeIgnored(scope: string, keys: readonly string[]): readonly string[] {
+export function describeIgnored(scope: string, keys: readonly string[]): readonly Notice[] {
   const all = [...new Set(keys)]
   const rest = all.length > MAX_LISTED_KEYS ? ` and ${all.length - MAX_LISTED_KEYS} more` : ''
-  return all.length === 0 ? [] : [`Ignored in ${scope}: ${all.slice(0, MAX_LISTED_KEYS).join(', ')}${rest}.`]
+  const text = `Ignored in ${scope}: ${all.slice(0, MAX_LISTED_KEYS).join(', ')}${rest}.`
+  return all.length === 0 ? [] : [{ kind: 'ignored', text }]
 }
 
 /** The parts of a document that hold for one entry, by the name that notices use for them. */
@@ -61,7 +63,7 @@ export type Scopes = Readonly<Record<string, unknown>>
 export function trackReads<T>(
   scopes: Scopes,
   read: () => T,
-): { readonly result: T; readonly unread: readonly string[] } {
+): { readonly result: T; readonly unread: readonly Notice[] } {
   const outer = ledger
   const used: Ledger = new Map()
   ledger = used
@@ -76,7 +78,7 @@ export function trackReads<T>(
   }
 }
 
-type Entry = { readonly notices: readonly string[] } | { readonly failed: string }
+type Entry = { readonly notices: readonly Notice[] } | { readonly failed: string }
 
 /** Runs a reader and adds the fields that it did not consume to the notices of each entry that it returns. */
 export function accountFor<T extends Entry>(scopes: Scopes, read: () => readonly T[]): readonly T[] {

@@ -63,5 +63,5 @@ export async function diagnoseText(input: string): Promise<string | undefined> {
   if (/^\s*(?:\[\s*)?(?:\{\s*(?:["'/]|$)|\[\s*\d)/.test(text)) return describeJsonError(text)
   if (!YAML_START.test(text.split('\n').find((line) => /^(?!#|---)./.test(line.trim())) ?? '')) return undefined
   const read = await readYaml(text)
-  return 'failed' in read ? read.failed : read.errors[0]
+  return 'failed' in read ? read.failed : read.errors[0]?.failed
 }

@@ -4,14 +4,6 @@ export type Fields = Readonly<Record<string, unknown>>
 export const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-const MAX = 20
-
-/** Removes duplicate notices and replaces those beyond the limit with a count. */
-export function capNotices(notices: readonly string[]): readonly string[] {
-  const all = [...new Set(notices)]
-  return all.length <= MAX ? all : [...all.slice(0, MAX), `Another ${all.length - MAX} fields were ignored.`]
-}
-
 const powers: Readonly<Record<string, number>> = {
   n: 1e-9,
   u: 1e-6,

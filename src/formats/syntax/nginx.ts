@@ -1,6 +1,7 @@
 import type { Millis } from '../../base/units.ts'
 import { describeIgnored, MAX_LISTED_KEYS } from './accounting.ts'
 import { parseDuration } from './duration.ts'
+import { type Notice, unreadableValue } from './notice.ts'
 import { describePlaceholder } from './placeholders.ts'
 
 /** An NGINX configuration block with its own directives and the parent that it inherits from. */
@@ -65,7 +66,7 @@ export function findDirectiveOwner(block: NginxBlock | undefined, key: string): 
 /** Consumes the directives that hold for one block, so that the remaining ones can be reported. */
 export class NginxScope {
   readonly block: NginxBlock
-  readonly #notices: string[] = []
+  readonly #notices: Notice[] = []
   /** `server_name` only identifies the scope. */
   readonly #consumed = new Set(['server_name'])
 
@@ -102,7 +103,7 @@ export class NginxScope {
   }
 
   /** Returns all notices, and names the included files and the unconsumed directives, own or inherited. */
-  finish(): readonly string[] {
+  finish(): readonly Notice[] {
     const ignored: string[] = []
     const included: string[] = []
     for (let block: NginxBlock | undefined = this.block; block; block = block.parent) {
@@ -127,7 +128,7 @@ export class NginxScope {
     const value = text === undefined ? fallback : parse(text)
     if (value === undefined)
       this.#notices.push(
-        `${key} ${text?.slice(0, 60)} is not ${expected} and was ignored.`,
+        unreadableValue(`${key} ${text?.slice(0, 60)} is not ${expected}`),
         ...describePlaceholder(text),
       )
     return value

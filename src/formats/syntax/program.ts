@@ -1,5 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import { describeIgnored } from './accounting.ts'
+import type { Notice } from './notice.ts'
 import { FieldReader } from './source.ts'
 
 /** Matches comments, and captures string literals so that they can be preserved. */
@@ -100,7 +101,7 @@ export class SourceCode {
   }
 
   /** Names the calls that configure a library but that no reader has asked for. `settings` matches their names. */
-  describeUnread(settings: RegExp): readonly string[] {
+  describeUnread(settings: RegExp): readonly Notice[] {
     const unread = [...new Set(this.text.match(CALLED))]
       .filter((name) => !this.#read.some((read) => read.test(name)))
       .map((name) => name.slice(name.lastIndexOf('.') + 1))

@@ -2,6 +2,7 @@ import { formatSetting, type Millis, type Unit } from '../../base/units.ts'
 import { camelCase, describeIgnored, recordUsage } from './accounting.ts'
 import { parseDuration } from './duration.ts'
 import { type Fields, isFields, parseKubernetesQuantity } from './fields.ts'
+import { type Notice, unreadableValue } from './notice.ts'
 import { describePlaceholder } from './placeholders.ts'
 
 /** Looks up a nested field, accepting snake_case, kebab-case, camelCase and PascalCase keys. Counts as a read. */
@@ -31,7 +32,7 @@ function parseDurationMessage(value: unknown): Millis | undefined {
 
 /** Consumes an object's fields one at a time, so that unconsumed fields can be reported. */
 export class FieldReader {
-  readonly notices: string[] = []
+  readonly notices: Notice[] = []
   readonly #left: Map<string, unknown>
   readonly #name: string
   readonly #holder: unknown
@@ -192,7 +193,7 @@ export class FieldReader {
    * Returns all notices, plus one that lists the unconsumed fields. The fields in `elsewhere` are left to other readers;
    * the enclosing `accountFor` reports those that none of them consumes.
    */
-  finish(...elsewhere: readonly string[]): readonly string[] {
+  finish(...elsewhere: readonly string[]): readonly Notice[] {
     const left = [...this.#left.keys()].filter((key) => !elsewhere.includes(key))
     for (const key of left) recordUsage(this.#holder, key, 'handled')
     return [
@@ -207,7 +208,7 @@ export class FieldReader {
   #reject(key: string, value: unknown, expected: string): void {
     recordUsage(this.#holder, key, 'handled')
     this.#rejected.add(key)
-    this.notices.push(`${this.#name}.${key} is not ${expected} and was ignored.`, ...describePlaceholder(value))
+    this.notices.push(unreadableValue(`${this.#name}.${key} is not ${expected}`), ...describePlaceholder(value))
   }
 }
 

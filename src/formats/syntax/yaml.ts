@@ -1,13 +1,14 @@
 import type * as Yaml from 'yaml'
+import type { ImportFailure } from '../../contract/lesson.ts'
 import { lineAt } from './json-error.ts'
 import { cleanPastedText } from './pasted.ts'
 
 /** Parsed YAML documents as plain values. Numbers may be NaN or infinite. */
 export type YamlResult =
   /** The valid documents, and an error with its location for each invalid one. */
-  | { readonly documents: readonly unknown[]; readonly errors: readonly string[] }
+  | { readonly documents: readonly unknown[]; readonly errors: readonly ImportFailure[] }
   /** The reason why the input could not be read. */
-  | { readonly failed: string; readonly unrecognized: true }
+  | (ImportFailure & { readonly unrecognized: true })
 
 /** Maximum input length in characters, which bounds parsing time. */
 export const MAX_INPUT_LENGTH = 2_000_000
@@ -71,10 +72,10 @@ export async function readYaml(text: string, mention = /\S/): Promise<YamlResult
   const mentioned = parts.filter((part) => mention.test(part.text))
   if (mentioned.length === 0 && whole.length > SHORT) return { documents: [], errors: [] }
   const read = (mentioned.length > 0 ? mentioned : parts).map((part) => documentIn(yaml, part.text, part.line))
-  const documents = read.flatMap((item) => (typeof item === 'string' ? [] : item))
-  const errors = read.filter((item) => typeof item === 'string')
+  const documents = read.flatMap((item) => ('failed' in item ? [] : item))
+  const errors = read.filter((item) => 'failed' in item)
   if (documents.length > 0) return { documents, errors }
-  return unreadable(errors[0] ?? 'There is nothing to read: the text contains no values.')
+  return { ...unreadable('There is nothing to read: the text contains no values.'), ...errors[0] }
 }
 
 /** Fast path for JSON. Returns undefined for other or excessively nested input. */
@@ -87,14 +88,15 @@ function parsedJson(text: string): unknown {
   }
 }
 
-/** Returns a document's value as a list of at most one element, or an error message. */
+/** Returns a document's value as a list of at most one element, or an error. */
 function documentIn(
   { isScalar, parseAllDocuments, visit }: typeof Yaml,
   text: string,
   line: number,
-): unknown[] | string {
-  if (HELM_TEMPLATE.test(text)) return 'This is a Helm template. Paste the output of `helm template` instead.'
-  if (nestsTooDeep(text)) return tooDeep.failed
+): unknown[] | ImportFailure {
+  if (HELM_TEMPLATE.test(text))
+    return { failed: 'This is a Helm template. Paste the output of `helm template` instead.', code: 'helmTemplate' }
+  if (nestsTooDeep(text)) return { failed: tooDeep.failed }
   try {
     // The parser's duplicate key check is quadratic, so it is done below with a set.
     const found = parseAllDocuments(text, {
@@ -120,12 +122,13 @@ function documentIn(
     const error = parsed.flatMap(({ errors }) => errors)[0]
     if (error || twice.length > 0) {
       const reason = error ? describeYamlError(error.code) : 'duplicate key'
-      return `Line ${line - 1 + lineAt(text, error?.pos[0] ?? twice[0] ?? 0)} is not valid YAML: ${reason}.`
+      const failed = `Line ${line - 1 + lineAt(text, error?.pos[0] ?? twice[0] ?? 0)} is not valid YAML: ${reason}.`
+      return { failed, code: 'invalidYaml' }
     }
     const values = parsed.map((document) => document.toJS() as unknown).filter((value) => value !== null)
-    return values.some((value) => deeper(value, MAX_DEPTH)) ? tooDeep.failed : values
+    return values.some((value) => deeper(value, MAX_DEPTH)) ? { failed: tooDeep.failed } : values
   } catch {
-    return 'The text cannot be read: it has circular or excessive aliases, or is nested too deeply.'
+    return { failed: 'The text cannot be read: it has circular or excessive aliases, or is nested too deeply.' }
   }
 }
 

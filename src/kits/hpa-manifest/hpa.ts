@@ -8,14 +8,15 @@ import {
   type ScalingRules,
 } from '../../engines/autoscaling/hpa/spec.ts'
 import { recordUsage, trackReads } from '../../formats/syntax/accounting.ts'
-import { capNotices, type Fields, isFields } from '../../formats/syntax/fields.ts'
+import { type Fields, isFields } from '../../formats/syntax/fields.ts'
+import { capNotices, type Notice } from '../../formats/syntax/notice.ts'
 import { type FieldReader, fieldOf } from '../../formats/syntax/source.ts'
 import { integerOr, ManifestReader } from './manifest-reader.ts'
 import { parseMetrics } from './metrics.ts'
 
 /** A parsed HorizontalPodAutoscaler with a notice for each unused field, or an error. Unreadable numbers are NaN. */
 export type ParsedHpa =
-  | { readonly spec: HpaSpec; readonly plan?: undefined; readonly notices: readonly string[] }
+  | { readonly spec: HpaSpec; readonly plan?: undefined; readonly notices: readonly Notice[] }
   | ImportFailure
 
 const SECOND = 1000

@@ -1,4 +1,5 @@
 import type { ImportFailure } from '../../contract/lesson.ts'
+import type { Notice } from '../../formats/syntax/notice.ts'
 import { FieldReader } from '../../formats/syntax/source.ts'
 
 /** Reads the objects of one manifest and collects their notices. The enclosing `trackReads` lists unconsumed fields. */
@@ -6,7 +7,7 @@ export class ManifestReader {
   /** The first error that makes the manifest invalid. */
   failure: ImportFailure | undefined
   readonly #readers: FieldReader[] = []
-  readonly #notices: string[] = []
+  readonly #notices: Notice[] = []
 
   /** Starts reading an object. `path` names it in notices. */
   open(value: unknown, path: string): FieldReader {
@@ -15,7 +16,7 @@ export class ManifestReader {
     return reader
   }
 
-  addNotice(notice: string): void {
+  addNotice(notice: Notice): void {
     this.#notices.push(notice)
   }
 
@@ -24,7 +25,7 @@ export class ManifestReader {
     this.failure ??= { failed, near }
   }
 
-  get notices(): readonly string[] {
+  get notices(): readonly Notice[] {
     return [...this.#readers.flatMap((reader) => reader.notices), ...this.#notices]
   }
 }

@@ -4,6 +4,7 @@ import { hasUnreadableValue } from '../../formats/config/config.ts'
 import { ImportedSettings } from '../../formats/config/settings.ts'
 import type { CallPolicy } from '../../formats/config/timeouts/policy.ts'
 import { readCallPolicy } from '../../formats/config/timeouts/read.ts'
+import { noticeTexts } from '../../formats/syntax/notice.ts'
 import type { deadlineParams, retryPolicyParams } from './params/groups.ts'
 import { params } from './params/index.ts'
 
@@ -80,7 +81,7 @@ export const createCallPolicyImporter = (params: CallParams): Importer<CallParam
     return (
       settings.failure ?? {
         set: settings.set,
-        notices: [...settings.notices, ...config.notices],
+        notices: [...settings.notices, ...noticeTexts(config.notices)],
         ...(config.names && { names: config.names }),
       }
     )

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { defaultHpaBehavior } from '../../../src/engines/autoscaling/hpa/spec.ts'
+import { noticeTexts } from '../../../src/formats/syntax/notice.ts'
 import { parseHpa } from '../../../src/kits/hpa-manifest/hpa.ts'
 import { hpaToSettings } from '../../../src/labs/autoscaling/importers/settings.ts'
 
@@ -136,7 +137,7 @@ describe('notices for unsupported input', () => {
       'spec.behavior.scaleDown.tolerance is not a non-negative quantity such as 500m and was ignored.',
     ],
   ])('%j', (spec, notice) => {
-    expect(read(spec).notices).toContain(notice)
+    expect(noticeTexts(read(spec).notices)).toContain(notice)
   })
 
   test('imports large values as given and reports unsupported metrics', () => {

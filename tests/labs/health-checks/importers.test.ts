@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { probeDefaults } from '../../../src/engines/health/container.ts'
+import { noticeTexts } from '../../../src/formats/syntax/notice.ts'
 import { healthExporters } from '../../../src/labs/health-checks/exporters/index.ts'
 import { probesExample } from '../../../src/labs/health-checks/importers/index.ts'
 import { extractProbes, type ImportedProbes, readProbes } from '../../../src/labs/health-checks/importers/probes.ts'
@@ -66,7 +67,8 @@ describe('probes are found', () => {
 })
 
 describe('import notices', () => {
-  const noticesOf = (probe: unknown, key = 'livenessProbe') => read({ [key]: probe, readinessProbe: {} }).notices
+  const noticesOf = (probe: unknown, key = 'livenessProbe') =>
+    noticeTexts(read({ [key]: probe, readinessProbe: {} }).notices)
 
   test.each([
     [{ periodSeconds: 0 }, 'livenessProbe.periodSeconds is 0, which Kubernetes replaces with the default, 10.'],
@@ -94,7 +96,7 @@ describe('import notices', () => {
       terminationGracePeriodSeconds: 'long',
       containers: [{ ...container, lifecycle: { preStop: {} } }],
     }
-    expect(read({ spec }).notices).toEqual([
+    expect(noticeTexts(read({ spec }).notices)).toEqual([
       'Ignored lifecycle hooks: preStop.',
       'Ignored restartPolicy. The lab always restarts containers.',
       'spec.terminationGracePeriodSeconds is not an integer of at least 0 and was ignored.',
@@ -167,7 +169,7 @@ test('any value yields valid probes or a short error', () => {
         expect(Math.min(probe.successThreshold, probe.failureThreshold)).toBeGreaterThanOrEqual(1)
         expect(Object.values(probe).every((number) => Number.isInteger(number))).toBe(true)
       }
-      for (const notice of result.notices) expect(notice).toMatch(/\.$/)
+      for (const notice of noticeTexts(result.notices)) expect(notice).toMatch(/\.$/)
     }),
     { numRuns: 500, seed: 9 },
   )
@@ -259,7 +261,7 @@ spec:
       fc.asyncProperty(texts, async (text) => {
         const found = await readProbes(text)
         if (!('failed' in found)) read += 1
-        const sentences = 'failed' in found ? [found.failed] : found.notices
+        const sentences = 'failed' in found ? [found.failed] : noticeTexts(found.notices)
         for (const sentence of sentences) expect(sentence).toMatch(/^\S.*\.$/s)
       }),
       { numRuns: 600, seed: 8 },

@@ -35,7 +35,7 @@ const shared: SharedScenario = {
 }
 
 const readFile = (fields: object) => parseScenarioFile(JSON.stringify({ lab: 'system', ...fields }), [system])
-const opensAs = (expected: SharedScenario) => ({ kind: 'lab', shared: expected, errors: [], notices: [] })
+const opensAs = (expected: SharedScenario) => ({ kind: 'lab', shared: expected, errors: [], problems: [], notices: [] })
 
 test('the system builder is in the catalog but not in the course', () => {
   expect(system.id).toBe('system')

@@ -1,4 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
+import type { Notice } from '../../syntax/notice.ts'
 import type { Named } from '../choose.ts'
 import type { Optional, ReadFailure } from '../config.ts'
 import type { RateLimit } from '../limits/limit.ts'
@@ -57,7 +58,7 @@ export function toRetryPolicy(switches: Readonly<Record<RetrySwitch, boolean>>):
 
 /** One section of a gateway configuration, such as an upstream, a route or a JWT provider. */
 export interface GatewayPart {
-  readonly notices: readonly string[]
+  readonly notices: readonly Notice[]
   readonly settings: GatewaySettings
   /** The weight of each listed backend. */
   readonly weights?: readonly number[]
@@ -73,7 +74,7 @@ export interface GatewayScope {
   /** The limits that apply before authentication. */
   readonly early: readonly (RateLimit | ReadFailure)[]
   /** The fields and directives in the scope that were not consumed. */
-  readonly unread: readonly string[]
+  readonly unread: readonly Notice[]
 }
 
 /** A selectable route, service or upstream. Only the selected one is read. */

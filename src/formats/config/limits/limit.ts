@@ -1,4 +1,5 @@
 import { formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
+import { isUnreadableValue } from '../../syntax/notice.ts'
 import type { ConfigEntry, ReadFailure } from '../config.ts'
 
 /** An imported rate limit. */
@@ -38,9 +39,9 @@ export function validateRateLimit(draft: Draft, near: readonly string[] = []): R
   const { limit, window, name, notices } = draft
   const burst = 'burst' in draft ? draft.burst : limit
   if (limit && window && burst && Math.min(limit, window, burst) > 0) return { ...draft, limit, window, burst }
-  const reason = notices.find((notice) => notice.endsWith(' and was ignored.'))?.replace(' and was ignored', '')
+  const reason = notices.find(isUnreadableValue)?.problem ?? 'it needs a positive request count and duration'
   return {
-    failed: `The limit of ${name} cannot be read: ${reason ?? 'it needs a positive request count and duration.'}`,
+    failed: `The limit of ${name} cannot be read: ${reason}.`,
     near,
   }
 }

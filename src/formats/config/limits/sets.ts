@@ -1,3 +1,4 @@
+import type { Notice } from '../../syntax/notice.ts'
 import type { ConfigEntry, ReadFailure } from '../config.ts'
 import { describeRateLimit, type RateLimit, sustainedRate } from './limit.ts'
 
@@ -60,7 +61,7 @@ export const describeRateLimits = (limits: readonly RateLimit[]): string =>
 export function selectLowestRate(
   limits: readonly RateLimit[],
   capacity: string,
-): { readonly limit: RateLimit; readonly notices: readonly string[] } {
+): { readonly limit: RateLimit; readonly notices: readonly Notice[] } {
   const limit = limits.reduce((lowest, next) => (sustainedRate(next) < sustainedRate(lowest) ? next : lowest))
   const others = limits.filter((other) => other !== limit)
   if (others.length === 0) return { limit, notices: [] }

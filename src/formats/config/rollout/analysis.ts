@@ -2,6 +2,7 @@ import type { Millis } from '../../../base/units.ts'
 import { recordUsage, type Scopes, trackReads } from '../../syntax/accounting.ts'
 import { parseDuration } from '../../syntax/duration.ts'
 import { isFields } from '../../syntax/fields.ts'
+import type { Notice } from '../../syntax/notice.ts'
 import { FieldReader, fieldOf, itemsOf, scalarText } from '../../syntax/source.ts'
 import { classifyEmptyResult } from './conditions.ts'
 import { findObject, type ReleasePlan, withDefaults } from './plan.ts'
@@ -50,7 +51,7 @@ const literalArguments = (holder: unknown): readonly (readonly [unknown, string]
   })
 
 /** Returns the specs of the referenced templates by name. The Rollout's arguments override a template's defaults. */
-function resolveTemplates(references: readonly unknown[], objects: readonly unknown[], notices: string[]): Scopes {
+function resolveTemplates(references: readonly unknown[], objects: readonly unknown[], notices: Notice[]): Scopes {
   const specs = new Map<string, unknown>()
   for (const reference of references) {
     // Arguments take effect where a template uses them.
@@ -76,7 +77,7 @@ function resolveTemplates(references: readonly unknown[], objects: readonly unkn
 export function readAnalysis(
   references: readonly unknown[],
   objects: readonly unknown[],
-  notices: string[],
+  notices: Notice[],
 ): ReleasePlan {
   if (references.length === 0) return { analysis: false }
   const templates = resolveTemplates(references, objects, notices)
@@ -85,7 +86,7 @@ export function readAnalysis(
   return result
 }
 
-function readMetrics(specs: readonly unknown[], notices: string[]): ReleasePlan {
+function readMetrics(specs: readonly unknown[], notices: Notice[]): ReleasePlan {
   for (const spec of specs) recordUsage(spec, 'args', 'handled')
   const metrics = specs.flatMap((spec) => itemsOf(fieldOf(spec, 'metrics')))
   const errors = metrics.find((metric) => errorLimitOf(metric) !== undefined)
@@ -119,7 +120,7 @@ function hasTwoThresholds(metric: unknown): boolean {
 }
 
 /** Reads the response time metric. The lab has one schedule for all checks, so settings that differ are reported. */
-function readLatencyLimit(metric: unknown, errors: unknown, notices: string[]): Millis {
+function readLatencyLimit(metric: unknown, errors: unknown, notices: Notice[]): Millis {
   const source = new FieldReader(metric, 'the response time metric')
   for (const [key, value] of Object.entries(isFields(errors) ? errors : {})) source.ignoreIfEqual(key, value)
   notices.push(...source.finish('name', 'provider', 'successCondition', 'failureCondition'))
@@ -128,7 +129,7 @@ function readLatencyLimit(metric: unknown, errors: unknown, notices: string[]): 
   return (parseThreshold(metric)?.value ?? NaN) * 1000
 }
 
-function readChecks(metric: unknown, notices: string[]): ReleasePlan {
+function readChecks(metric: unknown, notices: Notice[]): ReleasePlan {
   const interval = fieldOf(metric, 'interval')
   // Without an interval, Argo measures once.
   const source = withDefaults(metric, 'the metric', { failureLimit: 0, inconclusiveLimit: 0, count: interval ? 0 : 1 })

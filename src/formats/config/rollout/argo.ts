@@ -2,6 +2,7 @@ import { formatDuration, type Millis } from '../../../base/units.ts'
 import type { ImportFailure } from '../../../contract/lesson.ts'
 import { recordUsage } from '../../syntax/accounting.ts'
 import { isFields } from '../../syntax/fields.ts'
+import type { Notice } from '../../syntax/notice.ts'
 import { FieldReader, fieldOf, itemsOf } from '../../syntax/source.ts'
 import { readAnalysis } from './analysis.ts'
 import { defaultRollingLimits, readRollingLimits, readWorkload } from './deployment.ts'
@@ -11,7 +12,7 @@ import { readPodTemplate } from './pod-template.ts'
 /** Reads an Argo Rollout and its AnalysisTemplates from `objects`. Returns an error if it is invalid. */
 export function readArgoRollout(
   object: unknown,
-  notices: string[],
+  notices: Notice[],
   objects: readonly unknown[],
 ): ReleasePlan | ImportFailure {
   const [canary, blueGreen] = ['canary', 'blueGreen'].map((key) => fieldOf(object, 'spec', 'strategy', key))
@@ -45,7 +46,7 @@ export function readArgoRollout(
   return plan
 }
 
-function readCanary(source: FieldReader, objects: readonly unknown[], notices: string[]): ReleasePlan {
+function readCanary(source: FieldReader, objects: readonly unknown[], notices: Notice[]): ReleasePlan {
   const steps = itemsOf(source.take('steps'))
   const inline = steps.flatMap((step) => itemsOf(fieldOf(step, 'analysis')))
   const plan: ReleasePlan = {
@@ -81,7 +82,7 @@ const UNTIL_RESUMED: Millis = 3_600_000
 const RESUME = 'The simulation waits up to an hour for the Resume action.'
 
 /** Reads the step weights and the longest pause at a weight below 100%. */
-function readSteps(steps: readonly unknown[], notices: string[]): ReleasePlan {
+function readSteps(steps: readonly unknown[], notices: Notice[]): ReleasePlan {
   const held: { readonly weight: number; pause: Millis }[] = []
   const manual: string[] = []
   for (const [index, fields] of steps.entries()) {
@@ -113,7 +114,7 @@ function readSteps(steps: readonly unknown[], notices: string[]): ReleasePlan {
   return { weights: held.map(({ weight }) => weight / 100), pause }
 }
 
-function readBlueGreen(source: FieldReader, objects: readonly unknown[], notices: string[]): ReleasePlan {
+function readBlueGreen(source: FieldReader, objects: readonly unknown[], notices: Notice[]): ReleasePlan {
   const after = itemsOf(source.take('postPromotionAnalysis'))
   const before = itemsOf(source.take('prePromotionAnalysis'))
   const checks = readAnalysis([...after, ...before], objects, notices)

@@ -1,5 +1,6 @@
 import type { ImportFailure } from '../../../contract/lesson.ts'
 import { recordUsage } from '../../syntax/accounting.ts'
+import type { Notice } from '../../syntax/notice.ts'
 import { type FieldReader, fieldOf, scalarText } from '../../syntax/source.ts'
 import { failureIn, type ReleasePlan, withDefaults } from './plan.ts'
 import { readPodTemplate } from './pod-template.ts'
@@ -8,7 +9,7 @@ import { readPodTemplate } from './pod-template.ts'
 export const defaultRollingLimits = { maxSurge: '25%', maxUnavailable: '25%' }
 
 /** Reads the spec fields common to a Deployment and a Rollout. */
-export function readWorkload(object: unknown, notices: string[]): ReleasePlan {
+export function readWorkload(object: unknown, notices: Notice[]): ReleasePlan {
   const spec = withDefaults(fieldOf(object, 'spec'), 'spec', { minReadySeconds: 0, progressDeadlineSeconds: 600 })
   const plan = {
     replicas: spec.integer('replicas', 1),
@@ -26,7 +27,7 @@ export function readWorkload(object: unknown, notices: string[]): ReleasePlan {
 /**
  * Reads maxSurge and maxUnavailable. An absolute count is converted to a percentage that rounds back to the same count.
  */
-export function readRollingLimits(source: FieldReader, replicas: number | undefined, notices: string[]): ReleasePlan {
+export function readRollingLimits(source: FieldReader, replicas: number | undefined, notices: Notice[]): ReleasePlan {
   const shareAt = (key: string, round: (percent: number) => number): number | undefined => {
     const [, digits, sign] = /^(\d+)(%?)$/.exec(scalarText(source.take(key)) ?? '') ?? []
     if (sign || digits === '0') return Number(digits) / 100
@@ -50,7 +51,7 @@ export function readRollingLimits(source: FieldReader, replicas: number | undefi
 }
 
 /** Reads an `apps/v1` Deployment. Returns an error if it is invalid. */
-export function readDeployment(object: unknown, notices: string[]): ReleasePlan | ImportFailure {
+export function readDeployment(object: unknown, notices: Notice[]): ReleasePlan | ImportFailure {
   const strategy = withDefaults(fieldOf(object, 'spec', 'strategy'), 'strategy', { type: 'RollingUpdate' })
   const type = strategy.take('type')
   if (type !== 'Recreate' && type !== 'RollingUpdate')

@@ -1,5 +1,6 @@
 import type { ImportFailure } from '../../../contract/lesson.ts'
 import { isFields } from '../../syntax/fields.ts'
+import type { Notice } from '../../syntax/notice.ts'
 import { FieldReader, fieldOf, itemsOf, scalarText } from '../../syntax/source.ts'
 import { readDeployment } from './deployment.ts'
 import { failureIn, findObject, type ReleasePlan, withDefaults } from './plan.ts'
@@ -9,7 +10,7 @@ import { failureIn, findObject, type ReleasePlan, withDefaults } from './plan.ts
  */
 export function readFlaggerCanary(
   object: unknown,
-  notices: string[],
+  notices: Notice[],
   objects: readonly unknown[],
 ): ReleasePlan | ImportFailure {
   const spec = withDefaults(fieldOf(object, 'spec'), 'spec', { progressDeadlineSeconds: 600 })
@@ -52,7 +53,7 @@ export function readFlaggerCanary(
   return plan
 }
 
-function readSuccessRate(metrics: readonly unknown[], notices: string[]): ReleasePlan {
+function readSuccessRate(metrics: readonly unknown[], notices: Notice[]): ReleasePlan {
   const metric = metrics.find((entry) => fieldOf(entry, 'name') === 'request-success-rate')
   for (const other of metrics.filter((entry) => entry !== metric)) {
     notices.push(`The metric ${scalarText(fieldOf(other, 'name')) ?? '(unnamed)'} was ignored.`)

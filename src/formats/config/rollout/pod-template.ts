@@ -1,6 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import { parseDuration } from '../../syntax/duration.ts'
 import { isFields } from '../../syntax/fields.ts'
+import type { Notice } from '../../syntax/notice.ts'
 import { FieldReader, fieldOf, itemsOf, scalarText } from '../../syntax/source.ts'
 import { isSidecar } from '../kubernetes.ts'
 import { type ReleasePlan, withDefaults } from './plan.ts'
@@ -9,7 +10,7 @@ const SHELL_PREFIX = /^(?:\S*\/)?(?:ba|a|da)?sh +-\w*c +/
 const SLEEP = /^(?:exec +)?(?:\S*\/)?sleep +(\d+(?:\.\d+)?)([smh]?)$/
 
 /** Adds up the `sleep` commands that a hook starts with. A later command may stop the process, so counting ends there. */
-function readSleepCommand(command: readonly unknown[], notices: string[]): Millis | undefined {
+function readSleepCommand(command: readonly unknown[], notices: Notice[]): Millis | undefined {
   const script = command
     .map((word) => (typeof word === 'object' ? '?' : String(word)))
     .join(' ')
@@ -33,7 +34,7 @@ function readSleepCommand(command: readonly unknown[], notices: string[]): Milli
 }
 
 /** Reads how long a container's preStop hook delays SIGTERM. Returns undefined if the manifest does not say. */
-function readPreStop(container: unknown, notices: string[]): Millis | undefined {
+function readPreStop(container: unknown, notices: Notice[]): Millis | undefined {
   const hook = fieldOf(container, 'lifecycle', 'preStop')
   if (hook === undefined) return 0
   const sleep = new FieldReader(fieldOf(hook, 'sleep'), 'preStop.sleep')
@@ -48,7 +49,7 @@ function readPreStop(container: unknown, notices: string[]): Millis | undefined 
 }
 
 /** Reads the grace period of a pod template and the preStop hook of its main container, and names what is ignored. */
-export function readPodTemplate(template: unknown, notices: string[]): ReleasePlan {
+export function readPodTemplate(template: unknown, notices: Notice[]): ReleasePlan {
   if (template === undefined) return {}
   if (!isFields(template)) {
     notices.push('Ignored the pod template because it is not an object.')

@@ -1,6 +1,7 @@
 import type { ImportFailure } from '../../../contract/lesson.ts'
 import { trackReads } from '../../syntax/accounting.ts'
-import { capNotices, isFields } from '../../syntax/fields.ts'
+import { isFields } from '../../syntax/fields.ts'
+import { capNotices, describeFailures, type Notice } from '../../syntax/notice.ts'
 import { fieldOf, scalarText } from '../../syntax/source.ts'
 import { selectEntry } from '../choose.ts'
 import { readObjects } from '../kubernetes.ts'
@@ -13,7 +14,7 @@ import { failureIn, getObjectName, type ReleasePlan } from './plan.ts'
 const readers = { Canary: readFlaggerCanary, Rollout: readArgoRollout, Deployment: readDeployment }
 
 type ReadRelease =
-  | { readonly plan: ReleasePlan; readonly names: readonly string[]; readonly notices: readonly string[] }
+  | { readonly plan: ReleasePlan; readonly names: readonly string[]; readonly notices: readonly Notice[] }
   | ImportFailure
 
 /** The name of the Deployment that a Canary or Rollout controls. */
@@ -49,14 +50,15 @@ export async function readRelease(text: string, wanted?: string): Promise<ReadRe
   )
   if (releases.length === 0)
     return {
-      failed: read.errors[0] ?? 'There is no Deployment, Argo Rollout or Flagger Canary in this text.',
+      failed: 'There is no Deployment, Argo Rollout or Flagger Canary in this text.',
+      ...read.errors[0],
       unrecognized: true,
     }
   const chosen = selectEntry(releases, wanted)
   if ('failed' in chosen) return chosen
   const { kind, object, reader } = chosen.taken
   if (!isFields(object['spec'])) return failureIn(object, `This ${kind} has no spec.`)
-  const notices = [...read.errors, ...chosen.notices]
+  const notices: Notice[] = [...describeFailures(read.errors), ...chosen.notices]
   const { result: plan, unread } = trackReads({ [`the ${kind}`]: object['spec'] }, () =>
     reader(object, notices, read.objects),
   )

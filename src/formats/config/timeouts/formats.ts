@@ -1,6 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import { accountFor, describeIgnored, recordUsage, trackReads } from '../../syntax/accounting.ts'
 import { type Fields, isFields } from '../../syntax/fields.ts'
+import type { Notice } from '../../syntax/notice.ts'
 import { collectNested, FieldReader, fieldOf, findObjectsWith, itemsOf, scalarText } from '../../syntax/source.ts'
 import { noticeIf } from '../config.ts'
 import { type EnvoyRoute, findEnvoyRoutes, scopesOfRoute } from '../envoy-routes.ts'
@@ -26,7 +27,7 @@ const namesIn = (value: unknown, ...keys: readonly string[]): readonly (string |
 const nonZero = (time: Millis | undefined): Millis | undefined => (time === 0 ? undefined : time)
 
 /** Maps gRPC status codes, by name or number, to the lab's failures. */
-function readGrpcStatuses(list: unknown): { readonly retryOn?: RetryConditions; readonly notices: readonly string[] } {
+function readGrpcStatuses(list: unknown): { readonly retryOn?: RetryConditions; readonly notices: readonly Notice[] } {
   if (list === undefined) return { notices: [] }
   const codes = itemsOf(list).map((code) => (scalarText(code) ?? '').toUpperCase())
   const unavailable = /^(UNAVAILABLE|14)$/
@@ -92,7 +93,7 @@ function readGrpc(config: Fields): readonly CallPolicy[] {
   })
 }
 
-function throttlingNotices(value: unknown): readonly string[] {
+function throttlingNotices(value: unknown): readonly Notice[] {
   if (!isFields(value)) return []
   const { maxTokens, tokenRatio } = value
   const isDefault = Number(maxTokens ?? 10) === 10 && Number(tokenRatio ?? 0.1) === 0.1
@@ -116,7 +117,7 @@ function envoyConditions(conditions: readonly unknown[]): RetryConditions {
 }
 
 /** Names the retry conditions that match no failure in the lab. */
-const ignoredConditions = (key: string, conditions: readonly unknown[]): readonly string[] =>
+const ignoredConditions = (key: string, conditions: readonly unknown[]): readonly Notice[] =>
   describeIgnored(
     key,
     conditions

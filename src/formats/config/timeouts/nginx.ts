@@ -1,5 +1,6 @@
 import { describeIgnored } from '../../syntax/accounting.ts'
 import { type NginxBlock, NginxScope } from '../../syntax/nginx.ts'
+import type { Notice } from '../../syntax/notice.ts'
 import { type Config, noticeIf } from '../config.ts'
 import { findNginxRoutes, type NginxRoute, readNextUpstream } from '../nginx-routes.ts'
 import type { CallPolicy } from './policy.ts'
@@ -7,7 +8,7 @@ import type { CallPolicy } from './policy.ts'
 const MAX_FAILS = 'This lab does not simulate max_fails, which makes NGINX skip a server after failures.'
 
 /** Counts the servers that NGINX may attempt, and names the other settings of their group. */
-function readUpstream(upstream: NginxBlock): { readonly servers: number; readonly notices: readonly string[] } {
+function readUpstream(upstream: NginxBlock): { readonly servers: number; readonly notices: readonly Notice[] } {
   const scope = new NginxScope({ ...upstream, parent: undefined })
   const servers = scope.lines('server').filter((line) => !/ down\b/.test(line))
   const options = servers.flatMap((line) => line.split(' ').slice(1)).map((option) => option.split('=')[0] ?? '')

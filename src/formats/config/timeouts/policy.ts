@@ -1,4 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
+import type { Notice } from '../../syntax/notice.ts'
 import type { Named } from '../choose.ts'
 
 /** Which failures are retried: failed connections, 500 responses, 503 responses and per-attempt timeouts. */
@@ -29,7 +30,7 @@ export interface CallPolicy extends Named {
   readonly cancels?: boolean
   readonly propagatesDeadline?: boolean
   /** One message per setting that was ignored or approximated. */
-  readonly notices: readonly string[]
+  readonly notices: readonly Notice[]
 }
 
 /** A policy that is read only once selected. Reading every route that shares a large object would take quadratic time. */

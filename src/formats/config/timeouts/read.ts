@@ -1,3 +1,4 @@
+import { describeFailures } from '../../syntax/notice.ts'
 import { selectEntry } from '../choose.ts'
 import { parseConfig, type ReadFailure } from '../config.ts'
 import { readClientCode } from './code.ts'
@@ -24,7 +25,7 @@ export async function readCallPolicy(
   const proxies = readNginxPolicies(read)
   const all = [...proxies, ...(proxies.length > 0 ? [] : clients), ...readCallPolicies(read.documents)]
   if (all.length === 0 && read.documents.length === 0 && read.errors[0])
-    return { failed: read.errors[0], unrecognized: true }
+    return { ...read.errors[0], unrecognized: true }
   if (all.length === 0)
     return {
       failed:
@@ -34,7 +35,7 @@ export async function readCallPolicy(
     }
   const chosen = selectEntry(all, wanted)
   if ('failed' in chosen) return chosen
-  const errors = read.documents.length > 0 ? read.errors : []
+  const errors = read.documents.length > 0 ? describeFailures(read.errors) : []
   const policy = 'read' in chosen.taken ? chosen.taken.read() : chosen.taken
   return {
     ...policy,

@@ -1,4 +1,5 @@
 import { type Fields, isFields } from '../../../formats/syntax/fields.ts'
+import type { Notice } from '../../../formats/syntax/notice.ts'
 import { FieldReader } from '../../../formats/syntax/source.ts'
 
 /** Maximum nesting depth to search. Subchart values are four levels deep. */
@@ -33,7 +34,7 @@ const isEmpty = (value: unknown): boolean =>
 /** Converts an autoscaling block to the HPA that a `helm create` chart would render, and lists its other keys. */
 export function renderHelmValues({ parent, path, values }: AutoscalingValues): {
   readonly object: Fields
-  readonly notices: readonly string[]
+  readonly notices: readonly Notice[]
 } {
   const filled = Object.fromEntries(Object.entries(values).filter(([, value]) => !isEmpty(value)))
   const source = new FieldReader(filled, path.join('.').slice(0, 120))

@@ -1,7 +1,8 @@
 import type { ImportFailure } from '../../../contract/lesson.ts'
 import type { HpaSpec, MetricSpec } from '../../../engines/autoscaling/hpa/spec.ts'
 import { recordUsage, trackReads } from '../../../formats/syntax/accounting.ts'
-import { capNotices, type Fields, isFields } from '../../../formats/syntax/fields.ts'
+import { type Fields, isFields } from '../../../formats/syntax/fields.ts'
+import { capNotices, type Notice } from '../../../formats/syntax/notice.ts'
 import { FieldReader, fieldOf, scalarText } from '../../../formats/syntax/source.ts'
 import { parseBehavior } from '../../../kits/hpa-manifest/hpa.ts'
 import { integerOr, ManifestReader } from '../../../kits/hpa-manifest/manifest-reader.ts'
@@ -16,7 +17,7 @@ export interface CronWindow {
 
 /** The HPA spec and cron windows derived from a ScaledObject, or an error. */
 export type ParsedScaledObject =
-  | { readonly spec: HpaSpec; readonly plan: readonly CronWindow[]; readonly notices: readonly string[] }
+  | { readonly spec: HpaSpec; readonly plan: readonly CronWindow[]; readonly notices: readonly Notice[] }
   | ImportFailure
 
 /** KEDA's default `maxReplicaCount`. */

@@ -2,6 +2,7 @@ import type { ImportResult } from '../../../contract/lesson.ts'
 import { type Named, selectEntry } from '../../../formats/config/choose.ts'
 import { podSpecOf, readObjects } from '../../../formats/config/kubernetes.ts'
 import type { Fields } from '../../../formats/syntax/fields.ts'
+import { describeFailures, type Notice, noticeTexts } from '../../../formats/syntax/notice.ts'
 import { fieldOf, itemsOf, scalarText } from '../../../formats/syntax/source.ts'
 import { parseHpa } from '../../../kits/hpa-manifest/hpa.ts'
 import { ManifestReader } from '../../../kits/hpa-manifest/manifest-reader.ts'
@@ -17,7 +18,7 @@ const MENTION =
 /** An autoscaler that the user can select. */
 interface Candidate extends Named {
   readonly object: Fields
-  readonly notices: readonly string[]
+  readonly notices: readonly Notice[]
   /** Returns the strings that lead to the autoscaler in the text. */
   readonly locate: () => readonly string[]
 }
@@ -67,7 +68,8 @@ export async function readHpa(text: string, wanted?: string): Promise<ImportResu
           near: [...disabled.path, 'enabled'],
         }
       : {
-          failed: errors[0] ?? `No HorizontalPodAutoscaler or ScaledObject was found${kindsIn(objects)}.`,
+          failed: `No HorizontalPodAutoscaler or ScaledObject was found${kindsIn(objects)}.`,
+          ...errors[0],
           unrecognized: true,
         }
   }
@@ -78,8 +80,8 @@ export async function readHpa(text: string, wanted?: string): Promise<ImportResu
   if ('failed' in parsed) return { ...parsed, near: [...locate(), ...(parsed.near ?? [])] }
   const workload = new ManifestReader()
   const result = hpaToSettings(parsed.spec, readWorkload(object, objects, workload), parsed.plan)
-  const all = [chosen.notices, errors, parsed.notices, notices, workload.notices, result.notices]
-  return result.failure ?? { set: result.set, ...chosen.choice, notices: all.flat() }
+  const all = [chosen.notices, describeFailures(errors), parsed.notices, notices, workload.notices, result.notices]
+  return result.failure ?? { set: result.set, ...chosen.choice, notices: noticeTexts(all.flat()) }
 }
 
 const kindsIn = (objects: readonly Fields[]): string => {

@@ -5,6 +5,7 @@ import { selectEntry } from '../../../formats/config/choose.ts'
 import type { Optional } from '../../../formats/config/config.ts'
 import { recordUsage, trackReads } from '../../../formats/syntax/accounting.ts'
 import { isFields } from '../../../formats/syntax/fields.ts'
+import { describeFailures, type Notice } from '../../../formats/syntax/notice.ts'
 import { FieldReader } from '../../../formats/syntax/source.ts'
 import { readYaml } from '../../../formats/syntax/yaml.ts'
 import { findContainers, type ProbedContainer, probeFields, selectMainContainer } from './containers.ts'
@@ -22,7 +23,7 @@ export interface ImportedProbes {
   readonly replicas?: number
   /** The names of the containers with probes, starting with the default. */
   readonly names?: readonly string[]
-  readonly notices: readonly string[]
+  readonly notices: readonly Notice[]
 }
 
 /** Parsed probes, or an error message. */
@@ -85,7 +86,7 @@ function toCandidates(
 
 /** Reads a container's probes and the pod settings that affect them. */
 function readContainer({ container, pod, replicas }: ProbedContainer): Omit<ImportedProbes, 'names'> {
-  const notices: string[] = []
+  const notices: Notice[] = []
   const probes: Partial<Record<ProbeKind, ImportedProbe>> = {}
   const handlers = new Set<string>()
   for (const kind of probeKinds) {
@@ -166,6 +167,6 @@ export async function readProbes(text: string, wanted?: string): Promise<ProbesR
   const read = await readYaml(text, MENTION)
   if ('failed' in read) return read
   const found = extractProbes(read.documents, wanted)
-  if ('failed' in found) return read.errors[0] === undefined ? found : { failed: read.errors[0] }
-  return { ...found, notices: [...read.errors, ...found.notices] }
+  if ('failed' in found) return read.errors[0] ?? found
+  return { ...found, notices: [...describeFailures(read.errors), ...found.notices] }
 }

@@ -1,6 +1,7 @@
 import type { ImportResult } from '../../../contract/lesson.ts'
 import type { ProbeConfig, ProbeKind } from '../../../engines/health/container.ts'
 import { ImportedSettings } from '../../../formats/config/settings.ts'
+import { noticeTexts } from '../../../formats/syntax/notice.ts'
 import { type HealthParams, params } from '../params/index.ts'
 import type { ImportedProbe, ImportedProbes } from './probes.ts'
 import { readProbes } from './probes.ts'
@@ -65,7 +66,7 @@ function imported({ grace, names: choices, notices, probes, replicas }: Imported
   return (
     settings.failure ?? {
       set: settings.set,
-      notices: [...notices, ...settings.notices],
+      notices: [...noticeTexts(notices), ...settings.notices],
       ...(choices && { names: choices }),
     }
   )

@@ -1,6 +1,7 @@
 import { formatNumber } from '../../../base/units.ts'
 import { defaultHpaBehavior, type HpaBehavior } from '../../../engines/autoscaling/hpa/spec.ts'
 import type { Fields } from '../../../formats/syntax/fields.ts'
+import type { Notice } from '../../../formats/syntax/notice.ts'
 import { parseHpa } from '../../../kits/hpa-manifest/hpa.ts'
 import { controllerSections } from '../spec/controller-fields.ts'
 import type { Settings } from './topology.ts'
@@ -19,7 +20,7 @@ const withoutScaleDownWindow = ({ up, down }: HpaBehavior): string =>
  * Maps a HorizontalPodAutoscaler to `autoscaler`. Kubernetes measures utilisation against the CPU request and the model
  * against `cores`, so the target is converted. Throws `SettingError`.
  */
-export function readAutoscaler(hpa: Fields, { cores, request }: Cpu, notices: string[]): Settings | undefined {
+export function readAutoscaler(hpa: Fields, { cores, request }: Cpu, notices: Notice[]): Settings | undefined {
   const parsed = parseHpa(hpa)
   if ('failed' in parsed) throw new SettingError(parsed.failed, ...(parsed.near ?? []))
   const { behavior, max, metrics, min } = parsed.spec

@@ -2,6 +2,7 @@ import { formatNumber } from '../../../base/units.ts'
 import type { ImportFailure } from '../../../contract/lesson.ts'
 import { diagnoseText } from '../../../formats/syntax/diagnosis.ts'
 import { lineAt } from '../../../formats/syntax/json-error.ts'
+import { capNotices, isIgnoredKeys, type NoticeLimit, noticeTexts } from '../../../formats/syntax/notice.ts'
 import { MAX_INPUT_LENGTH } from '../../../formats/syntax/yaml.ts'
 import { removeValue, setValue } from '../spec/edit.ts'
 import { parseSystem } from '../spec/parse.ts'
@@ -35,12 +36,7 @@ export type ImportOutcome = ImportedSystem | (ImportFailure & Pick<ImportedSyste
 const tooLong = { failed: `The input is longer than the limit of ${formatNumber(MAX_IMPORT_LENGTH)} characters.` }
 
 /** Real inputs cause fewer notices. The limit only bounds the length of the preview. */
-const MAX_NOTICES = 200
-
-function capped(notices: readonly string[]): readonly string[] {
-  const all = [...new Set(notices)]
-  return all.length > MAX_NOTICES ? [...all.slice(0, MAX_NOTICES), `${all.length - MAX_NOTICES} more notices.`] : all
-}
+const NOTICE_LIMIT: NoticeLimit = { max: 200, describeOmitted: (count) => `${count} more notices.` }
 
 const count = (amount: number, noun: string): string => `${amount} ${noun}${amount === 1 ? '' : 's'}`
 
@@ -63,8 +59,8 @@ export async function importTopology(input: string, current?: string): Promise<I
       `The system will have ${count(spec.services.length, 'service')}, ${count(calls, 'call')} and ` +
       `${count(spec.traffic.length, 'traffic source')}.`,
     missing,
-    notices: [...capped(topology.notices), ...capped(notices)],
-    ignored: capped(topology.ignored),
+    notices: [...capNotices(topology.notices, NOTICE_LIMIT), ...capNotices(notices, NOTICE_LIMIT)],
+    ignored: capNotices(topology.ignored, NOTICE_LIMIT),
   }
 }
 
@@ -109,17 +105,16 @@ export async function importMechanisms(
         .replaceAll('"', '')
         .replace(/\s+/g, ' ')}`,
   )
-  const notices = capped(read.notices)
+  const notices = capNotices(read.notices, NOTICE_LIMIT)
   const titles = scope
     .split('.calls.')
     .map((name) => spec?.services.find((service) => service.name === name)?.label ?? name)
-  const isIgnored = (notice: string): boolean => notice.startsWith('Ignored in ')
   return {
     text,
     summary: `Settings for ${titles.join(' → ')}: ${changes.join('; ') || 'no change'}.`,
     missing: [],
-    notices: notices.filter((notice) => !isIgnored(notice)),
-    ignored: notices.filter(isIgnored),
+    notices: noticeTexts(notices.filter((notice) => !isIgnoredKeys(notice))),
+    ignored: noticeTexts(notices.filter(isIgnoredKeys)),
     names: read.names,
   }
 }

@@ -6,6 +6,7 @@ import { getObjectName } from '../../../formats/config/rollout/plan.ts'
 import { describeIgnored, trackReads } from '../../../formats/syntax/accounting.ts'
 import type { Fields } from '../../../formats/syntax/fields.ts'
 import { lineAt } from '../../../formats/syntax/json-error.ts'
+import { noticeTexts } from '../../../formats/syntax/notice.ts'
 import { fieldOf, itemsOf, scalarText } from '../../../formats/syntax/source.ts'
 import { HELM_TEMPLATE } from '../../../formats/syntax/yaml.ts'
 import { MAX_SERVICES } from '../spec/limits.ts'
@@ -75,7 +76,7 @@ class ClusterReader {
         ...orphans.map((hpa) => `${hpa} was ignored, because its workload is missing or has another HPA.`),
       ],
       ignored: [
-        ...describeIgnored('the manifests', unused.map(kindAndName)),
+        ...noticeTexts(describeIgnored('the manifests', unused.map(kindAndName))),
         ...noticeIf(
           routing[0],
           'Services, routes, ConfigMaps and environment variables were used only to find calls and traffic.',
@@ -97,7 +98,7 @@ class ClusterReader {
       return listAddresses(object, mainContainerOf(object), this.#ofKind('ConfigMap'))
     })
     if (isLoad) this.#note(name, 'A load generator is read as traffic, not as a service.')
-    else this.#ignored.push(...unread.map((notice) => notice.replaceAll('template.spec.', '')))
+    else this.#ignored.push(...noticeTexts(unread).map((notice) => notice.replaceAll('template.spec.', '')))
     if (member.services.some(isExposed)) this.#entryPoints.push(name)
     for (const { variable, ...address } of addresses) {
       const [callee, ...others] = this.#resolve(address)
@@ -171,7 +172,7 @@ class ClusterReader {
         notices.push(`The run starts with ${formatCount(replicas, 'replicas')}, within the HPA’s range.`)
       settings = { ...settings, replicas, autoscaler }
     }
-    for (const notice of notices) this.#note(name, notice)
+    for (const notice of noticeTexts(notices)) this.#note(name, notice)
     const original = getObjectName(object)
     return {
       name,
@@ -190,13 +191,17 @@ class ClusterReader {
   }
 }
 
+/** Adds the line of a Helm template's first action to its error. Syntax errors have their line already. */
+function locateError(text: string, { code, failed }: ImportFailure): ImportFailure {
+  const template = code === 'helmTemplate' && HELM_TEMPLATE.exec(text)
+  return { failed: template ? `Line ${lineAt(text, template.index)}: ${failed}` : failed }
+}
+
 /** Reads the Deployments and StatefulSets in Kubernetes manifests, with their autoscalers. Never throws. */
 export async function readManifests(text: string): Promise<Topology | ImportFailure> {
-  const template = HELM_TEMPLATE.exec(text)
   const read = await readObjects(text, /\S/)
-  const error = 'failed' in read ? read.failed : read.errors[0]
-  if ('failed' in read || error !== undefined)
-    return { failed: template && error?.includes('Helm') ? `Line ${lineAt(text, template.index)}: ${error}` : error! }
+  if ('failed' in read) return locateError(text, read)
+  if (read.errors[0]) return locateError(text, read.errors[0])
   try {
     return new ClusterReader(text, read.objects).read()
   } catch (failure) {

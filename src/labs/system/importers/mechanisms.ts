@@ -11,6 +11,7 @@ import { describeRateLimits, type RateLimitSet, selectLowestRate } from '../../.
 import { getObjectName } from '../../../formats/config/rollout/plan.ts'
 import type { CallPolicy } from '../../../formats/config/timeouts/policy.ts'
 import { readCallPolicy } from '../../../formats/config/timeouts/read.ts'
+import { describeFailures, type Notice, noticeTexts } from '../../../formats/syntax/notice.ts'
 import { breakerKeys, breakerSettingNames } from '../spec/breaker-settings.ts'
 import type { Value } from '../spec/edit.ts'
 import { callSection, serviceSection } from '../spec/fields.ts'
@@ -20,7 +21,7 @@ import { toSettings } from './values.ts'
 /** Settings for one service or call. An undefined value removes the setting. */
 export interface Mechanisms {
   readonly settings: Readonly<Record<string, Value | undefined>>
-  readonly notices: readonly string[]
+  readonly notices: readonly Notice[]
   /** The entries of the file that the user can choose from. */
   readonly names?: readonly string[] | undefined
 }
@@ -64,12 +65,14 @@ async function readHpa(text: string, wanted?: string): Promise<Mechanisms | Impo
   const read = await readObjects(text, /HorizontalPodAutoscaler/)
   if ('failed' in read) return read
   const scalers = read.objects.filter(({ kind }) => kind === 'HorizontalPodAutoscaler')
-  if (scalers.length === 0) return { failed: read.errors[0] ?? 'No HorizontalPodAutoscaler was found.' }
+  if (scalers.length === 0) return read.errors[0] ?? { failed: 'No HorizontalPodAutoscaler was found.' }
   const chosen = selectByName(scalers, (scaler) => getObjectName(scaler) ?? 'HPA', wanted)
   if ('failed' in chosen) return chosen
-  const notices = [...read.errors, ...chosen.notices]
+  const notices: Notice[] = [...describeFailures(read.errors), ...chosen.notices]
   const autoscaler = readAutoscaler(chosen.taken, { cores: undefined, request: undefined }, notices)
-  return autoscaler ? { settings: { autoscaler }, notices, ...chosen.choice } : { failed: notices.join(' ') }
+  return autoscaler
+    ? { settings: { autoscaler }, notices, ...chosen.choice }
+    : { failed: noticeTexts(notices).join(' ') }
 }
 
 function mapBreaker({ library, notices, settings }: ImportedBreaker): Mechanisms {

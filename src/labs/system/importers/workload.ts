@@ -3,6 +3,7 @@ import { isSidecar, podSpecOf } from '../../../formats/config/kubernetes.ts'
 import { defaultRollingLimits } from '../../../formats/config/rollout/deployment.ts'
 import { recordUsage } from '../../../formats/syntax/accounting.ts'
 import type { Fields } from '../../../formats/syntax/fields.ts'
+import type { Notice } from '../../../formats/syntax/notice.ts'
 import { type FieldReader, fieldOf, itemsOf, scalarText } from '../../../formats/syntax/source.ts'
 import { ManifestReader } from '../../../kits/hpa-manifest/manifest-reader.ts'
 import { controllerSections } from '../spec/controller-fields.ts'
@@ -16,7 +17,7 @@ import { SettingError, toSettings } from './values.ts'
 export interface Workload {
   readonly settings: Settings
   readonly cpu: Cpu
-  readonly notices: readonly string[]
+  readonly notices: readonly Notice[]
 }
 
 /** The container that serves requests: the one named after its workload, or else the first that is not a sidecar. */

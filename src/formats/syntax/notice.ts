@@ -1,0 +1,65 @@
+import type { ImportFailure } from '../../contract/lesson.ts'
+
+/**
+ * What an import tells the user about its input. A plain sentence describes an assumption or an approximation. A notice
+ * that code acts on has a `kind`, so that nothing depends on its wording.
+ */
+export type Notice = string | IgnoredKeys | UnreadableValue
+
+/** Lists settings that have no effect. */
+interface IgnoredKeys {
+  readonly kind: 'ignored'
+  readonly text: string
+}
+
+/** Reports a value that is set but could not be read. */
+interface UnreadableValue {
+  readonly kind: 'unreadable'
+  readonly text: string
+  /** A clause without a full stop, for an import that fails because of it: "rate is not a number". */
+  readonly problem: string
+}
+
+/** Reports a value that could not be read. `problem` is a clause without a full stop. */
+export const unreadableValue = (problem: string): Notice => ({
+  kind: 'unreadable',
+  text: `${problem} and was ignored.`,
+  problem,
+})
+
+export const isUnreadableValue = (notice: Notice): notice is UnreadableValue =>
+  typeof notice !== 'string' && notice.kind === 'unreadable'
+
+export const isIgnoredKeys = (notice: Notice): boolean => typeof notice !== 'string' && notice.kind === 'ignored'
+
+export const noticeText = (notice: Notice): string => (typeof notice === 'string' ? notice : notice.text)
+
+/** Converts notices to the sentences that the page, the CLI and the API show. */
+export const noticeTexts = (notices: readonly Notice[]): readonly string[] => notices.map(noticeText)
+
+/** Reports the parts of an input that failed, when other parts could be imported. */
+export const describeFailures = (failures: readonly ImportFailure[]): readonly string[] =>
+  failures.map(({ failed }) => failed)
+
+/** How to shorten a long list of notices. */
+export interface NoticeLimit {
+  /** A list of this length is kept whole. */
+  readonly max: number
+  /** Notices kept from the start and the end of a longer list. The defaults are `max` and 0. */
+  readonly first?: number
+  readonly last?: number
+  /** The sentence that replaces the others. */
+  readonly describeOmitted: (count: number) => string
+}
+
+const FIELD_LIMIT: NoticeLimit = { max: 20, describeOmitted: (count) => `Another ${count} fields were ignored.` }
+
+/** Removes duplicate notices and replaces those beyond the limit with a count. The default suits one object's fields. */
+export function capNotices<T extends Notice>(
+  notices: readonly T[],
+  { max, first = max, last = 0, describeOmitted }: NoticeLimit = FIELD_LIMIT,
+): readonly (T | string)[] {
+  const all = [...new Map(notices.map((notice) => [noticeText(notice), notice])).values()]
+  if (all.length <= max) return all
+  return [...all.slice(0, first), ...all.slice(all.length - last), describeOmitted(all.length - first - last)]
+}
