@@ -52,7 +52,7 @@ const appLayers = {
 
 /** Allowed imports between features. Keep this graph acyclic. An unlisted feature may not import any other. */
 const featureImports = {
-  backup: ['notebook', 'present'],
+  backup: ['notebook', 'present', 'system'],
   challenges: ['sweep'],
   code: ['inspect'],
   compare: ['sweep'],

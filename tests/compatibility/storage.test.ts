@@ -75,11 +75,10 @@ describe.each(await loadFixtures('storage', writeSamples))('user data of %s', (_
     })
   })
 
-  test('a backup is restored, apart from the tour position and editor context', async () => {
+  test('a backup is restored', async () => {
     const page = await loadPage()
     page.importBackupFile(released.backup)
-    const { tourStep: _step, draftOver: _base, drafts: _drafts, ...progress } = sampleProgress
-    expect(page.loadedData()).toMatchObject({ ...common, progress })
+    expect(page.loadedData()).toMatchObject({ ...common, progress: sampleProgress })
   })
 
   test('a Markdown notebook is imported', async () => {
@@ -96,15 +95,19 @@ async function writeWorkInProgress(): Promise<{ local: object; backup: object }>
 }
 
 describe.each(await loadFixtures('work-in-progress', writeWorkInProgress))('unfinished work of %s', (_, released) => {
-  test('the system, its draft and the lesson step are loaded', async () => {
-    const page = await loadPage(released)
-    expect(page.loadedWorkInProgress()).toMatchObject({ systems: [sampleSystem], lesson: sampleLesson })
+  const expected = { systems: [{ name: 'Checkout', ...sampleSystem }], lesson: sampleLesson }
+
+  test('the system, its draft and the lesson step are loaded, and a reload adds no copy', async () => {
+    expect((await loadPage(released)).loadedWorkInProgress()).toMatchObject(expected)
+    expect((await loadPage({ local: dump(localStorage) })).loadedWorkInProgress()).toMatchObject(expected)
   })
 
-  test('the system and its draft are restored from a backup', async () => {
+  test('they are restored from a backup, once', async () => {
     const page = await loadPage()
+    expect(page.importBackupFile(released.backup)).toEqual({ done: 'Restored 1 system and 1 lesson.' })
     page.importBackupFile(released.backup)
-    expect(page.loadedWorkInProgress()).toMatchObject({ systems: [sampleSystem] })
+    expect(page.loadedWorkInProgress()).toMatchObject(expected)
+    expect((await loadPage({ local: dump(localStorage) })).loadedWorkInProgress()).toMatchObject(expected)
   })
 })
 

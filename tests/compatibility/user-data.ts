@@ -1,5 +1,4 @@
 // Importing this module starts the application's stores from browser storage, as a page load does.
-import { restoreBackup, serializeBackup } from '../../src/app/features/backup/backup-file.ts'
 import { notebookToMarkdown, parseMarkdownNotes } from '../../src/app/features/notebook/notebook-text.ts'
 import { importNotes, useNotes } from '../../src/app/features/notebook/store.ts'
 import { editSequence, useSequences } from '../../src/app/features/present/store.ts'
@@ -7,7 +6,6 @@ import { savedSymptomInputs } from '../../src/app/features/symptoms/store.ts'
 import { getHistoryEntryId, getSavedRun, saveRunForEntry } from '../../src/app/state/history.ts'
 import { persistPreferences, setPreferences, usePreferences } from '../../src/app/state/preferences.ts'
 import { persistProgress, recordLastRun, updateProgress, useProgress } from '../../src/app/state/progress.ts'
-import { rememberSystem, SYSTEM } from '../../src/app/state/system.ts'
 import {
   sampleLastRun,
   sampleLesson,
@@ -21,6 +19,10 @@ import {
 
 persistPreferences()
 persistProgress()
+
+// The page loads these on demand, after progress.
+const { addSystem, useSavedSystems } = await import('../../src/app/features/system/store.ts')
+const { restoreBackup, serializeBackup } = await import('../../src/app/features/backup/backup-file.ts')
 
 /** Saves every sample through the application's actions. */
 export function saveSamples(): void {
@@ -38,19 +40,15 @@ export function saveSamples(): void {
 
 /** Saves a system with an unfinished draft, and an unfinished lesson. */
 export function saveWorkInProgress(): void {
-  rememberSystem(sampleSystem.text)
-  updateProgress(SYSTEM, { draft: sampleSystem.draft, draftOver: sampleSystem.text })
+  addSystem('Checkout', sampleSystem)
   updateProgress('rate-limiting', sampleLesson)
 }
 
-/** The system and the unfinished lesson that the application currently holds. */
-export function loadedWorkInProgress(): Record<string, unknown> {
-  const { labs } = useProgress.getState()
-  return {
-    systems: [{ text: labs[SYSTEM]?.drafts?.[SYSTEM], draft: labs[SYSTEM]?.draft }],
-    lesson: labs['rate-limiting'],
-  }
-}
+/** The systems and the unfinished lesson that the application currently holds. */
+export const loadedWorkInProgress = (): Record<string, unknown> => ({
+  systems: useSavedSystems.getState().all,
+  lesson: useProgress.getState().labs['rate-limiting'],
+})
 
 /** The data that the application currently holds. */
 export const loadedData = (): Record<string, unknown> => ({

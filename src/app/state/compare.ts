@@ -95,9 +95,9 @@ export function setSecondRunParam(name: string, value: ParamValue): void {
 export function promoteSecondRun(): void {
   const { frame } = useSecondRun.getState()
   if (!frame) return
-  const { playing } = useSession.getState()
+  const { playing, system } = useSession.getState()
   stopComparing()
-  openScenario(frame.scenario, playing, { position: frame.position })
+  openScenario(frame.scenario, playing, { position: frame.position, system })
 }
 
 function ended(failure?: string): void {

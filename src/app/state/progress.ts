@@ -97,7 +97,7 @@ export function persistProgress(): void {
     ...others,
     labs: Object.fromEntries(
       Object.entries(others.labs ?? {}).map(([lab, stored]) => {
-        const { tourStep = emptyProgress.tourStep } = labs[lab] ?? {}
+        const { tourStep = stored.tourStep ?? -1 } = labs[lab] ?? {}
         return [lab, { ...stored, tourStep }]
       }),
     ),

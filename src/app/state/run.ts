@@ -47,6 +47,8 @@ interface OpenOptions {
   readonly guided?: boolean
   /** Preserves the undo history, even across labs. */
   readonly undoable?: boolean
+  /** The system that this run is an edit of. Without it, a run with another text is another system. */
+  readonly system?: string | undefined
 }
 
 /** Replaces the current run. Within the same lab, the selected transition, goals and comparison are preserved. */
@@ -59,6 +61,7 @@ export function openSession({
   guided = false,
   position = guided ? getPresetStart(named, preset) : undefined,
   undoable,
+  system,
 }: OpenOptions): Promise<Frame> {
   const before = useSession.getState()
   const lab = labOf(named, requested.params)
@@ -81,7 +84,7 @@ export function openSession({
     preset,
     breakpoints,
     playing: play,
-    opened: { guided, undone: undoable === true },
+    opened: { guided, undone: undoable === true, system },
   })
   if (guided || !same || preset !== before.preset) useSession.setState({ speed: findPreset(lab, preset)?.speed ?? 1 })
   if (!same && !undoable) useSession.setState({ past: [], future: [] })
@@ -137,9 +140,10 @@ export function openPresetWithoutActions(): Promise<unknown> {
 }
 
 /** Returns the run that is opening, or else the one that is shown. An opening run may have no frame yet. */
-function getLatestRun(): Pick<UndoStep, 'scenario' | 'position'> | undefined {
-  const run = getPendingOpenCommand() ?? useSession.getState().frame
-  return run && { scenario: run.scenario, position: run.position ?? { time: 0, event: 0 } }
+function getLatestRun(): Pick<UndoStep, 'scenario' | 'position' | 'system'> | undefined {
+  const { frame, system } = useSession.getState()
+  const run = getPendingOpenCommand() ?? frame
+  return run && { scenario: run.scenario, position: run.position ?? { time: 0, event: 0 }, system }
 }
 
 /** Pushes the current or pending run onto the undo stack. Rapid repeats are merged unless `separate` is set. */
@@ -173,6 +177,7 @@ function intervene(action: Omit<PlannedAct, 'at'>): Promise<Frame> {
       void sendOpenCommand({ kind: 'open', scenario: { ...scenario, acts }, position, breakpoints })
     }
   }
+  if (action.set) useSession.setState({ requested: action.set })
   return sendCommand({ kind: 'act', act: action })
 }
 
@@ -187,14 +192,21 @@ export function triggerAction(name: string, args?: Readonly<Record<string, numbe
 
 /** Changes a setting at the current position. Structural settings restart the run. */
 export function setParam(name: string, value: ParamValue): void {
-  const { lab, frame, preset, breakpoints, playing } = useSession.getState()
+  const { lab, frame, preset, breakpoints, playing, system } = useSession.getState()
   const param = lab?.params[name]
   if (!lab || !param || !frame || frame.params[name] === value) return
   pushUndoStep(param.label)
   const change = withImpliedChanges(lab.params, name, value, frame.params)
   if (param.replays) replay(frame, change)
   else if (param.restarts) {
-    void openSession({ lab, scenario: withSettings(frame.scenario, change), preset, breakpoints, play: playing })
+    void openSession({
+      lab,
+      scenario: withSettings(frame.scenario, change),
+      preset,
+      breakpoints,
+      play: playing,
+      system,
+    })
   } else void intervene({ set: change })
 }
 
@@ -251,25 +263,25 @@ export function restartWithSeed(seed?: number): void {
 
 /** Restarts the run with these settings applied from time 0. `change` labels the undo step. */
 export function restartWithSettings(values: ParamValues, change: string): void {
-  const { lab, frame, preset, breakpoints } = useSession.getState()
+  const { lab, frame, preset, breakpoints, system } = useSession.getState()
   if (!lab || !frame) return
   pushUndoStep(change)
   const over = getRestartScenario(lab, frame, preset)
   const params = applyDependentBounds(lab.params, { ...over.params, ...values })
-  void openSession({ lab, scenario: { ...over, params }, preset, breakpoints, play: true })
+  void openSession({ lab, scenario: { ...over, params }, preset, breakpoints, play: true, system })
 }
 
 /** Opens a generated scenario, such as one seed of a challenge, as an undoable step. */
 export function openScenario(
   scenario: Scenario,
   play: boolean,
-  { position, preset }: Pick<OpenOptions, 'position' | 'preset'> = {},
+  { preset, ...options }: Pick<OpenOptions, 'position' | 'preset' | 'system'> = {},
 ): void {
   const { lab } = useSession.getState()
   if (!lab || lab.id !== scenario.lab) return
   pushUndoStep('another scenario')
   leaveLesson()
-  void openSession({ lab, scenario, position, preset: preset ?? findMatchingPreset(lab, scenario), play })
+  void openSession({ lab, scenario, ...options, preset: preset ?? findMatchingPreset(lab, scenario), play })
 }
 
 /** Restores the run as it was before the latest change. */

@@ -1,6 +1,7 @@
 import { create } from 'zustand'
 import type { Millis } from '../../base/units.ts'
 import type { AnyLab } from '../../contract/lab.ts'
+import type { ParamValues } from '../../contract/param.ts'
 import type { ExperimentConfig, Scenario } from '../../scenario/scenario.ts'
 import type { Frame, FrameDetail, StopReason, WhyExplanation } from '../../worker/protocol.ts'
 import type { NoticeAction } from '../ui/recovery.ts'
@@ -20,6 +21,7 @@ export interface UndoStep {
   readonly scenario: Scenario
   readonly position: Frame['position']
   readonly preset: string | undefined
+  readonly system?: string | undefined
   /** Label of the change, such as "Arrival rate" or "Burst". */
   readonly change: string
 }
@@ -48,7 +50,11 @@ export interface Session {
   /** The pause point of the preset or lesson step, at which playback stops automatically. */
   readonly pauseAt: Frame['position'] | undefined
   /** Replaced each time a run opens, so subscribers can detect it. `guided` marks a preset opened from its start. */
-  readonly opened: { readonly guided: boolean; readonly undone?: boolean }
+  readonly opened: { readonly guided: boolean; readonly undone?: boolean; readonly system?: string | undefined }
+  /** In the builder, the ID under which edits are saved. `opened` has it too if the run was opened by an edit. */
+  readonly system?: string
+  /** The settings that the user changed last, before the simulation has confirmed them. */
+  readonly requested?: ParamValues
   /** The time range of the charts. */
   readonly view: TimeRange
   /** Charts show the whole run rather than its newest part. */

@@ -1,3 +1,4 @@
+// @vitest-environment happy-dom
 import { beforeEach, expect, test } from 'vitest'
 import { runSystem } from '../../../src/app/features/system/run-system.ts'
 import {

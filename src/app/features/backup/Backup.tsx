@@ -21,8 +21,8 @@ export function Backup() {
     <>
       <h2>Back up your work</h2>
       <p>
-        A backup contains your progress, notes, bookmarks, sequences and last run. Restoring it merges them with the
-        data in this browser and overwrites nothing.
+        A backup contains your systems, progress, designs, notes, bookmarks, sequences and last run. Restoring it merges
+        them with the data in this browser and overwrites nothing.
       </p>
       <div className="dialog-buttons">
         <button

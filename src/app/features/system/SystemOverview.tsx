@@ -1,4 +1,5 @@
 import './system.css'
+import './saved/autosave.ts'
 import { type ReactNode, useContext, useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { DiagramHeights } from '../../diagram/fit.ts'

@@ -1,4 +1,5 @@
 import { describeDiagnostic } from '../../../contract/derive.ts'
+import type { AnyLab } from '../../../contract/lab.ts'
 import { detectTopology } from '../../../labs/system/importers/detect.ts'
 import { serializeScenarioFile } from '../../../scenario/file.ts'
 import { specScenario } from '../../../scenario/scenario.ts'
@@ -12,24 +13,33 @@ import { showNotice, useSession } from '../../state/session.ts'
 import { SYSTEM } from '../../state/system.ts'
 import { downloadText } from '../../ui/clipboard.ts'
 import { readFileText } from '../../ui/file-text.ts'
+import { nameOf, setEntrySystem } from './saved/autosave.ts'
+import { addSystem, createSystemId, hasSameContent, loadSystems } from './store.ts'
 
 export const downloadSystem = (text: string): void => downloadText('system.yaml', text, 'application/yaml')
 
-/** Runs a system from its start, on any page. Undo or Back returns. An invalid text is reported and changes nothing. */
+/** Runs a system from its start, on any page, and saves its edits under `id`. Undo or Back returns. */
+export function showSystem(lab: AnyLab, id: string): void {
+  const scenario = specScenario(lab)
+  selectScope(undefined)
+  if (usePage.getState().page.kind === 'lab' && useSession.getState().lab?.id === SYSTEM) {
+    pushHistoryEntry()
+    stopComparing()
+    pushUndoStep('opening a system', { separate: true })
+    void openSession({ lab, scenario, play: true })
+  } else resumeRun(SYSTEM, { run: serializeScenarioFile({ scenario, breakpoints: [] }), playing: true, speed: 1 })
+  setEntrySystem(id)
+}
+
+/** Runs a file or an import, and adds it to My systems unless it is there. An invalid text is only reported. */
 export async function openSystem(text: string): Promise<void> {
   const { lab, diagnostics = [] } = (await fetchLab(SYSTEM))?.derive?.(text) ?? {}
   if (!lab) {
     const problems = diagnostics.slice(0, 3).map((diagnostic) => `On ${describeDiagnostic(diagnostic)}`)
     return showNotice('This is not a valid system. Nothing was changed.', problems)
   }
-  const scenario = specScenario(lab)
-  selectScope(undefined)
-  if (usePage.getState().page.kind !== 'lab' || useSession.getState().lab?.id !== SYSTEM)
-    return resumeRun(SYSTEM, { run: serializeScenarioFile({ scenario, breakpoints: [] }), playing: true, speed: 1 })
-  pushHistoryEntry()
-  stopComparing()
-  pushUndoStep('opening a system')
-  await openSession({ lab, scenario, play: true })
+  const isKnown = loadSystems().some((saved) => hasSameContent(saved, { text }))
+  showSystem(lab, isKnown ? createSystemId() : addSystem(nameOf(text), { text }).id)
 }
 
 const reportUnreadable = (): void => showNotice('This file could not be read. Nothing was changed.')

@@ -7,11 +7,10 @@ import { findMatchingPreset, isSameAct, specScenario } from '../../../scenario/s
 import { changeSpec } from '../../../scenario/spec-change.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import { compareWith, useComparison } from '../../state/compare.ts'
-import { useProgress } from '../../state/progress.ts'
 import { openSession, pushUndoStep } from '../../state/run.ts'
 import { showNotice, useSession } from '../../state/session.ts'
-import { rememberSystem } from '../../state/system.ts'
-import { type CurrentRun, getCurrentRun, selectDraft, toSystemText, withChanges } from './system-text.ts'
+import { useOpenSystem } from './store.ts'
+import { type CurrentRun, getCurrentRun, toSystemText, withChanges } from './system-text.ts'
 
 /** An edited system is replayed up to this long after its last action, which bounds the wait. */
 const MAX_REPLAY_AFTER_ACT: Millis = 60_000
@@ -39,7 +38,7 @@ function listActsToReplay({ plannedActs = [] }: AnyLab, { scenario, time }: Curr
  * and faults, so that the effect of the edit is visible at once. Returns an error message if the text is invalid.
  */
 export function runSystem(text: string, change: string, rename: KeyMap = (key) => key): string | undefined {
-  const { lab: before, breakpoints, playing, speed, study } = useSession.getState()
+  const { lab: before, breakpoints, playing, speed, study, system } = useSession.getState()
   const run = getCurrentRun(useSession.getState())
   if (!before?.derive || !run) return NOT_STARTED
   const { lab, diagnostics } = before.derive(text)
@@ -55,10 +54,9 @@ export function runSystem(text: string, change: string, rename: KeyMap = (key) =
   }).flatMap(([kind, keys]) => (keys.length > 0 ? [`${kind}: ${keys.join(', ')}.`] : []))
   pushUndoStep(change, { separate: true })
   const preset = findMatchingPreset(lab, scenario)
-  void openSession({ lab, scenario, position: { time, event: LAST_EVENT }, preset, breakpoints, play: playing })
+  void openSession({ lab, scenario, position: { time, event: LAST_EVENT }, preset, breakpoints, play: playing, system })
   useSession.setState({ speed })
   if (lost.length > 0) showNotice('Removed what the edited system no longer supports.', lost)
-  rememberSystem(text)
   return undefined
 }
 
@@ -66,7 +64,7 @@ export function runSystem(text: string, change: string, rename: KeyMap = (key) =
 export function tryEdit(change: string, edit: (text: string) => string, rename?: KeyMap): string | undefined {
   const session = useSession.getState()
   if (!session.lab) return undefined
-  const hasDraft = selectDraft(useProgress.getState(), session.lab) !== undefined
+  const hasDraft = useOpenSystem.getState().draft !== undefined
   const error = runSystem(edit(toSystemText(session.lab, getCurrentRun(session))), change, rename)
   if (hasDraft && error === undefined)
     showNotice('The change was made to the last valid system.', ['Undo brings back your unfinished YAML edits.'])

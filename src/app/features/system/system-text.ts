@@ -5,11 +5,9 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import { defaults, type Params, type ParamValues } from '../../../contract/param.ts'
 import { writeParams } from '../../../labs/system/spec/write.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import { selectLabProgress, type useProgress } from '../../state/progress.ts'
 import { createRestartScenario } from '../../state/scenario-edits.ts'
 import { type Session, useSession } from '../../state/session.ts'
 import { getPendingOpenCommand } from '../../state/simulation-connection.ts'
-import { SYSTEM } from '../../state/system.ts'
 
 export interface CurrentRun {
   readonly scenario: Scenario
@@ -25,7 +23,7 @@ export function getCurrentRun({ frame }: Session): CurrentRun | undefined {
 }
 
 /** The settings that differ from the text. Values that injected faults have set do not count. */
-function findChanges(lab: AnyLab, run: CurrentRun | undefined): ParamValues {
+export function findChanges(lab: AnyLab, run: CurrentRun | undefined): ParamValues {
   const params = run ? createRestartScenario(run.scenario, [], run.time).params : {}
   return Object.fromEntries(Object.entries(params).filter(([key, value]) => lab.params[key]?.default !== value))
 }
@@ -45,10 +43,4 @@ export const toSystemText = (lab: AnyLab, run: CurrentRun | undefined): string =
 export function useSystemText(lab: AnyLab): string {
   const changes = useSession((state) => JSON.stringify(findChanges(lab, getCurrentRun(state))))
   return useMemo(() => withChanges(lab, JSON.parse(changes) as ParamValues), [lab, changes])
-}
-
-/** Returns the text that was typed over this system in the YAML editor and is not running yet. */
-export function selectDraft(state: ReturnType<typeof useProgress.getState>, lab: AnyLab): string | undefined {
-  const { draft, draftOver } = selectLabProgress(state, SYSTEM)
-  return draftOver === specOfLab(lab) ? draft : undefined
 }

@@ -1,4 +1,5 @@
 import { ChevronDown, ChevronLeft, Ellipsis, Redo2, Undo2 } from 'lucide-react'
+import { useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { Brand } from '../../features/navigation/Brand.tsx'
 import { HelpButton } from '../../features/navigation/HelpButton.tsx'
@@ -6,19 +7,20 @@ import { SwitcherButton } from '../../features/navigation/SwitcherButton.tsx'
 import { ThemeButton } from '../../features/navigation/ThemeButton.tsx'
 import { presentRun } from '../../features/present/actions.ts'
 import { selectCurrentSequence, useSequences } from '../../features/present/store.ts'
+import { useOpenSystem, useSavedSystems } from '../../features/system/store.ts'
 import { choosePreset } from '../../state/choose-preset.ts'
 import { startComparison, stopComparing, useComparison } from '../../state/compare.ts'
 import { openDialog } from '../../state/dialogs.ts'
 import { useLesson } from '../../state/lesson.ts'
-import { useProgress } from '../../state/progress.ts'
 import { redo, restartRun, undo } from '../../state/run.ts'
-import { showNotice, useSession } from '../../state/session.ts'
-import { selectRememberedSystem } from '../../state/system.ts'
+import { useSession } from '../../state/session.ts'
 import { pickFile } from '../../ui/file-text.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
+import { lazyComponent } from '../../ui/lazy.tsx'
 import { Menu, type MenuItem } from '../../ui/Menu.tsx'
-import { loadModule } from '../../ui/module-loading.ts'
 import { openDroppedFile } from '../file-drop.ts'
+
+const MySystemsDialog = lazyComponent('My systems', () => import('../../features/system/saved/MySystemsDialog.tsx'))
 
 /** Lab and scenario selection, and the tools. The compact bar moves the tools into a menu. */
 export function TopBar({ lab, compact }: { readonly lab: AnyLab; readonly compact: boolean }) {
@@ -148,36 +150,37 @@ function ScenarioMenu({ lab }: { readonly lab: AnyLab }) {
   // A lesson step can differ so much from its preset that the preset's title would mislead.
   const preset = useSession((state) => (step === undefined ? state.preset : undefined))
   const title = step === undefined ? lab.presets.find(({ key }) => key === preset)?.title : `Lesson step ${step + 1}`
-  const label = `Scenario: ${title ?? 'Custom'}`
-  const own = useProgress((state) => lab.derive && selectRememberedSystem(state))
+  const openId = useOpenSystem(({ id }) => id)
+  const saved = useSavedSystems(({ all }) => lab.derive && all.find(({ id }) => id === openId)?.name)
+  const label = `Scenario: ${saved ?? title ?? 'Custom'}`
+  const [showsSystems, showSystems] = useState(false)
+  const own: MenuItem = {
+    key: 'my systems',
+    label: 'My systems',
+    note: 'The systems that are saved in this browser.',
+    onSelect: () => showSystems(true),
+  }
   const presets = lab.presets.map(({ key, title, description }) => ({
     key,
     label: title,
     note: description,
-    checked: key === preset,
+    checked: key === preset && saved === undefined,
     onSelect: () => choosePreset(lab, key),
   }))
   return (
-    <Menu
-      label={label}
-      className="button preset-button"
-      button={
-        <>
-          <span className="preset-name">{label}</span>
-          <ChevronDown size={16} strokeWidth={1.75} aria-hidden />
-        </>
-      }
-      items={own ? [toOwnSystemItem(own), ...presets] : presets}
-    />
+    <>
+      <Menu
+        label={label}
+        className="button preset-button"
+        button={
+          <>
+            <span className="preset-name">{label}</span>
+            <ChevronDown size={16} strokeWidth={1.75} aria-hidden />
+          </>
+        }
+        items={lab.derive ? [own, ...presets] : presets}
+      />
+      {showsSystems && lab.derive && <MySystemsDialog lab={lab} onClose={() => showSystems(false)} />}
+    </>
   )
 }
-
-const toOwnSystemItem = (text: string): MenuItem => ({
-  key: 'own system',
-  label: 'Your last system',
-  note: 'The system that you edited most recently in this browser.',
-  onSelect: () =>
-    void loadModule(() => import('../../features/system/files.ts'))
-      .then(({ openSystem }) => openSystem(text))
-      .catch(() => showNotice('Your system could not be loaded.', ['Check your connection and reload the page.'])),
-})

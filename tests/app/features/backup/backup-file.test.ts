@@ -4,13 +4,20 @@ import { restoreBackup, serializeBackup } from '../../../../src/app/features/bac
 import { createBlankEntry } from '../../../../src/app/features/notebook/notebook.ts'
 import { editEntry, useNotes } from '../../../../src/app/features/notebook/store.ts'
 import { saveSequence, useSequences } from '../../../../src/app/features/present/store.ts'
-import { recordLastRun, recordSolvedChallenge, useProgress } from '../../../../src/app/state/progress.ts'
+import { addSystem, deleteSystem, loadSystems, writeSystem } from '../../../../src/app/features/system/store.ts'
+import {
+  recordLastRun,
+  recordSolvedChallenge,
+  updateProgress,
+  useProgress,
+} from '../../../../src/app/state/progress.ts'
 
 const moment = { link: '/gossip?at=500', title: 'Gossip', caption: 'All know.', speed: 1 }
 const left = { lab: 'gossip', link: '/gossip?at=900', at: 900 }
 let file = ''
 
 function newBrowser(): void {
+  for (const { id } of loadSystems()) deleteSystem(id)
   useProgress.setState(useProgress.getInitialState())
   useSequences.setState(useSequences.getInitialState())
   useNotes.setState(useNotes.getInitialState())
@@ -27,8 +34,11 @@ beforeEach(() => {
 })
 
 test('restores progress, notes, bookmarks and the last run once, without deleted notes', () => {
-  expect(restoreBackup(file)).toEqual({ done: 'Added 1 solved challenge, 1 note and 1 bookmark.', left })
-  expect(restoreBackup(file)).toMatchObject({ done: 'Added 0 solved challenges, 0 notes and 0 bookmarks.' })
+  expect(restoreBackup(file)).toEqual({
+    done: 'Restored 1 solved challenge, 1 note, 1 bookmark and the last run.',
+    left,
+  })
+  expect(restoreBackup(file)).toMatchObject({ done: 'The backup has nothing new for this browser.' })
   expect(useProgress.getState()).toMatchObject({ left, labs: { gossip: { solved: { fast: { fanout: 3 } } } } })
   expect(useNotes.getState().notebook).toMatchObject([{ text: 'theirs', moments: [moment] }])
   expect(file).not.toContain('regretted')
@@ -64,7 +74,7 @@ test('merges sequences without duplicates', () => {
   const text = serializeBackup()
   newBrowser()
   saveSequence({ title: 'Mine', moments: [] })
-  expect(restoreBackup(text)).toMatchObject({ done: expect.stringContaining('1 sequence and') })
+  expect(restoreBackup(text)).toMatchObject({ done: 'Restored 1 sequence.' })
   restoreBackup(text)
   expect(Object.values(useSequences.getState().all)).toEqual([
     { title: 'Mine', moments: [] },
@@ -73,16 +83,36 @@ test('merges sequences without duplicates', () => {
 })
 
 test.each([
-  ['"solved"', '"opened": 1, "solved"', 'progress.labs.gossip.opened: expected boolean, found 1.', '1 note and 1'],
-  ['"fanout": 3', '"fanout": []', 'progress.labs.gossip.solved.fast.fanout: expected', '1 note and 1'],
-  [/"written": \d+/, '"written": null', 'notebook.entries[0].written: expected number, found null.', '1 note and 1'],
-  ['"caption"', '"other"', 'notebook.entries[0].moments[0].caption: missing.', '1 note and 0'],
-  ['"theirs"', '7', 'notebook.entries[0].text: expected string, found 7.', '0 notes'],
-  ['"version": 1', '"version": 2', 'notebook.version: expected 1, found 2.', '0 notes'],
-  ['"sequences": [', '"sequences": [null, {"title": "A", "moments": []}', 'sequences[0]:', '1 note, 1 sequence'],
+  [
+    '"solved"',
+    '"opened": 1, "solved"',
+    'progress.labs.gossip.opened: expected boolean, found 1.',
+    '1 solved challenge, 1 note, 1 bookmark',
+  ],
+  [
+    '"fanout": 3',
+    '"fanout": []',
+    'progress.labs.gossip.solved.fast.fanout: expected',
+    '1 solved challenge, 1 note, 1 bookmark',
+  ],
+  [
+    /"written": \d+/,
+    '"written": null',
+    'notebook.entries[0].written: expected number, found null.',
+    '1 solved challenge, 1 note, 1 bookmark',
+  ],
+  ['"caption"', '"other"', 'notebook.entries[0].moments[0].caption: missing.', '1 solved challenge, 1 note'],
+  ['"theirs"', '7', 'notebook.entries[0].text: expected string, found 7.', '1 solved challenge'],
+  ['"version": 1', '"version": 2', 'notebook.version: expected 1, found 2.', '1 solved challenge'],
+  [
+    '"sequences": [',
+    '"sequences": [null, {"title": "A", "moments": []}',
+    'sequences[0]:',
+    '1 solved challenge, 1 note, 1 bookmark, 1 sequence',
+  ],
 ])('replacing %s with %s is reported, and the rest is restored', (valid, damaged, problem, restored) => {
   expect(restoreBackup(file.replace(valid, damaged))).toEqual({
-    done: expect.stringContaining(`1 solved challenge, ${restored}`),
+    done: `Restored ${restored} and the last run.`,
     skipped: [expect.stringContaining(problem)],
     left,
   })
@@ -90,7 +120,7 @@ test.each([
 
 test('notes that exceed the size limit do not block progress', () => {
   expect(restoreBackup(file.replace('theirs', 'x'.repeat(2_000_000)))).toMatchObject({
-    done: expect.stringContaining('1 solved challenge, 0 notes'),
+    done: 'Restored 1 solved challenge and the last run.',
     skipped: [expect.stringContaining('2 MB')],
   })
 })
@@ -98,4 +128,51 @@ test('notes that exceed the size limit do not block progress', () => {
 test('restores saved design drafts', () => {
   restoreBackup(file.replace('"solved"', '"drafts": {"Member": "A --> B"}, "solved"'))
   expect(useProgress.getState().labs['gossip']?.drafts).toEqual({ Member: 'A --> B' })
+})
+
+test('restores systems with their duplicates and drafts, lesson steps and design drafts, and counts them', () => {
+  const systems = [
+    addSystem('A', { text: 'a', draft: 'a: [' }),
+    addSystem('B', { text: 'b' }),
+    addSystem('C', { text: 'b' }),
+  ]
+  const progress = { tourStep: 1, draft: 'A --> C', draftOver: 'A --> B' }
+  updateProgress('gossip', progress)
+  const text = serializeBackup()
+  newBrowser()
+  expect(restoreBackup(text)).toEqual({ done: 'Restored 3 systems, 1 lesson and 1 design.' })
+  expect(restoreBackup(text)).toEqual({ done: 'The backup has nothing new for this browser.' })
+  expect(loadSystems()).toEqual(expect.arrayContaining(systems))
+  expect(useProgress.getState().labs['gossip']).toMatchObject(progress)
+})
+
+test('another version of a system is restored beside it, once', () => {
+  const system = addSystem('A', { text: 'old' })
+  const text = serializeBackup()
+  writeSystem({ ...system, text: 'new' })
+  expect(restoreBackup(text)).toEqual({ done: 'Restored 1 system.' })
+  restoreBackup(text)
+  expect(loadSystems()).toMatchObject([
+    { name: 'A', text: 'new' },
+    { name: 'A 2', text: 'old' },
+  ])
+})
+
+test('a later lesson step and a design draft are kept, and the skipped draft is reported', () => {
+  updateProgress('gossip', { tourStep: 1, draft: 'theirs' })
+  const text = serializeBackup()
+  updateProgress('gossip', { tourStep: 3, draft: 'mine' })
+  expect(restoreBackup(text)).toEqual({ done: expect.stringContaining('Skipped 1 design draft,') })
+  expect(useProgress.getState().labs['gossip']).toMatchObject({ tourStep: 3, draft: 'mine' })
+})
+
+test('a damaged system is reported, and the others are restored', () => {
+  const systems = [
+    { id: 'a', text: 7 },
+    { id: 'b', name: 'B', text: 'b' },
+  ]
+  expect(restoreBackup(JSON.stringify({ setpointBackup: 1, systems }))).toEqual({
+    done: 'Restored 1 system.',
+    skipped: [expect.stringContaining('systems[0].text')],
+  })
 })

@@ -14,6 +14,7 @@ import { IconButton } from '../../../ui/IconButton.tsx'
 import { ActButtons } from '../../parameters/ActButtons.tsx'
 import { Controls } from '../../parameters/Controls.tsx'
 import { editSystem } from '../run-system.ts'
+import { SaveStatus } from '../saved/SaveStatus.tsx'
 import { BuilderDialog, type FormName } from './BuilderDialog.tsx'
 import { PartSettings } from './PartSettings.tsx'
 import { findReachable, listCalls, listMechanisms, listServices, listSources, type Part } from './parts.ts'
@@ -45,6 +46,7 @@ export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
   )
   return (
     <section className="settings system-builder" aria-label="Builder" tabIndex={-1}>
+      <SaveStatus lab={first} />
       <div className="builder-tools">
         {add('service')}
         {add('call')}

@@ -1,12 +1,10 @@
 import { useEffect, useState } from 'react'
 import type { Millis } from '../../../../base/units.ts'
-import { specOfLab } from '../../../../contract/derive.ts'
 import type { AnyLab, SpecDiagnostic } from '../../../../contract/lab.ts'
-import { updateProgress, useProgress } from '../../../state/progress.ts'
 import { useSession } from '../../../state/session.ts'
-import { SYSTEM } from '../../../state/system.ts'
 import { runSystem } from '../run-system.ts'
-import { selectDraft } from '../system-text.ts'
+import { saveDraft } from '../saved/autosave.ts'
+import { useOpenSystem } from '../store.ts'
 
 /** The pause in typing after which the text is checked and, if it is valid, run. */
 const TYPING_PAUSE: Millis = 600
@@ -19,29 +17,33 @@ interface Draft {
 
 let timer: ReturnType<typeof setTimeout> | undefined
 
-export function discardDraft(): void {
-  clearTimeout(timer)
-  updateProgress(SYSTEM, { draft: '', draftOver: '' })
-}
+export const discardDraft = (): void => saveDraft(undefined)
 
-/** Stores the editor's text, and runs it after a pause if it is valid. */
-export function editDraft(text: string): void {
-  const { lab } = useSession.getState()
-  updateProgress(SYSTEM, { draft: text, draftOver: lab ? specOfLab(lab) : '' })
+/** Runs the open system's draft after a pause if it is valid, even if the editor has closed by then. */
+function runAfterPause(): void {
   clearTimeout(timer)
   timer = setTimeout(() => {
-    if (useSession.getState().lab !== lab || !lab?.derive?.(text).lab) return
-    runSystem(text, 'YAML edit')
+    const { draft } = useOpenSystem.getState()
+    if (draft === undefined || !useSession.getState().lab?.derive?.(draft).lab) return
     discardDraft()
+    runSystem(draft, 'YAML edit')
   }, TYPING_PAUSE)
 }
 
-/** Returns the draft that was typed over the running system. It is persisted, and returns with that system on Undo. */
+/** Saves the editor's text, and runs it after a pause if it is valid. */
+export function editDraft(text: string): void {
+  saveDraft(text)
+  runAfterPause()
+}
+
+/** Returns the draft that was typed over the running system. It is saved with it, and returns with it on Undo. */
 export function useDraft(lab: AnyLab): Draft | undefined {
-  const text = useProgress((state) => selectDraft(state, lab))
+  const text = useOpenSystem(({ draft }) => draft)
   const [diagnostics, setDiagnostics] = useState<readonly SpecDiagnostic[]>([])
   useEffect(() => {
     if (text === undefined) return setDiagnostics([])
+    // A draft that was saved during the pause can be valid when it is opened again.
+    runAfterPause()
     const check = setTimeout(() => setDiagnostics(lab.derive?.(text).diagnostics ?? []), TYPING_PAUSE)
     return () => clearTimeout(check)
   }, [lab, text])

@@ -1,0 +1,52 @@
+import './saved.css'
+import { FolderOpen } from 'lucide-react'
+import { useState } from 'react'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { downloadSystem } from '../files.ts'
+import { hasSameContent, useOpenSystem, useSavedSystems } from '../store.ts'
+import MySystemsDialog from './MySystemsDialog.tsx'
+import { openSavedSystem } from './open-saved.ts'
+
+/** Says where the open system is saved, and leads to My systems. */
+export function SaveStatus({ lab }: { readonly lab: AnyLab }) {
+  const [isOpen, setOpen] = useState(false)
+  return (
+    <div className="save-status">
+      <button type="button" className="button small" onClick={() => setOpen(true)}>
+        <FolderOpen size={14} strokeWidth={1.75} aria-hidden /> My systems
+      </button>
+      <Status lab={lab} />
+      {isOpen && <MySystemsDialog lab={lab} onClose={() => setOpen(false)} />}
+    </div>
+  )
+}
+
+function Status({ lab }: { readonly lab: AnyLab }) {
+  const open = useOpenSystem()
+  const { all, unstored } = useSavedSystems()
+  const saved = all.find(({ id }) => id === open.id)
+  const [latest] = all
+  const link = (label: string, onClick: () => void) => (
+    <button type="button" className="save-link" onClick={onClick}>
+      {label}
+    </button>
+  )
+  if (unstored.includes(open.id))
+    return (
+      <p className="save-warning failed-text">
+        Not saved: browser storage is full or disabled.{' '}
+        {link('Download this system', () => downloadSystem(open.draft ?? open.text))}
+      </p>
+    )
+  if (saved && !hasSameContent(saved, open))
+    return (
+      <p className="save-warning">
+        “{saved.name}” has a newer version, so edits here are saved as a copy.{' '}
+        {link('Open the newer version', () => openSavedSystem(lab, saved))}
+      </p>
+    )
+  if (saved) return <p>Saved as “{saved.name}”</p>
+  return (
+    <p>{latest ? link(`Continue “${latest.name}”`, () => openSavedSystem(lab, latest)) : 'Edits are saved here.'}</p>
+  )
+}
