@@ -226,6 +226,11 @@ export interface Exporter<P extends Params> extends Scoped {
   /** How the format was tested. Without it, the export says that it is unchecked. */
   readonly evidence?: ExportEvidence | undefined
   /**
+   * Names the settings in use that do not reach the file. By default, these are the mechanism's changed parameters on
+   * which neither the text nor the limitations depend.
+   */
+  omits?(params: Values<P>): readonly string[]
+  /**
    * Returns the configuration, with comments on minor approximations. `name` is the name of the imported resource, if
    * any. It starts with a letter and contains only ASCII letters, digits, `_`, `.` and `-`.
    */

@@ -1,7 +1,7 @@
 import { DESIGN } from '../contract/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Exporter } from '../contract/lesson.ts'
-import type { ParamValues } from '../contract/param.ts'
+import type { Params, ParamValues } from '../contract/param.ts'
 import { describeEvidence } from './export-evidence.ts'
 
 interface ExportOptions {
@@ -33,12 +33,30 @@ export function renderExport(
   if (exporter.key === DESIGN) return { text: body, evidence: '', limitations: [] }
   const evidence = describeEvidence(exporter.evidence)
   const limitations = exporter.limitations?.(values as never) ?? []
+  const omitted = exporter.omits?.(values as never) ?? findOmitted(lab.params, exporter, values)
   const header = [
     ...(limitations.length > 0 ? [LIMITATIONS_WARNING, ...limitations.map((sentence) => `- ${sentence}`)] : []),
+    ...(omitted.length > 0 ? [`Settings that this file omits: ${omitted.join(', ')}.`] : []),
     `Exported from Setpoint (${lab.id})${run ? ` with the settings of run ${run} of a comparison` : ''}.`,
     evidence,
   ]
   return { text: addHeader(body, header, exporter.language), evidence, limitations }
+}
+
+/** Labels the mechanism's changed parameters whose default would give the same file and the same limitations. */
+function findOmitted(params: Params, exporter: Exporter<never>, values: ParamValues): readonly string[] {
+  const render = (set: ParamValues): string =>
+    [exporter.text(set as never), ...(exporter.limitations?.(set as never) ?? [])].join('\n')
+  const current = render(values)
+  return Object.entries(params)
+    .filter(
+      ([key, param]) =>
+        param.group === 'mechanism' && !param.replays && (values[key] ?? param.default) !== param.default,
+    )
+    .filter(
+      ([key, param]) => (param.shownWhen?.(values) ?? true) && render({ ...values, [key]: param.default }) === current,
+    )
+    .map(([, { label }]) => `“${label}”`)
 }
 
 const commentMarkers: Readonly<Record<Exclude<Exporter<never>['language'], 'json'>, string>> = {

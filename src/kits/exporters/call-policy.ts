@@ -1,68 +1,66 @@
 import { formatDuration, type Millis } from '../../base/units.ts'
-import {
-  applicable,
-  fileText,
-  formatComments,
-  formatSeconds,
-  grpcTimeout,
-  kubernetesName,
-} from '../../formats/export.ts'
-import { COMPARED_ONCE, compared, customResource, envoySchema, TESTED_NGINX } from '../../formats/export-evidence.ts'
+import { applicable, fileText, formatComments, formatSeconds, grpcTimeout } from '../../formats/export.ts'
+import { COMPARED_ONCE, compared } from '../../formats/export-evidence.ts'
 import { backoffs, resolveCallSettings } from '../requests/settings.ts'
 import { type ChainSettings, computeWorstCaseDurations } from '../requests/worst-case.ts'
 import type { SharedExporter } from './exporter.ts'
+import { retryExporters } from './retry/index.ts'
+import { describeAttempts, describeFit, type RetryPolicy, retriedStatuses } from './retry/policy.ts'
 
-/** Builds the header comment: each service's worst-case duration, followed by notes on the target. */
+/** States each service's worst-case duration, and where in the chain the policy applies. */
+const summarise = (values: ChainSettings): readonly string[] =>
+  applicable(
+    ...computeWorstCaseDurations(values).map(
+      ({ allowed, attempts, fits, name, timeout, worst }) =>
+        `${name} takes up to ${formatDuration(worst)} (${describeAttempts(attempts, timeout)})${describeFit(fits, allowed)}`,
+    ),
+    (values.retriesAt === 'first' || values.retriesAt === 'last') &&
+      `Apply the retry policy only to the ${values.retriesAt} caller in the chain, and disable retries elsewhere.`,
+  )
+
 const headerComments = (
   mark: string,
   values: ChainSettings,
   ...notes: readonly (string | undefined)[]
-): readonly string[] =>
-  formatComments(mark, [
-    ...computeWorstCaseDurations(values).map(({ allowed, attempts, fits, name, timeout, worst }) => {
-      const tries = `${attempts} ${attempts === 1 ? 'attempt' : 'attempts'} of at most ${formatDuration(timeout)}`
-      if (allowed === Infinity) return `${name} takes up to ${formatDuration(worst)} (${tries}).`
-      const verdict = fits ? 'fits' : 'does NOT fit'
-      return (
-        `${name} takes up to ${formatDuration(worst)} (${tries}), which ${verdict} within its caller's ` +
-        `${formatDuration(allowed)} timeout.`
-      )
-    }),
-    ...notes,
-    values.retriesAt === 'first' || values.retriesAt === 'last'
-      ? `Apply the retry policy only to the ${values.retriesAt} caller in the chain, and disable retries elsewhere.`
-      : undefined,
-  ])
+): readonly string[] => formatComments(mark, [...summarise(values), ...notes])
 
-/** Returns a timeout that covers all attempts of a service that retries. */
-const routeTimeout = (values: ChainSettings): Millis =>
-  Math.ceil(computeWorstCaseDurations({ ...values, retriesAt: 'every' })[0]!.worst)
+/** The budgets that are a ratio of the requests. The others allow almost no retries in an outage. */
+const budgets: Partial<Record<ChainSettings['budget'], RetryPolicy['budget']>> = {
+  none: 'none',
+  envoy: 0.2,
+  finagle: 0.2,
+  sre: 0.1,
+}
 
-const retriedStatuses = ({ retryErrors, retryRejections }: ChainSettings): readonly string[] =>
-  applicable(retryErrors && '500', retryRejections && '502', retryRejections && '503')
-
-/** Envoy's `5xx` condition also retries timeouts, so narrower policies must list status codes instead. */
-function envoyConditions(values: ChainSettings): { readonly on: readonly string[]; readonly codes: readonly string[] } {
-  const all = values.retryConnect && values.retryErrors && values.retryRejections && values.retryTimeouts
+/** Describes the first hop of a chain, as if it retried. */
+function toRetryPolicy(values: ChainSettings): RetryPolicy {
+  const settings = resolveCallSettings(values)
+  const { cap, high, low } = backoffs[settings.backoff]
+  const base = settings.retryBackoff
   return {
-    on: applicable(all && '5xx', values.retryTimeouts && 'reset', values.retryConnect && 'connect-failure'),
-    codes: all ? [] : retriedStatuses(values),
+    summary: summarise(values),
+    timeout: settings.callTimeout,
+    perAttempt: settings.perAttempt,
+    totalTimeout: Math.ceil(computeWorstCaseDurations({ ...values, retriesAt: 'every' })[0]!.worst),
+    retries: settings.retryAttempts,
+    retryOn: {
+      connect: settings.retryConnect === true,
+      errors: settings.retryErrors,
+      rejections: settings.retryRejections,
+      timeouts: settings.retryTimeouts,
+    },
+    backoff: { base, max: Math.max(base, Math.min(60_000, cap * base)), low, high },
+    cancels: settings.cancels,
+    budget: budgets[settings.budget] ?? 'minimal',
   }
 }
 
-const envoyBudget = (percent: number): string =>
-  `retry_budget:\n        budget_percent: { value: ${percent} }\n        min_retry_concurrency: 3`
-
-/**
- * Fallback for retry budgets that Envoy lacks. They allow almost no retries in an outage, as does a small
- * `max_retries`.
- */
-const envoyRetryLimits: Partial<Record<ChainSettings['budget'], string>> = {
-  none: 'max_retries: 1000 # no budget; without this line at most 3 run at once',
-  envoy: envoyBudget(20),
-  finagle: envoyBudget(20),
-  sre: envoyBudget(10),
-}
+const forChain = ({ text, ...format }: SharedExporter<RetryPolicy>): Omit<SharedExporter<ChainSettings>, 'key'> => ({
+  label: format.label,
+  language: format.language,
+  evidence: format.evidence,
+  text: (values, name) => text(toRetryPolicy(values), name),
+})
 
 const maxBackoff = (first: Millis): Millis => Math.max(first, Math.min(first * 10, 60_000))
 
@@ -117,96 +115,6 @@ function grpc(values: ChainSettings, name = ''): string {
   ])
 }
 
-function envoy(values: ChainSettings, name = 'next'): string {
-  const { budget, callTimeout, perAttempt, retryAttempts, retryBackoff } = resolveCallSettings(values)
-  const { on, codes } = envoyConditions(values)
-  return fileText([
-    ...headerComments('#', values),
-    'route:',
-    `  cluster: ${name}`,
-    `  timeout: ${formatSeconds(routeTimeout(values))} # all attempts together`,
-    ...(retryAttempts > 0
-      ? [
-          '  retry_policy:',
-          `    retry_on: ${applicable(...on, codes.length > 0 && 'retriable-status-codes').join(',')}`,
-          codes.length > 0 ? `    retriable_status_codes: [${codes.join(', ')}]` : undefined,
-          `    num_retries: ${retryAttempts}`,
-          perAttempt ? `    per_try_timeout: ${formatSeconds(callTimeout)}` : undefined,
-          '    retry_back_off:',
-          `      base_interval: ${formatSeconds(retryBackoff)}`,
-          `      max_interval: ${formatSeconds(maxBackoff(retryBackoff))}`,
-        ]
-      : []),
-    '---',
-    '# the cluster',
-    `name: ${name}`,
-    'circuit_breakers:',
-    '  thresholds:',
-    `    - ${envoyRetryLimits[budget] ?? 'max_retries: 3'}`,
-  ])
-}
-
-function istio(values: ChainSettings, name = 'next'): string {
-  const { callTimeout, perAttempt, retryAttempts, retryBackoff } = resolveCallSettings(values)
-  const { on, codes } = envoyConditions(values)
-  return fileText([
-    ...headerComments('#', values, 'Without retryOn, Istio retries neither a 500 nor a per-try timeout.'),
-    'apiVersion: networking.istio.io/v1',
-    'kind: VirtualService',
-    'metadata:',
-    `  name: ${kubernetesName(name)}`,
-    'spec:',
-    `  hosts: [${name}]`,
-    '  http:',
-    '    - route:',
-    `        - destination: { host: ${name} }`,
-    `      timeout: ${formatSeconds(routeTimeout(values))}`,
-    '      retries:',
-    `        attempts: ${retryAttempts}`,
-    retryAttempts > 0 && perAttempt ? `        perTryTimeout: ${formatSeconds(callTimeout)}` : undefined,
-    ...(retryAttempts > 0
-      ? [`        retryOn: ${[...on, ...codes].join(',')}`, `        backoff: ${formatSeconds(retryBackoff)}`]
-      : []),
-  ])
-}
-
-/** resilience4j jitters symmetrically around the wait, by a factor that must be below 1. */
-function resilience4jBackoff(values: ChainSettings): readonly string[] {
-  const { backoff, retryBackoff } = resolveCallSettings(values)
-  if (backoff === 'fixed') return [`        waitDuration: ${retryBackoff}ms`]
-  const { cap, high, low } = backoffs[backoff]
-  return [
-    `        waitDuration: ${Math.ceil((retryBackoff * (high + low)) / 2)}ms # the mean of the first backoff`,
-    '        enableExponentialBackoff: true',
-    '        exponentialBackoffMultiplier: 2',
-    `        exponentialMaxWaitDuration: ${Math.max(retryBackoff, Math.min(60_000, cap * retryBackoff))}ms`,
-    '        enableRandomizedWait: true',
-    `        randomizedWaitFactor: ${Math.min(0.99, (high - low) / (high + low)).toFixed(2)}`,
-  ]
-}
-
-function resilience4j(values: ChainSettings, name = 'next'): string {
-  const { callTimeout, cancels, retryAttempts } = resolveCallSettings(values)
-  return fileText([
-    ...headerComments(
-      '#',
-      values,
-      'Requires resilience4j 2. Only exceptions are retried, so the client must throw on a 5xx response.',
-    ),
-    'resilience4j:',
-    '  timelimiter:',
-    '    instances:',
-    `      ${name}:`,
-    `        timeoutDuration: ${callTimeout}ms`,
-    `        cancelRunningFuture: ${cancels}`,
-    '  retry:',
-    '    instances:',
-    `      ${name}:`,
-    `        maxAttempts: ${retryAttempts + 1}`,
-    ...resilience4jBackoff(values),
-  ])
-}
-
 function aws(values: ChainSettings): string {
   const { callTimeout, retryAttempts } = resolveCallSettings(values)
   return fileText([
@@ -234,7 +142,7 @@ function finagle(values: ChainSettings, name = 'next'): string {
   const { budget, callTimeout, retryAttempts, retryBackoff } = resolveCallSettings(values)
   const waits = `${retryBackoff}.milliseconds, ${maxBackoff(retryBackoff)}.milliseconds`
   const exceptions = values.retryTimeouts ? 'TimeoutAndWriteExceptionsOnly' : 'WriteExceptionsOnly'
-  const statuses = retriedStatuses(values).join(', ')
+  const statuses = retriedStatuses(toRetryPolicy(values).retryOn).join(', ')
   return fileText([
     ...headerComments(
       '//',
@@ -263,42 +171,12 @@ function finagle(values: ChainSettings, name = 'next'): string {
   ])
 }
 
-function nginx(values: ChainSettings, name = 'next'): string {
-  const { callTimeout, retryAttempts, retryTimeouts } = resolveCallSettings(values)
-  const conditions = applicable(
-    values.retryConnect && 'error',
-    retryTimeouts && 'timeout',
-    ...retriedStatuses(values).map((code) => `http_${code}`),
-  )
-  return fileText([
-    ...headerComments(
-      '#',
-      values,
-      'Place this in the http block. proxy_read_timeout applies between two reads, not to the whole response.',
-      'Each attempt needs its own server line. If you have fewer servers, repeat an address. POST is not retried.',
-      'Keep max_fails=0: by default, one failure makes a server unavailable for 10 s.',
-    ),
-    `upstream ${name} {`,
-    ...Array.from({ length: retryAttempts + 1 }, (_, index) => `  server 10.0.0.${index + 1}:8080 max_fails=0;`),
-    '}',
-    'server {',
-    '  location / {',
-    `    proxy_pass http://${name};`,
-    `    proxy_read_timeout ${callTimeout}ms;`,
-    `    proxy_next_upstream ${retryAttempts > 0 && conditions.length > 0 ? conditions.join(' ') : 'off'};`,
-    `    proxy_next_upstream_tries ${retryAttempts + 1};`,
-    `    proxy_next_upstream_timeout ${routeTimeout(values)}ms;`,
-    '  }',
-    '}',
-  ])
-}
-
 /** Exports the timeout and retry policy of one hop. Each lab adds its own limitations. */
 export const callPolicyFormats = [
   { key: 'grpc', label: 'gRPC', evidence: compared('grpc-js 1.14.7'), language: 'javascript', text: grpc },
-  { key: 'envoy', label: 'Envoy', evidence: envoySchema, language: 'yaml', text: envoy },
-  { key: 'istio', label: 'Istio', evidence: customResource, language: 'yaml', text: istio },
-  { key: 'resilience4j', label: 'resilience4j', language: 'yaml', text: resilience4j },
+  { key: 'envoy', ...forChain(retryExporters.envoy) },
+  { key: 'istio', ...forChain(retryExporters.istio) },
+  { key: 'resilience4j', ...forChain(retryExporters.resilience4j) },
   { key: 'finagle', label: 'Finagle', language: 'scala', text: finagle },
   {
     key: 'aws',
@@ -307,5 +185,5 @@ export const callPolicyFormats = [
     language: 'shell',
     text: aws,
   },
-  { key: 'nginx', label: 'NGINX', evidence: compared(TESTED_NGINX), language: 'nginx', text: nginx },
+  { key: 'nginx', ...forChain(retryExporters.nginx) },
 ] as const satisfies readonly SharedExporter<ChainSettings>[]

@@ -7,8 +7,6 @@ export interface ChainSettings extends CallSettings {
   readonly rules: string
   readonly depth: number
   readonly patience: Millis
-  /** Replaces the name A. */
-  readonly firstName?: string
 }
 
 /** A service's worst-case duration over all attempts, compared with its caller's timeout. */
@@ -41,7 +39,7 @@ export function computeWorstCaseDurations(params: ChainSettings): readonly Worst
     const worst = rules.perAttempt ? Math.min(rules.totalTimeout || Infinity, (retries + 1) * timeout + waits) : timeout
     const allowed = service === 0 ? params.patience : timeoutAt(rules, service - 1)
     return {
-      name: (service === 0 && params.firstName) || serviceName(service, params.depth),
+      name: serviceName(service, params.depth),
       attempts: retries + 1,
       timeout,
       worst,

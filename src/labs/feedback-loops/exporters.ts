@@ -2,6 +2,7 @@ import { formatRoundedDuration } from '../../base/units.ts'
 import type { Exporter } from '../../contract/lesson.ts'
 import { applicable, fileText, formatComments, formatSeconds, grpcTimeout } from '../../formats/export.ts'
 import { apiServer, envoySchema, TESTED_NGINX, validated } from '../../formats/export-evidence.ts'
+import { envoyClusterFields } from '../../kits/exporters/cluster.ts'
 import { NOMINAL_CAPACITY } from './model/index.ts'
 import { type FeedbackParams, params } from './params.ts'
 
@@ -31,6 +32,7 @@ const envoy = (values: FeedbackParams): string =>
       : undefined,
     '---',
     '# Cluster configuration',
+    ...envoyClusterFields({ timeout: values.timeout }),
     'circuit_breakers:',
     '  thresholds:',
     `    - max_requests: ${maxUsefulQueue(values)}`,
@@ -51,7 +53,7 @@ function grpc(values: FeedbackParams): string {
   const timeout = grpcTimeout(values.timeout + attempts(values) * (values.timeout + values.tryAfter))
   const config = {
     methodConfig: [{ name: [{}], timeout, ...(attempts(values) > 0 && { retryPolicy }) }],
-    retryThrottling: { maxTokens: 10, tokenRatio: values.budget || 0.1 },
+    ...(values.budget > 0 && { retryThrottling: { maxTokens: 10, tokenRatio: values.budget } }),
   }
   return fileText([JSON.stringify(config, undefined, 2)])
 }
@@ -60,7 +62,7 @@ const nginx = (values: FeedbackParams): string =>
   fileText([
     ...formatComments('#', [
       'max_conns limits the service’s queue to at most timeout × capacity × 0.8. Further requests get a 502.',
-      'With several servers, divide max_conns and keep max_fails=0, or one timeout removes a server for 10 s.',
+      'Divide max_conns among several servers or NGINX instances. Keep max_fails=0, or one timeout removes a server for 10 s.',
     ]),
     'upstream service {',
     '  zone service 64k;',
@@ -69,7 +71,7 @@ const nginx = (values: FeedbackParams): string =>
     'server {',
     '  location / {',
     '    proxy_pass http://service;',
-    `    proxy_read_timeout ${values.timeout}ms;`,
+    ...['connect', 'send', 'read'].map((phase) => `    proxy_${phase}_timeout ${values.timeout}ms;`),
     `    proxy_next_upstream_tries ${1 + attempts(values)};`,
     '  }',
     '}',

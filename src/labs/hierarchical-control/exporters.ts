@@ -56,6 +56,7 @@ const envoy = (values: BudgetParams): string =>
   fileText([
     ...formatComments('#', [
       'Local token bucket for each cell, set to its safe capacity. It needs no coordination.',
+      'Each Envoy process has its own bucket, so divide the numbers among the proxies of a cell.',
       'To rebalance, the parent updates max_tokens and tokens_per_fill through xDS.',
     ]),
     ...localLimit(quarter(values)),

@@ -88,8 +88,10 @@ function createParam(system: System, setting: SpecSetting): Param {
   }
 }
 
-/** Whether a load shedding setting has no effect under its service's policy. */
-function isUnused({ spec }: System, { key, scope }: SpecSetting): boolean {
+/** Whether a setting has no effect under its service's shedding policy, or because the called service has no rate limit. */
+function isUnused({ spec, topology }: System, { key, scope }: SpecSetting): boolean {
+  if (key.endsWith('.rateLimitResponse'))
+    return topology.edges.some((edge) => key === `${edge.key}.rateLimitResponse` && !spec.services[edge.to]!.rateLimit)
   const policy = spec.services.find(({ name }) => name === scope)?.loadShedding?.policy
   if (key === `${scope}.loadShedding.interval`) return policy !== 'codel'
   return key === `${scope}.loadShedding.target` && policy === 'deadline'

@@ -59,7 +59,7 @@ test('a rate limit, a retry policy and a breaker export their values', () => {
 })
 
 test.each([
-  ['web.calls.orders.retry.envoy', { 'web.calls.orders.timeout': 0 }, 'no timeout'],
+  ['web.calls.orders.retry.resilience4j', { 'web.calls.orders.retry.maxBackoff': 60 }, 'backoff and jitter'],
   ['web.calls.orders.retry.envoy', { 'web.calls.orders.retry.jitter': 'none' }, 'backoff and jitter'],
   ['web.calls.orders.retry.resilience4j', { 'web.calls.orders.propagateDeadline': true }, 'deadline propagation'],
   ['orders.hpa', { 'orders.autoscaler.period': 5000 }, 'controller flag'],

@@ -41,7 +41,7 @@ test('another entry can be selected, and a time-based window keeps resilience4jâ
   const { service } = await fill('web.calls.db', spring, 'mail')
   expect(service('web').calls[0]).toMatchObject({
     timeout: 0,
-    breaker: { profile: 'hystrix', window: 30_000, minimumCalls: 100, openWait: 60_000 },
+    breaker: { profile: 'resilience4j', window: 30_000, minimumCalls: 100, openWait: 60_000, probes: 10 },
   })
 })
 

@@ -1,4 +1,5 @@
 import { applicable, wholeDuration } from '../../../formats/export.ts'
+import { consecutiveFailuresPerHost } from './per-host.ts'
 import {
   type BreakerExportSettings,
   createExportSource,
@@ -27,12 +28,21 @@ const streak: Check = ({ config }) =>
   isStreakRule(config) &&
   'Consecutive failures are not supported. This breaker opens later, once every call in its window has failed.'
 
-const failureRate: Check = ({ config }) =>
-  !isStreakRule(config) &&
-  `Istio has no sliding window. It needs ${failuresNeeded(config)} consecutive failures, so it can miss a partial outage.`
+const failureRate: Check = (source) =>
+  !isStreakRule(source.config) &&
+  `Istio has no sliding window. It ejects a host after ${consecutiveFailuresPerHost(source)} consecutive failures, so ` +
+    'it can miss a partial outage, and a short burst of errors can eject a healthy host.'
 
-const slowCalls: Check = ({ config }) =>
+const perHost: Check = ({ params: { hosts = 1 } }) =>
+  hosts > 1 && `Each of the ${hosts} hosts is ejected separately, whereas the simulated breaker covers all of them.`
+
+const rateLimited: Check = ({ params }) =>
+  params.countsRateLimited === true &&
+  'A 429 from the rate limit never counts as a failure here. Set rateLimitResponse to client-error to simulate that.'
+
+const slowCalls: Check = ({ config, params }) =>
   config.slow &&
+  config.slowAfter < params.callTimeout &&
   `Slow calls do not open this breaker. A timeout of ${wholeDuration(config.slowAfter)} would turn them into failures.`
 
 const variableWait: Check = ({ config }) =>
@@ -68,6 +78,6 @@ export const breakerLimitations = {
   resilience4j: combine(timeWindow, jitteredBackoff),
   polly: combine(timeWindow, streak, slowCalls),
   opossum: combine(timeWindow, streak, slowCalls, variableWait),
-  envoy: combine(timeWindow, slowCalls, clientErrors, localErrors),
-  istio: combine(failureRate, slowCalls, clientErrors, localErrors),
+  envoy: combine(timeWindow, perHost, slowCalls, clientErrors, rateLimited, localErrors),
+  istio: combine(failureRate, perHost, slowCalls, clientErrors, rateLimited, localErrors),
 }

@@ -4,6 +4,7 @@ import {
   type BreakerExportSettings,
   createExportSource,
   type ExportSource,
+  replicaNotes,
   singleProbeNotes,
   toTimeWindowRule,
 } from './translation.ts'
@@ -16,7 +17,7 @@ export function exportPolly(params: BreakerExportSettings, name?: string): strin
   const source = createExportSource(params)
   const { config } = source
   const rule = toTimeWindowRule(source)
-  const notes = [...rule.notes, ...singleProbeNotes(source, 'Polly')]
+  const notes = [...replicaNotes(source), ...rule.notes, ...singleProbeNotes(source, 'Polly')]
   if (Math.min(rule.time, config.openWait) < MIN_DURATION) notes.push('Polly requires durations of at least 500 ms.')
   if (rule.needed < 2) notes.push('Polly requires a MinimumThroughput of at least 2.')
   if (config.openWaitGrowth > 1) notes.push('HalfOpenAttempts needs a recent Polly 8.')
@@ -39,7 +40,7 @@ export function exportPolly(params: BreakerExportSettings, name?: string): strin
     ...breaks(source),
     ...handled(params),
     '    })',
-    `    .AddTimeout(TimeSpan.FromMilliseconds(${params.callTimeout}))`,
+    params.callTimeout < Infinity ? `    .AddTimeout(TimeSpan.FromMilliseconds(${params.callTimeout}))` : undefined,
     '    .Build();',
   ])
 }
@@ -64,6 +65,7 @@ function handled(params: BreakerExportSettings): readonly string[] {
     params.countsTimeouts ? '.Handle<TimeoutRejectedException>()' : undefined,
     params.countsServerErrors ? '.HandleResult(response => (int)response.StatusCode >= 500)' : undefined,
     params.countsClientErrors ? '.HandleResult(response => (int)response.StatusCode is >= 400 and < 500)' : undefined,
+    params.countsRateLimited ? '.HandleResult(response => (int)response.StatusCode == 429)' : undefined,
   ].filter((line) => line !== undefined)
   if (predicates.length === 0) return ['        ShouldHandle = _ => PredicateResult.False(),']
   return [

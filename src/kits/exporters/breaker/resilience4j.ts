@@ -3,10 +3,14 @@ import {
   type BreakerExportSettings,
   createExportSource,
   type ExportSource,
+  replicaNotes,
   toCountWindowRule,
   toPercent,
   toTimeWindowRule,
 } from './translation.ts'
+
+/** The exception that Spring's HTTP clients throw for a 429. */
+export const TOO_MANY_REQUESTS = 'org.springframework.web.client.HttpClientErrorException$TooManyRequests'
 
 /** Exports Spring Boot configuration for resilience4j 2. */
 export function exportResilience4j(params: BreakerExportSettings, name = 'backend'): string {
@@ -17,7 +21,7 @@ export function exportResilience4j(params: BreakerExportSettings, name = 'backen
   const size = timed ? Math.ceil(toTimeWindowRule(source).time / 1000) : rule.calls
   return fileText([
     '# application.yml, resilience4j 2 with Spring Boot',
-    ...formatComments('#', [...rule.notes, ...notesOf(source, name)]),
+    ...formatComments('#', [...replicaNotes(source), ...rule.notes, ...notesOf(source, name)]),
     'resilience4j:',
     '  circuitbreaker:',
     '    instances:',
@@ -35,11 +39,15 @@ export function exportResilience4j(params: BreakerExportSettings, name = 'backen
       : undefined,
     `        automaticTransitionFromOpenToHalfOpenEnabled: ${config.recovery === 'timer'}`,
     ...exceptions(params),
-    `  # The simulated call timeout. Slower calls fail, so check it against your service's p99 latency.`,
-    '  timelimiter:',
-    '    instances:',
-    `      ${name}:`,
-    `        timeoutDuration: ${wholeDuration(params.callTimeout)}`,
+    ...(params.callTimeout < Infinity
+      ? [
+          `  # The simulated call timeout. Slower calls fail, so check it against your service's p99 latency.`,
+          '  timelimiter:',
+          '    instances:',
+          `      ${name}:`,
+          `        timeoutDuration: ${wholeDuration(params.callTimeout)}`,
+        ]
+      : []),
   ])
 }
 
@@ -65,7 +73,7 @@ const slowCalls = ({ config }: ExportSource): readonly string[] =>
         `        slowCallDurationThreshold: ${wholeDuration(config.slowAfter)}`,
       ]
     : [
-        '        slowCallRateThreshold: 100 # default; slow-call detection is off in the lab',
+        '        slowCallRateThreshold: 100 # default; slow-call detection is not simulated',
         '        slowCallDurationThreshold: 60s',
       ]
 
@@ -92,7 +100,10 @@ function exceptions(params: BreakerExportSettings): readonly string[] {
     [params.countsConnectionErrors, 'org.springframework.web.client.ResourceAccessException'],
     [params.countsTimeouts, 'java.util.concurrent.TimeoutException'],
     [params.countsServerErrors, 'org.springframework.web.client.HttpServerErrorException'],
-    [params.countsClientErrors, 'org.springframework.web.client.HttpClientErrorException'],
+    // Ignoring every 4xx would take precedence over recording a 429, so the others count as successes then.
+    params.countsRateLimited
+      ? [true, TOO_MANY_REQUESTS]
+      : [params.countsClientErrors, 'org.springframework.web.client.HttpClientErrorException'],
   ]
   const list = (key: string, counted: boolean): readonly string[] => {
     const names = kinds.filter(([counts]) => counts === counted).map(([, name]) => `          - ${name}`)

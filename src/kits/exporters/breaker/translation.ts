@@ -2,10 +2,13 @@ import { formatDuration, type Millis } from '../../../base/units.ts'
 import { createBreakerConfig } from '../../../engines/circuit-breaker/configuration.ts'
 import { type BreakerConfig, effectiveMinimumCalls } from '../../../engines/circuit-breaker/policy.ts'
 import type { BreakerOptions, BreakerProfile, BreakerSettings } from '../../../engines/circuit-breaker/profile.ts'
+import { applicable } from '../../../formats/export.ts'
+import type { Balancer } from '../balancer.ts'
 
 /** A breaker and the calls that it guards. The names are those of the circuit breaker lab's parameters. */
 export interface BreakerExportSettings extends BreakerSettings, BreakerOptions {
   readonly profile: BreakerProfile
+  /** Infinity if there is none. */
   readonly callTimeout: Millis
   /** Calls per second through one breaker. It converts a window of calls to a window of time. */
   readonly arrivalRate: number
@@ -16,6 +19,12 @@ export interface BreakerExportSettings extends BreakerSettings, BreakerOptions {
   readonly countsTimeouts: boolean
   readonly countsServerErrors: boolean
   readonly countsClientErrors: boolean
+  /** Whether a 429 counts as a failure even if other 4xx responses do not. */
+  readonly countsRateLimited?: boolean | undefined
+  /** Replicas of the calling service, each with its own breaker, and of the called one. Absent if unknown. */
+  readonly callers?: number
+  readonly hosts?: number
+  readonly balancer?: Balancer
 }
 
 /** A trip rule expressed as a failure rate over a window, with notes on any approximation. */
@@ -88,6 +97,10 @@ const DEFAULT_WINDOW: Millis = 10_000
 /** Converted windows are rounded up to a multiple of this, the shortest that Polly accepts. */
 const WINDOW_STEP: Millis = 500
 
+/** Returns the time in which a number of calls arrive at `rate` per second. */
+export const windowFor = (calls: number, rate: number): Millis =>
+  rate > 0 ? Math.ceil((1000 * calls) / rate / WINDOW_STEP) * WINDOW_STEP : DEFAULT_WINDOW
+
 /**
  * Translates the trip rule for a system that supports only time-based windows. A window of N calls becomes the time
  * in which N calls arrive. The minimum volume is at most N ÷ 2, because random traffic often falls short of N.
@@ -99,13 +112,28 @@ export function toTimeWindowRule({ config, params }: ExportSource): TripRuleTran
   const calls = isStreakRule(config) ? 2 * rule.calls : rule.calls
   const needed = Math.min(rule.needed, Math.ceil(calls / 2))
   const rate = params.arrivalRate
-  const time = rate > 0 ? Math.ceil((1000 * calls) / rate / WINDOW_STEP) * WINDOW_STEP : DEFAULT_WINDOW
+  const time = windowFor(calls, rate)
   const minRate = Number(((1000 * needed) / time).toPrecision(2))
   const notes = [
     `Count-based windows are not supported, so ${calls} calls become ${formatDuration(time)} at ${rate} calls/s per instance.`,
     `Resize the window for your traffic: well below ${minRate} calls/s, this breaker does not open.`,
   ]
   return { time, needed, share: rule.share, notes }
+}
+
+/** Says that each calling replica has its own breaker, and warns if its window holds too few calls to open it. */
+export function replicaNotes({ config, params }: ExportSource): readonly string[] {
+  const { arrivalRate, callers } = params
+  if (callers === undefined) return []
+  const calls = (arrivalRate * config.windowTime) / 1000
+  const isStarved = config.trip === 'rate' && config.window === 'time' && calls < config.minimumCalls
+  return applicable(
+    callers > 1 &&
+      `Each of the ${callers} calling replicas has its own breaker, which sees about ${arrivalRate} calls/s.`,
+    isStarved &&
+      `Warning: the window of ${formatDuration(config.windowTime)} holds about ${Math.round(calls)} calls, but the ` +
+        `breaker needs ${config.minimumCalls} to open. Lower the minimum or lengthen the window.`,
+  )
 }
 
 /** Whether the trip rule is exported as a number of consecutive failures. */

@@ -4,6 +4,7 @@ import {
   addressLimitOf,
   allLimitsOf,
   burstSize,
+  divisionNote,
   hasBucket,
   hasWindow,
   type LimiterSettings,
@@ -49,7 +50,7 @@ function bucketOf(settings: LimiterSettings): { depth: number; fill: number; int
 }
 
 const localNotes = (settings: LimiterSettings): readonly (string | undefined)[] => [
-  'Each process has its own bucket, so n replicas allow n times the limit.',
+  divisionNote(settings) ?? 'Each process has its own bucket, so n replicas allow n times the limit.',
   'Envoy refills on demand (envoyproxy/envoy#35207, 2024). Older versions refill every fill_interval (at least ' +
     '50 ms).',
   settings.ratePerSecond === 0 && hasBucket(settings)

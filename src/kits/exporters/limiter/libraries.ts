@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { fileText, formatComments } from '../../../formats/export.ts'
-import { allLimitsOf, burstSize, hasBucket, type LimiterSettings, roundSignificant } from './settings.ts'
+import { allLimitsOf, burstSize, divisionNote, hasBucket, type LimiterSettings, roundSignificant } from './settings.ts'
 
 /** A limiter reduced to a token bucket: burst size, refill rate and maximum wait. */
 interface Bucket {
@@ -28,7 +28,7 @@ function bucketOf(settings: LimiterSettings): Bucket {
 const notes = (settings: LimiterSettings, mark: string, ...more: readonly (string | undefined)[]): readonly string[] =>
   formatComments(mark, [
     `Create one limiter ${scopes[settings.countBy ?? 'user']}.`,
-    'State is in process memory, so each replica enforces its own limit.',
+    divisionNote(settings) ?? 'State is in process memory, so each replica enforces its own limit.',
     settings.ratePerSecond === 0 && hasBucket(settings)
       ? 'A rate of 0 is not supported, so one token per day is used.'
       : undefined,

@@ -3,6 +3,7 @@ import {
   addressLimitOf,
   allLimitsOf,
   burstSize,
+  divisionNote,
   hasBucket,
   hasWindow,
   type LimiterSettings,
@@ -116,6 +117,7 @@ function notesOf(settings: LimiterSettings, zones: readonly Zone[]): readonly (s
         `${formatPreciseSeconds(settings.longestWait ?? 0)}.`
       : 'burst counts only excess requests, so 1 + burst are accepted at once.',
     replicasNote(settings),
+    divisionNote(settings),
     settings.globalPerSecond === undefined ? undefined : keys.everyone.note,
     ...new Set(
       settings.others

@@ -34,6 +34,8 @@ export interface LimiterSettings {
   readonly longestWait?: Millis
   /** Number of replicas that each enforce the limit independently. */
   readonly replicas?: number
+  /** Number of limiters among which a service's limit was divided. The other settings describe one of them. */
+  readonly dividedAmong?: number
   /** Further limits that every request must also pass. Pass only those that `combineLimits` selects for the target. */
   readonly others?: readonly LimiterSettings[]
 }
@@ -53,6 +55,14 @@ export const replicasNote = ({ replicas }: LimiterSettings): string | undefined 
   replicas === undefined
     ? undefined
     : `Each replica counts independently, so ${replicas} replicas allow ${replicas} times the limit.`
+
+/** Says where a service's limit must be enforced for the total to be right. */
+export function divisionNote({ dividedAmong }: LimiterSettings): string | undefined {
+  if (dividedAmong === undefined) return undefined
+  return dividedAmong > 1
+    ? `The rate and burst are divided among ${dividedAmong} replicas. Apply this limit in each of them.`
+    : 'This is the limit of the whole service. If several instances enforce it, divide it among them.'
+}
 
 /** Whether the algorithm uses a rate and a capacity. */
 export const hasBucket = ({ algorithm }: LimiterSettings): boolean =>

@@ -111,6 +111,7 @@ function envoy(values: GatewayParams, name = 'backends'): string {
     envoyRoute(values, name),
     textIf(values.retryOn !== 'connect' && !values.retryPosts, NO_POST),
     `clusters:\n  - name: ${name}\n    lb_policy: ${policy}`,
+    `    connect_timeout: ${formatSeconds(values.tryTimeout)} # per_try_timeout does not cover connecting`,
     textIf(policy === 'LEAST_REQUEST', `    least_request_lb_config: { choice_count: ${values.choices} }`),
     `    circuit_breakers: { thresholds: [{ ${budget === 'none' ? 'max_retries: 1000000' : retries} }] }`,
     textIf(failures, outliers),

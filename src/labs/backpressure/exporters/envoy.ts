@@ -32,6 +32,7 @@ export function exportEnvoyOverload(numbers: QueueExportSettings): string {
     '---',
     '# Cluster: request queue',
     ...formatComments('#', [
+      'Each Envoy process counts separately, so divide these limits among your proxies.',
       'Overflowing requests get a 503 with x-envoy-overloaded.',
       'Requests queue only while no connection is free, so use HTTP/1.1. Over HTTP/2, max_requests rejects them.',
     ]),

@@ -90,6 +90,7 @@ function settingsOf(values: HealthParams, service = 'Orders'): HealthSettings {
   return {
     service,
     probes: getEnabledProbes(values),
+    failsDuringStartup: { startup: values.startTime, liveness: values.starting === 'silent' ? values.startTime : 0 },
     grace: values.grace,
     checks: checks.map(({ fall, interval, rise, staleAfter, timeout }, source) => ({
       name: checkLabels[source] ?? '',

@@ -32,6 +32,8 @@ export interface HealthSettings {
   readonly service: string
   /** Contains only the enabled probes. */
   readonly probes: Readonly<Partial<Record<ProbeKind, ProbeConfig>>>
+  /** For how long after a container starts each kind of probe fails. */
+  readonly failsDuringStartup?: Readonly<Partial<Record<ProbeKind, Millis>>>
   /** Termination grace period. If absent, the target system's default applies. */
   readonly grace?: Millis
   readonly checks: readonly ExportedCheck[]

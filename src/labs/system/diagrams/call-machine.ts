@@ -156,5 +156,14 @@ export const callMachine = defineMachine({
       message: 'The retry budget denied a retry for request {request}',
       tone: 'refused',
     },
+    rateLimited: {
+      from: 'attemptFailed',
+      to: 'failed',
+      label: '429',
+      description: 'The caller treats a rate limit’s 429 as a client error, which is not retried.',
+      numbers: attempt,
+      message: 'Request {request} was rate limited and is not retried',
+      tone: 'refused',
+    },
   },
 })

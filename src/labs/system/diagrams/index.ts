@@ -91,6 +91,7 @@ function edgeDiagrams({ parts, planOf }: System, edge: Edge): readonly SystemDia
         ...unless(retries, 'backsOff', 'retries'),
         ...unless(retries && plan.passesDeadline, 'tooLate'),
         ...unless(retries && plan.budget.rule !== 'none', 'overBudget'),
+        ...unless(!plan.failsOnRateLimit && planOf(params).services[plan.to]!.limiter, 'rateLimited'),
         'noReplica',
         'overLimit',
       ]

@@ -1,22 +1,30 @@
 import type { Exporter } from '../../../contract/lesson.ts'
 import type { Params, ParamValues } from '../../../contract/param.ts'
-import { kubernetesName } from '../../../formats/export.ts'
+import { applicable, kubernetesName } from '../../../formats/export.ts'
 import type { SharedExporter } from '../../../kits/exporters/exporter.ts'
+import type { Plan } from '../model/plan.ts'
+import type { System } from '../model/system.ts'
+import { listOmitted, type Owner } from './omissions.ts'
+import { findPlaceholders } from './placeholders.ts'
 
 export type SystemExporter = Exporter<Params>
 
-/** One mechanism of one service or call, as a source of exports. */
+/** One mechanism of one service or call, as a source of exports. `format` is the key of a shared exporter. */
 interface Mechanism<Settings> {
+  readonly owner: Owner
   /** The YAML path of the mechanism, which prefixes the exporter's key. */
   readonly path: string
-  readonly scope: string
   /** Prefixes the exporter's label: "orders rate limit". */
   readonly title: string
   /** The service whose name the file uses. */
   readonly service: string
-  readonly settingsOf: (params: ParamValues) => Settings
+  readonly settingsOf: (plan: Plan, format: string, params: ParamValues) => Settings
+  /** The paths, within the owner, of the settings that reach the file. The header names all others as omitted. */
+  readonly expresses: (settings: Settings, format: string) => readonly string[]
+  /** The keys of the replica counts and request rates from which the file's numbers are calculated. */
+  readonly sizedBy?: (format: string) => readonly string[]
   /** Limitations in addition to the format's own. */
-  readonly limitations?: (params: ParamValues, format: string) => readonly string[]
+  readonly limitations?: (plan: Plan, format: string) => readonly string[]
 }
 
 /** Converts a service name to one that needs no quoting or escaping in any format. */
@@ -28,17 +36,28 @@ export function exportName(name: string): string {
 
 /** Adapts shared exporters to a mechanism of a system. */
 export const bindExporters = <Settings>(
+  { planOf, spec }: System,
   formats: readonly SharedExporter<Settings>[],
-  { limitations, path, scope, service, settingsOf, title }: Mechanism<Settings>,
+  { expresses, limitations, owner, path, service, settingsOf, sizedBy, title }: Mechanism<Settings>,
 ): readonly SystemExporter[] =>
-  formats.map((format) => ({
-    key: `${path}.${format.key}`,
-    label: `${title}: ${format.label}`,
-    language: format.language,
-    scope,
-    text: (params, name = exportName(service)) => format.text(settingsOf(params), name),
-    limitations: (params) => [
-      ...(format.limitations?.(settingsOf(params)) ?? []),
-      ...(limitations?.(params, format.key) ?? []),
-    ],
-  }))
+  formats.map((format) => {
+    const current = (params: ParamValues): Settings => settingsOf(planOf(params), format.key, params)
+    return {
+      key: `${path}.${format.key}`,
+      label: `${title}: ${format.label}`,
+      language: format.language,
+      scope: owner.scope,
+      evidence: format.evidence,
+      text: (params, name = exportName(service)) => format.text(current(params), name),
+      omits: (params) => listOmitted(planOf(params).spec, owner, expresses(current(params), format.key)),
+      limitations(params) {
+        const guessed = findPlaceholders(spec, params, sizedBy?.(format.key) ?? [])
+        return applicable(
+          ...(format.limitations?.(current(params)) ?? []),
+          ...(limitations?.(planOf(params), format.key) ?? []),
+          guessed.length > 0 &&
+            `This file is sized with placeholders from an import. Set ${guessed.join(', ')} and export it again.`,
+        )
+      },
+    }
+  })

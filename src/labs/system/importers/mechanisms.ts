@@ -12,7 +12,7 @@ import { getObjectName } from '../../../formats/config/rollout/plan.ts'
 import type { CallPolicy } from '../../../formats/config/timeouts/policy.ts'
 import { readCallPolicy } from '../../../formats/config/timeouts/read.ts'
 import { describeFailures, type Notice, noticeTexts } from '../../../formats/syntax/notice.ts'
-import { breakerKeys, breakerSettingNames } from '../spec/breaker-settings.ts'
+import { activeBreakerKeys, breakerSettingNames } from '../spec/breaker-settings.ts'
 import type { Value } from '../spec/edit.ts'
 import { callSection, serviceSection } from '../spec/fields.ts'
 import { readAutoscaler } from './autoscaler.ts'
@@ -75,13 +75,12 @@ async function readHpa(text: string, wanted?: string): Promise<Mechanisms | Impo
     : { failed: noticeTexts(notices).join(' ') }
 }
 
-function mapBreaker({ library, notices, settings }: ImportedBreaker): Mechanisms {
-  // The resilience4j profile counts calls. Hystrix is the nearest one with a time window.
-  const profile = library === 'resilience4j' && settings.window === 'time' ? 'hystrix' : library
+function mapBreaker({ library: profile, notices, settings }: ImportedBreaker): Mechanisms {
+  const keys = activeBreakerKeys(profile, settings.window === 'time')
   const given: Readonly<Record<string, unknown>> = settings
-  const defaults: Readonly<Record<string, unknown>> = libraryDefaults[library]
-  const names: readonly string[] = breakerKeys[profile].map((key) => breakerSettingNames[key])
-  const values = breakerKeys[profile].map((key, index) => [key, given[names[index]!] ?? defaults[names[index]!]])
+  const defaults: Readonly<Record<string, unknown>> = libraryDefaults[profile]
+  const names: readonly string[] = keys.map((key) => breakerSettingNames[key])
+  const values = keys.map((key, index) => [key, given[names[index]!] ?? defaults[names[index]!]])
   const neutral: Readonly<Record<string, unknown>> = { ...defaults, fallback: false, recovery: 'onAdmit' }
   const unused = Object.entries(given).filter(
     ([name, value]) =>
@@ -96,10 +95,6 @@ function mapBreaker({ library, notices, settings }: ImportedBreaker): Mechanisms
       breaker: toSettings(callSection.sections!['breaker']!, { profile, ...Object.fromEntries(values) }),
     },
     notices: [
-      ...noticeIf(
-        profile !== library,
-        'A time-based window uses the Hystrix profile, which allows one half-open probe.',
-      ),
       ...noticeIf(words[0], `Breaker settings that only the circuit breaker lab simulates: ${words.join(', ')}.`),
       ...notices,
       ...noticeIf(

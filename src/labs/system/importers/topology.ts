@@ -15,6 +15,10 @@ export const placeholders = {
   startupTime: '10s',
 } as const
 
+/** The comment that marks an example value in the text. */
+export const PLACEHOLDER = ' placeholder'
+export const PLACEHOLDER_RATE = 20
+
 export type PlaceholderKey = keyof typeof placeholders
 
 export interface ImportedService {

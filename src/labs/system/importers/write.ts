@@ -5,12 +5,18 @@ import { serviceSection } from '../spec/fields.ts'
 import { MAX_SOURCES } from '../spec/limits.ts'
 import type { SystemSpec } from '../spec/types.ts'
 import { matchServices } from './match.ts'
-import { findReachable, type ImportedCall, type ImportedService, placeholders, type Topology } from './topology.ts'
+import {
+  findReachable,
+  type ImportedCall,
+  type ImportedService,
+  PLACEHOLDER,
+  PLACEHOLDER_RATE,
+  placeholders,
+  type Topology,
+} from './topology.ts'
 
-const PLACEHOLDER = ' placeholder'
 /** Marks traffic whose destination is a guess too. A later merge that knows better removes it. */
 const ASSUMED_ENTRY = ' placeholder, assumed entry point'
-const PLACEHOLDER_RATE = 20
 const HEADING = ' Still to supply when this was imported:'
 
 /** A valid system and its text. */

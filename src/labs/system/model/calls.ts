@@ -187,8 +187,13 @@ export function completeAttempt(world: SystemWorld, row: number, outcome: Outcom
     if (edge.cancelOnTimeout) ctx.kit.cancel(world, row, ctx)
   }
   ctx.recordStep(outcome === TIMEOUT ? parts.timesOut : parts.fails, row, request, attempt, took)
-  reportToBreaker(state, edge, calls.breakerGeneration[row]!, 'failure', took, ctx)
-  retryOrFail(world, caller, edge, attempt, cacheKey, outcome, ctx)
+  // Only the rate limit rejects a request before it is admitted.
+  const isClientError = !edge.failsOnRateLimit && outcome === REFUSED && calls.admittedAt[row]! < 0
+  reportToBreaker(state, edge, calls.breakerGeneration[row]!, isClientError ? 'ignored' : 'failure', took, ctx)
+  if (isClientError) {
+    ctx.recordStep(parts.rateLimited, caller, request, attempt)
+    endCall(world, caller, edge, cacheKey, outcome, ctx)
+  } else retryOrFail(world, caller, edge, attempt, cacheKey, outcome, ctx)
 }
 
 /** Releases the attempts in flight of a request that crashed or was cancelled. They get no response. */

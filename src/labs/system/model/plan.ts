@@ -5,14 +5,14 @@ import type { CacheConfig } from '../../../engines/cache/cache.ts'
 import { cacheProfiles } from '../../../engines/cache/profiles.ts'
 import { createBreakerConfig } from '../../../engines/circuit-breaker/configuration.ts'
 import type { BreakerConfig } from '../../../engines/circuit-breaker/policy.ts'
-import { type BreakerSettings, libraryDefaults } from '../../../engines/circuit-breaker/profile.ts'
+import { type BreakerOptions, type BreakerSettings, libraryDefaults } from '../../../engines/circuit-breaker/profile.ts'
 import type { TokenBucketConfig } from '../../../engines/rate-limit/token-bucket.ts'
 import { type RetryBudgetPolicy, retryBudgetPolicies } from '../../../engines/retry-budget.ts'
 import type { ServiceTime } from '../../../kits/service-time.ts'
 import { workloadConfig } from '../controllers/config.ts'
 import type { WorkloadConfig } from '../controllers/workload.ts'
 import type { EdgeParts, ServiceParts, SystemParts } from '../diagrams/parts.ts'
-import { breakerKeys, breakerSettingNames } from '../spec/breaker-settings.ts'
+import { activeBreakerKeys, breakerSettingNames } from '../spec/breaker-settings.ts'
 import type { BreakerSpec, CallSpec, ClientSpec, LoadSheddingSpec, ServiceSpec, SystemSpec } from '../spec/types.ts'
 import { type Edge, edgeSpec, type ServiceNode, type Topology } from './topology.ts'
 
@@ -39,6 +39,8 @@ export interface EdgePlan extends Edge {
   /** Infinity if there is none. */
   readonly timeout: Millis
   readonly cancelOnTimeout: boolean
+  /** Whether a 429 is retried and counts as a failure in the breaker. */
+  readonly failsOnRateLimit: boolean
   readonly latency: Millis
   readonly optional: boolean
   readonly passesDeadline: boolean
@@ -93,9 +95,16 @@ const unusedBreakerSettings: BreakerSettings = {
 
 /** Returns the engine's settings for a breaker: the library's defaults, overridden by the specification. */
 export function breakerSettingsOf(breaker: BreakerSpec): BreakerSettings {
-  const declared = breakerKeys[breaker.profile].map((key) => [breakerSettingNames[key], breaker[key]])
+  const declared = activeBreakerKeys(breaker.profile, breaker.window !== undefined).map((key) => [
+    breakerSettingNames[key],
+    breaker[key],
+  ])
   return { ...unusedBreakerSettings, ...libraryDefaults[breaker.profile], ...Object.fromEntries(declared) }
 }
+
+export const breakerOptionsOf = ({ window }: BreakerSpec): Pick<BreakerOptions, 'window'> => ({
+  window: window === undefined ? 'calls' : 'time',
+})
 
 function planService(node: ServiceNode, spec: ServiceSpec, parts: ServiceParts): ServicePlan {
   const { cpuTime, rateLimit, serviceTime } = spec
@@ -135,6 +144,7 @@ function planEdge(edge: Edge, spec: ClientSpec & Partial<CallSpec>, parts: EdgeP
     parts,
     timeout: spec.timeout || Infinity,
     cancelOnTimeout: spec.cancelOnTimeout,
+    failsOnRateLimit: spec.rateLimitResponse === 'failure',
     latency: spec.latency,
     optional: spec.optional ?? false,
     passesDeadline: spec.propagateDeadline ?? false,
@@ -148,7 +158,7 @@ function planEdge(edge: Edge, spec: ClientSpec & Partial<CallSpec>, parts: EdgeP
     budget:
       retry?.budget === undefined ? retryBudgetPolicies.none : { ...retryBudgetPolicies.sre, ratio: retry.budget },
     balancer: { balance: algorithms[spec.balancer], choices: 2 },
-    breaker: breaker && createBreakerConfig(breaker.profile, breakerSettingsOf(breaker)),
+    breaker: breaker && createBreakerConfig(breaker.profile, breakerSettingsOf(breaker), breakerOptionsOf(breaker)),
     cache: cache && { ...cacheProfiles.aside, ttlJitter: 0, beta: 0, refreshAfter: 0, ...cache },
   }
 }

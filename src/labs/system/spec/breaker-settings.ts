@@ -16,18 +16,27 @@ export const breakerSettingNames = {
 
 const timeWindowKeys = ['failureRate', 'minimumCalls', 'window', 'openWait'] as const
 
-/** The keys that each profile supports with its library's default trip rule and window type. */
+/** The keys that each profile supports with its library's default trip rule. */
 export const breakerKeys: Readonly<Record<BreakerSpec['profile'], readonly BreakerKey[]>> = {
   hystrix: timeWindowKeys,
   polly: timeWindowKeys,
   opossum: timeWindowKeys,
-  resilience4j: ['failureRate', 'minimumCalls', 'windowCalls', 'openWait', 'probes'],
+  resilience4j: ['failureRate', 'minimumCalls', 'windowCalls', 'window', 'openWait', 'probes'],
   gobreaker: ['failures', 'openWait', 'probes'],
+}
+
+/** Lists the keys that apply to a breaker. resilience4j counts calls, unless `window` selects its time-based window. */
+export function activeBreakerKeys(profile: BreakerSpec['profile'], isTimeBased: boolean): readonly BreakerKey[] {
+  const inactive = isTimeBased ? 'windowCalls' : 'window'
+  return breakerKeys[profile].filter((key) => profile !== 'resilience4j' || key !== inactive)
 }
 
 /** Fills in the library's default for each supported key that is not declared. */
 export function withLibraryDefaults(breaker: BreakerSpec): BreakerSpec {
   const defaults = libraryDefaults[breaker.profile]
-  const entries = breakerKeys[breaker.profile].map((key) => [key, breaker[key] ?? defaults[breakerSettingNames[key]]])
+  const entries = activeBreakerKeys(breaker.profile, breaker.window !== undefined).map((key) => [
+    key,
+    breaker[key] ?? defaults[breakerSettingNames[key]],
+  ])
   return { profile: breaker.profile, ...Object.fromEntries(entries) }
 }

@@ -69,11 +69,15 @@ const breaker: Section = {
       min: 0,
       realKey: 'minimumNumberOfCalls',
     }),
-    window: duration('Window duration', 'The period over which the failure rate is measured.', {
-      min: 500,
-      max: 600_000,
-      realKey: 'rollingCountTimeout',
-    }),
+    window: duration(
+      'Window duration',
+      'The period over which the failure rate is measured. With resilience4j, it replaces `windowCalls`.',
+      {
+        min: 500,
+        max: 600_000,
+        realKey: 'rollingCountTimeout',
+      },
+    ),
     windowCalls: integer('Window size', 'The number of recent calls over which the failure rate is measured.', {
       unit: 'calls',
       realKey: 'slidingWindowSize',
@@ -135,6 +139,18 @@ const clientFields = {
       'peak-ewma': ['Peak EWMA', 'Picks the better of two random replicas by recent latency and load.'],
     },
     { advanced: true, realKey: 'lb_policy' },
+  ),
+  rateLimitResponse: oneOf(
+    'Rate limit response',
+    'How the caller treats a 429 from the called service’s rate limit.',
+    {
+      failure: ['Failure', 'It is retried, and a circuit breaker counts it as a failure.'],
+      'client-error': [
+        'Client error',
+        'It is neither retried nor counted as a failure, as by default in most proxies.',
+      ],
+    },
+    { advanced: true, realKey: 'retriable_status_codes' },
   ),
 }
 

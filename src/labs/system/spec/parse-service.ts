@@ -116,5 +116,8 @@ function readBreaker(reader: SpecReader, { entries, values }: Mapping): BreakerS
     if (key !== 'profile' && !keys.includes(key as BreakerKey))
       reader.report(entry, `The ${breaker.profile} profile has no ${quote(key)}. It supports: ${keys.join(', ')}.`)
   }
+  const window = entries.get('window')
+  if (window && entries.has('windowCalls') && breaker.profile === 'resilience4j')
+    reader.report(window, 'A window has a duration or a size. Remove “window” or “windowCalls”.')
   return withLibraryDefaults(breaker)
 }

@@ -22,6 +22,7 @@ export interface ClientSpec {
   readonly latency: Millis
   readonly balancer: 'round-robin' | 'random' | 'least-connections' | 'two-choices' | 'peak-ewma'
   readonly cancelOnTimeout: boolean
+  readonly rateLimitResponse: 'failure' | 'client-error'
   readonly retry?: RetrySpec
 }
 

@@ -190,11 +190,9 @@ export class SpanRecorder implements Observer<SystemEvent> {
       }
       case 'exhausted':
       case 'tooLate':
-      case 'overBudget': {
-        const span = this.#latestOn(edge, row)
-        span.lastStep = step
-        return this.#failCall(span, step)
-      }
+      case 'rateLimited':
+      case 'overBudget':
+        return this.#giveUp(this.#latestOn(edge, row), step)
       default: {
         const caller = this.#spanAt(row)
         const previous = caller.children.findLast((child) => child.edge.index === edge.index)
@@ -205,6 +203,12 @@ export class SpanRecorder implements Observer<SystemEvent> {
         return finalFailures.has(step) ? this.#failCall(span, step) : span
       }
     }
+  }
+
+  /** Fails a call after its last attempt. */
+  #giveUp(span: SpanRecord, step: CallStep): SpanRecord | undefined {
+    span.lastStep = step
+    return this.#failCall(span, step)
   }
 
   #latestOn(edge: EdgePlan, caller: number): SpanRecord {

@@ -53,6 +53,7 @@ function notesOf(span: SpanRecord): string[] {
     late && `Outcome after the caller gave up: ${late[0].toLowerCase()}`,
     lastStep === 'exhausted' && edge.attempts > 1 && 'No attempts left',
     lastStep === 'tooLate' && 'No time left for a retry',
+    lastStep === 'rateLimited' && 'A 429 is not retried',
     lastStep === 'overBudget' && 'Retry budget exhausted',
     hasFailed && edge.optional && 'Optional call, so the caller continued',
   ].filter((note) => typeof note === 'string')

@@ -23,6 +23,7 @@ export const finalFailures: ReadonlySet<string> = new Set<CallStep>([
   'exhausted',
   'tooLate',
   'overBudget',
+  'rateLimited',
 ])
 
 /** Maps the parts of every call and request diagram to their steps. */

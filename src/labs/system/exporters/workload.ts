@@ -1,0 +1,131 @@
+import type { Millis } from '../../../base/units.ts'
+import { defaultControllerFlags } from '../../../engines/autoscaling/hpa/spec.ts'
+import { type ProbeConfig, probeDefaults } from '../../../engines/health/container.ts'
+import { applicable, kubernetesName } from '../../../formats/export.ts'
+import { apiServer } from '../../../formats/export-evidence.ts'
+import { exportDeployment, MANAGEMENT_PORT } from '../../../kits/exporters/deployment.ts'
+import type { SharedExporter } from '../../../kits/exporters/exporter.ts'
+import { formatDecimal } from '../../../kits/exporters/format.ts'
+import { formatHpa } from '../../../kits/exporters/hpa.ts'
+import { hpaSpec } from '../controllers/autoscaler.ts'
+import type { System } from '../model/system.ts'
+import type { ServiceNode } from '../model/topology.ts'
+import type { Amount, ServiceSpec } from '../spec/types.ts'
+import { bindExporters, type SystemExporter } from './bind.ts'
+import { findPlaceholders } from './placeholders.ts'
+
+/** The settings of a Deployment for which an import writes placeholders. */
+const guessable = ['replicas', 'cores', 'startupTime'] as const
+
+interface Workload {
+  readonly service: ServiceSpec
+  /** Settings that are still placeholders. Applying them would resize the real workload, so they are left out. */
+  readonly guessed: readonly (typeof guessable)[number][]
+}
+
+const coresOf = ({ guessed, service }: Workload): number | undefined =>
+  guessed.includes('cores') ? undefined : service.cores
+
+/** Kubernetes accepts only whole percentages, and rejects a strategy in which both amounts are 0. */
+const formatAmount = ({ percent, value }: Amount): string =>
+  percent ? `${value && Math.max(1, Math.round(100 * value))}%` : String(value)
+
+/** Probes every second, so that a pod is ready as soon as in the simulation, and allows twice the startup time. */
+const startupProbe = (startupTime: Millis): ProbeConfig => ({
+  ...probeDefaults,
+  period: 1000,
+  failureThreshold: Math.max(10, Math.ceil((2 * startupTime) / 1000)),
+})
+
+function deploymentText(workload: Workload, name = ''): string {
+  const { guessed, service } = workload
+  const { autoscaler, livenessProbe, readinessProbe, replicas, rollingUpdate, startupTime } = service
+  const cores = coresOf(workload)
+  const cpu = cores === undefined ? undefined : `{ cpu: ${Math.ceil(Number(formatDecimal(1000 * cores)))}m }`
+  return exportDeployment({
+    name: kubernetesName(name),
+    probes: {
+      ...(startupTime > 0 && !guessed.includes('startupTime') && { startup: startupProbe(startupTime) }),
+      ...(readinessProbe && { readiness: { ...probeDefaults, ...readinessProbe } }),
+      ...(livenessProbe && { liveness: { ...probeDefaults, ...livenessProbe } }),
+    },
+    separatePorts: { readiness: readinessProbe?.separatePort, liveness: livenessProbe?.separatePort },
+    rules: { live: livenessProbe?.checkDependencies ? 'critical' : 'own' },
+    specLines: applicable(
+      autoscaler
+        ? '# replicas is omitted so that applying this file does not override the HPA.'
+        : !guessed.includes('replicas') && `replicas: ${replicas}`,
+      rollingUpdate && 'strategy:',
+      rollingUpdate && '  rollingUpdate:',
+      rollingUpdate && `    maxSurge: ${formatAmount(rollingUpdate.maxSurge)}`,
+      rollingUpdate && `    maxUnavailable: ${formatAmount(rollingUpdate.maxUnavailable)}`,
+    ),
+    containerLines: applicable(
+      '# Replace the image, and the paths and ports of any probes, with your own.',
+      cpu && `resources: { requests: ${cpu}, limits: ${cpu} }`,
+    ),
+  })
+}
+
+const deployment: SharedExporter<Workload> = {
+  key: 'deployment',
+  label: 'Kubernetes Deployment',
+  evidence: apiServer,
+  language: 'yaml',
+  text: deploymentText,
+  limitations({ guessed, service: { livenessProbe, readinessProbe } }) {
+    const probes = [readinessProbe, livenessProbe]
+    return applicable(
+      probes.some((probe) => probe?.checkDependencies) &&
+        'The application must implement the health endpoint’s dependency checks.',
+      probes.some((probe) => probe?.separatePort) &&
+        `The application must serve the health endpoint on port ${MANAGEMENT_PORT}, with its own thread. ` +
+          'Such a probe can pass while the main port is broken.',
+      guessed.length > 0 && `Placeholders from an import are left out. Set ${guessed.join(', ')} and export again.`,
+    )
+  },
+}
+
+const hpa: SharedExporter<Workload> = {
+  key: 'hpa',
+  label: 'Kubernetes HPA',
+  evidence: apiServer,
+  language: 'yaml',
+  text: ({ service }, name = '') => formatHpa(hpaSpec(service.autoscaler!), [], name, 'busy_workers_ratio'),
+  limitations(workload) {
+    const { metric, period } = workload.service.autoscaler!
+    return applicable(
+      period !== defaultControllerFlags.syncPeriod &&
+        'The sync period is a controller flag, which a manifest cannot set.',
+      metric === 'cpu' &&
+        coresOf(workload) === undefined &&
+        'Kubernetes measures CPU against the container’s request. Declare cores to simulate and export one.',
+    )
+  },
+}
+
+const probeKeys = ['period', 'timeout', 'failureThreshold', 'successThreshold', 'initialDelay', 'separatePort']
+
+function listExpressed({ guessed, service }: Workload, format: string): readonly string[] {
+  if (format === 'hpa') return ['min', 'max', 'metric', 'target', 'scaleDownWindow'].map((key) => `autoscaler.${key}`)
+  return [
+    ...guessable.filter((key) => !guessed.includes(key) && !(key === 'replicas' && service.autoscaler)),
+    'rollingUpdate',
+    ...probeKeys.flatMap((key) => [`readinessProbe.${key}`, `livenessProbe.${key}`]),
+  ]
+}
+
+/** Exports a service's Deployment, and its autoscaler if it has one. */
+export const createWorkloadExporters = (system: System, { index, name }: ServiceNode): readonly SystemExporter[] =>
+  bindExporters(system, system.spec.services[index]!.autoscaler ? [deployment, hpa] : [deployment], {
+    owner: { key: name, scope: name },
+    service: name,
+    path: name,
+    title: name,
+    settingsOf({ spec }, _, params) {
+      const keys = guessable.map((key) => `${name}.${key}`)
+      const found = findPlaceholders(system.spec, params, keys)
+      return { service: spec.services[index]!, guessed: guessable.filter((key) => found.includes(`${name}.${key}`)) }
+    },
+    expresses: listExpressed,
+  })
