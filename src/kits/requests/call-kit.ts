@@ -22,7 +22,7 @@ import {
   SENT,
   USER,
 } from './calls.ts'
-import { ADMITTED, type CallContext, type CallEvent, type CallHooks, NOT_STARTED } from './hooks.ts'
+import { ADMITTED, type CallContext, type CallEvent, type CallHooks, NOT_STARTED, OPEN_ENDED } from './hooks.ts'
 
 /** Maximum number of live calls. Services reject further ones, like a host that has run out of connections. */
 export const MAX_CALLS = 50_000
@@ -185,7 +185,15 @@ export class CallKit<World extends { readonly requests: Requests }, M extends Ca
     services.busy[service]! += 1
     calls.phase[row] = PROCESSING
     calls.startedAt[row] = ctx.now
-    const due = ctx.now + work
+    if (work === OPEN_ENDED) {
+      calls.responseAt[row] = Infinity
+      this.scheduleTimeout(world, row, ctx)
+    } else this.finishWorkAt(world, row, ctx.now + work, ctx)
+  }
+
+  /** Schedules the end of a call's local processing. */
+  finishWorkAt(world: World, row: number, due: Millis, ctx: M): void {
+    const { calls } = world.requests
     calls.responseAt[row] = due
     this.#schedule(due, 'worked', world, row, ctx)
     if (due > calls.deadline[row]!) this.scheduleTimeout(world, row, ctx)

@@ -45,6 +45,8 @@ export type RequestContext = SimContext<Load, RequestEvent, 'arrivals'>
 
 /** Return this from `startWork` to reject the call without processing it. */
 export const NOT_STARTED = -1
+/** Return this from `startWork` if the duration is not known yet, and call `finishWorkAt` once it is. */
+export const OPEN_ENDED = Infinity
 /** Return this from `admit` to accept the call. */
 export const ADMITTED = -1
 
@@ -66,7 +68,7 @@ export interface CallHooks<World, M> {
   readonly shedQueued?: (world: World, service: number, ctx: M) => boolean
   /** Return true for LIFO order. The default is FIFO. */
   readonly newestFirst?: (ctx: M) => boolean
-  /** Called when a worker takes a call. Returns the processing time, or NOT_STARTED. */
+  /** Called when a worker takes a call. Returns the processing time, NOT_STARTED or OPEN_ENDED. */
   readonly startWork: (world: World, row: number, ctx: M) => Millis
   /** Called when local processing ends. Should respond or call another service. */
   readonly onWorkDone: (world: World, row: number, ctx: M) => void

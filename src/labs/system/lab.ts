@@ -2,6 +2,7 @@ import { defineDerivedLab } from '../../contract/derive.ts'
 import { compileText } from './compile.ts'
 import { example } from './example.ts'
 import { incidentChallenges } from './incidents/index.ts'
+import { corrections } from './model/corrections.ts'
 import { presets } from './presets.ts'
 import { scratch } from './scratch.ts'
 
@@ -11,15 +12,16 @@ export const system = defineDerivedLab({
   number: 20,
   title: 'System builder',
   question: 'How do timeouts, retries, breakers and autoscalers interact in your own architecture?',
-  semantics: 1,
+  semantics: 2,
+  corrections,
   example,
   compile: compileText,
   presets: [...presets, scratch],
   challenges: incidentChallenges,
   omissions: [
-    'Each call has one circuit breaker, retry budget, cache and load balancer, shared by all replicas of the caller.',
+    'A call’s cache is shared by all replicas of the caller, and all clients of a traffic source share one retry budget.',
     'There is one kind of request per service, and it makes every declared call once.',
-    'A core runs one request’s CPU time to completion. There is no time slicing, memory or garbage collection.',
+    'Threads share their replica’s cores equally. There is no cost of switching, memory, garbage collection or other pod on the node.',
     'Networks have a fixed latency and no bandwidth limit, connection pools or packet loss.',
     'Cache keys are equally popular, and cached data never changes.',
     'Readiness changes reach every load balancer at once, and health probes are suspended until a replica has started.',

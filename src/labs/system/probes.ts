@@ -10,6 +10,8 @@ import type { System } from './model/system.ts'
 import type { Edge, ServiceNode } from './model/topology.ts'
 import type { EdgeState, Measured, ServiceState, SystemWorld } from './model/world.ts'
 
+import { countBreakers } from './policies/breaker.ts'
+
 export type SystemProbe = Probe<Params, SystemWorld>
 type Probes = Readonly<Record<string, SystemProbe>>
 
@@ -66,7 +68,9 @@ function serviceProbes({ planOf, spec }: System, node: ServiceNode): Probes {
   }
 }
 
-function edgeProbes({ parts }: System, { index, title }: Edge): Probes {
+function edgeProbes({ parts }: System, edge: Edge): Probes {
+  const { index, title } = edge
+  const openBreakers: SystemProbe = gauge(`${title}: open breakers`, '', (world) => countBreakers(world, edge).open)
   const count = (label: string, read: (state: EdgeState) => number): SystemProbe =>
     counter(`${title}: ${label}`, 'calls', ({ edges }) => read(edges[index]!))
   const latency: SystemProbe = gauge(`${title}: latency`, 'ms', ({ edges }) => recentLatency(edges[index]!))
@@ -78,6 +82,7 @@ function edgeProbes({ parts }: System, { index, title }: Edge): Probes {
     rejected: count('not sent', ({ rejected }) => rejected),
     retries: count('retries', ({ retries }) => retries),
     responseTime: latency,
+    ...(parts.edges[index]!.breaker && { openBreakers }),
     ...(parts.edges[index]!.cache && {
       cacheHits: count('cache hits', ({ cacheHits }) => cacheHits),
       cacheMisses: count('cache misses', ({ cacheMisses }) => cacheMisses),

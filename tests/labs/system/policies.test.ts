@@ -50,10 +50,10 @@ describe('services', () => {
     expect(run.mean(40_000, 60_000, 'a.blocked')).toBeGreaterThan(1.5)
   })
 
-  test('half a core doubles the CPU time, and changing the cores does not distort the measurement', () => {
+  test('changing the cores does not distort the measurement', () => {
     const spec = pair({}, constant(30, { cpuTime: '20ms', cores: 0.5 }))
     const run = start(spec, { acts: [{ at: 5070, set: { 'b.cores': 4 } }] }).until(5000)
-    expect([run.read('meanLatency'), run.read('b.cpu')]).toEqual([50, expect.closeTo(0.4, 6)])
+    expect([run.read('meanLatency'), run.read('b.cpu')]).toEqual([30, expect.closeTo(0.4, 6)])
     expect(run.until(6000).read('b.cpu')).toBeCloseTo((40 + (9 * 20) / 4) / 1000, 6)
     expect(run.until(7000).read('b.cpu')).toBeCloseTo(0.05, 6)
   })
@@ -73,14 +73,12 @@ describe('services', () => {
   test.each([{ policy: 'max-wait', target: '100ms' }, { policy: 'codel', target: '50ms' }, { policy: 'deadline' }])(
     'load shedding by $policy keeps an overloaded service useful',
     (loadShedding) => {
-      const succeeded = (b: object): number =>
-        start(pair({ timeout: '1s' }, constant(10, { workers: 1, ...b }), { traffic: { rate: 130 } })).during(
-          30_000,
-          60_000,
-          'succeeded',
-        )[0]!
+      const succeeded = (b: object, propagateDeadline = false): number =>
+        start(
+          pair({ timeout: '1s', propagateDeadline }, constant(10, { workers: 1, ...b }), { traffic: { rate: 130 } }),
+        ).during(30_000, 60_000, 'succeeded')[0]!
       expect(succeeded({})).toBe(0)
-      expect(succeeded({ loadShedding })).toBeGreaterThan(2900)
+      expect(succeeded({ loadShedding }, loadShedding.policy === 'deadline')).toBeGreaterThan(2900)
     },
   )
 })
@@ -111,7 +109,7 @@ describe('calls', () => {
 
   test('a propagated deadline ends the call and its retries with the client’s timeout', () => {
     const call = { timeout: '300ms', retry: { attempts: 5 } }
-    const spec = pair(call, constant(1000), { traffic: { timeout: '500ms' } })
+    const spec = pair(call, constant(1000), { traffic: { timeout: '500ms', propagateDeadline: true } })
     expect(start(spec).during(5050, 6050, 'b.requests')).toEqual([50])
     expect(start(spec, { set: { 'a.calls.b.propagateDeadline': true } }).during(5050, 6050, 'b.requests')).toEqual([20])
   })

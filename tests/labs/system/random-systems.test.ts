@@ -12,6 +12,7 @@ const client = {
   timeout: time(300),
   latency: time(20),
   cancelOnTimeout: fc.boolean(),
+  propagateDeadline: fc.boolean(),
   balancer: fc.constantFrom('round-robin', 'random', 'least-connections', 'two-choices', 'peak-ewma'),
   retry: optional({
     attempts: fc.integer({ min: 1, max: 3 }),
@@ -24,7 +25,6 @@ const client = {
 const call = optional({
   ...client,
   optional: fc.boolean(),
-  propagateDeadline: fc.boolean(),
   breaker: fc.record({
     profile: fc.constantFrom('hystrix', 'resilience4j', 'polly', 'gobreaker', 'opossum'),
     openWait: time(1000, 1),
@@ -48,7 +48,12 @@ const service = fc.record(
     loadShedding: fc.record({ policy: fc.constantFrom('max-wait', 'codel', 'deadline') }),
     autoscaler: fc.record({ max: fc.integer({ min: 1, max: 5 }), metric: fc.constantFrom('cpu', 'workers') }),
     readinessProbe: fc.record({ period: fc.constant('1s'), timeout: time(100, 1) }),
-    livenessProbe: fc.record({ period: fc.constant('1s'), timeout: time(100, 1) }),
+    livenessProbe: fc.record({
+      period: fc.constant('1s'),
+      timeout: time(100, 1),
+      separatePort: fc.boolean(),
+      checkDependencies: fc.boolean(),
+    }),
     rollingUpdate: fc.constant({}),
   },
   { requiredKeys: ['workers'] },

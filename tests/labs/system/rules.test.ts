@@ -1,13 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { type Run, start } from './run.ts'
-import { constant, pair, single } from './small-systems.ts'
+import { start } from './run.ts'
+import { constant, only, pair, read, single } from './small-systems.ts'
 
-// One scripted case for each rule of docs/system-model.md that policies.test.ts and controllers.test.ts do not cover.
-
-const read = (run: Run, ...probes: readonly string[]): number[] => probes.map((probe) => run.read(probe))
-
-/** Stops the traffic after `count` requests. */
-const only = (count: number) => ({ acts: [{ at: 100 * count + 1, set: { 'traffic.rate': 0 } }] })
+// One scripted case for each rule of docs/system-model.md that no other file in this folder covers.
 
 describe('a request in a service', () => {
   test('clients keep sending while nothing responds', () => {
@@ -134,7 +129,7 @@ describe('a call', () => {
 })
 
 describe('deadlines', () => {
-  const traffic = { timeout: '500ms' }
+  const traffic = { timeout: '500ms', propagateDeadline: true }
 
   test('a retry whose backoff would pass the deadline is not awaited', () => {
     const call = { propagateDeadline: true, retry: { attempts: 2, backoff: '1s' } }
@@ -145,6 +140,42 @@ describe('deadlines', () => {
   test('a call is not sent after the deadline', () => {
     const run = start(pair({ propagateDeadline: true }, constant(1), { traffic, a: constant(600) }), only(3))
     expect(read(run.until(2000), 'a.calls.b.rejected', 'b.requests')).toEqual([3, 0])
+  })
+
+  test('a service does not know a timeout that was not sent', () => {
+    const spec = pair({ propagateDeadline: true }, constant(1000), { traffic })
+    expect(start(spec, only(3)).until(2000).read('a.calls.b.timeouts')).toBe(3)
+    expect(
+      start(spec, { ...only(3), set: { 'traffic.propagateDeadline': false } })
+        .until(2000)
+        .read('a.calls.b.timeouts'),
+    ).toBe(0)
+  })
+
+  test('load shedding by deadline needs one to be sent', () => {
+    const spec = single(constant(300, { workers: 1, loadShedding: { policy: 'deadline' } }), { traffic })
+    const rejected = (isSent: boolean): number =>
+      start(spec, { ...only(3), set: { 'traffic.propagateDeadline': isSent } })
+        .until(2000)
+        .read('a.rejected')
+    expect([rejected(true), rejected(false)]).toEqual([1, 0])
+  })
+
+  test('one hop that drops the deadline keeps a database overloaded', () => {
+    const successRate = (propagateDeadline: boolean): number =>
+      start({
+        traffic: { to: 'web', rate: 50 },
+        services: {
+          web: { calls: { orders: { timeout: '500ms', retry: { attempts: 3 }, propagateDeadline } } },
+          orders: { calls: { db: { propagateDeadline: true } } },
+          db: { workers: 4, queue: 2000, serviceTime: '40ms' },
+        },
+        faults: [{ at: '10s', for: '10s', service: 'db', slow: 10 }],
+      })
+        .until(120_000)
+        .read('successRate')
+    expect(successRate(false)).toBeCloseTo(0.08, 1.5)
+    expect(successRate(true)).toBeCloseTo(0.915, 1.5)
   })
 
   test('the called service drops a queued request whose deadline has passed', () => {

@@ -1,3 +1,6 @@
+import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import type { Run } from './run.ts'
+
 /** A service whose requests all take `time` milliseconds. */
 export const constant = (time: number, rest: object = {}): object => ({
   serviceTime: `${time}ms`,
@@ -23,3 +26,10 @@ export const pair = (call: object, b: object, rest: Extras = {}): object => ({
   ...single({}, rest),
   services: { a: constant(0, { calls: { b: call }, ...rest.a }), b },
 })
+
+/** Stops that traffic after `count` requests. */
+export const only = (count: number): { acts: readonly PlannedAct[] } => ({
+  acts: [{ at: 100 * count + 1, set: { 'traffic.rate': 0 } }],
+})
+
+export const read = (run: Run, ...probes: readonly string[]): number[] => probes.map((probe) => run.read(probe))

@@ -76,7 +76,7 @@ describe('agreement with the cascading-timeouts lab', () => {
     const hop = { latency: '1ms', timeout: `${set['callTimeout']}ms`, ...call }
     const upstream = { serviceTime: '10ms', distribution: 'constant' }
     return {
-      traffic: { to: 'a', rate: 40, timeout: '2s', latency: '1ms' },
+      traffic: { to: 'a', rate: 40, timeout: '2s', latency: '1ms', propagateDeadline: 'propagateDeadline' in call },
       services: {
         a: { ...upstream, workers: 64, calls: { b: hop } },
         b: { ...upstream, workers: 16, calls: { c: hop } },

@@ -34,7 +34,8 @@ function samplePod(control: Control, pod: Pod, metric: AutoscalerSpec['metric'])
   pod.lastReading = replicaOf(control, pod).phase === 'crashed' ? undefined : reading
   if (!last) return undefined
   const window = now - last.at
-  return { value: Math.round((FULL * (reading[metric] - last[metric])) / window), at: now, window }
+  const scale = metric === 'cpu' ? FULL * control.config.capacityPerRequest : FULL
+  return { value: Math.round((scale * (reading[metric] - last[metric])) / window), at: now, window }
 }
 
 function describePod(control: Control, pod: Pod): HpaPod {

@@ -13,8 +13,10 @@ const defaultRollingUpdate: RollingUpdateSpec = {
 export function workloadConfig(service: ServiceSpec): WorkloadConfig {
   const { autoscaler, livenessProbe, readinessProbe, rollingUpdate = defaultRollingUpdate, startupTime } = service
   const { maxSurge, maxUnavailable } = rollingUpdate
+  const { cores, cpuRequest, workers } = service
   return {
     autoscaler,
+    capacityPerRequest: cpuRequest === undefined ? 1 : (cores ?? workers) / cpuRequest,
     startupTime,
     container: {
       backOff: backOffDefaults,

@@ -61,6 +61,8 @@ export interface WorkloadConfig {
   readonly container: ContainerConfig
   readonly rollingUpdate: Omit<ReplicaLimits, 'replicas'>
   readonly autoscaler: AutoscalerSpec | undefined
+  /** A replica's CPU capacity divided by its request, against which the autoscaler measures. */
+  readonly capacityPerRequest: number
 }
 
 interface PodRef {

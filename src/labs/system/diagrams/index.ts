@@ -2,11 +2,13 @@ import { countByState } from '../../../contract/declare.ts'
 import type { Diagram } from '../../../contract/lab.ts'
 import type { Params } from '../../../contract/param.ts'
 import { populationOf } from '../../../engines/cache/cache.ts'
+import { topLevelState } from '../../../machine/machine.ts'
 import { controllerDiagrams } from '../controllers/diagrams.ts'
 import { isServing } from '../controllers/pool.ts'
 import type { System } from '../model/system.ts'
-import type { Edge, ServiceNode } from '../model/topology.ts'
+import { CLIENTS, type Edge, type ServiceNode } from '../model/topology.ts'
 import type { SystemWorld } from '../model/world.ts'
+import { listBreakers } from '../policies/breaker.ts'
 import { UNLIMITED } from '../spec/limits.ts'
 import { edgeDiagramKey, serviceDiagramKey } from './parts.ts'
 
@@ -66,9 +68,11 @@ function edgeDiagrams({ parts, planOf }: System, edge: Edge): readonly SystemDia
     key: edgeDiagramKey(edge, 'breaker'),
     tab: 'Circuit breaker',
     scope,
-    highlight({ edges }) {
-      const { since, state } = edges[index]!.breaker!
-      return { current: [state], since }
+    highlight(world) {
+      const breakers = listBreakers(world, edge)
+      const states = breakers.map((each) => each?.state ?? 'closed.monitoring')
+      if (breakers.length !== 1) return countByState<string>(['closed', 'open', 'halfOpen'], states.map(topLevelState))
+      return { current: states, ...(breakers[0] && { since: breakers[0].since }) }
     },
     omits: () => unusedBreakerParts,
   }
@@ -83,13 +87,14 @@ function edgeDiagrams({ parts, planOf }: System, edge: Edge): readonly SystemDia
     omits(params) {
       const plan = planOf(params).edges[index]!
       const retries = plan.attempts > 1
+      const inherits = plan.passesDeadline && edge.from !== CLIENTS
       return [
         ...unless(plan.cache, 'hit'),
         ...unless(plan.breaker, 'open'),
-        ...unless(plan.timeout < Infinity || plan.passesDeadline, 'timesOut'),
-        ...unless(plan.passesDeadline, 'expired'),
+        ...unless(plan.timeout < Infinity || inherits, 'timesOut'),
+        ...unless(inherits, 'expired'),
         ...unless(retries, 'backsOff', 'retries'),
-        ...unless(retries && plan.passesDeadline, 'tooLate'),
+        ...unless(retries && inherits, 'tooLate'),
         ...unless(retries && plan.budget.rule !== 'none', 'overBudget'),
         ...unless(!plan.failsOnRateLimit && planOf(params).services[plan.to]!.limiter, 'rateLimited'),
         'noReplica',

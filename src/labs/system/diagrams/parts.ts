@@ -50,9 +50,12 @@ const serviceDiagrams = ({ title }: ServiceNode, { autoscaler, loadShedding }: S
   rollout: bindDiagram(deploymentMachine, title),
 })
 
-const edgeDiagrams = ({ title }: Edge, { breaker, cache }: Partial<CallSpec>) => ({
+const isReplicated = (service: ServiceSpec | undefined): boolean =>
+  service !== undefined && (service.replicas > 1 || service.autoscaler !== undefined)
+
+const edgeDiagrams = ({ title }: Edge, { breaker, cache }: Partial<CallSpec>, caller: ServiceSpec | undefined) => ({
   call: bindDiagram(callMachine, title),
-  breaker: breaker && bindDiagram(breakerMachine, title),
+  breaker: breaker && bindDiagram(breakerMachine, isReplicated(caller) ? `${title}, in one replica` : title),
   cache: cache && bindDiagram(entryMachine, title, { quiet: true }),
 })
 
@@ -79,7 +82,7 @@ export const edgeDiagramKey = ({ id }: Edge, kind: keyof EdgeParts): string => `
 export function createSystemParts(spec: SystemSpec, { edges, services }: Topology): SystemParts {
   const owners: readonly (readonly [string, Readonly<Record<string, Drawable | undefined>>])[] = [
     ...services.map((node) => [node.name, serviceDiagrams(node, spec.services[node.index]!)] as const),
-    ...edges.map((edge) => [edge.id, edgeDiagrams(edge, edgeSpec(spec, edge))] as const),
+    ...edges.map((edge) => [edge.id, edgeDiagrams(edge, edgeSpec(spec, edge), spec.services[edge.from])] as const),
   ]
   const diagrams: Record<string, Drawable> = { status: statusMachine }
   for (const [owner, kinds] of owners)

@@ -8,6 +8,7 @@ import type { Plan } from '../model/plan.ts'
 import type { System } from '../model/system.ts'
 import type { Topology } from '../model/topology.ts'
 import type { SystemWorld } from '../model/world.ts'
+import { countBreakers } from '../policies/breaker.ts'
 import { plainTitle } from '../titles.ts'
 
 /** A queue is worth mentioning once it holds this many seconds of the service's output. */
@@ -32,10 +33,11 @@ function findProblem(world: SystemWorld, plan: Plan, { services }: Topology): st
     const name = plainTitle(services[index]!)
     const { injectedErrorRate, pool, queued, recent, slowdown, workload } = world.services[index]!
     for (const edge of edges) {
-      const { breaker, cutBy } = world.edges[edge]!
+      const { cutBy } = world.edges[edge]!
       const link = `from ${name} to ${plainTitle(services[plan.edges[edge]!.to]!)}`
       if (cutBy > 0) return `The link ${link} is cut.`
-      if (breaker?.state === 'open.rejecting') return `The circuit breaker ${link} is open.`
+      const { open, total } = countBreakers(world, plan.edges[edge]!)
+      if (open > 0) return `The circuit breaker ${link} is open${total > 1 ? ` in ${open} of ${total} replicas` : ''}.`
     }
     if (pool.endpoints.length === 0) return `Service ${name} has no ready replica.`
     const unready = workload.desired - pool.endpoints.length
@@ -94,6 +96,8 @@ export function describeEvent({ edges, services }: Topology, event: SystemEvent)
       return `${edge}: Attempt ${event.attempt} for ${request} was due`
     case 'breakerTimer':
       return `${edge}: The circuit breaker’s timer fired`
+    case 'cpu':
+      return `${service}: The CPU of replica ${event.slot + 1} ran its threads`
     case 'control':
       return `${service}: ${describeControlStep(event.step)}`
     case 'measure':

@@ -1,13 +1,14 @@
 import type { Millis } from '../../../base/units.ts'
-import { propagatedDeadline } from '../../../engines/deadline.ts'
 import { recordRequest } from '../../../engines/retry-budget.ts'
 import { CONNECTION_ERROR, OK, type Outcome, REFUSED, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
 import { MAX_CALLS } from '../../../kits/requests/call-kit.ts'
 import { FINISHED, HELD_BY_CALLER } from '../../../kits/requests/calls.ts'
-import { pickReplica, releaseReplica } from '../policies/balancer.ts'
+import { isLoadAware, pickReplica, releaseReplica } from '../policies/balancer.ts'
 import { breakerAllows, reportToBreaker } from '../policies/breaker.ts'
 import { finishRefresh, HIT, readCache, storeResponse } from '../policies/cache.ts'
+import { inheritedDeadline } from '../policies/deadline.ts'
 import { NO_RETRY, planRetry } from '../policies/retry.ts'
+import { type ClientState, clientOf } from './clients.ts'
 import type { SystemContext } from './context.ts'
 import type { RetryEvent } from './events.ts'
 import type { EdgePlan } from './plan.ts'
@@ -31,6 +32,8 @@ export function createRow(
   calls.request[row] = request
   calls.edge[row] = edge
   calls.deadline[row] = Infinity
+  calls.hasDeadline[row] = 0
+  calls.runQueueIndex[row] = -1
   calls.stalled[row] = 0
   calls.admittedAt[row] = -1
   calls.callsStarted[row] = 0
@@ -70,7 +73,7 @@ export function startCall(world: SystemWorld, caller: number, edge: EdgePlan, ct
     return
   }
   ctx.recordStep(edge.parts.call.begins, caller, request)
-  recordRequest(state.budget, edge.budget, ctx.now)
+  recordRequest(clientOf(world, edge, caller, ctx).budget, edge.budget, ctx.now)
   startAttempt(world, caller, edge, 1, cacheKey, ctx)
 }
 
@@ -87,7 +90,8 @@ function startAttempt(
   const parts = edge.parts.call
   const request = calls.request[caller]!
   const { now } = ctx
-  const limit = propagatedDeadline(edge, calls.deadline[caller]!)
+  const client = clientOf(world, edge, caller, ctx)
+  const limit = inheritedDeadline(world, edge, caller)
   const { endpoints } = world.services[edge.to]!.pool
   if (limit <= now) {
     state.rejected += 1
@@ -98,23 +102,25 @@ function startAttempt(
     world.overLimit += 1
     ctx.recordStep(parts.overLimit, caller, request)
     endCall(world, caller, edge, cacheKey, REFUSED, ctx)
-  } else if (!breakerAllows(state, edge, ctx)) {
+  } else if (!breakerAllows(client, edge, ctx)) {
     state.rejected += 1
-    ctx.because(state.openedBy)
+    ctx.because(client.openedBy)
     ctx.recordStep(parts.open, caller, request)
     endCall(world, caller, edge, cacheKey, REFUSED, ctx)
   } else if (endpoints.length === 0) {
     state.rejected += 1
     ctx.because(world.services[edge.to]!.lostReplicaBy)
     ctx.recordStep(parts.noReplica, caller, request, attempt)
-    reportToBreaker(state, edge, state.breaker?.generation ?? 0, 'failure', 0, ctx)
+    reportToBreaker(client, edge, client.breaker?.generation ?? 0, 'failure', 0, ctx)
     retryOrFail(world, caller, edge, attempt, cacheKey, CONNECTION_ERROR, ctx)
   } else {
     const row = createRow(world, caller, request, edge.index, attempt, ctx)
     calls.cacheKey[row] = cacheKey
-    calls.breakerGeneration[row] = state.breaker?.generation ?? 0
-    calls.service[row] = ctx.plan.services[edge.to]!.firstSlot + pickReplica(state, edge, endpoints, ctx)
+    calls.breakerGeneration[row] = client.breaker?.generation ?? 0
+    calls.service[row] = ctx.plan.services[edge.to]!.firstSlot + pickReplica(client, edge, endpoints, ctx)
+    calls.isBalanced[row] = isLoadAware(edge) ? 1 : 0
     calls.deadline[row] = Math.min(now + edge.timeout, limit)
+    calls.hasDeadline[row] = edge.passesDeadline ? 1 : 0
     state.total.requests += 1
     state.inFlight += 1
     if (attempt > 1) state.retries += 1
@@ -150,12 +156,19 @@ export function resumeStalled(world: SystemWorld, edge: EdgePlan, ctx: SystemCon
 }
 
 /** Releases what an attempt holds in the load balancer, and returns its duration. */
-function releaseAttempt(world: SystemWorld, row: number, edge: EdgePlan, ctx: SystemContext): Millis {
+function releaseAttempt(
+  world: SystemWorld,
+  row: number,
+  edge: EdgePlan,
+  client: ClientState,
+  ctx: SystemContext,
+): Millis {
   const { calls } = world.requests
   const state = world.edges[edge.index]!
   const took = ctx.now - calls.sentAt[row]!
   state.inFlight -= 1
-  releaseReplica(state, edge, calls.service[row]! - ctx.plan.services[edge.to]!.firstSlot, took, ctx.now)
+  if (calls.isBalanced[row] === 1)
+    releaseReplica(client, edge, calls.service[row]! - ctx.plan.services[edge.to]!.firstSlot, took, ctx.now)
   return took
 }
 
@@ -169,13 +182,14 @@ export function completeAttempt(world: SystemWorld, row: number, outcome: Outcom
   const request = calls.request[row]!
   const attempt = calls.attempt[row]!
   const cacheKey = calls.cacheKey[row]!
-  const took = releaseAttempt(world, row, edge, ctx)
+  const client = clientOf(world, edge, caller, ctx)
+  const took = releaseAttempt(world, row, edge, client, ctx)
   if (outcome === OK) {
     state.total.succeeded += 1
     state.total.latency += took
     if (ctx.now > calls.deadline[row]!) world.violations.deadlines += 1
     ctx.recordStep(parts.succeeds, row, request, attempt, took)
-    reportToBreaker(state, edge, calls.breakerGeneration[row]!, 'success', took, ctx)
+    reportToBreaker(client, edge, calls.breakerGeneration[row]!, 'success', took, ctx)
     storeResponse(state, edge, cacheKey, took, ctx)
     endCall(world, caller, edge, cacheKey, OK, ctx)
     return
@@ -189,7 +203,7 @@ export function completeAttempt(world: SystemWorld, row: number, outcome: Outcom
   ctx.recordStep(outcome === TIMEOUT ? parts.timesOut : parts.fails, row, request, attempt, took)
   // Only the rate limit rejects a request before it is admitted.
   const isClientError = !edge.failsOnRateLimit && outcome === REFUSED && calls.admittedAt[row]! < 0
-  reportToBreaker(state, edge, calls.breakerGeneration[row]!, isClientError ? 'ignored' : 'failure', took, ctx)
+  reportToBreaker(client, edge, calls.breakerGeneration[row]!, isClientError ? 'ignored' : 'failure', took, ctx)
   if (isClientError) {
     ctx.recordStep(parts.rateLimited, caller, request, attempt)
     endCall(world, caller, edge, cacheKey, outcome, ctx)
@@ -203,7 +217,9 @@ export function abandonAttempts(world: SystemWorld, caller: number, ctx: SystemC
     const edge = ctx.plan.edges[calls.edge[row]!]!
     const state = world.edges[edge.index]!
     state.abandoned += 1
-    reportToBreaker(state, edge, calls.breakerGeneration[row]!, 'ignored', releaseAttempt(world, row, edge, ctx), ctx)
+    const client = clientOf(world, edge, caller, ctx)
+    const took = releaseAttempt(world, row, edge, client, ctx)
+    reportToBreaker(client, edge, calls.breakerGeneration[row]!, 'ignored', took, ctx)
     finishRefresh(state, edge, calls.cacheKey[row]!, ctx)
   }
 }
@@ -220,7 +236,15 @@ function retryOrFail(
   const { calls } = world.requests
   const state = world.edges[edge.index]!
   const request = calls.request[caller]!
-  const delay = planRetry(state, edge, caller, request, attempt, propagatedDeadline(edge, calls.deadline[caller]!), ctx)
+  const delay = planRetry(
+    clientOf(world, edge, caller, ctx),
+    edge,
+    caller,
+    request,
+    attempt,
+    inheritedDeadline(world, edge, caller),
+    ctx,
+  )
   if (delay === NO_RETRY) {
     endCall(world, caller, edge, cacheKey, outcome, ctx)
     return

@@ -5,6 +5,7 @@ import { handleControlStep } from '../controllers/index.ts'
 import { type Control, type ControlStep, healthProbes, type ProbeRun } from '../controllers/workload.ts'
 import { continueRequest, createRow } from './calls.ts'
 import type { SystemContext } from './context.ts'
+import { probeCpuTime, startCpuWork } from './cpu.ts'
 import { usage } from './meters.ts'
 import type { ServicePlan } from './plan.ts'
 import { dropRequests, isBusy } from './replicas.ts'
@@ -28,7 +29,9 @@ function sendProbe(world: SystemWorld, service: ServicePlan, run: ProbeRun, ctx:
   }
   calls.phase[row] = AWAITING_DOWNSTREAM
   calls.held[row]! |= HELD_BY_SERVICE
-  continueRequest(world, row, ctx)
+  const cpuTime = probeCpuTime(service)
+  if (cpuTime > 0) startCpuWork(world, row, cpuTime, 0, ctx)
+  else continueRequest(world, row, ctx)
 }
 
 /** Reports a probe's response in an event of its own, because a controller may be what ended the probe. */

@@ -40,6 +40,9 @@ export type SystemEvent =
   | FaultEvent
   /** A client request arrives. `generation` is the source's, which changes with its rate. */
   | { readonly type: 'arrive'; readonly edge: number; readonly generation: number }
-  | { readonly type: 'breakerTimer'; readonly edge: number }
+  /** `slot` is the calling replica's. */
+  | { readonly type: 'breakerTimer'; readonly edge: number; readonly slot: number }
+  /** A thread in a replica's run queue may have had all of its CPU time. */
+  | { readonly type: 'cpu'; readonly service: number; readonly slot: number }
   | { readonly type: 'control'; readonly service: number; readonly step: ControlStep }
   | { readonly type: 'measure' }

@@ -5,13 +5,14 @@ import type { CallEvent } from '../../../kits/requests/hooks.ts'
 import type { Model } from '../../../sim/model.ts'
 import { reconcileDeployment } from '../controllers/deployment.ts'
 import { startControllers } from '../controllers/index.ts'
-import { reconfigureBreaker, runBreakerTimer } from '../policies/breaker.ts'
+import { reconfigureBreakers, runBreakerTimer } from '../policies/breaker.ts'
 import { warmCache } from '../policies/cache.ts'
 import { reconfigureLimiter } from '../policies/rate-limit.ts'
 import { shedQueued } from '../policies/shedding.ts'
 import { completeAttempt, retryCall } from './calls.ts'
 import { listStreams, type Simulator, SystemContext, type SystemKit } from './context.ts'
 import { completeProbe, controlOf, runControlStep } from './control.ts'
+import { finishCpuWork, rescheduleCpu } from './cpu.ts'
 import type { AttemptEvent, SystemEvent } from './events.ts'
 import { faultHandlers } from './faults.ts'
 import { MEASURE_INTERVAL, measure } from './measure.ts'
@@ -68,7 +69,8 @@ const dispatch = createDispatcher<SystemWorld, SystemEvent, SystemContext>({
   retry: retryCall,
   ...otherCallHandlers,
   ...faultHandlers,
-  breakerTimer: (world, { edge }, ctx) => runBreakerTimer(world.edges[edge]!, ctx.plan.edges[edge]!, ctx),
+  cpu: (world, { service, slot }, ctx) => finishCpuWork(world, ctx.plan.services[service]!, slot, ctx),
+  breakerTimer: (world, { edge, slot }, ctx) => runBreakerTimer(world.edges[edge]!, slot, ctx.plan.edges[edge]!, ctx),
   control: (world, { service, step }, ctx) => runControlStep(world, service, step, ctx),
   measure: (world, _, ctx) => measure(world, ctx),
 })
@@ -87,10 +89,11 @@ function start(ctx: SystemContext): SystemWorld {
 function reconfigure(world: SystemWorld, before: Plan, ctx: SystemContext): void {
   const { now, plan } = ctx
   for (const [index, edge] of plan.edges.entries())
-    reconfigureBreaker(world.edges[index]!, before.edges[index]!, edge, now)
+    reconfigureBreakers(world.edges[index]!, before.edges[index]!, edge, now)
   for (const [index, service] of plan.services.entries()) {
     reconfigureLimiter(world.services[index]!, before.services[index]!, service, now)
     resizeMeters(world, before.services[index]!, service, now)
+    if (service.cores !== before.services[index]!.cores) rescheduleCpu(world, service, ctx)
   }
   for (const service of plan.services) {
     const { replicas } = service.spec

@@ -35,6 +35,8 @@ export interface ServicePlan extends ServiceNode {
 }
 
 export interface EdgePlan extends Edge {
+  /** The calling service's `firstSlot`, or 0 for traffic. */
+  readonly firstCallerSlot: number
   readonly parts: EdgeParts
   /** Infinity if there is none. */
   readonly timeout: Millis
@@ -131,7 +133,12 @@ function planService(node: ServiceNode, spec: ServiceSpec, parts: ServiceParts):
   }
 }
 
-function planEdge(edge: Edge, spec: ClientSpec & Partial<CallSpec>, parts: EdgeParts): EdgePlan {
+function planEdge(
+  edge: Edge,
+  caller: ServiceNode | undefined,
+  spec: ClientSpec & Partial<CallSpec>,
+  parts: EdgeParts,
+): EdgePlan {
   const { breaker, cache, retry } = spec
   return {
     index: edge.index,
@@ -141,13 +148,14 @@ function planEdge(edge: Edge, spec: ClientSpec & Partial<CallSpec>, parts: EdgeP
     title: edge.title,
     from: edge.from,
     to: edge.to,
+    firstCallerSlot: caller?.firstSlot ?? 0,
     parts,
     timeout: spec.timeout || Infinity,
     cancelOnTimeout: spec.cancelOnTimeout,
     failsOnRateLimit: spec.rateLimitResponse === 'failure',
     latency: spec.latency,
     optional: spec.optional ?? false,
-    passesDeadline: spec.propagateDeadline ?? false,
+    passesDeadline: spec.propagateDeadline,
     reserve: 0,
     attempts: retry?.attempts ?? 1,
     backoff: {
@@ -169,7 +177,7 @@ export function createPlan(spec: SystemSpec, topology: Topology, parts: SystemPa
   return {
     spec,
     services,
-    edges: topology.edges.map((edge, i) => planEdge(edge, edgeSpec(spec, edge), parts.edges[i]!)),
+    edges: topology.edges.map((edge, i) => planEdge(edge, services[edge.from], edgeSpec(spec, edge), parts.edges[i]!)),
     bySlot: services.flatMap((service) => Array.from({ length: service.slots }, () => service)),
     status: parts.status,
   }

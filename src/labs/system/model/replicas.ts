@@ -1,7 +1,7 @@
 import { CONNECTION_ERROR } from '../../../kits/faults.ts'
-import { HELD_BY_SERVICE, HOLDING_WORKER, PROCESSING } from '../../../kits/requests/calls.ts'
+import { AWAITING_DOWNSTREAM, HELD_BY_SERVICE, HOLDING_WORKER, PROCESSING } from '../../../kits/requests/calls.ts'
+import { resetClients } from './clients.ts'
 import type { SystemContext } from './context.ts'
-import { clearCores } from './meters.ts'
 import type { ServicePlan } from './plan.ts'
 import type { SystemWorld } from './world.ts'
 
@@ -16,10 +16,12 @@ export function dropRequests(world: SystemWorld, service: ServicePlan, slot: num
   const index = service.firstSlot + slot
   // The queue goes first, so that a freed worker has nothing to take.
   while (services.waiting[index]! > 0) ctx.kit.respond(world, services.queues.first[index]!, CONNECTION_ERROR, ctx)
-  for (let row = 0; row < calls.held.length && services.busy[index]! > 0; row += 1) {
-    const hasWorker = calls.phase[row] === PROCESSING || calls.phase[row] === HOLDING_WORKER
-    if (hasWorker && calls.service[row] === index && (calls.held[row]! & HELD_BY_SERVICE) !== 0)
+  for (let row = 0; row < calls.held.length; row += 1) {
+    if (calls.service[row] !== index || (calls.held[row]! & HELD_BY_SERVICE) === 0) continue
+    const phase = calls.phase[row]
+    // The last of these phases is that of a probe on a separate port.
+    if (phase === PROCESSING || phase === HOLDING_WORKER || phase === AWAITING_DOWNSTREAM)
       ctx.kit.respond(world, row, CONNECTION_ERROR, ctx)
   }
-  clearCores(world, service, slot, ctx.now)
+  resetClients(world, service, slot)
 }

@@ -1,13 +1,14 @@
 import type { Millis } from '../../../base/units.ts'
 import { CONNECTION_ERROR, OK, type Outcome, REFUSED, SERVER_ERROR } from '../../../kits/faults.ts'
 import { HOLDING_WORKER, type Phase, PROCESSING, QUEUED } from '../../../kits/requests/calls.ts'
-import { ADMITTED } from '../../../kits/requests/hooks.ts'
+import { ADMITTED, OPEN_ENDED } from '../../../kits/requests/hooks.ts'
 import { drawServiceTime } from '../../../kits/service-time.ts'
 import { isServing } from '../controllers/pool.ts'
 import { limiterAllows } from '../policies/rate-limit.ts'
 import { abandonAttempts, continueRequest } from './calls.ts'
 import type { SystemContext } from './context.ts'
-import { addToMeter, runOnCore } from './meters.ts'
+import { probeCpuTime, startCpuWork, stopCpuWork } from './cpu.ts'
+import { addToMeter } from './meters.ts'
 import type { ServicePlan } from './plan.ts'
 import { PROBE_EDGE, type SystemWorld } from './world.ts'
 
@@ -52,7 +53,7 @@ export function enqueueRequest(world: SystemWorld, row: number, ctx: SystemConte
   ctx.recordStep(service.parts.request.queues, row, calls.request[row]!, services.waiting[calls.service[row]!])
 }
 
-/** Gives a request to a worker and returns its processing time: waiting for a core, running on it, and other waiting. */
+/** Gives a request to a worker and returns its processing time, which is not known yet if it shares a core. */
 export function startProcessing(world: SystemWorld, row: number, ctx: SystemContext): Millis {
   const { calls, services } = world.requests
   const index = calls.service[row]!
@@ -70,13 +71,17 @@ export function startProcessing(world: SystemWorld, row: number, ctx: SystemCont
   addToMeter(world.workerMeter, index, 1, now)
   ctx.because(state.slowedBy)
   const isProbe = calls.edge[row] === PROBE_EDGE
-  const time = isProbe ? 0 : drawServiceTime(service.timing, ctx.serviceRandom[service.index]!.work) * state.slowdown
+  const time = isProbe
+    ? probeCpuTime(service)
+    : drawServiceTime(service.timing, ctx.serviceRandom[service.index]!.work) * state.slowdown
   if (service.cores === 0) {
     addToMeter(world.cpuMeter, index, 1, now)
     return time
   }
-  const cpuTime = time * service.cpuRatio
-  return time - cpuTime + (cpuTime > 0 ? runOnCore(world, service, index - service.firstSlot, cpuTime, now) : 0)
+  const cpuTime = isProbe ? time : time * service.cpuRatio
+  if (cpuTime === 0) return time
+  startCpuWork(world, row, cpuTime, time - cpuTime, ctx)
+  return OPEN_ENDED
 }
 
 function stopProcessing(world: SystemWorld, service: ServicePlan, index: number, now: Millis): void {
@@ -125,14 +130,19 @@ export function leaveService(
 ): void {
   const { calls } = world.requests
   const admittedAt = calls.admittedAt[row]!
-  if (admittedAt < 0) return
+  stopCpuWork(world, row, ctx)
+  if (admittedAt < 0) {
+    // A probe on a separate port is not admitted, but can have calls in flight.
+    abandonAttempts(world, row, ctx)
+    return
+  }
   const index = calls.service[row]!
   const service = ctx.plan.bySlot[index]!
   const state = world.services[service.index]!
   const { now } = ctx
   if (phase === QUEUED) {
     state.queued -= 1
-    if (outcome === REFUSED) state.shed += 1
+    if (outcome === REFUSED && calls.edge[row] !== PROBE_EDGE) state.shed += 1
   } else if (phase === PROCESSING || phase === HOLDING_WORKER) {
     if (phase === PROCESSING) stopProcessing(world, service, index, now)
     else state.calling -= 1

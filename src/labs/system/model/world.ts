@@ -1,15 +1,14 @@
 import type { Millis } from '../../../base/units.ts'
 import type { Codel } from '../../../engines/backpressure/codel.ts'
-import type { Peer } from '../../../engines/balance.ts'
 import { type Cache, createCache } from '../../../engines/cache/cache.ts'
-import { type Breaker, createBreaker } from '../../../engines/circuit-breaker/breaker.ts'
 import { type TokenBucket, tokenBucket } from '../../../engines/rate-limit/token-bucket.ts'
-import { createRetryBudget, type RetryBudget } from '../../../engines/retry-budget.ts'
 import { createRequests, type Requests } from '../../../kits/requests/calls.ts'
 import { createPool, type ReplicaPool } from '../controllers/pool.ts'
 import { createWorkload, type Workload } from '../controllers/workload.ts'
 import type { Status } from '../diagrams/status-machine.ts'
+import type { ClientState } from './clients.ts'
 import type { EdgePlan, Plan, ServicePlan } from './plan.ts'
+import type { RunQueue } from './run-queue.ts'
 
 /** Value of `edge` in a row that stands for a client's whole request. Its attempts are its children. */
 export const NO_EDGE = -1
@@ -25,12 +24,21 @@ const callColumns = {
   cacheKey: new Int32Array(),
   /** The circuit breaker's generation when it allowed the attempt. */
   breakerGeneration: new Int32Array(),
+  /** 1 if the deadline was sent with the attempt, so that the called service knows it. */
+  hasDeadline: new Uint8Array(),
+  /** 1 if a load-aware balancer counts the attempt as in flight. */
+  isBalanced: new Uint8Array(),
   /** 1 while the attempt waits for a cut link to be restored. */
   stalled: new Uint8Array(),
   /** When the replica admitted the attempt, or −1 before that. */
   admittedAt: new Float64Array(),
   /** 1 if the attempt had to wait for a worker. */
   queued: new Uint8Array(),
+  /** See `Threads` in `run-queue.ts`. */
+  cpuTarget: new Float64Array(),
+  runQueueIndex: new Int32Array(),
+  /** The part of the service time that needs no core. */
+  waitAfterCpu: new Float64Array(),
   /** How many of its own calls the request has started, and how many of those have not ended. */
   callsStarted: new Uint8Array(),
   callsPending: new Uint8Array(),
@@ -73,8 +81,8 @@ export interface ServiceState extends Measured {
   readonly bucket: TokenBucket | undefined
   /** By slot, created on first use. */
   readonly codels: Codel[]
-  /** When each core of each slot has finished the work assigned to it. */
-  coresFreeAt: Float64Array
+  /** By slot, created on first use. Empty without `cores`. */
+  readonly runQueues: RunQueue[]
   /** The active faults, each with the number of the event that caused it. */
   slowdown: number
   slowedBy: number
@@ -101,12 +109,8 @@ export interface ServiceState extends Measured {
 }
 
 export interface EdgeState extends Measured {
-  /** The load balancer's view of the called service, by slot. Created on first use. */
-  readonly peers: Peer[]
-  readonly budget: RetryBudget
-  breaker: Breaker | undefined
-  /** Number of the event in which the breaker last opened. */
-  openedBy: number
+  /** By calling slot. A process has none until its first call. */
+  readonly clients: (ClientState | undefined)[]
   readonly cache: Cache | undefined
   flushedBy: number
   /** Number of the event that cut the link, or 0 while it is connected. */
@@ -155,13 +159,13 @@ const createMeter = (slots: number): Meter => ({
   offset: new Float64Array(slots),
 })
 
-const createService = ({ cores, limiter, slots, spec }: ServicePlan, now: Millis): ServiceState => ({
+const createService = ({ limiter, slots, spec }: ServicePlan, now: Millis): ServiceState => ({
   ...createMeasured(),
   pool: createPool(slots, spec.replicas),
   workload: createWorkload(slots, spec.replicas),
   bucket: limiter && tokenBucket.create(limiter, now),
   codels: [],
-  coresFreeAt: new Float64Array(slots * Math.ceil(cores)),
+  runQueues: [],
   slowdown: 1,
   slowedBy: 0,
   injectedErrorRate: 0,
@@ -180,12 +184,9 @@ const createService = ({ cores, limiter, slots, spec }: ServicePlan, now: Millis
   cpuMark: 0,
 })
 
-const createEdge = ({ breaker, budget, cache }: EdgePlan, now: Millis): EdgeState => ({
+const createEdge = ({ cache }: EdgePlan): EdgeState => ({
   ...createMeasured(),
-  peers: [],
-  budget: createRetryBudget(budget),
-  breaker: breaker && createBreaker(breaker, now),
-  openedBy: 0,
+  clients: [],
   cache: cache && createCache(cache.keys),
   flushedBy: 0,
   cutBy: 0,
@@ -204,7 +205,7 @@ const createEdge = ({ breaker, budget, cache }: EdgePlan, now: Millis): EdgeStat
 export const createWorld = ({ bySlot, edges, services }: Plan, now: Millis): SystemWorld => ({
   requests: createRequests(bySlot.length, callColumns),
   services: services.map((service) => createService(service, now)),
-  edges: edges.map((edge) => createEdge(edge, now)),
+  edges: edges.map(createEdge),
   clients: createMeasured(),
   totalLatency: 0,
   workerMeter: createMeter(bySlot.length),

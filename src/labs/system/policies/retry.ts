@@ -1,9 +1,9 @@
 import type { Millis } from '../../../base/units.ts'
 import { backoffDelay } from '../../../engines/backoff.ts'
 import { acquireRetry } from '../../../engines/retry-budget.ts'
+import type { ClientState } from '../model/clients.ts'
 import type { SystemContext } from '../model/context.ts'
 import type { EdgePlan } from '../model/plan.ts'
-import type { EdgeState } from '../model/world.ts'
 
 /** Returned by `planRetry` when the call has failed for good. */
 export const NO_RETRY = -1
@@ -13,7 +13,7 @@ export const NO_RETRY = -1
  * delay or `NO_RETRY`. A retry must start before `deadline`.
  */
 export function planRetry(
-  state: EdgeState,
+  { budget }: ClientState,
   edge: EdgePlan,
   caller: number,
   request: number,
@@ -31,7 +31,7 @@ export function planRetry(
     ctx.recordStep(parts.tooLate, caller, request, delay, Math.max(0, deadline - ctx.now))
     return NO_RETRY
   }
-  if (acquireRetry(state.budget, edge.budget, false, state.inFlight, ctx.now) === 0) {
+  if (acquireRetry(budget, edge.budget, false, 0, ctx.now) === 0) {
     ctx.recordStep(parts.overBudget, caller, request, attempt)
     return NO_RETRY
   }

@@ -19,7 +19,10 @@ const autoscaler: Section = {
       realKey: 'maxReplicas',
     }),
     metric: oneOf('Scaling metric', 'The utilisation that the autoscaler keeps near its target.', {
-      cpu: ['CPU', 'CPU time used per core. A worker that waits for another service uses none.'],
+      cpu: [
+        'CPU',
+        'CPU time used, relative to the CPU request or limit. A worker that waits for another service uses none.',
+      ],
       workers: ['Busy workers', 'The percentage of workers that hold a request, including those that are waiting.'],
     }),
     target: ratio('Target utilisation', 'The autoscaler adds replicas above this utilisation and removes them below.', {
@@ -72,7 +75,7 @@ const probe = (label: string, help: string, extraFields: Section['fields'] = {})
     ),
     separatePort: flag(
       `${label} on a separate port`,
-      'The health endpoint has its own thread, so the probe does not wait in the queue for a worker.',
+      'The health endpoint has its own thread, so the probe needs no worker. It still needs CPU.',
       { realKey: 'management.server.port' },
     ),
   },

@@ -31,15 +31,19 @@ const retry: Section = {
       equal: ['Equal', 'A retry waits for 50% to 100% of the backoff.'],
       full: ['Full', 'A retry waits for 0% to 100% of the backoff.'],
     }),
-    budget: ratio('Retry budget', 'Limits retries to this percentage of the first attempts in the last 10 s.', {
-      realKey: 'percentCanRetry',
-    }),
+    budget: ratio(
+      'Retry budget',
+      'Limits each calling replica’s retries to this percentage of its first attempts in the last 10 s.',
+      {
+        realKey: 'percentCanRetry',
+      },
+    ),
   },
 }
 
 const breaker: Section = {
   label: 'Circuit breaker',
-  help: 'Rejects calls for a while after too many have failed. Settings default to those of the profile’s library.',
+  help: 'Rejects calls for a while after too many have failed. Each calling replica has its own, with its library’s defaults.',
   fields: {
     profile: {
       ...oneOf(
@@ -134,7 +138,10 @@ const clientFields = {
     {
       'round-robin': ['Round robin', 'Uses the replicas in turn.'],
       random: ['Random', 'Picks a replica at random.'],
-      'least-connections': ['Least connections', 'Picks the replica with the fewest of this caller’s calls in flight.'],
+      'least-connections': [
+        'Least connections',
+        'Picks the replica with the fewest of the calling replica’s calls in flight.',
+      ],
       'two-choices': ['Two choices', 'Picks the less loaded of two random replicas.'],
       'peak-ewma': ['Peak EWMA', 'Picks the better of two random replicas by recent latency and load.'],
     },
@@ -170,6 +177,11 @@ export const trafficSection: Section = {
       { advanced: true },
     ),
     ...clientFields,
+    propagateDeadline: flag(
+      'Deadline propagation',
+      'Clients send their timeout as a deadline. The service drops expired requests and can pass the deadline on.',
+      { advanced: true, realKey: 'grpc-timeout' },
+    ),
   },
   sections: { retry },
 }
@@ -181,7 +193,7 @@ export const callSection: Section = {
     ...clientFields,
     propagateDeadline: flag(
       'Deadline propagation',
-      'The call ends no later than the caller’s own deadline, and the called service drops it once it has expired.',
+      'The call sends its timeout, or an earlier deadline that the caller received. The called service drops it once expired.',
       { realKey: 'grpc-timeout' },
     ),
     optional: flag('Optional', 'The caller succeeds even if this call fails.'),
@@ -247,13 +259,29 @@ export const serviceSection: Section = {
       max: 600_000,
       step: 0.1,
     }),
-    cores: decimal('Cores', 'CPU cores per replica. Defaults to 1 with `cpuTime`, and otherwise to one per worker.', {
-      unit: 'CPUs',
-      min: 0.01,
-      max: 128,
-      step: 0.01,
-      realKey: 'resources.limits.cpu',
-    }),
+    cores: decimal(
+      'Cores',
+      'The CPU limit of a replica. Defaults to 1 with `cpuTime` and no `cpuRequest`, and otherwise to one per worker.',
+      {
+        unit: 'CPUs',
+        min: 0.01,
+        max: 128,
+        step: 0.01,
+        realKey: 'resources.limits.cpu',
+      },
+    ),
+    cpuRequest: decimal(
+      'CPU request',
+      'The cores per replica that are 100% to the autoscaler. It limits nothing. Defaults to `cores`.',
+      {
+        unit: 'CPUs',
+        min: 0.001,
+        max: 128,
+        step: 0.001,
+        advanced: true,
+        realKey: 'resources.requests.cpu',
+      },
+    ),
     errorRate: ratio('Error rate', 'The percentage of requests that fail after local processing.', { default: 0 }),
     parallel: flag('Parallel calls', 'The service makes all of its calls at once instead of in order.'),
     startupTime: duration('Startup time', 'How long a new or restarted replica needs before it can serve requests.', {
@@ -287,7 +315,10 @@ export const serviceSection: Section = {
           {
             'max-wait': ['Maximum wait', 'Rejects every request that has waited longer than the target.'],
             codel: ['CoDel', 'Rejects at an increasing rate once the wait has exceeded the target for an interval.'],
-            deadline: ['Deadline', 'Rejects requests that have less than the mean service time until their timeout.'],
+            deadline: [
+              'Deadline',
+              'Rejects requests that have less than the mean service time until their propagated deadline.',
+            ],
           },
           { structural: true },
         ),

@@ -68,7 +68,7 @@ function callEntries(reader: SpecReader, calls: Entry): readonly Entry[] {
 
 /** Fills in the defaults that depend on other fields. */
 function fillImpliedValues({ sections, values }: Mapping): void {
-  if (values['cpuTime'] !== undefined) values['cores'] ??= 1
+  if (values['cpuTime'] !== undefined && values['cpuRequest'] === undefined) values['cores'] ??= 1
   const limit = sections.get('rateLimit')?.values
   if (limit) limit['burst'] ??= Math.max(1, Math.ceil(Number(limit['rate'])))
   const scaler = sections.get('autoscaler')?.values
@@ -93,7 +93,11 @@ function checkService(reader: SpecReader, spec: ServiceSpec, { entries, sections
     report(shedding?.get('target'), '“target” does not apply to the deadline policy.')
   if (autoscaler && autoscaler.min > autoscaler.max)
     report(entries.get('autoscaler'), `The autoscaler’s “min” (${autoscaler.min}) exceeds “max” (${autoscaler.max}).`)
-  if (autoscaler && spec.workers === UNLIMITED && (autoscaler.metric === 'workers' || spec.cores === undefined)) {
+  if (
+    autoscaler &&
+    spec.workers === UNLIMITED &&
+    (autoscaler.metric === 'workers' || (spec.cores ?? spec.cpuRequest) === undefined)
+  ) {
     const keys = autoscaler.metric === 'cpu' ? '“cores” or “workers”' : '“workers”'
     report(entries.get('autoscaler'), `The autoscaler needs a capacity to measure utilisation against. Add ${keys}.`)
   }

@@ -23,6 +23,7 @@ export interface ClientSpec {
   readonly balancer: 'round-robin' | 'random' | 'least-connections' | 'two-choices' | 'peak-ewma'
   readonly cancelOnTimeout: boolean
   readonly rateLimitResponse: 'failure' | 'client-error'
+  readonly propagateDeadline: boolean
   readonly retry?: RetrySpec
 }
 
@@ -34,7 +35,6 @@ export interface TrafficSpec extends ClientSpec {
 
 export interface CallSpec extends ClientSpec {
   readonly optional: boolean
-  readonly propagateDeadline: boolean
   readonly breaker?: BreakerSpec
   readonly cache?: CacheSpec
 }
@@ -80,8 +80,10 @@ export interface ServiceSpec {
   readonly variation: number
   /** The part of `serviceTime` that needs a core. Absent means all of it. */
   readonly cpuTime?: Millis
-  /** Per replica. Absent means one core per worker. */
+  /** The CPU limit of a replica. Absent means one core per worker. */
   readonly cores?: number
+  /** The cores per replica that are 100% to the autoscaler. Absent means `cores`. */
+  readonly cpuRequest?: number
   readonly errorRate: number
   readonly parallel: boolean
   readonly startupTime: Millis

@@ -14,6 +14,13 @@ const namesOf = ({ services }: Topology, { edge }: SpanRecord) => ({
   callee: services[edge.to]!.title,
 })
 
+function describeOpenBreaker({ breakers, parent }: SpanRecord): string {
+  if (!breakers || breakers.total <= 1) return 'the circuit breaker was open'
+  const { halfOpen, open, total } = breakers
+  const states = `${open} of ${total} open${halfOpen > 0 ? `, ${halfOpen} half-open` : ''}`
+  return `the circuit breaker of replica ${parent!.replica} rejected it (${states})`
+}
+
 /** Explains how a request or an attempt ended for its caller, or why it has not ended. */
 export function explainResult(topology: Topology, span: SpanRecord, now: Millis): Explanation {
   if (span.kind === 'request') {
@@ -30,7 +37,7 @@ export function explainResult(topology: Topology, span: SpanRecord, now: Millis)
   const unsent = (reason: string): Explanation => ({ hops: [hop(`was not sent: ${reason}`)], lead: result?.lead })
   switch (result?.step) {
     case 'open':
-      return unsent('the circuit breaker was open')
+      return unsent(describeOpenBreaker(span))
     case 'noReplica':
       return unsent(`${callee} had no ready replica`)
     case 'overLimit':

@@ -1,10 +1,12 @@
 import type { Millis } from '../../../base/units.ts'
 import type { Activity, Span } from '../../../contract/tracing.ts'
 import type { Observer, Position } from '../../../sim/model.ts'
+import { callerSlot } from '../model/clients.ts'
 import type { SystemEvent } from '../model/events.ts'
 import type { EdgePlan, Plan } from '../model/plan.ts'
 import type { System } from '../model/system.ts'
 import { CLIENTS } from '../model/topology.ts'
+import { type BreakerCounts, countBreakers } from '../policies/breaker.ts'
 import { type Explanation, explainOverload, type Lead, leadTo } from './overload.ts'
 import { type CallStep, finalFailures, type ServiceStep, type Step, type SystemReplay } from './steps.ts'
 
@@ -34,6 +36,8 @@ export interface SpanRecord {
   result?: Position & { readonly step: CallStep | 'dropped'; readonly lead?: Lead | undefined }
   /** How and when it left the called service. */
   exit?: Position & { readonly step: ServiceStep | 'cancelled'; readonly lead?: Lead | undefined }
+  /** The states of all calling replicas' breakers when one of them rejected the call. */
+  breakers?: BreakerCounts
   /** Why the attempt was not retried. */
   lastStep?: CallStep
   /** The last attempt of the first required call that failed. */
@@ -148,7 +152,7 @@ export class SpanRecorder implements Observer<SystemEvent> {
 
   /** `row` is the attempt's for `sent` and for its result, and the caller's otherwise. */
   #onCallStep(step: CallStep, edge: EdgePlan, row: number, attempt: number): SpanRecord | undefined {
-    const { edges, requests, services } = this.replay.world
+    const { edges, requests } = this.replay.world
     const state = edges[edge.index]!
     switch (step) {
       case 'begins':
@@ -193,16 +197,25 @@ export class SpanRecorder implements Observer<SystemEvent> {
       case 'rateLimited':
       case 'overBudget':
         return this.#giveUp(this.#latestOn(edge, row), step)
-      default: {
-        const caller = this.#spanAt(row)
-        const previous = caller.children.findLast((child) => child.edge.index === edge.index)
-        const span = this.#add('local', caller, edge, previous?.attempt ?? 1)
-        const opening: Lead = { kind: 'event', event: state.openedBy, edge: edge.index }
-        const lost = step === 'noReplica' ? leadTo(services[edge.to]!.lostReplicaBy) : undefined
-        span.result = { ...this.#here, step, lead: step === 'open' ? opening : lost }
-        return finalFailures.has(step) ? this.#failCall(span, step) : span
-      }
+      default:
+        return this.#onUnsent(step, edge, row)
     }
+  }
+
+  /** Adds the span of a call that ended in its caller. */
+  #onUnsent(step: CallStep, edge: EdgePlan, row: number): SpanRecord {
+    const { world } = this.replay
+    const caller = this.#spanAt(row)
+    const previous = caller.children.findLast((child) => child.edge.index === edge.index)
+    const span = this.#add('local', caller, edge, previous?.attempt ?? 1)
+    let lead = step === 'noReplica' ? leadTo(world.services[edge.to]!.lostReplicaBy) : undefined
+    if (step === 'open') {
+      const { openedBy } = world.edges[edge.index]!.clients[callerSlot(world, edge, row)]!
+      lead = { kind: 'event', event: openedBy, edge: edge.index }
+      span.breakers = countBreakers(world, edge)
+    }
+    span.result = { ...this.#here, step, lead }
+    return finalFailures.has(step) ? this.#failCall(span, step) : span
   }
 
   /** Fails a call after its last attempt. */

@@ -1,9 +1,10 @@
 import type { View } from '../../../contract/lab.ts'
 import type { Params } from '../../../contract/param.ts'
-import { topLevelState } from '../../../machine/machine.ts'
 import { countReplicas, isActive } from '../controllers/pool.ts'
 import type { System } from '../model/system.ts'
 import type { Measured, ServiceState, SystemWorld } from '../model/world.ts'
+
+import { type BreakerCounts, countBreakers } from '../policies/breaker.ts'
 
 /** Requests during the last second. */
 export interface Flow {
@@ -34,7 +35,7 @@ export interface CallData extends Flow {
   readonly title: string
   readonly from: string | undefined
   readonly to: string
-  readonly breaker: 'closed' | 'open' | 'halfOpen' | undefined
+  readonly breakers: BreakerCounts | undefined
   readonly isCut: boolean
 }
 
@@ -57,7 +58,7 @@ function describeFault({ injectedErrorRate, pool, slowdown }: ServiceState): str
 }
 
 /** Creates the views that show the graph: the Overview, the YAML editor beside it, and Traces where it is read-only. */
-export function createViews({ planOf, topology }: System): readonly View<Params, SystemWorld>[] {
+export function createViews({ parts, planOf, topology }: System): readonly View<Params, SystemWorld>[] {
   const read: View<Params, SystemWorld>['read'] = (world, params): GraphData => ({
     clients: { scope: 'traffic', title: 'Clients', ...flowOf(world.clients) },
     services: topology.services.map(({ index, name, title }) => {
@@ -74,7 +75,8 @@ export function createViews({ planOf, topology }: System): readonly View<Params,
         fault: describeFault(state),
       }
     }),
-    calls: topology.edges.map(({ from, index, key, scope, to }) => {
+    calls: topology.edges.map((edge) => {
+      const { from, index, key, scope, to } = edge
       const state = world.edges[index]!
       const caller = topology.services[from]
       const callee = topology.services[to]!
@@ -85,7 +87,7 @@ export function createViews({ planOf, topology }: System): readonly View<Params,
         from: caller?.name,
         to: callee.name,
         ...flowOf(state),
-        breaker: state.breaker && (topLevelState(state.breaker.state) as CallData['breaker']),
+        breakers: parts.edges[index]!.breaker && countBreakers(world, edge),
         isCut: state.cutBy > 0,
       }
     }),

@@ -9,6 +9,7 @@ import {
   formatErrors,
   formatRate,
   formatReplicas,
+  isCallBlocked,
   type StatusTone,
   serviceTone,
   summarizeService,
@@ -155,7 +156,7 @@ interface CallProps extends PartProps {
 export function CallEdge({ call, path, box, density, markers, selection }: CallProps) {
   const tone = callTone(call)
   const state = describeCall(call)
-  const isBlocked = call.isCut || call.breaker === 'open'
+  const isBlocked = isCallBlocked(call)
   const lines = density === 'detailed' ? state : [isBlocked ? (call.isCut ? 'cut' : 'open') : '']
   const width = Math.round(2 + Math.log10(1 + call.rate) * (density === 'detailed' ? 1.6 : 0.6)) / 2
   return (

@@ -43,7 +43,7 @@ export function toTopology({ clients, services, calls }: GraphData): Topology {
   const indexOf = (name: string | undefined): number => 1 + services.findIndex(({ scope }) => scope === name)
   return {
     nodes,
-    edges: calls.map(({ key, from, to, breaker }) => [key, indexOf(from), indexOf(to), breaker !== undefined]),
+    edges: calls.map(({ key, from, to, breakers }) => [key, indexOf(from), indexOf(to), breakers !== undefined]),
   }
 }
 

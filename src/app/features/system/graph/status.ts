@@ -24,20 +24,29 @@ export function serviceTone(service: ServiceData): StatusTone {
   return tone !== 'failed' && (service.queue > service.workers || service.fault) ? 'caution' : tone
 }
 
+/** Whether no attempt gets through: the link is cut, or the breakers of all calling replicas are open. */
+export const isCallBlocked = ({ breakers, isCut }: CallData): boolean =>
+  isCut || (breakers !== undefined && breakers.open > 0 && breakers.open === breakers.total)
+
 export function callTone(call: CallData): StatusTone {
-  if (call.isCut || call.breaker === 'open') return 'failed'
-  return call.breaker === 'halfOpen' ? 'caution' : flowTone(call)
+  const tone = isCallBlocked(call) ? 'failed' : flowTone(call)
+  const { open = 0, halfOpen = 0 } = call.breakers ?? {}
+  return tone !== 'failed' && open + halfOpen > 0 ? 'caution' : tone
 }
 
 export const formatReplicas = ({ ready, replicas }: ServiceData): string =>
   `${ready === replicas ? '' : `${ready}/`}${replicas} ${replicas === 1 ? 'replica' : 'replicas'}`
 
-const breakerLabels = { closed: 'breaker closed', open: 'breaker open', halfOpen: 'half-open' }
+function describeBreakers({ open, halfOpen, total }: NonNullable<CallData['breakers']>): string {
+  if (open > 0) return open === total ? 'breaker open' : `${open} of ${total} open`
+  if (halfOpen > 0) return halfOpen === total ? 'half-open' : `${halfOpen}/${total} half-open`
+  return 'breaker closed'
+}
 
 /** The lines of a call's label. The errors of a traffic source are shown on the clients. */
 export function describeCall(call: CallData): readonly string[] {
   const errors = call.from !== undefined && call.errorRatio >= DEGRADED && formatErrors(call)
-  const lines = [formatRate(call), call.isCut ? 'link cut' : errors, call.breaker && breakerLabels[call.breaker]]
+  const lines = [formatRate(call), call.isCut ? 'link cut' : errors, call.breakers && describeBreakers(call.breakers)]
   return lines.filter((line) => typeof line === 'string')
 }
 
