@@ -5,6 +5,7 @@ import { installedBrowser } from './src/tooling/browser.mjs'
 
 const port = Number(process.env['E2E_PORT'] ?? 4317)
 const baseURL = `http://127.0.0.1:${port}/`
+const preview = 'node node_modules/vite/bin/vite.js preview --mode e2e'
 const executablePath = installedBrowser()
 
 /**
@@ -43,7 +44,7 @@ export default defineConfig({
     serviceWorkers: 'block',
   },
   webServer: {
-    command: `node node_modules/vite/bin/vite.js preview --outDir "${dist}" --host 127.0.0.1 --strictPort --port ${port}`,
+    command: `${preview} --outDir "${dist}" --host 127.0.0.1 --strictPort --port ${port}`,
     url: baseURL,
   },
 })

@@ -1,14 +1,17 @@
-import AxeBuilder from '@axe-core/playwright'
-import { expect, type Page, test } from '@playwright/test'
-import { button, clockOf, eventOf, extended, openAt, openLab, openTab, playPast, waitForLab } from './page.ts'
+import { expect, test } from '@playwright/test'
+import {
+  button,
+  clockOf,
+  eventOf,
+  extended,
+  findViolations,
+  openAt,
+  openLab,
+  openTab,
+  playPast,
+  waitForLab,
+} from './page.ts'
 import { kinds, show } from './pictures.ts'
-
-async function violations(page: Page, within = 'html'): Promise<readonly string[]> {
-  const { violations: found } = await new AxeBuilder({ page }).include(within).analyze()
-  return found.flatMap(({ id, nodes }) =>
-    nodes.map(({ target, failureSummary }) => `${id} ${target}: ${failureSummary}`),
-  )
-}
 
 for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`in ${colorScheme} colours`, extended, () => {
@@ -17,11 +20,11 @@ for (const colorScheme of ['light', 'dark'] as const) {
     test('home, glossary and about have no violation', async ({ page }) => {
       await page.goto('./')
       await expect(page.getByRole('link', { name: 'Open this lab' })).toBeVisible()
-      expect(await violations(page)).toEqual([])
+      expect(await findViolations(page)).toEqual([])
       for (const name of ['Glossary', 'About']) {
         await page.getByRole('link', { name, exact: true }).click()
         await expect(page.getByRole('heading', { level: 1 })).toContainText(name)
-        expect(await violations(page)).toEqual([])
+        expect(await findViolations(page)).toEqual([])
       }
     })
 
@@ -29,14 +32,14 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await page.goto('./#/course?item=herd-coalescing')
       const answer = page.getByRole('link', { name: 'Run with a shared lock' })
       await expect(answer).toBeVisible()
-      expect(await violations(page)).toEqual([])
+      expect(await findViolations(page)).toEqual([])
       await answer.click()
       await expect(page.getByRole('link', { name: 'Back to the course' })).toBeVisible()
-      expect(await violations(page, '#learning-column')).toEqual([])
+      expect(await findViolations(page, '#learning-column')).toEqual([])
       await page.goBack()
       await page.getByRole('link', { name: 'Task 1.2' }).click()
       await expect(page.getByRole('link', { name: 'Next task' })).toBeVisible()
-      expect(await violations(page, '#learning-column')).toEqual([])
+      expect(await findViolations(page, '#learning-column')).toEqual([])
     })
 
     test('a lab and all of its side tabs have no violation', async ({ page }) => {
@@ -45,7 +48,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       for (const name of ['Lesson', 'Challenges', 'Notes', 'Run details', 'Why', 'Log']) {
         await openTab(page, name)
         await expect(page.getByText('Loading…')).toHaveCount(0)
-        expect(await violations(page)).toEqual([])
+        expect(await findViolations(page)).toEqual([])
       }
       await page
         .getByRole('button', { name: /the breaker opened/ })
@@ -53,19 +56,19 @@ for (const colorScheme of ['light', 'dark'] as const) {
         .click()
       await page.getByRole('tab', { name: 'Why' }).click()
       await expect(page.getByText('Causal chain')).toBeVisible()
-      expect(await violations(page)).toEqual([])
+      expect(await findViolations(page)).toEqual([])
     })
 
     test('a diagram of each kind, and a lab on a phone, have no violation', async ({ page }) => {
       for (const { lab, diagram } of kinds.values()) {
         await openAt(page, `/${lab.id}`, 5000)
         await show(page, diagram)
-        expect(await violations(page, '.stage')).toEqual([])
+        expect(await findViolations(page, '.stage')).toEqual([])
       }
       await page.setViewportSize({ width: 390, height: 844 })
       await expect(button(page, 'More')).toBeVisible()
       await expect(page.getByRole('slider').first()).toBeVisible()
-      expect(await violations(page)).toEqual([])
+      expect(await findViolations(page)).toEqual([])
     })
 
     test('dialogs have no violation', async ({ page }) => {
@@ -74,13 +77,13 @@ for (const colorScheme of ['light', 'dark'] as const) {
       for (const name of ['Share', 'Export', 'Help']) {
         await page.getByRole('button', { name, exact: true }).click()
         await expect(page.getByRole('dialog')).toBeVisible()
-        expect(await violations(page)).toEqual([])
+        expect(await findViolations(page)).toEqual([])
         await page.keyboard.press('Escape')
         await expect(page.getByRole('dialog')).toHaveCount(0)
       }
       await page.keyboard.press('Control+k')
       await expect(page.getByRole('dialog')).toBeVisible()
-      expect(await violations(page)).toEqual([])
+      expect(await findViolations(page)).toEqual([])
     })
   })
 }

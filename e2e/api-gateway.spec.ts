@@ -1,6 +1,5 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, test } from '@playwright/test'
-import { collectErrors, openAt } from './page.ts'
+import { collectErrors, findViolations, openAt } from './page.ts'
 
 test('a request trace lists each filter with the reason for its decision', async ({ page }) => {
   const errors = collectErrors(page)
@@ -28,7 +27,7 @@ test('a request trace lists each filter with the reason for its decision', async
     .click()
   await expect(path.getByRole('listitem').last()).toHaveText(/Global limit 0[.\d]* of 100 tokens, needs 1/)
   await expect(path).toContainText('Retry-After: 1')
-  expect((await new AxeBuilder({ page }).include('.gateway-path').analyze()).violations).toEqual([])
+  expect(await findViolations(page, '.gateway-path')).toEqual([])
   expect(errors).toEqual([])
 })
 

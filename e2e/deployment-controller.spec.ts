@@ -1,6 +1,5 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, test } from '@playwright/test'
-import { button, collectErrors, openAllSettings, openAt, openTab, playPast } from './page.ts'
+import { button, collectErrors, findViolations, openAllSettings, openAt, openTab, playPast } from './page.ts'
 
 test('a bad version is rolled back automatically, and Why lists the failed checks', async ({ page }) => {
   const errors = collectErrors(page)
@@ -34,7 +33,7 @@ test('changing the weight pauses the release, and the Verdicts tab plots measure
   await page.getByRole('tab', { name: 'Verdicts' }).click()
   await expect(page.getByText(/roll back [\d.]+% of good releases/)).toBeVisible()
   await expect(page.locator('.outcomes .recharts-line-curve')).toHaveCount(2)
-  expect((await new AxeBuilder({ page }).include('.outcomes').analyze()).violations).toEqual([])
+  expect(await findViolations(page, '.outcomes')).toEqual([])
   expect(errors).toEqual([])
 })
 

@@ -1,6 +1,5 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page, type Route, test } from '@playwright/test'
-import { button, catalog, clockOf, collectErrors, comparedRun, openAt } from './page.ts'
+import { button, catalog, clockOf, collectErrors, comparedRun, findViolations, openAt } from './page.ts'
 
 const { empty, tasks } = catalog[0]!.designSlot!
 
@@ -82,7 +81,7 @@ for (const viewport of [
     await expect(button(page, 'Use this rule')).toBeDisabled()
     await page.getByLabel('When', { exact: true }).selectOption('failure')
     await page.getByLabel('If', { exact: true }).selectOption('failures in a row')
-    expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([])
+    expect(await findViolations(page, 'dialog')).toEqual([])
     await button(page, 'Use this rule').press('Enter')
     await expect(editorOf(page)).toContainText('HalfOpen --> Open : failure [failures in a row >= 3]')
     await expect(button(page, 'Choose rule')).toHaveCount(0)
@@ -97,7 +96,7 @@ test('a design link shows the first difference and a comparison, and renders its
   await button(page, 'Go to difference').click()
   await expect.poll(() => clockOf(page)).toBeLessThan(20_000)
   await expect(page.getByText('your design decides “reject”, the reference “allow”')).toBeVisible()
-  expect((await new AxeBuilder({ page }).include('.design').analyze()).violations).toEqual([])
+  expect(await findViolations(page, '.design')).toEqual([])
   await button(page, 'Compare with the reference').click()
   await expect(page.getByText(/Decides “reject” for call/)).toBeVisible()
   await expect(comparedRun(page, 'B').locator('.d-drawing')).toContainText(/Half-open/i)

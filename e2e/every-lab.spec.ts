@@ -1,4 +1,3 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { listViewTabs } from '../src/contract/layout.ts'
 import { encodeSequenceLink } from '../src/scenario/sequence.ts'
@@ -8,6 +7,7 @@ import {
   clockOf,
   collectErrors,
   extended,
+  findViolations,
   openAllSettings,
   openAt,
   openLab,
@@ -32,9 +32,8 @@ const NARROW_EMBED_SIZES: readonly Size[] = [
 ]
 
 /** Runs axe on lab-specific content. `accessibility.spec.ts` covers the rest of the page. */
-async function findViolations(page: Page, where: string, selector: string): Promise<string[]> {
-  const { violations } = await new AxeBuilder({ page }).setLegacyMode().include(selector).analyze()
-  return violations.flatMap(({ id, nodes }) => nodes.map(({ target }) => `${where}: ${id} at ${target}`))
+async function listViolations(page: Page, where: string, selector: string): Promise<string[]> {
+  return (await findViolations(page, selector)).map((violation) => `${where}: ${violation}`)
 }
 
 const horizontalOverflow = (page: Page): Promise<number> =>
@@ -195,12 +194,12 @@ for (const lab of catalog) {
     expect(requests.filter((url) => /mermaid(?!-text)|elk|dagre/i.test(url))).toEqual([])
     await button(page, 'Read more').click()
     await expect(page.getByRole('heading', { name: 'Model limits' })).toBeVisible()
-    const violations = await findViolations(page, 'lesson', '#learning')
+    const violations = await listViolations(page, 'lesson', '#learning')
     for (const label of customViews(lab)) {
       await showCustomView(page, label)
       for (const theme of ['light', 'dark'] as const) {
         await setTheme(page, theme)
-        violations.push(...(await findViolations(page, `${theme} ${label}`, '.stage, .metrics, #results')))
+        violations.push(...(await listViolations(page, `${theme} ${label}`, '.stage, .metrics, #results')))
       }
     }
     expect(violations).toEqual([])

@@ -1,6 +1,5 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, test } from '@playwright/test'
-import { catalog, openAt, openTool } from './page.ts'
+import { catalog, findViolations, openAt, openTool } from './page.ts'
 
 test('Export keeps the imported name and states its run, evidence and limitations', async ({ page }) => {
   const importer = catalog.find(({ id }) => id === 'circuit-breaker')!.importers![0]!
@@ -15,5 +14,5 @@ test('Export keeps the imported name and states its run, evidence and limitation
   await expect(dialog.locator('.code')).toContainText(/run B.*payments/s)
   await dialog.getByRole('button', { name: 'Istio' }).click()
   await expect(dialog.getByRole('status')).toContainText(/does not reproduce.*run B.*Validated only/s)
-  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([])
+  expect(await findViolations(page, 'dialog')).toEqual([])
 })

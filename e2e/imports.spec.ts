@@ -1,6 +1,5 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page, test } from '@playwright/test'
-import { button, collectErrors, openAllSettings, openAt, openLab, openTool, playPast } from './page.ts'
+import { button, collectErrors, findViolations, openAllSettings, openAt, openLab, openTool, playPast } from './page.ts'
 
 async function openImporter(page: Page, name: string): Promise<void> {
   await openTool(page, 'Import')
@@ -18,7 +17,7 @@ test('a pasted load trace reports its invalid line and is included in the run an
   await dialog.getByLabel('Text to import').fill('time,rps\n0,120\n60,many\n120,400\n')
   await expect(dialog.getByText('line 3: the rate is not a number')).toBeVisible()
   await expect(dialog.getByText('2 points over 2 min')).toBeVisible()
-  const { violations } = await new AxeBuilder({ page }).analyze()
+  const violations = await findViolations(page)
   expect(violations.map(({ id }) => id)).toEqual([])
   await begin.click()
   await expect(dialog).toHaveCount(0)

@@ -116,8 +116,19 @@ export async function playPast(page: Page, time: number, speed = '10'): Promise<
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
 }
 
+/**
+ * Runs every axe rule on the page, or on the elements that match a selector, and describes each violation. Legacy mode
+ * needs no second page, and describing only violations halves the cost of a scan.
+ */
+export async function findViolations(page: Page, within?: string): Promise<readonly string[]> {
+  const axe = new AxeBuilder({ page }).options({ resultTypes: ['violations'] }).setLegacyMode()
+  const { violations } = await (within === undefined ? axe : axe.include(within)).analyze()
+  return violations.flatMap(({ id, nodes }) =>
+    nodes.map(({ target, failureSummary }) => `${id} at ${target}: ${failureSummary}`),
+  )
+}
+
 /** Fails the test if axe reports a violation. */
 export async function expectAccessible(page: Page): Promise<void> {
-  const { violations } = await new AxeBuilder({ page }).setLegacyMode().analyze()
-  expect.soft(violations.flatMap(({ id, nodes }) => nodes.map(({ target }) => `${id} at ${target}`))).toEqual([])
+  expect.soft(await findViolations(page)).toEqual([])
 }

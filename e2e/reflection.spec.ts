@@ -1,7 +1,6 @@
 import { readFile } from 'node:fs/promises'
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page, test } from '@playwright/test'
-import { button, clockOf, collectErrors, eventOf, openAt } from './page.ts'
+import { button, clockOf, collectErrors, eventOf, findViolations, openAt } from './page.ts'
 
 const ANSWER = 'Nobody sees the present, and no two see the same past.'
 const answer = (page: Page) => page.getByRole('textbox', { name: 'Your answer', exact: true })
@@ -130,5 +129,5 @@ test('at 320 px the page is accessible, and a bookmark and an answer can be adde
   await expect(page.getByRole('tab', { name: /^4.*written/, selected: true })).toBeVisible()
   await expect(button(page, /^Show Oscillation/)).toHaveCount(1)
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320)
-  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
+  expect(await findViolations(page)).toEqual([])
 })

@@ -1,6 +1,5 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, test } from '@playwright/test'
-import { button, clockOf, collectErrors, openAllSettings, openAt } from './page.ts'
+import { button, clockOf, collectErrors, findViolations, openAllSettings, openAt } from './page.ts'
 
 test('a burst is configured before it is sent, and an outage is scheduled with a duration', async ({ page }) => {
   const errors = collectErrors(page)
@@ -25,7 +24,7 @@ test('a burst is configured before it is sent, and an outage is scheduled with a
   )
   await dialog.getByLabel('Duration').fill('1100 milliseconds')
   await expect(dialog.locator('.act-row', { hasText: 'Duration' }).locator('.unit')).toBeHidden()
-  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([])
+  expect(await findViolations(page, 'dialog')).toEqual([])
   await dialog.getByRole('button', { name: 'Schedule' }).click()
   await expect(page).toHaveURL(/burst\(calls=200\);4000:kill;5100:backend=up&/)
   expect(await clockOf(page)).toBe(2000)
@@ -62,7 +61,7 @@ test('nodes are selected by the letters shown in the view', async ({ page }) => 
   await plan.click()
   await expect(dialog.getByRole('checkbox')).toHaveCount(5)
   for (const name of ['B', 'D']) await dialog.getByRole('checkbox', { name }).check()
-  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([])
+  expect(await findViolations(page, 'dialog')).toEqual([])
   await dialog.getByRole('button', { name: 'Apply now' }).click()
   await plan.click()
   await expect(dialog.getByRole('listitem')).toContainText('partition (isolated nodes: B D)')

@@ -1,12 +1,8 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page, test } from '@playwright/test'
 import { simulate } from '../src/cli/sim-run.ts'
-import { button, catalog, clockOf, collectErrors, openAt, openTab, openTool } from './page.ts'
+import { button, catalog, clockOf, collectErrors, findViolations, openAt, openTab, openTool } from './page.ts'
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
-
-const violations = async (page: Page, within: string) =>
-  (await new AxeBuilder({ page }).include(within).analyze()).violations
 
 async function copyAs(page: Page, format: string): Promise<string> {
   await button(page, `Copy as ${format}`).click()
@@ -21,7 +17,7 @@ test('a sweep matches the CLI results, and a cell opens its run', async ({ page 
   await page.getByLabel('Vary', { exact: true }).selectOption('openWait')
   await button(page, 'Start 24 runs').click()
   await expect(page.getByText('24 runs done')).toBeVisible()
-  expect(await violations(page, 'dialog')).toEqual([])
+  expect(await findViolations(page, 'dialog')).toEqual([])
   const options = (await copyAs(page, 'command')).replaceAll("'", '').split(' -- ')[1]?.split(' ') ?? []
   const rows = (await copyAs(page, 'CSV')).split(/\r?\n/)
   expect(rows).toEqual((await simulate([...options, '--csv'], catalog)).stdout.split('\r\n'))
@@ -40,7 +36,7 @@ test('a two-parameter sweep works by keyboard and shows the pass/fail boundary',
   await button(page, /^Start \d+ runs/).press('Enter')
   await expect(page.getByText(/runs done/)).toBeVisible()
   await expect(page.getByText('pass/fail boundary')).toBeVisible()
-  expect(await violations(page, 'dialog')).toEqual([])
+  expect(await findViolations(page, 'dialog')).toEqual([])
   for (const key of ['Tab', 'ArrowUp', 'Enter']) await page.keyboard.press(key)
   await expect.poll(() => clockOf(page)).toBe(40_000)
 })
@@ -71,7 +67,7 @@ test('a custom goal appears in its chart, survives a reload and is checked over 
   await expect(page.locator('.chart-mark-text', { hasText: 'goal:' })).toBeVisible()
   await button(page, 'Check goals').click()
   await expect(card.getByText('Met on 0 of 10 seeds')).toBeVisible()
-  expect(await violations(page, '.challenges')).toEqual([])
+  expect(await findViolations(page, '.challenges')).toEqual([])
 })
 
 test('a warning beside a setting opens a comparison of the failure and its fix', async ({ page }) => {
@@ -80,7 +76,7 @@ test('a warning beside a setting opens a comparison of the failure and its fix',
   await button(page, 'Show the failure').click()
   await expect(page.getByText('Run A uses your settings.')).toBeVisible()
   await expect(page.getByRole('region', { name: 'First difference' })).toContainText(/Run B: .*opened/)
-  expect(await violations(page, '.findings, .control-warning')).toEqual([])
+  expect(await findViolations(page, '.findings, .control-warning')).toEqual([])
 })
 
 test('a logarithmic theory chart has curves, measured error bars and a keyboard tooltip', async ({ page }) => {

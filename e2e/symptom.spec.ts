@@ -1,6 +1,5 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, test } from '@playwright/test'
-import { button, clockOf, collectErrors, comparedRun, openTab, screens, suiteFor } from './page.ts'
+import { button, clockOf, collectErrors, comparedRun, findViolations, openTab, screens, suiteFor } from './page.ts'
 
 for (const [screen, size] of screens) {
   test(
@@ -9,7 +8,7 @@ for (const [screen, size] of screens) {
     async ({ page, context }) => {
       await context.grantPermissions(['clipboard-read', 'clipboard-write'])
       const errors = collectErrors(page)
-      const violations = async () => (screen === 'desktop' ? (await new AxeBuilder({ page }).analyze()).violations : [])
+      const violations = async () => (screen === 'desktop' ? await findViolations(page) : [])
       const verdict = page.getByRole('region', { name: 'What happens' })
       const outage = page.getByLabel('Database outage')
 
