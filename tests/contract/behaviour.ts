@@ -16,10 +16,8 @@ import {
   violatedInvariant,
 } from './running.ts'
 
-/** Maximum number of random scenarios used to reach parts that no preset records. */
+/** Maximum number of random scenarios used to find a value for probes that no preset defines. */
 const MAX_SEARCHED = 500
-/** Seeds per preset when searching for parts, interleaved with random scenarios. */
-const SEEDS = 5
 
 const probesOf = (lab: AnyLab): readonly (readonly [string, Probe<Params, unknown>])[] => Object.entries(lab.probes)
 
@@ -92,57 +90,6 @@ export const behaviourRules: readonly ContractRule[] = [
           if (taken < times) yield `${key} records ${part} ${taken} times until ${shows.by} ms, not ${times}`
         }
       }
-    },
-  },
-  {
-    name: 'every transition, flow edge and sequence message is reachable',
-    *violations({ lab }) {
-      const missing = new Set<string>(lab.partRegistry.names)
-      const markRecorded = (run: AnyRun): void => {
-        for (const [part, name] of lab.partRegistry.names.entries()) if (run.tally.counts[part]) missing.delete(name)
-      }
-      const random = randomScenarios(lab, MAX_SEARCHED)
-      const batchSize = MAX_SEARCHED / SEEDS
-      for (let seedOffset = 0; seedOffset < SEEDS; seedOffset += 1) {
-        for (const { key, shows } of lab.presets as readonly Preset<Params>[]) {
-          if (missing.size === 0) return
-          const scenario = presetScenario(lab, key)
-          const run = startRun(lab, { ...scenario, seed: scenario.seed + seedOffset })
-          run.advance({ time: Math.max(shows.by, RUN_DURATION), event: Infinity })
-          markRecorded(run)
-        }
-        for (const { scenario } of random.slice(seedOffset * batchSize, (seedOffset + 1) * batchSize)) {
-          if (missing.size === 0) return
-          markRecorded(runBriefly(lab, scenario))
-        }
-      }
-      // Short random runs rarely reach a preset's final state, so also try each act from there.
-      for (const { key, shows } of lab.presets as readonly Preset<Params>[]) {
-        for (const act of Object.keys(lab.acts)) {
-          if (missing.size === 0) return
-          const scenario = presetScenario(lab, key)
-          const run = startRun(lab, {
-            ...scenario,
-            acts: [...scenario.acts, { at: shows.by, do: act }].sort((a, b) => a.at - b.at),
-          })
-          run.advance({ time: 2 * shows.by, event: Infinity })
-          markRecorded(run)
-        }
-      }
-      // Some transitions need a preset together with a fault that it does not inject.
-      const faults = Object.entries(lab.params as Params).filter(
-        ([, { kind, group }]) => kind === 'switch' && group === 'faults',
-      )
-      for (const { key, shows } of lab.presets as readonly Preset<Params>[]) {
-        for (const [fault] of faults) {
-          if (missing.size === 0) return
-          const scenario = presetScenario(lab, key)
-          const run = startRun(lab, { ...scenario, params: { ...scenario.params, [fault]: true } })
-          run.advance({ time: 2 * shows.by, event: Infinity })
-          markRecorded(run)
-        }
-      }
-      for (const name of missing) yield `${name} is never recorded`
     },
   },
   {

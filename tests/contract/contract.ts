@@ -10,6 +10,7 @@ import { fuzzRules } from './fuzzing.ts'
 import { layoutRules } from './layout.ts'
 import { mapRules } from './maps.ts'
 import { openingRules } from './opening.ts'
+import { reachabilityRules } from './reachability.ts'
 import { type ContractRule, findViolations, type LabUnderTest } from './rule.ts'
 import { searchAndImportRules } from './searches-and-importers.ts'
 import { settingChangeRules } from './settings.ts'
@@ -39,6 +40,7 @@ const quickRules: readonly ContractRule[] = [
 const slowRules: readonly ContractRule[] = [
   ...determinismRules,
   ...behaviourRules,
+  ...reachabilityRules,
   ...fuzzRules,
   ...settingChangeRules,
   ...searchAndImportRules,
@@ -61,13 +63,11 @@ const timeout = thorough ? 1e8 : 900_000
 /** Registers one test per contract rule. */
 export function testContract(subject: LabUnderTest, rules: readonly ContractRule[] = contractRules): void {
   describe(subject.lab.id, () => {
-    test.each(rules)(
-      '$name',
-      async (check) => {
+    for (const check of rules) {
+      test(check.name, { timeout }, async () => {
         expect(await findViolations(check, subject)).toEqual([])
-      },
-      timeout,
-    )
+      })
+    }
   })
 }
 

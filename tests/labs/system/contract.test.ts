@@ -12,7 +12,7 @@ import { fullSystem } from './full-system.ts'
 const applicable = new Set([
   ...textRules,
   ...determinismRules,
-  ...behaviourRules.filter(({ name }) => !name.endsWith('is reachable')),
+  ...behaviourRules,
   ...fuzzRules,
   ...settingChangeRules,
   ...viewRules,
