@@ -37,6 +37,20 @@ function contentSecurityPolicy(): Plugin {
   }
 }
 
+/** Serves `vite preview --mode e2e` without compression, which would cost CPU time on every page load of every test. */
+function uncompressedPreview(): Plugin {
+  return {
+    name: 'setpoint:uncompressed-preview',
+    apply: (_, { mode }) => mode === 'e2e',
+    configurePreviewServer({ middlewares }) {
+      middlewares.use((request, _, next) => {
+        request.headers['accept-encoding'] = 'identity'
+        next()
+      })
+    },
+  }
+}
+
 /** Tests that use stores, a document or other globals: each file runs in its own process. */
 const withGlobals = [
   'tests/app/**/*.test.ts',
@@ -45,18 +59,24 @@ const withGlobals = [
   'tests/compatibility/{pages,storage}.test.ts',
 ]
 
-/** Simulation-heavy tests, which `npm run test:extended` runs instead of `npm test`. */
+/**
+ * Simulation-heavy tests, which `npm run test:extended` runs instead of `npm test`. Node loads them without Vite, whose
+ * module runner slows simulations down, so they cannot import CSS or use Vite's plugins.
+ */
 const slow = [
   'tests/wide-ranges.test.ts',
-  'tests/cli/{sim,sim-many}.test.ts',
   'tests/experiment/unfinished.test.ts',
   'tests/labs/production-values.test.ts',
-  'tests/labs/system/incidents.test.ts',
+  'tests/labs/system/{incidents,random-controllers,random-systems,theory}.test.ts',
+  'tests/theory/*.test.ts',
 ]
-const slowWithGlobals = [
+
+/** The other slow tests. They use globals, Vite's plugins or child processes, so each file runs in its own process. */
+const slowIsolated = [
   'tests/app/diagram/prerendered.test.ts',
   'tests/app/features/challenges/solution.test.ts',
-  'tests/app/features/symptoms/symptoms.test.ts',
+  'tests/app/features/symptoms/{symptoms,wide-inputs}.test.ts',
+  'tests/cli/{jobs,package,sim,sim-many}.test.ts',
 ]
 
 /** These files run in both tiers, and register the contract rules of the tier that their project provides. */
@@ -75,6 +95,7 @@ export default defineConfig({
     licences(),
     site(process.env),
     offline(),
+    uncompressedPreview(),
   ],
   // The end-to-end tests use this server, so they verify that the page works under the header.
   preview: { headers: { 'Content-Security-Policy': scriptPolicy } },
@@ -91,17 +112,29 @@ export default defineConfig({
   },
   test: {
     projects: [
-      { extends: true, test: { name: 'page', include: withGlobals, exclude: slowWithGlobals } },
+      { extends: true, test: { name: 'page', include: withGlobals, exclude: slowIsolated } },
       // The other tests have no side effects, so they share a process and load each lab once.
       {
         extends: true,
-        test: { name: 'pure', include: ['tests/**/*.test.ts'], exclude: [...withGlobals, ...slow], isolate: false },
+        test: {
+          name: 'pure',
+          include: ['tests/**/*.test.ts'],
+          exclude: [...withGlobals, ...slow, ...slowIsolated],
+          isolate: false,
+        },
       },
       {
         extends: true,
-        test: { name: 'slow', include: [...slow, labContracts], isolate: false, provide: { isSlowTier: true } },
+        test: {
+          name: 'slow',
+          include: [...slow, labContracts],
+          isolate: false,
+          provide: { isSlowTier: true },
+          experimental: { viteModuleRunner: false, nodeLoader: false },
+          execArgv: ['--import', 'tsx', '--import', './src/tooling/markdown-hook.mjs'],
+        },
       },
-      { extends: true, test: { name: 'slow-page', include: slowWithGlobals } },
+      { extends: true, test: { name: 'slow-isolated', include: slowIsolated } },
     ],
     maxWorkers: '100%',
     setupFiles: ['tests/setup.ts'],

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseSync, Visitor, type VisitorObject } from 'vite'
-import { expect, test } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 
 interface Source {
   readonly path: string
@@ -108,6 +108,12 @@ const rules: readonly Rule[] = [
   },
 ]
 
+type Program = ReturnType<typeof parseSync>['program']
+
+/** Syntax trees, which several rules share. */
+const programs = new Map<Source, Program>()
+afterAll(() => programs.clear())
+
 const sources = ['src', 'tests', 'e2e'].flatMap(filesUnder)
 
 test('there are files to check', () => {
@@ -200,8 +206,11 @@ function runtimeImports(source: Source): readonly string[] {
   })
 }
 
-function programOf({ path, text }: Source) {
-  const { program, errors } = parseSync(path, text)
-  if (errors.length > 0) throw new Error(`${path}: ${errors[0]?.message}`)
+function programOf(source: Source): Program {
+  const known = programs.get(source)
+  if (known) return known
+  const { program, errors } = parseSync(source.path, source.text)
+  if (errors.length > 0) throw new Error(`${source.path}: ${errors[0]?.message}`)
+  programs.set(source, program)
   return program
 }

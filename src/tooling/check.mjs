@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os'
 import { pathToFileURL } from 'node:url'
 import { ensureInstalled } from './install.mjs'
 import { formatSummary, sumTallies, tallyStep } from './tally.mjs'
@@ -21,10 +22,16 @@ const checks = [
   { name: 'dead code', tool: 'knip', args: ['--no-progress'] },
 ]
 
-/** Runs all static checks and prints the output of those that fail. */
+/** Runs all static checks, as many at once as there are cores, and prints the output of those that fail. */
 export async function check() {
+  const queue = checks.values()
+  return sumTallies(await Promise.all(Array.from({ length: availableParallelism() }, () => runChecks(queue))))
+}
+
+/** @param {Iterable<(typeof checks)[number]>} queue shared with the other runners */
+async function runChecks(queue) {
   const tallies = []
-  for (const { name, tool, args, isValidOutput = () => true } of checks) {
+  for (const { name, tool, args, isValidOutput = () => true } of queue) {
     const started = performance.now()
     const { code, output } = await runTool(tool, args, { quiet: true })
     const passed = code === 0 && isValidOutput(output)
