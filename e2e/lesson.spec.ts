@@ -1,71 +1,139 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { fillResultText, findCorrectOptions } from '../src/contract/claim.ts'
+import { findCorrectOptions } from '../src/contract/claim.ts'
 import type { AnyLab } from '../src/contract/lab.ts'
-import type { LessonStep } from '../src/contract/lesson-step.ts'
+import type { LessonStep, StepMove } from '../src/contract/lesson-step.ts'
+import { listStepMetrics } from '../src/contract/step-screen.ts'
+import { reportStep, withoutTermMarks } from '../src/contract/step-text.ts'
 import { formatMetrics } from '../src/contract/text.ts'
 import { runDemonstration } from '../src/experiment/demonstration.ts'
 import { circuitBreaker } from '../src/labs/circuit-breaker/lab.ts'
 import { lesson as breakerLesson } from '../src/labs/circuit-breaker/lesson/steps.ts'
+import { runAfterMove } from '../src/scenario/step-move.ts'
 import { loadLesson } from '../tests/lessons/load.ts'
-import { button, catalog, clockOf, collectErrors, eventOf, expectAccessible, extended, openTab } from './page.ts'
+import { card, findLayoutFaults, goToStep, showSolution, skipToResult, waitForResult } from './lesson-page.ts'
+import { button, catalog, collectErrors, eventOf, expectAccessible, extended, openTab } from './page.ts'
 
 const steps: readonly LessonStep[] = breakerLesson.steps
-const card = (page: Page): Locator => page.getByRole('region', { name: 'Lesson step' })
-const title = (page: Page): Locator => card(page).getByRole('heading')
-const options = (page: Page): Locator => card(page).getByRole('group').getByRole('button')
-
-/** Plays at ten times the step's speed. Unlike "Skip to result", this exercises the automatic pause. */
-const speedUp = (page: Page, { speed = 1 }: LessonStep): Promise<unknown> =>
-  page.getByLabel('Speed').selectOption(String([1, 5, 10, 20, 50, 100, 200, 500].find((s) => s >= speed * 10) ?? 1000))
+const stepOf = (name: string): LessonStep => steps.find(({ key }) => key === name) as LessonStep
+const addressOf = (name: string): string => `./#/circuit-breaker?lesson=${steps.indexOf(stepOf(name)) + 1}`
+const title = (page: Page): Locator => card(page).getByRole('heading', { level: 3 })
+const options = (page: Page): Locator => page.locator('.step-options button')
+const verdict = (page: Page): Locator => page.locator('.turn-verdict')
+const next = (page: Page, step: LessonStep): Locator =>
+  button(page, step === steps.at(-1) ? 'Try the challenge' : 'Next')
 
 /** Checks that the page pauses on the same event and shows the same numbers as the headless runner. */
-async function expectResult(page: Page, lab: AnyLab, step: LessonStep): Promise<void> {
-  const result = runDemonstration(lab, step)
+async function expectResult(page: Page, lab: AnyLab, step: LessonStep, move?: StepMove): Promise<void> {
+  const at = 'at' in step.pauseAt ? step.pauseAt.at : 0
+  const result = runDemonstration(lab, move ? runAfterMove(lab, step, move, at) : step)
   if (!result) throw new Error(`${step.key} has no pause point`)
   await expect(card(page)).toHaveAttribute('data-step', step.key)
-  await expect(card(page), step.key).toHaveAttribute('data-phase', 'at', { timeout: 60_000 })
-  await expect(button(page, 'Play')).toBeVisible()
-  expect(await eventOf(page)).toBe(result.position.event)
   const announced = card(page).locator('[aria-live]')
-  await expect(announced).toContainText(fillResultText(lab, step.result, result).replaceAll('**', ''))
-  const metrics = formatMetrics(lab, result.here.params, result.here.probes)
-  for (const { label, value } of metrics.filter(({ value }) => value !== '–')) {
-    const metric = page.locator('.metric').filter({ has: page.getByRole('term').getByText(label, { exact: true }) })
-    await expect.soft(metric.locator('strong'), `${step.key}: ${label}`).toHaveText(value)
-  }
-  if (step.baseline) await expect(page.locator('.metrics')).toContainText(step.baseline.title)
+  const text = withoutTermMarks(reportStep(lab, step, move ?? {}, result)?.text ?? 'no report').replaceAll('**', '')
+  await expect(announced, step.key).toContainText(text, { timeout: 60_000 })
+  await waitForResult(page)
+  expect(await eventOf(page)).toBe(result.position.event)
+  const shown = { ...lab, metrics: listStepMetrics(lab, step.screen) }
+  const metrics = formatMetrics(shown, result.here.params, result.here.probes).filter(({ value }) => value !== '–')
+  await expect.soft(page.locator('.metric strong'), step.key).toContainText(metrics.map(({ value }) => value))
   if (!step.prediction) return
   await expect(announced).toContainText(findCorrectOptions(step.prediction, result)[0] === 0 ? 'Correct' : 'Not quite')
 }
 
 async function tabTo(page: Page, target: Locator): Promise<void> {
-  for (let presses = 0; presses < 4; presses += 1) {
+  for (let presses = 0; presses < 20; presses += 1) {
     if (await target.evaluate((element) => element === document.activeElement)) break
     await page.keyboard.press('Tab')
   }
   await expect(target).toBeFocused()
 }
 
-test('a new user follows a whole lesson by keyboard and opens the challenge', async ({ page }) => {
+async function pressWithKeyboard(page: Page, target: Locator): Promise<void> {
+  await tabTo(page, target)
+  await page.keyboard.press('Enter')
+}
+
+test('a learner causes a failure and fixes it with the mouse, and the link keeps the attempt', async ({ page }) => {
+  const errors = collectErrors(page)
+  await page.goto('./')
+  await page.getByRole('link', { name: 'Start here' }).click()
+  await expect(page).toHaveURL(/#\/circuit-breaker\?lesson=1$/)
+  await expect(page.locator('[data-object="breaker"]')).toHaveCount(0)
+
+  const storm = stepOf('tipping-point')
+  await goToStep(page, storm)
+  await button(page, 'Slow the backend from 5 s to 10 s').click()
+  await expectResult(page, circuitBreaker, storm, { faults: ['slowdown'] })
+  await expect(verdict(page)).toContainText('Not yet')
+  const slider = page.getByRole('slider', { name: 'Arrival rate' })
+  const box = (await slider.boundingBox())!
+  await page.mouse.move(box.x + box.width * 0.2, box.y + box.height / 2)
+  await page.mouse.down()
+  await page.mouse.move(box.x + box.width, box.y + box.height / 2, { steps: 8 })
+  await page.mouse.up()
+  const move = { set: { arrivalRate: 120 }, faults: ['slowdown'] }
+  await expectResult(page, circuitBreaker, storm, move)
+  await expect(verdict(page)).toContainText('Goal met')
+
+  await expect(page).toHaveURL(/arrivalRate=120.*lesson=3/)
+  const other = await page.context().newPage()
+  await other.goto(page.url())
+  await expectResult(other, circuitBreaker, storm, move)
+  await other.close()
+
+  await next(page, storm).click()
+  await skipToResult(page, stepOf('open'))
+  await expect(page.locator('.step-picture figcaption')).toHaveText(['without a breaker', 'With the breaker'])
+  await card(page).getByRole('button', { name: 'queue' }).hover()
+  await expect(page.locator('[data-object="queue"]').last()).toHaveCSS('outline-style', 'dashed')
+  await card(page).getByRole('button', { name: 'Closed' }).hover()
+  await expect(page.locator('.d-featured')).toHaveCount(1)
+  await button(page, 'Why did the breaker open?').click()
+  await expect(page.locator('[data-part="machine.opens"]').last()).toContainText('Occurred once')
+  expect(errors).toEqual([])
+})
+
+test('the full workbench keeps the run, is remembered and can be left', async ({ page }) => {
+  const step = stepOf('threshold')
+  await page.goto(addressOf(step.key))
+  await showSolution(page)
+  await button(page, 'Open the full workbench').click()
+  await expectResult(page, circuitBreaker, { ...step, screen: { metrics: ['failed'] } }, step.turn?.solution)
+  await page
+    .getByRole('region', { name: 'Settings', exact: true })
+    .getByRole('slider', { name: 'Arrival rate' })
+    .press('ArrowRight')
+  await expect(verdict(page)).toBeHidden()
+  await button(page, 'Resume lesson').click()
+  await expect(verdict(page)).toContainText('Goal met')
+  await page.reload()
+  await button(page, 'Back to lesson').click()
+  await expect(button(page, 'Open the full workbench')).toBeFocused()
+  await expectResult(page, circuitBreaker, step, step.turn?.solution)
+})
+
+test('a new user follows a whole lesson by keyboard and opens the challenge', extended, async ({ page }) => {
   const errors = collectErrors(page)
   await page.goto('./#/circuit-breaker/outage')
-  await expect(button(page, 'Start lesson')).toBeVisible()
-  await expect(card(page)).toBeHidden()
   await button(page, 'Start lesson').press('Enter')
   for (const step of steps) {
     await expect(title(page)).toContainText(step.title)
     await expect(title(page)).toBeFocused()
     if (step.prediction) {
-      await expect(button(page, 'Play')).toBeVisible()
-      await tabTo(page, options(page).first())
-      await page.keyboard.press('Enter')
+      await expect(page.locator('.caption')).toBeEmpty()
+      await pressWithKeyboard(page, options(page).first())
       await expect(card(page).locator('.step-action')).toBeFocused()
     }
-    for (const key of ']]]') await page.keyboard.press(key)
-    await expectResult(page, circuitBreaker, step)
-    if (step === steps[1]) await expectAccessible(page)
-    await tabTo(page, button(page, step === steps.at(-1) ? 'Try the challenge' : 'Next'))
-    await page.keyboard.press('Enter')
+    if (step.stepThrough) {
+      await pressWithKeyboard(page, button(page, 'Take the next transition'))
+      await expect(page.locator('.transition-guard')).toContainText('Half-open')
+      await page.keyboard.press('Enter')
+    } else if (step.turn) await pressWithKeyboard(page, button(page, 'Show me'))
+    // Unlike "Skip to result", faster playback exercises the automatic pause.
+    else for (const key of ']]]') await page.keyboard.press(key)
+    await expectResult(page, circuitBreaker, step, step.turn?.solution)
+    if (step.key === 'no-breaker' || step.key === 'threshold') await expectAccessible(page)
+    await pressWithKeyboard(page, next(page, step))
   }
   await expect(page.getByRole('tab', { name: 'Challenges', selected: true })).toBeFocused()
   await expect(page.getByRole('region', { name: 'For this challenge' })).toBeVisible()
@@ -77,70 +145,53 @@ test('a new user follows a whole lesson by keyboard and opens the challenge', as
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 
-  test('every step is on screen together with its diagram, and the last leads to the next lab', async ({ page }) => {
-    const errors = collectErrors(page)
-    await page.goto('./#/circuit-breaker')
-    for (const step of steps) {
-      await expect(title(page)).toContainText(step.title)
-      if (step.prediction) {
-        await expect(options(page).last()).toBeInViewport({ ratio: 1 })
-        await options(page).first().tap()
+  test(
+    'every step’s picture stays in view with its result, and the last leads to the next lab',
+    extended,
+    async ({ page }) => {
+      const errors = collectErrors(page)
+      await page.goto('./#/circuit-breaker')
+      for (const step of steps) {
+        await expect(title(page)).toContainText(step.title)
+        await expect(title(page)).toBeInViewport({ ratio: 1 })
+        if (step.turn) await button(page, 'Show me').tap()
+        else await skipToResult(page, step)
+        await expectResult(page, circuitBreaker, step, step.turn?.solution)
+        await page.locator('.step-outcome').scrollIntoViewIfNeeded()
+        await expect(page.locator('#view')).toBeInViewport({ ratio: 0.99 })
+        expect(await findLayoutFaults(page)).toEqual([])
+        if (step !== steps.at(-1)) await next(page, step).tap()
       }
-      await speedUp(page, step)
-      await expectResult(page, circuitBreaker, step)
-      await expect(page.locator('.step-result')).toBeInViewport({ ratio: 0.95 })
-      const [diagram, dock] = await Promise.all([
-        page.locator('#view .d-drawing').boundingBox(),
-        card(page).boundingBox(),
-      ])
-      expect(diagram?.y).toBeGreaterThanOrEqual(0)
-      expect(diagram!.y + diagram!.height).toBeLessThanOrEqual(dock!.y)
-      if (step !== steps.at(-1)) await button(page, 'Next').tap()
-    }
-    await expectAccessible(page)
-    await expect(page.getByRole('link', { name: 'Course overview' })).toHaveAttribute('href', '#/course')
-    await page.getByRole('link', { name: 'Next lab' }).tap()
-    await expect(page).toHaveTitle(/Rate limiting/)
-    expect(errors).toEqual([])
-  })
+      await expectAccessible(page)
+      await expect(page.getByRole('link', { name: 'Course overview' })).toHaveAttribute('href', '#/course')
+      await page.getByRole('link', { name: 'Next lab' }).tap()
+      await expect(page).toHaveTitle(/Rate limiting/)
+      expect(errors).toEqual([])
+    },
+  )
 })
 
-test('a control can be changed during a step, and Resume lesson returns to it', async ({ page }) => {
-  const step = steps[2]!
-  const threshold = page.getByRole('region', { name: 'For this step' }).getByRole('slider')
-  const highlighted = page.locator('.d-featured')
-  await page.goto('./#/circuit-breaker')
-  await button(page, `Step 1 of ${steps.length}`).click()
-  await page.getByRole('menuitemradio', { name: step.title }).click()
-  await button(page, 'Skip to result').click()
-  await expectResult(page, circuitBreaker, step)
-  await expect(highlighted.first()).toBeAttached()
-  const time = await clockOf(page)
-  const value = await threshold.inputValue()
+test(
+  'a step’s own control never suspends the lesson, and its last step does not finish it',
+  extended,
+  async ({ page }) => {
+    await page.goto(addressOf('parts'))
+    await page.getByRole('slider', { name: 'Arrival rate' }).press('End')
+    await waitForResult(page)
+    await expect(card(page)).toContainText('the run with your settings')
+    await button(page, 'Restore the step’s settings').click()
+    await expectResult(page, circuitBreaker, stepOf('parts'))
 
-  await threshold.press('ArrowRight')
-  await expect.poll(() => clockOf(page)).toBeGreaterThan(time)
-  await expect(card(page)).toContainText('without your changes')
-  await expect(page.locator('.metrics')).not.toContainText('without the breaker')
-  await expect(highlighted).toHaveCount(0)
-  await button(page, 'Resume lesson').click()
-  await expectResult(page, circuitBreaker, step)
-  await expect(threshold).toHaveValue(value)
+    await goToStep(page, stepOf('tuning'))
+    await showSolution(page)
+    await page.getByRole('link', { name: 'Course', exact: true }).click()
+    await expect(page.getByRole('article').first()).toContainText(`At step ${steps.length}`)
+    await page.goto('./#/circuit-breaker?lesson=99')
+    await expect(page.getByText('This lesson has no step “99”.')).toBeVisible()
+  },
+)
 
-  await button(page, 'Replay step').click()
-  await expect(card(page)).toHaveAttribute('data-phase', 'before')
-  await expect(page.locator('.step-result')).toBeHidden()
-  await page.reload()
-  await expect(title(page)).toContainText(step.title)
-
-  await button(page, 'Scenario: Lesson step 3').click()
-  await page.getByRole('menuitemradio', { name: 'Slow but alive' }).click()
-  await expect(card(page)).toBeHidden()
-  await button(page, 'Resume lesson').click()
-  await expect(title(page)).toContainText(step.title)
-})
-
-test('a saved step beyond the end of the lesson opens its last step', async ({ page }) => {
+test('a saved step beyond the end of the lesson opens its last step', extended, async ({ page }) => {
   await page.addInitScript(() => {
     const progress = { labs: { 'circuit-breaker': { tourStep: 20 } } }
     localStorage.setItem(`setpoint.progress ${new URL('.', location.href).pathname}`, JSON.stringify(progress))
@@ -168,23 +219,16 @@ for (const lab of catalog) {
   test(`${lab.id}: every step fits a laptop and shows the headless runner’s result`, extended, async ({ page }) => {
     const errors = collectErrors(page)
     const lesson = await loadLesson(lab.id)
-    const expectFit = async (step: LessonStep): Promise<void> => {
-      const last = step.controls ? page.getByRole('region', { name: 'For this step' }) : card(page)
-      await expect.soft(last, `${step.key} fits`).toBeInViewport({ ratio: 0.99, timeout: 2000 })
-    }
     await page.setViewportSize({ width: 1366, height: 768 })
     await page.goto(`./#/${lab.id}`)
     for (const step of lesson.steps) {
       await expect(card(page)).toHaveAttribute('data-step', step.key)
-      if (step.prediction) {
-        await expectFit(step)
-        await options(page).first().click()
-      }
-      await speedUp(page, step)
-      await expectResult(page, lab, step)
-      await expectFit(step)
-      const { states = [], parts = [] } = step.highlight
-      if (states.length + parts.length > 0) await expect(page.locator('.d-featured').first()).toBeAttached()
+      await (step.turn ? showSolution(page) : skipToResult(page, step))
+      await expectResult(page, lab, step, step.turn?.solution)
+      await expect
+        .configure({ soft: true })
+        .poll(() => findLayoutFaults(page), { message: step.key, timeout: 3000 })
+        .toEqual([])
       if (step !== lesson.steps.at(-1)) await button(page, 'Next').click()
     }
     expect(errors).toEqual([])

@@ -1,6 +1,7 @@
 import type { Millis } from '../base/units.ts'
+import type { Metric } from './chart.ts'
 import type { Baseline, Condition, PlannedAct, Speed } from './lesson.ts'
-import type { Params, Values } from './param.ts'
+import type { Params, ParamValue, Values } from './param.ts'
 
 /**
  * The name of a value at the pause point. Claims compare these values, and texts show them as `{name}`.
@@ -93,22 +94,79 @@ export interface Prediction {
   readonly options: readonly PredictionOption[]
 }
 
-/** What a step emphasises. Everything listed must be visible in the step's view and scenario. */
-export interface StepHighlight {
-  /** States or flowchart nodes: `machine.open`. The Overview draws only top-level states. */
-  readonly states?: readonly string[]
-  /** Transitions, flow edges or messages: `machine.opens`. */
-  readonly parts?: readonly string[]
-  /** Headline metrics, by the key of their probe. */
-  readonly metrics?: readonly string[]
-  /** Key of a chart. It is listed first during the step. */
+/** What is on screen during a step. Everything else is in the full workbench. */
+export interface StepScreen<P extends Params = Params> {
+  /** Key of a custom view, map or curve, or false for none. Defaults to the lab's system view. */
+  readonly picture?: string | false
+  /** The height that one picture needs, in pixels. Defaults to the lab's `systemHeight`. */
+  readonly pictureHeight?: number
+  /** A heading for this run, such as "With the breaker". If set, the baseline's picture is drawn above this run's. */
+  readonly compare?: string
+  /** Key of a diagram, or false for none. With the system view it defaults to the Overview's, and otherwise to none. */
+  readonly diagram?: string | false
+  /** Draws the diagram's nested states too. */
+  readonly nested?: boolean
+  /** Up to three metrics. The key of a probe stands for the lab's headline metric, or else for the probe's label. */
+  readonly metrics: readonly (string | Metric<P>)[]
+  /** Key of a chart. With a baseline, one line is drawn together with the baseline's, and more get a chart per run. */
   readonly chart?: string
+  /** The probes of that chart to draw. Defaults to all. */
+  readonly series?: readonly string[]
+}
+
+/** A parameter that a step offers, optionally with a narrower slider or fewer options. */
+export interface StepControl<P extends Params = Params> {
+  readonly param: keyof P & string
+  readonly min?: number
+  readonly max?: number
+  readonly step?: number
+  readonly options?: readonly string[]
+}
+
+/** A fault or action that the learner can add to the run with a button. */
+export interface StepFault {
+  readonly key: string
+  /** A verb phrase: "Slow the backend for 5 s". */
+  readonly label: string
+  /** Their times are fixed, so that the fault always has time to act before the verdict. */
+  readonly acts: readonly PlannedAct[]
+}
+
+/** What the learner has done with a step's controls. Settings apply from time 0. */
+export interface StepMove<P extends Params = Params> {
+  readonly set?: { readonly [Name in keyof P]?: ParamValue | undefined }
+  /** Keys of the faults that were added. */
+  readonly faults?: readonly string[]
+}
+
+/** One way to miss a goal. */
+export interface TurnMiss<P extends Params = Params> {
+  /** This explanation is shown if all of these hold and no earlier one applies. */
+  readonly when: readonly Claim[]
+  /** What was missed and why. It must be true of every run that reaches it. */
+  readonly text: string
+  /** A plausible move that gets this explanation. `{}` is the run as the step opens it. */
+  readonly example: StepMove<P>
+}
+
+/** A goal that the learner reaches with the step's controls. The step's `claims` define it, and `result` confirms it. */
+export interface Turn<P extends Params = Params> {
+  /** An instruction with a measurable outcome, in at most 140 characters. */
+  readonly goal: string
+  readonly faults?: readonly StepFault[]
+  /** Which way to go and why, without the answer, in at most 160 characters. */
+  readonly hint: string
+  /** The move that "Show me" makes. */
+  readonly solution: StepMove<P>
+  /** At least two. If none applies, the verdict only says that the goal was not met. */
+  readonly misses: readonly TurnMiss<P>[]
 }
 
 /**
  * One step of a lesson. Each step opens its own scenario, so steps can be visited in any order. Length limits apply
  * after placeholders are filled, and keep the step and its controls within the left column. `result` may have 300
- * characters.
+ * characters. In any text, `[queue](target)` marks a term that outlines its object when it is pointed at. The target is
+ * a `data-object` of the picture, or a state or part of the diagram, such as `machine.open`.
  */
 export interface LessonStep<P extends Params = Params> extends Demonstration<P> {
   /** Unique within the lesson. */
@@ -117,26 +175,30 @@ export interface LessonStep<P extends Params = Params> extends Demonstration<P> 
   readonly title: string
   /**
    * The setup and what to watch, in at most 280 characters. It is shown before anything has been measured, so its
-   * placeholders, like those of a question or an option label, can only name parameters. They show initial values.
+   * placeholders, like those of a question, an option, a goal or a hint, can only name parameters. They show initial values.
    */
   readonly text: string
   /** The virtual time at which playback starts. Defaults to 0. */
   readonly from?: Millis
   /** Defaults to real time. Playback from `from` to the pause point must take between 2 s and 20 s. */
   readonly speed?: Speed
-  /** Key of the diagram or view whose tab is shown. Defaults to the Overview. */
-  readonly view?: string
-  readonly highlight: StepHighlight
-  /** Up to three parameters and acts in total, listed directly below the step. */
-  readonly controls?: { readonly params?: readonly (keyof P & string)[]; readonly acts?: readonly string[] }
+  readonly screen: StepScreen<P>
+  /** Up to three parameters. Changing one reruns the step with that value. A step with a prediction has none. */
+  readonly controls?: readonly ((keyof P & string) | StepControl<P>)[]
   /** If present, the step waits at `from` until the user answers or skips. */
   readonly prediction?: Prediction
+  /** If present, the step is headed "Your turn". It must start unsolved, and pause at a fixed time. */
+  readonly turn?: Turn<P>
+  /** An instruction to use Next transition. The step then waits at `from`, and must pause at a part of its diagram. */
+  readonly stepThrough?: string
+  /** A button below the result that opens Why for a part of the diagram. */
+  readonly why?: { readonly question: string; readonly part: string }
 }
 
 /** A lab's lesson. Export it as `lesson` from `lesson/steps.ts`; the page finds that file by name. */
 export interface Lesson<P extends Params = Params> {
   /** One sentence that says what the user will be able to do: "Explain why … and choose …". */
   readonly goal: string
-  /** Five to eight steps, at least two of them with a prediction. Traffic must be moving in the first. */
+  /** Five to ten steps, at least two of them with a prediction. Traffic must be moving in the first. */
   readonly steps: readonly LessonStep<P>[]
 }

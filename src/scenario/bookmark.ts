@@ -34,6 +34,8 @@ export interface DisplayOptions {
   readonly speed?: number | undefined
   /** The task or answer of the course that is shown beside the run. */
   readonly course?: string | undefined
+  /** The lesson step that the run belongs to, counted from 1. */
+  readonly lesson?: number | undefined
 }
 
 /** Maximum number of characters in a shared link's custom caption, so that it fits above the view. */

@@ -26,6 +26,7 @@ export const RESERVED_LINK_KEYS: readonly string[] = [
   'picture',
   'speed',
   'course',
+  'lesson',
   'end',
 ]
 

@@ -6,11 +6,11 @@ import { checkOutline, checkStep } from './step-rules.ts'
 for (const lab of await loadLabs()) {
   const lesson = await loadLesson(lab.id)
   describe(lab.id, () => {
-    test('the lesson has a goal, five to eight steps and two predictions, and starts with traffic', () => {
+    test('the lesson has a valid outline', () => {
       expect([...checkOutline(lab, lesson)]).toEqual([])
     })
 
-    test.each(lesson.steps)('step $key shows what it claims', (step) => {
+    test.each(lesson.steps)('step $key shows what it claims, and judges moves correctly', (step) => {
       expect([...checkStep(lab, step)]).toEqual([])
     })
   })

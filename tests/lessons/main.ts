@@ -7,13 +7,16 @@ import {
   formatSettings,
 } from '../../src/contract/claim.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
-import type { LessonStep } from '../../src/contract/lesson-step.ts'
+import type { LessonStep, Turn } from '../../src/contract/lesson-step.ts'
+import { listStepMetrics } from '../../src/contract/step-screen.ts'
+import { reportStep } from '../../src/contract/step-text.ts'
 import { fillTemplate, formatMetrics, formatProbes } from '../../src/contract/text.ts'
 import { labIds, loadLab } from '../../src/labs/catalog.ts'
 import { buildScenario } from '../../src/scenario/recipe.ts'
 import { checkSetup } from './demonstration-rules.ts'
 import { loadLesson } from './load.ts'
 import { checkOutline, checkStep, getPlaybackTime, runStep } from './step-rules.ts'
+import { judgeMove, listTrialMoves } from './turn-rules.ts'
 
 function* describeStep(lab: AnyLab, step: LessonStep, result: DemonstrationResult): Iterable<string> {
   const settings = formatSettings(lab, buildScenario(lab, step.scenario).params)
@@ -27,10 +30,23 @@ function* describeStep(lab: AnyLab, step: LessonStep, result: DemonstrationResul
     }
   }
   const seconds = (getPlaybackTime(step, result) / 1000).toFixed(1)
-  yield fillResultText(lab, `Result at {pause.time}, after ${seconds} s of playback: ${step.result}`, result)
+  const report = reportStep(lab, step, {}, result)?.text
+  if (step.turn) yield `Your turn: ${fillTemplate(step.turn.goal, settings)}`
+  yield fillResultText(lab, `Result at {pause.time}, after ${seconds} s of playback: ${report}`, result)
   const baseline = result.against && formatProbes(lab.probes, result.against.probes)
-  for (const { label, probe, value, note } of formatMetrics(lab, result.here.params, result.here.probes))
+  const shown = { ...lab, metrics: listStepMetrics(lab, step.screen) }
+  for (const { label, probe, value, note } of formatMetrics(shown, result.here.params, result.here.probes))
     yield `  ${label}: ${value} ${note}${baseline ? ` (${baseline[probe]} ${step.baseline?.title})` : ''}`
+  if (step.turn) yield* describeMoves(lab, step, step.turn)
+}
+
+/** Lists the verdict on each move that the tests try. */
+function* describeMoves(lab: AnyLab, step: LessonStep, turn: Turn): Iterable<string> {
+  for (const move of [turn.solution, ...turn.misses.map(({ example }) => example), ...listTrialMoves(lab, step)]) {
+    const { report, result } = judgeMove(lab, step, move)
+    yield `  ${JSON.stringify(move)} ${report.solved ? 'Goal met' : 'Not yet'}: ${report.text}`
+    if (flags.values && move === turn.solution) yield* describeValues(result)
+  }
 }
 
 function* describeValues({ here, against }: DemonstrationResult): Iterable<string> {

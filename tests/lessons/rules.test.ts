@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { claimHolds, fillResultText } from '../../src/contract/claim.ts'
-import type { Claim, Lesson, LessonStep, PredictionOption } from '../../src/contract/lesson-step.ts'
+import type { Claim, Lesson, LessonStep, PredictionOption, Turn, TurnMiss } from '../../src/contract/lesson-step.ts'
 import { runDemonstration } from '../../src/experiment/demonstration.ts'
 import { buildScenario, withBaseline } from '../../src/scenario/recipe.ts'
+import { findMove, recipeAfterMove } from '../../src/scenario/step-move.ts'
 import { templateLab as lab } from '../tooling/lab-template/lab.ts'
 import { lesson as templateLesson } from '../tooling/lab-template/lesson/steps.ts'
 import { checkOutline, checkStep } from './step-rules.ts'
@@ -41,18 +42,45 @@ test.each<[RegExp, Partial<LessonStep>]>([
   [/0 options of the prediction hold/, asking(falseOption, falseOption)],
   [/typo is not a known value/, asking(trueOption, option({ value: 'typo', atLeast: 1 }))],
   [/machine.typo is not a state/, asking(trueOption, option({ state: 'machine.typo' }))],
-  [/gone is not a view tab/, { view: 'gone' }],
-  [/nothing is highlighted/, { highlight: {} }],
-  [/has no state machine.gone/, { highlight: { states: ['machine.gone'] } }],
-  [/has no part machine.gone/, { highlight: { parts: ['machine.gone'] } }],
-  [/the metric gone is not visible/, { highlight: { metrics: ['gone'] } }],
-  [/the chart gone is not visible/, { highlight: { chart: 'gone' } }],
-  [/the control gone is not visible/, { controls: { params: ['gone'] } }],
+  [/gone is not a view tab/, { screen: { picture: 'gone', metrics: [] } }],
+  [/neither a picture nor a diagram/, { screen: { picture: false, diagram: false, metrics: [] } }],
+  [/has no state or part machine.gone/, { text: 'It is [full](machine.gone).' }],
+  [/has no state or part at which it pauses/, { stepThrough: 'Step on.' }],
+  [/the metric gone has no value/, { screen: { metrics: ['gone'] } }],
+  [/the chart gone is not visible/, { screen: { metrics: [], chart: 'gone' } }],
+  [/the chart has no series gone/, { screen: { metrics: [], chart: 'concurrency', series: ['gone'] } }],
+  [/the control gone is not visible/, { controls: ['gone'] }],
 ])('a broken step is reported: %s', (error, change) => {
   expect([...checkStep(lab, { ...step, ...change })].join('\n')).toMatch(error)
 })
 
+const tuning = lesson.steps.at(-1) as LessonStep
+const turn = tuning.turn as Turn
+const [tooLow, tooHigh] = turn.misses as [TurnMiss, TurnMiss]
+
+test.each<[RegExp, Partial<LessonStep>]>([
+  [/met before the learner acts/, { claims: [{ value: 'limit', atMost: 20 }] }],
+  [/solution does not meet the goal/, { turn: { ...turn, solution: { set: { limit: 5 } } } }],
+  [/does not offer rate/, { turn: { ...turn, solution: { set: { rate: 1 } } } }],
+  [/does not offer the fault gone/, { turn: { ...turn, solution: { faults: ['gone'] } } }],
+  [/gets another verdict/, { turn: { ...turn, misses: [tooLow, { ...tooHigh, example: {} }] } }],
+  [/no miss explains the outcome/, { turn: { ...turn, misses: [tooLow, tooLow] } }],
+  [/must pause at a fixed time/, { pauseAt: { part: 'machine.fills', times: 30 } }],
+])('a broken goal is reported: %s', (error, change) => {
+  expect([...checkStep(lab, { ...tuning, ...change })].join('\n')).toMatch(error)
+})
+
+test('a move is recognised in a scenario only if the step’s controls can make it', () => {
+  const overflow = lesson.steps.at(-2) as LessonStep
+  const move = { set: { rate: 7 }, faults: ['slow'] }
+  const moved = buildScenario(lab, recipeAfterMove(lab, overflow, move))
+  expect(findMove(lab, overflow, moved)).toEqual(move)
+  expect(findMove(lab, overflow, { ...moved, params: { ...moved.params, limit: 1 } })).toBeUndefined()
+  expect(findMove(lab, overflow, { ...moved, acts: [{ at: 900, do: 'slow' }] })).toBeUndefined()
+})
+
 test.each<[RegExp, Partial<Lesson>]>([
+  [/fewer than two steps have a goal/, { steps: lesson.steps.slice(0, 5) }],
   [/one sentence/, { goal: 'Learn this. Then learn that.' }],
   [/4 steps/, { steps: lesson.steps.slice(0, 4) }],
   [/not unique/, { steps: [...lesson.steps, first] }],

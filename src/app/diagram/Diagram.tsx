@@ -163,8 +163,7 @@ function settingsOf(props: DiagramProps): LiveDiagramSettings {
     breakpoints: (props.breakpoints ?? none).flatMap(own),
     stopped: own(props.stopped ?? '')[0],
     pinned: own(props.pinned ?? '')[0],
-    featuredStates: (props.featured?.states ?? none).flatMap(own),
-    featuredParts: (props.featured?.parts ?? none).flatMap(own),
+    featured: own(props.featured ?? '')[0],
   }
 }
 

@@ -3,7 +3,7 @@ import { DESIGN } from '../../contract/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../state/displayed-run.ts'
 import { explainTransition, toggleBreakpoint } from '../state/inspection.ts'
-import { useRunningStep } from '../state/lesson.ts'
+import { useLesson } from '../state/lesson.ts'
 import { showResultsTab } from '../state/panels.ts'
 import { usePreferences } from '../state/preferences.ts'
 import { createFrameSubscriber, useSession } from '../state/session.ts'
@@ -58,7 +58,7 @@ export function LiveDiagram({ lab, name: requested, compact = false, idle = fals
   const speed = useDisplayedRun((state) => state.speed)
   const breakpoints = useDisplayedRun((state) => state.breakpoints)
   const stopped = useDisplayedRun((state) => (state.stop?.by === 'breakpoint' ? state.stop.what : undefined))
-  const featured = useRunningStep()?.step.highlight
+  const featured = useLesson((state) => state.pointed)
   const pinned = useDisplayedRun((state) => state.pinned)
   const counts = usePreferences((state) => state.counts)
   const hovered = useDisplayedRun(({ cursor, detail }) =>

@@ -19,9 +19,8 @@ export interface LiveDiagramSettings {
   readonly breakpoints: readonly string[]
   readonly stopped: string | undefined
   readonly pinned: string | undefined
-  /** The states and transitions that the lesson discusses. */
-  readonly featuredStates: readonly string[]
-  readonly featuredParts: readonly string[]
+  /** The state or transition that the learner points at in a lesson's text. */
+  readonly featured: string | undefined
 }
 
 export interface LiveDiagramOptions {

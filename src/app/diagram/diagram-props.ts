@@ -1,5 +1,4 @@
 import type { AnyLab } from '../../contract/lab.ts'
-import type { StepHighlight } from '../../contract/lesson-step.ts'
 import type { DiagramFrame } from './diagram-frame.ts'
 import type { DiagramHeights } from './fit.ts'
 
@@ -31,8 +30,8 @@ export interface DiagramProps {
   /** The transition whose breakpoint paused the run. */
   readonly stopped?: string | undefined
   readonly pinned?: string | undefined
-  /** The states and transitions that the lesson discusses. */
-  readonly featured?: StepHighlight | undefined
+  /** The state or part that the learner points at in a lesson's text, such as `machine.open`. */
+  readonly featured?: string | undefined
   /** Called with `diagram.part` on click or Enter. Without it, the diagram is read-only. */
   readonly onPick?: (part: string) => void
   readonly onToggleBreakpoint?: (part: string) => void

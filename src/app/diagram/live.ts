@@ -86,11 +86,10 @@ function markSelections(graphics: DiagramGraphics, settings: LiveDiagramSettings
     group.classList.toggle('d-stopped', has(settings.stopped))
     for (const each of [group, label?.group]) {
       each?.classList.toggle('d-pinned', has(settings.pinned))
-      each?.classList.toggle('d-featured', settings.featuredParts.some(has))
+      each?.classList.toggle('d-featured', settings.featured !== undefined && has(settings.featured))
     }
   }
-  for (const [key, { group }] of graphics.nodes)
-    group.classList.toggle('d-featured', settings.featuredStates.includes(key))
+  for (const [key, { group }] of graphics.nodes) group.classList.toggle('d-featured', settings.featured === key)
 }
 
 /** Returns the current state or, if the diagram counts instances per state, the state with the most instances. */

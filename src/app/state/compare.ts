@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import type { Millis } from '../../base/units.ts'
 import { SPEC } from '../../contract/derive.ts'
 import { type ParamValue, type ParamValues, withImpliedChanges } from '../../contract/param.ts'
-import type { ExperimentConfig } from '../../scenario/scenario.ts'
+import { type ExperimentConfig, type Scenario, withSettings } from '../../scenario/scenario.ts'
 import { LAST_EVENT } from '../../scenario/valid-values.ts'
 import type { RunPair } from '../../worker/protocol.ts'
 import { isEmbedded } from './embedded.ts'
@@ -47,8 +47,8 @@ export function compareWith(overrides: ParamValues, editing: Comparison['editing
   stopComparing()
   useComparison.setState({ on: true, editing, overrides })
   updateExperimentConfig({ versus: overrides })
-  const settings = (): ParamValues => useComparison.getState().overrides
-  secondaryRun = new SecondaryRun(useSecondRun, { name: 'The second run of the comparison', settings, ended })
+  const vary = (scenario: Scenario): Scenario => withSettings(scenario, useComparison.getState().overrides)
+  secondaryRun = new SecondaryRun(useSecondRun, { name: 'The second run of the comparison', vary, ended })
 }
 
 /** Applies the goals, seed count, run length and comparison from a link or file. */

@@ -10,7 +10,7 @@ import type { SharedScenario } from '../../scenario/scenario.ts'
 import { LAST_EVENT } from '../../scenario/valid-values.ts'
 import { type NoticeAction, onBeforeReload, recoveryActions } from '../ui/recovery.ts'
 import { openDialog } from './dialogs.ts'
-import { selectRunningStep, useLesson } from './lesson.ts'
+import { isStepUnchanged, useLesson } from './lesson.ts'
 import { getLoadedLab } from './loaded-labs.ts'
 import { usePanels } from './panels.ts'
 import { recordLastRun } from './progress.ts'
@@ -23,7 +23,7 @@ export interface SavedRun {
   readonly run: string
   readonly playing: boolean
   readonly speed: number
-  /** Index of the lesson step that the run belonged to, if the user had not changed it. */
+  /** Index of the lesson step that the run belonged to. */
   readonly lessonStep?: number | undefined
 }
 
@@ -120,7 +120,7 @@ export function saveCurrentRun(): void {
   const saved = { ...shared, ...goal }
   const run = encodeLinkIfShort(saved) ?? serializeScenarioFile(saved)
   recordLastRun({ lab: shared.scenario.lab, link: run, at: shared.position.time })
-  const step = selectRunningStep(useLesson.getState())
+  const step = useLesson.getState().active
   saveRunForEntry(activeEntry, { run, playing, speed, ...(step && { lessonStep: step.index }) })
   undoHistories.set(shared.scenario.lab, [run, { past, future }])
 }
@@ -129,11 +129,14 @@ function updateUrl(): void {
   const shared = toSharedScenario(useSession.getState())
   if (!shared || activeEntry === undefined) return
   const link = encodeLinkIfShort(shared)
-  // A lesson stays on the lab's bare route until the user changes the run.
-  const inLesson = selectRunningStep(useLesson.getState()) !== undefined
-  const route = link === undefined || inLesson ? `/${shared.scenario.lab}` : link
-  const options = { say: useSession.getState().sentence, course: usePanels.getState().course }
-  const address = `#${withDisplayOptions(route, options)}`
+  const { active } = useLesson.getState()
+  const lesson = active && active.index + 1
+  const options = { say: useSession.getState().sentence, course: usePanels.getState().course, lesson }
+  // A lesson step has a short address until the user changes its run.
+  const address =
+    active && isStepUnchanged(active)
+      ? `#/${shared.scenario.lab}?lesson=${lesson}`
+      : `#${withDisplayOptions(link ?? `/${shared.scenario.lab}`, options)}`
   if (address !== location.hash) history.replaceState(history.state, '', address)
   if (link === undefined && !wasTooLong) {
     const share: NoticeAction = { label: 'Save as a file', run: () => openDialog({ shown: 'share' }) }

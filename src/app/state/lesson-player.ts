@@ -1,22 +1,25 @@
-import type { DemonstrationResult } from '../../contract/claim.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { Lesson, LessonStep } from '../../contract/lesson-step.ts'
-import { serializeActs } from '../../scenario/act-text.ts'
+import type { Lesson, StepMove } from '../../contract/lesson-step.ts'
+import { hasMoved } from '../../contract/step-text.ts'
 import { buildScenario } from '../../scenario/recipe.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
+import type { SharedScenario } from '../../scenario/scenario.ts'
+import { findMove, isSameScenario, recipeAfterMove } from '../../scenario/step-move.ts'
 import { LAST_EVENT } from '../../scenario/valid-values.ts'
 import type { Frame } from '../../worker/protocol.ts'
 import { loadModule } from '../ui/module-loading.ts'
 import { applyExperimentConfig } from './compare.ts'
-import { type ActiveStep, isAwaitingAnswer, type StepPhase, useLesson } from './lesson.ts'
+import { clearExplanation } from './inspection.ts'
+import { type ActiveStep, isAwaitingAnswer, NO_MOVE, type StepPhase, useLesson } from './lesson.ts'
+import { recordStepVisit } from './lesson-progress.ts'
 import { getLoadedLab } from './loaded-labs.ts'
 import { showCourseItem } from './panels.ts'
 import { pause, play, seekPosition, setSpeed } from './playback.ts'
 import { selectView, setPreferences } from './preferences.ts'
-import { selectLabProgress, updateProgress, useProgress } from './progress.ts'
+import { selectLabProgress, useProgress } from './progress.ts'
 import { openSession, pushUndoStep } from './run.ts'
 import { type Session, useSession } from './session.ts'
-import { getPendingOpenCommand, runBackgroundJob } from './simulation-connection.ts'
+import { getPendingOpenCommand } from './simulation-connection.ts'
+import { measureStep } from './step-results.ts'
 
 type Position = Frame['position']
 
@@ -28,77 +31,80 @@ export function fetchLesson(id: string): Promise<Lesson | undefined> {
   return load ? loadModule(load) : Promise.resolve(undefined)
 }
 
-const results = new Map<LessonStep, Promise<DemonstrationResult>>()
-
-/** Measures a step in a background worker. Successful results are cached. */
-function measureStep(lab: string, step: LessonStep): Promise<DemonstrationResult> {
-  const measure = async (): Promise<DemonstrationResult> => {
-    const job = { kind: 'demonstration', lab, run: step } as const
-    const { result } = await runBackgroundJob(job, () => undefined, new AbortController().signal)
-    if (result.kind !== 'demonstration' || !result.outcome) throw new Error('The run never reaches its pause point.')
-    return result.outcome
-  }
-  const measured = results.get(step) ?? measure()
-  results.set(step, measured)
-  measured.catch(() => results.delete(step))
-  return measured
+function labOfStep({ scenario }: ActiveStep): AnyLab {
+  const lab = getLoadedLab(scenario.lab)
+  if (!lab) throw new Error(`The lab ${scenario.lab} is not loaded`)
+  return lab
 }
 
 function updateStep(change: Partial<ActiveStep>): void {
   useLesson.setState(({ active }) => ({ active: active && { ...active, ...change } }))
 }
 
+/** A run from a link or a history entry, which replaces the step's own. */
+interface RestoredRun {
+  readonly shared: SharedScenario
+  readonly playing: boolean | undefined
+}
+
 /** Opens a lesson at a step, which defaults to the user's saved step. An index outside the lesson is clamped. */
-export function startLesson(lab: AnyLab, lesson: Lesson, index?: number): Promise<Frame> {
+export function startLesson(lab: AnyLab, lesson: Lesson, index?: number, restored?: RestoredRun): Promise<Frame> {
   const wanted = index ?? selectLabProgress(useProgress.getState(), lab.id).tourStep
   showCourseItem(undefined)
   setPreferences({ guideTab: 'learn', controlsOpen: true })
-  return openStep(lab, lesson, Math.max(0, Math.min(Math.floor(wanted), lesson.steps.length - 1)))
+  return openStep(lab, lesson, Math.max(0, Math.min(Math.floor(wanted), lesson.steps.length - 1)), restored)
 }
 
-/** Opens a step from its start. It plays at once unless it asks for a prediction. */
-export function openStep(lab: AnyLab, lesson: Lesson, index: number): Promise<Frame> {
+/** Opens a step from its start. It plays at once unless it waits for the learner. */
+export function openStep(lab: AnyLab, lesson: Lesson, index: number, restored?: RestoredRun): Promise<Frame> {
   const step = lesson.steps[index]
   if (!step) throw new RangeError(`The lesson of ${lab.id} has no step ${index + 1}`)
-  updateProgress(lab.id, { opened: true, tourStep: index })
+  recordStepVisit(lab.id, lesson, index)
+  if (!restored) history.replaceState(history.state, '', `#/${lab.id}?lesson=${index + 1}`)
+  useLesson.setState({ pointed: undefined })
+  clearExplanation()
+  const { picture, diagram } = step.screen
+  selectView(lab.id, (picture === false ? diagram : picture) || '')
   const scenario = buildScenario(lab, step.scenario)
-  return openRun({ lesson, index, step, scenario, phase: 'before', reached: false })
+  const start = { lesson, index, step, scenario, initial: scenario.params, move: NO_MOVE }
+  return openRun({ ...start, phase: 'before', reached: false }, restored?.shared.position, restored)
 }
 
 /** Opens a step's run at its start, or paused at `position`. */
-function openRun(active: ActiveStep, position?: Position): Promise<Frame> {
-  const { step, scenario } = active
-  const lab = getLoadedLab(scenario.lab)
-  if (!lab) throw new Error(`The lab ${scenario.lab} is not loaded`)
+function openRun(active: ActiveStep, position?: Position, restored?: RestoredRun): Promise<Frame> {
+  const { step } = active
+  const lab = labOfStep(active)
   // Undo can restore a run that the user has changed. Unchanged steps are reached with Back instead.
   if (!useLesson.getState().active || useLesson.getState().active?.phase === 'changed')
     pushUndoStep('lesson step', { lab })
-  useLesson.setState({ active: { ...active, phase: position ? 'at' : 'before', error: undefined } })
+  useLesson.setState({ active: { ...active, phase: 'before', error: undefined } })
   const opened = openSession({
     lab,
-    scenario,
+    scenario: active.scenario,
+    ...restored?.shared,
     preset: step.scenario.preset ?? lab.presets[0]?.key,
     position: position ?? { time: step.from ?? 0, event: LAST_EVENT },
     play: false,
   })
-  applyExperimentConfig({})
+  applyExperimentConfig(restored?.shared ?? {})
   setSpeed(step.speed ?? 1)
-  selectView(lab.id, step.view ?? '')
-  if (step.highlight.metrics || step.highlight.chart) setPreferences({ resultsTab: 'charts' })
-  if (!position && !isAwaitingAnswer(active)) play()
+  const waits = isAwaitingAnswer(active) || step.stepThrough !== undefined
+  if (restored?.playing ?? (!position && !waits)) play()
   void loadResult(active)
   return opened
 }
 
-async function loadResult({ lesson, index, step, scenario }: ActiveStep): Promise<void> {
-  const isCurrent = (): boolean => useLesson.getState().active?.step === step
+async function loadResult(active: ActiveStep): Promise<void> {
+  const { lesson, index, step, move } = active
+  const lab = labOfStep(active)
+  const isCurrent = (): boolean => useLesson.getState().active?.scenario === active.scenario
   try {
-    const result = await measureStep(scenario.lab, step)
+    const result = active.result ?? (await measureStep(lab, step, move))
     if (!isCurrent()) return
     updateStep({ result })
     const { frame, playing } = useSession.getState()
     // On a slow device, playback can pass the pause point before it is known.
-    if (frame && playing && !getPendingOpenCommand() && getPhase(frame, scenario, result.position) === 'after')
+    if (frame && playing && !getPendingOpenCommand() && getPhase(frame, active, result.position) === 'after')
       seekPosition(result.position)
     else followRun()
   } catch (failure) {
@@ -107,7 +113,43 @@ async function loadResult({ lesson, index, step, scenario }: ActiveStep): Promis
   }
   const next = lesson.steps[index + 1]
   // A failure is reported when the user opens that step.
-  if (next) measureStep(scenario.lab, next).catch(() => undefined)
+  if (next) measureStep(lab, next).catch(() => undefined)
+}
+
+/** Returns the step after a move. The previous result is withdrawn. */
+function withMove(active: ActiveStep, wanted: StepMove): ActiveStep {
+  const set = Object.entries(wanted.set ?? {}).filter(([name, value]) => value !== active.initial[name])
+  const move = { ...wanted, set: Object.fromEntries(set) }
+  const lab = labOfStep(active)
+  const scenario = buildScenario(lab, recipeAfterMove(lab, active.step, move))
+  return { ...active, move: hasMoved(move) ? move : NO_MOVE, scenario, result: undefined, reached: false }
+}
+
+/** True while the run of a move is being opened and measured. Later moves then only replace the wanted one. */
+let applyingMove = false
+
+/** Reruns the active step with the learner's settings and faults. It shows the outcome at once, unless it is `played`. */
+export function makeMove(move: StepMove, { played = false } = {}): void {
+  const { active } = useLesson.getState()
+  if (!active) return
+  pushUndoStep('your move')
+  const next = { ...withMove(active, move), phase: 'before' } as const
+  useLesson.setState({ active: next })
+  if (played) void openRun(next)
+  else if (!applyingMove) void showOutcome()
+}
+
+/** Opens the active step at its pause point, and again if the learner has moved on in the meantime. */
+async function showOutcome(): Promise<void> {
+  const { active } = useLesson.getState()
+  if (!active) return
+  applyingMove = true
+  const result = await measureStep(labOfStep(active), active.step, active.move).catch(() => undefined)
+  const latest = useLesson.getState().active
+  applyingMove = false
+  if (latest?.step !== active.step) followRun()
+  else if (latest.scenario === active.scenario) void openRun({ ...latest, result }, result?.position)
+  else void showOutcome()
 }
 
 /** Records the user's prediction and plays the step. */
@@ -116,7 +158,7 @@ export function answerPrediction(answer: number | 'skipped'): void {
   play()
 }
 
-/** Plays the active step again from its start. The prediction keeps its answer. */
+/** Plays the active step again from its start. The prediction keeps its answer, and the controls their values. */
 export function replayStep(): void {
   const { active } = useLesson.getState()
   if (active) void openRun({ ...active, reached: false })
@@ -130,24 +172,30 @@ export function resumeStep(): void {
 
 /** Jumps to the active step's pause point, as soon as it is known. */
 export async function skipToResult(): Promise<void> {
-  const { step, scenario } = useLesson.getState().active ?? {}
+  const before = useLesson.getState().active
+  if (!before) return
   // `loadResult` reports a failure.
-  const result = step && scenario && (await measureStep(scenario.lab, step).catch(() => undefined))
+  const result =
+    before.result ?? (await measureStep(labOfStep(before), before.step, before.move).catch(() => undefined))
   const { active } = useLesson.getState()
-  if (result && active?.step === step && active?.phase !== 'changed') seekPosition(result.position)
+  if (result && active?.scenario === before.scenario && active.phase !== 'changed') seekPosition(result.position)
 }
 
-const isSameScenario = (a: Scenario, b: Scenario): boolean =>
-  a.seed === b.seed &&
-  Object.keys({ ...a.params, ...b.params }).every((name) => a.params[name] === b.params[name]) &&
-  a.acts.length === b.acts.length &&
-  serializeActs(a.acts) === serializeActs(b.acts)
-
-function getPhase({ scenario, position }: Frame, expected: Scenario, target: Position | undefined): StepPhase {
-  if (!isSameScenario(scenario, expected)) return 'changed'
+function getPhase({ scenario, position }: Frame, expected: ActiveStep, target: Position | undefined): StepPhase {
+  if (!isSameScenario(scenario, expected.scenario)) return 'changed'
   const order = target ? position.time - target.time || position.event - target.event : -1
   if (order === 0) return 'at'
   return order < 0 ? 'before' : 'after'
+}
+
+/** Takes over a run from Undo or a link if the step's controls can produce it. Returns false if they cannot. */
+function adoptMove(active: ActiveStep, frame: Frame): boolean {
+  const move = findMove(labOfStep(active), active.step, frame.scenario)
+  if (!move) return false
+  const next = { ...withMove(active, move), phase: 'before' } as const
+  useLesson.setState({ active: next })
+  void loadResult(next)
+  return true
 }
 
 /** Updates the step's phase for the latest frame, and stops playback at its pause point. */
@@ -155,13 +203,12 @@ function followRun(): void {
   const { active } = useLesson.getState()
   const { frame, pauseAt, playing } = useSession.getState()
   // While a run is being opened, frames still belong to the previous one.
-  if (!active || !frame || getPendingOpenCommand()) return
+  if (!active || !frame || applyingMove || getPendingOpenCommand()) return
   const target = active.result?.position
-  const phase = getPhase(frame, active.scenario, target)
+  const phase = getPhase(frame, active, target)
+  if (phase === 'changed' && adoptMove(active, frame)) return
   const reached = active.reached || phase === 'at' || phase === 'after'
   if (phase !== active.phase || reached !== active.reached) updateStep({ phase, reached })
-  if (reached && !active.reached && active.index === active.lesson.steps.length - 1)
-    updateProgress(active.scenario.lab, { tourDone: true })
   const nextPause = phase === 'before' ? target : undefined
   if (nextPause === pauseAt) return
   useSession.setState({ pauseAt: nextPause })

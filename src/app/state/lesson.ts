@@ -1,9 +1,13 @@
 import { create } from 'zustand'
+import type { Millis } from '../../base/units.ts'
 import type { DemonstrationResult } from '../../contract/claim.ts'
-import type { Lesson, LessonStep } from '../../contract/lesson-step.ts'
+import type { Lesson, LessonStep, StepMove } from '../../contract/lesson-step.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 
-/** Where the current run is relative to the step's pause point. It is `changed` if it has another scenario. */
+/**
+ * Where the current run is relative to the step's pause point. It is `changed` if it differs from the step's run by more
+ * than the step's own controls.
+ */
 export type StepPhase = 'before' | 'at' | 'after' | 'changed'
 
 /** The lesson step that the user has opened. */
@@ -11,10 +15,14 @@ export interface ActiveStep {
   readonly lesson: Lesson
   readonly index: number
   readonly step: LessonStep
+  /** The parameter values with which the step opens. */
+  readonly initial: Scenario['params']
+  readonly move: StepMove
+  /** The step's scenario after the move. */
   readonly scenario: Scenario
   readonly phase: StepPhase
   /** Measured in the background while the step plays. */
-  readonly result?: DemonstrationResult
+  readonly result?: DemonstrationResult | undefined
   /** Why the result could not be measured. */
   readonly error?: string | undefined
   /** Whether playback has reached the pause point, so that the result may be shown. */
@@ -26,15 +34,23 @@ export interface ActiveStep {
 interface LessonState {
   /** Undefined when the run did not start from a lesson step. */
   readonly active: ActiveStep | undefined
+  /** The target of the marked term that the user points at. */
+  readonly pointed?: string | undefined
 }
 
 /** The state of the lesson. `lesson-player.ts` drives it and loads on demand. */
 export const useLesson = create<LessonState>()(() => ({ active: undefined }))
 
 /** Ends the active step because an unrelated run is opened. The saved progress is kept. */
-export const leaveLesson = (): void => useLesson.setState({ active: undefined })
+export const leaveLesson = (): void => useLesson.setState({ active: undefined, pointed: undefined })
 
-/** Selects the active step unless the user has changed its run. */
+/** The move of a step whose controls are untouched. It is compared by identity. */
+export const NO_MOVE: StepMove = {}
+
+/** Whether the run is the one that the step opens. */
+export const isStepUnchanged = ({ phase, move }: ActiveStep): boolean => phase !== 'changed' && move === NO_MOVE
+
+/** Selects the active step unless the user has changed its run by other means than its controls. */
 export const selectRunningStep = ({ active }: LessonState): ActiveStep | undefined =>
   active?.phase === 'changed' ? undefined : active
 
@@ -43,6 +59,10 @@ export const useRunningStep = (): ActiveStep | undefined => useLesson(selectRunn
 /** Selects the step's result while the run is at its pause point. */
 export const selectStepResult = ({ active }: LessonState): DemonstrationResult | undefined =>
   active?.phase === 'at' ? active.result : undefined
+
+/** Returns the time of a step's pause point, once it is known. */
+export const getStepEnd = ({ step: { pauseAt }, result }: ActiveStep): Millis | undefined =>
+  'at' in pauseAt ? pauseAt.at : result?.position.time
 
 /** Whether a step is waiting for the user's prediction. */
 export const isAwaitingAnswer = ({ step, answer, reached }: ActiveStep): boolean =>

@@ -21,6 +21,7 @@ import {
   saveRunForEntry,
   setActiveHistoryEntry,
 } from './history.ts'
+import type { LessonOpener } from './lesson-route.ts'
 import { fetchLab, fetchLabs, useLoadedLabs } from './loaded-labs.ts'
 import { showCourseItem } from './panels.ts'
 import { PLAYBACK_SPEEDS, setSpeed } from './playback.ts'
@@ -97,8 +98,8 @@ export async function showCurrentRoute(): Promise<void> {
   setActiveHistoryEntry(undefined)
   if (name !== undefined) preloadLab(name)
   const saved = name === undefined ? undefined : getSavedRun(entryId)
-  const wantsLesson =
-    !isEmbedded && name !== SYSTEM && link === `#/${name}` && (!saved || saved.lessonStep !== undefined)
+  const namesLesson = saved ? saved.lessonStep !== undefined : link === `#/${name}` || /[?&]lesson=/.test(link)
+  const wantsLesson = namesLesson && !isEmbedded && name !== SYSTEM
   let openLesson: LessonOpener | undefined
   try {
     if (name !== undefined) {
@@ -117,7 +118,7 @@ export async function showCurrentRoute(): Promise<void> {
   const activate = (): unknown => navigationId === navigationCount && !isEmbedded && setActiveHistoryEntry(entryId)
   if (openLesson) {
     usePage.setState({ page: { kind: 'lab' } })
-    void openLesson(saved?.lessonStep).then(activate)
+    void openLesson({ link, saved, opened }).then(activate)
   } else if (opened.kind === 'lab') {
     void showLab(opened, saved?.playing).then(activate)
     applyDisplayOptions({ ...parseDisplayOptions(link), ...(saved && { speed: saved.speed }) })
@@ -129,15 +130,8 @@ export async function showCurrentRoute(): Promise<void> {
   else usePage.setState({ page: opened })
 }
 
-/** Opens a lesson at a step, which defaults to the user's saved step. Resolves with the first frame. */
-type LessonOpener = (step: number | undefined) => Promise<unknown>
-
-/** Loads the lesson player with a lab and its lesson. Resolves to undefined for an unknown lab. */
-async function loadLessonOpener(id: string): Promise<LessonOpener | undefined> {
-  const { fetchLesson, startLesson } = await loadModule(() => import('./lesson-player.ts'))
-  const [lab, lesson] = await Promise.all([fetchLab(id), fetchLesson(id)])
-  return lab && lesson && ((step) => startLesson(lab, lesson, step))
-}
+const loadLessonOpener = async (id: string): Promise<LessonOpener | undefined> =>
+  (await loadModule(() => import('./lesson-route.ts'))).loadLessonOpener(id)
 
 /** Applies the display options of a shared link. Unsupported speeds are ignored. */
 export function applyDisplayOptions({ say, picture: viewKey, speed, course }: DisplayOptions): void {

@@ -25,6 +25,8 @@ export interface Preferences {
   readonly rightWidth: number
   readonly resultsTab?: ResultsTab
   readonly guideTab: GuideTab
+  /** Whether lessons show all controls, instead of only those of the current step. */
+  readonly fullWorkbench?: boolean
   readonly sideBySide: boolean
   readonly counts: boolean
   /** Whether single-key shortcuts are enabled. */
@@ -54,6 +56,7 @@ const stored = optionalFields<Preferences>({
   rightWidth: v.number(),
   resultsTab: v.picklist(resultsTabs),
   guideTab: v.picklist(guideTabs),
+  fullWorkbench: v.boolean(),
   sideBySide: v.boolean(),
   counts: v.boolean(),
   singleKeys: v.boolean(),

@@ -14,8 +14,10 @@ export interface LabProgress {
   readonly solved: Readonly<Record<string, Solution>>
   /** Index of the lesson step that the user last opened, or -1. It may be out of range if the lesson has changed. */
   readonly tourStep: number
-  /** Whether the user has seen the result of the lesson's last step. */
+  /** Whether the user has visited every step of the lesson. */
   readonly tourDone: boolean
+  /** The visited steps, by key. If it is absent, the steps up to `tourStep` count as visited. */
+  readonly visited?: Readonly<Record<string, boolean>>
   /** Presets whose guided playback the user has finished. They no longer pause automatically. */
   readonly seen: Readonly<Record<string, boolean>>
   /** The design that passed a task, by its key. */
@@ -77,6 +79,7 @@ export const progressSchema = optionalFields<Progress>({
       solved: dictionary(dictionary(setting)),
       tourStep: v.number(),
       tourDone: v.boolean(),
+      visited: dictionary(v.boolean()),
       seen: dictionary(v.boolean()),
       designs: dictionary(v.string()),
       draft: v.string(),

@@ -1,7 +1,7 @@
 import { labOf } from '../../contract/derive.ts'
 import { designOf } from '../../contract/design-slot.ts'
 import type { PlannedAct } from '../../contract/lesson.ts'
-import { isSameAct, type Scenario, withSettings } from '../../scenario/scenario.ts'
+import { isSameAct, type Scenario } from '../../scenario/scenario.ts'
 import type { Command, Frame } from '../../worker/protocol.ts'
 import { readCaption, updateCaption } from './displayed-caption.ts'
 import { isSameWindow } from './frame-scheduler.ts'
@@ -37,13 +37,13 @@ function isScenarioPrefix(known: Scenario, wanted: Scenario): boolean {
 interface SecondaryRunOptions {
   /** The run's name in notices. */
   readonly name: string
-  /** Setting overrides, applied from time 0. */
-  settings(): Scenario['params']
+  /** Derives this run's scenario from the primary run's. */
+  vary(scenario: Scenario): Scenario
   /** Called when the run closes itself because another lab was opened or it failed. */
   ended(failure?: string): void
 }
 
-/** Runs the current scenario with different settings in its own worker, synchronized with the primary run. */
+/** Runs a variation of the current scenario in its own worker, synchronized with the primary run. */
 export class SecondaryRun {
   readonly #store: typeof useSession
   readonly #options: SecondaryRunOptions
@@ -91,7 +91,7 @@ export class SecondaryRun {
   /** Returns the next command needed to catch up with the primary run, or undefined if in sync. */
   #due({ frame: first, playing, view, scopes }: Session): Command | undefined {
     if (!first) return undefined
-    const wanted = withSettings(first.scenario, this.#options.settings())
+    const wanted = this.#options.vary(first.scenario)
     const { frame: second } = this.#store.getState()
     if (!this.#shown || !second || !isScenarioPrefix(this.#shown, wanted)) {
       this.#shown = wanted

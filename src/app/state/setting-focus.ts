@@ -3,6 +3,7 @@ import { create } from 'zustand'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Param, Params } from '../../contract/param.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
+import { openFullWorkbench, useIsStepScreen } from './lesson-layout.ts'
 import { showSettings } from './panels.ts'
 import { showNotice, useSession } from './session.ts'
 
@@ -38,7 +39,12 @@ function explainHidden(lab: AnyLab, hidden: Param, values: Scenario['params']): 
 /** Fulfils pending focus requests on the lab page. */
 export function useSettingFocus(): void {
   const { lab: id, name } = useFocusRequest()
-  const ready = useSession(({ lab, frame }) => lab?.id === id && frame !== undefined)
+  const isOpen = useSession(({ lab, frame }) => lab?.id === id && frame !== undefined)
+  const isStepScreen = useIsStepScreen()
+  const ready = isOpen && !isStepScreen
+  useEffect(() => {
+    if (isOpen && isStepScreen) openFullWorkbench()
+  }, [isOpen, isStepScreen])
   useEffect(() => {
     const { lab, frame } = useSession.getState()
     if (!ready || !lab || !frame || name === undefined) return

@@ -34,6 +34,7 @@ export function mergeProgress(other: Progress): ProgressCounts {
       opened: mine.opened || theirs.opened,
       tourStep: Math.max(mine.tourStep, theirs.tourStep),
       tourDone: mine.tourDone || theirs.tourDone,
+      ...((mine.visited ?? theirs.visited) && { visited: { ...theirs.visited, ...mine.visited } }),
     })
   }
   if (useProgress.getState().left.link === '' && other.left.link !== '') {

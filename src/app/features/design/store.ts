@@ -1,6 +1,6 @@
 import { DESIGN, type DesignSlot, designOf, withVersionMarker } from '../../../contract/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { type Scenario, withDesign } from '../../../scenario/scenario.ts'
+import { type Scenario, withDesign, withSettings } from '../../../scenario/scenario.ts'
 import { selectLabProgress, updateProgress, useProgress } from '../../state/progress.ts'
 import { useReferenceRun } from '../../state/reference.ts'
 import { openScenario } from '../../state/run.ts'
@@ -23,7 +23,7 @@ export function referenceSettings(): Scenario['params'] {
 export function startReferenceRun(): () => void {
   const follower = new SecondaryRun(useReferenceRun, {
     name: 'The reference run',
-    settings: referenceSettings,
+    vary: (scenario) => withSettings(scenario, referenceSettings()),
     ended(failure) {
       if (failure !== undefined) showNotice('The reference run failed, so its metrics are not shown.', [failure])
     },

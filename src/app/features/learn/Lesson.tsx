@@ -1,37 +1,27 @@
 import './lesson-step.css'
-import { useEffect, useRef, useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Lesson as LessonContent } from '../../../contract/lesson-step.ts'
-import { useSize } from '../../../view/use-width.ts'
 import { useLesson } from '../../state/lesson.ts'
 import { fetchLesson, startLesson } from '../../state/lesson-player.ts'
-import { STACKED_LAYOUT_QUERY, selectLearningTab, usePanels } from '../../state/panels.ts'
-import { usePreferences } from '../../state/preferences.ts'
+import { usePanels } from '../../state/panels.ts'
 import { selectLabProgress, useProgress } from '../../state/progress.ts'
 import { findPreset } from '../../state/scenario-edits.ts'
 import { showNotice, useSession } from '../../state/session.ts'
 import { Emphasis } from '../../ui/Emphasis.tsx'
 import { lazyComponent } from '../../ui/lazy.tsx'
-import { useMediaQuery } from '../../ui/use-media.ts'
-import type { FeaturedControls } from '../parameters/Settings.tsx'
 import { useScenarioSummary } from '../summary/Headline.tsx'
 import { PausePointActions } from '../summary/PausePointActions.tsx'
-import { focusStepTitle, NextLabLink, StepCard } from './StepCard.tsx'
+import { focusStepTitle } from './focus.ts'
+import { NextLabLink } from './StepButtons.tsx'
+import { StepCard } from './StepCard.tsx'
 
 const ReadMore = lazyComponent('The lesson', () => import('./ReadMore.tsx'))
-
-/** Whether the step is pinned above the playback bar: when the columns are stacked and the window is tall enough. */
-function useDocking(): boolean {
-  const stacked = useMediaQuery(STACKED_LAYOUT_QUERY)
-  return useMediaQuery('(min-height: 600px)') && stacked
-}
 
 /** The Lesson tab: the current step or the scenario's summary, and further reading. */
 export function Lesson({ lab }: { readonly lab: AnyLab }) {
   const active = useLesson((state) => state.active)
   const expanded = usePanels((state) => state.readMore === lab.id)
   const done = useProgress((state) => selectLabProgress(state, lab.id).tourDone)
-  const docked = useDocking()
   const readMore = (
     <button
       type="button"
@@ -44,14 +34,14 @@ export function Lesson({ lab }: { readonly lab: AnyLab }) {
   )
   return (
     <>
-      {active && !docked ? (
+      {active ? (
         <StepCard lab={lab} active={active} tool={readMore} />
       ) : (
         <div className="lesson-summary">
-          {active ? <p>{active.lesson.goal}</p> : <ScenarioSummary lab={lab} />}
+          <ScenarioSummary lab={lab} />
           <div className="card-buttons">
-            {!active && <StartButton lab={lab} done={done} />}
-            {!active && done && <NextLabLink lab={lab} />}
+            <StartButton lab={lab} done={done} />
+            {done && <NextLabLink lab={lab} />}
             {readMore}
           </div>
         </div>
@@ -59,45 +49,6 @@ export function Lesson({ lab }: { readonly lab: AnyLab }) {
       {expanded && <ReadMore lab={lab} />}
     </>
   )
-}
-
-/** The current step on a phone or tablet, where it stays on screen while the diagram and controls scroll. */
-export function LessonDock({ lab }: { readonly lab: AnyLab }) {
-  const active = useLesson((state) => state.active)
-  const selected = usePreferences((state) => selectLearningTab(state) === 'learn')
-  return useDocking() && active && selected ? <Dock lab={lab} active={active} /> : null
-}
-
-function Dock({ lab, active }: Pick<React.ComponentProps<typeof StepCard>, 'lab' | 'active'>) {
-  const root = useRef<HTMLDivElement>(null)
-  const [, height] = useSize(root)
-  const [hidden, setHidden] = useState(false)
-  useEffect(() => {
-    const { style } = document.documentElement
-    style.setProperty('--dock-height', `${height}px`)
-    return () => void style.removeProperty('--dock-height')
-  }, [height])
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each new step brings its diagram into view
-  useEffect(() => {
-    setHidden(false)
-    if (active.index > 0 || scrollY > 0) document.getElementById('view')?.scrollIntoView()
-  }, [active.step])
-  const toggle = (
-    <button type="button" className="button plain" aria-expanded={!hidden} onClick={() => setHidden(!hidden)}>
-      {hidden ? 'Show step' : 'Hide step'}
-    </button>
-  )
-  return (
-    <div ref={root} className="lesson-dock" data-hidden={hidden || undefined}>
-      <StepCard lab={lab} active={active} tool={toggle} />
-    </div>
-  )
-}
-
-/** Returns the controls that the current step puts first. */
-export function useLessonControls(): FeaturedControls | undefined {
-  const controls = useLesson((state) => state.active?.step.controls)
-  return controls && { title: 'For this step', params: controls.params ?? [], acts: controls.acts ?? [] }
 }
 
 function StartButton({ lab, done }: { readonly lab: AnyLab; readonly done: boolean }) {

@@ -1,51 +1,31 @@
-import { ChevronDown, ChevronLeft, RotateCcw } from 'lucide-react'
+import { ChevronDown, SkipForward } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { formatSettings } from '../../../contract/claim.ts'
-import type { AnyLab } from '../../../contract/lab.ts'
 import { fillTemplate } from '../../../contract/text.ts'
-import { labIds } from '../../../labs/catalog.ts'
-import { challengeScenario } from '../../state/challenge-scenario.ts'
 import { type ActiveStep, isAwaitingAnswer } from '../../state/lesson.ts'
-import { answerPrediction, openStep, replayStep, resumeStep, skipToResult } from '../../state/lesson-player.ts'
-import { showLearningTab } from '../../state/panels.ts'
-import { setSpeed } from '../../state/playback.ts'
-import { openScenario } from '../../state/run.ts'
-import { IconButton } from '../../ui/IconButton.tsx'
+import { answerPrediction } from '../../state/lesson-player.ts'
+import { nextTransition } from '../../state/playback.ts'
+import { selectLabProgress, useProgress } from '../../state/progress.ts'
 import { Menu } from '../../ui/Menu.tsx'
-import { selectChallenge } from '../challenges/selection.ts'
+import { focusAfterRender } from './focus.ts'
+import { goToStep, StepButtons, type StepProps } from './StepButtons.tsx'
+import { StepControls } from './StepControls.tsx'
 import { StepOutcome } from './StepOutcome.tsx'
 import { StepText } from './StepText.tsx'
+import { YourTurn } from './YourTurn.tsx'
 
-interface StepProps {
-  readonly lab: AnyLab
-  readonly active: ActiveStep
-}
-
-/** Focuses an element after React has rendered the pending change. */
-function focusAfterRender(selector: string): void {
-  requestAnimationFrame(() => document.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true }))
-}
-
-/** Moves focus to the step's title, so that a screen reader announces the new step and Tab continues from there. */
-export const focusStepTitle = (): void => focusAfterRender('.lesson-step h3')
-
-function goToStep({ lab, active }: StepProps, index: number): void {
-  void openStep(lab, active.lesson, index)
-  focusStepTitle()
-}
-
-/** A lesson step: its text, prediction, result and navigation. `tool` is an extra button in the header. */
+/** A lesson step: its text, task, result and navigation. `tool` is an extra button in the header. */
 export function StepCard({ tool, ...props }: StepProps & { readonly tool: ReactNode }) {
   const { lab, active } = props
   const { step, index, lesson, reached, phase } = active
   const body = useRef<HTMLDivElement>(null)
-  const fill = (text: string): string => fillTemplate(text, formatSettings(lab, active.scenario.params))
+  const fill = (text: string): string => fillTemplate(text, formatSettings(lab, active.initial))
   const position = `Step ${index + 1} of ${lesson.steps.length}`
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each new step scrolls to its start, then to its result
   useEffect(() => {
-    const outcome = reached ? body.current?.querySelector<HTMLElement>('.step-outcome') : undefined
-    body.current?.scrollTo({ top: outcome?.offsetTop ?? 0 })
-  }, [reached, step])
+    // A result that the learner asked for is brought into view. One that arrives by itself must not move the text.
+    if (reached && body.current?.parentElement?.matches(':has(:is(button, select):focus)'))
+      body.current.querySelector('.step-outcome')?.scrollIntoView({ block: 'nearest' })
+  }, [reached])
   return (
     <section className="lesson-step" aria-label="Lesson step" data-step={step.key} data-phase={phase}>
       <header>
@@ -65,29 +45,47 @@ export function StepCard({ tool, ...props }: StepProps & { readonly tool: ReactN
             onSelect: () => goToStep(props, to),
           }))}
         />
+        <Progress {...props} />
         {tool}
       </header>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
-      <div ref={body} className="step-body" tabIndex={0}>
-        <h3 key={step.key} className="headline" tabIndex={-1}>
+      <div key={step.key} ref={body} className="step-body">
+        <h3 className="headline" tabIndex={-1}>
           <span className="unseen">{position}: </span>
           {step.title}
         </h3>
-        {!(step.prediction && reached) && (
-          <p>
-            <StepText text={fill(step.text)} />
-          </p>
-        )}
+        <p>
+          <StepText text={fill(step.text)} />
+        </p>
         {step.prediction && (
           <p id="step-question" className="step-question">
             <StepText text={fill(step.prediction.question)} />
           </p>
         )}
         <Options active={active} fill={fill} />
-        <StepOutcome lab={lab} active={active} fill={fill} />
+        {step.stepThrough !== undefined && <StepThrough text={fill(step.stepThrough)} />}
+        {step.turn ? (
+          <YourTurn lab={lab} active={active} turn={step.turn} fill={fill} />
+        ) : (
+          <>
+            <StepControls lab={lab} active={active} />
+            <StepOutcome lab={lab} active={active} fill={fill} />
+          </>
+        )}
       </div>
       <StepButtons {...props} />
     </section>
+  )
+}
+
+/** One segment for each step, filled once it has been visited. The step menu has the same information as text. */
+function Progress({ lab, active }: StepProps) {
+  const visited = useProgress((state) => selectLabProgress(state, lab.id).visited)
+  return (
+    <span className="step-progress" aria-hidden>
+      {active.lesson.steps.map(({ key }) => (
+        <span key={key} data-visited={visited?.[key]} data-current={key === active.step.key || undefined} />
+      ))}
+    </span>
   )
 }
 
@@ -108,63 +106,16 @@ function Options({ active, fill }: { readonly active: ActiveStep; readonly fill:
   )
 }
 
-/** Opens the challenge with the lab's default settings, because the last step's settings might already solve it. */
-function openFirstChallenge(lab: AnyLab): void {
-  const [challenge] = lab.challenges
-  if (!challenge) return
-  openScenario(challengeScenario(lab, challenge as never, {}, challenge.seeds[0] ?? 1), true)
-  setSpeed(lab.presets[0]?.speed ?? 1)
-  selectChallenge(challenge.key)
-  showLearningTab('challenges')
-  focusAfterRender('#learning-challenges')
-}
-
-/** Returns the action that continues the lesson. One button performs all of them, so it keeps focus. */
-function getMainAction(props: StepProps): { label: string; run: () => void; primary?: true } {
-  const { lab, active } = props
-  if (active.phase === 'changed') return { label: 'Resume lesson', run: resumeStep, primary: true }
-  if (active.error !== undefined) return { label: 'Retry', run: replayStep, primary: true }
-  if (isAwaitingAnswer(active)) return { label: 'Skip question', run: () => answerPrediction('skipped') }
-  if (!active.reached) return { label: 'Skip to result', run: () => void skipToResult() }
-  if (isLastStep(active)) return { label: 'Try the challenge', run: () => openFirstChallenge(lab), primary: true }
-  return { label: 'Next', run: () => goToStep(props, active.index + 1), primary: true }
-}
-
-const isLastStep = ({ index, lesson }: ActiveStep): boolean => index === lesson.steps.length - 1
-
-function StepButtons(props: StepProps) {
-  const { lab, active } = props
-  const { label, run, primary } = getMainAction(props)
+/** Asks the learner to advance the run one transition at a time. */
+function StepThrough({ text }: { readonly text: string }) {
   return (
-    <footer>
-      <button type="button" className={primary ? 'button primary step-action' : 'button step-action'} onClick={run}>
-        {label}
+    <div className="step-task">
+      <p className="step-goal">
+        <StepText text={text} />
+      </p>
+      <button type="button" className="button step-forward" onClick={nextTransition}>
+        <SkipForward size={16} strokeWidth={1.75} aria-hidden /> Take the next transition
       </button>
-      <IconButton
-        label="Previous step"
-        icon={ChevronLeft}
-        disabled={active.index === 0}
-        onClick={() => goToStep(props, active.index - 1)}
-      />
-      <IconButton label="Replay step" icon={RotateCcw} onClick={replayStep} />
-      {isLastStep(active) && active.reached && (
-        <nav aria-label="Course">
-          <NextLabLink lab={lab} />
-          <a className="button plain" href="#/course">
-            Course overview
-          </a>
-        </nav>
-      )}
-    </footer>
-  )
-}
-
-/** Links to the next lab in the catalog, or to the reflection page after the last. */
-export function NextLabLink({ lab }: { readonly lab: AnyLab }) {
-  const next = labIds[labIds.indexOf(lab.id) + 1]
-  return (
-    <a className="button" href={`#/${next ?? 'reflection'}`}>
-      {next ? 'Next lab' : 'Next: Reflection'}
-    </a>
+    </div>
   )
 }

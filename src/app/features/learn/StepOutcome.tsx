@@ -1,6 +1,12 @@
+import { CircleHelp } from 'lucide-react'
 import { type DemonstrationResult, fillResultText, findCorrectOptions } from '../../../contract/claim.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import type { ActiveStep } from '../../state/lesson.ts'
+import type { LessonStep } from '../../../contract/lesson-step.ts'
+import { reportStep } from '../../../contract/step-text.ts'
+import { explainTransition } from '../../state/inspection.ts'
+import { type ActiveStep, NO_MOVE } from '../../state/lesson.ts'
+import { makeMove } from '../../state/lesson-player.ts'
+import { showResultsTab } from '../../state/panels.ts'
 import { StepText } from './StepText.tsx'
 
 interface StepOutcomeProps {
@@ -10,59 +16,101 @@ interface StepOutcomeProps {
   readonly fill: (text: string) => string
 }
 
-/** The step's result once it is reached, or its status until then. Screen readers announce changes. */
+/** The result of a step without a goal, or its status until then. Screen readers announce changes. */
 export function StepOutcome(props: StepOutcomeProps) {
-  const { reached, result } = props.active
+  const { reached, result, step, answer, move } = props.active
+  const chosen = typeof answer === 'number' ? step.prediction?.options[answer] : undefined
+  const waiting = chosen && `Your prediction: ${props.fill(chosen.label)}`
   return (
     <div className="step-outcome" aria-live="polite">
-      {reached && result ? <Result {...props} result={result} /> : <Status {...props} />}
+      {move !== NO_MOVE ? (
+        <p className="step-result">
+          The picture and metrics now show the run with your settings.{' '}
+          <button type="button" className="step-link" onClick={() => makeMove(NO_MOVE)}>
+            Restore the step’s settings
+          </button>
+        </p>
+      ) : reached && result ? (
+        <Result {...props} result={result} />
+      ) : (
+        <StepStatus active={props.active} otherwise={waiting} />
+      )}
     </div>
   )
 }
 
-function Status({ active: { error, phase, step, answer }, fill }: StepOutcomeProps) {
-  if (error !== undefined) return <p className="step-note">The result could not be measured. {error}</p>
-  if (phase === 'changed') return <p className="step-note">You changed the run, so it will not pause for this step.</p>
-  const chosen = typeof answer === 'number' ? step.prediction?.options[answer] : undefined
-  return chosen && <p className="step-note">Your prediction: {fill(chosen.label)}</p>
+/** Says why a step has no result yet. */
+export function StepStatus({
+  active,
+  otherwise,
+}: {
+  readonly active: ActiveStep
+  readonly otherwise: React.ReactNode
+}) {
+  if (active.error !== undefined) return <p className="step-note">The result could not be measured. {active.error}</p>
+  if (active.phase === 'changed')
+    return <p className="step-note">You changed more than this step’s controls, so it will not pause.</p>
+  return otherwise && <p className="step-note">{otherwise}</p>
 }
 
-/** The result stays visible when the run moves on, so that the controls below it do not jump. It is then dated. */
-const resultLabels = {
-  at: 'Result at {pause.time}',
-  before: 'Result at {pause.time}, later in this run',
-  after: 'Earlier result, at {pause.time}',
-  changed: 'Result at {pause.time}, without your changes',
+const timeLabels = {
+  at: '',
+  before: 'Measured at {pause.time}, later in this run',
+  after: 'Measured earlier, at {pause.time}',
+  changed: 'Measured at {pause.time}, without your changes',
 } as const
+
+/** Dates a result that stays visible while the run is somewhere else. */
+export function ResultTime({ lab, active: { phase, result } }: Pick<StepOutcomeProps, 'lab' | 'active'>) {
+  return result && phase !== 'at' && <span className="step-note">{fillResultText(lab, timeLabels[phase], result)}</span>
+}
+
+/** Opens the explanation of the transition that a step asks about. */
+export function WhyButton({ step: { why } }: { readonly step: LessonStep }) {
+  if (!why) return null
+  const explain = (): void => {
+    explainTransition(why.part)
+    showResultsTab('why')
+  }
+  return (
+    <button type="button" className="button step-why" onClick={explain}>
+      <CircleHelp size={16} strokeWidth={1.75} aria-hidden /> {why.question}
+    </button>
+  )
+}
 
 function Result(props: StepOutcomeProps & { readonly result: DemonstrationResult }) {
   const { lab, active, result } = props
   return (
     <>
-      <Verdict {...props} />
+      <PredictionVerdict {...props} />
       <div className="step-result">
-        <p className="step-note">{fillResultText(lab, resultLabels[active.phase], result)}</p>
+        <ResultTime lab={lab} active={active} />
         <p>
-          <StepText text={fillResultText(lab, active.step.result, result)} />
+          <StepText text={reportStep(lab, active.step, active.move, result)?.text ?? ''} />
         </p>
       </div>
+      <WhyButton step={active.step} />
     </>
   )
 }
 
-function Verdict({ lab, active, fill, result }: StepOutcomeProps & { readonly result: DemonstrationResult }) {
+function PredictionVerdict({ lab, active, fill, result }: StepOutcomeProps & { readonly result: DemonstrationResult }) {
   const { prediction } = active.step
   const correct = prediction?.options[findCorrectOptions(prediction, result)[0] ?? -1]
   if (!correct) return null
   const chosen = typeof active.answer === 'number' ? prediction?.options[active.answer] : undefined
-  const isRight = chosen === correct
-  const verdict = isRight ? 'Correct:' : `${chosen ? 'Not quite. ' : ''}Answer:`
+  const quote = ({ label }: typeof correct): string => `“${fill(label).replace(/\.$/, '')}”.`
+  const answer = <strong>The answer is {quote(correct)}</strong>
   return (
-    <p className="step-verdict" data-correct={chosen && isRight}>
-      <strong>
-        {verdict} {fill(correct.label).replace(/\.?$/, '.')}
-      </strong>{' '}
-      <StepText text={fillResultText(lab, (chosen ?? correct).feedback, result)} />
+    <p className="step-verdict" data-correct={chosen && chosen === correct}>
+      {chosen ? (
+        <strong>{`${chosen === correct ? 'Correct' : 'Not quite'}: you chose ${quote(chosen)}`}</strong>
+      ) : (
+        answer
+      )}{' '}
+      <StepText text={fillResultText(lab, (chosen ?? correct).feedback, result)} />{' '}
+      {chosen && chosen !== correct && answer}
     </p>
   )
 }

@@ -15,7 +15,7 @@ interface EditedSettings {
 /** Returns the current settings of the run that the controls edit. */
 export function useSettings(lab: AnyLab): EditedSettings {
   const preset = useSession((state) => state.preset)
-  const stepParams = useLesson((state) => state.active?.scenario.params)
+  const stepParams = useLesson((state) => state.active?.initial)
   const baseline = useMemo(() => stepParams ?? getPresetParams(lab, preset), [lab, preset, stepParams])
   const values = useSession((state) => state.frame?.params) ?? baseline
   const overrides = useComparison((state) => (state.on && state.editing === 'second' ? state.overrides : undefined))

@@ -2,6 +2,7 @@ import { FlagTriangleRight, RotateCcw } from 'lucide-react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { openDialog } from '../../state/dialogs.ts'
 import { restartRun } from '../../state/run.ts'
+import { useVisibleDiagram } from '../../state/visible-diagram.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
 import { FaultButton } from './FaultButton.tsx'
 import { RunProgress } from './RunProgress.tsx'
@@ -12,18 +13,19 @@ interface PlaybackBarProps {
   readonly lab: AnyLab
   /** For small windows. The bar includes the fault button, because the settings scroll away. */
   readonly compact: boolean
-  /** For lessons: only Play, Previous transition, Next transition, the clock and the timeline. */
+  /** For lessons: only Play, the clock and the timeline, and the transition buttons if a diagram is shown. */
   readonly simple?: boolean
 }
 
 /** The bar at the bottom of a lab. */
 export function PlaybackBar({ lab, compact, simple = false }: PlaybackBarProps) {
+  const hasDiagram = useVisibleDiagram((state) => state.diagram !== undefined)
   return (
     <section className="playback" data-simple={simple || undefined} aria-label="Playback">
       <RunProgress />
       <div className="playback-buttons">
         <PlayButton />
-        <StepButtons simple={simple} />
+        {(!simple || hasDiagram) && <StepButtons simple={simple} />}
         {!simple &&
           (compact ? (
             <FaultButton lab={lab} />

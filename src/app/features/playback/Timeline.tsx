@@ -6,6 +6,7 @@ import { neededRunLength } from '../../../scenario/run-length.ts'
 import { useWidth } from '../../../view/use-width.ts'
 import { getTimelineHeight, StateStrip } from '../../charts/StateStrip.tsx'
 import { setTimeCursor } from '../../state/inspection.ts'
+import { getStepEnd, useLesson } from '../../state/lesson.ts'
 import { restoreBranch, seek } from '../../state/playback.ts'
 import { useSession } from '../../state/session.ts'
 import { getTimelineLength } from '../../state/timeline-length.ts'
@@ -40,12 +41,13 @@ function Strip({ lab, compact, editable, width }: TimelineProps & { readonly wid
   const view = useSession((state) => state.view)
   const flags = useTimelineMarkers()
   const stopped = useSession((state) => state.stop?.by === 'breakpoint')
+  const stepEnd = useLesson((state) => state.active && getStepEnd(state.active))
   if (!frame) return <div style={{ height: getTimelineHeight(compact) }} />
   const { position, end } = frame
   const rewound = end.time > position.time
   const total = getTimelineLength(
-    Math.max(end.time, frame.scenario.acts.at(-1)?.at ?? 0),
-    Math.max(200 * lab.sampleInterval, neededRunLength(lab, frame.params)),
+    Math.max(end.time, stepEnd ?? frame.scenario.acts.at(-1)?.at ?? 0),
+    stepEnd ?? Math.max(200 * lab.sampleInterval, neededRunLength(lab, frame.params)),
   )
   const strip = (
     <StateStrip

@@ -1,6 +1,7 @@
 import { withDisplayOptions } from '../../../scenario/bookmark.ts'
 import { toAbsoluteUrl } from '../../state/bookmark.ts'
 import { encodeLinkIfShort, toSharedScenario } from '../../state/history.ts'
+import { useLesson } from '../../state/lesson.ts'
 import { useSession } from '../../state/session.ts'
 
 /**
@@ -11,5 +12,6 @@ export function currentRunUrl(withPosition: boolean, say: string | undefined): s
   if (!shared) return ''
   const { position: _, ...fromStart } = shared
   const fragment = encodeLinkIfShort(withPosition ? shared : fromStart)
-  return fragment && toAbsoluteUrl(withDisplayOptions(fragment, { say }))
+  const { active } = useLesson.getState()
+  return fragment && toAbsoluteUrl(withDisplayOptions(fragment, { say, lesson: active && active.index + 1 }))
 }

@@ -2,6 +2,7 @@ import { useMemo, useRef } from 'react'
 import type { Chart } from '../../../contract/chart.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { useSize, useWidth } from '../../../view/use-width.ts'
+import type { ChartsProps } from '../../charts/chart-props.ts'
 import { layoutChartColumn, listVisibleCharts } from '../../charts/column-layout.ts'
 import { useDisplayedRun } from '../../state/displayed-run.ts'
 import { setTimeCursor } from '../../state/inspection.ts'
@@ -26,7 +27,7 @@ export function ChartArea({ lab, only }: ChartAreaProps) {
   const area = useRef<HTMLElement>(null)
   const width = useWidth(area)
   const hasReference = useReferenceStateHistory() !== undefined
-  const featured = useLesson((state) => state.active?.step.highlight.chart)
+  const featured = useLesson((state) => state.active?.step.screen.chart)
   const scope = useSelectedScope()
   // Selected as a string, so that the column is laid out again only when the set of charts changes.
   const keys = useDisplayedRun(({ frame }) =>
@@ -58,12 +59,13 @@ export function FittedChart({ lab, chart }: { readonly lab: AnyLab; readonly cha
   )
 }
 
-interface LiveChartsProps extends ChartAreaProps {
+interface LiveChartsProps extends ChartAreaProps, Partial<Pick<ChartsProps, 'beside' | 'detail' | 'flags'>> {
   readonly width: number
   readonly height?: number
 }
 
-function LiveCharts({ lab, ...rest }: LiveChartsProps) {
+/** Charts of the displayed run. The optional props replace that run's own data. */
+export function LiveCharts({ lab, ...rest }: LiveChartsProps) {
   const frame = useDisplayedRun((state) => state.frame)
   const detail = useDisplayedRun((state) => state.detail)
   const beside = useComparedRun()

@@ -3,7 +3,7 @@ import type { XYPlot } from '../../../contract/chart.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
 import { ReadOnlyContext } from '../../diagram/LiveDiagram.tsx'
-import { setSecondRunParam } from '../../state/compare.ts'
+import { setSecondRunParam, useSecondRun } from '../../state/compare.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../state/displayed-run.ts'
 import { explainTransitionAt, followNode } from '../../state/inspection.ts'
 import { showResultsTab } from '../../state/panels.ts'
@@ -29,6 +29,8 @@ interface Props {
   readonly view: string
   /** Whether embedded sweep maps are computed and shown. */
   readonly maps: boolean
+  /** Omits legends, pickers and secondary rows, as in a lesson step. */
+  readonly compact?: boolean
 }
 
 function explain(part: string, event: number): void {
@@ -37,12 +39,13 @@ function explain(part: string, event: number): void {
 }
 
 /** Renders a custom view with the lab's `View.tsx`. */
-export function LabView({ lab, view, maps }: Props) {
+export function LabView({ lab, view, maps, compact = false }: Props) {
   const frame = useDisplayedRun((state) => state.frame)
   const speed = useDisplayedRun((state) => state.speed)
   const playing = useDisplayedRun((state) => state.playing)
   const followed = useSession((state) => state.followed)
-  const first = useContext(DisplayedRunContext) === useSession
+  const run = useContext(DisplayedRunContext)
+  const first = run === useSession
   const readOnly = useContext(ReadOnlyContext)
   const Component = components[lab.id]
   if (frame?.view?.key !== view) return waiting
@@ -53,11 +56,12 @@ export function LabView({ lab, view, maps }: Props) {
       view={view}
       data={frame.view.data}
       params={frame.params}
+      compact={compact}
       speed={speed}
       playing={playing}
       followed={followed}
       onFollow={followNode}
-      onSet={first ? setParam : setSecondRunParam}
+      onSet={run === useSecondRun ? setSecondRunParam : setParam}
       onAct={(name, numbers) => void triggerAction(name, numbers)}
       onWhy={first && maps && !readOnly ? explain : undefined}
       map={(name) => maps && <SweepMapView lab={lab} name={name} />}

@@ -3,8 +3,9 @@ import type { Millis } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { formatMetrics, formatProbes } from '../../../contract/text.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
+import { useBaselineRun } from '../../state/baseline-run.ts'
 import { useDisplayedRun } from '../../state/displayed-run.ts'
-import { selectStepResult, useLesson, useRunningStep } from '../../state/lesson.ts'
+import { selectStepResult, useLesson } from '../../state/lesson.ts'
 import { isAtPausePoint, usePresetPlayback } from '../../state/preset-playback.ts'
 import { useReferenceRun } from '../../state/reference.ts'
 import { useSession } from '../../state/session.ts'
@@ -35,7 +36,7 @@ interface BaselineReadings {
 
 /**
  * Returns the metrics to compare with: the built-in mechanism's while a design is edited, or else the baseline of
- * the lesson step or preset at its pause point.
+ * the lesson step, or of the preset at its pause point.
  */
 function useBaseline(): BaselineReadings | undefined {
   const playback = usePresetPlayback()
@@ -43,7 +44,10 @@ function useBaseline(): BaselineReadings | undefined {
   const reference = useReadings(useReferenceRun)
   const designing = useReferenceRun((state) => state.lab !== undefined)
   const stepTitle = useLesson((state) => state.active?.step.baseline?.title)
-  const stepReadings = useLesson((state) => selectStepResult(state)?.against?.probes)
+  const measured = useLesson((state) => selectStepResult(state)?.against?.probes)
+  const live = useReadings(useBaselineRun)
+  const isLive = useBaselineRun((state) => state.detail !== undefined)
+  const stepReadings = measured ?? (isLive ? live : undefined)
   if (designing) return { title: 'with the reference design', readings: reference }
   if (stepTitle !== undefined && stepReadings) return { title: stepTitle, readings: stepReadings }
   const { preset, result } = playback
@@ -59,7 +63,6 @@ export function Metrics({ lab }: { readonly lab: AnyLab }) {
   const params = useDisplayedRun((state) => state.frame?.params)
   const readings = useReadings(useDisplayedRun)
   const baseline = useBaseline()
-  const featured = useRunningStep()?.step.highlight.metrics
   if (!params) return <dl className="metrics" />
   const baselineTexts = formatProbes(lab.probes, baseline?.readings ?? nothing)
   return (
@@ -69,7 +72,7 @@ export function Metrics({ lab }: { readonly lab: AnyLab }) {
           ({ probe, optional }) => hasValue(readings[probe], optional) || hasValue(baseline?.readings[probe], optional),
         )
         .map(({ label, tone, probe, optional, value, note }) => (
-          <div key={label} className="metric" data-featured={featured?.includes(probe) || undefined}>
+          <div key={label} className="metric">
             <dt>
               {tone && <ToneShape tone={tone} />}
               {label}

@@ -8,7 +8,7 @@ import { DisplayedRunContext, useDisplayedRun } from '../../state/displayed-run.
 import { useSession } from '../../state/session.ts'
 import { LabView } from './LabView.tsx'
 
-const DEFAULT_SYSTEM_HEIGHT = 200
+export const DEFAULT_SYSTEM_HEIGHT = 200
 
 interface OverviewProps {
   readonly lab: AnyLab

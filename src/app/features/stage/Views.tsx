@@ -23,7 +23,7 @@ const TracesPanel = lazyComponent('The traces', () => import('../traces/TracesPa
 const YamlPanel = lazyComponent('The editor', () => import('../system/yaml/YamlPanel.tsx'))
 
 /** Below this width in pixels, custom views use their phone styles. */
-const PHONE_WIDTH = 640
+export const PHONE_WIDTH = 640
 
 interface TabViewProps {
   readonly lab: AnyLab

@@ -1,5 +1,5 @@
-import { fillResultText } from '../../../contract/claim.ts'
 import { DESIGN } from '../../../contract/design-slot.ts'
+import { reportStep, withoutTermMarks } from '../../../contract/step-text.ts'
 import { fillTemplate, summaryValues } from '../../../contract/text.ts'
 import { selectStepResult, useLesson, useRunningStep } from '../../state/lesson.ts'
 import { isAtPausePoint, usePresetPlayback } from '../../state/preset-playback.ts'
@@ -12,7 +12,8 @@ export function useScenarioSummary(): readonly [headline: string, result: string
   const params = useSession((state) => (isAtPausePoint(state, playback) ? state.frame?.params : undefined))
   const lab = useSession((state) => state.lab)
   const active = useLesson((state) => (selectStepResult(state) ? state.active : undefined))
-  if (lab && active?.result) return [active.step.title, fillResultText(lab, active.step.result, active.result)]
+  const report = lab && active?.result && reportStep(lab, active.step, active.move, active.result)
+  if (active && report) return [active.step.title, withoutTermMarks(report.text)]
   const { preset, result } = playback
   if (!lab || !params || !result || !preset?.summary) return undefined
   const texts = summaryValues(lab, params, result.here, result.against)

@@ -1,6 +1,7 @@
 import { ArrowRight, History, Network, Shuffle } from 'lucide-react'
 import { formatTimestamp } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { labIds } from '../../../labs/catalog.ts'
 import type { ListedLab } from '../../features/catalog/lab-list.ts'
 import { resumeRun } from '../../state/navigation.ts'
 import { useProgress } from '../../state/progress.ts'
@@ -17,6 +18,8 @@ const Showcase = lazyComponent('This run', () => import('./Showcase.tsx'))
 /** The top of the home page: tagline, search and a running lab. */
 export function Hero({ listed }: { readonly listed: readonly ListedLab[] }) {
   const lab = useSession((state) => state.lab)
+  // A lab's bare route opens its saved step.
+  const next = useProgress(({ labs }) => labIds.find((id) => !labs[id]?.tourDone))
   return (
     <section className="hero">
       <div className="hero-words">
@@ -29,7 +32,7 @@ export function Hero({ listed }: { readonly listed: readonly ListedLab[] }) {
           <SearchBox />
         </search>
         <div className="hero-buttons">
-          <a className="button primary large start-here" href="#/course">
+          <a className="button primary large start-here" href={`#/${next ?? 'course'}`}>
             Start here <ArrowRight size={16} strokeWidth={1.75} aria-hidden />
           </a>
           {lab && (

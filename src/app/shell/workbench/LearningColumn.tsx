@@ -2,7 +2,7 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import { useSelectedChallenge } from '../../features/challenges/selection.ts'
 import { EditedRunSelector } from '../../features/compare/Comparison.tsx'
 import { useTaskControls } from '../../features/course/store.ts'
-import { Lesson, useLessonControls } from '../../features/learn/Lesson.tsx'
+import { Lesson } from '../../features/learn/Lesson.tsx'
 import { Settings } from '../../features/parameters/Settings.tsx'
 import { selectLearningTab, showLearningTab, usePanels } from '../../state/panels.ts'
 import { usePreferences } from '../../state/preferences.ts'
@@ -22,10 +22,9 @@ export function LearningColumn({ lab }: { readonly lab: AnyLab }) {
   const solved = useProgress((state) => Object.keys(selectLabProgress(state, lab.id).solved).length)
   const challenge = useSelectedChallenge(lab)
   const item = usePanels((state) => state.course)
-  const lessonControls = useLessonControls()
   const taskControls = useTaskControls((state) => state.featured)
   const featured = {
-    learn: item ? taskControls : lessonControls,
+    learn: item ? taskControls : undefined,
     challenges: challenge && { title: 'For this challenge', params: Object.keys(challenge.solution), acts: [] },
     notes: undefined,
   }

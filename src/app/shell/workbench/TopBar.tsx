@@ -19,6 +19,7 @@ import { IconButton } from '../../ui/IconButton.tsx'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { Menu, type MenuItem } from '../../ui/Menu.tsx'
 import { openDroppedFile } from '../file-drop.ts'
+import { switchLayout } from './StepTopBar.tsx'
 
 const MySystemsDialog = lazyComponent('My systems', () => import('../../features/system/saved/MySystemsDialog.tsx'))
 
@@ -30,6 +31,7 @@ export function TopBar({ lab, compact }: { readonly lab: AnyLab; readonly compac
 function FullBar({ lab }: { readonly lab: AnyLab }) {
   const tools = useTools()
   const history = useHistoryItems()
+  const inLesson = useLesson((state) => state.active !== undefined)
   return (
     <>
       <Brand />
@@ -47,9 +49,15 @@ function FullBar({ lab }: { readonly lab: AnyLab }) {
             />
           ))}
       </div>
-      <a className="button plain" href={`#/course?item=${lab.id}`}>
-        Course
-      </a>
+      {inLesson ? (
+        <button type="button" className="button plain layout-switch" onClick={() => switchLayout(false)}>
+          Back to lesson
+        </button>
+      ) : (
+        <a className="button plain" href={`#/course?item=${lab.id}`}>
+          Course
+        </a>
+      )}
       <Menu label="Import" className="button plain" button="Import" items={listImports(lab)} />
       {tools.map(({ key, label, checked, onSelect }) => (
         <button key={key} type="button" className="button plain" aria-pressed={checked} onClick={onSelect}>
@@ -64,7 +72,9 @@ function FullBar({ lab }: { readonly lab: AnyLab }) {
 }
 
 function CompactBar({ lab }: { readonly lab: AnyLab }) {
+  const inLesson = useLesson((state) => state.active !== undefined)
   const items: readonly MenuItem[] = [
+    ...(inLesson ? [{ key: 'lesson', label: 'Back to lesson', onSelect: () => switchLayout(false) }] : []),
     { key: 'labs', label: 'Switch lab', onSelect: () => openDialog({ shown: 'switcher' }) },
     { key: 'course', label: 'Course', onSelect: () => location.assign(`#/course?item=${lab.id}`) },
     { key: 'restart', label: 'Restart run', onSelect: restartRun },

@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
-import { LessonDock } from '../../features/learn/Lesson.tsx'
 import { PlaybackBar } from '../../features/playback/PlaybackBar.tsx'
 import { Stage } from '../../features/stage/Stage.tsx'
+import { useIsStepScreen } from '../../state/lesson-layout.ts'
 import { usePage } from '../../state/navigation.ts'
 import { STACKED_LAYOUT_QUERY } from '../../state/panels.ts'
 import { startPresetPlayback } from '../../state/preset-playback.ts'
@@ -12,6 +12,8 @@ import { useMediaQuery } from '../../ui/use-media.ts'
 import { Columns } from './Columns.tsx'
 import { LearningColumn } from './LearningColumn.tsx'
 import { ResultsColumn } from './ResultsColumn.tsx'
+import { StepColumns } from './StepColumns.tsx'
+import { StepTopBar } from './StepTopBar.tsx'
 import { TopBar } from './TopBar.tsx'
 
 const Slide = lazyComponent('The presentation', () => import('../../features/present/Slide.tsx'))
@@ -22,6 +24,7 @@ const stopPresenting = (): void => usePage.setState({ page: { kind: 'lab' } })
 export default function Workbench({ presented }: { readonly presented: boolean }) {
   const lab = useSession((state) => state.lab)
   const stacked = useMediaQuery(STACKED_LAYOUT_QUERY)
+  const isStepScreen = useIsStepScreen()
   useEffect(startPresetPlayback, [])
   useSettingFocus()
   if (!lab) return null
@@ -30,11 +33,17 @@ export default function Workbench({ presented }: { readonly presented: boolean }
   const centre = <Stage lab={lab} stacked={stacked} />
   const right = <ResultsColumn lab={lab} />
   return (
-    <div key={lab.id} className={stacked ? 'workbench stacked' : 'workbench'}>
-      <TopBar lab={lab} compact={stacked} />
+    <div
+      key={lab.id}
+      className={stacked ? 'workbench stacked' : 'workbench'}
+      data-step-screen={isStepScreen || undefined}
+    >
+      {isStepScreen ? <StepTopBar lab={lab} compact={stacked} /> : <TopBar lab={lab} compact={stacked} />}
       <main aria-label={lab.title}>
         <h1 className="unseen">{lab.title}</h1>
-        {stacked ? (
+        {isStepScreen ? (
+          <StepColumns lab={lab} stacked={stacked} />
+        ) : stacked ? (
           <div className="column-stack">
             {centre}
             {left}
@@ -45,8 +54,7 @@ export default function Workbench({ presented }: { readonly presented: boolean }
         )}
       </main>
       <div className="workbench-footer">
-        <LessonDock lab={lab} />
-        <PlaybackBar lab={lab} compact={stacked} />
+        <PlaybackBar lab={lab} compact={stacked} simple={isStepScreen} />
       </div>
     </div>
   )

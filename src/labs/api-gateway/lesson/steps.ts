@@ -18,8 +18,8 @@ export const lesson: Lesson<typeof params> = {
         'what they may do.',
       scenario: { keepActs: false },
       pauseAt: { at: 4000 },
-      highlight: { parts: ['tries.sent', 'tries.succeeds'], metrics: ['answered', 'hurt'] },
-      controls: { params: ['arrivalRate'] },
+      screen: { metrics: ['answered', 'hurt'] },
+      controls: ['arrivalRate'],
       result:
         'The gateway rejected {denied} requests with a bad token or scope, and its **load balancer** spread the rest ' +
         'over the backends. The “Failed” metric counts only **legitimate** requests, those from ordinary users with ' +
@@ -40,8 +40,8 @@ export const lesson: Lesson<typeof params> = {
       scenario: { keepActs: false, acts: [floods] },
       pauseAt: { at: 8000 },
       baseline: { title: 'without a user limit', set: { userRate: 0 } },
-      highlight: { parts: ['gates.afterRefused'], metrics: ['hurt'], chart: 'answers' },
-      controls: { params: ['userRate', 'noisyRate'] },
+      screen: { metrics: ['hurt'], chart: 'answers' },
+      controls: ['userRate', 'noisyRate'],
       result:
         'The limit rejected {limited} of the noisy user’s requests, and **no legitimate request failed**. Without ' +
         'it, the backends would have been overloaded, and {against.hurt} requests from other users would have ' +
@@ -62,8 +62,7 @@ export const lesson: Lesson<typeof params> = {
       scenario: { keepActs: false, acts: [breaks] },
       pauseAt: { at: 6000 },
       baseline: { title: 'with round robin', set: { balance: 'roundRobin' } },
-      highlight: { parts: ['tries.fails'], metrics: ['hurt'], chart: 'shares' },
-      controls: { params: ['balance', 'backend3'] },
+      screen: { metrics: ['hurt'], chart: 'shares' },
       prediction: {
         question: 'How much of the traffic will the broken backend receive?',
         options: [
@@ -103,8 +102,8 @@ export const lesson: Lesson<typeof params> = {
       scenario: { keepActs: false, set: { guard: 'breaker' }, acts: [breaks] },
       pauseAt: { at: 6000 },
       baseline: { title: 'without breakers', set: { guard: 'none' } },
-      highlight: { states: ['breaker.passedOver'], parts: ['breaker.barred'], metrics: ['hurt'], chart: 'shares' },
-      controls: { params: ['guard', 'backend3'] },
+      screen: { metrics: ['hurt'], chart: 'shares' },
+      controls: ['guard', 'backend3'],
       result:
         'Backend 3’s breaker opened, and **{hurt} requests failed** instead of {against.hurt}. After {openWait}, it ' +
         'will become Half-open and test the backend with a real request. A breaker learns only from failures, so ' +
@@ -125,9 +124,8 @@ export const lesson: Lesson<typeof params> = {
       speed: 2,
       pauseAt: { at: 12_000 },
       baseline: { title: 'without retries', set: { tries: 1 } },
-      view: 'tries',
-      highlight: { parts: ['tries.retries'], metrics: ['hurt', 'cost'], chart: 'hurt' },
-      controls: { params: ['tries', 'flaky'] },
+      screen: { picture: false, diagram: 'tries', nested: true, metrics: ['hurt', 'cost'], chart: 'hurt' },
+      controls: ['tries', 'flaky'],
       result:
         'With {count.tries.retries} retries, **{hurt} requests failed** instead of {against.hurt}. A request still ' +
         'fails if both attempts fail, or if it is a write that is unsafe to repeat. More attempts hide more errors, ' +
@@ -148,8 +146,7 @@ export const lesson: Lesson<typeof params> = {
       speed: 0.5,
       pauseAt: { at: 3800 },
       baseline: { title: 'with two attempts', set: { tries: 2 } },
-      highlight: { states: ['breaker.passedOver'], metrics: ['hurt'], chart: 'usable' },
-      controls: { params: ['tries'], acts: ['poison'] },
+      screen: { metrics: ['hurt'], chart: 'usable' },
       prediction: {
         question: 'How many of the six backends will this one request crash?',
         options: [
@@ -195,8 +192,7 @@ export const lesson: Lesson<typeof params> = {
       speed: 2,
       pauseAt: { at: 20_000 },
       baseline: { title: 'with peak EWMA', set: { balance: 'peakEwma' } },
-      highlight: { states: ['breaker.used'], chart: 'times' },
-      controls: { params: ['balance', 'backend3'] },
+      screen: { metrics: [], chart: 'times' },
       prediction: {
         question: 'Will backend 3’s circuit breaker open?',
         options: [
@@ -231,8 +227,8 @@ export const lesson: Lesson<typeof params> = {
       scenario: { keepActs: false, set: { guard: 'breaker', tries: 2 }, acts: [floods, breaks] },
       pauseAt: { at: 6500 },
       baseline: { title: 'with load balancing only', set: { guard: 'none', tries: 1, userRate: 0 } },
-      highlight: { metrics: ['hurt', 'cost'], chart: 'answers' },
-      controls: { params: ['balance', 'guard', 'tries'] },
+      screen: { metrics: ['hurt', 'cost'], chart: 'answers' },
+      controls: ['balance', 'guard', 'tries'],
       result:
         'Together they reduced the failed requests from {against.hurt} to **{hurt}**. Each protection also has a ' +
         'cost: limits can reject real users, open breakers reduce capacity, and retries add load and can spread a ' +

@@ -30,8 +30,8 @@ export const lesson: Lesson<P> = {
       scenario: ramp({ loadShape: 'steady', rate: 400 }),
       speed: 10,
       pauseAt: { at: 60_000 },
-      highlight: { states: ['machine.stable'], metrics: ['servedShare'], chart: 'cpu' },
-      controls: { params: ['rate'] },
+      screen: { metrics: ['servedShare'], chart: 'cpu' },
+      controls: ['rate'],
       result:
         'CPU utilization is {cpu}, so there is enough capacity and the autoscaler stays **Stable**. Every request ' +
         'was served.',
@@ -47,8 +47,8 @@ export const lesson: Lesson<P> = {
       scenario: ramp({ minInstances: 3, maxInstances: 3 }),
       speed: 50,
       pauseAt: { at: 300_000 },
-      highlight: { metrics: ['servedShare', 'slowShare'], chart: 'load' },
-      controls: { params: ['maxInstances'] },
+      screen: { metrics: ['servedShare', 'slowShare'], chart: 'load' },
+      controls: ['maxInstances'],
       result:
         'The load is {offered}, but the capacity is still {capacity}. **Only {servedShare} of requests were ' +
         'served.** Running enough instances for the peak all day would avoid this, but you would pay for them ' +
@@ -71,8 +71,8 @@ export const lesson: Lesson<P> = {
       speed: 20,
       pauseAt: { at: 300_000 },
       baseline: { title: 'with 3 fixed instances', set: { minInstances: 3, maxInstances: 3 } },
-      highlight: { parts: ['machine.exceeds'], metrics: ['servedShare', 'instanceHours'], chart: 'instances' },
-      controls: { params: ['upper', 'lower'] },
+      screen: { metrics: ['servedShare', 'instanceHours'], chart: 'instances' },
+      controls: ['upper', 'lower'],
       result:
         'The service grew to {ready} instances and **served {servedShare} of requests** instead of ' +
         '{against.servedShare}. It used {instanceHours} instance-hours instead of {against.instanceHours}.',
@@ -93,8 +93,7 @@ export const lesson: Lesson<P> = {
       speed: 50,
       pauseAt: { at: 300_000 },
       baseline: { title: 'with a 15 s startup', set: { startUp: 15_000, cooldownUp: 30_000 } },
-      highlight: { metrics: ['slowShare'], chart: 'load' },
-      controls: { params: ['startUp', 'upper'] },
+      screen: { metrics: ['slowShare'], chart: 'load' },
       prediction: {
         question: 'Scaling starts at {upper} CPU, before the instances are overloaded. Does the capacity keep up?',
         options: [
@@ -132,8 +131,7 @@ export const lesson: Lesson<P> = {
       scenario: steady(),
       speed: 50,
       pauseAt: { at: 480_000 },
-      highlight: { parts: ['machine.addedFreely', 'machine.removedFreely'], metrics: ['actions'], chart: 'instances' },
-      controls: { params: ['cooldownUp', 'startUp'] },
+      screen: { metrics: ['actions'], chart: 'instances' },
       prediction: {
         question: 'What does the instance count do?',
         options: [
@@ -176,8 +174,8 @@ export const lesson: Lesson<P> = {
       speed: 20,
       pauseAt: { at: 100_000 },
       baseline: { title: 'without a cooldown', set: { cooldownUp: 0, cooldownDown: 0 } },
-      highlight: { states: ['machine.cooldown'], metrics: ['actions'], chart: 'instances' },
-      controls: { params: ['cooldownUp', 'cooldownDown'] },
+      screen: { metrics: ['actions'], chart: 'instances' },
+      controls: ['cooldownUp', 'cooldownDown'],
       result:
         '**One action was enough**, compared with {against.actions} so far without a cooldown. CPU is now {cpu}, ' +
         'between the thresholds. The drawback is that a real surge must also wait for the cooldown to end.',
@@ -199,8 +197,8 @@ export const lesson: Lesson<P> = {
       speed: 50,
       pauseAt: { at: 300_000 },
       baseline: { title: 'with thresholds', set: { policy: 'thresholds', ...slowStartup } },
-      highlight: { metrics: ['slowShare', 'instanceHours'], chart: 'load' },
-      controls: { params: ['policy', 'lead'] },
+      screen: { metrics: ['slowShare', 'instanceHours'], chart: 'load' },
+      controls: ['policy', 'lead'],
       result:
         'The capacity is ahead of the load, and **{slowShare} of requests were slow or failed** instead of ' +
         '{against.slowShare}. It cost {instanceHours} instance-hours instead of {against.instanceHours}. A ' +
@@ -221,8 +219,8 @@ export const lesson: Lesson<P> = {
       speed: 50,
       pauseAt: { at: 300_000 },
       baseline: { title: 'at 180/s per instance', set: { perInstance: 180 } },
-      highlight: { metrics: ['instanceHours', 'slowShare'], chart: 'load' },
-      controls: { params: ['policy', 'perInstance', 'lead'] },
+      screen: { metrics: ['instanceHours', 'slowShare'], chart: 'load' },
+      controls: ['policy', 'perInstance', 'lead'],
       result:
         'It used **{instanceHours} instance-hours**. Planning for {against.perInstance} serves the same requests ' +
         'with {against.instanceHours}. Busier instances cost less but leave less margin for surprises. Make the ' +

@@ -36,8 +36,8 @@ export const lesson: Lesson<P> = {
         'queue **depth**.',
       scenario: { set: regular, keepActs: false },
       pauseAt: { at: 5000 },
-      highlight: { states: ['machine.accepting'], metrics: ['served'], chart: 'depth' },
-      controls: { params: ['offered'] },
+      screen: { metrics: ['served'], chart: 'depth' },
+      controls: ['offered'],
       result:
         'The consumer is faster than the producers, so the queue stays short. **{served} items were served** and ' +
         'none were lost.',
@@ -52,8 +52,8 @@ export const lesson: Lesson<P> = {
       scenario: slowdown({ reaction: 'ignore' }),
       speed: 2,
       pauseAt: { probe: 'lost', atLeast: 150 },
-      highlight: { states: ['machine.rejecting'], metrics: ['lost'], chart: 'depth' },
-      controls: { params: ['offered'] },
+      screen: { metrics: ['lost'], chart: 'depth' },
+      controls: ['offered'],
       result:
         'The queue filled up and now rejects every item that does not fit. **{lost} items have been lost**, and ' +
         'the losses continue for as long as the consumer is slow.',
@@ -70,8 +70,7 @@ export const lesson: Lesson<P> = {
       speed: 10,
       pauseAt: { at: 60_000 },
       baseline: { title: 'with a capacity of 100', set: { capacity: 100 } },
-      highlight: { metrics: ['lost', 'p99'], chart: 'depth' },
-      controls: { params: ['capacity'] },
+      screen: { metrics: ['lost', 'p99'], chart: 'depth' },
       prediction: {
         question: 'What has the larger queue changed after one minute?',
         options: [
@@ -114,13 +113,8 @@ export const lesson: Lesson<P> = {
       from: 1500,
       pauseAt: { part: 'machine.slows', times: 4 },
       baseline: withoutBackpressure,
-      highlight: {
-        states: ['machine.pressuring'],
-        parts: ['machine.presses', 'machine.relaxes'],
-        metrics: ['lost'],
-        chart: 'depth',
-      },
-      controls: { params: ['high', 'low'] },
+      screen: { metrics: ['lost'], chart: 'depth' },
+      controls: ['high', 'low'],
       result:
         'The producers are paused now. The depth rises and falls around the two watermarks, and **{lost} items ' +
         'were lost** instead of {against.lost}.',
@@ -141,8 +135,7 @@ export const lesson: Lesson<P> = {
       speed: 5,
       pauseAt: { part: 'machine.slows', times: 9 },
       baseline: withoutBackpressure,
-      highlight: { metrics: ['served', 'lost'], chart: 'rates' },
-      controls: { params: ['reaction'] },
+      screen: { metrics: ['served', 'lost'], chart: 'rates' },
       prediction: {
         question: 'Compared with no backpressure, how many items does the consumer serve?',
         options: [
@@ -182,8 +175,8 @@ export const lesson: Lesson<P> = {
       from: 1500,
       pauseAt: { probe: 'lost', atLeast: 20 },
       baseline: { title: 'with a 200 ms delay', set: { feedbackDelay: 200 } },
-      highlight: { states: ['machine.rejecting'], parts: ['machine.fillsUp'], metrics: ['lost'], chart: 'depth' },
-      controls: { params: ['feedbackDelay', 'high', 'low'] },
+      screen: { metrics: ['lost'], chart: 'depth' },
+      controls: ['feedbackDelay', 'high', 'low'],
       result:
         'The queue filled up before the producers paused, and **{lost} items were lost**. The space above the ' +
         'high watermark, called **headroom**, must hold everything that builds up during the delay.',
@@ -200,8 +193,8 @@ export const lesson: Lesson<P> = {
       pauseAt: { at: 2500 },
       speed: 0.5,
       baseline: { title: 'with watermarks', set: { reaction: 'pause' } },
-      highlight: { metrics: ['lost'], chart: 'depth' },
-      controls: { params: ['reaction', 'prefetch'], acts: ['burst'] },
+      screen: { metrics: ['lost'], chart: 'depth' },
+      controls: ['reaction', 'prefetch'],
       result:
         'The burst waits at the producers, so **no items were lost**. With watermarks, {against.lost} are lost. ' +
         'The queue cannot overflow, because {producers} producers × {prefetch} credits is less than its capacity ' +
@@ -222,8 +215,8 @@ export const lesson: Lesson<P> = {
       speed: 2,
       pauseAt: { at: 10_000 },
       baseline: { title: 'with 20 credits each', set: { prefetch: 20 } },
-      highlight: { metrics: ['served', 'lost'], chart: 'served' },
-      controls: { params: ['reaction', 'prefetch'] },
+      screen: { metrics: ['served', 'lost'], chart: 'served' },
+      controls: ['reaction', 'prefetch'],
       result:
         'Nothing was lost, but **utilization fell from {against.utilisation} to {utilisation}**. Too little ' +
         'credit starves the consumer, and too much overflows the queue. Use watermarks for gradual overload and ' +

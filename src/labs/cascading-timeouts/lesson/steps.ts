@@ -16,8 +16,8 @@ export const lesson: Lesson<typeof params> = {
       scenario: { keepActs: false, set: { arrivalRate: 1 } },
       speed: 2,
       pauseAt: { at: 14_000 },
-      highlight: { parts: ['call.answers'], metrics: ['answered'] },
-      controls: { params: ['arrivalRate', 'callTimeout'] },
+      screen: { metrics: ['answered'] },
+      controls: ['arrivalRate', 'callTimeout'],
       result:
         'At one request per second, {answered} requests have succeeded and none has failed. The diagram counts the ' +
         'calls at C. If all workers are busy, a new call waits in a **queue**, and its caller’s timeout keeps ' +
@@ -36,8 +36,7 @@ export const lesson: Lesson<typeof params> = {
       scenario: { keepActs: false },
       speed: 2,
       pauseAt: { at: 25_200 },
-      highlight: { states: ['call.orphan'], parts: ['call.forNobody'], metrics: ['wasted'], chart: 'line' },
-      controls: { params: ['arrivalRate'] },
+      screen: { metrics: ['wasted'], chart: 'line' },
       prediction: {
         question: 'After 20 s of this load, how many new requests succeed?',
         options: [
@@ -81,9 +80,7 @@ export const lesson: Lesson<typeof params> = {
       speed: 2,
       pauseAt: { at: 30_000 },
       baseline: { title: 'with 5 s timeouts', set: { callTimeout: 5000 } },
-      view: 'work',
-      highlight: { metrics: ['answered', 'wasted'], chart: 'line' },
-      controls: { params: ['callTimeout'] },
+      screen: { picture: 'work', metrics: ['answered', 'wasted'], chart: 'line' },
       prediction: {
         question: 'Does the longer timeout restore the goodput?',
         options: [
@@ -122,8 +119,7 @@ export const lesson: Lesson<typeof params> = {
       scenario: { preset: 'attempts', keepActs: false, set: { depth: 3, retryAttempts: 2, errorShare: 1 } },
       pauseAt: { at: 8000 },
       baseline: { title: 'without retries', set: { retryAttempts: 0 } },
-      highlight: { parts: ['call.errs'], chart: 'perUser' },
-      controls: { params: ['retryAttempts'] },
+      screen: { metrics: [], chart: 'perUser' },
       prediction: {
         question: 'How many calls does C receive for each user request?',
         options: [
@@ -164,9 +160,8 @@ export const lesson: Lesson<typeof params> = {
       speed: 2,
       pauseAt: { at: 30_000 },
       baseline: { title: 'without cancellation', set: { cancels: false, passesDeadline: false } },
-      view: 'work',
-      highlight: { metrics: ['answered', 'wasted'], chart: 'line' },
-      controls: { params: ['passesDeadline', 'cancels'] },
+      screen: { picture: 'work', metrics: ['answered', 'wasted'], chart: 'line' },
+      controls: ['passesDeadline', 'cancels'],
       result:
         'The queue holds {line} calls instead of {against.line}, but **only {answered} requests succeeded**. Workers ' +
         'still start calls that have less than {serviceTime} left, and those are cancelled before they finish. C ' +
@@ -187,9 +182,8 @@ export const lesson: Lesson<typeof params> = {
       speed: 2,
       pauseAt: { at: 30_000 },
       baseline: { title: 'with an unbounded queue', set: { queueRoom: 10_000 } },
-      view: 'work',
-      highlight: { metrics: ['answered', 'failed'], chart: 'line' },
-      controls: { params: ['queueRoom'] },
+      screen: { picture: 'work', metrics: ['answered', 'failed'], chart: 'line' },
+      controls: ['queueRoom'],
       result:
         '**{answered} requests succeeded** instead of {against.answered}. The cost is that {refused} were rejected, ' +
         'but those users found out immediately. Some queued calls still waited too long, so {wasted} of the work was ' +
@@ -215,9 +209,8 @@ export const lesson: Lesson<typeof params> = {
       speed: 2,
       pauseAt: { at: 30_000 },
       baseline: { title: 'rejecting only expired calls', set: { begins: 'notOver' } },
-      view: 'work',
-      highlight: { metrics: ['answered', 'wasted'], chart: 'work' },
-      controls: { params: ['begins', 'service'] },
+      screen: { picture: 'work', metrics: ['answered', 'wasted'], chart: 'work' },
+      controls: ['begins', 'service'],
       result:
         'Once its estimate caught up, C rejected the calls that could not finish, and **{answered} requests ' +
         'succeeded**. If it rejected only calls whose deadline had already passed, {against.answered} would have ' +
@@ -239,8 +232,8 @@ export const lesson: Lesson<typeof params> = {
       speed: 10,
       pauseAt: { at: 90_000 },
       baseline: { title: 'without load shedding', set: { queueRoom: 10_000 } },
-      highlight: { parts: ['call.answers', 'call.refuses'], metrics: ['answered', 'wasted'] },
-      controls: { params: ['queueRoom', 'begins', 'arrivalRate'] },
+      screen: { metrics: ['answered', 'wasted'] },
+      controls: ['queueRoom', 'begins', 'arrivalRate'],
       result:
         'By rejecting {refused} requests, C **served {answered}** and wasted no work. By accepting all of them, it ' +
         'would have served {against.answered}. Load shedding adds no capacity, but it spends the existing capacity ' +

@@ -1,52 +1,63 @@
 import type { Baseline } from '../../../contract/lesson.ts'
-import type { Lesson, ScenarioRecipe } from '../../../contract/lesson-step.ts'
+import type { Lesson, StepScreen } from '../../../contract/lesson-step.ts'
 import type { params } from '../params/index.ts'
 
 type P = typeof params
 
-const withoutBreaker: Baseline<P> = { title: 'without the breaker', acts: [{ at: 0, do: 'disable' }] }
+const disable = { at: 0, do: 'disable' }
+const withoutBreaker: Baseline<P> = { title: 'without a breaker', acts: [disable] }
 
-/** The backend is unresponsive from 4 s to 24 s, under the load and timeout of the first challenge. */
-const outage = (set: ScenarioRecipe<P>['set']): ScenarioRecipe<P> => ({
-  set: { arrivalRate: 20, callTimeout: 800, connectionErrors: 0, ...set },
-  keepActs: false,
-  acts: [
-    { at: 4000, do: 'kill' },
-    { at: 24_000, set: { backend: 'up' } },
-  ],
-})
+const queued = { label: 'Queued at the backend', probe: 'waiting', note: 'calls' }
+
+/** The backend's queue, before the breaker has been introduced. */
+const backendOnly: StepScreen<P> = {
+  diagram: false,
+  metrics: [queued, 'failed'],
+  chart: 'backend',
+  series: ['waiting'],
+}
+const bothBackends: StepScreen<P> = {
+  compare: 'With the breaker',
+  pictureHeight: 140,
+  metrics: [queued],
+  chart: 'backend',
+  series: ['waiting'],
+}
 
 export const lesson: Lesson<P> = {
   goal: 'Explain how failing fast protects both callers and an overloaded service, and tune when a breaker opens and closes.',
   steps: [
     {
       key: 'parts',
-      title: 'A breaker sits between client and backend',
+      title: 'Users call a backend',
       text:
-        'A client calls a backend service through a **circuit breaker**. While the breaker is **Closed**, it allows ' +
-        'every call and records the result. A call fails if it returns an error or gets no response within the ' +
-        '{callTimeout} **timeout**.',
-      scenario: { preset: 'overload', keepActs: false },
+        '[Users](users) send calls to a [backend](backend). Each call occupies one of its {workers} ' +
+        '[workers](workers), or waits in the [queue](queue) until one is free. A call fails if it gets no response ' +
+        'within the {callTimeout} **timeout**.',
+      scenario: { preset: 'overload', keepActs: false, acts: [disable] },
       pauseAt: { at: 6000 },
-      highlight: { states: ['machine.closed'], metrics: ['answered', 'inFlight'] },
-      controls: { params: ['arrivalRate'], acts: ['kill'] },
+      screen: { diagram: false, metrics: ['answered', queued], chart: 'backend' },
+      controls: [{ param: 'arrivalRate', min: 10, max: 400, step: 10 }],
       result:
-        '**{answered} calls succeeded** and none failed. A typical call takes {p50}, so few callers are waiting at ' +
-        'any moment. With a healthy backend, the breaker changes nothing.',
-      claims: [{ state: 'machine.closed' }, { value: 'failed', equals: 0 }, { value: 'inFlight', atMost: 10 }],
+        '**{answered} calls succeeded** and none failed. A typical call takes {p50}, so some workers are idle and the ' +
+        'queue stays empty.',
+      claims: [
+        { value: 'failed', equals: 0 },
+        { value: 'waiting', equals: 0 },
+        { value: 'working', below: 'workers' },
+      ],
     },
     {
       key: 'no-breaker',
-      title: 'Without a breaker',
+      title: 'A short slowdown',
       text:
-        'The breaker is disabled. From 5 s to 10 s the backend is {slowFactor} times slower, so calls queue up and ' +
-        'time out. Clients **retry** each failed call up to {retryAttempts} times.',
-      scenario: { preset: 'overload', acts: [{ at: 0, do: 'disable' }] },
+        'From 5 s to 10 s the [backend](backend) is {slowFactor} times slower, so calls wait in its [queue](queue) ' +
+        'and time out. Users **retry** each failed call up to {retryAttempts} times.',
+      scenario: { preset: 'overload', acts: [disable] },
       from: 3000,
       speed: 2,
       pauseAt: { at: 25_000 },
-      highlight: { states: ['machine.disabled'], metrics: ['failed', 'inFlight'], chart: 'backend' },
-      controls: { params: ['retryShare'] },
+      screen: backendOnly,
       prediction: {
         question: 'The backend is back at full speed at 10 s. What do callers see at 25 s?',
         options: [
@@ -68,62 +79,129 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        'A 5 s slowdown became a lasting outage: **{failed} calls failed** and {inFlight} callers are waiting. The ' +
-        'backend has {waiting} calls queued, and finishes each one only after its caller has timed out.',
+        'This is a **retry storm**. The backend still has {waiting} calls [queued](queue), and its ' +
+        '[workers](workers) finish each one only after its caller has given up.',
       claims: [
         { value: 'waiting', atLeast: 400 },
-        { value: 'inFlight', atLeast: 100 },
-        { value: 'failed', above: 'answered', factor: 5 },
+        { value: 'p50', atLeast: 'callTimeout' },
       ],
     },
     {
-      key: 'open',
-      title: 'Open: fail fast',
+      key: 'tipping-point',
+      title: 'Cause a retry storm',
       text:
-        'Now the breaker is enabled for the same slowdown. When {failuresToOpen} of the last {windowCalls} calls ' +
-        'have failed, it **opens**: it rejects calls without contacting the backend. Callers immediately get a ' +
-        '**fallback**, such as a cached value.',
+        'At full speed the backend handles about 250 calls/s, far more than it receives. Whether it recovers from a ' +
+        'slowdown depends on how much load the retries add.',
+      scenario: { preset: 'overload', set: { arrivalRate: 30 }, keepActs: false, acts: [disable] },
+      from: 3000,
+      speed: 5,
+      pauseAt: { at: 25_000 },
+      screen: backendOnly,
+      controls: [{ param: 'arrivalRate', min: 10, max: 120, step: 10 }],
+      turn: {
+        goal: 'Slow the backend, then find a load at which over 200 calls are still [queued](queue) at 25 s.',
+        faults: [
+          {
+            key: 'slowdown',
+            label: 'Slow the backend from 5 s to 10 s',
+            acts: [
+              { at: 5000, set: { backend: 'slow' } },
+              { at: 10_000, set: { backend: 'up' } },
+            ],
+          },
+        ],
+        hint: 'With {retryAttempts} retries, each call that times out is sent four times. Which load exceeds 250 calls/s when it is multiplied by four?',
+        solution: { set: { arrivalRate: 70 }, faults: ['slowdown'] },
+        misses: [
+          {
+            when: [{ value: 'failed', equals: 0 }],
+            text: 'No call timed out, so nobody retried. Load alone does not start a storm at {arrivalRate}: it needs a trigger.',
+            example: { set: { arrivalRate: 120 } },
+          },
+          {
+            when: [{ value: 'waiting', atMost: 200 }],
+            text: 'The slowdown failed {failed} calls, but at {arrivalRate} the backend caught up with the retries. It has {waiting} calls queued.',
+            example: { set: { arrivalRate: 40 }, faults: ['slowdown'] },
+          },
+        ],
+      },
+      result:
+        '**{waiting} calls are queued**, 15 s after the slowdown ended. Retries multiply {arrivalRate} by up to four, ' +
+        'which keeps the backend overloaded.',
+      claims: [{ value: 'waiting', above: 200 }],
+    },
+    {
+      key: 'open',
+      title: 'A circuit breaker fails fast',
+      text:
+        'A **[circuit breaker](breaker)** counts failures while it is [Closed](machine.closed). When ' +
+        '{failuresToOpen} of the last {windowCalls} calls have failed, it [opens](machine.opens) and rejects calls ' +
+        'without contacting the backend. Users get a **fallback** at once, such as a cached value.',
       scenario: { preset: 'overload' },
       from: 3000,
       pauseAt: { at: 9500 },
       baseline: withoutBreaker,
-      highlight: { states: ['machine.open'], parts: ['machine.opens'], metrics: ['inFlight'], chart: 'backend' },
-      controls: { params: ['failuresToOpen'] },
+      screen: bothBackends,
+      why: { question: 'Why did the breaker open?', part: 'machine.opens' },
       result:
-        'The breaker opened at {last.machine.opens}. **{inFlight} callers are waiting** instead of ' +
-        '{against.inFlight}, and the backend’s queue is down to {waiting} calls instead of {against.waiting}.',
-      claims: [
-        { state: 'machine.open' },
-        { value: 'inFlight', equals: 0 },
-        { value: 'against.inFlight', atLeast: 100 },
-        { value: 'waiting', below: 'against.waiting', factor: 0.1 },
-      ],
+        'The breaker opened at {last.machine.opens}. No new calls reach the backend, so its [queue](queue) is down ' +
+        'to **{waiting} calls instead of {against.waiting}**.',
+      claims: [{ state: 'machine.open' }, { value: 'waiting', below: 'against.waiting', factor: 0.1 }],
+    },
+    {
+      key: 'threshold',
+      title: 'Open in time',
+      text:
+        'This breaker waits for {failuresToOpen} failures among its last {windowCalls} calls. Until it ' +
+        '[opens](machine.opens), new calls and retries keep joining the [queue](queue).',
+      scenario: { preset: 'overload', set: { failuresToOpen: 100, windowCalls: 100 } },
+      from: 3000,
+      speed: 2,
+      pauseAt: { at: 9500 },
+      baseline: withoutBreaker,
+      screen: bothBackends,
+      controls: [{ param: 'failuresToOpen', min: 5, max: 100, step: 5 }],
+      turn: {
+        goal: 'Change the threshold so that fewer than 20 calls are queued at 9.5 s.',
+        hint: 'The slow backend clears only about 30 calls a second. The sooner the breaker opens, the fewer it has to clear.',
+        solution: { set: { failuresToOpen: 5 } },
+        misses: [
+          {
+            when: [{ value: 'waiting', atLeast: 100 }],
+            text: 'Still {waiting} calls queued. The breaker opened only at {last.machine.opens}, when the retries had already filled the queue.',
+            example: {},
+          },
+          {
+            when: [{ value: 'waiting', atLeast: 20 }],
+            text: 'Still {waiting} calls queued. The breaker opened at {last.machine.opens}, which left the slow backend too little time to clear them.',
+            example: { set: { failuresToOpen: 50 } },
+          },
+        ],
+      },
+      result:
+        '**{waiting} calls are queued instead of {against.waiting}.** The breaker opened at {last.machine.opens}, ' +
+        'before most retries were sent.',
+      claims: [{ value: 'waiting', below: 20 }, { state: 'machine.open' }],
     },
     {
       key: 'half-open',
       title: 'Half-open: test for recovery',
       text:
-        'An open breaker cannot see the backend. After the {openWait} **recovery timeout** it becomes **Half-open** ' +
-        'and allows one trial call at a time, called a **probe**. A failed probe reopens it, and {probesToClose} ' +
-        'successful probes close it.',
+        'An [open](machine.open) breaker cannot see the backend. After the {openWait} **recovery timeout** it becomes ' +
+        '[Half-open](machine.halfOpen) and allows one trial call at a time, called a **probe**. A failed probe ' +
+        'reopens it, and {probesToClose} successful probes close it.',
       scenario: { preset: 'overload' },
-      from: 9000,
-      pauseAt: { at: 18_000 },
+      from: 9500,
+      pauseAt: { part: 'machine.closes' },
       baseline: withoutBreaker,
-      highlight: {
-        states: ['machine.halfOpen'],
-        parts: ['machine.halfOpens', 'machine.closes'],
-        metrics: ['answered', 'failed'],
-      },
-      controls: { params: ['openWait', 'probesToClose'] },
+      screen: { ...bothBackends, metrics: ['failed', queued] },
+      stepThrough: 'The run is paused while the breaker is open. Step through its transitions until it closes.',
       result:
-        'The queue had drained, so the probes succeeded and the breaker closed at {last.machine.closes}. ' +
-        '**{answered} calls have succeeded** instead of {against.answered}, and {failed} have failed instead of ' +
-        '{against.failed}.',
+        'The queue had drained, so the probes succeeded and the breaker [closed](machine.closes) at ' +
+        '{last.machine.closes}. **{failed} calls have failed instead of {against.failed}.**',
       claims: [
         { state: 'machine.closed' },
         { value: 'reopens', equals: 0 },
-        { value: 'answered', above: 'against.answered', factor: 2 },
         { value: 'failed', below: 'against.failed', factor: 0.1 },
       ],
     },
@@ -131,8 +209,8 @@ export const lesson: Lesson<P> = {
       key: 'cost',
       title: 'The cost: rejecting good calls',
       text:
-        'This time the load is light and nobody retries. The backend is down from 4 s to 6 s and then recovers by ' +
-        'itself. The recovery timeout is still {openWait}.',
+        'This time the load is light and nobody retries. The [backend](backend) is down from 4 s to 6 s and then ' +
+        'recovers by itself. The recovery timeout is still {openWait}.',
       scenario: {
         set: { arrivalRate: 20, connectionErrors: 0 },
         keepActs: false,
@@ -142,10 +220,15 @@ export const lesson: Lesson<P> = {
         ],
       },
       from: 2000,
-      pauseAt: { part: 'machine.closes' },
+      pauseAt: { at: 9000 },
       baseline: withoutBreaker,
-      highlight: { states: ['machine.open'], metrics: ['answered', 'timeToRecover'] },
-      controls: { params: ['openWait'] },
+      screen: {
+        compare: 'With the breaker',
+        pictureHeight: 140,
+        metrics: ['answered'],
+        chart: 'outcomes',
+        series: ['answered', 'fallback', 'failed'],
+      },
       prediction: {
         question: 'Do more calls succeed with the breaker or without it?',
         options: [
@@ -162,25 +245,27 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        'The breaker kept rejecting calls for **{timeToRecover} after the backend had recovered**, so {answered} ' +
-        'calls succeeded instead of {against.answered}. That is the price of protection from overload.',
-      claims: [
-        { value: 'timeToRecover', atLeast: 2000 },
-        { value: 'answered', below: 'against.answered' },
-      ],
+        'The backend has been healthy for 3 s, but the [breaker](breaker) still rejects every call. **{answered} ' +
+        'calls have succeeded instead of {against.answered}.** That is the price of protection from overload.',
+      claims: [{ state: 'machine.open' }, { value: 'answered', below: 'against.answered' }],
     },
     {
       key: 'false-trips',
       title: 'A threshold that is too low',
       text:
-        'Even a healthy backend fails now and then: here, {connectionErrors} of calls. To react sooner, someone has ' +
-        'lowered the failure threshold from 5 to {failuresToOpen}.',
+        'Even a healthy [backend](backend) fails now and then: here, {connectionErrors} of calls. To react sooner, ' +
+        'someone has lowered the failure threshold from 5 to {failuresToOpen}.',
       scenario: { set: { arrivalRate: 20, failuresToOpen: 1 }, keepActs: false },
       speed: 5,
       pauseAt: { at: 50_000 },
       baseline: { title: 'with a threshold of 5', set: { failuresToOpen: 5 } },
-      highlight: { parts: ['machine.opens'], metrics: ['fallback'] },
-      controls: { params: ['failuresToOpen', 'connectionErrors'] },
+      screen: {
+        compare: 'With a threshold of 1',
+        pictureHeight: 140,
+        metrics: ['fallback'],
+        chart: 'outcomes',
+        series: ['answered', 'fallback', 'failed'],
+      },
       prediction: {
         question: 'The backend stays up. How many calls does the breaker reject?',
         options: [
@@ -197,35 +282,74 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        'Just {failed} failures caused {falseOpens} **false trips**: the breaker opened although the backend was ' +
-        'healthy. It rejected **{fallback} of {calls} calls**. With a threshold of 5 it never opened. Keep the ' +
-        'threshold above the number of failures that is normal in 10 calls.',
-      claims: [
-        { value: 'falseOpens', atLeast: 3 },
-        { value: 'against.opens', equals: 0 },
-      ],
+        'Just {failed} failures caused {falseOpens} **false trips**: the breaker [opened](machine.opens) although ' +
+        'the backend was healthy. It rejected **{fallback} of {calls} calls**. With a threshold of 5 it never opened.',
+      claims: [{ state: 'machine.open' }, { value: 'falseOpens', atLeast: 3 }, { value: 'against.opens', equals: 0 }],
     },
     {
       key: 'tuning',
       title: 'Tune the trade-off',
       text:
-        'The backend is down from 4 s to 24 s. Every call sent to it is **wasted**: those before the breaker opens, ' +
-        'and each failed probe. This run uses a threshold of {failuresToOpen} and a recovery timeout of {openWait}.',
-      scenario: outage({ failuresToOpen: 3, openWait: 2000 }),
-      from: 2000,
-      speed: 5,
-      pauseAt: { at: 36_000 },
-      baseline: { title: 'with an 8 s recovery timeout', set: { openWait: 8000 } },
-      highlight: { parts: ['machine.reopens', 'machine.closes'], metrics: ['failed', 'timeToRecover'] },
-      controls: { params: ['failuresToOpen', 'openWait'] },
+        'The backend is down from 10 s to 30 s. Every call sent to it then is **wasted**: those before the breaker ' +
+        'opens, and each [failed probe](machine.reopens).',
+      scenario: {
+        set: { arrivalRate: 20, callTimeout: 800, failuresToOpen: 1, openWait: 5000 },
+        keepActs: false,
+        acts: [
+          { at: 10_000, do: 'kill' },
+          { at: 30_000, set: { backend: 'up' } },
+        ],
+      },
+      speed: 10,
+      pauseAt: { at: 45_000 },
+      screen: {
+        metrics: [
+          { label: 'False trips', probe: 'falseOpens', note: '' },
+          { label: 'Wasted on the outage', probe: 'wasted', note: 'calls' },
+          'timeToRecover',
+        ],
+        chart: 'outcomes',
+        series: ['answered', 'fallback', 'failed'],
+      },
+      controls: [
+        { param: 'failuresToOpen', min: 1, max: 10 },
+        { param: 'openWait', min: 500, max: 6000, step: 500 },
+      ],
+      turn: {
+        goal: 'Have no false trips, waste at most 34 calls, and always close within 3 s of the backend’s return.',
+        hint: 'First raise the threshold above the normal number of failures. Then shorten the recovery timeout, but no more than you must.',
+        solution: { set: { failuresToOpen: 4, openWait: 2000 } },
+        misses: [
+          {
+            when: [{ value: 'falseOpens', atLeast: 1 }],
+            text: 'The breaker had {falseOpens} false trips. Ordinary errors of a healthy backend reach a threshold of {failuresToOpen}.',
+            example: {},
+          },
+          {
+            when: [{ value: 'timeToRecover', above: 3000 }],
+            text: 'It closed {timeToRecover} after the backend returned, because it waits {openWait} between probes.',
+            example: { set: { failuresToOpen: 4 } },
+          },
+          {
+            when: [{ value: 'openWait', above: 2000 }],
+            text: 'It closed after {timeToRecover} only because a probe happened to be due. It can take the 800 ms timeout of a probe plus {openWait}.',
+            example: { set: { failuresToOpen: 3, openWait: 6000 } },
+          },
+          {
+            when: [{ value: 'wasted', above: 34 }],
+            text: 'It wasted {wasted} calls: the {failuresToOpen} that opened it, those already on their way, and {reopens} failed probes.',
+            example: { set: { failuresToOpen: 4, openWait: 500 } },
+          },
+        ],
+      },
       result:
-        'It wasted {wasted} calls and closed {timeToRecover} after the outage. An {against.openWait} recovery timeout ' +
-        'wastes {against.wasted} but takes {against.timeToRecover}. **A shorter recovery timeout closes sooner but ' +
-        'wastes more probes.** A lower threshold saves calls but risks false trips.',
+        'No false trips, {wasted} wasted calls, and closed after {timeToRecover}. **A shorter recovery timeout closes ' +
+        'sooner but wastes more probes.**',
       claims: [
-        { value: 'wasted', above: 'against.wasted' },
-        { value: 'timeToRecover', below: 'against.timeToRecover' },
-        { state: 'against.machine.closed' },
+        { value: 'falseOpens', equals: 0 },
+        { value: 'wasted', atMost: 34 },
+        { value: 'timeToRecover', atMost: 3000 },
+        { value: 'openWait', atMost: 2000 },
       ],
     },
   ],

@@ -22,8 +22,8 @@ export const lesson: Lesson<typeof params> = {
       from: 5000,
       speed: 5,
       pauseAt: { probe: 'available2', atLeast: 5 },
-      highlight: { states: ['machine.progressing'], metrics: ['hurt'], chart: 'share' },
-      controls: { params: ['strategy'] },
+      screen: { metrics: ['hurt'], chart: 'share' },
+      controls: ['strategy'],
       result:
         'Version 2 now has {available2} ready pods and {share} of the traffic. Both versions fail {oldErrors} of ' +
         'requests, which is normal for this service. “Affected users” counts only the **additional** failures that a ' +
@@ -44,8 +44,7 @@ export const lesson: Lesson<typeof params> = {
       from: 5000,
       speed: 10,
       pauseAt: { at: 70_000 },
-      highlight: { parts: ['machine.completes'], metrics: ['hurt'], chart: 'hurt' },
-      controls: { params: ['newErrors'], acts: ['undo'] },
+      screen: { metrics: ['hurt'], chart: 'hurt' },
       prediction: {
         question: 'What does the controller do about the errors?',
         options: [
@@ -87,8 +86,8 @@ export const lesson: Lesson<typeof params> = {
       speed: 10,
       pauseAt: { at: 70_000 },
       baseline: { title: 'with a rolling update', set: { strategy: 'rolling' } },
-      highlight: { parts: ['machine.fails'], metrics: ['hurt', 'untilBack'], chart: 'errors' },
-      controls: { params: ['weight1', 'limit', 'failureLimit'] },
+      screen: { metrics: ['hurt', 'untilBack'], chart: 'errors' },
+      controls: ['weight1', 'limit', 'failureLimit'],
       result:
         'After {badChecks} failed checks, the controller rolled the same bug back by itself, {untilBack} after the ' +
         'release. **{hurt} users** were affected instead of {against.hurt}, because most requests never reached ' +
@@ -110,8 +109,8 @@ export const lesson: Lesson<typeof params> = {
       speed: 20,
       pauseAt: { at: 280_000 },
       baseline: { title: 'with a rolling update', set: { strategy: 'rolling' } },
-      highlight: { parts: ['machine.completes'], metrics: ['extraPods'], chart: 'share' },
-      controls: { params: ['pause'] },
+      screen: { metrics: ['extraPods'], chart: 'share' },
+      controls: ['pause'],
       result:
         'The release took **{untilDone}**, compared with {against.untilDone} for a rolling update. It also needed ' +
         '{extraPods} extra pods instead of {against.extraPods}, because version 1 stayed at full size to allow an ' +
@@ -131,8 +130,7 @@ export const lesson: Lesson<typeof params> = {
       from: 5000,
       speed: 10,
       pauseAt: { part: 'machine.fails' },
-      highlight: { parts: ['machine.fails'], chart: 'errors' },
-      controls: { params: ['limit', 'failureLimit'] },
+      screen: { metrics: [], chart: 'errors' },
       prediction: {
         question: 'What happens to this healthy release?',
         options: [
@@ -169,8 +167,8 @@ export const lesson: Lesson<typeof params> = {
       speed: 20,
       pauseAt: { at: 280_000 },
       baseline: { title: 'with a version that fails 10%', set: { newErrors: 0.1 } },
-      highlight: { parts: ['machine.completes'], chart: 'evidence' },
-      controls: { params: ['judge', 'goodErrors', 'limit'] },
+      screen: { metrics: [], chart: 'evidence' },
+      controls: ['judge', 'goodErrors', 'limit'],
       result:
         'The score never rose high enough to fail a check, so the same healthy version was **promoted**. One that ' +
         'fails {against.newErrors} of requests would be rolled back after {against.untilBack}. CUSUM rarely fails a check ' +
@@ -192,8 +190,7 @@ export const lesson: Lesson<typeof params> = {
       speed: 50,
       pauseAt: { at: 540_000 },
       baseline: { title: 'with pauses of 3 min', set: { pause: 180_000 } },
-      highlight: { states: ['machine.stable'], metrics: ['hurt'], chart: 'hurt' },
-      controls: { params: ['pause', 'leakAfter'] },
+      screen: { metrics: ['hurt'], chart: 'hurt' },
       prediction: {
         question: 'Does the canary catch this bug?',
         options: [
@@ -234,8 +231,8 @@ export const lesson: Lesson<typeof params> = {
       speed: 20,
       pauseAt: { at: 180_000 },
       baseline: { title: 'with a rolling update', set: { strategy: 'rolling' } },
-      highlight: { parts: ['machine.fails'], metrics: ['hurt', 'untilBack'], chart: 'hurt' },
-      controls: { params: ['judge', 'limit', 'pause'] },
+      screen: { metrics: ['hurt', 'untilBack'], chart: 'hurt' },
+      controls: ['judge', 'limit', 'pause'],
       result:
         'The canary was rolled back after {untilBack} and affected **{hurt} users**. A rolling update would have ' +
         'affected {against.hurt} so far. In exchange, every good release takes longer, needs extra pods and risks a ' +

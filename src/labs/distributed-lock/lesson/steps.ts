@@ -30,8 +30,8 @@ export const lesson: Lesson<P> = {
         'releases the lock.',
       scenario: clients({}),
       pauseAt: { at: 6000 },
-      highlight: { parts: ['life.acquires', 'life.releases'], metrics: ['rightWrites', 'p95'] },
-      controls: { params: ['workTime'] },
+      screen: { metrics: ['rightWrites', 'p95'] },
+      controls: ['workTime'],
       result:
         'The clients took turns and made **{rightWrites} valid writes**. The timeline’s top row shows the actual ' +
         'holder, and each client’s row shows when it thinks it holds the lock. The price is waiting: the **p95** ' +
@@ -52,7 +52,7 @@ export const lesson: Lesson<P> = {
       speed: 2,
       pauseAt: { at: 10_000 },
       baseline: { title: 'without the crash', keepActs: false },
-      highlight: { metrics: ['rightWrites'], chart: 'clients' },
+      screen: { metrics: ['rightWrites'], chart: 'clients' },
       result:
         'Nobody releases the lock, so **all work has stopped**. Even the restarted client cannot acquire it. ' +
         'Valid writes are stuck at {rightWrites}, compared with {against.rightWrites} without the crash.',
@@ -71,8 +71,8 @@ export const lesson: Lesson<P> = {
       scenario: clients({}, crash),
       pauseAt: { at: 7000 },
       baseline: { title: 'with a 10 min TTL', set: { ttl: 600_000 } },
-      highlight: { parts: ['life.extends', 'life.expires'], metrics: ['rightWrites'] },
-      controls: { params: ['ttl', 'heartbeat'] },
+      screen: { metrics: ['rightWrites'] },
+      controls: ['ttl', 'heartbeat'],
       result:
         'The heartbeats stopped, so **the lease expired {orphanTime} after the crash** and the next client took ' +
         'over. The clients have made {rightWrites} valid writes instead of {against.rightWrites}.',
@@ -91,8 +91,7 @@ export const lesson: Lesson<P> = {
       scenario: clients({}, longPause),
       from: 1000,
       pauseAt: { at: 7500 },
-      highlight: { parts: ['life.expires'], metrics: ['conflictsSoFar'], chart: 'conflicts' },
-      controls: { params: ['ttl'] },
+      screen: { metrics: ['conflictsSoFar'], chart: 'conflicts' },
       prediction: {
         question: 'What happens to the paused client’s write?',
         options: [
@@ -133,8 +132,8 @@ export const lesson: Lesson<P> = {
       speed: 2,
       pauseAt: { at: 11_500 },
       baseline: { title: 'with a 1.5 s TTL', set: { ttl: 1500 } },
-      highlight: { parts: ['life.expires'], metrics: ['rightWrites'], chart: 'clients' },
-      controls: { params: ['ttl'] },
+      screen: { metrics: ['rightWrites'], chart: 'clients' },
+      controls: ['ttl'],
       result:
         '**The crash blocked every client for {orphanTime}** instead of {against.orphanTime}. A longer TTL slows ' +
         'recovery from every crash, and a pause can still outlast it. Only the storage can stop a stale write.',
@@ -154,9 +153,8 @@ export const lesson: Lesson<P> = {
       from: 1000,
       pauseAt: { part: 'storage.rejects' },
       baseline: { title: 'without fencing', set: { fencing: 'none' } },
-      view: 'storage',
-      highlight: { states: ['storage.rejected'], parts: ['storage.rejects'], metrics: ['conflictsSoFar', 'rejected'] },
-      controls: { params: ['fencing'] },
+      screen: { picture: false, diagram: 'storage', nested: true, metrics: ['conflictsSoFar', 'rejected'] },
+      controls: ['fencing'],
       result:
         'Newer holders had already written with higher tokens, so **the storage rejected the stale write**. The ' +
         'paused client’s work is lost, but the data is intact.',
@@ -175,8 +173,7 @@ export const lesson: Lesson<P> = {
       scenario: clients({ fencing: 'maxSeen' }, shortPause),
       speed: 0.5,
       pauseAt: { at: 3500 },
-      highlight: { metrics: ['conflictsSoFar', 'rejected'] },
-      controls: { params: ['fencing'] },
+      screen: { metrics: ['conflictsSoFar', 'rejected'] },
       prediction: {
         question: 'Does the storage accept the former holder’s write?',
         options: [
@@ -211,8 +208,8 @@ export const lesson: Lesson<P> = {
       speed: 20,
       pauseAt: { at: 180_000 },
       baseline: { title: 'with registered tokens', set: { fencing: 'published' } },
-      highlight: { metrics: ['conflictsSoFar', 'rejected'], chart: 'conflicts' },
-      controls: { params: ['fencing', 'pauseRate'] },
+      screen: { metrics: ['conflictsSoFar', 'rejected'], chart: 'conflicts' },
+      controls: ['fencing', 'pauseRate'],
       result:
         'Fencing rejected {rejected} stale writes but accepted {conflictsSoFar}. **With registered tokens, the ' +
         'storage accepts none.** Registering costs one extra round trip per acquisition. Try it under “Fencing ' +

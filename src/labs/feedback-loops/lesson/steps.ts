@@ -14,8 +14,8 @@ export const lesson: Lesson<typeof params> = {
         'of requests that succeed in time.',
       scenario: { preset: 'storm', set: { late: 'none' }, keepActs: false },
       pauseAt: { at: 5000 },
-      highlight: { states: ['call.user', 'call.line', 'call.answered'], metrics: ['share'], chart: 'users' },
-      controls: { params: ['arrivalRate'] },
+      screen: { metrics: ['share'], chart: 'users' },
+      controls: ['arrivalRate'],
       result:
         'All {answered} completed requests succeeded. The service uses about two thirds of its capacity, so the ' +
         'queue stays almost empty and goodput matches demand. That looks like a comfortable safety margin.',
@@ -35,8 +35,7 @@ export const lesson: Lesson<typeof params> = {
       scenario: { preset: 'storm', set: { late: 'none' } },
       pauseAt: { at: 13_000 },
       speed: 2,
-      highlight: { parts: ['call.expires', 'call.leaves'], metrics: ['late', 'recovery'], chart: 'work' },
-      controls: { acts: ['pause'] },
+      screen: { metrics: ['late', 'recovery'], chart: 'work' },
       result:
         '{late} requests failed, but the service **recovered by itself in {recovery}**. The timeouts did not change ' +
         'the load, so the spare capacity drained the queue.',
@@ -52,8 +51,7 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 20_000 },
       speed: 2,
       baseline: { title: 'without retries', set: { late: 'none' } },
-      highlight: { parts: ['call.expires', 'call.again'], metrics: ['late'], chart: 'calls' },
-      controls: { params: ['late', 'tries'] },
+      screen: { metrics: ['late'], chart: 'calls' },
       prediction: {
         question: 'What happens after the service resumes?',
         options: [
@@ -89,8 +87,7 @@ export const lesson: Lesson<typeof params> = {
       scenario: { preset: 'storm', set: { tryAfter: 2000 } },
       pauseAt: { at: 25_000 },
       speed: 5,
-      highlight: { parts: ['call.again'], metrics: ['repeated'], chart: 'calls' },
-      controls: { params: ['tryAfter'], acts: ['empty', 'pause'] },
+      screen: { metrics: ['repeated'], chart: 'calls' },
       prediction: {
         question: 'Does this delay prevent the retry storm?',
         options: [
@@ -126,8 +123,8 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 31_000 },
       speed: 2,
       baseline: { title: 'without throttling', set: { late: 'none' } },
-      highlight: { parts: ['call.holds'], metrics: ['share'], chart: 'work' },
-      controls: { params: ['late'] },
+      screen: { metrics: ['share'], chart: 'work' },
+      controls: ['late'],
       result:
         'Timeouts reduced the load that caused them, so the queue drained and requests succeed again. Without ' +
         'throttling, none would. An effect that weakens its own cause is a **balancing feedback loop**. The cost is ' +
@@ -149,8 +146,8 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 20_000 },
       speed: 2,
       baseline: { title: 'without a budget', set: { budget: 0 } },
-      highlight: { states: ['call.late'], metrics: ['recovery', 'repeated'], chart: 'calls' },
-      controls: { params: ['budget'], acts: ['pause'] },
+      screen: { metrics: ['recovery', 'repeated'], chart: 'calls' },
+      controls: ['budget'],
       result:
         'Clients sent {repeated} retries instead of {against.repeated}, and the service **recovered in {recovery}**. ' +
         'That is slower than with no retries, because retries use some of the spare capacity. The larger the ' +
@@ -172,8 +169,8 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 15_000 },
       speed: 2,
       baseline: { title: 'without a budget', set: { budget: 0 } },
-      highlight: { parts: ['call.fails', 'call.leaves'], metrics: ['share'], chart: 'users' },
-      controls: { params: ['budget', 'errors'] },
+      screen: { metrics: ['share'], chart: 'users' },
+      controls: ['budget', 'errors'],
       result:
         'The success rate is **{share}**, compared with {against.share} without a budget, because most failed ' +
         'requests were not allowed a retry. Make the budget large enough for your normal error rate, and well ' +
@@ -193,8 +190,8 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 15_000 },
       speed: 2,
       baseline: { title: 'with fixed capacity', set: { waiting: 'fixed' } },
-      highlight: { states: ['call.line'], metrics: ['late'], chart: 'capacity' },
-      controls: { params: ['waiting'] },
+      screen: { metrics: ['late'], chart: 'capacity' },
+      controls: ['waiting'],
       result:
         'Capacity fell to {capacity}, and the same short pause became a lasting outage. **A reinforcing loop keeps ' +
         'a failure going after its trigger has gone.** Ask what each failure makes your system do next. Then limit ' +

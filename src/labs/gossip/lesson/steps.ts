@@ -28,8 +28,8 @@ export const lesson: Lesson<P> = {
       scenario: rumor(),
       speed: 0.25,
       pauseAt: { at: 1900 },
-      highlight: { states: ['rumor.ignorant', 'rumor.telling'], metrics: ['informed'], chart: 'informed' },
-      controls: { params: ['fanout'] },
+      screen: { metrics: ['informed'], chart: 'informed' },
+      controls: ['fanout'],
       result:
         'After {round} rounds, **{informed} of the nodes are informed**. The diagram uses terms from epidemics: a ' +
         '**Susceptible** node lacks the rumor, and an **Infective** node spreads it.',
@@ -45,8 +45,8 @@ export const lesson: Lesson<P> = {
       speed: 2,
       pauseAt: { at: 12_000 },
       baseline: { title: 'with repeated gossip', set: { interest: 'kept' } },
-      highlight: { states: ['rumor.silent'], metrics: ['informed', 'missed'], chart: 'informed' },
-      controls: { params: ['loss'] },
+      screen: { metrics: ['informed', 'missed'], chart: 'informed' },
+      controls: ['loss'],
       result:
         '**The rumor died after reaching {informed} of the nodes.** It travelled along a single chain, which ends ' +
         'as soon as one message is lost or reaches a node that already has the rumor.',
@@ -66,8 +66,7 @@ export const lesson: Lesson<P> = {
       speed: 0.5,
       pauseAt: converged,
       baseline: { title: 'with 100 nodes', set: { nodes: 100 } },
-      highlight: { parts: ['rumor.hears'], metrics: ['timeToAll'], chart: 'informed' },
-      controls: { params: ['nodes', 'loss'] },
+      screen: { metrics: ['timeToAll'], chart: 'informed' },
       prediction: {
         question: 'How long does a cluster of {nodes} nodes take to converge?',
         options: [
@@ -109,8 +108,8 @@ export const lesson: Lesson<P> = {
       scenario: rumor(),
       speed: 2,
       pauseAt: { at: 10_000 },
-      highlight: { metrics: ['messagesPerNode'], chart: 'tellings' },
-      controls: { params: ['fanout', 'interest'] },
+      screen: { metrics: ['messagesPerNode'], chart: 'tellings' },
+      controls: ['fanout', 'interest'],
       result:
         'Only {news} messages informed a node, and **{known} were duplicates**. The cluster converged after ' +
         '{timeToAll}, but the traffic continues.',
@@ -129,12 +128,7 @@ export const lesson: Lesson<P> = {
       scenario: rumor(stopAfter(3)),
       pauseAt: { at: 7000 },
       baseline: { title: 'without a stop rule', set: { interest: 'kept' } },
-      highlight: {
-        states: ['rumor.ignorant', 'rumor.silent'],
-        metrics: ['missed', 'messagesPerNode'],
-        chart: 'informed',
-      },
-      controls: { params: ['interest', 'k', 'response'] },
+      screen: { metrics: ['missed', 'messagesPerNode'], chart: 'informed' },
       prediction: {
         question: 'How many of the {nodes} nodes get the rumor?',
         options: [
@@ -177,8 +171,8 @@ export const lesson: Lesson<P> = {
       scenario: rumor({ ...stopAfter(3), antiEntropy: 2000 }),
       pauseAt: { at: 7000 },
       baseline: { title: 'without anti-entropy', set: { antiEntropy: 0 } },
-      highlight: { metrics: ['missed', 'messagesPerNode'], chart: 'informed' },
-      controls: { params: ['antiEntropy', 'k'] },
+      screen: { metrics: ['missed', 'messagesPerNode'], chart: 'informed' },
+      controls: ['antiEntropy', 'k'],
       result:
         '**Every node was informed after {timeToAll}.** Once most nodes have the rumor, almost any peer can ' +
         'supply it, so two or three comparisons are enough. Each costs about one message per node, which raised the ' +
@@ -198,8 +192,8 @@ export const lesson: Lesson<P> = {
         'Node 3 crashes at 2 s.',
       scenario: { preset: 'death', keepActs: false, acts: [{ at: 2000, do: 'crash', with: { node: 3 } }] },
       pauseAt: { at: 9000 },
-      highlight: { states: ['members.suspect', 'members.dead'], metrics: ['allKnew'], chart: 'members' },
-      controls: { params: ['probeInterval'] },
+      screen: { metrics: ['allKnew'], chart: 'members' },
+      controls: ['probeInterval'],
       result:
         'A live suspect has time to refute the report. Node 3 could not, so **every other node marked it Dead ' +
         'within {allKnew}** of the crash, without any central monitor.',
@@ -220,8 +214,8 @@ export const lesson: Lesson<P> = {
       speed: 2,
       pauseAt: { at: 10_000 },
       baseline: { title: 'with Blind and a 2 s interval', set: { response: 'blind', antiEntropy: 2000 } },
-      highlight: { metrics: ['informed', 'messagesPerNode'], chart: 'traffic' },
-      controls: { params: ['k', 'response', 'antiEntropy'] },
+      screen: { metrics: ['informed', 'messagesPerNode'], chart: 'traffic' },
+      controls: ['k', 'response', 'antiEntropy'],
       result:
         'This run cost **{messagesPerNode} messages per node**. Blind mode sends no replies: it costs **k, plus one per ' +
         'anti-entropy interval**, or {against.messagesPerNode} with a {against.antiEntropy} interval. ' +

@@ -27,8 +27,7 @@ export const lesson: Lesson<P> = {
         'request that asks whether it is healthy.',
       scenario: pods({}),
       pauseAt: { at: 6000 },
-      highlight: { states: ['container.ready'], metrics: ['served'] },
-      controls: { acts: ['hang'] },
+      screen: { metrics: ['served'] },
       result:
         'All {available} pods are **Ready**, and no request has failed. The pods share a database, a cache and ' +
         'other **dependencies**.',
@@ -47,8 +46,8 @@ export const lesson: Lesson<P> = {
       scenario: pods({ readyReads: 'none', liveReads: 'none' }, hang),
       speed: 5,
       pauseAt: { at: 40_000 },
-      highlight: { states: ['container.ready'], metrics: ['failed'], chart: 'requests' },
-      controls: { params: ['readyReads'] },
+      screen: { metrics: ['failed'], chart: 'requests' },
+      controls: ['readyReads'],
       result:
         'The hung pod still counts as Ready, so it keeps receiving its share of the traffic. **{failed} requests ' +
         'have failed**, although the other two Orders pods could have served them.',
@@ -69,13 +68,7 @@ export const lesson: Lesson<P> = {
       speed: 5,
       pauseAt: { at: 50_000 },
       baseline: { title: 'without probes', set: { readyReads: 'none' } },
-      highlight: {
-        states: ['container.unready'],
-        parts: ['container.unreadies'],
-        metrics: ['failed'],
-        chart: 'requests',
-      },
-      controls: { params: ['readyPeriod', 'readyFall'] },
+      screen: { metrics: ['failed'], chart: 'requests' },
       prediction: {
         question: 'For how long does the hung pod keep receiving requests?',
         options: [
@@ -115,13 +108,8 @@ export const lesson: Lesson<P> = {
       speed: 5,
       pauseAt: { probe: 'restarts', atLeast: 1 },
       baseline: { title: 'without liveness', set: { liveReads: 'none' } },
-      highlight: {
-        states: ['container.unready'],
-        parts: ['container.livenessKills'],
-        metrics: ['restarts'],
-        chart: 'rotation',
-      },
-      controls: { params: ['livePeriod', 'liveFall'] },
+      screen: { metrics: ['restarts'], chart: 'rotation' },
+      controls: ['livePeriod', 'liveFall'],
       result:
         '**The hung container was killed at {last.container.livenessKills}**, and a new one has replaced it. The ' +
         'new container needs {startTime} to start, and stays NotReady until it passes a readiness probe.',
@@ -143,8 +131,8 @@ export const lesson: Lesson<P> = {
       speed: 10,
       pauseAt: { part: 'container.unreadies', times: 10 },
       baseline: { title: 'with a threshold of 4', set: { readyFall: 4 } },
-      highlight: { states: ['container.unready'], parts: ['container.unreadies'], chart: 'restarts' },
-      controls: { params: ['readyFall', 'probeLoss'] },
+      screen: { metrics: [], chart: 'restarts' },
+      controls: ['readyFall', 'probeLoss'],
       result:
         '**Healthy pods were removed {falseRemovals} times** in {pause.time}, and each removal shifts load to the ' +
         'others. With a threshold of {against.readyFall} none were removed, because several consecutive losses ' +
@@ -165,13 +153,7 @@ export const lesson: Lesson<P> = {
       from: 5000,
       speed: 2,
       pauseAt: { at: 30_000 },
-      highlight: {
-        states: ['container.waiting'],
-        parts: ['container.livenessKills'],
-        metrics: ['needless', 'restarts'],
-        chart: 'requests',
-      },
-      controls: { params: ['liveReads', 'readyReads'] },
+      screen: { metrics: ['needless', 'restarts'], chart: 'requests' },
       prediction: {
         question: 'Which requests fail once the database has been down for 10 s?',
         options: [
@@ -217,8 +199,8 @@ export const lesson: Lesson<P> = {
       speed: 5,
       pauseAt: { at: 30_000 },
       baseline: { title: 'when probes check the database', set: { liveReads: 'critical', readyReads: 'critical' } },
-      highlight: { states: ['container.ready'], metrics: ['failed', 'needless', 'restarts'], chart: 'requests' },
-      controls: { params: ['liveReads', 'readyReads'] },
+      screen: { metrics: ['failed', 'needless', 'restarts'], chart: 'requests' },
+      controls: ['liveReads', 'readyReads'],
       result:
         'Every pod stayed Ready and kept serving from the cache. **{failed} requests failed instead of ' +
         '{against.failed}.** All of those needed the database, so no probe setting could have saved them.',
@@ -240,8 +222,8 @@ export const lesson: Lesson<P> = {
       speed: 5,
       pauseAt: { at: 30_000 },
       baseline: { title: 'with a 10 s period', set: { readyPeriod: 10_000 } },
-      highlight: { states: ['container.unready'], metrics: ['failed'], chart: 'requests' },
-      controls: { params: ['readyPeriod', 'readyFall'] },
+      screen: { metrics: ['failed'], chart: 'requests' },
+      controls: ['readyPeriod', 'readyFall'],
       result:
         '**The hung pod was removed after {detection}**, with no false alarms. With a {against.readyPeriod} ' +
         'period it would still be receiving traffic. To detect failures sooner, shorten the period rather than ' +

@@ -14,8 +14,8 @@ export const lesson: Lesson<typeof params> = {
         'above its quota, shown as its limit. Start with equal, static quotas.',
       scenario: { set: { way: 'own', crowd: 1, rate: 60 }, keepActs: false },
       pauseAt: { at: 5100 },
-      highlight: { states: ['call.quarter'], parts: ['call.quarterYes'], metrics: ['served'], chart: 'served' },
-      controls: { params: ['rate'] },
+      screen: { metrics: ['served'], chart: 'served' },
+      controls: ['rate'],
       result:
         'Each cell’s load is below its limit, so **every request was admitted**. The quotas add up to the budget, ' +
         'which protects the database, and the cells decide locally without sending a single message to the parent.',
@@ -35,8 +35,8 @@ export const lesson: Lesson<typeof params> = {
       scenario: { set: { way: 'own' } },
       pauseAt: { at: 11_100 },
       speed: 2,
-      highlight: { parts: ['call.quarterNo'], metrics: ['served', 'missed'], chart: 'served' },
-      controls: { params: ['crowd'], acts: ['move'] },
+      screen: { metrics: ['served', 'missed'], chart: 'served' },
+      controls: ['crowd'],
       result:
         'Throughput is only **{served}**. The cells rejected {missed} requests that the database had capacity ' +
         'for, because the hotspot cannot use the spare quota of the others. No cell can fix this alone, since it sees ' +
@@ -55,8 +55,7 @@ export const lesson: Lesson<typeof params> = {
       scenario: { set: { way: 'central' }, acts: [{ at: 8000, do: 'cutAll' }] },
       pauseAt: { at: 13_100 },
       speed: 2,
-      highlight: { states: ['call.parent'], parts: ['call.parentNo'], metrics: ['messages'], chart: 'served' },
-      controls: { acts: ['cutAll', 'heal'] },
+      screen: { metrics: ['messages'], chart: 'served' },
       result:
         'The cells have **served nothing since the parent went down**, although they and the database are healthy. ' +
         'The parent is a single point of failure. Asking it about every request also costs {messages} messages per ' +
@@ -76,8 +75,7 @@ export const lesson: Lesson<typeof params> = {
       scenario: {},
       pauseAt: { at: 11_100 },
       baseline: { title: 'with static quotas', set: { way: 'own' } },
-      highlight: { parts: ['report.heard', 'report.leasesAll'], metrics: ['served', 'messages'], chart: 'limits' },
-      controls: { acts: ['move'] },
+      screen: { metrics: ['served', 'messages'], chart: 'limits' },
       result:
         'The parent moved the unused quota to cell 2 in {followed}. Throughput is **{served} instead of ' +
         '{against.served}**, for only {messages} messages per second. Cell 2 still rejects some requests, because ' +
@@ -99,8 +97,7 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 57_900 },
       speed: 5,
       baseline: { title: 'with static quotas', set: { way: 'own' } },
-      highlight: { parts: ['report.heard'], metrics: ['served', 'messages'], chart: 'limits' },
-      controls: { params: ['reportEvery'] },
+      screen: { metrics: ['served', 'messages'], chart: 'limits' },
       prediction: {
         question: 'How will the throughput compare with that of static quotas?',
         options: [
@@ -142,8 +139,7 @@ export const lesson: Lesson<typeof params> = {
       from: 13_000,
       pauseAt: { at: 31_100 },
       speed: 2,
-      highlight: { states: ['report.lost'], parts: ['report.unheard'], chart: 'over' },
-      controls: { params: ['alone', 'lease'] },
+      screen: { metrics: [], chart: 'over' },
       prediction: {
         question: 'What happens to the total load on the database?',
         options: [
@@ -179,8 +175,8 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 31_100 },
       speed: 2,
       baseline: { title: 'keeping the last limit', set: { alone: 'goOn' } },
-      highlight: { states: ['report.lost'], metrics: ['missed'], chart: 'limits' },
-      controls: { params: ['alone'] },
+      screen: { metrics: ['missed'], chart: 'limits' },
+      controls: ['alone'],
       result:
         '**No requests exceeded the budget**, but cell 1 rejects all of its users until the partition heals. If the ' +
         'parent itself went down, every cell would do the same. The third fallback, **Safe capacity**, lets a cell ' +
@@ -202,8 +198,8 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 33_000 },
       speed: 2,
       baseline: { title: 'with centralized limiting', set: { way: 'central' } },
-      highlight: { states: ['report.lost'], metrics: ['served'], chart: 'served' },
-      controls: { params: ['way', 'reportEvery', 'alone'] },
+      screen: { metrics: ['served'], chart: 'served' },
+      controls: ['way', 'reportEvery', 'alone'],
       result:
         'The cells kept serving within the budget: throughput is {served}, compared with {against.served} when ' +
         'centralized. **Cells make the fast decisions, and the parent makes the slow, global one.** The costs are ' +

@@ -17,8 +17,8 @@ export const lesson: Lesson<typeof params> = {
         'reference and the right one is yours. For now they are identical.',
       scenario: { set: { band: 0, level: 0.6, noise: 0.03 }, ...overloadAt(4000) },
       pauseAt: { at: 7000 },
-      highlight: { states: ['own.on'], parts: ['own.turnsOn'], metrics: ['changes'], chart: 'reading' },
-      controls: { params: ['level'] },
+      screen: { metrics: ['changes'], chart: 'reading' },
+      controls: ['level'],
       result:
         'Utilization rose to {level}, and the switch turned on {delay} later. The readings scatter around the true ' +
         'value because of measurement **noise**. Far from the threshold, this noise does no harm.',
@@ -33,8 +33,7 @@ export const lesson: Lesson<typeof params> = {
       scenario: { set: { band: 0, level: 0.79 }, keepActs: false },
       pauseAt: { at: 20_000 },
       speed: 2,
-      highlight: { parts: ['own.turnsOn', 'own.turnsOff'], metrics: ['changes'], chart: 'reading' },
-      controls: { params: ['level', 'noise'] },
+      screen: { metrics: ['changes'], chart: 'reading' },
       prediction: {
         question: 'How often will the switch change state in 20 s?',
         options: [
@@ -69,8 +68,8 @@ export const lesson: Lesson<typeof params> = {
       scenario: { set: { level: 0.79 }, keepActs: false },
       pauseAt: { at: 20_000 },
       speed: 2,
-      highlight: { parts: ['own.turnsOn', 'own.turnsOff'], metrics: ['changes'], chart: 'changes' },
-      controls: { params: ['band'] },
+      screen: { metrics: ['changes'], chart: 'changes' },
+      controls: ['band'],
       result:
         'Your switch changed state **{changes} times instead of {singleChanges}**. To turn it on and off again, ' +
         'noise would have to carry the readings across the whole gap between the thresholds, which is rare.',
@@ -96,8 +95,7 @@ export const lesson: Lesson<typeof params> = {
       },
       pauseAt: { at: 10_000 },
       speed: 2,
-      highlight: { parts: ['own.turnsOff'], metrics: ['wrong'], chart: 'reading' },
-      controls: { params: ['level'] },
+      screen: { metrics: ['wrong'], chart: 'reading' },
       prediction: {
         question: 'Which state is your switch in at the end?',
         options: [
@@ -132,8 +130,8 @@ export const lesson: Lesson<typeof params> = {
       },
       pauseAt: { at: 17_000 },
       speed: 2,
-      highlight: { states: ['own.off'], metrics: ['wrong', 'delay'], chart: 'cost' },
-      controls: { params: ['band'] },
+      screen: { metrics: ['wrong', 'delay'], chart: 'cost' },
+      controls: ['band'],
       result:
         'Your switch **missed the overload** and has been wrong for {wrong}. The **accumulated error** multiplies ' +
         'that time by the distance from {threshold} in percentage points. It is {cost}, compared with {singleCost} ' +
@@ -156,8 +154,8 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 30_000 },
       speed: 2,
       baseline: { title: 'without debouncing', set: { inARow: 1 } },
-      highlight: { states: ['own.rising'], parts: ['own.confirmsOn'], metrics: ['changes', 'delay'], chart: 'changes' },
-      controls: { params: ['inARow'] },
+      screen: { metrics: ['changes', 'delay'], chart: 'changes' },
+      controls: ['inARow'],
       result:
         'The narrow gap alone allows {against.changes} state changes. Debouncing cut them to **{changes}**, because ' +
         'one normal reading resets the count. The cost is **detection delay**: even this large overload had to ' +
@@ -179,8 +177,8 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 30_000 },
       speed: 2,
       baseline: { title: 'without the average', set: { averaged: 1 } },
-      highlight: { parts: ['own.turnsOn'], metrics: ['changes', 'delay'], chart: 'changes' },
-      controls: { params: ['averaged', 'band'] },
+      screen: { metrics: ['changes', 'delay'], chart: 'changes' },
+      controls: ['averaged', 'band'],
       result:
         'The average cut the state changes from {against.changes} to **{changes}** and detected the overload after ' +
         '{delay}. A large change moves the mean past the threshold quickly, and a small one slowly. A longer ' +
@@ -201,9 +199,8 @@ export const lesson: Lesson<typeof params> = {
       scenario: { set: { level: 0.79 }, ...overloadAt(24_000) },
       pauseAt: { at: 30_000 },
       speed: 5,
-      view: 'delay',
-      highlight: { metrics: ['changes', 'delay'], chart: 'changes' },
-      controls: { params: ['band', 'inARow', 'averaged'] },
+      screen: { picture: 'delay', metrics: ['changes', 'delay'], chart: 'changes' },
+      controls: ['band', 'inARow', 'averaged'],
       result:
         '**A single threshold flaps whenever the noise can cross it.** Hysteresis cut the state changes here from ' +
         '{singleChanges} to {changes}. Every remedy also delays or hides some real changes, so use the smallest ' +

@@ -15,8 +15,7 @@ export const lesson: Lesson<typeof params> = {
       scenario: { preset: 'late', set: { delay: 0 } },
       pauseAt: { at: 10_000 },
       speed: 2,
-      highlight: { states: ['loop.picture', 'loop.difference', 'loop.instances'], metrics: ['recovery'] },
-      controls: { acts: ['more', 'usual'] },
+      screen: { metrics: ['recovery'] },
       result:
         'Each correction halved the error, so the count settled at the required {needed} instances in ' +
         '**{recovery}**. This worked because the controller saw the effect of each correction before it made the ' +
@@ -31,8 +30,7 @@ export const lesson: Lesson<typeof params> = {
         'still makes a correction twice a second. The load rises once, so the service needs 120 instances instead of 100.',
       scenario: { preset: 'late' },
       pauseAt: { at: 7000 },
-      highlight: { parts: ['loop.reports', 'loop.adds'], chart: 'instances' },
-      controls: { params: ['delay'] },
+      screen: { metrics: [], chart: 'instances' },
       prediction: {
         question: 'What will the instance count do?',
         options: [
@@ -74,8 +72,8 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { probe: 'ready', atMost: 0 },
       speed: 2,
       baseline: { title: 'without the delay', set: { delay: 0 } },
-      highlight: { parts: ['loop.reports', 'loop.removes'], metrics: ['good', 'lostRequests'], chart: 'instances' },
-      controls: { params: ['delay', 'gain'] },
+      screen: { metrics: ['good', 'lostRequests'], chart: 'instances' },
+      controls: ['delay', 'gain'],
       result:
         'Each swing was larger than the last, until **no instances were left**. A loop whose oscillation grows is ' +
         '**unstable**. It served {good} of requests, compared with {against.good} without the delay. The ' +
@@ -96,8 +94,8 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 21_000 },
       speed: 2,
       baseline: { title: 'with 50% gain and no delay', set: { gain: 0.5, delay: 0 } },
-      highlight: { parts: ['loop.adds'], metrics: ['recovery', 'lostRequests'], chart: 'instances' },
-      controls: { params: ['gain'], acts: ['more', 'usual'] },
+      screen: { metrics: ['recovery', 'lostRequests'], chart: 'instances' },
+      controls: ['gain'],
       result:
         'The count reached {needed} without overshoot. **The cost is speed**: settling took {recovery}, compared ' +
         'with {against.recovery} in the first step, and the service rejected requests while it waited. Try a ' +
@@ -120,8 +118,7 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 45_000 },
       speed: 5,
       baseline: { title: 'without the average', set: { cure: 'none' } },
-      highlight: { states: ['loop.difference'], metrics: ['good'], chart: 'instances' },
-      controls: { params: ['cure', 'averaged'] },
+      screen: { metrics: ['good'], chart: 'instances' },
       prediction: {
         question: 'What does the moving average do to the swings?',
         options: [
@@ -165,8 +162,8 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 45_000 },
       speed: 5,
       baseline: { title: 'with P only', set: { rule: 'share' } },
-      highlight: { states: ['loop.difference'], metrics: ['good'], chart: 'instances' },
-      controls: { params: ['rule', 'integralTime'] },
+      screen: { metrics: ['good'], chart: 'instances' },
+      controls: ['rule', 'integralTime'],
       result:
         'PI holds **{ready} of {needed} instances**. P alone stays at {against.ready}, a permanent gap called ' +
         '**steady-state error**. The sum also overshot by {beyond} instances. A longer “Integral time” weakens the ' +
@@ -189,8 +186,8 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 20_000 },
       speed: 2,
       baseline: { title: 'with PI', set: { rule: 'sum' } },
-      highlight: { states: ['loop.difference'], metrics: ['lostRequests', 'waste'], chart: 'off' },
-      controls: { params: ['gain', 'integralTime', 'derivativeTime'] },
+      screen: { metrics: ['lostRequests', 'waste'], chart: 'off' },
+      controls: ['gain', 'integralTime', 'derivativeTime'],
       result:
         'The **accumulated error**, missing or idle instances multiplied by time, is {off} instance-seconds, ' +
         'compared with {against.off} for PI. The cost: the derivative reacts to noise, so the controller changed ' +
@@ -210,10 +207,9 @@ export const lesson: Lesson<typeof params> = {
       scenario: { preset: 'late', set: { delay: 500 } },
       pauseAt: { at: 20_000 },
       speed: 5,
-      view: 'map',
       baseline: { title: 'with a 2 s delay', set: { delay: 2000 } },
-      highlight: { metrics: ['good'], chart: 'instances' },
-      controls: { params: ['gain', 'delay'] },
+      screen: { picture: 'map', metrics: ['good'], chart: 'instances' },
+      controls: ['gain', 'delay'],
       result:
         'If you cannot shorten the delay, start from step 7 (PID, 20%, 80, 2) and **change one setting at a time, in ' +
         'small steps**. Too much scaling activity: lower the gain. More idle instances: overshoot, so lengthen the ' +

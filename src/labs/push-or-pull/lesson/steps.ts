@@ -15,8 +15,7 @@ export const lesson: Lesson<typeof params> = {
         'sends each agent one command when the state changes.',
       scenario: { preset: 'release', set: { ...noWorkerFailures, loss: 0 } },
       pauseAt: { at: 4000 },
-      highlight: { states: ['push.send', 'push.apply'], parts: ['push.delivered'], metrics: ['right', 'reached'] },
-      controls: { acts: ['more', 'fewer'] },
+      screen: { metrics: ['right', 'reached'] },
       result:
         'The desired state rose by one worker, and **all {right} agents** applied it within {reached}. They are ' +
         '**in sync**: their actual state matches the desired state. When nothing fails, push is fast and needs only ' +
@@ -36,8 +35,8 @@ export const lesson: Lesson<typeof params> = {
       scenario: { preset: 'release', set: { ...noWorkerFailures, loss: 0.15 } },
       pauseAt: { at: 10_000 },
       speed: 2,
-      highlight: { states: ['push.stale'], parts: ['push.lost'], metrics: ['wrong'], chart: 'wrong' },
-      controls: { params: ['loss'], acts: ['more'] },
+      screen: { metrics: ['wrong'], chart: 'wrong' },
+      controls: ['loss'],
       result:
         'With plain push, **{wrongPush} agents** missed the command, and the controller does not know which ones. A ' +
         'difference between actual and desired state is called **drift**. With acknowledgements, the retries ' +
@@ -56,8 +55,7 @@ export const lesson: Lesson<typeof params> = {
       scenario: { preset: 'release', set: { way: 'ack' } },
       pauseAt: { at: 60_000 },
       speed: 10,
-      highlight: { states: ['ack.drift'], parts: ['ack.workerDies'], metrics: ['wrong'], chart: 'wrong' },
-      controls: { params: ['lifetime'] },
+      screen: { metrics: ['wrong'], chart: 'wrong' },
       prediction: {
         question: 'How many agents will be out of sync after a minute?',
         options: [
@@ -100,8 +98,8 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 60_000 },
       speed: 5,
       baseline: { title: 'with push + ack', set: { way: 'ack' } },
-      highlight: { states: ['reconcile.equal', 'reconcile.repair'], metrics: ['wrong'], chart: 'wrong' },
-      controls: { params: ['pullEvery'], acts: ['restart'] },
+      screen: { metrics: ['wrong'], chart: 'wrong' },
+      controls: ['pullEvery'],
       result:
         'The same workers died, but the number of agents out of sync is **{wrong} instead of {against.wrong}**. ' +
         'Reconciliation repairs drift whatever its cause. A lost message or a dead worker matters only until the ' +
@@ -121,8 +119,7 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 30_000 },
       speed: 5,
       baseline: { title: 'with a 5 s interval', set: { pullEvery: 5000 } },
-      highlight: { states: ['reconcile.leave'], metrics: ['messageRate'], chart: 'messages' },
-      controls: { params: ['pullEvery'] },
+      screen: { metrics: ['messageRate'], chart: 'messages' },
       prediction: {
         question: 'What happens to the message rate?',
         options: [
@@ -161,8 +158,8 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 30_000 },
       speed: 5,
       baseline: { title: 'with pull', set: { way: 'pull' } },
-      highlight: { states: ['watch.watching'], metrics: ['messageRate'], chart: 'messages' },
-      controls: { params: ['way', 'resyncEvery'] },
+      screen: { metrics: ['messageRate'], chart: 'messages' },
+      controls: ['way', 'resyncEvery'],
       result:
         'On average, {wrongShare} of agents were out of sync, compared with {against.wrongShare} for pull. The ' +
         'message rate was **{messageRate} instead of {against.messageRate}**, because a resync sends no messages. ' +
@@ -182,8 +179,7 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 60_000 },
       speed: 10,
       baseline: { title: 'with a 5 s resync', set: { resyncEvery: 5000 } },
-      highlight: { metrics: ['wrong'], chart: 'wrong' },
-      controls: { params: ['resyncEvery'] },
+      screen: { metrics: ['wrong'], chart: 'wrong' },
       prediction: {
         question: 'What happens when a worker dies now?',
         options: [
@@ -217,8 +213,8 @@ export const lesson: Lesson<typeof params> = {
       scenario: { preset: 'asleep', set: { way: 'watch' } },
       pauseAt: { at: 14_000 },
       speed: 2,
-      highlight: { metrics: ['right'], chart: 'wrong' },
-      controls: { params: ['way'], acts: ['away', 'more'] },
+      screen: { metrics: ['right'], chart: 'wrong' },
+      controls: ['way'],
       result:
         'Both push strategies left all {wrongPush} agents out of sync, while pull and watch recovered. **A command ' +
         'can be missed, but desired state can always be read again.** Pull reconciles at the cost of constant ' +

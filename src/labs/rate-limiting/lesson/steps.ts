@@ -44,8 +44,8 @@ export const lesson: Lesson<P> = {
         'rejected.',
       scenario: randomCalls({ background: 1 }),
       pauseAt: { at: 8000 },
-      highlight: { parts: ['bucket.allows'], metrics: ['admitted'], chart: 'tokens' },
-      controls: { params: ['background'], acts: ['burst'] },
+      screen: { metrics: ['admitted'], chart: 'tokens' },
+      controls: ['background'],
       result:
         '**All {admitted} calls were allowed.** Each dip in the Tokens chart is a call. Tokens are added faster ' +
         'than these clients use them, so the bucket never runs out.',
@@ -62,8 +62,8 @@ export const lesson: Lesson<P> = {
         'effect, and a faulty client sends a **burst** of {patternCalls} calls in {patternSpread}.',
       scenario: burst({ capacity: 1000, refill: 1000 }),
       pauseAt: { at: 3000 },
-      highlight: { parts: ['bucket.allows'], metrics: ['admitted'], chart: 'outcomes' },
-      controls: { params: ['patternCalls'] },
+      screen: { metrics: ['admitted'], chart: 'outcomes' },
+      controls: ['patternCalls'],
       result:
         '**All {admitted} calls reached the backend**, so one client decided how much load it received. This lab ' +
         'only counts calls, but a real backend would slow down or fail for every user.',
@@ -78,8 +78,7 @@ export const lesson: Lesson<P> = {
       scenario: burst(),
       pauseAt: { at: 2990 },
       baseline: { title: 'without a limit', set: { capacity: 1000, refill: 1000 } },
-      highlight: { parts: ['bucket.lacks', 'bucket.refuses'], metrics: ['admitted', 'refused'], chart: 'tokens' },
-      controls: { params: ['capacity', 'refill'] },
+      screen: { metrics: ['admitted', 'refused'], chart: 'tokens' },
       prediction: {
         question: 'How many of the {patternCalls} calls reach the backend?',
         options: [
@@ -118,8 +117,8 @@ export const lesson: Lesson<P> = {
       speed: 5,
       pauseAt: { at: 30_000 },
       baseline: { title: 'with a capacity of 10', set: { capacity: 10 } },
-      highlight: { parts: ['bucket.refuses'], metrics: ['refused'], chart: 'outcomes' },
-      controls: { params: ['capacity', 'background'] },
+      screen: { metrics: ['refused'], chart: 'outcomes' },
+      controls: ['capacity', 'background'],
       result:
         '**{refused} of {calls} calls were rejected**, compared with {against.refused} at a capacity of ' +
         '{against.capacity}. Normal calls often arrive close together, so the bucket needs spare tokens even when ' +
@@ -140,9 +139,7 @@ export const lesson: Lesson<P> = {
       from: 2500,
       pauseAt: { at: 6200 },
       baseline: { title: 'with a sliding log', set: { focus: 'slidingLog' } },
-      view: 'side',
-      highlight: { metrics: ['admitted', 'tooMany'], chart: 'window' },
-      controls: { params: ['limit', 'window'] },
+      screen: { picture: 'side', metrics: ['admitted', 'tooMany'], chart: 'window' },
       prediction: {
         question: 'How many of these calls does the fixed window allow?',
         options: [
@@ -183,8 +180,8 @@ export const lesson: Lesson<P> = {
       scenario: flood(80),
       speed: 0.5,
       pauseAt: { at: 2000 },
-      highlight: { states: ['gates.userLimits'], metrics: ['droppedOthers'], chart: 'users' },
-      controls: { params: ['userBurst', 'userRate'] },
+      screen: { metrics: ['droppedOthers'], chart: 'users' },
+      controls: ['userBurst', 'userRate'],
       result: 'User 1 emptied its own bucket and had {droppedFirst} calls rejected. **No other user was affected.**',
       claims: [
         { value: 'droppedOthers', equals: 0 },
@@ -203,8 +200,7 @@ export const lesson: Lesson<P> = {
       speed: 0.5,
       pauseAt: { at: 2000 },
       baseline: { title: 'with a user burst of 80', set: { userBurst: 80 } },
-      highlight: { states: ['gates.globalLimit'], metrics: ['droppedOthers'], chart: 'users' },
-      controls: { params: ['userBurst', 'userRate', 'globalRate'] },
+      screen: { metrics: ['droppedOthers'], chart: 'users' },
       prediction: {
         question: 'Whose calls are rejected during the flood?',
         options: [
@@ -252,8 +248,8 @@ export const lesson: Lesson<P> = {
       scenario: flood(1),
       pauseAt: { at: 4000 },
       baseline: { title: 'with a user burst of 80', set: { userBurst: 80 } },
-      highlight: { states: ['gates.userLimits'], metrics: ['droppedOthers'], chart: 'users' },
-      controls: { params: ['userBurst', 'userRate'] },
+      screen: { metrics: ['droppedOthers'], chart: 'users' },
+      controls: ['userBurst', 'userRate'],
       result:
         'The flood was contained, but the other users’ own buckets rejected {droppedOthers} of their calls. ' +
         '**Make a bucket large enough for normal bursts, and too small to drain a shared limit.** Set its rate to ' +

@@ -19,8 +19,8 @@ export const lesson: Lesson<typeof params> = {
         'the client is told that it is safe.',
       scenario: { keepActs: false },
       pauseAt: { at: 4000 },
-      highlight: { states: ['roles.leader', 'roles.follower'], metrics: ['decided'] },
-      controls: { params: ['writeRate'], acts: ['crash'] },
+      screen: { metrics: ['decided'] },
+      controls: ['writeRate'],
       result:
         'Leader A has committed {decided} writes. It also sends regular **heartbeats** to show that it is alive. If ' +
         'they stop, the followers elect a new leader. Each election starts a new **term**, and the leader of the ' +
@@ -41,8 +41,8 @@ export const lesson: Lesson<typeof params> = {
       scenario: withoutReplicas,
       from: 1000,
       pauseAt: { at: 9000 },
-      highlight: { states: ['roles.leader'], parts: ['roles.wins'], chart: 'decisions' },
-      controls: { params: ['copiesNeeded'] },
+      screen: { metrics: [], chart: 'decisions' },
+      controls: ['copiesNeeded'],
       result:
         'The larger side elected a new leader, but A never heard about it. There are now **two leaders**, and both ' +
         'commit writes. This is **split brain**. A has committed {smallSide} writes that the new leader does not ' +
@@ -62,8 +62,7 @@ export const lesson: Lesson<typeof params> = {
       scenario: withoutReplicas,
       from: 8000,
       pauseAt: { at: 12_000 },
-      view: 'decision',
-      highlight: { states: ['decision.lost'], parts: ['decision.loses'], metrics: ['lost'], chart: 'harm' },
+      screen: { picture: false, diagram: 'decision', nested: true, metrics: ['lost'], chart: 'harm' },
       prediction: {
         question: 'What happens to the writes that A committed during the partition?',
         options: [
@@ -99,8 +98,7 @@ export const lesson: Lesson<typeof params> = {
       scenario: { ...partition, set: { checkQuorum: false } },
       from: 1000,
       pauseAt: { at: 9000 },
-      highlight: { states: ['roles.leader'], metrics: ['decided'], chart: 'decisions' },
-      controls: { params: ['copiesNeeded', 'votesNeeded'] },
+      screen: { metrics: ['decided'], chart: 'decisions' },
       prediction: {
         question: 'Which side commits writes during the partition?',
         options: [
@@ -145,8 +143,8 @@ export const lesson: Lesson<typeof params> = {
       from: 2000,
       pauseAt: { at: 9500 },
       baseline: { title: 'with write quorum 1', set: withoutReplicas.set },
-      highlight: { parts: ['roles.stepsDown'], metrics: ['refused', 'takeover'], chart: 'decisions' },
-      controls: { params: ['checkQuorum', 'electionTimeout'] },
+      screen: { metrics: ['refused', 'takeover'], chart: 'decisions' },
+      controls: ['checkQuorum', 'electionTimeout'],
       result:
         '**{refused} writes were rejected** and {unanswered} timed out, although no node crashed. Even the majority ' +
         'side could not write for {takeover}, until it had elected a leader. The cluster gives up availability to ' +
@@ -169,9 +167,7 @@ export const lesson: Lesson<typeof params> = {
       from: 2000,
       pauseAt: { at: 12_000 },
       baseline: { title: 'with write quorum 3', set: { copiesNeeded: 3 } },
-      view: 'decision',
-      highlight: { states: ['decision.lost'], parts: ['decision.loses'], metrics: ['lost'], chart: 'harm' },
-      controls: { params: ['copiesNeeded', 'votesNeeded'] },
+      screen: { picture: false, diagram: 'decision', nested: true, metrics: ['lost'], chart: 'harm' },
       prediction: {
         question: 'Can a committed write be lost?',
         options: [
@@ -208,8 +204,8 @@ export const lesson: Lesson<typeof params> = {
       from: 1000,
       pauseAt: { at: 9000 },
       baseline: { title: 'with majority quorums', set: { copiesNeeded: 3, votesNeeded: 3 } },
-      highlight: { states: ['roles.down'], metrics: ['refused', 'takeover'], chart: 'decisions' },
-      controls: { params: ['votesNeeded', 'copiesNeeded'], acts: ['restart'] },
+      screen: { metrics: ['refused', 'takeover'], chart: 'decisions' },
+      controls: ['votesNeeded', 'copiesNeeded'],
       result:
         'No write was lost, but four nodes cannot cast five votes, so there has been **no leader for {leaderless}**. ' +
         'Majority quorums replace the leader in {against.takeover}. Choose the smallest election quorum that still ' +
@@ -232,8 +228,8 @@ export const lesson: Lesson<typeof params> = {
       speed: 2,
       pauseAt: { at: 19_000 },
       baseline: { title: 'with write quorum 1', set: withoutReplicas.set },
-      highlight: { metrics: ['refused', 'lost'], chart: 'decisions' },
-      controls: { params: ['votesNeeded', 'copiesNeeded'], acts: ['part'] },
+      screen: { metrics: ['refused', 'lost'], chart: 'decisions' },
+      controls: ['votesNeeded', 'copiesNeeded'],
       result:
         'The cluster committed {decided} of {asked} writes and **lost none**. With a write quorum of 1, it would ' +
         'have committed {against.decided} and then lost {against.lost} of them. A client can retry a rejected write, ' +

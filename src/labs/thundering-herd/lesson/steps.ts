@@ -15,8 +15,8 @@ export const lesson: Lesson<typeof params> = {
         'to live** (TTL).',
       scenario: {},
       pauseAt: { at: 4000 },
-      highlight: { parts: ['read.hits'], metrics: ['served', 'queries'] },
-      controls: { params: ['ttl', 'clients'] },
+      screen: { metrics: ['served', 'queries'] },
+      controls: ['ttl', 'clients'],
       result:
         'All {reads} reads were **hits**: they found a fresh value in the cache, and the database did no work. A ' +
         'read that finds no usable value is a **miss**. That reader must query the database and store the result.',
@@ -36,8 +36,7 @@ export const lesson: Lesson<typeof params> = {
       from: 4000,
       speed: 0.25,
       pauseAt: { at: 5700 },
-      highlight: { parts: ['read.misses', 'read.queries'], metrics: ['queries'], chart: 'running' },
-      controls: { params: ['recomputeTime'] },
+      screen: { metrics: ['queries'], chart: 'running' },
       prediction: {
         question: 'How many queries will this one expiry cause?',
         options: [
@@ -80,8 +79,8 @@ export const lesson: Lesson<typeof params> = {
       speed: 0.25,
       pauseAt: { at: 5190 },
       baseline: { title: 'without coalescing', set: { scope: 'none' } },
-      highlight: { parts: ['read.waits'], metrics: ['queries'], chart: 'waiting' },
-      controls: { params: ['scope'] },
+      screen: { metrics: ['queries'], chart: 'waiting' },
+      controls: ['scope'],
       result:
         'The database is running **{running} query** at full speed. Without coalescing, it would already have ' +
         '{against.running}. The database is safe, but {waiting} readers are waiting until that query finishes.',
@@ -103,8 +102,7 @@ export const lesson: Lesson<typeof params> = {
       from: 4000,
       pauseAt: { at: 11_000 },
       baseline: { title: 'with a lock TTL of 1 s', set: { lockTtl: 1000 } },
-      highlight: { parts: ['read.waits', 'read.givesUp'], metrics: ['slow'], chart: 'waiting' },
-      controls: { params: ['lockTtl'], acts: ['kill'] },
+      screen: { metrics: ['slow'], chart: 'waiting' },
       prediction: {
         question: 'What happens to the other readers?',
         options: [
@@ -150,9 +148,8 @@ export const lesson: Lesson<typeof params> = {
       speed: 0.25,
       pauseAt: { at: 5190 },
       baseline: { title: 'without a grace period', set: { grace: 0 } },
-      view: 'entry',
-      highlight: { states: ['entry.stale'], parts: ['entry.ages'], chart: 'ages' },
-      controls: { params: ['grace', 'background'] },
+      screen: { picture: false, diagram: 'entry', nested: true, metrics: [], chart: 'ages' },
+      controls: ['grace', 'background'],
       result:
         'The refresh is running and **no reader is waiting**. Without the grace period, {against.waiting} would be. ' +
         'The cost is freshness: {stale} reads received a stale value, up to {oldest} old.',
@@ -175,9 +172,8 @@ export const lesson: Lesson<typeof params> = {
       speed: 2,
       pauseAt: { at: 14_000 },
       baseline: { title: 'without early refresh', set: { early: 'never' } },
-      view: 'entry',
-      highlight: { states: ['entry.fresh'], parts: ['entry.renews'], metrics: ['queries'], chart: 'ages' },
-      controls: { params: ['early', 'refreshAfter', 'background'] },
+      screen: { picture: false, diagram: 'entry', nested: true, metrics: ['queries'], chart: 'ages' },
+      controls: ['early', 'refreshAfter', 'background'],
       result:
         'The key **never expired**, and no reader waited. The cost is {queries} queries instead of ' +
         '{against.queries}. The oldest value served was {oldest} old: the “Refresh after” time plus two query times, ' +
@@ -200,8 +196,7 @@ export const lesson: Lesson<typeof params> = {
       speed: 0.25,
       pauseAt: { at: 2700 },
       baseline: { title: 'with a shared lock', set: { scope: 'shared' } },
-      highlight: { parts: ['read.early', 'read.queries'], metrics: ['queries'], chart: 'running' },
-      controls: { params: ['scope', 'early'] },
+      screen: { metrics: ['queries'], chart: 'running' },
       prediction: {
         question: 'What happens when the refresh is due?',
         options: [
@@ -246,8 +241,8 @@ export const lesson: Lesson<typeof params> = {
       speed: 2,
       pauseAt: { at: 11_000 },
       baseline: { title: 'without protection', set: { scope: 'none', early: 'never' } },
-      highlight: { metrics: ['slow', 'queries'], chart: 'running' },
-      controls: { params: ['scope', 'early', 'refreshAfter'] },
+      screen: { metrics: ['slow', 'queries'], chart: 'running' },
+      controls: ['scope', 'early', 'refreshAfter'],
       result:
         'The cache served all {reads} reads immediately with **{queries} queries**. Without protection, it would ' +
         'have started {against.queries}. Each technique has a cost: a lock can block readers, a grace period serves ' +

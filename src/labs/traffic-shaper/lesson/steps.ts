@@ -19,8 +19,8 @@ export const lesson: Lesson<typeof params> = {
         'first in, first out (**FIFO**).',
       scenario: { keepActs: false, set: steady },
       pauseAt: { at: 4000 },
-      highlight: { states: ['packet.queue'], metrics: ['served', 'callP99'] },
-      controls: { params: ['calls', 'films'] },
+      screen: { metrics: ['served', 'callP99'] },
+      controls: ['calls', 'films'],
       result:
         'The traffic uses only {served} Mbit/s, so the queue stays short. The **p99 delay** of voice is {callP99}, ' +
         'which means that 99% of its packets wait no longer than that. Voice needs little bandwidth, but a long ' +
@@ -38,8 +38,7 @@ export const lesson: Lesson<typeof params> = {
         'packet. The router drops packets only when its queue is full, and the queue can hold {room} packets.',
       scenario: { ...uploadsStart, set: steady },
       pauseAt: { at: 8000 },
-      highlight: { states: ['packet.queue'], metrics: ['callP99'], chart: 'queued' },
-      controls: { params: ['uploads', 'room'] },
+      screen: { metrics: ['callP99'], chart: 'queued' },
       prediction: {
         question: 'What happens to the voice packets?',
         options: [
@@ -84,8 +83,8 @@ export const lesson: Lesson<typeof params> = {
       scenario: { ...uploadsStart, set: { ...steady, scheduler: 'priority' } },
       pauseAt: { at: 8000 },
       baseline: { title: 'with one FIFO queue', set: { scheduler: 'fifo' } },
-      highlight: { metrics: ['served', 'callP99'], chart: 'waits' },
-      controls: { params: ['scheduler'], acts: ['mislabel'] },
+      screen: { metrics: ['served', 'callP99'], chart: 'waits' },
+      controls: ['scheduler'],
       result:
         'Voice packets wait **{callP99}** instead of {against.callP99}, video waits {filmP99}, and the link is still ' +
         'full. Only the uploads wait longer. The risk is **starvation**: if high-priority traffic fills the link, ' +
@@ -107,8 +106,8 @@ export const lesson: Lesson<typeof params> = {
       scenario: { keepActs: false, set: { ...steady, scheduler: 'fqCodel', uploads: 8 } },
       pauseAt: { at: 8000 },
       baseline: { title: 'with strict priority', set: { scheduler: 'priority' } },
-      highlight: { states: ['fq.new', 'fq.old'], metrics: ['callP99', 'dropped'], chart: 'waits' },
-      controls: { params: ['scheduler', 'uploads'] },
+      screen: { metrics: ['callP99', 'dropped'], chart: 'waits' },
+      controls: ['scheduler', 'uploads'],
       result:
         'Voice flows are mostly idle, so they wait only {callP99}. Busy flows have packets dropped early to slow ' +
         'them down. But video gets **only {filmGets} Mbit/s**, the same share as each of the {uploads} uploads. With ' +
@@ -129,8 +128,7 @@ export const lesson: Lesson<typeof params> = {
         'priorities.',
       scenario: { ...uploadsStart, set: behindModem },
       pauseAt: { at: 8000 },
-      highlight: { states: ['packet.modem'], metrics: ['callP99'], chart: 'queued' },
-      controls: { params: ['modem', 'scheduler'] },
+      screen: { metrics: ['callP99'], chart: 'queued' },
       prediction: {
         question: 'Does the router’s scheduler still protect the voice calls?',
         options: [
@@ -171,8 +169,8 @@ export const lesson: Lesson<typeof params> = {
       scenario: { ...uploadsStart, set: { ...behindModem, shapedTo: 0.9 } },
       pauseAt: { at: 8000 },
       baseline: { title: 'without a shaper', set: { shapedTo: 0 } },
-      highlight: { states: ['packet.bucket'], metrics: ['served', 'callP99'], chart: 'queued' },
-      controls: { params: ['shapedTo'] },
+      screen: { metrics: ['served', 'callP99'], chart: 'queued' },
+      controls: ['shapedTo'],
       result:
         'The modem is almost empty, and voice packets wait **{callP99}** instead of {against.callP99}. The cost is ' +
         'bandwidth: even with the bytes that the modem adds to each packet, the link is only {used} busy. A higher ' +
@@ -194,8 +192,7 @@ export const lesson: Lesson<typeof params> = {
       scenario: { ...moreCalls, set: { ...behindModem, uploads: 4, shapedTo: 0.95 } },
       pauseAt: { at: 10_000 },
       baseline: { title: 'with the overhead counted', set: { overhead: 38 } },
-      highlight: { states: ['packet.modem'], metrics: ['callP99'], chart: 'waits' },
-      controls: { params: ['overhead', 'shapedTo'] },
+      screen: { metrics: ['callP99'], chart: 'waits' },
       prediction: {
         question: 'The shaper sends the same number of bytes per second as before. What happens?',
         options: [
@@ -231,8 +228,8 @@ export const lesson: Lesson<typeof params> = {
       scenario: { ...moreCalls, set: { ...behindModem, uploads: 4, shapedTo: 0.9, overhead: 38 } },
       pauseAt: { at: 9000 },
       baseline: { title: 'with FIFO and no shaper', set: { scheduler: 'fifo', shapedTo: 0 } },
-      highlight: { metrics: ['served', 'callP99'], chart: 'waits' },
-      controls: { params: ['scheduler', 'shapedTo', 'overhead'] },
+      screen: { metrics: ['served', 'callP99'], chart: 'waits' },
+      controls: ['scheduler', 'shapedTo', 'overhead'],
       result:
         'With 50 calls, voice packets wait **{callP99}** instead of {against.callP99}. The cost is slower uploads ' +
         'and a link that is only {used} busy. The more accurately the shaper counts bytes, the closer to the link ' +

@@ -14,8 +14,8 @@ export const lesson: Lesson<typeof params> = {
         'called **gossip**. Watch the boxes under “CRDT merge”.',
       scenario: { preset: 'likes', keepActs: false, acts: [{ at: 4000, set: { rate: 0 } }] },
       pauseAt: { at: 8000 },
-      highlight: { states: ['replica.local', 'replica.peer'], parts: ['replica.gossips'], chart: 'beliefs' },
-      controls: { params: ['rate', 'gossipEvery'] },
+      screen: { metrics: [], chart: 'beliefs' },
+      controls: ['rate', 'gossipEvery'],
       result:
         'The replicas disagreed while likes were arriving. Once the likes stopped, they **converged**: within ' +
         '{agreed}, every shop showed {most}. This is **eventual consistency**. The next two steps explain how the ' +
@@ -35,8 +35,8 @@ export const lesson: Lesson<typeof params> = {
       scenario: { preset: 'likes', set: { way: 'overwrite' } },
       pauseAt: { at: 12_500 },
       speed: 2,
-      highlight: { parts: ['replica.merges'], metrics: ['bad'], chart: 'counted' },
-      controls: { params: ['gossipEvery'] },
+      screen: { metrics: ['bad'], chart: 'counted' },
+      controls: ['gossipEvery'],
       result:
         'Users sent {merge} likes, but the newest count is only **{overwrite}**. Whenever two shops count likes at ' +
         'the same time, one count replaces the other and its likes are lost. Healing the partition cannot bring ' +
@@ -53,9 +53,8 @@ export const lesson: Lesson<typeof params> = {
       scenario: { preset: 'likes', acts: [{ at: 13_000, set: { rate: 0 } }] },
       from: 8000,
       pauseAt: { at: 18_000 },
-      view: 'counters',
-      highlight: { metrics: ['good', 'bad'], chart: 'counted' },
-      controls: { params: ['rate'], acts: ['cut', 'heal'] },
+      screen: { picture: 'counters', metrics: ['good', 'bad'], chart: 'counted' },
+      controls: ['rate'],
       result:
         'After the partition healed, every replica converged on **all {merge} likes**. No shop had to wait for ' +
         'another or reject a request. The cost is that a shop’s count is **stale** (out of date) until gossip ' +
@@ -76,8 +75,7 @@ export const lesson: Lesson<typeof params> = {
       scenario: { preset: 'tickets' },
       pauseAt: { at: 16_000 },
       speed: 2,
-      highlight: { states: ['replica.oversold'], parts: ['replica.oversells'], metrics: ['bad'], chart: 'sold' },
-      controls: { params: ['gossipEvery'] },
+      screen: { metrics: ['bad'], chart: 'sold' },
       prediction: {
         question: 'How many tickets will the shops sell?',
         options: [
@@ -116,8 +114,8 @@ export const lesson: Lesson<typeof params> = {
         'and E under “Majority”.',
       scenario: { preset: 'tickets', set: { way: 'majority' } },
       pauseAt: { at: 7500 },
-      highlight: { states: ['buyer.majority'], parts: ['buyer.majorityNo'], metrics: ['bad', 'refused'] },
-      controls: { params: ['way'] },
+      screen: { metrics: ['bad', 'refused'] },
+      controls: ['way'],
       result:
         'Nothing was oversold, but D and E could not reach a majority and **rejected {refused} buyers** while ' +
         'tickets remained. Consensus costs **availability**: the smaller side of a partition cannot serve anyone.',
@@ -133,8 +131,8 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 11_900 },
       speed: 2,
       baseline: { title: 'with majority approval', set: { way: 'majority' } },
-      highlight: { states: ['rights.out'], parts: ['rights.runsOut'], metrics: ['bad', 'refused'], chart: 'sold' },
-      controls: { params: ['way'] },
+      screen: { metrics: ['bad', 'refused'], chart: 'sold' },
+      controls: ['way'],
       result:
         'Both sides of the partition kept selling, and **nothing was oversold**, because the quotas add up to the ' +
         'stock. Quotas have a cost too: {refused} buyers were rejected by a shop that had run out while another ' +
@@ -155,8 +153,7 @@ export const lesson: Lesson<typeof params> = {
       scenario: { preset: 'tickets', set: { way: 'rights', busier: 5, asksBelow: 3 } },
       pauseAt: { at: 8000 },
       baseline: { title: 'without refills', set: { asksBelow: 0 } },
-      highlight: { states: ['rights.out'], metrics: ['refused'], chart: 'refused' },
-      controls: { params: ['firstShare', 'asksBelow'] },
+      screen: { metrics: ['refused'], chart: 'refused' },
       prediction: {
         question: 'Will refills stop the busy shops from rejecting buyers?',
         options: [
@@ -192,8 +189,8 @@ export const lesson: Lesson<typeof params> = {
       scenario: { preset: 'seat', set: { way: 'majority', rate: 10 } },
       pauseAt: { at: 4000 },
       baseline: { title: 'with CRDT merge', set: { way: 'merge' } },
-      highlight: { metrics: ['sold', 'bad'] },
-      controls: { params: ['way', 'stock'] },
+      screen: { metrics: ['sold', 'bad'] },
+      controls: ['way', 'stock'],
       result:
         'The majority sold the seat once, while the CRDT sold it {against.sold} times. Use a **CRDT** when there is ' +
         'no limit to enforce, and accept stale reads. Use **quotas** for a limit that can be divided, and accept ' +

@@ -1,0 +1,33 @@
+import type { Chart } from '../../contract/chart.ts'
+import type { Samples } from '../../worker/protocol.ts'
+import { gaugeValueAt } from './samples.ts'
+
+/** The name under which the other run's values are added to the samples. */
+const OTHER = 'against'
+
+const toLegendLabel = (title: string): string => title.charAt(0).toLowerCase() + title.slice(1)
+
+/** Turns a chart of one line into a chart of that line in two runs, named `own` and `other`. */
+export function overlayChart(chart: Chart, own: string, other: string): Chart {
+  const [{ probe, label } = { probe: '', label: '' }] = chart.series
+  const isNamed = chart.title.toLowerCase().includes(label.toLowerCase())
+  return {
+    ...chart,
+    title: isNamed ? chart.title : `${chart.title}: ${label}`,
+    series: [
+      { probe, label: toLegendLabel(own) },
+      { probe: OTHER, label: toLegendLabel(other), tone: 'idle' },
+    ],
+  }
+}
+
+/** Adds the other run's values of a chart's line to the samples, for `overlayChart`. */
+export function overlaySamples(chart: Chart, samples: Samples, other: Samples | undefined): Samples {
+  const probe = chart.series[0]?.probe ?? ''
+  const read = (time: number): number => (other ? gaugeValueAt(other, probe, time) : Number.NaN)
+  return {
+    ...samples,
+    values: { ...samples.values, [OTHER]: samples.time.map(read) },
+    here: { ...samples.here, levels: { ...samples.here.levels, [OTHER]: read(samples.here.time) } },
+  }
+}

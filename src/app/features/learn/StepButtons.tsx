@@ -1,0 +1,89 @@
+import { ChevronLeft, RotateCcw } from 'lucide-react'
+import type { AnyLab } from '../../../contract/lab.ts'
+import { reportStep } from '../../../contract/step-text.ts'
+import { labIds } from '../../../labs/catalog.ts'
+import { challengeScenario } from '../../state/challenge-scenario.ts'
+import { type ActiveStep, isAwaitingAnswer, NO_MOVE } from '../../state/lesson.ts'
+import { answerPrediction, openStep, replayStep, resumeStep, skipToResult } from '../../state/lesson-player.ts'
+import { showLearningTab } from '../../state/panels.ts'
+import { setSpeed } from '../../state/playback.ts'
+import { openScenario } from '../../state/run.ts'
+import { IconButton } from '../../ui/IconButton.tsx'
+import { selectChallenge } from '../challenges/selection.ts'
+import { focusAfterRender, focusStepTitle } from './focus.ts'
+
+export interface StepProps {
+  readonly lab: AnyLab
+  readonly active: ActiveStep
+}
+
+/** Opens another step of the lesson and announces it. */
+export function goToStep({ lab, active }: StepProps, index: number): void {
+  void openStep(lab, active.lesson, index)
+  focusStepTitle()
+}
+
+/** Opens the challenge with the lab's default settings, because the last step's settings might already solve it. */
+function openFirstChallenge(lab: AnyLab): void {
+  const [challenge] = lab.challenges
+  if (!challenge) return
+  openScenario(challengeScenario(lab, challenge as never, {}, challenge.seeds[0] ?? 1), true)
+  setSpeed(lab.presets[0]?.speed ?? 1)
+  selectChallenge(challenge.key)
+  showLearningTab('challenges')
+  focusAfterRender('#learning-challenges')
+}
+
+/** Returns the action that continues the lesson. One button performs all of them, so it keeps focus. */
+function getMainAction(props: StepProps): { label: string; run: () => void; primary?: boolean | undefined } {
+  const { lab, active } = props
+  if (active.phase === 'changed') return { label: 'Resume lesson', run: resumeStep, primary: true }
+  if (active.error !== undefined) return { label: 'Retry', run: replayStep, primary: true }
+  if (isAwaitingAnswer(active)) return { label: 'Skip question', run: () => answerPrediction('skipped') }
+  const { step, move, result, reached } = active
+  if (!reached && !step.turn && move === NO_MOVE) return { label: 'Skip to result', run: () => void skipToResult() }
+  // An open goal does not block the lesson, but the button stands out only once it is met.
+  const primary = !step.turn || (reached && result && reportStep(lab, step, move, result)?.solved)
+  if (isLastStep(active)) return { label: 'Try the challenge', run: () => openFirstChallenge(lab), primary }
+  return { label: 'Next', run: () => goToStep(props, active.index + 1), primary }
+}
+
+const isLastStep = ({ index, lesson }: ActiveStep): boolean => index === lesson.steps.length - 1
+
+/** The buttons that continue, go back or replay. */
+export function StepButtons(props: StepProps) {
+  const { lab, active } = props
+  const { label, run, primary } = getMainAction(props)
+  return (
+    <footer>
+      <button type="button" className={primary ? 'button primary step-action' : 'button step-action'} onClick={run}>
+        {label}
+      </button>
+      <IconButton
+        label="Previous step"
+        icon={ChevronLeft}
+        disabled={active.index === 0}
+        onClick={() => goToStep(props, active.index - 1)}
+      />
+      <IconButton label="Replay step" icon={RotateCcw} onClick={replayStep} />
+      {isLastStep(active) && (active.reached || active.step.turn) && (
+        <nav aria-label="Course">
+          <NextLabLink lab={lab} />
+          <a className="button plain" href="#/course">
+            Course overview
+          </a>
+        </nav>
+      )}
+    </footer>
+  )
+}
+
+/** Links to the next lab in the catalog, or to the reflection page after the last. */
+export function NextLabLink({ lab }: { readonly lab: AnyLab }) {
+  const next = labIds[labIds.indexOf(lab.id) + 1]
+  return (
+    <a className="button" href={`#/${next ?? 'reflection'}`}>
+      {next ? 'Next lab' : 'Next: Reflection'}
+    </a>
+  )
+}

@@ -1,0 +1,107 @@
+import './step-stage.css'
+import { useRef, useState } from 'react'
+import { formatTimestamp } from '../../../base/units.ts'
+import type { AnyLab } from '../../../contract/lab.ts'
+import type { ViewTab } from '../../../contract/layout.ts'
+import type { LessonStep } from '../../../contract/lesson-step.ts'
+import { findStepDiagram } from '../../../contract/step-screen.ts'
+import { useWidth } from '../../../view/use-width.ts'
+import { LiveDiagram } from '../../diagram/LiveDiagram.tsx'
+import { useBaselineRun } from '../../state/baseline-run.ts'
+import { DisplayedRunContext, useDisplayedRun } from '../../state/displayed-run.ts'
+import { useLesson } from '../../state/lesson.ts'
+import { useSession } from '../../state/session.ts'
+import { LabView } from './LabView.tsx'
+import { DEFAULT_SYSTEM_HEIGHT } from './Overview.tsx'
+import { PHONE_WIDTH, TabView } from './Views.tsx'
+
+/** The height of a picture other than the system view, in pixels. */
+const DEFAULT_VIEW_HEIGHT = 380
+
+interface StepPicturesProps {
+  readonly lab: AnyLab
+  readonly step: LessonStep
+  readonly tab: ViewTab
+  /** Whether the baseline is running. */
+  readonly compared: boolean
+}
+
+/** A lesson step's picture, below that of its baseline if the step compares them. */
+export function StepPictures({ lab, step: { screen, baseline }, tab, compared }: StepPicturesProps) {
+  const root = useRef<HTMLDivElement>(null)
+  const width = useWidth(root)
+  const usual = tab.kind === 'overview' ? (lab.layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT) : DEFAULT_VIEW_HEIGHT
+  const other = compared && screen.compare !== undefined ? baseline?.title : undefined
+  const style = { '--picture-height': `${screen.pictureHeight ?? usual}px`, '--pictures': other ? 2 : 1 }
+  return (
+    <div
+      ref={root}
+      className={width > 0 && width < PHONE_WIDTH ? 'step-pictures phone' : 'step-pictures'}
+      style={style as React.CSSProperties}
+    >
+      {other !== undefined && (
+        <DisplayedRunContext value={useBaselineRun}>
+          <Picture lab={lab} tab={tab} title={other} />
+        </DisplayedRunContext>
+      )}
+      <Picture lab={lab} tab={tab} title={other && screen.compare} />
+    </div>
+  )
+}
+
+function Picture({ lab, tab, title }: Pick<StepPicturesProps, 'lab' | 'tab'> & { readonly title: string | undefined }) {
+  const pausedAt = useDisplayedRun(({ frame, playing }) => (playing ? undefined : frame?.position.time))
+  return (
+    <figure className="step-picture" data-time={pausedAt === undefined ? undefined : formatTimestamp(pausedAt)}>
+      {title && <figcaption>{title}</figcaption>}
+      {tab.kind === 'overview' || tab.kind === 'custom' ? (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
+        <div className="view-pane" tabIndex={0}>
+          <LabView lab={lab} view={tab.key} maps compact />
+        </div>
+      ) : (
+        <TabView lab={lab} tab={tab} />
+      )}
+    </figure>
+  )
+}
+
+interface StepDiagramProps {
+  readonly lab: AnyLab
+  readonly step: LessonStep
+  /** The diagram sets its own height instead of filling the column. */
+  readonly natural: boolean
+}
+
+/** A lesson step's live diagram, if it has one. */
+export function StepDiagram({ lab, step: { screen }, natural }: StepDiagramProps) {
+  const name = useSession(({ frame }) => frame && findStepDiagram(lab, screen, frame.params))
+  const [needed, setNeeded] = useState({ min: 0, preferred: 0 })
+  if (name === undefined) return null
+  const isAlone = screen.picture === false
+  return (
+    <div
+      className="tab-view step-diagram"
+      data-natural={natural}
+      style={natural || isAlone ? {} : { minHeight: needed.min, flexBasis: needed.preferred }}
+    >
+      <div className="view-pane" data-kind="diagram">
+        <LiveDiagram
+          key={name}
+          lab={lab}
+          name={name}
+          compact={!screen.nested}
+          natural={natural}
+          onHeights={setNeeded}
+        />
+      </div>
+    </div>
+  )
+}
+
+/** Outlines the object in the pictures that the learner points at in the step's text. */
+export function PointedOutline() {
+  const pointed = useLesson((state) => state.pointed)
+  const rule = `[data-object~="${pointed}"] { outline: 2.5px dashed var(--accent); outline-offset: 3px }`
+  return pointed === undefined ? null : <style>{rule}</style>
+}

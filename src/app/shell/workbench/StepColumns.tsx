@@ -1,0 +1,124 @@
+import './step-columns.css'
+import { useEffect, useRef } from 'react'
+import type { AnyLab } from '../../../contract/lab.ts'
+import { findViewTab } from '../../../contract/layout.ts'
+import { findStepPicture } from '../../../contract/step-screen.ts'
+import { useSize } from '../../../view/use-width.ts'
+import { Lesson } from '../../features/learn/Lesson.tsx'
+import { CaptionBar } from '../../features/stage/CaptionBar.tsx'
+import { StepResults } from '../../features/stage/StepResults.tsx'
+import { PointedOutline, StepDiagram, StepPictures } from '../../features/stage/StepStage.tsx'
+import { SharedCaption } from '../../features/summary/Headline.tsx'
+import { startBaselineRun } from '../../state/baseline-run.ts'
+import { type ActiveStep, isAwaitingAnswer, useLesson } from '../../state/lesson.ts'
+import { useSession } from '../../state/session.ts'
+import { useViewData } from '../../state/use-view-tab.ts'
+import { lazyComponent } from '../../ui/lazy.tsx'
+
+const WhyPanel = lazyComponent('The explanation', () => import('../../features/inspect/WhyPanel.tsx'))
+
+interface StepColumnsProps {
+  readonly lab: AnyLab
+  readonly stacked: boolean
+}
+
+/** The workbench's three columns, with only what the lesson step declares. */
+export function StepColumns(props: StepColumnsProps) {
+  const active = useLesson((state) => state.active)
+  return active && <Columns {...props} active={active} />
+}
+
+function Columns({ lab, stacked, active }: StepColumnsProps & { readonly active: ActiveStep }) {
+  const { step } = active
+  const picture = findStepPicture(lab, step.screen)
+  const tab = picture ?? findViewTab(lab, step.screen.diagram || undefined)
+  const hasBaseline = step.baseline !== undefined && active.phase !== 'changed'
+  useViewData(lab, tab)
+  useEffect(() => (hasBaseline ? startBaselineRun() : undefined), [hasBaseline])
+  const pictures = picture && <StepPictures lab={lab} step={step} tab={picture} compared={hasBaseline} />
+  const diagram = <StepDiagram lab={lab} step={step} natural={stacked} />
+  // A caption could give away the answer to an open question.
+  const caption = isAwaitingAnswer(active) ? <div className="caption" /> : <CaptionBar tab={tab} />
+  const text = (
+    <section id="learning-column" className="step-text" aria-label="Learning">
+      <h2 className="unseen">Lesson</h2>
+      <Lesson lab={lab} />
+    </section>
+  )
+  const results = <Results lab={lab} active={active} compared={hasBaseline} />
+  if (!stacked) {
+    return (
+      <div className="step-columns">
+        {text}
+        <section id="main" className="stage step-stage" tabIndex={-1} aria-label="Simulation">
+          <SharedCaption />
+          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
+          <div id="view" className="stage-body" tabIndex={0}>
+            {pictures}
+            {diagram}
+          </div>
+          {caption}
+        </section>
+        {results}
+        <PointedOutline />
+      </div>
+    )
+  }
+  // A learner who steps through transitions needs the diagram beside the text, and everyone else needs the picture.
+  const [first, second] = pictures && step.stepThrough === undefined ? [pictures, diagram] : [diagram, pictures]
+  return (
+    <div className="step-stack">
+      <div>
+        <PinnedFigure step={step.key}>{first}</PinnedFigure>
+        {text}
+      </div>
+      <section className="step-stage" aria-label="Details">
+        {second}
+        {caption}
+      </section>
+      {results}
+      <PointedOutline />
+    </div>
+  )
+}
+
+/** The largest part of the window's height that a figure may cover while the step's text scrolls below it. */
+const MAX_PINNED_SHARE = 0.48
+
+/** The figure above a step's text on a phone. It stays in view while the learner uses the step's controls. */
+function PinnedFigure({ step, children }: { readonly step: string; readonly children: React.ReactNode }) {
+  const root = useRef<HTMLElement>(null)
+  const [, height] = useSize(root)
+  const pinned = height <= innerHeight * MAX_PINNED_SHARE
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each new step starts at the top of the page
+  useEffect(() => void scrollTo(0, 0), [step])
+  useEffect(() => {
+    const { style } = document.documentElement
+    style.setProperty('--pinned-height', `${pinned ? height : 0}px`)
+    return () => void style.removeProperty('--pinned-height')
+  }, [pinned, height])
+  return (
+    <section ref={root} id="main" className="step-stage" data-pinned={pinned} tabIndex={-1} aria-label="Simulation">
+      <SharedCaption />
+      <div id="view">{children}</div>
+    </section>
+  )
+}
+
+interface ResultsProps {
+  readonly lab: AnyLab
+  readonly active: ActiveStep
+  readonly compared: boolean
+}
+
+/** The step's metrics and chart, or the explanation of a transition that the learner has selected. */
+function Results({ lab, active, compared }: ResultsProps) {
+  const explaining = useSession((state) => state.pinned !== undefined)
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
+    <section id="results-column" className="step-results" aria-label="Run results" tabIndex={0}>
+      <h2 className={explaining ? 'run-label' : 'unseen'}>{explaining ? 'Why' : 'Results'}</h2>
+      {explaining ? <WhyPanel lab={lab} /> : <StepResults lab={lab} step={active.step} compared={compared} />}
+    </section>
+  )
+}

@@ -1,0 +1,95 @@
+import { sliderStops } from '../../src/app/ui/controls/slider-stops.ts'
+import type { DemonstrationResult } from '../../src/contract/claim.ts'
+import type { AnyLab } from '../../src/contract/lab.ts'
+import type { LessonStep, StepControl, StepMove, Turn } from '../../src/contract/lesson-step.ts'
+import type { ParamValue } from '../../src/contract/param.ts'
+import { reportStep, type StepReport } from '../../src/contract/step-text.ts'
+import { runDemonstration } from '../../src/experiment/demonstration.ts'
+import { buildScenario } from '../../src/scenario/recipe.ts'
+import { findMove, listStepControls, narrowParam, recipeAfterMove, runAfterMove } from '../../src/scenario/step-move.ts'
+import { checkClaimNames, checkPlaceholders, checkSetup } from './demonstration-rules.ts'
+import { checkLength } from './text-limits.ts'
+
+/** Runs a step after a move, as the page does, and returns its verdict. */
+export function judgeMove(
+  lab: AnyLab,
+  step: LessonStep,
+  move: StepMove,
+): { result: DemonstrationResult; report: StepReport } {
+  const at = 'at' in step.pauseAt ? step.pauseAt.at : 0
+  const result = runDemonstration(lab, runAfterMove(lab, step, move, at), at)
+  if (!result) throw new Error(`the run stops before its pause point after ${JSON.stringify(move)}`)
+  return { result, report: reportStep(lab, step, move, result) as StepReport }
+}
+
+/** Lists every option of a control, or both ends of its slider and two positions in between. */
+function listPositions(lab: AnyLab, control: StepControl): readonly ParamValue[] {
+  const param = narrowParam(lab.params[control.param], control)
+  if (param.kind === 'choice') return Object.keys(param.options)
+  if (param.kind !== 'number') return [true, false]
+  const stops = sliderStops(param, [param.min, param.max])
+  return [...new Set([0, 1, 2, 3].map((third) => stops.valueAt(Math.round((stops.last * third) / 3))))]
+}
+
+/** Lists moves that a learner may try: each control across its range, from the start and from the solution. */
+export function listTrialMoves(lab: AnyLab, step: LessonStep): readonly StepMove[] {
+  const { solution = {}, faults = [] } = step.turn ?? {}
+  const moves = [{}, solution].flatMap(({ set = {}, faults: added = [] }: StepMove) => [
+    ...listStepControls(step).flatMap((control) =>
+      listPositions(lab, control).map((value) => ({ set: { ...set, [control.param]: value }, faults: added })),
+    ),
+    ...faults.map(({ key }) => ({
+      set,
+      faults: added.includes(key) ? added.filter((k) => k !== key) : [...added, key],
+    })),
+  ])
+  return [...new Map(moves.map((move) => [JSON.stringify(move), move])).values()]
+}
+
+/** Checks that the step's controls can make a move, and that a link can carry it. */
+function* checkMove(lab: AnyLab, step: LessonStep, move: StepMove): Iterable<string> {
+  const controls = listStepControls(step)
+  for (const [name, value] of Object.entries(move.set ?? {})) {
+    const control = controls.find(({ param }) => param === name)
+    const param = control && narrowParam(lab.params[name], control)
+    const isOutside = param?.kind === 'number' && (Number(value) < param.min || Number(value) > param.max)
+    if (!param || isOutside || (param.kind === 'choice' && !(String(value) in param.options)))
+      yield `the step does not offer ${name} = ${value}`
+  }
+  for (const key of move.faults ?? [])
+    if (!step.turn?.faults?.some((fault) => fault.key === key)) yield `the step does not offer the fault ${key}`
+  const scenario = recipeAfterMove(lab, step, move)
+  yield* checkSetup(lab, { ...step, scenario })
+  if (!findMove(lab, step, buildScenario(lab, scenario))) yield `${JSON.stringify(move)} cannot be restored from a link`
+}
+
+/** Checks that a move gets a complete verdict with a reason. */
+function* checkVerdict(lab: AnyLab, step: LessonStep, move: StepMove): Generator<string, StepReport> {
+  const { result, report } = judgeMove(lab, step, move)
+  const template = report.solved ? step.result : report.miss?.text
+  const errors =
+    template === undefined
+      ? ['no miss explains the outcome']
+      : [...checkPlaceholders(template, result), ...checkLength('verdict', report.text)]
+  for (const error of errors) yield `after ${JSON.stringify(move)}: ${error}`
+  return report
+}
+
+/** Checks that a goal starts unsolved, that its solution meets it, and that wrong moves are explained. */
+export function* checkTurn(lab: AnyLab, step: LessonStep, turn: Turn): Iterable<string> {
+  if (!('at' in step.pauseAt)) return yield 'a step with a goal must pause at a fixed time'
+  const { solution, misses } = turn
+  const errors = [solution, ...misses.map(({ example }) => example)].flatMap((move) => [...checkMove(lab, step, move)])
+  if (errors.length > 0) return yield* errors
+  if (misses.length < 2) yield 'there are fewer than two misses'
+  const { result } = judgeMove(lab, step, solution)
+  for (const claims of [step.claims, ...misses.map(({ when }) => when)]) yield* checkClaimNames(lab, claims, result)
+  if ((yield* checkVerdict(lab, step, {})).solved) yield 'the goal is met before the learner acts'
+  if (!(yield* checkVerdict(lab, step, solution)).solved) yield 'the solution does not meet the goal'
+  if (step.why && !result.here.counts[step.why.part]) yield `${step.why.part} does not occur in the solution`
+  for (const miss of misses) {
+    const report = yield* checkVerdict(lab, step, miss.example)
+    if (report.miss !== miss) yield `${JSON.stringify(miss.example)} gets another verdict: ${report.text}`
+  }
+  for (const move of listTrialMoves(lab, step)) yield* checkVerdict(lab, step, move)
+}
