@@ -44,3 +44,24 @@ export function recentActivity({ moves }: ActivityLog, now: Millis): readonly Ac
   }
   return found
 }
+
+const SECOND: Millis = 1000
+
+/** Returns the events per second of each kind, over the last second. `include` can exclude entries. */
+export function measureActivityRates(
+  { moves }: ActivityLog,
+  now: Millis,
+  include: (kind: number, at: Millis) => boolean = () => true,
+): Float64Array {
+  const first = oldest(moves)
+  // Under heavy load, the log holds less than a second.
+  const held = first > 0 ? now - moves.at[entryRow(moves, first)]! : SECOND
+  const weight = held > 0 && held < SECOND ? SECOND / held : 1
+  const rates = new Float64Array(KINDS)
+  for (let index = moves.total - 1; index >= first; index -= 1) {
+    const row = entryRow(moves, index)
+    if (now - moves.at[row]! >= SECOND) break
+    if (include(moves.what[row]!, moves.at[row]!)) rates[moves.what[row]!]! += weight
+  }
+  return rates
+}

@@ -11,7 +11,7 @@ export const scalerMachine = defineMachine({
     stable: {
       label: 'Stable',
       description: 'No scaling action or cooldown is in progress. The next evaluation may scale.',
-      tone: 'fine',
+      tone: 'plain',
     },
     scalingUp: {
       label: 'Scaling up',

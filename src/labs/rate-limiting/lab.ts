@@ -67,7 +67,7 @@ const lab = defineLab({
   solutions,
   omissions: [
     'Rejected clients do not retry, so every limiter sees identical traffic.',
-    'The backend serves every allowed call instantly.',
+    'The backend serves every allowed call instantly, even beyond “Backend capacity”.',
     'Decisions take no time, except for round trips to the shared server.',
     'The shared server is one machine: it has no replicas that could disagree.',
     'Gateways do not cache counts between round trips to the shared server.',

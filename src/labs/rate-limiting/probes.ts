@@ -194,6 +194,13 @@ export const probes = {
     kind: 'level',
     read: ({ stats }, { focus }) => stats.peak[limiterIndex[focus]] ?? NaN,
   },
+  overload: {
+    label: 'Peak calls beyond the backend’s capacity',
+    unit: 'calls',
+    kind: 'level',
+    read: ({ stats }, { backendLimit, focus, users }) =>
+      backendLimit > 0 && users === 1 ? Math.max(0, stats.peak[limiterIndex[focus]]! - backendLimit) : 0,
+  },
   sharedMost: max('distributed', 'Distributed limiter’s peak in any window'),
   hybridRefused: ofLane('refused', 'hybrid', 'Rejected by the hybrid limiter'),
   hybridMost: max('hybrid', 'Hybrid limiter’s peak in any window'),

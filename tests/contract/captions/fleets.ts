@@ -103,7 +103,7 @@ export const scalingClaims: readonly CaptionClaim[] = [
       return [formatRatio(Math.round((measure === 'cpu' ? measured : cpu) * 100) / 100), rest]
     },
   ],
-  [/(\S+) (?:is|are) recommended/, (run) => [findDecision(run, '').wanted]],
+  [/(\S+) instances? (?:is|are) recommended/, (run) => [findDecision(run, '').wanted]],
   [/(\S+) rejected and (\S+) timed out/, (run) => [run.probe('refused'), run.probe('gaveUp')]],
   [/(, with) (\S+) recommended/, (run) => [', with', findDecision(run, 'scaled').wanted]],
   [
@@ -133,7 +133,7 @@ export const scalingClaims: readonly CaptionClaim[] = [
   [/, below (\S+?%)[:,](?=(.*))/, (run, [, rest = '']) => [threshold(run, 'lower', rest), rest]],
   [/\(target (\S+)\)/, (run) => [formatRatio(run.setting('hpaCpu'))]],
   [
-    /the cooldown after (\S+) → (\S+) has (.*?) left/,
+    /the cooldown after scaling from (\S+) to (\S+) has (.*?) left/,
     (run) => {
       const [from = 0, to = 0] = change(run)
       const cooldown = run.setting(to > from ? 'cooldownUp' : 'cooldownDown')

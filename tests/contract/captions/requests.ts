@@ -190,9 +190,5 @@ export const backpressureClaims: readonly CaptionClaim[] = [
   ],
   [/Queue delay stays above (.*?): CoDel/, (run) => [formatDuration(run.setting('target'))]],
   [/The queue is full at depth (\S+):/, (run) => [run.probe('depth')]],
-  [
-    /(\S+) items? lost since backpressure started at ([\d:.]+\d)/,
-    (run) => [run.times('flow.loses', run.last('machine.presses')), run.at('machine.presses')],
-  ],
   [/The TCP buffer is (\S+) full/, (run) => [formatRatio(Math.round(run.probe('tcpFill') * 100) / 100)]],
 ]

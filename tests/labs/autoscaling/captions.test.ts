@@ -43,13 +43,13 @@ const hpa: readonly Case[] = [
     'ScaleDownStabilized',
     90_000,
     { rate: 100 },
-    '1 is recommended; stabilization holds 4, the highest recommendation in 5 min (ScaleDownStabilized)',
+    '1 instance is recommended; stabilization holds 4, the highest recommendation in 5 min (ScaleDownStabilized)',
   ],
   [
     'ScaleUpStabilized',
     46_000,
     { rate: 900, hpaUpWindow: 120_000 },
-    '8 are recommended; stabilization holds 4, the lowest recommendation in 2 min (ScaleUpStabilized)',
+    '8 instances are recommended; stabilization holds 4, the lowest recommendation in 2 min (ScaleUpStabilized)',
   ],
   [
     'ScaleUpLimit',
@@ -57,8 +57,18 @@ const hpa: readonly Case[] = [
     { rate: 900, hpaUpPods: 1, hpaUpPercent: 0 },
     'scaled up from 4 to 5 at 00:15, with 8 recommended but limited by the scale-up policies (ScaleUpLimit)',
   ],
-  ['TooManyReplicas', 60_000, { rate: 900, maxInstances: 4 }, '8 are recommended; 4 is the maximum (TooManyReplicas)'],
-  ['TooFewReplicas', 400_000, { rate: 100, minInstances: 4 }, '1 is recommended; 4 is the minimum (TooFewReplicas)'],
+  [
+    'TooManyReplicas',
+    60_000,
+    { rate: 900, maxInstances: 4 },
+    '8 instances are recommended; 4 is the maximum (TooManyReplicas)',
+  ],
+  [
+    'TooFewReplicas',
+    400_000,
+    { rate: 100, minInstances: 4 },
+    '1 instance is recommended; 4 is the minimum (TooFewReplicas)',
+  ],
   ['the tolerance', 60_000, { rate: 520 }, '4 instances, CPU 52% (target 50%), within the tolerance'],
   [
     'pods that are not ready',
@@ -83,8 +93,13 @@ const hpa: readonly Case[] = [
 
 const others: readonly Case[] = [
   ['a threshold', 16_000, { rate: 900 }, 'CPU 90%, above 80%: scaled up from 4 to 5'],
-  ['a cooldown', 61_000, { rate: 1200 }, 'are recommended, but scaling was skipped; the cooldown after 4 → 5 has'],
-  ['the maximum', 61_000, { rate: 900, maxInstances: 4 }, '5 are recommended, but 4 is the maximum'],
+  [
+    'a cooldown',
+    61_000,
+    { rate: 1200 },
+    'are recommended, but scaling was skipped: the cooldown after scaling from 4 to 5 has',
+  ],
+  ['the maximum', 61_000, { rate: 900, maxInstances: 4 }, '5 instances are recommended, but 4 is the maximum'],
   [
     'consecutive alarm breaches',
     61_000,

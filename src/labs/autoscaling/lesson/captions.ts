@@ -11,16 +11,11 @@ import type { Caption, Evidence, RunState } from '../../../contract/lab.ts'
 import { countByPhase } from '../../../engines/autoscaling/fleet.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import {
-  actionsSince,
-  DECISION_LOG_CAPACITY,
-  type DecisionRecord,
-  decisionAt,
-  lastDecision,
-} from '../model/decision-log.ts'
+import { DECISION_LOG_CAPACITY, type DecisionRecord, decisionAt, lastDecision } from '../model/decision-log.ts'
 import type { ScalingEvent } from '../model/events.ts'
 import type { ScalingWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'
+import { canScale, findRecentAction, isFlapping } from '../view/data/system.ts'
 import {
   describeCorrection,
   describeDecisionInput,
@@ -32,12 +27,6 @@ import {
 
 type ScalingRunState = RunState<typeof params, ScalingWorld>
 
-/** How long the caption reports a scaling action. */
-const ACTION_CAPTION_DURATION: Millis = 20_000
-/** Number of direction reversals within the window below that counts as flapping. */
-const FLAPPING = 4
-const FLAPPING_WINDOW: Millis = 900_000
-
 const formatClock = (time: Millis): string => formatTimestamp(time).slice(0, -4)
 const instances = (count: number): string => formatQuantity(count, 'instances')
 
@@ -45,10 +34,11 @@ const instances = (count: number): string => formatQuantity(count, 'instances')
 export function caption(runState: ScalingRunState): Caption {
   return (
     metricFaultCaption(runState) ??
-    action(runState) ??
     flapping(runState) ??
+    action(runState) ??
     overload(runState) ??
     manualScaling(runState) ??
+    fixedCount(runState) ??
     waiting(runState) ??
     failureCaption(runState) ??
     summary(runState)
@@ -80,9 +70,9 @@ function describeInProgress(world: ScalingWorld): string | undefined {
 }
 
 function action({ world, params: settings, now }: ScalingRunState): Caption | undefined {
-  const { actionAt, from, decisionIndex: number, to } = world.marks
-  if (actionAt < 0 || now - actionAt > ACTION_CAPTION_DURATION) return undefined
-  const record = decisionAt(world.decisionLog, number)
+  const { actionAt, from, to } = world.marks
+  const record = findRecentAction(world, now)
+  if (!record) return undefined
   const { ready } = countByPhase(world.fleet)
   const after = describeInProgress(world) ?? `${instances(ready)} ${pluralize(ready, 'is', 'are')} ready`
   if (record.outcome === 'corrected')
@@ -95,12 +85,14 @@ function action({ world, params: settings, now }: ScalingRunState): Caption | un
 }
 
 function flapping({ world, now }: ScalingRunState): Caption | undefined {
-  const { actions, reversals } = actionsSince(world.decisionLog, now - FLAPPING_WINDOW)
-  if (reversals < FLAPPING) return undefined
-  return {
-    tone: 'failed',
-    text: `The autoscaler is **flapping**: ${reversals} of its ${actions} actions in the last 15 min reversed direction.`,
-  }
+  if (!isFlapping(world, now)) return undefined
+  return { tone: 'failed', text: 'The autoscaler is **flapping**: it keeps adding instances and removing them again.' }
+}
+
+/** Describes a fleet whose limits leave the autoscaler nothing to decide. */
+function fixedCount(runState: ScalingRunState): Caption | undefined {
+  if (canScale(runState.params)) return undefined
+  return failureCaption(runState) ?? { tone: 'idle', text: 'The instance count is **fixed**, whatever the load.' }
 }
 
 function overload(runState: ScalingRunState): Caption | undefined {
@@ -112,7 +104,10 @@ function overload(runState: ScalingRunState): Caption | undefined {
   const coming = describeInProgress(runState.world)
   if (serving === 0)
     return { tone: 'failed', text: `${waits}: no instance is serving, ${coming ?? 'and none is starting'}.` }
-  const why = countByPhase(fleet).pending > 0 ? coming : (blockingReason(runState)?.replaceAll('**', '') ?? coming)
+  if (!canScale(runState.params))
+    return { tone: 'failed', text: `${waits} for ${instances(serving)}. The instance count is fixed.` }
+  const { pending, starting } = countByPhase(fleet)
+  const why = pending + starting > 0 ? coming : (blockingReason(runState)?.replaceAll('**', '') ?? coming)
   return {
     tone: 'failed',
     text: `${waits} for ${instances(serving)}.${why ? ` ${why}.` : ' No new instances are starting.'}`,

@@ -53,9 +53,9 @@ export function explainBlockedScaling(
   now: Millis,
 ): string | undefined {
   const verb = last.wanted === 1 ? 'is' : 'are'
-  const recommendation = `${describeDecisionInput(last)}: ${formatNumber(last.wanted)} ${verb} recommended`
+  const recommendation = `${describeDecisionInput(last)}: ${formatCount(last.wanted, 'instances')} ${verb} recommended`
   if (last.outcome === 'skipped' && !isHpa(last.why))
-    return `${recommendation}, but scaling was **skipped**; ${describeCooldown(world, now)}`
+    return `${recommendation}, but scaling was **skipped**: ${describeCooldown(world, now)}`
   if (last.outcome === 'ignored') return `Metrics were **ignored**: ${describeCooldown(world, now)}`
   if (last.outcome === 'bounded' && !isHpa(last.why))
     return `${recommendation}, but ${last.desired} is the **${last.wanted > last.desired ? 'maximum' : 'minimum'}**`
@@ -75,7 +75,7 @@ function describeCooldown({ autoscaler: { scaler }, marks }: ScalingWorld, now: 
   if (scaler.state === 'stable') return 'the cooldown has since expired, so the next evaluation may scale'
   if (scaler.state !== 'cooldown.waiting') return 'the last action is still in progress'
   const left = wholeSeconds(scaler.since + scaler.cooldown - now)
-  return `the cooldown after ${marks.from} → ${marks.to} has ${left} left`
+  return `the cooldown after scaling from ${marks.from} to ${marks.to} has ${left} left`
 }
 
 /** Explains why step scaling or target tracking is not scaling yet. */

@@ -1,72 +1,80 @@
-import { formatCount, formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
-import type { Tone } from '../../../machine/part.ts'
+import { formatCount, formatNumber } from '../../../base/units.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
-import { MechanismBox, ServiceBox, SystemLayout } from '../../../view/system/Boxes.tsx'
+import { ServiceBox, SystemLayout } from '../../../view/system/Boxes.tsx'
+import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import { Lane } from '../../../view/system/Lane.tsx'
-import { computeMarkerStream } from '../../../view/system/lane-animation.ts'
+import { computeMarkerStream, computeStreamPhase, mixMarkers } from '../../../view/system/lane-animation.ts'
+import { Queue } from '../../../view/system/Queue.tsx'
 import { InstanceTiles, type TileVariant } from '../../../view/system/Tiles.tsx'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
+import { AutoscalerBox, describeAutoscaler, formatTimeLeft } from './AutoscalerBox.tsx'
 import type { ScalingSystemData } from './data/system.ts'
-import { ScalingChangesChart } from './ScalingChangesChart.tsx'
+import './system.css'
 
-const signed = (change: number): string => (change > 0 ? `+${change}` : `−${-change}`)
+/** Larger fleets share tiles, so that they fit on a phone. */
+const MAX_TILES = 24
 
-/** Status text and tone for the last evaluation. */
-function describeAction(change: number, waits: boolean): readonly [words: string, tone: Tone] {
-  if (change > 0) return [`added ${formatNumber(change)}`, 'caution']
-  if (change < 0) return [`removed ${formatNumber(-change)}`, 'caution']
-  return waits ? ['in cooldown', 'idle'] : ['no change', 'fine']
-}
+const formatRate = (rate: number): string => `${formatNumber(Math.round(rate))}/s`
 
-/** System overview with the load, the autoscaler and the instances by phase. */
+/** Draws the load, the queue with its failed requests, the instances by phase, and the autoscaler if it can act. */
 export function ScalingSystem({ data, speed }: LabViewProps) {
-  const { actions, changes, cooldownLeft, counts, cpu, desired, load, now, tooFew } = data as ScalingSystemData
-  const last = changes.at(-1) ?? 0
-  const [labels, tone] = describeAction(last, !Number.isNaN(cooldownLeft))
-  const still = useReducedMotion()
-  const coming = counts.starting + counts.warming
-  const stream = computeMarkerStream(load, now, speed)
-  const rate = `${formatNumber(Math.round(load))} requests/s`
-  const { pending, ready, terminating } = counts
-
-  const groups: readonly (readonly [TileVariant, number, string])[] = [
-    ['works', ready, `${formatNumber(ready)} ready`],
-    ['starts', coming, `${formatNumber(coming)} starting`],
-    ['waits', pending, `${formatNumber(pending)} pending`],
-    ['leaves', terminating, `${formatNumber(terminating)} terminating`],
+  const system = data as ScalingSystemData
+  const { canScale, capacity, change, counts, desired, failed, isOverloaded, late, load, now, queued, startupLeft } =
+    system
+  const { perMarker } = computeMarkerStream(load, now, speed)
+  const markers = mixMarkers([{ rate: load }], perMarker, computeStreamPhase(now, speed, useReducedMotion()))
+  const phases: readonly (readonly [TileVariant, number, string])[] = [
+    ['works', counts.ready, 'ready'],
+    [
+      'starts',
+      counts.starting + counts.warming,
+      startupLeft > 0 ? `starting, ${formatTimeLeft(startupLeft)} left` : 'warming up',
+    ],
+    ['waits', counts.pending, 'pending'],
+    ['leaves', counts.terminating, 'terminating'],
   ]
-  const note = Number.isNaN(cooldownLeft)
-    ? `${formatNumber(actions)} ${actions === 1 ? 'action' : 'actions'} so far`
-    : `cooldown, ${formatDuration(Math.max(0, Math.ceil(cooldownLeft / 1000) * 1000))} left`
-  const busy = Number.isNaN(cpu) ? 'no metric' : `${formatQuantity(Math.round(cpu * 100) / 100, 'share')} CPU`
-  const summary = groups
-    .filter(([, count]) => count > 0)
-    .map(([, , word]) => word)
-    .join(', ')
-  const message = `${rate}. ${formatCount(desired, 'instances')} desired: ${summary}. Autoscaler: ${labels}.`
+  const fleet = phases.flatMap(([, count, phase]) => (count > 0 ? `${formatNumber(count)} ${phase}` : []))
+  const summary =
+    `${formatNumber(Math.round(load))} requests/s, ${formatNumber(queued)} queued. ` +
+    `${formatCount(desired, 'instances')} desired: ${fleet.join('; ')}. Autoscaler: ${canScale ? describeAutoscaler(system)[0] : 'none'}.`
   return (
-    <SystemLayout className="scaling" summary={message}>
-      <ServiceBox title="Users" note={rate} />
-      <Lane markers={still ? [] : stream.markers}>
-        {!still && stream.perMarker > 1 && `1 dot = ${formatNumber(stream.perMarker)}/s`}
-      </Lane>
-      <MechanismBox title={`Autoscaler: ${labels}`} tone={tone} note={note}>
-        <ScalingChangesChart changes={changes} />
-      </MechanismBox>
-      <div className="scaling-ways">
-        <Lane fresh={last !== 0} idle={last === 0}>
-          {last !== 0 && <b>{signed(last)}</b>}
-        </Lane>
-        <Lane direction="back">{busy}</Lane>
-      </div>
+    <SystemLayout className="scaling" summary={summary} dense>
+      <ServiceBox title="Users" note={`send ${formatRate(load)}`} object="users" />
+      <Lane markers={markers} idle={load === 0} />
+      <Queue
+        label={`Queue: ${formatNumber(queued)}`}
+        groups={[
+          ['late', late],
+          ['waiting', queued - late],
+        ]}
+        capacity={system.queueCapacity}
+        tone={isOverloaded ? 'failed' : undefined}
+      />
+      <DroppedWork count={failed} label="failed" object="failed" />
       <ServiceBox
         title="Instances"
-        state={tooFew ? ['failed', 'overloaded'] : undefined}
-        note={`${formatNumber(desired)} desired`}
+        state={isOverloaded ? ['failed', capacity < load ? 'too few' : 'catching up'] : undefined}
+        note={`can serve ${formatRate(capacity)}`}
+        object="instances"
       >
-        <InstanceTiles groups={groups.map(([variant, count]) => [variant, count])} />
-        <span>{summary}</span>
+        <InstanceTiles groups={phases.map(([variant, count]) => [variant, count])} max={MAX_TILES} />
+        <div className="scaling-phases">
+          {fleet.map((phase) => (
+            <span key={phase}>{phase}</span>
+          ))}
+        </div>
       </ServiceBox>
+      {canScale && (
+        <>
+          <div className="scaling-ways">
+            <Lane />
+            <Lane direction="back" idle={change === 0}>
+              {change !== 0 && <b>{change > 0 ? `+${change}` : `−${-change}`}</b>}
+            </Lane>
+          </div>
+          <AutoscalerBox system={system} />
+        </>
+      )}
     </SystemLayout>
   )
 }

@@ -92,6 +92,10 @@ function pressuring(state: PressureRunState): Caption {
     const pressing = `The queue crossed its watermark of ${mark} and has applied **backpressure** since ${since}`
     return { tone: 'caution', text: `${pressing}: the application has stopped reading.` }
   }
+  if (params.reaction === 'ignore')
+    return { tone: 'caution', text: `${wait(queue.fifo.size)}, and **nothing slows** the producers.` }
+  if (params.reaction === 'credit')
+    return { tone: 'caution', text: `${wait(queue.fifo.size)}. Producers send only while they have **credit**.` }
   if (queue.state === 'pressuring.signaling') {
     const last = (signalLog.total - 1) % signalLog.due.length
     const left = Math.max(0, Math.round((signalLog.due[last] as number) - now))
@@ -115,16 +119,18 @@ function sum({ params, world }: PressureRunState): number {
 
 function rejecting(state: PressureRunState): Caption {
   const { params, world } = state
-  const { episode, queue, totals } = world
+  const { queue, totals } = world
   if (params.overflow === 'block') {
     const { size } = queue.blocked
     const blocked = `${formatNumber(size)} more ${pluralize(size, 'is', 'are')} blocked at the producers`
     return { tone: 'caution', text: `The queue is **full** at depth ${formatNumber(queue.fifo.size)}: ${blocked}.` }
   }
-  const lost = totalLost(totals) - episode.lostBefore
-  const since = `since backpressure started at ${formatEventTime(episode.startedAt)}`
   const still = signalOf(queue.state) === 'red' ? formatNumber(queue.fifo.size) : '0'
-  return { tone: 'failed', text: `The queue is **full** at depth ${still}: ${items(lost)} lost ${since}.` }
+  const cause = sum(state) > 0 ? 'the producers are still sending' : 'the producers stopped too late'
+  return {
+    tone: 'failed',
+    text: `The queue is **full** at depth ${still}: ${cause}, with ${formatNumber(totalLost(totals))} lost so far.`,
+  }
 }
 
 /** Describes the furthest upstream buffer that is applying backpressure, if any. */

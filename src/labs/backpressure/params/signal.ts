@@ -13,9 +13,9 @@ export const signalParams = group('mechanism', {
     'Producer strategy',
     'How producers respond to backpressure.',
     {
-      ignore: ['Ignore backpressure', 'Producers always send at their full rate.'],
-      pause: ['Pause until green', 'Producers pause until the signal turns green.'],
-      fixedDelay: ['Add a fixed delay', 'Producers delay each item while the signal is not green.'],
+      ignore: ['Ignore backpressure', 'With this choice, a full queue does not slow them.'],
+      pause: ['Pause and resume', 'Producers pause at the high watermark and resume when the queue has drained.'],
+      fixedDelay: ['Add a fixed delay', 'Producers delay each item while the queue applies backpressure.'],
       aimd: ['AIMD', 'Additive increase, multiplicative decrease: the rate rises on green and is cut otherwise.'],
       credit: [
         'Credit-based',
@@ -40,12 +40,18 @@ export const signalParams = group('mechanism', {
     },
     { shownWhen: usesStrategy('pause') },
   ),
-  addedDelay: numberParam(100, 'ms', 'Added delay', 'Extra delay before each item while the signal is not green.', {
-    min: 0,
-    max: 2000,
-    step: 10,
-    shownWhen: usesStrategy('fixedDelay'),
-  }),
+  addedDelay: numberParam(
+    100,
+    'ms',
+    'Added delay',
+    'Extra delay before each item while the queue applies backpressure.',
+    {
+      min: 0,
+      max: 2000,
+      step: 10,
+      shownWhen: usesStrategy('fixedDelay'),
+    },
+  ),
   increase: numberParam(
     2,
     '/s',

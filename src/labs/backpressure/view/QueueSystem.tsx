@@ -1,16 +1,17 @@
-import { formatDuration, formatNumber } from '../../../base/units.ts'
+import { formatDuration, formatNumber, formatPercent } from '../../../base/units.ts'
 import type { Signal } from '../../../engines/backpressure/queue.ts'
 import type { Tone } from '../../../machine/part.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
-import { MechanismBox, ServiceBox, SystemLayout } from '../../../view/system/Boxes.tsx'
+import { ServiceBox, SystemLayout } from '../../../view/system/Boxes.tsx'
+import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import { Lane } from '../../../view/system/Lane.tsx'
-import { computeMarkerStream } from '../../../view/system/lane-animation.ts'
-import { InstanceTiles } from '../../../view/system/Tiles.tsx'
+import { computeStreamPhase, mixMarkers } from '../../../view/system/lane-animation.ts'
+import { Queue } from '../../../view/system/Queue.tsx'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
-import { ToneShape } from '../../../view/ToneShape.tsx'
+import { Workers } from '../../../view/system/Workers.tsx'
 import { Buffers } from './Buffers.tsx'
-import type { QueueViewData } from './data.ts'
-import { QueueDots } from './QueueDots.tsx'
+import { LATE_AFTER, type QueueViewData } from './data.ts'
+import { formatRate, ProducersBox, sumRates } from './ProducersBox.tsx'
 import './queue.css'
 
 /** Tone and status label for each signal. */
@@ -19,77 +20,99 @@ const signals: Readonly<Record<Signal, readonly [Tone, string]>> = {
   yellow: ['caution', 'backpressure'],
   red: ['failed', 'rejecting'],
 }
-const sent = ['green', 'yellow', 'red'] as const
+/** The code of a green signal in transit. */
+const GREEN = 0
 
-/** Maximum number of producers listed individually. */
-const MAX = 4
+/** Markers that represent the offered load. */
+const MARKERS_AT_OFFERED_LOAD = 4
 
-const formatRate = (rate: number): string => formatNumber(rate < 1 ? rate : Math.round(rate))
-
-/** Animates items moving from producers through the queue to consumers, and signals moving back. */
+/** Draws the producers, the queue with its lost items, the consumers, and the feedback that slows the producers. */
 export function QueueSystem({ data, speed }: LabViewProps) {
   const view = data as QueueViewData
-  const { busy, capacity, consumers, consumerState, depth, signalsInTransit, headWait, lost, now, producers, signal } =
-    view
-  const [tone, words] = signals[signal]
+  const { busy, capacity, depth, headWait, isLosing, late, lost, now, reaction, serviceRate, signal } = view
   const still = useReducedMotion()
-  const rate = producers.reduce((sum, producer) => sum + producer.rate, 0)
-  const stream = computeMarkerStream(rate, now, speed)
-  const waits = `${formatNumber(depth)} of ${formatNumber(capacity)} queued`
-  const signalMarkers = signalsInTransit.map(({ number: key, signal: to, progress }) => ({
-    key,
-    at: still ? 0.5 : 1 - progress,
-    tone: signals[sent[to] ?? 'green'][0],
-  }))
+  const [rate, desired] = sumRates(view)
+  const phase = computeStreamPhase(now, speed, still)
+  const stream = (items: number) => mixMarkers([{ rate: items }], Math.max(1, desired / MARKERS_AT_OFFERED_LOAD), phase)
+  const usesSignal = reaction !== 'ignore' && reaction !== 'credit'
+  const waits = `${formatNumber(depth)} of ${formatNumber(capacity)}`
   const first = Number.isNaN(headWait) ? 'nothing is waiting' : `the oldest for ${formatDuration(Math.round(headWait))}`
-  const message = `Producers send ${formatRate(rate)} items per second. Queue state: ${words}; ${waits}, ${first}.`
+  const summary = `Producers send ${formatRate(rate)}. Queue state: ${signals[signal][1]}; ${waits} queued, ${first}.`
   return (
-    <SystemLayout className="queue" summary={message}>
-      <ServiceBox title="Producers" note={`${formatNumber(Math.round(rate))}/s total`}>
-        <ul className="queue-producers">
-          {producers.slice(0, MAX).map(({ status, lastSignal, rate: own }, index) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: producers are identified by index
-            <li key={index} title={status}>
-              <ToneShape tone={lastSignal ? signals[lastSignal][0] : 'idle'} /> {formatRate(own)}/s
-            </li>
-          ))}
-          {producers.length > MAX && <li>and {formatNumber(producers.length - MAX)} more</li>}
-        </ul>
-      </ServiceBox>
-      <div className="queue-ways">
-        <Lane markers={still ? [] : stream.markers.filter((_, i) => i % 3 === 0)} idle={rate === 0} />
-        <Lane direction="back" markers={signalMarkers} idle={signalMarkers.length === 0}>
-          {signalMarkers.length > 0 && 'signal'}
-        </Lane>
-      </div>
-      <MechanismBox title={`Queue: ${words}`} tone={tone} note={waits}>
-        <QueueDots waiting={depth} capacity={capacity} marks={marksOf(view)} />
-        {view.system !== 'queue' && <Buffers view={view} />}
-      </MechanismBox>
-      <Lane idle={busy === 0} />
-      <ServiceBox
-        title={consumers === 1 ? 'Consumer' : 'Consumers'}
-        state={consumerState === 'up' ? undefined : [consumerState === 'slow' ? 'caution' : 'failed', consumerState]}
-        note={lost > 0 ? `${formatNumber(lost)} lost` : `${formatNumber(busy)} of ${formatNumber(consumers)} busy`}
-      >
-        <InstanceTiles
-          max={32}
-          groups={[
-            ['works', busy],
-            ['waits', Math.max(0, consumers - busy)],
-          ]}
-        />
-      </ServiceBox>
+    <SystemLayout className="queue" summary={summary} dense>
+      <ProducersBox view={view} />
+      <Lane markers={stream(rate)} idle={rate === 0} />
+      <Queue
+        label={
+          <>
+            Queue: {depth >= capacity ? `full (${formatNumber(depth)})` : waits}
+            {late > 0 && (
+              <span>
+                {formatNumber(late)} waited over {formatDuration(LATE_AFTER)}
+              </span>
+            )}
+          </>
+        }
+        groups={[
+          ['late', late],
+          ['waiting', depth - late],
+        ]}
+        capacity={capacity}
+        marks={usesSignal ? marksOf(view) : []}
+        tone={isLosing ? 'failed' : usesSignal && signal !== 'green' ? signals[signal][0] : undefined}
+      />
+      <Lane markers={stream(busy > 0 ? serviceRate : 0)} idle={busy === 0} />
+      <ConsumersBox view={view} />
+      {reaction !== 'ignore' && <Feedback view={view} still={still} />}
+      <DroppedWork count={lost} label="lost" object="lost" />
+      {view.system !== 'queue' && <Buffers view={view} />}
     </SystemLayout>
   )
 }
 
-/** Returns the pause and resume thresholds, omitting any that would overlap. */
-function marksOf({ capacity, pressureAt, rejectAt, resumeAt }: QueueViewData) {
-  return [
-    ...(pressureAt < rejectAt ? [{ at: pressureAt, words: `pause at ${formatNumber(pressureAt)}` }] : []),
-    ...((pressureAt - 1 - resumeAt) / capacity > 0.05
-      ? [{ at: resumeAt, words: `resume at ${formatNumber(resumeAt)}` }]
-      : []),
-  ]
+/** Says what the producers are being told, and whether the message has arrived. */
+function describeFeedback({ reaction, signal, signalsInTransit, system, windowClosed }: QueueViewData): string {
+  if (reaction === 'credit') return 'credit'
+  if (system === 'inbound') return windowClosed ? 'window closed' : 'window open'
+  const message = signal === 'green' ? 'send' : reaction === 'pause' ? 'pause' : 'slow down'
+  return signalsInTransit.length > 0 ? `“${message}” on its way` : `signal: ${message}`
+}
+
+function Feedback({ still, view }: { readonly still: boolean; readonly view: QueueViewData }) {
+  const inTransit = view.reaction === 'credit' ? [] : view.signalsInTransit
+  const markers = inTransit.map(({ number: key, signal, progress }) => ({
+    key,
+    at: still ? 0.5 : 1 - progress,
+    tone: signal === GREEN ? ('fine' as const) : ('caution' as const),
+  }))
+  return (
+    <Lane direction="back" markers={markers} object="signal">
+      {describeFeedback(view)}
+    </Lane>
+  )
+}
+
+function ConsumersBox({ view }: { readonly view: QueueViewData }) {
+  const { busy, consumers, consumerState, isStarved, serviceRate, utilization } = view
+  const faults = { up: undefined, slow: ['caution', 'slow'], stopped: ['failed', 'stopped'] } as const
+  return (
+    <ServiceBox
+      title={consumers === 1 ? 'Consumer' : 'Consumers'}
+      state={isStarved ? ['failed', 'starved'] : faults[consumerState]}
+      note={isStarved ? `idle ${formatPercent(1 - utilization)} of the time` : `can handle ${formatRate(serviceRate)}`}
+      object="consumer"
+    >
+      <Workers total={consumers} working={busy} />
+    </ServiceBox>
+  )
+}
+
+/** Watermarks closer than this fraction of the capacity share one label. */
+const LABEL_DISTANCE = 0.15
+
+/** Returns the high and low watermarks. */
+function marksOf({ capacity, pressureAt, rejectAt, resumeAt }: QueueViewData): readonly (readonly [number, string])[] {
+  if (pressureAt >= rejectAt) return []
+  const gap = (pressureAt - 1 - resumeAt) / capacity
+  return [[pressureAt, 'high'], ...(gap > 0 ? [[resumeAt, gap > LABEL_DISTANCE ? 'low' : ''] as const] : [])]
 }

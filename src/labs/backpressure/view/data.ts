@@ -8,11 +8,12 @@ import { arrivalTimeAt } from '../../../engines/backpressure/timed-queue.ts'
 import { pressureThreshold, rejectThreshold, resumeThreshold } from '../../../engines/backpressure/watermarks.ts'
 import { total } from '../../../kits/flows/counter.ts'
 import { currentSignal } from '../design/driver.ts'
-import { baseRateOf, effectiveCapacity, isCompliant, isSignalDriven } from '../model/config.ts'
+import { baseRateOf, effectiveCapacity, isCompliant, isSignalDriven, totalBaseRate } from '../model/config.ts'
 import { type SignalInTransit, signalsInTransit } from '../model/in-flight.ts'
 import { desiredRateAt, rateAt } from '../model/producers.ts'
 import { type PressureWorld, totalLost } from '../model/world.ts'
 import type { PressureParams, params } from '../params/index.ts'
+import { probes } from '../probes.ts'
 
 /** Display data for one producer. */
 export interface ProducerViewData {
@@ -39,6 +40,20 @@ export interface QueueViewData {
   readonly producers: readonly ProducerViewData[]
   /** The highest actual or desired producer rate, used to scale the bars. */
   readonly fastest: number
+  readonly reaction: PressureParams['reaction']
+  /** Burst items that flow control is holding at the producers. */
+  readonly heldBack: number
+  /** Unused credit of all producers, and the most that they can have. */
+  readonly credit: number
+  readonly maxCredit: number
+  /** Queued items that have waited longer than `LATE_AFTER`. */
+  readonly late: number
+  readonly isLosing: boolean
+  /** Items per second that the consumers can process at their current speed, without contention. */
+  readonly serviceRate: number
+  readonly utilization: number
+  /** Whether a lack of credit leaves the consumers idle although the producers have more to send. */
+  readonly isStarved: boolean
   readonly signal: Signal
   readonly signalsInTransit: readonly SignalInTransit[]
   readonly depth: number
@@ -65,7 +80,31 @@ export interface QueueViewData {
   readonly windowClosed: boolean
 }
 
-function readQueueView(world: PressureWorld, params: PressureParams, now: Millis): QueueViewData {
+/** The wait after which a queued item is drawn as late. */
+export const LATE_AFTER: Millis = 5000
+
+/** Consumers count as starved below this fraction of the utilization that the offered load would give them. */
+const STARVED_BELOW = 0.75
+
+/** Counts the late items, which are the oldest ones. */
+function countLate({ queue: { fifo } }: PressureWorld, now: Millis): number {
+  let late = 0
+  while (late < fifo.size && now - arrivalTimeAt(fifo, late) > LATE_AFTER) late += 1
+  return late
+}
+
+function readConsumerLoad(world: PressureWorld, params: PressureParams, now: Millis) {
+  const { consumers, consumerState, reaction, serviceTime, slowFactor } = params
+  const slowdown = { up: 1, slow: slowFactor, stopped: Infinity }[consumerState]
+  const serviceRate = (1000 * consumers) / (serviceTime * slowdown)
+  const utilization = probes.utilisation.read(world, params, now)
+  const possible = Math.min(1, totalBaseRate(params) / serviceRate)
+  const isShort = reaction === 'credit' && consumerState === 'up' && now > 1000
+  return { serviceRate, utilization, isStarved: isShort && utilization < STARVED_BELOW * possible }
+}
+
+/** Builds the data of both views from the simulation state. */
+export function readQueueView(world: PressureWorld, params: PressureParams, now: Millis): QueueViewData {
   const { config, signalLog, limiter, limit, queue, totals } = world
   const producers = world.producers.map((_, index) => readProducer(world, params, index))
   const depth = queue.fifo.size
@@ -75,6 +114,13 @@ function readQueueView(world: PressureWorld, params: PressureParams, now: Millis
     system: params.system,
     producers,
     fastest: producers.reduce((fastest, { rate, desiredRate }) => Math.max(fastest, rate, desiredRate), 0),
+    reaction: params.reaction,
+    heldBack: world.senders.pending.reduce((sum, pending) => sum + pending, 0),
+    credit: world.producers.reduce((sum, { demand }) => sum + demand, 0),
+    maxCredit: params.prefetch * producers.length,
+    late: countLate(world, now),
+    isLosing: now - world.lostAt < 1000,
+    ...readConsumerLoad(world, params, now),
     signal: currentSignal(world),
     signalsInTransit: signalsInTransit(signalLog, now),
     depth,

@@ -1,13 +1,11 @@
 import type { Millis } from '../../../base/units.ts'
-import { recentActivity } from '../../../kits/activity-log.ts'
+import { measureActivityRates } from '../../../kits/activity-log.ts'
 import { OK, TIMEOUT } from '../../../kits/faults.ts'
 import { HELD_BY_CALLER, HELD_BY_SERVICE, PROCESSING, QUEUED } from '../../../kits/requests/calls.ts'
 import { type BreakerWorld, FALLBACK, REJECTED_BY_BREAKER, RETRIED, SENT } from '../model/world.ts'
 
 /** Calls per second over the last second. `sent` counts the calls that passed the breaker. */
 export type Traffic = Record<'sent' | 'retried' | 'succeeded' | 'timedOut' | 'failed' | 'fallback' | 'rejected', number>
-
-const WINDOW: Millis = 1000
 
 const kinds: Readonly<Record<number, keyof Traffic>> = {
   [SENT]: 'sent',
@@ -20,19 +18,12 @@ const kinds: Readonly<Record<number, keyof Traffic>> = {
 
 /** Measures the current traffic. It omits admissions and rejections that the breaker's new state would not make. */
 export function measureTraffic({ audit, breaker, passing }: BreakerWorld, now: Millis): Traffic {
-  const entries = recentActivity(passing, now)
-  const oldest = entries.at(-1)?.[2] ?? now
-  // Under heavy load, the log holds less than a second.
-  const isTruncated = passing.moves.total > entries.length && entries.length === passing.moves.capacity
-  const span = isTruncated ? Math.max(1, Math.min(WINDOW, now - oldest)) : WINDOW
   const allows = audit.state === 'closed' || audit.state === 'disabled'
+  const isOutdated = (what: number): boolean =>
+    allows ? what === FALLBACK || what === REJECTED_BY_BREAKER : what === SENT
+  const rates = measureActivityRates(passing, now, (what, at) => at >= breaker.since || !isOutdated(what))
   const traffic: Traffic = { sent: 0, retried: 0, succeeded: 0, timedOut: 0, failed: 0, fallback: 0, rejected: 0 }
-  for (const [what, , at] of entries) {
-    if (now - at >= WINDOW) break
-    const kind = kinds[what] ?? 'failed'
-    const isOutdated = at < breaker.since && (allows ? kind === 'fallback' || kind === 'rejected' : kind === 'sent')
-    if (!isOutdated) traffic[kind] += WINDOW / span
-  }
+  for (const [what, rate] of rates.entries()) traffic[kinds[what] ?? 'failed'] += rate
   return traffic
 }
 

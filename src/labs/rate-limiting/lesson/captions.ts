@@ -24,6 +24,7 @@ import { expectedRejectionRate } from '../theory/expected.ts'
 import { nextWindowBoundary } from '../view/curve.ts'
 import { describeSource, visibleLimiters } from '../view/data.ts'
 import { getQuotaStatus } from '../view/quota-status.ts'
+import { backendCapacity, isUnlimited } from '../view/traffic.ts'
 
 type LimiterRunState = RunState<typeof params, LimiterWorld>
 
@@ -49,6 +50,7 @@ function nameInSentence(lane: number): string {
 export function caption(state: LimiterRunState): Caption {
   const recentEvent =
     describeOutage(state) ??
+    describeBackendLoad(state) ??
     example(state) ??
     describeViolation(state) ??
     failing(state) ??
@@ -65,6 +67,21 @@ function describeOutage({ params: settings }: LimiterRunState): Caption | undefi
   return settings.unreachable === 'open'
     ? { tone: 'failed', text: 'The shared server is **down**. Gateways fail open and allow every call.' }
     : { tone: 'caution', text: 'The shared server is **down**. Gateways fail closed and reject every call.' }
+}
+
+/** Reports a backend that is overloaded, or that no effective limit protects. */
+function describeBackendLoad({ world: { stats }, params: settings, now }: LimiterRunState): Caption | undefined {
+  const lane = limiterIndex[settings.focus]
+  const isOverloaded = stats.peak[lane]! > backendCapacity(settings) && now - stats.peakAt[lane]! < settings.window
+  if (!isOverloaded)
+    return isUnlimited(settings)
+      ? { tone: 'idle', text: 'There is **no limit**, so every call reaches the backend.' }
+      : undefined
+  const cause = isUnlimited(settings) ? 'there is no limit' : `${nameInSentence(lane)} allows too many`
+  return {
+    tone: 'failed',
+    text: `The backend is **overloaded**: it received more calls than it can handle, because ${cause}.`,
+  }
 }
 
 /** Reports the limiter that recently exceeded its limit by the largest factor. */

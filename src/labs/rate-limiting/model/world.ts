@@ -5,6 +5,7 @@ import { createKeyedStore, getOrCreateState, type KeyedStore } from '../../../en
 import { algorithmOf, type LimiterConfig, type LimiterState } from '../../../engines/rate-limit/limiter.ts'
 import type { SlidingLog } from '../../../engines/rate-limit/sliding-log.ts'
 import { createTiers, type Tiers } from '../../../engines/rate-limit/tiers.ts'
+import { type ActivityLog, createActivityLog } from '../../../kits/activity-log.ts'
 import type { SimContext } from '../../../sim/model.ts'
 import type { LimiterParams } from '../params/index.ts'
 import { createAudit, type LimiterAudit } from './audit.ts'
@@ -64,6 +65,8 @@ export interface LimiterWorld extends HasDesignSlot {
   limiters: Limiters
   readonly trips: InFlightPool
   readonly history: CallHistory
+  /** The charted limiter's recent decisions for all users, for the animation. See `decisionCode`. */
+  readonly passing: ActivityLog
   stats: LimiterStats
   readonly audit: LimiterAudit
   readonly totals: LimiterTotals
@@ -142,6 +145,7 @@ export function createWorld(params: LimiterParams, now: Millis): LimiterWorld {
     limiters: createLimiters(params, configs, now),
     trips: createInFlightPool(),
     history: createCallHistory(),
+    passing: createActivityLog(),
     stats: createLimiterStats(now),
     audit: createAudit(params.users + 1),
     totals: totals(),

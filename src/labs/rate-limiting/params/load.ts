@@ -58,6 +58,14 @@ export const trafficParams = group('load', {
     step: 0.05,
     scale: 'log',
   }),
+  backendLimit: numberParam(
+    0,
+    'calls',
+    'Backend capacity',
+    'Calls per window that the backend can handle, or 0 if unknown. It changes no decision: the picture compares it ' +
+      'with the calls that were allowed.',
+    { min: 0, max: 1000, advanced: true, shownWhen: (params) => !many(params) },
+  ),
   users: numberParam(
     1,
     '',

@@ -14,6 +14,8 @@ interface ViewProps {
   readonly view: string
   readonly data: unknown
   readonly params: Values
+  /** Omits the choice of limiters and the rows of secondary figures. */
+  readonly compact?: boolean | undefined
   readonly onSet: (name: string, value: boolean) => void
 }
 
@@ -27,7 +29,7 @@ const LABEL_HEIGHT = 24
 /**
  * Compares limiters on identical traffic: their decisions, their level, and their peak per window against the limit.
  */
-export function SideBySide({ data, params, onSet }: ViewProps) {
+export function SideBySide({ compact = false, data, params, onSet }: ViewProps) {
   const side = data as SideBySideData
   const plot = useRef<HTMLDivElement>(null)
   const rows = useRef<HTMLDivElement>(null)
@@ -37,7 +39,7 @@ export function SideBySide({ data, params, onSet }: ViewProps) {
   const scale: TimeScale = { from: side.from, now: side.now, width, row: Math.max(MIN_PLOT_HEIGHT, each) }
   return (
     <div className="limiters">
-      <Choice params={params} onSet={onSet} />
+      {!compact && <Choice params={params} onSet={onSet} />}
       <div className="limiters-head">
         <div className="limiter-text">
           <div className="limiter-line">
@@ -57,7 +59,7 @@ export function SideBySide({ data, params, onSet }: ViewProps) {
       </div>
       <div className="limiters-rows" ref={rows} style={{ flexBasis: side.rows.length * (MIN_PLOT_HEIGHT + GAP) }}>
         {side.rows.map((row) => (
-          <Limiter key={row.lane} row={row} side={side} scale={scale} />
+          <Limiter key={row.lane} row={row} side={side} scale={scale} compact={compact} />
         ))}
       </div>
       <TimeAxis scale={scale} plotRef={plot} />
@@ -87,6 +89,7 @@ interface LimiterProps {
   readonly row: LimiterRow
   readonly side: SideBySideData
   readonly scale: TimeScale
+  readonly compact: boolean
 }
 
 const rounded = (level: number): string => formatNumber(Math.round(level * 10) / 10)
@@ -107,11 +110,16 @@ function formatNextSlot({ delay, reset, wait }: LimiterRow): string {
   return Number.isNaN(reset) ? next : `${next} · ${upTo(reset)}`
 }
 
-function Limiter({ row, side, scale }: LimiterProps) {
+function Limiter({ compact, row, side, scale }: LimiterProps) {
   const { admitted, bound, level, peak: max, name, refused, top, levelLabel } = row
   const over = max > bound
   return (
-    <section className="limiter" aria-label={name} data-over={over}>
+    <section
+      className="limiter"
+      aria-label={name}
+      data-over={over}
+      data-object={name.toLowerCase().replaceAll(' ', '-')}
+    >
       <div className="limiter-text">
         <h2>{name}</h2>
         <dl>
@@ -121,7 +129,7 @@ function Limiter({ row, side, scale }: LimiterProps) {
               <b>{formatNumber(admitted)}</b> · {formatNumber(refused)}
             </dd>
           </div>
-          {levelLabel !== '' && (
+          {levelLabel !== '' && !compact && (
             <div className="limiter-line">
               <dt>{levelLabel}</dt>
               <dd>
@@ -129,10 +137,12 @@ function Limiter({ row, side, scale }: LimiterProps) {
               </dd>
             </div>
           )}
-          <div className="limiter-line" data-hint={NEXT_SLOT_HINT}>
-            <dt>next slot · reset</dt>
-            <dd>{formatNextSlot(row)}</dd>
-          </div>
+          {!compact && (
+            <div className="limiter-line" data-hint={NEXT_SLOT_HINT}>
+              <dt>next slot · reset</dt>
+              <dd>{formatNextSlot(row)}</dd>
+            </div>
+          )}
         </dl>
       </div>
       <Gauge share={level / top} />

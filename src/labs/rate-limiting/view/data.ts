@@ -15,11 +15,12 @@ import {
 } from '../model/lanes.ts'
 import { distributedLevel, limiterLevel } from '../model/levels.ts'
 import { describeTierLimit } from '../model/tier-limits.ts'
-import type { LimiterWorld } from '../model/world.ts'
+import { type LimiterWorld, selectedUser } from '../model/world.ts'
 import type { LimiterParams, params } from '../params/index.ts'
 import { visibilityParamName } from '../params/limits.ts'
 import { buildLevelCurve, nextWindowBoundary } from './curve.ts'
 import { getQuotaStatus, getTierStatuses } from './quota-status.ts'
+import { backendCapacity, isUnlimited, readSenders } from './traffic.ts'
 
 /** One limiter's row in the side-by-side view. */
 export interface LimiterRow {
@@ -200,7 +201,7 @@ const SYSTEM_ROWS = 3
 
 /**
  * Returns the charted limiter, the one in the Overview's diagram, and as many other visible ones as fit. `limits` lists
- * the charted limiter's custom limits, which are shown instead of the other limiters.
+ * the tiers of a multi-tier limiter, which are shown instead of the other limiters.
  */
 export function readSystem(world: LimiterWorld, params: LimiterParams, now: Millis) {
   const charted = limiterIndex[params.focus]
@@ -208,17 +209,31 @@ export function readSystem(world: LimiterWorld, params: LimiterParams, now: Mill
   const others = visibleLimiters(params).filter((lane) => lane !== charted && lane !== drawn)
   const shown = [...new Set([charted, drawn, ...others])].slice(0, SYSTEM_ROWS)
   const rows = [...designRow(world, []), ...shown.map((lane) => rowOf(world, params, lane, [], now, now))]
-  const source = params.users > 1 ? describeSource(params) : ''
-  const isCustom = params.focus === 'gates' && params.tierLimits === 'custom' && !world.designStats
-  const limits = (isCustom ? getTierStatuses(world, params, now) : []).map((tier, position) => ({
-    position,
-    name: describeTierLimit(tier),
+  const isCustom = params.tierLimits === 'custom'
+  const hasTiers = params.focus === 'gates' && !world.designStats
+  const limits = (hasTiers ? getTierStatuses(world, params, now) : []).map((tier) => ({
+    name: isCustom
+      ? describeTierLimit(tier)
+      : { user: `User ${selectedUser(params)}`, address: 'IP', everyone: 'Global' }[tier.by],
+    by: tier.by,
     level: tier.remaining,
     top: tier.burst,
     levelLabel: 'left',
   }))
-  return { arrived: world.stats.arrived, source, rows: rows.slice(0, SYSTEM_ROWS), limits }
+  return {
+    now,
+    window: params.window,
+    refill: params.focus === 'tokenBucket' && !world.designStats ? params.refill : NaN,
+    rows: rows.slice(0, SYSTEM_ROWS),
+    limits,
+    senders: readSenders(world, params, now),
+    capacity: backendCapacity(params),
+    isUnlimited: isUnlimited(params),
+  }
 }
+
+/** Data for the system view. */
+export type LimiterSystemData = ReturnType<typeof readSystem>
 
 /** The custom views that `View.tsx` renders. */
 export const views: readonly View<typeof params, LimiterWorld>[] = [

@@ -1,0 +1,36 @@
+import { formatCount, formatDuration, formatNumber, formatPercent, type Millis } from '../../../base/units.ts'
+import type { Tone } from '../../../machine/part.ts'
+import { MechanismBox } from '../../../view/system/Boxes.tsx'
+import type { ScalingSystemData } from './data/system.ts'
+
+export const formatTimeLeft = (time: Millis): string => formatDuration(Math.max(0, Math.ceil(time / 1000) * 1000))
+
+/** Returns what the autoscaler is doing, and the figure behind it. */
+export function describeAutoscaler(system: ScalingSystemData): readonly [status: string, tone: Tone, note: string] {
+  const { actions, change, cooldownLeft, cpu, isFlapping, isOverloaded, startupLeft } = system
+  const reading = Number.isNaN(cpu) ? 'no metric yet' : `read ${formatPercent(cpu)} CPU`
+  if (isFlapping) return ['flapping', 'failed', formatCount(actions, 'actions')]
+  if (change !== 0) return [`${change > 0 ? 'added' : 'removed'} ${formatNumber(Math.abs(change))}`, 'caution', reading]
+  if (Number.isNaN(cooldownLeft)) return ['no change', isOverloaded ? 'idle' : 'fine', reading]
+  return ['cooldown', 'idle', startupLeft > 0 ? 'waits for startup' : `${formatTimeLeft(cooldownLeft)} left`]
+}
+
+/** The autoscaler, with a step line of the instance count that it has asked for. */
+export function AutoscalerBox({ system }: { readonly system: ScalingSystemData }) {
+  const { history } = system
+  const [status, tone, note] = describeAutoscaler(system)
+  const [least, most] = [Math.min(...history), Math.max(...history)]
+  const line = history.map((count, step) => `${step === 0 ? 'M0 ' : 'V'}${most - count}h1`).join('')
+  return (
+    <MechanismBox title={`Autoscaler: ${status}`} tone={tone} note={note} object="autoscaler">
+      <div className="scaling-history" aria-hidden>
+        <small>
+          {least === most ? formatCount(most, 'instances') : `${formatNumber(least)}–${formatCount(most, 'instances')}`}
+        </small>
+        <svg viewBox={`0 -0.5 ${history.length} ${most - least + 1}`} preserveAspectRatio="none" aria-hidden="true">
+          <path d={line} />
+        </svg>
+      </div>
+    </MechanismBox>
+  )
+}

@@ -1,0 +1,66 @@
+import { formatNumber, formatQuantity } from '../../../base/units.ts'
+import { MechanismBox } from '../../../view/system/Boxes.tsx'
+import type { LimiterRow, LimiterSystemData } from './data.ts'
+
+/** Above this capacity, each slot of a gauge represents several tokens or calls. */
+const MAX_SLOTS = 10
+
+/** Whether the charted limiter has just rejected a call, or would reject one now. */
+const isAtLimit = ({ rows, senders }: LimiterSystemData): boolean =>
+  rows[0]!.wait > 0 || senders.some(({ rejectedRate }) => rejectedRate > 0)
+
+/** Names the charted limiter and its status, if it reports one. */
+export function describeLimiter(system: LimiterSystemData): string {
+  const { name, wait } = system.rows[0]!
+  return Number.isNaN(wait) ? name : `${name}: ${isAtLimit(system) ? 'at its limit' : 'allowing'}`
+}
+
+interface LimiterBoxProps {
+  readonly system: LimiterSystemData
+  /** Omits the other limiters and the per-IP tier. */
+  readonly compact: boolean
+}
+
+/** The charted limiter with a gauge for each of its tiers, or else for itself and the limiters that it is compared with. */
+export function LimiterBox({ compact, system }: LimiterBoxProps) {
+  const { limits, refill, rows } = system
+  const charted = rows[0]!
+  const tiers = limits.filter(({ by }) => !compact || by !== 'address')
+  const gauges: readonly Gauge[] = tiers.length > 0 ? tiers : compact ? [charted] : rows
+  return (
+    <MechanismBox
+      title={describeLimiter(system)}
+      tone={isAtLimit(system) ? 'caution' : 'fine'}
+      note={gauges.length === 1 && refill > 0 ? `refills at ${formatQuantity(refill, '/s')}` : ''}
+      object="limiter"
+    >
+      <ul className="limiter-levels" data-count={gauges.length}>
+        {[...gauges.entries()].map(([position, gauge]) => (
+          <Level key={position} gauge={gauge} isNamed={gauges.length > 1} />
+        ))}
+      </ul>
+    </MechanismBox>
+  )
+}
+
+type Gauge = Pick<LimiterRow, 'level' | 'levelLabel' | 'name' | 'top'> & { readonly by?: string }
+
+function Level({ gauge, isNamed }: { readonly gauge: Gauge; readonly isNamed: boolean }) {
+  const { by, level, levelLabel, name, top } = gauge
+  const slots = Number.isNaN(level) ? 0 : Math.min(MAX_SLOTS, Math.ceil(top))
+  const fill = (slot: number): string => `${Math.max(0, Math.min(1, (level / top) * slots - slot)) * 100}%`
+  return (
+    <li data-object={by === undefined ? 'tokens' : `${by}-bucket`}>
+      <span>
+        {isNamed && <b>{name.includes(':') ? `${name}, ` : `${name}: `}</b>}
+        {slots > 0 && `${formatNumber(Math.floor(level * 10) / 10)} of ${formatNumber(top)}`}
+        {slots > 0 && <span> {levelLabel}</span>}
+      </span>
+      <span className="limiter-slots" aria-hidden>
+        {Array.from({ length: slots }, (_, slot) => slot).map((slot) => (
+          <i key={slot} style={{ backgroundSize: `${fill(slot)} 100%` }} />
+        ))}
+      </span>
+    </li>
+  )
+}

@@ -1,0 +1,72 @@
+import type { Millis } from '../../../base/units.ts'
+import { measureActivityRates } from '../../../kits/activity-log.ts'
+import { nominalLimit } from '../model/bounds.ts'
+import { limiterIndex } from '../model/lanes.ts'
+import { decisionCode } from '../model/outcomes.ts'
+import type { LimiterWorld } from '../model/world.ts'
+import type { LimiterParams } from '../params/index.ts'
+
+/** The calls of user 1 or of all other users, as decided by the charted limiter. */
+export interface Sender {
+  readonly isFirst: boolean
+  readonly allowed: number
+  readonly rejected: number
+  /** Calls per second over the last second. */
+  readonly allowedRate: number
+  readonly rejectedRate: number
+  /** Mean calls per second of one user. */
+  readonly meanRate: number
+  /** Whether that mean is below the sustained rate that the limiter is meant to allow. */
+  readonly isUnderLimit: boolean
+}
+
+/** Returns the calls per second that the charted limiter sustains for one key, or NaN if it has several such limits. */
+function sustainedRate({ cost, focus, limit, refill, tierLimits, userRate, window }: LimiterParams): number {
+  if (focus === 'hybrid' || focus === 'gates')
+    return focus === 'gates' && tierLimits === 'standard' ? userRate / cost : NaN
+  const isBucket = focus === 'tokenBucket' || focus === 'leakyQueue' || focus === 'leakyMeter' || focus === 'gcra'
+  return (isBucket ? refill : (limit * 1000) / window) / cost
+}
+
+/** A single user's counts restart with the limits, like the metrics. Those of several users cover the whole run. */
+export function readSenders(world: LimiterWorld, params: LimiterParams, now: Millis): readonly Sender[] {
+  const { designStats, passing, stats, totals } = world
+  const rates = measureActivityRates(passing, now)
+  const sender = (isFirst: boolean, allowed: number, rejected: number, since: Millis): Sender => {
+    const seconds = Math.max(1, (now - since) / 1000)
+    const meanRate = (allowed + rejected) / seconds / (isFirst ? 1 : params.users - 1)
+    const allowedRate = rates[decisionCode(isFirst, true)]!
+    const rejectedRate = rates[decisionCode(isFirst, false)]!
+    return {
+      isFirst,
+      allowed,
+      rejected,
+      allowedRate,
+      rejectedRate,
+      meanRate,
+      isUnderLimit: meanRate < sustainedRate(params),
+    }
+  }
+  if (designStats) {
+    // The activity log does not record the design's decisions.
+    const counts = sender(true, designStats.admitted[0]!, designStats.refused[0]!, designStats.since)
+    return [{ ...counts, allowedRate: 0, rejectedRate: 0, isUnderLimit: false }]
+  }
+  const lane = limiterIndex[params.focus]
+  if (params.users === 1) return [sender(true, stats.admitted[lane]!, stats.refused[lane]!, stats.since)]
+  return [
+    sender(true, totals.followedFirst, totals.droppedFirst, 0),
+    sender(false, totals.followedOthers, totals.droppedOthers, 0),
+  ]
+}
+
+/** The backend's capacity in calls per window, or NaN if it is unknown or several users share it. */
+export const backendCapacity = ({ backendLimit, users }: LimiterParams): number =>
+  backendLimit > 0 && users === 1 ? backendLimit : NaN
+
+/** A limit of this many times the backend's capacity protects nothing. */
+const INEFFECTIVE_FACTOR = 100
+
+/** Whether the charted limiter is set so high that it is as good as absent. */
+export const isUnlimited = (params: LimiterParams): boolean =>
+  nominalLimit(params, limiterIndex[params.focus]) >= INEFFECTIVE_FACTOR * backendCapacity(params)

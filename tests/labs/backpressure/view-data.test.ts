@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest'
+import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import { backpressure } from '../../../src/labs/backpressure/lab.ts'
+import type { PressureParams } from '../../../src/labs/backpressure/params/index.ts'
+import { readQueueView } from '../../../src/labs/backpressure/view/data.ts'
+import { createRunState } from '../../../src/worker/explain.ts'
+import { runnerOf } from '../runner.ts'
+
+const { play } = runnerOf(backpressure, backpressure.model)
+
+function show(until: number, set: Partial<PressureParams>, acts: readonly PlannedAct[] = []) {
+  const run = play(until, set, acts)
+  const { text } = backpressure.caption(createRunState(backpressure, run as never) as never)
+  return { ...readQueueView(run.world, run.params, run.now), caption: text }
+}
+
+test('a burst that has no credit is held back at the producers', () => {
+  const view = show(1001, { reaction: 'credit', prefetch: 20 }, [{ at: 1000, do: 'burst', with: { items: 200 } }])
+  expect(view).toMatchObject({ credit: 0, maxCredit: 80, lost: 0 })
+  expect(view.heldBack).toBeGreaterThanOrEqual(120)
+})
+
+test('too little credit starves the consumer', () => {
+  expect(show(5000, { reaction: 'credit', prefetch: 2 }).isStarved).toBe(true)
+  expect(show(5000, { reaction: 'credit', prefetch: 20 }).isStarved).toBe(false)
+})
+
+test('without backpressure, old items are late and the caption mentions no signal', () => {
+  const view = show(7000, { reaction: 'ignore', arrivals: 'even' }, [{ at: 0, do: 'stop' }])
+  expect(view).toMatchObject({ depth: 100, late: 100, isLosing: true })
+  expect(view.caption).toContain(`${view.lost} lost so far`)
+  expect(view.caption).not.toMatch(/backpressure|signal/i)
+})

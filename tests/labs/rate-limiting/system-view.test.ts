@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest'
+import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
+import type { LimiterParams } from '../../../src/labs/rate-limiting/params/index.ts'
+import { readSystem } from '../../../src/labs/rate-limiting/view/data.ts'
+import { createRunState } from '../../../src/worker/explain.ts'
+import { begin, play } from './run.ts'
+
+const bucket = { focus: 'tokenBucket', pattern: 'none', background: 0, backendLimit: 20 } as const
+
+function afterBurst(set: Partial<LimiterParams>, user = 1) {
+  const run = play(begin({ ...bucket, ...set }, [{ at: 5000, do: 'burst', with: { calls: 30, user } }]), 5500)
+  return {
+    ...readSystem(run.world, run.params, run.now),
+    overload: rateLimiting.probes['overload']!.read(run.world, run.params, run.now),
+    caption: rateLimiting.caption(createRunState(rateLimiting, run as never) as never).text,
+  }
+}
+
+test('calls beyond the backend’s capacity overload it', () => {
+  expect(afterBurst({ capacity: 25 })).toMatchObject({ overload: 5, isUnlimited: false })
+  expect(afterBurst({ capacity: 1000, refill: 1000 }).caption).toMatch(/overloaded.*no limit/)
+  expect(afterBurst({ capacity: 20 }).overload).toBe(0)
+  expect(afterBurst({ capacity: 25, backendLimit: 0 }).overload).toBe(0)
+})
+
+test('rejections are attributed to their sender', () => {
+  expect(afterBurst({ users: 2 }, 2).senders).toMatchObject([
+    { allowed: 0, rejected: 0, rejectedRate: 0 },
+    { allowed: 10, rejected: 20, rejectedRate: 20, isUnderLimit: false },
+  ])
+})
+
+test('a sender whose mean rate is below the refill rate is under the limit', () => {
+  expect(afterBurst({ refill: 10 }).senders).toMatchObject([{ rejected: 20, isUnderLimit: true }])
+})
