@@ -59,6 +59,15 @@ export const limiterClaims: readonly CaptionClaim[] = [
     (run) => [run.probe('calls'), formatRatio(run.probe('refusedShare')), formatRatio(run.probe('expectedRefused'))],
   ],
   [
+    /Of (\S+) calls? arriving at random since ([\d:.]+\d), .* rejected (\S+)\. Theory predicts .* of (\S+)\.$/,
+    (run) => [
+      worldOf(run).stats.arrived,
+      formatEventTime(worldOf(run).stats.since),
+      formatRatio(run.probe('refusedShare')),
+      formatRatio(run.probe('expectedRefused')),
+    ],
+  ],
+  [
     /^(.*) allowed (\S+) calls in the (.*?) from ([\d:.]+\d), exceeding its limit of (\S+):/,
     (run, [name = '']) => {
       const { peak: max, peakAt } = worldOf(run).stats

@@ -231,16 +231,19 @@ function describeFairness({ world, params: settings }: LimiterRunState): Caption
 
 /** Compares the charted limiter's rejection rate under Poisson traffic with theory. */
 function loss({ world, params: settings }: LimiterRunState): Caption | undefined {
-  const { arrived, refused } = world.stats
+  const { arrived, refused, since } = world.stats
   const lane = limiterIndex[settings.focus]
   const expected = expectedRejectionRate(settings)
   if (Number.isNaN(expected) || arrived === 0) return undefined
+  // The formula does not apply to one user's share of the calls.
+  if (settings.users > 1 && arrived < world.totals.calls) return undefined
+  const period = since > 0 ? ` since ${formatEventTime(since)}` : ''
   const out = refused[lane] as number
   const share = `${nameInSentence(lane)} rejected **${formatQuantity(out / arrived, 'share')}**`
   return {
     tone: out > 0 ? 'caution' : 'fine',
     text:
-      `Of ${calls(arrived)} arriving at random, ${share}. Theory predicts a long-run rate of ` +
+      `Of ${calls(arrived)} arriving at random${period}, ${share}. Theory predicts a long-run rate of ` +
       `${formatQuantity(expected, 'share')}.`,
   }
 }
@@ -256,7 +259,7 @@ function summary({ world, params: settings }: LimiterRunState): Caption {
     return { tone: 'idle', text }
   }
   const parts = shown.map((lane) => `${nameInSentence(lane)} allowed ${formatNumber(admitted[lane] as number)}`)
-  const refusing = shown.some((lane) => (world.stats.refused[lane] as number) > 0)
+  const refusing = [...shown, limiterIndex[settings.focus]].some((lane) => (world.stats.refused[lane] as number) > 0)
   const soFar = arrived < world.totals.calls ? `${describeSource(settings)} so far` : 'so far'
   return {
     tone: refusing ? 'caution' : 'fine',
