@@ -272,3 +272,15 @@ for (const [screen, viewport] of [...screens, ['narrow', { width: 320, height: 6
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(viewport.width)
   })
 }
+
+test('the CSV of a system’s charts has values for services that are not selected', extended, async ({ page }) => {
+  await openAt(page, '/system/scratch', 2000)
+  await openTool(page, 'Export')
+  await expect(async () => {
+    const download = page.waitForEvent('download')
+    await button(page, 'Charts as CSV: Download').click()
+    const rows = (await readFile(await (await download).path(), 'utf8')).trim().split('\r\n')
+    const column = rows[0]!.split(',').indexOf('web: Replicas: ready (instances)')
+    expect(rows.at(-1)!.split(',')[column]).toBe('1')
+  }).toPass({ timeout: 15_000 })
+})

@@ -1,3 +1,4 @@
+import { dropControlCharacters } from '../base/text.ts'
 import type { NodeShape } from '../machine/flow.ts'
 import type { Design, DesignVocabulary } from './design.ts'
 import type { DiagnosticCollector } from './diagnostics.ts'
@@ -55,8 +56,7 @@ export function splitSourceLines(source: string): readonly SourceLine[] {
   const lines: SourceLine[] = []
   let skipTo: string | undefined
   for (const [index, sourceText] of source.split('\n').entries()) {
-    const text = sourceText
-      .replace(/\s+/g, ' ')
+    const text = dropControlCharacters(sourceText.replace(/\s+/g, ' '))
       .replace(/:::\w+| %%.*/g, '')
       .trim()
       .replace(/;$/, '')

@@ -259,3 +259,8 @@ test('a flowchart keeps its subgraphs, and the whole of a long formula', () => {
   const drawn = Object.values(nodes).map(({ group = '', label }) => [label, groups[group]?.label])
   expect(Object.fromEntries(drawn)).toEqual({ S: undefined, [formula]: 'One', T: 'Two', pass: undefined })
 })
+
+test('control characters are dropped from labels', () => {
+  const { design } = designDriver.read(stateDiagram('state "a\u001B[31m" as A', '[*] --> A'))
+  expect(JSON.stringify(design)).toContain('"a[31m"')
+})

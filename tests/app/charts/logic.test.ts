@@ -215,6 +215,16 @@ test('CSV contains every series in the range, with quoting and empty unknown val
   )
 })
 
+test('CSV headers of a system are unique and name their service or call', async () => {
+  const text =
+    'traffic: [{ to: a, rate: 1 }, { to: a, rate: 2 }]\nservices: { a: { label: X, calls: [b] }, b: { label: X } }'
+  const lab = (await loadLab('system'))!.derive!(text).lab!
+  const headers = chartsToCsv(lab, listVisibleCharts(lab), detail, { from: 0, to: 0 }).trim().split(',')
+  expect([...new Set(headers)]).toEqual(headers)
+  expect(headers).toContain('b: Workers and queue: busy workers (requests)')
+  expect(headers).toContain('a.calls.b: Attempts: failed (per second)')
+})
+
 const input = { view: { from: 0, to: 1000 }, levels: [], hidden: new Set<string>() }
 
 const stacked = (answered: number, failed: number): Samples => ({

@@ -13,6 +13,11 @@ const lines = (count: number, line: (index: number) => string): string =>
   Array.from({ length: count }, (_, index) => `${line(index)}\n`).join('')
 
 describe('valid input', () => {
+  test('titles and labels lose the characters that XML does not allow', () => {
+    const { spec } = parseSystem(withService('{ label: "a\\e[31m\\0\\uFFFF\\uD800 🙂" }', 'title: "T\\a\\x9B"'))
+    expect([spec?.title, spec?.services[0]?.label]).toEqual(['T', 'a[31m 🙂'])
+  })
+
   test('every value becomes a parameter whose key is its path and whose default is the value', () => {
     const call = '{ timeout: 1m30s, retry: { budget: 12.5% }, breaker: { profile: polly } }'
     const { params } = compile(

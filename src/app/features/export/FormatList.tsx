@@ -4,6 +4,7 @@ import { useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Frame } from '../../../worker/protocol.ts'
 import { useComparison } from '../../state/compare.ts'
+import { useWatchedScope } from '../../state/watched-scopes.ts'
 import { copyWhenReady, downloadBlob } from '../../ui/clipboard.ts'
 import { type ExportFormat, listExportedDiagrams, listExportFormats } from './formats.ts'
 
@@ -18,6 +19,8 @@ export function FormatList({ lab, frame, address }: FormatListProps) {
   const [status, setStatus] = useState('')
   const [chosen, choose] = useState(lab.main)
   const comparing = useComparison((state) => state.on)
+  // A frame has only the series of the scopes on screen, but the CSV has a column for every one.
+  useWatchedScope(...lab.charts.map(({ scope }) => scope))
   const candidates = listExportedDiagrams(lab, frame)
   const diagram = candidates.find(({ key }) => key === chosen) ?? candidates[0]!
   const report = (work: Promise<string>): void =>

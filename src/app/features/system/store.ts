@@ -56,6 +56,12 @@ export const useSavedSystems = create<SavedSystems>()(() => ({ all: [], unstored
 
 export const useOpenSystem = create<OpenSystem>()(() => ({ id: '', name: '', text: '' }))
 
+/** Returns the name of the open system if it is in My systems. */
+export function useSavedName(): string | undefined {
+  const openId = useOpenSystem(({ id }) => id)
+  return useSavedSystems(({ all }) => all.find(({ id }) => id === openId)?.name)
+}
+
 /** Each system has its own key, so that neither a write nor damage can affect another one. */
 const PREFIX = `${toScopedKey('setpoint.system')} `
 

@@ -7,7 +7,7 @@ import { SwitcherButton } from '../../features/navigation/SwitcherButton.tsx'
 import { ThemeButton } from '../../features/navigation/ThemeButton.tsx'
 import { presentRun } from '../../features/present/actions.ts'
 import { selectCurrentSequence, useSequences } from '../../features/present/store.ts'
-import { useOpenSystem, useSavedSystems } from '../../features/system/store.ts'
+import { useSavedName } from '../../features/system/store.ts'
 import { choosePreset } from '../../state/choose-preset.ts'
 import { startComparison, stopComparing, useComparison } from '../../state/compare.ts'
 import { openDialog } from '../../state/dialogs.ts'
@@ -160,8 +160,8 @@ function ScenarioMenu({ lab }: { readonly lab: AnyLab }) {
   // A lesson step can differ so much from its preset that the preset's title would mislead.
   const preset = useSession((state) => (step === undefined ? state.preset : undefined))
   const title = step === undefined ? lab.presets.find(({ key }) => key === preset)?.title : `Lesson step ${step + 1}`
-  const openId = useOpenSystem(({ id }) => id)
-  const saved = useSavedSystems(({ all }) => lab.derive && all.find(({ id }) => id === openId)?.name)
+  const name = useSavedName()
+  const saved = lab.derive && name
   const label = `Scenario: ${saved ?? title ?? 'Custom'}`
   const [showsSystems, showSystems] = useState(false)
   const own: MenuItem = {

@@ -1,3 +1,4 @@
+import { dropControlCharacters } from '../../../base/text.ts'
 import { formatDuration } from '../../../base/units.ts'
 import { type BreakerKey, breakerKeys, withLibraryDefaults } from './breaker-settings.ts'
 import { callSection, serviceSection } from './fields.ts'
@@ -21,12 +22,12 @@ export function findNameProblem(name: string): string | undefined {
   return `The name ${quote(name)} may contain only letters, digits, “-” and “_”. Set “label” in the YAML to show other text.`
 }
 
-/** Reads a title or label. */
+/** Reads a title or label. Control characters are dropped, because they would reach terminals and exported files. */
 export function readLabel(reader: SpecReader, entry: Entry | undefined): string | undefined {
   const text = entry && reader.text(entry)
   if (entry && text && text.length > MAX_LABEL_LENGTH)
     reader.report(entry, `${quote(entry.key)} is longer than ${MAX_LABEL_LENGTH} characters.`)
-  return text
+  return (text && dropControlCharacters(text)) || undefined
 }
 
 /** Reports a reference to a service that is not declared. */

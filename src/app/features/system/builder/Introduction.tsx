@@ -15,6 +15,7 @@ import { useSession } from '../../../state/session.ts'
 import { Emphasis } from '../../../ui/Emphasis.tsx'
 import { Menu } from '../../../ui/Menu.tsx'
 import { useScenarioSummary } from '../../summary/Headline.tsx'
+import { useSavedName } from '../store.ts'
 
 const titleOf = (text: string): string | undefined => parseSystem(text).spec?.title
 
@@ -40,9 +41,10 @@ export default function Introduction({ lab }: { readonly lab: AnyLab }) {
   const running = useSession((state) => findPreset(lab, state.preset))
   const title = useMemo(() => titleOf(specOfLab(lab)), [lab])
   const incident = useMemo(() => findIncident(lab, title), [lab, title])
+  const saved = useSavedName()
   const result = useScenarioSummary()
   if (useSelectedScope() !== undefined) return null
-  const heading = running?.title ?? (incident ? `${incident.title} (edited)` : title)
+  const heading = running?.title ?? (incident ? `${incident.title} (edited)` : (saved ?? title))
   const [headline, text] = result ?? [heading, (running ?? incident)?.description ?? lab.question]
   return (
     <div className="lesson-summary system-introduction">

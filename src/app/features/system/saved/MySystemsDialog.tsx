@@ -1,6 +1,6 @@
 import './saved.css'
 import { Copy, Download, Pencil, Trash2 } from 'lucide-react'
-import { useEffect, useRef, useState } from 'react'
+import { type ComponentProps, useEffect, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
@@ -69,18 +69,18 @@ export default function MySystemsDialog({ lab, onClose }: MySystemsProps) {
                 <b>{system.name}</b>{' '}
                 <small>{describeSystem(system, system.id === openId, unstored.includes(system.id))}</small>
               </button>
-              <IconButton label={`Rename ${system.name}`} icon={Pencil} onClick={() => setRenamed(system)} />
-              <IconButton
+              <RowButton label={`Rename ${system.name}`} icon={Pencil} onClick={() => setRenamed(system)} />
+              <RowButton
                 label={`Duplicate ${system.name}`}
                 icon={Copy}
                 onClick={() => addSystem(`${system.name} (copy)`, system)}
               />
-              <IconButton
+              <RowButton
                 label={`Download ${system.name}`}
                 icon={Download}
                 onClick={() => downloadSystem(system.draft ?? system.text)}
               />
-              <IconButton label={`Delete ${system.name}`} icon={Trash2} onClick={() => remove(system.id)} />
+              <RowButton label={`Delete ${system.name}`} icon={Trash2} onClick={() => remove(system.id)} />
             </li>
           ))}
           {deleted.map((system) => (
@@ -112,6 +112,11 @@ export default function MySystemsDialog({ lab, onClose }: MySystemsProps) {
     </>,
     document.body,
   )
+}
+
+/** The page's tooltip would appear behind the dialog, so this button uses the browser's. */
+function RowButton(props: ComponentProps<typeof IconButton>) {
+  return <IconButton {...props} data-hint={undefined} title={props.label} />
 }
 
 function describeSystem({ changed, draft }: SavedSystem, isOpen: boolean, isUnstored: boolean): string {
