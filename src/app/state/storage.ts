@@ -73,19 +73,6 @@ export function storeText(name: string, text: string, storage = local): boolean 
   }
 }
 
-/** Lists the stored keys that start with a prefix. There are none if storage is unavailable. */
-export function listStoredKeys(prefix: string): readonly string[] {
-  try {
-    return isEmbedded ? [] : Object.keys(localStorage).filter((name) => name.startsWith(prefix))
-  } catch {
-    return []
-  }
-}
-
-export function removeStored(name: string): void {
-  if (readStoredText(name) !== undefined) localStorage.removeItem(name)
-}
-
 /** Parses JSON. Returns undefined if it is invalid. */
 export function tryParseJson(text: string): unknown {
   try {

@@ -1,15 +1,9 @@
 import * as v from 'valibot'
 import { create } from 'zustand'
 import { salvage } from '../../../base/salvage.ts'
+import { isEmbedded } from '../../state/embedded.ts'
 import { useProgress } from '../../state/progress.ts'
-import {
-  listStoredKeys,
-  readStoredText,
-  removeStored,
-  storeText,
-  toScopedKey,
-  tryParseJson,
-} from '../../state/storage.ts'
+import { readStoredText, storeText, toScopedKey, tryParseJson } from '../../state/storage.ts'
 import { DEFAULT_NAME, splitLegacySystems } from './saved/legacy.ts'
 
 /** What the YAML tab shows. Field names are part of the storage format. */
@@ -72,6 +66,15 @@ export const createSystemId = (): string => `${Date.now().toString(36)}-${Math.r
 
 export const hasSameContent = (a: SystemContent, b: SystemContent): boolean => a.text === b.text && a.draft === b.draft
 
+/** Lists the keys of the stored systems. There are none if storage is unavailable. */
+function listStoredKeys(): readonly string[] {
+  try {
+    return isEmbedded ? [] : Object.keys(localStorage).filter((key) => key.startsWith(PREFIX))
+  } catch {
+    return []
+  }
+}
+
 /** An unreadable record is listed with its raw data as text, so that it can be repaired, downloaded or deleted. */
 function parseRecord(id: string, raw: string): SavedSystem {
   const { value } = salvage(savedSystemSchema, tryParseJson(raw))
@@ -92,7 +95,7 @@ function storePending(): void {
 /** Reads My systems from storage. Every change starts here, because a tab can miss the events of other tabs. */
 export function loadSystems(): readonly SavedSystem[] {
   storePending()
-  const stored = listStoredKeys(PREFIX)
+  const stored = listStoredKeys()
     .map((key) => parseRecord(key.slice(PREFIX.length), readStoredText(key) ?? ''))
     .filter(({ id }) => !pending.has(id))
   const all = [...stored, ...[...pending.values()].map(({ system }) => system)]
@@ -132,7 +135,7 @@ export function renameSystem(id: string, name: string): string | undefined {
 export function deleteSystem(id: string): SavedSystem | undefined {
   const system = findSystem(id)
   pending.delete(id)
-  removeStored(PREFIX + id)
+  if (readStoredText(PREFIX + id) !== undefined) localStorage.removeItem(PREFIX + id)
   loadSystems()
   return system
 }
