@@ -65,13 +65,14 @@ for (const exercise of [1, 2, 3, 4, 5, 6, 7]) {
   )
 }
 
-test('"Start here" leads to the course, which continues at the first unfinished lab', async ({ page }) => {
+test('"Start here" and the course continue at the first unfinished lab', async ({ page }) => {
   await page.addInitScript(() => {
     const labs = { 'circuit-breaker': { tourDone: true, solved: { a: {} } }, backpressure: { tourDone: true } }
     localStorage.setItem(`setpoint.progress ${new URL('.', location.href).pathname}`, JSON.stringify({ labs }))
   })
   await page.goto('./')
-  await link(page, 'Start here').click()
+  await expect(link(page, 'Start here')).toHaveAttribute('href', '#/rate-limiting')
+  await page.getByRole('link', { name: 'Course', exact: true }).first().click()
   await expect(page.getByText('2 of 20 labs finished')).toBeVisible()
   await expect(page.getByRole('article').first()).toContainText('Lesson finished · 1 challenge solved')
   await link(page, 'Continue with lab 2: Rate limiting').click()
@@ -96,7 +97,7 @@ test('a task is found by search, survives a reload, and leads to its neighbours 
   await link(page, 'Previous task').click()
   await expect(taskHeading(page, '3.3')).toBeVisible()
   await link(page, 'Open the lesson').click()
-  await expect(page.getByRole('tab', { name: 'Lesson' })).toHaveAttribute('aria-selected', 'true')
+  await expect(page.getByRole('region', { name: 'Lesson step' })).toBeVisible()
 })
 
 test('an answer opens its run paused at the measured moment, and Back returns to it', async ({ page }) => {

@@ -101,6 +101,7 @@ test('a design link shows the first difference and a comparison, and renders its
   await expect(page.getByText(/Decides “reject” for call/)).toBeVisible()
   await expect(comparedRun(page, 'B').locator('.d-drawing')).toContainText(/Half-open/i)
   await page.goto('./#/circuit-breaker')
+  await button(page, 'Open the full workbench').click()
   await expect(page.getByRole('tabpanel', { name: 'Overview' })).toBeVisible()
   expect(errors).toEqual([])
 })

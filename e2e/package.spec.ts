@@ -87,7 +87,7 @@ async function expectLabToPlay(project: string, page: Page): Promise<void> {
     const firstLine = await createInterface(server.stdout)[Symbol.asyncIterator]().next()
     expect(firstLine.value).toContain(url)
     const errors = collectErrors(page)
-    await page.goto(`${url}#/circuit-breaker`)
+    await page.goto(`${url}#/circuit-breaker?lesson=4`)
     await expect(page.locator('#view svg.d-drawing').first()).toBeVisible()
     const start = await clockOf(page)
     await expect.poll(() => clockOf(page)).toBeGreaterThan(start)

@@ -1,6 +1,9 @@
 import type { ListedLab } from '../../features/catalog/lab-list.ts'
 import { selectLabProgress, useProgress } from '../../state/progress.ts'
-import { LabThumbnail } from './lab-thumbnails.tsx'
+import { lazyComponent } from '../../ui/lazy.tsx'
+
+// A thumbnail is decoration, so one that fails to load is left empty.
+const LabThumbnail = lazyComponent('The thumbnail', () => import('./lab-thumbnails.tsx'), { frame: () => null })
 
 /** A link to a lab, with its thumbnail, number, question and, once opened, the number of solved challenges. */
 export function LabCard({ listed: { id, number, title, question, lab } }: { readonly listed: ListedLab }) {

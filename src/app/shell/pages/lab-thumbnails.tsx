@@ -151,7 +151,7 @@ const thumbnails: Readonly<Record<string, ReactNode>> = {
   ],
 }
 
-export function LabThumbnail({ id }: { readonly id: string }) {
+export default function LabThumbnail({ id }: { readonly id: string }) {
   return (
     <svg className="lab-thumbnail" viewBox="0 0 96 72" aria-hidden>
       {thumbnails[id]}
