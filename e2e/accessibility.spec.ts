@@ -96,6 +96,11 @@ test('a keyboard user can find a lab, pause, step, change speed, act and read Wh
   await page.keyboard.type('circuit')
   await page.keyboard.press('Enter')
   await waitForLab(page)
+  await button(page, 'Open the full workbench').press('Enter')
+  await button(page, 'Scenario: Lesson step 1').press('Enter')
+  await page.getByRole('menuitemradio', { name: '30 s outage' }).press('Enter')
+  await expect(button(page, 'Resume lesson')).toBeVisible()
+  await page.locator('#main').focus()
 
   await expect.poll(() => clockOf(page)).toBeGreaterThan(200)
   await page.keyboard.press('Space')

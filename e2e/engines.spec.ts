@@ -162,7 +162,7 @@ function journeys(name: string, start: () => Promise<WebDriverSession>): void {
   })
 
   test(`state labels are vertically centred in ${name}`, async ({ baseURL }) => {
-    await user.open(`${baseURL}#/circuit-breaker`)
+    await user.open(`${baseURL}#/circuit-breaker?at=3000`)
     await expect.poll(() => user.evaluate(labelOffsets), name).toEqual(expect.arrayContaining([expect.any(Number)]))
     expect(Math.max(...(await user.evaluate(labelOffsets)))).toBeLessThan(2)
   })

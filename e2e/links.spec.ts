@@ -39,6 +39,7 @@ test('the home page searches, offers symptoms when nothing matches, and opens a 
   await page.getByRole('link', { name: 'Circuit breaker' }).click()
   // The last run is saved only after it has opened.
   await waitForLab(page)
+  await button(page, 'Open the full workbench').click()
   await button(page, 'Take backend down').click()
   await button(page, 'Step').click()
   await expect(page).toHaveURL(/at=/)

@@ -41,6 +41,7 @@ export async function reportPage(): Promise<void> {
     await measure(browser, `${site}${LAB}`)
     await measureLargeRun(browser, `${site}${GOSSIP}`, '10,000 nodes of the gossip lab')
     await measureLargeRun(browser, `${site}${HERD}`, '10,000 clients on one key')
+    await measureLesson(browser, site)
     await measureCluster(browser, site)
     await measureSystem(browser, site)
   })
@@ -110,6 +111,25 @@ async function measureLargeRun(browser: Browser, address: string, title: string)
     ['frames per second on a first visit, while the offline copy loads', plain(first.rate), '60'],
     ['a seek, median, ms', plain(median(seeks)), '300'],
     ['… 90th percentile, ms', plain(quantile(seeks, 0.9)), '300'],
+  ])
+}
+
+/** Measures a lesson step that draws two runs, and the same run alone in the full workbench. */
+async function measureLesson(browser: Browser, address: string): Promise<void> {
+  const context = await createContext(browser)
+  const page = await context.newPage()
+  await page.goto(`${address}#/circuit-breaker?lesson=4`)
+  await waitForPrecache(page)
+  await page.locator('.lesson-step[data-phase="at"]').waitFor()
+  await page.getByRole('button', { name: 'Play', exact: true }).click()
+  const both = await countFrames(page)
+  await page.getByRole('button', { name: 'Open the full workbench' }).click()
+  const alone = await countFrames(page)
+  await context.close()
+  printTable('A lesson step', [
+    ['what', 'measured', 'goal'],
+    ...frameRows(both, 'two runs'),
+    ...frameRows(alone, 'one run in the full workbench'),
   ])
 }
 
@@ -226,6 +246,10 @@ async function timeToFirstEvent(context: BrowserContext, address: string): Promi
 
 async function play(page: Page, speed: string): Promise<FrameStats> {
   await page.getByLabel('Speed').selectOption(speed)
+  return countFrames(page)
+}
+
+async function countFrames(page: Page): Promise<FrameStats> {
   await page.waitForTimeout(3000)
   await page.evaluate(() => void Object.assign(window.timings, { frames: [], tasks: [] }))
   await page.waitForTimeout(PLAY)
