@@ -64,8 +64,11 @@ const withGlobals = [
  * module runner slows simulations down, so they cannot import CSS or use Vite's plugins.
  */
 const slow = [
-  'tests/wide-ranges.test.ts',
+  'tests/{contract,wide-ranges}.test.ts',
+  'tests/design/{exercises,language}.test.ts',
+  'tests/engines/**/*properties.test.ts',
   'tests/experiment/unfinished.test.ts',
+  'tests/formats/config/{accounting,round-trip,workloads}.test.ts',
   'tests/labs/production-values.test.ts',
   'tests/labs/system/{incidents,random-controllers,random-systems,theory}.test.ts',
   'tests/theory/*.test.ts',
@@ -75,8 +78,10 @@ const slow = [
 const slowIsolated = [
   'tests/app/diagram/prerendered.test.ts',
   'tests/app/features/challenges/solution.test.ts',
-  'tests/app/features/symptoms/{symptoms,wide-inputs}.test.ts',
-  'tests/cli/{jobs,package,sim,sim-many}.test.ts',
+  'tests/app/features/course/answers.test.ts',
+  'tests/app/features/export/text-formats.test.ts',
+  'tests/app/features/symptoms/{advice,symptoms,wide-inputs}.test.ts',
+  'tests/cli/{jobs,package,public-reports,sim,sim-many,system,upgrade}.test.ts',
 ]
 
 /** These files run in both tiers, and register the contract rules of the tier that their project provides. */
