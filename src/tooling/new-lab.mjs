@@ -62,7 +62,7 @@ function main() {
 Check it against the lab contract:
   npx vitest run tests/labs/${id}/contract
 Before running npm test, add its title and question to src/app/features/catalog/lab-list.ts.
-Then render its diagrams, record its golden runs and add it to docs/labs.md:
+Then render its diagrams, record its golden runs and add it to the lab pages in docs:
   npm run diagrams ${id}
   UPDATE_GOLDEN=${id} npx vitest run tests/golden.test.ts tests/log.test.ts -t ${id}
   npx vitest run tests/labs/reference-page --update`)

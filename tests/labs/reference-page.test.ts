@@ -8,14 +8,24 @@ import type { Params } from '../../src/contract/param.ts'
 import { type Grid, validRange } from '../../src/contract/range.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 
+const GENERATED =
+  "This page is generated from the labs' declarations. Update it with `npx vitest run tests/labs/reference-page --update`."
+
 const INTRODUCTION = `# Labs
 
 For each lab: the shared code in \`src/\` that it runs on, the results that \`npm run theory\` checks it against, its export
-formats, what its model omits and the ranges of its parameters.
-[Verification](verification.md) explains the evidence levels in brackets, and
-[Formats](formats.md) lists the imports.
+formats and what its model omits. [Verification](verification.md#export-evidence) explains the evidence levels in brackets,
+[Formats](formats.md) lists the imports, and [Ranges](lab-ranges.md) the limits of each parameter.
 
-This page is generated from the labs' declarations. Update it with \`npx vitest run tests/labs/reference-page --update\`.
+${GENERATED}
+`
+
+const RANGES_INTRODUCTION = `# Parameter ranges
+
+The numeric parameters of each [lab](labs.md). A slider covers the usual values. Typed values, links, files and imports can
+use the whole valid range.
+
+${GENERATED}
 `
 
 function sharedFolders(id: string): string[] {
@@ -39,7 +49,7 @@ function ranges(lab: AnyLab): string {
     return [`| \`${name}\` | ${span(param)} | ${span(valid)} | ${escapeText(valid.reason ?? '')} |`]
   })
   const table = ['| Parameter | Slider | Valid range | Limited because |', '| --- | --- | --- | --- |', ...rows]
-  return `<details><summary>Ranges</summary>\n\n${table.join('\n')}\n\n</details>`
+  return `## ${lab.number}. ${lab.title}\n\n${table.join('\n')}`
 }
 
 function section(lab: AnyLab): string {
@@ -56,11 +66,15 @@ function section(lab: AnyLab): string {
     list(lab.theory.map(({ title, source }) => `${title}: ${source}`)),
     '**Not modelled**',
     list(lab.omissions),
-    ranges(lab),
   ].join('\n\n')
 }
 
 test('docs/labs.md matches the declarations of all labs', async () => {
   const labs = await loadLabs()
   await expect(`${INTRODUCTION}\n${labs.map(section).join('\n\n')}\n`).toMatchFileSnapshot('../../docs/labs.md')
+})
+
+test('docs/lab-ranges.md matches the parameters of all labs', async () => {
+  const tables = (await loadLabs()).map(ranges).join('\n\n')
+  await expect(`${RANGES_INTRODUCTION}\n${tables}\n`).toMatchFileSnapshot('../../docs/lab-ranges.md')
 })

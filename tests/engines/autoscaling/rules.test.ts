@@ -48,7 +48,7 @@ describe('the matrix', () => {
   const many = 240 * 5
 
   test.each([
-    ['first row of the document', reading(0.9, 0.5, few), 2],
+    ['first row', reading(0.9, 0.5, few), 2],
     ['second row', reading(0.85, 0.8, many), 3],
     ['third row', reading(0.4, 0.3, few), -1],
     ['fourth row', reading(0.2, 0.2, few), -2],
