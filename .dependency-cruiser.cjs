@@ -15,7 +15,7 @@ const layers = {
   engines: ['base', 'machine'],
   contract: ['base', 'machine', 'sim'],
   formats: ['base', 'contract'],
-  design: ['base', 'machine', 'sim', 'contract'],
+  design: ['base', 'machine', 'sim', 'contract', 'formats/syntax'],
   kits: ['base', 'machine', 'sim', 'engines', 'contract', 'formats'],
   view: ['base', 'machine', 'contract'],
   labs: ['base', 'machine', 'sim', 'engines', 'contract', 'formats', 'design', 'kits', 'view'],
@@ -81,7 +81,7 @@ const featureImports = {
 const libraryImporters = {
   mermaid: '^src/app/diagram/',
   elkjs: '^src/app/diagram/prerender/',
-  '@codemirror': '^src/app/features/(design|system/yaml)/code-mirror[.]ts$',
+  '@codemirror': '^src/app/(ui|features/design|features/system/yaml)/code-mirror[.]ts$',
   '@lezer': '^src/(app/features/code/syntax|formats/syntax/javascript)[.]ts$',
   'dot-properties': '^src/formats/syntax/properties[.]ts$',
   recharts: '^src/app/charts/',

@@ -1,4 +1,5 @@
 import { MAX_DESIGN_LENGTH } from '../contract/param.ts'
+import { parseFlowchart as parseMermaid } from '../formats/syntax/flowchart.ts'
 import { labelLines } from '../machine/mermaid-text.ts'
 import { DECISION_EVENT, DESIGN_LIMITS, type DesignVocabulary, normalizeName } from './design.ts'
 import { type DiagnosticCollector, RuleError } from './diagnostics.ts'
@@ -36,26 +37,52 @@ export function readBranch(label: string): boolean | undefined {
   return yes || no ? Boolean(yes) : undefined
 }
 
-/** Parses a line such as `A & B -->|label| C --> D`. Returns false on a syntax error. */
-function addLine({ edges, groups, nodes, open }: Graph, { line, text }: SourceLine): boolean {
+function addNode(
+  { groups, nodes, open }: Graph,
+  line: number,
+  name: string,
+  words?: string,
+  isCondition = false,
+): void {
+  if (words !== undefined || !nodes.has(name)) nodes.set(name, { line, text: unquoted(words ?? name), isCondition })
+  if (open.length > 0 && !groups.has(name)) groups.set(name, open.at(-1)!)
+}
+
+/**
+ * Parses a line such as `A & B -->|label| C --> D`, or returns false. Saved designs depend on this grammar, which keeps
+ * labels verbatim and accepts brackets in them that Mermaid rejects.
+ */
+function addLine(graph: Graph, { line, text }: SourceLine): boolean {
+  const steps = [...text.matchAll(NODE)]
+  if (steps.at(-1)?.at(-3) !== '') return false
   let sources: string[] = []
   let targets: string[] = []
   let label = ''
-  for (const [, piped, name = '', condition, ...rest] of text.matchAll(NODE)) {
-    const [link, and, inline = ''] = rest.splice(-3)
-    const words = condition ?? rest.find(Boolean)
-    if (words !== undefined || !nodes.has(name))
-      nodes.set(name, { line, text: unquoted(words ?? name), isCondition: condition !== undefined })
-    if (open.length > 0 && !groups.has(name)) groups.set(name, open.at(-1)!)
+  for (const [, piped, name = '', condition, ...rest] of steps) {
+    const [, and, inline = ''] = rest.splice(-3)
+    addNode(graph, line, name, condition ?? rest.find(Boolean), condition !== undefined)
     label = piped ?? label
     // Stop expanding once over the limit: the design is rejected anyway.
-    if (edges.length <= DESIGN_LIMITS.arrows)
-      edges.push(...sources.map((from) => ({ line, text: unquoted(label), from, to: name })))
+    if (graph.edges.length <= DESIGN_LIMITS.arrows)
+      graph.edges.push(...sources.map((from) => ({ line, text: unquoted(label), from, to: name })))
     targets.push(name)
-    if (link === '') return true
     if (!and) [sources, targets, label] = [targets, [], inline]
   }
-  return false
+  return true
+}
+
+/** Parses any other Mermaid line, such as `A>text] --- B; B --> C`, or returns false. */
+function addMermaidLine(graph: Graph, { line, text }: SourceLine, diagnostics: DiagnosticCollector): boolean {
+  const chart = parseMermaid(`flowchart TD\n${text}`)
+  if ('failed' in chart || chart.nodes.length === 0) return false
+  for (const { id, isDecision, label } of chart.nodes)
+    addNode(graph, line, id, label.join('<br>') || undefined, isDecision)
+  for (const { arrowheads, from, label, to } of chart.edges) {
+    if (arrowheads === 2) diagnostics.add('stops', line, 'A flow follows an edge in one direction. Use --> instead.')
+    if (arrowheads === 0) diagnostics.add('note', line, 'An edge without an arrowhead is followed from left to right.')
+    graph.edges.push({ line, text: label, from, to })
+  }
+  return true
 }
 
 function reportLine({ line, text }: SourceLine, diagnostics: DiagnosticCollector): void {
@@ -71,7 +98,7 @@ function parseGraph(lines: readonly SourceLine[], diagnostics: DiagnosticCollect
     const [, titled, title = titled] = /^subgraph (?:[^["]+\[(.*)\]|(.*))$/.exec(line.text) ?? []
     if (title !== undefined) graph.open.push({ ...line, text: unquoted(title) })
     else if (line.text === 'end') graph.open.pop()
-    else if (!addLine(graph, line)) reportLine(line, diagnostics)
+    else if (!addLine(graph, line) && !addMermaidLine(graph, line, diagnostics)) reportLine(line, diagnostics)
   }
   return graph
 }

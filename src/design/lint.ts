@@ -1,15 +1,14 @@
+import { searchBreadthFirst } from '../base/graph.ts'
 import { findConventionalState } from './conventions.ts'
 import { DECISION_EVENT, type Design, type DesignState, type DesignVocabulary, NEVER } from './design.ts'
 import { type DiagnosticCollector, joinWithAnd } from './diagnostics.ts'
 
 /** Returns the indices of the states that are reachable from the initial state. */
 export function findReachableStates({ initial, states }: Design): ReadonlySet<number> {
-  const reached = new Set([states[initial]!.initial])
-  for (const index of reached) {
-    reached.add(states[index]!.outer)
-    for (const { to } of states[index]!.arrows) reached.add(states[to!]!.initial)
-  }
-  return reached
+  return searchBreadthFirst([states[initial]!.initial], (index) => [
+    states[index]!.outer,
+    ...states[index]!.arrows.map(({ to }) => states[to!]!.initial),
+  ])
 }
 
 /** Prefix of a line that adds a rule to a state. Composite states need a note, as Mermaid draws no text in them. */

@@ -2,15 +2,7 @@ import { formatDuration, formatNumber, type Millis } from '../base/units.ts'
 import { labOf } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Params } from '../contract/param.ts'
-import {
-  type AnySweepMap,
-  createMapSweep,
-  type MapCoordinate,
-  type SweepMapCell,
-  summarizeMapCells,
-} from '../scenario/cell.ts'
-import type { Scenario } from '../scenario/scenario.ts'
-import { getSweepRunScenario, listRunIndexes, type Sweep, type SweepRunResult } from '../scenario/sweep.ts'
+import { getSweepRunScenario, type Sweep, type SweepRunResult } from '../scenario/sweep.ts'
 import type { Budget } from '../sim/budget.ts'
 import { affordableDuration } from './affordable.ts'
 import { type AnyRun, isProbeUnfinished, readProbe, startRun, watchGoals } from './condition.ts'
@@ -82,19 +74,3 @@ function* curveOf(
   }
   return curve
 }
-
-/** Runs all seeds at one map coordinate, which need not be on the map's grid. */
-export function measureMapCell(
-  lab: AnyLab,
-  map: AnySweepMap,
-  params: Scenario['params'],
-  [x, y]: MapCoordinate,
-): SweepMapCell {
-  const sweep = { ...createMapSweep(lab, map, params), cells: [{ [map.x.param]: x, [map.y.param]: y }] }
-  const results = listRunIndexes(sweep).map((run) => measureRun(lab, sweep, run))
-  return summarizeMapCells(map, sweep, results)[0] as SweepMapCell
-}
-
-/** Returns the coordinates of all cells in row-major order. */
-export const mapCoordinates = ({ x, y }: AnySweepMap): readonly MapCoordinate[] =>
-  y.values.flatMap((row) => x.values.map((column) => [column, row] as const))

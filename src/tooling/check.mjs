@@ -20,6 +20,11 @@ const checks = [
     isValidOutput: (output) => Number(/(\d+) modules/.exec(output)?.[1] ?? 0) > 0,
   },
   { name: 'dead code', tool: 'knip', args: ['--no-progress'] },
+  {
+    name: 'code that only tests use',
+    tool: 'knip',
+    args: ['--no-progress', '--production', '--include', 'files,exports'],
+  },
 ]
 
 /** Runs all static checks, as many at once as there are cores, and prints the output of those that fail. */

@@ -50,7 +50,7 @@ export function agree(measures: readonly Measure[]): boolean {
 /** Formats the median and its ratio to the reference. The cell is void if their final states differ. */
 export function cell(measures: readonly Measure[], reference: readonly Measure[]): string {
   if (measures.length === 0) return '–'
-  if (!agree([...measures, ...reference])) return 'void'
+  if (!agree([...measures, ...reference])) return 'mismatch'
   return timeCell(measures, reference)
 }
 

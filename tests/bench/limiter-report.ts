@@ -126,7 +126,7 @@ function printPeers(found: readonly Peer[], results: Results, effort: Effort): v
       'replaced), which ' +
       'spares them\nreading it. bottleneck’s pauses of 0 ms are made microtasks, its heartbeat is called ' +
       'as each window ' +
-      'ends, and it decides\nfewer requests. “void” is said of one that does not admit as many of its ' +
+      'ends, and it decides\nfewer requests. “mismatch” marks one that does not admit as many of its ' +
       'arrivals as Setpoint.',
   )
   if (results.has('buckets')) console.log(yardstick(results))
@@ -153,7 +153,7 @@ function peerRow({ measure, name, what, ours, warm, decisions }: Peer, results: 
   const same = decisions === DECISIONS ? setpoint[0] : decided(ours, warm, decisions * effort.share)
   const cells = KEYS.map((_, index) => {
     const measures = column(results.get(measure) ?? [], index)
-    if (!agree([...measures, same?.[index] as Measure])) return 'void'
+    if (!agree([...measures, same?.[index] as Measure])) return 'mismatch'
     return timeCell(measures, column(setpoint, index))
   })
   return [`${npmLabel(name)}: ${what}`, title, ...cells]

@@ -12,11 +12,11 @@ import {
 import { createHybridConfig } from '../../src/engines/rate-limit/hybrid.ts'
 import { createKeyedStore } from '../../src/engines/rate-limit/keyed-store.ts'
 import type { LimiterConfig, LimiterState } from '../../src/engines/rate-limit/limiter.ts'
-import { createMultiTierConfig } from '../../src/engines/rate-limit/multi-tier.ts'
 import { tryAcquireForKey } from '../../src/engines/rate-limit/per-key.ts'
 import { createTiers, decideByTiers, type TiersConfig } from '../../src/engines/rate-limit/tiers.ts'
 import { type TokenBucket, tokenBucket } from '../../src/engines/rate-limit/token-bucket.ts'
 import { namedStreams, seededStreams } from '../../src/sim/random.ts'
+import { createMultiTierConfig } from '../engines/rate-limit/shortcuts.ts'
 import { type Extent, type Measure, perUnit } from './model.ts'
 
 /** Requests allowed per key and window. The rate, 1/512 per millisecond, is exact in binary. */

@@ -52,7 +52,7 @@ function printSystems(systems: readonly System[], effort: Effort): void {
     ...rows,
   ])
   console.log(
-    '\nAll draw the same random numbers; “void” is said of one that does not end on the first one’s clock and counts.',
+    '\nAll draw the same random numbers. “mismatch” marks one that ends with a different clock or counts than the first.',
   )
 }
 

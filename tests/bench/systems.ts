@@ -40,7 +40,7 @@ const ours: readonly System[] = [
     measure: (_, extent) => inProcess('queue', extent),
   },
   {
-    label: 'Setpoint, whole kernel: simulation, moment, streams, visits',
+    label: 'Setpoint, whole kernel: event loop, context, random streams and part counts',
     runs: all,
     measure: (workload, extent) => inProcess(workload, extent),
   },

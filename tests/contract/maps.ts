@@ -1,8 +1,8 @@
 import type { AnyLab } from '../../src/contract/lab.ts'
-import { mapCoordinates, measureMapCell } from '../../src/experiment/sweep.ts'
 import { type AnySweepMap, cellScenario } from '../../src/scenario/cell.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import { validateScenario } from '../../src/scenario/validate.ts'
+import { mapCoordinates, measureMapCell } from '../experiment/map-cells.ts'
 import { findDuplicates, findInvalidValues } from './declarations.ts'
 import type { ContractRule } from './rule.ts'
 

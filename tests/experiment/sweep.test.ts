@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { AnyLab } from '../../src/contract/lab.ts'
-import { mapCoordinates, measureMapCell, measureRun } from '../../src/experiment/sweep.ts'
+import { measureRun } from '../../src/experiment/sweep.ts'
 import { gainLimit } from '../../src/kits/control/delay-theory.ts'
 import { oscillation } from '../../src/labs/oscillation/lab.ts'
 import {
@@ -17,6 +17,7 @@ import { getSweepRunScenario, listRunIndexes } from '../../src/scenario/sweep.ts
 import { validateScenario } from '../../src/scenario/validate.ts'
 import { toyLab } from '../contract/toy-lab.ts'
 import { map as toyMap } from '../contract/toy-lesson.ts'
+import { mapCoordinates, measureMapCell } from './map-cells.ts'
 
 const lab: AnyLab = oscillation
 const [map] = oscillation.maps as unknown as readonly [AnySweepMap]

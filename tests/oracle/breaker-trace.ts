@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs'
 import { type Breaker, createBreaker } from '../../src/engines/circuit-breaker/breaker.ts'
 import { admitCall, readBreakerState, recordCallResult } from '../../src/engines/circuit-breaker/call.ts'
 import { createBreakerConfig } from '../../src/engines/circuit-breaker/configuration.ts'
-import { classifyError, type ErrorHierarchy, trackFailureKind } from '../../src/engines/circuit-breaker/filter.ts'
 import { resetBreaker } from '../../src/engines/circuit-breaker/manual.ts'
 import type { BreakerConfig } from '../../src/engines/circuit-breaker/policy.ts'
-import { getBreakerStatistics } from '../../src/engines/circuit-breaker/statistics.ts'
 import { topLevelState } from '../../src/machine/machine.ts'
+import { classifyError, type ErrorHierarchy } from '../engines/circuit-breaker/filter.ts'
 import { testSettings } from '../engines/circuit-breaker/settings.ts'
+import { getBreakerStatistics } from '../engines/circuit-breaker/statistics.ts'
 
 type State = readonly [string, number, number, number, number | null, Readonly<Record<string, number>>?]
 type Step = readonly [t: number, op: string, arg: unknown, outcome: unknown, event: string | null, State, State]
@@ -53,6 +53,8 @@ const named = (state: string): string => stateNames[topLevelState(state)] ?? sta
 export class Replay {
   readonly #config: BreakerConfig
   readonly #breaker: Breaker
+  /** Failure counts by error type. They survive resets. */
+  readonly #kinds: Record<string, number> = {}
   readonly #trace: Trace
   readonly #ancestry: ErrorHierarchy
   readonly #advanced: boolean
@@ -107,10 +109,10 @@ export class Replay {
 
   /** The stored state in the trace's form. */
   state(): unknown {
-    const { state, failures, successes, total, hasFailed, lastFailure, kinds } = this.#breaker
+    const { state, failures, successes, total, hasFailed, lastFailure } = this.#breaker
     const last = hasFailed ? lastFailure : null
     const plain = [named(state), failures, successes, total, last]
-    return this.#advanced ? [...plain, { ...kinds }] : plain
+    return this.#advanced ? [...plain, { ...this.#kinds }] : plain
   }
 
   #admitted(now: number): boolean {
@@ -126,7 +128,7 @@ export class Replay {
     const counted = expected === null || expected.length === 0 ? ['Exception'] : expected
     const outcome = classifyError(result, { counted, excluded: excluded ?? [] }, this.#ancestry)
     recordCallResult(this.#breaker, this.#config, generation, outcome, 0, now)
-    if (this.#advanced && outcome === 'failure') trackFailureKind(this.#breaker, result)
+    if (this.#advanced && outcome === 'failure') this.#kinds[result] = (this.#kinds[result] ?? 0) + 1
     return `raised:${result}`
   }
 

@@ -1,15 +1,12 @@
 import { expect, test } from 'vitest'
 import { front } from '../../src/base/ring-buffer.ts'
 import { createDecision } from '../../src/engines/rate-limit/decision.ts'
-import {
-  createReferenceHybridConfig,
-  defaultHybridSettings,
-  type HybridSettings,
-} from '../../src/engines/rate-limit/hybrid.ts'
+import { createReferenceHybridConfig, type HybridSettings } from '../../src/engines/rate-limit/hybrid.ts'
 import { peekState } from '../../src/engines/rate-limit/keyed-store.ts'
 import type { ReferenceLog } from '../../src/engines/rate-limit/reference.ts'
 import { createTiers, decideByTiers, type Tiers } from '../../src/engines/rate-limit/tiers.ts'
 import type { TokenBucket } from '../../src/engines/rate-limit/token-bucket.ts'
+import { defaultHybridSettings } from '../engines/rate-limit/shortcuts.ts'
 import {
   asReading,
   burstOf,

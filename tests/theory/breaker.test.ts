@@ -1,12 +1,14 @@
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { breakerTheory } from '../../src/labs/circuit-breaker/theory.ts'
 
-describe.each(breakerTheory)('$title', (theory) => {
-  const printed = theory.rows.filter((row) => row.printed !== undefined)
+const published = breakerTheory.flatMap((theory) =>
+  theory.rows.flatMap(({ at, printed }) =>
+    printed === undefined ? [] : [{ title: theory.title, theory, at, printed }],
+  ),
+)
 
-  test('the formula matches every published value within rounding', () => {
-    for (const row of printed) expect(theory.expected(row.at)).toBeCloseTo(row.printed as number, 4)
-  })
+test.each(published)('$title: the formula gives the published $printed within rounding', ({ theory, at, printed }) => {
+  expect(theory.expected(at)).toBeCloseTo(printed, 4)
 })
 
 test('a missing parameter is named in the error', () => {

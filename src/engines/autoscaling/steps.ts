@@ -32,29 +32,6 @@ export interface AlarmState {
 
 export const createAlarms = (): AlarmState => ({ high: 0, low: 0 })
 
-/** Three scale-out steps from 70% and two scale-in steps from 30%. */
-export const defaultStepConfig: StepConfig = {
-  high: {
-    threshold: 0.7,
-    steps: [
-      { from: 0, change: 1 },
-      { from: 0.1, change: 2 },
-      { from: 0.2, change: 4 },
-    ],
-  },
-  low: {
-    threshold: 0.3,
-    steps: [
-      { from: 0, change: 1 },
-      { from: 0.15, change: 2 },
-    ],
-  },
-  adjusts: 'count',
-  minAdjustment: 1,
-  periodsHigh: 1,
-  periodsLow: 1,
-}
-
 /** Adjustment of the highest step that the breach reaches, or 0 if it reaches none. */
 function changeAt(steps: readonly StepAdjustment[], breach: number): number {
   let change = 0
@@ -126,17 +103,6 @@ export interface TrackingConfig {
   readonly cooldownIn: Millis
   /** Prevents the policy from removing instances (DisableScaleIn). */
   readonly disableScaleIn: boolean
-}
-
-/** AWS defaults (3 minutes above the target, 15 minutes below 90% of it, 300 s cooldowns) with a 50% target. */
-export const defaultTrackingConfig: TrackingConfig = {
-  target: 0.5,
-  lowShare: 0.9,
-  periodsHigh: 3,
-  periodsLow: 15,
-  cooldownOut: 300_000,
-  cooldownIn: 300_000,
-  disableScaleIn: false,
 }
 
 /** Alarm and cooldown state for target tracking. */

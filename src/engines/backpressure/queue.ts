@@ -80,9 +80,6 @@ export const createQueue = (now: Millis): BoundedQueue => ({
   peakDepth: 0,
 })
 
-/** Returns the number of queued items, excluding blocked ones. */
-export const queueDepth = (queue: BoundedQueue): number => queue.fifo.size
-
 /** Returns the number of items dequeued but not yet finished. */
 export const inServiceCount = (queue: BoundedQueue): number => queue.served - queue.finished
 

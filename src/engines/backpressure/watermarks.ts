@@ -79,10 +79,3 @@ export const defaultWatermarks = (capacity: number): Watermarks => ({
   ...watermarksFromRatios(capacity, 0.8, 0.6),
   hysteresis: true,
 })
-
-/** Bands with thresholds at 60% and 80% of capacity. */
-export const defaultBands = (capacity: number): Watermarks => ({
-  rule: 'bands',
-  ...watermarksFromRatios(capacity, 0.8, 0.6),
-  hysteresis: false,
-})

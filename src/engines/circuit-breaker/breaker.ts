@@ -54,8 +54,6 @@ export interface Breaker {
   slow: number
   /** Number of top-level state changes. */
   transitions: number
-  /** Failure counts by error type; see `trackFailureKind`. */
-  readonly kinds: Record<string, number>
 }
 
 /** Creates a closed breaker with empty counters. */
@@ -89,7 +87,6 @@ export function createBreaker(config: BreakerConfig, now: Millis): Breaker {
     late: 0,
     slow: 0,
     transitions: 0,
-    kinds: {},
   }
 }
 

@@ -95,6 +95,7 @@ function checkTimer(breaker: Breaker, config: BreakerConfig, now: Millis): void 
 /**
  * Returns the reported state. Depending on the profile, an open breaker whose wait has expired reports open, reports
  * half-open, or transitions to half-open.
+ * @internal Only the reference traces read the state without a call.
  */
 export function readBreakerState(breaker: Breaker, config: BreakerConfig, now: Millis): BreakerState {
   advanceInterval(breaker, config, now)

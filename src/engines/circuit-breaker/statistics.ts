@@ -27,29 +27,6 @@ export interface BreakerStatistics {
   readonly transitions: number
 }
 
-/**
- * Returns the breaker's counters. The reference profile, like its `get_stats`, reports only failures since the last
- * close.
- */
-export function getBreakerStatistics(breaker: Breaker, config: BreakerConfig): BreakerStatistics {
-  const { state, successes, total, rejected, ignored, late, transitions } = breaker
-  const reference = config.statistics === 'reference'
-  const failures = reference ? breaker.failures : breaker.failed
-  const whole = reference ? total : successes + failures
-  return {
-    state,
-    failures,
-    successes,
-    total,
-    rejected,
-    ignored,
-    late,
-    successRate: whole > 0 ? successes / whole : 0,
-    lastFailure: breaker.hasFailed ? breaker.lastFailure : undefined,
-    transitions,
-  }
-}
-
 /** How close a closed breaker is to tripping. */
 export interface TripProgress {
   readonly failures: number
@@ -91,10 +68,4 @@ export function measureTripProgress(breaker: Breaker, config: BreakerConfig, now
 export const openUntil = (breaker: Breaker, config: BreakerConfig): Millis => {
   if (topLevelState(breaker.state) !== 'open') return Infinity
   return config.waitFrom === 'lastFailure' ? breaker.lastFailure + config.openWait : breaker.since + breaker.wait
-}
-
-/** Whether calls can reach the backend, that is, the breaker is neither open nor forced open. */
-export const canReachBackend = (breaker: Breaker): boolean => {
-  const state = topLevelState(breaker.state)
-  return state !== 'open' && state !== 'forcedOpen'
 }

@@ -33,10 +33,10 @@ export function updateItem(replicas: VersionedReplicas, node: number, item: numb
   replicas.versions[at] = (replicas.versions[at] as number) + 1
 }
 
-export const getItemVersion = (replicas: VersionedReplicas, node: number, item: number): number =>
-  replicas.versions[node * replicas.items + item] as number
-
-/** Runs one exchange using the replicas' current versions. Returns true if any item was transferred. */
+/**
+ * Runs one exchange using the replicas' current versions. Returns true if any item was transferred.
+ * @internal Lets tests choose the partners.
+ */
 export function reconcile(replicas: VersionedReplicas, exchange: ExchangeMode, node: number, partner: number): boolean {
   return exchangeFrom(replicas, replicas.versions, exchange, node, partner)
 }
@@ -50,7 +50,10 @@ export function runAntiEntropyCycle(replicas: VersionedReplicas, exchange: Excha
   }
 }
 
-/** Runs one synchronous cycle with explicit [initiator, partner] pairs. */
+/**
+ * Runs one synchronous cycle with explicit [initiator, partner] pairs.
+ * @internal Lets tests choose the partners.
+ */
 export function reconcilePairs(
   replicas: VersionedReplicas,
   exchange: ExchangeMode,

@@ -112,8 +112,6 @@ export function releaseCopy(mail: MessagePool, slot: number): void {
   if (copies === 0) release(mail, slot)
 }
 
-export const countMessagesInFlight = (mail: MessagePool): number => mail.kind.length - mail.freeCount
-
 function release(mail: MessagePool, slot: number): void {
   mail.free[mail.freeCount] = slot
   mail.freeCount += 1

@@ -55,9 +55,6 @@ export interface EndpointRules {
   readonly unknown: UnknownCheckPolicy
 }
 
-/** By default, liveness covers only the process, readiness adds critical dependencies, and unknown checks fail. */
-export const endpointDefaults: EndpointRules = { live: 'own', ready: 'critical', unknown: 'fails' }
-
 /** The result of evaluating a health endpoint. */
 export interface EndpointResponse {
   readonly endpoint: Endpoint

@@ -26,10 +26,6 @@ export const kubernetesElection: ElectionConfig = {
 /** client-go's `JitterFactor`: the maximum random delay added to a retry, as a multiple of the retry period. */
 export const JITTER_FACTOR = 1.2
 
-/** Applies client-go's validation: lease duration > renew deadline > retry period · 1.2. */
-export const isValidElectionConfig = ({ leaseDuration, renewDeadline, retryPeriod }: ElectionConfig): boolean =>
-  leaseDuration > renewDeadline && renewDeadline > retryPeriod * JITTER_FACTOR
-
 /**
  * The time between a failing leader stopping and the earliest takeover, assuming no clock drift or network delay. The
  * renew deadline starts one retry period after the last successful renewal. A negative result allows two simultaneous

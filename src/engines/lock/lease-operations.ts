@@ -144,7 +144,10 @@ function drop(store: LeaseStore, lease: Lease, now: Millis): void {
   for (const lock of store.locks) remove(store, lock, lease, now)
 }
 
-/** Deletes a key, which releases the lock or leaves the wait queue. Returns false if the key does not exist. */
+/**
+ * Deletes a key, which releases the lock or leaves the wait queue. Returns false if the key does not exist.
+ * @internal No lab deletes a single key; tests check the operation against etcd.
+ */
 export function deleteKey(store: LeaseStore, resource: number, id: number, now: Millis): boolean {
   beginOperation(store)
   const lease = leaseOf(store, id)

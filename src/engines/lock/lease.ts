@@ -111,12 +111,6 @@ export function leasedLockOf(store: LeaseStore, resource: number): LeasedLock {
 /** Returns the oldest key, which holds the lock, or undefined if the lock is free. */
 export const holderKey = (lock: LeasedLock): LockKey | undefined => lock.keys[0]
 
-/** Returns the key that a waiter watches: the one created just before its own. */
-export function predecessorKey(lock: LeasedLock, lease: number): LockKey | undefined {
-  const index = lock.keys.findIndex((key) => key.lease === lease)
-  return index > 0 ? lock.keys[index - 1] : undefined
-}
-
 /**
  * Whether the key still exists with this creation revision. Writes to etcd itself can use this as a transaction guard
  * instead of a fencing token.

@@ -1,5 +1,5 @@
 import type { Millis } from '../../base/units.ts'
-import { isExpired, isHeld, type LockConfig, type LockService, lockOf, redisLock } from './service.ts'
+import { type LockConfig, redisLock } from './service.ts'
 
 /** Settings for Redlock, which acquires a lock on a majority of independent nodes. */
 export interface RedlockConfig {
@@ -87,25 +87,4 @@ function decide(round: RedlockRound, won: boolean, now: Millis, validUntil: Mill
   round.status = won ? 'won' : 'lost'
   round.decidedAt = now
   round.validUntil = won ? validUntil : now
-}
-
-/**
- * Returns the client that actually holds the lock on a majority of nodes, or 0. Each node checks expiry against its
- * own entry in `localTimes`.
- */
-export function majorityHolder(
-  nodes: readonly LockService[],
-  config: LockConfig,
-  resource: number,
-  localTimes: ArrayLike<Millis>,
-): number {
-  for (const node of nodes) {
-    const { owner, client } = lockOf(node, resource)
-    const agreeing = nodes.filter((other, index) => {
-      const lock = lockOf(other, resource)
-      return isHeld(lock) && lock.owner === owner && !isExpired(config, lock, localTimes[index] as number)
-    })
-    if (agreeing.length >= majority(nodes.length)) return client
-  }
-  return 0
 }

@@ -108,9 +108,6 @@ function recordViolation(checker: LockSafetyChecker, violation: LockViolation): 
   if (checker.first.length === 0) checker.first.push(violation)
 }
 
-/** Returns the first safety violation, or undefined if there is none. */
-export const firstViolation = (checker: LockSafetyChecker): LockViolation | undefined => checker.first[0]
-
 /** Counts safety violations of all kinds. */
 export const countViolations = ({ counts }: LockSafetyChecker): number =>
   counts.secondHolder + counts.tokenNotHigher + counts.staleWrite + counts.tokenWentBack

@@ -132,10 +132,3 @@ export function nextLockDeadline(config: LockConfig, lock: Lock): Millis {
   if (isHeld(lock)) return config.over === 'after' ? lock.deadline + 1 : lock.deadline
   return lock.state === 'expired' ? lock.sweptAt : Infinity
 }
-
-/** Returns the client that a waiter watches: its predecessor, or the holder if it is first. 0 if it is not queued. */
-export function watchedClient(lock: Lock, owner: number): number {
-  const index = lock.waiters.findIndex((waiter) => waiter.owner === owner)
-  if (index < 0) return 0
-  return index === 0 ? lock.client : (lock.waiters[index - 1] as Waiter).client
-}

@@ -12,19 +12,6 @@ export interface HybridSettings {
 }
 
 /**
- * The reference settings, in seconds: 100/s with bursts of 200, 1000/min per user and 100/min per IP. The IP limit is
- * always reached first.
- */
-export const defaultHybridSettings: HybridSettings = {
-  burstRate: 100,
-  burstCapacity: 200,
-  userLimit: 1000,
-  userWindow: 60,
-  addressLimit: 100,
-  addressWindow: 60,
-}
-
-/**
  * Combines a per-user burst bucket, a per-user sustained window and a per-IP window. All are checked before any is
  * charged.
  */

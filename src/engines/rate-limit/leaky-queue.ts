@@ -38,9 +38,6 @@ export function occupiedSlots(queue: LeakyQueue, now: number): number {
   return queue.waiting.size
 }
 
-/** Returns the next release time, or Infinity if the queue is empty. */
-export const nextRelease = (queue: LeakyQueue): number => (queue.waiting.size > 0 ? front(queue.waiting) : Infinity)
-
 /** Leaky bucket as a queue. Accepted requests are delayed so that they leave at least 1 ÷ rate apart. */
 export const leakyQueue: LimiterAlgorithm<LeakyQueueConfig, LeakyQueue> = {
   create: (_config, now) => ({ waiting: floatRingBuffer(), free: now, release: now, last: now }),

@@ -26,19 +26,3 @@ export const createKeyedTiersConfig = (
       .map(({ by, limit }): Tier => ({ name: by === 'everyone' ? 'global' : by, by, limit })),
   ),
 })
-
-/** Builds a limiter that allows a request only if the user, IP and global limits all allow it. */
-export const createMultiTierConfig = (
-  limits: MultiTierLimits,
-  commit: TiersConfig['commit'] = 'together',
-  keys = UNLIMITED_KEYS,
-): TiersConfig =>
-  createKeyedTiersConfig(
-    [
-      { by: 'user', limit: limits.user },
-      { by: 'address', limit: limits.address },
-      { by: 'everyone', limit: limits.global },
-    ],
-    commit,
-    keys,
-  )

@@ -1,6 +1,6 @@
 import { tryAcquire } from './algorithm.ts'
 import type { RateLimitDecision } from './decision.ts'
-import { getOrCreateState, type KeyedStore, peekState } from './keyed-store.ts'
+import { getOrCreateState, type KeyedStore } from './keyed-store.ts'
 import { algorithmOf, type LimiterConfig, type LimiterState } from './limiter.ts'
 
 /** Checks a request for `key` and consumes quota if it is allowed. A new key starts with its full quota. */
@@ -27,17 +27,4 @@ export function reconfigureKeys<Config extends LimiterConfig>(
   if (names.every((name) => from[name] === to[name])) return
   const algorithm = algorithmOf(from)
   for (const state of keyed.states) algorithm.reconfigure(from, to, state, now)
-}
-
-/** Checks a request for `key` without consuming quota or creating the key. */
-export function previewForKey<Config extends LimiterConfig>(
-  config: Config,
-  keyed: KeyedStore<LimiterState<Config>>,
-  key: number,
-  now: number,
-  cost: number,
-  decision: RateLimitDecision,
-): void {
-  const algorithm = algorithmOf(config)
-  algorithm.check(config, peekState(keyed, key) ?? algorithm.create(config, now), now, cost, decision)
 }

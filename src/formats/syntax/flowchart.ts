@@ -7,6 +7,8 @@ export interface FlowchartNode {
   /** The lines of its text, without markup. Empty if it has none. */
   readonly label: readonly string[]
   readonly isCylinder: boolean
+  /** Whether it is a rhombus or a hexagon, the shapes of a decision. */
+  readonly isDecision: boolean
   /** The ids of the subgraphs around it. */
   readonly subgraphs: readonly string[]
 }
@@ -62,6 +64,7 @@ const SHAPES = [
   [String.raw`\{{1,2}`, String.raw`\}{1,2}`, '{}'],
 ].map(([open, close, excluded]) => new RegExp(` ?${open}( ?"[^"]*" ?|[^${excluded}]*?)${close}`, 'y'))
 const [CYLINDER] = SHAPES
+const DECISION = SHAPES.at(-1)
 
 /** An `o` or `x` is an arrowhead unless it starts a word. */
 const HEAD = '(?:>|[ox](?![a-z]))'
@@ -186,10 +189,12 @@ class FlowchartParser {
     const attributes = this.#take(ATTRIBUTES)?.[1] ?? ''
     let text = /\blabel: *("[^"]*"|[^,\n]*)/.exec(attributes)?.[1]
     let isCylinder = /\bshape: *"?(?:cyl|db|database)/.test(attributes)
+    let isDecision = /\bshape: *"?(?:diam|decision|question|hex)/.test(attributes)
     for (const shape of SHAPES) {
       if (text !== undefined) break
       text = this.#take(shape)?.[1]
       isCylinder ||= text !== undefined && shape === CYLINDER
+      isDecision ||= text !== undefined && shape === DECISION
     }
     this.#take(CLASS)
     if (this.#edgeIds.has(id)) return id
@@ -198,6 +203,7 @@ class FlowchartParser {
       id,
       label: text === undefined ? (known?.label ?? []) : toPlainLines(text),
       isCylinder: isCylinder || known?.isCylinder === true,
+      isDecision: isDecision || known?.isDecision === true,
       subgraphs: known?.subgraphs.length ? known.subgraphs : this.#open.map((subgraph) => subgraph.id),
     })
     return id

@@ -28,7 +28,8 @@ const envoy = (values: FeedbackParams): string =>
     `    num_retries: ${attempts(values)}`,
     `    per_try_timeout: ${formatSeconds(values.timeout)}`,
     values.tryAfter > 0
-      ? `    retry_back_off: { base_interval: ${formatSeconds(2 * values.tryAfter)}, max_interval: ${formatSeconds(2 * values.tryAfter)} }`
+      ? `    retry_back_off: { base_interval: ${formatSeconds(2 * values.tryAfter)}, ` +
+        `max_interval: ${formatSeconds(2 * values.tryAfter)} }`
       : undefined,
     '---',
     '# Cluster configuration',

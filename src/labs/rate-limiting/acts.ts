@@ -5,8 +5,6 @@ import type { params } from './params/index.ts'
 
 type LimiterAct = Act<typeof params, LimiterEvent>
 
-const event = (type: LimiterEvent['type'], call = 0, slot = 0): LimiterEvent => ({ type, call, slot, generation: 0 })
-
 const argument = { kind: 'number', group: 'load', min: 1, max: 1000, step: 1, unit: '' } as const
 
 const user = {
@@ -36,7 +34,7 @@ export const acts = {
       },
       user,
     },
-    event: ({ calls = 25, user: who = 1 }) => event('burst', calls, who),
+    event: ({ calls = 25, user: who = 1 }) => ({ type: 'burst', calls, user: who }),
   },
   call: {
     label: 'One call',
@@ -46,7 +44,7 @@ export const acts = {
     key: '2',
     flag: 'one call',
     args: { user },
-    event: ({ user: who = 1 }) => event('burst', 1, who),
+    event: ({ user: who = 1 }) => ({ type: 'burst', calls: 1, user: who }),
   },
   setTokens: {
     label: 'Set tokens',
@@ -66,7 +64,7 @@ export const acts = {
         default: 45,
       },
     },
-    event: ({ tokens = 45 }) => event('setTokens', tokens),
+    event: ({ tokens = 45 }) => ({ type: 'setTokens', tokens }),
   },
   forget: {
     label: 'Reset limiters',
@@ -75,7 +73,7 @@ export const acts = {
     icon: 'rotate-ccw',
     key: 'c',
     flag: 'limiters reset',
-    event: () => event('forget'),
+    event: () => ({ type: 'forget' }),
   },
   setBack: {
     label: 'Clock back 10 s',
@@ -94,7 +92,7 @@ export const acts = {
         default: 10,
       },
     },
-    event: ({ seconds = 10 }) => event('setBack', seconds * 1000),
+    event: ({ seconds = 10 }) => ({ type: 'setBack', duration: seconds * 1000 }),
   },
   cut: {
     label: 'Stop server',

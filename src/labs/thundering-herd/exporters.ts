@@ -130,7 +130,8 @@ export const exporters: readonly Export[] = [
       ['age', 'lease', 'coalescing', 'shared'],
       ({ early, lockTtl, refreshAfter, ttl }) => [
         '# Read. The client must check the flags: W means recompute, Z means that another client is recomputing.',
-        `mg hot v c N${wholeSeconds(lockTtl)}${early === 'age' && refreshAfter < ttl ? ` R${wholeSeconds(ttl - refreshAfter)}` : ''}`,
+        `mg hot v c N${wholeSeconds(lockTtl)}` +
+          (early === 'age' && refreshAfter < ttl ? ` R${wholeSeconds(ttl - refreshAfter)}` : ''),
         '# Store with the CAS value from that read. This fails if a write has deleted the key (md hot).',
         `ms hot <length> T${wholeSeconds(ttl)} C<cas>`,
         '# If recomputing a miss fails, release the lease. Otherwise other clients wait until it expires.',

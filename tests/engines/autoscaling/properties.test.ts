@@ -12,8 +12,8 @@ import { defaultControllerFlags, defaultHpaBehavior } from '../../../src/engines
 import { scalerMachine } from '../../../src/engines/autoscaling/machine.ts'
 import { defaultMatrixConfig, matrixProposal } from '../../../src/engines/autoscaling/matrix.ts'
 import { defaultScalerConfig } from '../../../src/engines/autoscaling/scaler.ts'
-import { defaultStepConfig, defaultTrackingConfig } from '../../../src/engines/autoscaling/steps.ts'
-import { defaultThresholdConfig, thresholdProposal } from '../../../src/engines/autoscaling/threshold.ts'
+import { thresholdProposal } from '../../../src/engines/autoscaling/threshold.ts'
+import { defaultStepConfig, defaultThresholdConfig, defaultTrackingConfig } from './default-configs.ts'
 import { Controller, cpuTarget, minutes, pods, round, seconds, withRules } from './hpa-harness.ts'
 
 const share = fc.double({ min: 0, max: 1.5, noNaN: true })

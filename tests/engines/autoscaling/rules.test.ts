@@ -9,17 +9,12 @@ import { scheduledInstances, scheduleProposal } from '../../../src/engines/autos
 import {
   createAlarms,
   createTargetTrackingState,
-  defaultStepConfig,
-  defaultTrackingConfig,
   startTrackingCooldown,
   stepProposal,
   trackingProposal,
 } from '../../../src/engines/autoscaling/steps.ts'
-import {
-  defaultThresholdConfig,
-  findFlappingDirection,
-  thresholdProposal,
-} from '../../../src/engines/autoscaling/threshold.ts'
+import { thresholdProposal } from '../../../src/engines/autoscaling/threshold.ts'
+import { defaultStepConfig, defaultThresholdConfig, defaultTrackingConfig } from './default-configs.ts'
 import { minutes } from './hpa-harness.ts'
 
 const reading = (cpu: number, memory = 0.5, rps = 500) => ({ cpu, memory, rps })
@@ -34,12 +29,6 @@ describe('thresholds', () => {
     [NaN, 5, 'noMetric'],
   ])('at CPU %d 5 instances become %i', (cpu, wanted, reason) => {
     expect(thresholdProposal(defaultThresholdConfig, reading(cpu), 5)).toMatchObject({ wanted, reason })
-  })
-
-  test('a large step on a small fleet crosses the opposite threshold', () => {
-    expect(findFlappingDirection({ ...defaultThresholdConfig, up: 2 }, 1)).toBe('up')
-    expect(findFlappingDirection({ ...defaultThresholdConfig, down: 2 }, 3)).toBe('down')
-    expect(findFlappingDirection(defaultThresholdConfig, 5)).toBe('no')
   })
 })
 

@@ -4,9 +4,7 @@ import {
   areClientsBlocked,
   type BufferChain,
   bufferedCount,
-  bufferOccupancy,
   createChain,
-  retryAfter,
   totalBuffered,
 } from '../../../src/engines/backpressure/chain/chain.ts'
 import {
@@ -15,7 +13,8 @@ import {
   createBufferConfig,
   defaultHighWatermarks,
 } from '../../../src/engines/backpressure/chain/config.ts'
-import { deliver, oldestArrival, send } from '../../../src/engines/backpressure/chain/transfer.ts'
+import { deliver, send } from '../../../src/engines/backpressure/chain/transfer.ts'
+import { bufferOccupancy, oldestArrival } from './readings.ts'
 
 const config = (direction: ChainDirection, more: Partial<ChainConfig> = {}): ChainConfig => ({
   direction,
@@ -155,15 +154,4 @@ test('items leave in FIFO order and retain their arrival times', () => {
   while (totalBuffered(chain) > 0) deliver(chain, of)
   expect(deliver(chain, of)).toBe(-1)
   expect([...chain.perClient]).toEqual([0, 0, 0, 0])
-})
-
-test('Retry-After is the time to drain below the low watermark, in whole seconds', () => {
-  const of = config('inbound')
-  const chain = createChain(of)
-  expect(retryAfter(chain, of, 10)).toBe(1)
-  sendMany(chain, of, 300)
-  expect(retryAfter(chain, of, 10)).toBe(Math.ceil((71 - 52) / 10))
-  for (let i = 0; i < 19; i += 1) deliver(chain, of)
-  expect(areClientsBlocked({ ...chain }, config('outbound'))).toBe(false)
-  expect(retryAfter(chain, of, 0)).toBe(1)
 })

@@ -3,11 +3,11 @@ import {
   type BoundedQueue,
   createQueue,
   type QueueConfig,
-  queueDepth,
   type Signal,
   signalOf,
 } from '../../../src/engines/backpressure/queue.ts'
 import { defaultWatermarks } from '../../../src/engines/backpressure/watermarks.ts'
+import { queueDepth } from './readings.ts'
 
 /** Config for a queue that rejects when full, with RFC 8289's CoDel defaults. */
 export const plain: QueueConfig = {

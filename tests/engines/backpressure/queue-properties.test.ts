@@ -13,7 +13,6 @@ import {
   createQueue,
   inServiceCount,
   type QueueConfig,
-  queueDepth,
   signalOf,
 } from '../../../src/engines/backpressure/queue.ts'
 import {
@@ -24,6 +23,7 @@ import {
   watermarksFromRatios,
 } from '../../../src/engines/backpressure/watermarks.ts'
 import { deepCopy } from '../../../src/sim/copy.ts'
+import { queueDepth } from './readings.ts'
 
 const share = fc.double({ min: 0, max: 1.2, noNaN: true })
 

@@ -7,15 +7,8 @@ import {
   reconfigure,
   take,
 } from '../../../src/engines/backpressure/operations.ts'
+import { createQueue, inServiceCount, type QueueConfig, signalOf } from '../../../src/engines/backpressure/queue.ts'
 import {
-  createQueue,
-  inServiceCount,
-  type QueueConfig,
-  queueDepth,
-  signalOf,
-} from '../../../src/engines/backpressure/queue.ts'
-import {
-  defaultBands,
   defaultWatermarks,
   pressureThreshold,
   rejectThreshold,
@@ -23,6 +16,7 @@ import {
   watermarksFromRatios,
 } from '../../../src/engines/backpressure/watermarks.ts'
 import { Driver, plain } from './queue-driver.ts'
+import { defaultBands, queueDepth } from './readings.ts'
 
 describe('default watermarks at capacity 1000', () => {
   const marks = defaultWatermarks(1000)

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { createBreakerConfig } from '../../../src/engines/circuit-breaker/configuration.ts'
-import { getBreakerStatistics } from '../../../src/engines/circuit-breaker/statistics.ts'
 import { Driver, opened } from './driver.ts'
 import { testSettings } from './settings.ts'
+import { getBreakerStatistics } from './statistics.ts'
 
 describe('half-open', () => {
   test('the reference allows any number of probes, and the first success closes', () => {

@@ -5,7 +5,8 @@ import { STREAM_ACK, STREAM_PING } from '../../../src/engines/gossip/message-poo
 import { informedRatio, viewOf } from '../../../src/engines/gossip/swim.ts'
 import { mergeUpdate } from '../../../src/engines/gossip/updates.ts'
 import { healNetwork, partitionNetwork } from '../../../src/kits/network.ts'
-import { flushOutbox, math, runCluster, scheduleAction } from '../../../src/labs/gossip/theory/cluster.ts'
+import { flushOutbox, math, runCluster } from '../../../src/labs/gossip/theory/cluster.ts'
+import { scheduleAction } from './inspection.ts'
 import { group, named, views } from './swim-harness.ts'
 
 const SINCE = 20_000

@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest'
 import {
   countHolders,
   createVersionedReplicas,
-  getItemVersion,
   reconcile,
   reconcilePairs,
   updateItem,
@@ -22,6 +21,7 @@ import {
   shouldContactPeers,
 } from '../../../src/engines/gossip/rumor.ts'
 import { Random, seededStreams } from '../../../src/sim/random.ts'
+import { getItemVersion } from './inspection.ts'
 
 const table1: RumorConfig = {
   way: 'push',

@@ -3,12 +3,12 @@ import { expect, test } from 'vitest'
 import { crashNode, joinCluster, leaveCluster } from '../../../src/engines/gossip/lifecycle.ts'
 import { memberStates, SUSPECT, stateOf, UNKNOWN } from '../../../src/engines/gossip/member.ts'
 import { getSwimEdges, memberMachine } from '../../../src/engines/gossip/member-machine.ts'
-import { countMessagesInFlight } from '../../../src/engines/gossip/message-pool.ts'
 import { informedRatio, isInformed, viewOf } from '../../../src/engines/gossip/swim.ts'
 import { findRecord, NONE } from '../../../src/engines/gossip/update-store.ts'
 import { healNetwork, partitionNetwork } from '../../../src/kits/network.ts'
 import { flushOutbox, math, runCluster, type SwimCluster } from '../../../src/labs/gossip/theory/cluster.ts'
 import { deepCopy } from '../../../src/sim/copy.ts'
+import { countMessagesInFlight } from './inspection.ts'
 import { group, quickLinks, views } from './swim-harness.ts'
 
 const NODES = 9

@@ -11,7 +11,6 @@ import {
 } from '../../../src/engines/gossip/member.ts'
 import {
   ACK,
-  countMessagesInFlight,
   GOSSIP_MESSAGE,
   NACK,
   PING,
@@ -26,7 +25,8 @@ import { handleTimer, sendMessage } from '../../../src/engines/gossip/protocol.t
 import { type Swim, viewOf } from '../../../src/engines/gossip/swim.ts'
 import { type SwimConfig, swimProfiles } from '../../../src/engines/gossip/swim-config.ts'
 import { adjustHealthScore, mergeUpdate } from '../../../src/engines/gossip/updates.ts'
-import { runCluster, scheduleAction } from '../../../src/labs/gossip/theory/cluster.ts'
+import { runCluster } from '../../../src/labs/gossip/theory/cluster.ts'
+import { countMessagesInFlight, scheduleAction } from './inspection.ts'
 import { group, named } from './swim-harness.ts'
 
 const config: SwimConfig = { ...swimProfiles.lan, gossipInterval: 0, exchangeInterval: 0 }

@@ -7,7 +7,8 @@ import { handleTimer } from '../../../src/engines/gossip/protocol.ts'
 import { informedRatio } from '../../../src/engines/gossip/swim.ts'
 import { mergeUpdate } from '../../../src/engines/gossip/updates.ts'
 import { blockDirection, healNetwork, partitionNetwork } from '../../../src/kits/network.ts'
-import { flushOutbox, math, runCluster, scheduleAction } from '../../../src/labs/gossip/theory/cluster.ts'
+import { flushOutbox, math, runCluster } from '../../../src/labs/gossip/theory/cluster.ts'
+import { scheduleAction } from './inspection.ts'
 import { group, views } from './swim-harness.ts'
 
 const quiet = { exchangeInterval: 0 }

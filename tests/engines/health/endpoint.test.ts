@@ -11,13 +11,13 @@ import { completeRun, tickCheck, timeOutRun } from '../../../src/engines/health/
 import {
   type Endpoint,
   type EndpointRules,
-  endpointDefaults,
   evaluateEndpoint,
   type Service,
   type ServiceCheck,
   selectChecks,
 } from '../../../src/engines/health/endpoint.ts'
 import { formatVirtualDate } from '../../../src/engines/health/virtual-date.ts'
+import { endpointDefaults } from './default-rules.ts'
 
 type Kind = Pick<ServiceCheck, 'name' | 'critical' | 'remote'>
 

@@ -9,7 +9,6 @@ import {
   handleLeaseUpdated,
   handleRequestFailure,
   isLeader,
-  isValidElectionConfig,
   requestTimeout,
   shutDown,
   startCandidate,
@@ -145,16 +144,16 @@ test.each([
 })
 
 test.each([
-  [15_000, 10_000, 2000, true, 3000],
-  [137_000, 107_000, 26_000, true, 4000],
-  [100_000, 90_000, 20_000, true, -10_000],
-  [15_000, 15_000, 2000, false, -2000],
-  [15_000, 2400, 2000, false, 10_600],
+  [15_000, 10_000, 2000, 3000],
+  [137_000, 107_000, 26_000, 4000],
+  [100_000, 90_000, 20_000, -10_000],
+  [15_000, 15_000, 2000, -2000],
+  [15_000, 2400, 2000, 10_600],
 ])(
-  'client-go, NewLeaderElector: %d / %d / %d ms is valid: %s, with a margin of %d ms',
-  (leaseDuration, renewDeadline, retryPeriod, valid, spare) => {
+  'client-go, NewLeaderElector: %d / %d / %d ms has a takeover margin of %d ms',
+  (leaseDuration, renewDeadline, retryPeriod, spare) => {
     const durations = { ...config, leaseDuration, renewDeadline, retryPeriod }
-    expect([isValidElectionConfig(durations), takeoverMargin(durations)]).toEqual([valid, spare])
+    expect(takeoverMargin(durations)).toBe(spare)
   },
 )
 

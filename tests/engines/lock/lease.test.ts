@@ -6,7 +6,6 @@ import {
   holderKey,
   leasedLockOf,
   nextLeaseDeadline,
-  predecessorKey,
   revokedAt,
 } from '../../../src/engines/lock/lease.ts'
 import {
@@ -19,6 +18,7 @@ import {
   promote,
   revoke,
 } from '../../../src/engines/lock/lease-operations.ts'
+import { predecessorKey } from './inspection.ts'
 
 const edges = (store: ReturnType<typeof createLeaseStore>) => store.trail.edges.slice(0, store.trail.count)
 

@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest'
 import {
   driftAllowance,
   majority,
-  majorityHolder,
   recordResponse,
   redlock,
   redlockNode,
@@ -12,6 +11,7 @@ import {
 } from '../../../src/engines/lock/quorum.ts'
 import { createService } from '../../../src/engines/lock/service.ts'
 import { acquire } from '../../../src/engines/lock/service-operations.ts'
+import { majorityHolder } from './inspection.ts'
 
 /** Feeds node responses, 1 ms apart, to a round with a 1 s TTL. */
 const rounds = (answers: string, ttl = 1000) => {

@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest'
 import {
   countViolations,
   createLockSafetyChecker,
-  firstViolation,
   recordGrant,
   recordGrantEnd,
   recordWorkStart,
@@ -19,6 +18,7 @@ import {
   tryWrite,
 } from '../../../src/engines/lock/storage.ts'
 import { deepCopy } from '../../../src/sim/copy.ts'
+import { firstViolation } from './inspection.ts'
 
 /** Client 1 is paused until its lock has expired and client 2 has begun its work; then each writes. */
 function afterPause(rule: FencingRule, firstToWrite: 1 | 2, result: boolean) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { watchedClient } from '../../../src/engines/lock/service.ts'
 import { leaveQueue } from '../../../src/engines/lock/service-operations.ts'
 import { claim, LockDriver } from './driver.ts'
+import { watchedClient } from './inspection.ts'
 
 const withQueue = () => {
   const driver = new LockDriver({ waiting: 'line' })

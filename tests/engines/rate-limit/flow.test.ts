@@ -2,12 +2,12 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { createDecision } from '../../../src/engines/rate-limit/decision.ts'
 import { type BucketEdge, bucketFlow, type MultiTierEdge, multiTierFlow } from '../../../src/engines/rate-limit/flow.ts'
-import { createMultiTierConfig } from '../../../src/engines/rate-limit/multi-tier.ts'
 import { createTiers, decideByTiers, type TiersConfig } from '../../../src/engines/rate-limit/tiers.ts'
 import { traceMultiTier, traceTokenBucket } from '../../../src/engines/rate-limit/tracing.ts'
 import { toMermaid } from '../../../src/machine/mermaid.ts'
 import { createTrail, type Trail } from '../../../src/machine/trail.ts'
 import { limiter } from './samples.ts'
+import { createMultiTierConfig } from './shortcuts.ts'
 
 const bucket = { kind: 'tokenBucket', rate: 0.01, capacity: 100 } as const
 const decision = createDecision()

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
-import { nextRelease, occupiedSlots } from '../../../src/engines/rate-limit/leaky-queue.ts'
+import { occupiedSlots } from '../../../src/engines/rate-limit/leaky-queue.ts'
 import { limiter } from './samples.ts'
+import { nextRelease } from './shortcuts.ts'
 
 const queue = { kind: 'leakyQueue', rate: 10, capacity: 3 } as const
 

@@ -1,15 +1,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { createDecision } from '../../../src/engines/rate-limit/decision.ts'
-import {
-  createHybridConfig,
-  createReferenceHybridConfig,
-  defaultHybridSettings,
-} from '../../../src/engines/rate-limit/hybrid.ts'
+import { createHybridConfig, createReferenceHybridConfig } from '../../../src/engines/rate-limit/hybrid.ts'
 import { peekState } from '../../../src/engines/rate-limit/keyed-store.ts'
-import { createMultiTierConfig } from '../../../src/engines/rate-limit/multi-tier.ts'
 import { createTiers, decideByTiers, type TiersConfig } from '../../../src/engines/rate-limit/tiers.ts'
 import { anyLimiter } from './samples.ts'
+import { createMultiTierConfig, defaultHybridSettings } from './shortcuts.ts'
 
 function tiered(config: TiersConfig) {
   const tiers = createTiers(config)

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest'
 import { createDecision } from '../../../src/engines/rate-limit/decision.ts'
 import { createKeyedStore, peekState } from '../../../src/engines/rate-limit/keyed-store.ts'
-import { previewForKey, tryAcquireForKey } from '../../../src/engines/rate-limit/per-key.ts'
+import { tryAcquireForKey } from '../../../src/engines/rate-limit/per-key.ts'
 import { referenceWait } from '../../../src/engines/rate-limit/reference.ts'
 import type { TokenBucket } from '../../../src/engines/rate-limit/token-bucket.ts'
 import { limiter } from './samples.ts'
+import { previewForKey } from './shortcuts.ts'
 
 const bucket = { kind: 'tokenBucket', rate: 10, capacity: 20 } as const
 

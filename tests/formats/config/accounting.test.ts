@@ -1,6 +1,7 @@
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { hasUnreadableValue } from '../../../src/formats/config/config.ts'
+import { noticeText, unreadableValue } from '../../../src/formats/syntax/notice.ts'
 import { type ImporterName, importText } from './import.ts'
 
 /** A fixture with one value changed, and the keys that lead to that value. */
@@ -72,60 +73,18 @@ function isReported(keys: readonly string[], notices: readonly string[]): boolea
   return words.includes(normalize(keys.at(-1) ?? '')) || keys.some((key) => ignored.includes(normalize(key)))
 }
 
-const nginx = `limit_req_zone $binary_remote_addr zone=api:1m rate=20r/s;
-upstream shop { server a weight=2 max_fails=3 fail_timeout=4s max_conns=9; server b max_fails=3 fail_timeout=4s; keepalive 8; }
-server {
-  proxy_connect_timeout 2s;
-  location / {
-    proxy_pass http://shop; proxy_read_timeout 7s; proxy_next_upstream_tries 2; proxy_next_upstream_timeout 20s;
-    limit_req zone=api burst=8 delay=2; limit_req_status 429; limit_rate 100; proxy_buffering on;
-    proxy_cache shop; proxy_cache_valid 9s; proxy_cache_lock on; proxy_cache_lock_age 3s; proxy_cache_min_uses 2;
-  }
-}`
-const cluster = `name: shop
-connect_timeout: 1s
-lb_policy: LEAST_REQUEST
-common_lb_config: { healthy_panic_threshold: { value: 20 }, update_merge_window: 2s }
-outlier_detection:
-  { consecutive_5xx: 3, interval: 4s, base_ejection_time: 9s, max_ejection_percent: 30, success_rate_stdev_factor: 9 }
-health_checks: [{ interval: 4s, timeout: 1s, healthy_threshold: 2, unhealthy_threshold: 2, http_health_check: { path: /up } }]
-circuit_breakers: { thresholds: [{ max_pending_requests: 40, max_connections: 4, max_retries: 3, track_remaining: true }] }`
-const virtualHost = `name: web
-request_mirror_policies: [{ runtime_fraction: 5 }]
-retry_policy: { retry_on: 5xx, num_retries: 2, per_try_timeout: 1s, retry_back_off: { base_interval: 0.1s, max_interval: 1s } }
-routes: [{ match: { prefix: / }, per_request_buffer_limit_bytes: 9, route: { cluster: shop, timeout: 9s, idle_timeout: 4s } }]`
-const destinationRule = `kind: DestinationRule
-spec:
-  host: shop
-  trafficPolicy:
-    tls: { mode: SIMPLE }
-    connectionPool: { tcp: { maxConnections: 4, connectTimeout: 1s }, http: { http1MaxPendingRequests: 40, maxRetries: 2 } }
-    outlierDetection: { consecutive5xxErrors: 3, interval: 4s, baseEjectionTime: 9s, minHealthPercent: 20 }`
-const kong = `services:
-  - { name: shop, host: pool, retries: 1, read_timeout: 2000, write_timeout: 900, routes: [{ name: all, strip_path: true }] }
-upstreams:
-  - name: pool
-    slots: 100
-    healthchecks: { threshold: 20, passive: { unhealthy: { timeouts: 2 }, healthy: { successes: 2 } } }`
-const kongPlugin = `plugins:
-  - { name: rate-limiting, protocols: [http], config: { second: 9, limit_by: ip, policy: redis, redis: { timeout: 9 } } }`
-const virtualService = `kind: VirtualService
-spec:
-  http:
-    - timeout: 9s
-      route: [{ weight: 40 }]
-      retries: { attempts: 2, perTryTimeout: 1s, retryOn: 5xx, retryRemoteLocalities: true }`
-const httpRoute = `kind: HTTPRoute
-spec:
-  rules:
-    - backendRefs: [{ weight: 4 }]
-      timeouts: { request: 9s, backendRequest: 1s }
-      retry: { attempts: 2, codes: [503, 504] }`
-const grpc = `methodConfig:
-  - timeout: 2s
-    waitForReady: true
-    retryPolicy: { maxAttempts: 2, initialBackoff: 0.1s, maxBackoff: 1s, backoffMultiplier: 2 }
-retryThrottling: { maxTokens: 10, tokenRatio: 0.1 }`
+const readFixture = (name: string): string =>
+  readFileSync(`tests/formats/config/accounting/${name}.txt`, 'utf8').trimEnd()
+
+const nginx = readFixture('nginx')
+const cluster = readFixture('cluster')
+const virtualHost = readFixture('virtual-host')
+const destinationRule = readFixture('destination-rule')
+const kong = readFixture('kong')
+const kongPlugin = readFixture('kong-plugin')
+const virtualService = readFixture('virtual-service')
+const httpRoute = readFixture('http-route')
+const grpc = readFixture('grpc')
 const properties = (module: string, settings: string) =>
   settings.replace(/(\S+) ?/g, `resilience4j.${module}.instances.pay.$1\n`)
 const breaker = properties(
@@ -136,83 +95,26 @@ const retry = properties(
   'retry',
   'maxAttempts=2 waitDuration=100 enableExponentialBackoff=true exponentialBackoffMultiplier=3 failAfterMaxAttempts=true',
 )
-const terraform = `resource "aws_autoscaling_group" "web" {
-  min_size = 2
-  max_size = 9
-  default_cooldown = 60
-}
-resource "aws_autoscaling_policy" "up" {
-  autoscaling_group_name = aws_autoscaling_group.web.name
-  adjustment_type = "ChangeInCapacity"
-  min_adjustment_magnitude = 2
-  step_adjustment {
-    scaling_adjustment = 2
-    metric_interval_lower_bound = 5
-    metric_interval_upper_bound = 20
-  }
-}
-resource "aws_cloudwatch_metric_alarm" "high" {
-  comparison_operator = "GreaterThanThreshold"
-  metric_name = "CPUUtilization"
-  threshold = 40
-  period = 60
-  datapoints_to_alarm = 2
-}`
-const deployment = `kind: Deployment
-spec: { replicas: 4, revisionHistoryLimit: 3, paused: true, minReadySeconds: 5, strategy: { rollingUpdate: { maxSurge: 20% } } }`
-const canary = `kind: Canary
-spec:
-  service: { timeout: 4s }
-  analysis:
-    interval: 20s
-    stepWeight: 10
-    alerts: [{ severity: info }]
-    metrics: [{ name: request-success-rate, thresholdRange: { min: 49, max: 50 } }]`
+const terraform = readFixture('terraform')
+const deployment = readFixture('deployment')
+const canary = readFixture('canary')
 
-const memberlist = `c := serf.DefaultConfig()
-m := memberlist.DefaultWANConfig()
-m.ProbeInterval = 3 * time.Second
-m.IndirectChecks = 2
-m.DisableTcpPings = true
-m.AwarenessMaxMultiplier = 3
-m.UDPBufferSize = 900
-c.ReconnectTimeout = 2 * time.Hour
-c.QueueDepthWarning = 9`
-const consul = `{ "bootstrap_expect": 3, "leave_on_terminate": true,
-  "reconnect_timeout": "9000s", "reconnect_timeout_wan": "9000s",
-  "performance": { "raft_multiplier": 2, "rpc_hold_timeout": "7s" },
-  "gossip_lan": { "probe_interval": "2s", "gossip_nodes": 2, "indirect_checks": 2 } }`
+const memberlist = readFixture('memberlist')
+const consul = readFixture('consul')
 const cassandra =
   '{ phi_convict_threshold: 6, num_tokens: 8, hinted_handoff_enabled: true, client_encryption_options: { enabled: true } }'
-const leaderElection = `leaderElection:
-  { leaderElect: true, leaseDuration: 90s, renewDeadline: 20s, retryPeriod: 3s, resourceLock: leases, jitter: 2 }`
+const leaderElection = readFixture('leader-election')
 const electionFlags =
   'manager --leader-elect=true --leader-elect-lease-duration=90s --leader-elect-retry-period=3s --leader-elect-jitter=2'
-const clientGo = `ctrl.Options{ LeaderElection: true, LeaseDuration: 90 * time.Second, RetryPeriod: 3 * time.Second,
-  ReleaseOnCancel: true, Coordinated: true }`
-const etcd = `{ election-timeout: 3000, heartbeat-interval: 200, pre-vote: true, snapshot-count: 9,
-  client-transport-security: { auto-tls: true } }`
+const clientGo = readFixture('client-go')
+const etcd = readFixture('etcd')
 const etcdProcess =
   'ETCD_SNAPSHOT_COUNT=9 ETCD_ELECTION_TIMEOUT=3000 etcd --heartbeat-interval=200 --pre-vote=true --max-wals 5'
-const sentinel = `port 26379
-sentinel monitor main redis-a 6379 2
-sentinel down-after-milliseconds main 4000
-sentinel failover-timeout main 9000
-sentinel parallel-syncs main 2
-min-replicas-to-write 1
-min-replicas-max-lag 10`
-const redlock = `const redlock = new Redlock([a, b, c],
-  { driftFactor: 0.02, retryDelay: 90, retryJitter: 9, automaticExtensionThreshold: 300, db: 2 })
-const ttl = 9000
-await redlock.using(['a'], ttl, { retryCount: 4, signal: 1 }, work)`
+const sentinel = readFixture('sentinel')
+const redlock = readFixture('redlock')
 const stream = 'new Transform({ highWaterMark: 20, objectMode: true, readableHighWaterMark: 9, autoDestroy: true })'
-const tbf = `tc qdisc add dev a root handle 1: stab overhead 8 tbf rate 9mbit burst 9000 latency 50ms peakrate 20mbit mtu 1540
-tc filter add dev a egress u32 match ip tos 0x20 0xfc action police rate 2mbit burst 9000 mtu 2000 conform-exceed drop`
-const htb = `tc qdisc add dev a root handle 1: htb default 20 r2q 5
-tc class add dev a parent 1: classid 1:1 htb rate 9mbit ceil 10mbit burst 4000 cburst 5000
-tc class add dev a parent 1:1 classid 1:10 htb rate 2mbit ceil 5mbit burst 3000 prio 1 quantum 1514
-tc class add dev a parent 1:1 classid 1:20 htb rate 3mbit ceil 7mbit cburst 3000
-tc qdisc add dev a parent 1:20 fq_codel limit 900 target 4ms interval 80ms flows 64`
+const tbf = readFixture('tbf')
+const htb = readFixture('htb')
 
 /** Changes the options of a tc script, but not its handles and filter matches. */
 const mutateTc = (text: string): readonly Mutation[] =>
@@ -234,36 +136,19 @@ const mutateFlags = (text: string): readonly Mutation[] =>
     }),
   )
 
-const localLimit = `stat_prefix: api
-token_bucket: { max_tokens: 9, tokens_per_fill: 4, fill_interval: 2s }
-filter_enabled: { runtime_key: on, default_value: { numerator: 40, denominator: HUNDRED } }
-filter_enforced: { default_value: { numerator: 30 } }
-response_headers_to_add: [{ header: { key: x-limited, value: yes } }]
-local_rate_limit_per_downstream_connection: true`
-const localDescriptor = `max_dynamic_descriptors: 20
-descriptors: [{ entries: [{ key: path, value: /a }], shadow_mode: true, token_bucket: { max_tokens: 9, fill_interval: 2s } }]`
-const serviceLimit = `descriptors:
-  - { key: plan, value: free, shadow_mode: true, detailed_metric: true, rate_limit: { unit: minute, requests_per_unit: 9 } }`
-const jwt = `bypass_cors_preflight: true
-providers:
-  login: { issuer: a, clock_skew_seconds: 9, remote_jwks: { cache_duration: { seconds: 40 }, http_uri: { timeout: 1s } } }`
-const ingress = `annotations:
-  nginx.ingress.kubernetes.io/limit-rps: "4"
-  nginx.ingress.kubernetes.io/limit-burst-multiplier: "3"
-  nginx.ingress.kubernetes.io/limit-connections: "9"
-  nginx.ingress.kubernetes.io/proxy-read-timeout: "90"
-  nginx.ingress.kubernetes.io/proxy-next-upstream-tries: "2"`
+const localLimit = readFixture('local-limit')
+const localDescriptor = readFixture('local-descriptor')
+const serviceLimit = readFixture('service-limit')
+const jwt = readFixture('jwt')
+const ingress = readFixture('ingress')
 const limiter = properties(
   'ratelimiter',
   'limitForPeriod=9 limitRefreshPeriod=2s timeoutDuration=1s eventConsumerBufferSize=9',
 )
 const headers = 'Cache-Control: s-maxage=9, max-age=4, stale-while-revalidate=7, stale-if-error=8, min-fresh=2\nAge: 3'
-const bucket4j = `Bucket.builder().addLimit(limit -> limit.capacity(20).refillGreedy(9, Duration.ofSeconds(2)).initialTokens(4));
-bucket.tryConsume(3);`
+const bucket4j = readFixture('bucket4j')
 const goRate = 'limiter := rate.NewLimiter(9, 4)\nlimiter.SetBurst(7)\nlimiter.AllowN(now, 3)'
-const finagle = `val budget = RetryBudget(ttl = 7.seconds, minRetriesPerSec = 3, percentCanRetry = 0.3)
-val policy = RetryPolicy.tries(2)
-Http.client.withRequestTimeout(2.seconds).withMaxHeaderSize(8)`
+const finagle = readFixture('finagle')
 const botocore =
   "botocore.Config(read_timeout=2, connect_timeout=3, max_pool_connections=9, retries={'max_attempts': 2})"
 
@@ -309,26 +194,9 @@ const argoCanary =
 const argoBlueGreen =
   rollout(`blueGreen: { autoPromotionEnabled: true, autoPromotionSeconds: 20, previewReplicaCount: 2,
         scaleDownDelaySeconds: 40, prePromotionAnalysis: ${analysis} }`)
-const probes = `replicas: 3
-terminationGracePeriodSeconds: 40
-restartPolicy: Always
-containers:
-  - startupProbe: { tcpSocket: { port: 80 }, failureThreshold: 30, enabled: true }
-    livenessProbe: { httpGet: { path: /live }, periodSeconds: 5, successThreshold: 1, terminationGracePeriodSeconds: 9 }
-    readinessProbe: { initialDelaySeconds: 4, timeoutSeconds: 2, successThreshold: 2, backOff: { factor: 2 } }`
-const healthGroups = `management:
-  health: { redis: { enabled: false }, rabbit: { enabled: true }, diskspace: { threshold: 9 } }
-  endpoint:
-    health:
-      probes: { enabled: true }
-      cache: { time-to-live: 3s }
-      group:
-        liveness: { include: [livenessState, db], show-details: always }
-        readiness: { include: "*", exclude: kafka, status: { http-mapping: { down: 200 } } }
-        startup: { include: db }`
-const behavior = `{ scaleUp: { selectPolicy: Min, tolerance: 0.05, cooldown: 9,
-      policies: [{ type: Pods, value: 2, periodSeconds: 30 }] },
-    scaleDown: { stabilizationWindowSeconds: 60 } }`
+const probes = readFixture('probes')
+const healthGroups = readFixture('health-groups')
+const behavior = readFixture('behavior')
 const hpa = `kind: HorizontalPodAutoscaler
 apiVersion: autoscaling/v2
 spec:
@@ -360,27 +228,8 @@ const kedaMetrics = `${scaledObject(`{ type: cpu, metadata: { type: Utilization,
 const kedaCron = scaledObject(
   '{ type: cron, metadata: { timezone: UTC, start: 0 8 * * *, end: 0 18 * * *, desiredReplicas: "9" } }',
 )
-const cloudFormation = `Parameters: { Cpu: { Default: 30 } }
-Resources:
-  Group: { Properties: { MinSize: 2, MaxSize: 9, Cooldown: 60, HealthCheckGracePeriod: 90 } }
-  Policy:
-    Properties:
-      AutoScalingGroupName: { Ref: Group }
-      EstimatedInstanceWarmup: 60
-      TargetTrackingConfiguration:
-        TargetValue: { Ref: Cpu }
-        DisableScaleIn: true
-        CustomizedMetricSpecification: { MetricName: CPUUtilization, Statistic: Maximum }`
-const awsCli = `ScalingPolicies:
-  - PolicyARN: up
-    StepScalingPolicyConfiguration:
-      AdjustmentType: ChangeInCapacity
-      Cooldown: 60
-      MetricAggregationType: Maximum
-      StepAdjustments: [{ MetricIntervalLowerBound: 5, MetricIntervalUpperBound: 20, ScalingAdjustment: 2 }]
-MetricAlarms:
-  - { AlarmActions: [up], MetricName: CPUUtilization, ComparisonOperator: GreaterThanThreshold, Threshold: 40, Period: 60,
-      EvaluationPeriods: 2, DatapointsToAlarm: 1, Statistic: Average, TreatMissingData: breaching }`
+const cloudFormation = readFixture('cloud-formation')
+const awsCli = readFixture('aws-cli')
 /** Changing the metric or operator of an alarm to an unknown word with the same prefix selects the same alarm. */
 const mutateAws = (text: string): readonly Mutation[] =>
   mutateYaml(text).filter(({ keys }) => !/^(MetricName|ComparisonOperator)$/.test(keys.at(-1) ?? ''))
@@ -477,6 +326,13 @@ test.each(imports)(
   },
 )
 
+/** How the user learns that a value could not be read. */
+const UNREADABLE = / is not .* and was ignored\.$/
+
+test('the pattern for unreadable values matches their notice', () => {
+  expect(noticeText(unreadableValue('rate is not a number'))).toMatch(UNREADABLE)
+})
+
 /** Says what runs instead: a value, the current setting, or the configuration without a whole trigger or metric. */
 const OUTCOME =
   /simulated (as|instead|without)|are simulated\.|simulation waits up to|is unchanged|\(\w+\) .* and was ignored/
@@ -504,7 +360,11 @@ test.each(imports)(
       if ('failed' in result) continue
       const added = result.notices.filter((notice) => !original.notices.includes(notice))
       const replaced = Object.entries(result.set).filter(([name, value]) => value !== original.set[name])
-      if (hasUnreadableValue(added) && replaced.length > 0 && !added.some((notice) => OUTCOME.test(notice)))
+      if (
+        added.some((notice) => UNREADABLE.test(notice)) &&
+        replaced.length > 0 &&
+        !added.some((notice) => OUTCOME.test(notice))
+      )
         unexplained.push(`${mutation.keys.join('.')}: ${replaced.join(' ')}`)
     }
     expect(unexplained).toEqual([])

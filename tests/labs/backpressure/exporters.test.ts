@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { netflixDefaults } from '../../../src/engines/backpressure/limit/config.ts'
 import type { QueueConfig } from '../../../src/engines/backpressure/queue.ts'
-import { defaultBands, defaultWatermarks } from '../../../src/engines/backpressure/watermarks.ts'
+import { defaultWatermarks } from '../../../src/engines/backpressure/watermarks.ts'
 import { pressureExporters } from '../../../src/labs/backpressure/exporters/index.ts'
 import type { QueueExportSettings } from '../../../src/labs/backpressure/exporters/settings.ts'
 import { backpressure } from '../../../src/labs/backpressure/lab.ts'
+import { defaultBands } from '../../engines/backpressure/readings.ts'
 import { exporterOf } from '../exporting.ts'
 
 const queue: QueueConfig = { ...defaultWatermarks(100), overflow: 'reject', target: 5, interval: 100, holdBack: 0 }

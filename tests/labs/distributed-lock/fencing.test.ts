@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { PlannedAct } from '../../../src/contract/lesson.ts'
-import { firstViolation } from '../../../src/engines/lock/safety.ts'
 import type { LockParams } from '../../../src/labs/distributed-lock/params/index.ts'
+import { firstViolation } from '../../engines/lock/inspection.ts'
 import { preset, runLab } from './run.ts'
 
 const pause = (at: number, time: number): PlannedAct => ({ at, do: 'pause', with: { client: 0, time } })

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { defaults } from '../../../src/contract/param.ts'
 import { readAllProbes } from '../../../src/experiment/condition.ts'
-import { mapCoordinates, measureMapCell } from '../../../src/experiment/sweep.ts'
 import { rateAt } from '../../../src/kits/load.ts'
 import { partRegistry } from '../../../src/labs/feedback-loops/diagrams/parts.ts'
 import { feedbackLoops as lab } from '../../../src/labs/feedback-loops/lab.ts'
@@ -11,6 +10,7 @@ import { recoverySweepMap } from '../../../src/labs/feedback-loops/presets.ts'
 import type { AnySweepMap } from '../../../src/scenario/cell.ts'
 import type { Intervention } from '../../../src/sim/model.ts'
 import { Simulation } from '../../../src/sim/simulation.ts'
+import { mapCoordinates, measureMapCell } from '../../experiment/map-cells.ts'
 
 type Acts = readonly Intervention<FeedbackParams, FeedbackEvent>[]
 

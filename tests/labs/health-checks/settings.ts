@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { type ProbeConfig, probeDefaults } from '../../../src/engines/health/container.ts'
-import { endpointDefaults } from '../../../src/engines/health/endpoint.ts'
 import { outlierDefaults } from '../../../src/engines/health/outlier.ts'
 import type { HealthSettings } from '../../../src/labs/health-checks/exporters/settings.ts'
+import { endpointDefaults } from '../../engines/health/default-rules.ts'
 
 /** A service with four dependency checks, Kubernetes probes and a load balancer. */
 export const ordinary: HealthSettings = {

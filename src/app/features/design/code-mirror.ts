@@ -1,22 +1,12 @@
-import { autocompletion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete'
-import { defaultKeymap, history, historyKeymap } from '@codemirror/commands'
-import { type Diagnostic, linter, lintKeymap } from '@codemirror/lint'
-import { Annotation, Compartment, EditorState, type Extension } from '@codemirror/state'
-import {
-  Decoration,
-  EditorView,
-  highlightActiveLine,
-  keymap,
-  lineNumbers,
-  MatchDecorator,
-  ViewPlugin,
-  type ViewUpdate,
-  WidgetType,
-} from '@codemirror/view'
+import type { CompletionContext, CompletionResult } from '@codemirror/autocomplete'
+import { type Diagnostic, linter } from '@codemirror/lint'
+import { Compartment, EditorState, type Extension } from '@codemirror/state'
+import { Decoration, EditorView, keymap, MatchDecorator, WidgetType } from '@codemirror/view'
 import { applyQuickFix, type DesignSlot, planVersionMarker } from '../../../contract/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { selectDesignReport } from '../../state/reference.ts'
 import { useSession } from '../../state/session.ts'
+import { editorSetup, highlightMatches, onUserUpdate, programmatic } from '../../ui/code-mirror.ts'
 
 export interface EditorProps {
   readonly designSlot: DesignSlot<AnyLab>
@@ -40,8 +30,6 @@ export interface CodeEditor {
 }
 
 const severities = { stops: 'error', 'left out': 'warning', note: 'info' } as const
-/** Marks programmatic changes, which must not trigger `onChange`. */
-const shown = Annotation.define<true>()
 
 function diagnostics({ state: { doc } }: EditorView, { onChange, designSlot }: EditorProps): Diagnostic[] {
   const text = doc.toString()
@@ -92,13 +80,7 @@ function keywords({ words }: DesignSlot<AnyLab>): Extension {
     regexp: new RegExp(`(?<=[:/,] ?)(after|entry|exit|${names.join('|')})\\b`, 'g'),
     decoration: Decoration.mark({ class: 'design-keyword' }),
   })
-  const plugin = (view: EditorView) => ({
-    marks: matcher.createDeco(view),
-    update(update: ViewUpdate) {
-      this.marks = matcher.updateDeco(update, this.marks)
-    },
-  })
-  return ViewPlugin.define(plugin, { decorations: ({ marks }) => marks })
+  return highlightMatches(matcher)
 }
 
 /** The rule that an informal label runs as, shown after its line. */
@@ -145,7 +127,7 @@ const markNewText = EditorState.transactionFilter.of((transaction) => {
   return changes ? [transaction, { changes, sequential: true }] : transaction
 })
 
-/** Mounts an editor in `parent`, focused if `caret` is set. Tab leaves it and F8 goes to the next diagnostic. */
+/** Mounts an editor in `parent`, focused if `caret` is set. */
 export function createEditor(parent: HTMLElement, props: () => EditorProps, caret?: number): CodeEditor {
   const run = ({ state }: EditorView): boolean => {
     props().onRun(state.doc.toString())
@@ -157,18 +139,12 @@ export function createEditor(parent: HTMLElement, props: () => EditorProps, care
     doc: props().text,
     selection: { anchor: caret ?? 0 },
     extensions: [
-      lineNumbers(),
-      history(),
       markNewText,
-      highlightActiveLine(),
       slotConfig.of([]),
       linter((linted) => diagnostics(linted, props()), { delay: 150 }),
-      autocompletion({ override: [(context) => completions(context, props())], icons: false }),
-      keymap.of([{ key: 'Mod-Enter', run }, ...defaultKeymap, ...historyKeymap, ...lintKeymap]),
-      EditorView.lineWrapping,
-      EditorView.contentAttributes.of({ tabindex: '0' }),
-      EditorView.updateListener.of(({ docChanged, selectionSet, state, transactions }) => {
-        if (transactions.some((transaction) => transaction.annotation(shown))) return
+      keymap.of([{ key: 'Mod-Enter', run }]),
+      editorSetup((context) => completions(context, props())),
+      onUserUpdate(({ docChanged, selectionSet, state }) => {
         if (docChanged) props().onChange(state.doc.toString())
         else if (selectionSet) props().onLine(state.doc.lineAt(state.selection.main.head).number)
       }),
@@ -179,7 +155,7 @@ export function createEditor(parent: HTMLElement, props: () => EditorProps, care
     setText(text) {
       const { doc } = view.state
       if (text !== doc.toString())
-        view.dispatch({ changes: { from: 0, to: doc.length, insert: text }, annotations: shown.of(true) })
+        view.dispatch({ changes: { from: 0, to: doc.length, insert: text }, annotations: programmatic.of(true) })
     },
     setSlot(designSlot, label) {
       view.dispatch({
@@ -193,7 +169,11 @@ export function createEditor(parent: HTMLElement, props: () => EditorProps, care
     mark(line) {
       const { doc } = view.state
       if (line === undefined || line > doc.lines || view.hasFocus) return
-      view.dispatch({ selection: { anchor: doc.line(line).to }, scrollIntoView: true, annotations: shown.of(true) })
+      view.dispatch({
+        selection: { anchor: doc.line(line).to },
+        scrollIntoView: true,
+        annotations: programmatic.of(true),
+      })
     },
     destroy: () => view.destroy(),
   }

@@ -64,10 +64,6 @@ export const bufferedCount = (chain: BufferChain, layer: BufferLayer): number =>
 export const totalBuffered = (chain: BufferChain): number =>
   bufferedCount(chain, 'application') + bufferedCount(chain, 'tcp') + bufferedCount(chain, 'os')
 
-/** Returns a buffer's occupancy from 0 to 1, or 0 if it is unbounded. */
-export const bufferOccupancy = (chain: BufferChain, config: ChainConfig, layer: BufferLayer): number =>
-  bufferedCount(chain, layer) / config.layers[layer].capacity
-
 /** Returns the advertised TCP window in items: the free buffer space, or 0 under backpressure. */
 export function advertisedWindow(chain: BufferChain, config: ChainConfig): number {
   const { fifo, backpressured } = chain.buffers.tcp
@@ -77,12 +73,3 @@ export function advertisedWindow(chain: BufferChain, config: ChainConfig): numbe
 /** Clients must wait when the application applies backpressure (outbound) or the TCP window is closed (inbound). */
 export const areClientsBlocked = (chain: BufferChain, config: ChainConfig): boolean =>
   config.direction === 'outbound' ? chain.buffers.application.backpressured : advertisedWindow(chain, config) < 1
-
-/**
- * Returns Retry-After in whole seconds: the time for the application buffer to drain below its low watermark at `rate`
- * items per second. Returns 1 if it is already below, and Infinity if it never drains.
- */
-export function retryAfter(chain: BufferChain, config: ChainConfig, rate: number): number {
-  const above = bufferedCount(chain, 'application') - Math.max(0, Math.ceil(config.layers.application.low) - 1)
-  return above > 0 ? Math.ceil(above / rate) : 1
-}

@@ -74,10 +74,6 @@ export function deliver(chain: BufferChain, config: ChainConfig): number {
   return item
 }
 
-/** Returns when the last buffer's oldest item entered the chain, or NaN if that buffer is empty. */
-export const oldestArrival = (chain: BufferChain, config: ChainConfig): Millis =>
-  arrivalTimeAt(chain.buffers[layersOf(config.direction)[2]].fifo, 0)
-
 function beginOperation(chain: BufferChain): void {
   clearTrail(chain.trail)
   chain.rejections.count = 0

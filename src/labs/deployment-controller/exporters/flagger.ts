@@ -1,3 +1,4 @@
+import type { Millis } from '../../../base/units.ts'
 import { FLAGGER_MIN_INTERVAL } from '../../../engines/rollout/flagger.ts'
 import { applicable, formatSeconds } from '../../../formats/export.ts'
 import { type ReleaseParams, toRolloutConfig } from '../params/index.ts'
@@ -11,6 +12,9 @@ import {
   safeQueryWindow,
   THRESHOLD_ONLY_WARNING,
 } from './manifest.ts'
+
+const describeRaisedInterval = (interval: Millis): string =>
+  `# Raised from ${formatSeconds(interval)}, because checks fail until the first scrapes.`
 
 function steps(set: ReleaseParams): string {
   const { maxWeight, stepWeight, weights } = toRolloutConfig(set)
@@ -31,7 +35,7 @@ ${manifestHeader('flagger.app/v1beta1', 'Canary', name)}
   progressDeadlineSeconds: ${set.deadline / 1000}
   service: { port: 80 }
   analysis:
-    ${lineIf(interval > set.interval, `# Raised from ${formatSeconds(set.interval)}, because checks fail until the first scrapes.`)}
+    ${lineIf(interval > set.interval, describeRaisedInterval(set.interval))}
     interval: ${formatSeconds(interval)}
     threshold: ${set.failureLimit + 1}
     ${steps(set)}

@@ -5,6 +5,9 @@ import { DEFAULT_GRACE_PERIOD } from '../../../engines/rollout/termination.ts'
 import { formatSeconds } from '../../../formats/export.ts'
 import type { ReleaseParams } from '../params/index.ts'
 
+const describeLoweredSleep = (sleep: Millis): string =>
+  `# Lowered from ${formatSeconds(sleep)}, because the sleep may not exceed the grace period.`
+
 /** Returns a line or an empty string, which `removeBlankLines` drops. */
 export const lineIf = (condition: boolean, line: string): string => (condition ? line : '')
 
@@ -25,7 +28,7 @@ const podTemplate = ({ grace, preStop }: ReleaseParams): string => `
         - name: app
           ${lineIf(preStop > 0, '# Before Kubernetes 1.30, use an exec hook that runs sleep.')}
           ${lineIf(preStop > 0, `lifecycle: { preStop: { sleep: { seconds: ${Math.min(preStop, grace) / 1000} } } }`)}
-          ${lineIf(preStop > grace, `# Lowered from ${formatSeconds(preStop)}, because the sleep may not exceed the grace period.`)}`
+          ${lineIf(preStop > grace, describeLoweredSleep(preStop))}`
 
 /** The spec fields common to a Deployment and a Rollout, up to `strategy:`. */
 export const workloadFields = (set: ReleaseParams): string => `
@@ -56,7 +59,8 @@ export const queryWindowComment = (set: ReleaseParams): string => `
 # Prometheus returns no data for a window with fewer than two scrapes. Use at least four scrape intervals.
 ${lineIf(
   safeQueryWindow(set) > set.window,
-  `# Raised the query window from ${formatSeconds(set.window)} to ${formatSeconds(safeQueryWindow(set))}, so a rollback can take longer.`,
+  `# Raised the query window from ${formatSeconds(set.window)} to ${formatSeconds(safeQueryWindow(set))}, ` +
+    'so a rollback can take longer.',
 )}`
 
 export const THRESHOLD_ONLY_WARNING =

@@ -58,11 +58,6 @@ export function createCluster(
   return group
 }
 
-/** Schedules an external action. The action must call `flushOutbox` after each engine call. */
-export function scheduleAction(group: SwimCluster, at: Millis, act: (group: SwimCluster) => void): void {
-  group.queue.push(at, { act }, 0)
-}
-
 /** Processes all events up to and including `until`. */
 export function runCluster(group: SwimCluster, until: Millis): void {
   const { swim, config, queue, random } = group

@@ -326,27 +326,28 @@ export function followUpStats(
 
 /** Returns a one-line description of an event for the log. */
 export function describeEvent(event: LimiterEvent): string {
-  const { call, slot } = event
   switch (event.type) {
     case 'background':
       return 'A background call arrived'
     case 'pattern':
       return 'User 1 sent a call'
     case 'serve':
-      return `Call ${call} reached the shared server`
+      return `Call ${event.call} reached the shared server`
     case 'second':
-      return `The second round trip for call ${call} reached the shared server`
+      return `The second round trip for call ${event.call} reached the shared server`
     case 'release':
-      return `The leaky queue released call ${call}`
+      return `The leaky queue released call ${event.call}`
     case 'goOn':
-      return `Call ${call} received its tokens and proceeded`
+      return `Call ${event.call} received its tokens and proceeded`
     case 'burst':
-      return call === 1 ? `User ${slot} sent a call` : `User ${slot} sent ${formatNumber(call)} calls at once`
+      return event.calls === 1
+        ? `User ${event.user} sent a call`
+        : `User ${event.user} sent ${formatNumber(event.calls)} calls at once`
     case 'setTokens':
-      return `The bucket was set to ${formatNumber(call)} tokens`
+      return `The bucket was set to ${formatNumber(event.tokens)} tokens`
     case 'forget':
       return 'All limiters were reset'
     case 'setBack':
-      return `The limiters’ clock was set back by ${formatQuantity(call, 'ms')}`
+      return `The limiters’ clock was set back by ${formatQuantity(event.duration, 'ms')}`
   }
 }

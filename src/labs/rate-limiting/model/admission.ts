@@ -70,13 +70,13 @@ function scheduleRelease(world: LimiterWorld, ctx: LimiterContext, lane: number,
   const { cost } = ctx.params
   if (!decision.allowed) return false
   if (lane === limiterIndex.leakyQueue) {
-    if (index >= 0) ctx.after(decision.delay, { type: 'release', call, slot: cost, generation: world.statsGeneration })
+    if (index >= 0) ctx.after(decision.delay, { type: 'release', call, cost, generation: world.statsGeneration })
     return true
   }
   if (decision.delay === 0) return false
   world.waiting += 1
   world.totals.waited += 1
-  ctx.after(decision.delay, { type: 'goOn', call, slot: cost, generation: index >= 0 ? world.statsGeneration : -1 })
+  ctx.after(decision.delay, { type: 'goOn', call, cost, generation: index >= 0 ? world.statsGeneration : -1 })
   return true
 }
 

@@ -1,32 +1,42 @@
-/**
- * A simulation event. All events share one object shape for speed, so the meaning of `call` and `slot` depends on the
- * type. `generation` identifies stale events.
- */
-export interface LimiterEvent {
-  readonly type: /** A background call arrives. */
-    | 'background'
-    /** User 1's pattern sends call number `call` of round `slot`. */
-    | 'pattern'
-    /** A call's first round trip reaches the shared server. */
-    | 'serve'
-    /** The second trip reaches the server. */
-    | 'second'
-    /** The leaky queue releases a call. */
-    | 'release'
-    /** A waiting call receives its tokens. `generation` is −1 unless it belongs to the selected key. */
-    | 'goOn'
-    /** User `slot` sends a burst of `call` calls. */
-    | 'burst'
-    /** Sets the selected key's bucket to `call` tokens. */
-    | 'setTokens'
-    /** Resets all limiters. */
-    | 'forget'
-    /** The limiters' clock is set back by `call` ms. */
-    | 'setBack'
+import type { Millis } from '../../../base/units.ts'
+
+/** A round trip reaches the shared server: the call's first (`serve`) or its follow-up (`second`). */
+export interface RoundTripEvent {
+  readonly type: 'serve' | 'second'
   readonly call: number
+  /** The call's slot among those in flight. */
   readonly slot: number
   readonly generation: number
 }
+
+/** The leaky queue releases a call (`release`), or a waiting call receives its tokens (`goOn`). */
+export interface ReleaseEvent {
+  readonly type: 'release' | 'goOn'
+  readonly call: number
+  readonly cost: number
+  /** −1 for a waiting call that does not belong to the selected key. */
+  readonly generation: number
+}
+
+/** The event of an act. */
+export type ActionEvent =
+  | { readonly type: 'burst'; readonly calls: number; readonly user: number }
+  /** Sets the selected key's bucket. */
+  | { readonly type: 'setTokens'; readonly tokens: number }
+  /** Resets all limiters. */
+  | { readonly type: 'forget' }
+  /** Sets the limiters' clock back. */
+  | { readonly type: 'setBack'; readonly duration: Millis }
+
+/** A simulation event. `generation` identifies stale events. */
+export type LimiterEvent =
+  /** A background call arrives. */
+  | { readonly type: 'background'; readonly generation: number }
+  /** User 1's pattern sends the call at `index` of a round. */
+  | { readonly type: 'pattern'; readonly index: number; readonly round: number; readonly generation: number }
+  | RoundTripEvent
+  | ReleaseEvent
+  | ActionEvent
 
 /** Independent random streams, so that changing one setting does not disturb unrelated draws. */
 export const streams = ['background', 'users', 'pattern', 'gateways', 'network'] as const

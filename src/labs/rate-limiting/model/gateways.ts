@@ -11,7 +11,7 @@ import {
 import type { KeyedStore } from '../../../engines/rate-limit/keyed-store.ts'
 import { tryAcquireForKey } from '../../../engines/rate-limit/per-key.ts'
 import type { SlidingLog } from '../../../engines/rate-limit/sliding-log.ts'
-import type { LimiterEvent } from './events.ts'
+import type { RoundTripEvent } from './events.ts'
 import { historySlot, oldestHistoryIndex } from './history.ts'
 import { LIMITER_COUNT, limiterIndex } from './lanes.ts'
 import { distributedLevel } from './levels.ts'
@@ -77,7 +77,7 @@ const serverOf = (world: LimiterWorld, lane: number): SharedStore =>
   lane === limiterIndex.distributed ? world.limiters.shared : world.limiters.referenceShared
 
 /** Handles the first round trip at the shared server and records the decision. */
-export function handleFirstRoundTrip(world: LimiterWorld, event: LimiterEvent, ctx: LimiterContext): void {
+export function handleFirstRoundTrip(world: LimiterWorld, event: RoundTripEvent, ctx: LimiterContext): void {
   const pending = world.trips.calls[event.slot] as InFlightCall
   const config = configOf(world, pending.lane)
   const { cost, server } = ctx.params
@@ -102,7 +102,7 @@ export function handleFirstRoundTrip(world: LimiterWorld, event: LimiterEvent, c
 }
 
 /** Handles the follow-up command, which is lost if the server is down. */
-export function handleFollowUp(world: LimiterWorld, event: LimiterEvent, ctx: LimiterContext): void {
+export function handleFollowUp(world: LimiterWorld, event: RoundTripEvent, ctx: LimiterContext): void {
   const pending = world.trips.calls[event.slot] as InFlightCall
   if (ctx.params.server === 'up') {
     const config = configOf(world, pending.lane)

@@ -8,7 +8,7 @@ import { handleCall } from './admission.ts'
 import { auditRelease } from './audit.ts'
 import { flowchartLimiter } from './buckets.ts'
 import { createLimiterConfigs, levelCurveSettingsOf, statsResetParams } from './config.ts'
-import { type LimiterEvent, type LimiterRandomStream, streams } from './events.ts'
+import { type ActionEvent, type LimiterEvent, type LimiterRandomStream, type ReleaseEvent, streams } from './events.ts'
 import { handleFirstRoundTrip, handleFollowUp } from './gateways.ts'
 import { appendCall } from './history.ts'
 import { limiterIndex } from './lanes.ts'
@@ -39,7 +39,7 @@ function handle(world: LimiterWorld, event: LimiterEvent, ctx: LimiterContext): 
       break
     case 'pattern':
       if (event.generation !== world.patternGeneration) return
-      scheduleNextPatternCall(world, ctx, event.slot, event.call)
+      scheduleNextPatternCall(world, ctx, event.round, event.index)
       handleCall(world, ctx, 1)
       break
     case 'serve':
@@ -60,11 +60,7 @@ function handle(world: LimiterWorld, event: LimiterEvent, ctx: LimiterContext): 
 }
 
 /** Releases a call whose reserved tokens are now available. */
-function releaseWaitingCall(
-  world: LimiterWorld,
-  { call, generation, slot: cost }: LimiterEvent,
-  ctx: LimiterContext,
-): void {
+function releaseWaitingCall(world: LimiterWorld, { call, cost, generation }: ReleaseEvent, ctx: LimiterContext): void {
   world.waiting -= 1
   if (generation < 0) return
   if (flowchartLimiter(ctx.params.code) === limiterIndex.tokenBucket)
@@ -74,23 +70,23 @@ function releaseWaitingCall(
 }
 
 /** Releases a call from the selected key's leaky queue. */
-function release(world: LimiterWorld, event: LimiterEvent, ctx: LimiterContext): void {
+function release(world: LimiterWorld, event: ReleaseEvent, ctx: LimiterContext): void {
   world.totals.released += 1
   if (event.generation !== world.statsGeneration) return
-  auditRelease(world.audit, ctx.now, (event.slot * 1000) / ctx.params.refill)
-  recordAllowedUnits(world.stats, limiterIndex.leakyQueue, ctx.now, ctx.params.window, event.slot)
+  auditRelease(world.audit, ctx.now, (event.cost * 1000) / ctx.params.refill)
+  recordAllowedUnits(world.stats, limiterIndex.leakyQueue, ctx.now, ctx.params.window, event.cost)
 }
 
-function handleAction(world: LimiterWorld, event: LimiterEvent, ctx: LimiterContext): void {
+function handleAction(world: LimiterWorld, event: ActionEvent, ctx: LimiterContext): void {
   switch (event.type) {
     case 'burst':
-      burst(world, event, ctx)
+      burst(world, event.calls, event.user, ctx)
       break
     case 'setTokens':
-      setTokens(world, event.call, ctx)
+      setTokens(world, event.tokens, ctx)
       break
     case 'setBack':
-      world.offset -= event.call
+      world.offset -= event.duration
       recordSettingsChange(world, ctx)
       if (ctx.params.pattern === 'straddler') restartPattern(world, ctx)
       break
@@ -100,7 +96,7 @@ function handleAction(world: LimiterWorld, event: LimiterEvent, ctx: LimiterCont
   }
 }
 
-function burst(world: LimiterWorld, { call: calls, slot: user }: LimiterEvent, ctx: LimiterContext): void {
+function burst(world: LimiterWorld, calls: number, user: number, ctx: LimiterContext): void {
   world.burst.at = ctx.now
   world.burst.calls = calls
   world.burst.before.set(world.stats.admitted)

@@ -26,7 +26,7 @@ export function scheduleBackground(world: LimiterWorld, ctx: LimiterContext): vo
   if (!(background > 0)) return
   const mean = 1000 / background
   const gap = gaps === 'poisson' ? ctx.random.background.exponential(mean) : mean
-  ctx.after(gap, { type: 'background', call: 0, slot: 0, generation: world.backgroundGeneration })
+  ctx.after(gap, { type: 'background', generation: world.backgroundGeneration })
 }
 
 /** Schedules the first future call of user 1's pattern. */
@@ -58,7 +58,7 @@ function schedulePattern(world: LimiterWorld, ctx: LimiterContext, round: number
   if (params.pattern === 'steady') due = now + mean
   else if (params.pattern === 'poisson') due = now + random.pattern.exponential(mean)
   else due = burstTime(params, round, index, world.offset)
-  ctx.at(due > now ? due : now, { type: 'pattern', call: index, slot: round, generation: world.patternGeneration })
+  ctx.at(due > now ? due : now, { type: 'pattern', index, round, generation: world.patternGeneration })
 }
 
 /** Schedules the pattern call after the given one. */

@@ -1,3 +1,4 @@
+import { searchBreadthFirst } from '../../../base/graph.ts'
 import type { Value } from '../spec/edit.ts'
 import { MAX_NAME_LENGTH } from '../spec/limits.ts'
 
@@ -79,7 +80,5 @@ export function findReachable(
   edges: readonly { readonly from: string; readonly to: string }[],
   starts: readonly string[],
 ): readonly string[] {
-  const found = new Set(starts)
-  for (const node of found) for (const { from, to } of edges) if (from === node) found.add(to)
-  return [...found]
+  return [...searchBreadthFirst(starts, (node) => edges.flatMap(({ from, to }) => (from === node ? [to] : [])))]
 }

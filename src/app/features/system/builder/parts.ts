@@ -1,3 +1,4 @@
+import { searchBreadthFirst } from '../../../../base/graph.ts'
 import type { Section } from '../../../../labs/system/spec/field.ts'
 import { callSection, serviceSection, trafficSection } from '../../../../labs/system/spec/fields.ts'
 import { callKey, trafficKey } from '../../../../labs/system/spec/settings.ts'
@@ -54,12 +55,9 @@ export const listMechanisms = (part: Part): readonly Part[] =>
 
 /** Returns these services and all that they call, directly or through others. */
 export function findReachable({ services }: SystemSpec, from: readonly string[]): ReadonlySet<string> {
-  const reached = new Set(from)
-  // A Set's iterator also visits the names that are added on the way.
-  for (const name of reached) {
-    for (const { to } of services.find((service) => service.name === name)?.calls ?? []) reached.add(to)
-  }
-  return reached
+  return searchBreadthFirst(from, (name) =>
+    (services.find((service) => service.name === name)?.calls ?? []).map(({ to }) => to),
+  )
 }
 
 /** Suggests a call that is new and forms no cycle, from the preferred service if it has one. */

@@ -1,19 +1,10 @@
-import { autocompletion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete'
-import { defaultKeymap, history, historyKeymap } from '@codemirror/commands'
-import { type Diagnostic, linter, lintKeymap } from '@codemirror/lint'
-import { Annotation, type ChangeSpec, type Text } from '@codemirror/state'
-import {
-  Decoration,
-  EditorView,
-  highlightActiveLine,
-  keymap,
-  lineNumbers,
-  MatchDecorator,
-  ViewPlugin,
-  type ViewUpdate,
-} from '@codemirror/view'
+import type { CompletionContext, CompletionResult } from '@codemirror/autocomplete'
+import { type Diagnostic, linter } from '@codemirror/lint'
+import type { ChangeSpec, Text } from '@codemirror/state'
+import { Decoration, EditorView, MatchDecorator } from '@codemirror/view'
 import type { SpecDiagnostic } from '../../../../contract/lab.ts'
 import { parseSystem } from '../../../../labs/system/spec/parse.ts'
+import { editorSetup, highlightMatches, onUserUpdate, programmatic } from '../../../ui/code-mirror.ts'
 import { listCompletions } from './completion.ts'
 
 /** Handle to a mounted YAML editor. */
@@ -26,9 +17,6 @@ export interface YamlEditor {
   focus(diagnostic: SpecDiagnostic): void
   destroy(): void
 }
-
-/** Marks programmatic changes, which must not be reported as the user's. */
-const programmatic = Annotation.define<true>()
 
 function offsetOf(doc: Text, { line, column }: SpecDiagnostic): number {
   const { from, to } = doc.line(Math.min(Math.max(1, line), doc.lines))
@@ -55,16 +43,6 @@ const tokens = new MatchDecorator({
   decoration: ([text]) => Decoration.mark({ class: text.startsWith('#') ? 'yaml-comment' : 'yaml-key' }),
 })
 
-const highlighting = ViewPlugin.define(
-  (view) => ({
-    marks: tokens.createDeco(view),
-    update(update: ViewUpdate) {
-      this.marks = tokens.updateDeco(update, this.marks)
-    },
-  }),
-  { decorations: ({ marks }) => marks },
-)
-
 /** The smallest single replacement that turns one text into another. */
 function changeBetween(before: string, after: string): ChangeSpec {
   const shortest = Math.min(before.length, after.length)
@@ -75,25 +53,20 @@ function changeBetween(before: string, after: string): ChangeSpec {
   return { from, to: before.length - kept, insert: after.slice(from, after.length - kept) }
 }
 
-/** Mounts an editor in `parent`. Tab leaves it, Ctrl+Space completes and F8 goes to the next diagnostic. */
+/** Mounts an editor in `parent`. */
 export function createYamlEditor(parent: HTMLElement, onChange: (text: string) => void, doc: string): YamlEditor {
   const view = new EditorView({
     parent,
     doc,
     extensions: [
-      lineNumbers(),
-      history(),
-      highlightActiveLine(),
-      highlighting,
+      editorSetup(completions),
+      highlightMatches(tokens),
       linter(diagnostics, { delay: 400 }),
-      autocompletion({ override: [completions], icons: false }),
-      keymap.of([...defaultKeymap, ...historyKeymap, ...lintKeymap]),
-      EditorView.lineWrapping,
       // Keeps the caret clear of the list of errors that may appear below the editor.
       EditorView.scrollMargins.of(() => ({ bottom: 100 })),
-      EditorView.contentAttributes.of({ tabindex: '0', 'aria-label': 'System as YAML' }),
-      EditorView.updateListener.of(({ docChanged, state, transactions }) => {
-        if (docChanged && !transactions.some((item) => item.annotation(programmatic))) onChange(state.doc.toString())
+      EditorView.contentAttributes.of({ 'aria-label': 'System as YAML' }),
+      onUserUpdate(({ docChanged, state }) => {
+        if (docChanged) onChange(state.doc.toString())
       }),
     ],
   })

@@ -1,5 +1,4 @@
-import type { Breaker } from './breaker.ts'
-import type { BreakerOutcome } from './call.ts'
+import type { BreakerOutcome } from '../../../src/engines/circuit-breaker/call.ts'
 
 /** Error types that count as failures. Each type includes its subtypes. */
 export interface FailureFilter {
@@ -17,8 +16,3 @@ const isOneOf = (kind: string, ancestry: ErrorHierarchy, kinds: readonly string[
 /** Classifies an error as a failure or as ignored. */
 export const classifyError = (kind: string, filter: FailureFilter, ancestry: ErrorHierarchy = {}): BreakerOutcome =>
   isOneOf(kind, ancestry, filter.counted) && !isOneOf(kind, ancestry, filter.excluded) ? 'failure' : 'ignored'
-
-/** Increments the counter for an error type. These counters survive resets. */
-export function trackFailureKind(breaker: Breaker, kind: string): void {
-  breaker.kinds[kind] = (breaker.kinds[kind] ?? 0) + 1
-}
