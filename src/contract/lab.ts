@@ -147,7 +147,7 @@ export interface Evidence {
   }[]
 }
 
-/** An error in a specification. Lines and columns start at 1. */
+/** An error or warning in a specification. Lines and columns start at 1. */
 export interface SpecDiagnostic {
   readonly line: number
   readonly column: number
@@ -214,6 +214,8 @@ export interface Lab<
   /** Randomised searches for safety violations. */
   readonly searches?: readonly Search<P>[]
   readonly warnings?: readonly Warning<P>[]
+  /** For a derived lab: the settings of its specification that cannot have an effect with these values. */
+  readonly specWarnings?: (params: Values<P>) => readonly SpecDiagnostic[]
   readonly importers?: readonly Importer<NoInfer<P>>[]
   /** Two-parameter sweeps. A view with the same key embeds the map. */
   readonly maps?: readonly SweepMap<P>[]

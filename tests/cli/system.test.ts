@@ -130,3 +130,12 @@ test('--export prints one mechanism with the current settings', async () => {
   expect(status).toBe(0)
   expect(stdout).toContain('resetTimeout: 7000')
 })
+
+test('a setting without an effect is a warning with its line, until --set gives it one', async () => {
+  const path = file('idle-queue.yaml', 'traffic: { to: api, rate: 5 }\nservices:\n  api:\n    queue: 10\n')
+  expect(await run('--system', path, '--until=1s')).toMatchObject({
+    status: 0,
+    stderr: expect.stringContaining('Warning on line 4: api: “queue” has no effect'),
+  })
+  expect((await run('--system', path, '--until=1s', '--set=api.workers=2')).stderr).toBe('')
+})

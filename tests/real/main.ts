@@ -1,6 +1,7 @@
 import { constants, cpus, loadavg } from 'node:os'
 import type { Program } from './case.ts'
 import { compareCases, type Row } from './compare.ts'
+import { cpu } from './programs/cpu.ts'
 import { etcd } from './programs/etcd.ts'
 import { grpc } from './programs/grpc.ts'
 import { nginx } from './programs/nginx.ts'
@@ -11,7 +12,7 @@ import { system } from './programs/system.ts'
 import { varnish } from './programs/varnish.ts'
 import { Sandbox } from './sandbox.ts'
 
-const programs: readonly Program[] = [nginx, varnish, redis, etcd, promtool, opossum, grpc, system]
+const programs: readonly Program[] = [nginx, varnish, redis, etcd, promtool, opossum, grpc, system, cpu]
 /** Bounds the load, so that one driver process keeps to its schedule on a busy machine. */
 const CONCURRENT_CASES = 4
 
@@ -25,7 +26,15 @@ const columns = ['Case', 'Count', 'Simulated', 'Measured', 'Tolerance', 'Late, m
 const printCells = (cells: readonly (string | number)[]): void => console.log(`| ${cells.join(' | ')} |`)
 
 function report({ lateness, measured, metric, predicted, title, tolerance, verdict }: Row): void {
-  printCells([title, metric, predicted.join(', '), measured.join(', '), tolerance, Math.round(lateness), verdict])
+  printCells([
+    title,
+    metric,
+    predicted.map((value) => Number(value.toFixed(1))).join(', '),
+    measured.join(', '),
+    tolerance,
+    Math.round(lateness),
+    verdict,
+  ])
   totals[verdict] += 1
 }
 

@@ -1,12 +1,17 @@
 import { createServer } from 'node:http'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Millis } from '../../src/base/units.ts'
-import type { ServiceSpec } from '../../src/labs/system/spec/types.ts'
+import type { FaultKind, ServiceSpec, SystemSpec } from '../../src/labs/system/spec/types.ts'
 import { send } from './http.ts'
 import type { Sandbox } from './sandbox.ts'
 
 /** A downstream call. It rejects if the call fails. */
 export type Call = () => Promise<void>
+
+/** Returns the factor or error rate of a service's fault of this kind, if one is active. */
+export const faultAt = ({ faults }: SystemSpec, name: string, kind: FaultKind, at: Millis): number | undefined =>
+  faults.find((it) => it.service === name && it.kind === kind && at >= it.at && at < it.at + (it.for ?? Infinity))
+    ?.value
 
 /** Sends a request and rejects unless the response is 200. */
 export async function requireSuccess(port: number): Promise<void> {

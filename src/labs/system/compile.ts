@@ -1,5 +1,6 @@
 import type { CompiledLab } from '../../contract/derive.ts'
 import type { Derivation } from '../../contract/lab.ts'
+import type { ParamValues } from '../../contract/param.ts'
 import { createActs, planFaults } from './acts.ts'
 import { createCharts, metrics } from './charts.ts'
 import { createDiagrams } from './diagrams/index.ts'
@@ -12,7 +13,9 @@ import { createSystem } from './model/system.ts'
 import { createParams } from './params.ts'
 import { createProbes } from './probes.ts'
 import { parseSystem } from './spec/parse.ts'
+import { applyParams } from './spec/settings.ts'
 import type { SystemSpec } from './spec/types.ts'
+import { listWarnings } from './spec/warnings/index.ts'
 import { createScopeTitler } from './titles.ts'
 import { SystemTracer } from './tracing/tracer.ts'
 import { createViews } from './view/data.ts'
@@ -53,5 +56,7 @@ export function compileSystem(spec: SystemSpec): CompiledLab {
 /** Parses and compiles untrusted text. Never throws. */
 export function compileText(text: string): Derivation<CompiledLab> {
   const { diagnostics, spec } = parseSystem(text)
-  return { lab: spec && compileSystem(spec), diagnostics }
+  if (!spec) return { diagnostics }
+  const specWarnings = (params: ParamValues) => listWarnings(text, applyParams(spec, params))
+  return { lab: { ...compileSystem(spec), specWarnings }, diagnostics }
 }

@@ -9,7 +9,7 @@ const failing = constant(1, { errorRate: 1 })
 const breaker = { profile: 'gobreaker', failures: 2, openWait: '1h' }
 
 function displayed({ lab, simulation: { now, params, world } }: Run) {
-  const graph = lab.views[0]!.read(world, params, now) as GraphData
+  const graph = lab.views![0]!.read(world, params, now) as GraphData
   const diagram = lab.diagrams.find(({ key }) => key === 'a-b-breaker')!
   return { graph: graph.calls[1]!.breakers, diagram: diagram.highlight(world, params, now) }
 }

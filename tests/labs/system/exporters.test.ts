@@ -83,3 +83,8 @@ test.each(['orders', '注文', 'null', '007', '_x_'])('every export is well form
     if (language === 'yaml') expect(parseAllDocuments(text).flatMap(({ errors }) => errors)).toEqual([])
   }
 })
+
+test('a CPU request without a limit is exported as one', () => {
+  const lab = compile({ traffic: { to: 'a', rate: 1 }, services: { a: { cpuRequest: 0.1, autoscaler: { max: 2 } } } })
+  expect(exporterOf(lab)('a.deployment').text).toContain('resources: { requests: { cpu: 100m } }')
+})

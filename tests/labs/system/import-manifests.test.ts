@@ -116,7 +116,7 @@ test('ConfigMaps supply addresses, and an Ingress decides where traffic goes', a
 })
 
 test.each([
-  ['cpu: 500m, ', '', { cores: 0.25, autoscaler: { target: 0.6 } }],
+  ['cpu: 500m, ', '', { cpuRequest: 0.25, autoscaler: { target: 0.6 } }],
   ['requests: { cpu: 250m }, ', '', { cores: 0.5, autoscaler: { target: 0.6 } }],
   [
     'type: Utilization, averageUtilization: 60',
@@ -165,4 +165,25 @@ test('a merge reports the settings that it replaces and the calls that it does n
   expect([calls, service('web').serviceTime]).toEqual([['web>cache'], 4])
   expect(report).toContain('Replaced in web: replicas.')
   expect(report).toContain('DATABASE_URL of web suggests a call to db.')
+})
+
+test('a CPU request does not limit the CPU, with or without an HPA', async () => {
+  const requested = manifests.replace('cpu: 500m, ', '')
+  const scaled = await read(requested)
+  const fixed = await read(requested.replace('HorizontalPodAutoscaler', 'Other'))
+  expect([scaled, fixed].map(({ service }) => [service('web').cores, service('web').cpuRequest])).toEqual([
+    [undefined, 0.25],
+    [undefined, undefined],
+  ])
+})
+
+test('an import says which delays of a cluster are assumed away', async () => {
+  const { notices } = await read(manifests.replace(/ +startupProbe.*\n/, ''))
+  for (const assumption of [
+    'There is no startupProbe',
+    'Real endpoints lag',
+    'Real metrics are',
+    'without a grace period',
+  ])
+    expect(notices).toContainEqual(expect.stringContaining(assumption))
 })

@@ -218,6 +218,17 @@ describe('why', () => {
     ])
   })
 
+  test('follows a rejected call to the opening of its own replica’s breaker', () => {
+    const calls = { db: { breaker: { profile: 'gobreaker', failures: 1 } } }
+    const services = { web: { ...fixed('1ms'), replicas: 3, calls }, db: { errorRate: 1 } }
+    // Requests 4 to 6 open the three breakers in turn.
+    const { trace } = open({ traffic: oncePerSecond, services }, 8500)
+    expect(texts(trace(8).failurePath).slice(1, 3)).toEqual([
+      'The call from web to db was not sent: the circuit breaker of replica 2 rejected it (3 of 3 open).',
+      'The breaker opened when it counted the result of request 5.',
+    ])
+  })
+
   test.each([
     [{ queue: 0 }, slow, 'The queue of database was full.', 'database 10× slower'],
     [{}, { service: 'database', errors: 1 }, 'database returned an error.', 'database 100% errors'],

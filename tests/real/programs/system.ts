@@ -1,12 +1,12 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { parseSystem } from '../../../src/labs/system/spec/parse.ts'
-import type { CallSpec, ServiceSpec, SystemSpec } from '../../../src/labs/system/spec/types.ts'
+import type { CallSpec, ServiceSpec } from '../../../src/labs/system/spec/types.ts'
 import { type Case, countOf, type Program, replaceRequired } from '../case.ts'
 import { get } from '../http.ts'
 import { packageVersion } from '../installed.ts'
 import { LOOPBACK } from '../loopback.ts'
 import type { Sandbox } from '../sandbox.ts'
-import { type Call, requireSuccess, startReplica, withRetries, withTimeout } from '../services.ts'
+import { type Call, faultAt, requireSuccess, startReplica, withRetries, withTimeout } from '../services.ts'
 import { nginx, startNginx } from './nginx.ts'
 
 const BREAKER = ', breaker: { profile: opossum, minimumCalls: 5, window: 5s, openWait: 4s }'
@@ -35,21 +35,31 @@ faults:
   - { at: 15s, for: 8s, service: db, slow: 5 }
 `
 
+const manyReplicas = `
+traffic: { to: web, rate: 8 }
+services:
+  web:
+    replicas: 12
+    serviceTime: 10ms
+    distribution: constant
+    calls:
+      recs: { timeout: 2s, breaker: { profile: opossum, minimumCalls: 5, window: 10s, openWait: 5s } }
+  recs: { serviceTime: 10ms, distribution: constant }
+faults:
+  - { at: 10s, for: 30s, service: recs, errors: 100% }
+`
+
 /** Puts NGINX in front of a service's replicas, with its rate limit. NGINX allows one request more than `burst`. */
 function startGateway(sandbox: Sandbox, { rateLimit }: ServiceSpec, ports: readonly number[]): Promise<number> {
   const servers = ports.map((port) => `server ${LOOPBACK}:${port} max_fails=0;`).join(' ')
-  const { burst, rate } = rateLimit!
+  const zone = rateLimit ? `limit_req_zone $server_port zone=all:1m rate=${rateLimit.rate}r/s;` : ''
+  const limit = rateLimit ? `limit_req zone=all burst=${rateLimit.burst - 1} nodelay;` : ''
   return startNginx(
     sandbox,
-    `limit_req_zone $server_port zone=all:1m rate=${rate}r/s;
+    `${zone}
     upstream web { ${servers} }
-    server { location / { limit_req zone=all burst=${burst - 1} nodelay; proxy_next_upstream off; proxy_pass http://web; } }`,
+    server { location / { ${limit} proxy_next_upstream off; proxy_pass http://web; } }`,
   )
-}
-
-function slowdownAt({ faults }: SystemSpec, name: string, at: number): number {
-  const fault = faults.find((it) => it.service === name && at >= it.at && at < it.at + (it.for ?? Infinity))
-  return fault?.value ?? 1
 }
 
 /** Builds the chain of services that the specification describes, starting with the last. */
@@ -79,18 +89,26 @@ const start: Case['start'] = async (run, sandbox) => {
   for (const service of [...spec.services].reverse()) {
     const { calls, name, replicas, serviceTime } = service
     const [callee] = ports
-    let clients: Call[] = []
-    connections.push(() => {
-      clients = calls.map((call) => connect(call, callee!))
-    })
-    const count = (): void => {
-      counts[`${name}.requests`] = (counts[`${name}.requests`] ?? 0) + 1
+    const count = (probe: string): void => {
+      counts[`${name}.${probe}`] = (counts[`${name}.${probe}`] ?? 0) + 1
     }
-    const handle: Call = async () => {
-      await delay(serviceTime * slowdownAt(spec, name, performance.now() - startedAt))
-      for (const client of clients) await client()
+    const startProcess = (): Promise<number> => {
+      // Each replica has its own breakers, as separate processes do.
+      let clients: Call[] = []
+      connections.push(() => {
+        clients = calls.map((call) => connect(call, callee!))
+      })
+      const handle: Call = async () => {
+        await delay(serviceTime * (faultAt(spec, name, 'slow', performance.now() - startedAt) ?? 1))
+        if (faultAt(spec, name, 'errors', performance.now() - startedAt) === 1) {
+          count('failed')
+          throw new Error('Injected error')
+        }
+        for (const client of clients) await client()
+      }
+      return startReplica(sandbox, service, () => count('requests'), handle)
     }
-    ports = await Promise.all(Array.from({ length: replicas }, () => startReplica(sandbox, service, count, handle)))
+    ports = await Promise.all(Array.from({ length: replicas }, startProcess))
   }
   const gateway = await startGateway(sandbox, spec.services[0]!, ports)
 
@@ -130,5 +148,12 @@ export const system: Program = {
       control: { title: 'no breaker', edit: withoutBreaker },
     },
     { ...slowDatabase, title: 'Slow database, retries only', set: { spec: withoutBreaker(shop) } },
+    {
+      ...slowDatabase,
+      title: '12 replicas with a breaker each',
+      set: { spec: manyReplicas },
+      compare: { 'recs.failed': 'system', 'recs.requests': 'system', succeeded: 'system' },
+      control: { title: 'one shared breaker', edit: (text) => replaceRequired(text, 'replicas: 12', 'replicas: 1') },
+    },
   ],
 }

@@ -37,11 +37,14 @@ const startupProbe = (startupTime: Millis): ProbeConfig => ({
   failureThreshold: Math.max(10, Math.ceil((2 * startupTime) / 1000)),
 })
 
+const formatCpu = (cores: number): string => `{ cpu: ${Math.ceil(Number(formatDecimal(1000 * cores)))}m }`
+
 function deploymentText(workload: Workload, name = ''): string {
   const { guessed, service } = workload
   const { autoscaler, livenessProbe, readinessProbe, replicas, rollingUpdate, startupTime } = service
   const cores = coresOf(workload)
-  const cpu = cores === undefined ? undefined : `{ cpu: ${Math.ceil(Number(formatDecimal(1000 * cores)))}m }`
+  const request = service.cpuRequest ?? cores
+  const limits = cores === undefined ? '' : `, limits: ${formatCpu(cores)}`
   return exportDeployment({
     name: kubernetesName(name),
     probes: {
@@ -62,7 +65,7 @@ function deploymentText(workload: Workload, name = ''): string {
     ),
     containerLines: applicable(
       '# Replace the image, and the paths and ports of any probes, with your own.',
-      cpu && `resources: { requests: ${cpu}, limits: ${cpu} }`,
+      request !== undefined && `resources: { requests: ${formatCpu(request)}${limits} }`,
     ),
   })
 }
@@ -73,7 +76,7 @@ const deployment: SharedExporter<Workload> = {
   evidence: apiServer,
   language: 'yaml',
   text: deploymentText,
-  limitations({ guessed, service: { livenessProbe, readinessProbe } }) {
+  limitations({ guessed, service: { cores = Infinity, cpuRequest = 0, livenessProbe, readinessProbe } }) {
     const probes = [readinessProbe, livenessProbe]
     return applicable(
       probes.some((probe) => probe?.checkDependencies) &&
@@ -81,6 +84,7 @@ const deployment: SharedExporter<Workload> = {
       probes.some((probe) => probe?.separatePort) &&
         `The application must serve the health endpoint on port ${MANAGEMENT_PORT}, with its own thread. ` +
           'Such a probe can pass while the main port is broken.',
+      cpuRequest > cores && 'Kubernetes rejects a CPU request above the limit. Lower cpuRequest or raise cores.',
       guessed.length > 0 && `Placeholders from an import are left out. Set ${guessed.join(', ')} and export again.`,
     )
   },
@@ -98,8 +102,8 @@ const hpa: SharedExporter<Workload> = {
       period !== defaultControllerFlags.syncPeriod &&
         'The sync period is a controller flag, which a manifest cannot set.',
       metric === 'cpu' &&
-        coresOf(workload) === undefined &&
-        'Kubernetes measures CPU against the container’s request. Declare cores to simulate and export one.',
+        (workload.service.cpuRequest ?? coresOf(workload)) === undefined &&
+        'Kubernetes measures CPU against the container’s request. Declare cpuRequest or cores to simulate and export one.',
     )
   },
 }
@@ -110,6 +114,7 @@ function listExpressed({ guessed, service }: Workload, format: string): readonly
   if (format === 'hpa') return ['min', 'max', 'metric', 'target', 'scaleDownWindow'].map((key) => `autoscaler.${key}`)
   return [
     ...guessable.filter((key) => !guessed.includes(key) && !(key === 'replicas' && service.autoscaler)),
+    'cpuRequest',
     'rollingUpdate',
     ...probeKeys.flatMap((key) => [`readinessProbe.${key}`, `livenessProbe.${key}`]),
   ]

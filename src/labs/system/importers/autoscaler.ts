@@ -18,7 +18,7 @@ const withoutScaleDownWindow = ({ up, down }: HpaBehavior): string =>
 
 /**
  * Maps a HorizontalPodAutoscaler to `autoscaler`. Kubernetes measures utilisation against the CPU request and the model
- * against `cores`, so the target is converted. Throws `SettingError`.
+ * against `cores` if there is a limit, so the target is converted. Throws `SettingError`.
  */
 export function readAutoscaler(hpa: Fields, { cores, request }: Cpu, notices: Notice[]): Settings | undefined {
   const parsed = parseHpa(hpa)
@@ -32,18 +32,19 @@ export function readAutoscaler(hpa: Fields, { cores, request }: Cpu, notices: No
   const wanted =
     cpu?.target.kind === 'utilization'
       ? (cpu.target.percent / 100) * ratio
-      : (cpu?.target.value ?? NaN) / 1000 / (cores ?? 1)
+      : (cpu?.target.value ?? NaN) / 1000 / (cores ?? request ?? 1)
   if (Number.isNaN(wanted)) {
     notices.push('The HPA was not imported, because it has no readable CPU target.')
     return undefined
   }
   const target = Math.min(1, Math.max(0.01, Number(wanted.toFixed(4))))
-  const percent = `${formatNumber(target * 100)}% of “cores”`
+  const percent = `${formatNumber(target * 100)}% of ${request && !cores ? '“cpuRequest”' : '“cores”'}`
   if (wanted > 1 || wanted < 0.01) notices.push(`The HPA’s target is outside 1% to 100%, so ${percent} was used.`)
   else if (cpu?.target.kind !== 'utilization') notices.push(`The HPA’s average CPU value was converted to ${percent}.`)
   else if (!request)
     notices.push('The CPU request is unknown, so the HPA’s target is taken as a percentage of “cores”.')
   else if (ratio !== 1) notices.push(`The HPA’s target, ${cpu.target.percent}% of the CPU request, is ${percent}.`)
+  notices.push('The HPA is assumed to see its metric at once. Real metrics are 15 s to 60 s old, so it reacts later.')
   if (min === 0) notices.push('Scaling to zero is not simulated, so minReplicas was raised to 1.')
   if (behavior && withoutScaleDownWindow(behavior) !== withoutScaleDownWindow(defaultHpaBehavior))
     notices.push('Of the HPA’s behavior, only the scale-down stabilization window is simulated.')

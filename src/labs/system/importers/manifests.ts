@@ -9,12 +9,13 @@ import { lineAt } from '../../../formats/syntax/json-error.ts'
 import { noticeTexts } from '../../../formats/syntax/notice.ts'
 import { fieldOf, itemsOf, scalarText } from '../../../formats/syntax/source.ts'
 import { HELM_TEMPLATE } from '../../../formats/syntax/yaml.ts'
+import { serviceSection } from '../spec/fields.ts'
 import { MAX_SERVICES } from '../spec/limits.ts'
 import { type Address, isAt, isInNamespace, listAddresses, listBackends, namespaceOf, selects } from './addresses.ts'
 import { readAutoscaler } from './autoscaler.ts'
 import { findLine } from './locate.ts'
 import { createNamer, type ImportedCall, type ImportedService, type Settings, type Topology } from './topology.ts'
-import { SettingError } from './values.ts'
+import { SettingError, toSettings } from './values.ts'
 import { mainContainerOf, readWorkload } from './workload.ts'
 
 const LOAD_GENERATOR = /^(?:load-?(?:gen|generator|test)|locust|k6)$/
@@ -164,13 +165,20 @@ class ClusterReader {
     )
     if (hpa) this.#used.add(hpa)
     const autoscaler = hpa && this.#locating(hpa, () => readAutoscaler(hpa, workload.cpu, notices))
+    const { cores, request } = workload.cpu
     let settings: Settings = workload.settings
     if (autoscaler) {
       const declared = Number(settings['replicas'] ?? 1)
       const replicas = Math.min(Number(autoscaler['max']), Math.max(Number(autoscaler['min']), declared))
       if (replicas !== declared)
         notices.push(`The run starts with ${formatCount(replicas, 'replicas')}, within the HPA’s range.`)
-      settings = { ...settings, replicas, autoscaler }
+      const cpuRequest = cores === undefined ? request : undefined
+      settings = {
+        ...settings,
+        replicas,
+        ...this.#locating(object, () => toSettings(serviceSection, { cpuRequest })),
+        autoscaler,
+      }
     }
     for (const notice of noticeTexts(notices)) this.#note(name, notice)
     const original = getObjectName(object)
@@ -184,7 +192,8 @@ class ClusterReader {
         'workers',
         'queue',
         'serviceTime',
-        ...(autoscaler || workload.cpu.cores ? (['cpuTime', 'cores'] as const) : []),
+        ...(autoscaler || cores ? (['cpuTime'] as const) : []),
+        ...(cores || (autoscaler && !request) ? (['cores'] as const) : []),
         'startupTime',
       ],
     }

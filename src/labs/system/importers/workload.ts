@@ -105,8 +105,23 @@ function readCpu(container: unknown, manifest: ManifestReader): Cpu {
     (key) => manifest.open(fieldOf(container, 'resources', key), `resources.${key}`).quantity('cpu') || undefined,
   )
   if (request && !limit)
-    manifest.addNotice('There is no CPU limit, so “cores” is the CPU request. Real pods can use more.')
-  return { cores: limit ?? request, request: request ?? limit }
+    manifest.addNotice('There is no CPU limit, so the CPU is unlimited. The CPU request matters only to an HPA.')
+  return { cores: limit, request: request ?? limit }
+}
+
+/** Says where the model is kinder to a workload than a cluster would be. */
+function noteTiming(container: unknown, manifest: ManifestReader): void {
+  const has = (key: string): boolean => fieldOf(container, key) !== undefined
+  manifest.addNotice(
+    'Callers are assumed to learn at once that a pod has gone. Real endpoints lag by seconds, so crashes and releases lose more requests.',
+  )
+  if (!has('livenessProbe')) return
+  manifest.addNotice('A failed liveness probe is assumed to kill the container at once, without a grace period.')
+  manifest.addNotice(
+    has('startupProbe')
+      ? 'The startupProbe is assumed to allow for the whole “startupTime”.'
+      : 'There is no startupProbe, but probes are assumed to wait for “startupTime”. Kubernetes restarts a container that fails its liveness probe while it starts, so it may never start.',
+  )
 }
 
 /**
@@ -126,6 +141,7 @@ export function readWorkload(workload: Fields, servicePorts: readonly unknown[])
       `The container ${scalarText(fieldOf(other, 'name'))} was ignored. Only the main one is simulated.`,
     )
   const cpu = readCpu(container, manifest)
+  noteTiming(container, manifest)
   const sections = {
     readinessProbe: readProbe(container, 'readinessProbe', servicePorts, manifest),
     livenessProbe: readProbe(container, 'livenessProbe', servicePorts, manifest),

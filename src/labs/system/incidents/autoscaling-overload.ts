@@ -53,9 +53,9 @@ export const autoscalingOverload: Incident = {
     until: 150_000,
     goals: [{ probe: 'recentSuccessRate', atLeast: 0.9, for: 60_000 }],
     hint:
-      'The database spends all of its time on queries whose callers have given up. Let it drop them, or keep its ' +
-      'queue shorter than the timeout.',
-    solution: { 'orders.calls.database.propagateDeadline': true },
+      'The database spends all of its time on queries whose callers have given up. Keep its queue shorter than the ' +
+      'timeout. Deadline propagation works too, if your database honours deadlines.',
+    solution: { 'database.queue': 20 },
   },
   fixed: [
     'traffic.rate',

@@ -35,7 +35,8 @@ export const probeCascade: Incident = {
     summary: [
       'Two replicas crashed, and the probes took out the others.',
       'Liveness probes caused **{api.restarts} restarts** of working replicas, and {failed} requests failed. With ' +
-        'probes on a separate port, only the excess load is rejected: {against.failed} requests.',
+        'probes on a separate port, only the excess load is rejected: {against.failed} requests. The cost is that ' +
+        'such a probe can pass while the application is broken.',
     ],
     baseline: { title: 'with probes on a separate port', set: separatePorts },
     shows: { by: 69_000, parts: { 'api-pods.crashes': 2, 'api-pods.livenessKills': 2 } },
@@ -50,7 +51,9 @@ export const probeCascade: Incident = {
       { probe: 'api.ready', atLeast: 4, for: 100_000 },
       { probe: 'successRate', atLeast: 0.8 },
     ],
-    hint: 'A probe that waits in the request queue measures load, not health. Both probes have this problem.',
+    hint:
+      'A probe that waits in the request queue measures load, not health. Both probes have this problem. A separate ' +
+      'port avoids it, but can pass while the main port is broken.',
     solution: separatePorts,
   },
   fixed: [

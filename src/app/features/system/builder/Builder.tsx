@@ -15,9 +15,11 @@ import { ActButtons } from '../../parameters/ActButtons.tsx'
 import { Controls } from '../../parameters/Controls.tsx'
 import { editSystem } from '../run-system.ts'
 import { SaveStatus } from '../saved/SaveStatus.tsx'
+import { useSystemText, withChanges } from '../system-text.ts'
 import { BuilderDialog, type FormName } from './BuilderDialog.tsx'
 import { PartSettings } from './PartSettings.tsx'
-import { findReachable, listCalls, listMechanisms, listServices, listSources, type Part } from './parts.ts'
+import { listCalls, listMechanisms, listServices, listSources, type Part } from './parts.ts'
+import { Warnings } from './Warnings.tsx'
 
 interface SystemProps {
   readonly lab: AnyLab
@@ -30,6 +32,7 @@ export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
   const lab = labOf(first, overrides ?? {})
   // A derived lab exists only for a valid text.
   const spec = useMemo(() => parseSystem(specOfLab(lab)).spec!, [lab])
+  const text = useSystemText(first)
   const scope = useSelectedScope()
   const [form, setForm] = useState<FormName>()
   const part = [...listServices(spec), ...listCalls(spec)].find(({ key }) => key === scope)
@@ -71,7 +74,7 @@ export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
           />
         )}
       </div>
-      <UnreachedServices spec={spec} />
+      <Warnings text={overrides ? withChanges(lab, overrides) : text} />
       {scope === undefined ? <WholeSystem lab={lab} spec={spec} /> : <Faults lab={first} scope={scope} />}
       {part && <PartSettings key={part.key} lab={lab} spec={spec} part={part} title="Settings" />}
       {scope === 'traffic' && <Sources lab={lab} spec={spec} />}
@@ -118,19 +121,6 @@ function ScopeMenu({ spec, scope }: { readonly spec: SystemSpec; readonly scope:
       <optgroup label="Services">{options(listServices(spec))}</optgroup>
       <optgroup label="Calls">{options(listCalls(spec))}</optgroup>
     </select>
-  )
-}
-
-/** Names the services that no request can reach, because their faults and settings have no effect on the clients. */
-function UnreachedServices({ spec }: Pick<SystemProps, 'spec'>) {
-  const entries = spec.traffic.map(({ to }) => to)
-  const reached = findReachable(spec, entries)
-  const names = listServices(spec).flatMap(({ key, title }) => (reached.has(key) ? [] : title))
-  if (names.length === 0) return null
-  return (
-    <p className="control-group note">
-      No traffic reaches {names.join(', ')}. Add a call, or select Clients and add traffic.
-    </p>
   )
 }
 

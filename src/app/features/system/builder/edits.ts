@@ -21,6 +21,7 @@ const startingValues: Readonly<Record<string, (spec: SystemSpec, service: Servic
   'autoscaler.max': (_, service) => 2 * (service?.replicas ?? 1) + 2,
   cpuTime: (_, service) => (service?.serviceTime ?? 0) / 2,
   cores: () => 1,
+  cpuRequest: (_, service) => service?.cores ?? 1,
 }
 
 const startingValueOf = (key: string) => {

@@ -54,7 +54,7 @@ export const listMechanisms = (part: Part): readonly Part[] =>
   })
 
 /** Returns these services and all that they call, directly or through others. */
-export function findReachable({ services }: SystemSpec, from: readonly string[]): ReadonlySet<string> {
+function findReachable({ services }: SystemSpec, from: readonly string[]): ReadonlySet<string> {
   return searchBreadthFirst(from, (name) =>
     (services.find((service) => service.name === name)?.calls ?? []).map(({ to }) => to),
   )

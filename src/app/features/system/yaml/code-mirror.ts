@@ -4,6 +4,7 @@ import type { ChangeSpec, Text } from '@codemirror/state'
 import { Decoration, EditorView, MatchDecorator } from '@codemirror/view'
 import type { SpecDiagnostic } from '../../../../contract/lab.ts'
 import { parseSystem } from '../../../../labs/system/spec/parse.ts'
+import { listWarnings } from '../../../../labs/system/spec/warnings/index.ts'
 import { editorSetup, highlightMatches, onUserUpdate, programmatic } from '../../../ui/code-mirror.ts'
 import { listCompletions } from './completion.ts'
 
@@ -23,11 +24,19 @@ function offsetOf(doc: Text, { line, column }: SpecDiagnostic): number {
   return Math.min(to, from + Math.max(0, column - 1))
 }
 
-const diagnostics = ({ state }: EditorView): Diagnostic[] =>
-  parseSystem(state.doc.toString()).diagnostics.map((diagnostic) => {
+function diagnostics({ state }: EditorView): Diagnostic[] {
+  const text = state.doc.toString()
+  const { diagnostics: errors, spec } = parseSystem(text)
+  return (spec ? listWarnings(text, spec) : errors).map((diagnostic) => {
     const from = offsetOf(state.doc, diagnostic)
-    return { from, to: state.wordAt(from)?.to ?? from, severity: 'error', message: diagnostic.message }
+    return {
+      from,
+      to: state.wordAt(from)?.to ?? from,
+      severity: spec ? 'warning' : 'error',
+      message: diagnostic.message,
+    }
   })
+}
 
 function completions(context: CompletionContext): CompletionResult | null {
   const word = context.matchBefore(/[\p{L}\p{N}_-]+/u)

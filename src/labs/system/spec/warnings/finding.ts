@@ -1,0 +1,2 @@
+/** A setting's key within its service, call or fault, and why it has no effect. Anything falsy stands for no finding. */
+export type Finding = readonly [key: string, message: string] | false | undefined
