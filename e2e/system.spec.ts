@@ -150,7 +150,7 @@ test('a comparison can add a mechanism to run B only, and survives a reload', ex
   const clients = (run: 'A' | 'B'): Locator => comparedRun(page, run).getByRole('button', { name: 'Clients' })
   for (const step of [() => undefined, () => page.reload()]) {
     await step()
-    await expect(comparedRun(page, 'B')).toContainText('with web.rateLimit')
+    await expect(comparedRun(page, 'B')).toContainText('with rate limit on web')
     await expect(clients('B')).toHaveAttribute('data-tone', 'failed')
     await expect(clients('A')).toHaveAttribute('data-tone', 'fine')
   }

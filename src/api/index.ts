@@ -42,7 +42,7 @@ export type * from './types.ts'
 export async function run(input: Input, options: RunOptions = {}): Promise<RunResult> {
   const checked = validate(optionSchemas.run, options, 'options') as RunOptions
   const execution = new Execution(checked)
-  const request = await prepare(input, checked)
+  const request = await prepare(input, checked, execution)
   if (checked.seeds !== undefined && !request.shared.goals && !request.shared.versus)
     throw new SetpointError('options.seeds has no effect without goals or versus.')
   execution.plan(countPlannedRuns(request))
@@ -63,7 +63,7 @@ export async function run(input: Input, options: RunOptions = {}): Promise<RunRe
 export async function sweep(input: Input, options: SweepOptions): Promise<SweepResult> {
   const checked = validate(optionSchemas.sweep, options, 'options') as SweepOptions
   const execution = new Execution(checked)
-  const request = await prepare(input, checked)
+  const request = await prepare(input, checked, execution)
   const axes = Object.entries(checked.vary).map(([name, values]) => ({ name, values }))
   const { table, analysis } = await runParameterSweep(request, { ...checked, axes }, execution)
   const best = analysis.best?.settings ?? null
@@ -74,7 +74,7 @@ export async function sweep(input: Input, options: SweepOptions): Promise<SweepR
 export async function importConfig(input: Input, text: string, options: ImportOptions = {}): Promise<ImportedConfig> {
   const { name: wanted } = validate(optionSchemas.importConfig, options, 'options')
   const config = { text: validate(textSchema, text, 'text'), label: 'The configuration', wanted }
-  const request = await prepare(input, {})
+  const request = await prepare(input, { until: 0 })
   const { set, notices, name } = await readConfig(request, config, loadAllLabs)
   const { settings, adjustments } = fitImportedSettings(request, set)
   // In `set`, some parameters imply values for others. An import leaves those as they are, so it has to state them.
@@ -90,7 +90,7 @@ export async function importConfig(input: Input, text: string, options: ImportOp
 /** Writes the settings at `until`, at the saved position or at time 0 as configuration for a real system. */
 export async function exportConfig(input: Input, format: string, options: ExportOptions = {}): Promise<ExportedConfig> {
   const checked = validate(optionSchemas.exportConfig, options, 'options') as ExportOptions
-  const request = await prepare(input, checked, true)
+  const request = await prepare(input, checked, new Execution({}), true)
   const { text, limitations } = writeConfig(request, validate(textSchema, format, 'format'), checked.name)
   return { text, limitations: [...limitations] }
 }
@@ -130,10 +130,15 @@ const notation: Notation = {
   readValue: (input) => input,
 }
 
-async function prepare(input: Input, options: LinkOptions, endsAtStart = false): Promise<RunRequest> {
+async function prepare(
+  input: Input,
+  options: LinkOptions,
+  execution = new Execution({}),
+  endsAtStart = false,
+): Promise<RunRequest> {
   const { set = {}, versus = {}, onWarning, ...rest } = options
   const overrides = { ...rest, set: Object.entries(set), versus: Object.entries(versus), endsAtStart }
-  const request = resolveRequest(await loadInput(input), overrides, notation)
+  const request = await execution.drive(resolveRequest(await loadInput(input), overrides, notation, execution.budget))
   for (const message of [...listActiveWarnings(request), ...request.notices]) onWarning?.(message)
   return request
 }

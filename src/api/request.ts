@@ -6,6 +6,7 @@ import type { AnyLab } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
 import { MAX_DESIGN_LENGTH, type Params, type ParamValue, type ParamValues, type Setting } from '../contract/param.ts'
 import { validRange } from '../contract/range.ts'
+import type { Resumable } from '../experiment/resumable.ts'
 import { withImpliedActSettings, withImpliedSettings } from '../scenario/implied-settings.ts'
 import { quoteUntrusted } from '../scenario/notice.ts'
 import {
@@ -20,6 +21,7 @@ import { defaultTrial, listUserSettingChanges, trialScenario } from '../scenario
 import { LAST_EVENT, toExactParamValue } from '../scenario/valid-values.ts'
 import { validateScenario } from '../scenario/validate.ts'
 import { formatActiveWarnings } from '../scenario/warnings.ts'
+import type { Budget } from '../sim/budget.ts'
 import { SetpointError } from './error.ts'
 import type { LoadedScenario } from './load.ts'
 import { type Notation, suggestionSuffix } from './notation.ts'
@@ -64,12 +66,16 @@ export interface RunRequest {
   readonly notation: Notation
 }
 
-/** Applies the overrides to a scenario. Throws `SetpointError` for invalid input. */
-export function resolveRequest(
+/**
+ * Applies the overrides to a scenario. Throws `SetpointError` for invalid input. Choosing an end time can take a short
+ * trial run, which yields when the budget expires.
+ */
+export function* resolveRequest(
   { lab: listed, shared, notices }: LoadedScenario,
   overrides: Overrides,
   notation: Notation,
-): RunRequest {
+  budget?: Budget,
+): Resumable<RunRequest> {
   const { imported = {}, design: written, acts = [], goals = [], endsAtStart } = overrides
   const { scenario } = shared
   const named = listed.derive ? labOf(listed, scenario.params) : listed
@@ -91,7 +97,11 @@ export function resolveRequest(
     lab,
   )
   if (checked.problems[0]) throw new SetpointError(`Invalid options for ${lab.id}: ${checked.problems[0]}.`)
-  const fitted = fitRunLength(lab, checked.shared.scenario, DEFAULT_END_TIME, notation.options.until)
+  const hasEnds =
+    overrides.until !== undefined || ((position !== undefined || endsAtStart) && shared.trial !== undefined)
+  const fitted = hasEnds
+    ? { needed: 0, until: DEFAULT_END_TIME, notices: [] }
+    : yield* fitRunLength(lab, checked.shared.scenario, DEFAULT_END_TIME, notation.options.until, budget)
   const end = position ?? { time: endsAtStart ? 0 : fitted.until, event: LAST_EVENT }
   const isFitted = !position && !shared.trial && !endsAtStart
   const defaultValues = defaultTrial(

@@ -1,8 +1,10 @@
 import { formatDuration, type Millis } from '../base/units.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { affordableDuration } from '../experiment/affordable.ts'
+import type { Resumable } from '../experiment/resumable.ts'
 import { longestWideDuration, neededRunLength } from '../scenario/run-length.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import type { Budget } from '../sim/budget.ts'
 
 /** A run whose length the user did not choose has about this many events at most, so that it takes seconds. */
 const MAX_EVENTS = 5_000_000
@@ -16,11 +18,17 @@ interface FittedLength {
 }
 
 /** Extends the default end time for durations beyond their sliders, and says if the run is still too short. */
-export function fitRunLength(lab: AnyLab, scenario: Scenario, usual: Millis, untilOption: string): FittedLength {
+export function* fitRunLength(
+  lab: AnyLab,
+  scenario: Scenario,
+  usual: Millis,
+  untilOption: string,
+  budget?: Budget,
+): Resumable<FittedLength> {
   const longest = longestWideDuration(lab, scenario.params)
   const wanted = neededRunLength(lab, scenario.params)
   if (!longest || wanted <= usual) return { needed: wanted, until: usual, notices: [] }
-  const affordable = affordableDuration(lab, scenario, wanted, MAX_EVENTS)
+  const affordable = (yield* affordableDuration(lab, scenario, wanted, MAX_EVENTS, budget)) ?? 0
   const until = affordable === wanted ? wanted : Math.max(1, Math.floor(affordable / usual)) * usual
   const setting = `${longest.name} is ${formatDuration(longest.value)}`
   const notice =

@@ -3,7 +3,14 @@ import type { Probe } from '../contract/chart.ts'
 import { specOf } from '../contract/derive.ts'
 import type { Invariant } from '../contract/lesson.ts'
 import type { Params } from '../contract/param.ts'
-import { type AnyRun, isProbeUnfinished, startRun } from '../experiment/condition.ts'
+import {
+  type AnyRun,
+  countOverdue,
+  isProbeUnfinished,
+  readProbe,
+  readWorstCase,
+  startRun,
+} from '../experiment/condition.ts'
 import { explainExceededLimitSync } from '../experiment/limit-diagnosis.ts'
 import type { Resumable } from '../experiment/resumable.ts'
 import { runDigest } from '../experiment/run-digest.ts'
@@ -11,7 +18,7 @@ import { stepsToPosition } from '../scenario/position.ts'
 import { isSameAct, presetScenario } from '../scenario/scenario.ts'
 import type { AdvanceResult } from '../sim/budget.ts'
 import type { Observer, Position } from '../sim/model.ts'
-import { createRunState } from '../worker/explain.ts'
+import { readCaption } from '../worker/caption.ts'
 import type { Execution } from './execution.ts'
 import type { RunRequest } from './request.ts'
 import type { RunResult } from './types.ts'
@@ -94,6 +101,8 @@ export function summarizeRun(
   const { world, params, now } = simulation
   const probes = Object.entries(lab.probes as Readonly<Record<string, Probe<Params, unknown>>>)
   const invariants: readonly Invariant<Params, unknown>[] = lab.invariants
+  const omitsOverdue = (name: string): boolean =>
+    !Object.is(readWorstCase(lab, simulation, name), readProbe(lab, simulation, name))
   const broken = new Set(violations.map(({ invariant }) => invariant.key))
   return {
     lab: lab.id,
@@ -101,9 +110,12 @@ export function summarizeRun(
     seed: scenario.seed,
     position: simulation.position,
     digest: runDigest(lab, simulation),
-    caption: lab.caption(createRunState(lab, simulation) as never).text.replaceAll('**', ''),
+    caption: readCaption(lab, simulation).text.replaceAll('**', ''),
     probes: Object.fromEntries(probes.map(([name, probe]) => [name, finite(probe.read(world, params as never, now))])),
-    unfinished: Object.keys(lab.probes).filter((name) => isProbeUnfinished(lab, simulation, name)),
+    unfinished: Object.keys(lab.probes).filter(
+      (name) => isProbeUnfinished(lab, simulation, name) || omitsOverdue(name),
+    ),
+    overdue: countOverdue(lab, simulation),
     parts: Object.fromEntries(lab.partRegistry.names.map((name, part) => [name, simulation.tally.counts[part] ?? 0])),
     invariants: Object.fromEntries(
       invariants.map(({ key }) => [key, broken.has(key) ? false : checked.has(key) ? true : null]),

@@ -23,6 +23,7 @@ export async function checkGoals(request: RunRequest, execution: Execution) {
       value: goals[i]!.value,
       passed: goals[i]!.passed,
       unfinished: goals[i]!.unfinished,
+      overdue: goals[i]!.overdue,
     }))
     const firstMiss = seeds.findIndex(({ passed }) => !passed)
     return {

@@ -119,8 +119,13 @@ export interface RunResult {
   readonly caption: string
   /** Null for a probe that has no value. */
   readonly probes: Readonly<Record<string, number | null>>
-  /** Duration metrics, such as time to recover, whose end event had not happened when the run stopped. */
+  /**
+   * Probes whose value is not final: durations, such as time to recover, whose end event had not happened when the run
+   * stopped, and probes that leave out overdue requests.
+   */
   readonly unfinished: readonly string[]
+  /** Requests that were still in flight long after they should have completed. */
+  readonly overdue: number
   /** Number of times that each diagram transition fired. */
   readonly parts: Readonly<Record<string, number>>
   /** False for an invariant that was violated, and null for one that does not apply to these settings. */
@@ -139,6 +144,8 @@ export interface GoalResult {
     readonly value: number | null
     readonly passed: boolean
     readonly unfinished?: boolean
+    /** On a missed goal: the number of overdue requests, which `value` counts as failed. */
+    readonly overdue?: number
   }[]
   /** Opens the first seed that missed the goal. Absent if none did, or if the scenario is too long for a link. */
   readonly link?: string

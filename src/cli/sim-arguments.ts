@@ -52,7 +52,9 @@ Multiple runs (times without a unit are milliseconds; ratios range from 0 to 1):
   --best end        Which value of the probe is best: lowest or highest.
   --map key         Run one of the lab's predefined two-parameter sweeps.
   --weak-points     Inject each single fault into a system and rank the results.
-                    Defaults: --seeds 3 --until 2m --within 10m.
+                    Defaults: --seeds 3 --within 10m, and an --until that leaves time to recover.
+  --fault-duration time  How long --weak-points holds each fault. Default: long enough for the
+                    system's timeouts, retries, probes, startup and autoscaler to react.
   --jobs number     Maximum number of threads. Default: one per core. Results do not depend on it.
 
 Output:
@@ -97,6 +99,7 @@ export interface CliArguments {
   readonly act: readonly string[]
   readonly seed?: string
   readonly until?: Millis
+  readonly 'fault-duration'?: Millis
   /** Wall-clock time limit. */
   readonly within: Millis
   readonly goal: readonly string[]
@@ -137,6 +140,7 @@ const options = {
   seed: single,
   seeds: single,
   until: single,
+  'fault-duration': single,
   within: single,
   probe: single,
   best: single,
@@ -173,7 +177,9 @@ export function parseArguments(argv: readonly string[]): CliArguments {
   const [source, extra] = parsed.positionals
   if (extra !== undefined)
     throw new UsageError(`Expected one link or file, but got ${quoteUntrusted(source)} and ${quoteUntrusted(extra)}.`)
-  const { until, within, jobs, ...values } = parsed.values as OptionValues
+  const { until, within, jobs, 'fault-duration': faultDuration, ...values } = parsed.values as OptionValues
+  if (faultDuration !== undefined && !input.has('--weak-points'))
+    throw new UsageError('--fault-duration needs --weak-points.')
   const timeLimit = input.has('--weak-points') ? WEAK_POINTS_TIME_LIMIT : DEFAULT_TIME_LIMIT
   return {
     import: [],
@@ -186,6 +192,7 @@ export function parseArguments(argv: readonly string[]): CliArguments {
     ...values,
     ...(source !== undefined && { source }),
     ...(until !== undefined && { until: parseDuration('--until', until) }),
+    ...(faultDuration !== undefined && { 'fault-duration': parseDuration('--fault-duration', faultDuration) }),
     ...(jobs !== undefined && { jobs: parseCount('--jobs', jobs, MAX_JOBS) }),
     within: within === undefined ? timeLimit : parseDuration('--within', within),
     ...outputOf(input),

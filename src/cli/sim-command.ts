@@ -28,9 +28,11 @@ export async function runSimCommand(
     if (args.help) return await simulate(argv, labs)
     if (args.shows === 'version') return success(`${manifest.version}\n`)
     if (args.shows === 'schema') return success(`${JSON.stringify(scenarioSchema(labs))}\n`)
+    // An end time spares the trial run that would choose one.
+    const withoutEstimate = { ...args, until: args.until ?? 0 }
     if (args.shows === 'list') {
       if (!(args.lab ?? args.source ?? args.system)) return success(listLabs(labs))
-      const { lab } = requestOf(args, labs)
+      const { lab } = requestOf(withoutEstimate, labs)
       // --system cannot be combined with --preset.
       return success(listLabKeys(args.system === undefined ? lab : { ...lab, presets: [] }))
     }
@@ -38,8 +40,8 @@ export async function runSimCommand(
       settings,
       resourceName,
       importNotices: messages,
-    } = await importAll(args.import, requestOf({ ...args, set: [] }, labs), labs)
-    const request = requestOf(args, labs, settings)
+    } = await importAll(args.import, requestOf({ ...withoutEstimate, set: [] }, labs), labs)
+    const request = requestOf(args.shows ? args : withoutEstimate, labs, settings)
     const { shared, notices } = request
     let ended: CommandResult
     if (args.export !== undefined) ended = exportConfiguration(request, args.export, resourceName)

@@ -11,19 +11,23 @@ export const formatRunJson = (request: RunRequest, outcome: FinishedRun, more: o
 
 /** Formats the run summary as human-readable tables. */
 export function formatRunText(request: RunRequest, outcome: FinishedRun): string {
-  const { seed, position, digest, caption, probes, unfinished, parts, invariants } = summarizeRun(request, outcome)
+  const { seed, position, digest, caption, probes, unfinished, overdue, parts, invariants } = summarizeRun(
+    request,
+    outcome,
+  )
   const { lab } = request
   const state = (holds: boolean | null): string => (holds === null ? 'not checked' : holds ? 'holds' : 'broken')
+  function formatProbe(name: string, value: number): string {
+    const text = formatQuantity(value, lab.probes[name]?.unit ?? '')
+    if (!unfinished.includes(name)) return text
+    return lab.overdue?.worstCases[name] && overdue > 0 ? `${text}, excluding overdue` : 'unfinished'
+  }
   return [
     `${lab.title}, seed ${seed}: ${formatTimestamp(position.time)} and ` +
       `${formatCount(position.event, 'events')}, digest ${digest}`,
     `  ${caption}`,
-    formatTable(
-      Object.entries(probes).map(([name, value]) => [
-        name,
-        unfinished.includes(name) ? 'unfinished' : formatQuantity(value ?? NaN, lab.probes[name]?.unit ?? ''),
-      ]),
-    ),
+    overdue > 0 ? `  Overdue requests: ${formatNumber(overdue)}. Goals and sweeps count them as failed.` : '',
+    formatTable(Object.entries(probes).map(([name, value]) => [name, formatProbe(name, value ?? NaN)])),
     formatTable(Object.entries(parts).map(([name, times]) => [name, formatNumber(times)])),
     formatTable(Object.entries(invariants).map(([name, holds]) => [name, state(holds)])),
   ]

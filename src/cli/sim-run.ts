@@ -21,7 +21,7 @@ import type { Observer } from '../sim/model.ts'
 import { type CliArguments, parseArguments, UsageError, usage } from './sim-arguments.ts'
 import { reportComparison, reportGoals, reportSweep, reportSweepMap } from './sim-many.ts'
 import { type CliReport, formatRows, formatRunJson, formatRunText } from './sim-report.ts'
-import { requestOf } from './sim-scenario.ts'
+import { resolveArguments } from './sim-scenario.ts'
 import { reportWeakPoints } from './sim-weak-points.ts'
 
 /** The output and exit status of a command. */
@@ -42,8 +42,9 @@ export async function simulate(
   try {
     const args = parseArguments(argv)
     if (args.help) return { stdout: usage, stderr: '', status: 0 }
-    const request = requestOf(args, labs, imported)
     const end = wall() + args.within
+    const execution = new Execution({ jobs: args.jobs, onProgress }, () => wall() >= end)
+    const request = await execution.drive(resolveArguments(args, labs, imported, execution.budget))
     const print = {
       sweep: reportSweep,
       map: reportSweepMap,
@@ -58,7 +59,7 @@ export async function simulate(
       notices: messages = [],
       missed = [],
       violations = [],
-    } = await print(request, args, new Execution({ jobs: args.jobs, onProgress }, () => wall() >= end))
+    } = await print(request, args, execution)
     const stderr = lines([...request.notices, ...messages, ...violations.map(describeViolation), ...stopped, ...missed])
     return {
       stdout: text,

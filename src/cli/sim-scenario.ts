@@ -6,6 +6,7 @@ import { parseWithUnit } from '../base/unit-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
 import { MAX_DESIGN_LENGTH, type Params, type ParamValues } from '../contract/param.ts'
+import { type Resumable, runWithinBudget } from '../experiment/resumable.ts'
 import { parseActs } from '../scenario/act-text.ts'
 import { readLink } from '../scenario/codec.ts'
 import { MAX_FILE_LENGTH, parseScenarioFile } from '../scenario/file.ts'
@@ -13,6 +14,7 @@ import { quoteUntrusted } from '../scenario/notice.ts'
 import { changeSpec } from '../scenario/spec-change.ts'
 import { MAX_SEEDS } from '../scenario/valid-values.ts'
 import { parseValue } from '../scenario/value-text.ts'
+import type { Budget } from '../sim/budget.ts'
 import {
   type CliArguments,
   describeUnitError,
@@ -38,7 +40,16 @@ const notation: Notation = {
 }
 
 /** Loads the scenario and applies imported settings, then the options. Throws `SetpointError` for invalid input. */
-export function requestOf(args: CliArguments, labs: readonly AnyLab[], imported: ParamValues = {}): RunRequest {
+export const requestOf = (args: CliArguments, labs: readonly AnyLab[], imported?: ParamValues): RunRequest =>
+  runWithinBudget(resolveArguments(args, labs, imported))
+
+/** Like `requestOf`, but it yields when the budget expires. */
+export function resolveArguments(
+  args: CliArguments,
+  labs: readonly AnyLab[],
+  imported: ParamValues = {},
+  budget?: Budget,
+): Resumable<RunRequest> {
   const loaded = loadScenario(args, labs)
   const versusPath = args['versus-system']
   const overrides = {
@@ -55,7 +66,7 @@ export function requestOf(args: CliArguments, labs: readonly AnyLab[], imported:
     site: args.site,
     endsAtStart: args.shows === 'export',
   }
-  return resolveRequest(loaded, overrides, notation)
+  return resolveRequest(loaded, overrides, notation, budget)
 }
 
 function readDesignFile(path: string): string {

@@ -1,4 +1,4 @@
-import { formatDuration, formatQuantity } from '../base/units.ts'
+import { formatDuration, formatNumber, formatQuantity } from '../base/units.ts'
 import type { AnyLab } from './lab.ts'
 import type { Condition, Goal } from './lesson.ts'
 
@@ -8,13 +8,16 @@ export interface Measurement {
   /** The final probe value or, if the goal was not met for long enough, the last sample outside its bounds. */
   readonly value: number
   readonly passed: boolean
-  /** The goal failed because the timed event had not happened, so `value` is not a completed measurement. */
+  /** The goal failed because a timed event or a response was still awaited, so `value` is not a completed measurement. */
   readonly unfinished?: boolean
+  /** On a missed goal: the number of overdue requests, which `value` counts as failed. */
+  readonly overdue?: number
 }
 
 /** Formats a measurement's value in its probe's unit. */
-export const formatMeasurement = (lab: AnyLab, { probe, value, unfinished }: Measurement): string =>
-  unfinished ? 'unfinished' : formatQuantity(value, lab.probes[probe]?.unit ?? '')
+export const formatMeasurement = (lab: AnyLab, { probe, value, unfinished, overdue }: Measurement): string =>
+  (unfinished ? 'unfinished' : formatQuantity(value, lab.probes[probe]?.unit ?? '')) +
+  (overdue ? ` (${formatNumber(overdue)} overdue)` : '')
 
 const AMOUNT = String.raw`\d+(?:\.\d+)?(?:e-?\d+)?`
 const TIME = new RegExp(`^at:(${AMOUNT})$`)

@@ -4,8 +4,10 @@ import type { Model } from '../sim/model.ts'
 import type { Chart, Metric, Probe } from './chart.ts'
 import type { Correction } from './correction.ts'
 import type { DesignSlot } from './design-slot.ts'
+import type { FaultResponse } from './fault-response.ts'
 import type { Challenge, Exporter, Importer, Invariant, PlannedAct, Preset, Search, Warning } from './lesson.ts'
 import type { OutcomeCurve, SweepMap } from './map.ts'
+import type { Overdue } from './overdue.ts'
 import type { Argument, Params, Scoped, Values } from './param.ts'
 import type { Solution } from './solution.ts'
 import type { Theory } from './theory.ts'
@@ -192,6 +194,8 @@ export interface Lab<
    */
   readonly perNode?: { readonly machine: keyof D & string; readonly states: (world: World) => readonly string[] }
   readonly probes: Readonly<Record<string, Probe<P, World>>>
+  /** Required if a client's request can stay in flight indefinitely, or as long as a setting allows. */
+  readonly overdue?: Overdue<NoInfer<P>, NoInfer<World>>
   readonly charts: readonly Chart<P>[]
   /** Headline metrics, success first and failure second. Two to four may be visible in any preset. */
   readonly metrics: readonly Metric<P>[]
@@ -227,6 +231,8 @@ export interface Lab<
   readonly derive?: (text: string) => Derivation
   /** Derived labs only: the acts that the specification schedules, sorted by time. */
   readonly plannedActs?: readonly PlannedAct[]
+  /** Derived labs only: what a search for weak points needs to know about the system with these settings. */
+  readonly faultResponse?: (params: Values<P>) => FaultResponse
   readonly theory: readonly Theory[]
   readonly exporters: readonly Exporter<P>[]
   /** Short implementations of the mechanism. A lab that has any gets a Code tab. */

@@ -40,8 +40,11 @@ export interface NumberParam extends Common, Ranged {
    * Values outside them are clamped.
    */
   readonly within?: (params: ParamValues) => { readonly min?: number; readonly max?: number }
-  /** Returns other settings that change with this one, such as the quorum when the cluster size changes. */
-  readonly impliedParams?: (value: number, before: ParamValues) => ParamValues
+  /**
+   * Returns other settings that change with this one, such as the quorum when the cluster size changes. `others` are
+   * changed at the same time.
+   */
+  readonly impliedParams?: (value: number, before: ParamValues, others?: ParamValues) => ParamValues
 }
 
 /** A numeric act argument. `within` restricts only the page's form; links may use the full range. */
@@ -152,9 +155,15 @@ export function defineParams<const P extends Params>(params: P): P {
 }
 
 /** Returns a parameter change together with the changes that it implies. */
-export function withImpliedChanges(params: Params, name: string, value: ParamValue, before: ParamValues): ParamValues {
+export function withImpliedChanges(
+  params: Params,
+  name: string,
+  value: ParamValue,
+  before: ParamValues,
+  others?: ParamValues,
+): ParamValues {
   const param = params[name]
-  return { [name]: value, ...(param?.kind === 'number' && param.impliedParams?.(Number(value), before)) }
+  return { [name]: value, ...(param?.kind === 'number' && param.impliedParams?.(Number(value), before, others)) }
 }
 
 /** Returns the settings that an option implies, adapted to the current settings. */

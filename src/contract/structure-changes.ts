@@ -1,4 +1,5 @@
 import type { AnyLab } from './lab.ts'
+import type { Params } from './param.ts'
 
 /** Lists the shortest YAML paths that have parameters in one system and none in the other. */
 function listExtraPaths(lab: AnyLab, other: AnyLab): readonly string[] {
@@ -7,8 +8,19 @@ function listExtraPaths(lab: AnyLab, other: AnyLab): readonly string[] {
   return [...new Set(Object.keys(lab.params).flatMap((key) => pathsOf(key).find((path) => !known.has(path)) ?? []))]
 }
 
-/** Lists what a second system adds to the first or removes from it: "with web.calls.orders.retry". */
+/** Names a service, call, mechanism or setting as the builder does: "circuit breaker on web → orders". */
+function describePath({ params }: AnyLab, path: string): string {
+  const [key, param] = Object.entries(params as Params).find(([name]) => `${name}.`.startsWith(`${path}.`))!
+  const { label, scope = '', scopeTitle = scope } = param
+  if (path.length <= scope.length) return `${scope.includes('.') ? 'call' : 'service'} ${scopeTitle}`
+  const section = path.slice(path.lastIndexOf('.') + 1)
+  if (/^\d+$/.test(section)) return `traffic source ${Number(section) + 1}`
+  const words = section === 'breaker' ? 'circuit breaker' : section.replace(/[A-Z]/g, ' $&').toLowerCase()
+  return `${key === path ? `“${label}”` : words} on ${scopeTitle}`
+}
+
+/** Lists what a second system adds to the first or removes from it: "with retry on web → orders". */
 export const listStructureChanges = (first: AnyLab, second: AnyLab): readonly string[] => [
-  ...listExtraPaths(second, first).map((path) => `with ${path}`),
-  ...listExtraPaths(first, second).map((path) => `without ${path}`),
+  ...listExtraPaths(second, first).map((path) => `with ${describePath(second, path)}`),
+  ...listExtraPaths(first, second).map((path) => `without ${describePath(first, path)}`),
 ]

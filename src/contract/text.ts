@@ -145,6 +145,7 @@ export function formatMetrics(
   lab: AnyLab,
   params: ParamValues,
   readings: Readonly<Record<string, number>>,
+  overdue = 0,
 ): readonly (Metric<Params> & { readonly value: string })[] {
   const texts = summaryValues(lab, params, readings)
   return (lab.metrics as readonly Metric<Params>[])
@@ -153,6 +154,8 @@ export function formatMetrics(
       const isUnfinished = readings[metric.probe] === UNFINISHED
       const value = isUnfinished && metric.optional ? '–' : (texts[metric.probe] ?? '–')
       if (isUnfinished && !metric.optional) return { ...metric, value, note: '' }
+      if (overdue > 0 && lab.overdue?.worstCases[metric.probe])
+        return { ...metric, value, note: `excluding ${formatNumber(overdue)} overdue` }
       // The note follows the value, so they are filled together to make a leading noun agree with it.
       const note = fillTemplate(`{value} ${metric.note}`, { ...texts, value }).slice(value.length + 1)
       return { ...metric, value, note: value === '–' ? (metric.none ?? '') : note }

@@ -96,8 +96,12 @@ export interface RunHistory<Params, World, Event> {
   readonly position: Position
   /** The furthest position played. */
   readonly end: Position
-  /** The acts up to `end`, each with the number of its event and its label. */
-  readonly acts: readonly (Position & { readonly injected: Event | undefined; readonly label: string })[]
+  /** The acts up to `end`, each with the number of its event, its label and the keys of the settings that it changes. */
+  readonly acts: readonly (Position & {
+    readonly injected: Event | undefined
+    readonly label: string
+    readonly settings: readonly string[]
+  })[]
   /** Replays from the last checkpoint that `from` accepts up to `to`, and returns the observer. */
   replay<O extends Observer<Event>>(
     from: (world: World, event: number) => boolean,

@@ -36,11 +36,36 @@ export const isProbeUnfinished = (lab: AnyLab, { world, params }: ProbeInput, pr
 export const readGoalValue = (lab: AnyLab, run: ProbeInput, { probe, atMost }: Goal, time?: Millis): number =>
   atMost !== undefined && isProbeUnfinished(lab, run, probe) ? UNFINISHED : readProbe(lab, run, probe, time)
 
+/** Counts the requests that are still in flight long after they should have completed. */
+export const countOverdue = (lab: AnyLab, { world, params, now }: ProbeInput, time: Millis = now): number =>
+  labOf(lab, params as Scenario['params']).overdue?.count(world, params as never, time) ?? 0
+
+/** Reads what a probe would be if the overdue requests never got a response. That makes a latency `UNFINISHED`. */
+export function readWorstCase(lab: AnyLab, run: ProbeInput, probe: string, now: Millis = run.now): number {
+  const value = readProbe(lab, run, probe, now)
+  const worstCase = labOf(lab, run.params as Scenario['params']).overdue?.worstCases[probe]
+  const count = worstCase ? countOverdue(lab, run, now) : 0
+  return worstCase && count > 0
+    ? worstCase(value, { count, world: run.world, params: run.params as never, now })
+    : value
+}
+
+/** Like `readGoalValue`, but a value must also meet the goal in its worst case. Overdue requests never help to meet one. */
+export function readVerdictValue(lab: AnyLab, run: ProbeInput, goal: Goal, time?: Millis): number {
+  const value = readGoalValue(lab, run, goal, time)
+  if (value === UNFINISHED || !lab.overdue) return value
+  const worst = readWorstCase(lab, run, goal.probe, time)
+  return isWithinGoal(goal, worst) ? value : worst
+}
+
 /** Evaluates a tracked goal at the run's current position. */
 export function measureGoal(lab: AnyLab, run: ProbeInput, tracker: GoalTracker): Measurement {
-  const measurement = tracker.measured(run.now, readGoalValue(lab, run, tracker.goal))
-  const { probe, value } = measurement
-  const unfinished = value === UNFINISHED && lab.probes[probe]?.unfinished !== undefined
+  const measured = tracker.measured(run.now, readVerdictValue(lab, run, tracker.goal))
+  const { probe, value, passed } = measured
+  const isAffected = lab.overdue?.worstCases[probe] !== undefined
+  const overdue = isAffected && !passed ? countOverdue(lab, run) : 0
+  const measurement = overdue > 0 ? { ...measured, overdue } : measured
+  const unfinished = value === UNFINISHED && (isAffected || lab.probes[probe]?.unfinished !== undefined)
   return unfinished ? { ...measurement, value: readProbe(lab, run, probe), unfinished } : measurement
 }
 
@@ -96,7 +121,7 @@ export function watchGoals(lab: AnyLab, run: AnyRun, goals: readonly Goal[]): ()
   const lasting = watches.filter(({ goal }) => goal.for)
   run.observer = {
     sampled(time) {
-      for (const watch of lasting) watch.sample(time, readGoalValue(lab, run, watch.goal, time))
+      for (const watch of lasting) watch.sample(time, readVerdictValue(lab, run, watch.goal, time))
     },
   }
   return () => watches.map((watch) => measureGoal(lab, run, watch))

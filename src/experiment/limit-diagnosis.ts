@@ -1,8 +1,8 @@
-import { formatNumber } from '../base/units.ts'
+import { formatNumber, type Millis } from '../base/units.ts'
 import { labOf } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Param, Params, ParamValues } from '../contract/param.ts'
-import { formatParamValue } from '../contract/text.ts'
+import { describeAct, formatParamValue } from '../contract/text.ts'
 import { simulationSetup, toInterventions } from '../scenario/run.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { type AdvanceResult, type Budget, UNBOUNDED } from '../sim/budget.ts'
@@ -27,15 +27,20 @@ const limitMessages: Readonly<Record<ExceededLimit, string>> = {
 
 /**
  * Explains which resource limit a run exceeded and which setting caused it. Short trial runs find the setting whose
- * reset to its default slows growth the most. Yields whenever the budget expires.
+ * reset to its default slows growth the most, unless the run stopped at an act, such as a burst, at time `stoppedAt`.
+ * Yields whenever the budget expires.
  */
 export function* explainExceededLimit(
   lab: AnyLab,
   scenario: Scenario,
   excess: ExceededLimit,
+  stoppedAt: Millis,
   budget: Budget,
 ): Generator<void, string> {
   const { params } = scenario
+  const act = scenario.acts.findLast((act) => act.at === stoppedAt && act.do !== undefined)
+  if (act)
+    return `${limitMessages[excess]} The cause is the action “${describeAct(labOf(lab, params), act, params)}”: make it smaller.`
   let min = yield* growthRate(lab, scenario, excess, budget)
   let cause: readonly [string, Param] | undefined
   for (const [name, param] of Object.entries(labOf(lab, params).params as Params)) {
@@ -54,7 +59,7 @@ export function* explainExceededLimit(
 
 /** Runs `explainExceededLimit` to completion without yielding. */
 export function explainExceededLimitSync(lab: AnyLab, scenario: Scenario, run: AnyRun, excess: ExceededLimit): string {
-  const reason = explainExceededLimit(lab, { ...scenario, params: run.params }, excess, UNBOUNDED)
+  const reason = explainExceededLimit(lab, { ...scenario, params: run.params }, excess, run.now, UNBOUNDED)
   for (;;) {
     const { done, value } = reason.next()
     if (done) return value

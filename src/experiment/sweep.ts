@@ -1,16 +1,26 @@
 import { formatDuration, formatNumber, type Millis } from '../base/units.ts'
+import { UNFINISHED } from '../contract/chart.ts'
 import { labOf } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Params } from '../contract/param.ts'
 import { getSweepRunScenario, type Sweep, type SweepRunResult } from '../scenario/sweep.ts'
 import type { Budget } from '../sim/budget.ts'
 import { affordableDuration } from './affordable.ts'
-import { type AnyRun, isProbeUnfinished, readProbe, startRun, watchGoals } from './condition.ts'
+import {
+  type AnyRun,
+  countOverdue,
+  isProbeUnfinished,
+  readProbe,
+  readWorstCase,
+  startRun,
+  watchGoals,
+} from './condition.ts'
 import { explainExceededLimitSync } from './limit-diagnosis.ts'
 import { advanceResumably, type Resumable, runWithinBudget } from './resumable.ts'
 
 /** Default number of points per curve, excluding time 0. */
 const POINTS = 60
+const OUT_OF_TIME = 'The time limit was reached.'
 
 /**
  * Executes one run of a sweep. Exceeded limits and incompatible settings are reported in the result's `failed` field.
@@ -39,38 +49,47 @@ export function* measureRunResumably(
     (name) => run.params[name] !== scenario.params[name],
   )
   if (moved) return failure(`The other settings do not allow this value of “${(lab.params as Params)[moved]?.label}”.`)
-  if (maxEvents !== undefined && affordableDuration(lab, scenario, until, maxEvents) < until)
+  const affordable =
+    maxEvents === undefined ? until : yield* affordableDuration(lab, scenario, until, maxEvents, budget)
+  if (affordable === undefined) return failure(OUT_OF_TIME)
+  if (maxEvents !== undefined && affordable < until)
     return failure(
       `A run of ${formatDuration(until)} at this load needs more than ${formatNumber(maxEvents)} events. ` +
         'Lower a rate or a duration.',
     )
   const measured = watchGoals(lab, run, goals)
   const hasCurve = drawn !== undefined && (points !== undefined || number < cells.length)
-  const curve = hasCurve && (yield* curveOf(lab, run, probes[0] ?? '', drawn, points, budget))
-  if (!(yield* advanceResumably(run, until, budget))) return failure('The time limit was reached.')
+  const curves = hasCurve && (yield* curvesOf(lab, run, sweep.sampled ?? [probes[0] ?? ''], drawn, points, budget))
+  if (!(yield* advanceResumably(run, until, budget))) return failure(OUT_OF_TIME)
   if (run.excess !== undefined) return failure(explainExceededLimitSync(lab, scenario, run, run.excess))
-  const unfinished = probes.filter((probe) => isProbeUnfinished(lab, run, probe))
+  const values = probes.map((probe) =>
+    isProbeUnfinished(lab, run, probe) ? UNFINISHED : readWorstCase(lab, run, probe),
+  )
+  const isTimed = (probe: string): boolean => lab.probes[probe]?.unit === 'ms'
+  const unfinished = probes.filter((probe, i) => values[i] === UNFINISHED && isTimed(probe))
+  const overdue = probes.some((probe) => lab.overdue?.worstCases[probe]) ? countOverdue(lab, run) : 0
   return {
     run: number,
-    values: probes.map((probe) => (unfinished.includes(probe) ? NaN : readProbe(lab, run, probe))),
+    values: probes.map((probe, i) => (unfinished.includes(probe) ? NaN : values[i]!)),
     ...(unfinished.length > 0 && { unfinished }),
+    ...(overdue > 0 && { overdue }),
     goals: measured(),
-    ...(curve && { curve }),
+    ...(curves && (sweep.sampled ? { curves } : { curve: curves[0]! })),
   }
 }
 
-function* curveOf(
+function* curvesOf(
   lab: AnyLab,
   run: AnyRun,
-  probe: string,
+  probes: readonly string[],
   until: Millis,
   points = POINTS,
   budget?: Budget,
-): Resumable<Float64Array> {
-  const curve = new Float64Array(points + 1)
+): Resumable<readonly Float64Array[]> {
+  const curves = probes.map(() => new Float64Array(points + 1))
   for (let point = 0; point <= points; point += 1) {
     yield* advanceResumably(run, (point * until) / points, budget)
-    curve[point] = readProbe(lab, run, probe)
+    for (const [i, probe] of probes.entries()) curves[i]![point] = readProbe(lab, run, probe)
   }
-  return curve
+  return curves
 }

@@ -7,7 +7,7 @@ import { defaults } from '../contract/param.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { Random, seededStreams } from '../sim/random.ts'
 import { type ChallengeResult, findViolatedInvariant } from './challenge.ts'
-import { GoalTracker, isWithinGoal, measureGoal, readGoalValue, readProbe, startRun } from './condition.ts'
+import { GoalTracker, isWithinGoal, measureGoal, readProbe, readVerdictValue, startRun } from './condition.ts'
 import { advanceOrThrow } from './limit-diagnosis.ts'
 
 /** Number of test scenarios that a design must pass to complete a task. */
@@ -63,7 +63,7 @@ export function runDesignTask(
   advanceOrThrow(lab, scenario, run, { time: task.until, event: Infinity })
   sampled(run.now)
   const goals = task.goals.map((goal) => measureGoal(lab, run, new GoalTracker({ ...goal, for: 0 })))
-  const miss = Math.max(...task.goals.map((goal) => missOf(goal, readGoalValue(lab, run, goal))))
+  const miss = Math.max(...task.goals.map((goal) => missOf(goal, readVerdictValue(lab, run, goal))))
   // A goal that was never met is reported at the end of the run.
   return {
     seed: scenario.seed,

@@ -10,7 +10,7 @@ import { type Params, type ParamValues, paramsImpliedBy, withImpliedChanges } fr
 export function withImpliedSettings(lab: AnyLab, explicit: ParamValues, before: ParamValues): ParamValues {
   const params: Params = lab.params
   const entries = Object.entries(explicit)
-  const byNumbers = entries.map(([name, value]) => withImpliedChanges(params, name, value, before))
+  const byNumbers = entries.map(([name, value]) => withImpliedChanges(params, name, value, before, explicit))
   const byChoices = entries.map(([name, value]) => {
     const param = params[name]
     return param?.kind === 'choice' && param.shorthand

@@ -269,15 +269,17 @@ function describeMissingData(
   results: readonly SweepRunResult[],
 ): readonly string[] {
   const unfinished = cells.reduce((sum, cell) => sum + cell.unfinished, 0)
+  const hanging = results.filter(({ overdue }) => overdue !== undefined).length
   const blank =
     results.filter(({ values, failed }) => failed === undefined && !Number.isFinite(values[0])).length - unfinished
   return [
     ...(unfinished > 0
       ? [
           `Unfinished and ranked last: ${formatCount(unfinished, 'runs')} that ended before the measured event, ` +
-            'such as recovery, happened.',
+            'such as recovery or a response, happened.',
         ]
       : []),
+    ...(hanging > 0 ? [`${formatCount(hanging, 'runs')} ended with overdue requests, which count as failed.`] : []),
     ...(blank > 0 ? [`Excluded ${formatCount(blank, 'runs')} that ended without a value.`] : []),
     ...describeFailedRuns(results),
   ]

@@ -23,6 +23,8 @@ export interface Sweep {
   readonly drawn?: Millis
   /** If set, every seed records a curve with this many points after time 0. */
   readonly points?: number
+  /** Records these probes as `curves`, instead of the first probe as `curve`. */
+  readonly sampled?: readonly string[]
   /** A run that is estimated to need more events than this fails without being simulated. */
   readonly maxEvents?: number
 }
@@ -35,8 +37,11 @@ export interface SweepRunResult {
   readonly values: readonly number[]
   /** Duration metrics that have no value because the run ended before the measured event, such as recovery. */
   readonly unfinished?: readonly string[]
+  /** Requests that were overdue at the end. `values` counts them as failed, and latencies are unfinished. */
+  readonly overdue?: number
   readonly goals: readonly Measurement[]
   readonly curve?: Float64Array
+  readonly curves?: readonly Float64Array[]
   /** Why the run did not finish. A failed run has no values and meets no goals. */
   readonly failed?: string
 }

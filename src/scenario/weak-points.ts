@@ -1,29 +1,36 @@
-import { formatCount, formatDuration, formatNumber, type Millis } from '../base/units.ts'
+import type { Millis } from '../base/units.ts'
 import { labOf } from '../contract/derive.ts'
+import type { FaultResponse } from '../contract/fault-response.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
 import { describeAct } from '../contract/text.ts'
-import type { Scenario, SharedScenario, TrialConfig } from './scenario.ts'
+import type { Scenario, SharedScenario } from './scenario.ts'
 import type { Sweep, SweepRunResult } from './sweep.ts'
-import { createTrialSweep } from './trial.ts'
-import { LAST_EVENT } from './valid-values.ts'
+import { createTrialSweep, trialScenario } from './trial.ts'
+import { LAST_EVENT, MAX_RUN_DURATION } from './valid-values.ts'
+import { measureRecovery, readCurves, recoveryProbes } from './weak-points-recovery.ts'
 
-/** How many seeds each fault runs on, and for how long. */
-export type WeakPointTrial = Pick<TrialConfig, 'seeds' | 'until'>
+/** How many seeds each fault runs on, and for how long. Times that are absent are derived from the system. */
+export interface WeakPointTrial {
+  readonly seeds: number
+  readonly duration?: Millis | undefined
+  readonly until?: Millis | undefined
+}
 
-export const DEFAULT_WEAK_POINT_TRIAL: WeakPointTrial = { seeds: 3, until: 120_000 }
+export const DEFAULT_WEAK_POINT_TRIAL: WeakPointTrial = { seeds: 3 }
 
-/** A fault starts after this warm-up and lasts half as long. Shorter runs scale both down. */
+/** A fault starts after this warm-up, or after a quarter of a shorter run. */
 const WARM_UP: Millis = 30_000
-/** Recovery is judged in the last of this many equal parts of a run. */
-const PARTS = 6
-/** A system has not recovered if it serves less than this ratio of what it serves without the fault. */
-const RECOVERED_RATIO = 0.9
-/** Differences between request counts within this many Poisson standard deviations are noise. */
-const NOISE = 3
-
-/** The first probe is also recorded as a curve. */
-const probes = ['succeeded', 'failed', 'requests', 'meanLatency']
+/** Bounds of a derived duration. The upper one keeps a search affordable. */
+const MIN_DURATION: Millis = 30_000
+const MAX_DURATION: Millis = 900_000
+/** Derived times are multiples of this. */
+const ROUNDING: Millis = 10_000
+/** The kubelet's longest restart backoff. No restart that a fault caused is delayed for longer. */
+const MAX_BACKOFF: Millis = 300_000
+const MIN_WATCH: Millis = 90_000
+/** The number of samples of each probe after time 0. */
+const POINTS = 60
 
 /** One fault on one service, call or traffic source. */
 interface Fault {
@@ -39,6 +46,7 @@ export interface WeakPointSearch {
   readonly faults: readonly Fault[]
   readonly at: Millis
   readonly duration: Millis
+  readonly response: FaultResponse
   readonly sweep: Sweep
 }
 
@@ -48,10 +56,18 @@ export interface WeakPoint extends Fault {
   readonly seeds: number
   /** Mean number of client requests that failed beyond those of the baseline. */
   readonly additionalFailed: number
+  /** Likewise for requests that hung: they succeeded late, or were overdue when the run ended. */
+  readonly additionalHung: number
   /** Mean increase of the clients' mean latency over the whole run. */
   readonly additionalLatency: Millis
   /** The seeds on which the system had not recovered when the run ended. */
   readonly notRecovered: readonly number[]
+  /** Those of `notRecovered` on which it was improving. */
+  readonly recovering: readonly number[]
+  /** The longest time from the end of the fault to recovery. NaN unless the system recovered on every seed. */
+  readonly recoveryTime: Millis
+  /** How the system's own mechanisms reacted in the worst run, as sentences. */
+  readonly effects: readonly string[]
   /** Why a run could not finish, such as a queue that outgrew the memory limit. */
   readonly stopped?: string
   /** The worst seed's run, positioned at its end. */
@@ -60,49 +76,63 @@ export interface WeakPoint extends Fault {
 
 export interface WeakPointReport {
   /** Mean counts without a fault. NaN until a baseline has finished. */
-  readonly baseline: { readonly requests: number; readonly failed: number }
+  readonly baseline: { readonly requests: number; readonly failed: number; readonly hung: number }
   /** Worst first. */
   readonly points: readonly WeakPoint[]
+}
+
+/** How long a system should be watched after a fault, to tell slow recovery from none. */
+export function watchTime({ reactionTime }: FaultResponse, duration: Millis): Millis {
+  const longest = Math.max(duration, defaultDuration(reactionTime))
+  return Math.max(MIN_WATCH, longest, Math.min(2 * longest, MAX_BACKOFF))
+}
+
+const defaultDuration = (reactionTime: Millis): Millis =>
+  Math.min(MAX_DURATION, Math.max(MIN_DURATION, Math.ceil(reactionTime / ROUNDING) * ROUNDING))
+
+/** Fills in the times that the trial leaves open. In a run of a given length, a fault ends in time to watch the recovery. */
+function chooseTimes(response: FaultResponse, { duration: wanted, until }: WeakPointTrial) {
+  const derived = defaultDuration(response.reactionTime)
+  if (until === undefined) {
+    const duration = wanted ?? derived
+    return {
+      at: WARM_UP,
+      duration,
+      until: Math.min(MAX_RUN_DURATION, WARM_UP + duration + watchTime(response, duration)),
+    }
+  }
+  const at = Math.min(WARM_UP, until / 4)
+  return { at, duration: wanted ?? Math.min(derived, Math.round((until - at) / 2)), until }
 }
 
 /** Plans the search with the scenario's current settings. Its own faults are removed, so that each run has one. */
 export function createWeakPointSearch(named: AnyLab, scenario: Scenario, trial: WeakPointTrial): WeakPointSearch {
   const lab = labOf(named, scenario.params)
-  const at = Math.min(WARM_UP, trial.until / 4)
-  const duration = at / 2
+  const response = lab.faultResponse!(trialScenario(lab, scenario, { fromStart: true }).params as never)
+  const { at, duration, until } = chooseTimes(response, trial)
   const endings = new Set(Object.values(lab.acts).map(({ endedBy }) => endedBy))
   const injected = Object.entries(lab.acts).filter(([name, { group }]) => group !== 'mechanism' && !endings.has(name))
   const schedules = injected.map(([name, { endedBy }]): readonly PlannedAct[] => [
     { at, do: name },
     ...(endedBy === undefined ? [] : [{ at: at + duration, do: endedBy }]),
   ])
-  const seeded = createTrialSweep(lab, scenario, { ...trial, fromStart: true }, [])
+  const seeded = createTrialSweep(lab, scenario, { seeds: trial.seeds, until, fromStart: true }, [])
   const scenarios = seeded.scenarios.flatMap((base) => [[], ...schedules].map((acts) => ({ ...base, acts })))
   const faults = injected.map(([fault, { scope = '' }]) => ({
     fault,
     target: scope,
     label: describeAct(lab, { at, do: fault }, scenario.params),
   }))
-  return { faults, at, duration, sweep: { ...seeded, scenarios, probes, drawn: trial.until, points: PARTS } }
+  const watched = [...response.queues, ...response.sideEffects.flatMap(({ probes }) => probes)]
+  const sampled = [...new Set([...recoveryProbes, 'failed', 'late', 'overdue', 'meanLatency', ...watched])]
+  return { faults, at, duration, response, sweep: { ...seeded, scenarios, sampled, drawn: until, points: POINTS } }
 }
 
-function readRun({ values: [succeeded = NaN, failed = NaN, requests = NaN, latency = NaN], curve }: SweepRunResult) {
-  const lastServed = succeeded - (curve?.[PARTS - 1] ?? NaN)
-  return { failed, requests, latency, lastServed, inFlight: requests - succeeded - failed }
-}
-
-type RunReadings = ReturnType<typeof readRun>
-
-const exceedsNoise = (more: number, fewer: number): boolean => more - fewer > NOISE * Math.sqrt(more + fewer)
-
-/** Whether a run ends with the baseline's throughput, and without a backlog of more than a second of traffic. */
-function hasRecovered(run: RunReadings, baseline: RunReadings, until: Millis): boolean {
-  const servesLess =
-    run.lastServed < RECOVERED_RATIO * baseline.lastServed && exceedsNoise(baseline.lastServed, run.lastServed)
-  const hasBacklog =
-    run.inFlight - baseline.inFlight > (baseline.requests * 1000) / until &&
-    exceedsNoise(run.inFlight, baseline.inFlight)
-  return !servesLess && !hasBacklog
+function readRun(sweep: Sweep, result: SweepRunResult) {
+  const curves = readCurves(sweep, result)
+  const final = (probe: string): number => curves(probe).at(-1)!
+  const hung = final('late') + final('overdue')
+  return { curves, requests: final('requests'), failed: final('failed'), hung, latency: final('meanLatency') }
 }
 
 /** The mean of the values that exist, or NaN if there are none. */
@@ -117,45 +147,63 @@ const descending =
   (a: Item, b: Item): number =>
     scores.map((score) => (score(b) || 0) - (score(a) || 0)).find((difference) => difference !== 0) ?? 0
 
+/** Compares the run of one fault with its baseline. */
+function compareRun(
+  { response, sweep }: WeakPointSearch,
+  result: SweepRunResult,
+  baseline: ReturnType<typeof readRun>,
+) {
+  const { curves, failed, hung, latency } = readRun(sweep, result)
+  const scenario = sweep.scenarios[result.run] as Scenario
+  const times = { faultEnd: scenario.acts.at(-1)!.at, until: sweep.until }
+  const stopped = result.failed
+  const recovery = stopped === undefined ? measureRecovery(curves, baseline.curves, response.queues, times) : 'none'
+  return {
+    scenario,
+    stopped,
+    recovery,
+    failed: failed - baseline.failed,
+    hung: hung - baseline.hung,
+    latency: latency - baseline.latency,
+    listEffects: () =>
+      response.sideEffects.flatMap((effect) => effect.describe(curves, baseline.curves, scenario.acts[0]!.do!) ?? []),
+  }
+}
+
 /** Ranks the faults by the runs finished so far. The order of `results` does not matter. */
-export function rankWeakPoints(
-  { faults, sweep }: WeakPointSearch,
-  results: readonly SweepRunResult[],
-): WeakPointReport {
+export function rankWeakPoints(search: WeakPointSearch, results: readonly SweepRunResult[]): WeakPointReport {
+  const { faults, sweep } = search
   const byRun = new Map(results.map((result) => [result.run, result]))
   const baselines = sweep.scenarios.flatMap((_, run) => {
     const result = run % (faults.length + 1) === 0 ? byRun.get(run) : undefined
-    return result && result.failed === undefined ? [{ run, ...readRun(result) }] : []
+    return result && result.failed === undefined ? [{ run, ...readRun(sweep, result) }] : []
   })
   const points = faults.flatMap((fault, index): readonly WeakPoint[] => {
     const runs = baselines.flatMap((baseline) => {
       const result = byRun.get(baseline.run + index + 1)
-      if (!result) return []
-      const readings = readRun(result)
-      return {
-        scenario: sweep.scenarios[result.run] as Scenario,
-        stopped: result.failed,
-        recovered: result.failed === undefined && hasRecovered(readings, baseline, sweep.until),
-        failed: readings.failed - baseline.failed,
-        latency: readings.latency - baseline.latency,
-      }
+      return result ? compareRun(search, result, baseline) : []
     })
     const [worst] = runs.toSorted(
       descending(
-        (run) => Number(!run.recovered),
-        (run) => run.failed,
+        (run) => Number(typeof run.recovery !== 'number'),
+        (run) => run.failed + run.hung,
         (run) => run.latency,
       ),
     )
     if (!worst) return []
     const stopped = runs.find((run) => run.stopped !== undefined)?.stopped
+    const seedsOf = (some: typeof runs): readonly number[] => some.map(({ scenario }) => scenario.seed)
     return [
       {
         ...fault,
         seeds: runs.length,
         additionalFailed: mean(runs.map(({ failed }) => failed)),
+        additionalHung: mean(runs.map(({ hung }) => hung)),
         additionalLatency: mean(runs.map(({ latency }) => latency)),
-        notRecovered: runs.filter(({ recovered }) => !recovered).map(({ scenario }) => scenario.seed),
+        notRecovered: seedsOf(runs.filter(({ recovery }) => typeof recovery !== 'number')),
+        recovering: seedsOf(runs.filter(({ recovery }) => recovery === 'underway')),
+        recoveryTime: Math.max(...runs.map(({ recovery }) => Number(recovery))),
+        effects: worst.stopped === undefined ? worst.listEffects() : [],
         ...(stopped !== undefined && { stopped }),
         worst: { scenario: worst.scenario, position: { time: sweep.until, event: LAST_EVENT }, breakpoints: [] },
       },
@@ -165,36 +213,15 @@ export function rankWeakPoints(
     baseline: {
       requests: mean(baselines.map(({ requests }) => requests)),
       failed: mean(baselines.map(({ failed }) => failed)),
+      hung: mean(baselines.map(({ hung }) => hung)),
     },
     points: points.toSorted(
       descending(
         (point) => Number(point.stopped !== undefined),
-        (point) => point.additionalFailed,
+        (point) => point.additionalFailed + point.additionalHung,
         (point) => point.notRecovered.length,
         (point) => point.additionalLatency,
       ),
     ),
   }
 }
-
-/** Explains what the search runs. */
-export const describeWeakPointSearch = ({ faults, at, duration, sweep }: WeakPointSearch): string =>
-  `Each of ${formatCount(faults.length, 'faults')} is injected alone at ${formatDuration(at)} and ended ` +
-  `${formatDuration(duration)} later, if it can be ended. Every run lasts ${formatDuration(sweep.until)} and is ` +
-  'compared with a run without faults on the same seed.'
-
-/** Summarises a finished search. */
-export function summarizeWeakPoints({ baseline, points }: WeakPointReport): string {
-  if (Number.isNaN(baseline.requests)) return 'No run without a fault finished, so there is nothing to compare with.'
-  const lasting = points.filter(({ notRecovered }) => notRecovered.length > 0).length
-  const [failed, requests] = [baseline.failed, baseline.requests].map((count) => formatNumber(Math.round(count)))
-  const recovery =
-    lasting === 0
-      ? 'The system recovered from every fault.'
-      : `The system did not recover from ${lasting} of ${formatCount(points.length, 'faults')}.`
-  return `${recovery} Without a fault, ${failed} of ${requests} requests failed.`
-}
-
-/** States whether the system recovered from a fault: "Yes" or "No, on 2 of 3 seeds". */
-export const describeRecovery = ({ notRecovered, seeds }: WeakPoint): string =>
-  notRecovered.length === 0 ? 'Yes' : `No, on ${notRecovered.length} of ${formatCount(seeds, 'seeds')}`

@@ -2,10 +2,11 @@ import type { AnyLab, Diagram, Highlight, View } from '../contract/lab.ts'
 import { CODE } from '../contract/layout.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
 import type { ParamValues, Scoped } from '../contract/param.ts'
+import { countOverdue } from '../experiment/condition.ts'
 import { runDigest } from '../experiment/run-digest.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Timeline } from '../sim/timeline.ts'
-import { createRunState } from './explain.ts'
+import { readCaption } from './caption.ts'
 import type {
   ChartWindow,
   CommandProgress,
@@ -62,7 +63,7 @@ export function buildFrame(
     numbers: tally.numbers.slice(),
     highlight: highlightOf(running, isShown),
     latest: latest(running),
-    caption: lab.caption(createRunState(lab, simulation) as never),
+    caption: readCaption(lab, simulation),
     behind: done.behind ?? false,
     ...(underway ? { underway } : {}),
     ...(request.detail ? { detail: detailOf(running, acts, request.detail, isShown) } : {}),
@@ -128,6 +129,7 @@ function detailOf(
     flags: recorder.flags(acts),
     ...recorder.spans(run.end.time, window.from, window.to),
     samples: recorder.history.samples(window, now, world, params, shownProbes(lab, isShown)),
+    overdue: countOverdue(lab, { world, params, now }),
     paths: recorder.paths(position),
     window,
   }

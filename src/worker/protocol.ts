@@ -183,6 +183,8 @@ export interface FrameDetail {
   /** State history of each node, in a lab that has a state machine per node. */
   readonly nodeSpans?: readonly (readonly StateSpan[])[]
   readonly samples: Samples
+  /** Requests that are still in flight long after they should have completed. */
+  readonly overdue?: number
   readonly paths: readonly FlowPath[]
   /** The chart window that the samples cover. */
   readonly window: ChartWindow

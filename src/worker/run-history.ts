@@ -18,6 +18,7 @@ export function createRunHistory(
       time: act.at,
       event: recorder.actEvents[index] as number,
       injected: run.acts[index]?.event,
+      settings: Object.keys(act.set ?? {}),
       label: markerLabel(lab, act, params as never),
     })),
     *replay(from, to, observe) {

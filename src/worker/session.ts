@@ -215,10 +215,10 @@ export class Session {
     recorder.hit = undefined
     recorder.violation = undefined
     if (simulation.excess !== undefined) {
-      const { excess, params } = simulation
+      const { excess, now, params } = simulation
       run.rollBackToSafeCheckpoint()
-      const inForce = { ...scenario, params: params as Scenario['params'] }
-      const what = yield* mapProgress(explainExceededLimit(lab, inForce, excess, this.#budget), () => findingCause)
+      const inForce = { ...scenario, acts: this.#acts, params: params as Scenario['params'] }
+      const what = yield* mapProgress(explainExceededLimit(lab, inForce, excess, now, this.#budget), () => findingCause)
       return { digest: true, stop: { by: 'limit', what } }
     }
     if (hit) {

@@ -102,6 +102,8 @@ test.each([
   [['--system', SHOP_FILE, '--set=order-db.worker=1'], 'did you mean order-db.workers'],
   [['--system', SHOP_FILE, '--set=spec=a'], 'Use --system'],
   [['--lab=door', '--weak-points'], 'needs a system'],
+  [['--system', SHOP_FILE, '--fault-duration=1m'], 'needs --weak-points'],
+  [['--system', SHOP_FILE, '--weak-points', '--fault-duration=2m', '--until=2m'], 'no time to recover'],
   [['--system', SHOP_FILE, '--weak-points', '--goal=failed:atMost:0'], 'no effect'],
 ])('%j is rejected', async (argv, message) => {
   expect(await run(...argv)).toMatchObject({ status: 2, stderr: expect.stringContaining(message) })
@@ -115,6 +117,13 @@ test('--weak-points ranks faults, and its links reproduce them', async () => {
   const { probes } = await json(run(weakPoints[0].link, '--json'))
   expect(probes.failed - baseline.failed).toBe(weakPoints[0].additionalFailed)
   expect((await runShop('--weak-points', '--seeds=1')).stdout).toContain(weakPoints[0].link)
+})
+
+test('--fault-duration sets how long faults last, and the output says what was not tried', async () => {
+  const path = file('tiny.yaml', 'traffic: { to: api, rate: 2 }\nservices: { api: {} }')
+  const report = await json(run('--system', path, '--weak-points', '--seeds=1', '--fault-duration=45s', '--json'))
+  expect(report).toMatchObject({ at: 30_000, duration: 45_000, until: 165_000, baseline: { unhealthy: false } })
+  expect(report.notTried).toContain('faults longer than 45 s')
 })
 
 test('--weak-points stops at the time limit', async () => {

@@ -26,6 +26,8 @@ const wait = (share: number, label: string): LockProbe => ({
   read: ({ waits }, _, now) => percentile(waits, share, now, WINDOW),
 })
 
+export const waitingStates: readonly string[] = ['asking', 'waiting.backoff', 'waiting.queued']
+
 const clientsInStates = (label: string, states: readonly string[]): LockProbe => ({
   label,
   unit: '',
@@ -79,7 +81,7 @@ export const probes = {
     },
   },
   holding: clientsInStates('Clients acting as lock holder', ['holding.working', 'holding.renewing']),
-  waiting: clientsInStates('Waiting clients', ['asking', 'waiting.backoff', 'waiting.queued']),
+  waiting: clientsInStates('Waiting clients', waitingStates),
   falseExpiryShare: {
     label: 'Locks lost while in use',
     unit: 'share',

@@ -9,6 +9,7 @@ import { challenges } from './lesson/challenges.ts'
 import { warnings } from './lesson/warnings.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
+import { overdue } from './overdue.ts'
 import { params } from './params.ts'
 import { presets, recoverySweepMap } from './presets.ts'
 import { probes } from './probes.ts'
@@ -31,6 +32,7 @@ export const feedbackLoops = defineLab({
   maps: [recoverySweepMap],
   main: 'condition',
   probes,
+  overdue,
   charts,
   metrics,
   layout: {

@@ -10,6 +10,7 @@ import { challenges } from './lesson/challenges.ts'
 import { warnings } from './lesson/warnings.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
+import { overdue } from './overdue.ts'
 import { params } from './params.ts'
 import { presets, sweepMaps, violationSearches } from './presets.ts'
 import { probes } from './probes.ts'
@@ -32,6 +33,7 @@ export const splitBrain = defineLab({
   main: 'leaders',
   perNode: { machine: 'roles', states: ({ nodes }) => nodes.map(({ role }) => role) },
   probes,
+  overdue,
   charts,
   metrics,
   layout: {

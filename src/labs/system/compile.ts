@@ -5,11 +5,13 @@ import { createActs, planFaults } from './acts.ts'
 import { createCharts, metrics } from './charts.ts'
 import { createDiagrams } from './diagrams/index.ts'
 import { createExporters } from './exporters/index.ts'
+import { describeFaultResponse } from './fault-response.ts'
 import { createCaption, describeEvent } from './lesson/captions.ts'
 import type { SystemEvent } from './model/events.ts'
 import { createModel } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { createSystem } from './model/system.ts'
+import { createOverdue } from './overdue.ts'
 import { createParams } from './params.ts'
 import { createProbes } from './probes.ts'
 import { parseSystem } from './spec/parse.ts'
@@ -35,6 +37,8 @@ export function compileSystem(spec: SystemSpec): CompiledLab {
     views: createViews(system),
     main: 'status',
     probes: createProbes(system),
+    overdue: createOverdue(system),
+    faultResponse: (params) => describeFaultResponse(system.planOf(params)),
     charts: titled.list(createCharts(system)),
     metrics,
     layout: {

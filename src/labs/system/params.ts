@@ -1,6 +1,7 @@
 import { choice } from '../../contract/declare.ts'
 import type { Group, NumberParam, Param, Params, ParamValues } from '../../contract/param.ts'
 import type { System } from './model/system.ts'
+import { type DerivedDefault, listDerivedDefaults } from './spec/derived-defaults.ts'
 import type { NumberField } from './spec/field.ts'
 import { MAX_REPLICAS } from './spec/limits.ts'
 import { listSettings, type SpecSetting } from './spec/settings.ts'
@@ -62,6 +63,15 @@ function constraintsOf({ topology }: System, { key, scope }: SpecSetting): Parti
   }
 }
 
+/** Makes a derived default follow one of its sources, until it is given a value of its own. */
+const follow =
+  ({ compute, key, sources }: DerivedDefault, source: string): NonNullable<NumberParam['impliedParams']> =>
+  (value, before, others) => {
+    const from = (params: ParamValues): number => compute(...sources.map((name) => Number(params[name])))
+    const next = from({ ...before, ...others, [source]: value })
+    return before[key] === from(before) && next !== before[key] ? { [key]: next } : {}
+  }
+
 function createParam(system: System, setting: SpecSetting): Param {
   const { field, scope, value } = setting
   const { advanced, label, realKey, restarts } = field
@@ -82,7 +92,10 @@ function createParam(system: System, setting: SpecSetting): Param {
     case 'amount':
       return { ...common, kind: 'number', ...amountRange(value as Amount), default: (value as Amount).value }
     default: {
-      const range = { ...rangeOf(field, Number(value)), ...constraintsOf(system, setting) }
+      const range = {
+        ...rangeOf(field, Number(value)),
+        ...constraintsOf(system, setting),
+      }
       return { ...common, ...range, kind: 'number', default: Number(value) }
     }
   }
@@ -102,5 +115,9 @@ export function createParams(system: System): Params {
   const settings = listSettings(system.spec).filter(
     (setting) => !setting.field.structural && !isUnused(system, setting),
   )
-  return Object.fromEntries(settings.map((setting) => [setting.key, createParam(system, setting)]))
+  const params = Object.fromEntries(settings.map((setting) => [setting.key, createParam(system, setting)]))
+  for (const derived of listDerivedDefaults(system.spec))
+    for (const source of derived.sources)
+      params[source] = { ...(params[source] as NumberParam), impliedParams: follow(derived, source) }
+  return params
 }

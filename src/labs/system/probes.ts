@@ -2,10 +2,12 @@ import type { Probe } from '../../contract/chart.ts'
 import { counter, gauge } from '../../contract/declare.ts'
 import type { Params } from '../../contract/param.ts'
 import { tokensAt } from '../../engines/rate-limit/token-bucket.ts'
+import { logQuantile } from '../../kits/log-histogram.ts'
 import { requestProbes } from '../../kits/requests/probes.ts'
 import { scoped } from './acts.ts'
 import { countReplicas, isActive } from './controllers/pool.ts'
 import { controllerProbes } from './controllers/probes.ts'
+import { findOverdue } from './model/overdue.ts'
 import type { System } from './model/system.ts'
 import type { Edge, ServiceNode } from './model/topology.ts'
 import type { EdgeState, Measured, ServiceState, SystemWorld } from './model/world.ts'
@@ -18,12 +20,19 @@ type Probes = Readonly<Record<string, SystemProbe>>
 const recentLatency = ({ recent }: Measured): number => recent.latency / recent.succeeded
 const completed = ({ clients: { total } }: SystemWorld): number => total.succeeded + total.failed
 
-const clientProbes: Probes = {
+const wholeRun = (label: string, fraction: number): SystemProbe =>
+  gauge(`Latency ${label}, whole run`, 'ms', ({ health }) => logQuantile(health.latencies, fraction))
+
+const clientProbes = (countOverdue: SystemProbe['read']): Probes => ({
   requests: counter('Requests', 'requests', ({ clients }) => clients.total.requests),
   succeeded: counter('Succeeded', 'requests', ({ clients }) => clients.total.succeeded),
   failed: counter('Failed', 'requests', ({ clients }) => clients.total.failed),
   inFlight: requestProbes.inFlight,
-  successRate: gauge('Success rate', 'share', (world) => world.clients.total.succeeded / completed(world)),
+  successRate: gauge(
+    'Success rate',
+    'share',
+    (world, params, now) => world.clients.total.succeeded / (completed(world) + countOverdue(world, params, now)),
+  ),
   recentSuccessRate: gauge(
     'Success rate in the last second',
     'share',
@@ -39,7 +48,12 @@ const clientProbes: Probes = {
   p95: requestProbes.p95,
   p99: requestProbes.p99,
   overLimit: counter('Rejected at the simulation’s limit', 'calls', ({ overLimit }) => overLimit),
-}
+  runP50: wholeRun('p50', 0.5),
+  runP95: wholeRun('p95', 0.95),
+  runP99: wholeRun('p99', 0.99),
+  overdue: gauge('Overdue requests', 'requests', countOverdue),
+  late: counter('Succeeded late', 'requests', ({ health }) => health.late),
+})
 
 function serviceProbes({ planOf, spec }: System, node: ServiceNode): Probes {
   const { index, title } = node
@@ -94,7 +108,7 @@ function edgeProbes({ parts }: System, edge: Edge): Probes {
 export function createProbes(system: System): Probes {
   const { edges, services } = system.topology
   return {
-    ...clientProbes,
+    ...clientProbes((world, params, now) => findOverdue(world, system.planOf(params), now).size),
     ...Object.fromEntries(services.flatMap((node) => scoped(node.name, node.name, serviceProbes(system, node)))),
     ...Object.fromEntries(edges.flatMap((edge) => scoped(edge.key, edge.scope, edgeProbes(system, edge)))),
   }

@@ -11,6 +11,7 @@ import { warnings } from './lesson/warnings.ts'
 import { corrections } from './model/corrections.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
+import { overdue } from './overdue.ts'
 import { params } from './params.ts'
 import { presets, violationSearches } from './presets.ts'
 import { probes } from './probes.ts'
@@ -33,6 +34,7 @@ export const thunderingHerd = defineLab({
   views,
   main: 'entry',
   probes,
+  overdue,
   charts,
   metrics,
   layout: {

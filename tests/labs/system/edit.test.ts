@@ -57,7 +57,7 @@ test('every setting can be written, and changes nothing else', () => {
     const other = field.kind === 'choice' ? Object.keys(field.options)[1]! : field.kind === 'switch' ? !value : 1
     const params = { [key]: other }
     const text = writeParams(shop, params, always)
-    expect(parse(text), key).toEqual(applyParams(spec, params))
+    expect(listSettings(parse(text)), key).toEqual(listSettings(applyParams(spec, params)))
     expect(commentsOf(text), key).toEqual(commentsOf(shop))
   }
 })

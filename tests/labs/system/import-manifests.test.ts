@@ -136,7 +136,11 @@ test('an unreadable value is named, and its setting is a placeholder', async () 
 
 test.each([
   ['replicas: 3', 'replicas: 3000', 'Line 5: Deployment web: Replicas must be between'],
-  ['initialDelaySeconds: 20', 'periodSeconds: 9000', 'Line 22: Deployment web: Liveness probe period must be between'],
+  [
+    'initialDelaySeconds: 20',
+    'periodSeconds: 9000000',
+    'Line 22: Deployment web: Liveness probe period must be between',
+  ],
   ['maxSurge: 2', 'maxSurge: many', 'Line 7: Deployment web: maxSurge must be an integer or a percentage.'],
   ['minReplicas: 2', 'minReplicas: 20', 'Line 47: HorizontalPodAutoscaler web: spec.minReplicas is 20'],
   ['  maxReplicas: 9', '\tmaxReplicas: 9', 'Line 48 is not valid YAML'],

@@ -79,7 +79,7 @@ test('an HPA fills the autoscaler of a service that has a capacity', async () =>
 })
 
 test.each([
-  ['web.calls.db', spring.replace('maxAttempts: 4', 'maxAttempts: 400'), 'Line 8: Attempts must be between 1 and 20'],
+  ['web.calls.db', spring.replace('maxAttempts: 4', 'maxAttempts: 400'), 'Line 8: Attempts must be between 1 and 100'],
   ['web', spring, 'select a call'],
   ['web.calls.db', 'a: [1\nb: 2', 'is not valid YAML'],
 ])('rejects unsuitable input %#', async (scope, text, message) => {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { readCaption } from '../../../src/worker/caption.ts'
 import { start } from './run.ts'
 import { constant, pair } from './small-systems.ts'
 
@@ -235,7 +236,7 @@ describe('traffic and faults', () => {
 
   test('the status and caption follow an outage and name its cause', () => {
     const run = start(pair({}, constant(10), { faults: [{ at: '2s', for: '3s', service: 'b', errors: 1 }] }))
-    const caption = () => run.lab.caption(run.simulation as never)
+    const caption = () => readCaption(run.lab, run.simulation as never)
     expect(caption().tone).toBe('idle')
     run.until(4000)
     expect(caption()).toEqual({ tone: 'failed', text: expect.stringContaining('Service b fails 100%') })

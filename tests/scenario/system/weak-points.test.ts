@@ -7,7 +7,7 @@ import { createWeakPointSearch, rankWeakPoints } from '../../../src/scenario/wea
 import { derive, shop, shopText, system } from './shop.ts'
 
 function search(text: string, until = 24_000) {
-  const plan = createWeakPointSearch(system, specScenario(derive(text)), { seeds: 2, until })
+  const plan = createWeakPointSearch(system, specScenario(derive(text)), { seeds: 2, until, duration: 3000 })
   const results = listRunIndexes(plan.sweep).map((run) => measureRun(system, plan.sweep, run))
   const report = rankWeakPoints(plan, results)
   return { plan, results, report, point: (key: string) => report.points.find(({ fault }) => fault === key)! }
@@ -34,7 +34,7 @@ test('every service and call gets its faults, one per run, and each seed has a b
 })
 
 test('a required call ranks above an optional one', () => {
-  const counts = found.report.points.map(({ additionalFailed }) => additionalFailed)
+  const counts = found.report.points.map(({ additionalFailed, additionalHung }) => additionalFailed + additionalHung)
   expect(counts).toEqual(counts.toSorted((a, b) => b - a))
   // About 120 requests arrive during the 3 s for which the link is cut.
   expect(found.point('web.calls.order-db.cut').additionalFailed).toBeGreaterThan(90)

@@ -39,7 +39,7 @@ export function frameToMermaid(lab: AnyLab, diagram: LabDiagram, frame: Frame): 
  */
 export function frameToMarkdown(lab: AnyLab, mermaid: string, frame: Frame, address: string): string {
   const { levels, totals, pending } = frame.detail?.samples.here ?? {}
-  const metrics = formatMetrics(lab, frame.params, { ...levels, ...totals, ...pending })
+  const metrics = formatMetrics(lab, frame.params, { ...levels, ...totals, ...pending }, frame.detail?.overdue)
   const acts = pastActions(lab, frame).map(({ time, text }) => `- ${formatTimestamp(time)} ${escapeText(text)}`)
   const heading =
     acts.length > MAX_LISTED ? `Timeline, the last ${MAX_LISTED} of ${formatNumber(acts.length)}:` : 'Timeline:'

@@ -5,13 +5,14 @@ import { qualifiedLabel } from '../../../contract/text.ts'
 import { listVisibleParts } from '../../../contract/visible-parts.ts'
 import type { Drawable } from '../../../machine/part.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
-import { explainTransition, useOccurredParts } from '../../state/inspection.ts'
+import { explainTransition, explainTransitionAt, useOccurredParts } from '../../state/inspection.ts'
 import { useSession } from '../../state/session.ts'
 import { useVisibleDiagram } from '../../state/visible-diagram.ts'
 import { SwitchControl } from '../../ui/controls/SwitchControl.tsx'
 import { Breakpoints } from './Breakpoints.tsx'
 import { formatEdgeLabel, getPartLabels } from './part-labels.ts'
 import { RequestPath } from './RequestPath.tsx'
+import { groupBySource } from './transition-sources.ts'
 
 /** Lists the transitions that have occurred in the visible diagram, or all transitions on request. */
 export function PartList({ lab }: { readonly lab: AnyLab }) {
@@ -57,21 +58,32 @@ function PartRow({ lab, name }: { readonly lab: AnyLab; readonly name: string })
   const labels = getPartLabels(lab, name)
   const count = useSession((state) => state.detail && (state.frame?.counts[labels?.number ?? -1] ?? 0))
   const label = useSession((state) => formatEdgeLabel(lab, name, state.frame?.params))
+  const spans = useSession((state) => state.detail?.spans)
+  const until = useSession((state) => state.frame?.lastEvent[labels?.number ?? -1] ?? 0)
   if (!labels) return null
-  return (
-    <li>
+  const groups = groupBySource(lab, name, spans ?? [], count ?? 0, until)
+  const rows =
+    groups.length > 0
+      ? groups.map(({ source, events }) => ({
+          title: getPartLabels(lab, name, source)!.title,
+          times: events.length,
+          event: groups.length > 1 ? events.at(-1) : undefined,
+        }))
+      : [{ title: labels.title, times: count ?? 0, event: undefined }]
+  return rows.map(({ title, times, event }) => (
+    <li key={title}>
       <button
         type="button"
         className="part-row"
         data-hint={labels.text.description}
-        onClick={() => explainTransition(name)}
+        onClick={() => (event === undefined ? explainTransition(name) : explainTransitionAt(name, event))}
       >
         <ToneShape tone={labels.text.tone ?? labels.to.tone} />
         <span>
-          {labels.title} {label !== undefined && <small>{label}</small>}
+          {title} {label !== undefined && <small>{label}</small>}
         </span>
-        <span className="part-count">×{count ?? 0}</span>
+        <span className="part-count">×{times}</span>
       </button>
     </li>
-  )
+  ))
 }

@@ -12,6 +12,7 @@ import { CausalChain, FailurePath } from './CausalChain.tsx'
 import { PartList } from './PartList.tsx'
 import { getPartLabels, type PartEndpoint, type PartLabels } from './part-labels.ts'
 import { TimeLink } from './TimeLink.tsx'
+import { findSource } from './transition-sources.ts'
 
 /** Time between refreshes of the explanation during playback, in milliseconds. */
 const REFRESH_INTERVAL = 1000
@@ -19,7 +20,8 @@ const REFRESH_INTERVAL = 1000
 /** Explains the pinned transition: its guard and values, its causes and its effects. */
 export default function WhyPanel({ lab }: { readonly lab: AnyLab }) {
   const pinned = useSession((state) => state.pinned)
-  const labels = pinned === undefined ? undefined : getPartLabels(lab, pinned)
+  const source = useSession((state) => findSource(lab, pinned, state.detail?.spans, state.why?.taken?.position.event))
+  const labels = pinned === undefined ? undefined : getPartLabels(lab, pinned, source)
   useExplanationRefresh()
   if (pinned === undefined || !labels) return <PartList lab={lab} />
   return (

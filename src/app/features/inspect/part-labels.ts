@@ -32,12 +32,26 @@ function stateEnd(machine: Machine, name: string): PartEndpoint {
   return { label: plain(inner?.label ?? state?.label ?? name), tone: state?.tone ?? 'plain' }
 }
 
-function ends(drawable: Drawable, key: string): readonly [PartEndpoint, PartEndpoint] {
+/** Returns the states in which a machine's transition can start, or none for other parts. */
+export function listSources(lab: AnyLab, name: string): readonly string[] {
+  const [diagram = '', key = ''] = name.split('.')
+  const drawable = (lab.partRegistry.diagrams as Readonly<Record<string, Drawable>>)[diagram]
+  return drawable?.kind === 'machine' ? [(drawable as Machine).edges[key]?.from ?? []].flat() : []
+}
+
+/** Names every source of a transition, or their number if there are too many to read. */
+function sourceEnd(machine: Machine, sources: readonly string[]): PartEndpoint {
+  const states = [...new Set(sources.map(topLevelState))]
+  if (states.length <= 1) return stateEnd(machine, sources[0] ?? '')
+  const labels = states.map((state) => stateEnd(machine, state).label)
+  return { label: states.length === 2 ? labels.join(' or ') : `One of ${states.length} states`, tone: 'plain' }
+}
+
+function ends(drawable: Drawable, key: string, source?: string): readonly [PartEndpoint, PartEndpoint] {
   if (drawable.kind === 'machine') {
     const machine = drawable as Machine
     const edge = machine.edges[key]
-    const from = typeof edge?.from === 'string' ? edge.from : (edge?.from[0] ?? '')
-    return [stateEnd(machine, from), stateEnd(machine, edge?.to ?? '')]
+    return [sourceEnd(machine, [source ?? edge?.from ?? []].flat()), stateEnd(machine, edge?.to ?? '')]
   }
   if (drawable.kind === 'flow') {
     const flow = drawable as Flow
@@ -62,14 +76,14 @@ export function formatEdgeLabel(lab: AnyLab, name: string, params: ParamValues |
   return label === undefined || label.includes('{') ? undefined : plain(label)
 }
 
-/** Looks up a part's display text by its `diagram.part` name. */
-export function getPartLabels(lab: AnyLab, name: string): PartLabels | undefined {
+/** Looks up a part's display text by its `diagram.part` name. `source` selects one of a transition's source states. */
+export function getPartLabels(lab: AnyLab, name: string, source?: string): PartLabels | undefined {
   const number = lab.partRegistry.names.indexOf(name)
   const text = lab.partRegistry.texts[number]
   const diagram = name.slice(0, name.indexOf('.'))
   const drawable = (lab.partRegistry.diagrams as Readonly<Record<string, Drawable>>)[diagram]
   if (!text || !drawable) return undefined
-  const [from, to] = ends(drawable, name.slice(diagram.length + 1))
+  const [from, to] = ends(drawable, name.slice(diagram.length + 1), source)
   return { number, diagram, text, from, to, title: `${from.label} → ${to.label}` }
 }
 

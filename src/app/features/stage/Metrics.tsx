@@ -62,12 +62,13 @@ const hasValue = (reading = NaN, optional = false): boolean =>
 export function Metrics({ lab }: { readonly lab: AnyLab }) {
   const params = useDisplayedRun((state) => state.frame?.params)
   const readings = useReadings(useDisplayedRun)
+  const overdue = useDisplayedRun((state) => state.detail?.overdue)
   const baseline = useBaseline()
   if (!params) return <dl className="metrics" />
   const baselineTexts = formatProbes(lab.probes, baseline?.readings ?? nothing)
   return (
     <dl className="metrics">
-      {formatMetrics(lab, params, readings)
+      {formatMetrics(lab, params, readings, overdue)
         .filter(
           ({ probe, optional }) => hasValue(readings[probe], optional) || hasValue(baseline?.readings[probe], optional),
         )

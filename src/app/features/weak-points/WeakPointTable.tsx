@@ -1,5 +1,7 @@
 import { formatQuantity } from '../../../base/units.ts'
-import { describeRecovery, type WeakPoint } from '../../../scenario/weak-points.ts'
+import type { Tone } from '../../../machine/part.ts'
+import type { WeakPoint } from '../../../scenario/weak-points.ts'
+import { describeRecovery, isSlowRecovery } from '../../../scenario/weak-points-text.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 
 interface WeakPointTableProps {
@@ -14,16 +16,25 @@ function formatDifference(value: number, unit: '' | 'ms'): string {
   return sign + formatQuantity(Math.abs(rounded), unit)
 }
 
+function recoveryTone(point: WeakPoint): Tone {
+  if (point.notRecovered.length > point.recovering.length) return 'failed'
+  return point.recovering.length > 0 || isSlowRecovery(point) ? 'caution' : 'fine'
+}
+
 /** Lists the faults, worst first. Each row opens the run of its worst seed. */
 export function WeakPointTable({ points, onOpen }: WeakPointTableProps) {
   return (
     <div className="table-scroll">
       <table className="rows weak-points">
-        <caption>Faults by additional failed requests, as means over the seeds</caption>
+        <caption>
+          Faults by additional failed and hung requests, as means over the seeds. A hung request waited far longer than
+          usual.
+        </caption>
         <thead>
           <tr>
             <th scope="col">Fault</th>
             <th scope="col">Failed requests</th>
+            <th scope="col">Hung requests</th>
             <th scope="col">Mean latency</th>
             <th scope="col">Recovered</th>
             <th scope="col">Worst seed</th>
@@ -32,11 +43,15 @@ export function WeakPointTable({ points, onOpen }: WeakPointTableProps) {
         <tbody>
           {points.map((point) => (
             <tr key={point.fault}>
-              <th scope="row">{point.label}</th>
+              <th scope="row">
+                <span>{point.label}</span>
+                {point.effects.length > 0 && <small>{point.effects.join(' ')}</small>}
+              </th>
               <td>{formatDifference(point.additionalFailed, '')}</td>
+              <td>{formatDifference(point.additionalHung, '')}</td>
               <td>{formatDifference(point.additionalLatency, 'ms')}</td>
-              <td data-tone={point.notRecovered.length > 0 ? 'failed' : 'fine'}>
-                <ToneShape tone={point.notRecovered.length > 0 ? 'failed' : 'fine'} /> {describeRecovery(point)}
+              <td data-tone={recoveryTone(point)}>
+                <ToneShape tone={recoveryTone(point)} /> {describeRecovery(point)}
               </td>
               <td>
                 <button

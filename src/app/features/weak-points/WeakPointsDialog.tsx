@@ -5,11 +5,16 @@ import type { Scenario } from '../../../scenario/scenario.ts'
 import { isSameSweep, type Sweep } from '../../../scenario/sweep.ts'
 import {
   createWeakPointSearch,
-  describeWeakPointSearch,
   rankWeakPoints,
-  summarizeWeakPoints,
   type WeakPoint,
+  type WeakPointSearch,
 } from '../../../scenario/weak-points.ts'
+import {
+  describeUntried,
+  describeWeakPointSearch,
+  listTimingWarnings,
+  summarizeWeakPoints,
+} from '../../../scenario/weak-points-text.ts'
 import { pause } from '../../state/playback.ts'
 import { openScenario } from '../../state/run.ts'
 import { useExperimentConfig } from '../../state/study.ts'
@@ -31,6 +36,41 @@ function withSearchSeed(scenario: Scenario, sweep: Sweep | undefined): Scenario 
   return first ? { ...scenario, seed: first.seed } : scenario
 }
 
+function TrialForm({ search }: { readonly search: WeakPointSearch }) {
+  const trial = useWeakPointTrial()
+  return (
+    <div className="study-row">
+      <LabelledNumber
+        label="Seeds"
+        range={{ min: 1, max: MAX_SEEDS }}
+        value={trial.seeds}
+        onChange={(seeds) => useWeakPointTrial.setState({ seeds })}
+      />
+      <LabelledNumber
+        label="Fault duration"
+        range={{ min: 1000, max: HOUR, step: 1000, unit: 'ms' }}
+        value={search.duration}
+        onChange={(duration) => useWeakPointTrial.setState({ duration })}
+      />
+      <LabelledNumber
+        label="Run length"
+        range={{ min: 10_000, max: 3 * HOUR, step: 1000, unit: 'ms' }}
+        value={search.sweep.until}
+        onChange={(until) => useWeakPointTrial.setState({ until })}
+      />
+      {(trial.duration ?? trial.until) !== undefined && (
+        <button
+          type="button"
+          className="button small"
+          onClick={() => useWeakPointTrial.setState({ duration: undefined, until: undefined })}
+        >
+          Reset times
+        </button>
+      )}
+    </div>
+  )
+}
+
 /** Injects each single fault into the current system and ranks the results. */
 export default function WeakPointsDialog({ lab, onClose }: { readonly lab: AnyLab; readonly onClose: () => void }) {
   const { scenario } = useExperimentConfig(lab)
@@ -44,6 +84,8 @@ export default function WeakPointsDialog({ lab, onClose }: { readonly lab: AnyLa
   const isCurrent = useMemo(() => isSameSweep(sweep, search.sweep), [sweep, search])
   const total = search.sweep.scenarios.length
   const report = isCurrent ? rankWeakPoints(search, results) : undefined
+  const hasSummary = isCurrent && results.length === total
+  const endsTooLate = search.at + search.duration >= search.sweep.until
   useEffect(() => {
     pause()
     return () => useWeakPointRuns.getState().cancel()
@@ -59,27 +101,26 @@ export default function WeakPointsDialog({ lab, onClose }: { readonly lab: AnyLa
     <Dialog onClose={onClose} title="Find weak points" shape="wide">
       <p>{describeWeakPointSearch(search)}</p>
       <div className="sweep-form">
-        <div className="study-row">
-          <LabelledNumber
-            label="Seeds"
-            range={{ min: 1, max: MAX_SEEDS }}
-            value={trial.seeds}
-            onChange={(seeds) => useWeakPointTrial.setState({ seeds })}
-          />
-          <LabelledNumber
-            label="Run length"
-            range={{ min: 10_000, max: HOUR, step: 1000, unit: 'ms' }}
-            value={trial.until}
-            onChange={(until) => useWeakPointTrial.setState({ until })}
-          />
-        </div>
+        <TrialForm search={search} />
+        {!hasSummary &&
+          listTimingWarnings(search).map((warning) => (
+            <p key={warning} className="note">
+              {warning}
+            </p>
+          ))}
         <div className="study-line">
-          <button type="button" className="button primary" onClick={() => runs.start(search.sweep)}>
+          <button
+            type="button"
+            className="button primary"
+            disabled={endsTooLate}
+            onClick={() => runs.start(search.sweep)}
+          >
             Start {formatCount(total, 'runs')}
           </button>
-          {isCurrent && <SweepProgress sweeping={runs} done={report ? summarizeWeakPoints(report) : ''} />}
+          {isCurrent && <SweepProgress sweeping={runs} done={report ? summarizeWeakPoints(search, report) : ''} />}
         </div>
         {report && report.points.length > 0 && <WeakPointTable points={report.points} onOpen={open} />}
+        <p className="note">{describeUntried(search)}</p>
       </div>
     </Dialog>
   )

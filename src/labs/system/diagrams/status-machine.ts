@@ -4,13 +4,23 @@ import { defineMachine } from '../../../machine/machine.ts'
 export const DEGRADED_FROM = 0.05
 export const FAILING_FROM = 0.5
 
+const LAST_SECOND = '{succeeded} of {completed} requests succeeded in the last second'
+
 /** The system's health as its clients see it. It colours the timeline. */
 export const statusMachine = defineMachine({
   title: 'System status',
   initial: 'healthy',
   states: {
-    healthy: { label: 'Healthy', description: 'Fewer than 5% of client requests fail.', tone: 'fine' },
-    degraded: { label: 'Degraded', description: 'From 5% to 50% of client requests fail.', tone: 'caution' },
+    healthy: {
+      label: 'Healthy',
+      description: 'Fewer than 5% of client requests fail, and latency is near the usual.',
+      tone: 'fine',
+    },
+    degraded: {
+      label: 'Degraded',
+      description: 'From 5% to 50% of client requests fail, or latency or the backlog is far above the usual.',
+      tone: 'caution',
+    },
     failing: {
       label: 'Failing',
       description: 'At least half of client requests fail, or none completes.',
@@ -18,16 +28,16 @@ export const statusMachine = defineMachine({
     },
   },
   each: {
-    numbers: ['succeeded', 'completed'],
-    rule: '{succeeded} of {completed} requests succeeded in the last second',
+    numbers: ['succeeded', 'completed', 'latency:ms', 'inFlight'],
+    rule: `${LAST_SECOND}, with a mean latency of {latency} and {inFlight} in flight`,
   },
   edges: {
     degrades: {
       from: ['healthy', 'failing'],
       to: 'degraded',
-      label: '5% to 50% fail',
-      description: 'Some client requests failed in the last second, but most succeeded.',
-      message: 'The system is degraded: {succeeded} of {completed} requests succeeded in the last second',
+      label: 'slow, or 5% fail',
+      description: 'Most client requests succeeded, but some failed, or latency or the backlog is far above the usual.',
+      message: `The system is degraded: ${LAST_SECOND}, with a mean latency of {latency} and {inFlight} in flight`,
       tone: 'caution',
     },
     fails: {
@@ -35,15 +45,15 @@ export const statusMachine = defineMachine({
       to: 'failing',
       label: '50% or more fail',
       description: 'At least half of the client requests failed in the last second, or none completed.',
-      message: 'The system is failing: {succeeded} of {completed} requests succeeded in the last second',
+      message: `The system is failing: ${LAST_SECOND}`,
       tone: 'failed',
     },
     recovers: {
       from: ['degraded', 'failing'],
       to: 'healthy',
-      label: 'under 5% fail',
-      description: 'More than 95% of the client requests succeeded in the last second.',
-      message: 'The system recovered: {succeeded} of {completed} requests succeeded in the last second',
+      label: 'fast, under 5% fail',
+      description: 'More than 95% of the client requests succeeded in the last second, at a latency near the usual.',
+      message: `The system recovered: ${LAST_SECOND}`,
       tone: 'fine',
     },
   },

@@ -1,75 +1,52 @@
-import { formatCount, formatDuration, formatNumber, formatPercent } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatPercent, pluralize } from '../../../base/units.ts'
 import type { Caption, RunState } from '../../../contract/lab.ts'
 import type { Params } from '../../../contract/param.ts'
-import { currentRelease, isDefective, isRolling } from '../controllers/deployment.ts'
 import { describeControlStep } from '../controllers/describe.ts'
 import type { SystemEvent } from '../model/events.ts'
-import type { Plan } from '../model/plan.ts'
+import { MEASURE_INTERVAL } from '../model/measure.ts'
+import { findOverdue } from '../model/overdue.ts'
+import { clientLatency, isSlow } from '../model/status.ts'
 import type { System } from '../model/system.ts'
 import type { Topology } from '../model/topology.ts'
 import type { SystemWorld } from '../model/world.ts'
-import { countBreakers } from '../policies/breaker.ts'
-import { plainTitle } from '../titles.ts'
+import { describeLoad, findMechanism, findProblem, type Observed, OVER_LIMIT } from './causes.ts'
 
-/** A queue is worth mentioning once it holds this many seconds of the service's output. */
-const LONG_QUEUE = 0.25
-
-/** Lists the services so that each comes after those that it calls. */
-function dependenciesFirst({ edges, services }: Plan): readonly number[] {
-  const order = new Set<number>()
-  function visit(index: number): void {
-    if (order.has(index)) return
-    for (const edge of services[index]!.edges) visit(edges[edge]!.to)
-    order.add(index)
-  }
-  for (const { index } of services) visit(index)
-  return [...order]
+/** Says what the clients saw in the last second, or since the start if no second has passed. */
+function summarize({ now, plan, world }: Observed, overdue: number): string {
+  const isFirstSecond = now < MEASURE_INTERVAL
+  const { failed, latency, succeeded } = isFirstSecond ? world.clients.total : world.clients.recent
+  const period = isFirstSecond ? 'so far' : 'in the last second'
+  if (failed > 0)
+    return `**${formatNumber(failed)} of ${formatCount(succeeded + failed, 'requests')} failed** ${period}.`
+  const mean = formatDuration(latency / succeeded)
+  const waiting = `**${formatCount(overdue, 'requests')} ${pluralize(overdue, 'is', 'are')} overdue**`
+  if (succeeded === 0)
+    return overdue > 0
+      ? `${waiting}, and none completed ${period}.`
+      : `No request ${isFirstSecond ? 'has ' : ''}completed ${period}.`
+  if (overdue > 0) return `${waiting}. Those that succeeded ${period} took ${mean} on average.`
+  if (!isSlow(world)) return `**All requests succeeded** ${period}, in ${mean} on average.`
+  return `**Requests are slow:** they took ${mean} on average ${period}, instead of about ${formatDuration(clientLatency(world, plan, 'usual'))}.`
 }
 
-/** Describes the most downstream problem, which is usually the cause of the others. */
-function findProblem(world: SystemWorld, plan: Plan, { services }: Topology): string | undefined {
-  for (const index of dependenciesFirst(plan)) {
-    const { edges } = plan.services[index]!
-    const name = plainTitle(services[index]!)
-    const { injectedErrorRate, pool, queued, recent, slowdown, workload } = world.services[index]!
-    for (const edge of edges) {
-      const { cutBy } = world.edges[edge]!
-      const link = `from ${name} to ${plainTitle(services[plan.edges[edge]!.to]!)}`
-      if (cutBy > 0) return `The link ${link} is cut.`
-      const { open, total } = countBreakers(world, plan.edges[edge]!)
-      if (open > 0) return `The circuit breaker ${link} is open${total > 1 ? ` in ${open} of ${total} replicas` : ''}.`
-    }
-    if (pool.endpoints.length === 0) return `Service ${name} has no ready replica.`
-    const unready = workload.desired - pool.endpoints.length
-    if (unready > 0 && !isRolling(workload.rollout))
-      return `Service ${name} has ${pool.endpoints.length} of ${workload.desired} replicas ready.`
-    if (slowdown > 1) return `Service ${name} is ${formatNumber(slowdown)}× slower than usual.`
-    if (injectedErrorRate > 0) return `Service ${name} fails ${formatPercent(injectedErrorRate)} of its requests.`
-    if (isDefective(currentRelease(workload))) return `Service ${name} has a bad release.`
-    if (queued > Math.max(10, LONG_QUEUE * recent.succeeded))
-      return `Service ${name} has ${formatCount(queued, 'requests')} queued.`
-  }
-  return undefined
-}
-
-/** Summarises the last second for clients, and names the most likely cause of any trouble. */
-export function createCaption({ planOf, topology }: System): (run: RunState<Params, SystemWorld>) => Caption {
-  return ({ params, world }) => {
-    const { failed, latency, succeeded } = world.clients.recent
-    const completed = succeeded + failed
-    const problem = findProblem(world, planOf(params), topology)
-    const limit =
-      world.overLimit > 0 && failed > 0 ? 'The run has reached the simulation’s limit on waiting calls.' : ''
-    const summary =
-      completed === 0
-        ? 'No request completed in the last second.'
-        : failed > 0
-          ? `**${formatNumber(failed)} of ${formatCount(completed, 'requests')} failed** in the last second.`
-          : `**All requests succeeded** in the last second, in ${formatDuration(latency / succeeded)} on average.`
-    const tone = world.status === 'failing' ? 'failed' : world.status === 'degraded' || problem ? 'caution' : 'fine'
+/** Summarises the last second for clients, and names what fails their requests, the most likely cause and any extra load. */
+export function createCaption({ planOf }: System): (run: RunState<Params, SystemWorld>) => Caption {
+  return ({ last, now, params, world }) => {
+    const run: Observed = { last, now, plan: planOf(params), world }
+    const { clients, overLimit, status } = world
+    const overdue = findOverdue(world, run.plan, now).size
+    const mechanism = clients.recent.failed > 0 ? findMechanism(run) : undefined
+    const problem = mechanism?.isRoot ? undefined : findProblem(run, mechanism?.service)
+    const culprit = problem ?? mechanism
+    const load = culprit && status !== 'healthy' ? describeLoad(run, culprit.service) : undefined
+    const limit = mechanism && overLimit > 0 ? OVER_LIMIT : undefined
+    const sentences = new Set([summarize(run, overdue), mechanism?.text, problem?.text, load, limit])
+    const { failed, succeeded } = now < MEASURE_INTERVAL ? clients.total : clients.recent
+    const hasTrouble = status === 'degraded' || problem !== undefined || overdue > 0
+    const calm = succeeded + failed === 0 ? 'idle' : 'fine'
     return {
-      tone: completed === 0 && tone === 'fine' ? 'idle' : tone,
-      text: [summary, problem, limit].filter(Boolean).join(' '),
+      tone: status === 'failing' ? 'failed' : hasTrouble ? 'caution' : calm,
+      text: [...sentences].filter(Boolean).join(' '),
     }
   }
 }

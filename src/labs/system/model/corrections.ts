@@ -29,4 +29,9 @@ export const corrections: readonly Correction<Params>[] = [
     description: 'Health probes that are shed no longer count as rejected requests, and end with their process.',
     affects: (run) => uses(run, /Probe\.period$/),
   },
+  {
+    semantics: 2,
+    description: 'The status now reflects latency and backlog, and the success rate counts overdue requests as failed.',
+    affects: () => true,
+  },
 ]

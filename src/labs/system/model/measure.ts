@@ -1,17 +1,15 @@
 import type { Millis } from '../../../base/units.ts'
 import { countReplicas, isServing } from '../controllers/pool.ts'
-import { DEGRADED_FROM, FAILING_FROM, type Status, statusEdges } from '../diagrams/status-machine.ts'
 import { UNLIMITED } from '../spec/limits.ts'
 import type { SystemContext } from './context.ts'
+import { rollIncreases } from './health.ts'
 import { usage } from './meters.ts'
 import type { ServicePlan } from './plan.ts'
+import { updateStatus } from './status.ts'
 import type { Measured, SystemWorld } from './world.ts'
 
 /** The length of the `recent` window. Because it is one second, recent counts are also rates. */
 export const MEASURE_INTERVAL: Millis = 1000
-
-/** With fewer arrivals per second, a healthy system also has seconds in which no request completes. */
-const MIN_STUCK_REQUESTS = 5
 
 function rollCounts({ mark, recent, total }: Measured): void {
   for (const key of ['requests', 'succeeded', 'failed', 'latency'] as const) {
@@ -47,27 +45,6 @@ function isAccountedFor({ requests, services }: SystemWorld, { firstSlot, index,
   return isConserved && busy === processing + calling && waiting === queued
 }
 
-/**
- * Classifies the last second. If none completed while requests wait in a queue or on a cut link, the system
- * is stuck, which counts as failing.
- */
-function updateStatus(world: SystemWorld, ctx: SystemContext): void {
-  const { failed, requests, succeeded } = world.clients.recent
-  const completed = succeeded + failed
-  const isStuck = completed === 0 && requests >= MIN_STUCK_REQUESTS && isBacklogged(world)
-  if (completed === 0 && !isStuck) return
-  const ratio = isStuck ? 1 : failed / completed
-  const status: Status = ratio >= FAILING_FROM ? 'failing' : ratio >= DEGRADED_FROM ? 'degraded' : 'healthy'
-  if (status === world.status) return
-  if (failed > 0) ctx.because(world.lastFailure)
-  ctx.recordPart(ctx.plan.status[statusEdges[status]], succeeded, completed)
-  world.status = status
-  world.statusSince = ctx.now
-}
-
-const isBacklogged = ({ edges, services }: SystemWorld): boolean =>
-  services.some(({ queued }) => queued > 0) || edges.some(({ cutBy, inFlight }) => cutBy > 0 && inFlight > 0)
-
 /** Updates the recent counts, CPU utilisation and system status, and audits the counts. */
 export function measure(world: SystemWorld, ctx: SystemContext): void {
   ctx.at(ctx.now + MEASURE_INTERVAL, { type: 'measure' })
@@ -82,5 +59,7 @@ export function measure(world: SystemWorld, ctx: SystemContext): void {
     measureCpu(world, service, ctx.now)
     if (!isAccountedFor(world, service)) world.violations.accounting += 1
   }
+  for (const [index, edge] of world.edges.entries()) rollIncreases(world.health.edges[index]!, edge)
+  for (const [index, service] of world.services.entries()) rollIncreases(world.health.services[index]!, service)
   updateStatus(world, ctx)
 }

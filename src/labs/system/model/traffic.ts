@@ -1,8 +1,10 @@
 import { OK, type Outcome, REFUSED } from '../../../kits/faults.ts'
+import { addToLogHistogram } from '../../../kits/log-histogram.ts'
 import { MAX_CALLS } from '../../../kits/requests/call-kit.ts'
 import { AWAITING_DOWNSTREAM, USER } from '../../../kits/requests/calls.ts'
 import { createRow, startCall } from './calls.ts'
 import type { SystemContext } from './context.ts'
+import { lateAfter, MIN_OVERDUE_AGE } from './overdue.ts'
 import { NO_EDGE, type SystemWorld } from './world.ts'
 
 /** New requests are rejected above this many live calls, which leaves room for admitted requests to make theirs. */
@@ -32,6 +34,7 @@ export function handleArrival(world: SystemWorld, source: number, generation: nu
   const request = world.clients.total.requests
   const row = createRow(world, USER, request, NO_EDGE, 1, ctx)
   calls.phase[row] = AWAITING_DOWNSTREAM
+  calls.source[row] = source
   if (calls.used <= ADMISSION_LIMIT) {
     startCall(world, row, edge, ctx)
     return
@@ -48,7 +51,13 @@ export function completeRequest(world: SystemWorld, row: number, outcome: Outcom
   const { total } = world.clients
   const took = ctx.now - world.requests.calls.sentAt[row]!
   world.totalLatency += took
+  const { health } = world
+  addToLogHistogram(health.latencies, took)
   if (outcome === OK) {
+    const source = world.requests.calls.source[row]!
+    if (took > health.longestSuccess[source]!) health.longestSuccess[source] = took
+    if (took > MIN_OVERDUE_AGE && took > lateAfter(ctx.plan, source)) health.late += 1
+    health.lastSuccessAt = ctx.now
     total.succeeded += 1
     total.latency += took
   } else {

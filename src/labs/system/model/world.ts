@@ -7,6 +7,7 @@ import { createPool, type ReplicaPool } from '../controllers/pool.ts'
 import { createWorkload, type Workload } from '../controllers/workload.ts'
 import type { Status } from '../diagrams/status-machine.ts'
 import type { ClientState } from './clients.ts'
+import { createHealth, type Health } from './health.ts'
 import type { EdgePlan, Plan, ServicePlan } from './plan.ts'
 import type { RunQueue } from './run-queue.ts'
 
@@ -21,6 +22,8 @@ const callColumns = {
   /** Number of the client request that caused the attempt. */
   request: new Int32Array(),
   edge: new Int32Array(),
+  /** For a client request: the index of its traffic source. */
+  source: new Uint8Array(),
   cacheKey: new Int32Array(),
   /** The circuit breaker's generation when it allowed the attempt. */
   breakerGeneration: new Int32Array(),
@@ -140,6 +143,7 @@ export interface SystemWorld {
   readonly cpuMeter: Meter
   /** Factor on the rate of every traffic source. */
   spike: number
+  readonly health: Health
   status: Status
   statusSince: Millis
   /** Number of the event in which a client request last failed. */
@@ -202,15 +206,16 @@ const createEdge = ({ cache }: EdgePlan): EdgeState => ({
 })
 
 /** Creates an idle system whose declared replicas are running. */
-export const createWorld = ({ bySlot, edges, services }: Plan, now: Millis): SystemWorld => ({
-  requests: createRequests(bySlot.length, callColumns),
-  services: services.map((service) => createService(service, now)),
-  edges: edges.map(createEdge),
+export const createWorld = (plan: Plan, now: Millis): SystemWorld => ({
+  requests: createRequests(plan.bySlot.length, callColumns),
+  services: plan.services.map((service) => createService(service, now)),
+  edges: plan.edges.map(createEdge),
   clients: createMeasured(),
   totalLatency: 0,
-  workerMeter: createMeter(bySlot.length),
-  cpuMeter: createMeter(bySlot.length),
+  workerMeter: createMeter(plan.bySlot.length),
+  cpuMeter: createMeter(plan.bySlot.length),
   spike: 1,
+  health: createHealth(plan, now),
   status: 'healthy',
   statusSince: now,
   lastFailure: 0,

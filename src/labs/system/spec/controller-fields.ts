@@ -39,7 +39,7 @@ const autoscaler: Section = {
     scaleDownWindow: duration(
       'Scale-down stabilization',
       'The autoscaler keeps the highest replica count that it has recommended within this time.',
-      { default: defaultControllerFlags.downscaleStabilization, realKey: 'stabilizationWindowSeconds' },
+      { default: defaultControllerFlags.downscaleStabilization, max: 3_600_000, realKey: 'stabilizationWindowSeconds' },
     ),
   },
 }
@@ -60,7 +60,6 @@ const probe = (label: string, help: string, extraFields: Section['fields'] = {})
     }),
     failureThreshold: integer(`${label} failure threshold`, 'Consecutive failed probes before Kubernetes acts.', {
       default: probeDefaults.failureThreshold,
-      max: 100,
       realKey: 'failureThreshold',
     }),
     ...extraFields,

@@ -1,4 +1,5 @@
 import type { Unit } from '../../../base/units.ts'
+import { MAX_DURATION } from './limits.ts'
 import type { Amount } from './types.ts'
 
 interface Common {
@@ -68,7 +69,7 @@ const numberField =
 
 export const integer = numberField('integer', { unit: '', min: 1, max: 1000, step: 1 })
 export const decimal = numberField('number', { unit: '', min: 0.1, max: 1000, step: 0.1 })
-export const duration = numberField('duration', { unit: 'ms', min: 0, max: 3_600_000, step: 1 })
+export const duration = numberField('duration', { unit: 'ms', min: 0, max: MAX_DURATION, step: 1 })
 export const ratio = numberField('ratio', { unit: 'share', min: 0, max: 1, step: 0.01 })
 export const rate = numberField('rate', { unit: '/s', min: 0, max: 100_000, step: 1 })
 

@@ -13,19 +13,21 @@ const retry: Section = {
   fields: {
     attempts: integer('Attempts', 'The maximum number of attempts, including the first.', {
       default: 3,
-      max: 20,
+      max: 100,
       realKey: 'maxAttempts',
     }),
     backoff: duration('Backoff', 'The delay before the first retry. It doubles with each further retry.', {
       default: 0,
-      max: 60_000,
       realKey: 'initialBackoff',
     }),
-    maxBackoff: duration('Maximum backoff', 'The upper limit on the delay before a retry.', {
-      default: 60_000,
-      advanced: true,
-      realKey: 'maxBackoff',
-    }),
+    maxBackoff: duration(
+      'Maximum backoff',
+      'The upper limit on the delay before a retry. Defaults to 1 min, or to a longer `backoff`.',
+      {
+        advanced: true,
+        realKey: 'maxBackoff',
+      },
+    ),
     jitter: oneOf('Jitter', 'Randomises the backoff so that clients do not retry at the same time.', {
       none: ['None', 'Every retry waits for the whole backoff.'],
       equal: ['Equal', 'A retry waits for 50% to 100% of the backoff.'],
@@ -71,6 +73,7 @@ const breaker: Section = {
     minimumCalls: integer('Minimum calls', 'The breaker stays closed while the window has fewer calls.', {
       unit: 'calls',
       min: 0,
+      max: 10_000,
       realKey: 'minimumNumberOfCalls',
     }),
     window: duration(
@@ -84,6 +87,7 @@ const breaker: Section = {
     ),
     windowCalls: integer('Window size', 'The number of recent calls over which the failure rate is measured.', {
       unit: 'calls',
+      max: 10_000,
       realKey: 'slidingWindowSize',
     }),
     openWait: duration('Open duration', 'How long an open breaker rejects calls before it allows a probe.', {
@@ -105,7 +109,6 @@ const cache: Section = {
     ttl: duration('Cache TTL', 'Time to live: how long a stored response is used.', {
       required: true,
       min: 1,
-      max: 86_400_000,
       realKey: 'proxy_cache_valid',
     }),
     keys: integer('Cache keys', 'The number of distinct keys. Each call reads one of them at random.', {
@@ -128,7 +131,6 @@ const clientFields = {
   }),
   latency: duration('Network latency', 'The one-way delay of each request and response.', {
     default: 0,
-    max: 10_000,
     step: 0.1,
     advanced: true,
   }),
@@ -236,7 +238,6 @@ export const serviceSection: Section = {
     ),
     serviceTime: duration('Service time', 'The mean local processing time of a request, without its calls.', {
       default: 10,
-      max: 600_000,
       step: 0.1,
     }),
     distribution: oneOf(
@@ -256,7 +257,6 @@ export const serviceSection: Section = {
       advanced: true,
     }),
     cpuTime: duration('CPU time', 'The part of the service time that needs a core. Defaults to all of it.', {
-      max: 600_000,
       step: 0.1,
     }),
     cores: decimal(
@@ -322,11 +322,10 @@ export const serviceSection: Section = {
           },
           { structural: true },
         ),
-        target: duration('Target wait', 'The acceptable time in the queue.', { default: 100, min: 1, max: 60_000 }),
+        target: duration('Target wait', 'The acceptable time in the queue.', { default: 100, min: 1 }),
         interval: duration('CoDel interval', 'How long the wait must exceed the target before CoDel rejects.', {
           default: 100,
           min: 1,
-          max: 60_000,
         }),
       },
     },
@@ -343,10 +342,9 @@ export const faultSection: Section = {
     flush: 'Empties the cache of the call to this service.',
   },
   fields: {
-    at: duration('Start', 'When the fault begins.', { required: true, max: 86_400_000 }),
+    at: duration('Start', 'When the fault begins.', { required: true }),
     for: duration('Duration', 'How long the fault lasts. Defaults to the rest of the run.', {
       min: 1,
-      max: 86_400_000,
     }),
     slow: decimal('Slowdown', 'Multiplies the service time.', { unit: 'x', min: 1 }),
     errors: ratio('Error rate', 'Makes this percentage of requests fail.'),

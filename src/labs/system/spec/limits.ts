@@ -17,3 +17,5 @@ export const MAX_NAME_LENGTH = 63
 export const MAX_LABEL_LENGTH = 100
 /** The value of an undeclared worker or queue limit: the number of calls that a run can hold in total. */
 export const UNLIMITED = 50_000
+/** 30 days, as in the labs. */
+export const MAX_DURATION = 30 * 86_400_000

@@ -1,8 +1,9 @@
 import { dropControlCharacters } from '../../../base/text.ts'
-import { formatDuration } from '../../../base/units.ts'
+import { formatDuration, formatNumber } from '../../../base/units.ts'
 import { type BreakerKey, breakerKeys, withLibraryDefaults } from './breaker-settings.ts'
+import { fillDerivedDefaults } from './derived-defaults.ts'
 import { callSection, serviceSection } from './fields.ts'
-import { MAX_LABEL_LENGTH, MAX_NAME_LENGTH, UNLIMITED } from './limits.ts'
+import { MAX_EDGES, MAX_LABEL_LENGTH, MAX_NAME_LENGTH, UNLIMITED } from './limits.ts'
 import type { Entry, Mapping, SpecReader } from './reader.ts'
 import type { BreakerSpec, CallSpec, ServiceSpec } from './types.ts'
 import { quote, suggest } from './values.ts'
@@ -42,7 +43,13 @@ export function readService(reader: SpecReader, entry: Entry, names: readonly st
   const mapping = reader.section(entry, serviceSection, `service ${quote(name)}`)
   const label = readLabel(reader, mapping.entries.get('label'))
   const declared = mapping.entries.get('calls')
-  const calls = declared ? callEntries(reader, declared) : []
+  const listed = declared ? callEntries(reader, declared) : []
+  const calls = listed.length > MAX_EDGES ? [] : listed
+  if (calls !== listed)
+    reader.report(
+      entry,
+      `The system is too large: ${quote(name)} has ${formatNumber(listed.length)} calls, and the limit is ${MAX_EDGES}.`,
+    )
   fillImpliedValues(mapping)
   const spec = {
     name,
@@ -68,12 +75,10 @@ function callEntries(reader: SpecReader, calls: Entry): readonly Entry[] {
 }
 
 /** Fills in the defaults that depend on other fields. */
-function fillImpliedValues({ sections, values }: Mapping): void {
+function fillImpliedValues(mapping: Mapping): void {
+  const { values } = mapping
   if (values['cpuTime'] !== undefined && values['cpuRequest'] === undefined) values['cores'] ??= 1
-  const limit = sections.get('rateLimit')?.values
-  if (limit) limit['burst'] ??= Math.max(1, Math.ceil(Number(limit['rate'])))
-  const scaler = sections.get('autoscaler')?.values
-  if (scaler) scaler['min'] ??= Math.min(Number(values['replicas']), Number(scaler['max']))
+  fillDerivedDefaults(mapping)
 }
 
 /** Reports values that contradict each other, and keys that would have no effect. */
@@ -109,7 +114,9 @@ function checkService(reader: SpecReader, spec: ServiceSpec, { entries, sections
 function readCall(reader: SpecReader, entry: Entry, caller: string, names: readonly string[]): CallSpec {
   checkReference(reader, entry, entry.key, names)
   const place = `the call from ${quote(caller)} to ${quote(entry.key)}`
-  const { sections, values } = reader.section(entry, callSection, place)
+  const mapping = reader.section(entry, callSection, place)
+  const { sections, values } = mapping
+  fillDerivedDefaults(mapping)
   const breaker = sections.get('breaker')
   return { to: entry.key, ...values, ...(breaker && { breaker: readBreaker(reader, breaker) }) } as CallSpec
 }

@@ -1,5 +1,6 @@
 import type { SpecDiagnostic } from '../../../contract/lab.ts'
 import { checkCalls, checkTotals } from './check-graph.ts'
+import { fillDerivedDefaults } from './derived-defaults.ts'
 import { systemSection, trafficSection } from './fields.ts'
 import { MAX_FAULTS, MAX_SERVICES, MAX_SOURCES } from './limits.ts'
 import { readFault } from './parse-fault.ts'
@@ -16,8 +17,10 @@ export interface ParsedSystem {
 /** Parses and validates a system specification in YAML or JSON. Never throws. */
 export function parseSystem(text: string): ParsedSystem {
   const reader = new SpecReader()
-  const root = reader.open(text)
-  const spec = root && readSystem(reader, root)
+  const spec = reader.untilFull(() => {
+    const root = reader.open(text)
+    return root && readSystem(reader, root)
+  })
   return spec && !reader.failed ? { spec, diagnostics: [] } : { diagnostics: reader.diagnostics }
 }
 
@@ -63,7 +66,9 @@ function exceeds(reader: SpecReader, entries: readonly Entry[], limit: number, n
 }
 
 function readSource(reader: SpecReader, source: Entry, names: readonly string[]): TrafficSpec {
-  const { entries, values } = reader.section(source, trafficSection, 'the traffic source')
+  const mapping = reader.section(source, trafficSection, 'the traffic source')
+  const { entries, values } = mapping
+  fillDerivedDefaults(mapping)
   const target = entries.get('to')
   const to = target && reader.text(target)
   if (!target) reader.report(source, 'Missing key “to” in the traffic source. Name the service that receives it.')

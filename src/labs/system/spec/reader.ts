@@ -24,6 +24,8 @@ export interface Mapping {
 /** Further problems are usually consequences of the first ones. */
 const MAX_DIAGNOSTICS = 20
 
+class TooManyProblems extends Error {}
+
 const offsetOf = (node: unknown, fallback: number): number => (isNode(node) ? node.range?.[0] : undefined) ?? fallback
 const isEmpty = (node: unknown): boolean => node === null || (isScalar(node) && node.value === null)
 
@@ -48,7 +50,18 @@ export class SpecReader {
     const { line, col } = this.#lines.linePos(offset)
     const found = { line: Math.max(1, line), column: Math.max(1, col), message: text.trim() }
     const isRepeat = this.#found.some((other) => other.line === found.line && other.message === found.message)
-    if (!isRepeat && this.#found.length < MAX_DIAGNOSTICS) this.#found.push(found)
+    if (!isRepeat) this.#found.push(found)
+    if (this.#found.length >= MAX_DIAGNOSTICS) throw new TooManyProblems()
+  }
+
+  /** Runs `read` until it has reported as many problems as are kept. Returns undefined if it was stopped. */
+  untilFull<T>(read: () => T): T | undefined {
+    try {
+      return read()
+    } catch (error) {
+      if (error instanceof TooManyProblems) return undefined
+      throw error
+    }
   }
 
   /** Parses the text and returns its root, unless it is too large or not valid YAML. */

@@ -25,6 +25,8 @@ export interface ClientSpec {
   readonly rateLimitResponse: 'failure' | 'client-error'
   readonly propagateDeadline: boolean
   readonly retry?: RetrySpec
+  /** The keys, such as `retry.maxBackoff`, that are not declared and follow other settings. */
+  readonly derived?: readonly string[]
 }
 
 export interface TrafficSpec extends ClientSpec {
@@ -93,6 +95,8 @@ export interface ServiceSpec {
   readonly readinessProbe?: ProbeSpec
   readonly livenessProbe?: ProbeSpec
   readonly rollingUpdate?: RollingUpdateSpec
+  /** The keys, such as `rateLimit.burst`, that are not declared and follow other settings. */
+  readonly derived?: readonly string[]
   /** In declaration order, which is the order of sequential calls. */
   readonly calls: readonly CallSpec[]
 }

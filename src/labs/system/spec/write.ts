@@ -1,4 +1,5 @@
 import type { ParamValues } from '../../../contract/param.ts'
+import { listDerivedDefaults } from './derived-defaults.ts'
 import { type Path, removeValue, setValue, type Value } from './edit.ts'
 import type { Field } from './field.ts'
 import { parseSystem } from './parse.ts'
@@ -43,13 +44,17 @@ export function writeParams(text: string, params: ParamValues, isUsed: (key: str
   const wanted = settings.filter(({ key }) => isUsed(key))
   const changed = findDifferences(spec, wanted)
   if (changed.length === 0) return text
-  let edited = write(text, changed)
+  const derived = listDerivedDefaults(spec).map(({ key }) => key)
+  let edited = write(
+    text,
+    changed.filter(({ key }) => !derived.includes(key)),
+  )
   if (!parseSystem(edited).spec) {
     const scopes = new Set(changed.map(({ scope }) => scope))
     for (const { key, scope } of settings)
       if (scopes.has(scope) && !isUsed(key)) edited = removeValue(edited, pathOf(key))
   }
-  // A default can depend on a changed value, as `burst` does on `rate`. Declare those to keep them as they are.
+  // A derived default, such as `burst`, is declared only if it differs from what the new values imply.
   const result = parseSystem(edited).spec
   return result ? write(edited, findDifferences(result, wanted)) : edited
 }

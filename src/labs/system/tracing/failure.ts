@@ -1,6 +1,6 @@
 import { formatDuration, type Millis } from '../../../base/units.ts'
 import type { Topology } from '../model/topology.ts'
-import type { Explanation, Hop } from './overload.ts'
+import type { Explanation, Hop, Lead } from './overload.ts'
 import type { Phase, SpanRecord } from './recorder.ts'
 
 // Follows a failure through the spans of one request. `now` is the time up to which the request was replayed.
@@ -69,7 +69,9 @@ export function explainExit(topology: Topology, span: SpanRecord, now: Millis): 
     case 'callFails':
       return failedCall ? explainResult(topology, failedCall, now) : NOTHING
     case 'errs':
-      return last(`${callee} returned an error${exit.lead ? '' : ', as its error rate setting allows'}.`)
+      return last(
+        `${callee} returned an error${exit.lead?.kind === 'event' ? '' : ', as its error rate setting allows'}.`,
+      )
     case 'limited':
       return last(`The rate limit of ${callee} rejected it.`)
     case 'full':
@@ -102,17 +104,28 @@ function explainDelay(topology: Topology, span: SpanRecord, until: Millis): Expl
   const { callee } = namesOf(topology, span)
   const took = formatDuration(lengthOf(phase))
   const hop = (text: string): Hop => ({ event: phase.event, time: phase.from, text })
+  const changeOf = (...keys: readonly string[]): Lead => ({ kind: 'setting', event: phase.event, keys })
+  const { name } = topology.services[span.edge.to]!
   switch (phase.activity) {
     case 'queue':
       return prepend(hop(`It waited ${took} in the queue of ${callee}.`), span.overload)
-    case 'processing':
-      return { hops: [hop(`${callee} spent ${took} processing it.`)], lead: phase.lead }
+    case 'processing': {
+      const spent = hop(`${callee} spent ${took} processing it.`)
+      if (span.contention && !phase.lead) return prepend(spent, span.contention)
+      return {
+        hops: [spent],
+        lead: phase.lead ?? changeOf(`${name}.serviceTime`, `${name}.cores`, `${span.edge.key}.timeout`),
+      }
+    }
     case 'stalled':
       return { hops: [hop(`It waited ${took} because the link to ${callee} was cut.`)], lead: phase.lead }
     case 'calls':
       return explainWaiting(topology, span, until)
     default:
-      return { hops: [hop(`It spent ${took} on the network.`)] }
+      return {
+        hops: [hop(`It spent ${took} on the network.`)],
+        lead: changeOf(`${span.edge.key}.latency`, `${span.edge.key}.timeout`),
+      }
   }
 }
 

@@ -1,7 +1,10 @@
-import { formatCount, formatNumber } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatPercent } from '../../../base/units.ts'
 import type { Position } from '../../../sim/model.ts'
 import type { Plan } from '../model/plan.ts'
+import { findBlockingCall, findRetries, hasSlowNetwork, isOutOfCpu, listUpstreamEdges } from '../model/symptoms.ts'
+import { CLIENTS } from '../model/topology.ts'
 import type { SystemWorld } from '../model/world.ts'
+import { trafficKey } from '../spec/settings.ts'
 
 /** Where an explanation continues once the trace of one request has no more to say. */
 export type Lead =
@@ -9,8 +12,13 @@ export type Lead =
   | { readonly kind: 'event'; readonly event: number; readonly edge?: number }
   /** The traffic spike that was active at `event`. */
   | { readonly kind: 'spike'; readonly event: number }
-  /** No fault was active at `event`, but an earlier one may have started the overload. */
-  | { readonly kind: 'trigger'; readonly event: number }
+  /** The last change before `event` to a setting whose key starts with one of `keys`, if there was one. */
+  | { readonly kind: 'setting'; readonly event: number; readonly keys: readonly string[] }
+  /**
+   * No fault was active at `event`, but an earlier one, or a change to one of `keys`, may have started the overload.
+   * `since` is the event in which the system stopped being healthy.
+   */
+  | { readonly kind: 'trigger'; readonly event: number; readonly since?: number; readonly keys?: readonly string[] }
 
 export interface Hop extends Position {
   readonly text: string
@@ -25,41 +33,65 @@ export interface Explanation {
 /** Returns the lead to an event, where 0 stands for none. */
 export const leadTo = (event: number): Lead | undefined => (event > 0 ? { kind: 'event', event } : undefined)
 
-/** Whether any call on the way to a service has been retried. */
-function isRetried(world: SystemWorld, plan: Plan, service: number): boolean {
-  const upstream = new Set([service])
-  for (const callee of upstream) for (const { from, to } of plan.edges) if (to === callee) upstream.add(from)
-  return plan.edges.some(({ index, to }) => upstream.has(to) && world.edges[index]!.retries > 0)
+/** The keys of the traffic sources' rates. */
+export const rateKeys = ({ spec }: Plan): readonly string[] =>
+  spec.traffic.map((_, index) => `${trafficKey(index)}.rate`)
+
+/** Returns the statement that retries add to a service's load, if they do. */
+function describeRetries(world: SystemWorld, plan: Plan, service: number): readonly string[] {
+  const retries = findRetries(world, plan, service)
+  if (!retries) return []
+  const { edge, ratio, sustainsOverload } = retries
+  const call = `from ${plan.services[edge.from]?.title ?? 'the clients'} to ${plan.services[edge.to]!.title}`
+  const effect = sustainsOverload ? 'sustained the overload' : 'added to the load'
+  return [`Retries ${effect}: they were ${formatPercent(ratio)} of the attempts ${call}.`]
 }
 
-/** Explains why a service has no free worker now, by following its blocked workers downstream to the bottleneck. */
+/** Explains why a service has no free worker or core now, by following its blocked workers downstream to the bottleneck. */
 export function explainOverload(world: SystemWorld, plan: Plan, service: number, at: Position): Explanation {
-  const { edges, title } = plan.services[service]!
+  const { name, title } = plan.services[service]!
   const state = world.services[service]!
   const { calling, errorsBy, injectedErrorRate, lostReplicaBy, processing, queued, recent, slowdown, slowedBy } = state
-  const because = (text: string, lead?: Lead): Explanation => ({ hops: [{ ...at, text }], lead })
-  if (calling > processing && edges.length > 0) {
-    const waiting = (edge: number): number => world.edges[edge]!.inFlight + world.edges[edge]!.backingOff
-    const edge = edges.reduce((most, next) => (waiting(next) > waiting(most) ? next : most))
-    const callee = plan.services[plan.edges[edge]!.to]!
+  const because = (texts: readonly string[], lead?: Lead): Explanation => ({
+    hops: texts.map((text) => ({ ...at, text })),
+    lead,
+  })
+  const call = findBlockingCall(world, plan, service)
+  if (call) {
+    const callee = plan.services[call.to]!
     const workers = `${calling} of the ${calling + processing} busy workers of ${title}`
     const text = `${workers} were blocked, mainly on calls to ${callee.title}.`
-    const { cutBy } = world.edges[edge]!
-    if (cutBy > 0) return because(text, leadTo(cutBy))
+    const { cutBy } = world.edges[call.index]!
+    if (cutBy > 0) return because([text], leadTo(cutBy))
+    if (hasSlowNetwork(world, call)) {
+      const network = `The link to ${callee.title} had a network latency of ${formatDuration(call.latency)}.`
+      return because([text, network], { kind: 'setting', event: at.event, keys: [`${call.key}.latency`] })
+    }
     const rest = explainOverload(world, plan, callee.index, at)
     return { hops: [{ ...at, text }, ...rest.hops], lead: rest.lead }
   }
   if (slowdown > 1)
-    return because(`${title} took ${formatNumber(slowdown)}× as long as usual per request.`, leadTo(slowedBy))
+    return because([`${title} took ${formatNumber(slowdown)}× as long as usual per request.`], leadTo(slowedBy))
   const ready = state.pool.endpoints.length
   const { desired } = state.workload
   if (ready < desired && lostReplicaBy > 0)
-    return because(`${title} had only ${ready} of ${formatCount(desired, 'replicas')} ready.`, leadTo(lostReplicaBy))
-  if (injectedErrorRate > 0 && isRetried(world, plan, service))
-    return because(`${title} was returning errors, and retries added to its load.`, leadTo(errorsBy))
-  const lead: Lead = { kind: world.spike > 1 ? 'spike' : 'trigger', event: at.event }
-  if (queued === 0) return { hops: [], lead }
+    return because([`${title} had only ${ready} of ${formatCount(desired, 'replicas')} ready.`], leadTo(lostReplicaBy))
+  const upstream = listUpstreamEdges(plan, service)
+  if (injectedErrorRate > 0 && upstream.some(({ index }) => world.edges[index]!.retries > 0))
+    return because([`${title} was returning errors, and retries added to its load.`], leadTo(errorsBy))
   const backlog = `${title} had a backlog of ${formatCount(queued, 'requests')}.`
   const load = `In the previous second it received ${formatNumber(recent.requests)} and served ${formatNumber(recent.succeeded)}.`
-  return because(recent.requests > recent.succeeded ? `${backlog} ${load}` : backlog, lead)
+  const texts = [
+    ...(isOutOfCpu(world, plan, service) ? [`${title} was out of CPU.`] : []),
+    ...(queued === 0 ? [] : [recent.requests > recent.succeeded ? `${backlog} ${load}` : backlog]),
+    ...describeRetries(world, plan, service),
+  ]
+  if (world.spike > 1) return because(texts, { kind: 'spike', event: at.event })
+  const since = world.status === 'healthy' ? at.event : world.health.unhealthySince
+  const keys = [
+    `${name}.`,
+    ...rateKeys(plan),
+    ...upstream.flatMap(({ from, key }) => [`${key}.`, ...(from === CLIENTS ? [] : [`${plan.services[from]!.name}.`])]),
+  ]
+  return because(texts, { kind: 'trigger', event: at.event, since, keys })
 }

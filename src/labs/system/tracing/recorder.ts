@@ -4,10 +4,11 @@ import type { Observer, Position } from '../../../sim/model.ts'
 import { callerSlot } from '../model/clients.ts'
 import type { SystemEvent } from '../model/events.ts'
 import type { EdgePlan, Plan } from '../model/plan.ts'
+import { isOutOfCpu } from '../model/symptoms.ts'
 import type { System } from '../model/system.ts'
 import { CLIENTS } from '../model/topology.ts'
 import { type BreakerCounts, countBreakers } from '../policies/breaker.ts'
-import { type Explanation, explainOverload, type Lead, leadTo } from './overload.ts'
+import { type Explanation, explainOverload, type Lead, leadTo, rateKeys } from './overload.ts'
 import { type CallStep, finalFailures, type ServiceStep, type Step, type SystemReplay } from './steps.ts'
 
 /** A stretch of one activity. `to` is Infinity while it lasts. */
@@ -44,6 +45,8 @@ export interface SpanRecord {
   failedCall?: SpanRecord
   /** Why the called service had no free worker. */
   overload?: Explanation
+  /** Why the called service had no free core. */
+  contention?: Explanation
 }
 
 /** One occurrence of a step. */
@@ -173,6 +176,7 @@ export class SpanRecorder implements Observer<SystemEvent> {
       case 'timesOut': {
         const span = this.#spanAt(row)
         this.#noteOverload(span)
+        this.#noteContention(span)
         span.result = { ...this.#here, step }
         if (span.exit) this.#endPhase(span)
         if (step === 'succeeds' && edge.from === CLIENTS) span.parent!.result = span.result
@@ -245,6 +249,7 @@ export class SpanRecorder implements Observer<SystemEvent> {
     if (step === 'starts' || step === 'dequeues') {
       const { slowdown, slowedBy } = world.services[service]!
       this.#beginPhase(span, 'processing', slowdown > 1 ? slowedBy : 0)
+      this.#noteContention(span)
     } else if (step === 'calls') this.#beginPhase(span, 'calls')
     else if (step !== 'queues') this.#leave(span, step, row)
     return span
@@ -255,6 +260,12 @@ export class SpanRecorder implements Observer<SystemEvent> {
     if (!isRejected && span.phases.at(-1)?.activity !== 'queue') return
     if (span.overload && (span.overload.lead?.kind === 'event' || abandonedAt(span) < this.replay.now)) return
     span.overload = explainOverload(this.replay.world, this.#plan, span.edge.to, this.#here)
+  }
+
+  #noteContention(span: SpanRecord): void {
+    const { world } = this.replay
+    if (span.phases.at(-1)?.activity === 'processing' && isOutOfCpu(world, this.#plan, span.edge.to))
+      span.contention ??= explainOverload(world, this.#plan, span.edge.to, this.#here)
   }
 
   #leave(span: SpanRecord, step: ServiceStep, row: number): void {
@@ -278,9 +289,14 @@ export class SpanRecorder implements Observer<SystemEvent> {
     const { errorsBy, injectedErrorRate, lostReplicaBy, releasedBy, workload } = world.services[edge.to]!
     if (step.startsWith('aborted')) return leadTo(number)
     if (step === 'down') return leadTo(lostReplicaBy)
-    if (step === 'limited') return world.spike > 1 ? { kind: 'spike', event: number } : undefined
+    const { name } = this.#plan.services[edge.to]!
+    const changeOf = (...keys: readonly string[]): Lead => ({ kind: 'setting', event: number, keys })
+    if (step === 'limited')
+      return world.spike > 1
+        ? { kind: 'spike', event: number }
+        : changeOf(`${name}.rateLimit.`, ...rateKeys(this.#plan))
     if (step !== 'errs') return undefined
     if (injectedErrorRate > 0) return leadTo(errorsBy)
-    return workload.pods[replica! - 1]!.release.errorRate > 0 ? leadTo(releasedBy) : undefined
+    return workload.pods[replica! - 1]!.release.errorRate > 0 ? leadTo(releasedBy) : changeOf(`${name}.errorRate`)
   }
 }

@@ -34,6 +34,9 @@ function isFault(event: SystemEvent | undefined): boolean {
   return event !== undefined && event.type !== 'recover' && event.type !== 'restore'
 }
 
+const changes = ({ settings }: History['acts'][number], keys: readonly string[]): boolean =>
+  settings.some((setting) => keys.some((key) => setting.startsWith(key)))
+
 const actEntry = ({ event, label, time }: History['acts'][number], prefix: string): CausalChainEntry => ({
   time,
   event,
@@ -151,11 +154,17 @@ export class SystemTracer implements Tracer<ParamValues, SystemWorld, SystemEven
   *#followLead(history: History, lead: Lead): Resumable<CausalChainEntry[]> {
     const { event } = lead
     const earlier = history.acts.filter((act) => act.event <= event)
+    if (lead.kind === 'setting') {
+      const change = earlier.findLast((act) => changes(act, lead.keys))
+      return change ? [actEntry(change, 'Setting changed')] : []
+    }
     if (lead.kind === 'trigger') {
-      const fault = earlier.findLast(({ injected }) => isFault(injected))
+      const { keys = [], since = event } = lead
+      const candidates = earlier.filter((act) => isFault(act.injected) || changes(act, keys))
+      const trigger = candidates.findLast((act) => act.event <= since) ?? candidates.at(-1)
       const note =
-        'This is the last fault injected before that. Its effects can outlast it, but it is not a proven cause.'
-      return fault ? [{ ...actEntry(fault, 'Possible trigger'), note }] : []
+        'This is the last fault or change before the trouble began. Its effects can outlast it, but it is not a proven cause.'
+      return trigger ? [{ ...actEntry(trigger, 'Possible trigger'), note }] : []
     }
     const act = earlier.findLast((act) =>
       lead.kind === 'spike' ? act.injected?.type === 'spike' : act.event === event,
@@ -173,7 +182,15 @@ export class SystemTracer implements Tracer<ParamValues, SystemWorld, SystemEven
     }
     const text = record.event && describeEvent(this.#system.topology, record.event)
     const cause = record.causes.find((number) => earlier.some((act) => act.event === number))
-    const next: Lead = cause === undefined ? { kind: 'trigger', event } : { kind: 'event', event: cause }
+    const next: Lead =
+      cause === undefined
+        ? {
+            kind: 'trigger',
+            event,
+            since: record.world.status === 'healthy' ? event : record.world.health.unhealthySince,
+            keys: [''],
+          }
+        : { kind: 'event', event: cause }
     return [...(text ? [{ ...entry, text: `${text}.` }] : []), ...(yield* this.#followLead(history, next))]
   }
 }

@@ -1,0 +1,22 @@
+import type { Millis } from '../base/units.ts'
+
+/** Returns a probe's samples over one run, at even intervals from time 0 to the end. */
+export type Curves = (probe: string) => Float64Array
+
+/** A harmful reaction to a fault, such as restarts, that is recognised by comparing a run with its baseline. */
+export interface SideEffect {
+  readonly probes: readonly string[]
+  /** Returns a sentence, or undefined if the run does not show the effect. `fault` is the key of its act. */
+  readonly describe: (run: Curves, baseline: Curves, fault: string) => string | undefined
+}
+
+/** How a system responds to faults. */
+export interface FaultResponse {
+  /** The mechanism that needs the longest to react: "the autoscaler of api". */
+  readonly slowest: string
+  /** How long a fault must last for every mechanism to react to it. */
+  readonly reactionTime: Millis
+  /** The probes that count queued requests. */
+  readonly queues: readonly string[]
+  readonly sideEffects: readonly SideEffect[]
+}

@@ -1,0 +1,28 @@
+import type { Millis } from '../../base/units.ts'
+import type { Overdue } from '../../contract/overdue.ts'
+import { arrivalTimeAt, type TimedQueue } from '../../engines/backpressure/timed-queue.ts'
+import { asFailures, asLatency, overdueAge } from '../../kits/overdue.ts'
+import type { PressureWorld } from './model/world.ts'
+import type { params } from './params/index.ts'
+
+function countArrivedBefore(items: TimedQueue, time: Millis): number {
+  let count = 0
+  while (arrivalTimeAt(items, count) < time) count += 1
+  return count
+}
+
+/** Items that wait in a queue or buffer that does not drain. */
+export const overdue: Overdue<typeof params, PressureWorld> = {
+  count({ chain, queue }, { serviceTime }, now) {
+    const queues = [queue.fifo, queue.blocked, ...Object.values(chain.buffers).map(({ fifo }) => fifo)]
+    return queues.reduce((sum, items) => sum + countArrivedBefore(items, now - overdueAge(serviceTime)), 0)
+  },
+  worstCases: {
+    lost: asFailures,
+    dropped: asFailures,
+    lossShare: (value, { count, world: { audit, averages } }) =>
+      Math.min(1, (value || 0) + count / (audit.offered - averages.offered)),
+    p50: asLatency,
+    p99: asLatency,
+  },
+}

@@ -1,0 +1,207 @@
+import {
+  formatCount,
+  formatDuration,
+  formatNumber,
+  formatPercent,
+  formatQuantity,
+  type Millis,
+} from '../../../base/units.ts'
+import { currentRelease, isDefective, isRolling } from '../controllers/deployment.ts'
+import { countReplicas, isServing } from '../controllers/pool.ts'
+import { MEASURE_INTERVAL } from '../model/measure.ts'
+import type { EdgePlan, Plan } from '../model/plan.ts'
+import { findBlockingCall, findRetries, hasSlowNetwork, isOutOfCpu } from '../model/symptoms.ts'
+import { CLIENTS } from '../model/topology.ts'
+import type { SystemWorld } from '../model/world.ts'
+import { countBreakers } from '../policies/breaker.ts'
+import { plainTitle } from '../titles.ts'
+
+/** The state of a run that a caption describes. */
+export interface Observed {
+  readonly world: SystemWorld
+  readonly plan: Plan
+  readonly now: Millis
+  /** Returns when a part last occurred, or NaN if it never has. */
+  readonly last: (part: number) => Millis
+}
+
+/** A sentence about the service with this index, or about a call to it. */
+interface Finding {
+  readonly text: string
+  readonly service: number
+  /** Nothing further downstream contributes to it. */
+  readonly isRoot?: boolean
+}
+
+/** A queue is worth mentioning once it holds this many seconds of the service's output. */
+const LONG_QUEUE = 0.25
+
+export const OVER_LIMIT = 'The run has reached the simulation’s limit on waiting calls.'
+
+const nameOf = ({ plan }: Observed, service: number): string =>
+  service === CLIENTS ? 'the clients' : plainTitle(plan.services[service]!)
+const linkOf = (run: Observed, { from, to }: EdgePlan): string => `from ${nameOf(run, from)} to ${nameOf(run, to)}`
+
+/** Whether a part occurred in the second that the recent counts cover, or since. */
+const isRecent = ({ last, now }: Observed, part: number): boolean =>
+  last(part) >= now - (now % MEASURE_INTERVAL) - MEASURE_INTERVAL
+
+/** Returns the value with the highest count. */
+const mostFrequent = <T>(...counted: readonly (readonly [count: number, value: T])[]): T =>
+  counted.reduce((most, next) => (next[0] > most[0] ? next : most))[1]
+
+const failuresOn = ({ world }: Observed, edge: number): number =>
+  world.edges[edge]!.recent.failed + world.health.edges[edge]!.recent.rejected
+
+/** Explains why a service has lost replicas, as a clause, if it is through a probe or a crash. */
+function explainLostReplicas({ last, plan, world }: Observed, service: number): string {
+  const { autoscaler, pods } = plan.services[service]!.parts
+  const { pool, workload } = world.services[service]!
+  const areRunning = countReplicas(pool, isServing) >= workload.desired
+  return mostFrequent(
+    [(autoscaler && last(autoscaler.applies)) || -1, ''],
+    [last(pods.livenessKills), ', because failed liveness probes caused restarts'],
+    [areRunning ? last(pods.unreadies) : NaN, ', because readiness probes failed'],
+    [last(pods.crashes), ', because of a crash'],
+  )
+}
+
+function describeBreaker(run: Observed, edge: EdgePlan): string {
+  const { open, total } = countBreakers(run.world, edge)
+  const state = open === 0 ? 'rejected calls' : total > 1 ? `is open in ${open} of ${total} replicas` : 'is open'
+  return `The circuit breaker ${linkOf(run, edge)} ${state}.`
+}
+
+function explainUnsent(run: Observed, edge: EdgePlan): string {
+  const { call } = edge.parts
+  return mostFrequent(
+    [run.last(call.overLimit) || -1, OVER_LIMIT],
+    [run.last(call.open), describeBreaker(run, edge)],
+    [
+      run.last(call.noReplica),
+      describeUnready(run, edge.to) ??
+        `Service ${nameOf(run, edge.to)} had no ready replica${explainLostReplicas(run, edge.to)}.`,
+    ],
+    [run.last(call.expired), `Deadlines expired before the call ${linkOf(run, edge)} could be sent.`],
+  )
+}
+
+/** Follows the most frequent kind of failure on an edge to the mechanism that produced it. */
+function followFailures(run: Observed, edge: EdgePlan): Finding {
+  const { health, edges, services } = run.world
+  const { rejected, timeouts } = health.edges[edge.index]!.recent
+  const errors = edges[edge.index]!.recent.failed - timeouts
+  const service = edge.to
+  const name = nameOf(run, service)
+  if (rejected > Math.max(timeouts, errors)) return { service, text: explainUnsent(run, edge) }
+  if (timeouts >= errors)
+    return {
+      service,
+      text: `${edge.from === CLIENTS ? `Requests to ${name}` : `Calls ${linkOf(run, edge)}`} timed out.`,
+    }
+  const { limited, overflowed, shed } = health.services[service]!.recent
+  const { edges: calls, parts } = run.plan.services[service]!
+  const required = calls.map((index) => run.plan.edges[index]!).filter(({ optional }) => !optional)
+  const unretried = ({ index }: EdgePlan): number => failuresOn(run, index) - health.edges[index]!.recent.retries
+  const other = services[service]!.recent.failed - limited - overflowed - shed
+  const [downstream] = required.toSorted(
+    (a, b) => unretried(b) - unretried(a) || failuresOn(run, b.index) - failuresOn(run, a.index),
+  )
+  const hasErrors = isRecent(run, parts.request.errs)
+  const passedOn =
+    downstream && isRecent(run, parts.request.callFails) ? (hasErrors ? unretried(downstream) : other) : 0
+  const own = hasErrors
+    ? describeErrors(run, service)
+    : `Replicas of ${name} stopped before they could respond${explainLostReplicas(run, service)}.`
+  const limit = `The rate limit of ${name} rejected requests.`
+  const text = mostFrequent<string | undefined>(
+    [passedOn, undefined],
+    [other - passedOn, own],
+    [limited, limit],
+    [overflowed, `The queue of ${name} was full and rejected requests.`],
+    [shed, `Load shedding at ${name} rejected requests that had been queued too long.`],
+  )
+  return text === undefined && downstream
+    ? followFailures(run, downstream)
+    : { service, text: text ?? own, isRoot: text === limit || (text === own && hasErrors) }
+}
+
+/** Names the mechanism behind most of the client requests that failed in the last second. */
+export function findMechanism(run: Observed): Finding {
+  const sources = run.plan.edges.filter(({ from }) => from === CLIENTS)
+  return followFailures(run, mostFrequent(...sources.map((edge) => [failuresOn(run, edge.index), edge] as const)))
+}
+
+function describeErrors(run: Observed, service: number): string {
+  const { injectedErrorRate, workload } = run.world.services[service]!
+  const rate = injectedErrorRate || (isDefective(currentRelease(workload)) ? 0 : run.plan.services[service]!.errorRate)
+  return `Service ${nameOf(run, service)} ${rate > 0 ? `fails ${formatQuantity(rate, 'share')} of its requests` : 'has a bad release'}.`
+}
+
+function describeUnready(run: Observed, service: number): string | undefined {
+  const { pool, workload } = run.world.services[service]!
+  const ready = pool.endpoints.length
+  if (ready > 0 && (ready >= workload.desired || isRolling(workload.rollout))) return undefined
+  const count = ready === 0 ? 'no ready replica' : `${ready} of ${workload.desired} replicas ready`
+  return `Service ${nameOf(run, service)} has ${count}${explainLostReplicas(run, service)}.`
+}
+
+function describeLink(run: Observed, edge: EdgePlan): string | undefined {
+  const link = linkOf(run, edge)
+  if (run.world.edges[edge.index]!.cutBy > 0) return `The link ${link} is cut.`
+  if (hasSlowNetwork(run.world, edge))
+    return `The link ${link} has a network latency of ${formatDuration(edge.latency)}.`
+  return countBreakers(run.world, edge).open > 0 ? describeBreaker(run, edge) : undefined
+}
+
+function describeService(run: Observed, service: number): string | undefined {
+  const { plan, world } = run
+  const { injectedErrorRate, queued, recent, slowdown, workload } = world.services[service]!
+  const subject = `Service ${nameOf(run, service)}`
+  const unready = describeUnready(run, service)
+  if (unready) return unready
+  if (slowdown > 1) return `${subject} is ${formatNumber(slowdown)}× slower than usual.`
+  if (injectedErrorRate > 0 || isDefective(currentRelease(workload))) return describeErrors(run, service)
+  if (world.status !== 'healthy' && isOutOfCpu(world, plan, service)) return `${subject} is out of CPU.`
+  if (queued <= Math.max(10, LONG_QUEUE * recent.succeeded)) return undefined
+  const call = findBlockingCall(world, plan, service)
+  const blocked = call ? `, because its workers wait for ${nameOf(run, call.to)}` : ''
+  return `${subject} has ${formatCount(queued, 'requests')} queued${blocked}.`
+}
+
+/** Describes the most downstream problem, which is usually the cause of the others. The search starts at `first`. */
+export function findProblem(run: Observed, first?: number): Finding | undefined {
+  const { edges, services } = run.plan
+  const visited = new Set<number>()
+  function visit(service: number): Finding | undefined {
+    if (visited.has(service)) return undefined
+    visited.add(service)
+    for (const edge of services[service]!.edges) {
+      const found = visit(edges[edge]!.to)
+      if (found) return found
+    }
+    const links = edges.filter(({ to }) => to === service).map((edge) => describeLink(run, edge))
+    const text = describeService(run, service) ?? links.find((link) => link !== undefined)
+    return text === undefined ? undefined : { text, service }
+  }
+  return [...(first === undefined ? [] : [first]), ...services.keys()].reduce<Finding | undefined>(
+    (found, service) => found ?? visit(service),
+    undefined,
+  )
+}
+
+/** Describes what raises the load on a service: retries, a cold cache or a traffic spike. */
+export function describeLoad(run: Observed, service: number): string | undefined {
+  const { plan, world } = run
+  const retries = findRetries(world, plan, service)
+  if (retries) {
+    const effect = retries.sustainsOverload ? 'sustain the overload: they are' : 'are'
+    return `Retries ${effect} ${formatPercent(retries.ratio)} of the attempts ${linkOf(run, retries.edge)}.`
+  }
+  const cold = plan.edges.find(({ index, to }) => {
+    const { cacheHits, cacheMisses } = world.health.edges[index]!.recent
+    return to === service && cacheMisses > cacheHits
+  })
+  if (cold) return `Most reads miss the cache ${linkOf(run, cold)}.`
+  return world.spike > 1 ? `Traffic is ${formatNumber(world.spike)}× its usual rate.` : undefined
+}

@@ -1,0 +1,91 @@
+import type { Millis } from '../../../base/units.ts'
+import { TAIL_FACTOR } from '../../../kits/overdue.ts'
+import type { EdgePlan, Plan, ServicePlan } from './plan.ts'
+
+// What the settings say about the latency of a request when nothing is wrong. Caches are assumed to miss.
+
+export interface ExpectedLatency {
+  /** The mean without queueing. */
+  readonly usual: Millis
+  /** A mean that ordinary queueing, up to about 90% utilisation, stays below. */
+  readonly slow: Millis
+  /** A time that no single request exceeds under such a load. */
+  readonly longest: Millis
+  /** Further time that a request can spend on timeouts and backoffs, and still succeed. */
+  readonly retrying: Millis
+}
+
+/** Multiples of the service time, and of the time between two completions on a busy replica. */
+const SLOW = { service: 5, queue: 15 }
+const LONGEST = { service: TAIL_FACTOR, queue: 60 }
+
+function ownLatency({ cores, timing, workers }: ServicePlan): ExpectedLatency {
+  const { serviceDistribution, serviceTime, serviceVariation } = timing
+  const usual = serviceTime / Math.min(1, cores || 1)
+  const interval = usual / Math.min(workers, cores > 0 ? Math.max(1, cores) : workers)
+  const hasTail = serviceDistribution === 'lognormal' || serviceDistribution === 'pareto'
+  const spread = hasTail ? Math.max(1, serviceVariation) : 1
+  const tail = serviceDistribution === 'constant' ? 2 : LONGEST.service * (hasTail ? 2 * spread * spread : 1)
+  return {
+    usual,
+    slow: spread * (SLOW.service * usual + SLOW.queue * interval),
+    longest: tail * usual + LONGEST.queue * spread * interval,
+    retrying: 0,
+  }
+}
+
+/** The sum of the delays between all attempts of a call, without jitter. */
+export function totalBackoff({ attempts, backoff }: EdgePlan): Millis {
+  let total = 0
+  for (let retry = 1, delay = backoff.backoffBase; retry < attempts; retry += 1, delay *= 2)
+    total += Math.min(delay, backoff.backoffLongest)
+  return total
+}
+
+const combine = (a: ExpectedLatency, b: ExpectedLatency, join: (a: Millis, b: Millis) => Millis): ExpectedLatency => ({
+  usual: join(a.usual, b.usual),
+  slow: join(a.slow, b.slow),
+  longest: join(a.longest, b.longest),
+  retrying: join(a.retrying, b.retrying),
+})
+
+const sum = (a: Millis, b: Millis): Millis => a + b
+const NONE: ExpectedLatency = { usual: 0, slow: 0, longest: 0, retrying: 0 }
+
+function computeLatencies({ edges, services }: Plan): readonly ExpectedLatency[] {
+  const known: ExpectedLatency[] = []
+  function ofService(index: number): ExpectedLatency {
+    const service = services[index]!
+    known[index] ??= combine(
+      ownLatency(service),
+      service.edges.reduce((all, edge) => combine(all, ofEdge(edges[edge]!), service.parallel ? Math.max : sum), NONE),
+      sum,
+    )
+    return known[index]
+  }
+  function ofEdge(edge: EdgePlan): ExpectedLatency {
+    const trip = 2 * edge.latency
+    const timeouts = edge.timeout < Infinity ? edge.timeout * (edge.optional ? edge.attempts : edge.attempts - 1) : 0
+    const backoff = edge.attempts > 1 ? edge.backoff.backoffBase * services[edge.to]!.errorRate : 0
+    const own = {
+      usual: trip + backoff,
+      slow: 2 * trip + SLOW.service * backoff,
+      longest: edge.attempts * trip,
+      retrying: timeouts + totalBackoff(edge),
+    }
+    return combine(own, ofService(edge.to), sum)
+  }
+  return edges.map(ofEdge)
+}
+
+const latencies = new WeakMap<Plan, readonly ExpectedLatency[]>()
+
+/** Returns the expected latency of each edge. Traffic sources come first. */
+export function expectedLatencies(plan: Plan): readonly ExpectedLatency[] {
+  let found = latencies.get(plan)
+  if (!found) {
+    found = computeLatencies(plan)
+    latencies.set(plan, found)
+  }
+  return found
+}

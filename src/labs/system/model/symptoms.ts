@@ -1,0 +1,61 @@
+import type { EdgePlan, Plan } from './plan.ts'
+import type { SystemWorld } from './world.ts'
+
+// Conditions that both captions and the Why panel report, judged by the last second.
+
+/** Retries are reported from this ratio of a call's attempts, and from this number per second. */
+const MIN_RETRY_RATIO = 0.25
+const MIN_RETRIES = 3
+const SATURATED = 0.95
+
+/** Whether a service with a limited number of cores uses all of them. */
+export const isOutOfCpu = ({ services }: SystemWorld, plan: Plan, service: number): boolean =>
+  plan.services[service]!.cores > 0 && services[service]!.cpu >= SATURATED
+
+/** Whether the network takes a call's whole timeout, or has become so slow that it dominates the call's latency. */
+export const hasSlowNetwork = ({ health }: SystemWorld, { index, latency, timeout }: EdgePlan): boolean =>
+  2 * latency >= timeout || 2 * (latency - health.networkDelays[index]!) > health.expected[index]!.usual
+
+/** If most busy workers of a service are blocked, returns the call that most of them wait for. */
+export function findBlockingCall(world: SystemWorld, plan: Plan, service: number): EdgePlan | undefined {
+  const { calling, processing } = world.services[service]!
+  const { edges } = plan.services[service]!
+  if (calling <= processing || edges.length === 0) return undefined
+  const waiting = (edge: number): number => world.edges[edge]!.inFlight + world.edges[edge]!.backingOff
+  return plan.edges[edges.reduce((most, next) => (waiting(next) > waiting(most) ? next : most))]
+}
+
+/** Returns the edges on the way to a service, starting with those that lead to it directly. */
+export function listUpstreamEdges({ edges }: Plan, service: number): readonly EdgePlan[] {
+  const upstream = new Set([service])
+  const found: EdgePlan[] = []
+  for (const callee of upstream)
+    for (const edge of edges.filter(({ to }) => to === callee)) {
+      upstream.add(edge.from)
+      found.push(edge)
+    }
+  return found
+}
+
+interface Retries {
+  readonly edge: EdgePlan
+  /** Of the edge's attempts. */
+  readonly ratio: number
+  /** The service has no fault and completes more requests than the clients send, yet it has a queue. */
+  readonly sustainsOverload: boolean
+}
+
+/** Finds the edge on the way to a service whose attempts are most often retries, if that is a large part of them. */
+export function findRetries(world: SystemWorld, plan: Plan, service: number): Retries | undefined {
+  const ratioOf = ({ index }: EdgePlan): number => {
+    const { retries } = world.health.edges[index]!.recent
+    return retries < MIN_RETRIES ? 0 : retries / world.edges[index]!.recent.requests
+  }
+  const [edge] = listUpstreamEdges(plan, service).toSorted((a, b) => ratioOf(b) - ratioOf(a))
+  if (!edge || ratioOf(edge) < MIN_RETRY_RATIO) return undefined
+  const { injectedErrorRate, queued, recent, slowdown } = world.services[service]!
+  const isOverloaded = queued > 0 || isOutOfCpu(world, plan, service)
+  const hasFault = slowdown > 1 || injectedErrorRate > 0
+  const sustainsOverload = isOverloaded && !hasFault && recent.succeeded > world.clients.recent.requests
+  return { edge, ratio: ratioOf(edge), sustainsOverload }
+}

@@ -1,0 +1,51 @@
+import type { Mapping } from './reader.ts'
+import { callKey, trafficKey } from './settings.ts'
+import type { SystemSpec } from './types.ts'
+
+/** A default that is computed from other settings. Keys are relative to a service, call or traffic source. */
+export interface DerivedDefault {
+  readonly key: string
+  readonly sources: readonly string[]
+  /** Receives the values of `sources`, in order. */
+  readonly compute: (...values: number[]) => number
+}
+
+const derivedDefaults: readonly DerivedDefault[] = [
+  { key: 'rateLimit.burst', sources: ['rateLimit.rate'], compute: (rate) => Math.max(1, Math.ceil(rate)) },
+  { key: 'autoscaler.min', sources: ['replicas', 'autoscaler.max'], compute: Math.min },
+  { key: 'retry.maxBackoff', sources: ['retry.backoff'], compute: (backoff) => Math.max(60_000, backoff) },
+]
+
+/** Fills in the derived defaults of a service, call or traffic source, and lists their keys in its `derived`. */
+export function fillDerivedDefaults({ sections, values }: Mapping): void {
+  const read = (key: string): number => {
+    const [first = '', field] = key.split('.')
+    return Number(field === undefined ? values[first] : sections.get(first)?.values[field])
+  }
+  const derived = derivedDefaults.flatMap(({ compute, key, sources }) => {
+    const [section = '', field = ''] = key.split('.')
+    const own = sections.get(section)?.values
+    if (!own || own[field] !== undefined) return []
+    own[field] = compute(...sources.map(read))
+    return key
+  })
+  if (derived.length > 0) values['derived'] = derived
+}
+
+/** Lists the defaults that a specification leaves to be derived, with full parameter keys. */
+export function listDerivedDefaults({ services, traffic }: SystemSpec): readonly DerivedDefault[] {
+  const owners = [
+    ...traffic.map((source, index) => [trafficKey(index), source] as const),
+    ...services.map((service) => [service.name, service] as const),
+    ...services.flatMap(({ calls, name }) => calls.map((call) => [callKey(name, call.to), call] as const)),
+  ]
+  return owners.flatMap(([prefix, { derived = [] }]) =>
+    derivedDefaults
+      .filter(({ key }) => derived.includes(key))
+      .map(({ compute, key, sources }) => ({
+        compute,
+        key: `${prefix}.${key}`,
+        sources: sources.map((source) => `${prefix}.${source}`),
+      })),
+  )
+}
