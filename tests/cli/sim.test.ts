@@ -53,6 +53,7 @@ describe('a run is printed', () => {
       lab: 'toy-gate',
       semantics: 3,
       unfinished: [],
+      overdue: 0,
       seed: 3,
       position: simulation.position,
       digest: runDigest(toyLab, simulation),

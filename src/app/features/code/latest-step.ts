@@ -3,7 +3,7 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import { CODE } from '../../../contract/layout.ts'
 import type { Anchor, Solution, SolutionDecision } from '../../../contract/solution.ts'
 import type { Frame } from '../../../worker/protocol.ts'
-import { getPartLabels } from '../inspect/part-labels.ts'
+import { getPartLabels, listSources } from '../inspect/part-labels.ts'
 
 /** An event that ran some of a solution's code. */
 export interface CodeStep {
@@ -52,7 +52,9 @@ export function findLatestStep(
 
 /** Names a transition and those that continued from it in the same event: "Acquired → Released → Available". */
 function describePath(lab: AnyLab, first: number, parts: readonly number[]): string {
-  const labelsOf = (part: number) => getPartLabels(lab, lab.partRegistry.names[part]!)!
+  const { names } = lab.partRegistry
+  // A path needs one state per step, so a transition with several sources is named by its first.
+  const labelsOf = (part: number) => getPartLabels(lab, names[part]!, listSources(lab, names[part]!)[0])!
   const { diagram, from, to } = labelsOf(first)
   const remaining = parts.filter((part) => part !== first).map(labelsOf)
   const path = [from.label, to.label]
