@@ -45,7 +45,12 @@ function Status({ lab }: { readonly lab: AnyLab }) {
         {link('Open the newer version', () => openSavedSystem(lab, saved))}
       </p>
     )
-  if (saved) return <p>Saved as “{saved.name}”</p>
+  if (saved)
+    return (
+      <p>
+        <span>Saved as “{saved.name}”</span>
+      </p>
+    )
   return (
     <p>{latest ? link(`Continue “${latest.name}”`, () => openSavedSystem(lab, latest)) : 'Edits are saved here.'}</p>
   )
