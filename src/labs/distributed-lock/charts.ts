@@ -5,10 +5,14 @@ import type { params } from './params/index.ts'
 
 /** The headline metrics of a run. */
 export const metrics: readonly Metric<typeof params>[] = [
-  metric('Valid writes', 'rightWrites', 'of {acceptedSoFar}', { tone: 'fine' }),
+  metric('Valid writes', 'rightWrites', 'of {acceptedSoFar} accepted', { tone: 'fine' }),
   metric('Stale writes', 'conflictsSoFar', 'accepted', { tone: 'failed' }),
-  metric('Lock wait', 'p95', 'p95 (95th percentile)', { none: 'no acquisitions in the last 30 s' }),
-  metric('Fenced writes', 'rejected', 'rejected'),
+  metric('Longest lock wait', 'longestWait', 'granted or not', {
+    none: 'no requests in the last 30 s',
+    shownWhen: ({ service }) => service !== 'election',
+  }),
+  metric('Leaders', 'holding', 'acting now', { shownWhen: ({ service }) => service === 'election' }),
+  metric('Rejected writes', 'rejected', 'by fencing'),
 ]
 
 /** The lab's time series charts, in display order. */
@@ -68,8 +72,8 @@ export const charts: readonly Chart<typeof params>[] = [
     'wait',
     'Lock wait',
     'ms',
-    'No locks acquired in the last 30 s.',
-    [series('p50', 'p50', 'solid'), series('p95', 'p95', 'dashed')],
+    'No lock was requested in the last 30 s.',
+    [series('p50', 'p50 granted', 'solid'), series('p95', 'p95 granted', 'dashed'), series('longestWait', 'longest of all', 'dotted')],
     {
       floor: 500,
       marks: [referenceLine('timeout', ({ acquireTimeout }) => (acquireTimeout > 0 ? acquireTimeout : undefined))],

@@ -5,7 +5,7 @@ import { hasTokens } from './model/config.ts'
 import type { LockTotals } from './model/counters.ts'
 import { maxOrphanedLockTime } from './model/faults.ts'
 import type { LockWorld } from './model/world.ts'
-import type { params } from './params/index.ts'
+import type { LockParams, params } from './params/index.ts'
 
 type LockProbe = Probe<typeof params, LockWorld>
 
@@ -35,6 +35,18 @@ const clientsInStates = (label: string, states: readonly string[]): LockProbe =>
   read: ({ actors }) => actors.filter(({ lock }) => states.includes(lock.state)).length,
 })
 
+const waitingStates: readonly string[] = ['asking', 'waiting.backoff', 'waiting.queued']
+
+/** The longest recent wait for a lock, whether it ended with a grant, ended with a timeout or has not ended. */
+function longestWait({ actors, totals, waits }: LockWorld, { acquireTimeout }: LockParams, now: Millis): Millis {
+  const lengths = [
+    percentile(waits, 1, now, WINDOW),
+    now - totals.gaveUpAt <= WINDOW ? acquireTimeout : NaN,
+    ...actors.filter(({ lock }) => waitingStates.includes(lock.state)).map(({ requestedAt }) => now - requestedAt),
+  ].filter((length) => length >= 0)
+  return lengths.length > 0 ? Math.max(...lengths) : NaN
+}
+
 const ratio = (part: number, whole: number): number => (whole > 0 ? part / whole : 0)
 
 /** Values sampled for charts, metrics and goals. Token probes refer to the first lock. */
@@ -45,7 +57,7 @@ export const probes = {
   requests: total('requests', 'Acquire requests'),
   accepted: total('accepted', 'Writes accepted'),
   rejected: total('rejected', 'Writes rejected'),
-  conflicts: total('conflicts', 'Conflicting writes'),
+  conflicts: total('conflicts', 'Stale writes accepted'),
   conflictsSoFar: { label: 'Stale writes so far', unit: '', kind: 'level', read: ({ totals }) => totals.conflicts },
   acceptedSoFar: { label: 'Writes so far', unit: '', kind: 'level', read: ({ totals }) => totals.accepted },
   rightWrites: {
@@ -54,8 +66,9 @@ export const probes = {
     kind: 'level',
     read: ({ totals }) => totals.accepted - totals.conflicts,
   },
-  p50: wait(0.5, 'Lock wait, p50'),
-  p95: wait(0.95, 'Lock wait, p95'),
+  p50: wait(0.5, 'Median wait until a lock is granted'),
+  p95: wait(0.95, '95th percentile of the wait until a lock is granted'),
+  longestWait: { label: 'Longest recent wait for a lock', unit: 'ms', kind: 'level', read: longestWait },
   issued: {
     label: 'Latest token issued',
     unit: '',

@@ -3,7 +3,7 @@ import type { LockWorld } from '../../../src/labs/distributed-lock/model/world.t
 import type { CaptionClaim, RunRecorder } from './run-recorder.ts'
 
 const rounded = (time: Millis): string => formatDuration(time < 1000 ? Math.round(time) : Math.round(time / 10) * 10)
-const token = (value: number): string => (value > 0 ? `token ${value}` : 'no token')
+const token = (value: number): string => `token ${value}`
 const waiting = (run: RunRecorder): string | number => run.probe('waiting') || 'nobody'
 /** The remaining pause time of the named client. */
 const remainingPause = (run: RunRecorder, client: string | undefined): string =>
@@ -36,7 +36,7 @@ export const lockClaims: readonly CaptionClaim[] = [
   [/(\S+) acquisitions? failed so far/, (run) => [run.probe('gaveUp')]],
   [/^At (\S+) the storage/, (run) => [run.at('storage.rejects')]],
   [
-    /^Client (\d+) has held lock (1) with (token \d+|no token) for (.*?); (\S+) (?:clients? )?(?:is|are) waiting/,
+    /^Client (\d+) has held lock (1)(?: with (token \d+))? for (.*?); (\S+) (?:clients? )?(?:is|are) waiting/,
     (run, [client, , , since]) => [
       (run.world as LockWorld).groundTruth.holder[0] as number,
       isQuorum(run) ? 1 : run.number('life.acquires', 'lock'),
@@ -51,7 +51,7 @@ export const lockClaims: readonly CaptionClaim[] = [
   ],
   [/^Lock (1) is free as far as the clients know; (\S+) (?:clients? )?(?:is|are) waiting/, (run) => [1, waiting(run)]],
   [
-    /^Client (\d+) wrote with (token \d+|no token) after client (\d+) took over, causing a conflict at ([\d:.]+\d)/,
+    /^Client (\d+) wrote(?: with (token \d+))? after client (\d+) took over, causing a conflict at ([\d:.]+\d)/,
     (run) => [
       run.number('storage.conflicts', 'client'),
       token(run.number('storage.conflicts', 'token')),
@@ -74,7 +74,7 @@ export const lockClaims: readonly CaptionClaim[] = [
   ],
   [
     new RegExp(
-      String.raw`^Client (\d+) thinks it holds lock (1), with (.*?)\. ` +
+      String.raw`^Client (\d+) thinks it holds lock (1)(?: with (.*?))?\. ` +
         String.raw`In fact, (?:client (\d+)|nobody) .*; (\S+) (?:clients? )?(?:is|are) waiting`,
     ),
     (run, [client = '', , text = '']) => [client, 1, text, actualHolder(run), waiting(run)],

@@ -32,7 +32,8 @@ test('the Holders view shows a long job although another client has retried thou
   const { now, params, world } = runLab({ ...job(HOUR, 2 * HOUR), thinkTime: 900 }, [], 50 * MINUTE)
   const { from, spans, to } = readHolders(world, params, now)
   expect(world.totals.gaveUp).toBeGreaterThan(2000)
-  expect(to - from).toBe(6 * HOUR)
+  expect(from).toBe(0)
+  expect(to).toBeLessThan(1.5 * now)
   expect(spans.filter(({ kind }) => kind === ASSUMED_HELD)).toMatchObject([{ ongoing: true }])
 })
 

@@ -1,7 +1,7 @@
 import { formatDuration, formatNumber } from '../../../base/units.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { LockClient } from '../../../engines/lock/client.ts'
-import { leasedLockOf, leaseOf } from '../../../engines/lock/lease.ts'
+import { leasedLockOf } from '../../../engines/lock/lease.ts'
 import { lockOf } from '../../../engines/lock/service.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import { hasTokens } from '../model/config.ts'
@@ -11,25 +11,25 @@ import type { LockParams, params } from '../params/index.ts'
 import { partRegistry } from './parts.ts'
 
 /** Highlights the state and holder of the first lock on the first node. */
-function lifeHighlight(world: LockWorld, { service }: LockParams): Highlight {
+function lifeHighlight(world: LockWorld, { fencing, service }: LockParams): Highlight {
+  const isFenced = fencing !== 'none'
   const { lease: object, store, nodes } = world
   if (service === 'election') {
-    const { client, transitions, duration } = object.spec
+    const { client, transitions } = object.spec
     return {
       current: [object.state],
       since: object.since,
-      notes: heldNote(object.state, client, transitions, duration),
+      notes: heldNote(object.state, client, isFenced ? transitions : 0),
     }
   }
   const [node] = nodes
   if (!node) {
     const lock = leasedLockOf(store, 0)
     const key = lock.keys[0]
-    const lease = key && leaseOf(store, key.lease)
     return {
       current: [lock.state],
       since: lock.since,
-      notes: heldNote(lock.state, key?.client, key?.createRevision, lease?.ttl),
+      notes: heldNote(lock.state, key?.client, isFenced ? key?.createRevision : 0),
     }
   }
   const lock = lockOf(node, 0)
@@ -37,14 +37,15 @@ function lifeHighlight(world: LockWorld, { service }: LockParams): Highlight {
   return {
     current: [lock.state],
     ...(held ? { since: lock.since } : {}),
-    notes: heldNote(lock.state, held ? lock.client : undefined, lock.token, lock.ttl),
+    notes: heldNote(lock.state, held ? lock.client : undefined, isFenced ? lock.token : 0),
   }
 }
 
-function heldNote(state: string, client = 0, token = 0, ttl = NaN): Readonly<Record<string, string>> {
+/** Names the holder, and its token if the storage checks it. */
+function heldNote(state: string, client = 0, token = 0): Readonly<Record<string, string>> {
   const parent = topLevelState(state)
   if (client === 0 || (parent !== 'acquired' && parent !== 'extended')) return {}
-  const by = token > 0 ? `client ${client}, token ${formatNumber(token)}` : `client ${client}, ${formatDuration(ttl)}`
+  const by = token > 0 ? `client ${client}, token ${formatNumber(token)}` : `client ${client}`
   return { [parent]: by }
 }
 

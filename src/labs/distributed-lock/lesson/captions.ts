@@ -23,7 +23,10 @@ const CAPTION_DURATION: Millis = 4000
 const isRecent = (run: LockRunState, part: Part): boolean =>
   run.count(part) > 0 && run.now - run.last(part) < CAPTION_DURATION
 const formatOptional = (value: number | undefined): string => formatNumber(value ?? NaN)
-const token = (value: number | undefined): string => (value ? `token ${formatNumber(value)}` : 'no token')
+
+/** Names a token only where it matters: if there is one and the storage checks it. */
+const withToken = ({ params }: LockRunState, value: number | undefined): string =>
+  value && params.fencing !== 'none' ? ` with token ${formatNumber(value)}` : ''
 
 /** Describes the most important recent event for lock 1, or its current state. */
 export function caption(run: LockRunState): Caption {
@@ -41,10 +44,9 @@ function conflict(run: LockRunState): Caption | undefined {
   const { client, token: old, holder } = run.numbers(storage.conflicts)
   const at = formatEventTime(run.last(storage.conflicts))
   const text =
-    `Client ${formatOptional(client)} wrote with ${token(old)} after client ${formatOptional(holder)} took over, causing a ` +
+    `Client ${formatOptional(client)} wrote${withToken(run, old)} after client ${formatOptional(holder)} took over, causing a ` +
     `**conflict** at ${at}.`
-  const isFenced = run.params.fencing !== 'none' && Boolean(old)
-  const reason = isFenced ? 'The storage had not seen a higher token.' : 'No fencing check stopped the stale write.'
+  const reason = withToken(run, old) ? 'The storage had not seen a higher token.' : 'The storage accepts every write, even a stale one.'
   return { tone: 'failed', text: `${text} ${reason}` }
 }
 
@@ -70,7 +72,7 @@ function rejection(run: LockRunState): Caption | undefined {
   const { client, token: old, highest } = run.numbers(storage.rejects)
   const at = formatEventTime(run.last(storage.rejects))
   const text =
-    `At ${at} the storage **rejected** client ${formatOptional(client)}: its ${token(old)} was lower than ` +
+    `At ${at} the storage **rejected** client ${formatOptional(client)}: its token ${formatOptional(old)} was lower than ` +
     `${formatOptional(highest)}, the highest token seen.`
   return { tone: 'caution', text }
 }
@@ -85,23 +87,24 @@ function expiry(run: LockRunState): Caption | undefined {
   return { tone: 'caution', text }
 }
 
-function currentState({ world, now }: LockRunState): Caption {
+function currentState(run: LockRunState): Caption {
+  const { world, now } = run
   const waiting = world.actors.filter(({ lock }) => lock.state === 'asking' || lock.state.startsWith('waiting')).length
   const wait =
     waiting === 0 ? 'nobody is waiting' : `${waiting} ${waiting === 1 ? 'client is waiting' : 'clients are waiting'}`
   const holder = findAssumedHolder(world)
   if (!holder && (world.groundTruth.orphanedAt[0] as number) >= 0)
-    return { tone: 'caution', text: `Lock 1 is still **held** by a client that crashed; ${wait}.` }
+    return { tone: 'failed', text: `Lock 1 is still **held** by a client that crashed; ${wait}.` }
   if (!holder) return { tone: 'idle', text: `Lock 1 is **free** as far as the clients know; ${wait}.` }
   const { lock } = holder
   const since = formatRounded(now - (world.spans.from[spanIndex(holder.openSpans[1] as number)] as number))
   const owner = world.groundTruth.holder[lock.resource] as number
   if (owner !== lock.number) {
     const truth = owner === 0 ? 'nobody holds it' : `client ${owner} holds it`
-    const text = `Client ${lock.number} **thinks** it holds lock 1, with ${token(lock.token)}. In fact, ${truth}; ${wait}.`
+    const text = `Client ${lock.number} **thinks** it holds lock 1${withToken(run, lock.token)}. In fact, ${truth}; ${wait}.`
     return { tone: 'suspect', text }
   }
-  const text = `Client ${lock.number} has **held** lock 1 with ${token(lock.token)} for ${since}; ${wait}.`
+  const text = `Client ${lock.number} has **held** lock 1${withToken(run, lock.token)} for ${since}; ${wait}.`
   return { tone: 'fine', text }
 }
 

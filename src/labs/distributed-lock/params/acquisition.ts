@@ -45,7 +45,7 @@ export const acquisitionParams = group('mechanism', {
   ),
   backoff: choice(
     'fullJitter',
-    'Backoff',
+    'Retry backoff',
     'How long a client waits before retrying a denied request.',
     {
       none: ['None', 'Retries immediately.', 'failed'],

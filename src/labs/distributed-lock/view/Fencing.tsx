@@ -87,7 +87,7 @@ function Lane({ checked, timeline, title, width }: LaneProps) {
             label={(span) => labelsOf(span, tokens)}
           />
         ))}
-        <text className="who" x={12} y={storage}>
+        <text className="who" x={8} y={storage}>
           Storage
         </text>
         <path className="ground" d={`M${x(from)} ${storage}H${x(to)}`} />
@@ -107,10 +107,10 @@ function Lane({ checked, timeline, title, width }: LaneProps) {
   )
 }
 
-function labelsOf({ token, kind }: TimelineSpan, tokens: boolean): readonly [long: string, short: string] {
-  if (kind === PAUSED) return ['paused', '']
-  if (kind !== ASSUMED_HELD) return ['', '']
-  return tokens ? [`token ${token}`, `${token}`] : ['holding', '']
+function labelsOf({ token, kind }: TimelineSpan, tokens: boolean): readonly string[] {
+  if (kind === PAUSED) return ['paused']
+  if (kind !== ASSUMED_HELD) return []
+  return tokens ? [`token ${token}`, `${token}`] : ['holding']
 }
 
 function Outcome({ verdicts }: { readonly verdicts: readonly WriteOutcome[] }) {

@@ -3,25 +3,33 @@ import type { LabViewProps } from '../../../view/lab-view.ts'
 import { Plot } from '../../../view/Plot.tsx'
 import { SystemLayout } from '../../../view/system/Boxes.tsx'
 import { TimeAxis } from '../../../view/TimeAxis.tsx'
-import { AXIS_TOP_MARGIN, computeRowHeights, createTimeScale, type TimeScale } from '../../../view/time-scale.ts'
-import { ASSUMED_HELD, DOWN, GRANTED, HELD, PAUSED, STALE, STORED } from '../model/spans.ts'
-import { TimelineRow } from './Bars.tsx'
+import { createTimeScale, type TimeScale } from '../../../view/time-scale.ts'
+import { ASSUMED_HELD, DOWN, GRANTED, HELD, PAUSED, STALE, STORED, WAITING } from '../model/spans.ts'
+import { CHAR_WIDTH, TimelineRow } from './Bars.tsx'
+import { BLOCKED, ORPHANED, STALE_VALUE } from './data/harm.ts'
 import type { HoldersTimeline, TimelineSpan, TimelineWrite } from './data/timeline.ts'
 import { Legend, WriteMarker, type WriteOutcome } from './Marks.tsx'
 
-/** A timeline of actual and assumed lock ownership. */
-export function Holders({ data }: LabViewProps) {
+/** Sizes in CSS pixels: the rows, the time labels above them, the note below them and the names beside them. */
+const MIN_ROW_HEIGHT = 18
+const MAX_ROW_HEIGHT = 48
+const AXIS_HEIGHT = 17
+const NOTE_HEIGHT = 17
+const NAME_WIDTH = 62
+
+/** A timeline of who holds the lock, what each client is doing, and whose value is stored. */
+export function Holders({ compact = false, data }: LabViewProps) {
   const timeline = data as HoldersTimeline
-  const { clientCount, clients, locks, resources, spans } = timeline
+  const { clientCount, clients, locks, resources, spans, staleWrite } = timeline
   const held = spans.find(({ ongoing, resource, kind }) => kind === GRANTED && ongoing && resource === 0)
   const label = held ? `held by client ${held.client}` : 'free'
 
   return (
-    <SystemLayout className="holders" summary={`Lock 1: ${label}.`}>
-      <Plot height={AXIS_TOP_MARGIN + (locks.length + clients.length + 1) * MIN_ROW_HEIGHT}>
+    <SystemLayout className="holders" summary={`Lock 1: ${label}.${staleWrite ? ` ${staleWrite.text}.` : ''}`}>
+      <Plot height={AXIS_HEIGHT + NOTE_HEIGHT + (locks.length + clients.length + 1) * MIN_ROW_HEIGHT}>
         {(width, height) => <Chart timeline={timeline} width={width} height={height} />}
       </Plot>
-      <Legend />
+      {!compact && <Legend />}
       {(clients.length < clientCount || locks.length < resources) && (
         <p className="holders-selection">
           Showing {clients.length} of {formatCount(clientCount, 'clients')} and {locks.length} of{' '}
@@ -37,22 +45,29 @@ export function Holders({ data }: LabViewProps) {
 const verdictOf = ({ flags }: TimelineWrite): WriteOutcome =>
   (flags & STORED) === 0 ? 'rejected' : (flags & STALE) !== 0 ? 'conflict' : 'accepted'
 
-/** The minimum and maximum row height, in CSS pixels. */
-const MIN_ROW_HEIGHT = 20
-const MAX_ROW_HEIGHT = 60
-
-function labelsOf(
-  { resource, token, kind }: TimelineSpan,
-  tokens: boolean,
-  resources: number,
-): readonly [long: string, short: string] {
-  if (kind === PAUSED) return ['paused', '']
-  if (kind === DOWN) return ['down', '']
-  if (kind !== ASSUMED_HELD) return ['', '']
-  const lock = resources > 1 ? `lock ${resource + 1}` : ''
-  const shown = tokens && token > 0 ? `${token}` : ''
-  return [[lock, shown].join(' ').trim(), shown]
+function lockLabels({ client, kind }: TimelineSpan): readonly string[] {
+  if (kind === ORPHANED) return [`still held by crashed client ${client}`, 'holder crashed', 'stuck']
+  return [`held by client ${client}`, `client ${client}`, `${client}`]
 }
+
+function clientLabels(span: TimelineSpan, { resources, spans, tokens }: HoldersTimeline): readonly string[] {
+  const { client, from, kind, resource, to, token } = span
+  if (kind === WAITING) return ['waiting', 'wait']
+  if (kind === BLOCKED) return ['blocked by the crashed holder', 'blocked']
+  if (kind === DOWN) return ['crashed']
+  if (kind === PAUSED) {
+    const holds = spans.some((other) => other.kind === ASSUMED_HELD && other.client === client && other.from <= from && other.to >= to)
+    return [...(holds ? ['paused, thinks it still holds the lock'] : []), 'paused']
+  }
+  if (kind !== ASSUMED_HELD) return []
+  if (resources > 1) return [`lock ${resource + 1}`, `${resource + 1}`]
+  return tokens && token > 0 ? [`token ${token}`, `${token}`] : ['working', 'work']
+}
+
+const valueLabels = ({ client, kind }: TimelineSpan): readonly string[] =>
+  kind === STALE_VALUE
+    ? [`stale value of client ${client}`, 'stale']
+    : [`written by client ${client}`, `by ${client}`, `${client}`]
 
 interface ChartProps {
   readonly timeline: HoldersTimeline
@@ -61,42 +76,46 @@ interface ChartProps {
 }
 
 function Chart({ height, timeline, width }: ChartProps) {
-  const { clients, from, locks, now, resources, spans, to, tokens, writes } = timeline
-  const x = createTimeScale(from, to, width)
-  const { bar, row } = computeRowHeights(locks.length + clients.length + 1, height - AXIS_TOP_MARGIN, MAX_ROW_HEIGHT)
-  const clientsTop = AXIS_TOP_MARGIN + locks.length * row
-  const storage = clientsTop + clients.length * row + bar / 2
-  const bottom = storage + bar / 2 + 2
+  const { clients, from, locks, now, resources, spans, staleWrite, to, values, writes } = timeline
+  const x = createTimeScale(from, to, width, NAME_WIDTH)
+  const rows = locks.length + clients.length + 1
+  const row = Math.floor(Math.min(MAX_ROW_HEIGHT, (height - AXIS_HEIGHT - NOTE_HEIGHT) / rows))
+  const bar = Math.round(row * 0.8)
+  const top = AXIS_HEIGHT + Math.floor((height - AXIS_HEIGHT - NOTE_HEIGHT - rows * row) / 2)
+  const clientsTop = top + locks.length * row
+  const storage = clientsTop + clients.length * row + 2
+  const bottom = storage + bar
   return (
     <g className="lock-chart">
-      <TimeAxis from={from} to={to} now={now} x={x} top={AXIS_TOP_MARGIN} bottom={bottom} />
+      <TimeAxis from={from} to={to} now={now} x={x} top={top} bottom={bottom} />
       {locks.map((resource) => (
         <TimelineRow
           key={resource}
-          name={`Lock ${resource + 1}`}
-          y={AXIS_TOP_MARGIN + resource * row}
+          name={resources > 1 ? `Lock ${resource + 1}` : 'Lock'}
+          object="lock"
+          y={top + resource * row}
           bar={bar}
           x={x}
-          spans={spans.flatMap((span) =>
-            span.kind === GRANTED && span.resource === resource ? [{ ...span, kind: HELD }] : [],
-          )}
-          label={({ client }) => [`client ${client}`, `${client}`]}
+          spans={spans
+            .filter((span) => span.resource === resource && (span.kind === GRANTED || span.kind === ORPHANED))
+            .map((span) => (span.kind === GRANTED ? { ...span, kind: HELD } : span))}
+          label={lockLabels}
         />
       ))}
-      {clients.map((client, index) => (
-        <TimelineRow
-          key={client}
-          name={`Client ${client}`}
-          y={clientsTop + index * row}
-          bar={bar}
-          x={x}
-          spans={spans.filter((span) => span.client === client)}
-          label={(span) => labelsOf(span, tokens, resources)}
-        />
-      ))}
-      <text className="who" x={12} y={storage}>
-        Storage
-      </text>
+      <g data-object="clients">
+        {clients.map((client, index) => (
+          <TimelineRow
+            key={client}
+            name={`Client ${client}`}
+            y={clientsTop + index * row}
+            bar={bar}
+            x={x}
+            spans={spans.filter((span) => span.client === client && span.kind !== ORPHANED)}
+            label={(span) => clientLabels(span, timeline)}
+          />
+        ))}
+      </g>
+      <TimelineRow name="Storage" object="storage" y={storage} bar={bar} x={x} spans={values} label={valueLabels} />
       {writes
         .toSorted((a, b) => (a.flags & STALE) - (b.flags & STALE))
         .map((write) => (
@@ -104,10 +123,21 @@ function Chart({ height, timeline, width }: ChartProps) {
             key={`${write.client} ${write.at}`}
             write={write}
             from={clientsTop + clients.indexOf(write.client) * row + bar}
-            to={storage}
+            to={storage - 1}
             x={x}
           />
         ))}
+      {staleWrite && (
+        <text
+          className="stale-note"
+          data-object="stale-write"
+          data-accepted={staleWrite.accepted}
+          x={Math.min(width - 4, Math.max(x(staleWrite.at) + 24, (staleWrite.text.length + 5) * CHAR_WIDTH))}
+          y={bottom + NOTE_HEIGHT / 2 + 1}
+        >
+          {staleWrite.text}
+        </text>
+      )}
     </g>
   )
 }

@@ -36,8 +36,8 @@ const verdicts = {
 /** Legend entries for bars: CSS class, label, top offset and height. */
 const bars = [
   ['believes', 'thinks it holds', 0, 12],
-  ['granted', 'holds', 6, 5],
-  ['waits', 'waiting', 4, 4],
+  ['granted', 'holds', 9, 3],
+  ['waits', 'waiting', 0, 12],
   ['paused', 'paused', 0, 12],
 ] as const
 

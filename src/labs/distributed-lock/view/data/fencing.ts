@@ -5,7 +5,7 @@ import { hasTokens } from '../../model/config.ts'
 import { ASSUMED_HELD, ringIndexes, STALE, spanIndexes, type WriteLog } from '../../model/spans.ts'
 import type { LockWorld } from '../../model/world.ts'
 import type { LockParams } from '../../params/index.ts'
-import { holdersWindow, type LockTimeline, longHoldTime, spansBetween, writesBetween } from './timeline.ts'
+import { fitAxis, type LockTimeline, longHoldTime, spansBetween, writesBetween } from './timeline.ts'
 
 /** The timeline excerpt that compares fenced and unfenced storage. */
 export interface FencingTimeline extends LockTimeline {
@@ -18,6 +18,8 @@ export interface FencingTimeline extends LockTimeline {
 
 /** The minimum duration of the excerpt. */
 const WINDOW: Millis = 5000
+/** The minimum time for which a stale write stays on screen. */
+const RETENTION: Millis = 12_000
 const LEAD_IN: Millis = 300
 const LEAD_OUT: Millis = 700
 /** The maximum number of clients shown. Those involved in the incident come first. */
@@ -48,7 +50,7 @@ function holdingSince(world: LockWorld, client: number, token: number, until: Mi
 /** Selects the timeline around a paused holder or recent stale write, or else the last few seconds. */
 export function readFencing(world: LockWorld, params: LockParams, now: Millis): FencingTimeline {
   const { writes, actors } = world
-  const stale = lastStale(writes, now, holdersWindow(params))
+  const stale = lastStale(writes, now, Math.max(RETENTION, 3 * longHoldTime(params)))
   const waits = actors.find(({ lock, pausedUntil }) => isHolding(lock) && now < pausedUntil)
   const common = {
     now,
@@ -57,7 +59,7 @@ export function readFencing(world: LockWorld, params: LockParams, now: Millis): 
     rule: params.fencing,
     ttl: params.service === 'election' ? params.leaseDuration : params.ttl,
   }
-  const recent = Math.max(WINDOW, longHoldTime(params))
+  const recent = Math.max(WINDOW, Math.min(fitAxis(now), longHoldTime(params)))
   let from = now > recent ? now - recent : 0
   let to = from + recent
   let incident: FencingTimeline['incident'] = 'none'

@@ -1,8 +1,9 @@
 import type { Millis } from '../../../../base/units.ts'
 import { hasTokens } from '../../model/config.ts'
-import { ASSUMED_HELD, OPEN, ringIndexes, type SpanLog, spanIndexes, type WriteLog } from '../../model/spans.ts'
+import { ASSUMED_HELD, GRANTED, OPEN, ringIndexes, type SpanLog, spanIndexes, type WriteLog } from '../../model/spans.ts'
 import type { LockWorld } from '../../model/world.ts'
 import type { LockParams } from '../../params/index.ts'
+import { describeStaleWrite, findOrphanedSpans, findStoredValues, type StaleWrite } from './harm.ts'
 
 /** An interval on a client's or lock's timeline. An ongoing span ends at the current time. */
 export interface TimelineSpan {
@@ -43,22 +44,36 @@ export interface LockTimeline {
 export interface HoldersTimeline extends LockTimeline {
   readonly locks: readonly number[]
   readonly clientCount: number
+  /** Whose value the storage holds. Empty if there are several resources. */
+  readonly values: readonly TimelineSpan[]
+  readonly staleWrite: StaleWrite | undefined
 }
 
-/** The minimum time window of the Holders view, and its maximum number of rows. */
+/** The usual time window of the Holders view, the step in which it grows, and its maximum number of rows. */
 const WINDOW: Millis = 12_000
+const WINDOW_STEP: Millis = 4000
 const MAX_CLIENT_ROWS = 16
 const MAX_LOCK_ROWS = 4
 
-/** The longer of the TTL and the work time if it does not fit in the minimum window, otherwise 0. */
+/** The longer of the TTL and the work time if it does not fit in the usual window, otherwise 0. */
 export function longHoldTime({ leaseDuration, service, ttl, workTime }: LockParams): Millis {
   const time = service === 'election' ? leaseDuration : Math.max(ttl, workTime)
   return time > WINDOW ? time : 0
 }
 
-/** The time window of the Holders view, which spans several leases or jobs. */
-export const holdersWindow = (params: LockParams): Millis =>
-  params.service === 'election' ? 4 * params.leaseDuration : Math.max(WINDOW, 3 * longHoldTime(params))
+/** Rounds a duration up in steps, so that an axis that follows it changes rarely. */
+export function fitAxis(duration: Millis): Millis {
+  let length = WINDOW_STEP
+  while (length < duration) length += Math.max(WINDOW_STEP, length / 2)
+  return length
+}
+
+/** The time window of the Holders view. It grows to show a long hold whole, and is never much longer than the run. */
+function holdersWindow(spans: readonly TimelineSpan[], params: LockParams, now: Millis): Millis {
+  if (params.service === 'election') return Math.min(fitAxis(now), 4 * params.leaseDuration)
+  const recent = spans.filter(({ from, kind, to }) => kind === GRANTED && now - to <= to - from)
+  return fitAxis(Math.min(now, Math.max(WINDOW, ...recent.map(({ from, to }) => 2 * (to - from)))))
+}
 
 /** Returns the spans that overlap a time window, oldest first. */
 export function spansBetween(log: SpanLog, from: Millis, to: Millis, now: Millis): TimelineSpan[] {
@@ -99,9 +114,12 @@ export function writesBetween(log: WriteLog, from: Millis, to: Millis): Timeline
 
 /** Builds the timeline of actual and assumed lock ownership. Of many clients, the latest holders come first. */
 export function readHolders(world: LockWorld, params: LockParams, now: Millis): HoldersTimeline {
-  const shown = holdersWindow(params)
+  const retained = spansBetween(world.spans, 0, now, now)
+  const shown = holdersWindow(retained, params, now)
   const from = now > shown ? now - shown : 0
-  const spans = spansBetween(world.spans, from, now, now)
+  const isShown = ({ to }: TimelineSpan): boolean => to >= from
+  const spans = retained.filter(isShown)
+  const writes = writesBetween(world.writes, 0, now)
   const holders = spans.filter(({ kind, resource }) => kind === ASSUMED_HELD && resource < MAX_LOCK_ROWS)
   const all = world.actors.map(({ lock }) => lock.number)
   const latest = [...new Set(holders.map(({ client }) => client).reverse())].slice(0, MAX_CLIENT_ROWS)
@@ -115,8 +133,10 @@ export function readHolders(world: LockWorld, params: LockParams, now: Millis): 
     clientCount: world.actors.length,
     locks: world.unfenced.slice(0, MAX_LOCK_ROWS).map((_, resource) => resource),
     resources: world.unfenced.length,
-    tokens: hasTokens(params),
-    spans,
-    writes: writesBetween(world.writes, from, now).filter(({ client }) => clients.includes(client)),
+    tokens: hasTokens(params) && params.fencing !== 'none',
+    spans: [...spans, ...findOrphanedSpans(spans, retained)],
+    values: world.unfenced.length === 1 ? findStoredValues(writes, now).filter(isShown) : [],
+    staleWrite: describeStaleWrite(writes, from),
+    writes: writes.filter(({ at, client }) => at >= from && clients.includes(client)),
   }
 }
