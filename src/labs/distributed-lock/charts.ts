@@ -73,7 +73,11 @@ export const charts: readonly Chart<typeof params>[] = [
     'Lock wait',
     'ms',
     'No lock was requested in the last 30 s.',
-    [series('p50', 'p50 granted', 'solid'), series('p95', 'p95 granted', 'dashed'), series('longestWait', 'longest of all', 'dotted')],
+    [
+      series('p50', 'p50 granted', 'solid'),
+      series('p95', 'p95 granted', 'dashed'),
+      series('longestWait', 'longest of all', 'dotted'),
+    ],
     {
       floor: 500,
       marks: [referenceLine('timeout', ({ acquireTimeout }) => (acquireTimeout > 0 ? acquireTimeout : undefined))],

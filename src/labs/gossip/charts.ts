@@ -20,8 +20,8 @@ export const metrics: readonly Metric<typeof params>[] = [
     none: 'no views to compare',
     shownWhen: hasNoRumors,
   }),
-  metric('False positives', 'falseDeaths', 'live nodes', { tone: 'failed', shownWhen: hasNoRumors }),
-  metric('Detection time', 'allKnew', 'at all nodes', { none: 'no failures yet', shownWhen: hasNoRumors }),
+  metric('False positives', 'falseDeaths', 'live nodes declared dead', { tone: 'failed', shownWhen: hasNoRumors }),
+  metric('Detection time', 'allKnew', 'until all nodes knew', { none: 'no failures yet', shownWhen: hasNoRumors }),
   metric('Messages', 'memberTraffic', 'per node', { shownWhen: hasNoRumors }),
 ]
 
@@ -42,7 +42,7 @@ export const charts: readonly Chart<typeof params>[] = [
     'Rumor messages',
     'per second',
     'No rumor messages yet.',
-    [series('news', 'first delivery'), series('known', 'duplicate', 'idle'), series('lost', 'lost', 'failed')],
+    [series('news', 'first delivery'), series('known', 'duplicate', 'caution'), series('lost', 'lost', 'failed')],
     { floor: 50, shownWhen: hasRumors },
   ),
   lines('agreement', 'Membership agreement', '%', 'Failure detection is off.', [series('agreement', 'agree')], {

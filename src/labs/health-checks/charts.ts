@@ -10,9 +10,9 @@ const oneTimeout = ({ apiTimeout, cacheTimeout, dbTimeout, queueTimeout }: Healt
   dbTimeout === apiTimeout && dbTimeout === cacheTimeout && dbTimeout === queueTimeout
 
 export const metrics: readonly Metric<typeof params>[] = [
-  metric('Served', 'served', 'of {requests}', { tone: 'fine' }),
+  metric('Served', 'served', 'of {requests} requests', { tone: 'fine' }),
   metric('Failed', 'failed', 'requests', { tone: 'failed' }),
-  metric('Avoidable failures', 'needless', 'requests'),
+  metric('Avoidable failures', 'needless', 'that a healthy replica could have served'),
   metric('Restarts', 'restarts', 'in total'),
 ]
 
@@ -32,21 +32,21 @@ export const charts: readonly Chart<typeof params>[] = [
     'No request yet.',
     [
       series('served', 'served', 'fine'),
-      series('dependencyErrors', 'dependency error', 'caution'),
-      series('replicaErrors', 'bad replica', 'failed'),
-      series('refused', 'no replica', 'refused'),
+      series('dependencyErrors', 'failed at a dependency', 'caution'),
+      series('replicaErrors', 'failed at a replica', 'failed'),
+      series('refused', 'no replica in rotation', 'refused'),
     ],
     { tall: true, floor: 40 },
   ),
   lines(
     'restarts',
-    'Restarts',
+    'Restarts and removals',
     'so far',
-    'None yet.',
+    'No replica has been restarted or removed yet.',
     [
       series('restarts', 'restarts', 'failed'),
       series('removals', 'removals', 'refused'),
-      series('falseRemovals', 'false removals', 'suspect'),
+      series('falseRemovals', 'removals of healthy replicas', 'suspect'),
     ],
     { stepped: true, floor: 4 },
   ),
@@ -72,10 +72,10 @@ export const charts: readonly Chart<typeof params>[] = [
   ),
   lines(
     'failing',
-    'Not passing',
-    'checks',
+    'Dependency and process checks',
+    '',
     'No check yet.',
-    [series('failing', 'fail', 'failed'), series('unknowns', 'unknown', 'idle')],
+    [series('failing', 'failing', 'failed'), series('unknowns', 'unknown', 'idle')],
     { stepped: true, floor: 5 },
   ),
   lines('line', 'Database backlog', 'seconds', 'No database queries yet.', [series('dbLine', 'time to drain')], {

@@ -7,8 +7,9 @@ import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { exporters } from './exporters/index.ts'
 import { importers } from './importers/index.ts'
-import { caption, describeEvent, evidence, followUpStats } from './lesson/captions.ts'
+import { caption, evidence, followUpStats } from './lesson/captions.ts'
 import { challenges } from './lesson/challenges.ts'
+import { describeEvent } from './lesson/event-descriptions.ts'
 import { warnings } from './lesson/warnings.ts'
 import { corrections } from './model/corrections.ts'
 import { model } from './model/index.ts'
@@ -42,7 +43,7 @@ const lab = defineLab({
         ? ['liveReads', 'readyReads', 'liveFall']
         : ['liveTimeout', 'liveFall', 'liveReads', 'readyReads', 'checkMode'],
     overviewDiagram: () => 'container',
-    systemHeight: 148,
+    systemHeight: 184,
   },
   dials: ['arrivalRate', 'startTime'],
   sampleInterval: SAMPLE_INTERVAL,

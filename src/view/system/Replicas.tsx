@@ -3,44 +3,60 @@ import { ToneShape } from '../ToneShape.tsx'
 import './pieces.css'
 
 /** A status and its name, which should be at most seven letters long. */
-type Status = readonly [tone: Tone, word: string]
+export type Status = readonly [tone: Tone, word: string]
 
 /** A replica's actual status, and the status that its controller or its peers believe it has. */
 export interface ReplicaStatus {
   readonly key: string | number
+  /** Shown above the column. Give all replicas a name, or none. */
+  readonly name?: string
   readonly actual: Status
   readonly believed: Status
   /** Outlines a replica about which the belief is wrong. */
   readonly mistaken?: boolean
+  /** One status for each of the further `headings`. */
+  readonly details?: readonly Status[]
 }
 
 interface ReplicasProps {
   readonly replicas: readonly ReplicaStatus[]
   /** Heading of the second row, such as "Kubernetes sees". */
   readonly observer: string
+  /** Headings of further rows, such as probe results. */
+  readonly headings?: readonly string[]
   readonly object?: string
 }
 
 /** Draws one column per replica: what is true above what is believed. Narrow healthy columns show only shapes. */
-export function Replicas({ object = 'replicas', observer, replicas }: ReplicasProps) {
+export function Replicas({ headings = [], object = 'replicas', observer, replicas }: ReplicasProps) {
+  const isNamed = replicas[0]?.name !== undefined
   return (
-    <div className="replica-row" data-object={object}>
+    <div className="replica-row" data-object={object} data-named={isNamed || undefined}>
       <div className="replica-headings">
-        <span>Actual</span>
-        <span>{observer}</span>
+        {isNamed && <span />}
+        {['Actual', observer, ...headings].map((heading) => (
+          <span key={heading}>{heading}</span>
+        ))}
       </div>
-      {replicas.map(({ actual, believed, key, mistaken = false }) => (
+      {replicas.map(({ actual, believed, details = [], key, mistaken = false, name }) => (
         <div
           key={key}
+          data-object={mistaken ? 'mistaken' : undefined}
           data-mistaken={mistaken || undefined}
           data-notable={mistaken || actual[0] !== 'fine' || undefined}
         >
+          {isNamed && <small>{name}</small>}
           <b data-tone={actual[0]}>
             <ToneShape tone={actual[0]} /> <span>{actual[1]}</span>
           </b>
           <em data-tone={believed[0]}>
             <ToneShape tone={believed[0]} /> <span>{believed[1]}</span>
           </em>
+          {details.map(([tone, word], row) => (
+            <small key={headings[row]} data-tone={tone}>
+              {word}
+            </small>
+          ))}
         </div>
       ))}
     </div>

@@ -4,6 +4,7 @@ import type { ScalingWorld } from '../../../src/labs/autoscaling/model/world.ts'
 import { params as scalingParams } from '../../../src/labs/autoscaling/params/index.ts'
 import type { GossipWorld } from '../../../src/labs/gossip/model/world.ts'
 import { hostName } from '../../../src/labs/health-checks/model/topology.ts'
+import { type HealthWorld, NOT_FAULTY } from '../../../src/labs/health-checks/model/world.ts'
 import type { CaptionClaim, RunRecorder } from './run-recorder.ts'
 
 // Labs with many instances, nodes or replicas.
@@ -66,8 +67,14 @@ export const healthClaims: readonly CaptionClaim[] = [
     /probes have killed (\S+) process(?:es)?(?:, (\S+) of them healthy)?/,
     (run) => [run.times('flow.kills'), run.probe('falseRestarts')],
   ],
-  [/unhealthy .* returns (\d+)/, () => [503]],
-  [/degraded.* returns (\d+)/, () => [200]],
+  [/with (\S+) restarts? so far/, (run) => [run.probe('restarts')]],
+  [
+    /^Replica (\S+) (?:is|has)/,
+    (run, [name]) => {
+      const faulty = (run.world as HealthWorld).replicas.filter(({ fault }) => fault !== NOT_FAULTY)
+      return [faulty.map((replica) => hostName(replica.host)).find((other) => other === name) ?? 'another replica']
+    },
+  ],
 ]
 
 const acts = ['machine.exceeds', 'machine.underuses', 'hpa.applies']
@@ -171,7 +178,7 @@ export const gossipClaims: readonly CaptionClaim[] = [
     (run) => [String(run.number('rumor.begins', 'node')), informed(run), up(run)],
   ],
   [
-    /(\S+) nodes? (?:pushed to|contacted).*?\. (\S+) new, (\S+) redundant/,
+    /(\S+) nodes? (?:pushed to|contacted).*?\. (\S+) first deliver(?:y|ies), (\S+) duplicate/,
     (run) => {
       const { round } = run.world as GossipWorld
       return [round.callers, round.news, round.known]
@@ -198,7 +205,6 @@ export const gossipClaims: readonly CaptionClaim[] = [
       formatDuration(Math.round(run.probe('timeToAll'))),
     ],
   ],
-  [/log₂ N \+ ln N is (\S+)\. /, (run) => [formatQuantity(Math.log2(up(run)) + Math.log(up(run)), '')]],
   [/^At ([\d:.]+) n(\d+)/, (run) => [run.at(run.latest(reported)), String(latestChangeValue(run, 'observer'))]],
   [/(?:suspect|marked|that|from|discovered|removed) n(\d+)/, (run) => [String(latestChangeValue(run, 'member'))]],
   [/In fact n(\d+)/, (run) => [String(latestChangeValue(run, 'member'))]],

@@ -106,6 +106,14 @@ test('the legend counts the nodes in each state', () => {
   expect(reported).toContain('actually down1')
 })
 
+test('the picture counts duplicates, and marks the nodes that a stopped rumor never reached', () => {
+  const run = play(5000, { watch: 'off', nodes: 200, interest: 'counter', response: 'blind', k: 2 })
+  show('propagation', readPropagationFrame(run.world, run.params, run.now))
+  const { rumor, totals } = run.world
+  expect(page.querySelector('[data-object="known"]')?.textContent).toBe(`duplicates${totals.known}`)
+  expect(page.querySelector('[data-object="missed"]')?.textContent).toBe(`never reached${200 - rumor.informed}`)
+})
+
 test('a large cluster shows a bounded sample of the current round’s messages', () => {
   const run = play(4190, { watch: 'off', nodes: 10_000 })
   const { kinds, pairs, sent } = readPropagationFrame(run.world, run.params, run.now)

@@ -88,12 +88,27 @@ test('the status history shows how long each state has lasted', () => {
   expect(levels('Rotation')?.at(-1)).toBe(3)
 })
 
-test('the System view counts ready pods and lists failed dependencies', () => {
-  const { now, params, world } = playPreset('restart-storm', 24_000)
+/** Renders the System view without a width, so that pods with the same status share a column. */
+function listColumns({ now, params, world }: HealthRun): readonly (readonly string[])[] {
   const data = structuredClone(readSystemFrame(world, params, now))
   act(() => root.render(<View view="system" data={data} params={params} {...viewProps} />))
-  expect(page.querySelector('.mechanism h2')?.textContent).toContain('Pods: 0 of 9 ready')
-  expect(page.querySelector('.health-needs')?.textContent).toContain('Database down')
-  expect(page.querySelectorAll('.health-services li')).toHaveLength(9)
-  expect(page.querySelectorAll('.health-services [data-serves]')).toHaveLength(0)
+  return [...page.querySelectorAll('.replica-row > div')].map(({ children }) =>
+    [...children].map(({ textContent }) => textContent.trim()),
+  )
+}
+
+test('the System view shows a hung pod beside what Kubernetes believes, and its probes', () => {
+  const hang = [{ at: 1000, do: 'hang', with: { replica: 4 } }]
+  expect(listColumns(play(40_000, { liveReads: 'none', readyReads: 'none' }, hang))).toEqual([
+    ['', 'Actual', 'Kubernetes sees', 'Requests'],
+    ['8 pods', 'healthy', 'Ready', 'arriving'],
+    ['orders-2', 'hung', 'Ready', 'failing'],
+  ])
+  const probed = listColumns(play(40_000, { liveReads: 'none' }, hang))
+  expect(probed.at(-1)).toEqual(['orders-2', 'hung', 'NotReady', 'none', expect.stringMatching(/^\d failed$/)])
+})
+
+test('the System view lists failed dependencies and the probes that check them', () => {
+  expect(listColumns(playPreset('restart-storm', 24_000)).flat()).not.toContain('Ready')
+  expect(page.querySelector('.health-needs')?.textContent).toMatch(/Database down.*Checked by readiness and liveness/)
 })

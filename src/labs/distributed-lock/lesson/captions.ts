@@ -46,7 +46,9 @@ function conflict(run: LockRunState): Caption | undefined {
   const text =
     `Client ${formatOptional(client)} wrote${withToken(run, old)} after client ${formatOptional(holder)} took over, causing a ` +
     `**conflict** at ${at}.`
-  const reason = withToken(run, old) ? 'The storage had not seen a higher token.' : 'The storage accepts every write, even a stale one.'
+  const reason = withToken(run, old)
+    ? 'The storage had not seen a higher token.'
+    : 'The storage accepts every write, even a stale one.'
   return { tone: 'failed', text: `${text} ${reason}` }
 }
 

@@ -30,8 +30,8 @@ export const lesson: Lesson<P> = {
         'releases the lock.',
       scenario: clients({}),
       pauseAt: { at: 6000 },
-      screen: { metrics: ['rightWrites', 'p95'] },
-      controls: ['workTime'],
+      highlight: { parts: ['life.acquires', 'life.releases'], metrics: ['rightWrites', 'longestWait'] },
+      controls: { params: ['workTime'] },
       result:
         'The clients took turns and made **{rightWrites} valid writes**. The timeline’s top row shows the actual ' +
         'holder, and each client’s row shows when it thinks it holds the lock. The price is waiting: the **p95** ' +

@@ -6,7 +6,7 @@ import { TimeAxis } from '../../../view/TimeAxis.tsx'
 import { createTimeScale, type TimeScale } from '../../../view/time-scale.ts'
 import { ASSUMED_HELD, DOWN, GRANTED, HELD, PAUSED, STALE, STORED, WAITING } from '../model/spans.ts'
 import { CHAR_WIDTH, TimelineRow } from './Bars.tsx'
-import { BLOCKED, ORPHANED, STALE_VALUE } from './data/harm.ts'
+import { BLOCKED, ORPHANED, STALE_VALUE, type StaleWrite } from './data/harm.ts'
 import type { HoldersTimeline, TimelineSpan, TimelineWrite } from './data/timeline.ts'
 import { Legend, WriteMarker, type WriteOutcome } from './Marks.tsx'
 
@@ -56,7 +56,9 @@ function clientLabels(span: TimelineSpan, { resources, spans, tokens }: HoldersT
   if (kind === BLOCKED) return ['blocked by the crashed holder', 'blocked']
   if (kind === DOWN) return ['crashed']
   if (kind === PAUSED) {
-    const holds = spans.some((other) => other.kind === ASSUMED_HELD && other.client === client && other.from <= from && other.to >= to)
+    const holds = spans.some(
+      (other) => other.kind === ASSUMED_HELD && other.client === client && other.from <= from && other.to >= to,
+    )
     return [...(holds ? ['paused, thinks it still holds the lock'] : []), 'paused']
   }
   if (kind !== ASSUMED_HELD) return []
@@ -127,18 +129,25 @@ function Chart({ height, timeline, width }: ChartProps) {
             x={x}
           />
         ))}
-      {staleWrite && (
-        <text
-          className="stale-note"
-          data-object="stale-write"
-          data-accepted={staleWrite.accepted}
-          x={Math.min(width - 4, Math.max(x(staleWrite.at) + 24, (staleWrite.text.length + 5) * CHAR_WIDTH))}
-          y={bottom + NOTE_HEIGHT / 2 + 1}
-        >
-          {staleWrite.text}
-        </text>
-      )}
+      {staleWrite && <StaleNote write={staleWrite} x={x(staleWrite.at)} y={bottom} width={width} />}
     </g>
+  )
+}
+
+interface StaleNoteProps {
+  readonly write: StaleWrite
+  readonly x: number
+  readonly y: number
+  readonly width: number
+}
+
+/** Says what a stale write did. The text ends just right of the write, unless it would leave the picture. */
+function StaleNote({ width, write: { accepted, text }, x, y }: StaleNoteProps) {
+  const end = Math.min(width - 4, Math.max(x + 24, (text.length + 5) * CHAR_WIDTH))
+  return (
+    <text className="stale-note" data-object="stale-write" data-accepted={accepted} x={end} y={y + NOTE_HEIGHT / 2 + 1}>
+      {text}
+    </text>
   )
 }
 

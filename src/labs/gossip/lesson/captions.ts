@@ -12,7 +12,6 @@ import type { Caption, Evidence, RunState } from '../../../contract/lab.ts'
 import { addFailureNotice } from '../../../kits/failure-notice.ts'
 import { describeReplicaEvent } from '../../../kits/replicas/observability.ts'
 import type { Part } from '../../../machine/part.ts'
-import { log } from '../../../sim/exact.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { agreementRatio } from '../model/detection-stats.ts'
 import type { GossipEvent } from '../model/events.ts'
@@ -77,8 +76,8 @@ function roundCaption({ world, params: { way, fanout } }: GossipRunState): Capti
   const each = round.callers === 1 ? '' : ' each'
   const activity = `${nodes(round.callers)} ${way === 'push' ? 'pushed to' : 'contacted'} ${peers}${each}`
   const counts = [
-    [round.news, 'new'],
-    [round.known, 'redundant'],
+    [round.news, pluralize(round.news, 'first delivery', 'first deliveries')],
+    [round.known, pluralize(round.known, 'duplicate', 'duplicates')],
     [round.lost, pluralize(round.lost, 'was lost', 'were lost')],
     [world.inFlight, pluralize(world.inFlight, 'is in flight', 'are in flight')],
   ] as const
@@ -88,22 +87,14 @@ function roundCaption({ world, params: { way, fanout } }: GossipRunState): Capti
   return { tone: 'fine', text: `Round ${formatNumber(round.number)}: ${activity}. ${known.join(', ')}: ${share}.` }
 }
 
-function convergedCaption(run: GossipRunState): Caption {
-  const { began, complete, messages, replicas, rounds } = run.world
+function convergedCaption({ world }: GossipRunState): Caption {
+  const { began, complete, messages, replicas, rounds, rumor } = world
   const { up } = replicas
   const time = formatDuration(Math.round(complete - began))
-  const each = formatNumber(messages / Math.max(1, up))
-  const text =
-    `**All ${formatNumber(up)}** nodes were informed in ${formatCount(rounds, 'rounds')} ` +
-    `(${time})${predictionNote(run)}.`
-  return { tone: 'fine', text: `${text} The rumor has cost ${each} messages per node so far.` }
-}
-
-/** Formats the predicted round count if the assumptions of Pittel (1987) apply. */
-function predictionNote({ params: { fanout, interest, way }, world }: GossipRunState): string {
-  const { up } = world.replicas
-  if (way !== 'push' || fanout !== 1 || interest !== 'kept' || up < 2) return ''
-  return `; log₂ N + ln N is ${formatNumber(log(up) / log(2) + log(up))}`
+  const cost = `The rumor has cost ${formatNumber(messages / Math.max(1, up))} messages per node so far`
+  const waste = rumor.infective > 0 ? ', and nodes are still sending duplicates' : ''
+  const text = `**All ${formatNumber(up)}** nodes were informed in ${formatCount(rounds, 'rounds')} (${time}).`
+  return { tone: 'fine', text: `${text} ${cost}${waste}.` }
 }
 
 function residueCaption({ world }: GossipRunState): Caption {

@@ -35,7 +35,7 @@ export const disseminationParams = group('mechanism', {
     'When an informed node stops spreading the rumor.',
     {
       kept: ['Never', 'Nodes never stop. Every node is reached, but the traffic never ends.'],
-      counter: ['Counter', 'A node stops after sending k duplicates.'],
+      counter: ['Counter', 'A node stops after k duplicates or, in Blind mode, after k messages.'],
       coin: ['Coin', 'After each duplicate, a node stops with probability 1/k.'],
     },
     { as: 'segments', shownWhen: hasRumors },
@@ -44,7 +44,7 @@ export const disseminationParams = group('mechanism', {
     3,
     '',
     'Stop parameter k',
-    'With Counter, a node stops after k duplicates. With Coin, it stops with probability 1/k after each duplicate.',
+    'With Counter, a node stops after k counted messages. With Coin, it stops with probability 1/k after each. Feedback counts only duplicates, and Blind counts all.',
     { min: 1, max: 12, limits: { max: 65_535, reason: 'the duplicate counter has 16 bits' }, shownWhen: hasStopRule },
   ),
   response: choice(
@@ -76,7 +76,7 @@ export const disseminationParams = group('mechanism', {
     'Anti-entropy interval',
     'How often each node syncs its full state with a random peer, which repairs nodes that the rumor missed. 0 ' +
       'disables it.',
-    { min: 0, max: 3_600_000, step: 100, advanced: true, shownWhen: hasRumors },
+    { valueNames: { 0: 'Off' }, min: 0, max: 3_600_000, step: 100, advanced: true, shownWhen: hasRumors },
   ),
   clocks: choice(
     'together',

@@ -23,11 +23,13 @@ function legendEntries({
 }: PropagationFrame): readonly LegendEntry[] {
   const count = (status: NodeStatus): number => counts[nodeStatuses.indexOf(status)] ?? 0
   const spreading: readonly LegendEntry[] = [
-    { shape: 'knows', text: 'informed', count: count('knows') + count('fresh') + count('silent') },
-    { shape: 'fresh', text: 'new this round', count: count('fresh') },
-    { shape: 'ignorant', text: 'uninformed', count: count('ignorant') },
+    { shape: 'knows', text: 'informed nodes', count: count('knows') + count('fresh') + count('silent') },
+    count('missed') > 0
+      ? { shape: 'missed', text: 'never reached', count: count('missed') }
+      : { shape: 'ignorant', text: 'uninformed', count: count('ignorant') },
   ]
   const rare: readonly LegendEntry[] = [
+    { shape: 'fresh', text: 'new this round', count: count('fresh') },
     { shape: 'silent', text: 'stopped spreading', count: count('silent') },
     { shape: 'suspect', text: `suspected by n${observer}`, count: suspected },
     { shape: 'condemned', text: `marked dead by n${observer}`, count: condemned },
@@ -35,7 +37,7 @@ function legendEntries({
     { shape: 'down', text: 'actually down', count: count('down') },
     { shape: 'away', text: 'has left', count: count('away') },
   ]
-  const usual = rumor > 0 ? spreading : [{ shape: 'knows', text: 'up', count: count('knows') }]
+  const usual = rumor > 0 ? spreading : [{ shape: 'knows', text: 'nodes up', count: count('knows') }]
   return [...usual, ...rare.filter((meaning) => meaning.count > 0)]
 }
 
@@ -52,6 +54,7 @@ const shapes: Readonly<Record<string, React.ReactNode>> = {
   suspect: <path className="suspect" d="M6 .8 11.2 6 6 11.2.8 6Z" />,
   condemned: <circle className="condemned" cx="6" cy="6" r="5" />,
   slow: <path className="slow" d="M6 1.2 11.2 10.6H.8Z" />,
+  missed: <path className="down" d="M6 .8 11.2 6 6 11.2.8 6Z" />,
   down: <rect className="down" x="1.5" y="1.5" width="9" height="9" />,
   away: <circle className="away" cx="6" cy="6" r="2.5" />,
 }
@@ -72,7 +75,7 @@ export function NodeLegend({ asPixels, frame }: NodeLegendProps) {
   return (
     <dl className="gossip-legend">
       {legendEntries(frame).map(({ count, shape, text }) => (
-        <div key={shape}>
+        <div key={shape} data-object={shape}>
           <dt>
             <svg viewBox="0 0 12 12" width="12" height="12" aria-hidden>
               {asPixels && shape in paints ? <Square status={shape as NodeStatus} /> : shapes[shape]}
@@ -86,14 +89,12 @@ export function NodeLegend({ asPixels, frame }: NodeLegendProps) {
   )
 }
 
-/** Legend of message line styles. */
+/** Legend of the line styles of membership messages. */
 export function MessageLegend({ frame }: { readonly frame: PropagationFrame }) {
   return (
     <ul className="gossip-lines" aria-label="Messages">
-      {frame.rumor > 0 && <li data-line="news">first delivery</li>}
-      {frame.rumor > 0 && <li data-line="known">duplicate</li>}
-      {frame.flags.length <= MAX_CIRCLE_NODES && <li data-line="member">membership</li>}
-      <li data-line="lost">lost</li>
+      {frame.flags.length <= MAX_CIRCLE_NODES && <li data-line="member">probe or gossip</li>}
+      <li data-line="lost">lost message</li>
     </ul>
   )
 }

@@ -3,6 +3,7 @@ import type { LabViewProps } from '../../../view/lab-view.ts'
 import { getPointerPosition } from '../../../view/use-width.ts'
 import { ViewFrame } from '../../../view/ViewFrame.tsx'
 import { MAX_CIRCLE_NODES } from '../model/geometry.ts'
+import { Deliveries } from './Deliveries.tsx'
 import {
   DECLARED_DEAD_FLAG,
   type NodeStatus,
@@ -75,6 +76,7 @@ const statusText: Readonly<Record<NodeStatus, string>> = {
   silent: 'has stopped spreading the rumor',
   down: 'is down',
   away: 'has left',
+  missed: 'has not received the rumor, and no node is spreading it',
 }
 
 /** Returns the tooltip text for a node. */
@@ -131,15 +133,15 @@ function Nodes({ frame }: { readonly frame: PropagationFrame }) {
   return (
     <div
       className="gossip-picture"
+      data-object="cluster"
       ref={containerRef}
       onPointerMove={(event) => setPointed(nearest(layout, ...getPointerPosition(event)))}
       onPointerLeave={() => setPointed(-1)}
     >
       <canvas ref={canvas} aria-hidden />
       <NodeLegend frame={frame} asPixels={layout.radius < MIN_ARC_RADIUS} />
-      <p className="gossip-round">{frame.rumor > 0 ? `round ${frame.round}` : ''}</p>
       {node >= 0 && <p className="gossip-pointed">{describeNode(frame, node)}</p>}
-      <MessageLegend frame={frame} />
+      {frame.rumor > 0 ? <Deliveries frame={frame} /> : <MessageLegend frame={frame} />}
     </div>
   )
 }

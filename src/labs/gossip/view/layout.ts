@@ -5,8 +5,10 @@ import { PARTITIONED_FLAG, type PropagationFrame } from './data/propagation.ts'
 const GAP = 14
 const TURN = 2 * Math.PI
 /** Below this width, the cluster is right-aligned to leave space for the legend. */
-const NARROW = 520
-const LEGEND_WIDTH = 170
+const NARROW = 560
+const LEGEND_WIDTH = 176
+/** A large cluster is stretched sideways by at most this factor, so that its nodes stay visible in a low picture. */
+const MAX_STRETCH = 2.2
 
 /** Node coordinates and radius, in CSS pixels. */
 export interface NodeLayout {
@@ -14,6 +16,8 @@ export interface NodeLayout {
   readonly y: Float32Array
   readonly radius: number
   readonly circle: boolean
+  /** The x coordinate of the cluster's centre. */
+  readonly middle: number
   readonly width: number
   readonly height: number
 }
@@ -28,14 +32,12 @@ export function computeLayout(data: PropagationFrame, width: number, height: num
   const count = data.flags.length
   const circle = count <= MAX_CIRCLE_NODES
   const narrow = width < NARROW
-  const available = narrow ? width - LEGEND_WIDTH : width
-  const reach = Math.max(
-    40,
-    Math.min(available / 2 - (circle ? 40 : 6), height / 2 - (circle || !narrow ? 22 : 8)) -
-      (data.cutShare > 0 ? GAP : 0),
-  )
+  const gap = data.cutShare > 0 ? GAP : 0
+  const halfWidth = (width - (narrow ? 1 : 2) * LEGEND_WIDTH) / 2 - (circle ? 34 : 6) - gap
+  const reach = Math.max(40, Math.min(halfWidth, height / 2 - (circle ? 18 : 6) - gap))
+  const stretch = circle ? 1 : Math.max(1, Math.min(MAX_STRETCH, halfWidth / reach))
   // On narrow screens the legend occupies the left side.
-  const middle = narrow ? width - reach - (circle ? 44 : 8) - (data.cutShare > 0 ? GAP : 0) : width / 2
+  const middle = narrow ? (width + LEGEND_WIDTH) / 2 : width / 2
   const x = new Float32Array(count)
   const y = new Float32Array(count)
   const apart = data.cutShare > 0 ? TURN * (data.cutShare / 2 - 0.25) : 0
@@ -43,9 +45,9 @@ export function computeLayout(data: PropagationFrame, width: number, height: num
     const angle = TURN * (nodeAngle(node, count) - 0.25)
     const far = circle ? reach : reach * Math.sqrt((node + 0.5) / count)
     const shift = data.cutShare > 0 ? (((data.flags[node] as number) & PARTITIONED_FLAG) !== 0 ? GAP : -GAP) : 0
-    x[node] = middle + far * Math.cos(angle) + shift * Math.cos(apart)
+    x[node] = middle + stretch * far * Math.cos(angle) + shift * Math.cos(apart)
     y[node] = height / 2 + far * Math.sin(angle) + shift * Math.sin(apart)
   }
-  const spacing = circle ? (TURN * reach) / count : (reach * 1.77) / Math.sqrt(count)
-  return { x, y, radius: Math.max(0.9, Math.min(9, spacing * 0.27)), circle, width, height }
+  const spacing = circle ? (TURN * reach) / count : reach * 1.77 * Math.sqrt(stretch / count)
+  return { x, y, radius: Math.max(0.9, Math.min(9, spacing * 0.27)), circle, middle, width, height }
 }

@@ -10,6 +10,7 @@ const tokens: Readonly<Record<NodeStatus, string>> = {
   silent: '--caution',
   down: '--failed',
   away: '--idle',
+  missed: '--failed',
 }
 
 /** Adds the shape for a display status to the current path. */
@@ -20,6 +21,7 @@ function trace(context: CanvasRenderingContext2D, status: NodeStatus, x: number,
     context.lineTo(x - r * 1.1, y + r * 0.85)
     context.closePath()
   } else if (status === 'down') context.rect(x - r * 0.9, y - r * 0.9, r * 1.8, r * 1.8)
+  else if (status === 'missed') diamond(context, x, y, r * 1.5)
   else {
     const size = status === 'ignorant' ? r * 0.8 : status === 'away' ? r * 0.6 : r
     context.moveTo(x + size, y)
@@ -111,7 +113,7 @@ function cross(context: CanvasRenderingContext2D, x: number, y: number, r: numbe
 /** Line styles, indexed by message category. */
 const lines: readonly { readonly token: string; readonly dash: readonly number[]; readonly alpha: number }[] = [
   { token: '--accent', dash: [], alpha: 0.75 },
-  { token: '--line-strong', dash: [], alpha: 0.5 },
+  { token: '--caution', dash: [], alpha: 0.6 },
   { token: '--ink-3', dash: [1, 3], alpha: 0.4 },
   { token: '--failed', dash: [4, 4], alpha: 0.8 },
   { token: '--ink-3', dash: [1, 3], alpha: 0.7 },
@@ -212,11 +214,11 @@ function drawName(
   node: number,
   { rumor, source }: PropagationFrame,
 ): void {
-  const { x, y, radius, width } = layout
+  const { x, y, radius, middle } = layout
   const a = x[node] as number
   const b = y[node] as number
   const text = node === source && rumor > 0 ? `n${node}, source` : `n${node}`
-  const left = layout.circle && a < width / 2 - 1
+  const left = layout.circle && a < middle - 1
   const shift = radius + 8
   const wide = context.measureText(text).width
   const start = left ? a - shift - wide : a + shift

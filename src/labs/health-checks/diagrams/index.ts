@@ -100,6 +100,7 @@ const containerOmits = ({ liveReads, startupProbe }: HealthParams, taken: Taken)
   ...(taken('crashes') ? [] : ['crashes']),
   ...(startupProbe ? [] : ['startupKills']),
   ...(liveReads === 'none' ? ['livenessKills'] : []),
+  ...(liveReads === 'none' && !startupProbe && !taken('livenessKills') ? ['stops'] : []),
 ]
 
 /** The aggregation flowchart and the check and container state diagrams. */

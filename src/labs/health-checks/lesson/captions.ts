@@ -14,7 +14,6 @@ import type { Rotation } from '../../../engines/health/rotation.ts'
 import { addFailureNotice } from '../../../kits/failure-notice.ts'
 import type { Part } from '../../../machine/part.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import type { HealthEvent } from '../model/events.ts'
 import { findRecentResults, PASSED, TIMED_OUT } from '../model/results.ts'
 import { isAvailable } from '../model/rotation.ts'
 import {
@@ -30,7 +29,15 @@ import {
   STARTUP_PROBE,
   serviceNames,
 } from '../model/topology.ts'
-import { getCheckConfig, type HealthWorld, hasBooted, sourceIndex } from '../model/world.ts'
+import {
+  GRAY_FAILURE,
+  getCheckConfig,
+  type HealthWorld,
+  HUNG,
+  hasBooted,
+  LEAKING,
+  sourceIndex,
+} from '../model/world.ts'
 import type { params } from '../params/index.ts'
 
 type HealthRunState = RunState<typeof params, HealthWorld>
@@ -53,6 +60,7 @@ export function caption(run: HealthRunState): Caption {
     panic(run) ??
     empty(run) ??
     ejectionLimitCaption(run) ??
+    faultCaption(run) ??
     statusCaption(run)
   const summary = explainProbeTimeouts(event, run)
   const { dependency, refused, replica } = run.world.totals
@@ -84,11 +92,12 @@ function explainProbeTimeouts(summary: Caption, { params: values, world }: Healt
 function restartStormCaption({ world, params: { startTime } }: HealthRunState): Caption | undefined {
   const down = world.replicas.filter(({ container: { state } }) => state === 'waiting' || state === 'stopping').length
   if (down * 2 < world.replicas.length || down < 2) return undefined
-  const { falseRestarts, kills, killsDuringStartup } = world.totals
+  const { falseRestarts, kills, killsDuringStartup, restarts } = world.totals
   const young =
     `, ${formatNumber(killsDuringStartup)} of which had not finished starting (startup takes ` +
     `${formatDuration(startTime)})`
-  const idle = falseRestarts > 0 ? `, ${formatNumber(falseRestarts)} of them healthy` : ''
+  const healthy = falseRestarts > 0 ? `, ${formatNumber(falseRestarts)} of them healthy` : ''
+  const idle = `${healthy}, with ${formatCount(restarts, 'restarts')} so far`
   return {
     tone: 'failed',
     text:
@@ -221,6 +230,30 @@ function ejectionLimitCaption({ params: values, world: { outliers, rules } }: He
   }
 }
 
+const faultTexts: Readonly<Record<number, string>> = {
+  [HUNG]: 'is hung',
+  [LEAKING]: 'is out of memory',
+  [GRAY_FAILURE]: 'has a gray failure',
+}
+
+/** Names a faulty replica, preferably one that still gets traffic, and says why it does or does not. */
+function faultCaption({ params: { readyReads, rotationBy }, world }: HealthRunState): Caption | undefined {
+  const faulty = world.replicas.filter(({ container, fault }) => fault in faultTexts && container.state !== 'waiting')
+  const serving = faulty.find(({ host }) => isAvailable(world, host))
+  const replica = serving ?? faulty[0]
+  if (!replica) return undefined
+  const subject = `Replica **${hostName(replica.host)} ${faultTexts[replica.fault]}**`
+  if (!serving) return { tone: 'caution', text: `${subject}. It is out of rotation, so it gets no requests.` }
+  const isProbed = rotationBy === 'active' || readyReads !== 'none'
+  const reason =
+    replica.fault === GRAY_FAILURE
+      ? 'its health checks pass'
+      : isProbed
+        ? 'too few of its probes have failed'
+        : 'it has no readiness probe'
+  return { tone: 'failed', text: `${subject}, but it is still in rotation because ${reason}.` }
+}
+
 /** Summarizes current service health. */
 function statusCaption({ world }: HealthRunState): Caption {
   const { rules } = world
@@ -230,15 +263,21 @@ function statusCaption({ world }: HealthRunState): Caption {
     const critical = failing.some((name) => rules.critical[checkLabels.indexOf(name)])
     const list = failing.join(', ')
     const name = serviceNames[service] ?? ''
-    const fails = pluralize(failing.length, 'fails', 'fail')
-    if (critical)
+    const subject = `**${list} ${pluralize(failing.length, 'check', 'checks')}** of ${name} ${pluralize(failing.length, 'fails', 'fail')}`
+    if (!critical)
+      return {
+        tone: 'caution',
+        text: `The ${subject}. That is not critical, so the service is only degraded and stays in rotation.`,
+      }
+    const isProbed = rules.endpoints.ready === 'critical' || rules.endpoints.ready === 'all'
+    if (isProbed)
       return {
         tone: 'failed',
-        text: `**${name} is unhealthy** on at least one replica: ${list} ${fails}, so it returns 503.`,
+        text: `The ${subject} on at least one replica, which therefore fails its readiness probes.`,
       }
     return {
       tone: 'caution',
-      text: `**${name} is degraded**: ${list} ${fails}, which is not critical. It returns 200 and stays in rotation.`,
+      text: `The ${subject}, but readiness does not check dependencies, so replicas stay in rotation.`,
     }
   }
   const available = world.rotations.reduce((sum, rotation) => sum + rotation.available, 0)
@@ -247,8 +286,8 @@ function statusCaption({ world }: HealthRunState): Caption {
   return {
     tone: available < world.replicas.length ? 'caution' : 'fine',
     text:
-      `**${formatNumber(available)} of ${replicas(world.replicas.length)}** ${are} in rotation and no check is ` +
-      `failing. ${formatNumber(served)} of ${formatQuantity(requests, 'requests')} served.`,
+      `**${formatNumber(available)} of ${replicas(world.replicas.length)}** ${are} in rotation, with ` +
+      `${formatNumber(served)} of ${formatQuantity(requests, 'requests')} served so far.`,
   }
 }
 
@@ -324,57 +363,4 @@ export function followUpStats(part: number, { world }: HealthRunState): readonly
     ]
   }
   return []
-}
-
-const replicaName = (host: number): string => (host < 0 ? 'a replica' : hostName(host))
-const kinds = ['startup', 'liveness', 'readiness', 'load balancer']
-const probeName = (source: number): string => kinds[source - STARTUP_PROBE] ?? 'health'
-const checkName = (source: number): string => `${checkLabels[source] ?? 'health'} check`
-
-/** Describes an event for the event log. */
-export function describeEvent(event: HealthEvent): string | undefined {
-  switch (event.type) {
-    case 'request':
-      return 'A user sent a request'
-    case 'reply':
-      return `A request to ${replicaName(event.host)} completed`
-    case 'tick':
-      return `The ${checkName(event.source)} of ${replicaName(event.host)} was due`
-    case 'checked':
-      return (
-        `The ${checkName(event.source)} of ${replicaName(event.host)} returned ` +
-        `${event.passed ? 'successfully' : 'an error'}`
-      )
-    case 'checkTimer':
-      return `The timeout expired for the ${checkName(event.source)} of ${replicaName(event.host)}`
-    case 'probe':
-      return `The ${probeName(event.source)} probe of ${replicaName(event.host)} was due`
-    case 'probed':
-      return `The ${probeName(event.source)} probe of ${replicaName(event.host)} completed`
-    case 'probeTimer':
-      return `The ${probeName(event.source)} probe of ${replicaName(event.host)} timed out`
-    case 'watch':
-      return `The dashboard polled ${replicaName(event.host)}`
-    case 'prompt':
-      return `An immediate readiness probe of ${replicaName(event.host)} was triggered`
-    case 'start':
-      return `The restart backoff of ${replicaName(event.host)} expired`
-    case 'exit':
-      return `The killed process of ${replicaName(event.host)} exited`
-    case 'sweep':
-      return `The load balancer of ${serviceNames[event.service] ?? 'a service'} checked for expired ejections`
-    case 'kill':
-    case 'hang':
-    case 'leak':
-    case 'gray':
-      return `The “${event.type}” fault was injected into ${replicaName(event.host)}`
-    case 'restartAll':
-      return 'All processes were restarted'
-    case 'cut':
-      return `${serviceNames[event.service] ?? 'Every service'} was disconnected from a dependency`
-    case 'heal':
-      return 'All faults were cleared'
-    case 'burst':
-      return `A burst of ${formatCount(event.requests, 'requests')} arrived`
-  }
 }

@@ -1,123 +1,82 @@
-import { formatCount, formatNumber } from '../../../base/units.ts'
-import type { ContainerState } from '../../../engines/health/container-machine.ts'
+import { useRef } from 'react'
+import { formatCount, formatNumber, pluralize } from '../../../base/units.ts'
 import type { Tone } from '../../../machine/part.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
-import { MechanismBox, ServiceBox, SystemLayout, UserIcons } from '../../../view/system/Boxes.tsx'
+import { SystemLayout } from '../../../view/system/Boxes.tsx'
+import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import { Lane } from '../../../view/system/Lane.tsx'
 import { computeLaneAnimation, MAX_ANIMATED_SPEED, positionMarkers } from '../../../view/system/lane-animation.ts'
+import { Replicas } from '../../../view/system/Replicas.tsx'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
-import type { HealthSystemFrame, Pod } from './data/system.ts'
-
-/** Tone and label for each container state. */
-const styles: Readonly<Record<ContainerState, readonly [Tone, string]>> = {
-  ready: ['fine', 'ready'],
-  unready: ['refused', 'not ready'],
-  starting: ['caution', 'starting'],
-  waiting: ['idle', 'waiting to start'],
-  stopping: ['failed', 'terminating'],
-}
+import { useWidth } from '../../../view/use-width.ts'
+import type { HealthSystemFrame } from './data/system.ts'
+import { listPodColumns } from './pod-columns.ts'
 
 const names = ['Database', 'API', 'Cache', 'Queue'] as const
-const states: Readonly<Record<HealthSystemFrame['dependencies'][number], Tone>> = {
+const tones: Readonly<Record<HealthSystemFrame['dependencies'][number], Tone>> = {
   up: 'fine',
   slow: 'caution',
   down: 'failed',
 }
 
-/** Completes the sentence "Liveness …" for each check scope. */
-const livenessLabels: Readonly<Record<HealthSystemFrame['liveReads'], string>> = {
-  none: 'is off',
-  own: 'checks only the pod',
-  critical: 'also checks the database',
-  all: 'checks all dependencies',
-}
+/** The widths of the row headings with the margins, and of the narrowest legible column, in CSS pixels. */
+const HEADINGS_WIDTH = 112
+const COLUMN_WIDTH = 55
 
-/** A larger service is shown as counts by state. */
-const MAX_DRAWN_PODS = 12
-
-function PodCounts({ pods }: { readonly pods: readonly Pod[] }) {
-  return Object.entries(styles).map(([state, [tone, label]]) => {
-    const count = pods.filter((pod) => pod.state === state).length
-    return (
-      count > 0 && (
-        <div key={state} data-tone={tone}>
-          <ToneShape tone={tone} /> {formatNumber(count)} {label}
-        </div>
-      )
-    )
-  })
-}
-
-/** Shows users, pods with their container states, and dependencies. */
-export function HealthSystem({ data, speed }: LabViewProps) {
-  const { dependencies, liveReads, now, passages, rate, restarts, services } = data as HealthSystemFrame
-  const pods = services.flatMap((service) => service.pods)
-  const ready = pods.filter(({ state }) => state === 'ready').length
-  const tone = ready === pods.length ? 'fine' : ready === 0 ? 'failed' : 'caution'
+/** Shows each pod's actual condition above what Kubernetes believes, with its traffic and probe results. */
+export function HealthSystem({ compact = false, data, speed }: LabViewProps) {
+  const frame = data as HealthSystemFrame
+  const { failed, now, passages, pods, probes, rate, restarts } = frame
+  const root = useRef<HTMLElement>(null)
+  const width = useWidth(root)
   const still = useReducedMotion() || speed > MAX_ANIMATED_SPEED
   const { back, there } = positionMarkers(still ? [] : passages, now, computeLaneAnimation(speed, rate, 5))
-  const killed = `${formatNumber(restarts)} ${restarts === 1 ? 'restart' : 'restarts'}`
-  const title = `Pods: ${formatNumber(ready)} of ${formatNumber(pods.length)} ready`
-  const down = names.flatMap((name, index) => (dependencies[index] === 'up' ? [] : `${name} ${dependencies[index]}`))
-  const message = `${title}, ${killed}. Liveness ${livenessLabels[liveReads]}. ${down.join(', ') || 'All dependencies are up'}.`
+  const ready = pods.filter(({ state }) => state === 'ready').length
+  const summary = `${formatNumber(ready)} of ${formatCount(pods.length, 'pods')} ready, ${formatCount(restarts, 'restarts')}.`
   return (
-    <SystemLayout className="health" summary={message}>
-      <ServiceBox title="Users" note={`${formatNumber(rate)} calls/s`}>
-        <UserIcons count={4} />
-      </ServiceBox>
-      <div className="health-ways">
-        <Lane markers={there} />
-        <Lane direction="back" markers={back} />
-      </div>
-      <MechanismBox title={title} tone={tone} note={killed}>
-        <div className="health-services">
-          {services.map(({ name, panic, pods: own }) => (
-            <section key={name} aria-label={name}>
-              <h3>
-                {name}
-                {panic && <em> panic</em>}
-              </h3>
-              {own.length > MAX_DRAWN_PODS ? (
-                <PodCounts pods={own} />
-              ) : (
-                <ul>
-                  {own.map(({ restarts: times, serves, state }, index) => (
-                    // biome-ignore lint/suspicious/noArrayIndexKey: pods are identified by their index
-                    <li key={index} data-tone={styles[state][0]} data-serves={serves || undefined}>
-                      <ToneShape tone={styles[state][0]} />
-                      <span className="system-words">
-                        {styles[state][1]}
-                        {times > 0 && `, restarted ${formatCount(times, 'times')}`}
-                      </span>
-                    </li>
-                  ))}
-                </ul>
-              )}
-            </section>
-          ))}
+    <SystemLayout className="health" summary={summary} ref={root}>
+      <div className="health-traffic" data-object="requests">
+        <b>Users</b>
+        <div>
+          <Lane markers={there} />
+          <Lane direction="back" markers={back} />
         </div>
-        <p className="health-probe">
-          Liveness {livenessLabels[liveReads]}. <b>{down.join(', ')}</b>
-        </p>
-      </MechanismBox>
-      <div className="health-ways">
-        <Lane idle={dependencies[0] === 'down'} />
-        <Lane direction="back" idle={dependencies[0] === 'down'} />
+        <b>Pods</b>
+        {failed === 0 && <span data-tone="fine">No request failed</span>}
+        <DroppedWork count={failed} label={`${pluralize(failed, 'request', 'requests')} failed`} object="failed" />
       </div>
-      <ServiceBox title="Dependencies">
-        <ul className="health-needs">
-          {names.map((name, index) => {
-            const state = dependencies[index] ?? 'up'
-            return (
-              <li key={name} data-tone={states[state]}>
-                <ToneShape tone={states[state]} /> {name}
-                {state !== 'up' && <b> {state}</b>}
-              </li>
-            )
-          })}
-        </ul>
-      </ServiceBox>
+      <Replicas
+        object="pods"
+        observer="Kubernetes sees"
+        headings={['Requests', ...probes]}
+        replicas={listPodColumns(pods, (width - HEADINGS_WIDTH) / COLUMN_WIDTH)}
+      />
+      <Dependencies frame={frame} compact={compact} />
     </SystemLayout>
+  )
+}
+
+/** Lists the dependencies and says whether probes check them. A compact list has only those that are not up. */
+function Dependencies({ compact, frame }: { readonly compact: boolean; readonly frame: HealthSystemFrame }) {
+  const { dependencies, panics, probesOfDependencies } = frame
+  const shown = names
+    .map((name, index) => ({ name, state: dependencies[index] ?? 'up' }))
+    .filter(({ state }) => !compact || state !== 'up')
+  if (shown.length + panics.length + probesOfDependencies.length === 0) return null
+  return (
+    <ul className="health-needs" data-object="dependencies">
+      {shown.map(({ name, state }) => (
+        <li key={name} data-tone={tones[state]}>
+          <ToneShape tone={tones[state]} /> {state === 'up' ? name : <b>{`${name} ${state}`}</b>}
+        </li>
+      ))}
+      {probesOfDependencies.length > 0 && <li>Checked by {probesOfDependencies.join(' and ')}</li>}
+      {panics.length > 0 && (
+        <li data-tone="caution">
+          <b>Panic mode: {panics.join(', ')}</b>
+        </li>
+      )}
+    </ul>
   )
 }

@@ -1,6 +1,14 @@
 import type { Millis } from '../../../../base/units.ts'
 import { hasTokens } from '../../model/config.ts'
-import { ASSUMED_HELD, GRANTED, OPEN, ringIndexes, type SpanLog, spanIndexes, type WriteLog } from '../../model/spans.ts'
+import {
+  ASSUMED_HELD,
+  GRANTED,
+  OPEN,
+  ringIndexes,
+  type SpanLog,
+  spanIndexes,
+  type WriteLog,
+} from '../../model/spans.ts'
 import type { LockWorld } from '../../model/world.ts'
 import type { LockParams } from '../../params/index.ts'
 import { describeStaleWrite, findOrphanedSpans, findStoredValues, type StaleWrite } from './harm.ts'

@@ -8,10 +8,10 @@ import { MAX_CIRCLE_NODES } from '../../model/geometry.ts'
 import { type GossipWorld, LOST_MESSAGE } from '../../model/world.ts'
 import type { GossipParams } from '../../params/index.ts'
 
-/** Display statuses, indexed by the low three bits of a node's flags. */
-export const nodeStatuses = ['ignorant', 'knows', 'fresh', 'silent', 'down', 'away'] as const
+/** Display statuses, indexed by the low three bits of a node's flags. A node is `missed` if no node still spreads the rumor that it lacks. */
+export const nodeStatuses = ['ignorant', 'knows', 'fresh', 'silent', 'down', 'away', 'missed'] as const
 export type NodeStatus = (typeof nodeStatuses)[number]
-const [UNINFORMED, KNOWS, FRESH, SILENT, FALLEN, GONE] = [0, 1, 2, 3, 4, 5] as const
+const [UNINFORMED, KNOWS, FRESH, SILENT, FALLEN, GONE, MISSED] = [0, 1, 2, 3, 4, 5, 6] as const
 export const STATUS_MASK = 7
 /** Flag bits stored above the display status. */
 export const SLOW_FLAG = 8
@@ -40,6 +40,8 @@ export interface PropagationFrame {
   readonly rumor: number
   readonly round: number
   readonly up: number
+  /** The rumor messages of the run so far, by outcome. */
+  readonly deliveries: { readonly news: number; readonly known: number; readonly lost: number }
   /** Sender and receiver of each message, interleaved. */
   readonly pairs: Int32Array
   readonly kinds: Uint8Array
@@ -76,6 +78,7 @@ export function readPropagationFrame(world: GossipWorld, { cutShare }: GossipPar
     rumor: world.number,
     round: world.round.number,
     up,
+    deliveries: { news: world.totals.news, known: world.totals.known, lost: world.totals.lost },
     cutShare: partitioned ? cutShare : 0,
     ...messages(world, now),
   }
@@ -101,7 +104,7 @@ function statusOf({ number, replicas, rumor, round }: GossipWorld, node: number)
   const state = replicas.nodes.state[node]
   if (state !== RUNNING) return state === DEPARTED ? GONE : FALLEN
   if (number === 0) return KNOWS
-  if (rumor.state[node] === SUSCEPTIBLE) return UNINFORMED
+  if (rumor.state[node] === SUSCEPTIBLE) return rumor.infective === 0 ? MISSED : UNINFORMED
   if (rumor.state[node] === REMOVED) return SILENT
   return round.number > 0 && (rumor.receivedAt[node] as number) >= round.at ? FRESH : KNOWS
 }

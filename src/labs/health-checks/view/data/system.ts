@@ -1,17 +1,42 @@
 import type { Millis } from '../../../../base/units.ts'
 import type { ContainerState } from '../../../../engines/health/container-machine.ts'
-import type { Rotation } from '../../../../engines/health/rotation.ts'
+import type { CheckScope } from '../../../../engines/health/endpoint.ts'
 import { recentActivity } from '../../../../kits/activity-log.ts'
-import { dependencies, getServiceIndex, replicaIndex, serviceNames } from '../../model/topology.ts'
-import { type HealthWorld, REQUEST_FAILED, REQUEST_SENT } from '../../model/world.ts'
+import { isAvailable } from '../../model/rotation.ts'
+import {
+  BALANCER_CHECK,
+  dependencies,
+  getServiceIndex,
+  hostName,
+  LIVENESS_PROBE,
+  READINESS_PROBE,
+  serviceNames,
+} from '../../model/topology.ts'
+import {
+  GRAY_FAILURE,
+  getCheckState,
+  type HealthWorld,
+  HUNG,
+  hasBooted,
+  LEAKING,
+  REQUEST_FAILED,
+  REQUEST_SENT,
+  type Replica,
+} from '../../model/world.ts'
 import type { HealthParams } from '../../params/index.ts'
+
+/** What is true of a pod's process, whatever its probes say. */
+export type PodCondition = 'healthy' | 'hung' | 'leaking' | 'gray' | 'booting' | 'down'
 
 /** One pod in the System view. */
 export interface Pod {
+  readonly name: string
+  readonly condition: PodCondition
   readonly state: ContainerState
-  readonly restarts: number
   /** Whether the pod receives traffic. */
   readonly serves: boolean
+  /** The consecutive failures of each of the frame's `probes`, or undefined before its first result. */
+  readonly probeFailures: readonly (number | undefined)[]
 }
 
 /** Data for one frame of the System view. */
@@ -19,34 +44,71 @@ export interface HealthSystemFrame {
   readonly now: Millis
   /** User requests per second. */
   readonly rate: number
-  readonly services: readonly { readonly name: string; readonly panic: boolean; readonly pods: readonly Pod[] }[]
+  /** Ordered by service. */
+  readonly pods: readonly Pod[]
+  /** The names of the probes that are turned on, and the kinds of those that also check dependencies. */
+  readonly probes: readonly string[]
+  readonly probesOfDependencies: readonly string[]
+  /** The services that are in panic mode. */
+  readonly panics: readonly string[]
   readonly restarts: number
+  readonly failed: number
   /** States of the database, API, cache and queue, in that order. */
   readonly dependencies: readonly HealthParams['db'][]
-  readonly liveReads: HealthParams['liveReads']
   readonly passages: readonly { readonly at: Millis; readonly nth: number; readonly tone?: 'fine' | 'failed' }[]
+}
+
+interface ProbeRow {
+  readonly name: string
+  readonly kind: string
+  readonly source: number
+  readonly scope: CheckScope | 'none'
+}
+
+function listProbes({ rules }: HealthWorld, { liveReads, readyReads, rotationBy }: HealthParams): readonly ProbeRow[] {
+  const routing: ProbeRow =
+    rotationBy === 'active'
+      ? { name: 'Active check', kind: 'the load balancer', source: BALANCER_CHECK, scope: rules.endpoints.ready }
+      : { name: 'Readiness probe', kind: 'readiness', source: READINESS_PROBE, scope: readyReads }
+  const liveness: ProbeRow = { name: 'Liveness probe', kind: 'liveness', source: LIVENESS_PROBE, scope: liveReads }
+  return [routing, liveness].filter(({ scope }) => scope !== 'none')
+}
+
+const faults: Readonly<Record<number, PodCondition>> = { [HUNG]: 'hung', [LEAKING]: 'leaking', [GRAY_FAILURE]: 'gray' }
+
+function conditionOf(replica: Replica, now: Millis): PodCondition {
+  if (replica.container.state === 'waiting') return 'down'
+  return faults[replica.fault] ?? (hasBooted(replica, now) ? 'healthy' : 'booting')
+}
+
+function countFailures(replica: Replica, source: number): number | undefined {
+  const { consecutive, last } = getCheckState(replica, source)
+  if (last === 'none') return undefined
+  return last === 'pass' ? 0 : consecutive || undefined
 }
 
 /** Builds a view frame from the simulation state. */
 export function readSystemFrame(world: HealthWorld, params: HealthParams, now: Millis): HealthSystemFrame {
-  const { outliers, passing, replicas, rotations, totals } = world
+  const { passing, replicas, rotations, totals } = world
+  const probes = listProbes(world, params)
   return {
     now,
     rate: params.arrivalRate,
-    services: serviceNames.map((name, service) => {
-      const rotation = rotations[service] as Rotation
-      const pods = replicas
-        .filter(({ host }) => getServiceIndex(host) === service)
-        .map(({ container, host }) => {
-          const ejected = params.outliers && outliers[service]?.ejected[replicaIndex(host)] === 1
-          const serves = rotation.panic || (rotation.passing[replicaIndex(host)] === 1 && !ejected)
-          return { state: container.state, restarts: container.restarts, serves }
-        })
-      return { name, panic: rotation.panic, pods }
-    }),
+    pods: replicas
+      .toSorted((a, b) => getServiceIndex(a.host) - getServiceIndex(b.host))
+      .map((replica) => ({
+        name: hostName(replica.host),
+        condition: conditionOf(replica, now),
+        state: replica.container.state,
+        serves: rotations[getServiceIndex(replica.host)]?.panic === true || isAvailable(world, replica.host),
+        probeFailures: probes.map(({ source }) => countFailures(replica, source)),
+      })),
+    probes: probes.map(({ name }) => name),
+    probesOfDependencies: probes.filter(({ scope }) => scope !== 'own').map(({ kind }) => kind),
+    panics: serviceNames.filter((_, service) => rotations[service]?.panic),
     restarts: totals.restarts,
+    failed: totals.dependency + totals.refused + totals.replica,
     dependencies: dependencies.map((name) => params[name]),
-    liveReads: params.liveReads,
     passages: recentActivity(passing, now).map(([what, nth, at]) =>
       what === REQUEST_SENT ? { at, nth } : { at, nth, tone: what === REQUEST_FAILED ? 'failed' : 'fine' },
     ),

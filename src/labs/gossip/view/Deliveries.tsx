@@ -1,0 +1,25 @@
+import { formatNumber } from '../../../base/units.ts'
+import type { PropagationFrame } from './data/propagation.ts'
+
+const rows = [
+  ['news', 'first deliveries'],
+  ['known', 'duplicates'],
+  ['lost', 'lost'],
+] as const
+
+/** Bars of the rumor messages so far by outcome, in the colours of their lines. They share one scale. */
+export function Deliveries({ frame: { deliveries, round, up } }: { readonly frame: PropagationFrame }) {
+  const scale = Math.max(1, up, ...Object.values(deliveries))
+  return (
+    <section className="gossip-deliveries" aria-label="Rumor messages" data-object="messages">
+      <p>Messages by round {formatNumber(round)}</p>
+      {rows.map(([key, label]) => (
+        <div key={key} data-line={key} data-object={key}>
+          <span>{label}</span>
+          <b>{formatNumber(deliveries[key])}</b>
+          <i style={{ width: `${(100 * deliveries[key]) / scale}%` }} />
+        </div>
+      ))}
+    </section>
+  )
+}
