@@ -20,7 +20,10 @@ export const metrics: readonly Metric<typeof params>[] = [
     none: 'no views to compare',
     shownWhen: hasNoRumors,
   }),
-  metric('False positives', 'falseDeaths', 'live nodes declared dead', { tone: 'failed', shownWhen: hasNoRumors }),
+  metric('False positives', 'falseDeaths', 'times a live node was declared dead', {
+    tone: 'failed',
+    shownWhen: hasNoRumors,
+  }),
   metric('Detection time', 'allKnew', 'until all nodes knew', { none: 'no failures yet', shownWhen: hasNoRumors }),
   metric('Messages', 'memberTraffic', 'per node', { shownWhen: hasNoRumors }),
 ]

@@ -7,27 +7,24 @@ export const storageFlow = defineFlow({
   title: 'Fencing a write',
   direction: 'LR',
   subject: 'Write',
-  groups: { storage: { label: 'Storage' }, truth: { label: 'Actual outcome' } },
+  groups: { truth: { label: 'Actual outcome' } },
   nodes: {
     write: { label: 'Write', description: 'A client sends data with its token.', shape: 'start' },
     compares: {
       label: 'Token ≥<br/>highest seen?',
       description: 'An equal token comes from the same holder and is accepted.',
       shape: 'question',
-      group: 'storage',
     },
     rejected: {
       label: 'Rejected',
       description: 'The token is stale, so the data is unchanged.',
       shape: 'end',
       tone: 'refused',
-      group: 'storage',
     },
     highest: {
       label: 'Highest<br/>token',
       description: 'The highest token received in a write, or registered by a holder or the lock service.',
       shape: 'cell',
-      group: 'storage',
     },
     later: {
       label: 'Newer holder<br/>started?',

@@ -56,10 +56,11 @@ function clientLabels(span: TimelineSpan, { resources, spans, tokens }: HoldersT
   if (kind === BLOCKED) return ['blocked by the crashed holder', 'blocked']
   if (kind === DOWN) return ['crashed']
   if (kind === PAUSED) {
-    const holds = spans.some(
-      (other) => other.kind === ASSUMED_HELD && other.client === client && other.from <= from && other.to >= to,
+    const lost = spans.some(
+      (other) =>
+        other.kind === GRANTED && other.client === client && other.from <= from && other.to > from && other.to < to,
     )
-    return [...(holds ? ['paused, thinks it still holds the lock'] : []), 'paused']
+    return lost ? ['paused, thinks it still holds the lock', 'paused, lock lost', 'paused'] : ['paused']
   }
   if (kind !== ASSUMED_HELD) return []
   if (resources > 1) return [`lock ${resource + 1}`, `${resource + 1}`]

@@ -1,3 +1,4 @@
+import type { PlannedAct } from '../../../contract/lesson.ts'
 import type { Lesson, ScenarioRecipe } from '../../../contract/lesson-step.ts'
 import type { params } from '../params/index.ts'
 
@@ -10,29 +11,39 @@ const rumor = (set?: ScenarioRecipe<P>['set']): ScenarioRecipe<P> => ({
   keepActs: false,
 })
 
+/** Eight nodes that detect failures with SWIM. */
+const members = (set: ScenarioRecipe<P>['set'], ...acts: readonly PlannedAct[]): ScenarioRecipe<P> => ({
+  preset: 'death',
+  set: { ...set },
+  keepActs: false,
+  acts,
+})
+
 /** Each node stops after sending the rumor `k` times. */
 const stopAfter = (k: number) => ({ interest: 'counter', response: 'blind', k }) as const
+
+/** A lossy network in which one missed response is enough to declare a node dead. */
+const hasty = { loss: 0.1, streamProbe: false, indirectProbes: 0, suspicion: false, suspicionMultiplier: 4 } as const
 
 const converged = { probe: 'timeToAll', atLeast: 0 } as const
 
 export const lesson: Lesson<P> = {
-  goal: 'Explain how random gossip reaches every node without a leader, and limit its traffic with a stop rule and anti-entropy.',
+  goal: 'Explain how random gossip reaches every node without a leader, limit its traffic, and use it to detect failures.',
   steps: [
     {
       key: 'parts',
       title: 'One update, a thousand nodes',
       text:
-        'Each dot is a server, or **node**. One has an update, called a **rumor**, that all {nodes} need. There ' +
-        'is no leader to distribute it. In each {roundPeriod} **round**, every node that has the rumor sends it ' +
-        'to one random peer. This is **gossip**.',
+        'Each dot in the [cluster](cluster) is a server, or **node**. One has an update, called a **rumor**, that ' +
+        'all {nodes} need. There is no leader. In each {roundPeriod} **round**, every node that has the rumor sends ' +
+        'it to a random peer. This is **gossip**.',
       scenario: rumor(),
       speed: 0.25,
       pauseAt: { at: 1900 },
-      screen: { metrics: ['informed'], chart: 'informed' },
-      controls: ['fanout'],
+      screen: { pictureHeight: 280, metrics: ['informed'], chart: 'informed', series: ['informed'] },
       result:
         'After {round} rounds, **{informed} of the nodes are informed**. The diagram uses terms from epidemics: a ' +
-        '**Susceptible** node lacks the rumor, and an **Infective** node spreads it.',
+        '[Susceptible](rumor.ignorant) node lacks the rumor, and an [Infective](rumor.telling) node spreads it.',
       claims: [{ value: 'informed', above: 0.05, below: 0.6 }],
     },
     {
@@ -40,15 +51,14 @@ export const lesson: Lesson<P> = {
       title: 'Without repetition, the rumor dies',
       text:
         'Why not send each message only once? Here every node forwards the rumor to one peer and then stops, ' +
-        'which the diagram calls **Removed**. The network loses {loss} of messages.',
+        'which the diagram calls [Removed](rumor.silent). The network loses {loss} of messages.',
       scenario: rumor(stopAfter(1)),
       speed: 2,
       pauseAt: { at: 12_000 },
       baseline: { title: 'with repeated gossip', set: { interest: 'kept' } },
-      screen: { metrics: ['informed', 'missed'], chart: 'informed' },
-      controls: ['loss'],
+      screen: { pictureHeight: 280, metrics: ['informed', 'missed'], chart: 'informed', series: ['informed'] },
       result:
-        '**The rumor died after reaching {informed} of the nodes.** It travelled along a single chain, which ends ' +
+        '**The rumor died, and [{missed} nodes](missed) never got it.** It travelled along a single chain, which ends ' +
         'as soon as one message is lost or reaches a node that already has the rumor.',
       claims: [
         { value: 'informed', below: 0.1 },
@@ -58,15 +68,15 @@ export const lesson: Lesson<P> = {
     },
     {
       key: 'scale',
-      title: 'Gossip spreads exponentially',
+      title: 'Ten times as many nodes',
       text:
-        'Now every informed node sends the rumor again in each round, so a lost message no longer matters. The ' +
-        'cluster has **converged** when all nodes are informed. A cluster of 100 nodes converges in about 3 s.',
+        'Now every informed node sends the rumor again in each round, so a [lost message](lost) no longer matters. ' +
+        'The cluster has **converged** when all nodes are informed. A cluster of 100 nodes converges in about 3 s.',
       scenario: rumor(),
       speed: 0.5,
       pauseAt: converged,
       baseline: { title: 'with 100 nodes', set: { nodes: 100 } },
-      screen: { metrics: ['timeToAll'], chart: 'informed' },
+      screen: { pictureHeight: 280, metrics: ['timeToAll', 'informed'], chart: 'informed', series: ['informed'] },
       prediction: {
         question: 'How long does a cluster of {nodes} nodes take to converge?',
         options: [
@@ -104,14 +114,13 @@ export const lesson: Lesson<P> = {
       title: 'The cost: duplicate messages',
       text:
         'No node can tell that the cluster has converged, so all of them keep sending. A message to a node that ' +
-        'already has the rumor is a **duplicate**. Watch the Rumor messages chart.',
+        'already has the rumor is a [duplicate](known).',
       scenario: rumor(),
       speed: 2,
       pauseAt: { at: 10_000 },
-      screen: { metrics: ['messagesPerNode'], chart: 'tellings' },
-      controls: ['fanout', 'interest'],
+      screen: { pictureHeight: 280, metrics: ['messagesPerNode'], chart: 'tellings' },
       result:
-        'Only {news} messages informed a node, and **{known} were duplicates**. The cluster converged after ' +
+        'Only [{news} messages](news) informed a node, and **{known} were duplicates**. The cluster converged after ' +
         '{timeToAll}, but the traffic continues.',
       claims: [
         { value: 'known', above: 'news', factor: 20 },
@@ -122,13 +131,13 @@ export const lesson: Lesson<P> = {
       key: 'stop-rule',
       title: 'Stopping early saves messages',
       text:
-        'A **stop rule** ends the traffic. With the Counter rule, each node sends the rumor k times and then ' +
-        'stops. It counts in **Blind** mode: it never learns whether a peer already had the rumor. Here k is {k}, ' +
-        'so the cluster sends at most {k} messages per node.',
+        'A **stop rule** ends the traffic. With the Counter rule, each node sends the rumor {k} times and then ' +
+        '[stops spreading](rumor.tires) it. The cluster therefore sends at most {k} messages per node.',
       scenario: rumor(stopAfter(3)),
       pauseAt: { at: 7000 },
       baseline: { title: 'without a stop rule', set: { interest: 'kept' } },
-      screen: { metrics: ['missed', 'messagesPerNode'], chart: 'informed' },
+      screen: { compare: 'With a stop rule', pictureHeight: 150, metrics: ['missed', 'messagesPerNode'] },
+      why: { question: 'Why did the last sender stop?', part: 'rumor.tires' },
       prediction: {
         question: 'How many of the {nodes} nodes get the rumor?',
         options: [
@@ -153,9 +162,8 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        'The nodes sent {messagesPerNode} messages each instead of {against.messagesPerNode}, but **{missed} ' +
-        'nodes never got the rumor**. A higher k misses fewer nodes and costs more messages. A stop rule alone ' +
-        'cannot guarantee delivery.',
+        'The nodes sent {messagesPerNode} messages each instead of {against.messagesPerNode}, but **[{missed} ' +
+        'nodes](missed) never got the rumor**. A stop rule alone cannot guarantee delivery.',
       claims: [
         { value: 'missed', atLeast: 24 },
         { value: 'count.rumor.tires', above: 'count.rumor.hears' },
@@ -164,23 +172,43 @@ export const lesson: Lesson<P> = {
     },
     {
       key: 'anti-entropy',
-      title: 'Anti-entropy reaches the rest',
+      title: 'Reach the rest with anti-entropy',
       text:
-        '**Anti-entropy** is a slow background repair. Every {antiEntropy}, each node compares its full state ' +
-        'with one random peer and copies whatever it lacks. The stop rule is unchanged.',
-      scenario: rumor({ ...stopAfter(3), antiEntropy: 2000 }),
-      pauseAt: { at: 7000 },
-      baseline: { title: 'without anti-entropy', set: { antiEntropy: 0 } },
-      screen: { metrics: ['missed', 'messagesPerNode'], chart: 'informed' },
-      controls: ['antiEntropy', 'k'],
+        '**Anti-entropy** is a background repair. At a fixed interval, each node in the [cluster](cluster) compares ' +
+        'its full state with a random peer and copies whatever it lacks. Each comparison costs a message.',
+      scenario: rumor(stopAfter(3)),
+      speed: 2,
+      pauseAt: { at: 9500 },
+      screen: { pictureHeight: 280, metrics: ['missed', 'messagesPerNode'], chart: 'informed', series: ['informed'] },
+      controls: [{ param: 'antiEntropy', min: 0, max: 8000, step: 500 }],
+      turn: {
+        goal: 'Inform every node by the end of the run, with at most 8 messages per node.',
+        hint: 'Once most nodes have the rumor, almost any peer can supply it. Two or three comparisons are enough.',
+        solution: { set: { antiEntropy: 2000 } },
+        misses: [
+          {
+            when: [{ value: 'antiEntropy', equals: 0 }],
+            text: 'Anti-entropy is off, so nothing reaches the {missed} nodes that the rumor missed.',
+            example: {},
+          },
+          {
+            when: [{ value: 'missed', above: 0 }],
+            text: 'A comparison every {antiEntropy} is too rare: it can be lost, or pick a peer without the rumor. Nodes still uninformed: {missed}.',
+            example: { set: { antiEntropy: 8000 } },
+          },
+          {
+            when: [{ value: 'messagesPerNode', above: 8 }],
+            text: 'Every node is informed, but anti-entropy never stops. Comparing every {antiEntropy} cost {messagesPerNode} messages per node.',
+            example: { set: { antiEntropy: 500 } },
+          },
+        ],
+      },
       result:
-        '**Every node was informed after {timeToAll}.** Once most nodes have the rumor, almost any peer can ' +
-        'supply it, so two or three comparisons are enough. Each costs about one message per node, which raised the ' +
-        'total from {against.messagesPerNode} to {messagesPerNode}.',
+        '**Every node was informed after {timeToAll}**, for {messagesPerNode} messages per node. Gossip reaches most ' +
+        'nodes quickly, and anti-entropy finds the rest.',
       claims: [
         { value: 'missed', equals: 0 },
-        { value: 'against.missed', above: 0 },
-        { value: 'messagesPerNode', above: 'against.messagesPerNode' },
+        { value: 'messagesPerNode', atMost: 8 },
       ],
     },
     {
@@ -188,44 +216,86 @@ export const lesson: Lesson<P> = {
       title: 'Gossip also reports failures',
       text:
         'Clusters use gossip to track **membership**: which nodes are alive. In the SWIM protocol, each node ' +
-        '**probes** one peer every {probeInterval} and gossips that it is **Suspect** if it does not respond. ' +
-        'Node 3 crashes at 2 s.',
-      scenario: { preset: 'death', keepActs: false, acts: [{ at: 2000, do: 'crash', with: { node: 3 } }] },
-      pauseAt: { at: 9000 },
-      screen: { metrics: ['allKnew'], chart: 'members' },
-      controls: ['probeInterval'],
+        '**probes** one peer every {probeInterval}. If it gets no response, it gossips that the peer is ' +
+        '[Suspect](members.suspect). Node n3 crashes at 2 s.',
+      scenario: members({}, { at: 2000, do: 'crash', with: { node: 3 } }),
+      from: 2000,
+      pauseAt: { part: 'members.confirms' },
+      screen: { metrics: [], chart: 'members' },
+      stepThrough: 'Press Next transition to follow what node n0 believes about n3.',
+      why: { question: 'Why did n0 declare n3 dead?', part: 'members.confirms' },
       result:
-        'A live suspect has time to refute the report. Node 3 could not, so **every other node marked it Dead ' +
-        'within {allKnew}** of the crash, without any central monitor.',
+        'A live suspect can [refute](members.refutes) the report before its timeout. The [crashed node](down) could ' +
+        'not, so **n0 marked it [Dead](members.dead)** and gossips that to the others. No central monitor is needed.',
       claims: [
         { value: 'dead', equals: 1 },
-        { value: 'agreement', equals: 1 },
         { value: 'falseDeaths', equals: 0 },
+      ],
+    },
+    {
+      key: 'false-positives',
+      title: 'Keep live nodes in the cluster',
+      text:
+        'No node crashes here, but the network loses {loss} of messages. Suspicion is off, so one failed probe marks ' +
+        'a live node [Dead](members.dead): a **false positive**. With **indirect probes**, other peers try to reach ' +
+        'it first.',
+      scenario: members(hasty),
+      speed: 5,
+      pauseAt: { at: 20_000 },
+      screen: { metrics: ['falseDeaths'], chart: 'mistakes', series: ['falseDeaths'] },
+      controls: [{ param: 'indirectProbes', min: 0, max: 2 }, 'suspicion'],
+      turn: {
+        goal: 'Get through 20 s without declaring a live node dead.',
+        hint: 'More paths make a failed probe rarer. Only time to respond lets a live node correct the mistake.',
+        solution: { set: { indirectProbes: 1, suspicion: true } },
+        misses: [
+          {
+            when: [{ value: 'indirectProbes', equals: 0 }],
+            text: 'Each probe has only one path, so one lost message makes it fail. False positives: {falseDeaths}.',
+            example: {},
+          },
+          {
+            when: [{ value: 'falseDeaths', above: 0 }],
+            text: 'Indirect probes help, but sometimes every path loses a message, and the node cannot refute the report in time. False positives: {falseDeaths}.',
+            example: { set: { indirectProbes: 1 } },
+          },
+        ],
+      },
+      result:
+        '**No live node was declared dead.** Some probes still failed, but each suspect refuted the report in time. ' +
+        'The price is that a real crash takes longer to confirm.',
+      claims: [
+        { value: 'falseDeaths', equals: 0 },
+        { value: 'falseSuspicions', above: 0 },
       ],
     },
     {
       key: 'summary',
       title: 'Summary: spread fast, repair slowly',
       text:
-        'Gossip spreads an update, a stop rule limits duplicates, and anti-entropy repairs the gaps. Every ' +
-        'message counts: this run compares state every {antiEntropy} and uses **Feedback**, in which each ' +
-        'receiver replies to say whether it had the rumor.',
-      scenario: rumor({ interest: 'counter', k: 3, antiEntropy: 1000 }),
+        'Gossip spreads an update in a few rounds, a stop rule limits [duplicates](known), and anti-entropy repairs ' +
+        'the gaps. Here each node sends the rumor {k} times and compares its state every {antiEntropy}.',
+      scenario: rumor({ ...stopAfter(3), antiEntropy: 2000 }),
       speed: 2,
-      pauseAt: { at: 10_000 },
-      baseline: { title: 'with Blind and a 2 s interval', set: { response: 'blind', antiEntropy: 2000 } },
-      screen: { metrics: ['informed', 'messagesPerNode'], chart: 'traffic' },
-      controls: ['k', 'response', 'antiEntropy'],
+      pauseAt: { at: 9500 },
+      baseline: { title: 'with gossip alone', set: { interest: 'kept', antiEntropy: 0 } },
+      screen: {
+        compare: 'With a stop rule and anti-entropy',
+        pictureHeight: 150,
+        metrics: ['informed', 'messagesPerNode'],
+        chart: 'traffic',
+        series: ['rumorTraffic'],
+      },
       result:
-        'This run cost **{messagesPerNode} messages per node**. Blind mode sends no replies: it costs **k, plus one per ' +
-        'anti-entropy interval**, or {against.messagesPerNode} with a {against.antiEntropy} interval. ' +
-        'Anti-entropy never stops, so choose an interval that fits only about three times into your deadline.',
+        'Both clusters converged, but this one sent **{messagesPerNode} messages per node instead of ' +
+        '{against.messagesPerNode}**: {k} for the rumor, and about one for each comparison. In the lab’s settings, ' +
+        'this stop rule is Counter in Blind mode, which needs no replies.',
       claims: [
         { value: 'informed', equals: 1 },
         { value: 'against.informed', equals: 1 },
-        { value: 'messagesPerNode', above: 'against.messagesPerNode', factor: 2 },
-        // k = 3, plus five intervals of 2 s.
-        { value: 'against.messagesPerNode', atLeast: 7.5, atMost: 8.5 },
+        // k = 3, plus four intervals of 2 s.
+        { value: 'messagesPerNode', atLeast: 6.5, atMost: 7.5 },
+        { value: 'messagesPerNode', below: 'against.messagesPerNode', factor: 0.25 },
       ],
     },
   ],

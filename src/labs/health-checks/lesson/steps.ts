@@ -1,3 +1,4 @@
+import { metric } from '../../../contract/declare.ts'
 import type { PlannedAct } from '../../../contract/lesson.ts'
 import type { Lesson, ScenarioRecipe } from '../../../contract/lesson-step.ts'
 import type { params } from '../params/index.ts'
@@ -12,25 +13,30 @@ const pods = (set: ScenarioRecipe<P>['set'], ...acts: readonly PlannedAct[]): Sc
   acts,
 })
 
+const noProbes = { readyReads: 'none', liveReads: 'none' } as const
+
 /** Hangs the second pod of Orders. */
 const hang: PlannedAct = { at: 3000, do: 'hang', with: { replica: 4 } }
+
+const detection = metric<P>('Detection time', 'detection', 'until the pod was removed', { none: 'no faulty pod yet' })
+const falseAlarms = metric<P>('False alarms', 'falseRemovals', 'removals of healthy pods', { tone: 'suspect' })
 
 export const lesson: Lesson<P> = {
   goal: 'Explain what readiness and liveness probes should check, and tune them to detect failures quickly without false alarms.',
   steps: [
     {
       key: 'parts',
-      title: 'Pods, probes and dependencies',
+      title: 'Pods behind a load balancer',
       text:
-        'Three services each run {replicas} identical **replicas**, called pods in Kubernetes. A load balancer ' +
-        'spreads requests over the pods that are **in rotation**. Each pod regularly gets a **probe**: a small ' +
-        'request that asks whether it is healthy.',
-      scenario: pods({}),
+        'Three services each run {replicas} identical **replicas**, called [pods](pods) in Kubernetes. A load ' +
+        'balancer spreads [requests](requests) over the pods that Kubernetes considers **Ready**. Those pods are ' +
+        '**in rotation**.',
+      scenario: pods(noProbes),
       pauseAt: { at: 6000 },
-      screen: { metrics: ['served'] },
+      screen: { diagram: false, metrics: ['served', 'failed'] },
       result:
-        'All {available} pods are **Ready**, and no request has failed. The pods share a database, a cache and ' +
-        'other **dependencies**.',
+        'All {available} pods are healthy and Ready, and no request has failed. The picture shows each pod twice: ' +
+        '**how it actually is, and what Kubernetes sees**. So far the two agree.',
       claims: [
         { value: 'available', equals: 9 },
         { value: 'failed', equals: 0 },
@@ -39,21 +45,42 @@ export const lesson: Lesson<P> = {
     },
     {
       key: 'no-probes',
-      title: 'Without health checks',
+      title: 'Fail without being noticed',
       text:
-        'Probes are turned off. At 3 s, one pod of the Orders service **hangs**: its process keeps running but ' +
-        'never responds. Requests to it time out after {patience}.',
-      scenario: pods({ readyReads: 'none', liveReads: 'none' }, hang),
-      speed: 5,
+        'Without health checks, Kubernetes knows only whether the process of a [pod](pods) is running. A process ' +
+        'can **crash**, which ends it, or **hang**, which leaves it running but unable to respond.',
+      scenario: pods(noProbes),
+      speed: 10,
       pauseAt: { at: 40_000 },
-      screen: { metrics: ['failed'], chart: 'requests' },
-      controls: ['readyReads'],
+      screen: {
+        diagram: false,
+        metrics: ['failed', 'restarts'],
+        chart: 'requests',
+        series: ['served', 'replicaErrors'],
+      },
+      turn: {
+        goal: 'Make more than 50 requests fail while Kubernetes sees nine Ready pods.',
+        faults: [
+          { key: 'crash', label: 'Crash a pod', acts: [{ at: 3000, do: 'kill', with: { replica: 3 } }] },
+          { key: 'hang', label: 'Hang a pod', acts: [hang] },
+        ],
+        hint: 'Kubernetes restarts a process that exits. Which fault leaves the process running?',
+        solution: { faults: ['hang'] },
+        misses: [
+          {
+            when: [{ value: 'restarts', above: 0 }],
+            text: 'Kubernetes saw the process exit and restarted it. Only {failed} requests failed, while it was starting.',
+            example: { faults: ['crash'] },
+          },
+          { when: [{ value: 'failed', equals: 0 }], text: 'Every pod is healthy, so no request fails.', example: {} },
+        ],
+      },
       result:
-        'The hung pod still counts as Ready, so it keeps receiving its share of the traffic. **{failed} requests ' +
-        'have failed**, although the other two Orders pods could have served them.',
+        'The [hung pod](mistaken) still counts as Ready, so it keeps getting its share of the traffic. **{failed} ' +
+        'requests have failed**, although healthy pods could have served them.',
       claims: [
         { value: 'available', equals: 9 },
-        { value: 'failed', atLeast: 50 },
+        { value: 'failed', above: 50 },
         { value: 'needless', equals: 'failed' },
       ],
     },
@@ -61,14 +88,21 @@ export const lesson: Lesson<P> = {
       key: 'readiness',
       title: 'Readiness removes a pod from rotation',
       text:
-        'A **readiness probe** decides whether a pod gets traffic. It runs once per **period**, here ' +
-        '{readyPeriod}. The pod is removed after {readyFall} consecutive failures, the **failure threshold**. The ' +
-        'same pod hangs at 3 s.',
+        'A **readiness probe** is a small request that asks a pod whether it can take traffic. It runs once per ' +
+        '**period**, here {readyPeriod}. After {readyFall} consecutive failures, the **failure threshold**, the pod ' +
+        'becomes [NotReady](container.unready). A pod hangs at 3 s.',
       scenario: pods({ liveReads: 'none' }, hang),
       speed: 5,
       pauseAt: { at: 50_000 },
       baseline: { title: 'without probes', set: { readyReads: 'none' } },
-      screen: { metrics: ['failed'], chart: 'requests' },
+      screen: {
+        compare: 'With a readiness probe',
+        pictureHeight: 140,
+        metrics: ['failed'],
+        chart: 'requests',
+        series: ['replicaErrors'],
+      },
+      why: { question: 'Why did the pod become NotReady?', part: 'container.unreadies' },
       prediction: {
         question: 'For how long does the hung pod keep receiving requests?',
         options: [
@@ -91,7 +125,7 @@ export const lesson: Lesson<P> = {
       },
       result:
         'The pod became **NotReady after {detection}**, and requests stopped failing. Detection takes up to ' +
-        'period × failure threshold, plus the {readyTimeout} that the last probe waits for a response.',
+        'period × failure threshold, plus the last probe’s {readyTimeout} timeout.',
       claims: [
         { value: 'available', equals: 8 },
         { value: 'failed', below: 'against.failed' },
@@ -102,60 +136,105 @@ export const lesson: Lesson<P> = {
       title: 'Liveness restarts a pod',
       text:
         'Readiness protects users, but the pod stays hung. A **liveness probe** decides whether to restart it. ' +
-        'After {liveFall} consecutive failures, Kubernetes stops the pod’s container and starts a new one.',
+        'After {liveFall} consecutive failures, Kubernetes [stops](container.stopping) the pod’s container and ' +
+        'starts a new one.',
       scenario: pods({ liveFall: 4 }, hang),
       from: 15_000,
       speed: 5,
-      pauseAt: { probe: 'restarts', atLeast: 1 },
-      baseline: { title: 'without liveness', set: { liveReads: 'none' } },
-      screen: { metrics: ['restarts'], chart: 'rotation' },
-      controls: ['livePeriod', 'liveFall'],
+      pauseAt: { part: 'container.readies', times: 1 },
+      screen: { metrics: ['restarts', 'failed'], chart: 'rotation', series: ['orders'] },
+      stepThrough: 'Press Next transition to follow the hung pod around the diagram, until it is Ready again.',
+      why: { question: 'Why was the container killed?', part: 'container.livenessKills' },
       result:
-        '**The hung container was killed at {last.container.livenessKills}**, and a new one has replaced it. The ' +
-        'new container needs {startTime} to start, and stays NotReady until it passes a readiness probe.',
+        'Readiness took the pod out of rotation, and **[liveness](container.livenessKills) killed it at ' +
+        '{last.container.livenessKills}**. The new container needed {startTime} to start, and got traffic only ' +
+        'after it had passed a readiness probe.',
       claims: [
         { value: 'restarts', equals: 1 },
         { value: 'falseRestarts', equals: 0 },
-        { value: 'against.restarts', equals: 0 },
-        { value: 'available', equals: 8 },
+        { value: 'available', equals: 9 },
       ],
     },
     {
       key: 'false-alarms',
       title: 'The cost: false alarms',
       text:
-        'Probes can fail even when a pod is healthy. Here the network loses {probeLoss} of them. To detect hangs ' +
-        'sooner, someone has set the readiness period to {readyPeriod} and the failure threshold to {readyFall}. ' +
-        'No pod hangs.',
-      scenario: pods({ readyPeriod: 3000, readyFall: 1, probeLoss: 0.05 }),
+        'To detect hangs sooner, someone has set the readiness period to {readyPeriod} and the failure threshold to ' +
+        '{readyFall}. No [pod](pods) hangs this time, but a congested network loses {probeLoss} of the probes.',
+      scenario: pods({ liveReads: 'none', readyPeriod: 3000, readyFall: 1, probeLoss: 0.3 }),
       speed: 10,
-      pauseAt: { part: 'container.unreadies', times: 10 },
-      baseline: { title: 'with a threshold of 4', set: { readyFall: 4 } },
-      screen: { metrics: [], chart: 'restarts' },
-      controls: ['readyFall', 'probeLoss'],
+      pauseAt: { probe: 'failed', atLeast: 8 },
+      baseline: { title: 'with a threshold of 5', set: { readyFall: 5 } },
+      screen: { metrics: [falseAlarms, 'failed'], chart: 'restarts', series: ['falseRemovals'] },
       result:
-        '**Healthy pods were removed {falseRemovals} times** in {pause.time}, and each removal shifts load to the ' +
-        'others. With a threshold of {against.readyFall} none were removed, because several consecutive losses ' +
-        'are rare.',
+        '**[Healthy pods](mistaken) were removed {falseRemovals} times.** Now one service has no pod in rotation, ' +
+        'so its requests fail. With a threshold of {against.readyFall} no request failed, because several ' +
+        'consecutive losses are rare.',
       claims: [
         { value: 'falseRemovals', atLeast: 9 },
-        { value: 'against.falseRemovals', equals: 0 },
+        { value: 'available', atMost: 6 },
+        { value: 'refused', equals: 'failed' },
+        { value: 'against.failed', equals: 0 },
+      ],
+    },
+    {
+      key: 'tune',
+      title: 'Detect quickly, without false alarms',
+      text: 'A [pod](pods) hangs at 3 s, and the network loses {probeLoss} of the probes.',
+      scenario: pods({ liveReads: 'none', probeLoss: 0.1 }, hang),
+      speed: 10,
+      pauseAt: { at: 40_000 },
+      screen: { metrics: [detection, falseAlarms, 'failed'] },
+      controls: [
+        { param: 'readyPeriod', min: 1000, max: 10_000, step: 1000 },
+        { param: 'readyFall', min: 1, max: 6 },
+      ],
+      turn: {
+        goal: 'Remove the hung pod within 10 s, and never remove a healthy one.',
+        hint: 'Detection takes about period × threshold. Only one of the two protects against lost probes.',
+        solution: { set: { readyPeriod: 2000, readyFall: 4 } },
+        misses: [
+          {
+            when: [{ value: 'falseRemovals', above: 0 }],
+            text: 'Lost probes alone reached the threshold of {readyFall}, so Kubernetes removed healthy pods. False alarms: {falseRemovals}.',
+            example: { set: { readyFall: 1 } },
+          },
+          {
+            when: [{ value: 'removals', equals: 0 }],
+            text: 'The hung pod is still in rotation, because fewer than {readyFall} probes have failed so far.',
+            example: { set: { readyFall: 6 } },
+          },
+          {
+            when: [{ value: 'detection', above: 10_000 }],
+            text: 'Detection took {detection} with a {readyPeriod} period and a threshold of {readyFall}. Meanwhile, {failed} requests failed.',
+            example: {},
+          },
+        ],
+      },
+      result:
+        '**The hung pod was removed after {detection}**, with no false alarm. To detect failures sooner, shorten the ' +
+        'period rather than lowering the threshold.',
+      claims: [
+        { value: 'detection', atMost: 10_000 },
+        { value: 'falseRemovals', equals: 0 },
+        { value: 'available', equals: 8 },
       ],
     },
     {
       key: 'restart-storm',
       title: 'Probes that check the database',
       text:
-        'A probe’s **scope** is what it checks. It seems thorough to set both scopes to Critical, so that both ' +
-        'probes check the database too. The database goes down at 8 s. The pods themselves are healthy, and ' +
-        '{cacheHits} of requests need only the cache.',
+        'A probe’s **scope** is what it checks. It seems thorough to let both probes check the ' +
+        '[database](dependencies) that all pods share. The database goes down at 8 s. The pods themselves are ' +
+        'healthy, and {cacheHits} of requests need only the cache.',
       scenario: { preset: 'restart-storm' },
       from: 5000,
       speed: 2,
-      pauseAt: { at: 30_000 },
-      screen: { metrics: ['needless', 'restarts'], chart: 'requests' },
+      pauseAt: { part: 'container.livenessKills', times: 9 },
+      screen: { metrics: ['failed', 'needless'], chart: 'requests', series: ['served', 'dependencyErrors', 'refused'] },
+      why: { question: 'Why was a healthy pod killed?', part: 'container.livenessKills' },
       prediction: {
-        question: 'Which requests fail once the database has been down for 10 s?',
+        question: 'Which requests fail once the database has been down for a few seconds?',
         options: [
           {
             label: 'All of them',
@@ -178,60 +257,81 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        'Readiness removed every pod, and liveness keeps killing healthy containers, which wait longer before ' +
-        'each restart. This is a **restart storm**. Of {failed} failed requests, **{needless} were avoidable** ' +
-        'because they did not need the database.',
+        'Readiness removed every pod, and liveness killed all nine: a **restart storm**. Of {failed} failed ' +
+        'requests, **{needless} were avoidable** because they did not need the database.',
       claims: [
         { value: 'available', equals: 0 },
-        { value: 'count.container.livenessKills', above: 9 },
-        { value: 'needless', above: 'failed', factor: 0.4 },
+        { value: 'falseRestarts', equals: 9 },
+        { value: 'needless', above: 'failed', factor: 0.3 },
       ],
     },
     {
       key: 'process-only',
-      title: 'Check only what the action can fix',
+      title: 'Survive the database outage',
       text:
-        'A restart fixes only the pod’s own process, and removing a pod helps only if another can do better. Both ' +
-        'scopes are now Process, so the probes check only that the pod itself responds. The database goes down at ' +
-        '8 s again.',
-      scenario: { preset: 'restart-storm', set: { liveReads: 'own', readyReads: 'own' } },
+        'The [database](dependencies) goes down at 8 s again. A probe with the scope **Critical** checks it. With ' +
+        '**Process**, a probe checks only the pod itself.',
+      scenario: { preset: 'restart-storm' },
       from: 5000,
       speed: 5,
       pauseAt: { at: 30_000 },
-      baseline: { title: 'when probes check the database', set: { liveReads: 'critical', readyReads: 'critical' } },
-      screen: { metrics: ['failed', 'needless', 'restarts'], chart: 'requests' },
-      controls: ['liveReads', 'readyReads'],
+      screen: { metrics: ['needless', 'served'], chart: 'requests', series: ['served', 'dependencyErrors', 'refused'] },
+      controls: [
+        { param: 'liveReads', options: ['own', 'critical'] },
+        { param: 'readyReads', options: ['own', 'critical'] },
+      ],
+      turn: {
+        goal: 'Keep serving every request that does not need the database.',
+        hint: 'A restart repairs only the pod’s own process, and removing a pod helps only if another can do better.',
+        solution: { set: { liveReads: 'own', readyReads: 'own' } },
+        misses: [
+          {
+            when: [{ value: 'falseRestarts', above: 0 }],
+            text: 'Liveness checks the database, so Kubernetes killed {falseRestarts} healthy containers, and {needless} requests failed avoidably.',
+            example: {},
+          },
+          {
+            when: [{ value: 'available', equals: 0 }],
+            text: 'Nothing was restarted, but readiness still checks the database. It removed every pod, and {needless} requests failed avoidably.',
+            example: { set: { liveReads: 'own' } },
+          },
+        ],
+      },
       result:
-        'Every pod stayed Ready and kept serving from the cache. **{failed} requests failed instead of ' +
-        '{against.failed}.** All of those needed the database, so no probe setting could have saved them.',
+        '**Every pod stayed Ready** and kept serving from the cache. The {failed} requests that failed all needed ' +
+        'the database, so no probe could have saved them.',
       claims: [
         { value: 'removals', equals: 0 },
         { value: 'restarts', equals: 0 },
         { value: 'needless', equals: 0 },
-        { value: 'failed', below: 'against.failed', factor: 0.6 },
       ],
     },
     {
       key: 'summary',
       title: 'Summary: probe often, require repeats',
       text:
-        'Readiness controls traffic, and liveness controls restarts. A high failure threshold prevents false ' +
-        'alarms, and a short period speeds up detection. Here a pod hangs, {probeLoss} of probes are lost, the ' +
-        'period is {readyPeriod} and the threshold is {readyFall}.',
-      scenario: pods({ readyPeriod: 4000, readyFall: 4, liveFall: 5, probeLoss: 0.05 }, hang),
+        '[Readiness](container.unreadies) controls traffic, and [liveness](container.livenessKills) controls ' +
+        'restarts. Let each check only what its action can fix. A short period detects failures quickly, and a high ' +
+        'threshold prevents false alarms. Here a pod hangs once more.',
+      scenario: pods({ readyPeriod: 2000, readyFall: 4, livePeriod: 3000, liveFall: 5, probeLoss: 0.05 }, hang),
       speed: 5,
-      pauseAt: { at: 30_000 },
-      baseline: { title: 'with a 10 s period', set: { readyPeriod: 10_000 } },
-      screen: { metrics: ['failed'], chart: 'requests' },
-      controls: ['readyPeriod', 'readyFall'],
+      pauseAt: { at: 40_000 },
+      baseline: { title: 'without probes', set: noProbes },
+      screen: {
+        compare: 'With tuned probes',
+        pictureHeight: 150,
+        metrics: ['failed', 'restarts'],
+        chart: 'requests',
+        series: ['replicaErrors'],
+      },
       result:
-        '**The hung pod was removed after {detection}**, with no false alarms. With a {against.readyPeriod} ' +
-        'period it would still be receiving traffic. To detect failures sooner, shorten the period rather than ' +
-        'lowering the threshold.',
+        'The hung pod was **removed after {detection}**, restarted and returned to rotation. {failed} requests ' +
+        'failed instead of {against.failed}, and there was no false alarm.',
       claims: [
-        { value: 'detection', atMost: 17_000 },
+        { value: 'restarts', equals: 1 },
+        { value: 'available', equals: 9 },
         { value: 'falseRemovals', equals: 0 },
-        { value: 'against.removals', equals: 0 },
+        { value: 'failed', below: 'against.failed', factor: 0.5 },
       ],
     },
   ],
