@@ -43,7 +43,7 @@ const lab = defineLab({
         ? ['liveReads', 'readyReads', 'liveFall']
         : ['liveTimeout', 'liveFall', 'liveReads', 'readyReads', 'checkMode'],
     overviewDiagram: () => 'container',
-    systemHeight: 184,
+    systemHeight: 200,
   },
   dials: ['arrivalRate', 'startTime'],
   sampleInterval: SAMPLE_INTERVAL,

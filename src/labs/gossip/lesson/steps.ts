@@ -241,11 +241,11 @@ export const lesson: Lesson<P> = {
         'it first.',
       scenario: members(hasty),
       speed: 5,
-      pauseAt: { at: 20_000 },
+      pauseAt: { at: 17_500 },
       screen: { metrics: ['falseDeaths'], chart: 'mistakes', series: ['falseDeaths'] },
       controls: [{ param: 'indirectProbes', min: 0, max: 2 }, 'suspicion'],
       turn: {
-        goal: 'Get through 20 s without declaring a live node dead.',
+        goal: 'Finish the run without declaring a live node dead.',
         hint: 'More paths make a failed probe rarer. Only time to respond lets a live node correct the mistake.',
         solution: { set: { indirectProbes: 1, suspicion: true } },
         misses: [

@@ -7,12 +7,13 @@ const rows = [
   ['lost', 'lost'],
 ] as const
 
-/** Bars of the rumor messages so far by outcome, in the colours of their lines. They share one scale. */
+/** Bars of the rumor messages so far by outcome, in the colours of their lines. A full bar is one message per node
+ * and round, so that two runs can be compared. */
 export function Deliveries({ frame: { deliveries, round, up } }: { readonly frame: PropagationFrame }) {
-  const scale = Math.max(1, up, ...Object.values(deliveries))
+  const scale = Math.max(1, up * round, ...Object.values(deliveries))
   return (
     <section className="gossip-deliveries" aria-label="Rumor messages" data-object="messages">
-      <p>Messages by round {formatNumber(round)}</p>
+      <p>Rumor messages so far</p>
       {rows.map(([key, label]) => (
         <div key={key} data-line={key} data-object={key}>
           <span>{label}</span>

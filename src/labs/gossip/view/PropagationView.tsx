@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
+import { formatCount } from '../../../base/units.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
 import { getPointerPosition } from '../../../view/use-width.ts'
 import { ViewFrame } from '../../../view/ViewFrame.tsx'
@@ -140,6 +141,9 @@ function Nodes({ frame }: { readonly frame: PropagationFrame }) {
     >
       <canvas ref={canvas} aria-hidden />
       <NodeLegend frame={frame} asPixels={layout.radius < MIN_ARC_RADIUS} />
+      {frame.rumor === 0 && frame.falseDeaths > 0 && (
+        <p className="gossip-mistakes">A live node was declared dead {formatCount(frame.falseDeaths, 'times')}</p>
+      )}
       {node >= 0 && <p className="gossip-pointed">{describeNode(frame, node)}</p>}
       {frame.rumor > 0 ? <Deliveries frame={frame} /> : <MessageLegend frame={frame} />}
     </div>

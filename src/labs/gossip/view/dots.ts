@@ -14,10 +14,10 @@ export const paints: Readonly<
   ignorant: { edge: '--line-strong', fill: '--bg', grow: 0 },
   knows: { edge: '--fine', fill: '--fine', grow: 0 },
   fresh: { edge: '--accent', fill: '--fine', grow: 1 },
-  silent: { edge: '--caution', fill: '--caution', grow: 0 },
+  silent: { edge: '--fine', fill: '--fine-tint', grow: 0 },
   down: { edge: '--failed', fill: '--failed', grow: 2 },
   away: { edge: '--idle', fill: '--bg', grow: -1 },
-  missed: { edge: '--failed', fill: '--failed', grow: 1 },
+  missed: { edge: '--failed', fill: '--failed', grow: 2 },
 }
 
 interface Sheet {

@@ -7,7 +7,7 @@ const tokens: Readonly<Record<NodeStatus, string>> = {
   ignorant: '--line-strong',
   knows: '--fine',
   fresh: '--fine',
-  silent: '--caution',
+  silent: '--fine',
   down: '--failed',
   away: '--idle',
   missed: '--failed',
@@ -56,12 +56,12 @@ export function drawNodes(
 }
 
 function paint(context: CanvasRenderingContext2D, color: ColorResolver, status: NodeStatus, radius: number): void {
-  const hollow = status === 'ignorant' || status === 'away'
+  const hollow = status === 'ignorant' || status === 'away' || status === 'silent'
   context.lineWidth = radius > 3 ? 1.25 : 0.75
-  context.strokeStyle = color(status === 'silent' ? '--caution-edge' : tokens[status])
+  context.strokeStyle = color(tokens[status])
   context.fillStyle = hollow ? color('--bg') : color(tokens[status])
   context.fill()
-  if (hollow || status === 'silent') context.stroke()
+  if (hollow) context.stroke()
 }
 
 /** Draws the overlays for newly informed, suspect, dead, slow and crashed nodes. */

@@ -95,6 +95,15 @@ function checkLabels(params: HealthParams): Readonly<Record<string, string>> {
 /** Hides late responses, aborts and resets until they occur. */
 const checkOmits = (): readonly string[] => ['exceeds', 'ignores', 'breaksOff', 'forgets']
 
+/** Narrow labels, with which the diagram fits below the picture in a lesson. */
+const containerLabels = (): Readonly<Record<string, string>> => ({
+  starts: 'start',
+  startsUp: 'startup<br/>passed',
+  unreadies: 'not<br/>ready',
+  startupKills: 'startup<br/>failed',
+  livenessKills: 'liveness<br/>failed',
+})
+
 /** Hides the edges of disabled probes, and the crash edge until a crash occurs. */
 const containerOmits = ({ liveReads, startupProbe }: HealthParams, taken: Taken): readonly string[] => [
   ...(taken('crashes') ? [] : ['crashes']),
@@ -107,5 +116,5 @@ const containerOmits = ({ liveReads, startupProbe }: HealthParams, taken: Taken)
 export const diagrams: readonly Diagram<typeof params, HealthWorld>[] = [
   { key: 'flow', tab: 'Aggregation', highlight: flowHighlight, labels: flowLabels, omits: flowOmits },
   { key: 'check', tab: 'Check', highlight: checkHighlight, labels: checkLabels, omits: checkOmits },
-  { key: 'container', tab: 'Container', highlight: containerHighlight, omits: containerOmits },
+  { key: 'container', tab: 'Container', highlight: containerHighlight, labels: containerLabels, omits: containerOmits },
 ]

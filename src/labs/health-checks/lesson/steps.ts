@@ -184,7 +184,7 @@ export const lesson: Lesson<P> = {
       scenario: pods({ liveReads: 'none', probeLoss: 0.1 }, hang),
       speed: 10,
       pauseAt: { at: 40_000 },
-      screen: { metrics: [detection, falseAlarms, 'failed'] },
+      screen: { metrics: [detection, falseAlarms, 'failed'], chart: 'requests', series: ['replicaErrors'] },
       controls: [
         { param: 'readyPeriod', min: 1000, max: 10_000, step: 1000 },
         { param: 'readyFall', min: 1, max: 6 },
@@ -313,24 +313,23 @@ export const lesson: Lesson<P> = {
         '[Readiness](container.unreadies) controls traffic, and [liveness](container.livenessKills) controls ' +
         'restarts. Let each check only what its action can fix. A short period detects failures quickly, and a high ' +
         'threshold prevents false alarms. Here a pod hangs once more.',
-      scenario: pods({ readyPeriod: 2000, readyFall: 4, livePeriod: 3000, liveFall: 5, probeLoss: 0.05 }, hang),
+      scenario: pods({ readyPeriod: 2000, readyFall: 4, livePeriod: 3000, liveFall: 5 }, hang),
       speed: 5,
       pauseAt: { at: 40_000 },
       baseline: { title: 'without probes', set: noProbes },
       screen: {
         compare: 'With tuned probes',
-        pictureHeight: 150,
+        pictureHeight: 176,
         metrics: ['failed', 'restarts'],
         chart: 'requests',
         series: ['replicaErrors'],
       },
       result:
         'The hung pod was **removed after {detection}**, restarted and returned to rotation. {failed} requests ' +
-        'failed instead of {against.failed}, and there was no false alarm.',
+        'failed instead of {against.failed}.',
       claims: [
         { value: 'restarts', equals: 1 },
         { value: 'available', equals: 9 },
-        { value: 'falseRemovals', equals: 0 },
         { value: 'failed', below: 'against.failed', factor: 0.5 },
       ],
     },

@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import { formatCount, formatNumber, pluralize } from '../../../base/units.ts'
+import { formatCount, formatNumber, formatQuantity, pluralize } from '../../../base/units.ts'
 import type { Tone } from '../../../machine/part.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
 import { SystemLayout } from '../../../view/system/Boxes.tsx'
@@ -49,21 +49,21 @@ export function HealthSystem({ compact = false, data, speed }: LabViewProps) {
       <Replicas
         object="pods"
         observer="Kubernetes sees"
-        headings={['Requests', ...probes]}
-        replicas={listPodColumns(pods, (width - HEADINGS_WIDTH) / COLUMN_WIDTH)}
+        headings={['Requests', ...probes, ...(restarts > 0 ? ['Restarts'] : [])]}
+        replicas={listPodColumns(pods, (width - HEADINGS_WIDTH) / COLUMN_WIDTH, restarts > 0)}
       />
-      <Dependencies frame={frame} compact={compact} />
+      <Conditions frame={frame} compact={compact} />
     </SystemLayout>
   )
 }
 
-/** Lists the dependencies and says whether probes check them. A compact list has only those that are not up. */
-function Dependencies({ compact, frame }: { readonly compact: boolean; readonly frame: HealthSystemFrame }) {
-  const { dependencies, panics, probesOfDependencies } = frame
+/** Lists the dependencies and what else affects probes and routing. A compact list omits dependencies that are up. */
+function Conditions({ compact, frame }: { readonly compact: boolean; readonly frame: HealthSystemFrame }) {
+  const { dependencies, panics, probeLoss, probesOfDependencies } = frame
   const shown = names
     .map((name, index) => ({ name, state: dependencies[index] ?? 'up' }))
     .filter(({ state }) => !compact || state !== 'up')
-  if (shown.length + panics.length + probesOfDependencies.length === 0) return null
+  if (shown.length + panics.length + probesOfDependencies.length === 0 && probeLoss === 0) return null
   return (
     <ul className="health-needs" data-object="dependencies">
       {shown.map(({ name, state }) => (
@@ -72,6 +72,11 @@ function Dependencies({ compact, frame }: { readonly compact: boolean; readonly 
         </li>
       ))}
       {probesOfDependencies.length > 0 && <li>Checked by {probesOfDependencies.join(' and ')}</li>}
+      {probeLoss > 0 && (
+        <li data-tone="caution">
+          <b>The network loses {formatQuantity(probeLoss, 'share')} of probes</b>
+        </li>
+      )}
       {panics.length > 0 && (
         <li data-tone="caution">
           <b>Panic mode: {panics.join(', ')}</b>

@@ -22,7 +22,7 @@ const probeOf = (failures: number | undefined): Status => {
   return failures === 0 ? ['fine', 'passing'] : ['failed', `${formatNumber(failures)} failed`]
 }
 
-function toColumn(pods: readonly [Pod, ...Pod[]]): ReplicaStatus {
+function toColumn(pods: readonly [Pod, ...Pod[]], showsRestarts: boolean): ReplicaStatus {
   const [first] = pods
   const { condition, name, serves, state } = first
   const { label, tone } = containerMachine.states[state] ?? { label: state, tone: 'plain' }
@@ -30,19 +30,23 @@ function toColumn(pods: readonly [Pod, ...Pod[]]): ReplicaStatus {
     const known = pods.flatMap(({ probeFailures }) => probeFailures[probe] ?? [])
     return known.length > 0 ? Math.max(...known) : undefined
   }
+  const restarts = pods.reduce((sum, pod) => sum + pod.restarts, 0)
+  const restartRow: readonly Status[] = showsRestarts
+    ? [[restarts > 0 ? 'caution' : 'idle', formatNumber(restarts)]]
+    : []
   return {
     key: name,
     name: pods.length === 1 ? name : `${formatNumber(pods.length)} pods`,
     actual: conditions[condition],
     believed: [tone, label],
     mistaken: condition === 'healthy' ? state === 'stopping' || state === 'unready' : serves,
-    details: [trafficOf(first), ...first.probeFailures.map((_, probe) => probeOf(mostFailures(probe)))],
+    details: [trafficOf(first), ...first.probeFailures.map((_, probe) => probeOf(mostFailures(probe))), ...restartRow],
   }
 }
 
 /** Returns one column per pod or, if more than `max` are needed, one per group of pods with the same status. */
-export function listPodColumns(pods: readonly Pod[], max: number): readonly ReplicaStatus[] {
-  if (pods.length <= max) return pods.map((pod) => toColumn([pod]))
+export function listPodColumns(pods: readonly Pod[], max: number, showsRestarts: boolean): readonly ReplicaStatus[] {
+  if (pods.length <= max) return pods.map((pod) => toColumn([pod], showsRestarts))
   const groups = new Map<string, [Pod, ...Pod[]]>()
   for (const pod of pods) {
     const key = `${pod.condition} ${pod.state} ${pod.serves}`
@@ -50,5 +54,5 @@ export function listPodColumns(pods: readonly Pod[], max: number): readonly Repl
     if (group) group.push(pod)
     else groups.set(key, [pod])
   }
-  return [...groups.values()].map(toColumn)
+  return [...groups.values()].map((group) => toColumn(group, showsRestarts))
 }

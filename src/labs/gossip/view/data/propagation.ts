@@ -32,6 +32,8 @@ export interface PropagationFrame {
   readonly counts: readonly number[]
   readonly suspected: number
   readonly condemned: number
+  /** How often any node has declared a running node dead. */
+  readonly falseDeaths: number
   /** The node whose membership list is displayed. */
   readonly observer: number
   readonly slow: number
@@ -72,6 +74,7 @@ export function readPropagationFrame(world: GossipWorld, { cutShare }: GossipPar
     slow,
     suspected,
     condemned,
+    falseDeaths: world.stats.falseDeaths,
     observer: world.stats.observer,
     now,
     source: world.source,

@@ -35,6 +35,7 @@ export interface Pod {
   readonly state: ContainerState
   /** Whether the pod receives traffic. */
   readonly serves: boolean
+  readonly restarts: number
   /** The consecutive failures of each of the frame's `probes`, or undefined before its first result. */
   readonly probeFailures: readonly (number | undefined)[]
 }
@@ -49,6 +50,8 @@ export interface HealthSystemFrame {
   /** The names of the probes that are turned on, and the kinds of those that also check dependencies. */
   readonly probes: readonly string[]
   readonly probesOfDependencies: readonly string[]
+  /** The fraction of probes that the network loses. */
+  readonly probeLoss: number
   /** The services that are in panic mode. */
   readonly panics: readonly string[]
   readonly restarts: number
@@ -101,10 +104,12 @@ export function readSystemFrame(world: HealthWorld, params: HealthParams, now: M
         condition: conditionOf(replica, now),
         state: replica.container.state,
         serves: rotations[getServiceIndex(replica.host)]?.panic === true || isAvailable(world, replica.host),
+        restarts: replica.container.restarts,
         probeFailures: probes.map(({ source }) => countFailures(replica, source)),
       })),
     probes: probes.map(({ name }) => name),
     probesOfDependencies: probes.filter(({ scope }) => scope !== 'own').map(({ kind }) => kind),
+    probeLoss: probes.length > 0 ? params.probeLoss : 0,
     panics: serviceNames.filter((_, service) => rotations[service]?.panic),
     restarts: totals.restarts,
     failed: totals.dependency + totals.refused + totals.replica,
