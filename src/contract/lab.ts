@@ -75,6 +75,8 @@ export interface Diagram<P extends Params, World> extends Scoped {
    * only they connect, until they first occur.
    */
   readonly omits?: (params: Values<P>, taken: (part: string) => boolean) => readonly string[]
+  /** Keys of parts that belong to an alternative that runs but is not selected. They stay hidden when they occur. */
+  readonly unselected?: (params: Values<P>) => readonly string[]
 }
 
 /** A custom visualisation. The lab's `View.tsx` renders the data that `read` returns. */

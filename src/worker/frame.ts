@@ -1,5 +1,5 @@
 import type { AnyLab, Diagram, Highlight, View } from '../contract/lab.ts'
-import { CODE } from '../contract/layout.ts'
+import { CODE, isTabInactive } from '../contract/layout.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
 import type { ParamValues, Scoped } from '../contract/param.ts'
 import { countOverdue } from '../experiment/condition.ts'
@@ -128,6 +128,8 @@ function detailOf(
     log: recorder.log(position, LOG_LINES),
     flags: recorder.flags(acts),
     ...recorder.spans(run.end.time, window.from, window.to),
+    // The states of a mechanism that is not selected would contradict the picture.
+    ...(isTabInactive(lab, lab.main ?? '', params as never) && { spans: [] }),
     samples: recorder.history.samples(window, now, world, params, shownProbes(lab, isShown)),
     overdue: countOverdue(lab, { world, params, now }),
     paths: recorder.paths(position),

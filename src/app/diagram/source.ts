@@ -27,7 +27,10 @@ export const listHiddenEdges = (
   diagram: LabDiagram,
   values: DiagramParamValues,
   taken: (part: string) => boolean,
-): readonly string[] => (diagram.omits?.(values as never, taken) ?? []).filter((part) => !taken(part))
+): readonly string[] => [
+  ...(diagram.omits?.(values as never, taken) ?? []).filter((part) => !taken(part)),
+  ...(diagram.unselected?.(values as never) ?? []),
+]
 
 /** Returns the keys of the transitions to hide at a frame's position in the run. */
 export const listHiddenEdgesAt = (lab: AnyLab, diagram: LabDiagram, { counts, params }: Frame): readonly string[] =>

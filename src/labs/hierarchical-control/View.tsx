@@ -1,5 +1,7 @@
+import { sum } from '../../base/math.ts'
 import { formatCount, formatQuantity } from '../../base/units.ts'
 import type { LabViewProps } from '../../view/lab-view.ts'
+import { ToneShape } from '../../view/ToneShape.tsx'
 import { ViewFrame } from '../../view/ViewFrame.tsx'
 import { type BudgetParams, params as definitions } from './params.ts'
 import type { AllocationData, CellAllocation } from './view/data.ts'
@@ -7,72 +9,122 @@ import './view/view.css'
 
 const formatRate = (rate: number): string => formatQuantity(Math.round(rate), '/s')
 
-/** Shows the parent above its cells, and compares the three strategies on the same traffic. */
-export default function View({ data, onSet, params }: LabViewProps) {
-  const { cells, results, unallocated } = data as AllocationData
-  const { budget, rate, way } = params as BudgetParams
-  const maxDemand = Math.max(...cells.map(({ demand }) => demand))
-  const status = {
-    handed: `${formatRate(unallocated)} unallocated`,
-    own: 'split equally',
+/** Smaller differences between two rates are rounding and noise, and are not labelled. */
+const MIN_RATE = 5
+
+/** Shows the parent, its cells and their database, and compares the three strategies on the same traffic. */
+export default function View({ compact, data, onSet, params }: LabViewProps) {
+  const { cells, results } = data as AllocationData
+  const { budget, rate, reportEvery, way } = params as BudgetParams
+  const scale = Math.max(...cells.map(({ demand, limit = 0 }) => Math.max(demand, limit)))
+  const role = {
+    handed: `leases quotas every ${formatQuantity(reportEvery, 'ms')}`,
+    own: 'sets equal, fixed quotas',
     central: 'checks every request',
   }
   const isParentDown = cells.every(({ isConnected }) => !isConnected)
   return (
     <ViewFrame className="hierarchy">
-      <p className="hierarchy-parent">
-        <b>Parent</b> budget {formatRate(budget)}, {isParentDown ? 'down' : status[way]}
+      <p className="hierarchy-parent" data-object="parent" data-tone={isParentDown ? 'failed' : undefined}>
+        {isParentDown && <ToneShape tone="failed" />} <b>Parent</b> {isParentDown ? 'is down' : role[way]}
       </p>
-      <ol>
+      <ol data-object="cells">
         {cells.map((cell) => (
-          <Cell key={cell.number} {...cell} maxDemand={maxDemand} isHotspot={cell.demand > rate} />
+          <Cell key={cell.number} {...cell} scale={scale} isHotspot={cell.demand > rate} isParentDown={isParentDown} />
         ))}
       </ol>
-      <div className="hierarchy-strategies">
-        {results.map(({ messages, served, strategy }) => (
-          <button
-            key={strategy}
-            type="button"
-            data-hint="Show this strategy. The percentage is relative to the achievable throughput."
-            aria-pressed={way === strategy}
-            onClick={() => onSet('way', strategy)}
-          >
-            <b>{definitions.way.options[strategy].label}</b>
-            <span>{formatQuantity(served, 'share')} served</span>
-            <span>{formatCount(Math.round(messages), 'messages')}/s</span>
-          </button>
-        ))}
-      </div>
+      <Database load={sum(cells.map(({ admitted }) => admitted))} budget={budget} />
+      {!compact && (
+        <div className="hierarchy-strategies">
+          {results.map(({ messages, served, strategy }) => (
+            <button
+              key={strategy}
+              type="button"
+              data-hint="Show this strategy. The percentage compares it with an ideal global limiter."
+              aria-pressed={way === strategy}
+              onClick={() => onSet('way', strategy)}
+            >
+              <b>{definitions.way.options[strategy].label}</b>
+              <span>{formatQuantity(served, 'share')} served</span>
+              <span>{formatCount(Math.round(messages), 'messages')}/s</span>
+            </button>
+          ))}
+        </div>
+      )}
     </ViewFrame>
   )
 }
 
-interface CellProps extends CellAllocation {
-  /** The demand that fills the bar. */
-  readonly maxDemand: number
-  readonly isHotspot: boolean
+interface RateBarProps {
+  readonly served: number
+  readonly lost: number
+  readonly unused: number
+  /** The rate that fills the bar. */
+  readonly scale: number
 }
 
-/** A cell and its link to the parent. The bar splits its demand at the limit. */
-function Cell({ demand, isConnected, isExpired, isHotspot, limit, maxDemand, number }: CellProps) {
-  const excess = Math.max(0, Math.round(demand - (limit ?? (isConnected ? demand : 0))))
-  const width = (rate: number) => ({ width: `${(100 * rate) / maxDemand}%` })
+/** A rate that is served, followed by the rate that is lost or the capacity that is left unused. */
+function RateBar({ scale, ...rates }: RateBarProps) {
   return (
-    <li data-connected={isConnected}>
-      <p className="hierarchy-link">{!isConnected && <span>{isExpired ? 'lease expired' : 'partitioned'}</span>}</p>
-      <div className="hierarchy-cell" data-hotspot={isHotspot}>
+    <div className="hierarchy-bar" aria-hidden>
+      {Object.entries(rates).map(
+        ([kind, rate]) => rate > 0 && <i key={kind} data-kind={kind} style={{ width: `${(100 * rate) / scale}%` }} />,
+      )}
+    </div>
+  )
+}
+
+interface CellProps extends CellAllocation {
+  readonly scale: number
+  readonly isHotspot: boolean
+  readonly isParentDown: boolean
+}
+
+/** A cell with its links to the parent and to the database. */
+function Cell({ admitted, demand, isConnected, isExpired, isHotspot, isParentDown, limit, number, scale }: CellProps) {
+  const [lost, unused] = [demand - admitted, (limit ?? admitted) - admitted]
+  const link = isExpired ? 'lease expired' : isParentDown ? 'no response' : 'partitioned'
+  return (
+    <li data-connected={isConnected} data-sending={admitted > 0}>
+      <p className="hierarchy-link">{!isConnected && <span>{link}</span>}</p>
+      <div
+        className="hierarchy-cell"
+        data-hotspot={isHotspot}
+        data-object={`cell${number}${isHotspot ? ' hotspot' : ''}`}
+      >
         <b>
           Cell {number}
           {isHotspot && <span>: hotspot</span>}
         </b>
-        <p>load {formatRate(demand)}</p>
-        <b>{limit === undefined ? 'no local limit' : `limit ${formatRate(limit)}`}</b>
-        <div className="hierarchy-bar">
-          <i style={width(demand - excess)} />
-          <i style={width(excess)} />
-        </div>
-        <p className="hierarchy-excess">{excess > 0 && `${formatRate(excess)} over`}</p>
+        <p>
+          <span>load {formatRate(demand)}</span> {limit !== undefined && <span>quota {formatRate(limit)}</span>}
+        </p>
+        <RateBar served={admitted} lost={lost} unused={unused} scale={scale} />
+        <p data-lost={lost >= MIN_RATE}>
+          {lost >= MIN_RATE ? `${formatRate(lost)} rejected` : unused >= MIN_RATE && `${formatRate(unused)} unused`}
+        </p>
       </div>
     </li>
+  )
+}
+
+/** The total that the cells admit, against the budget. */
+function Database({ load, budget }: { readonly load: number; readonly budget: number }) {
+  const excess = load - budget
+  const isOverloaded = excess >= MIN_RATE
+  return (
+    <div className="hierarchy-database" data-object="database" data-tone={isOverloaded ? 'failed' : undefined}>
+      <p>
+        <b>Database</b> {formatRate(load)} of {formatRate(budget)}
+      </p>
+      <p data-lost={isOverloaded}>
+        {isOverloaded
+          ? `overloaded by ${formatRate(excess)}`
+          : -excess >= MIN_RATE
+            ? `${formatRate(-excess)} unused`
+            : 'fully used'}
+      </p>
+      <RateBar served={Math.min(load, budget)} lost={excess} unused={-excess} scale={Math.max(load, budget)} />
+    </div>
   )
 }

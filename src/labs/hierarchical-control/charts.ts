@@ -1,21 +1,34 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
-import { lines, metric, referenceLine, series } from '../../contract/declare.ts'
-import type { params } from './params.ts'
+import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
+import type { BudgetParams, params, QuotaStrategy } from './params.ts'
+
+const isLeased = ({ way }: BudgetParams): boolean => way === 'handed'
 
 /** Headline metrics for a run. */
 export const metrics: readonly Metric<typeof params>[] = [
-  metric('Throughput', 'served', 'of achievable', { tone: 'fine' }),
+  metric('Throughput', 'served', 'of an ideal limiter’s', { tone: 'fine' }),
   metric('Avoidable rejections', 'missed', 'requests', { tone: 'failed' }),
-  metric('Rebalance time', 'followed', 'last hotspot move', { none: 'not rebalanced' }),
+  metric('Over the budget', 'over', 'requests', { tone: 'failed', shownWhen: isLeased }),
   metric('Control messages', 'messages', 'per second'),
 ]
 
 const none = 'No requests yet.'
 
+/** What the database serves under one strategy. It is shown while that strategy is selected. */
+const databaseChart = (key: string, strategy: QuotaStrategy, probe: string): Chart<typeof params> =>
+  bars(
+    key,
+    'Database load',
+    'per second',
+    none,
+    [series(probe, 'served', 'fine'), ...(strategy === 'handed' ? [series('tooMany', 'over budget', 'failed')] : [])],
+    { floor: 100, marks: [referenceLine('budget', ({ budget }) => budget)], shownWhen: ({ way }) => way === strategy },
+  )
+
 export const charts: readonly Chart<typeof params>[] = [
   lines(
     'limits',
-    'Leased limits',
+    'Leased quotas',
     'per second',
     none,
     [
@@ -24,20 +37,26 @@ export const charts: readonly Chart<typeof params>[] = [
       series('limit3', 'cell 3', 'dashed'),
       series('limit4', 'cell 4', 'dotted'),
     ],
-    { stepped: true, tall: true, floor: 100 },
+    { stepped: true, tall: true, floor: 100, shownWhen: isLeased },
   ),
+  databaseChart('leasedLoad', 'handed', 'byHanded'),
+  databaseChart('staticLoad', 'own', 'byOwn'),
+  databaseChart('centralLoad', 'central', 'byCentral'),
   lines(
     'total',
-    'Served so far',
-    '% of achievable',
+    'All strategies: throughput so far',
+    '%',
     none,
     [series('handed', 'leased', 'fine'), series('own', 'static', 'dashed'), series('central', 'centralized', 'dotted')],
     { floor: 1 },
   ),
-  lines('over', 'Over budget', 'per second', none, [series('tooMany', 'excess requests', 'failed')], { floor: 100 }),
+  lines('over', 'Over budget', 'per second', none, [series('tooMany', 'excess requests', 'failed')], {
+    floor: 100,
+    shownWhen: isLeased,
+  }),
   lines(
     'served',
-    'Instantaneous throughput',
+    'All strategies: requests served',
     'per second',
     none,
     [
@@ -48,12 +67,15 @@ export const charts: readonly Chart<typeof params>[] = [
     { floor: 100, marks: [referenceLine('budget', ({ budget }) => budget)] },
   ),
 
-  lines('missed', 'Rejected', 'total requests', none, [series('missed', 'despite spare budget', 'failed')], {
+  lines('missed', 'Avoidable rejections', 'in total', none, [series('missed', 'rejections', 'failed')], {
     floor: 100,
   }),
   lines('questions', 'Load on the parent', '/s', none, [
     series('reports', 'leased', 'fine'),
     series('questions', 'centralized', 'dotted'),
   ]),
-  lines('recent', 'Served, last 10 s', '% served', none, [series('recent', 'leased', 'fine')], { floor: 1 }),
+  lines('recent', 'Throughput, last 10 s', '%', none, [series('recent', 'leased', 'fine')], {
+    floor: 1,
+    shownWhen: isLeased,
+  }),
 ]

@@ -9,11 +9,13 @@ import { challenges } from './lesson/challenges.ts'
 import { warnings } from './lesson/warnings.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
-import { params } from './params.ts'
+import { type BudgetParams, params } from './params.ts'
 import { presets, rebalancingSweepMap } from './presets.ts'
 import { probes } from './probes.ts'
 import { theory } from './theory.ts'
 import { views } from './view/data.ts'
+
+const leasedOnly = { when: ({ way }: BudgetParams) => way !== 'handed', preset: 'crowd' }
 
 /** Hierarchical control lab: a parent leases quotas to cells, which enforce them locally. */
 export const hierarchicalControl = defineLab({
@@ -36,8 +38,9 @@ export const hierarchicalControl = defineLab({
   layout: {
     mainSettings: ['way', 'reportEvery', 'lease'],
     overviewDiagram: ({ way }) => (way === 'handed' ? 'report' : 'call'),
-    systemHeight: 218,
+    systemHeight: 240,
     statusOnly: ['budget'],
+    inactive: { budget: leasedOnly, lease: leasedOnly, report: leasedOnly },
   },
   dials: ['crowd', 'moveEvery'],
   sampleInterval: 100,

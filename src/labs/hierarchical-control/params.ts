@@ -37,7 +37,7 @@ export const params = defineParams({
     way: choice(
       'handed',
       'Strategy',
-      'All three strategies handle the same traffic. Metrics show the selected one.',
+      'All three strategies handle the same traffic. The picture, diagram and metrics show the selected one.',
       {
         handed: ['Leased quotas', 'Cells enforce their limits locally, and the parent rebalances them.'],
         own: ['Static quotas', 'Each cell has a fixed quarter of the budget.'],
@@ -79,8 +79,8 @@ export const params = defineParams({
       'What a cell does when its lease expires and the parent is unreachable.',
       {
         stop: ['Fail closed', 'Rejects all requests.'],
-        safe: ['Safe capacity', 'Caps the last limit at a quarter of the budget (Doorman: safe_capacity).'],
-        goOn: ['Keep last limit', 'Continues to use the expired limit.'],
+        safe: ['Safe capacity', 'Caps the last quota at a quarter of the budget (Doorman: safe_capacity).'],
+        goOn: ['Keep last quota', 'Continues to use the expired quota.'],
       },
     ),
   }),

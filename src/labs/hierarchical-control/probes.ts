@@ -23,7 +23,7 @@ const admitted = (way: QuotaStrategy, label: string) =>
 
 /** Metrics sampled from the simulation for charts, goals and sweeps. */
 export const probes = {
-  served: gauge('Achievable throughput served', 'share', (world, { way }) => servedRatio(world, way)),
+  served: gauge('Throughput, compared with an ideal limiter', 'share', (world, { way }) => servedRatio(world, way)),
   missed: gauge('Rejected despite spare budget', 'calls', ({ possible, served }, { way }) => possible - served[way]),
   followed: timeUntil(
     'Rebalance time',

@@ -7,7 +7,7 @@ export const metrics: readonly Metric<typeof params>[] = [
   metric('Success rate', 'good', 'of all requests', { tone: 'fine', none: 'not available yet' }),
   metric('Requests rejected', 'lostRequests', 'in total', { tone: 'failed', none: 'not available yet' }),
   metric('Settling time', 'recovery', 'after the load changed', { none: 'not settled' }),
-  metric('Wasted capacity', 'waste', 'instance-seconds', { none: 'not available yet' }),
+  metric('Idle capacity', 'waste', 'instance-seconds', { none: 'not available yet' }),
 ]
 
 const open = ({ blind }: LoopParams): boolean => !blind

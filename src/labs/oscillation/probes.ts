@@ -65,7 +65,7 @@ export const probes = {
     ({ state }, { blind }) => !blind && state !== 'enough',
   ),
   waste: gauge(
-    'Total wasted capacity',
+    'Total idle capacity',
     '',
     unlessHidden(({ idle }) => idle),
   ),

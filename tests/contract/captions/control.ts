@@ -16,10 +16,10 @@ export const hysteresisClaims: readonly CaptionClaim[] = [
 
 export const oscillationClaims: readonly CaptionClaim[] = [
   [/needs (\S+) instances?\./, (run: RunRecorder) => [Math.round(run.probe('needed'))]],
-  [/last 20 s it had (\d+)\./, (run: RunRecorder) => [Math.round(run.probe('ready'))]],
+  [/last 20 s the service had (\d+)\./, (run: RunRecorder) => [Math.round(run.probe('ready'))]],
   [
     // The range must include the current count.
-    /last 20 s it had (\d+) to (\d+)\./,
+    /last 20 s the service had (\d+) to (\d+)\./,
     (run, [min, max]) => {
       const ready = Math.round(run.probe('ready'))
       return [Math.min(Number(min), ready), Math.max(Number(max), ready)]
@@ -39,7 +39,7 @@ const moves = ['budget.moves', 'budget.again']
 /** Claims for the hierarchical control lab. */
 export const quotaClaims: readonly CaptionClaim[] = [
   [
-    /Cell (\S+) is the hotspot, with (\S+) requests per second\.(?: Its limit is (\S+)\.)?/,
+    /Cell (\S+) is the hotspot, with (\S+) requests per second\.(?: Its quota is (\S+)\.)?/,
     (run, [cell]) => [
       run.times(moves) > 0 ? run.number(run.latest(moves), 'cell') : 1,
       Math.round(run.setting('rate') * run.setting('crowd')),
@@ -47,7 +47,7 @@ export const quotaClaims: readonly CaptionClaim[] = [
     ],
   ],
   [/Each cell receives (\S+) requests per second\./, (run) => [Math.round(run.setting('rate'))]],
-  [/Cell (\S+)’s limit is (\S+)\./, (run, [cell]) => [Number(cell), Math.round(run.probe(`limit${cell}`))]],
+  [/Cell (\S+)’s quota is (\S+)\./, (run, [cell]) => [Number(cell), Math.round(run.probe(`limit${cell}`))]],
   [/(\S+) cells? ha(?:s|ve) no lease/, (run) => [run.times('lease.expires') - run.times('lease.returns')]],
 ]
 

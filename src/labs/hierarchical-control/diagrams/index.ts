@@ -2,8 +2,14 @@ import { formatCount, formatQuantity } from '../../../base/units.ts'
 import { countByState } from '../../../contract/declare.ts'
 import type { Diagram } from '../../../contract/lab.ts'
 import type { BudgetWorld } from '../model/index.ts'
-import type { params } from '../params.ts'
+import type { params, QuotaStrategy } from '../params.ts'
 import { unallocatedBudget } from '../view/data.ts'
+
+const edgesByStrategy: Readonly<Record<QuotaStrategy, readonly string[]>> = {
+  handed: ['asksLimit', 'limitYes', 'limitNo', 'exceeds'],
+  own: ['asksQuarter', 'quarterYes', 'quarterNo'],
+  central: ['asksParent', 'parentYes', 'parentNo'],
+}
 
 export const diagrams: readonly Diagram<typeof params, BudgetWorld>[] = [
   {
@@ -18,7 +24,12 @@ export const diagrams: readonly Diagram<typeof params, BudgetWorld>[] = [
     }),
   },
   { key: 'lease', tab: 'Lease state', highlight: ({ states }) => countByState(['held', 'waiting', 'alone'], states) },
-  { key: 'call', tab: 'Request path', highlight: () => ({ current: [] }) },
+  {
+    key: 'call',
+    tab: 'Request path',
+    highlight: () => ({ current: [] }),
+    unselected: ({ way }) => Object.entries(edgesByStrategy).flatMap(([key, edges]) => (key === way ? [] : edges)),
+  },
   {
     key: 'budget',
     tab: 'Rebalancing',

@@ -7,7 +7,11 @@ const budget = defineMachine({
   title: 'Rebalancing',
   initial: 'there',
   states: {
-    there: { label: 'Balanced', description: 'The busiest cell has its fair share of the budget.', tone: 'fine' },
+    there: {
+      label: 'Hotspot has quota',
+      description: 'The busiest cell has its fair share of the budget.',
+      tone: 'idle',
+    },
     behind: {
       label: 'Rebalancing',
       description: 'The hotspot has moved to a cell whose limit is still too low.',
@@ -160,9 +164,9 @@ const report = defineFlow({
   },
 })
 
-/** Flowchart of one admission decision under all three strategies. */
+/** Flowchart of one admission decision. All three strategies run, and the selected one is drawn. */
 const call = defineFlow({
-  title: 'One request, three strategies',
+  title: 'Admission of one request',
   direction: 'LR',
   subject: 'Request',
   nodes: {

@@ -1,6 +1,6 @@
 import { formatNumber, pluralize } from '../../../base/units.ts'
 import type { Caption, RunState } from '../../../contract/lab.ts'
-import { addFailureNotice } from '../../../kits/failure-notice.ts'
+import { addFailureNotice, isRecentFailure } from '../../../kits/failure-notice.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { type BudgetEvent, type BudgetWorld, CELL_COUNT, cellArrivalRate } from '../model/index.ts'
 import type { params } from '../params.ts'
@@ -11,11 +11,13 @@ const { exceeds, limitNo, parentNo, quarterNo } = partRegistry.parts.call
 export function caption(state: RunState<typeof params, BudgetWorld>): Caption {
   const { last, now } = state
   const summary = describeCells(state)
-  if (state.params.way === 'central') return addFailureNotice(summary, now - last(parentNo), 'It rejects the excess.')
-  const rejecting = 'Requests above a cell’s limit are being rejected.'
+  if (state.params.way === 'central')
+    return addFailureNotice(summary, now - last(parentNo), 'It rejects those above the budget.')
+  const rejecting = 'Requests above a cell’s quota are being rejected.'
   if (state.params.way === 'own') return addFailureNotice(summary, now - last(quarterNo), rejecting)
-  const limited = addFailureNotice(summary, now - last(limitNo), rejecting)
-  return addFailureNotice(limited, now - last(exceeds), 'Together, the cells exceed the budget.')
+  if (isRecentFailure(now - last(exceeds)))
+    return { tone: 'failed', text: `${summary.text} Together, the cells overload the database.` }
+  return addFailureNotice(summary, now - last(limitNo), rejecting)
 }
 
 /** Reports the busiest cell's load and limit, and any expired leases. */
@@ -36,7 +38,7 @@ function describeCells({ params: values, world }: RunState<typeof params, Budget
     return world.cut > 0
       ? { tone: 'failed', text: `${hotspot} Cells that cannot reach the parent reject every request.` }
       : { tone: 'fine', text: `${hotspot} The parent checks every request against the budget.` }
-  const text = `${hotspot} ${isEven ? `Cell ${hotspotCell + 1}’s` : 'Its'} limit is ${limit}.`
+  const text = `${hotspot} ${isEven ? `Cell ${hotspotCell + 1}’s` : 'Its'} quota is ${limit}.`
   const alone = states.filter((state) => state === 'alone').length
   if (alone === 0) return { tone: behind ? 'caution' : 'fine', text }
   const cells = `${alone} ${pluralize(alone, 'cell has', 'cells have')} no lease`

@@ -1,65 +1,88 @@
-import type { Lesson } from '../../../contract/lesson-step.ts'
+import type { Lesson, StepScreen } from '../../../contract/lesson-step.ts'
 import type { params } from '../params.ts'
 
+type P = typeof params
+
+const staticQuotas = { title: 'with static quotas', set: { way: 'own' } } as const
+const single = { pictureHeight: 220 }
+const paired = { pictureHeight: 168, diagram: false } as const
+const leasesAndStatic: StepScreen<P> = {
+  ...paired,
+  compare: 'With leases',
+  metrics: ['served', 'messages'],
+  chart: 'missed',
+}
+
 /** How a parent and its cells share a global limit, and what happens when they lose contact. */
-export const lesson: Lesson<typeof params> = {
+export const lesson: Lesson<P> = {
   goal: 'Share a global limit through leased quotas, and choose a report interval and a fallback for expired leases.',
   steps: [
     {
       key: 'cells',
-      title: 'Four cells share one budget',
+      title: 'Four cells share one database',
       text:
-        'Four **cells**, independent groups of servers, use one database that accepts requests at {budget}. A ' +
-        '**parent** controller divides this **budget** into a **quota** for each cell, and a cell rejects requests ' +
-        'above its quota, shown as its limit. Start with equal, static quotas.',
+        'Four **[cells](cells)**, independent groups of servers, use a [database](database) that can take {budget}. ' +
+        'A **[parent](parent)** controller divides this **budget** into an equal **quota** for each cell. A cell ' +
+        'rejects requests above its quota.',
       scenario: { set: { way: 'own', crowd: 1, rate: 60 }, keepActs: false },
       pauseAt: { at: 5100 },
-      screen: { metrics: ['served'], chart: 'served' },
+      screen: { ...single, metrics: ['served'], chart: 'staticLoad' },
       controls: ['rate'],
       result:
-        'Each cell’s load is below its limit, so **every request was admitted**. The quotas add up to the budget, ' +
-        'which protects the database, and the cells decide locally without sending a single message to the parent.',
+        'Each cell’s load is below its quota, so **every request was admitted**. The quotas add up to the budget, so ' +
+        'the database cannot be overloaded.',
       claims: [
         { value: 'count.call.quarterNo', equals: 0 },
         { value: 'count.call.quarterYes', above: 500 },
-        { value: 'messages', equals: 0 },
       ],
     },
     {
       key: 'static',
       title: 'Static quotas waste the budget',
       text:
-        'Real load is uneven. One cell is now a **hotspot** with {crowd} times the load of the others, and the ' +
-        'hotspot moves every {moveEvery}. “Throughput” compares the requests served with the number that the ' +
-        'budget would allow.',
-      scenario: { set: { way: 'own' } },
-      pauseAt: { at: 11_100 },
+        'Real load is uneven: one cell is often a **hotspot**. A rejection is **avoidable** if the ' +
+        '[database](database) had capacity for the request.',
+      scenario: { set: { way: 'own', crowd: 1, rate: 40 }, keepActs: false },
+      pauseAt: { at: 8000 },
       speed: 2,
-      screen: { metrics: ['served', 'missed'], chart: 'served' },
-      controls: ['crowd'],
+      screen: { ...single, metrics: ['missed'], chart: 'staticLoad' },
+      controls: [{ param: 'crowd', max: 6 }],
+      turn: {
+        goal: 'Make [cell 1](cell1) a hotspot that causes over 500 avoidable rejections in 8 s.',
+        hint: 'Each cell receives {rate} and has a quota of 100/s. The multiplier raises the load of cell 1 only.',
+        solution: { set: { crowd: 6 } },
+        misses: [
+          {
+            when: [{ value: 'missed', below: 10 }],
+            text: 'The load of every cell still fits its quota, so there were {missed} avoidable rejections.',
+            example: { set: { crowd: 2 } },
+          },
+          {
+            when: [{ value: 'missed', atMost: 500 }],
+            text: 'Cell 1 now exceeds its quota, but only by enough for {missed} rejections.',
+            example: { set: { crowd: 3.5 } },
+          },
+        ],
+      },
       result:
-        'Throughput is only **{served}**. The cells rejected {missed} requests that the database had capacity ' +
-        'for, because the hotspot cannot use the spare quota of the others. No cell can fix this alone, since it sees ' +
-        'only its own traffic.',
-      claims: [
-        { value: 'served', below: 0.9 },
-        { value: 'missed', above: 300 },
-      ],
+        'Cell 1 rejected **{missed} requests** while the other cells left quota unused. No cell can fix this alone, ' +
+        'because it sees only its own traffic.',
+      claims: [{ value: 'missed', above: 500 }],
     },
     {
       key: 'central',
       title: 'Let the parent decide everything',
       text:
-        'The opposite design is **centralized**: a cell asks the parent about every request. The parent sees all ' +
-        'the traffic, so it wastes none of the budget. Watch what happens when the parent goes down after 8 s.',
+        'The opposite design is **centralized**: the [cells](cells) ask the [parent](parent) about every request. It ' +
+        'sees all the traffic, so it wastes none of the budget. At 8 s the parent goes down.',
       scenario: { set: { way: 'central' }, acts: [{ at: 8000, do: 'cutAll' }] },
       pauseAt: { at: 13_100 },
       speed: 2,
-      screen: { metrics: ['messages'], chart: 'served' },
+      screen: { ...single, metrics: ['messages'], chart: 'centralLoad' },
+      why: { question: 'Why was the last request rejected?', part: 'call.parentNo' },
       result:
-        'The cells have **served nothing since the parent went down**, although they and the database are healthy. ' +
-        'The parent is a single point of failure. Asking it about every request also costs {messages} messages per ' +
-        'second.',
+        'The cells have **served nothing since the parent went down**, although they and the [database](database) ' +
+        'are healthy. The parent is a single point of failure, and asking it costs {messages} messages per second.',
       claims: [
         { value: 'last.call.parentYes', atMost: 8000 },
         { value: 'messages', above: 1000 },
@@ -69,35 +92,34 @@ export const lesson: Lesson<typeof params> = {
       key: 'leases',
       title: 'Decide locally, rebalance globally',
       text:
-        '**Hierarchical control** combines both designs. Cells admit requests locally and report their demand every ' +
-        '{reportEvery}. The parent responds with a **lease**, a quota that is valid for a limited time. Watch the ' +
-        'limits when the hotspot moves to cell 2.',
-      scenario: {},
+        '**Hierarchical control** combines both designs. Cells admit requests by themselves and report their load ' +
+        'every {reportEvery}. The [parent](parent) responds with a **lease**: a quota that is valid for a limited ' +
+        'time. At 4 s the [hotspot](hotspot) moves to cell 2.',
+      scenario: { set: { rate: 50 } },
       pauseAt: { at: 11_100 },
-      baseline: { title: 'with static quotas', set: { way: 'own' } },
-      screen: { metrics: ['served', 'messages'], chart: 'limits' },
+      speed: 2,
+      baseline: staticQuotas,
+      screen: leasesAndStatic,
       result:
-        'The parent moved the unused quota to cell 2 in {followed}. Throughput is **{served} instead of ' +
-        '{against.served}**, for only {messages} messages per second. Cell 2 still rejects some requests, because ' +
-        'the total demand exceeds the budget.',
+        'The parent moved the unused quota to [cell 2](cell2) in {followed}. Throughput is **{served} instead of ' +
+        '{against.served}** of what an ideal limiter would admit, for only {messages} messages per second.',
       claims: [
-        { value: 'limit2', above: 'limit1', factor: 1.3 },
-        { value: 'served', above: 'against.served', factor: 1.05 },
+        { value: 'limit2', above: 'limit1', factor: 2 },
+        { value: 'served', above: 'against.served', factor: 1.1 },
         { value: 'messages', below: 10 },
-        { value: 'limit2', below: 'rate', factor: 4 },
       ],
     },
     {
       key: 'interval',
       title: 'The cost of fewer messages',
       text:
-        'Every report costs two messages, a request and a response. To reduce this traffic, “Report interval” is ' +
-        'raised to {reportEvery}. The hotspot still moves every {moveEvery}.',
+        'Each report costs two messages. To save some, the cells now report only every {reportEvery}. The ' +
+        '[hotspot](hotspot) moves on every {moveEvery}.',
       scenario: { preset: 'slow-parent' },
       pauseAt: { at: 57_900 },
       speed: 5,
-      baseline: { title: 'with static quotas', set: { way: 'own' } },
-      screen: { metrics: ['served', 'messages'], chart: 'limits' },
+      baseline: staticQuotas,
+      screen: leasesAndStatic,
       prediction: {
         question: 'How will the throughput compare with that of static quotas?',
         options: [
@@ -113,33 +135,61 @@ export const lesson: Lesson<typeof params> = {
               'The previous hotspot holds quota that it cannot use, while the new one has less than an equal part.',
           },
           {
-            label: 'The same, because the limits hardly change',
+            label: 'The same, because the quotas hardly change',
             claims: [{ value: 'gain', atLeast: -0.01, atMost: 0.01 }],
-            feedback: 'The limits still change, but they follow where the load was several seconds ago.',
+            feedback: 'The quotas still change, but they follow where the load was several seconds ago.',
           },
         ],
       },
       result:
-        'Messages fell to {messages} per second, but throughput fell to **{served}**, below the {against.served} of ' +
-        'static quotas. The quota reaches a cell just as the hotspot leaves it. Cells must report several times ' +
-        'for each shift in the load.',
+        'Throughput fell to **{served}**, below the {against.served} of static quotas. The quota reaches a cell just ' +
+        'as the hotspot leaves it.',
+      claims: [{ value: 'served', below: 'against.served' }],
+    },
+    {
+      key: 'choose-interval',
+      title: 'Choose the report interval',
+      text: 'The [parent](parent) must hear from the cells several times before the [hotspot](hotspot) moves again.',
+      scenario: { preset: 'slow-parent' },
+      pauseAt: { at: 42_000 },
+      speed: 10,
+      screen: { ...single, metrics: ['served', 'messages'], chart: 'limits' },
+      controls: [{ param: 'reportEvery', min: 500, max: 8000, step: 500 }],
+      turn: {
+        goal: 'Reach a throughput of 90% with at most 6 control messages per second.',
+        hint: 'Four cells exchange eight messages with the parent in each interval. The hotspot stays for {moveEvery}.',
+        solution: { set: { reportEvery: 1500 } },
+        misses: [
+          {
+            when: [{ value: 'messages', above: 6 }],
+            text: 'Throughput is {served}, but reporting every {reportEvery} takes {messages} messages per second.',
+            example: { set: { reportEvery: 500 } },
+          },
+          {
+            when: [{ value: 'served', below: 0.9 }],
+            text: 'Throughput is only {served}. After each move, the old hotspot holds unused quota until it reports again, up to {reportEvery} later.',
+            example: {},
+          },
+        ],
+      },
+      result:
+        'Throughput is **{served}** with {messages} messages per second. The quota now follows the hotspot closely enough.',
       claims: [
-        { value: 'served', below: 'against.served' },
-        { value: 'messages', below: 1.5 },
+        { value: 'served', atLeast: 0.9 },
+        { value: 'messages', atMost: 6 },
       ],
     },
     {
       key: 'expired',
       title: 'A cell loses contact',
       text:
-        'A network **partition** now cuts cell 1 off from the parent, but not from the database. Its lease expires ' +
-        'after {lease} report intervals, and the parent gives that quota to the other cells. The cell’s “Lease ' +
-        'expiry fallback” is Keep last limit.',
+        'A network **partition** cuts [cell 1](cell1) off from the parent, but not from the database. When its lease ' +
+        '[expires](lease.expires), the parent gives that quota to the other cells. Cell 1 keeps its last quota.',
       scenario: { preset: 'cut-off' },
       from: 13_000,
       pauseAt: { at: 31_100 },
       speed: 2,
-      screen: { metrics: [], chart: 'over' },
+      screen: { ...single, diagram: 'lease', metrics: ['over'], chart: 'leasedLoad' },
       prediction: {
         question: 'What happens to the total load on the database?',
         options: [
@@ -151,13 +201,13 @@ export const lesson: Lesson<typeof params> = {
           {
             label: 'It stays within the budget',
             claims: [{ value: 'over', equals: 0 }],
-            feedback: 'The parent never leases out more than the budget, but it no longer counts the limit of cell 1.',
+            feedback: 'The parent never leases out more than the budget, but it no longer counts the quota of cell 1.',
           },
         ],
       },
       result:
-        'The four limits now add up to more than {budget}, and **{over} requests exceeded the budget**. Keeping the ' +
-        'last known value sounds safe, but the cell and the parent disagree about who owns that quota.',
+        '**{over} requests exceeded the budget** of the [database](database). The cell and the parent disagree ' +
+        'about who owns that quota.',
       claims: [
         { value: 'count.lease.expires', equals: 1 },
         { value: 'limit1', above: 0 },
@@ -167,43 +217,52 @@ export const lesson: Lesson<typeof params> = {
       key: 'fail-closed',
       title: 'Agree on a fallback',
       text:
-        'The cell and the parent must assume the same thing about an expired lease. The strictest “Lease expiry ' +
-        'fallback” is **Fail closed**: a cell without a lease admits nothing, so the parent can safely reassign its ' +
-        'quota. This is the same partition again.',
-      scenario: { preset: 'cut-off', set: { alone: 'stop' } },
+        'A cell and its parent must assume the same thing about an [expired](lease.alone) lease. The **fallback** is ' +
+        'what a cell does without one. This is the same partition again.',
+      scenario: { preset: 'cut-off' },
       from: 13_000,
       pauseAt: { at: 31_100 },
-      speed: 2,
-      baseline: { title: 'keeping the last limit', set: { alone: 'goOn' } },
-      screen: { metrics: ['missed'], chart: 'limits' },
+      speed: 5,
+      screen: { ...single, diagram: 'lease', metrics: ['over'], chart: 'leasedLoad' },
       controls: ['alone'],
+      turn: {
+        goal: 'Protect the [database](database) without turning away the users of [cell 1](cell1).',
+        hint: 'The parent must keep a reserve for the quota that the cell goes on using.',
+        solution: { set: { alone: 'safe' } },
+        misses: [
+          {
+            when: [{ value: 'over', above: 0 }],
+            text: 'Cell 1 uses quota that the parent has also given to others, so {over} requests exceeded the budget.',
+            example: {},
+          },
+          {
+            when: [{ value: 'limit1', equals: 0 }],
+            text: 'The database is safe, but a cell that **fails closed** rejects all of its users until the partition heals.',
+            example: { set: { alone: 'stop' } },
+          },
+        ],
+      },
       result:
-        '**No requests exceeded the budget**, but cell 1 rejects all of its users until the partition heals. If the ' +
-        'parent itself went down, every cell would do the same. The third fallback, **Safe capacity**, lets a cell ' +
-        'keep up to an equal part of the budget, which the parent reserves for it.',
+        'Cell 1 keeps a **safe capacity** of {limit1}, which the parent reserves for it. No request exceeded the budget.',
       claims: [
         { value: 'over', equals: 0 },
-        { value: 'limit1', equals: 0 },
-        { value: 'against.over', above: 0 },
+        { value: 'limit1', above: 0 },
       ],
     },
     {
       key: 'summary',
-      title: 'Summary: fast local, slow global',
-      text:
-        'In this last run the parent goes down again, and the cells fall back to their safe capacity when their ' +
-        'leases expire. Compare the three strategies below the cells.',
+      title: 'Fast local, slow global',
+      text: 'At 22 s the [parent](parent) goes down again. When their leases expire, the [cells](cells) fall back to their safe capacity.',
       scenario: { preset: 'parent-away' },
       from: 18_000,
       pauseAt: { at: 33_000 },
       speed: 2,
-      baseline: { title: 'with centralized limiting', set: { way: 'central' } },
-      screen: { metrics: ['served'], chart: 'served' },
-      controls: ['way', 'reportEvery', 'alone'],
+      baseline: { title: 'when centralized', set: { way: 'central' } },
+      screen: { ...leasesAndStatic, metrics: ['served'] },
       result:
-        'The cells kept serving within the budget: throughput is {served}, compared with {against.served} when ' +
-        'centralized. **Cells make the fast decisions, and the parent makes the slow, global one.** The costs are ' +
-        'report traffic, quotas that lag behind the load, and the need for a safe fallback.',
+        'The cells kept serving within the budget: throughput is {served} instead of {against.served}. **Cells make ' +
+        'the fast decisions, and the parent makes the slow, global one.** The costs are report traffic, quotas that ' +
+        'lag behind the load, and the need for a safe fallback.',
       claims: [
         { value: 'over', equals: 0 },
         { value: 'count.lease.expires', equals: 4 },

@@ -7,10 +7,11 @@ import { messageRate, servedRatio } from '../probes.ts'
 
 const strategies: readonly QuotaStrategy[] = ['handed', 'own', 'central']
 
-/** One cell under the selected strategy. Rates are requests per second. */
+/** One cell under the selected strategy. Rates are mean requests per second. */
 export interface CellAllocation {
   readonly number: number
   readonly demand: number
+  readonly admitted: number
   /** Undefined when the parent checks every request. */
   readonly limit: number | undefined
   readonly isConnected: boolean
@@ -19,7 +20,6 @@ export interface CellAllocation {
 
 /** Data for the budget allocation view. */
 export interface AllocationData {
-  readonly unallocated: number
   readonly cells: readonly CellAllocation[]
   /** Results per strategy, in display order. NaN before the first request. */
   readonly results: readonly { readonly strategy: QuotaStrategy; readonly served: number; readonly messages: number }[]
@@ -29,15 +29,21 @@ export interface AllocationData {
 export const unallocatedBudget = ({ leases }: BudgetWorld, { budget }: BudgetParams): number =>
   Math.max(0, Math.round(budget - sum(leases.map(({ held }) => held))))
 
+/** Returns each cell's load and the part of it that the selected strategy admits. */
+export function listCells(world: BudgetWorld, values: BudgetParams): readonly CellAllocation[] {
+  const demands = world.leases.map((_, cell) => cellArrivalRate(cell, world.hotspotCell, values))
+  const centralRatio = Math.min(1, values.budget / sum(demands.slice(world.cut)))
+  return demands.map((demand, cell) => {
+    const limit = { handed: world.leases[cell]!.limit, own: values.budget / CELL_COUNT, central: undefined }[values.way]
+    const isConnected = cell >= world.cut
+    const admitted = Math.min(demand, limit ?? (isConnected ? demand * centralRatio : 0))
+    const isExpired = values.way === 'handed' && world.states[cell] === 'alone'
+    return { number: cell + 1, demand, admitted, limit, isConnected, isExpired }
+  })
+}
+
 const read = (world: BudgetWorld, values: BudgetParams, now: Millis): AllocationData => ({
-  unallocated: unallocatedBudget(world, values),
-  cells: world.leases.map(({ limit }, cell) => ({
-    number: cell + 1,
-    demand: cellArrivalRate(cell, world.hotspotCell, values),
-    limit: { handed: limit, own: values.budget / CELL_COUNT, central: undefined }[values.way],
-    isConnected: cell >= world.cut,
-    isExpired: values.way === 'handed' && world.states[cell] === 'alone',
-  })),
+  cells: listCells(world, values),
   results: strategies.map((strategy) => ({
     strategy,
     served: servedRatio(world, strategy),

@@ -34,7 +34,7 @@ export function caption({ now, params, world }: LoopRunState): Caption {
   return {
     // The demand can rise between two evaluations of the state.
     tone: requiredInstances(params, now) - ready > SETTLING_TOLERANCE ? 'failed' : tones[state],
-    text: `The load needs ${formatQuantity(needed, 'instances')}. In the last 20 s it had **${range}**.`,
+    text: `The load needs ${formatQuantity(needed, 'instances')}. In the last 20 s the service had **${range}**.`,
   }
 }
 

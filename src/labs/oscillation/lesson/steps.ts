@@ -1,6 +1,15 @@
 import type { Lesson } from '../../../contract/lesson-step.ts'
 import type { params } from '../params.ts'
 
+const withStates = { pictureHeight: 270, diagram: 'balance' } as const
+const paired = { pictureHeight: 160, diagram: 'balance' } as const
+
+const overshoot = { label: 'Overshoot', probe: 'beyond', note: 'instances' }
+const missing = { label: 'Missing capacity', probe: 'missing', note: 'instance-seconds' }
+
+/** One instance fails every second, and the metrics are noisy, as in the first challenge. */
+const failing = { lost: 1, noise: 1, gain: 0.16 } as const
+
 /** Why delayed metrics make a controller oscillate, and how to tune it. */
 export const lesson: Lesson<typeof params> = {
   goal: 'Explain why delayed metrics make a controller oscillate, and tune its gain to be both stable and fast.',
@@ -9,28 +18,27 @@ export const lesson: Lesson<typeof params> = {
       key: 'loop',
       title: 'A control loop',
       text:
-        'A **controller** decides how many instances a service runs. Twice a second it measures the **error**: ' +
-        'instances needed minus instances observed. It corrects {gain} of the error, a percentage called the ' +
-        '**gain**. Watch it respond when the load rises.',
+        'A **controller** decides how many [instances](actual) a service runs. Twice a second it measures the ' +
+        '**error**: [instances needed](needed) minus instances observed. Its [correction](correction) is {gain} of ' +
+        'the error, a percentage called the **gain**. At 2 s the load rises.',
       scenario: { preset: 'late', set: { delay: 0 } },
       pauseAt: { at: 10_000 },
       speed: 2,
       screen: { metrics: ['recovery'] },
       result:
-        'Each correction halved the error, so the count settled at the required {needed} instances in ' +
-        '**{recovery}**. This worked because the controller saw the effect of each correction before it made the ' +
-        'next one.',
+        'Each correction halved the error, so the count settled at {needed} instances in **{recovery}**. The ' +
+        'controller saw the effect of each correction before it made the next one.',
       claims: [{ state: 'balance.enough' }, { value: 'gain', equals: 0.5 }, { value: 'recovery', atMost: 4000 }],
     },
     {
       key: 'overshoot',
       title: 'Metrics arrive late',
       text:
-        'Real metrics take time to collect. The controller now observes the service as it was {delay} ago, and ' +
-        'still makes a correction twice a second. The load rises once, so the service needs 120 instances instead of 100.',
+        'Real metrics take time to collect. The controller now [observes](observed) the service as it was {delay} ' +
+        'ago, and still corrects twice a second. The load rises once, so the service needs 120 instances instead of 100.',
       scenario: { preset: 'late' },
       pauseAt: { at: 7000 },
-      screen: { metrics: [], chart: 'instances' },
+      screen: { ...withStates, metrics: [overshoot], chart: 'orders' },
       prediction: {
         question: 'What will the instance count do?',
         options: [
@@ -51,10 +59,10 @@ export const lesson: Lesson<typeof params> = {
           },
         ],
       },
+      why: { question: 'Why did it overshoot?', part: 'balance.overshoots' },
       result:
-        'The service has **{ready} instances** and needs {needed}, but the controller observes only {seen} and is ' +
-        'still adding more. It has corrected the same shortfall several times. Passing the target like this is ' +
-        'called **overshoot**.',
+        'The service has **{ready} instances**, but the controller observes {seen} and is still adding more. Passing ' +
+        'the target is called **overshoot**.',
       claims: [
         { value: 'needed', equals: 120 },
         { value: 'seen', below: 'needed' },
@@ -65,60 +73,91 @@ export const lesson: Lesson<typeof params> = {
       key: 'oscillation',
       title: 'Overshoot becomes oscillation',
       text:
-        'The load stays constant from here on. When the surplus finally appears in the metrics, the controller ' +
-        'starts removing instances, and it sees those removals late too. Watch the size of each swing.',
-      scenario: { preset: 'late' },
-      from: 7000,
-      pauseAt: { probe: 'ready', atMost: 0 },
-      speed: 2,
-      baseline: { title: 'without the delay', set: { delay: 0 } },
-      screen: { metrics: ['good', 'lostRequests'], chart: 'instances' },
-      controls: ['delay', 'gain'],
+        'The controller sees its removals late too, so it swings between [too many](balance.many) and ' +
+        '[too few](balance.few). A loop whose swings grow is **unstable**.',
+      scenario: { preset: 'late', set: { delay: 0 } },
+      pauseAt: { at: 38_000 },
+      speed: 10,
+      screen: {
+        ...withStates,
+        metrics: [{ label: 'Largest recent error', probe: 'swing', note: 'instances' }, 'good'],
+        chart: 'requests',
+      },
+      controls: [{ param: 'delay', max: 3000 }],
+      turn: {
+        goal: 'Find a metric delay at which the count is still over 50 instances off target after 30 s.',
+        hint: 'The controller repeats a correction until it sees the effect. Each 500 ms of delay adds one repetition.',
+        solution: { set: { delay: 2000 } },
+        misses: [
+          {
+            when: [{ value: 'beyond', atMost: 2 }],
+            text: 'The controller sees each correction before it makes the next, so the count settles without overshoot.',
+            example: {},
+          },
+          {
+            when: [{ value: 'swing', atMost: 50 }],
+            text: 'The count overshot by {beyond} instances, but it now stays within {swing} instances of its target.',
+            example: { set: { delay: 1000 } },
+          },
+        ],
+      },
       result:
-        'Each swing was larger than the last, until **no instances were left**. A loop whose oscillation grows is ' +
-        '**unstable**. It served {good} of requests, compared with {against.good} without the delay. The ' +
-        'controller itself caused this outage.',
-      claims: [
-        { value: 'ready', equals: 0 },
-        { value: 'count.balance.undershoots', atLeast: 2 },
-        { value: 'good', below: 'against.good', factor: 0.9 },
-      ],
+        'The load has been constant since 2 s, yet only **{good} of requests succeeded**. The controller itself causes this outage.',
+      claims: [{ value: 'swing', above: 50 }],
     },
     {
       key: 'gain',
       title: 'Lower the gain',
       text:
-        'If you cannot remove the delay, make smaller corrections. “Gain” is now {gain}, so the controller adds ' +
-        'only a few instances before the first of them appear in its metrics. The delay is still {delay}.',
-      scenario: { preset: 'late', set: { gain: 0.08 } },
-      pauseAt: { at: 21_000 },
-      speed: 2,
-      baseline: { title: 'with 50% gain and no delay', set: { gain: 0.5, delay: 0 } },
-      screen: { metrics: ['recovery', 'lostRequests'], chart: 'instances' },
-      controls: ['gain'],
+        'If you cannot remove the {delay} delay, make smaller [corrections](correction). Too high a gain leaves ' +
+        '[idle instances](idle) above the line. Too low a gain leaves [too few](missing) for longer.',
+      scenario: { preset: 'late' },
+      pauseAt: { at: 20_000 },
+      speed: 5,
+      baseline: { title: 'with a gain of 50%', set: { gain: 0.5 } },
+      screen: { ...paired, compare: 'With your gain', metrics: [overshoot, missing] },
+      controls: [{ param: 'gain', max: 0.5 }],
+      turn: {
+        goal: 'Overshoot by at most 2 instances, and miss at most 130 instance-seconds.',
+        hint: 'The controller makes five corrections before it sees the first. Together they must stay well below the error.',
+        solution: { set: { gain: 0.1 } },
+        misses: [
+          {
+            when: [{ value: 'beyond', above: 2 }],
+            text: '**Too aggressive**: the count passed its target by {beyond} instances, because the controller corrected the same error several times.',
+            example: { set: { gain: 0.2 } },
+          },
+          {
+            when: [{ value: 'missing', above: 130 }],
+            text: '**Too slow**: there is no overshoot, but small corrections left {missing} instance-seconds missing.',
+            example: { set: { gain: 0.04 } },
+          },
+        ],
+      },
       result:
-        'The count reached {needed} without overshoot. **The cost is speed**: settling took {recovery}, compared ' +
-        'with {against.recovery} in the first step, and the service rejected requests while it waited. Try a ' +
-        'higher gain to find where overshoot begins.',
+        'A gain of {gain} overshoots by only {beyond} instances. **The price of stability is speed**: requests are rejected while the count rises.',
       claims: [
-        { state: 'balance.enough' },
-        { value: 'beyond', atMost: 1 },
-        { value: 'recovery', above: 'against.recovery', factor: 3 },
-        { value: 'lostRequests', above: 'against.lostRequests', factor: 3 },
+        { value: 'beyond', atMost: 2 },
+        { value: 'missing', atMost: 130 },
       ],
     },
     {
       key: 'smoothing',
       title: 'A tempting fix: smoothing',
       text:
-        'At a gain of {gain}, the count oscillates but the swings slowly shrink. To calm it, an operator sets ' +
-        '“Mitigation” to **Moving average**. The controller now acts on the mean of its last {averaged} error ' +
-        'readings.',
+        'At a gain of {gain}, the count oscillates but the swings slowly shrink. To calm it, an operator has the ' +
+        'controller act on a **moving average** of its last {averaged} error readings.',
       scenario: { preset: 'late', set: { gain: 0.3, cure: 'averages' } },
       pauseAt: { at: 45_000 },
       speed: 5,
       baseline: { title: 'without the average', set: { cure: 'none' } },
-      screen: { metrics: ['good'], chart: 'instances' },
+      screen: {
+        ...paired,
+        compare: 'With the moving average',
+        metrics: ['good'],
+        chart: 'instances',
+        series: ['ready'],
+      },
       prediction: {
         question: 'What does the moving average do to the swings?',
         options: [
@@ -144,8 +183,8 @@ export const lesson: Lesson<typeof params> = {
         ],
       },
       result:
-        'The count now misses its target by up to **{swing} instances**, compared with {against.swing} without the ' +
-        'average. Smoothing adds delay, and the extra delay made a stable loop unstable.',
+        'The count now misses its target by up to **{swing} instances**, compared with {against.swing}. Smoothing ' +
+        'adds delay, which made a stable loop unstable.',
       claims: [
         { value: 'swing', above: 40 },
         { value: 'against.swing', below: 'against.beyond', factor: 0.5 },
@@ -155,65 +194,95 @@ export const lesson: Lesson<typeof params> = {
       key: 'integral',
       title: 'The integral term',
       text:
-        'So far, each correction was **proportional** (P) to the error. Now one instance fails every second, and a ' +
-        'low gain cannot keep up. A **PI** controller adds an **integral** term: it sums past errors and corrects ' +
-        'harder the longer an error lasts.',
+        'So far, each correction was **[proportional](P)** (P) to the error. Now one instance fails every second, and ' +
+        'a low gain cannot keep up. A **PI** controller adds an **[integral](I)** term (I), which grows for as long ' +
+        'as an error lasts.',
       scenario: { preset: 'late', set: { gain: 0.08, lost: 1, rule: 'sum' } },
       pauseAt: { at: 45_000 },
       speed: 5,
       baseline: { title: 'with P only', set: { rule: 'share' } },
-      screen: { metrics: ['good'], chart: 'instances' },
-      controls: ['rule', 'integralTime'],
+      screen: { ...paired, compare: 'With PI', metrics: ['good'], chart: 'instances', series: ['ready'] },
       result:
-        'PI holds **{ready} of {needed} instances**. P alone stays at {against.ready}, a permanent gap called ' +
-        '**steady-state error**. The sum also overshot by {beyond} instances. A longer “Integral time” weakens the ' +
-        'term: less overshoot and fewer **idle** instances, but the gap closes later, so more are **missing**.',
+        'P alone stays at {against.ready} of {needed} instances, because it needs an error in order to act. This gap ' +
+        'is the **steady-state error**. With PI, the integral term replaces the failed instances and the count is **{ready}**.',
       claims: [
         { value: 'swing', atMost: 1.5 },
         { value: 'against.difference', above: 5 },
-        { value: 'beyond', above: 3 },
-        { value: 'against.beyond', atMost: 1 },
+      ],
+    },
+    {
+      key: 'integral-time',
+      title: 'Tell overshoot from slowness',
+      text:
+        'A short **integral time** makes the [integral term](I) grow quickly, and it keeps pushing after the target ' +
+        'is reached. A long one closes the gap late.',
+      scenario: { preset: 'late', set: { gain: 0.08, lost: 1, rule: 'sum', integralTime: 10 } },
+      pauseAt: { at: 20_000 },
+      speed: 5,
+      screen: { ...withStates, metrics: ['waste', missing], chart: 'off' },
+      controls: [{ param: 'integralTime', min: 10, max: 200, step: 10 }],
+      turn: {
+        goal: 'Keep [idle](idle) capacity under 15 and [missing](missing) capacity under 180 instance-seconds.',
+        hint: 'Shading above the dashed line is overshoot: weaken the term. Shading only below it is slowness: strengthen it.',
+        solution: { set: { integralTime: 50 } },
+        misses: [
+          {
+            when: [{ value: 'idle', atLeast: 15 }],
+            text: '**Overshoot**: {idle} instance-seconds were idle. The integral term grew too large before the count reached its target.',
+            example: {},
+          },
+          {
+            when: [{ value: 'missing', atLeast: 180 }],
+            text: '**Too slow**: hardly anything was idle, but {missing} instance-seconds were missing while the integral term grew.',
+            example: { set: { integralTime: 200 } },
+          },
+        ],
+      },
+      result:
+        'Only {idle} idle and {missing} missing. **Idle capacity means overshoot, and missing capacity alone means slowness.**',
+      claims: [
+        { value: 'idle', below: 15 },
+        { value: 'missing', below: 180 },
       ],
     },
     {
       key: 'derivative',
       title: 'The derivative term',
       text:
-        'A **PID** controller adds a **derivative** term, which eases off when the error is already shrinking. It looks ' +
-        '{derivativeTime} evaluations ahead (“Derivative time”). Metrics are now noisy. The gain is {gain}, which also ' +
-        'strengthens the integral term, so “Integral time” is raised to {integralTime} evaluations.',
-      scenario: { preset: 'late', set: { gain: 0.2, lost: 1, noise: 1, rule: 'trend', integralTime: 80 } },
+        'A higher gain, here {gain}, is faster but overshoots again. A **PID** controller adds a ' +
+        '**[derivative](D)** term (D), which brakes when the error is already shrinking. It looks {derivativeTime} ' +
+        'evaluations ahead, its **derivative time**.',
+      scenario: { preset: 'late', set: { ...failing, rule: 'trend', integralTime: 80 } },
       pauseAt: { at: 20_000 },
       speed: 2,
       baseline: { title: 'with PI', set: { rule: 'sum' } },
-      screen: { metrics: ['lostRequests', 'waste'], chart: 'off' },
-      controls: ['gain', 'integralTime', 'derivativeTime'],
+      screen: {
+        ...paired,
+        compare: 'With PID',
+        metrics: [overshoot, { label: 'Direction reversals', probe: 'turns', note: '' }],
+      },
       result:
-        'The **accumulated error**, missing or idle instances multiplied by time, is {off} instance-seconds, ' +
-        'compared with {against.off} for PI. The cost: the derivative reacts to noise, so the controller changed ' +
-        'direction {turns} times instead of {against.turns}. A slightly lower gain reduces this needless scaling.',
+        'The overshoot falls from {against.beyond} to **{beyond} instances**. The cost is that the derivative also ' +
+        'reacts to noise, so the controller changed direction {turns} times instead of {against.turns}.',
       claims: [
-        { value: 'off', below: 'against.off', factor: 0.9 },
+        { value: 'beyond', below: 'against.beyond', factor: 0.8 },
         { value: 'turns', above: 'against.turns', factor: 1.5 },
       ],
     },
     {
       key: 'summary',
-      title: 'Summary: match the gain to the delay',
+      title: 'Match the gain to the delay',
       text:
-        '**A controller oscillates when it corrects faster than it can see the results.** Each cell of this stability ' +
-        'map runs the P controller with one gain and delay. The current run has the original gain of {gain}, but ' +
-        'its metrics are only {delay} old, which makes it stable.',
+        '**A controller oscillates when it corrects faster than it can see the results.** Each cell of this ' +
+        'stability map is a run of the P controller with one gain and one delay.',
       scenario: { preset: 'late', set: { delay: 500 } },
       pauseAt: { at: 20_000 },
       speed: 5,
       baseline: { title: 'with a 2 s delay', set: { delay: 2000 } },
-      screen: { picture: 'map', metrics: ['good'], chart: 'instances' },
-      controls: ['gain', 'delay'],
+      screen: { picture: 'map', metrics: ['good'], chart: 'instances', series: ['ready'] },
       result:
-        'If you cannot shorten the delay, start from step 7 (PID, 20%, 80, 2) and **change one setting at a time, in ' +
-        'small steps**. Too much scaling activity: lower the gain. More idle instances: overshoot, so lengthen the ' +
-        'integral time. Only more missing instances: too slow, so raise the gain.',
+        'The longer the delay, the lower the gain must be. A gain of {gain} is stable with a delay of {delay}, but ' +
+        'not with {against.delay}. Shorten the delay if you can. Otherwise lower the gain, and change one setting at a time.',
       claims: [
         { value: 'swing', atMost: 3 },
         { value: 'against.swing', above: 50 },

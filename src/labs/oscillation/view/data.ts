@@ -24,11 +24,25 @@ export interface RunPlotData {
   readonly missed: number
   /** Largest surplus and largest shortfall in the plotted range. */
   readonly worst: readonly [many: number, few: number]
+  /** The parts of the latest correction, in instances, before it is limited. Empty unless the controller is P, PI or PID. */
+  readonly terms: readonly (readonly [term: 'P' | 'I' | 'D', instances: number])[]
 }
 
 /** Number of evaluations plotted: 20 s, or one minute under manual control. */
 export const PLOTTED_EVALUATIONS = 41
 const PLOTTED_MANUAL_EVALUATIONS = 121
+
+/** Splits the latest correction into the terms that the controller has. */
+export function listTerms({ acted, controller }: LoopWorld, { gain, rule }: LoopParams): RunPlotData['terms'] {
+  if (rule === 'share') return [['P', acted.order]]
+  if (rule !== 'sum' && rule !== 'trend') return []
+  const terms = [
+    ['P', gain * (controller.previousError || 0)],
+    ['I', controller.integral],
+    ['D', controller.derivative],
+  ] as const
+  return rule === 'sum' ? terms.slice(0, 2) : terms
+}
 
 function readRunPlot(world: LoopWorld, values: LoopParams, now: Millis): RunPlotData {
   const { history } = world.loop
@@ -47,6 +61,7 @@ function readRunPlot(world: LoopWorld, values: LoopParams, now: Millis): RunPlot
     present: blind ? NaN : world.ready,
     seen: observedInstances(world, values),
     missed: observedShortfall(world, values),
+    terms: listTerms(world, values),
     worst: [Math.max(0, -Math.min(...off)), Math.max(0, ...off)],
   }
 }

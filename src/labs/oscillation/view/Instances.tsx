@@ -1,0 +1,134 @@
+import { useId } from 'react'
+import { formatDuration, formatNumber } from '../../../base/units.ts'
+import type { RunPlotData } from './data.ts'
+
+const LEFT = 32
+const RIGHT = 92
+const TOP = 20
+const BOTTOM = 20
+const LINE_HEIGHT = 14
+
+/** The ticks of the y axis: close around the usual demand while the run stays there, and otherwise the whole range. */
+const CLOSE = [95, 120, 145] as const
+const WHOLE = [0, 100, 200] as const
+
+interface InstancesProps {
+  readonly run: RunPlotData
+  readonly delay: number
+  readonly width: number
+  readonly height: number
+}
+
+/** Plots the instance count against the demand, with the gap between them shaded, and what the controller observes. */
+export function Instances({ delay, height, run, width }: InstancesProps) {
+  const { every, from, needed, present, ready, maxPoints, seen } = run
+  const id = useId()
+  const open = !Number.isNaN(present)
+  const isClose = open && [...needed, ...ready, present].every((count) => count >= CLOSE[0] && count <= CLOSE[2])
+  const ticks = isClose ? CLOSE : WHOLE
+  const [low, , high] = ticks
+  const wide = Math.max(80, width - LEFT - RIGHT)
+  const x = (index: number): number => LEFT + (index * wide) / maxPoints
+  const y = (count: number): number =>
+    height - BOTTOM - ((Math.min(high, count) - low) * (height - TOP - BOTTOM)) / (high - low)
+  const last = Math.max(0, ready.length - 1)
+  // Extend the lines to the present so that the latest adjustment appears immediately.
+  const now = Math.max(last, (run.now - from) / every)
+  const points = (values: readonly number[], latest: number): readonly string[] => [
+    ...values.map((value, n) => `${x(n)},${y(value)}`),
+    ...(open ? [`${x(now)},${y(latest)}`] : []),
+  ]
+  const [demand, actual] = [points(needed, needed.at(-1) ?? 0), points(ready, present)]
+  const gap = [...actual, ...demand.toReversed()].join(' ')
+  const side = (edge: number): string => `${demand.join(' ')} ${x(now)},${edge} ${LEFT},${edge}`
+  const back = open ? Math.max(0, last - delay / every) : last
+  // Separate the two labels if they would overlap.
+  const apart = (Math.max(0, LINE_HEIGHT - Math.abs(y(present) - y(seen))) / 2) * (present < seen ? 1 : -1)
+  return (
+    <>
+      <Axes ticks={ticks} y={y} wide={wide} from={from} to={from + maxPoints * every} />
+      <clipPath id={`${id}-below`}>
+        <polygon points={side(height)} />
+      </clipPath>
+      <clipPath id={`${id}-above`}>
+        <polygon points={side(0)} />
+      </clipPath>
+      <polygon className="loop-missing" points={gap} clipPath={`url(#${id}-below)`} />
+      <polygon className="loop-idle" points={gap} clipPath={`url(#${id}-above)`} />
+      <polyline className="plot-line" strokeDasharray="5 4" points={demand.join(' ')} data-object="needed" />
+      <polyline className="plot-line loop-ready" points={actual.join(' ')} />
+      {open && back < last && (
+        <path className="plot-line" strokeDasharray="2 3" d={`M${x(back)} ${y(seen)}H${x(now)}V${y(present)}`} />
+      )}
+      {!open && (
+        <rect className="loop-unseen" x={x(last)} y={TOP} width={x(now) - x(last)} height={height - TOP - BOTTOM} />
+      )}
+      <circle className="loop-seen" cx={x(back)} cy={y(seen)} r="6" data-object="observed" />
+      {open ? (
+        <>
+          <circle className="plot-here" cx={x(now)} cy={y(present)} r="7" data-object="actual" />
+          <text className="plot-main" x={x(now) + 12} y={y(present) + apart}>
+            actual {formatNumber(Math.round(present))}
+          </text>
+          {delay > 0 && (
+            <text x={x(now) + 12} y={y(seen) - apart}>
+              observed {formatNumber(Math.round(seen))}
+            </text>
+          )}
+        </>
+      ) : (
+        <text x={x(now) + 8} y={y(150)}>
+          not visible yet
+        </text>
+      )}
+    </>
+  )
+}
+
+interface AxesProps {
+  readonly ticks: readonly number[]
+  readonly y: (count: number) => number
+  readonly wide: number
+  readonly from: number
+  readonly to: number
+}
+
+/** The grid, the times at both ends and the legend. */
+function Axes({ from, ticks, to, wide, y }: AxesProps) {
+  const bottom = y(ticks[0] ?? 0) + 12
+  const formatTime = (time: number): string => formatDuration(Math.floor(time / 1000) * 1000)
+  return (
+    <>
+      {ticks.map((count) => (
+        <g key={count}>
+          <path className="plot-grid" d={`M${LEFT} ${y(count)}H${LEFT + wide}`} />
+          <text x={LEFT - 6} y={y(count)} textAnchor="end">
+            {count}
+          </text>
+        </g>
+      ))}
+      <text x={LEFT} y={bottom}>
+        {from < 1000 ? '0 s' : formatTime(from)}
+      </text>
+      <text x={LEFT + wide} y={bottom} textAnchor="end">
+        {formatTime(to)}
+      </text>
+      <path className="plot-line" strokeDasharray="5 4" d="M4 8h14" />
+      <text x={22} y={8}>
+        instances needed
+      </text>
+      <g data-object="missing">
+        <rect className="loop-missing" x={130} y={3} width={10} height={10} />
+        <text x={144} y={8}>
+          too few
+        </text>
+      </g>
+      <g data-object="idle">
+        <rect className="loop-idle" x={196} y={3} width={10} height={10} />
+        <text x={210} y={8}>
+          idle
+        </text>
+      </g>
+    </>
+  )
+}

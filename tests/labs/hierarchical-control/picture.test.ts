@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest'
+import { listHiddenEdges } from '../../../src/app/diagram/source.ts'
+import { hierarchicalControl as lab } from '../../../src/labs/hierarchical-control/lab.ts'
+import { presetScenario, withSettings } from '../../../src/scenario/scenario.ts'
+import { startRun } from '../../contract/running.ts'
+
+/** The total rate that the picture sends to the database, and the rate that the run admits over the next second. */
+function databaseLoad(preset, way, time) {
+  const run = startRun(lab, withSettings(presetScenario(lab, preset), { way }))
+  run.advance({ time, event: Infinity })
+  const { cells } = lab.views[0].read(run.world, run.params, run.now)
+  const admitted = () => run.world.served[way] + (way === 'handed' ? run.world.over : 0)
+  const before = admitted()
+  run.advance({ time: time + 1000, event: Infinity })
+  return { drawn: cells.reduce((sum, cell) => sum + cell.admitted, 0), measured: admitted() - before }
+}
+
+test.each([
+  ['cut-off', 'handed', 31_000],
+  ['cut-off', 'own', 31_000],
+  ['cut-off', 'central', 31_000],
+  ['parent-away', 'central', 31_000],
+])('in %s under %s, the picture shows the load that reaches the database', (preset, way, time) => {
+  const { drawn, measured } = databaseLoad(preset, way, time)
+  expect(Math.abs(drawn - measured)).toBeLessThanOrEqual(0.1 * measured)
+})
+
+test('the request path shows only the selected strategy, although all three run', () => {
+  const diagram = lab.diagrams.find(({ key }) => key === 'call')
+  const hidden = listHiddenEdges(diagram, { way: 'central' }, () => true)
+  const shown = Object.keys(lab.partRegistry.parts.call).filter((edge) => !hidden.includes(edge))
+  expect(shown).toEqual(['asksParent', 'parentYes', 'parentNo'])
+})
