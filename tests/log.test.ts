@@ -5,9 +5,8 @@ import { labOf } from '../src/contract/derive.ts'
 import type { AnyLab } from '../src/contract/lab.ts'
 import type { Preset } from '../src/contract/lesson.ts'
 import type { Params } from '../src/contract/param.ts'
-import { fillTemplate, formatParams, formatPartValues } from '../src/contract/text.ts'
+import { fillTemplate, formatParams, formatPartValues, partTextFor } from '../src/contract/text.ts'
 import { loadLabs, loadSystemLab } from '../src/labs/catalog.ts'
-import type { PartText } from '../src/machine/part.ts'
 import { simulationSetup, toInterventions } from '../src/scenario/run.ts'
 import { presetScenario } from '../src/scenario/scenario.ts'
 import { Simulation } from '../src/sim/simulation.ts'
@@ -39,7 +38,7 @@ function logOf(base: AnyLab, preset: Preset<Params>): string {
       const time = (taken.get(part) ?? 0) + 1
       taken.set(part, time)
       if (time > MAX) return
-      const words = lab.partRegistry.texts[part] as PartText
+      const words = partTextFor(lab, part, run.params)
       const { now, params } = run
       function text(): string {
         const known = { ...formatParams(lab.params, params as never), ...formatPartValues(words, numbers, 0) }

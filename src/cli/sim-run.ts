@@ -14,7 +14,7 @@ import type { Progress } from '../api/types.ts'
 import { formatDuration, formatTimestamp, type Millis } from '../base/units.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
-import { formatParams, partMessage } from '../contract/text.ts'
+import { formatParams, partMessage, partTextFor } from '../contract/text.ts'
 import { type AnyRun, readProbe } from '../experiment/condition.ts'
 import type { CsvField } from '../scenario/csv.ts'
 import type { Observer } from '../sim/model.ts'
@@ -125,7 +125,12 @@ async function reportSeriesOrLog(
       if (text.quiet) return
       const settings = formatted.get(run.params) ?? formatParams(lab.params, run.params)
       formatted.set(run.params, settings)
-      rows.push([run.now, run.number, lab.partRegistry.names[part]!, partMessage(text, numbers, settings)])
+      rows.push([
+        run.now,
+        run.number,
+        lab.partRegistry.names[part]!,
+        partMessage(partTextFor(lab, part, run.params), numbers, settings),
+      ])
     },
   })
   const full = (): boolean => rows.length > MAX_ROWS

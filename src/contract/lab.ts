@@ -241,6 +241,8 @@ export interface Lab<
   readonly solutions?: readonly Solution<NoInfer<P>, World>[]
   /** What the model omits, one sentence per item. */
   readonly omissions: readonly string[]
+  /** By part name, returns the message to use instead of the part's own where the settings change its reason. */
+  readonly partMessages?: Readonly<Record<string, (params: Values<P>) => string | undefined>>
   /** Describes an event for the log and the causal chain: "Request 12 was sent". */
   readonly describeEvent: (event: Event) => string | undefined
 }

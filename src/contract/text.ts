@@ -103,6 +103,12 @@ export const partMessage = (
   settings: Readonly<Record<string, string>>,
 ): string => fillTemplate(fillTemplate(part.message ?? part.description, formatPartValues(part, numbers, 0)), settings)
 
+/** Returns a part's text, with the message that applies to these parameters. */
+export function partTextFor({ partMessages, partRegistry }: AnyLab, part: number, params: ParamValues): PartText {
+  const message = partMessages?.[partRegistry.names[part]!]?.(params as never)
+  return message === undefined ? partRegistry.texts[part]! : { ...partRegistry.texts[part]!, message }
+}
+
 /** Names a scope as the graph does: "orders", "web → orders" or "Clients". */
 export const formatScope = ({ params }: AnyLab, scope: string): string =>
   Object.values(params as Params).find((param) => param.scope === scope)?.scopeTitle ?? scope

@@ -3,7 +3,7 @@ import { formatQuantity } from '../base/units.ts'
 import { labOf, SPEC } from '../contract/derive.ts'
 import { DESIGN, type DesignReport, DIFFERS, designOf } from '../contract/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import { formatParams, partMessage } from '../contract/text.ts'
+import { formatParams, partMessage, partTextFor } from '../contract/text.ts'
 import { type Scenario, withSettings } from '../scenario/scenario.ts'
 import { visibleMetrics } from '../scenario/trial.ts'
 import { readProbe, startRun } from './condition.ts'
@@ -81,7 +81,11 @@ function decisionOf(lab: AnyLab, occurrences: readonly PartOccurrence[], params:
   return (
     occurrence && {
       name: names[occurrence.part]!,
-      says: partMessage(texts[occurrence.part]!, occurrence.numbers, formatParams(active.params, params)),
+      says: partMessage(
+        partTextFor(active, occurrence.part, params),
+        occurrence.numbers,
+        formatParams(active.params, params),
+      ),
     }
   )
 }

@@ -7,6 +7,7 @@ import {
   formatParams,
   formatPartValues,
   markerLabel,
+  partTextFor,
   valuesByName,
 } from '../contract/text.ts'
 import type { PartText, Tone } from '../machine/part.ts'
@@ -195,7 +196,7 @@ function describeCause(
   const logged = entry.parts.findLast(
     ({ part }) => !(lab.partRegistry.texts[part] as PartText).quiet && lab.partRegistry.texts[part]?.message,
   )
-  const partText = logged && (lab.partRegistry.texts[logged.part] as PartText)
+  const partText = logged && partTextFor(lab, logged.part, params)
   const note =
     logged &&
     partText &&

@@ -1,7 +1,7 @@
 import type { Millis } from '../base/units.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Invariant } from '../contract/lesson.ts'
-import { formatParams, markerLabel, partMessage } from '../contract/text.ts'
+import { formatParams, markerLabel, partMessage, partTextFor } from '../contract/text.ts'
 import type { Flow } from '../machine/flow.ts'
 import { type Machine, topLevelState } from '../machine/machine.ts'
 import type { PartText } from '../machine/part.ts'
@@ -218,7 +218,7 @@ export class Recorder implements Observer<unknown> {
       known = formatParams(this.#lab.params, params as never)
       this.#formattedParams.set(params, known)
     }
-    const messages = partMessage(text, numbers, known)
+    const messages = partMessage(partTextFor(this.#lab, part, params as never), numbers, known)
     return {
       time,
       event,

@@ -15,6 +15,8 @@ export interface Arrival {
 export interface Run {
   /** The file that a user would download. */
   readonly text: string
+  /** Returns another export of the same run. */
+  readonly exportOf: (key: string) => string
   readonly arrivals: readonly Arrival[]
   readonly acts: Scenario['acts']
   readonly setting: (name: string, at?: Millis) => ParamValues[string]
@@ -29,7 +31,7 @@ type Measurement = () => Promise<Counts>
 export interface Case {
   readonly title: string
   readonly lab: string
-  /** Omitted for a system, whose driver reads the specification itself. */
+  /** Omitted for a system whose driver reads the specification itself. */
   readonly exporter?: string
   /** Overrides the lab's defaults. */
   readonly set: ParamValues
@@ -39,8 +41,8 @@ export interface Case {
   readonly load?: { readonly probe?: string; readonly part?: string; readonly stop?: ParamValues }
   /** The probes to compare. */
   readonly compare: Readonly<Record<string, Tolerance>>
-  /** Declares an inherent approximation: the counts must differ, and the export must contain this disclosure. */
-  readonly differs?: RegExp
+  /** Declares a known difference: the counts must differ, by at most `bound`, and the export must disclose it. */
+  readonly differs?: { readonly disclosure: RegExp; readonly bound: number }
   /** Breaks the export on purpose. The comparison must detect it, which proves that the case can fail. */
   readonly control?: { readonly title: string; readonly edit: (text: string) => string }
   /** Starts the program and returns the measurement. They are separate so that no startup delays a replay. */

@@ -5,12 +5,14 @@ import { loadLab } from '../../src/labs/catalog.ts'
 import type { Case, Counts } from './case.ts'
 import { Sandbox } from './sandbox.ts'
 import { simulate } from './simulate.ts'
-import { isWithin, SEEDS, type Tolerance } from './tolerance.ts'
+import { isBounded, isWithin, SEEDS, type Tolerance } from './tolerance.ts'
 
 export interface Row {
   readonly title: string
   readonly metric: string
   readonly tolerance: Tolerance
+  /** The largest difference that a known difference allows. */
+  readonly bound: number | undefined
   readonly predicted: readonly number[]
   readonly measured: readonly number[]
   readonly lateness: Millis
@@ -19,10 +21,10 @@ export interface Row {
 
 const BATCH_TIMEOUT: Millis = 150_000
 
-function verdictOf(spec: Case, text: string, isClose: boolean): Row['verdict'] {
+function verdictOf(spec: Case, text: string, isClose: boolean, isInBound: boolean): Row['verdict'] {
   if (!spec.differs) return isClose ? 'agrees' : 'FAILS'
   const unwrapped = text.replace(/\n(#|\/\/) /g, ' ')
-  return !isClose && spec.differs.test(unwrapped) ? 'differs' : 'FAILS'
+  return !isClose && isInBound && spec.differs.disclosure.test(unwrapped) ? 'differs' : 'FAILS'
 }
 
 /** Starts one program per seed and returns the measurement. A control uses only the first seed and first probe. */
@@ -42,15 +44,18 @@ async function prepare(spec: Case, control?: Case['control']): Promise<() => Pro
     if (![...predicted, ...measured].every(Number.isFinite))
       throw new Error(`“${spec.title}” has no value for ${probe}.`)
     const isClose = isWithin(tolerance, predicted, measured)
+    const bound = control ? undefined : spec.differs?.bound
+    const isInBound = isBounded(bound ?? 0, predicted, measured)
     const controlVerdict = isClose ? 'FAILS' : 'detected'
     return {
       title: control ? `Control: ${control.title}` : spec.title,
       metric: lab.probes[probe]!.label,
       tolerance,
+      bound,
       predicted,
       measured,
       lateness: Math.max(...runs.map(({ sandbox }) => sandbox.lateness)),
-      verdict: control ? controlVerdict : verdictOf(spec, runs[0]!.text, isClose),
+      verdict: control ? controlVerdict : verdictOf(spec, runs[0]!.text, isClose, isInBound),
     }
   }
   return async () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { requireLoopback } from './loopback.ts'
-import { isWithin } from './tolerance.ts'
+import { isBounded, isWithin } from './tolerance.ts'
 
 test.each([
   'upstream app { server 192.0.2.1:8080; }',
@@ -35,4 +35,13 @@ test.each([
   ['system', [100, 200], [111, 200], false],
 ] as const)('%s tolerance: %j against %j is %s', (tolerance, predicted, measured, expected) => {
   expect(isWithin(tolerance, predicted, measured)).toBe(expected)
+})
+
+test('a known difference fails once any seed exceeds its bound', () => {
+  expect([[37, 20], [37, 19], [41, 30], [37]].map((measured) => isBounded(10, [30, 30], measured))).toEqual([
+    true,
+    false,
+    false,
+    false,
+  ])
 })

@@ -4,15 +4,17 @@ import { compareCases, type Row } from './compare.ts'
 import { cpu } from './programs/cpu.ts'
 import { etcd } from './programs/etcd.ts'
 import { grpc } from './programs/grpc.ts'
+import { kubernetes } from './programs/kubernetes.ts'
 import { nginx } from './programs/nginx.ts'
 import { opossum } from './programs/opossum.ts'
 import { promtool } from './programs/promtool.ts'
 import { redis } from './programs/redis.ts'
 import { system } from './programs/system.ts'
+import { systemExports } from './programs/system-exports.ts'
 import { varnish } from './programs/varnish.ts'
 import { Sandbox } from './sandbox.ts'
 
-const programs: readonly Program[] = [nginx, varnish, redis, etcd, promtool, opossum, grpc, system, cpu]
+const programs: readonly Program[] = [nginx, varnish, redis, etcd, promtool, opossum, grpc, system, cpu, systemExports, kubernetes]
 /** Bounds the load, so that one driver process keeps to its schedule on a busy machine. */
 const CONCURRENT_CASES = 4
 
@@ -25,13 +27,13 @@ const totals = { agrees: 0, differs: 0, detected: 0, FAILS: 0, skipped: 0 }
 const columns = ['Case', 'Count', 'Simulated', 'Measured', 'Tolerance', 'Late, ms', 'Result']
 const printCells = (cells: readonly (string | number)[]): void => console.log(`| ${cells.join(' | ')} |`)
 
-function report({ lateness, measured, metric, predicted, title, tolerance, verdict }: Row): void {
+function report({ bound, lateness, measured, metric, predicted, title, tolerance, verdict }: Row): void {
   printCells([
     title,
     metric,
     predicted.map((value) => Number(value.toFixed(1))).join(', '),
     measured.join(', '),
-    tolerance,
+    bound === undefined ? tolerance : `bound ${bound}`,
     Math.round(lateness),
     verdict,
   ])

@@ -28,10 +28,9 @@ function scenarioOf(lab: AnyLab, { acts = [], duration, load, set }: Case, seed:
   }
 }
 
-function textOf(lab: AnyLab, spec: Case, params: ParamValues): string {
-  if (spec.exporter === undefined) return specOf(params)
-  const exporter = lab.exporters.find(({ key }) => key === spec.exporter)
-  if (!exporter) throw new Error(`${lab.id} has no ${spec.exporter} export.`)
+function exportText(lab: AnyLab, key: string, params: ParamValues): string {
+  const exporter = lab.exporters.find((candidate) => candidate.key === key)
+  if (!exporter) throw new Error(`${lab.id} has no ${key} export.`)
   return renderExport(lab, exporter, params).text
 }
 
@@ -40,7 +39,9 @@ export function simulate(lab: AnyLab, spec: Case, seed: number): { run: Run; rea
   const { duration, load } = spec
   const scenario = scenarioOf(lab, spec, seed)
   const simulation = new Simulation(simulationSetup(lab, scenario))
-  const text = textOf(lab, spec, simulation.params)
+  const initial = simulation.params
+  const exportOf = (key: string): string => exportText(lab, key, initial)
+  const text = spec.exporter === undefined ? specOf(initial) : exportOf(spec.exporter)
   const read = (probe: string): number => lab.probes[probe]!.read(simulation.world, simulation.params, simulation.now)
   const arrivals: Arrival[] = []
   simulation.observer = {
@@ -55,5 +56,5 @@ export function simulate(lab: AnyLab, spec: Case, seed: number): { run: Run; rea
   simulation.advance({ time: duration + (load?.stop ? DRAIN : 0), event: Infinity })
   if (load && arrivals.length === 0) throw new Error(`“${spec.title}” recorded no arrivals.`)
   const setting: Run['setting'] = (name, at = 0) => paramsAt(lab, scenario, at)[name]!
-  return { run: { text, arrivals, acts: scenario.acts, setting }, read }
+  return { run: { text, exportOf, arrivals, acts: scenario.acts, setting }, read }
 }

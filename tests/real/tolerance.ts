@@ -14,6 +14,10 @@ const SYSTEM_RELATIVE = 0.1
 /** Allows for requests that land on the other side of a fault or timer. */
 const ABSOLUTE = 3
 
+/** Whether no seed's measurement is further from the simulation than the bound of a known difference. */
+export const isBounded = (bound: number, predicted: readonly number[], measured: readonly number[]): boolean =>
+  predicted.every((value, index) => Math.abs((measured[index] ?? NaN) - value) <= bound)
+
 /** Whether every seed's measurement is within the tolerance. A missing measurement never is. */
 export function isWithin(tolerance: Tolerance, predicted: readonly number[], measured: readonly number[]): boolean {
   const spread = tolerance === 'spread' ? Math.max(...predicted) - Math.min(...predicted) : 0

@@ -159,9 +159,10 @@ export const clientMachine = defineMachine({
       from: 'holding',
       to: 'lost',
       label: 'local expiry',
-      description: 'The lock has expired according to the client’s own clock.',
+      description:
+        'By the client’s own clock, the lock has expired or, in leader election, the renew deadline has passed.',
       numbers: ['client', 'token', 'over:ms'],
-      rule: 'expired {over} ago on the client’s clock',
+      rule: 'deadline passed {over} ago on the client’s clock',
       message: 'Client {client} checked its clock and found that its lock had expired',
       tone: 'failed',
     },

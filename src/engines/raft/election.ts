@@ -23,7 +23,15 @@ export function transition(node: RaftNode, edge: RoleEdge, effects: RaftEffects)
 /** Draws the node's next election timeout. */
 export function drawTimeout(node: RaftNode, now: Millis, config: RaftConfig, effects: RaftEffects): void {
   node.lastCheckAt = now
-  node.randomizedElectionTimeout = config.electionTimeout * (config.randomTimeouts ? 1 + effects.random() : 1)
+  node.randomizedElectionTimeout = randomizeTimeout(config, () => effects.random())
+}
+
+/** Draws an election timeout. `random` is not called if timeouts are not randomized. */
+export function randomizeTimeout(config: RaftConfig, random: () => number): Millis {
+  const { electionTimeout, maxElectionJitter = 0, randomTimeouts } = config
+  if (!randomTimeouts) return electionTimeout
+  const isLimited = maxElectionJitter > 0 && maxElectionJitter < electionTimeout
+  return isLimited ? electionTimeout + maxElectionJitter * random() : electionTimeout * (1 + random())
 }
 
 /** Sets the term, forgets the leader and restarts the election timer with a new randomized timeout. */

@@ -15,6 +15,8 @@ export interface RaftConfig {
   readonly maxBatchSize: number
   /** If false, every follower waits exactly `electionTimeout`. */
   readonly randomTimeouts: boolean
+  /** Limits the random part of the timeout, which is otherwise up to `electionTimeout`. 0 means no limit. */
+  readonly maxElectionJitter?: Millis
   /** Whether a node checks that it could win before incrementing its term. */
   readonly preVote: boolean
   /**

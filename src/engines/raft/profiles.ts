@@ -4,6 +4,7 @@ const etcd = {
   electionTimeout: 1000,
   heartbeat: 100,
   randomTimeouts: true,
+  maxElectionJitter: 0,
   preVote: true,
   checkQuorum: true,
   periodicChecks: false,
@@ -12,7 +13,8 @@ const etcd = {
 
 /** Asynchronous replication: the leader commits and serves reads without a quorum, and has no quorum check. */
 const asynchronous = { ...etcd, copiesNeeded: 1, checkQuorum: false, reads: 'leader' } as const
-const sentinel = { ...asynchronous, electionTimeout: 30_000, heartbeat: 1000 } as const
+/** `down-after-milliseconds`, the ping period, and the random delay of a failover (`SENTINEL_MAX_DESYNC`). */
+const sentinel = { ...asynchronous, electionTimeout: 30_000, heartbeat: 1000, maxElectionJitter: 1000 } as const
 /** `broker.session.timeout.ms` and `broker.heartbeat.interval.ms`. */
 const kafka = { ...asynchronous, electionTimeout: 9000, heartbeat: 2000 } as const
 
@@ -74,15 +76,25 @@ export const raftProfiles = {
 } as const
 
 const SIMULATED = 'Failover here takes 1 to 2 election timeouts.'
-const sentinelTiming = `Timing differs from Sentinel, which fails over soon after down-after-milliseconds. ${SIMULATED}`
 const kafkaTiming = `Timing differs from Kafka, which fails over when the broker’s session expires. ${SIMULATED}`
 
 /** How a profile's timing differs from the system that it is named after. Profiles without an entry follow it. */
-export const profileDifferences: Readonly<Partial<Record<keyof typeof raftProfiles, string>>> = {
+const profileDifferences: Readonly<Partial<Record<keyof typeof raftProfiles, string>>> = {
   consul: 'Timing differs from Consul, whose isolated leader steps down after half an election timeout, not 1 to 2.',
   elasticsearch: `Timing differs from Elasticsearch, which waits for three pings of up to 30 s each. ${SIMULATED}`,
-  sentinel: sentinelTiming,
-  sentinelReplica: sentinelTiming,
   kafka: kafkaTiming,
   kafkaAll: kafkaTiming,
+}
+
+const SENTINEL_TIMING =
+  'Timing differs from Sentinel, which fails over soon after down-after-milliseconds. Set Maximum election jitter to 1 s.'
+
+/** Says how a run's timing differs from the system that its profile is named after, if it does. */
+export function describeTimingDifference(
+  profile: keyof typeof raftProfiles,
+  { electionTimeout, maxElectionJitter }: Readonly<Record<'electionTimeout' | 'maxElectionJitter', number>>,
+): string | undefined {
+  const real = raftProfiles[profile].impliedParams.maxElectionJitter
+  const simulated = Math.min(electionTimeout, maxElectionJitter || Infinity)
+  return real > 0 && simulated > real ? SENTINEL_TIMING : profileDifferences[profile]
 }

@@ -5,6 +5,7 @@ import {
   drawTimeout,
   handleRequestVote,
   handleRequestVoteResponse,
+  randomizeTimeout,
   recordLeaderContact,
   resetTerm,
   transition,
@@ -54,7 +55,7 @@ export function createCluster(
     const node = createNode(id, nodes, logCapacity)
     append(node.log, 1, 0, 0)
     node.role = roleMachine.enter(id === leader ? 'leader' : 'follower')
-    node.randomizedElectionTimeout = config.electionTimeout * (config.randomTimeouts ? 1 + random() : 1)
+    node.randomizedElectionTimeout = randomizeTimeout(config, random)
     node.term = 1
     node.votedFor = leader
     node.leader = leader

@@ -179,7 +179,8 @@ function release(rollout: Rollout, { strategy }: RolloutConfig, now: Millis): vo
   if (stillRunning && strategy === 'blueGreen') promote(rollout, now)
 }
 
-/** An analysis that is ended early counts as successful. */
+/** An analysis that is ended early counts as successful. One that has finished keeps its result. */
 function promote(rollout: Rollout, now: Millis): void {
-  if (tryTransition(rollout, 'skips', now)) rollout.analysis.phase = 'successful'
+  if (tryTransition(rollout, 'skips', now) && rollout.analysis.phase === 'running')
+    rollout.analysis.phase = 'successful'
 }

@@ -9,6 +9,7 @@ import { scalingExporters } from './exporters/index.ts'
 import { importers } from './importers/index.ts'
 import { caption, describeEvent, evidence, followUpStats } from './lesson/captions.ts'
 import { challenges } from './lesson/challenges.ts'
+import { partMessages } from './lesson/messages.ts'
 import { warnings } from './lesson/warnings.ts'
 import { corrections } from './model/corrections.ts'
 import { model } from './model/index.ts'
@@ -73,6 +74,7 @@ const lab = defineLab({
     'Latency percentiles cover the last minute and are accurate to about 8%.',
   ],
   describeEvent,
+  partMessages,
 })
 
 /** Autoscaling lab: compares scaling policies on instances that take time to start. */

@@ -9,6 +9,7 @@ import { exporters } from './exporters.ts'
 import { importers } from './importers/index.ts'
 import { caption, describeEvent, evidence, followUpStats } from './lesson/captions.ts'
 import { challenges } from './lesson/challenges.ts'
+import { partMessages } from './lesson/messages.ts'
 import { warnings } from './lesson/warnings.ts'
 import { corrections } from './model/corrections.ts'
 import { model } from './model/index.ts'
@@ -67,6 +68,7 @@ const lab = defineLab({
     'There is no cancellation: the backend finishes a call even after its client times out.',
   ],
   describeEvent,
+  partMessages,
 })
 
 /** The circuit breaker lab. */

@@ -10,6 +10,7 @@ import { lockExporters } from './exporters/index.ts'
 import { importers } from './importers/index.ts'
 import { caption, describeEvent, evidence, followUpStats } from './lesson/captions.ts'
 import { challenges } from './lesson/challenges.ts'
+import { partMessages } from './lesson/messages.ts'
 import { warnings } from './lesson/warnings.ts'
 import { corrections } from './model/corrections.ts'
 import { model } from './model/index.ts'
@@ -78,6 +79,7 @@ const lab = defineLab({
     'A release is sent once. Real clients may retry it or close their session instead.',
   ],
   describeEvent,
+  partMessages,
 })
 
 /** The distributed lock lab: leases, client pauses and fencing tokens. */

@@ -1,6 +1,6 @@
 import type { Importer } from '../../contract/lesson.ts'
 import { majority } from '../../engines/raft/node.ts'
-import { profileDifferences, raftProfiles } from '../../engines/raft/profiles.ts'
+import { describeTimingDifference, raftProfiles } from '../../engines/raft/profiles.ts'
 import { noticeIf, type ReadFailure } from '../../formats/config/config.ts'
 import { findClusters, type ImportedCluster } from '../../formats/config/consensus.ts'
 import { importFirst, type MappedEntry } from '../../formats/config/settings.ts'
@@ -40,7 +40,7 @@ function toSettings(cluster: ImportedCluster): MappedEntry<typeof params> | Read
   const { aliases, electionTimeout, heartbeat, members, minReplicas, name, preVote, quorum, system } = cluster
   const nodes = members ?? ((quorum ?? 0) > USUAL_SIZE ? 2 * quorum! - 1 : USUAL_SIZE)
   const needed = majority(nodes)
-  const { checkQuorum, periodicChecks, randomTimeouts, reads } = raftProfiles[system].impliedParams
+  const { checkQuorum, maxElectionJitter, periodicChecks, randomTimeouts, reads } = raftProfiles[system].impliedParams
   const isSentinel = system === 'sentinel'
   const quorums = isSentinel
     ? {
@@ -49,7 +49,7 @@ function toSettings(cluster: ImportedCluster): MappedEntry<typeof params> | Read
       }
     : { votesNeeded: needed, copiesNeeded: needed }
   const minority = isSentinel ? 'refuse' : 'wait'
-  const timing = profileDifferences[system]
+  const timing = describeTimingDifference(system, raftProfiles[system].impliedParams)
   return (
     findImpossibleQuorum(cluster, nodes) ?? {
       name,
@@ -59,6 +59,7 @@ function toSettings(cluster: ImportedCluster): MappedEntry<typeof params> | Read
         checkQuorum,
         periodicChecks,
         randomTimeouts,
+        maxElectionJitter,
         reads,
         minority,
         nodes,

@@ -8,6 +8,7 @@ import { importers } from './importers.ts'
 import { caption, describeEvent } from './lesson/captions.ts'
 import { challenges } from './lesson/challenges.ts'
 import { warnings } from './lesson/warnings.ts'
+import { corrections } from './model/corrections.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { overdue } from './overdue.ts'
@@ -23,7 +24,8 @@ export const splitBrain = defineLab({
   number: 10,
   title: 'Split brain',
   question: 'With two leaders, which one can commit writes?',
-  semantics: 2,
+  semantics: 3,
+  corrections,
   params,
   acts,
   model,
@@ -61,7 +63,7 @@ export const splitBrain = defineLab({
     'A write has an ID but no payload. The leader rejects writes while 512 are uncommitted.',
     'A write that times out before it reaches a leader is discarded. Real etcd can still store it.',
     'The Sentinel, Kafka and Elasticsearch profiles use Raft elections. Their quorums match the real systems, but ' +
-      'their failover times do not.',
+      'only Sentinel’s failover time does. After a failed election, Sentinel waits for twice its failover-timeout.',
     'Kafka’s in-sync replica set is not modelled. Sentinel writes wait for replicas here, whereas Redis only ' +
       'counts connected replicas.',
     'Only the last 4,096 writes are tracked, so losses after a very long partition are undercounted.',

@@ -124,6 +124,18 @@ export const params = defineParams({
         'Randomized timeouts',
         'Randomizes election timeouts to avoid split votes. When off, all followers use the same timeout.',
       ),
+      maxElectionJitter: durationParam(
+        0,
+        'Maximum election jitter',
+        'Limits the random delay that is added to the election timeout. Redis Sentinel adds up to 1 s. With 0, the delay is up to one timeout.',
+        {
+          min: 0,
+          max: 10_000,
+          step: 10,
+          valueNames: { 0: 'One timeout' },
+          shownWhen: ({ randomTimeouts }) => randomTimeouts === true,
+        },
+      ),
       preVote: toggle(
         true,
         'Pre-vote',

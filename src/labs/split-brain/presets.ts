@@ -60,7 +60,7 @@ export const presets: readonly Preset<typeof params>[] = [
     watch: 'Watch a correct election lose committed writes.',
     description:
       'Redis Sentinel with a timeout of 1 s. In the second partition, fencing at the storage limits the loss.',
-    params: { ...fromProfile('sentinel'), electionTimeout: 1000, heartbeat: 100 },
+    params: { ...fromProfile('sentinel'), electionTimeout: 1000, heartbeat: 100, maxElectionJitter: 0 },
     acts: [
       ...partitionBetween(3000, 15_000),
       { at: 17_000, set: { fencing: true } },

@@ -56,6 +56,10 @@ export const breakerClaims: readonly CaptionClaim[] = [
     ],
   ],
   [/It allows a probe from ([\d:.]+\d)/, (run) => [formatEventTime(run.last(opened(run)) + wait(run))]],
+  [
+    /permitted probes \((\d+)\) and minimum calls \((\d+)\)/,
+    (run) => [run.setting('probes'), Math.max(1, run.setting('minimumCalls'))],
+  ],
   [/Half-open timed out after (.*?):/, (run) => [formatDuration(run.setting('halfOpenLongest'))]],
   [/closed at ([\d:.]+\d)/, (run) => [run.at(run.latest(['machine.closes', 'machine.presumes']))]],
   [

@@ -59,8 +59,8 @@ test('the caption attributes to a stall only the timeouts since it began', () =>
 
 test('the view says so for every system whose timing is not simulated', () => {
   const silent = (Object.keys(raftProfiles) as ClusterParams['profile'][]).filter((profile) => {
-    const { now, params, world } = play(0, { profile })
+    const { now, params, world } = play(0, { profile, ...raftProfiles[profile].impliedParams })
     return !readClusterView(world, params, now).profileDifference
   })
-  expect(silent).toEqual(['etcd', 'paper', 'none'])
+  expect(silent).toEqual(['etcd', 'paper', 'sentinel', 'sentinelReplica', 'none'])
 })

@@ -207,6 +207,16 @@ describe('a Deployment', () => {
     })
   })
 
+  test.each([
+    ['cpuRequest: 0.1', { requests: { cpu: '100m' } }],
+    ['cpuRequest: 0.1, cores: 2', { requests: { cpu: '100m' }, limits: { cpu: '2000m' } }],
+    ['cores: 0.5', { requests: { cpu: '500m' }, limits: { cpu: '500m' } }],
+  ])('with %s has that request and limit', (cpu, resources) => {
+    expect(container(exporterOf(compile(system('{}', `{ ${cpu} }`)))('api.deployment').text).resources).toEqual(
+      resources,
+    )
+  })
+
   test('leaves out the placeholders of an import until they are set', () => {
     const spec = `
 traffic:

@@ -24,6 +24,7 @@ services:
     workers: 4
     cpuTime: 5ms
     cores: 1
+    cpuRequest: 0.25
     startupTime: 20s
     rateLimit: { rate: 300 }
     loadShedding: { policy: codel }

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
 import { importMechanisms } from '../../../src/labs/system/importers/index.ts'
+import { createSystem } from '../../../src/labs/system/model/system.ts'
+import { parseSystem } from '../../../src/labs/system/spec/parse.ts'
 import { imported } from './imported.ts'
 
 const current = `traffic: { to: web, rate: 10 }
@@ -43,6 +45,14 @@ test('another entry can be selected, and a time-based window keeps resilience4jâ
     timeout: 0,
     breaker: { profile: 'resilience4j', window: 30_000, minimumCalls: 100, openWait: 60_000, probes: 10 },
   })
+})
+
+test('a time-based resilience4j window keeps resilience4jâ€™s half-open rule', async () => {
+  const { text } = await fill('web.calls.db', spring, 'mail')
+  const config = createSystem(parseSystem(text).spec!)
+    .planOf({})
+    .edges.find(({ breaker }) => breaker)!.breaker
+  expect(config).toMatchObject({ window: 'time', windowTime: 30_000, probes: 10, halfOpenPolicy: 'rate' })
 })
 
 test('one NGINX file gives a service its limit and a call its timeout', async () => {

@@ -77,7 +77,7 @@ export const etcd: Program = {
       ...partition,
       title: 'Same partition, `minority=refuse`',
       compare: { refused: 'replay' },
-      differs: /requests wait unless the client uses WithRequireLeader/,
+      differs: { disclosure: /requests wait unless the client uses WithRequireLeader/, bound: 25 },
     },
   ],
 }

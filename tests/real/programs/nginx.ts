@@ -45,7 +45,7 @@ const limiterCases: readonly Case[] = [
     ...limiter,
     title: 'Limit: sliding log',
     set: { ...limiter.set, focus: 'slidingLog' },
-    differs: /does not reproduce/,
+    differs: { disclosure: /does not reproduce/, bound: 10 },
   },
 ]
 
@@ -132,7 +132,7 @@ const gatewayCases: readonly Case[] = [
     ...gateway,
     title: 'Gateway: 500s, circuit breaker, 1 attempt',
     set: { ...gateway.set, guard: 'breaker' },
-    differs: /does not reproduce.*never ejects/,
+    differs: { disclosure: /does not reproduce.*never ejects/, bound: 20 },
   },
 ]
 

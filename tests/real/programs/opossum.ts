@@ -6,10 +6,19 @@ import { packageVersion } from '../installed.ts'
 import { requireLoopback } from '../loopback.ts'
 import { withVirtualClock } from '../virtual-clock.ts'
 
-const start: Case['start'] = async (run) => {
+/** A call with its simulated time. */
+type Backend = (at: Millis) => Promise<void>
+
+/** Compiles an opossum export to a function that creates its breaker. */
+export async function compileBreaker(text: string): Promise<(callBackend: Backend) => CircuitBreaker<[Millis], void>> {
   const { default: Breaker } = await import('opossum')
-  const body = replaceRequired(requireLoopback(run.text), /^import .*\s+export const breaker =/m, 'return')
+  const body = replaceRequired(requireLoopback(text), /^import .*\s+export const breaker =/m, 'return')
   const create = compileFunction(body, ['CircuitBreaker', 'callBackend'])
+  return (callBackend) => create(Breaker, callBackend) as CircuitBreaker<[Millis], void>
+}
+
+const start: Case['start'] = async (run) => {
+  const create = await compileBreaker(run.text)
   const serviceTime = Number(run.setting('serviceTime'))
   const callBackend = (at: Millis): Promise<void> =>
     new Promise((resolve) => {
@@ -19,7 +28,7 @@ const start: Case['start'] = async (run) => {
     })
   return () =>
     withVirtualClock(async (advanceTo) => {
-      const breaker = create(Breaker, callBackend) as CircuitBreaker<[Millis], void>
+      const breaker = create(callBackend)
       const errors: (string | undefined)[] = []
       let opens = 0
       breaker.on('open', () => {
@@ -81,7 +90,7 @@ export const opossum: Program = {
       title: '8 s outage, 5 consecutive failures',
       set: { ...outage.set, trip: 'consecutive' },
       compare: { failed: 'replay' },
-      differs: /does not reproduce.*Consecutive failures/,
+      differs: { disclosure: /does not reproduce.*Consecutive failures/, bound: 6 },
     },
   ],
 }

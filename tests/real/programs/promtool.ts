@@ -133,7 +133,7 @@ export const promtool: Program = {
       ...alert,
       title: 'Alert with a cooldown',
       set: { level: 0.79, band: 0, hold: 5000 },
-      differs: /keep_firing_for.*cooldown/,
+      differs: { disclosure: /keep_firing_for.*cooldown/, bound: 22 },
     },
     {
       ...canary,
@@ -153,7 +153,7 @@ export const promtool: Program = {
       title: 'Argo query: no data',
       set: { arrivalRate: 0 },
       compare: { promoted: 'exact' },
-      differs: /Missing data passed in the simulation/,
+      differs: { disclosure: /Missing data passed in the simulation/, bound: 1 },
     },
   ],
 }

@@ -165,7 +165,8 @@ function stabilize(audit: HpaAudit, params: ScalingParams, recommended: number, 
   return current < lowest ? lowest : current > highest ? highest : current
 }
 
-const policiesOf = (params: ScalingParams, direction: 'Up' | 'Down') =>
+/** Lists the enabled scaling policies of one direction. */
+export const policiesOf = (params: ScalingParams, direction: 'Up' | 'Down') =>
   [
     { type: 'Percent', value: params[`hpa${direction}Percent`], period: params[`hpa${direction}Period`] },
     { type: 'Pods', value: params[`hpa${direction}Pods`], period: params[`hpa${direction}PodsPeriod`] },

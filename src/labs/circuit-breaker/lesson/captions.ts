@@ -22,6 +22,7 @@ import { FAILED, recentResultSlots, SLOW } from '../model/history.ts'
 import { type BreakerWorld, NEVER } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { countWastedWork, measureTraffic } from '../view/traffic.ts'
+import { explainEarlyDecision } from './messages.ts'
 
 type BreakerRunState = RunState<typeof params, BreakerWorld>
 
@@ -42,11 +43,16 @@ export function caption(state: BreakerRunState): Caption {
   switch (audit.state) {
     case 'closed':
       return warnOfFailures(justClosed(state) ?? closed(state), state)
-    case 'open':
+    case 'open': {
+      const hasReopened =
+        latest(state, [machine.opens, machine.opensSlow, machine.reopens, machine.givesUp]) === machine.reopens
+      const early = hasReopened && explainEarlyDecision(state.world.config)
+      if (early) return { tone: 'failed', text: `${opened(state)}. ${early}.` }
       return {
         tone: 'failed',
         text: `${opened(state)} and has rejected ${refused} since${instead}. ${probesNext(state)}`,
       }
+    }
     case 'halfOpen':
       return halfOpen(state)
     case 'forcedOpen': {

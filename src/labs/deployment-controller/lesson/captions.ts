@@ -6,6 +6,7 @@ import { partRegistry } from '../diagrams/parts.ts'
 import { getTrafficShare, type ReleaseEvent, type ReleaseWorld, trueErrorRate } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { describeCheck } from '../view/data.ts'
+import { explainRollback } from './causes.ts'
 
 /** The error rate from which a stable version no longer counts as healthy. Lower rates are background errors. */
 const UNHEALTHY_ERROR_RATE = 0.05
@@ -58,7 +59,8 @@ function explainRounding(world: ReleaseWorld): string {
   return ` Its weight is ${weight}%, but without a router traffic is split by whole pods.`
 }
 
-function describeRelease({ params: set, world }: RunState<typeof params, ReleaseWorld>): Caption {
+function describeRelease(run: RunState<typeof params, ReleaseWorld>): Caption {
+  const { params: set, world } = run
   const { calls, checks, config, release, rollout } = world
   const { analysis, canary, stable, state } = rollout
   const version = `Version ${canary.version}`
@@ -78,14 +80,22 @@ function describeRelease({ params: set, world }: RunState<typeof params, Release
       tone: calls.hurt > 0 ? 'caution' : 'fine',
       text: `Version ${stable.version} is **stable** and is no longer analysed. ${hurt}`,
     }
-  if (state === 'degraded') return { tone: 'idle', text: `${version} was **rolled back**. ${hurt}` }
-  if (state === 'rollingBack') return { tone: 'failed', text: `${version} is **aborted** and has ${share}. ${hurt}` }
+  if (state === 'degraded')
+    return { tone: 'idle', text: `${version} was **rolled back** because ${explainRollback(run)}. ${hurt}` }
+  if (state === 'rollingBack')
+    return {
+      tone: 'failed',
+      text: `${version} is **aborted** and has ${share}, because ${explainRollback(run)}. ${hurt}`,
+    }
   if (state === 'stuck')
-    return { tone: 'suspect', text: `${version} is **stalled** and will not be rolled back automatically. ${hurt}` }
+    return {
+      tone: 'suspect',
+      text: `${version} is **stalled**, because no new pod became available for ${formatDuration(set.deadline)}. It will not be rolled back automatically. ${hurt}`,
+    }
   if (state === 'paused')
     return {
       tone: 'idle',
-      text: `${version} is **paused** with ${share}.${explainRounding(world)} Resume or abort the release.`,
+      text: `${version} is **paused** with ${share}${analysis.phase === 'inconclusive' ? ', because its analysis is inconclusive' : ''}.${explainRounding(world)} Resume or abort the release.`,
     }
   if (last?.isFailure && state !== 'promoting') {
     const left = config.failureLimit + 1 - analysis.failed

@@ -36,7 +36,10 @@ export function electionCaption(run: RunState<typeof params, LockWorld>): Captio
   if (!first && count(election.stops) > 0) {
     const { client, tried, deadline } = numbers(election.stops)
     const text = `Client ${formatNumber(client ?? NaN)} **stopped** after failing to renew for ${formatRounded(tried)}; its renew`
-    return { tone: 'caution', text: `${text} deadline is ${formatDuration(deadline ?? NaN)}. There is no leader.` }
+    return {
+      tone: 'caution',
+      text: `${text} deadline is ${formatDuration(deadline ?? NaN)}. There is no leader until another candidate finds the Lease expired.`,
+    }
   }
   if (!first)
     return {

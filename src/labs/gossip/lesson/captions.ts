@@ -107,7 +107,7 @@ function residueCaption({ world }: GossipRunState): Caption {
     tone: 'caution',
     text:
       `The rumor has stopped spreading: **${formatNumber(missed)} of ${formatNumber(up)}** ${nodesHave} not ` +
-      'received it.',
+      'received it. Every informed node has met its stop rule or is down.',
   }
 }
 

@@ -54,7 +54,7 @@ export function caption({ now, params: values, world }: RunState<typeof params, 
   if (lost > 0)
     return {
       tone: 'failed',
-      text: `${leading}. The cluster has **lost** ${formatCount(lost, 'writes')} that it had committed.`,
+      text: `${leading}. The cluster has **lost** ${formatCount(lost, 'writes')} that it had committed, because it elected a leader that did not have them.`,
     }
   const failures = describeFailures(world, leader.id, now)
   if (failures) return { tone: 'caution', text: `${leading}, but ${failures}.` }

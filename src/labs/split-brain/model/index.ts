@@ -162,6 +162,11 @@ export const model: Model<ClusterParams, ClusterWorld, ClusterEvent, (typeof str
     if (params.writeRate !== before.writeRate || params.readRate !== before.readRate) scheduleArrival(world, ctx)
     for (const node of world.nodes) {
       node.randomizedElectionTimeout *= params.electionTimeout / before.electionTimeout
+      if (params.maxElectionJitter > 0)
+        node.randomizedElectionTimeout = Math.min(
+          node.randomizedElectionTimeout,
+          params.electionTimeout + params.maxElectionJitter,
+        )
       setTimer(world, node.id, ctx)
     }
   },

@@ -43,6 +43,7 @@ export function toRaftConfig(params: ClusterParams): RaftConfig {
     writeQuorum: copiesNeeded,
     electionTimeout,
     heartbeat,
+    maxElectionJitter: params.maxElectionJitter,
     periodicChecks: params.periodicChecks,
     preVote,
     randomTimeouts,

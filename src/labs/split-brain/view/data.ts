@@ -2,7 +2,7 @@ import type { Millis } from '../../../base/units.ts'
 import type { View } from '../../../contract/lab.ts'
 import { commandAt, termAt } from '../../../engines/raft/log.ts'
 import { isLeader, pendingReplicaCount, type RaftNode } from '../../../engines/raft/node.ts'
-import { profileDifferences } from '../../../engines/raft/profiles.ts'
+import { describeTimingDifference } from '../../../engines/raft/profiles.ts'
 import { nodesNeeded } from '../../../engines/raft/quorums.ts'
 import { splitBrainResolvers } from '../../../engines/resolvers.ts'
 import { recentActivity } from '../../../kits/activity-log.ts'
@@ -94,7 +94,7 @@ export function readClusterView(world: ClusterWorld, params: ClusterParams, now:
     sides,
     nodes,
     survivors,
-    profileDifference: profileDifferences[params.profile],
+    profileDifference: describeTimingDifference(params.profile, params),
     messages: messagesBetween(messages, 0, now).filter(({ fate }) => fate !== LOST),
   }
 }

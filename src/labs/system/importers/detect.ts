@@ -1,8 +1,10 @@
 import { FLOWCHART_HEADER } from '../../../formats/syntax/flowchart-header.ts'
 
-const WORKLOAD = /\bkind["']?: *["']?(?:Deployment|StatefulSet)\b/
-/** An autoscaler names a workload's kind too, but only the workload has containers. */
-const CONTAINERS = /\bcontainers["']?:/
+/** Includes the kinds that are not imported, so that the error can name them. */
+const WORKLOAD =
+  /\bkind["']?: *["']?(?:Deployment(?:Config)?|StatefulSet|Rollout|DaemonSet|ReplicaSet|(?:Cron)?Job|Pod)\b/
+/** An autoscaler names a workload's kind too, but only the workload has containers or a reference to them. */
+const CONTAINERS = /\b(?:containers|workloadRef)["']?:/
 
 export const hasManifests = (text: string): boolean => WORKLOAD.test(text) && CONTAINERS.test(text)
 

@@ -1,7 +1,7 @@
 import { formatCount } from '../../../base/units.ts'
 import type { ImportFailure } from '../../../contract/lesson.ts'
 import { noticeIf } from '../../../formats/config/config.ts'
-import { readObjects } from '../../../formats/config/kubernetes.ts'
+import { podSpecOf, readObjects } from '../../../formats/config/kubernetes.ts'
 import { getObjectName } from '../../../formats/config/rollout/plan.ts'
 import { describeIgnored, trackReads } from '../../../formats/syntax/accounting.ts'
 import type { Fields } from '../../../formats/syntax/fields.ts'
@@ -14,12 +14,14 @@ import { MAX_SERVICES } from '../spec/limits.ts'
 import { type Address, isAt, isInNamespace, listAddresses, listBackends, namespaceOf, selects } from './addresses.ts'
 import { readAutoscaler } from './autoscaler.ts'
 import { findLine } from './locate.ts'
+import { findReferencedWorkload, withTemplateOf } from './rollout.ts'
 import { createNamer, type ImportedCall, type ImportedService, type Settings, type Topology } from './topology.ts'
 import { SettingError, toSettings } from './values.ts'
 import { mainContainerOf, readWorkload } from './workload.ts'
 
 const LOAD_GENERATOR = /^(?:load-?(?:gen|generator|test)|locust|k6)$/
 
+const WORKLOADS = ['Deployment', 'StatefulSet', 'Rollout']
 const ROUTES = ['Ingress', 'HTTPRoute', 'GRPCRoute']
 
 const isExposed = (service: Fields): boolean =>
@@ -131,12 +133,29 @@ class ClusterReader {
     }
   }
 
+  /** Lists the workloads. A Rollout replaces the one whose template it references. */
+  #listWorkloads(): readonly Fields[] {
+    const workloads = this.#ofKind(...WORKLOADS).map((object) => {
+      const referenced = this.#locating(object, () => findReferencedWorkload(object, this.#objects))
+      if (!referenced) return object
+      this.#used.add(object).add(referenced)
+      return withTemplateOf(object, referenced)
+    })
+    return workloads.filter((object) => !this.#used.has(object))
+  }
+
   #findMembers(): readonly Member[] {
-    const all = this.#ofKind('Deployment', 'StatefulSet')
+    const all = this.#listWorkloads()
     const stopped = all.filter((object) => fieldOf(object, 'spec', 'replicas') === 0)
     if (all.length - stopped.length > MAX_SERVICES + 1)
       throw new SettingError(`There are ${all.length} workloads, and a system has at most ${MAX_SERVICES} services.`)
-    if (all.length === stopped.length) throw new SettingError('There is no Deployment or StatefulSet with replicas.')
+    if (all.length === stopped.length) {
+      const other = this.#objects.find(
+        (object) => podSpecOf(object) && !WORKLOADS.includes(scalarText(object['kind']) ?? ''),
+      )
+      const unsupported = other ? `${kindAndName(other)} is not a supported kind of workload. ` : ''
+      throw new SettingError(`${unsupported}There is no Deployment, StatefulSet or Rollout with replicas.`)
+    }
     for (const object of stopped.slice(0, MAX_SERVICES))
       this.#note(getObjectName(object) ?? '', 'Left out because replicas is 0.')
     const nameOf = createNamer()
@@ -206,7 +225,7 @@ function locateError(text: string, { code, failed }: ImportFailure): ImportFailu
   return { failed: template ? `Line ${lineAt(text, template.index)}: ${failed}` : failed }
 }
 
-/** Reads the Deployments and StatefulSets in Kubernetes manifests, with their autoscalers. Never throws. */
+/** Reads the Deployments, StatefulSets and Argo Rollouts in Kubernetes manifests, with their autoscalers. Never throws. */
 export async function readManifests(text: string): Promise<Topology | ImportFailure> {
   const read = await readObjects(text, /\S/)
   if ('failed' in read) return locateError(text, read)

@@ -13,7 +13,7 @@ import type { Cpu } from './autoscaler.ts'
 import type { Settings } from './topology.ts'
 import { SettingError, toSettings } from './values.ts'
 
-/** What a Deployment or StatefulSet says about a service. */
+/** What a Deployment, StatefulSet or Rollout says about a service. */
 export interface Workload {
   readonly settings: Settings
   readonly cpu: Cpu
@@ -80,7 +80,23 @@ function readAmount(source: FieldReader, key: string, defaultValue: string): Amo
   return sign ? { value: Number(digits) / 100, percent: true } : { value: Number(digits), percent: false }
 }
 
+/** Reads the strategy of an Argo Rollout as the nearest rolling update. */
+function readRolloutStrategy(rollout: Fields, manifest: ManifestReader): Settings {
+  const strategy = manifest.open(fieldOf(rollout, 'spec', 'strategy'), 'strategy')
+  if (strategy.take('blueGreen') !== undefined) {
+    manifest.addNotice(
+      'Blue-green is simulated as a rolling update with a surge of 100%, without a preview or analysis.',
+    )
+    return { maxSurge: '100%', maxUnavailable: 0 }
+  }
+  manifest.addNotice(
+    'A canary is simulated as a rolling update. The deployment controller lab runs its steps and analysis.',
+  )
+  return readLimits(manifest.open(strategy.take('canary'), 'canary'), false)
+}
+
 function readRollingUpdate(workload: Fields, manifest: ManifestReader): Settings | undefined {
+  if (workload['kind'] === 'Rollout') return readRolloutStrategy(workload, manifest)
   const isStateful = workload['kind'] === 'StatefulSet'
   const key = isStateful ? 'updateStrategy' : 'strategy'
   const strategy = manifest.open(fieldOf(workload, 'spec', key), key)
@@ -90,7 +106,10 @@ function readRollingUpdate(workload: Fields, manifest: ManifestReader): Settings
     manifest.addNotice('Recreate is simulated as a rolling update with every replica unavailable.')
     return { maxSurge: 0, maxUnavailable: '100%' }
   }
-  const update = manifest.open(strategy.take('rollingUpdate'), 'rollingUpdate')
+  return readLimits(manifest.open(strategy.take('rollingUpdate'), 'rollingUpdate'), isStateful)
+}
+
+function readLimits(update: FieldReader, isStateful: boolean): Settings {
   const maxSurge = isStateful
     ? { value: 0, percent: false }
     : readAmount(update, 'maxSurge', defaultRollingLimits.maxSurge)
@@ -125,7 +144,7 @@ function noteTiming(container: unknown, manifest: ManifestReader): void {
 }
 
 /**
- * Reads a Deployment or StatefulSet, with Kubernetes' defaults for omitted fields. `servicePorts` are the container
+ * Reads a Deployment, StatefulSet or Rollout, with Kubernetes' defaults for omitted fields. `servicePorts` are the container
  * ports that receive requests. Throws `SettingError`.
  */
 export function readWorkload(workload: Fields, servicePorts: readonly unknown[]): Workload {

@@ -1,0 +1,14 @@
+import type { Correction } from '../../../contract/correction.ts'
+import type { params } from '../params.ts'
+
+/** Model changes that can alter the results of older links, oldest first. */
+export const corrections: readonly Correction<typeof params>[] = [
+  {
+    semantics: 3,
+    description: 'With the Sentinel profiles, failover now starts within 1 s of down-after-milliseconds.',
+    affects: (run) =>
+      run.ever(
+        ({ electionTimeout, maxElectionJitter }) => maxElectionJitter > 0 && maxElectionJitter < electionTimeout,
+      ),
+  },
+]
