@@ -14,7 +14,19 @@ import { systemExports } from './programs/system-exports.ts'
 import { varnish } from './programs/varnish.ts'
 import { Sandbox } from './sandbox.ts'
 
-const programs: readonly Program[] = [nginx, varnish, redis, etcd, promtool, opossum, grpc, system, cpu, systemExports, kubernetes]
+const programs: readonly Program[] = [
+  nginx,
+  varnish,
+  redis,
+  etcd,
+  promtool,
+  opossum,
+  grpc,
+  system,
+  cpu,
+  systemExports,
+  kubernetes,
+]
 /** Bounds the load, so that one driver process keeps to its schedule on a busy machine. */
 const CONCURRENT_CASES = 4
 
