@@ -2,6 +2,7 @@ import type { LabViewProps } from '../../view/lab-view.ts'
 import type { SwitchingParams } from './params.ts'
 import type { SwitchPlotData } from './view/data.ts'
 import { FlappingDelayPlot } from './view/FlappingDelayPlot.tsx'
+import { ReadingsPlot } from './view/ReadingsPlot.tsx'
 import { SwitchPlot } from './view/SwitchPlot.tsx'
 import './view/view.css'
 
@@ -10,6 +11,7 @@ export default function View({ data, onSet, params, view }: LabViewProps) {
   const values = params as SwitchingParams
   if (view === 'delay') return <FlappingDelayPlot values={values} />
   const planes = data as SwitchPlotData
+  if (view === 'readings') return <ReadingsPlot planes={planes} values={values} />
   return (
     <div className="switch-planes">
       <SwitchPlot which="single" planes={planes} values={values} />

@@ -42,13 +42,13 @@ const own = defineMachine({
   states: {
     off: { label: 'Spare pool off', description: 'The spare pool is stopped.', tone: 'idle' },
     rising: {
-      label: 'Pending on',
+      label: 'Waiting to start',
       description: 'Readings are above the upper threshold, but the switch is still off.',
       tone: 'caution',
     },
     on: { label: 'Spare pool on', description: 'The spare pool is running.', tone: 'fine' },
     falling: {
-      label: 'Pending off',
+      label: 'Waiting to stop',
       description: 'Readings are below the lower threshold, but the switch is still on.',
       tone: 'caution',
     },

@@ -4,6 +4,12 @@ import type { params } from '../params.ts'
 /** Replaces the preset's acts with one rise in utilization to well above the threshold. */
 const overloadAt = (at: number) => ({ keepActs: false, acts: [{ at, set: { level: 0.95 } }] })
 
+const single = { picture: 'readings', pictureHeight: 250, diagram: 'own' } as const
+const paired = { ...single, pictureHeight: 150 }
+
+const changes = { label: 'State changes', probe: 'changes', note: '' }
+const oneThreshold = { title: 'with one threshold', set: { band: 0 } }
+
 /** Why one threshold flaps, and what each remedy costs in detection delay. */
 export const lesson: Lesson<typeof params> = {
   goal: 'Explain why a single threshold flaps on a noisy metric, and stop the flapping without missing real changes.',
@@ -12,13 +18,12 @@ export const lesson: Lesson<typeof params> = {
       key: 'switch',
       title: 'A switch with a threshold',
       text:
-        'A switch starts a spare pool of servers when the main pool’s **utilization** (how busy it is) exceeds a ' +
-        '**threshold** of {threshold}. Each small dot is a reading, taken twice a second. The left switch is a ' +
-        'reference and the right one is yours. For now they are identical.',
-      scenario: { set: { band: 0, level: 0.6, noise: 0.03 }, ...overloadAt(4000) },
-      pauseAt: { at: 7000 },
-      screen: { metrics: ['changes'], chart: 'reading' },
-      controls: ['level'],
+        'A switch starts a [spare pool](pool) of servers when the main pool’s **utilization** (how busy it is) ' +
+        'exceeds a **[threshold](thresholds)** of {threshold}. It takes a [reading](readings) twice a second.',
+      scenario: { set: { band: 0, level: 0.65, noise: 0.03 }, ...overloadAt(4000) },
+      pauseAt: { at: 8000 },
+      screen: { ...single, metrics: [changes] },
+      why: { question: 'Why did it turn on?', part: 'own.turnsOn' },
       result:
         'Utilization rose to {level}, and the switch turned on {delay} later. The readings scatter around the true ' +
         'value because of measurement **noise**. Far from the threshold, this noise does no harm.',
@@ -26,65 +31,62 @@ export const lesson: Lesson<typeof params> = {
     },
     {
       key: 'flapping',
-      title: 'Close to the threshold',
+      title: 'Make the switch flap',
       text:
-        'The true utilization now stays at {level}, just below the {threshold} threshold, so the spare pool is not ' +
-        'needed. A typical reading is wrong by about {noise} in either direction.',
-      scenario: { set: { band: 0, level: 0.79 }, keepActs: false },
+        'The true utilization now stays constant, so the [spare pool](pool) should start once or never. A typical ' +
+        '[reading](readings) is wrong by about {noise} in either direction.',
+      scenario: { set: { band: 0, level: 0.62 }, keepActs: false },
       pauseAt: { at: 20_000 },
-      speed: 2,
-      screen: { metrics: ['changes'], chart: 'reading' },
-      prediction: {
-        question: 'How often will the switch change state in 20 s?',
-        options: [
+      speed: 5,
+      screen: { ...single, metrics: [changes] },
+      controls: [{ param: 'level', min: 0.6, max: 1 }],
+      turn: {
+        goal: 'Find a constant utilization at which the switch changes state at least 15 times in 20 s.',
+        hint: 'The switch never sees the true utilization, only the readings. Where do half of them fall on each side of the line?',
+        solution: { set: { level: 0.79 } },
+        misses: [
           {
-            label: 'Never, because the load is constant',
-            claims: [{ value: 'changes', equals: 0 }],
-            feedback: 'The switch never sees the true utilization. It sees only the noisy readings.',
+            when: [{ value: 'level', below: 'threshold' }],
+            text: 'Only {changes} changes. At {level}, the noise lifts too few readings above the threshold.',
+            example: {},
           },
           {
-            label: 'A few times, on unusually bad readings',
-            claims: [{ value: 'changes', atLeast: 1, atMost: 5 }],
-            feedback: 'The noise is much larger than the distance to the threshold, so ordinary readings cross it.',
-          },
-          {
-            label: 'About once a second',
-            claims: [{ value: 'changes', atLeast: 12, atMost: 30 }],
-            feedback: 'Each reading is almost as likely to fall above the threshold as below it.',
+            when: [{ value: 'level', atLeast: 'threshold' }],
+            text: 'Only {changes} changes. At {level}, the noise pushes too few readings below the threshold.',
+            example: { set: { level: 0.95 } },
           },
         ],
       },
-      result:
-        'The switch changed state **{changes} times**, although the load never changed. This is called **flapping**. ' +
-        'In production, each change would start or stop servers, move traffic or page an engineer.',
-      claims: [{ value: 'level', below: 'threshold' }],
+      result: '**{changes} changes** under a constant load. This is **flapping**. In production, each change would start or stop servers or page an engineer.',
+      claims: [{ value: 'changes', atLeast: 15 }],
     },
     {
       key: 'two-thresholds',
       title: 'Use two thresholds',
       text:
-        '**Hysteresis** replaces one threshold with two. With “Hysteresis” at {band}, your switch turns on above ' +
-        '90% and turns off below 70%. Both switches receive the same readings as in the previous step.',
+        '**Hysteresis** replaces one threshold with [two](thresholds). This switch [turns on](own.turnsOn) above 90% ' +
+        'and [turns off](own.turnsOff) below 70%. Both runs have the same readings.',
       scenario: { set: { level: 0.79 }, keepActs: false },
       pauseAt: { at: 20_000 },
       speed: 2,
-      screen: { metrics: ['changes'], chart: 'changes' },
+      baseline: oneThreshold,
+      screen: { ...paired, compare: 'With two thresholds', metrics: [changes], chart: 'changes', series: ['changes'] },
       controls: ['band'],
       result:
-        'Your switch changed state **{changes} times instead of {singleChanges}**. To turn it on and off again, ' +
+        'The switch changed state **{changes} times instead of {against.changes}**. To turn it on and off again, ' +
         'noise would have to carry the readings across the whole gap between the thresholds, which is rare.',
       claims: [
         { value: 'band', equals: 0.1 },
         { value: 'threshold', equals: 0.8 },
-        { value: 'changes', below: 'singleChanges', factor: 0.25 },
+        { value: 'changes', below: 'against.changes', factor: 0.25 },
       ],
     },
     {
       key: 'memory',
       title: 'Between the thresholds',
       text:
-        'The thresholds are still 70% and 90%, and this run has no noise. Utilization starts at {level}, rises to ' +
-        '95% for a few seconds, and then returns to {level}.',
+        'The [thresholds](thresholds) are still 70% and 90%, and this run has no noise. Utilization starts at ' +
+        '{level}, rises to 95% for a few seconds, and then returns to {level}.',
       scenario: {
         set: { level: 0.75, noise: 0 },
         keepActs: false,
@@ -95,9 +97,9 @@ export const lesson: Lesson<typeof params> = {
       },
       pauseAt: { at: 10_000 },
       speed: 2,
-      screen: { metrics: ['wrong'], chart: 'reading' },
+      screen: { ...single, metrics: ['wrong'] },
       prediction: {
-        question: 'Which state is your switch in at the end?',
+        question: 'Which state is the switch in at the end?',
         options: [
           {
             label: 'On',
@@ -112,77 +114,97 @@ export const lesson: Lesson<typeof params> = {
         ],
       },
       result:
-        'At the same {level}, the switch was off before and is **on** now. Between the thresholds, it keeps its ' +
-        'previous state. This memory stops the flapping, but it has a cost: the spare pool has been running ' +
-        'unnecessarily since the load fell.',
+        'Between the thresholds, the switch keeps its previous state. This memory stops the flapping, but the ' +
+        '[spare pool](pool) has run **{wrong} without being needed**.',
       claims: [{ state: 'single.off' }, { value: 'changes', equals: 1 }, { value: 'wrong', atLeast: 5000 }],
     },
     {
       key: 'too-wide',
-      title: 'Too much hysteresis',
+      title: 'Choose the gap',
       text:
-        'A wider gap can seem safer. With “Hysteresis” at {band}, the switch turns on only above 95%. Utilization ' +
-        'now rises to 85% and stays there, so the spare pool really is needed.',
+        'A wide gap can seem safer, but it ignores small real changes as well as noise. Utilization stays at {level} ' +
+        'and rises to 87% at 20 s, so the [spare pool](pool) really is needed.',
       scenario: {
-        set: { band: 0.15, level: 0.7, noise: 0.03 },
+        set: { band: 0.18, level: 0.79, noise: 0.03 },
         keepActs: false,
-        acts: [{ at: 3000, set: { level: 0.85 } }],
+        acts: [{ at: 20_000, set: { level: 0.87 } }],
       },
-      pauseAt: { at: 17_000 },
-      speed: 2,
-      screen: { metrics: ['wrong', 'delay'], chart: 'cost' },
+      pauseAt: { at: 30_000 },
+      speed: 5,
+      screen: { ...single, metrics: [changes, 'wrong'] },
       controls: ['band'],
-      result:
-        'Your switch **missed the overload** and has been wrong for {wrong}. The **accumulated error** multiplies ' +
-        'that time by the distance from {threshold} in percentage points. It is {cost}, compared with {singleCost} ' +
-        'for one threshold. Hysteresis ignores small real changes as well as noise.',
+      turn: {
+        goal: 'Change state only once, and be in the wrong state for at most 2 s.',
+        hint: 'The upper threshold must be above the noise of the first 20 s, but within reach of the readings after that.',
+        solution: { set: { band: 0.07 } },
+        misses: [
+          {
+            when: [{ value: 'changes', equals: 0 }],
+            text: 'The switch **missed the overload** for {wrong}: no reading reached the upper threshold.',
+            example: {},
+          },
+          {
+            when: [{ value: 'changes', above: 1 }],
+            text: 'Noise still crosses both thresholds, so the switch changed state {changes} times.',
+            example: { set: { band: 0.01 } },
+          },
+          {
+            when: [{ value: 'wrong', above: 2000 }],
+            text: 'It changed once, but at the wrong moment, so it was in the wrong state for {wrong}.',
+            example: { set: { band: 0.11 } },
+          },
+        ],
+      },
+      result: 'One change, and only {wrong} in the wrong state. **The gap should be just wider than the noise.**',
       claims: [
-        { state: 'own.off' },
-        { value: 'changes', equals: 0 },
-        { value: 'level', equals: 0.85 },
-        { value: 'cost', above: 'singleCost', factor: 3 },
+        { value: 'changes', equals: 1 },
+        { value: 'wrong', atMost: 2000 },
       ],
     },
     {
       key: 'debounce',
       title: 'Wait for consecutive readings',
       text:
-        'You can use time instead of a wide gap. **Debouncing** changes the state only after several readings in a ' +
-        'row cross the threshold. Here “Consecutive readings” is {inARow} and the gap is narrow. Utilization stays ' +
-        'at {level} for a while, then jumps to 95%.',
+        'You can use time instead of a wide gap. With **debouncing**, the switch [waits](own.rising) until {inARow} ' +
+        'readings in a row have crossed a threshold. Utilization stays at {level}, then jumps to 95% at 24 s.',
       scenario: { set: { band: 0.03, inARow: 5, level: 0.79 }, ...overloadAt(24_000) },
       pauseAt: { at: 30_000 },
       speed: 2,
       baseline: { title: 'without debouncing', set: { inARow: 1 } },
-      screen: { metrics: ['changes', 'delay'], chart: 'changes' },
-      controls: ['inARow'],
-      result:
-        'The narrow gap alone allows {against.changes} state changes. Debouncing cut them to **{changes}**, because ' +
-        'one normal reading resets the count. The cost is **detection delay**: even this large overload had to ' +
-        'wait {delay} for the count.',
-      claims: [
-        { state: 'own.on' },
-        { value: 'changes', below: 'against.changes', factor: 0.5 },
-        { value: 'delay', above: 'against.delay' },
-      ],
+      screen: { ...paired, compare: 'With debouncing', metrics: [changes, 'delay'] },
+      prediction: {
+        question: 'When does the switch react to the jump?',
+        options: [
+          {
+            label: 'At the first reading, because the jump is large',
+            claims: [{ value: 'delay', atMost: 500 }],
+            feedback: 'Debouncing counts readings. It does not look at how far above the threshold they are.',
+          },
+          {
+            label: 'After about 2 s',
+            claims: [{ value: 'delay', atLeast: 1500, atMost: 3000 }],
+            feedback: 'Five readings span 2 s, however large the overload is.',
+          },
+        ],
+      },
+      result: 'Debouncing cut {against.changes} state changes to **{changes}**. The cost is a **detection delay** of {delay}.',
+      claims: [{ state: 'own.on' }, { value: 'changes', below: 'against.changes', factor: 0.5 }],
     },
     {
       key: 'average',
       title: 'Average the readings',
       text:
-        'A **moving average** compares the mean of the last few readings with the thresholds. Random errors partly ' +
-        'cancel out, so a narrow gap is enough. This is the same run, with “Moving average length” at {averaged} ' +
-        'instead of debouncing.',
+        'A **moving average** compares the mean of the last {averaged} [readings](readings) with the thresholds. ' +
+        'Random errors partly cancel out, so a narrow gap is enough. This is the same run, without debouncing.',
       scenario: { set: { band: 0.03, averaged: 10, level: 0.79 }, ...overloadAt(24_000) },
       pauseAt: { at: 30_000 },
       speed: 2,
       baseline: { title: 'without the average', set: { averaged: 1 } },
-      screen: { metrics: ['changes', 'delay'], chart: 'changes' },
-      controls: ['averaged', 'band'],
+      screen: { ...paired, compare: 'With the moving average', metrics: [changes, 'delay'] },
+      controls: ['averaged'],
       result:
         'The average cut the state changes from {against.changes} to **{changes}** and detected the overload after ' +
-        '{delay}. A large change moves the mean past the threshold quickly, and a small one slowly. A longer ' +
-        'average removes more noise but adds more delay.',
+        '{delay}. A large change moves the mean past the threshold quickly, and a small one slowly.',
       claims: [
         { state: 'own.on' },
         { value: 'changes', below: 'against.changes', factor: 0.5 },
@@ -191,20 +213,16 @@ export const lesson: Lesson<typeof params> = {
     },
     {
       key: 'summary',
-      title: 'Summary: stability costs time',
+      title: 'Stability costs time',
       text:
         'Each curve shows how one technique trades flapping against detection delay, and the dot is your switch. ' +
-        'The fourth technique, a **cooldown**, blocks all changes for a fixed time after each one. Change the ' +
-        'settings to move the dot.',
+        'The fourth technique, a **cooldown**, blocks all changes for a fixed time after each one.',
       scenario: { set: { level: 0.79 }, ...overloadAt(24_000) },
       pauseAt: { at: 30_000 },
       speed: 5,
-      screen: { picture: 'delay', metrics: ['changes', 'delay'], chart: 'changes' },
+      screen: { picture: 'delay', metrics: [changes, 'delay'] },
       controls: ['band', 'inARow', 'averaged'],
-      result:
-        '**A single threshold flaps whenever the noise can cross it.** Hysteresis cut the state changes here from ' +
-        '{singleChanges} to {changes}. Every remedy also delays or hides some real changes, so use the smallest ' +
-        'gap, count or average that stops the flapping.',
+      result: '**Every remedy delays or hides some real changes**, so use the smallest gap, count or average that stops the flapping.',
       claims: [{ value: 'changes', below: 'singleChanges', factor: 0.3 }],
     },
   ],

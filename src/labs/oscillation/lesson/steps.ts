@@ -219,7 +219,7 @@ export const lesson: Lesson<typeof params> = {
       scenario: { preset: 'late', set: { gain: 0.08, lost: 1, rule: 'sum', integralTime: 10 } },
       pauseAt: { at: 20_000 },
       speed: 5,
-      screen: { ...withStates, metrics: ['waste', missing], chart: 'off' },
+      screen: { metrics: ['waste', missing], chart: 'off' },
       controls: [{ param: 'integralTime', min: 10, max: 200, step: 10 }],
       turn: {
         goal: 'Keep [idle](idle) capacity under 15 and [missing](missing) capacity under 180 instance-seconds.',
