@@ -35,8 +35,6 @@ const clientsInStates = (label: string, states: readonly string[]): LockProbe =>
   read: ({ actors }) => actors.filter(({ lock }) => states.includes(lock.state)).length,
 })
 
-const waitingStates: readonly string[] = ['asking', 'waiting.backoff', 'waiting.queued']
-
 /** The longest recent wait for a lock, whether it ended with a grant, ended with a timeout or has not ended. */
 function longestWait({ actors, totals, waits }: LockWorld, { acquireTimeout }: LockParams, now: Millis): Millis {
   const lengths = [
