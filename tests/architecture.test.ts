@@ -190,9 +190,12 @@ const runtimeModules = [
   '/contract/range.ts',
   '/contract/derive.ts',
   '/contract/design-slot.ts',
+  '/contract/step-screen.ts',
+  '/contract/step-text.ts',
   '/contract/structure-changes.ts',
   '/contract/text.ts',
   '/contract/trace.ts',
+  '/contract/visible-parts.ts',
 ]
 
 function runtimeImports(source: Source): readonly string[] {

@@ -16,7 +16,7 @@ const MAX_METRICS = 3
 export function listTermTargets({ text, result, prediction, turn, stepThrough }: LessonStep): readonly string[] {
   const texts = [text, result, stepThrough, prediction?.question, turn?.goal, turn?.hint]
   const verdicts = [...(prediction?.options ?? []).map((o) => o.feedback), ...(turn?.misses ?? []).map((m) => m.text)]
-  return [...[...texts, ...verdicts].join(' ').matchAll(TERM_MARK)].map(([, , target = '']) => target)
+  return Array.from([...texts, ...verdicts].join(' ').matchAll(TERM_MARK), ([, , target = '']) => target)
 }
 
 /** Lists the states and parts that the step's diagram draws at the pause point. */

@@ -82,7 +82,8 @@ interface CellProps extends CellAllocation {
 
 /** A cell with its links to the parent and to the database. */
 function Cell({ admitted, demand, isConnected, isExpired, isHotspot, isParentDown, limit, number, scale }: CellProps) {
-  const [lost, unused] = [demand - admitted, (limit ?? admitted) - admitted]
+  const lost = demand - admitted
+  const unused = (limit ?? admitted) - admitted
   const link = isExpired ? 'lease expired' : isParentDown ? 'no response' : 'partitioned'
   return (
     <li data-connected={isConnected} data-sending={admitted > 0}>

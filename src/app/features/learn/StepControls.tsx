@@ -39,7 +39,8 @@ function Setting({ lab, active, control }: StepControlsProps & { readonly contro
   const name = control.param
   const param = useMemo(() => narrowParam(lab.params[name] as Param, control), [lab, name, control])
   const { move, scenario, initial } = active
-  const [value, original] = [scenario.params[name], initial[name]]
+  const value = scenario.params[name]
+  const original = initial[name]
   const onChange = (next: ParamValue): void => makeMove({ ...move, set: { ...move.set, [name]: next } })
   if (param.kind === 'number') {
     const limits = withDependentBounds(param, scenario.params)

@@ -25,7 +25,9 @@ const bothBackends: StepScreen<P> = {
 }
 
 export const lesson: Lesson<P> = {
-  goal: 'Explain how failing fast protects both callers and an overloaded service, and tune when a breaker opens and closes.',
+  goal:
+    'Explain how failing fast protects both callers and an overloaded service, and tune when a breaker opens and ' +
+    'closes.',
   steps: [
     {
       key: 'parts',
@@ -39,7 +41,8 @@ export const lesson: Lesson<P> = {
       screen: { diagram: false, metrics: ['answered', queued], chart: 'backend' },
       controls: [{ param: 'arrivalRate', min: 10, max: 400, step: 10 }],
       result:
-        '**{answered} calls succeeded** and none failed. A typical call takes {p50}, so some workers are idle and the ' +
+        '**{answered} calls succeeded** and none failed. A typical call takes {p50}, so some workers are idle and ' +
+        'the ' +
         'queue stays empty.',
       claims: [
         { value: 'failed', equals: 0 },
@@ -110,23 +113,30 @@ export const lesson: Lesson<P> = {
             ],
           },
         ],
-        hint: 'With {retryAttempts} retries, each call that times out is sent four times. Which load exceeds 250 calls/s when it is multiplied by four?',
+        hint:
+          'With {retryAttempts} retries, each call that times out is sent four times. Which load exceeds 250 calls/s ' +
+          'when it is multiplied by four?',
         solution: { set: { arrivalRate: 70 }, faults: ['slowdown'] },
         misses: [
           {
             when: [{ value: 'failed', equals: 0 }],
-            text: 'No call timed out, so nobody retried. Load alone does not start a storm at {arrivalRate}: it needs a trigger.',
+            text:
+              'No call timed out, so nobody retried. Load alone does not start a storm at {arrivalRate}: it needs a ' +
+              'trigger.',
             example: { set: { arrivalRate: 120 } },
           },
           {
             when: [{ value: 'waiting', atMost: 200 }],
-            text: 'The slowdown failed {failed} calls, but at {arrivalRate} the backend caught up with the retries. It has {waiting} calls queued.',
+            text:
+              'The slowdown failed {failed} calls, but at {arrivalRate} the backend caught up with the retries. It ' +
+              'has {waiting} calls queued.',
             example: { set: { arrivalRate: 40 }, faults: ['slowdown'] },
           },
         ],
       },
       result:
-        '**{waiting} calls are queued**, 15 s after the slowdown ended. Retries multiply {arrivalRate} by up to four, ' +
+        '**{waiting} calls are queued**, 15 s after the slowdown ended. Retries multiply {arrivalRate} by up to ' +
+        'four, ' +
         'which keeps the backend overloaded.',
       claims: [{ value: 'waiting', above: 200 }],
     },
@@ -163,17 +173,23 @@ export const lesson: Lesson<P> = {
       controls: [{ param: 'failuresToOpen', min: 5, max: 100, step: 5 }],
       turn: {
         goal: 'Change the threshold so that fewer than 20 calls are queued at 9.5 s.',
-        hint: 'The slow backend clears only about 30 calls a second. The sooner the breaker opens, the fewer it has to clear.',
+        hint:
+          'The slow backend clears only about 30 calls a second. The sooner the breaker opens, the fewer it has to ' +
+          'clear.',
         solution: { set: { failuresToOpen: 5 } },
         misses: [
           {
             when: [{ value: 'waiting', atLeast: 100 }],
-            text: 'Still {waiting} calls queued. The breaker opened only at {last.machine.opens}, when the retries had already filled the queue.',
+            text:
+              'Still {waiting} calls queued. The breaker opened only at {last.machine.opens}, when the retries had ' +
+              'already filled the queue.',
             example: {},
           },
           {
             when: [{ value: 'waiting', atLeast: 20 }],
-            text: 'Still {waiting} calls queued. The breaker opened at {last.machine.opens}, which left the slow backend too little time to clear them.',
+            text:
+              'Still {waiting} calls queued. The breaker opened at {last.machine.opens}, which left the slow backend ' +
+              'too little time to clear them.',
             example: { set: { failuresToOpen: 50 } },
           },
         ],
@@ -187,7 +203,8 @@ export const lesson: Lesson<P> = {
       key: 'half-open',
       title: 'Half-open: test for recovery',
       text:
-        'An [open](machine.open) breaker cannot see the backend. After the {openWait} **recovery timeout** it becomes ' +
+        'An [open](machine.open) breaker cannot see the backend. After the {openWait} **recovery timeout** it ' +
+        'becomes ' +
         '[Half-open](machine.halfOpen) and allows one trial call at a time, called a **probe**. A failed probe ' +
         'reopens it, and {probesToClose} successful probes close it.',
       scenario: { preset: 'overload' },
@@ -317,12 +334,16 @@ export const lesson: Lesson<P> = {
       ],
       turn: {
         goal: 'Have no false trips, waste at most 34 calls, and always close within 3 s of the backend’s return.',
-        hint: 'First raise the threshold above the normal number of failures. Then shorten the recovery timeout, but no more than you must.',
+        hint:
+          'First raise the threshold above the normal number of failures. Then shorten the recovery timeout, but no ' +
+          'more than you must.',
         solution: { set: { failuresToOpen: 4, openWait: 2000 } },
         misses: [
           {
             when: [{ value: 'falseOpens', atLeast: 1 }],
-            text: 'The breaker had {falseOpens} false trips. Ordinary errors of a healthy backend reach a threshold of {failuresToOpen}.',
+            text:
+              'The breaker had {falseOpens} false trips. Ordinary errors of a healthy backend reach a threshold of ' +
+              '{failuresToOpen}.',
             example: {},
           },
           {
@@ -332,18 +353,23 @@ export const lesson: Lesson<P> = {
           },
           {
             when: [{ value: 'openWait', above: 2000 }],
-            text: 'It closed after {timeToRecover} only because a probe happened to be due. It can take the 800 ms timeout of a probe plus {openWait}.',
+            text:
+              'It closed after {timeToRecover} only because a probe happened to be due. It can take the 800 ms ' +
+              'timeout of a probe plus {openWait}.',
             example: { set: { failuresToOpen: 3, openWait: 6000 } },
           },
           {
             when: [{ value: 'wasted', above: 34 }],
-            text: 'It wasted {wasted} calls: the {failuresToOpen} that opened it, those already on their way, and {reopens} failed probes.',
+            text:
+              'It wasted {wasted} calls: the {failuresToOpen} that opened it, those already on their way, and ' +
+              '{reopens} failed probes.',
             example: { set: { failuresToOpen: 4, openWait: 500 } },
           },
         ],
       },
       result:
-        'No false trips, {wasted} wasted calls, and closed after {timeToRecover}. **A shorter recovery timeout closes ' +
+        'No false trips, {wasted} wasted calls, and closed after {timeToRecover}. **A shorter recovery timeout ' +
+        'closes ' +
         'sooner but wastes more probes.**',
       claims: [
         { value: 'falseOpens', equals: 0 },

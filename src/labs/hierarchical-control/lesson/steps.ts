@@ -167,13 +167,16 @@ export const lesson: Lesson<P> = {
           },
           {
             when: [{ value: 'served', below: 0.9 }],
-            text: 'Throughput is only {served}. After each move, the old hotspot holds unused quota until it reports again, up to {reportEvery} later.',
+            text:
+              'Throughput is only {served}. After each move, the old hotspot holds unused quota until it reports ' +
+              'again, up to {reportEvery} later.',
             example: {},
           },
         ],
       },
       result:
-        'Throughput is **{served}** with {messages} messages per second. The quota now follows the hotspot closely enough.',
+        'Throughput is **{served}** with {messages} messages per second. The quota now follows the hotspot closely ' +
+        'enough.',
       claims: [
         { value: 'served', atLeast: 0.9 },
         { value: 'messages', atMost: 6 },
@@ -237,13 +240,16 @@ export const lesson: Lesson<P> = {
           },
           {
             when: [{ value: 'limit1', equals: 0 }],
-            text: 'The database is safe, but a cell that **fails closed** rejects all of its users until the partition heals.',
+            text:
+              'The database is safe, but a cell that **fails closed** rejects all of its users until the partition ' +
+              'heals.',
             example: { set: { alone: 'stop' } },
           },
         ],
       },
       result:
-        'Cell 1 keeps a **safe capacity** of {limit1}, which the parent reserves for it. No request exceeded the budget.',
+        'Cell 1 keeps a **safe capacity** of {limit1}, which the parent reserves for it. No request exceeded the ' +
+        'budget.',
       claims: [
         { value: 'over', equals: 0 },
         { value: 'limit1', above: 0 },
@@ -252,7 +258,9 @@ export const lesson: Lesson<P> = {
     {
       key: 'summary',
       title: 'Fast local, slow global',
-      text: 'At 22 s the [parent](parent) goes down again. When their leases expire, the [cells](cells) fall back to their safe capacity.',
+      text:
+        'At 22 s the [parent](parent) goes down again. When their leases expire, the [cells](cells) fall back to ' +
+        'their safe capacity.',
       scenario: { preset: 'parent-away' },
       from: 18_000,
       pauseAt: { at: 33_000 },

@@ -42,22 +42,28 @@ export const lesson: Lesson<typeof params> = {
       controls: [{ param: 'level', min: 0.6, max: 1 }],
       turn: {
         goal: 'Find a constant utilization at which the switch changes state at least 15 times in 20 s.',
-        hint: 'The switch never sees the true utilization, only the readings. Where do half of them fall on each side of the line?',
+        hint:
+          'The switch never sees the true utilization, only the readings. Where do half of them fall on each side of ' +
+          'the line?',
         solution: { set: { level: 0.79 } },
         misses: [
           {
             when: [{ value: 'level', below: 'threshold' }],
-            text: 'Only {changes} changes. At {level}, the noise lifts too few readings above the threshold.',
+            text: 'The switch changed {changes} times. At {level}, the noise lifts too few readings above the threshold.',
             example: {},
           },
           {
             when: [{ value: 'level', atLeast: 'threshold' }],
-            text: 'Only {changes} changes. At {level}, the noise pushes too few readings below the threshold.',
+            text:
+              'The switch changed {changes} times. At {level}, the noise pushes too few readings below the ' +
+              'threshold.',
             example: { set: { level: 0.95 } },
           },
         ],
       },
-      result: '**{changes} changes** under a constant load. This is **flapping**. In production, each change would start or stop servers or page an engineer.',
+      result:
+        '**{changes} changes** under a constant load. This is **flapping**. In production, each change would start ' +
+        'or stop servers or page an engineer.',
       claims: [{ value: 'changes', atLeast: 15 }],
     },
     {
@@ -134,8 +140,10 @@ export const lesson: Lesson<typeof params> = {
       screen: { ...single, metrics: [changes, 'wrong'] },
       controls: ['band'],
       turn: {
-        goal: 'Change state only once, and be in the wrong state for at most 2 s.',
-        hint: 'The upper threshold must be above the noise of the first 20 s, but within reach of the readings after that.',
+        goal: 'Change state only once, and be in the wrong state for at most 4 s.',
+        hint:
+          'The upper threshold must be above the noise of the first 20 s, but within reach of the readings after ' +
+          'that.',
         solution: { set: { band: 0.07 } },
         misses: [
           {
@@ -149,7 +157,7 @@ export const lesson: Lesson<typeof params> = {
             example: { set: { band: 0.01 } },
           },
           {
-            when: [{ value: 'wrong', above: 2000 }],
+            when: [{ value: 'wrong', above: 4000 }],
             text: 'It changed once, but at the wrong moment, so it was in the wrong state for {wrong}.',
             example: { set: { band: 0.11 } },
           },
@@ -158,7 +166,7 @@ export const lesson: Lesson<typeof params> = {
       result: 'One change, and only {wrong} in the wrong state. **The gap should be just wider than the noise.**',
       claims: [
         { value: 'changes', equals: 1 },
-        { value: 'wrong', atMost: 2000 },
+        { value: 'wrong', atMost: 4000 },
       ],
     },
     {
@@ -187,7 +195,9 @@ export const lesson: Lesson<typeof params> = {
           },
         ],
       },
-      result: 'Debouncing cut {against.changes} state changes to **{changes}**. The cost is a **detection delay** of {delay}.',
+      result:
+        'Debouncing cut {against.changes} state changes to **{changes}**. The cost is a **detection delay** of ' +
+        '{delay}.',
       claims: [{ state: 'own.on' }, { value: 'changes', below: 'against.changes', factor: 0.5 }],
     },
     {
@@ -222,7 +232,9 @@ export const lesson: Lesson<typeof params> = {
       speed: 5,
       screen: { picture: 'delay', metrics: [changes, 'delay'] },
       controls: ['band', 'inARow', 'averaged'],
-      result: '**Every remedy delays or hides some real changes**, so use the smallest gap, count or average that stops the flapping.',
+      result:
+        '**Every remedy delays or hides some real changes**, so use the smallest gap, count or average that stops ' +
+        'the flapping.',
       claims: [{ value: 'changes', below: 'singleChanges', factor: 0.3 }],
     },
   ],

@@ -22,11 +22,19 @@ const stateOf = ({ needed, own }: SwitchReading): keyof typeof stateLabels | 'of
 const stateLabels = { on: 'on', needless: 'on, not needed', missed: 'off, but needed' } as const
 
 /** Plots the readings against the thresholds over time, above the state of the spare pool. */
-export function ReadingsPlot({ planes, values }: { readonly planes: SwitchPlotData; readonly values: SwitchingParams }) {
+export function ReadingsPlot({
+  planes,
+  values,
+}: {
+  readonly planes: SwitchPlotData
+  readonly values: SwitchingParams
+}) {
   const last = planes.reads.at(-1)
   return (
     <div className="switch-readings">
-      <Plot height={110}>{(width, height) => <Readings planes={planes} values={values} width={width} height={height} />}</Plot>
+      <Plot height={110}>
+        {(width, height) => <Readings planes={planes} values={values} width={width} height={height} />}
+      </Plot>
       <p className="unseen">
         The spare pool is {last?.own ? 'on' : 'off'}, after {formatCount(planes.own, 'changes')}. The last reading was{' '}
         {formatPercent(last?.value ?? NaN)}.
@@ -52,7 +60,13 @@ function Readings({ height, planes: { own, reads }, values, width }: ReadingsPro
   const y = (share: number): number =>
     bottom - ((Math.max(-REACH, Math.min(REACH, share - values.threshold)) + REACH) * (bottom - TOP)) / (2 * REACH)
   const formatTime = (index: number): string => formatQuantity((first + index) * CONTROL_PERIOD, 'ms')
-  const lines = high > low ? ([['on above', high], ['off below', low]] as const) : ([['on above', high]] as const)
+  const lines =
+    high > low
+      ? ([
+          ['on above', high],
+          ['off below', low],
+        ] as const)
+      : ([['on above', high]] as const)
   const spread = Math.max(0, 14 - (y(low) - y(high))) / 2
   return (
     <>
@@ -82,14 +96,23 @@ function Readings({ height, planes: { own, reads }, values, width }: ReadingsPro
         </text>
         <rect className="switch-state" x={LEFT} width={x(reads.length) - LEFT} height={STRIP} />
         {reads.map((read, n) => (
-          <rect key={read.number} className="switch-state" data-state={stateOf(read)} x={x(n)} width={x(n + 1) - x(n)} height={STRIP} />
+          <rect
+            key={read.number}
+            className="switch-state"
+            data-state={stateOf(read)}
+            x={x(n)}
+            width={x(n + 1) - x(n)}
+            height={STRIP}
+          />
         ))}
         <text className="plot-main" x={right + 4} y={STRIP / 2}>
           {formatCount(own, 'changes')}
         </text>
       </g>
       <g transform={`translate(0 ${height - 14})`}>
-        <text x={4}>{first === 0 ? '0 s' : formatTime(0)} to {formatTime(slots)}</text>
+        <text x={4}>
+          {first === 0 ? '0 s' : formatTime(0)} to {formatTime(slots)}
+        </text>
         <StateLegend reads={reads} left={LEFT + 10} />
       </g>
     </>

@@ -35,7 +35,8 @@ export const lesson: Lesson<typeof params> = {
       title: 'Metrics arrive late',
       text:
         'Real metrics take time to collect. The controller now [observes](observed) the service as it was {delay} ' +
-        'ago, and still corrects twice a second. The load rises once, so the service needs 120 instances instead of 100.',
+        'ago, and still corrects twice a second. The load rises once, so the service needs 120 instances instead of ' +
+        '100.',
       scenario: { preset: 'late' },
       pauseAt: { at: 7000 },
       screen: { ...withStates, metrics: [overshoot], chart: 'orders' },
@@ -102,7 +103,8 @@ export const lesson: Lesson<typeof params> = {
         ],
       },
       result:
-        'The load has been constant since 2 s, yet only **{good} of requests succeeded**. The controller itself causes this outage.',
+        'The load has been constant since 2 s, yet only **{good} of requests succeeded**. The controller itself ' +
+        'causes this outage.',
       claims: [{ value: 'swing', above: 50 }],
     },
     {
@@ -119,12 +121,16 @@ export const lesson: Lesson<typeof params> = {
       controls: [{ param: 'gain', max: 0.5 }],
       turn: {
         goal: 'Overshoot by at most 2 instances, and miss at most 130 instance-seconds.',
-        hint: 'The controller makes five corrections before it sees the first. Together they must stay well below the error.',
+        hint:
+          'The controller makes five corrections before it sees the first. Together they must stay well below the ' +
+          'error.',
         solution: { set: { gain: 0.1 } },
         misses: [
           {
             when: [{ value: 'beyond', above: 2 }],
-            text: '**Too aggressive**: the count passed its target by {beyond} instances, because the controller corrected the same error several times.',
+            text:
+              '**Too aggressive**: the count passed its target by {beyond} instances, because the controller ' +
+              'corrected the same error several times.',
             example: { set: { gain: 0.2 } },
           },
           {
@@ -135,7 +141,8 @@ export const lesson: Lesson<typeof params> = {
         ],
       },
       result:
-        'A gain of {gain} overshoots by only {beyond} instances. **The price of stability is speed**: requests are rejected while the count rises.',
+        'A gain of {gain} overshoots by only {beyond} instances. **The price of stability is speed**: requests are ' +
+        'rejected while the count rises.',
       claims: [
         { value: 'beyond', atMost: 2 },
         { value: 'missing', atMost: 130 },
@@ -194,7 +201,8 @@ export const lesson: Lesson<typeof params> = {
       key: 'integral',
       title: 'The integral term',
       text:
-        'So far, each correction was **[proportional](P)** (P) to the error. Now one instance fails every second, and ' +
+        'So far, each correction was **[proportional](P)** (P) to the error. Now one instance fails every second, ' +
+        'and ' +
         'a low gain cannot keep up. A **PI** controller adds an **[integral](I)** term (I), which grows for as long ' +
         'as an error lasts.',
       scenario: { preset: 'late', set: { gain: 0.08, lost: 1, rule: 'sum' } },
@@ -204,7 +212,8 @@ export const lesson: Lesson<typeof params> = {
       screen: { ...paired, compare: 'With PI', metrics: ['good'], chart: 'instances', series: ['ready'] },
       result:
         'P alone stays at {against.ready} of {needed} instances, because it needs an error in order to act. This gap ' +
-        'is the **steady-state error**. With PI, the integral term replaces the failed instances and the count is **{ready}**.',
+        'is the **steady-state error**. With PI, the integral term replaces the failed instances and the count is ' +
+        '**{ready}**.',
       claims: [
         { value: 'swing', atMost: 1.5 },
         { value: 'against.difference', above: 5 },
@@ -223,23 +232,30 @@ export const lesson: Lesson<typeof params> = {
       controls: [{ param: 'integralTime', min: 10, max: 200, step: 10 }],
       turn: {
         goal: 'Keep [idle](idle) capacity under 15 and [missing](missing) capacity under 180 instance-seconds.',
-        hint: 'Shading above the dashed line is overshoot: weaken the term. Shading only below it is slowness: strengthen it.',
+        hint:
+          'Shading above the dashed line is overshoot: weaken the term. Shading only below it is slowness: ' +
+          'strengthen it.',
         solution: { set: { integralTime: 50 } },
         misses: [
           {
             when: [{ value: 'idle', atLeast: 15 }],
-            text: '**Overshoot**: {idle} instance-seconds were idle. The integral term grew too large before the count reached its target.',
+            text:
+              '**Overshoot**: {idle} instance-seconds were idle. The integral term grew too large before the count ' +
+              'reached its target.',
             example: {},
           },
           {
             when: [{ value: 'missing', atLeast: 180 }],
-            text: '**Too slow**: hardly anything was idle, but {missing} instance-seconds were missing while the integral term grew.',
+            text:
+              '**Too slow**: hardly anything was idle, but {missing} instance-seconds were missing while the ' +
+              'integral term grew.',
             example: { set: { integralTime: 200 } },
           },
         ],
       },
       result:
-        'Only {idle} idle and {missing} missing. **Idle capacity means overshoot, and missing capacity alone means slowness.**',
+        'Only {idle} idle and {missing} missing. **Idle capacity means overshoot, and missing capacity alone means ' +
+        'slowness.**',
       claims: [
         { value: 'idle', below: 15 },
         { value: 'missing', below: 180 },
@@ -282,7 +298,8 @@ export const lesson: Lesson<typeof params> = {
       screen: { picture: 'map', metrics: ['good'], chart: 'instances', series: ['ready'] },
       result:
         'The longer the delay, the lower the gain must be. A gain of {gain} is stable with a delay of {delay}, but ' +
-        'not with {against.delay}. Shorten the delay if you can. Otherwise lower the gain, and change one setting at a time.',
+        'not with {against.delay}. Shorten the delay if you can. Otherwise lower the gain, and change one setting at ' +
+        'a time.',
       claims: [
         { value: 'swing', atMost: 3 },
         { value: 'against.swing', above: 50 },

@@ -38,7 +38,8 @@ export function Instances({ delay, height, run, width }: InstancesProps) {
     ...values.map((value, n) => `${x(n)},${y(value)}`),
     ...(open ? [`${x(now)},${y(latest)}`] : []),
   ]
-  const [demand, actual] = [points(needed, needed.at(-1) ?? 0), points(ready, present)]
+  const demand = points(needed, needed.at(-1) ?? 0)
+  const actual = points(ready, present)
   const gap = [...actual, ...demand.toReversed()].join(' ')
   const side = (edge: number): string => `${demand.join(' ')} ${x(now)},${edge} ${LEFT},${edge}`
   const back = open ? Math.max(0, last - delay / every) : last
