@@ -1,4 +1,4 @@
-import type { Lesson, ScenarioRecipe } from '../../../contract/lesson-step.ts'
+import type { Lesson, ScenarioRecipe, StepScreen } from '../../../contract/lesson-step.ts'
 import type { params } from '../params/index.ts'
 
 type P = typeof params
@@ -17,42 +17,50 @@ const slowStartup = { startUp: 90_000, cooldownUp: 90_000 } as const
 
 const predictive = { policy: 'predictive', startUp: 90_000, lead: 120_000, cooldownUp: 0, minInstances: 3 } as const
 
+const fixedCount = { minInstances: 3, maxInstances: 3 } as const
+
+const loadAndCapacity: Pick<StepScreen<P>, 'chart' | 'series'> = { chart: 'load', series: ['offered', 'capacity'] }
+const instanceCount: StepScreen<P> = {
+  pictureHeight: 170,
+  metrics: ['actions', 'slowShare'],
+  chart: 'instances',
+  series: ['ready'],
+}
+
 export const lesson: Lesson<P> = {
   goal: 'Explain why an autoscaler reacts late and flaps, and trade spare capacity against cost with cooldowns and forecasts.',
   steps: [
     {
       key: 'parts',
-      title: 'An autoscaler watches the instances',
+      title: 'Instances share the load',
       text:
-        'Users send requests to {startInstances} **instances**, identical copies of a service. Each can serve ' +
-        '{capacity} at 100% CPU. Every {evaluatePeriod}, an **autoscaler** reads their average CPU utilization ' +
-        'and decides whether to add or remove instances.',
-      scenario: ramp({ loadShape: 'steady', rate: 400 }),
+        '[Users](users) send requests to {startInstances} **[instances](instances)**, identical copies of a service. ' +
+        'Each can serve {capacity} at 100% CPU. Requests that they cannot serve at once wait in a [queue](queue).',
+      scenario: ramp({ ...fixedCount, loadShape: 'steady', rate: 400 }),
       speed: 10,
       pauseAt: { at: 60_000 },
-      screen: { metrics: ['servedShare'], chart: 'cpu' },
-      controls: ['rate'],
-      result:
-        'CPU utilization is {cpu}, so there is enough capacity and the autoscaler stays **Stable**. Every request ' +
-        'was served.',
-      claims: [{ state: 'machine.stable' }, { value: 'actions', equals: 0 }, { value: 'servedShare', equals: 1 }],
+      screen: { diagram: false, metrics: ['servedShare'], ...loadAndCapacity },
+      controls: [{ param: 'rate', min: 100, max: 1500, step: 50 }],
+      result: 'CPU utilization is {cpu}, so there is spare capacity and **every request was served**.',
+      claims: [
+        { value: 'cpu', below: 0.8 },
+        { value: 'servedShare', equals: 1 },
+      ],
     },
     {
       key: 'fixed',
-      title: 'Without autoscaling',
+      title: 'The load outgrows a fixed count',
       text:
-        'The instance count is now fixed at {maxInstances}. Over {period}, the load grows from {rate} to five ' +
-        'times as much. Requests that the instances cannot serve wait in a queue until they time out or are ' +
-        'rejected.',
-      scenario: ramp({ minInstances: 3, maxInstances: 3 }),
+        'Over {period}, the load grows from {rate} to five times as much, and there are still {maxInstances} ' +
+        '[instances](instances). A request fails if the [queue](queue) is full or it waits for {patience}.',
+      scenario: ramp(fixedCount),
       speed: 50,
       pauseAt: { at: 300_000 },
-      screen: { metrics: ['servedShare', 'slowShare'], chart: 'load' },
-      controls: ['maxInstances'],
+      screen: { diagram: false, metrics: ['servedShare'], ...loadAndCapacity },
       result:
         'The load is {offered}, but the capacity is still {capacity}. **Only {servedShare} of requests were ' +
-        'served.** Running enough instances for the peak all day would avoid this, but you would pay for them ' +
-        'while they are idle.',
+        'served.** Running enough instances for the peak all day would avoid these [failures](failed), but you would ' +
+        'pay for them while they are idle.',
       claims: [
         { value: 'offered', above: 'capacity', factor: 1.5 },
         { value: 'servedShare', below: 0.85 },
@@ -63,19 +71,24 @@ export const lesson: Lesson<P> = {
       key: 'thresholds',
       title: 'Scale on CPU thresholds',
       text:
-        'The load grows in the same way, but now the autoscaler adds an instance when CPU exceeds the **scale-up ' +
-        'threshold** of {upper}. It removes one below {lower}, and waits {cooldownUp} after each action. Cost is ' +
-        'measured in **instance-hours**: one instance running for one hour.',
+        'Every {evaluatePeriod}, an **[autoscaler](autoscaler)** reads the CPU utilization. It ' +
+        '[adds an instance](machine.exceeds) above the **scale-up threshold** of {upper} and removes one below ' +
+        '{lower}. After each action it waits for a **[cooldown](machine.cooldown)** of {cooldownUp}.',
       scenario: ramp(),
       from: 40_000,
       speed: 20,
       pauseAt: { at: 300_000 },
-      baseline: { title: 'with 3 fixed instances', set: { minInstances: 3, maxInstances: 3 } },
-      screen: { metrics: ['servedShare', 'instanceHours'], chart: 'instances' },
-      controls: ['upper', 'lower'],
+      baseline: { title: 'with 3 fixed instances', set: fixedCount },
+      screen: {
+        ...instanceCount,
+        compare: 'With the autoscaler',
+        pictureHeight: 130,
+        metrics: ['servedShare', 'instanceHours'],
+      },
+      why: { question: 'Why did it add the last instance?', part: 'machine.exceeds' },
       result:
-        'The service grew to {ready} instances and **served {servedShare} of requests** instead of ' +
-        '{against.servedShare}. It used {instanceHours} instance-hours instead of {against.instanceHours}.',
+        'The service grew to {ready} instances and **served {servedShare} of requests**. It cost {instanceHours} ' +
+        '**instance-hours** (instances × hours running) instead of {against.instanceHours}.',
       claims: [
         { value: 'servedShare', equals: 1 },
         { value: 'ready', atLeast: 7 },
@@ -84,16 +97,16 @@ export const lesson: Lesson<P> = {
     },
     {
       key: 'startup',
-      title: 'New instances arrive late',
+      title: 'New instances take time to start',
       text:
-        'A new instance serves nothing until it has started. Its **startup time** is now {startUp} instead of 15 ' +
-        's, and the autoscaler waits that long before it adds another. The load grows by one instance’s capacity ' +
-        'about every minute.',
+        'A new [instance](instances) serves nothing until it has started. Its **startup time** is now {startUp} ' +
+        'instead of 15 s, and the autoscaler waits that long before it adds another. The load grows by one ' +
+        'instance’s capacity about every minute.',
       scenario: ramp(slowStartup),
       speed: 50,
       pauseAt: { at: 300_000 },
       baseline: { title: 'with a 15 s startup', set: { startUp: 15_000, cooldownUp: 30_000 } },
-      screen: { metrics: ['slowShare'], chart: 'load' },
+      screen: { compare: 'With a 90 s startup', pictureHeight: 130, metrics: ['slowShare'], ...loadAndCapacity },
       prediction: {
         question: 'Scaling starts at {upper} CPU, before the instances are overloaded. Does the capacity keep up?',
         options: [
@@ -113,9 +126,8 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        '**{slowShare} of requests were slow or failed**, compared with {against.slowShare} when instances start ' +
-        'quickly. This is the price of running few spare instances: a threshold reacts only after the load has ' +
-        'risen, and the capacity arrives later still.',
+        '**{slowShare} of requests were slow or [failed](failed).** A threshold reacts only after the load has risen, ' +
+        'and the capacity arrives later still.',
       claims: [
         { value: 'slowShare', atLeast: 0.3 },
         { value: 'against.slowShare', below: 0.01 },
@@ -123,15 +135,15 @@ export const lesson: Lesson<P> = {
     },
     {
       key: 'flapping',
-      title: 'Scaling again too soon',
+      title: 'Scaling without a cooldown',
       text:
-        'To react faster, someone lets the autoscaler act every {evaluatePeriod}, although an instance takes ' +
-        '{startUp} to start. It adds {addStep} instance above {upper} CPU and removes {removeStep} below {lower}. ' +
-        'The load is constant and needs 6 instances; {startInstances} are running.',
+        'To react faster, someone lets the [autoscaler](autoscaler) act every {evaluatePeriod}, although an instance ' +
+        'takes {startUp} to start. It adds {addStep} above {upper} CPU and removes {removeStep} below {lower}. The ' +
+        'load is constant and needs 6 instances; {startInstances} are running.',
       scenario: steady(),
       speed: 50,
       pauseAt: { at: 480_000 },
-      screen: { metrics: ['actions'], chart: 'instances' },
+      screen: instanceCount,
       prediction: {
         question: 'What does the instance count do?',
         options: [
@@ -156,8 +168,8 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        'The autoscaler took **{actions} scaling actions under constant load**. It kept adding instances until ' +
-        'the first was ready, then removed too many and started over. This oscillation is called **flapping**.',
+        'It took **{actions} scaling actions under constant load**: it kept adding instances until the first was ' +
+        'ready, then removed too many. This is called **flapping**.',
       claims: [
         { value: 'flaps', atLeast: 3 },
         { value: 'actions', atLeast: 15 },
@@ -165,40 +177,57 @@ export const lesson: Lesson<P> = {
     },
     {
       key: 'cooldown',
-      title: 'A cooldown stops the flapping',
+      title: 'Stop the flapping',
       text:
-        'A **cooldown** blocks further scaling for a fixed time after each action. Here it is {cooldownUp}, ' +
-        'longer than the {startUp} startup time, so the autoscaler sees the effect of one action before it takes ' +
-        'the next.',
-      scenario: steady({ cooldownUp: 90_000, cooldownDown: 90_000 }),
-      speed: 20,
-      pauseAt: { at: 100_000 },
-      baseline: { title: 'without a cooldown', set: { cooldownUp: 0, cooldownDown: 0 } },
-      screen: { metrics: ['actions'], chart: 'instances' },
-      controls: ['cooldownUp', 'cooldownDown'],
+        'A [cooldown](machine.cooldown) blocks further scaling for a fixed time, so that the autoscaler sees the ' +
+        'effect of one action before it takes the next. An [instance](instances) still takes about {startUp} to start.',
+      scenario: steady(),
+      speed: 50,
+      pauseAt: { at: 480_000 },
+      screen: instanceCount,
+      controls: [{ param: 'cooldownUp', min: 0, max: 180_000, step: 15_000 }],
+      turn: {
+        goal: 'Reach the 6 instances that the load needs with a single scaling action.',
+        hint: 'CPU stays high until the new instance is ready and the next reading includes it.',
+        solution: { set: { cooldownUp: 90_000 } },
+        misses: [
+          {
+            when: [{ value: 'cooldownUp', equals: 0 }],
+            text: 'Without a cooldown, the autoscaler acts at every evaluation. It took {actions} actions.',
+            example: {},
+          },
+          {
+            when: [{ value: 'actions', above: 1 }],
+            text: 'The {cooldownUp} cooldown ended before the new instance had lowered the CPU reading, so the autoscaler added another. It took {actions} actions.',
+            example: { set: { cooldownUp: 30_000 } },
+          },
+        ],
+      },
       result:
-        '**One action was enough**, compared with {against.actions} so far without a cooldown. CPU is now {cpu}, ' +
-        'between the thresholds. The drawback is that a real surge must also wait for the cooldown to end.',
+        '**One action was enough.** CPU is now {cpu}, between the thresholds. The drawback is that a real surge must ' +
+        'also wait for the {cooldownUp} cooldown to end.',
       claims: [
-        { state: 'machine.cooldown' },
         { value: 'actions', equals: 1 },
-        { value: 'against.actions', atLeast: 4 },
-        { value: 'cpu', above: 'lower', below: 'upper' },
+        { value: 'ready', equals: 6 },
       ],
     },
     {
       key: 'predictive',
       title: 'Scale ahead of the load',
       text:
-        'The load grows again, and instances take {startUp} to start. The **Predictive** policy extends the ' +
-        'recent trend by a **forecast horizon** of {lead}, and starts the instances that this future load will ' +
-        'need.',
+        'The load grows again, and instances take {startUp} to start. A **predictive** [autoscaler](autoscaler) ' +
+        'extends the recent trend by a **forecast horizon** of {lead}, and starts the instances that this future ' +
+        'load will need.',
       scenario: ramp({ ...predictive, perInstance: 180 }),
       speed: 50,
       pauseAt: { at: 300_000 },
       baseline: { title: 'with thresholds', set: { policy: 'thresholds', ...slowStartup } },
-      screen: { metrics: ['slowShare', 'instanceHours'], chart: 'load' },
-      controls: ['policy', 'lead'],
+      screen: {
+        compare: 'With a forecast',
+        pictureHeight: 130,
+        metrics: ['slowShare', 'instanceHours'],
+        ...loadAndCapacity,
+      },
       result:
         'The capacity is ahead of the load, and **{slowShare} of requests were slow or failed** instead of ' +
         '{against.slowShare}. It cost {instanceHours} instance-hours instead of {against.instanceHours}. A ' +
@@ -211,23 +240,38 @@ export const lesson: Lesson<P> = {
     },
     {
       key: 'summary',
-      title: 'Summary: spare capacity costs money',
+      title: 'Spare capacity costs money',
       text:
-        'Spare capacity absorbs load while new instances start. The Predictive policy divides its forecast by ' +
-        '“Load per instance”. An instance can serve {capacity}, and this run plans for only {perInstance}.',
-      scenario: ramp({ ...predictive, perInstance: 120 }),
+        'The predictive autoscaler divides its forecast by the **load per instance**. An [instance](instances) can ' +
+        'serve {capacity}, and this run plans for only {perInstance}, which leaves much of it idle.',
+      scenario: ramp({ ...predictive, perInstance: 100 }),
       speed: 50,
       pauseAt: { at: 300_000 },
-      baseline: { title: 'at 180/s per instance', set: { perInstance: 180 } },
-      screen: { metrics: ['instanceHours', 'slowShare'], chart: 'load' },
-      controls: ['policy', 'perInstance', 'lead'],
+      screen: { pictureHeight: 170, metrics: ['instanceHours', 'slowShare'], ...loadAndCapacity },
+      controls: [{ param: 'perInstance', min: 80, max: 400, step: 10 }],
+      turn: {
+        goal: 'Use at most 0.7 instance-hours, with fewer than 1% of requests slow or failed.',
+        hint: 'Busier instances cost less, but they need some spare capacity while the next ones start.',
+        solution: { set: { perInstance: 190 } },
+        misses: [
+          {
+            when: [{ value: 'slowShare', atLeast: 0.01 }],
+            text: 'Planning for {perInstance} leaves too little spare capacity: {slowShare} of requests were slow or failed.',
+            example: { set: { perInstance: 300 } },
+          },
+          {
+            when: [{ value: 'instanceHours', above: 0.7 }],
+            text: 'Requests are fast, but CPU utilization is only {cpu}. The spare instances bring the cost to {instanceHours} instance-hours.',
+            example: {},
+          },
+        ],
+      },
       result:
-        'It used **{instanceHours} instance-hours**. Planning for {against.perInstance} serves the same requests ' +
-        'with {against.instanceHours}. Busier instances cost less but leave less margin for surprises. Make the ' +
-        'cooldown or the forecast horizon cover the startup time.',
+        'It used **{instanceHours} instance-hours**. Keep enough spare capacity for the startup time, and make the ' +
+        'cooldown or the forecast horizon cover it.',
       claims: [
-        { value: 'instanceHours', above: 'against.instanceHours', factor: 1.25 },
-        { value: 'servedShare', equals: 'against.servedShare' },
+        { value: 'instanceHours', atMost: 0.7 },
+        { value: 'slowShare', below: 0.01 },
       ],
     },
   ],

@@ -1,4 +1,5 @@
-import type { Lesson, ScenarioRecipe } from '../../../contract/lesson-step.ts'
+import { metric } from '../../../contract/declare.ts'
+import type { Lesson, ScenarioRecipe, StepScreen } from '../../../contract/lesson-step.ts'
 import type { params } from '../params/index.ts'
 
 type P = typeof params
@@ -7,11 +8,14 @@ type Settings = ScenarioRecipe<P>['set']
 /** One client sends a burst from 1 s to 3 s, and nothing else. */
 const burst = (set?: Settings): ScenarioRecipe<P> => ({
   preset: 'token-bucket',
-  set: { patternCalls: 100, patternSpread: 2000, background: 0, ...set },
+  set: { patternCalls: 100, patternSpread: 2000, background: 0, backendLimit: 20, ...set },
 })
 
 /** One client sends calls at random times. */
-const randomCalls = (set: Settings): ScenarioRecipe<P> => ({ preset: 'token-bucket', set: { pattern: 'none', ...set } })
+const randomCalls = (set: Settings): ScenarioRecipe<P> => ({
+  preset: 'token-bucket',
+  set: { pattern: 'none', backendLimit: 20, ...set },
+})
 
 /** User 1 floods a service of 100 users from 1 s to 2 s. */
 const flood = (userBurst: number): ScenarioRecipe<P> => ({
@@ -32,55 +36,89 @@ const flood = (userBurst: number): ScenarioRecipe<P> => ({
   },
 })
 
+/** A bucket so large that the picture leaves it out. */
+const unlimited = { capacity: 1000, refill: 1000 } as const
+
+const peak = metric('Peak load', 'most', 'calls within {window}')
+const rejected = metric('Rejected', 'refused', 'of {calls} calls')
+
+const backendOnly: StepScreen<P> = { diagram: false, pictureHeight: 170, metrics: [peak], chart: 'outcomes' }
+const tiers: StepScreen<P> = {
+  pictureHeight: 150,
+  metrics: [metric('User 1', 'droppedFirst', 'calls rejected'), 'droppedOthers'],
+  chart: 'users',
+}
+
 export const lesson: Lesson<P> = {
   goal: 'Explain how a rate limiter protects a backend from bursts and noisy users, and choose its rate and burst size.',
   steps: [
     {
       key: 'parts',
-      title: 'A limiter decides which calls pass',
+      title: 'A backend has a fixed capacity',
       text:
-        'Clients call a backend through a **rate limiter**. This one is a **token bucket**: it holds up to ' +
-        '{capacity} tokens and refills at {refill}. Each call takes one token. A call that finds none is ' +
-        'rejected.',
-      scenario: randomCalls({ background: 1 }),
-      pauseAt: { at: 8000 },
-      screen: { metrics: ['admitted'], chart: 'tokens' },
-      controls: ['background'],
-      result:
-        '**All {admitted} calls were allowed.** Each dip in the Tokens chart is a call. Tokens are added faster ' +
-        'than these clients use them, so the bucket never runs out.',
+        '[Clients](clients) call a [backend](backend) that can handle {backendLimit} calls in any {window}. The ' +
+        '[squares](load) show the most calls that it has received in such an interval.',
+      scenario: randomCalls({ ...unlimited, background: 2 }),
+      pauseAt: { at: 6000 },
+      screen: backendOnly,
+      controls: [{ param: 'background', min: 0.5, max: 10, step: 0.5 }],
+      result: 'At its busiest the backend received **{most} calls in {window}**, which is within its capacity.',
       claims: [
-        { value: 'refused', equals: 0 },
-        { value: 'admitted', atLeast: 3 },
+        { value: 'overload', equals: 0 },
+        { value: 'most', atLeast: 3 },
       ],
     },
     {
       key: 'no-limit',
-      title: 'Without a limit',
+      title: 'Overload the backend',
       text:
-        'Suppose that the backend can handle only a few calls per second. The limit is now so high that it has no ' +
-        'effect, and a faulty client sends a **burst** of {patternCalls} calls in {patternSpread}.',
-      scenario: burst({ capacity: 1000, refill: 1000 }),
+        'Nothing stands between the [clients](clients) and the [backend](backend). One faulty client sends a ' +
+        '**burst**: many calls within {patternSpread}.',
+      scenario: burst({ ...unlimited, patternCalls: 10 }),
       pauseAt: { at: 3000 },
-      screen: { metrics: ['admitted'], chart: 'outcomes' },
-      controls: ['patternCalls'],
+      screen: backendOnly,
+      controls: [{ param: 'patternCalls', min: 5, max: 100, step: 5 }],
+      turn: {
+        goal: 'Make one client send the backend at least twice as many calls as it can handle.',
+        hint: 'The backend can handle {backendLimit} calls in {window}, and every call of the burst reaches it.',
+        solution: { set: { patternCalls: 100 } },
+        misses: [
+          {
+            when: [{ value: 'overload', equals: 0 }],
+            text: 'The backend received {most} calls and can handle {backendLimit}, so it copes.',
+            example: {},
+          },
+          {
+            when: [{ value: 'most', below: 'backendLimit', factor: 2 }],
+            text: 'The backend is overloaded by {overload} calls, but {most} is less than twice its capacity.',
+            example: { set: { patternCalls: 30 } },
+          },
+        ],
+      },
       result:
-        '**All {admitted} calls reached the backend**, so one client decided how much load it received. This lab ' +
-        'only counts calls, but a real backend would slow down or fail for every user.',
-      claims: [{ value: 'admitted', equals: 'patternCalls' }],
+        '**All {most} calls reached the backend**, {overload} more than it can handle. One client decided its load, ' +
+        'and a real backend would now slow down or fail for every user.',
+      claims: [{ value: 'most', atLeast: 'backendLimit', factor: 2 }],
     },
     {
       key: 'bucket',
-      title: 'The bucket caps a burst',
+      title: 'A token bucket caps the burst',
       text:
-        'The client sends the same {patternCalls} calls in {patternSpread}. This time the bucket starts with its ' +
-        'full **capacity** of {capacity} tokens, and its **refill rate** is {refill}.',
+        'A **[rate limiter](limiter)** rejects excess calls. This one is a **token bucket**. It starts with its ' +
+        '**capacity** of {capacity} [tokens](tokens) and has a **refill rate** of {refill}. Each call takes a token, ' +
+        'or is rejected if there is none.',
       scenario: burst(),
       pauseAt: { at: 2990 },
-      baseline: { title: 'without a limit', set: { capacity: 1000, refill: 1000 } },
-      screen: { metrics: ['admitted', 'refused'], chart: 'tokens' },
+      baseline: { title: 'without a limit', set: unlimited },
+      screen: {
+        compare: 'With a token bucket',
+        pictureHeight: 130,
+        diagram: false,
+        metrics: [peak, rejected],
+        chart: 'tokens',
+      },
       prediction: {
-        question: 'How many of the {patternCalls} calls reach the backend?',
+        question: 'A client sends {patternCalls} calls in {patternSpread}. How many reach the backend?',
         options: [
           {
             label: 'About 4',
@@ -100,27 +138,66 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        'The bucket **allowed {admitted} calls and rejected {refused}**. Its capacity sets the largest burst that ' +
-        'can pass at once. When it is empty, calls pass only at the refill rate.',
+        'The bucket **allowed {admitted} calls and [rejected](rejected) {refused}**, so the [backend](backend) stayed ' +
+        'within its capacity.',
       claims: [
         { value: 'admitted', above: 'capacity' },
-        { value: 'tokensFirst', below: 1 },
+        { value: 'overload', equals: 0 },
+        { value: 'against.overload', above: 0 },
+      ],
+    },
+    {
+      key: 'sizing',
+      title: 'Size the bucket',
+      text:
+        'The diagram shows how the bucket decides each call. In any interval it allows its stored [tokens](tokens) ' +
+        'plus those that are added meanwhile. The client now floods for {patternSpread}, and this bucket is too generous.',
+      scenario: burst({ patternSpread: 5000, capacity: 20, refill: 4 }),
+      pauseAt: { at: 5990 },
+      speed: 2,
+      screen: { pictureHeight: 140, metrics: [peak, rejected], chart: 'tokens' },
+      controls: [
+        { param: 'capacity', min: 1, max: 30, step: 1 },
+        { param: 'refill', min: 1, max: 6, step: 1 },
+      ],
+      turn: {
+        goal: 'Let at least 15 calls through without overloading the [backend](backend).',
+        hint: 'Capacity + refill rate × {window} is the most that can pass in {window}. The backend can handle {backendLimit}.',
+        solution: { set: { capacity: 10, refill: 2 } },
+        misses: [
+          {
+            when: [{ value: 'overload', above: 0 }],
+            text: 'A capacity of {capacity} plus {window} of refill at {refill} let {most} calls through, {overload} too many.',
+            example: { set: { capacity: 10 } },
+          },
+          {
+            when: [{ value: 'most', below: 15 }],
+            text: 'The backend is safe, but only {most} calls passed. The limiter rejects calls that it could have served.',
+            example: { set: { capacity: 3, refill: 1 } },
+          },
+        ],
+      },
+      why: { question: 'Why was a call rejected?', part: 'bucket.refuses' },
+      result: '**{most} calls passed.** The capacity limits a burst, and the refill rate limits sustained traffic.',
+      claims: [
+        { value: 'overload', equals: 0 },
+        { value: 'most', atLeast: 15 },
       ],
     },
     {
       key: 'cost',
       title: 'The cost: rejecting normal traffic',
       text:
-        'A limiter cannot tell good calls from bad ones. These clients average {background}, which is below the ' +
-        'refill rate of {refill}. To forbid bursts, someone has cut the bucket capacity to {capacity}.',
+        'A limiter cannot tell good calls from bad ones. These [clients](clients) average {background}, which is ' +
+        'below the refill rate of {refill}. To forbid bursts, someone has cut the [capacity](tokens) to {capacity}.',
       scenario: randomCalls({ background: 1.5, capacity: 1 }),
       speed: 5,
       pauseAt: { at: 30_000 },
       baseline: { title: 'with a capacity of 10', set: { capacity: 10 } },
-      screen: { metrics: ['refused'], chart: 'outcomes' },
-      controls: ['capacity', 'background'],
+      screen: { pictureHeight: 140, metrics: [rejected], chart: 'outcomes' },
+      controls: [{ param: 'capacity', min: 1, max: 10, step: 1 }],
       result:
-        '**{refused} of {calls} calls were rejected**, compared with {against.refused} at a capacity of ' +
+        '**{refused} of {calls} calls were [rejected](rejected)**, compared with {against.refused} at a capacity of ' +
         '{against.capacity}. Normal calls often arrive close together, so the bucket needs spare tokens even when ' +
         'the average rate is low.',
       claims: [
@@ -132,14 +209,14 @@ export const lesson: Lesson<P> = {
       key: 'boundary',
       title: 'Counting calls per window',
       text:
-        'Two other limiters allow {limit} calls per {window}. A **fixed window** resets its counter every ' +
-        '{window}. A **sliding log** counts the calls of the last {window}. A client sends {patternCalls} calls ' +
-        'just before a reset and {patternCalls} just after it.',
+        'Two other limiters allow {limit} calls per {window}. A **[fixed window](fixed-window)** resets its counter ' +
+        'every {window}. A **[sliding log](sliding-log)** counts the calls of the last {window}. A client sends ' +
+        '{patternCalls} calls just before a reset and {patternCalls} just after it.',
       scenario: { preset: 'boundary', set: { background: 0 } },
       from: 2500,
       pauseAt: { at: 6200 },
       baseline: { title: 'with a sliding log', set: { focus: 'slidingLog' } },
-      screen: { picture: 'side', metrics: ['admitted', 'tooMany'], chart: 'window' },
+      screen: { picture: 'side', pictureHeight: 300, metrics: [peak], chart: 'window', series: ['inLog', 'inWindow'] },
       prediction: {
         question: 'How many of these calls does the fixed window allow?',
         options: [
@@ -161,9 +238,8 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        'The fixed window allowed **{admitted} calls in under 2 s**, although its limit is {limit} per {window}. ' +
-        'The sliding log allowed {against.admitted}. It is exact, but it must store a timestamp for every allowed ' +
-        'call.',
+        'The fixed window allowed **{admitted} calls in under 2 s**. The sliding log allowed {against.admitted}. It ' +
+        'is exact, but it must store a timestamp for every allowed call.',
       claims: [
         { value: 'fixedMost', equals: 'limit', factor: 2 },
         { value: 'against.admitted', equals: 'limit' },
@@ -174,15 +250,16 @@ export const lesson: Lesson<P> = {
       key: 'tiers',
       title: 'One bucket for each user',
       text:
-        'A **multi-tier** limiter has a bucket per user, one per IP address and a **global** one that everyone ' +
-        'shares. A call needs a token from all three. One of {users} users now sends {patternCalls} calls in ' +
-        '{patternSpread}. Each user’s bucket holds {userBurst}.',
+        'A **multi-tier** limiter has a [bucket per user](user-bucket), one per IP address and a ' +
+        '[global one](everyone-bucket) that everyone shares. A call needs a token from all three. ' +
+        '[One](noisy-user) of {users} users now sends {patternCalls} calls in {patternSpread}.',
       scenario: flood(80),
       speed: 0.5,
       pauseAt: { at: 2000 },
-      screen: { metrics: ['droppedOthers'], chart: 'users' },
-      controls: ['userBurst', 'userRate'],
-      result: 'User 1 emptied its own bucket and had {droppedFirst} calls rejected. **No other user was affected.**',
+      screen: tiers,
+      why: { question: 'Why was user 1 rejected?', part: 'gates.denies' },
+      result:
+        'User 1 emptied its own bucket and had {droppedFirst} calls rejected. **No [other user](other-users) was affected.**',
       claims: [
         { value: 'droppedOthers', equals: 0 },
         { value: 'refusedByAll', equals: 0 },
@@ -193,14 +270,14 @@ export const lesson: Lesson<P> = {
       key: 'large-burst',
       title: 'A user burst that is too large',
       text:
-        'Someone raises “Multi-tier: user burst”, the capacity of each user’s bucket, to {userBurst}. Each user’s ' +
-        'refill rate is still only {userRate}. The global bucket holds one second of its {globalRate} limit. User ' +
-        '1 floods again.',
+        'Someone raises the **user burst**, the capacity of [each user’s bucket](user-bucket), to {userBurst}. Its ' +
+        'refill rate is still only {userRate}. The [global bucket](everyone-bucket) holds one second of its ' +
+        '{globalRate} limit. User 1 floods again.',
       scenario: flood(500),
       speed: 0.5,
       pauseAt: { at: 2000 },
       baseline: { title: 'with a user burst of 80', set: { userBurst: 80 } },
-      screen: { metrics: ['droppedOthers'], chart: 'users' },
+      screen: tiers,
       prediction: {
         question: 'Whose calls are rejected during the flood?',
         options: [
@@ -229,9 +306,8 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        'User 1 emptied the global bucket, so **{droppedOthers} calls from other users were rejected**. Such a ' +
-        'user is called a **noisy neighbour**. Keep the user burst well below the global capacity that the other ' +
-        'users leave free.',
+        'User 1 emptied the global bucket, so **{droppedOthers} calls from [other users](other-users) were ' +
+        'rejected**. Such a user is called a **noisy neighbour**.',
       claims: [
         { value: 'droppedOthers', atLeast: 10 },
         { value: 'against.droppedOthers', equals: 0 },
@@ -240,25 +316,36 @@ export const lesson: Lesson<P> = {
     },
     {
       key: 'summary',
-      title: 'Summary: size each bucket',
+      title: 'Contain the noisy neighbour',
       text:
-        'Every token bucket has two settings. The **refill rate** limits sustained traffic, and the **capacity** ' +
-        'limits bursts. After the last incident, someone cuts the user burst to {userBurst}. User 1 floods once ' +
-        'more.',
-      scenario: flood(1),
-      pauseAt: { at: 4000 },
-      baseline: { title: 'with a user burst of 80', set: { userBurst: 80 } },
-      screen: { metrics: ['droppedOthers'], chart: 'users' },
-      controls: ['userBurst', 'userRate'],
+        '[User 1](noisy-user) floods once more. The [other users](other-users) send {background} in total, and all ' +
+        'of them share the [global limit](everyone-bucket) of {globalRate}.',
+      scenario: flood(500),
+      speed: 0.5,
+      pauseAt: { at: 2000 },
+      screen: tiers,
+      controls: [{ param: 'userBurst', min: 1, max: 500 }],
+      turn: {
+        goal: 'Choose a user burst at which no call from another user is rejected.',
+        hint: 'User 1 can spend its whole bucket at once. Ordinary users need a few spare tokens too.',
+        solution: { set: { userBurst: 40 } },
+        misses: [
+          {
+            when: [{ value: 'refusedByAll', above: 0 }],
+            text: 'With {userBurst} tokens, user 1 can still empty the global bucket. Other users lost {droppedOthers} of their calls.',
+            example: { set: { userBurst: 400 } },
+          },
+          {
+            when: [{ value: 'droppedOthers', above: 0 }],
+            text: 'The flood is contained, but the other users’ own buckets are too small: they rejected {droppedOthers} of their calls.',
+            example: { set: { userBurst: 1 } },
+          },
+        ],
+      },
       result:
-        'The flood was contained, but the other users’ own buckets rejected {droppedOthers} of their calls. ' +
-        '**Make a bucket large enough for normal bursts, and too small to drain a shared limit.** Set its rate to ' +
-        'what the backend can sustain.',
-      claims: [
-        { value: 'droppedOthers', atLeast: 20 },
-        { value: 'refusedByAll', equals: 0 },
-        { value: 'against.droppedOthers', equals: 0 },
-      ],
+        'Only user 1 was rejected. **Make a bucket large enough for normal bursts, and too small to drain a shared ' +
+        'limit.**',
+      claims: [{ value: 'droppedOthers', equals: 0 }],
     },
   ],
 }
