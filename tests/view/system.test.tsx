@@ -20,6 +20,10 @@ test('a long queue is drawn in proportion, and a single item stays visible', () 
   expect(fillQueueCells([['waiting', 9000]], 500, 10)).toHaveLength(10)
 })
 
+test('a full queue fills the spare cells of its grid', () => {
+  expect(fillQueueCells([['waiting', 100]], 100, 102)).toHaveLength(102)
+})
+
 test('a short queue has a cell for each item', () => {
   const [columns, rows] = fitQueueGrid(20, 130, 66)
   expect(fillQueueCells([['waiting', 20]], 20, columns * rows)).toHaveLength(20)

@@ -6,6 +6,23 @@ import { mm1kOf } from './theory/formulas.ts'
 const matchesMm1k = (values: PressureParams): boolean => mm1kOf(values) !== undefined
 const hasBuffers = ({ system }: PressureParams): boolean => system !== 'queue'
 
+/** Whether the producers respond to the watermarks. */
+export const usesWatermarks = ({ reaction }: Pick<PressureParams, 'reaction'>): boolean =>
+  reaction !== 'ignore' && reaction !== 'credit'
+
+const hasLowWatermark = ({ hysteresis, rule }: PressureParams): boolean =>
+  rule === 'bands' || (rule === 'watermarks' && hysteresis)
+
+const depthMarks: NonNullable<Chart<typeof params>['marks']> = [
+  referenceLine('full', ({ bounded, capacity }) => (bounded ? capacity : undefined)),
+  referenceLine('high', (values) =>
+    usesWatermarks(values) && values.high < 1 ? values.high * values.capacity : undefined,
+  ),
+  referenceLine('low', (values) =>
+    usesWatermarks(values) && hasLowWatermark(values) ? values.low * values.capacity : undefined,
+  ),
+]
+
 const depth: Chart<typeof params> = lines(
   'depth',
   'Queue depth',
@@ -17,13 +34,7 @@ const depth: Chart<typeof params> = lines(
     tall: true,
     floor: 10,
     shownWhen: (values) => !matchesMm1k(values),
-    marks: [
-      referenceLine('full', ({ bounded, capacity }) => (bounded ? capacity : undefined)),
-      referenceLine('high', ({ capacity, high }) => (high < 1 ? high * capacity : undefined)),
-      referenceLine('low', ({ capacity, hysteresis, low, rule }) =>
-        rule === 'bands' || (rule === 'watermarks' && hysteresis) ? low * capacity : undefined,
-      ),
-    ],
+    marks: depthMarks,
   },
 )
 
@@ -51,13 +62,7 @@ export const charts: readonly Chart<typeof params>[] = [
       tall: true,
       floor: 10,
       shownWhen: matchesMm1k,
-      marks: [
-        referenceLine('full', ({ bounded, capacity }) => (bounded ? capacity : undefined)),
-        referenceLine('high', ({ capacity, high }) => (high < 1 ? high * capacity : undefined)),
-        referenceLine('low', ({ capacity, hysteresis, low, rule }) =>
-          rule === 'bands' || (rule === 'watermarks' && hysteresis) ? low * capacity : undefined,
-        ),
-      ],
+      marks: depthMarks,
     },
   ),
   bars(

@@ -48,7 +48,7 @@ export const presets: readonly Preset<typeof params>[] = [
   },
   {
     key: 'bands',
-    title: 'Burst with threshold bands',
+    title: 'Burst past two thresholds',
     watch: 'Watch a burst cross both thresholds.',
     description:
       'At 3 s a burst of 850 items hits a queue of 1,000. Acknowledgements are delayed from depth 600, and ' +

@@ -4,13 +4,18 @@ export type QueuedLook = 'waiting' | 'retry' | 'late' | 'expired'
 /** Consecutive items with the same look. */
 export type QueueGroup = readonly [look: QueuedLook, count: number]
 
+/** The most items that a reader might count one by one. */
+const COUNTABLE = 50
+
 /**
- * Returns the look of each filled cell, head first, where `cells` cells represent `capacity` items. A cell never
- * represents less than one item, and a group with any items gets a cell while there is room.
+ * Returns the look of each filled cell, head first, where `cells` cells represent `capacity` items.
+ * A group with any items gets a cell while there is room.
  */
 export function fillQueueCells(groups: readonly QueueGroup[], capacity: number, cells: number): readonly QueuedLook[] {
   const total = groups.reduce((sum, [, count]) => sum + count, 0)
-  const cellsPerItem = Math.min(1, cells / Math.max(capacity, total))
+  const fit = cells / Math.max(capacity, total)
+  // A full queue leaves no spare cells, unless it is short enough for its items to be counted.
+  const cellsPerItem = total >= capacity && total > COUNTABLE ? fit : Math.min(1, fit)
   const filled: QueuedLook[] = []
   let items = 0
   for (const [look, count] of groups) {

@@ -29,7 +29,7 @@ test('a fixed fleet has no autoscaler, and its overload shows as late and failed
 
 test('the picture keeps the CPU reading behind a recent action, as the caption does', () => {
   const run = play(25_000, { loadShape: 'steady', rate: 700, startInstances: 3, startUp: 1000, evaluatePeriod: 5000 })
-  const { change, cpu } = readSystem(run.world, run.params, run.now)
+  const { change, reading } = readSystem(run.world, run.params, run.now)
   expect(run.world.traffic.utilisation).toBeLessThan(0.8)
-  expect([change, cpu > 0.8]).toEqual([1, true])
+  expect([change, reading]).toEqual([1, expect.stringMatching(/^CPU 9\d%$/)])
 })

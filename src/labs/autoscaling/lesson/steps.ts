@@ -24,7 +24,7 @@ const instanceCount: StepScreen<P> = {
   pictureHeight: 170,
   metrics: ['actions', 'slowShare'],
   chart: 'instances',
-  series: ['ready'],
+  series: ['desired'],
 }
 
 export const lesson: Lesson<P> = {
@@ -204,11 +204,12 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        '**One action was enough.** CPU is now {cpu}, between the thresholds. The drawback is that a real surge must ' +
+        '**One action was enough.** CPU has settled between the thresholds. The drawback is that a real surge must ' +
         'also wait for the {cooldownUp} cooldown to end.',
       claims: [
         { value: 'actions', equals: 1 },
         { value: 'ready', equals: 6 },
+        { value: 'cpu', above: 'lower', below: 'upper' },
       ],
     },
     {
@@ -261,7 +262,7 @@ export const lesson: Lesson<P> = {
           },
           {
             when: [{ value: 'instanceHours', above: 0.7 }],
-            text: 'Requests are fast, but CPU utilization is only {cpu}. The spare instances bring the cost to {instanceHours} instance-hours.',
+            text: 'Requests are fast, but the spare instances bring the cost to {instanceHours} instance-hours.',
             example: {},
           },
         ],

@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, formatNumber, formatPercent, type Millis } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
 import type { Tone } from '../../../machine/part.ts'
 import { MechanismBox } from '../../../view/system/Boxes.tsx'
 import type { ScalingSystemData } from './data/system.ts'
@@ -7,8 +7,7 @@ export const formatTimeLeft = (time: Millis): string => formatDuration(Math.max(
 
 /** Returns what the autoscaler is doing, and the figure behind it. */
 export function describeAutoscaler(system: ScalingSystemData): readonly [status: string, tone: Tone, note: string] {
-  const { actions, change, cooldownLeft, cpu, isFlapping, isOverloaded, startupLeft } = system
-  const reading = Number.isNaN(cpu) ? 'no metric yet' : `read ${formatPercent(cpu)} CPU`
+  const { actions, change, cooldownLeft, isFlapping, isOverloaded, reading, startupLeft } = system
   if (isFlapping) return ['flapping', 'failed', formatCount(actions, 'actions')]
   if (change !== 0) return [`${change > 0 ? 'added' : 'removed'} ${formatNumber(Math.abs(change))}`, 'caution', reading]
   if (Number.isNaN(cooldownLeft)) return ['no change', isOverloaded ? 'idle' : 'fine', reading]

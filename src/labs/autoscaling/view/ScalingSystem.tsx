@@ -1,4 +1,5 @@
 import { formatCount, formatNumber } from '../../../base/units.ts'
+import type { Tone } from '../../../machine/part.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
 import { ServiceBox, SystemLayout } from '../../../view/system/Boxes.tsx'
 import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
@@ -15,6 +16,14 @@ import './system.css'
 const MAX_TILES = 24
 
 const formatRate = (rate: number): string => `${formatNumber(Math.round(rate))}/s`
+
+/** Instances count as mostly idle below this utilization. */
+const IDLE_BELOW = 0.4
+
+function describeCapacity({ capacity, isOverloaded, load }: ScalingSystemData): readonly [Tone, string] | undefined {
+  if (isOverloaded) return ['failed', capacity < load ? 'too few' : 'catching up']
+  return load < capacity * IDLE_BELOW ? ['caution', 'mostly idle'] : undefined
+}
 
 /** Draws the load, the queue with its failed requests, the instances by phase, and the autoscaler if it can act. */
 export function ScalingSystem({ data, speed }: LabViewProps) {
@@ -53,7 +62,7 @@ export function ScalingSystem({ data, speed }: LabViewProps) {
       <DroppedWork count={failed} label="failed" object="failed" />
       <ServiceBox
         title="Instances"
-        state={isOverloaded ? ['failed', capacity < load ? 'too few' : 'catching up'] : undefined}
+        state={describeCapacity(system)}
         note={`can serve ${formatRate(capacity)}`}
         object="instances"
       >

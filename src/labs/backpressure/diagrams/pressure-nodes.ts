@@ -20,7 +20,7 @@ export const pressureNodes = {
     tone: 'fine',
   },
   yellow: {
-    label: 'Accept,<br/>slow down',
+    label: 'Accept, slow<br/>producers',
     description: 'Yellow: the item is accepted, and producers are asked to slow down.',
     shape: 'step',
     tone: 'caution',

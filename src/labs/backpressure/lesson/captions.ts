@@ -92,8 +92,10 @@ function pressuring(state: PressureRunState): Caption {
     const pressing = `The queue crossed its watermark of ${mark} and has applied **backpressure** since ${since}`
     return { tone: 'caution', text: `${pressing}: the application has stopped reading.` }
   }
-  if (params.reaction === 'ignore')
-    return { tone: 'caution', text: `${wait(queue.fifo.size)}, and **nothing slows** the producers.` }
+  if (params.reaction === 'ignore') {
+    const lost = totalLost(world.totals) > 0 ? `, with ${formatNumber(totalLost(world.totals))} lost so far` : ''
+    return { tone: 'caution', text: `${wait(queue.fifo.size)} and **nothing slows** the producers${lost}.` }
+  }
   if (params.reaction === 'credit')
     return { tone: 'caution', text: `${wait(queue.fifo.size)}. Producers send only while they have **credit**.` }
   if (queue.state === 'pressuring.signaling') {

@@ -197,14 +197,19 @@ export const lesson: Lesson<P> = {
         'This **feedback delay** is now {feedbackDelay} instead of 200 ms. The high watermark is still {high}.',
       scenario: slowdown({ feedbackDelay: 2000 }),
       from: 1500,
-      pauseAt: { probe: 'lost', atLeast: 20 },
+      pauseAt: { part: 'machine.fillsUp', times: 25 },
       baseline: { title: 'with a 200 ms delay', set: { feedbackDelay: 200 } },
       screen: withDiagram,
       why: { question: 'Why did the queue fill up?', part: 'machine.fillsUp' },
       result:
         'The queue filled up before the producers paused, and **{lost} items were [lost](lost)**. The space above ' +
         'the high watermark, called **headroom**, must hold everything that builds up during the delay.',
-      claims: [{ state: 'machine.rejecting' }, { value: 'rate1', above: 0 }, { value: 'against.lost', equals: 0 }],
+      claims: [
+        { state: 'machine.rejecting' },
+        { value: 'rate1', above: 0 },
+        { value: 'lost', atLeast: 10 },
+        { value: 'against.lost', equals: 0 },
+      ],
     },
     {
       key: 'headroom',

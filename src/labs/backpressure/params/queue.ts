@@ -23,15 +23,15 @@ export const queueParams = group('mechanism', {
     {
       watermarks: [
         'Watermarks: on above high, off below low',
-        'Yellow above the high watermark until the depth falls below the low one, as in Netty. Red when full.',
+        'Backpressure starts above the high watermark and ends below the low one, as in Netty.',
       ],
       bands: [
-        'Bands: yellow from low, red above high',
-        'Yellow between the watermarks. Above the high watermark the signal is red and new items are rejected.',
+        'Bands: on from low, reject above high',
+        'Backpressure applies between the watermarks. Above the high one, new items are rejected.',
       ],
       drain: [
         'Drain: on at high, off when empty',
-        'Yellow from the high watermark until the queue is empty, as in Node streams.',
+        'Backpressure lasts from the high watermark until the queue is empty, as in Node streams.',
       ],
     },
     { as: 'menu' },
@@ -109,7 +109,7 @@ export const queueParams = group('mechanism', {
     0,
     'ms',
     'Acknowledgement delay',
-    'While the signal is yellow, a producer waits this long for each item to be acknowledged before sending more.',
+    'Under backpressure, a producer waits this long for each item to be acknowledged before sending more.',
     { min: 0, max: 2000, step: 10, advanced: true },
   ),
 })

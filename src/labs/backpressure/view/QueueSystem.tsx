@@ -9,6 +9,7 @@ import { computeStreamPhase, mixMarkers } from '../../../view/system/lane-animat
 import { Queue } from '../../../view/system/Queue.tsx'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
 import { Workers } from '../../../view/system/Workers.tsx'
+import { usesWatermarks } from '../charts.ts'
 import { Buffers } from './Buffers.tsx'
 import { LATE_AFTER, type QueueViewData } from './data.ts'
 import { formatRate, ProducersBox, sumRates } from './ProducersBox.tsx'
@@ -34,7 +35,7 @@ export function QueueSystem({ data, speed }: LabViewProps) {
   const [rate, desired] = sumRates(view)
   const phase = computeStreamPhase(now, speed, still)
   const stream = (items: number) => mixMarkers([{ rate: items }], Math.max(1, desired / MARKERS_AT_OFFERED_LOAD), phase)
-  const usesSignal = reaction !== 'ignore' && reaction !== 'credit'
+  const usesSignal = usesWatermarks(view)
   const waits = `${formatNumber(depth)} of ${formatNumber(capacity)}`
   const first = Number.isNaN(headWait) ? 'nothing is waiting' : `the oldest for ${formatDuration(Math.round(headWait))}`
   const summary = `Producers send ${formatRate(rate)}. Queue state: ${signals[signal][1]}; ${waits} queued, ${first}.`

@@ -55,7 +55,8 @@ function gatesHighlight(world: LimiterWorld, settings: LimiterParams, now: Milli
   const tokens = (tier: number, key: number): number => {
     const { limit } = world.configs.gates.tiers[tier] as { readonly limit: TokenBucketConfig }
     const bucket = peekState(world.limiters.gates.stores[tier] as KeyedStore<TokenBucket>, key)
-    return Math.floor(bucket === undefined ? limit.capacity : tokensAt(limit, bucket, time))
+    // The engine allows a call within a rounding tolerance of 1e-9 tokens.
+    return Math.floor((bucket === undefined ? limit.capacity : tokensAt(limit, bucket, time)) + 1e-9)
   }
   // Only one balance of three or more digits fits in the node.
   const named = settings.userBurst < 100 ? Math.min(settings.users, NAMED) : 1

@@ -115,7 +115,7 @@ export const lesson: Lesson<P> = {
         pictureHeight: 130,
         diagram: false,
         metrics: [peak, rejected],
-        chart: 'tokens',
+        chart: 'outcomes',
       },
       prediction: {
         question: 'A client sends {patternCalls} calls in {patternSpread}. How many reach the backend?',
@@ -216,7 +216,7 @@ export const lesson: Lesson<P> = {
       from: 2500,
       pauseAt: { at: 6200 },
       baseline: { title: 'with a sliding log', set: { focus: 'slidingLog' } },
-      screen: { picture: 'side', pictureHeight: 300, metrics: [peak], chart: 'window', series: ['inLog', 'inWindow'] },
+      screen: { picture: 'side', pictureHeight: 300, metrics: [peak] },
       prediction: {
         question: 'How many of these calls does the fixed window allow?',
         options: [

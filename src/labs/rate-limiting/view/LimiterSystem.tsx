@@ -64,7 +64,11 @@ function SenderRow({ isAlone, phase, sender }: SenderRowProps) {
     <div data-victim={isVictim || undefined}>
       <ServiceBox title={title} object={object}>
         <span>
-          {isAlone ? formatCount(allowed + rejected, 'calls') : isFirst ? rate : `${rate} each`}
+          {isAlone
+            ? formatCount(allowed + rejected, 'calls')
+            : isFirst
+              ? `${formatNumber(Math.round(allowedRate + rejectedRate))}/s`
+              : `${rate} each`}
           {isAlone && isVictim && `, on average ${rate}: under the rate limit`}
         </span>
         <DroppedWork

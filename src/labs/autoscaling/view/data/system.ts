@@ -2,6 +2,7 @@ import type { Millis } from '../../../../base/units.ts'
 import { countByPhase } from '../../../../engines/autoscaling/fleet.ts'
 import { instanceLimits } from '../../model/config.ts'
 import { actionsSince, type DecisionRecord, decisionAt, lastDecision } from '../../model/decision-log.ts'
+import { describeMetric } from '../../model/metric-units.ts'
 import { offeredLoad } from '../../model/service.ts'
 import type { ScalingWorld } from '../../model/world.ts'
 import type { ScalingParams } from '../../params/index.ts'
@@ -27,9 +28,9 @@ export interface ScalingSystemData {
   /** False if the limits allow only one instance count, so that there is no autoscaler to draw. */
   readonly canScale: boolean
   readonly isFlapping: boolean
-  /** The change in instance count and the CPU reading of the decision that the caption reports. */
+  /** The change in instance count and the reading behind the decision that the caption reports. */
   readonly change: number
-  readonly cpu: number
+  readonly reading: string
   /** The desired count before the recent evaluations and after each of them. */
   readonly history: readonly number[]
   /** Total number of scaling actions. */
@@ -93,7 +94,8 @@ export function readSystem(world: ScalingWorld, params: ScalingParams, now: Mill
     canScale: canScale(params),
     isFlapping: isFlapping(world, now),
     change: reported ? reported.desired - reported.current : 0,
-    cpu: reported?.cpu ?? NaN,
+    reading:
+      reported && reported.measure !== 'nothing' ? describeMetric(reported.measure, reported.measured) : 'no metric',
     history: [decisions[0]?.current ?? fleet.desired, ...decisions.map(({ desired }) => desired)],
     actions: decisionLog.actions,
     cooldownLeft: scaler.state === 'cooldown.waiting' ? scaler.since + scaler.cooldown - now : NaN,
