@@ -20,7 +20,7 @@ export const pressureNodes = {
     tone: 'fine',
   },
   yellow: {
-    label: 'Accept, slow<br/>producers',
+    label: 'Accept and<br/>signal',
     description: 'Yellow: the item is accepted, and producers are asked to slow down.',
     shape: 'step',
     tone: 'caution',

@@ -44,7 +44,7 @@ export const signalEdges = {
   asks: {
     from: 'consumer',
     to: 'signal',
-    label: 'more credit',
+    label: 'credit',
     description: 'Enough credit has been consumed, so the consumer requests more items.',
     numbers: ['item', 'producer', 'amount'],
     rule: 'requested {amount} more from producer {producer}',
