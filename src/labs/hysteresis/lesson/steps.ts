@@ -179,7 +179,7 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 30_000 },
       speed: 2,
       baseline: { title: 'without debouncing', set: { inARow: 1 } },
-      screen: { ...paired, compare: 'With debouncing', metrics: [changes, 'delay'] },
+      screen: { ...paired, pictureHeight: 140, compare: 'With debouncing', metrics: [changes, 'delay'] },
       prediction: {
         question: 'When does the switch react to the jump?',
         options: [
