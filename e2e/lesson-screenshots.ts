@@ -35,7 +35,10 @@ async function captureLesson(page: Page, selection: string, screen: string): Pro
   const [id = '', keys] = selection.split(':')
   const { steps } = await loadLesson(id)
   await page.goto(`./#/${id}?lesson=1`)
-  await page.getByRole('heading', { name: steps[0]?.title ?? '' }).first().waitFor()
+  await page
+    .getByRole('heading', { name: steps[0]?.title ?? '' })
+    .first()
+    .waitFor()
   for (const [index, step] of steps.entries()) {
     if (keys && !keys.split(',').includes(step.key)) continue
     const name = `${id}/${index + 1}-${step.key}`

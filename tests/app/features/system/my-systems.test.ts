@@ -210,7 +210,8 @@ describe('managing', () => {
   })
 
   test('a deletion can be undone, and a name must be new', () => {
-    const [first, second] = [addSystem('A', { text: 'a' }), addSystem('B', { text: 'b' })]
+    const first = addSystem('A', { text: 'a' })
+    const second = addSystem('B', { text: 'b' })
     expect(renameSystem(second.id, 'A')).toContain('already a system named “A”')
     expect(renameSystem(second.id, '')).toBe('Enter a name.')
     const deleted = deleteSystem(first.id)!

@@ -84,7 +84,8 @@ function edit(content: SystemContent, newName?: string): void {
 function findNewName(before: AnyLab, after: AnyLab): string | undefined {
   if (before === after) return undefined
   const { id, name } = useOpenSystem.getState()
-  const [from, to] = [nameOf(specOfLab(before)), nameOf(specOfLab(after))]
+  const from = nameOf(specOfLab(before))
+  const to = nameOf(specOfLab(after))
   const current = findSystem(id)?.name ?? name
   const isDerived = current.startsWith(from) && /^( \(edited\))?( \d+)?$/.test(current.slice(from.length))
   return from !== to && isDerived ? to : undefined
