@@ -2,7 +2,7 @@ import { formatTickDuration, tickStep, tickTimes } from '../base/time-ticks.ts'
 import type { Millis } from '../base/units.ts'
 
 /** Width in pixels reserved for row labels, left of the time axis. */
-export const AXIS_LABEL_WIDTH = 92
+const AXIS_LABEL_WIDTH = 92
 export const AXIS_RIGHT_MARGIN = 16
 export const AXIS_TOP_MARGIN = 24
 /** Difference between row height and bar height, in pixels. */

@@ -109,6 +109,8 @@ test('the System view shows a hung pod beside what Kubernetes believes, and its 
 })
 
 test('the System view lists failed dependencies and the probes that check them', () => {
-  expect(listColumns(playPreset('restart-storm', 24_000)).flat()).not.toContain('Ready')
+  const columns = listColumns(playPreset('restart-storm', 14_600))
+  expect(columns.flat()).not.toContain('Ready')
+  expect(columns.find((column) => column.includes('Stopping'))?.[5]).toBe('3 failed')
   expect(page.querySelector('.health-needs')?.textContent).toMatch(/Database down.*Checked by readiness and liveness/)
 })

@@ -141,18 +141,18 @@ export const lesson: Lesson<P> = {
       scenario: pods({ liveFall: 4 }, hang),
       from: 15_000,
       speed: 5,
-      pauseAt: { part: 'container.readies', times: 1 },
-      screen: { metrics: ['restarts', 'failed'], chart: 'rotation', series: ['orders'] },
-      stepThrough: 'Press Next transition to follow the hung pod around the diagram, until it is Ready again.',
+      pauseAt: { part: 'container.livenessKills' },
+      screen: { metrics: ['failed'], chart: 'rotation', series: ['orders'] },
+      stepThrough: 'Press Next transition to follow the hung pod through the diagram, until it is killed.',
       why: { question: 'Why was the container killed?', part: 'container.livenessKills' },
       result:
         'Readiness took the pod out of rotation, and **[liveness](container.livenessKills) killed it at ' +
-        '{last.container.livenessKills}**. The new container needed {startTime} to start, and got traffic only ' +
-        'after it had passed a readiness probe.',
+        '{last.container.livenessKills}**. Keep stepping: a new container needs {startTime} to start, and gets ' +
+        'traffic only after it has passed a readiness probe.',
       claims: [
-        { value: 'restarts', equals: 1 },
+        { value: 'last.container.unreadies', below: 'last.container.livenessKills' },
         { value: 'falseRestarts', equals: 0 },
-        { value: 'available', equals: 9 },
+        { value: 'available', equals: 8 },
       ],
     },
     {

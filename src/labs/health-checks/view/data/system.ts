@@ -2,6 +2,7 @@ import type { Millis } from '../../../../base/units.ts'
 import type { ContainerState } from '../../../../engines/health/container-machine.ts'
 import type { CheckScope } from '../../../../engines/health/endpoint.ts'
 import { recentActivity } from '../../../../kits/activity-log.ts'
+import { findRecentResults, PASSED } from '../../model/results.ts'
 import { isAvailable } from '../../model/rotation.ts'
 import {
   BALANCER_CHECK,
@@ -14,6 +15,7 @@ import {
 } from '../../model/topology.ts'
 import {
   GRAY_FAILURE,
+  getCheckConfig,
   getCheckState,
   type HealthWorld,
   HUNG,
@@ -22,6 +24,7 @@ import {
   REQUEST_FAILED,
   REQUEST_SENT,
   type Replica,
+  sourceIndex,
 } from '../../model/world.ts'
 import type { HealthParams } from '../../params/index.ts'
 
@@ -84,7 +87,13 @@ function conditionOf(replica: Replica, now: Millis): PodCondition {
   return faults[replica.fault] ?? (hasBooted(replica, now) ? 'healthy' : 'booting')
 }
 
-function countFailures(replica: Replica, source: number): number | undefined {
+function countFailures({ results, rules }: HealthWorld, replica: Replica, source: number): number | undefined {
+  // A kill resets the liveness probe, but its failures are the reason for the kill.
+  if (source === LIVENESS_PROBE && replica.container.state === 'stopping') {
+    const [latest = -1] = findRecentResults(results, sourceIndex(replica.host, source), 1)
+    const isCause = (results.at[latest] ?? -1) >= replica.container.startedAt && results.outcome[latest] !== PASSED
+    return isCause ? getCheckConfig(rules, source)?.fall : undefined
+  }
   const { consecutive, last } = getCheckState(replica, source)
   if (last === 'none') return undefined
   return last === 'pass' ? 0 : consecutive || undefined
@@ -105,7 +114,7 @@ export function readSystemFrame(world: HealthWorld, params: HealthParams, now: M
         state: replica.container.state,
         serves: rotations[getServiceIndex(replica.host)]?.panic === true || isAvailable(world, replica.host),
         restarts: replica.container.restarts,
-        probeFailures: probes.map(({ source }) => countFailures(replica, source)),
+        probeFailures: probes.map(({ source }) => countFailures(world, replica, source)),
       })),
     probes: probes.map(({ name }) => name),
     probesOfDependencies: probes.filter(({ scope }) => scope !== 'own').map(({ kind }) => kind),
