@@ -40,7 +40,7 @@ test('weak points match a headless search, open as runs, and remain after that',
   await startSearch(page, 20)
   await expect(page.getByText(/Without a fault/)).toBeVisible({ timeout: 30_000 })
   const table = page.getByRole('dialog').getByRole('table')
-  await expect(table.getByRole('rowheader')).toHaveText(points.map(({ label }) => label))
+  await expect(table.getByRole('rowheader').locator('span')).toHaveText(points.map(({ label }) => label))
   await expect(table.getByRole('cell').first()).toHaveText(`+${formatNumber(Math.round(points[0]!.additionalFailed))}`)
 
   const other = points.find(({ worst }) => worst.scenario.seed !== scenario.seed)!

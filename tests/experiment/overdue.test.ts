@@ -116,6 +116,7 @@ const hangs: readonly (readonly [lab: string, set: Settings, act: Omit<Act, 'at'
     { set: { backend3: 'silent' } },
     'hurt:atMost:0',
   ],
+  ['health-checks', { patience: HOUR }, { do: 'hang' }, 'failed:atMost:0'],
   ['backpressure', {}, { do: 'stop' }, 'lost:atMost:10'],
   ['thundering-herd', { patience: HOUR, scope: 'shared', lockTtl: HOUR }, { do: 'kill' }, 'failed:atMost:10'],
   [

@@ -14,6 +14,7 @@ import { warnings } from './lesson/warnings.ts'
 import { corrections } from './model/corrections.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
+import { overdue } from './overdue.ts'
 import { params } from './params/index.ts'
 import { presets } from './presets.ts'
 import { probes, SAMPLE_INTERVAL } from './probes.ts'
@@ -35,6 +36,7 @@ const lab = defineLab({
   diagrams,
   views,
   probes,
+  overdue,
   charts,
   metrics,
   layout: {

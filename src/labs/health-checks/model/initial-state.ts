@@ -9,6 +9,7 @@ import { createActivityLog } from '../../../kits/activity-log.ts'
 import { createLatencies } from '../../../kits/latencies.ts'
 import { scheduleTick } from './checks.ts'
 import { buildHealthConfig, type HealthConfig } from './config.ts'
+import { createLongRequests } from './long-requests.ts'
 import { createResultLog } from './results.ts'
 import { updateServiceRotation } from './rotation.ts'
 import { createStatusHistory } from './strips.ts'
@@ -44,6 +45,7 @@ export function createWorld(ctx: HealthContext): HealthWorld {
     cuts: new Uint8Array(SERVICE_COUNT * dependencies.length),
     freeAt: new Float64Array(dependencies.length),
     checkLatencies: Array.from({ length: CHECK_COUNT }, () => createLatencies()),
+    longRequests: createLongRequests(),
     detections: createLatencies(),
     passing: createActivityLog(),
     maxDetectionTime: NEVER,

@@ -2,9 +2,11 @@ import type { Millis } from '../../../base/units.ts'
 import type { OutlierDetector } from '../../../engines/health/outlier.ts'
 import { nextHost, type Rotation } from '../../../engines/health/rotation.ts'
 import { recordActivity } from '../../../kits/activity-log.ts'
+import { overdueAge } from '../../../kits/overdue.ts'
 import type { HealthParams } from '../params/index.ts'
 import { CONNECTION_REFUSED_LATENCY, callDependency, dependencyResponse, isDependencyUsable } from './dependencies.ts'
 import type { RequestArrival, RequestCompletion } from './events.ts'
+import { noteRequest } from './long-requests.ts'
 import { detectOutlier } from './rotation.ts'
 import { API, CACHE, DB, getHostId, SERVICE_COUNT } from './topology.ts'
 import {
@@ -68,6 +70,7 @@ export function routeRequest(world: HealthWorld, ctx: HealthContext): void {
   replica.inFlight += 1
   const outcome = work(world, ctx, replica, cached, needsApi)
   const avoidable = outcome !== SERVED && possible
+  noteRequest(world.longRequests, ctx.now, spent.time, overdueAge(params.serviceTime))
   ctx.after(spent.time, { type: 'reply', host, generation: replica.container.generation, outcome, avoidable })
 }
 

@@ -10,6 +10,7 @@ import type { SimContext } from '../../../sim/model.ts'
 import type { HealthParams } from '../params/index.ts'
 import type { HealthConfig } from './config.ts'
 import type { HealthEvent, RandomStreamName } from './events.ts'
+import type { LongRequests } from './long-requests.ts'
 import type { CheckResultLog } from './results.ts'
 import type { StatusHistory } from './strips.ts'
 import { BALANCER_CHECK, CHECK_AND_PROBE_COUNT, CHECK_COUNT, LIVENESS_PROBE, STARTUP_PROBE } from './topology.ts'
@@ -127,6 +128,7 @@ export interface HealthWorld extends HasDesignSlot {
   readonly checkLatencies: readonly Latencies[]
   /** Recent requests and responses, animated in the System view. */
   readonly passing: ActivityLog
+  readonly longRequests: LongRequests
   readonly detections: Latencies
   maxDetectionTime: Millis
   readonly results: CheckResultLog
