@@ -1,3 +1,4 @@
+import { DEFAULT_MAX_BACKOFF } from './limits.ts'
 import type { Mapping } from './reader.ts'
 import { callKey, trafficKey } from './settings.ts'
 import type { SystemSpec } from './types.ts'
@@ -10,10 +11,12 @@ export interface DerivedDefault {
   readonly compute: (...values: number[]) => number
 }
 
+export const defaultMaxBackoff = (backoff: number): number => Math.max(DEFAULT_MAX_BACKOFF, backoff)
+
 const derivedDefaults: readonly DerivedDefault[] = [
   { key: 'rateLimit.burst', sources: ['rateLimit.rate'], compute: (rate) => Math.max(1, Math.ceil(rate)) },
   { key: 'autoscaler.min', sources: ['replicas', 'autoscaler.max'], compute: Math.min },
-  { key: 'retry.maxBackoff', sources: ['retry.backoff'], compute: (backoff) => Math.max(60_000, backoff) },
+  { key: 'retry.maxBackoff', sources: ['retry.backoff'], compute: defaultMaxBackoff },
 ]
 
 /** Fills in the derived defaults of a service, call or traffic source, and lists their keys in its `derived`. */
@@ -24,9 +27,9 @@ export function fillDerivedDefaults({ sections, values }: Mapping): void {
   }
   const derived = derivedDefaults.flatMap(({ compute, key, sources }) => {
     const [section = '', field = ''] = key.split('.')
-    const own = sections.get(section)?.values
-    if (!own || own[field] !== undefined) return []
-    own[field] = compute(...sources.map(read))
+    const own = sections.get(section)
+    if (!own || own.entries.has(field)) return []
+    own.values[field] = compute(...sources.map(read))
     return key
   })
   if (derived.length > 0) values['derived'] = derived

@@ -1,7 +1,7 @@
 import { HYSTRIX_TIMING_DIFFERENCE } from '../../../engines/circuit-breaker/profile.ts'
 import { controllerSections } from './controller-fields.ts'
 import { decimal, duration, flag, integer, oneOf, rate, ratio, type Section } from './field.ts'
-import { MAX_CACHE_KEYS, MAX_REPLICAS, UNLIMITED } from './limits.ts'
+import { DEFAULT_MAX_BACKOFF, MAX_CACHE_KEYS, MAX_REPLICAS, UNLIMITED } from './limits.ts'
 
 // The format's field table. It drives the parser, the generated parameters, completion and the reference in the manual.
 
@@ -24,6 +24,7 @@ const retry: Section = {
       'Maximum backoff',
       'The upper limit on the delay before a retry. Defaults to 1 min, or to a longer `backoff`.',
       {
+        default: DEFAULT_MAX_BACKOFF,
         advanced: true,
         realKey: 'maxBackoff',
       },

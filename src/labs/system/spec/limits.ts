@@ -19,3 +19,5 @@ export const MAX_LABEL_LENGTH = 100
 export const UNLIMITED = 50_000
 /** 30 days, as in the labs. */
 export const MAX_DURATION = 30 * 86_400_000
+/** The limit on a retry's delay, unless it is declared or the first backoff is longer. */
+export const DEFAULT_MAX_BACKOFF = 60_000

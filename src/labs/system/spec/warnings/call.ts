@@ -1,6 +1,6 @@
 import { formatDuration, formatNumber, type Millis } from '../../../../base/units.ts'
 import { libraryDefaults } from '../../../../engines/circuit-breaker/profile.ts'
-import { callSection } from '../fields.ts'
+import { defaultMaxBackoff } from '../derived-defaults.ts'
 import type { BreakerSpec, CallSpec, ClientSpec, ServiceSpec } from '../types.ts'
 import type { Finding } from './finding.ts'
 import type { Inbound } from './inbound.ts'
@@ -57,7 +57,7 @@ function checkRetry({ propagateDeadline, retry }: ClientSpec, caller: Inbound): 
       `“backoff” has no effect: “maxBackoff” limits every delay to ${formatDuration(maxBackoff)}.`,
     ],
     maxBackoff > longest &&
-      maxBackoff !== callSection.sections?.['retry']?.fields['maxBackoff']?.default && [
+      maxBackoff !== defaultMaxBackoff(backoff) && [
         'retry.maxBackoff',
         `“maxBackoff” has no effect: the longest backoff is ${formatDuration(longest)}.`,
       ],
