@@ -284,3 +284,19 @@ test('the CSV of a system’s charts has values for services that are not select
     expect(rows.at(-1)!.split(',')[column]).toBe('1')
   }).toPass({ timeout: 15_000 })
 })
+
+test('a warning leads to its setting, and the graph counts open breakers', extended, async ({ page }) => {
+  await openAt(page, '/system/scratch', 4350)
+  await openYaml(page)
+  await editor(page).fill(`traffic: { to: web, rate: 10, arrivals: constant }
+services:
+  web: { replicas: 20, calls: { db: { breaker: { profile: gobreaker, failures: 2 } } } }
+  db: { serviceTime: 1ms, errorRate: 100%, queue: 10 }
+`)
+  await page.getByRole('button', { name: /Line 4: db: “queue” has no effect/ }).click()
+  await expect(page.getByLabel('Selection', { exact: true })).toHaveValue('db')
+  await expect(page.locator('.cm-lintRange-warning')).toHaveText('queue')
+  await page.getByRole('tab', { name: 'Overview' }).click()
+  await expect(part(page, 'Call from web to db')).toContainText('3 of 20 open')
+  await expectAccessible(page)
+})

@@ -46,6 +46,22 @@ describe('circuit breakers', () => {
     })
   })
 
+  test('a breaker is as old as its process, not as its first call', () => {
+    const faults = [{ at: '1s', for: '1020ms', service: 'a', crash: 1 }]
+    const run = start(pair({ breaker }, constant(1), { faults }))
+    expect([900, 3000].map((time) => displayed(run.until(time)).diagram.since)).toEqual([0, 2020])
+  })
+
+  test('a changed window size starts an empty window in every replica', () => {
+    const call = { breaker: { profile: 'resilience4j', windowCalls: 10 } }
+    const acts = [{ at: 1050, set: { 'a.calls.b.breaker.windowCalls': 6 } }]
+    expect(
+      start(pair(call, failing, { a: { replicas: 2 } }), { acts })
+        .until(5000)
+        .read('b.requests'),
+    ).toBe(2 * (5 + 6))
+  })
+
   test('a restarted replica starts closed, and the others keep their state', () => {
     const faults = [{ at: '2050ms', for: '1s', service: 'a', crash: 1 }]
     const run = start(pair({ breaker }, failing, { a: { replicas: 2 }, faults }))

@@ -92,6 +92,11 @@ describe('a CPU limit', () => {
     expect(completions(start(single(constant(work, { cores: 0.25 })), only(1)), 1)).toEqual([end])
   })
 
+  test('has periods of its own in each replica', () => {
+    // The second replica's period ends at 261.8 ms, so its request is throttled for less time than the first.
+    expect(completions(start(single(constant(50, { cores: 0.25, replicas: 2 })), only(2)), 2)).toEqual([225, 287])
+  })
+
   test('is spent sooner by threads that run in parallel', () => {
     // The first has 200 ms left at 200 ms. Together they then spend each period's 150 ms in 75 ms.
     expect(completions(start(single(constant(300, { cores: 1.5 })), only(2)), 2)).toEqual([450, 550])
@@ -127,6 +132,11 @@ describe('a CPU request', () => {
     const run = start(single({ ...api, ...limit }, { traffic: { rate: 40 } })).until(15_000)
     expect(read(run, 'meanLatency', 'a.utilisation', 'a.replicas')).toEqual([near(10), expect.closeTo(2, 1), 4])
   })
+
+  test('a changed CPU time does not rescale the usage so far', () => {
+    const run = start(single({ ...api, workers: 1 }), { acts: [{ at: 5050, set: { 'a.cpuTime': 10 } }] })
+    expect(run.until(6000).read('a.cpu')).toEqual(near((5 + 9 * 10) / 1000))
+  })
 })
 
 describe('health probes', () => {
@@ -147,6 +157,11 @@ describe('health probes', () => {
         .until(60_000)
         .read('api.probeFailures'),
     ).toBe(0)
+  })
+
+  test('need no more CPU time than a request', () => {
+    const a = constant(100, { cpuTime: '1ms', cores: 1, livenessProbe: { period: '1s' } })
+    expect(start(single(a, { traffic: { rate: 0 } })).mean(1000, 5000, 'a.cpu')).toEqual(near(0.001))
   })
 
   test('pass beside a long request', () => {

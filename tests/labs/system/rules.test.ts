@@ -15,6 +15,13 @@ describe('a request in a service', () => {
     expect([run.count('a-request.full'), run.count('a-request.limited'), run.read('a.rejected')]).toEqual([2, 7, 9])
   })
 
+  test('a changed rate limit applies only from then on', () => {
+    const a = constant(1, { rateLimit: { rate: 1, burst: 20 } })
+    const acts = [...only(20).acts, { at: 5000, set: { 'a.rateLimit.rate': 100 } }]
+    // 4.9 s of refills since the first request, and all 20 tokens were spent.
+    expect(start(single(a), { acts }).until(5000).read('a.tokens')).toBeCloseTo(4.9, 6)
+  })
+
   test('the queue is first in, first out', () => {
     const run = start(single(constant(1000, { workers: 1 })), only(3))
     expect(run.until(2100).read('meanLatency')).toBe((1000 + 1900) / 2)
@@ -112,6 +119,17 @@ describe('a call', () => {
     expect(read(start(pair(call, constant(1000), { traffic })).until(1090), 'b.requests')).toEqual([10])
   })
 
+  test('a request that is cancelled during a backoff ends its cache refresh', () => {
+    const call = { retry: { backoff: '1s' }, cache: { ttl: '1h', keys: 1 } }
+    const traffic = { timeout: '50ms', cancelOnTimeout: true }
+    const run = start(pair(call, constant(1, { errorRate: 1 }), { traffic }), only(1))
+    const diagram = run.lab.diagrams.find(({ key }) => key === 'a-b-cache')!
+    const entries = (time: number) => diagram.highlight(run.until(time).simulation.world, run.simulation.params, time)
+    const empty = entries(50)
+    expect(entries(120)).not.toEqual(empty)
+    expect(entries(2000)).toEqual(empty)
+  })
+
   test('without a ready replica, an attempt fails at once and is retried', () => {
     const faults = [{ at: '0s', service: 'b', crash: 1 }]
     const run = start(pair({ retry: { attempts: 2 } }, constant(10), { faults })).until(1050)
@@ -184,6 +202,24 @@ describe('deadlines', () => {
         .until(5000)
         .read('b.rejected')
     expect([rejected(true), rejected(false)]).toEqual([2, 0])
+  })
+})
+
+describe('replicas', () => {
+  test('a crash takes ready replicas before those that are starting', () => {
+    const faults = [{ at: '2s', service: 'a', crash: 1 }]
+    const acts = [{ at: 1000, set: { 'a.replicas': 3 } }]
+    expect(
+      start(single(constant(1, { replicas: 2, startupTime: '1m' }), { faults }), { acts })
+        .until(3000)
+        .read('a.ready'),
+    ).toBe(1)
+  })
+
+  test('a restarted replica has no metric until it has been read twice', () => {
+    const a = constant(50, { workers: 1, autoscaler: { max: 2, metric: 'workers', target: '80%' } })
+    const run = start(single(a, { faults: [{ at: '1s', for: '10s', service: 'a', crash: 1 }] }))
+    expect([15_000, 30_000].map((time) => run.until(time).read('a.utilisation'))).toEqual([NaN, expect.closeTo(0.5, 2)])
   })
 })
 
