@@ -21,7 +21,7 @@ export const system = defineDerivedLab({
   omissions: [
     'A call’s cache is shared by all replicas of the caller, and all clients of a traffic source share one retry budget.',
     'There is one kind of request per service, and it makes every declared call once.',
-    'Threads share their replica’s cores equally. There is no cost of switching, memory, garbage collection or other pod on the node.',
+    'Threads share their replica’s cores equally. There is no switching cost, memory, garbage collection or noisy neighbour.',
     'Networks have a fixed latency and no bandwidth limit, connection pools or packet loss.',
     'Cache keys are equally popular, and cached data never changes.',
     'Readiness changes reach every load balancer at once, and health probes are suspended until a replica has started.',

@@ -16,7 +16,14 @@ import { isMainThread, parentPort, Worker, workerData } from 'node:worker_thread
 
 /** The clock's tick in milliseconds, well below a time slice. */
 const TICK = 0.25
-const [CLOCK, ARRIVED, TAKEN, ENDED, ITERATIONS, CHECKSUM] = [0, 1, 2, 3, 4, 5]
+
+// Indices of the shared counters.
+const CLOCK = 0
+const ARRIVED = 1
+const TAKEN = 2
+const ENDED = 3
+const ITERATIONS = 4
+const CHECKSUM = 5
 
 /** @param {Int32Array} counters */
 function compute(counters) {

@@ -132,14 +132,16 @@ function readCpu(container: unknown, manifest: ManifestReader): Cpu {
 function noteTiming(container: unknown, manifest: ManifestReader): void {
   const has = (key: string): boolean => fieldOf(container, key) !== undefined
   manifest.addNotice(
-    'Callers are assumed to learn at once that a pod has gone. Real endpoints lag by seconds, so crashes and releases lose more requests.',
+    'Callers are assumed to learn at once that a pod has gone. ' +
+      'Real endpoints lag by seconds, so crashes and releases lose more requests.',
   )
   if (!has('livenessProbe')) return
   manifest.addNotice('A failed liveness probe is assumed to kill the container at once, without a grace period.')
   manifest.addNotice(
     has('startupProbe')
       ? 'The startupProbe is assumed to allow for the whole “startupTime”.'
-      : 'There is no startupProbe, but probes are assumed to wait for “startupTime”. Kubernetes restarts a container that fails its liveness probe while it starts, so it may never start.',
+      : 'There is no startupProbe, but probes are assumed to wait for “startupTime”. ' +
+          'Kubernetes restarts a container that fails its liveness probe while it starts, so it may never start.',
   )
 }
 

@@ -43,7 +43,8 @@ export const hpaScaleDown: Incident = {
     summary: [
       'The HPA removed replicas from an overloaded service.',
       'Blocked workers hold CPU utilisation at {api.utilisation}, so only **{api.replicas} replicas** ' +
-        'remain. The outage continues for about a minute after the dependency recovers, until new ones start. With a timeout and an optional call, ' +
+        'remain. The outage continues for about a minute after the dependency recovers, until new ones start. ' +
+        'With a timeout and an optional call, ' +
         '{against.api.replicas} remain and {against.failed} requests fail.',
     ],
     baseline: {

@@ -8,12 +8,12 @@ import { breakerAllows, reportToBreaker } from '../policies/breaker.ts'
 import { finishRefresh, HIT, readCache, storeResponse } from '../policies/cache.ts'
 import { inheritedDeadline } from '../policies/deadline.ts'
 import { NO_RETRY, planRetry } from '../policies/retry.ts'
-import { type ClientState, clientOf } from './clients.ts'
+import { clientOf } from './clients.ts'
 import type { SystemContext } from './context.ts'
 import type { RetryEvent } from './events.ts'
 import type { EdgePlan } from './plan.ts'
 import { CLIENTS } from './topology.ts'
-import type { SystemWorld } from './world.ts'
+import type { ClientState, SystemWorld } from './world.ts'
 
 // The caller's side of an edge. Policies apply in this order: cache, retry, circuit breaker, timeout, load balancer.
 // `caller` is the row of the request that makes the call, and `row` is the row of one attempt.

@@ -1,24 +1,9 @@
-import type { Peer } from '../../../engines/balance.ts'
-import { type Breaker, createBreaker } from '../../../engines/circuit-breaker/breaker.ts'
-import { createRetryBudget, type RetryBudget } from '../../../engines/retry-budget.ts'
+import { createBreaker } from '../../../engines/circuit-breaker/breaker.ts'
+import { createRetryBudget } from '../../../engines/retry-budget.ts'
 import type { SystemContext } from './context.ts'
 import type { EdgePlan, ServicePlan } from './plan.ts'
 import { CLIENTS } from './topology.ts'
-import type { SystemWorld } from './world.ts'
-
-/** What one calling process keeps in memory for one call. A traffic source counts as one process. */
-export interface ClientState {
-  /** The calling replica's slot. */
-  readonly slot: number
-  breaker: Breaker | undefined
-  /** Number of the event in which the breaker last opened. */
-  openedBy: number
-  readonly budget: RetryBudget
-  /** Round robin's position among the ready replicas. Other balancers break ties from there. */
-  position: number
-  /** What a load-aware balancer knows about the called service, by slot. Created on first use. */
-  readonly peers: Peer[]
-}
+import type { ClientState, SystemWorld } from './world.ts'
 
 /** Returns the slot of the replica that handles the request in row `caller`. */
 export const callerSlot = ({ requests }: SystemWorld, edge: EdgePlan, caller: number): number =>
@@ -33,7 +18,7 @@ function createClient(world: SystemWorld, edge: EdgePlan, slot: number, ctx: Sys
     openedBy: 0,
     budget: createRetryBudget(edge.budget),
     // As in Envoy and gRPC, processes start at different replicas, or they would all select the same one at a time.
-    position: slot === 0 ? 0 : ctx.edgeRandom[edge.index]!.balancer.below(2 ** 20),
+    position: slot === 0 ? 0 : ctx.edgeRandom[edge.index]!.balancer.below(1 << 20),
     peers: [],
   }
   while (clients.length <= slot) clients.push(undefined)

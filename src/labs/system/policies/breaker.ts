@@ -6,11 +6,10 @@ import { createWindow } from '../../../engines/circuit-breaker/window.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import { recordTrail } from '../../../machine/trail.ts'
 import { isServing } from '../controllers/pool.ts'
-import type { ClientState } from '../model/clients.ts'
 import type { SystemContext } from '../model/context.ts'
 import type { EdgePlan } from '../model/plan.ts'
 import type { Edge } from '../model/topology.ts'
-import type { EdgeState, SystemWorld } from '../model/world.ts'
+import type { ClientState, EdgeState, SystemWorld } from '../model/world.ts'
 
 /** Records the transitions of the last operation. If it began a new state, starts that state's timer. */
 function publish(client: ClientState, breaker: Breaker, edge: EdgePlan, generation: number, ctx: SystemContext): void {

@@ -48,7 +48,7 @@ function checkRetry({ propagateDeadline, retry }: ClientSpec, caller: Inbound): 
         `Nothing is retried: the backoff outlasts the propagated deadline, at most ${formatDuration(caller.latestDeadline)}.`,
       ],
     ]
-  const longest = backoff * 2 ** (attempts - 2)
+  const longest = backoff * (1 << (attempts - 2))
   return [
     first === 0 &&
       jitter !== 'none' && ['retry.jitter', '“jitter” has no effect: there is no backoff to vary. Set “backoff”.'],
@@ -92,12 +92,15 @@ export function checkBreaker(call: CallSpec, caller: Inbound, { autoscaler, repl
     libraryTimeout !== undefined &&
       !canTimeOut(call, caller) && [
         'breaker',
-        `The breaker never counts a call that hangs. The ${profile} profile does not apply its library’s default timeout, so set “timeout: ${libraryTimeout / 1000}s” on the call.`,
+        `The breaker never counts a call that hangs. The ${profile} profile does not apply its library’s ` +
+          `default timeout, so set “timeout: ${libraryTimeout / 1000}s” on the call.`,
       ],
     calls > 0 &&
       calls + CHANCE * Math.sqrt(calls) < minimumCalls && [
         'breaker.minimumCalls',
-        `The breaker cannot open at this traffic: it needs ${formatNumber(minimumCalls)} calls in ${formatDuration(window!)}, but each calling replica has its own and makes at most about ${formatNumber(Math.ceil(calls))}.`,
+        `The breaker cannot open at this traffic: ` +
+          `it needs ${formatNumber(minimumCalls)} calls in ${formatDuration(window!)}, ` +
+          `but each calling replica has its own and makes at most about ${formatNumber(Math.ceil(calls))}.`,
       ],
     minimumCalls > windowCalls &&
       minimumCalls !== libraryDefaults[profile].minimumCalls && [

@@ -21,7 +21,8 @@ function checkQueue({ loadShedding, queue, workers }: ServiceSpec, { getsDeadlin
     loadShedding?.policy === 'deadline' &&
       !getsDeadline && [
         'loadShedding.policy',
-        'Load shedding by deadline has no effect: no caller sends a deadline. Set “timeout” and “propagateDeadline” on a call or traffic source to this service.',
+        'Load shedding by deadline has no effect: no caller sends a deadline. ' +
+          'Set “timeout” and “propagateDeadline” on a call or traffic source to this service.',
       ],
   ]
 }
@@ -66,7 +67,8 @@ function checkAutoscaler(service: ServiceSpec): Finding {
   return (
     peak <= autoscaler.target * (1 + tolerance) && [
       'autoscaler.target',
-      `The autoscaler never adds a replica: utilisation must exceed the target by ${formatPercent(tolerance)}, and cannot rise above ${formatPercent(peak)}.`,
+      `The autoscaler never adds a replica: utilisation must exceed the target by ${formatPercent(tolerance)}, ` +
+        `and cannot rise above ${formatPercent(peak)}.`,
     ]
   )
 }
@@ -97,7 +99,8 @@ function checkProbe(service: ServiceSpec, key: 'readinessProbe' | 'livenessProbe
     initialDelay > 0 &&
       initialDelay <= startupTime && [
         `${key}.initialDelay`,
-        `“initialDelay” has no effect in the simulation, which suspends probes for the startup time of ${formatDuration(startupTime)}.`,
+        `“initialDelay” has no effect in the simulation, ` +
+          `which suspends probes for the startup time of ${formatDuration(startupTime)}.`,
       ],
   ]
 }
