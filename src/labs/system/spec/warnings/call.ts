@@ -48,7 +48,7 @@ function checkRetry({ propagateDeadline, retry }: ClientSpec, caller: Inbound): 
         `Nothing is retried: the backoff outlasts the propagated deadline, at most ${formatDuration(caller.latestDeadline)}.`,
       ],
     ]
-  const longest = backoff * (1 << (attempts - 2))
+  const longest = backoff * (1 << Math.min(30, attempts - 2))
   return [
     first === 0 &&
       jitter !== 'none' && ['retry.jitter', '“jitter” has no effect: there is no backoff to vary. Set “backoff”.'],
