@@ -35,7 +35,7 @@ const layers = {
     'worker/client.ts',
     'worker/protocol.ts',
   ],
-  api: ['base', 'sim', 'contract', 'scenario', 'experiment', 'worker/explain.ts', 'labs/catalog.ts'],
+  api: ['base', 'sim', 'contract', 'scenario', 'experiment', 'worker/caption.ts', 'labs/catalog.ts'],
   cli: ['api', 'base', 'machine', 'sim', 'contract', 'formats', 'scenario', 'experiment', 'worker', 'labs/catalog.ts'],
   tooling: ['sim', 'contract', 'scenario', 'labs/catalog.ts', 'app/diagram', 'api/worker.ts'],
 }

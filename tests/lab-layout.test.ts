@@ -9,7 +9,7 @@ type Files = Readonly<Record<string, string>>
 
 /** Each module is either `name.ts` or a folder with `name/index.ts`. */
 const requiredModules = ['params', 'acts', 'model', 'probes', 'charts', 'diagrams', 'presets']
-const modules = [...requiredModules, 'theory', 'importers', 'exporters', 'design', 'solution', 'view/data']
+const modules = [...requiredModules, 'overdue', 'theory', 'importers', 'exporters', 'design', 'solution', 'view/data']
 const requiredFiles = ['lab.ts', 'lesson.md', 'lesson/steps.ts']
 const otherEntries = [...requiredFiles, 'lesson', 'View.tsx', 'view']
 
@@ -21,6 +21,7 @@ const fieldModules: Partial<Record<keyof AnyLab, string>> = {
   invariants: 'model/invariants',
   corrections: 'model/corrections',
   probes: 'probes',
+  overdue: 'overdue',
   charts: 'charts',
   metrics: 'charts',
   diagrams: 'diagrams',

@@ -9,8 +9,8 @@ export interface LogHistogram {
 
 /** Each power of two has 2⁶ buckets. A bucket's index is the leading bits of a double, which needs no logarithm. */
 const DROPPED_BITS = 20 - 6
-const SHORTEST: Millis = 1 / 128
-const LONGEST: Millis = 0x1_0000_0000
+const MIN_VALUE: Millis = 1 / 128
+const MAX_VALUE: Millis = 0x1_0000_0000
 /** Keeps a duration that exceeds a bucket's upper bound only by a rounding error in that bucket. */
 const TOLERANCE: Millis = 1e-5
 
@@ -21,9 +21,9 @@ function leadingBits(value: number): number {
   return bits.getUint32(0) >>> DROPPED_BITS
 }
 
-const FIRST = leadingBits(SHORTEST)
+const FIRST = leadingBits(MIN_VALUE)
 const bucketOf = (value: Millis): number =>
-  leadingBits(Math.min(LONGEST, Math.max(SHORTEST, value - TOLERANCE))) - FIRST
+  leadingBits(Math.min(MAX_VALUE, Math.max(MIN_VALUE, value - TOLERANCE))) - FIRST
 
 function upperBound(bucket: number): Millis {
   bits.setUint32(0, (FIRST + bucket + 1) << DROPPED_BITS)
@@ -32,7 +32,7 @@ function upperBound(bucket: number): Millis {
 }
 
 export const createLogHistogram = (): LogHistogram => ({
-  counts: new Int32Array(bucketOf(LONGEST) + 1),
+  counts: new Int32Array(bucketOf(MAX_VALUE) + 1),
   total: 0,
   max: 0,
 })

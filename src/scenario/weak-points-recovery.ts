@@ -46,7 +46,8 @@ export function measureRecovery(
   }
 
   function hasBacklog(at: number): boolean {
-    const [own, usual] = [run('inFlight')[at]!, baseline('inFlight')[at]!]
+    const own = run('inFlight')[at]!
+    const usual = baseline('inFlight')[at]!
     return own - usual > secondOfTraffic && exceedsNoise(own, usual)
   }
 

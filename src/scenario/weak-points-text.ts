@@ -29,7 +29,8 @@ export function listTimingWarnings({ at, duration, response, sweep }: WeakPointS
   const tooShort = `The faults are too short: ${response.slowest} needs ${seconds(response.reactionTime)} to take effect.`
   const cutOff =
     watched > 0
-      ? `The runs end ${formatDuration(watched)} after the faults. It can take ${seconds(needed)} to tell slow recovery from none.`
+      ? `The runs end ${formatDuration(watched)} after the faults. ` +
+        `It can take ${seconds(needed)} to tell slow recovery from none.`
       : 'The runs end before the faults do, so they cannot show recovery.'
   return [...(duration < response.reactionTime ? [tooShort] : []), ...(watched < needed ? [cutOff] : [])]
 }

@@ -81,12 +81,15 @@ function serviceEffects(service: ServicePlan): readonly SideEffect[] {
   const scaling: SideEffect = {
     probes: [replicas],
     describe(run, baseline) {
-      const [own, usual] = [run(replicas), baseline(replicas)]
+      const own = run(replicas)
+      const usual = baseline(replicas)
       const changes = [...own].map((count, i) => count - usual[i]!)
-      const [fewest, most] = [Math.min(...changes), Math.max(...changes)]
+      const fewest = Math.min(...changes)
+      const most = Math.max(...changes)
       const at = changes.indexOf(-fewest >= most ? fewest : most)
       if (Math.abs(changes[at]!) <= usual[at]! / 4) return undefined
-      return `The autoscaler scaled ${name} ${changes[at]! < 0 ? 'down' : 'up'} to ${formatCount(own[at]!, 'replicas')} instead of ${usual[at]}.`
+      const direction = changes[at]! < 0 ? 'down' : 'up'
+      return `The autoscaler scaled ${name} ${direction} to ${formatCount(own[at]!, 'replicas')} instead of ${usual[at]}.`
     },
   }
   return [
@@ -123,7 +126,8 @@ function retryEffect(plan: Plan): SideEffect {
 
 function edgeEffects(plan: Plan, edge: EdgePlan): readonly SideEffect[] {
   const name = callName(plan, edge)
-  const [hits, misses] = [`${edge.key}.cacheHits`, `${edge.key}.cacheMisses`]
+  const hits = `${edge.key}.cacheHits`
+  const misses = `${edge.key}.cacheMisses`
   const noTimeout: SideEffect = {
     probes: ['failed', 'late', 'overdue'],
     describe: (run, baseline, fault) =>
@@ -139,7 +143,8 @@ function edgeEffects(plan: Plan, edge: EdgePlan): readonly SideEffect[] {
     probes: [hits, misses],
     describe: (run, baseline) =>
       hitRate(run) < hitRate(baseline) / 2
-        ? `The cache ${name} did not refill: its hit rate ended at ${formatPercent(hitRate(run))} instead of ${formatPercent(hitRate(baseline))}.`
+        ? `The cache ${name} did not refill: ` +
+          `its hit rate ended at ${formatPercent(hitRate(run))} instead of ${formatPercent(hitRate(baseline))}.`
         : undefined,
   }
   return [...(edge.timeout === Infinity ? [noTimeout] : []), ...(edge.cache ? [coldCache] : [])]

@@ -26,7 +26,8 @@ function summarize({ now, plan, world }: Observed, overdue: number): string {
       : `No request ${isFirstSecond ? 'has ' : ''}completed ${period}.`
   if (overdue > 0) return `${waiting}. Those that succeeded ${period} took ${mean} on average.`
   if (!isSlow(world)) return `**All requests succeeded** ${period}, in ${mean} on average.`
-  return `**Requests are slow:** they took ${mean} on average ${period}, instead of about ${formatDuration(clientLatency(world, plan, 'usual'))}.`
+  const usual = formatDuration(clientLatency(world, plan, 'usual'))
+  return `**Requests are slow:** they took ${mean} on average ${period}, instead of about ${usual}.`
 }
 
 /** Summarises the last second for clients, and names what fails their requests, the most likely cause and any extra load. */

@@ -135,7 +135,8 @@ export function findMechanism(run: Observed): Finding {
 function describeErrors(run: Observed, service: number): string {
   const { injectedErrorRate, workload } = run.world.services[service]!
   const rate = injectedErrorRate || (isDefective(currentRelease(workload)) ? 0 : run.plan.services[service]!.errorRate)
-  return `Service ${nameOf(run, service)} ${rate > 0 ? `fails ${formatQuantity(rate, 'share')} of its requests` : 'has a bad release'}.`
+  const problem = rate > 0 ? `fails ${formatQuantity(rate, 'share')} of its requests` : 'has a bad release'
+  return `Service ${nameOf(run, service)} ${problem}.`
 }
 
 function describeUnready(run: Observed, service: number): string | undefined {

@@ -17,7 +17,7 @@ export interface ExpectedLatency {
 
 /** Multiples of the service time, and of the time between two completions on a busy replica. */
 const SLOW = { service: 5, queue: 15 }
-const LONGEST = { service: TAIL_FACTOR, queue: 60 }
+const OVERDUE = { service: TAIL_FACTOR, queue: 60 }
 
 function ownLatency({ cores, timing, workers }: ServicePlan): ExpectedLatency {
   const { serviceDistribution, serviceTime, serviceVariation } = timing
@@ -25,11 +25,11 @@ function ownLatency({ cores, timing, workers }: ServicePlan): ExpectedLatency {
   const interval = usual / Math.min(workers, cores > 0 ? Math.max(1, cores) : workers)
   const hasTail = serviceDistribution === 'lognormal' || serviceDistribution === 'pareto'
   const spread = hasTail ? Math.max(1, serviceVariation) : 1
-  const tail = serviceDistribution === 'constant' ? 2 : LONGEST.service * (hasTail ? 2 * spread * spread : 1)
+  const tail = serviceDistribution === 'constant' ? 2 : OVERDUE.service * (hasTail ? 2 * spread * spread : 1)
   return {
     usual,
     slow: spread * (SLOW.service * usual + SLOW.queue * interval),
-    longest: tail * usual + LONGEST.queue * spread * interval,
+    longest: tail * usual + OVERDUE.queue * spread * interval,
     retrying: 0,
   }
 }

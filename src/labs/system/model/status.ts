@@ -27,7 +27,7 @@ const totalRate = ({ traffic }: Plan['spec']): number => traffic.reduce((sum, { 
 /** Whether the latency or the backlog has been far above the usual for longer than a burst explains. */
 export const isSlow = ({ health }: SystemWorld): boolean => health.slowSeconds >= MIN_SLOW_SECONDS
 
-/** Counts the seconds in which the recent latency, or the one that the backlog implies by Little's law, is far above the usual. */
+/** Counts the seconds in which the latency, measured or implied by the backlog (Little's law), is far above the usual. */
 function measureSlowness(world: SystemWorld, plan: Plan): void {
   const { clients, health, requests, spike } = world
   const { latency, succeeded } = clients.recent
