@@ -41,6 +41,7 @@ export function isSameSubmission(lab: AnyLab, challenge: AnyChallenge, a: ParamV
     const values = challengeParams(lab, challenge, settings)
     return applyDependentBounds(labOf(lab, values).params, values)
   }
-  const [first, second] = [effective(a), effective(b)]
+  const first = effective(a)
+  const second = effective(b)
   return Object.keys({ ...first, ...second }).every((name) => first[name] === second[name] || lab.params[name]?.replays)
 }

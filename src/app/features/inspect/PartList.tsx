@@ -1,12 +1,11 @@
 import { useState } from 'react'
-import { useShallow } from 'zustand/react/shallow'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { qualifiedLabel } from '../../../contract/text.ts'
-import { listVisibleParts } from '../../../contract/visible-parts.ts'
 import type { Drawable } from '../../../machine/part.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import { explainTransition, explainTransitionAt, useOccurredParts } from '../../state/inspection.ts'
 import { useSession } from '../../state/session.ts'
+import { useVisibleParts } from '../../state/use-visible-parts.ts'
 import { useVisibleDiagram } from '../../state/visible-diagram.ts'
 import { SwitchControl } from '../../ui/controls/SwitchControl.tsx'
 import { Breakpoints } from './Breakpoints.tsx'
@@ -18,7 +17,7 @@ import { groupBySource } from './transition-sources.ts'
 export function PartList({ lab }: { readonly lab: AnyLab }) {
   const [showAll, setShowAll] = useState(false)
   const { diagram: shown } = useVisibleDiagram()
-  const visible = useSession(useShallow(({ frame }) => (frame ? listVisibleParts(lab, frame.params, shown) : [])))
+  const visible = useVisibleParts(lab)
   const diagramOf = (key: string) => lab.diagrams.find((diagram) => diagram.key === key)
   const occurred = useOccurredParts(lab)
   const groups = Object.entries(lab.partRegistry.diagrams as Readonly<Record<string, Drawable>>)

@@ -169,12 +169,16 @@ export const lesson: Lesson<P> = {
         misses: [
           {
             when: [{ value: 'ttl', below: 4500 }],
-            text: 'The pause is longer than the {ttl} TTL, so the lease expired at {last.life.expires} and another client took over.',
+            text:
+              'The pause is longer than the {ttl} TTL, so the lease expired at {last.life.expires} and another ' +
+              'client took over.',
             example: {},
           },
           {
             when: [{ value: 'count.life.expires', above: 0 }],
-            text: 'The lease still expired at {last.life.expires}. The TTL counts from the last heartbeat, which came before the pause began.',
+            text:
+              'The lease still expired at {last.life.expires}. The TTL counts from the last heartbeat, which ' +
+              'came before the pause began.',
             example: { set: { ttl: 4500 } },
           },
         ],

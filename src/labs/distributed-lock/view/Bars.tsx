@@ -1,7 +1,7 @@
 import type { TimeScale } from '../../../view/time-scale.ts'
 import { ASSUMED_HELD, DOWN, GRANTED, HELD, PAUSED, WAITING } from '../model/spans.ts'
 import { BLOCKED, ORPHANED, STALE_VALUE, VALID_VALUE } from './data/harm.ts'
-import type { TimelineSpan } from './data/timeline.ts'
+import type { TimelineSpan } from './data/timeline-items.ts'
 
 interface RowProps {
   readonly name: string

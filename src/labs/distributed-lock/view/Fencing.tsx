@@ -5,7 +5,7 @@ import { useWidth } from '../../../view/use-width.ts'
 import { ACCEPTED_FENCED, ASSUMED_HELD, PAUSED, STALE } from '../model/spans.ts'
 import { TimelineRow } from './Bars.tsx'
 import type { FencingTimeline } from './data/fencing.ts'
-import type { TimelineSpan, TimelineWrite } from './data/timeline.ts'
+import type { TimelineSpan, TimelineWrite } from './data/timeline-items.ts'
 import { Legend, WriteMarker, type WriteOutcome } from './Marks.tsx'
 
 const introductions: Readonly<Record<FencingTimeline['incident'], string>> = {

@@ -7,7 +7,8 @@ import { createTimeScale, type TimeScale } from '../../../view/time-scale.ts'
 import { ASSUMED_HELD, DOWN, GRANTED, HELD, PAUSED, STALE, STORED, WAITING } from '../model/spans.ts'
 import { CHAR_WIDTH, TimelineRow } from './Bars.tsx'
 import { BLOCKED, ORPHANED, STALE_VALUE, type StaleWrite } from './data/harm.ts'
-import type { HoldersTimeline, TimelineSpan, TimelineWrite } from './data/timeline.ts'
+import type { HoldersTimeline } from './data/timeline.ts'
+import type { TimelineSpan, TimelineWrite } from './data/timeline-items.ts'
 import { Legend, WriteMarker, type WriteOutcome } from './Marks.tsx'
 
 /** Sizes in CSS pixels: the rows, the time labels above them, the note below them and the names beside them. */

@@ -193,12 +193,16 @@ export const lesson: Lesson<P> = {
           },
           {
             when: [{ value: 'missed', above: 0 }],
-            text: 'A comparison every {antiEntropy} is too rare: it can be lost, or pick a peer without the rumor. Nodes still uninformed: {missed}.',
+            text:
+              'A comparison every {antiEntropy} is too rare: it can be lost, or pick a peer without the rumor. ' +
+              'Nodes still uninformed: {missed}.',
             example: { set: { antiEntropy: 8000 } },
           },
           {
             when: [{ value: 'messagesPerNode', above: 8 }],
-            text: 'Every node is informed, but anti-entropy never stops. Comparing every {antiEntropy} cost {messagesPerNode} messages per node.',
+            text:
+              'Every node is informed, but anti-entropy never stops. Comparing every {antiEntropy} cost ' +
+              '{messagesPerNode} messages per node.',
             example: { set: { antiEntropy: 500 } },
           },
         ],
@@ -256,7 +260,9 @@ export const lesson: Lesson<P> = {
           },
           {
             when: [{ value: 'falseDeaths', above: 0 }],
-            text: 'Indirect probes help, but sometimes every path loses a message, and the node cannot refute the report in time. False positives: {falseDeaths}.',
+            text:
+              'Indirect probes help, but sometimes every path loses a message, and the node cannot refute the ' +
+              'report in time. False positives: {falseDeaths}.',
             example: { set: { indirectProbes: 1 } },
           },
         ],

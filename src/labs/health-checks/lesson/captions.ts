@@ -14,6 +14,7 @@ import type { Rotation } from '../../../engines/health/rotation.ts'
 import { addFailureNotice } from '../../../kits/failure-notice.ts'
 import type { Part } from '../../../machine/part.ts'
 import { partRegistry } from '../diagrams/parts.ts'
+import type { HealthEvent } from '../model/events.ts'
 import { findRecentResults, PASSED, TIMED_OUT } from '../model/results.ts'
 import { isAvailable } from '../model/rotation.ts'
 import {
@@ -25,26 +26,16 @@ import {
   hostName,
   LIVENESS_PROBE,
   READINESS_PROBE,
-  SERVICE_COUNT,
   STARTUP_PROBE,
   serviceNames,
 } from '../model/topology.ts'
-import {
-  GRAY_FAILURE,
-  getCheckConfig,
-  type HealthWorld,
-  HUNG,
-  hasBooted,
-  LEAKING,
-  sourceIndex,
-} from '../model/world.ts'
+import { getCheckConfig, type HealthWorld, hasBooted, sourceIndex } from '../model/world.ts'
 import type { params } from '../params/index.ts'
+import { failingChecks, faultCaption, statusCaption } from './status-captions.ts'
 
 type HealthRunState = RunState<typeof params, HealthWorld>
 
 const { check, container, flow } = partRegistry.parts
-
-type CheckLabel = (typeof checkLabels)[number]
 
 /** How long a state change remains in the caption. */
 const CAPTION_DURATION: Millis = 6000
@@ -197,19 +188,6 @@ function empty({ world }: HealthRunState): Caption | undefined {
   }
 }
 
-/** Returns the checks that are failing on at least one replica of a service. */
-function failingChecks(world: HealthWorld, service: number): readonly CheckLabel[] {
-  const names: CheckLabel[] = []
-  for (let source = 0; source < CHECK_COUNT; source += 1) {
-    const fails = world.replicas.some(
-      ({ checks, host }) => getServiceIndex(host) === service && checks[source]?.verdict === 'fail',
-    )
-    const label = checkLabels[source]
-    if (fails && label !== undefined) names.push(label)
-  }
-  return names
-}
-
 /** Caption for when the maximum ejection percentage rounds down to zero replicas. */
 function ejectionLimitCaption({ params: values, world: { outliers, rules } }: HealthRunState): Caption | undefined {
   const overflows = outliers.reduce((sum, entry) => sum + entry.overflows, 0)
@@ -227,67 +205,6 @@ function ejectionLimitCaption({ params: values, world: { outliers, rules } }: He
       `${replicas(values.replicas)} is less than one. The threshold of ` +
       `${formatCount(values.outlierErrors, 'errors')} was reached ${formatCount(overflows, 'times')} with no ` +
       'effect.',
-  }
-}
-
-const faultTexts: Readonly<Record<number, string>> = {
-  [HUNG]: 'is hung',
-  [LEAKING]: 'is out of memory',
-  [GRAY_FAILURE]: 'has a gray failure',
-}
-
-/** Names a faulty replica, preferably one that still gets traffic, and says why it does or does not. */
-function faultCaption({ params: { readyReads, rotationBy }, world }: HealthRunState): Caption | undefined {
-  const faulty = world.replicas.filter(({ container, fault }) => fault in faultTexts && container.state !== 'waiting')
-  const serving = faulty.find(({ host }) => isAvailable(world, host))
-  const replica = serving ?? faulty[0]
-  if (!replica) return undefined
-  const subject = `Replica **${hostName(replica.host)} ${faultTexts[replica.fault]}**`
-  if (!serving) return { tone: 'caution', text: `${subject}. It is out of rotation, so it gets no requests.` }
-  const isProbed = rotationBy === 'active' || readyReads !== 'none'
-  const reason =
-    replica.fault === GRAY_FAILURE
-      ? 'its health checks pass'
-      : isProbed
-        ? 'too few of its probes have failed'
-        : 'it has no readiness probe'
-  return { tone: 'failed', text: `${subject}, but it is still in rotation because ${reason}.` }
-}
-
-/** Summarizes current service health. */
-function statusCaption({ world }: HealthRunState): Caption {
-  const { rules } = world
-  for (let service = 0; service < SERVICE_COUNT; service += 1) {
-    const failing = failingChecks(world, service)
-    if (failing.length === 0) continue
-    const critical = failing.some((name) => rules.critical[checkLabels.indexOf(name)])
-    const list = failing.join(', ')
-    const name = serviceNames[service] ?? ''
-    const subject = `**${list} ${pluralize(failing.length, 'check', 'checks')}** of ${name} ${pluralize(failing.length, 'fails', 'fail')}`
-    if (!critical)
-      return {
-        tone: 'caution',
-        text: `The ${subject}. That is not critical, so the service is only degraded and stays in rotation.`,
-      }
-    const isProbed = rules.endpoints.ready === 'critical' || rules.endpoints.ready === 'all'
-    if (isProbed)
-      return {
-        tone: 'failed',
-        text: `The ${subject} on at least one replica, which therefore fails its readiness probes.`,
-      }
-    return {
-      tone: 'caution',
-      text: `The ${subject}, but readiness does not check dependencies, so replicas stay in rotation.`,
-    }
-  }
-  const available = world.rotations.reduce((sum, rotation) => sum + rotation.available, 0)
-  const { requests, served } = world.totals
-  const are = pluralize(available, 'is', 'are')
-  return {
-    tone: available < world.replicas.length ? 'caution' : 'fine',
-    text:
-      `**${formatNumber(available)} of ${replicas(world.replicas.length)}** ${are} in rotation, with ` +
-      `${formatNumber(served)} of ${formatQuantity(requests, 'requests')} served so far.`,
   }
 }
 
@@ -363,4 +280,57 @@ export function followUpStats(part: number, { world }: HealthRunState): readonly
     ]
   }
   return []
+}
+
+const replicaName = (host: number): string => (host < 0 ? 'a replica' : hostName(host))
+const kinds = ['startup', 'liveness', 'readiness', 'load balancer']
+const probeName = (source: number): string => kinds[source - STARTUP_PROBE] ?? 'health'
+const checkName = (source: number): string => `${checkLabels[source] ?? 'health'} check`
+
+/** Describes an event for the event log. */
+export function describeEvent(event: HealthEvent): string | undefined {
+  switch (event.type) {
+    case 'request':
+      return 'A user sent a request'
+    case 'reply':
+      return `A request to ${replicaName(event.host)} completed`
+    case 'tick':
+      return `The ${checkName(event.source)} of ${replicaName(event.host)} was due`
+    case 'checked':
+      return (
+        `The ${checkName(event.source)} of ${replicaName(event.host)} returned ` +
+        `${event.passed ? 'successfully' : 'an error'}`
+      )
+    case 'checkTimer':
+      return `The timeout expired for the ${checkName(event.source)} of ${replicaName(event.host)}`
+    case 'probe':
+      return `The ${probeName(event.source)} probe of ${replicaName(event.host)} was due`
+    case 'probed':
+      return `The ${probeName(event.source)} probe of ${replicaName(event.host)} completed`
+    case 'probeTimer':
+      return `The ${probeName(event.source)} probe of ${replicaName(event.host)} timed out`
+    case 'watch':
+      return `The dashboard polled ${replicaName(event.host)}`
+    case 'prompt':
+      return `An immediate readiness probe of ${replicaName(event.host)} was triggered`
+    case 'start':
+      return `The restart backoff of ${replicaName(event.host)} expired`
+    case 'exit':
+      return `The killed process of ${replicaName(event.host)} exited`
+    case 'sweep':
+      return `The load balancer of ${serviceNames[event.service] ?? 'a service'} checked for expired ejections`
+    case 'kill':
+    case 'hang':
+    case 'leak':
+    case 'gray':
+      return `The “${event.type}” fault was injected into ${replicaName(event.host)}`
+    case 'restartAll':
+      return 'All processes were restarted'
+    case 'cut':
+      return `${serviceNames[event.service] ?? 'Every service'} was disconnected from a dependency`
+    case 'heal':
+      return 'All faults were cleared'
+    case 'burst':
+      return `A burst of ${formatCount(event.requests, 'requests')} arrived`
+  }
 }

@@ -196,7 +196,9 @@ export const lesson: Lesson<P> = {
         misses: [
           {
             when: [{ value: 'falseRemovals', above: 0 }],
-            text: 'Lost probes alone reached the threshold of {readyFall}, so Kubernetes removed healthy pods. False alarms: {falseRemovals}.',
+            text:
+              'Lost probes alone reached the threshold of {readyFall}, so Kubernetes removed healthy pods. ' +
+              'False alarms: {falseRemovals}.',
             example: { set: { readyFall: 1 } },
           },
           {
@@ -206,7 +208,9 @@ export const lesson: Lesson<P> = {
           },
           {
             when: [{ value: 'detection', above: 10_000 }],
-            text: 'Detection took {detection} with a {readyPeriod} period and a threshold of {readyFall}. Meanwhile, {failed} requests failed.',
+            text:
+              'Detection took {detection} with a {readyPeriod} period and a threshold of {readyFall}. ' +
+              'Meanwhile, {failed} requests failed.',
             example: {},
           },
         ],
@@ -287,12 +291,16 @@ export const lesson: Lesson<P> = {
         misses: [
           {
             when: [{ value: 'falseRestarts', above: 0 }],
-            text: 'Liveness checks the database, so Kubernetes killed {falseRestarts} healthy containers, and {needless} requests failed avoidably.',
+            text:
+              'Liveness checks the database, so Kubernetes killed {falseRestarts} healthy containers, and ' +
+              '{needless} requests failed avoidably.',
             example: {},
           },
           {
             when: [{ value: 'available', equals: 0 }],
-            text: 'Nothing was restarted, but readiness still checks the database. It removed every pod, and {needless} requests failed avoidably.',
+            text:
+              'Nothing was restarted, but readiness still checks the database. It removed every pod, and ' +
+              '{needless} requests failed avoidably.',
             example: { set: { liveReads: 'own' } },
           },
         ],

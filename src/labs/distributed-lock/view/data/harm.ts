@@ -1,6 +1,6 @@
 import type { Millis } from '../../../../base/units.ts'
 import { DOWN, GRANTED, STALE, STORED, WAITING } from '../../model/spans.ts'
-import type { TimelineSpan, TimelineWrite } from './timeline.ts'
+import type { TimelineSpan, TimelineWrite } from './timeline-items.ts'
 
 /** View-only span kind: the lock's holder has crashed, and the lock has not expired yet. */
 export const ORPHANED = 6

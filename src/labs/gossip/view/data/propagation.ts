@@ -8,7 +8,10 @@ import { MAX_CIRCLE_NODES } from '../../model/geometry.ts'
 import { type GossipWorld, LOST_MESSAGE } from '../../model/world.ts'
 import type { GossipParams } from '../../params/index.ts'
 
-/** Display statuses, indexed by the low three bits of a node's flags. A node is `missed` if no node still spreads the rumor that it lacks. */
+/**
+ * Display statuses, indexed by the low three bits of a node's flags. A node is `missed` if no node still spreads the
+ * rumor that it lacks.
+ */
 export const nodeStatuses = ['ignorant', 'knows', 'fresh', 'silent', 'down', 'away', 'missed'] as const
 export type NodeStatus = (typeof nodeStatuses)[number]
 const [UNINFORMED, KNOWS, FRESH, SILENT, FALLEN, GONE, MISSED] = [0, 1, 2, 3, 4, 5, 6] as const
