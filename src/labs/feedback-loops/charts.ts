@@ -7,7 +7,7 @@ import type { params } from './params.ts'
 export const metrics: readonly Metric<typeof params>[] = [
   metric('Success rate', 'share', '({pending} pending)', { tone: 'fine' }),
   metric('Requests failed', 'late', 'in total', { tone: 'failed' }),
-  metric('Recovery time', 'recovery', 'last collapse', { none: 'no recovery yet' }),
+  metric('Recovery time', 'recovery', 'after the last collapse', { none: 'no collapse so far' }),
   metric('Retries', 'repeated', 'additional attempts'),
 ]
 

@@ -38,7 +38,7 @@ export const feedbackLoops = defineLab({
   layout: {
     mainSettings: ['late', 'tries', 'waiting', 'strength'],
     overviewDiagram: () => 'call',
-    systemHeight: 232,
+    systemHeight: 200,
   },
   dials: ['arrivalRate', 'errors'],
   sampleInterval: 500,

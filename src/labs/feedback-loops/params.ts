@@ -29,7 +29,7 @@ export const params = defineParams({
     tryAfter: durationParam(
       0,
       'Retry delay',
-      'Mean delay, jittered between 0 and twice this value. 0 retries immediately.',
+      'The mean wait before a retry, jittered between 0 and twice this value. With 0, clients retry at once.',
       {
         min: 0,
         max: 30_000,

@@ -1,3 +1,4 @@
+import type { Millis } from '../../../base/units.ts'
 import type { Point, XYPlot } from '../../../contract/chart.ts'
 import { xyPlot } from '../../../contract/declare.ts'
 import type { View } from '../../../contract/lab.ts'
@@ -6,8 +7,10 @@ import { backlogSeconds, counterIncrease, type FeedbackWorld, NOMINAL_CAPACITY }
 import type { params } from '../params.ts'
 import { EVALUATIONS_PER_MINUTE, EVALUATIONS_PER_SECOND } from '../probes.ts'
 
-/** Per-second rates shown in the causal loop diagram. */
-export interface LoopFlowRates {
+/** What the system view draws. */
+export interface LoopViewData {
+  readonly now: Millis
+  /** Rates over the last second. */
   readonly users: number
   readonly repeated: number
   readonly held: number
@@ -15,7 +18,32 @@ export interface LoopFlowRates {
   readonly capacity: number
   /** Queued work, in milliseconds. */
   readonly work: number
-  readonly isPaused: boolean
+  readonly queued: number
+  /** Queued attempts whose client has already timed out. */
+  readonly expired: number
+  /** Requests that have failed since the run started. */
+  readonly failed: number
+  /** Retries that are waiting for their delay to end. */
+  readonly delayed: number
+  /** The used fraction of the retry budget, from 0 to 1. */
+  readonly budgetUsed: number
+  /** When the last pause ends, or −1 if there has been none. */
+  readonly resumeAt: Millis
+}
+
+/** The retry budget's window, in evaluations. */
+const BUDGET_WINDOW = 10 * EVALUATIONS_PER_SECOND
+
+function countExpired({ requests: { calls, services } }: FeedbackWorld, now: Millis): number {
+  let expired = 0
+  for (let row = services.queues.first[0]!; row >= 0; row = services.queues.next[row]!)
+    if (calls.deadline[row]! <= now) expired += 1
+  return expired
+}
+
+function measureBudgetUse(world: FeedbackWorld, budget: number): number {
+  const allowed = budget * counterIncrease(world, 'users', BUDGET_WINDOW)
+  return allowed > 0 ? Math.min(1, counterIncrease(world, 'repeated', BUDGET_WINDOW) / allowed) : 0
 }
 
 /** Plots goodput against load for the last two minutes, using 4 s averages. */
@@ -49,14 +77,20 @@ export const views: readonly View<typeof params, FeedbackWorld>[] = [
     key: 'loops',
     tab: 'Loops',
     first: true,
-    read: (world, _, now): LoopFlowRates => ({
+    read: (world, { budget }, now): LoopViewData => ({
+      now,
       users: counterIncrease(world, 'users', EVALUATIONS_PER_SECOND),
       repeated: counterIncrease(world, 'repeated', EVALUATIONS_PER_SECOND),
       held: counterIncrease(world, 'held', EVALUATIONS_PER_SECOND),
       answered: counterIncrease(world, 'answered', EVALUATIONS_PER_SECOND),
       capacity: world.capacity,
       work: backlogSeconds(world) * 1000,
-      isPaused: now < world.resumeAt,
+      queued: world.requests.services.waiting[0]!,
+      expired: countExpired(world, now),
+      failed: world.lost,
+      delayed: world.requests.pendingRetries,
+      budgetUsed: measureBudgetUse(world, budget),
+      resumeAt: world.resumeAt,
     }),
   },
   xyPlot('path', 'Load and goodput', path),
