@@ -6,7 +6,9 @@ import { StrategyCard, StrategyGroup } from '../../view/Strategies.tsx'
 import { ToneShape } from '../../view/ToneShape.tsx'
 import { ViewFrame } from '../../view/ViewFrame.tsx'
 import { strategies } from './model/world.ts'
+import type { FleetParams } from './params.ts'
 import type { FleetViewData } from './view/data.ts'
+import { describeDrift, Fleet } from './view/Fleet.tsx'
 import './view/view.css'
 
 const labels = {
@@ -16,9 +18,11 @@ const labels = {
   watch: ['Watch', 'streams and resyncs'],
 } as const
 
-/** Compares the same agents under the four delivery strategies. */
-export default function View({ data, onSet, params }: LabViewProps) {
-  const { summaries, desiredWorkers } = data as FleetViewData
+/** Compares the same agents under the four delivery strategies. A lesson shows only the selected one. */
+export default function View({ compact, data, onSet, params, speed }: LabViewProps) {
+  const fleet = data as FleetViewData
+  if (compact) return <Fleet fleet={fleet} settings={params as FleetParams} speed={speed} />
+  const { controller, desiredWorkers, isPartitioned, summaries } = fleet
   const agents = summaries[0]?.signs.length ?? 0
   // Make each grid about twice as wide as it is tall.
   const row = Math.max(15, Math.ceil(Math.sqrt(agents * 2)))
@@ -27,10 +31,13 @@ export default function View({ data, onSet, params }: LabViewProps) {
       <p className="steering-wanted">
         <b>Desired: {formatCount(desiredWorkers, 'workers')}</b> on{' '}
         {agents === 1 ? '1 agent' : `each of ${formatNumber(agents)} agents`}
+        {controller === 'down' && <em>The controller is down</em>}
+        {isPartitioned && <em>Half are partitioned</em>}
       </p>
       <StrategyGroup>
         {strategies.map((way, n) => {
-          const { rate, signs, outOfSync } = summaries[n] ?? { rate: 0, signs: '', outOfSync: 0 }
+          const summary = summaries[n]!
+          const { rate, signs, outOfSync } = summary
           return (
             <StrategyCard
               key={way}
@@ -38,9 +45,10 @@ export default function View({ data, onSet, params }: LabViewProps) {
               rule={way === 'watch' && params['resyncEvery'] === 0 ? 'streams, no resync' : labels[way][1]}
               choice={{ chosen: params['way'] === way, choose: () => onSet('way', way) }}
               result={{ count: outOfSync, word: 'out of sync', bad: signs.includes('x') }}
-              note={`${formatNumber(Math.round(rate * 10) / 10)} messages/s`}
+              note={`mean ${formatNumber(Math.round(rate * 10) / 10)} messages/s`}
             >
               <StatusGrid cells={signs} row={row} />
+              <p className="steering-causes">{describeDrift(summary).join('\n')}</p>
             </StrategyCard>
           )
         })}

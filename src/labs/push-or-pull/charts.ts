@@ -35,8 +35,10 @@ export const charts: readonly Chart<typeof params>[] = [
     series('reachedMost', '95%', 'dashed'),
     series('reached', '100%', 'dotted'),
   ]),
-  lines('drift', 'Drift', 'agents', 'No worker has died.', [
-    series('drifted', 'unrepaired', 'failed'),
+  lines('sent', 'Traffic', 'per second', 'No messages yet.', [series('sent', 'messages')]),
+  lines('drift', 'Drift', 'agents', 'All agents are in sync.', [
+    series('wrong', 'out of sync'),
+    series('drifted', 'with a dead worker', 'failed'),
     series('repaired', 'repaired', 'fine'),
   ]),
 ]

@@ -36,7 +36,7 @@ export const pushOrPull = defineLab({
   layout: {
     mainSettings: ['way', 'commands', 'pullEvery', 'resyncEvery'],
     overviewDiagram: ({ way }) => (way === 'pull' ? 'reconcile' : way),
-    systemHeight: 226,
+    systemHeight: 254,
     statusOnly: ['controller'],
   },
   dials: ['changes', 'loss'],

@@ -102,7 +102,7 @@ const faults = group('faults', {
   lifetime: numberParam(
     200_000,
     'ms',
-    'Worker failure interval',
+    'Worker failure interval per agent',
     'The mean time between worker failures on each agent. 0 disables failures.',
     {
       valueNames: { 0: 'Never' },

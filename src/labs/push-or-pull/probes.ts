@@ -38,6 +38,7 @@ export const probes = {
     sum(fleets[selectedStrategy(values)]!.drifted),
   ),
   repaired: gauge('Agents repaired so far', '', ({ fleets }, values) => fleets[selectedStrategy(values)]!.repaired),
+  sent: counter('Messages sent', 'messages', ({ fleets }, values) => fleets[selectedStrategy(values)]!.messages),
   messageRate: gauge('Mean message rate', '/s', ({ fleets }, values, now) =>
     now > 0 ? Math.round((fleets[selectedStrategy(values)]!.messages * 10_000) / now) / 10 : NaN,
   ),

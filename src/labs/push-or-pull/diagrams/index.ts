@@ -3,7 +3,7 @@ import { formatCount, formatDuration, formatNumber } from '../../../base/units.t
 import { countByState } from '../../../contract/declare.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import { ACK, type FleetWorld, PUSH } from '../model/world.ts'
-import type { params } from '../params.ts'
+import type { FleetParams, params } from '../params.ts'
 
 const states = ['listing', 'watching', 'disconnected']
 const statesOf = ({ stream }: FleetWorld) => Array.from(stream, (state) => states[state]!)
@@ -24,15 +24,20 @@ function pushOutcomes({ desired, fleets, unacked }: FleetWorld, strategy: typeof
   }
 }
 
+const unusedPushEdges = ({ lifetime }: FleetParams): readonly string[] => (lifetime === 0 ? ['workerDies'] : [])
+
 export const diagrams: readonly Diagram<typeof params, FleetWorld>[] = [
-  { key: 'push', tab: 'Push', highlight: (world) => pushOutcomes(world, PUSH) },
-  { key: 'ack', tab: 'Push + ack', highlight: (world) => pushOutcomes(world, ACK) },
+  { key: 'push', tab: 'Push', highlight: (world) => pushOutcomes(world, PUSH), omits: unusedPushEdges },
+  { key: 'ack', tab: 'Push + ack', highlight: (world) => pushOutcomes(world, ACK), omits: unusedPushEdges },
   {
     key: 'reconcile',
     tab: 'Reconcile',
-    highlight: (_, { pullEvery }) => ({
+    highlight: (_, { pullEvery, resyncEvery, way }) => ({
       current: [],
-      notes: { event: `pull: every ${formatDuration(pullEvery)}`, timer: 'watch only' },
+      notes: {
+        event: way === 'watch' ? 'on each change' : `poll every ${formatDuration(pullEvery)}`,
+        timer: way !== 'watch' ? 'watch only' : resyncEvery > 0 ? `every ${formatDuration(resyncEvery)}` : 'off',
+      },
     }),
   },
   { key: 'watch', tab: 'Watch', highlight: (world) => countByState(states, statesOf(world)) },

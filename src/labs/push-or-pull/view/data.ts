@@ -1,3 +1,5 @@
+import { sum } from '../../../base/math.ts'
+import type { Millis } from '../../../base/units.ts'
 import type { View } from '../../../contract/lab.ts'
 import { WATCHING } from '../../../engines/reconciliation/watch.ts'
 import type { FleetWorld } from '../model/world.ts'
@@ -6,6 +8,8 @@ import type { FleetParams, params } from '../params.ts'
 /** The view data for one delivery strategy. */
 export interface StrategySummary {
   readonly outOfSync: number
+  /** The agents that are out of sync and have lost a worker. */
+  readonly crashed: number
   /** Mean messages per second since the run started. */
   readonly rate: number
   /** One character per agent: `o` in sync, `!` temporary drift, `x` permanent drift. */
@@ -13,12 +17,21 @@ export interface StrategySummary {
 }
 
 export interface FleetViewData {
+  readonly now: Millis
   readonly desiredWorkers: number
+  /** Time since the desired state last changed, or Infinity if it never has. */
+  readonly sinceChange: Millis
+  readonly controller: 'up' | 'down' | 'restarted'
+  readonly isPartitioned: boolean
+  /** Agents whose command awaits an acknowledgement. */
+  readonly unacknowledged: number
+  /** Agents without an open watch stream. */
+  readonly disconnected: number
   readonly summaries: readonly StrategySummary[]
 }
 
 function read(
-  { desired, fleets, unacked, stream }: FleetWorld,
+  { changedAt, controllerDown, desired, fleets, generations, partitioned, unacked, stream }: FleetWorld,
   { resyncEvery }: FleetParams,
   now: number,
 ): FleetViewData {
@@ -29,9 +42,16 @@ function read(
     (agent: number) => resyncEvery > 0 || stream[agent] !== WATCHING,
   ]
   return {
+    now,
     desiredWorkers: desired.workers,
-    summaries: fleets.map(({ messages, workers, outOfSync: count }, strategy) => ({
+    sinceChange: desired.revision > 0 ? now - changedAt : Infinity,
+    controller: controllerDown ? 'down' : generations.controllerDown > 0 ? 'restarted' : 'up',
+    isPartitioned: partitioned,
+    unacknowledged: unacked.filter(Boolean).length,
+    disconnected: stream.filter((state) => state !== WATCHING).length,
+    summaries: fleets.map(({ drifted, messages, workers, outOfSync: count }, strategy) => ({
       outOfSync: count,
+      crashed: Math.min(count, sum(drifted)),
       rate: now > 0 ? (messages * 1000) / now : 0,
       signs: Array.from(workers, (actual, agent) =>
         actual === desired.workers ? 'o' : willRecover[strategy]?.(agent) ? '!' : 'x',
