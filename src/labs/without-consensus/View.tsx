@@ -9,6 +9,7 @@ import { ViewFrame } from '../../view/ViewFrame.tsx'
 import { shopName } from './lesson/captions.ts'
 import type { ShopParams } from './params.ts'
 import type { ShopsViewData, StrategyColumn } from './view/data.ts'
+import { Shops } from './view/Shops.tsx'
 import './view/view.css'
 
 const labels: Readonly<Record<StrategyColumn['way'], readonly [title: string, rule: string]>> = {
@@ -40,13 +41,16 @@ const localValueLabels: Readonly<Record<ShopParams['shared'], string>> = {
 const MAX_CELLS = 60
 const ROW = 15
 
-/** Compares the replication strategies, showing each shop's local value and the overall result. */
-export default function View({ data, onSet, params, view }: LabViewProps) {
+/** Compares the replication strategies, showing each shop's local value and the overall result. A lesson shows only one. */
+export default function View({ compact, data, onSet, params, view }: LabViewProps) {
   const shops = data as ShopsViewData
-  if (view === 'counters') return <MergeTable counters={shops.counters} />
+  if (view === 'counters') return <MergeTable shops={shops} />
   const shared = params['shared'] as ShopParams['shared']
   const tickets = shared === 'tickets'
   const [wrong, signs] = kinds[shared]
+  if (compact && (tickets || shared === 'likes')) return <Shops shops={shops} settings={params as ShopParams} />
+  // Oversold tickets follow the stock, and all strategies share one scale.
+  const scale = Math.max(...shops.columns.map(({ all, incorrect }) => all + incorrect))
   const tones = ['fine', 'failed', 'idle'] as const
   return (
     <ViewFrame className="shops-view">
@@ -63,7 +67,7 @@ export default function View({ data, onSet, params, view }: LabViewProps) {
               note={rejected > 0 ? `${formatNumber(rejected)} rejected` : undefined}
             >
               <LocalValues column={column} shops={shops} />
-              <StatusGrid cells={signsOf(column, tickets)} row={ROW} rows={MAX_CELLS / ROW} />
+              <StatusGrid cells={signsOf(column, tickets ? scale : column.all)} row={ROW} rows={MAX_CELLS / ROW} />
             </StrategyCard>
           )
         })}
@@ -96,21 +100,17 @@ function LocalValues({ column, shops }: { readonly column: StrategyColumn; reado
 }
 
 /** Encodes the results as one character per grid cell. With large counts, a cell represents several operations. */
-function signsOf({ all, incorrect, correct, rejected }: StrategyColumn, tickets: boolean): string {
-  const squares = Math.min(MAX_CELLS, all)
-  const of = (count: number): number => (all > 0 ? Math.ceil((Math.min(count, all) * squares) / all) : 0)
-  const wrong = of(incorrect)
-  const right = tickets ? Math.max(wrong, of(correct)) : squares - of(rejected)
-  return (
-    'x'.repeat(wrong) +
-    'o'.repeat(Math.max(0, right - wrong)) +
-    '.'.repeat(Math.max(0, squares - Math.max(right, wrong)))
-  )
+function signsOf({ all, incorrect, correct }: StrategyColumn, scale: number): string {
+  const cellsFor = (count: number): number => (scale > MAX_CELLS ? Math.ceil((count * MAX_CELLS) / scale) : count)
+  const wrong = cellsFor(incorrect)
+  const right = Math.min(cellsFor(correct), MAX_CELLS - wrong)
+  return ('o'.repeat(right) + 'x'.repeat(wrong)).padEnd(cellsFor(all), '.')
 }
 
 /** Shows how the G-Counters of all shops merge by taking the maximum of each entry. */
-function MergeTable({ counters }: { readonly counters: readonly (readonly number[])[] }) {
+function MergeTable({ shops: { counters, together } }: { readonly shops: ShopsViewData }) {
   const [first = []] = counters
+  const isPartitioned = together < first.length
   const names = [...first.map((_, shop) => `Replica ${shopName(shop)}`), 'Merged']
   return (
     <ViewFrame className="shops-counters">
@@ -118,6 +118,7 @@ function MergeTable({ counters }: { readonly counters: readonly (readonly number
         <caption>
           Each shop increments only its own column. A merge takes the maximum of each column, so no update is lost or
           counted twice. Underlined entries are out of date.
+          {isPartitioned && ' The dashed line is a network partition.'}
         </caption>
         <thead>
           <tr>
@@ -132,7 +133,11 @@ function MergeTable({ counters }: { readonly counters: readonly (readonly number
         </thead>
         <tbody>
           {counters.map((counter, row) => (
-            <tr key={names[row]}>
+            <tr
+              key={names[row]}
+              data-cut={isPartitioned && row === together}
+              data-object={row === first.length ? 'merged' : undefined}
+            >
               <th scope="row">{names[row]}</th>
               {counter.map((count, shop) => (
                 <td key={shopName(shop)} data-behind={count < (counters.at(-1)?.[shop] ?? 0)}>

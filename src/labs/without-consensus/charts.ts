@@ -13,7 +13,7 @@ const differ = 'not converged yet'
 /** The headline metrics for each type of shared data. */
 export const metrics: readonly Metric<typeof params>[] = [
   metric('Sold', 'sold', 'of {stock} tickets', { tone: 'fine', shownWhen: only('tickets') }),
-  metric('Counted', 'good', 'likes', { tone: 'fine', shownWhen: only('likes') }),
+  metric('Counted', 'good', 'likes, once merged', { tone: 'fine', shownWhen: only('likes') }),
   metric('Correct', 'good', 'of 12 items', { tone: 'fine', shownWhen: only('basket') }),
   metric('Fresh', 'good', 'reads', { tone: 'fine', shownWhen: only('price') }),
   metric('Oversold', 'bad', 'tickets', { tone: 'failed', shownWhen: only('tickets') }),
@@ -38,7 +38,7 @@ export const charts: readonly Chart<typeof params>[] = [
   lines('sold', 'Sold', 'tickets', nobody, [...byWay, series('rights', 'quotas', 'fine'), majority], {
     stepped: true,
     tall: true,
-    floor: 60,
+    floor: 4,
     marks: [referenceLine('total stock', ({ stock }) => stock)],
     shownWhen: only('tickets'),
   }),
@@ -74,6 +74,11 @@ export const charts: readonly Chart<typeof params>[] = [
     [series('rightsRefused', 'quotas', 'fine'), series('majorityRefused', 'majority', 'dotted')],
     { stepped: true, floor: 10, shownWhen: only('tickets', 'likes') },
   ),
+  lines('harm', 'Outcomes', 'buyers', nobody, [series('bad', 'oversold', 'failed'), series('refused', 'rejected')], {
+    stepped: true,
+    floor: 4,
+    shownWhen: only('tickets'),
+  }),
   lines(
     'agreed',
     'Time to converge',

@@ -11,7 +11,10 @@ const ITEM_COUNT = 12
 export const shopClaims: readonly CaptionClaim[] = [
   [/(\S+) of (\S+) tickets? (?:has|have) been sold/, (run) => [run.times('buyer.copyYes'), run.setting('stock')]],
   [/thinks it can still sell (\S+)\./, (run) => [run.probe('most')]],
-  [/has counted (\S+) likes/, (run) => [run.times('buyer.copyYes')]],
+  [
+    /have counted (\S+) likes?/,
+    (run) => [run.params['way'] === 'merge' ? run.times('buyer.copyYes') : run.probe('good')],
+  ],
   [/Last-writer-wins has lost (\S+)/, (run) => [run.times('buyer.copyYes') - run.probe('overwrite')]],
   [
     /(\S+) of (12) items are incorrect with last-writer-wins, (\S+) with set union/,

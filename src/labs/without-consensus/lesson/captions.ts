@@ -50,13 +50,10 @@ export function caption({ params, world }: ShopRunState): Caption {
     return { tone: overwritten + united > 0 ? 'caution' : 'fine', text }
   }
   if (shared === 'likes') {
-    const lost = by('overwrite').incorrect
-    return {
-      tone,
-      text:
-        `The CRDT has counted **${formatNumber(by('merge').correct)} likes**. Last-writer-wins has lost ${formatNumber(lost)} ` +
-        'of them.',
-    }
+    const counted = `Once merged, the replicas have counted **${formatCount(correct, 'likes')}**.`
+    if (incorrect > 0) return { tone, text: `${counted} Last-writer-wins has lost ${formatNumber(incorrect)} more.` }
+    if (rejected > 0) return { tone, text: `${counted} Shops that could not reach a majority rejected the others.` }
+    return { tone, text: `${counted} Each shop shows only the likes that it has heard about.` }
   }
   const way = selectedStrategy(params)
   const sold = correct + incorrect
@@ -64,6 +61,8 @@ export function caption({ params, world }: ShopRunState): Caption {
   const summary = `**${formatNumber(sold)} of ${formatCount(stock, 'tickets')}** ${have} been sold ${soldBy[way]}.`
   const localValues = world.states.map((_, shop) => localValue(world, way, shop, params))
   const max = Math.max(...localValues.filter((value) => !Number.isNaN(value)))
+  if (way === 'majority' && rejected > 0)
+    return { tone, text: `${summary} Shops that could not reach a majority rejected buyers while tickets remained.` }
   if (max <= 0) return { tone, text: `${summary} No shop shows any tickets left.` }
   const shop = shopName(localValues.indexOf(max))
   const verb = way === 'rights' ? 'has a remaining quota of' : 'thinks it can still sell'

@@ -1,25 +1,39 @@
-import type { Lesson } from '../../../contract/lesson-step.ts'
+import type { Lesson, StepScreen } from '../../../contract/lesson-step.ts'
 import type { params } from '../params.ts'
+import { partitionBetween } from '../presets.ts'
+
+type P = typeof params
+
+const counted = { label: 'Counted', probe: 'good', note: 'likes, once merged' }
+const lost = { label: 'Lost', probe: 'bad', note: 'likes' }
+const likesStop = { at: 13_000, set: { rate: 0 } }
+
+const bothRuns = (compare: string, series: 'bad' | 'refused'): StepScreen<P> => ({
+  compare,
+  pictureHeight: 140,
+  metrics: ['sold', 'bad', 'refused'],
+  chart: 'harm',
+  series: [series],
+})
 
 /** What replicas can do without agreeing first: merge counters and spend quotas. */
-export const lesson: Lesson<typeof params> = {
+export const lesson: Lesson<P> = {
   goal: 'Decide whether replicated data needs a merge, quotas or consensus, and explain what each costs in a partition.',
   steps: [
     {
       key: 'replicas',
       title: 'Replicas and gossip',
       text:
-        'Five shops, A to E, count likes for a product. Each updates its own copy of the count, called a ' +
-        '**replica**, without asking the others. Every {gossipEvery} it exchanges state with a random peer, which is ' +
-        'called **gossip**. Watch the boxes under “CRDT merge”.',
+        'Five [shops](shops) count likes for a product. Each [updates its own copy](replica.local) of the count, ' +
+        'called a **replica**, without asking the others. Every {gossipEvery} it exchanges state with a random peer, ' +
+        'which is called **[gossip](replica.gossips)**. The likes stop at 4 s.',
       scenario: { preset: 'likes', keepActs: false, acts: [{ at: 4000, set: { rate: 0 } }] },
       pauseAt: { at: 8000 },
-      screen: { metrics: [], chart: 'beliefs' },
-      controls: ['rate', 'gossipEvery'],
+      screen: { pictureHeight: 170, metrics: [counted, 'agreed'], chart: 'beliefs' },
+      controls: ['gossipEvery'],
       result:
-        'The replicas disagreed while likes were arriving. Once the likes stopped, they **converged**: within ' +
-        '{agreed}, every shop showed {most}. This is **eventual consistency**. The next two steps explain how the ' +
-        'shops combine their counts.',
+        'The replicas disagreed while likes were arriving. Then they **converged**: within {agreed}, every shop ' +
+        'showed {most}. This is **eventual consistency**.',
       claims: [
         { value: 'least', equals: 'most' },
         { value: 'agreed', above: 0, atMost: 4000 },
@@ -27,38 +41,81 @@ export const lesson: Lesson<typeof params> = {
     },
     {
       key: 'overwrite',
-      title: 'Overwriting loses updates',
+      title: 'Last-writer-wins',
       text:
-        'The simplest way to combine two replicas is **last-writer-wins**: the newer count overwrites the older one. ' +
-        'Watch the “Overwrite” card. This run also has a network **partition**, during which shops D and E cannot ' +
-        'reach the others.',
-      scenario: { preset: 'likes', set: { way: 'overwrite' } },
-      pauseAt: { at: 12_500 },
+        'The simplest way to combine two replicas is **last-writer-wins**: the newer count ' +
+        '[overwrites](replica.merges) the older one. From 3 s to 13 s, a network **partition** also separates shops ' +
+        'D and E from the others.',
+      scenario: { preset: 'likes', set: { way: 'overwrite' }, acts: [likesStop] },
+      pauseAt: { at: 18_000 },
       speed: 2,
-      screen: { metrics: ['bad'], chart: 'counted' },
-      controls: ['gossipEvery'],
+      screen: { pictureHeight: 170, metrics: [counted, lost], chart: 'beliefs' },
+      prediction: {
+        question: 'What do the shops show after the partition has healed?',
+        options: [
+          {
+            label: 'The same count, with every like',
+            claims: [{ value: 'bad', equals: 0 }],
+            feedback: 'An overwrite keeps one of two counts. It never adds them.',
+          },
+          {
+            label: 'The same count, but far too low',
+            claims: [
+              { value: 'least', equals: 'most' },
+              { value: 'bad', above: 'good' },
+            ],
+            feedback: 'The replicas agree on the newest count, whatever it omits.',
+          },
+          {
+            label: 'A different count on each side',
+            claims: [{ value: 'least', below: 'most' }],
+            feedback: 'Once gossip resumes, the newest count replaces all the others.',
+          },
+        ],
+      },
       result:
-        'Users sent {merge} likes, but the newest count is only **{overwrite}**. Whenever two shops count likes at ' +
-        'the same time, one count replaces the other and its likes are lost. Healing the partition cannot bring ' +
-        'them back.',
-      claims: [{ state: 'line.cut' }, { value: 'overwrite', below: 'merge', factor: 0.5 }],
+        'Users sent {merge} likes, and **[{bad} were lost](outcome)**. Whenever two shops count likes at the same ' +
+        'time, one count replaces the other.',
+      claims: [{ state: 'line.linked' }, { value: 'overwrite', below: 'merge', factor: 0.5 }],
     },
     {
       key: 'crdt',
-      title: 'Merge instead of overwriting',
+      title: 'One entry per shop',
       text:
         'A **CRDT** (conflict-free replicated data type) can be merged in any order without losing updates. In this ' +
-        'counter, each replica keeps one entry per shop and increments only its own. A merge takes the larger value ' +
-        'of each entry.',
-      scenario: { preset: 'likes', acts: [{ at: 13_000, set: { rate: 0 } }] },
-      from: 8000,
-      pauseAt: { at: 18_000 },
-      screen: { picture: 'counters', metrics: ['good', 'bad'], chart: 'counted' },
-      controls: ['rate'],
+        'counter, each replica keeps one entry per shop and increments only its own. A [merge](merged) takes the ' +
+        'larger value of each entry.',
+      scenario: { preset: 'likes' },
+      pauseAt: { at: 12_500 },
+      speed: 2,
+      screen: { picture: 'counters', pictureHeight: 340, metrics: [counted, lost], chart: 'beliefs' },
       result:
-        'After the partition healed, every replica converged on **all {merge} likes**. No shop had to wait for ' +
-        'another or reject a request. The cost is that a shop’s count is **stale** (out of date) until gossip ' +
-        'reaches it.',
+        'During the partition, the shops show only {least} to {most} likes: their entries for the other side are ' +
+        '**stale** (out of date). But each shop’s own entry is right, so the [merge](merged) has **all {merge} ' +
+        'likes**.',
+      claims: [{ state: 'line.cut' }, { value: 'bad', equals: 0 }, { value: 'most', below: 'merge' }],
+    },
+    {
+      key: 'converge',
+      title: 'Merge instead of overwriting',
+      text:
+        'The partition heals at 13 s, and [gossip](replica.gossips) reaches both sides again. Both runs received the ' +
+        'same likes.',
+      scenario: { preset: 'likes', acts: [likesStop] },
+      from: 10_000,
+      pauseAt: { at: 18_000 },
+      speed: 2,
+      baseline: { title: 'with last-writer-wins', set: { way: 'overwrite' } },
+      screen: {
+        compare: 'With CRDT merge',
+        pictureHeight: 140,
+        metrics: [counted, lost],
+        chart: 'beliefs',
+        series: ['least'],
+      },
+      result:
+        'Every [replica](shops) converged on **all {good} likes instead of {against.good}**. No shop had to wait for ' +
+        'another or reject a request.',
       claims: [
         { value: 'bad', equals: 0 },
         { value: 'refused', equals: 0 },
@@ -67,76 +124,78 @@ export const lesson: Lesson<typeof params> = {
     },
     {
       key: 'oversell',
-      title: 'Selling a limited stock',
+      title: 'Break a limit',
       text:
-        'The shops now sell {stock} tickets and count the sales with the same CRDT. A shop sells as long as its ' +
-        'replica shows tickets left. There are more buyers than tickets, and the network is partitioned for most ' +
-        'of the sale.',
-      scenario: { preset: 'tickets' },
-      pauseAt: { at: 16_000 },
-      speed: 2,
-      screen: { metrics: ['bad'], chart: 'sold' },
-      prediction: {
-        question: 'How many tickets will the shops sell?',
-        options: [
+        'The shops now sell {stock} tickets and count the sales with the same CRDT. A shop sells as long as [its ' +
+        'replica](replica.check) shows tickets left.',
+      scenario: { preset: 'tickets', set: { gossipEvery: 100 }, keepActs: false },
+      pauseAt: { at: 11_900 },
+      speed: 5,
+      screen: { pictureHeight: 170, metrics: ['sold', 'bad'], chart: 'sold', series: ['merge'] },
+      controls: [{ param: 'gossipEvery', min: 100, max: 2000 }],
+      turn: {
+        goal: 'Make the shops sell at least 30 tickets that do not exist.',
+        faults: [{ key: 'partition', label: 'Partition the network at 2 s', acts: partitionBetween(2000, 12_000) }],
+        hint:
+          'A shop oversells when it has not heard about the other shops’ sales. What keeps that news from it for ' +
+          'longest?',
+        solution: { faults: ['partition'] },
+        misses: [
           {
-            label: 'Exactly {stock}, because no sale is lost',
-            claims: [{ value: 'sold', equals: 'stock' }],
-            feedback: 'Every sale is counted eventually, but a shop decides before it has heard about the others.',
+            when: [{ value: 'bad', atMost: 3 }],
+            text:
+              'The shops sold {sold} of {stock} tickets. Gossip spread the last sales before many more buyers ' +
+              'arrived.',
+            example: {},
           },
           {
-            label: 'Fewer, because isolated shops stop selling',
-            claims: [{ value: 'sold', below: 'stock' }],
-            feedback: 'A shop consults only its own replica, so a partition does not stop it from selling.',
-          },
-          {
-            label: 'Far more than {stock}',
-            claims: [{ value: 'sold', above: 'stock', factor: 1.3 }],
-            feedback: 'Each side of the partition sells the remaining stock without seeing the other side’s sales.',
+            when: [{ value: 'bad', below: 30 }],
+            text:
+              '{bad} tickets were oversold while the replicas were stale, but then gossip caught up and stopped the ' +
+              'sale.',
+            example: { set: { gossipEvery: 2000 } },
           },
         ],
       },
+      why: { question: 'Why was a ticket oversold?', part: 'replica.oversells' },
       result:
-        'The shops sold {sold} tickets, so **{bad} were oversold**. Every replica now shows the same negative stock. ' +
-        'A CRDT makes replicas converge, but it cannot enforce an **invariant**, a rule that must always hold, such ' +
-        'as “never sell more than the stock”.',
-      claims: [
-        { value: 'least', equals: 'most' },
-        { value: 'most', below: 0 },
-      ],
+        '**[{bad} tickets were oversold.](outcome)** A CRDT loses no sale, but it cannot enforce an **invariant**: a ' +
+        'rule that must always hold, such as “never sell more than the stock”.',
+      claims: [{ value: 'bad', atLeast: 30 }],
     },
     {
       key: 'majority',
       title: 'Consensus protects the limit',
       text:
         'With **consensus**, the shops agree before they act: more than half of them must approve each sale. Only ' +
-        'one side of a partition can contain a majority, so two sides can never sell the same ticket. Watch shops D ' +
-        'and E under “Majority”.',
+        'one side of a [partition](partition) can contain a majority, so two sides can never sell the same ticket.',
       scenario: { preset: 'tickets', set: { way: 'majority' } },
-      pauseAt: { at: 7500 },
-      screen: { metrics: ['bad', 'refused'] },
-      controls: ['way'],
+      pauseAt: { at: 11_900 },
+      speed: 2,
+      baseline: { title: 'with CRDT merge', set: { way: 'merge' } },
+      screen: { ...bothRuns('With majority approval', 'bad'), diagram: 'line' },
       result:
-        'Nothing was oversold, but D and E could not reach a majority and **rejected {refused} buyers** while ' +
-        'tickets remained. Consensus costs **availability**: the smaller side of a partition cannot serve anyone.',
+        'Nothing was oversold, but D and E could not reach a majority and **[rejected {refused} buyers](rejected)** ' +
+        'while tickets remained. Consensus costs **availability**: the smaller side of a partition cannot serve ' +
+        'anyone.',
       claims: [{ state: 'line.cut' }, { value: 'bad', equals: 0 }, { value: 'refused', above: 10 }],
     },
     {
       key: 'quotas',
       title: 'Divide the stock in advance',
       text:
-        'A limit can also be enforced without a vote. Before the sale, each shop receives a **quota**, its own part ' +
-        'of the {stock} tickets, and it sells only from that quota. This technique is called **escrow**.',
+        'A limit can also be enforced without a vote. Before the sale, each [shop](shops) receives a **quota**, its ' +
+        'own part of the {stock} tickets, and it sells only while it [has quota](rights.inHand). This technique is ' +
+        'called **escrow**.',
       scenario: { preset: 'tickets', set: { way: 'rights' } },
       pauseAt: { at: 11_900 },
       speed: 2,
       baseline: { title: 'with majority approval', set: { way: 'majority' } },
-      screen: { metrics: ['bad', 'refused'], chart: 'sold' },
-      controls: ['way'],
+      screen: bothRuns('With quotas', 'refused'),
       result:
-        'Both sides of the partition kept selling, and **nothing was oversold**, because the quotas add up to the ' +
-        'stock. Quotas have a cost too: {refused} buyers were rejected by a shop that had run out while another ' +
-        'shop still had tickets.',
+        'Both sides kept selling, and **nothing was oversold**, because the quotas add up to the stock. Quotas have ' +
+        'a cost too: [{refused} buyers were rejected](rejected) by a shop that had [run out](rights.out) while ' +
+        'another still had tickets.',
       claims: [
         { value: 'bad', equals: 0 },
         { value: 'refused', above: 0 },
@@ -147,13 +206,13 @@ export const lesson: Lesson<typeof params> = {
       key: 'skew',
       title: 'Quotas in the wrong place',
       text:
-        'Shop A now has {busier} times the demand of shop E, but “Initial quotas” is still Equal. To compensate, a ' +
-        'shop asks a peer for more when its quota falls below the “Quota refill threshold”. The quiet shops, D and ' +
-        'E, are the ones that get partitioned.',
+        'Shop A now has {busier} times the demand of shop E, but all quotas start equal. A shop [asks a ' +
+        'peer](rights.asks) for a **refill** when its quota falls below {asksBelow}. The quiet shops, D and E, get ' +
+        'partitioned.',
       scenario: { preset: 'tickets', set: { way: 'rights', busier: 5, asksBelow: 3 } },
       pauseAt: { at: 8000 },
-      baseline: { title: 'without refills', set: { asksBelow: 0 } },
-      screen: { metrics: ['refused'], chart: 'refused' },
+      baseline: { title: 'without early refills', set: { asksBelow: 0 } },
+      screen: bothRuns('With early refills', 'refused'),
       prediction: {
         question: 'Will refills stop the busy shops from rejecting buyers?',
         options: [
@@ -170,9 +229,8 @@ export const lesson: Lesson<typeof params> = {
         ],
       },
       result:
-        'The shops **rejected {refused} buyers** with refills, and would have rejected {against.refused} without. ' +
-        'The unsold tickets are stranded on the other side of the partition. Quota must already be in the right ' +
-        'place when the network fails.',
+        'The shops **rejected {refused} buyers** with early refills, and {against.refused} without. The unsold ' +
+        'tickets are stranded on the other side of the [partition](partition).',
       claims: [
         { state: 'line.cut' },
         { value: 'sold', below: 'stock' },
@@ -181,22 +239,62 @@ export const lesson: Lesson<typeof params> = {
       ],
     },
     {
+      key: 'placement',
+      title: 'Put quota where the buyers are',
+      text:
+        'The demand and the [partition](partition) are the same. You decide how the tickets are divided, and how ' +
+        'early a shop [asks for a refill](rights.asks).',
+      scenario: { preset: 'tickets', set: { way: 'rights', busier: 5 } },
+      pauseAt: { at: 6000 },
+      speed: 2,
+      baseline: { title: 'with equal quotas', set: { firstShare: 'equal', asksBelow: 0 } },
+      screen: bothRuns('With your settings', 'refused'),
+      controls: ['firstShare', { param: 'asksBelow', min: 0, max: 6 }],
+      turn: {
+        goal: 'Reject at most 5 buyers in the first 6 s.',
+        hint: 'No quota can cross the partition. Where must it be before the network fails?',
+        solution: { set: { firstShare: 'demand' } },
+        misses: [
+          {
+            when: [{ value: 'asksBelow', equals: 0 }],
+            text: '{refused} buyers were rejected. The busy shops ran out while the quiet ones still had quota.',
+            example: {},
+          },
+          {
+            when: [{ value: 'asksBelow', above: 0 }],
+            text:
+              '{refused} buyers were rejected. Refills cannot bring back quota from the other side of the ' +
+              'partition.',
+            example: { set: { asksBelow: 3 } },
+          },
+        ],
+      },
+      result:
+        '**Rejections fell from {against.refused} to {refused}.** Quota must already be in the right place when the ' +
+        'network fails.',
+      claims: [{ value: 'refused', atMost: 5 }],
+    },
+    {
       key: 'summary',
       title: 'Summary: start from the invariant',
       text:
-        'Finally, the shops sell a single seat on a healthy network. One seat cannot be divided into quotas, and ' +
-        'buyers arrive faster than gossip can spread the first sale. Compare the four cards.',
+        'Finally, the [shops](shops) sell a single seat, faster than gossip can spread the first sale. One seat ' +
+        'cannot be divided: as a quota it belongs to one shop, and the others reject buyers while it is unsold.',
       scenario: { preset: 'seat', set: { way: 'majority', rate: 10 } },
       pauseAt: { at: 4000 },
       baseline: { title: 'with CRDT merge', set: { way: 'merge' } },
-      screen: { metrics: ['sold', 'bad'] },
-      controls: ['way', 'stock'],
+      screen: {
+        ...bothRuns('With majority approval', 'bad'),
+        diagram: false,
+        metrics: [{ label: 'Sales of the seat', probe: 'sold', note: '' }, 'bad'],
+      },
       result:
-        'The majority sold the seat once, while the CRDT sold it {against.sold} times. Use a **CRDT** when there is ' +
-        'no limit to enforce, and accept stale reads. Use **quotas** for a limit that can be divided, and accept ' +
-        'some rejections. A unique resource needs one owner or **consensus**.',
+        'The majority sold the seat once, and the CRDT {against.sold} times. A quota would sell it once, after ' +
+        '{rightsRefused} rejections. Use a **CRDT** when there is no limit to enforce, and **quotas** for a limit ' +
+        'that can be divided. A unique resource needs one owner or **consensus**.',
       claims: [
         { value: 'sold', equals: 1 },
+        { value: 'rights', equals: 1 },
         { value: 'against.sold', atLeast: 2 },
       ],
     },

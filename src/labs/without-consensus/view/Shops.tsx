@@ -1,0 +1,89 @@
+import { Fragment } from 'react'
+import { formatCount, formatNumber } from '../../../base/units.ts'
+import type { Tone } from '../../../machine/part.ts'
+import { ServiceBox, SystemLayout } from '../../../view/system/Boxes.tsx'
+import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
+import { shopName } from '../lesson/captions.ts'
+import { demandWeights, selectedStrategy } from '../model/world.ts'
+import type { ShopParams } from '../params.ts'
+import type { ShopsViewData, StrategyColumn } from './data.ts'
+
+interface ShopsProps {
+  readonly shops: ShopsViewData
+  readonly settings: ShopParams
+}
+
+type Segment = readonly [tone: Tone, count: number, label: string]
+
+/** Divides the likes that were sent, or the stock and the sales beyond it, by outcome. */
+function listSegments({ all, correct, incorrect }: StrategyColumn, isSale: boolean): readonly Segment[] {
+  const segments: readonly Segment[] = [
+    ['fine', correct, isSale ? 'sold' : 'counted once merged'],
+    ['failed', incorrect, isSale ? 'oversold' : 'lost'],
+    ['idle', isSale ? all - correct : 0, 'unsold'],
+  ]
+  return segments.filter(([, count]) => count > 0)
+}
+
+/** Returns a shop's problem, if it has one. */
+function findProblem({ all, correct, way }: StrategyColumn, value: number, isOpen: boolean): string | undefined {
+  if (!isOpen) return 'closed'
+  if (Number.isNaN(value)) return 'no majority'
+  return way === 'rights' && value === 0 && correct < all ? 'ran out' : undefined
+}
+
+/** Draws each shop's count of likes or tickets under the selected strategy, above what has really happened. */
+export function Shops({ settings, shops: { columns, open, together } }: ShopsProps) {
+  const column = columns.find(({ way }) => way === selectedStrategy(settings))!
+  const isSale = settings.shared === 'tickets'
+  const segments = listSegments(column, isSale)
+  const unit = !isSale ? 'likes' : column.way === 'rights' ? 'in quota' : 'left'
+  const demands = settings.busier > 1 ? demandWeights(settings).map((weight) => `${formatNumber(weight)}× load`) : []
+  const total = isSale ? `Stock: ${formatCount(column.all, 'tickets')}` : `${formatCount(column.all, 'likes')} sent`
+  const outcomes = segments.map(([, count, label]) => `${formatNumber(count)} ${label}`)
+  return (
+    <SystemLayout className="shop-floor" summary={`${[total, ...outcomes].join(', ')}.`} dense>
+      <div className="shop-replicas" data-object="shops">
+        {column.localValues.map((value, shop) => {
+          const problem = findProblem(column, value, open[shop] === true)
+          return (
+            <Fragment key={shopName(shop)}>
+              {shop === together && (
+                <span className="shop-partition" data-object="partition">
+                  partition
+                </span>
+              )}
+              <div data-problem={problem !== undefined || undefined}>
+                <ServiceBox title={`Shop ${shopName(shop)}`} note={demands[shop]}>
+                  {problem ? (
+                    <strong>{problem}</strong>
+                  ) : (
+                    <span>
+                      <b>{formatNumber(value)}</b> {unit}
+                    </span>
+                  )}
+                </ServiceBox>
+              </div>
+            </Fragment>
+          )
+        })}
+      </div>
+      <div className="shop-totals">
+        <b>{total}</b>
+        <DroppedWork
+          count={column.rejected}
+          label={isSale ? 'buyers rejected' : 'rejected'}
+          tone="caution"
+          object="rejected"
+        />
+      </div>
+      <div className="shop-outcome" data-object="outcome">
+        {segments.map(([tone, count], index) => (
+          <span key={tone} data-tone={tone} style={{ flexGrow: count }}>
+            {outcomes[index]}
+          </span>
+        ))}
+      </div>
+    </SystemLayout>
+  )
+}
