@@ -131,3 +131,11 @@ test('at 320 px the page is accessible, and a bookmark and an answer can be adde
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320)
   expect(await findViolations(page)).toEqual([])
 })
+
+test('Pause and the list of runs are in the window while a run plays', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await page.goto('./#/reflection?question=4')
+  await expect.poll(() => clockOf(page)).toBeGreaterThan(0)
+  await expect(button(page, 'Pause')).toBeInViewport({ ratio: 1 })
+  await expect(page.getByRole('list', { name: 'Runs' })).toBeInViewport({ ratio: 1 })
+})

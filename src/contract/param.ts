@@ -86,6 +86,8 @@ export interface ChoiceParam<Key extends string = string> extends Common {
 export interface SwitchParam extends Common {
   readonly kind: 'switch'
   readonly default: boolean
+  /** Timeline markers for a switch whose label reads badly before “on” or “off”. */
+  readonly markers?: { readonly on: string; readonly off: string }
 }
 
 /** An imported load trace in the text format of `parseTrace`. */

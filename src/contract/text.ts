@@ -123,6 +123,7 @@ export function markerLabel(lab: AnyLab, act: PlannedAct, values: ParamValues): 
   const parts = Object.entries(act.set ?? {}).flatMap(([name, value]) => {
     const param = (lab.params as Params)[name]
     if (!param) return []
+    if (param.kind === 'switch' && param.markers) return param.markers[value ? 'on' : 'off']
     return qualifiedLabel({ ...param, label: `${param.label} ${formatParamValue(param, value)}`.toLowerCase() })
   })
   if (!declared) return parts.join(', ')

@@ -136,14 +136,17 @@ export const params = defineParams({
       },
       step: CONTROL_PERIOD,
     }),
-    blind: toggle(
-      false,
-      'Hide actual state',
-      'Limits views, charts and metrics to the delayed data that the controller sees.',
-      {
-        advanced: true,
-      },
-    ),
+    blind: {
+      ...toggle(
+        false,
+        'Hide actual state',
+        'Limits views, charts and metrics to the delayed data that the controller sees.',
+        {
+          advanced: true,
+        },
+      ),
+      markers: { on: 'actual values hidden', off: 'actual values shown' },
+    },
     noise: numberParam(0.5, 'instances', 'Noise', 'Standard deviation of the noise in the measured demand.', {
       min: 0,
       max: 5,

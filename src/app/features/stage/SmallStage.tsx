@@ -32,12 +32,15 @@ interface CompactPlayerProps extends Parts {
   /** Subtitle. */
   readonly note?: string | undefined
   readonly sentence?: string
-  /** Controls for the bottom bar. Without any, the Play button moves to the header. */
+  /** Places the bar of controls above the run, where a tall run cannot push it out of the window. */
+  readonly controlsFirst?: boolean
+  /** Controls for the bar. Without any, the Play button moves to the header. */
   readonly children?: ReactNode
 }
 
 /** A compact player for pages other than labs. A page can have only one, because it uses the shared session. */
-export default function CompactPlayer({ clip, title, note, sentence, children, ...parts }: CompactPlayerProps) {
+export default function CompactPlayer(props: CompactPlayerProps) {
+  const { clip, title, note, sentence, controlsFirst = false, children, ...parts } = props
   const lab = useSession((state) => state.lab)
   const placeholder = useOpenClip(clip)
   const bar = (
@@ -56,9 +59,10 @@ export default function CompactPlayer({ clip, title, note, sentence, children, .
         {!children && bar}
         {sentence !== undefined && <p>{sentence}</p>}
       </header>
+      {controlsFirst && children && bar}
       {placeholder ?? (lab && <Run key={lab.id} lab={lab} {...parts} />)}
       <RunProgress />
-      {children && bar}
+      {!controlsFirst && children && bar}
     </section>
   )
 }

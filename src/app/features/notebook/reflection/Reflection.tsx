@@ -64,6 +64,7 @@ export default function Reflection() {
         />
         <div id="question" className="reflection-body" role="tabpanel" aria-labelledby={`question-${chosen}`}>
           <h1>{NOTEBOOK_HEADINGS[question.number]}</h1>
+          <RunCards choice={choice} onPlay={play} />
           <ExampleRunPlayer choice={choice} onAgain={() => choose({ ...choice, run: { ...run, left: undefined } })} />
           <div className="notes" key={chosen}>
             <NoteEntries question={question.number} onPlay={play} />
@@ -75,7 +76,6 @@ export default function Reflection() {
             <RemovedEntries />
             <NotebookTools answered={reflectionQuestions.filter(written).length} />
           </div>
-          <RunCards choice={choice} onPlay={play} />
         </div>
       </main>
       <PrintedNotes />

@@ -30,6 +30,7 @@ export function ExampleRunPlayer({
   return (
     <CompactPlayer
       clip={run}
+      controlsFirst
       title={run.title}
       note={noteOf(run)}
       sentence={(ended && run.result) || run.caption}
