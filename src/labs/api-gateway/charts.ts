@@ -41,8 +41,8 @@ export const charts: readonly Chart<typeof params>[] = [
 ]
 
 export const metrics: readonly Metric<typeof params>[] = [
-  metric('Succeeded', 'answered', 'of {offered} requests', { tone: 'fine' }),
+  metric('Succeeded', 'answered', 'of {offered} from all clients', { tone: 'fine' }),
   metric('Failed', 'hurt', 'legitimate requests', { tone: 'failed' }),
-  metric('Recovery time', 'recovery', 'last incident', { none: 'none yet' }),
+  metric('Recovery time', 'recovery', 'last incident', { none: 'no outage' }),
   metric('Backend attempts', 'cost', 'per request', { none: 'no attempts yet' }),
 ]

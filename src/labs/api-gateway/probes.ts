@@ -1,3 +1,4 @@
+import type { Millis } from '../../base/units.ts'
 import type { Probe } from '../../contract/chart.ts'
 import { counter, gauge, timeUntil } from '../../contract/declare.ts'
 import { fastFailureTrafficBound } from '../../engines/balance.ts'
@@ -18,6 +19,10 @@ export const trafficShares = (world: GatewayWorld): number[] =>
 export const countUnconnectedBackends = (world: GatewayWorld): number =>
   trafficShares(world).filter((share, index) => share === 0 && world.connectionPeers[index]!.inFlight === 0).length
 
+/** Counts the backends that a poison request has crashed and that have not restarted yet. */
+export const countCrashedBackends = (world: GatewayWorld, now: Millis): number =>
+  pooledBackends(world).filter(({ crashedUntil }) => now < crashedUntil).length
+
 const inFlight = ({ peers, poolSize }: GatewayWorld): number[] => peers.slice(0, poolSize).map((peer) => peer.inFlight)
 const { offered, answered, p50, p95, p99 } = requestProbes
 
@@ -32,6 +37,11 @@ export const probes = {
   limited: counter('Rate limited', 'requests', ({ counts }) => counts.responses.limited),
   failed: counter('5xx', 'requests', ({ counts }) => counts.responses.failed),
   hurt: counter('Failed legitimate requests', 'requests', ({ counts }) => counts.failed),
+  legitimateOk: counter(
+    'Successful legitimate requests',
+    'requests',
+    ({ counts }) => counts.legitimate - counts.failed,
+  ),
   hurtNow: gauge('Error rate in the last second', 'share', recentErrorRate),
   hurtShare: gauge('Error rate of legitimate requests', 'share', ({ counts }) => counts.failed / counts.legitimate),
   slowShare: gauge('Legitimate requests over 250 ms', 'share', ({ counts }) => counts.slow / counts.legitimate),
@@ -61,6 +71,7 @@ export const probes = {
     '',
     (world) => pooledBackends(world).filter(({ state }) => state === 'used').length,
   ),
+  crashed: gauge('Crashed backends', '', (world, _, now) => countCrashedBackends(world, now)),
   idleBackends: gauge('Backends without connections or traffic', '', (world, { longLived }) =>
     longLived ? countUnconnectedBackends(world) : NaN,
   ),

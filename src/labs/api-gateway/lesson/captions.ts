@@ -115,7 +115,7 @@ export function caption(state: GatewayRunState): Caption {
     const limited = countInLastSecond(world, ({ responses }) => responses.limited)
     const detail =
       describeBackends(state) ||
-      (limited > 0 ? `Rate limits rejected ${formatNumber(limited)} of the other requests.` : '')
+      (limited > 0 ? `Rate limits rejected ${formatNumber(limited)} of the other clients’ requests.` : '')
     return { tone: 'fine', text: `**Every legitimate request** in the last second succeeded. ${detail}`.trim() }
   }
   const at = (gate: GatewayStage) => countInLastSecond(world, ({ failedAt }) => failedAt[gate])

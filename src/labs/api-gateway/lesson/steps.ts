@@ -3,6 +3,15 @@ import type { params } from '../params/index.ts'
 
 const breaks = { at: 2000, do: 'break' }
 const floods = { at: 2000, do: 'noisy' }
+const poison = { at: 2000, do: 'poison' }
+
+const failed = { label: 'Failed', probe: 'hurt', note: 'legitimate requests', tone: 'failed' } as const
+const succeeded = { label: 'Succeeded', probe: 'legitimateOk', note: 'legitimate requests', tone: 'fine' } as const
+const latency = { label: 'Latency, p99', probe: 'p99', note: 'of successful requests' }
+const crashed = { label: 'Crashed', probe: 'crashed', note: 'backends' }
+
+/** The screen of a step that draws the baseline above its own run. */
+const beside = (compare: string) => ({ compare, pictureHeight: 150 })
 
 export const lesson: Lesson<typeof params> = {
   goal:
@@ -13,56 +22,118 @@ export const lesson: Lesson<typeof params> = {
       key: 'parts',
       title: 'One entrance for many servers',
       text:
-        'An **API gateway** receives every request and forwards it to one of {backends} servers, the **backends**. ' +
-        'First it checks the caller’s **token**, which proves who they are, and the token’s **scope**, which says ' +
-        'what they may do.',
-      scenario: { keepActs: false },
+        'An **[API gateway](gateway)** receives every request from [users](users). It checks the [token](token), ' +
+        'which proves who the caller is, and its [scope](scope), which says what they may do. A ' +
+        '[load balancer](balancer) then picks one of {backends} [backends](backends).',
+      scenario: { keepActs: false, set: { userRate: 0 } },
       pauseAt: { at: 4000 },
-      screen: { metrics: ['answered', 'hurt'] },
-      controls: ['arrivalRate'],
+      screen: { diagram: 'gates', metrics: [succeeded, failed] },
+      controls: [{ param: 'arrivalRate', min: 20, max: 800, step: 20 }],
       result:
-        'The gateway rejected {denied} requests with a bad token or scope, and its **load balancer** spread the rest ' +
-        'over the backends. The “Failed” metric counts only **legitimate** requests, those from ordinary users with ' +
-        'valid access. None has failed.',
+        'The gateway rejected {denied} requests with a [bad token](gates.invalid) or scope. Requests from ordinary ' +
+        'users with valid access are **legitimate**, and none of those has failed.',
       claims: [
         { value: 'denied', above: 1 },
         { value: 'hurt', equals: 0 },
-        { value: 'leastShare', above: 0.05 },
       ],
+    },
+    {
+      key: 'flood',
+      title: 'One user can overload everyone',
+      text:
+        'One more user has a valid token and a script that sends requests in a loop. The gateway forwards them all, ' +
+        'and they share the queues of the [backends](backends) with everyone else. Watch the **p99 latency**, the time ' +
+        'within which 99% of requests finish.',
+      scenario: { keepActs: false, set: { userRate: 0, noisyRate: 100 } },
+      speed: 2,
+      pauseAt: { at: 6000 },
+      screen: { diagram: 'gates', metrics: [failed, latency], chart: 'hurt' },
+      controls: [{ param: 'noisyRate', min: 100, max: 1000, step: 50 }],
+      turn: {
+        goal: 'Raise the [noisy user’s](flood) rate until over 100 legitimate requests have failed.',
+        hint: 'Together the backends can serve about 600 requests per second. The other users send {arrivalRate}.',
+        solution: { set: { noisyRate: 600 } },
+        misses: [
+          {
+            when: [
+              { value: 'hurt', equals: 0 },
+              { value: 'p99', below: 400 },
+            ],
+            text: 'No request failed. The backends still keep up with an extra {noisyRate}.',
+            example: {},
+          },
+          {
+            when: [{ value: 'hurt', atMost: 100 }],
+            text: 'The queues are growing, and the slowest requests take {p99}. Most still finish within the {tryTimeout} timeout: {hurt} have failed.',
+            example: { set: { noisyRate: 400 } },
+          },
+        ],
+      },
+      result:
+        '**{hurt} legitimate requests failed.** One user filled the queue of every backend, so everyone’s requests ' +
+        'time out or find no room.',
+      claims: [{ value: 'hurt', above: 100 }],
     },
     {
       key: 'limit',
       title: 'Limit each user',
       text:
-        'One user starts sending 600 requests per second, as much as all the backends can serve. A **rate limit** ' +
-        'rejects requests above a set rate with status 429. The token identifies the user, so each one gets their ' +
-        'own “User limit” of {userRate}.',
-      scenario: { keepActs: false, acts: [floods] },
-      pauseAt: { at: 8000 },
+        'A **rate limit** rejects requests above a set rate with status 429. The token identifies the user, so ' +
+        'the [user limit](user) applies to each one separately. The [noisy user](flood) sends {noisyRate}.',
+      scenario: { keepActs: false, set: { userRate: 1000, noisyRate: 600 } },
+      speed: 2,
+      pauseAt: { at: 6000 },
       baseline: { title: 'without a user limit', set: { userRate: 0 } },
-      screen: { metrics: ['hurt'], chart: 'answers' },
-      controls: ['userRate', 'noisyRate'],
+      screen: { ...beside('With a user limit'), diagram: 'gates', metrics: [failed, latency], chart: 'hurt' },
+      controls: [{ param: 'userRate', min: 5, max: 1000, step: 5 }],
+      turn: {
+        goal: 'Find a limit that never rejects ordinary users and keeps their p99 latency below 400 ms.',
+        hint: 'The {users} ordinary users send {arrivalRate} between them. Allow each one more than that share, but far less than the noisy user sends.',
+        solution: { set: { userRate: 20 } },
+        misses: [
+          {
+            when: [{ value: 'userRate', atMost: 10 }],
+            text: 'Ordinary users send about 10/s each. A limit of {userRate} leaves no headroom, so it rejects them too once their burst allowance is spent.',
+            example: { set: { userRate: 5 } },
+          },
+          {
+            when: [{ value: 'hurt', above: 0 }],
+            text: '{hurt} legitimate requests failed. A limit of {userRate} still lets the noisy user overload the backends.',
+            example: {},
+          },
+          {
+            when: [{ value: 'p99', atLeast: 400 }],
+            text: 'Nothing has failed yet, but at {userRate} the noisy user builds up queues. The p99 latency is {p99}.',
+            example: { set: { userRate: 400 } },
+          },
+        ],
+      },
       result:
-        'The limit rejected {limited} of the noisy user’s requests, and **no legitimate request failed**. Without ' +
-        'it, the backends would have been overloaded, and {against.hurt} requests from other users would have ' +
-        'failed. “Succeeded” is lower because it also counts the noisy user.',
+        'The limit [rejected](gates.afterRefused) {limited} of the noisy user’s requests. **No legitimate request ' +
+        'failed, instead of {against.hurt}.**',
       claims: [
-        { value: 'limited', above: 3000 },
+        { value: 'userRate', above: 10 },
         { value: 'hurt', equals: 0 },
-        { value: 'against.hurt', above: 100 },
+        { value: 'p99', below: 400 },
       ],
     },
     {
       key: 'fast-failure',
       title: 'A backend breaks',
       text:
-        '“Load balancing” is set to “Least connections”: each request goes to the backend with the fewest requests ' +
-        'in progress. A healthy backend takes about {serviceTime}. Backend 3 is about to break and return an error ' +
-        'after only 2 ms.',
+        'The [load balancer](balancer) uses **least connections**: each request goes to the backend with the fewest ' +
+        'requests in progress. A healthy backend takes about {serviceTime}. [Backend 3](backend3) is about to break ' +
+        'and return an error after only 2 ms.',
       scenario: { keepActs: false, acts: [breaks] },
       pauseAt: { at: 6000 },
       baseline: { title: 'with round robin', set: { balance: 'roundRobin' } },
-      screen: { metrics: ['hurt'], chart: 'shares' },
+      screen: {
+        ...beside('With least connections'),
+        diagram: false,
+        metrics: [{ label: 'Traffic to backend 3', probe: 'watchedShare', note: 'in the last second' }, failed],
+        chart: 'shares',
+        series: ['watchedShare'],
+      },
       prediction: {
         question: 'How much of the traffic will the broken backend receive?',
         options: [
@@ -74,40 +145,37 @@ export const lesson: Lesson<typeof params> = {
           {
             label: 'One sixth, like every other backend',
             claims: [{ value: 'watchedShare', atLeast: 0.08, atMost: 0.25 }],
-            feedback:
-              'Round robin, which takes turns, would send it one sixth. Least connections prefers backends that ' +
-              'finish quickly.',
+            feedback: 'That is true of round robin, which takes turns. Least connections prefers fast backends.',
           },
           {
             label: 'Much more than one sixth',
             claims: [{ value: 'watchedShare', above: 0.33 }],
             feedback:
-              'It finishes every request almost immediately, so it nearly always looks like the least busy backend.',
+              'It finishes every request almost at once, so it nearly always looks like the least busy backend.',
           },
         ],
       },
       result:
-        'Backend 3 fails so quickly that it always looks idle. It now attracts **{watchedShare} of the traffic**, ' +
-        'and {hurt} legitimate requests have failed. A load balancer measures load, so something else must detect ' +
-        'errors.',
+        'Backend 3 always looks idle, so it attracts **{watchedShare} of the traffic**. A load balancer measures ' +
+        'load. Something else must detect errors.',
       claims: [{ value: 'hurt', above: 'against.hurt', factor: 2 }],
     },
     {
       key: 'breaker',
       title: 'Stop using a failing backend',
       text:
-        'A **passive health check** watches the responses to real requests. Here each backend has a **circuit ' +
-        'breaker**. It is normally Closed. After {errorsInRow} failures in a row it becomes Open, and the load ' +
-        'balancer skips that backend.',
+        'Each backend now has a **circuit breaker**, normally [Closed](breaker.used). After {errorsInRow} failures ' +
+        'in a row it [opens](breaker.barred), and the load balancer skips that backend. After {openWait} it becomes ' +
+        '[Half-open](breaker.onTrial) and allows one trial request, a **probe**.',
       scenario: { keepActs: false, set: { guard: 'breaker' }, acts: [breaks] },
-      pauseAt: { at: 6000 },
+      from: 1500,
+      pauseAt: { part: 'breaker.failsTrial' },
       baseline: { title: 'without breakers', set: { guard: 'none' } },
-      screen: { metrics: ['hurt'], chart: 'shares' },
-      controls: ['guard', 'backend3'],
+      screen: { ...beside('With a breaker per backend'), diagram: 'breaker', metrics: [failed], chart: 'hurt' },
+      stepThrough: '[Backend 3](backend3) breaks at 2 s. Step through its breaker’s transitions until a probe fails.',
       result:
-        'Backend 3’s breaker opened, and **{hurt} requests failed** instead of {against.hurt}. After {openWait}, it ' +
-        'will become Half-open and test the backend with a real request. A breaker learns only from failures, so ' +
-        'some users still see errors.',
+        'The [probe failed](breaker.failsTrial), so backend 3 stays out. **{hurt} requests failed instead of ' +
+        '{against.hurt}.** A breaker learns only from failures, so a few users still see errors.',
       claims: [
         { state: 'breaker.passedOver' },
         { value: 'hurt', above: 1, atMost: 10 },
@@ -118,72 +186,103 @@ export const lesson: Lesson<typeof params> = {
       key: 'retry',
       title: 'Retry on another backend',
       text:
-        'A **retry** sends a failed request to a different backend. “Max attempts” is now {tries}, so each request ' +
-        'can be retried once. Backend 3 breaks again, and in addition {flaky} of all connections fail at random.',
-      scenario: { keepActs: false, set: { guard: 'breaker', tries: 2, flaky: 0.05 }, acts: [breaks] },
-      speed: 2,
-      pauseAt: { at: 12_000 },
+        'Now {flaky} of connections to all [backends](backends) fail at random, so there is no faulty backend to ' +
+        'remove. A **[retry](tries.retries)** sends a failed request to a different backend. Each request gets at ' +
+        'most {tries} attempts.',
+      scenario: { keepActs: false, set: { guard: 'breaker', tries: 2, flaky: 0.05 } },
+      pauseAt: { at: 6000 },
       baseline: { title: 'without retries', set: { tries: 1 } },
-      screen: { picture: false, diagram: 'tries', nested: true, metrics: ['hurt', 'cost'], chart: 'hurt' },
-      controls: ['tries', 'flaky'],
+      screen: { ...beside('With one retry'), diagram: 'tries', metrics: [failed, 'cost'], chart: 'hurt' },
+      controls: [{ param: 'flaky', min: 0, max: 0.3, step: 0.01 }],
       result:
-        'With {count.tries.retries} retries, **{hurt} requests failed** instead of {against.hurt}. A request still ' +
-        'fails if both attempts fail, or if it is a write that is unsafe to repeat. More attempts hide more errors, ' +
-        'at the cost of more work for the backends.',
+        '**{hurt} requests failed instead of {against.hurt}**, because a request now fails only if both of its ' +
+        'attempts do. The cost was {count.tries.retries} extra attempts.',
       claims: [
         { value: 'hurt', above: 1 },
         { value: 'hurt', below: 'against.hurt', factor: 0.2 },
-        { value: 'cost', above: 'against.cost' },
       ],
     },
     {
       key: 'poison',
       title: 'A mistake: too many attempts',
       text:
-        'If retries help, more may seem better, so “Max attempts” is now {tries}. Then one **poison request** ' +
-        'arrives: a request that triggers a bug and crashes the backend that processes it.',
-      scenario: { keepActs: false, set: { guard: 'breaker', tries: 6 }, acts: [{ at: 2000, do: 'poison' }] },
+        'If retries help, more may seem better, so each request now gets {tries} attempts. Then one **poison ' +
+        'request** arrives: it triggers a bug that crashes the [backend](backends) that processes it.',
+      scenario: { keepActs: false, set: { guard: 'breaker', tries: 6 }, acts: [poison] },
+      from: 1000,
       speed: 0.5,
       pauseAt: { at: 3800 },
-      baseline: { title: 'with two attempts', set: { tries: 2 } },
-      screen: { metrics: ['hurt'], chart: 'usable' },
+      screen: { diagram: 'tries', metrics: [crashed, failed], chart: 'usable' },
       prediction: {
         question: 'How many of the six backends will this one request crash?',
         options: [
           {
             label: 'One',
-            claims: [{ value: 'usable', equals: 5 }],
+            claims: [{ value: 'crashed', equals: 1 }],
             feedback: 'The gateway cannot tell that the request caused the crash, so it retries on another backend.',
           },
           {
-            label: 'All six',
-            claims: [{ value: 'usable', equals: 0 }],
-            feedback:
-              'Each crash looks like a failed attempt, and each retry carries the request to a healthy backend.',
+            label: 'Two, and then the breakers stop it',
+            claims: [{ value: 'crashed', equals: 2 }],
+            feedback: 'Each breaker watches only its own backend, which looks healthy until the request reaches it.',
           },
           {
-            label: 'Two, and then the breakers stop it',
-            claims: [{ value: 'usable', equals: 4 }],
-            feedback: 'Each breaker watches only its own backend, which looks healthy until the request reaches it.',
+            label: 'All six',
+            claims: [{ value: 'crashed', equals: 6 }],
+            feedback: 'Each crash looks like a failed attempt, and each retry reaches a healthy backend.',
           },
         ],
       },
       result:
-        'Retries carried the request to **every backend**, and {hurt} legitimate requests have failed. With two ' +
-        'attempts, {against.usable} backends would have stayed available. Allow only as many attempts as your error ' +
-        'target requires.',
+        '[Retries](tries.retries) carried the request to **every backend**. With none left, {hurt} legitimate ' +
+        'requests have failed.',
       claims: [
         { value: 'usable', equals: 0 },
-        { value: 'against.usable', equals: 4 },
         { value: 'hurt', above: 100 },
+      ],
+    },
+    {
+      key: 'attempts',
+      title: 'Choose the number of attempts',
+      text:
+        'Both faults now occur together: {flaky} of connections fail at random, and a poison request arrives at 2 s. ' +
+        '[Retries](tries.retries) hide the first fault and spread the second.',
+      scenario: { keepActs: false, set: { guard: 'breaker', tries: 6, flaky: 0.05 }, acts: [poison] },
+      from: 1000,
+      pauseAt: { at: 3800 },
+      screen: { diagram: 'tries', metrics: [crashed, failed], chart: 'hurt' },
+      controls: [{ param: 'tries', min: 1, max: 6 }],
+      turn: {
+        goal: 'Keep at least four [backends](backends) running, with fewer than 25 failed legitimate requests.',
+        hint: 'Each attempt of the poison request crashes one backend. One retry already hides most random errors.',
+        solution: { set: { tries: 2 } },
+        misses: [
+          {
+            when: [{ value: 'crashed', above: 2 }],
+            text: 'With {tries} attempts, the poison request crashed {crashed} backends.',
+            example: {},
+          },
+          {
+            when: [{ value: 'tries', equals: 1 }],
+            text: 'Only one backend crashed, but without a retry every connection error reaches a user. {hurt} requests failed.',
+            example: { set: { tries: 1 } },
+          },
+        ],
+      },
+      result:
+        '**{crashed} backends crashed and {hurt} requests failed.** Allow only as many attempts as your error ' +
+        'target requires.',
+      claims: [
+        { value: 'crashed', atMost: 2 },
+        { value: 'hurt', below: 25 },
       ],
     },
     {
       key: 'slow',
       title: 'A backend that is only slow',
       text:
-        'Backend 3 now becomes four times slower, but it still responds correctly. The breakers are on, and “Load ' +
-        'balancing” is “Least connections”. Watch the **p99 latency**, the time within which 99% of requests finish.',
+        '[Backend 3](backend3) now becomes four times slower, but it still responds correctly. Every backend has a ' +
+        'breaker, and the [load balancer](balancer) uses least connections.',
       scenario: {
         keepActs: false,
         set: { guard: 'breaker', tries: 2, slowFactor: 4 },
@@ -192,7 +291,13 @@ export const lesson: Lesson<typeof params> = {
       speed: 2,
       pauseAt: { at: 20_000 },
       baseline: { title: 'with peak EWMA', set: { balance: 'peakEwma' } },
-      screen: { metrics: [], chart: 'times' },
+      screen: {
+        ...beside('With least connections'),
+        diagram: 'breaker',
+        metrics: [{ label: 'Slower than 250 ms', probe: 'slowShare', note: 'of legitimate requests' }],
+        chart: 'shares',
+        series: ['watchedShare'],
+      },
       prediction: {
         question: 'Will backend 3’s circuit breaker open?',
         options: [
@@ -204,14 +309,13 @@ export const lesson: Lesson<typeof params> = {
           {
             label: 'Yes, after a few slow responses',
             claims: [{ value: 'count.breaker.barred', above: 0 }],
-            feedback: 'The breaker would open only if several attempts in a row exceeded the 1 s per-try timeout.',
+            feedback: 'It would open only if several attempts in a row exceeded the 1 s timeout.',
           },
         ],
       },
       result:
-        'No breaker opened, and **{slowShare} of requests** took over 250 ms. Avoiding slow backends is the load ' +
-        'balancer’s job. “Peak EWMA” also considers a moving average of each backend’s latency, and lowers this to ' +
-        '{against.slowShare}.',
+        '**{slowShare} of requests** took over 250 ms. Avoiding slow backends is the load balancer’s job. **Peak ' +
+        'EWMA** also considers a moving average of each backend’s latency, and lowers this to {against.slowShare}.',
       claims: [
         { value: 'count.breaker.barred', equals: 0 },
         { value: 'against.slowShare', below: 'slowShare', factor: 0.8 },
@@ -219,23 +323,26 @@ export const lesson: Lesson<typeof params> = {
     },
     {
       key: 'summary',
-      title: 'Summary',
+      title: 'Each stage handles one problem',
       text:
-        'Each stage handles a different problem. Rate limits contain noisy users, the load balancer avoids busy ' +
-        'backends, breakers remove failing ones, and a few retries hide the remaining errors. Here a user floods the ' +
-        'gateway while backend 3 breaks.',
+        'A [user](flood) floods the gateway while [backend 3](backend3) breaks. The [rate limit](user) contains the ' +
+        'flood, a breaker removes the failing backend, and one retry hides the remaining errors.',
       scenario: { keepActs: false, set: { guard: 'breaker', tries: 2 }, acts: [floods, breaks] },
       pauseAt: { at: 6500 },
       baseline: { title: 'with load balancing only', set: { guard: 'none', tries: 1, userRate: 0 } },
-      screen: { metrics: ['hurt', 'cost'], chart: 'answers' },
-      controls: ['balance', 'guard', 'tries'],
+      screen: {
+        ...beside('With a limit, breakers and a retry'),
+        diagram: 'breaker',
+        metrics: [succeeded, failed],
+        chart: 'hurt',
+      },
       result:
-        'Together they reduced the failed requests from {against.hurt} to **{hurt}**. Each protection also has a ' +
-        'cost: limits can reject real users, open breakers reduce capacity, and retries add load and can spread a ' +
-        'fault.',
+        '**{hurt} legitimate requests failed instead of {against.hurt}.** Each protection also has a cost: limits ' +
+        'can reject real users, open breakers reduce capacity, and retries add load and can spread a fault.',
       claims: [
         { value: 'hurt', atMost: 5 },
         { value: 'against.hurt', above: 200 },
+        { value: 'legitimateOk', above: 'against.legitimateOk' },
       ],
     },
   ],

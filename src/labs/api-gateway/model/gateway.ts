@@ -226,6 +226,7 @@ function sendAttempt(world: GatewayWorld, row: number, ctx: GatewayContext): voi
   counts.attempts += 1
   counts.sent[index]! += 1
   if (first) counts.firstAttempts += 1
+  if (first && request.sender !== 'user') counts.abusiveForwarded += 1
   addTraceStep(
     request,
     'balancer',
@@ -359,6 +360,7 @@ function respond(world: GatewayWorld, row: number, status: number, gate: Gateway
   world.recent[kind][counts.responses[kind] % RECENT_REQUESTS] = request
   counts.responses[kind] += 1
   if (kind !== 'ok') counts.stopped[gate] += 1
+  if (kind !== 'ok' && request.sender !== 'user') counts.abusiveStopped[gate] += 1
   if (!world.sample[0] || now - getCompletionTime(world.sample[0]) >= SAMPLE_EVERY)
     world.sample = [request, ...world.sample.slice(0, RECENT_REQUESTS - 1)]
   if (request.sender === 'user' && request.flaw === 'none') {

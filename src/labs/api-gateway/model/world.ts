@@ -51,6 +51,9 @@ const createCounts = (backends: number) => ({
   failedAt: { address: 0, token: 0, scope: 0, user: 0, global: 0, balancer: 0, backend: 0 },
   /** Legitimate requests that failed at a backend, by the reason why no further attempt was made. */
   notRetried: { noBudget: 0, postSent: 0, notRetried: 0, noTries: 0, noTime: 0, nobody: 0 },
+  /** Requests from abusive clients that ended unsuccessfully at each stage, and that were sent to a backend. */
+  abusiveStopped: { address: 0, token: 0, scope: 0, user: 0, global: 0, balancer: 0, backend: 0 },
+  abusiveForwarded: 0,
   firstAttempts: 0,
   attempts: 0,
   attemptsEnded: 0,

@@ -1,16 +1,19 @@
 import { type KeyboardEvent, useState } from 'react'
-import { formatCount, formatNumber, formatQuantity } from '../../../base/units.ts'
+import { formatCount, formatNumber } from '../../../base/units.ts'
 import { backendMachine } from '../../../engines/gateway/machine.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
-import { ServiceBox, SystemLayout, UserIcons } from '../../../view/system/Boxes.tsx'
-import { InstanceTiles } from '../../../view/system/Tiles.tsx'
+import { SystemLayout } from '../../../view/system/Boxes.tsx'
+import { RequestSign } from '../../../view/system/LaneMarkers.tsx'
+import { Queue } from '../../../view/system/Queue.tsx'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
+import { Workers } from '../../../view/system/Workers.tsx'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import { backendBreakerMachine } from '../diagrams/breaker.ts'
 import { type GatewayRequest, getCompletionTime } from '../model/request.ts'
+import { Clients, perSecond } from './Clients.tsx'
 import type { RequestPathData } from './data.ts'
 import { stageNames } from './path.ts'
-import { RequestTrace, statusTone } from './Requests.tsx'
+import { RequestTrace } from './Requests.tsx'
 
 interface Props extends LabViewProps {
   readonly traffic: RequestPathData
@@ -19,16 +22,29 @@ interface Props extends LabViewProps {
 
 /** Centre and height of the traffic stream, as percentages of the view height. Must match view.css. */
 const MIDDLE = 50
-const STREAM = 53.4
+const STREAM = 46
 /** Simulated milliseconds that a request dot takes to cross the gateway. */
 const CROSSING = 1200
-
-const perSecond = (rate: number): string => formatQuantity(Math.round(rate), '/s')
 
 /** Returns the fraction of traffic that remains after the first `count` stages. */
 function leftAfter({ gates, forwarded }: RequestPathData, count: number): number {
   const reaching = (gate: number) => gates.slice(gate).reduce((sum, { refused }) => sum + refused, forwarded)
   return reaching(count) / reaching(0) || 0
+}
+
+/** Returns the part of `leftAfter` that comes from abusive clients. */
+function floodLeftAfter({ gates, flood, forwarded }: RequestPathData, count: number): number {
+  const left = gates.slice(count).reduce((sum, { refusedFlood }) => sum + refusedFlood, flood.forwarded)
+  return left / gates.reduce((sum, { refused }) => sum + refused, forwarded) || 0
+}
+
+/** Outlines a band that narrows at each stage. `edges` gives its top and bottom, from -1 to 1, after `count` stages. */
+function outlineBand(stages: number, edges: (count: number) => readonly [top: number, bottom: number]): string {
+  const side = (index: 0 | 1) =>
+    Array.from({ length: stages + 1 }, (_, count) =>
+      [Math.max(0, count - 0.5), Math.min(stages, count + 0.5)].map((x) => `${x},${edges(count)[index]}`),
+    ).flat()
+  return [...side(0), ...side(1).toReversed()].join(' ')
 }
 
 /** How far through the gateway a request got, from 0 to 1. */
@@ -40,22 +56,23 @@ function reachOf({ gates }: RequestPathData, { steps, tried }: GatewayRequest): 
 function Gates({
   traffic,
   chosen,
-  params,
+  compact,
   speed,
   choose,
 }: Props & { readonly choose: (request: GatewayRequest) => void }) {
   const still = useReducedMotion() || speed > 2
-  const statuses: Record<string, string> = { token: 'rejected', scope: '403', balancer: '5xx' }
-  const edge = traffic.gates.flatMap((_, index) =>
-    [index, index + 1].map((count) => [index + 0.5, leftAfter(traffic, count)]),
-  )
-  const outline = [[0, leftAfter(traffic, 0)], ...edge, [traffic.gates.length, leftAfter(traffic, Infinity)]]
-  const points = [...outline, ...outline.toReversed().map(([x, y]) => [x, -y!])].join(' ')
+  const left = (count: number): number => leftAfter(traffic, count)
+  const floodBand = outlineBand(traffic.gates.length, (count) => [
+    left(count) - 2 * floodLeftAfter(traffic, count),
+    left(count),
+  ])
   return (
-    <section className="gateway-gates" aria-label="Filters">
+    <section className="gateway-gates" aria-label="Filters" data-object="gateway">
+      <h2>Gateway</h2>
       <svg className="gateway-stream" aria-hidden>
         <svg viewBox={`0 -1 ${traffic.gates.length} 2`} preserveAspectRatio="none" aria-hidden>
-          <polygon points={points} />
+          <polygon points={outlineBand(traffic.gates.length, (count) => [-left(count), left(count)])} />
+          <polygon data-tone="caution" points={floodBand} />
         </svg>
         {chosen && <line className="gateway-chosen" x2={`${100 * reachOf(traffic, chosen)}%`} y1="50%" y2="50%" />}
         {(still ? [] : traffic.sample).map((request) => {
@@ -63,14 +80,25 @@ function Gates({
           const x = Math.min(gone, reachOf(traffic, request))
           const y = 50 + (((request.number * 37) % 80) - 40) * leftAfter(traffic, Infinity) + (gone - x) * 400
           const index = { cx: `${100 * x}%`, cy: `${y}%` }
-          return gone < 1 && <circle key={request.number} {...index} r="4.5" onPointerDown={() => choose(request)} />
+          return (
+            gone < 1 && (
+              <circle key={request.number} {...index} r="4.5" onPointerDown={() => compact || choose(request)} />
+            )
+          )
         })}
       </svg>
       {traffic.gates.map(({ gate, refused }) => (
-        <div key={gate}>
+        <div key={gate} data-object={gate} data-major={refused > (traffic.users.rate + traffic.flood.rate) / 10}>
           <b>{stageNames[gate]}</b>
           <i />
-          <span>{refused > 0 && `${statuses[gate] ?? (params['limit503'] ? 503 : 429)}:\n${perSecond(refused)}`}</span>
+          <span>
+            {refused > 0 && `${gate === 'balancer' ? 'fails' : 'rejects'}\n${perSecond(refused)}`}
+            {refused === 0 && gate === 'balancer' && traffic.retries > 0 && (
+              <span>
+                <RequestSign retry /> {`retries\n${perSecond(traffic.retries)}`}
+              </span>
+            )}
+          </span>
         </div>
       ))}
     </section>
@@ -114,20 +142,9 @@ function onBackendKey(event: KeyboardEvent<HTMLElement>): void {
 }
 
 /** More tiles than this do not fit in a backend's row. */
-const MAX_WORKER_TILES = 6
-
-function Workers({ busy, free }: { readonly busy: number; readonly free: number }) {
-  if (busy + free > MAX_WORKER_TILES) return <span className="tiles">{`${formatNumber(busy)} busy`}</span>
-  return (
-    <InstanceTiles
-      groups={[
-        ['works', busy],
-        ['waits', free],
-      ]}
-      total={60}
-    />
-  )
-}
+const WORKER_TILES = 4
+/** The queue length that fills the box in a backend's row. */
+const LONG_QUEUE = 40
 
 function RemainingBackends({ count, down, percent }: RequestPathData['rest']) {
   return (
@@ -148,14 +165,20 @@ function RemainingBackends({ count, down, percent }: RequestPathData['rest']) {
 
 /** Backend listbox with one tab stop and arrow-key navigation. Selected options are the faulty backends. */
 function Backends({ traffic, params, onSet }: Props) {
+  const workers = Number(params['workers'])
   return (
-    <div className="gateway-backends" role="listbox" aria-multiselectable aria-label="Faulty backends">
-      {traffic.backends.map(({ index, state, tone, status, percent, busy, free, queued, connections }) => {
+    <div
+      className="gateway-backends"
+      role="listbox"
+      aria-multiselectable
+      aria-label="Faulty backends"
+      data-object="backends"
+    >
+      {traffic.backends.map(({ index, state, tone, status, percent, busy, queued, connections }) => {
         const name = `backend${index + 1}`
         const [verb, next] = params[name] === 'healthy' ? ['Break', 'fails'] : ['Heal', 'healthy']
         const label = (params['guard'] === 'breaker' ? backendBreakerMachine : backendMachine).states[state]?.label
-        const note =
-          state === 'used' ? (queued > 0 ? `+${queued}` : connections !== undefined && `${connections} conn.`) : label
+        const note = state === 'used' ? connections !== undefined && `${connections} conn.` : label
         return (
           <div
             key={index}
@@ -165,13 +188,21 @@ function Backends({ traffic, params, onSet }: Props) {
             onKeyDown={onBackendKey}
             data-tone={tone}
             data-state={state}
+            data-object={`backend${index + 1}`}
             data-hint={`${verb} backend ${index + 1}`}
             style={{ backgroundSize: `${percent}% 100%` }}
             onClick={() => onSet(name, next)}
           >
             <b data-marked={index === traffic.watched}>{index + 1}</b>
-            <Workers busy={busy} free={free} />
-            <ToneShape tone={tone} /> {status} <em>{note}</em> {state === 'passedOver' && percent > 0 && 'was'}
+            <Workers total={workers} working={busy} max={WORKER_TILES} columns={Math.min(workers, WORKER_TILES)} />
+            <ToneShape tone={tone} /> <span>{status}</span>{' '}
+            {queued > workers && (
+              <Queue label={formatNumber(queued)} groups={[['waiting', queued]]} capacity={LONG_QUEUE} />
+            )}
+            <em>
+              {state !== 'used' && params['guard'] === 'breaker' && <small>Breaker: </small>}
+              {note}
+            </em>{' '}
             <b>{percent}%</b>
           </div>
         )
@@ -183,19 +214,14 @@ function Backends({ traffic, params, onSet }: Props) {
 
 /** Shows traffic flowing from clients through the filters to the backends. Selecting a request opens its trace. */
 export function RequestPathView(props: Props) {
-  const { traffic, params } = props
+  const { compact, traffic } = props
   const [chosen, choose] = useState<GatewayRequest>()
+  const summary =
+    'Requests pass through the gateway’s filters to the backends. ' +
+    `${formatCount(traffic.users.failed, 'legitimate requests')} failed so far.`
   return (
-    <SystemLayout className="gateway" summary="Requests pass through the gateway’s filters to the backends.">
-      <ServiceBox title={formatCount(Number(params['users']), 'users')} note={perSecond(traffic.rate)}>
-        <UserIcons count={4} />
-        <button type="button" className="gateway-answers" onClick={() => choose(traffic.sample[0])}>
-          {traffic.sample.map((request) => (
-            <ToneShape key={request.number} tone={statusTone(request)} />
-          ))}
-          <span>Trace one</span>
-        </button>
-      </ServiceBox>
+    <SystemLayout className="gateway" summary={summary} dense>
+      <Clients traffic={traffic} onTrace={compact ? undefined : () => choose(traffic.sample[0])} />
       <Gates {...props} chosen={chosen} choose={choose} />
       <Fan {...props} chosen={chosen} />
       <Backends {...props} />
