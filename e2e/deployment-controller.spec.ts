@@ -6,7 +6,7 @@ test('a bad version is rolled back automatically, and Why lists the failed check
   await openAt(page, '/deployment-controller', 44_000)
   const system = page.locator('.overview-system')
   await expect(system).toContainText('Version 2 has 5% of the traffic.')
-  await expect(system.getByRole('list', { name: 'Latest checks' })).toContainText('2/3 failed')
+  await expect(system.getByRole('list', { name: 'Latest checks' })).toContainText('2 failed checks, 2 allowed')
 
   await button(page, 'Play').click()
   await playPast(page, 50_000)

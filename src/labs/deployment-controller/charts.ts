@@ -25,7 +25,10 @@ const pods = [
   series('pods', 'all, ready or not', 'dashed'),
 ]
 const errors = [1, 2].map((version) => series(`errors${version}`, `version ${version}`))
-const truth = [1, 2].map((version) => ({ ...series(`true${version}`, `version ${version}`), theory: 'true rate' }))
+const truth = [1, 2].map((version) => ({
+  ...series(`true${version}`, `true rate of version ${version}`),
+  theory: 'configured error rate',
+}))
 const hurt = [
   series('hurt', 'affected', 'failed'),
   { ...series('expectedHurt', 'expected'), theory: 'excess error rate × requests' },

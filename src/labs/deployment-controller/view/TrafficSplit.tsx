@@ -5,24 +5,25 @@ import { Plot } from '../../../view/Plot.tsx'
 import { computeMarkerStream } from '../../../view/system/lane-animation.ts'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
-import type { readSystemView } from './data.ts'
+import type { SystemData } from './data.ts'
 
-type TrafficSplitProps = ReturnType<typeof readSystemView> & Pick<LabViewProps, 'onAct' | 'speed'>
+type TrafficSplitProps = SystemData & Pick<LabViewProps, 'onAct' | 'speed'>
 
-/** Draws requests to each version in lanes proportional to their traffic, and the errors returned by version 2. */
-export function TrafficSplit({ handle, now, onAct, rate, speed, splitBy, versions }: TrafficSplitProps) {
+/** Draws requests to each version in lanes proportional to their traffic, and the errors that the release causes. */
+export function TrafficSplit({ excessErrors, handle, now, onAct, rate, speed, versions }: TrafficSplitProps) {
   // With reduced motion, the offset puts the markers in the middle of their lane.
   const time = (useReducedMotion() ? 0 : now) + 1200 * speed
-  const markers = (share: number) => computeMarkerStream(rate > 0 ? Math.ceil(12 * share) : 0, time, speed).markers
-  const hurting = versions[1].share * Math.max(0, versions[1].errors - versions[0].errors)
   const lanes = (width: number, height: number) => {
-    const band = Math.min(36, height / 3.5)
-    const bottom = height - 12 - band / 2
+    const isNarrow = width <= 110
+    const markers = (share: number) =>
+      computeMarkerStream(rate > 0 ? Math.ceil((isNarrow ? 4 : 12) * share) : 0, time, speed).markers
+    const band = Math.min(30, height / 6)
+    const bottom = height * (isNarrow ? 0.66 : 0.75)
     return versions.map(({ badGateway, share, version }) => {
       // The lanes start side by side as a single band.
-      const top = height * 0.22 + (version - 1.5) * band * (1 - share)
+      const top = height * 0.27 + (version - 1.5) * band * (1 - share)
       const turn = `h${width * 0.15}C${width * 0.32} ${top} ${width * 0.23} ${bottom} ${width * 0.4} ${bottom}`
-      const beside = height > 140 ? 14 + (band * share) / 2 : 0
+      const beside = 11 + (band * share) / 2
       const path = `M0 ${top}${version === 2 ? turn : ''}H${width}`
       return (
         <g key={version} className="release-lane" data-idle={share === 0} data-failing={badGateway > 0}>
@@ -30,11 +31,12 @@ export function TrafficSplit({ handle, now, onAct, rate, speed, splitBy, version
           {markers(share).map(({ at, key }) => (
             <circle key={key} r={4} style={{ offset: `path('${path}') ${100 * at}%` }} />
           ))}
-          <text x={width - 44} y={version === 1 ? top + beside : bottom - beside}>
-            {share === 0 ? 'no traffic' : `${formatQuantity(share, 'share')}${splitBy ? ` of ${splitBy}` : ''}`}
+          <text x={width - 4} y={version === 1 ? top - beside : bottom + (isNarrow ? beside : -beside)}>
+            {formatQuantity(Math.round(share * 1000) / 1000, 'share')}
+            {!isNarrow && ' of traffic'}
           </text>
-          {version === 2 && hurting > 0 && <path className="release-errors" d={`M0 ${height - 6}H${width}`} />}
-          {markers(version === 2 ? hurting : 0).map(({ at, key }) => (
+          {version === 2 && excessErrors > 0 && <path className="release-errors" d={`M0 ${height - 6}H${width}`} />}
+          {markers(version === 2 ? Math.min(1, 2 * excessErrors) : 0).map(({ at, key }) => (
             <g key={key} transform={`translate(${(1 - at) * width} ${height - 12})`}>
               <ToneShape tone="failed" />
             </g>
@@ -53,7 +55,7 @@ export function TrafficSplit({ handle, now, onAct, rate, speed, splitBy, version
           value={handle}
           text={`${handle}%`}
           left={width * 0.48}
-          width={width * 0.25}
+          width={width * 0.42}
           top={height / 2 - 9}
         />
       </>

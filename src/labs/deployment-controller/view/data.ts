@@ -1,9 +1,9 @@
 import { sum } from '../../../base/math.ts'
-import { formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
 import type { View } from '../../../contract/lab.ts'
 import { meanTime } from '../../../engines/canary-analysis/judge.ts'
 import { nextCheckTime } from '../../../engines/rollout/analysis.ts'
-import { getRolloutSteps, isChecking, isRouted } from '../../../engines/rollout/rollout.ts'
+import { getRolloutSteps, isChecking } from '../../../engines/rollout/rollout.ts'
 import { meanRate } from '../../../kits/load.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -63,6 +63,31 @@ function latestResponses({ seconds }: ReleaseWorld): readonly boolean[] {
   return responses
 }
 
+/** Says how many checks have failed and how many may, or why there are none. */
+function summarizeChecks({ config, designSlot, rollout }: ReleaseWorld, set: ReleaseParams, now: Millis): string {
+  const { analysis, state } = rollout
+  if (!config.analysed) return 'Errors are not checked'
+  if (state === 'stable') return 'No checks are running'
+  if (designSlot) return 'Checks for your design'
+  if (analysis.failed === 0 && isChecking(rollout, config))
+    return `Next check in ${wholeSeconds(nextCheckTime(analysis, config) - now)}`
+  return `${formatCount(analysis.failed, 'failed checks')}, ${set.failureLimit} allowed`
+}
+
+/** Returns the latest checks or, once one has failed, the latest that count towards a rollback. */
+function listShownChecks({ checks, rollout }: ReleaseWorld): readonly AnalysisCheckRecord[] {
+  const failed = checks.filter(({ isFailure }) => isFailure)
+  return rollout.state === 'stable' ? [] : (failed.length > 0 ? failed : checks).slice(-3)
+}
+
+/** Describes how long the latest release lasted. `fraction` is that time as a part of the time since it began. */
+function describeDuration({ release: { at, promoted, undone } }: ReleaseWorld, now: Millis) {
+  if (Number.isNaN(at)) return undefined
+  const [words, end] =
+    undone >= 0 ? ['Undone after', undone] : promoted >= 0 ? ['Release took', promoted] : ['Running for', now]
+  return { words, time: wholeSeconds(end - at), fraction: (end - at) / (now - at) || 0 }
+}
+
 /** Returns the data for the System view. */
 export function readSystemView(world: ReleaseWorld, set: ReleaseParams, now: Millis) {
   const { config, rollout } = world
@@ -89,9 +114,12 @@ export function readSystemView(world: ReleaseWorld, set: ReleaseParams, now: Mil
     },
     rate: meanRate(set, now, now + TICK_INTERVAL),
     hurt: world.calls.hurt,
+    /** Fraction of all requests that fail because of the release, beyond version 1's normal errors. */
+    excessErrors: badGateway + versions[1].share * Math.max(0, versions[1].errors - versions[0].errors),
+    isRolledBack: rollout.state === 'degraded' && rollout.canary.version === 2,
+    duration: describeDuration(world, now),
+    extraPods: world.totals.extraPods,
     replicas: config.replicas,
-    /** What determines the traffic split, if no router does. Endpoints include stopped pods that still get traffic. */
-    splitBy: isRouted(set) ? undefined : set.endpointLag > 0 ? 'endpoints' : 'pods',
     /** Value of the draggable weight handle, in percent. */
     handle:
       set.strategy === 'canary' && (progressing || rollout.state === 'paused')
@@ -101,11 +129,12 @@ export function readSystemView(world: ReleaseWorld, set: ReleaseParams, now: Mil
         : undefined,
     versions,
     answers: latestResponses(world),
-    checks: config.analysed ? world.checks.slice(-3).map((check) => describeCheck(check, set)) : undefined,
-    badChecks: world.designSlot ? 'for your design' : `${rollout.analysis.failed}/${set.failureLimit + 1} failed`,
-    next: isChecking(rollout, config) ? wholeSeconds(nextCheckTime(rollout.analysis, config) - now) : undefined,
+    checks: listShownChecks(world).map((check) => describeCheck(check, set)),
+    checkSummary: summarizeChecks(world, set, now),
   }
 }
+
+export type SystemData = ReturnType<typeof readSystemView>
 
 /** Returns the data for the pod history view. */
 export const readHistoryView = ({ checks, release, seconds }: ReleaseWorld, set: ReleaseParams, now: Millis) => ({
