@@ -7,7 +7,7 @@ test('fair queueing splits the queue by connection, and a selected packet explai
   const errors = collectErrors(page)
   await openAt(page, '/traffic-shaper', 6000)
   const lanes = page.locator('.packet-lane')
-  const details = page.locator('.shaper-queues footer')
+  const details = page.locator('.shaper footer')
   await expect(lanes).toHaveText([/\d{3} ms/])
   await expect(details).toContainText(/Voice: arrived at .* behind \d{3} packets/)
   await page.keyboard.press('q')

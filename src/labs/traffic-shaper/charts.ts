@@ -27,7 +27,7 @@ export const charts: readonly Chart<typeof params>[] = [
     { ...series('filmP50', 'video p50', 'idle'), dash: 'dashed' },
     { ...series('filmP99', 'video p99', 'idle'), dash: 'dotted' },
   ]),
-  lines('quality', 'Call quality', '1 to 4.5', 'No calls.', [series('quality', 'opinion score')], {
+  lines('quality', 'Call quality', '1 to 4.5', 'No calls.', [series('quality', 'mean opinion score')], {
     marks: qualityMarks,
   }),
   bars('drops', 'Packets dropped', '/s', 'No packet was dropped.', [
@@ -45,6 +45,6 @@ export const metrics: readonly Metric<typeof params>[] = [
   metric('Throughput', 'served', 'of {lineRate} Mbit/s', { tone: 'fine' }),
   metric('Packets dropped', 'dropped', 'of {sent}', { tone: 'failed' }),
 
-  metric('Recovery time', 'recovery', 'to good call quality', { none: 'none yet' }),
+  metric('Recovery time', 'recovery', 'to good call quality', { none: 'never degraded' }),
   metric('Voice delay, p99', 'callP99', 'last 1 s', { none: 'no voice packets' }),
 ]

@@ -51,6 +51,16 @@ const drainTime = (world: ShaperWorld, values: ShaperParams): Millis =>
 
 export const totalThroughput = (world: ShaperWorld, values: ShaperParams, now: Millis): number =>
   sum(throughputByType(world, values, now).map(({ gets }) => gets))
+
+/** Share of its traffic that video may fail to deliver within one second, because frames straddle the boundary. */
+const TOLERATED_SHORTFALL = 0.25
+
+/** Returns the fraction of the last second's video traffic that exceeded its throughput, or 0 if it keeps up. */
+export function getVideoShortfall({ flows }: ShaperWorld, now: Millis): number {
+  const shortfall = 1 - rateOf(flows.delivered, VIDEO, 1000, now) / rateOf(flows.offered, VIDEO, 1000, now)
+  return now >= 1000 && shortfall > TOLERATED_SHORTFALL ? shortfall : 0
+}
+
 const wait = (label: string, type: number, share: number): ShaperProbe =>
   gauge(label, 'ms', ({ waits }, _, now) => percentile(waits[type]!, share, now, 1000))
 const pageTime = (label: string, share: number): ShaperProbe =>

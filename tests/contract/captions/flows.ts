@@ -30,5 +30,5 @@ export const shaperClaims: readonly CaptionClaim[] = [
   [/(?:above the|exceed its) (\S+) Mbit/, (run) => [run.setting('lineRate') * (run.setting('shapedTo') || 1)]],
   [/Throughput is (\S+) Mbit\/s/, (run) => [run.probe('served')]],
   [/dropped by the rate limit: (\S+)\./, (run) => [run.times('packet.overLimit')]],
-  [/waited up to (.+), call quality (\S+)\./, (run) => [formatDuration(run.probe('callP99')), run.probe('quality')]],
+  [/waited up to (.+)\./, (run) => [formatDuration(run.probe('callP99'))]],
 ]

@@ -20,7 +20,7 @@ import {
   trafficNames,
 } from '../model/world.ts'
 import { type params, type ShaperParams, trafficTypes } from '../params.ts'
-import { modemDelay, routerDelay, throughputByType, totalThroughput } from '../probes.ts'
+import { getVideoShortfall, modemDelay, routerDelay, throughputByType, totalThroughput } from '../probes.ts'
 
 /** Throughput this far above the root rate is a burst rather than a measurement effect. */
 const BURST_MARGIN = 1.1
@@ -66,15 +66,13 @@ function isWindowLimited(world: ShaperWorld, values: ShaperParams): boolean {
 
 /** Describes the most serious current problem, or the throughput if there is none. */
 export function caption({ now, params: values, world }: RunState<typeof params, ShaperWorld>): Caption {
-  const { quality, state, wait: waited } = world.calls
+  const { state, wait: waited } = world.calls
   const say = (text: string, tone: Caption['tone'] = state === 'good' ? 'caution' : 'failed') => ({ tone, text })
   // Packets that wait for a per-type rate limit are not ahead of the voice packets.
   const fifo = values.scheduler === 'fifo' ? queuedPackets(world.router) : []
   const routerBacklog = sum(fifo.map(({ bytes }) => bytes)) / drainSpeed(values)
   const modemBacklog = modemDelay(world, values)
-  const calls = Number.isNaN(waited)
-    ? 'did not arrive'
-    : `waited up to ${formatDuration(waited)}, call quality ${formatNumber(quality)}`
+  const calls = Number.isNaN(waited) ? 'did not arrive' : `waited up to ${formatDuration(waited)}`
   const capacity = drainSpeed(values)
   const starved = throughputByType(world, values, now, capacity).findIndex(
     ({ fair, gets }) => now >= 1000 && fair > 1 && gets < fair / 20,
@@ -99,6 +97,8 @@ export function caption({ now, params: values, world }: RunState<typeof params, 
   if (state === 'suffering' && waited < 50 && rateOf(world.flows.dropped, CALLS, 1000, now) > 0)
     return say(`Voice calls were **degraded** by packet loss in the last second. The other packets ${calls}.`)
   if (state === 'suffering') return say(`Voice calls were **degraded** in the last second: packets ${calls}.`)
+  if (getVideoShortfall(world, now) > 0)
+    return say('The video gets **less bandwidth than it needs**, so its packets are delayed or dropped.')
   const page = percentile(world.pageTimes, 1, now, 10_000, 1)
   if (values.evenPages && page > 0)
     return say(`The last page took **${formatDuration(page)}**. Voice packets ${calls}.`, 'fine')

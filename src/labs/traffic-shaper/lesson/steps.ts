@@ -3,9 +3,16 @@ import type { params } from '../params.ts'
 
 /** Web pages are left out, because their random bursts would obscure the effect of each setting. */
 const steady = { pages: 0 }
-const uploadsStart = { keepActs: false, acts: [{ at: 1000, do: 'upload' }] }
+const startUploads = { at: 1000, do: 'upload' }
+const uploadsStart = { keepActs: false, acts: [startUploads] }
 const behindModem = { ...steady, scheduler: 'priority', modem: true } as const
-const moreCalls = { keepActs: false, acts: [{ at: 3000, set: { calls: 50 } }] }
+const manyCalls = { keepActs: false, set: { ...behindModem, uploads: 4, calls: 50, shapedTo: 0.95 } }
+
+const utilization = { label: 'Link utilization', probe: 'used', note: 'last 5 s' }
+const voiceDelay = { chart: 'waits', series: ['callP99'] }
+
+/** The screen of a step that draws the baseline above its own run. */
+const beside = (compare: string) => ({ compare, pictureHeight: 140, diagram: 'calls' })
 
 export const lesson: Lesson<typeof params> = {
   goal: 'Explain why uploads delay voice calls on a shared link, and keep the delay low with a scheduler and a shaper.',
@@ -14,17 +21,16 @@ export const lesson: Lesson<typeof params> = {
       key: 'parts',
       title: 'Many senders share one link',
       text:
-        'A router sends {calls} voice calls and a video stream over one {lineRate} Mbit/s link. Data travels in ' +
-        '**packets**, and the link sends one at a time. The rest wait in a **queue** and leave in order of arrival: ' +
-        'first in, first out (**FIFO**).',
+        '[Voice calls](voice) and a [video](video) share one {lineRate} Mbit/s link. Data travels in **packets**, ' +
+        'and the link sends one at a time. The rest wait in the [router’s](router) **queue** and leave in order of ' +
+        'arrival: first in, first out (**FIFO**).',
       scenario: { keepActs: false, set: steady },
       pauseAt: { at: 4000 },
-      screen: { metrics: ['served', 'callP99'] },
-      controls: ['calls', 'films'],
+      screen: { diagram: false, metrics: ['served', 'callP99'], ...voiceDelay },
+      controls: ['films'],
       result:
-        'The traffic uses only {served} Mbit/s, so the queue stays short. The **p99 delay** of voice is {callP99}, ' +
-        'which means that 99% of its packets wait no longer than that. Voice needs little bandwidth, but a long ' +
-        'delay disrupts a conversation.',
+        'The traffic uses only {served} Mbit/s, so the queue stays short. The **p99 delay** of voice is {callP99}: ' +
+        '99% of its packets wait no longer than that. Above 150 ms, a conversation becomes difficult.',
       claims: [
         { value: 'served', below: 4 },
         { value: 'callP99', below: 15 },
@@ -35,10 +41,10 @@ export const lesson: Lesson<typeof params> = {
       title: 'Uploads fill the queue',
       text:
         'Four file uploads are about to start. An upload uses TCP, which keeps sending faster until it loses a ' +
-        'packet. The router drops packets only when its queue is full, and the queue can hold {room} packets.',
+        'packet. The [router](router) drops packets only when its queue is full, at {room} packets.',
       scenario: { ...uploadsStart, set: steady },
       pauseAt: { at: 8000 },
-      screen: { metrics: ['callP99'], chart: 'queued' },
+      screen: { diagram: 'calls', metrics: ['callP99', 'dropped'], ...voiceDelay },
       prediction: {
         question: 'What happens to the voice packets?',
         options: [
@@ -53,42 +59,69 @@ export const lesson: Lesson<typeof params> = {
               { value: 'callP99', above: 200 },
               { value: 'dropped', equals: 0 },
             ],
-            feedback: 'The uploads lose nothing, so they keep adding to the queue, and voice packets wait behind them.',
+            feedback: 'The uploads lose nothing, so they keep adding to the queue.',
           },
           {
             label: 'Many of them are dropped',
             claims: [{ value: 'dropped', above: 100 }],
-            feedback: 'The queue is large enough to hold them all. That is why the uploads get no signal to slow down.',
+            feedback: 'The queue holds them all. That is why the uploads get no signal to slow down.',
+          },
+        ],
+      },
+      why: { question: 'Why did the calls degrade?', part: 'calls.suffers' },
+      result:
+        '[Voice](voice) packets wait **{callP99}** behind the [uploads](uploads). Delay caused by a large queue ' +
+        'that stays filled is called **bufferbloat**.',
+      claims: [{ value: 'dropped', equals: 0 }, { value: 'callP99', above: 200 }, { state: 'calls.suffering' }],
+    },
+    {
+      key: 'capacity',
+      title: 'Cause bufferbloat',
+      text:
+        'This [router](router) has room for only {room} packets. A larger queue drops fewer packets, which sounds like an ' +
+        'improvement. But the link needs 1.2 ms to send each upload packet.',
+      scenario: { keepActs: false, set: { ...steady, room: 100 } },
+      speed: 2,
+      pauseAt: { at: 7000 },
+      screen: { diagram: 'calls', metrics: ['callP99', 'dropped'], ...voiceDelay },
+      controls: [{ param: 'room', min: 20, max: 1000, step: 10 }],
+      turn: {
+        goal: 'Start the uploads, then find a queue capacity at which [voice](voice) waits over 250 ms.',
+        faults: [{ key: 'uploads', label: 'Start four uploads at 1 s', acts: [startUploads] }],
+        hint: 'Uploads fill whatever room they find. How many packets must be ahead of a voice packet to delay it by 250 ms?',
+        solution: { set: { room: 500 }, faults: ['uploads'] },
+        misses: [
+          {
+            when: [{ value: 'uploadsGet', equals: 0 }],
+            text: 'Voice waits only {callP99}. Without uploads the queue stays almost empty, however large it is.',
+            example: { set: { room: 1000 } },
+          },
+          {
+            when: [{ value: 'callP99', atMost: 250 }],
+            text: 'Voice waits {callP99}. The queue of {room} overflowed and dropped {dropped} packets, which made the uploads slow down.',
+            example: { faults: ['uploads'] },
           },
         ],
       },
       result:
-        'No packet was dropped, but voice packets now wait **{callP99}** behind the uploads. Delay caused by a ' +
-        'large, persistently filled queue is called **bufferbloat**. The link is fully used, but a conversation over ' +
-        'it is difficult.',
-      claims: [
-        { value: 'dropped', equals: 0 },
-        { value: 'callP99', above: 200 },
-        { value: 'used', above: 0.98 },
-        { state: 'calls.suffering' },
-      ],
+        '**Voice waits {callP99}**, and the link is no faster than before. A FIFO queue offers only a choice between ' +
+        'delay and dropped packets.',
+      claims: [{ value: 'callP99', above: 250 }],
     },
     {
       key: 'priority',
       title: 'Send urgent packets first',
       text:
-        'A **scheduler** keeps several queues and chooses which one sends next. With “Scheduler” set to “Strict ' +
-        'priority”, each type of traffic has its own queue. Voice always goes first, then video, and uploads get the ' +
-        'rest of the link.',
+        'A **[scheduler](scheduler)** keeps several queues and chooses which one sends next. With **strict ' +
+        'priority**, [voice](voice) always goes first, then [video](video), and uploads get the rest of the link.',
       scenario: { ...uploadsStart, set: { ...steady, scheduler: 'priority' } },
       pauseAt: { at: 8000 },
       baseline: { title: 'with one FIFO queue', set: { scheduler: 'fifo' } },
-      screen: { metrics: ['served', 'callP99'], chart: 'waits' },
-      controls: ['scheduler'],
+      screen: { ...beside('With strict priority'), metrics: ['callP99', 'served'], ...voiceDelay },
       result:
-        'Voice packets wait **{callP99}** instead of {against.callP99}, video waits {filmP99}, and the link is still ' +
-        'full. Only the uploads wait longer. The risk is **starvation**: if high-priority traffic fills the link, ' +
-        'the other queues never send.',
+        'Voice packets wait **{callP99} instead of {against.callP99}**, and the link is still full. The ' +
+        '[uploads](uploads) still build a queue, but nobody else waits in it. The risk is **starvation**: if ' +
+        'high-priority traffic fills the link, the other queues never send.',
       claims: [
         { value: 'callP99', below: 5 },
         { value: 'filmP99', below: 20 },
@@ -100,21 +133,23 @@ export const lesson: Lesson<typeof params> = {
       key: 'fair',
       title: 'An alternative: equal shares',
       text:
-        '**Fair queueing** (fq_codel) needs no priorities. Each connection, or **flow**, has its own queue. In the ' +
-        'diagram, an Idle flow that receives a packet becomes New and is served first. After sending its ' +
-        '**quantum**, a byte quota, it becomes Old and takes turns with the others.',
+        '**Fair queueing** (fq_codel) needs no priorities. Each connection, or **flow**, has its own queue. A flow ' +
+        'that was [idle](fq.idle), such as a voice call, is served [first](fq.new). Busy flows [take turns](fq.old), ' +
+        'and lose packets early so that they slow down.',
       scenario: { keepActs: false, set: { ...steady, scheduler: 'fqCodel', uploads: 8 } },
       pauseAt: { at: 8000 },
       baseline: { title: 'with strict priority', set: { scheduler: 'priority' } },
-      screen: { metrics: ['callP99', 'dropped'], chart: 'waits' },
-      controls: ['scheduler', 'uploads'],
+      screen: {
+        ...beside('With fair queueing'),
+        diagram: 'fq',
+        metrics: ['callP99', { label: 'Video throughput', probe: 'filmGets', note: 'Mbit/s, last 5 s' }],
+      },
+      controls: [{ param: 'uploads', min: 1, max: 16 }],
       result:
-        'Voice flows are mostly idle, so they wait only {callP99}. Busy flows have packets dropped early to slow ' +
-        'them down. But video gets **only {filmGets} Mbit/s**, the same share as each of the {uploads} uploads. With ' +
-        'strict priority, it gets the {against.filmGets} Mbit/s that it needs.',
+        'Voice waits only {callP99}. But the [video](video) gets **only {filmGets} Mbit/s**, the same share as each ' +
+        'of the {uploads} uploads. With strict priority, it gets the {against.filmGets} Mbit/s that it needs.',
       claims: [
         { value: 'callP99', below: 10 },
-        { value: 'late', above: 0 },
         { value: 'filmGets', atLeast: 0.9, atMost: 1.15 },
         { value: 'against.filmGets', above: 1.8 },
       ],
@@ -123,37 +158,32 @@ export const lesson: Lesson<typeof params> = {
       key: 'modem',
       title: 'A modem behind the router',
       text:
-        'The scheduler is “Strict priority” again. In a real home, the router passes packets over a fast cable to a ' +
-        '**modem**, which sends them over the slow link. The modem has its own FIFO queue and knows nothing about ' +
-        'priorities.',
+        'The scheduler is strict priority again. In a real home, the [router](router) passes packets over a fast ' +
+        'cable to a **[modem](modem)**, which sends them over the slow link. The modem has one FIFO queue.',
       scenario: { ...uploadsStart, set: behindModem },
-      pauseAt: { at: 8000 },
-      screen: { metrics: ['callP99'], chart: 'queued' },
+      pauseAt: { at: 6000 },
+      screen: { diagram: 'packet', metrics: ['callP99'], chart: 'queued' },
       prediction: {
         question: 'Does the router’s scheduler still protect the voice calls?',
         options: [
+          {
+            label: 'Yes, voice still leaves the router first',
+            claims: [{ value: 'callP99', below: 30 }],
+            feedback: 'Voice does leave the router at once, but then it waits behind the uploads in the modem.',
+          },
           {
             label: 'No, the queue forms in the modem',
             claims: [
               { value: 'inModem', above: 200 },
               { value: 'callP99', above: 200 },
             ],
-            feedback:
-              'The router forwards every packet immediately, so its scheduler never has two packets to choose between.',
-          },
-          {
-            label: 'Yes, voice still leaves the router first',
-            claims: [{ value: 'callP99', below: 30 }],
-            feedback:
-              'Voice does leave the router immediately, but then it waits behind the uploads that are already in the ' +
-              'modem.',
+            feedback: 'The router forwards every packet at once, so its scheduler never has two to choose between.',
           },
         ],
       },
       result:
-        'The router’s queues are empty, and voice packets wait **{callP99}** again. A queue forms at the ' +
-        '**bottleneck**, the slowest point on the path, and a scheduler can reorder only the packets in its own ' +
-        'queues.',
+        'The router’s queues are empty, and voice waits **{callP99}** again. A queue forms at the **bottleneck**, ' +
+        'the slowest point on the path, and a scheduler can reorder only its own queues.',
       claims: [
         { value: 'queued', below: 2 },
         { value: 'callP99', above: 200 },
@@ -163,77 +193,116 @@ export const lesson: Lesson<typeof params> = {
       key: 'shape',
       title: 'Make the router the bottleneck',
       text:
-        'A **shaper** limits how fast the router sends: each byte needs a **token**, and tokens arrive at the ' +
-        '“Shaper rate”. That is now {shapedTo} of the link rate, so the modem keeps up. The queue moves back into ' +
-        'the router, where the scheduler controls it.',
-      scenario: { ...uploadsStart, set: { ...behindModem, shapedTo: 0.9 } },
-      pauseAt: { at: 8000 },
+        'A **[shaper](shaper)** limits how fast the router sends. If that is slower than the [modem](modem) can ' +
+        'send, the queue moves back into the [router](router), where the scheduler controls it.',
+      scenario: { ...uploadsStart, set: { ...behindModem, shapedTo: 1 } },
+      speed: 2,
+      pauseAt: { at: 7000 },
       baseline: { title: 'without a shaper', set: { shapedTo: 0 } },
-      screen: { metrics: ['served', 'callP99'], chart: 'queued' },
-      controls: ['shapedTo'],
+      screen: { ...beside('With a shaper'), metrics: ['callP99', 'served'], ...voiceDelay },
+      controls: [{ param: 'shapedTo', min: 0.5, max: 1, step: 0.01 }],
+      turn: {
+        goal: 'Keep the voice delay below 20 ms and the throughput above 8.5 Mbit/s.',
+        hint: 'The modem adds a few bytes to each packet, so the shaper must stay slightly below the link rate.',
+        solution: { set: { shapedTo: 0.9 } },
+        misses: [
+          {
+            when: [{ value: 'callP99', atLeast: 20 }],
+            text: 'Voice waits {callP99}. At {shapedTo} of the link rate, the modem still receives more than it can send.',
+            example: {},
+          },
+          {
+            when: [{ value: 'served', atMost: 8.5 }],
+            text: 'The modem’s queue is gone, but at {shapedTo} the throughput is only {served} Mbit/s. The rest of the link is wasted.',
+            example: { set: { shapedTo: 0.6 } },
+          },
+        ],
+      },
       result:
-        'The modem is almost empty, and voice packets wait **{callP99}** instead of {against.callP99}. The cost is ' +
-        'bandwidth: even with the bytes that the modem adds to each packet, the link is only {used} busy. A higher ' +
-        'rate wastes less, but leaves a smaller safety margin.',
+        'The queue is back in the router, and voice waits **{callP99} instead of {against.callP99}**. The cost is a ' +
+        'little bandwidth.',
       claims: [
-        { value: 'inModem', below: 5 },
-        { value: 'callP99', below: 10 },
-        { value: 'used', below: 0.95 },
-        { value: 'against.callP99', above: 200 },
+        { value: 'callP99', below: 20 },
+        { value: 'served', above: 8.5 },
       ],
     },
     {
       key: 'overhead',
       title: 'A mistake: ignoring packet overhead',
       text:
-        'The modem adds 38 bytes of framing to every packet, which the shaper does not count. Upload packets have ' +
-        '1,500 bytes, and voice packets have 200. “Shaper rate” is {shapedTo}, which works until the number of voice ' +
-        'calls rises to 50.',
-      scenario: { ...moreCalls, set: { ...behindModem, uploads: 4, shapedTo: 0.95 } },
+        'The [modem](modem) adds 38 bytes of framing to every packet, which the [shaper](shaper) does not count. ' +
+        'Upload packets have 1,500 bytes, and voice packets have 200. A shaper rate of {shapedTo} works with ' +
+        '{calls} calls. At 3 s there will be 50.',
+      scenario: { ...manyCalls, set: { ...manyCalls.set, calls: 10 }, acts: [{ at: 3000, set: { calls: 50 } }] },
       pauseAt: { at: 10_000 },
-      baseline: { title: 'with the overhead counted', set: { overhead: 38 } },
-      screen: { metrics: ['callP99'], chart: 'waits' },
+      screen: { diagram: 'calls', metrics: ['callP99'], chart: 'queued' },
       prediction: {
         question: 'The shaper sends the same number of bytes per second as before. What happens?',
         options: [
           {
             label: 'The uploads slow down, and voice stays fast',
             claims: [{ value: 'callP99', below: 30 }],
-            feedback:
-              'The uploads do slow down, but the same bytes now travel in more packets, each with its own overhead.',
+            feedback: 'The uploads do slow down, but the same bytes now travel in more packets, each with overhead.',
           },
           {
             label: 'The modem’s queue fills again',
             claims: [{ value: 'inModem', above: 100 }],
-            feedback: 'Overhead adds 19% to a voice packet, so with many calls the real rate exceeds the link rate.',
+            feedback: 'Overhead adds 19% to a voice packet, but only 2.5% to an upload packet.',
+          },
+        ],
+      },
+      result: 'With many small packets, the modem receives more than it can send. Voice waits **{callP99}**.',
+      claims: [{ value: 'callP99', above: 100 }],
+    },
+    {
+      key: 'count-overhead',
+      title: 'Count the overhead',
+      text:
+        'The [shaper](shaper) can charge each packet for extra bytes, its **packet overhead**. It then sends less ' +
+        'when packets are small. There are still {calls} voice calls.',
+      scenario: manyCalls,
+      speed: 2,
+      pauseAt: { at: 6000 },
+      baseline: { title: 'with no overhead counted', set: { overhead: 0 } },
+      screen: { ...beside('With your overhead'), metrics: ['callP99', utilization], ...voiceDelay },
+      controls: [{ param: 'overhead', min: 0, max: 100, step: 2 }],
+      turn: {
+        goal: 'Keep the voice delay below 20 ms and the link over 93% busy.',
+        hint: 'Count about as many bytes as the modem adds to each packet. The previous step gives that number.',
+        solution: { set: { overhead: 38 } },
+        misses: [
+          {
+            when: [{ value: 'callP99', atLeast: 20 }],
+            text: 'Voice waits {callP99}. The shaper counts {overhead} extra bytes per packet, fewer than the modem adds, so the modem’s queue grows.',
+            example: {},
+          },
+          {
+            when: [{ value: 'used', atMost: 0.93 }],
+            text: 'Voice is fast, but the shaper counts more bytes than the modem adds. The link is only {used} busy.',
+            example: { set: { overhead: 100 } },
           },
         ],
       },
       result:
-        'Small packets carry more overhead per byte, so the modem receives more than it can send, and voice waits ' +
-        '**{callP99}**. If “Packet overhead” tells the shaper about the extra bytes, voice waits {against.callP99} ' +
-        'at the same shaper rate.',
+        'Voice waits **{callP99} instead of {against.callP99}**, and the link is {used} busy. Counting exactly the ' +
+        'modem’s 38 bytes works for any mix of packet sizes.',
       claims: [
-        { value: 'callP99', above: 100 },
-        { value: 'against.callP99', below: 10 },
+        { value: 'callP99', below: 20 },
+        { value: 'used', above: 0.93 },
       ],
     },
     {
       key: 'summary',
-      title: 'Summary',
+      title: 'Control the queue, then order it',
       text:
-        'Uploads fill any queue, and in a FIFO queue all traffic waits behind them. A scheduler chooses which ' +
-        'traffic waits. A shaper that counts the overhead keeps the queue in the router, where the scheduler can ' +
-        'act. This run uses both.',
-      scenario: { ...moreCalls, set: { ...behindModem, uploads: 4, shapedTo: 0.9, overhead: 38 } },
-      pauseAt: { at: 9000 },
+        'Uploads fill any queue. A [shaper](shaper) keeps that queue in the [router](router), and a ' +
+        '[scheduler](scheduler) then chooses which traffic waits. Switch to FIFO to see that a shaper alone is not enough.',
+      scenario: { ...manyCalls, set: { ...manyCalls.set, overhead: 38 } },
+      pauseAt: { at: 6000 },
       baseline: { title: 'with FIFO and no shaper', set: { scheduler: 'fifo', shapedTo: 0 } },
-      screen: { metrics: ['served', 'callP99'], chart: 'waits' },
-      controls: ['scheduler', 'shapedTo', 'overhead'],
-      result:
-        'With 50 calls, voice packets wait **{callP99}** instead of {against.callP99}. The cost is slower uploads ' +
-        'and a link that is only {used} busy. The more accurately the shaper counts bytes, the closer to the link ' +
-        'rate it can run.',
+      screen: { ...beside('With a shaper'), metrics: ['callP99', 'served'], ...voiceDelay },
+      controls: [{ param: 'scheduler', options: ['fifo', 'priority', 'fqCodel'] }],
+      result: 'Voice packets wait **{callP99} instead of {against.callP99}**. The cost is slower uploads.',
       claims: [
         { value: 'callP99', below: 10 },
         { value: 'against.callP99', above: 200 },

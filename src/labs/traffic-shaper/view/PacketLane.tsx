@@ -10,7 +10,7 @@ const TYPE_LETTERS = 'CVWUM'
 interface LaneProps {
   readonly lane: Lane
   readonly marked: PacketBlock | undefined
-  readonly onMark: (id: number) => void
+  readonly onMark: ((id: number) => void) | undefined
 }
 
 /** Positions a lane's packets. The head is at the top right, and rows alternate direction. */
@@ -24,7 +24,10 @@ function layOut({ blocks, folds, span }: Lane, width: number, height: number) {
     const row = Math.max(0, Math.floor(block.from / span))
     const along = (block.from / span - row) * straight
     const long = (block.duration / span) * straight
-    const [w, h] = block.type === CALLS ? [Math.max(2, long), thick] : [Math.max(long / 2, long - 1.5), thick * 0.72]
+    const [w, h] =
+      block.type === CALLS
+        ? [Math.max(Math.min(2, straight / 250), long), thick]
+        : [Math.max(long / 2, long - 1.5), thick * 0.72]
     const fromLeft = row % 2 === 1 || !Number.isNaN(block.sentAt)
     return { block, w, h, x: bend + (fromLeft ? along : straight - along - w), y: (row + 0.5) * pitch - h / 2 }
   })
@@ -47,12 +50,12 @@ export function PacketLane({ lane, marked, onMark }: LaneProps) {
   const markNearest = ({ nativeEvent: { offsetX, offsetY } }: MouseEvent): void => {
     const distances = boxes.map(({ h, w, x, y }) => Math.abs(x + w / 2 - offsetX) + Math.abs(y + h / 2 - offsetY))
     const nearest = boxes[distances.indexOf(Math.min(...distances))]
-    if (nearest) onMark(nearest.block.id)
+    if (nearest) onMark?.(nearest.block.id)
   }
   const fillOf = (type: number): string => (type === WEB ? `url(#${stripes})` : 'var(--fill)')
   const lettered = boxes.filter(({ block, h, w }) => !Number.isNaN(block.sentAt) && w >= 10 && h >= 12)
   return (
-    <div className="packet-lane" style={{ flex: lane.folds, maxHeight: lane.folds * 64 }}>
+    <div className="packet-lane" data-folded={lane.folds > 1} style={{ flex: lane.folds, maxHeight: lane.folds * 64 }}>
       <span>{lane.label}</span>
       <div ref={container} onPointerDown={markNearest}>
         <svg aria-hidden="true">

@@ -13,13 +13,15 @@ import {
   getTrafficType,
   linkSpeed,
   MBIT,
+  rootRate,
   type ShaperWorld,
   trafficNames,
   UPLOADS,
+  VIDEO,
   viewTimeScale,
 } from '../model/world.ts'
-import { classLabels, households, type params, type ShaperParams } from '../params.ts'
-import { throughputByType } from '../probes.ts'
+import { classLabels, households, params, type ShaperParams } from '../params.ts'
+import { getVideoShortfall, throughputByType } from '../probes.ts'
 
 /** A drawn packet. `from` is its time offset from the head of the lane, and `sentAt` is NaN while it is queued. */
 export type PacketBlock = ReturnType<typeof blockOf>
@@ -27,6 +29,8 @@ export type PacketBlock = ReturnType<typeof blockOf>
 /** Transmission time shown per row. A multi-row queue scales this up to fit. */
 const ROW: Millis = 120
 const MAX_DRAWN = 1500
+/** A shared queue longer than this is marked as the place where degraded calls wait. */
+const LONG_QUEUE: Millis = 50
 
 /**
  * Returns a connection's lane name. Connections of one type share a lane, except that up to four uploads get their own.
@@ -45,7 +49,8 @@ function blockOf(packet: Packet, from: Millis, duration: Millis, sentAt = NaN) {
   return { id, arrived, ahead, rule, type: getTrafficType(packet), from, duration, sentAt }
 }
 
-function lanesOf({ flows, modem, router, transfers }: ShaperWorld, values: ShaperParams) {
+/** Returns the queues and drop counts of the router, and of the modem if there is one. */
+function readDevices({ calls, flows, modem, packets: counts, router, transfers }: ShaperWorld, values: ShaperParams) {
   const row = ROW * viewTimeScale(values)
   const lane = (label: string, packets: readonly Packet[], folds = 1, speed = drainSpeed(values)) => {
     const blocks: PacketBlock[] = []
@@ -63,11 +68,24 @@ function lanesOf({ flows, modem, router, transfers }: ShaperWorld, values: Shape
   const shown = new Set([...sending, ...queued.map(({ connection }) => names[connection]!)])
   const inLane = (name: string) => queued.filter(({ connection }) => names[connection] === name)
   const shapers = router.meters.filter(({ limit }) => limit === 'shape')
-  return [
-    ...shapers.map(({ waiting }, nth) => lane(`Limit ${nth + 1}`, waiting)),
-    ...[...shown].map((name) => lane(name, inLane(name), getClassifierField(values) ? 1 : 5)),
-    ...(values.modem || modem.size > 0 ? [lane('Modem', modem.packets, 4, linkSpeed(values))] : []),
-  ]
+  const isShared = getClassifierField(values) === undefined
+  const queues = [...shown].map((name) => lane(name, inLane(name), isShared ? 4 : 1))
+  const modemLane = lane('Modem', modem.packets, 4, linkSpeed(values))
+  const delaysVoice = ({ length }: { readonly length: Millis }) => calls.state !== 'good' && length > LONG_QUEUE
+  return {
+    router: {
+      scheduler: isShared ? 'Shared FIFO queue' : params.scheduler.options[values.scheduler].label,
+      /** The shaper's rate in Mbit/s. */
+      shapedTo: values.shapedTo > 0 ? rootRate(values) : undefined,
+      lanes: [...shapers.map(({ waiting }, nth) => lane(`Limit ${nth + 1}`, waiting)), ...queues],
+      dropped: counts.full + counts.late + counts.overLimit,
+      delaysVoice: isShared && queues.some(delaysVoice),
+    },
+    modem:
+      values.modem || modem.size > 0
+        ? { lane: modemLane, dropped: counts.modemFull, delaysVoice: delaysVoice(modemLane) }
+        : undefined,
+  }
 }
 
 /** Returns the display data for both views. */
@@ -83,9 +101,11 @@ function readViewData(world: ShaperWorld, values: ShaperParams, now: Millis) {
   })
   return {
     now,
-    lanes: lanesOf(world, values),
+    ...readDevices(world, values),
     line: { label: 'Link', folds: 1, length: linkHistory(values), blocks: sent, span: linkHistory(values) },
     calls: { ...calls },
+    videoDemand: rateOf(world.flows.offered, VIDEO, 1000, now) / MBIT,
+    videoShortfall: getVideoShortfall(world, now),
     speed: linkSpeed(values) / MBIT,
     shares: throughputByType(world, values, now),
     homes: households.map((name, home) => ({

@@ -1,0 +1,42 @@
+import { formatNumber } from '../../../base/units.ts'
+import type { LabViewProps } from '../../../view/lab-view.ts'
+import { MISLABELLED, trafficNames, VIDEO } from '../model/world.ts'
+import type { ShaperParams } from '../params.ts'
+import type { ShaperViewData } from './data.ts'
+import { ShareBar } from './ShareBar.tsx'
+
+interface LinkProps {
+  /** Adds fair shares and token buckets. */
+  readonly detailed: boolean
+  readonly viewData: ShaperViewData
+  readonly values: ShaperParams
+  /** Makes the heading a button. Without it, traffic types that are not sending are omitted. */
+  readonly onSet: LabViewProps['onSet'] | undefined
+}
+
+/** Draws how the link's bandwidth is shared. */
+export function Link({ detailed, viewData, values, onSet }: LinkProps) {
+  const { buckets, homes, shares, speed, videoDemand, videoShortfall } = viewData
+  const title = `Link: ${formatNumber(speed)} Mbit/s`
+  return (
+    <div className="shaper-line" data-object="link">
+      {onSet ? (
+        <button type="button" data-hint="Toggle half link speed" onClick={() => onSet('halfSpeed', !values.halfSpeed)}>
+          {title}
+        </button>
+      ) : (
+        <b>{title}</b>
+      )}
+      {shares.map(({ fair, gets }, type) => {
+        const label = trafficNames[type]!
+        const isShown = type === MISLABELLED ? values.mislabelled !== 'none' : onSet !== undefined || fair > 0
+        const needs = type === VIDEO && videoShortfall > 0 ? videoDemand : undefined
+        const bar = { label, type, needs, value: gets, max: speed, tick: detailed ? fair : undefined }
+        return isShown && <ShareBar key={label} {...bar} />
+      })}
+      {values.uploadsB > 0 && homes.map((home) => <ShareBar key={home.label} {...home} max={speed} />)}
+      {detailed && <p>Ticks show the fair share.{buckets.length > 0 && ' Buckets, in bytes:'}</p>}
+      {detailed && buckets.map((bucket) => <ShareBar key={bucket.label} {...bucket} />)}
+    </div>
+  )
+}
