@@ -118,7 +118,12 @@ interface ColumnProps extends ChartsProps {
 function stripOf({ lab, detail, end, followed = -1, reference }: ChartsProps): StateHistory {
   const spans = detail?.nodeSpans?.[followed]
   if (!spans || !lab.perNode)
-    return { title: reference ? 'Yours' : 'State', machine: getMainStateMachine(lab), spans: detail?.spans ?? [], end }
+    return {
+      title: reference ? 'Yours' : lab.derive ? 'System' : 'State',
+      machine: getMainStateMachine(lab),
+      spans: detail?.spans ?? [],
+      end,
+    }
   return {
     title: `Node ${nodeLetter(followed)}`,
     machine: lab.partRegistry.diagrams[lab.perNode.machine] as Machine,

@@ -87,6 +87,6 @@ export function layoutChartColumn(
     bottom = row.top + row.height + AXIS_HEIGHT
     return row
   })
-  const left = reference ? 78 : lab.perNode ? 60 : 48
+  const left = reference ? 78 : lab.perNode || lab.derive ? 60 : 48
   return { left, right: 22, strip, reference, rows, axis: bottom - AXIS_HEIGHT, total: bottom }
 }

@@ -2,10 +2,10 @@ import type { Exporter } from '../../../contract/lesson.ts'
 import type { Params, ParamValues } from '../../../contract/param.ts'
 import { applicable, kubernetesName } from '../../../formats/export.ts'
 import type { SharedExporter } from '../../../kits/exporters/exporter.ts'
+import { findPlaceholders } from '../importers/placeholders.ts'
 import type { Plan } from '../model/plan.ts'
 import type { System } from '../model/system.ts'
 import { listOmitted, type Owner } from './omissions.ts'
-import { findPlaceholders } from './placeholders.ts'
 
 export type SystemExporter = Exporter<Params>
 

@@ -8,11 +8,11 @@ import type { SharedExporter } from '../../../kits/exporters/exporter.ts'
 import { formatDecimal } from '../../../kits/exporters/format.ts'
 import { formatHpa } from '../../../kits/exporters/hpa.ts'
 import { hpaSpec } from '../controllers/autoscaler.ts'
+import { findPlaceholders } from '../importers/placeholders.ts'
 import type { System } from '../model/system.ts'
 import type { ServiceNode } from '../model/topology.ts'
 import type { Amount, ServiceSpec } from '../spec/types.ts'
 import { bindExporters, type SystemExporter } from './bind.ts'
-import { findPlaceholders } from './placeholders.ts'
 
 /** The settings of a Deployment for which an import writes placeholders. */
 const guessable = ['replicas', 'cores', 'startupTime'] as const

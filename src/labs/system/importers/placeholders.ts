@@ -1,10 +1,10 @@
 import { isMap, isScalar, parseDocument } from 'yaml'
 import { specOf } from '../../../contract/derive.ts'
 import type { ParamValues } from '../../../contract/param.ts'
-import { PLACEHOLDER, PLACEHOLDER_RATE, type PlaceholderKey, placeholders } from '../importers/topology.ts'
 import { listSettings } from '../spec/settings.ts'
 import type { SystemSpec } from '../spec/types.ts'
 import { pathOf } from '../spec/write.ts'
+import { PLACEHOLDER, PLACEHOLDER_RATE, type PlaceholderKey, placeholders } from './topology.ts'
 
 /** Returns those of the parameter `keys` that still have the example value that an import gave them. */
 export function findPlaceholders(spec: SystemSpec, params: ParamValues, keys: readonly string[]): readonly string[] {
