@@ -127,7 +127,8 @@ export const params = defineParams({
       maxElectionJitter: durationParam(
         0,
         'Maximum election jitter',
-        'Limits the random delay that is added to the election timeout. Redis Sentinel adds up to 1 s. With 0, the delay is up to one timeout.',
+        'Limits the random delay that is added to the election timeout. Redis Sentinel adds up to 1 s. With 0, the ' +
+          'delay is up to one timeout.',
         {
           min: 0,
           max: 10_000,

@@ -104,7 +104,8 @@ function volumeNotes(source: ExportSource): readonly string[] {
   const { interval, volume } = volumePerHost(source)
   const round = (rate: number): number => Number(rate.toPrecision(2))
   return [
-    `The request volume is sized for ${formatCount(hosts, 'hosts')} and ${round(arrivalRate / hosts)} calls/s per host from each proxy.`,
+    `The request volume is sized for ${formatCount(hosts, 'hosts')} and ` +
+      `${round(arrivalRate / hosts)} calls/s per host from each proxy.`,
     `Resize it for your traffic: below ${round((1000 * volume) / interval)} calls/s per host, no host is ejected.`,
   ]
 }

@@ -90,12 +90,16 @@ function describeRelease(run: RunState<typeof params, ReleaseWorld>): Caption {
   if (state === 'stuck')
     return {
       tone: 'suspect',
-      text: `${version} is **stalled**, because no new pod became available for ${formatDuration(set.deadline)}. It will not be rolled back automatically. ${hurt}`,
+      text:
+        `${version} is **stalled**, because no new pod became available for ${formatDuration(set.deadline)}. ` +
+        `It will not be rolled back automatically. ${hurt}`,
     }
   if (state === 'paused')
     return {
       tone: 'idle',
-      text: `${version} is **paused** with ${share}${analysis.phase === 'inconclusive' ? ', because its analysis is inconclusive' : ''}.${explainRounding(world)} Resume or abort the release.`,
+      text:
+        `${version} is **paused** with ${share}${analysis.phase === 'inconclusive' ? ', because its analysis is inconclusive' : ''}.` +
+        `${explainRounding(world)} Resume or abort the release.`,
     }
   if (last?.isFailure && state !== 'promoting') {
     const left = config.failureLimit + 1 - analysis.failed

@@ -38,7 +38,9 @@ export function electionCaption(run: RunState<typeof params, LockWorld>): Captio
     const text = `Client ${formatNumber(client ?? NaN)} **stopped** after failing to renew for ${formatRounded(tried)}; its renew`
     return {
       tone: 'caution',
-      text: `${text} deadline is ${formatDuration(deadline ?? NaN)}. There is no leader until another candidate finds the Lease expired.`,
+      text:
+        `${text} deadline is ${formatDuration(deadline ?? NaN)}. ` +
+        'There is no leader until another candidate finds the Lease expired.',
     }
   }
   if (!first)

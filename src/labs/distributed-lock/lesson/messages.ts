@@ -6,7 +6,8 @@ function describeSteppingDown({ leaseDuration, renewDeadline, service }: LockPar
   if (service !== 'election') return undefined
   const stopped = 'Client {client} gave up at its renew deadline of {renewDeadline}'
   return renewDeadline < leaseDuration
-    ? `${stopped}. The Lease lasts ${formatDuration(leaseDuration - renewDeadline)} longer than that, and nobody can take over until it expires`
+    ? `${stopped}. The Lease lasts ${formatDuration(leaseDuration - renewDeadline)} longer than that, ` +
+        'and nobody can take over until it expires'
     : `${stopped}, but the Lease had already expired after {leaseDuration}`
 }
 
