@@ -2,7 +2,7 @@ import type { Millis } from '../../base/units.ts'
 import { describeIgnored, MAX_LISTED_KEYS } from './accounting.ts'
 import { parseDuration } from './duration.ts'
 import { type Notice, unreadableValue } from './notice.ts'
-import { describePlaceholder } from '../importers/placeholders.ts'
+import { describePlaceholder } from './placeholders.ts'
 
 /** An NGINX configuration block with its own directives and the parent that it inherits from. */
 export interface NginxBlock {

@@ -3,7 +3,7 @@ import { camelCase, describeIgnored, recordUsage } from './accounting.ts'
 import { parseDuration } from './duration.ts'
 import { type Fields, isFields, parseKubernetesQuantity } from './fields.ts'
 import { type Notice, unreadableValue } from './notice.ts'
-import { describePlaceholder } from '../importers/placeholders.ts'
+import { describePlaceholder } from './placeholders.ts'
 
 /** Looks up a nested field, accepting snake_case, kebab-case, camelCase and PascalCase keys. Counts as a read. */
 export function fieldOf(value: unknown, ...path: readonly string[]): unknown {
