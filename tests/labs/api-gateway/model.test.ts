@@ -171,3 +171,12 @@ test.each([
   const { counts } = after(10_000, { ...set, guard: 'nginx', balance: 'roundRobin', backend3: 'fails' })
   expect(counts.failed / counts.legitimate).toBeCloseTo(failureRatio, 2)
 })
+
+test('the view attributes a user limit’s rejections to the noisy user, not to the ordinary users', () => {
+  const set = { noisyRate: 600, userRate: 20 }
+  const { flood, users } = readRequestPath(after(2000, set), { ...usual, ...set }, 2000)
+  expect(users).toMatchObject({ failed: 0, errorRate: 0 })
+  expect(users.rate).toBeLessThan(300)
+  expect(flood.forwarded).toBeCloseTo(20, -1)
+  expect(flood.rejected).toBeGreaterThan(500)
+})

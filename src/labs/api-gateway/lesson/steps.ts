@@ -42,7 +42,8 @@ export const lesson: Lesson<typeof params> = {
       title: 'One user can overload everyone',
       text:
         'One more user has a valid token and a script that sends requests in a loop. The gateway forwards them all, ' +
-        'and they share the queues of the [backends](backends) with everyone else. Watch the **p99 latency**, the time ' +
+        'and they share the queues of the [backends](backends) with everyone else. Watch the **p99 latency**, the ' +
+        'time ' +
         'within which 99% of requests finish.',
       scenario: { keepActs: false, set: { userRate: 0, noisyRate: 100 } },
       speed: 2,
@@ -64,7 +65,9 @@ export const lesson: Lesson<typeof params> = {
           },
           {
             when: [{ value: 'hurt', atMost: 100 }],
-            text: 'The queues are growing, and the slowest requests take {p99}. Most still finish within the {tryTimeout} timeout: {hurt} have failed.',
+            text:
+              'The queues are growing, and the slowest requests take {p99}. Most still finish within the ' +
+              '{tryTimeout} timeout: {hurt} have failed.',
             example: { set: { noisyRate: 400 } },
           },
         ],
@@ -88,17 +91,23 @@ export const lesson: Lesson<typeof params> = {
       controls: [{ param: 'userRate', min: 5, max: 1000, step: 5 }],
       turn: {
         goal: 'Find a limit that never rejects ordinary users and keeps their p99 latency below 400 ms.',
-        hint: 'The {users} ordinary users send {arrivalRate} between them. Allow each one more than that share, but far less than the noisy user sends.',
+        hint:
+          'The {users} ordinary users send {arrivalRate} between them. Allow each one more than that share, but far ' +
+          'less than the noisy user sends.',
         solution: { set: { userRate: 20 } },
         misses: [
           {
             when: [{ value: 'userRate', atMost: 10 }],
-            text: 'Ordinary users send about 10/s each. A limit of {userRate} leaves no headroom, so it rejects them too once their burst allowance is spent.',
+            text:
+              'Ordinary users send about 10/s each. A limit of {userRate} leaves no headroom, so it rejects them too ' +
+              'once their burst allowance is spent.',
             example: { set: { userRate: 5 } },
           },
           {
             when: [{ value: 'hurt', above: 0 }],
-            text: '{hurt} legitimate requests failed. A limit of {userRate} still lets the noisy user overload the backends.',
+            text:
+              '{hurt} legitimate requests failed. A limit of {userRate} still lets the noisy user overload the ' +
+              'backends.',
             example: {},
           },
           {
@@ -264,7 +273,9 @@ export const lesson: Lesson<typeof params> = {
           },
           {
             when: [{ value: 'tries', equals: 1 }],
-            text: 'Only one backend crashed, but without a retry every connection error reaches a user. {hurt} requests failed.',
+            text:
+              'Only one backend crashed, but without a retry every connection error reaches a user. {hurt} requests ' +
+              'failed.',
             example: { set: { tries: 1 } },
           },
         ],

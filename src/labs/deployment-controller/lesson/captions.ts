@@ -98,7 +98,8 @@ function describeRelease(run: RunState<typeof params, ReleaseWorld>): Caption {
     return {
       tone: 'idle',
       text:
-        `${version} is **paused** with ${share}${analysis.phase === 'inconclusive' ? ', because its analysis is inconclusive' : ''}.` +
+        `${version} is **paused** with ${share}` +
+        `${analysis.phase === 'inconclusive' ? ', because its analysis is inconclusive' : ''}.` +
         `${explainRounding(world)} Resume or abort the release.`,
     }
   if (last?.isFailure && state !== 'promoting') {

@@ -188,7 +188,8 @@ export const lesson: Lesson<P> = {
       },
       why: { question: 'Why was it rolled back?', part: 'machine.fails' },
       result:
-        'By chance, {badChecks} checks measured more than {limit}. Rolling back a healthy version is a **false alarm**.',
+        'By chance, {badChecks} checks measured more than {limit}. Rolling back a healthy version is a **false ' +
+        'alarm**.',
       claims: [
         { value: 'rolledBack', equals: 1 },
         { value: 'newErrors', equals: 'oldErrors' },
@@ -214,12 +215,16 @@ export const lesson: Lesson<P> = {
         misses: [
           {
             when: [{ value: 'rolledBack', equals: 1 }],
-            text: 'A false alarm: the healthy version exceeded {limit} in {badChecks} checks by chance, and was rolled back.',
+            text:
+              'A false alarm: the healthy version exceeded {limit} in {badChecks} checks by chance, and was rolled ' +
+              'back.',
             example: {},
           },
           {
             when: [{ value: 'against.rolledBack', equals: 0 }],
-            text: 'The faulty version exceeded {limit} too rarely to be rolled back. It has affected {against.hurt} users.',
+            text:
+              'The faulty version exceeded {limit} too rarely to be rolled back. It has affected {against.hurt} ' +
+              'users.',
             example: { set: { limit: 0.15 } },
           },
         ],
@@ -277,12 +282,16 @@ export const lesson: Lesson<P> = {
               { value: 'rolledBack', equals: 1 },
               { value: 'hurt', below: 60 },
             ],
-            text: 'The leak began while the checks were running, so it was rolled back after {untilBack}. Only {hurt} users were affected.',
+            text:
+              'The leak began while the checks were running, so it was rolled back after {untilBack}. Only {hurt} ' +
+              'users were affected.',
             example: {},
           },
           {
             when: [{ value: 'rolledBack', equals: 1 }],
-            text: 'The weight had already risen, so {hurt} users were affected. But the checks were still running, and rolled back after {untilBack}.',
+            text:
+              'The weight had already risen, so {hurt} users were affected. But the checks were still running, and ' +
+              'rolled back after {untilBack}.',
             example: { set: { leakAfter: 150_000 } },
           },
         ],

@@ -78,7 +78,8 @@ export const lesson: Lesson<typeof params> = {
       key: 'capacity',
       title: 'Cause bufferbloat',
       text:
-        'This [router](router) has room for only {room} packets. A larger queue drops fewer packets, which sounds like an ' +
+        'This [router](router) has room for only {room} packets. A larger queue drops fewer packets, which sounds ' +
+        'like an ' +
         'improvement. But the link needs 1.2 ms to send each upload packet.',
       scenario: { keepActs: false, set: { ...steady, room: 100 } },
       speed: 2,
@@ -88,7 +89,9 @@ export const lesson: Lesson<typeof params> = {
       turn: {
         goal: 'Start the uploads, then find a queue capacity at which [voice](voice) waits over 250 ms.',
         faults: [{ key: 'uploads', label: 'Start four uploads at 1 s', acts: [startUploads] }],
-        hint: 'Uploads fill whatever room they find. How many packets must be ahead of a voice packet to delay it by 250 ms?',
+        hint:
+          'Uploads fill whatever room they find. How many packets must be ahead of a voice packet to delay it by 250 ' +
+          'ms?',
         solution: { set: { room: 500 }, faults: ['uploads'] },
         misses: [
           {
@@ -98,7 +101,9 @@ export const lesson: Lesson<typeof params> = {
           },
           {
             when: [{ value: 'callP99', atMost: 250 }],
-            text: 'Voice waits {callP99}. The queue of {room} overflowed and dropped {dropped} packets, which made the uploads slow down.',
+            text:
+              'Voice waits {callP99}. The queue of {room} overflowed and dropped {dropped} packets, which made the ' +
+              'uploads slow down.',
             example: { faults: ['uploads'] },
           },
         ],
@@ -208,12 +213,16 @@ export const lesson: Lesson<typeof params> = {
         misses: [
           {
             when: [{ value: 'callP99', atLeast: 20 }],
-            text: 'Voice waits {callP99}. At {shapedTo} of the link rate, the modem still receives more than it can send.',
+            text:
+              'Voice waits {callP99}. At {shapedTo} of the link rate, the modem still receives more than it can ' +
+              'send.',
             example: {},
           },
           {
             when: [{ value: 'served', atMost: 8.5 }],
-            text: 'The modem’s queue is gone, but at {shapedTo} the throughput is only {served} Mbit/s. The rest of the link is wasted.',
+            text:
+              'The modem’s queue is gone, but at {shapedTo} the throughput is only {served} Mbit/s. The rest of the ' +
+              'link is wasted.',
             example: { set: { shapedTo: 0.6 } },
           },
         ],
@@ -273,7 +282,9 @@ export const lesson: Lesson<typeof params> = {
         misses: [
           {
             when: [{ value: 'callP99', atLeast: 20 }],
-            text: 'Voice waits {callP99}. The shaper counts {overhead} extra bytes per packet, fewer than the modem adds, so the modem’s queue grows.',
+            text:
+              'Voice waits {callP99}. The shaper counts {overhead} extra bytes per packet, fewer than the modem ' +
+              'adds, so the modem’s queue grows.',
             example: {},
           },
           {
@@ -296,7 +307,8 @@ export const lesson: Lesson<typeof params> = {
       title: 'Control the queue, then order it',
       text:
         'Uploads fill any queue. A [shaper](shaper) keeps that queue in the [router](router), and a ' +
-        '[scheduler](scheduler) then chooses which traffic waits. Switch to FIFO to see that a shaper alone is not enough.',
+        '[scheduler](scheduler) then chooses which traffic waits. Switch to FIFO to see that a shaper alone is not ' +
+        'enough.',
       scenario: { ...manyCalls, set: { ...manyCalls.set, overhead: 38 } },
       pauseAt: { at: 6000 },
       baseline: { title: 'with FIFO and no shaper', set: { scheduler: 'fifo', shapedTo: 0 } },
