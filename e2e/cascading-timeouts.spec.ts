@@ -3,10 +3,10 @@ import { clockOf, collectErrors, openAt } from './page.ts'
 
 test('each span of the waterfall is described and opens its explanation in Why', async ({ page }) => {
   const errors = collectErrors(page)
-  await openAt(page, '/cascading-timeouts', 14_000)
+  await openAt(page, '/cascading-timeouts?picture=trace', 14_000)
   const bars = page.getByRole('listbox', { name: 'Request spans' })
   const reading = page.locator('.chain-reading')
-  await expect(reading).toContainText('A’s deadline is 11 ms before B’s.')
+  await expect(reading).toContainText('A stops waiting for B 11 ms before B stops waiting for C.')
 
   await bars.locator('[data-item]').first().click()
   await expect(reading).toContainText('User: waits for A (timeout 10 s); failed after 5.01 s')
@@ -20,12 +20,12 @@ test('each span of the waterfall is described and opens its explanation in Why',
 
   await page.keyboard.press('Tab')
   await page.keyboard.press('ArrowRight')
-  await expect(page.getByText('A: 5.1 s of 10 s')).toBeVisible()
+  await expect(page.getByText('A can take 5.1 s, and its caller waits 10 s.')).toBeVisible()
   expect(errors).toEqual([])
 })
 
 test('selecting a worker or a service changes what is traced without moving the clock', async ({ page }) => {
-  await openAt(page, '/cascading-timeouts', 14_000)
+  await openAt(page, '/cascading-timeouts?picture=trace', 14_000)
   const workers = page.getByRole('listbox', { name: 'Workers at C' })
   const shown = page.locator('.chain-reading b')
   await workers.press('Home')
@@ -44,7 +44,7 @@ test('selecting a worker or a service changes what is traced without moving the 
 
 test('on a phone the time axis and the timeout handle are vertical', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
-  await openAt(page, '/cascading-timeouts', 14_000)
+  await openAt(page, '/cascading-timeouts?picture=trace', 14_000)
   await expect(page.locator('.time-columns')).toContainText('wasted')
   const handle = page.locator('#view').getByRole('slider', { name: 'Call timeout' })
   await handle.press('ArrowDown')

@@ -1,14 +1,14 @@
 import type { LabViewProps } from '../../view/lab-view.ts'
+import type { ChainViewData } from './view/chain.ts'
 import type { TraceViewData, WorkerTimelineData } from './view/data.ts'
 import { RequestTrace } from './view/RequestTrace.tsx'
-import { Workers } from './view/Workers.tsx'
+import { ServiceChain } from './view/ServiceChain.tsx'
+import { WorkerTimeline } from './view/WorkerTimeline.tsx'
 import './view/view.css'
 
-/** Renders the request waterfall or the worker timeline. */
+/** Renders the chain of services, the request waterfall or the worker timeline. */
 export default function View(props: LabViewProps) {
-  return props.view === 'work' ? (
-    <Workers work={props.data as WorkerTimelineData} />
-  ) : (
-    <RequestTrace {...props} traced={props.data as TraceViewData} />
-  )
+  if (props.view === 'work') return <WorkerTimeline work={props.data as WorkerTimelineData} />
+  if (props.view === 'trace') return <RequestTrace {...props} traced={props.data as TraceViewData} />
+  return <ServiceChain {...props} chain={props.data as ChainViewData} />
 }

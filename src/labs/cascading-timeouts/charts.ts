@@ -11,7 +11,7 @@ import type { ChainParams, params } from './params/index.ts'
 export const serviceCapacity = ({ serviceTime, workers }: ChainParams): number => (workers * 1000) / serviceTime
 
 /** Returns the shortest timeout between the user and service C. */
-export const shortestTimeout = (values: ChainParams): Millis =>
+const shortestTimeout = (values: ChainParams): Millis =>
   Math.min(values.patience, ...computeWorstCaseDurations(values).flatMap(({ timeout, worst }) => [timeout, worst]))
 
 /** Returns the longest queue at C in which every call can still finish in time: workers × (timeout − work) ÷ work. */

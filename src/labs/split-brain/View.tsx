@@ -2,6 +2,7 @@ import { formatNumber, nodeLetter, pluralize } from '../../base/units.ts'
 import type { Tone } from '../../machine/part.ts'
 import { Legend } from '../../view/Legend.tsx'
 import type { LabViewProps } from '../../view/lab-view.ts'
+import { DroppedWork } from '../../view/system/DroppedWork.tsx'
 import { Lane } from '../../view/system/Lane.tsx'
 import { LeaderIcon } from '../../view/system/LaneMarkers.tsx'
 import { computeLaneAnimation, MAX_ANIMATED_SPEED, positionMarkers } from '../../view/system/lane-animation.ts'
@@ -9,22 +10,10 @@ import { useReducedMotion } from '../../view/system/use-reduced-motion.ts'
 import { ViewFrame } from '../../view/ViewFrame.tsx'
 import { SLIDER_NODES } from './params.ts'
 import type { ClusterViewData, NodeViewData, SideViewData } from './view/data.ts'
+import { LogBars } from './view/LogBars.tsx'
 import { PartitionMap } from './view/PartitionMap.tsx'
+import { isLeading, roleOf, toneOf } from './view/roles.ts'
 import './view/view.css'
-
-const roles: Readonly<Record<NodeViewData['role'], readonly [words: string, tone: Tone]>> = {
-  follower: ['follower', 'idle'],
-  'follower.following': ['follower', 'idle'],
-  'follower.leaderless': ['no leader', 'idle'],
-  asking: ['pre-vote', 'caution'],
-  candidate: ['candidate', 'caution'],
-  leader: ['leader', 'fine'],
-  'leader.confirmed': ['leader', 'fine'],
-  'leader.unheard': ['isolated leader', 'failed'],
-  down: ['down', 'failed'],
-}
-const roleOf = ({ leader, role, stalled }: NodeViewData) =>
-  stalled ? 'disk stalled' : role === 'follower.following' ? `follows ${nodeLetter(leader)}` : roles[role][0]
 
 /** Formats the log length or, for an isolated leader, its uncommitted entries and their replica count. */
 const lengthOf = ({ commit, copies, last, role }: NodeViewData, needed: number): string =>
@@ -35,10 +24,11 @@ const lengthOf = ({ commit, copies, last, role }: NodeViewData, needed: number):
 /** The number of log entries that fit in the widest node of the map. */
 const ENTRIES_PER_NODE = 16
 
-/** Renders the partition map, the log table or the comparison of split brain resolvers. */
-export default function View({ data, params, speed, view, ...page }: LabViewProps) {
+/** Renders the partition map, the log table or the comparison of split brain resolvers. Lessons get the log bars. */
+export default function View({ compact, data, params, speed, view, ...page }: LabViewProps) {
   const cluster = data as ClusterViewData
   const still = useReducedMotion() || speed > MAX_ANIMATED_SPEED
+  if (compact) return <LogBars cluster={cluster} />
   if (view === 'logs') return <Logs {...cluster} />
   if (view === 'resolvers') return <Resolvers {...cluster} />
   const travel = computeLaneAnimation(speed, Number(params['writeRate']))
@@ -56,11 +46,11 @@ export default function View({ data, params, speed, view, ...page }: LabViewProp
   }))
   const nodes = cluster.nodes.map((node) => ({
     ...node,
-    tone: node.stalled ? ('caution' as const) : roles[node.role][1],
+    tone: toneOf(node),
     down: node.role === 'down',
     content: (
       <>
-        {roleOf(node)} {node.role.startsWith('leader') && <LeaderIcon />}
+        {roleOf(node)} {isLeading(node) && <LeaderIcon />}
         <span className="brain-term">term {node.term}</span>
         <Log {...node} entries={node.entries.slice(-ENTRIES_PER_NODE)} />
         <span className="brain-length">{lengthOf(node, copies)}</span>
@@ -75,6 +65,7 @@ export default function View({ data, params, speed, view, ...page }: LabViewProp
   return (
     <ViewFrame className="brain-view">
       <PartitionMap {...page} regions={regions} nodes={nodes} messages={messages} />
+      <DroppedWork count={cluster.lost} label={`committed ${pluralize(cluster.lost, 'write', 'writes')} lost`} />
       {cluster.profileDifference && <p className="brain-profile">{cluster.profileDifference}</p>}
     </ViewFrame>
   )
@@ -82,7 +73,14 @@ export default function View({ data, params, speed, view, ...page }: LabViewProp
 
 /** Summarizes recent request outcomes on one side of the partition. */
 function outcomesOf({ recent }: SideViewData): string {
-  const counts = Object.entries(recent).flatMap(([outcome, count]) => (count > 0 ? [`${count} ${outcome}`] : []))
+  const { committed, failed, read, stale } = recent
+  const outcomes = [
+    [committed, 'committed'],
+    [read, pluralize(read, 'fresh read', 'fresh reads')],
+    [stale, pluralize(stale, 'stale read', 'stale reads')],
+    [failed, 'failed'],
+  ] as const
+  const counts = outcomes.flatMap(([count, outcome]) => (count > 0 ? [`${formatNumber(count)} ${outcome}`] : []))
   return counts.length > 0 ? `last 5 s: ${counts.join(' · ')}` : ''
 }
 

@@ -11,7 +11,8 @@ const herdGauge = gauge<typeof params, HerdWorld>
 const recentPercentile = (label: string, of: 'waits' | 'ages', share: number) =>
   herdGauge(label, 'ms', ({ recent }, _, now) => percentile(recent[of], share, now, 500))
 
-const stillSlow = ({ readers, waiting }: HerdWorld, now: Millis): number =>
+/** Counts the readers that are still waiting after `SLOW_THRESHOLD`. */
+export const countSlowReaders = ({ readers, waiting }: HerdWorld, now: Millis): number =>
   rowsOf(waiting, 0).findLastIndex((row) => Math.round(now - readers.since[row]!) > SLOW_THRESHOLD) + 1
 
 /** Metrics sampled from the simulation for charts, goals and sweeps. */
@@ -23,7 +24,11 @@ export const probes = {
   waited: herdCounter('Served after a wait', '', ({ reads }) => reads.waited),
   failed: herdCounter('Failed reads', '', ({ reads }) => reads.failed),
   outdated: herdCounter('Outdated reads', '', ({ reads }) => reads.outdated),
-  slow: herdCounter('Reads that waited over 200 ms', '', (world, _, now) => world.reads.slow + stillSlow(world, now)),
+  slow: herdCounter(
+    'Reads that waited over 200 ms',
+    '',
+    (world, _, now) => world.reads.slow + countSlowReaders(world, now),
+  ),
   queries: herdCounter('Queries', '', ({ stats }) => stats.queries),
   needed: herdCounter('Needed queries', '', ({ stats }) => stats.queries - stats.duplicates),
   duplicates: herdCounter('Duplicate queries', '', ({ stats }) => stats.duplicates),

@@ -2,7 +2,6 @@ import { formatDuration, formatEventTime, formatQuantity, type Millis } from '..
 import { arrivalTimeAt } from '../../../src/engines/backpressure/timed-queue.ts'
 import { measureTripProgress } from '../../../src/engines/circuit-breaker/statistics.ts'
 import type { PressureWorld } from '../../../src/labs/backpressure/model/world.ts'
-import { shortestTimeout } from '../../../src/labs/cascading-timeouts/charts.ts'
 import type { ChainWorld } from '../../../src/labs/cascading-timeouts/model/world.ts'
 import type { BreakerWorld } from '../../../src/labs/circuit-breaker/model/world.ts'
 import type { CaptionClaim, RunRecorder } from './run-recorder.ts'
@@ -116,12 +115,10 @@ export const timeoutClaims: readonly CaptionClaim[] = [
     /Each user causes about (\S+) calls? to C \((\S+) user/,
     (run) => [Math.round(run.probe('perUser')), run.probe('users')],
   ],
+  [/Of (\S+) requests? so far(?:, (\S+) failed)?/, (run) => [run.probe('offered'), run.probe('failed')]],
+  [/(\S+) (?:was|were) rejected/, (run) => [run.probe('refused')]],
   [
-    /(\S+) of (\S+) requests? failed so far/,
-    (run) => [run.probe('failed') + run.probe('refused'), run.probe('offered')],
-  ],
-  [
-    /C finished (\S+) calls? in the last (\S+) (m?s)/,
+    /C finished (?:or cancelled )?(\S+) calls? in the last (\S+) (m?s)/,
     (run, [count]) => {
       const elapsed = run.now - windowStart(run)
       const span = formatDuration(elapsed < 1000 ? Math.round(elapsed) : Math.round(elapsed / 100) * 100)
@@ -136,20 +133,6 @@ export const timeoutClaims: readonly CaptionClaim[] = [
   [
     /Its capacity is (\S+) per second/,
     (run) => [formatQuantity((run.setting('workers') / serviceTime(run)) * 1000, '')],
-  ],
-  [
-    /(\S+) callers? had given up: queueing took (.*?)(?: to (.*?))?, and C needs (.*?) of the (.*?) timeout\./,
-    (run, [count]) => {
-      const { done } = run.world as ChainWorld
-      const rows = Array.from(done.to.keys()).filter((at) => done.to[at]! >= windowStart(run) && done.orphan[at] === 1)
-      const waited = rows.map((at) => Math.round(done.waited[at]! / 100) * 100)
-      return [
-        allowForCancelled(run, count, 'call.forNobody', windowStart(run)),
-        ...[Math.min(...waited), Math.max(...waited)].map(formatDuration),
-        formatDuration(serviceTime(run)),
-        formatDuration(shortestTimeout(run.params as never)),
-      ]
-    },
   ],
   [/(\S+) calls? (?:is|are) waiting/, (run) => [run.probe('line')]],
 ]

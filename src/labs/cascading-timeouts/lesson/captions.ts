@@ -5,14 +5,13 @@ import {
   formatNumber,
   formatQuantity,
   formatRoundedDuration,
-  type Millis,
   pluralize,
 } from '../../../base/units.ts'
 import type { Caption, Evidence, RunState } from '../../../contract/lab.ts'
 import { addFailureNotice } from '../../../kits/failure-notice.ts'
 import { describeRequestEvent } from '../../../kits/requests/probes.ts'
 import { resolveCallSettings } from '../../../kits/requests/settings.ts'
-import { serviceCapacity, shortestTimeout } from '../charts.ts'
+import { serviceCapacity } from '../charts.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { type ChainEvent, type ChainWorld, FAILING_ERROR_RATE } from '../model/world.ts'
 import type { params } from '../params/index.ts'
@@ -25,11 +24,6 @@ const { call, use } = partRegistry.parts
 
 const calls = (count: number): string => formatQuantity(count, 'calls')
 
-const range = (values: readonly Millis[]): string => {
-  const [min, max] = [Math.min(...values), Math.max(...values)].map(formatRoundedDuration)
-  return min === max ? `${max}` : `${min} to ${max}`
-}
-
 /** Names the retry condition that applies to the current failures, if the policy retries only some kinds. */
 function describeRetryConditions({ params }: ChainRunState, tone: Caption['tone']): string {
   const { retryAttempts, retryConnect, retryErrors, retryRejections, retryTimeouts } = resolveCallSettings(params)
@@ -39,15 +33,23 @@ function describeRetryConditions({ params }: ChainRunState, tone: Caption['tone'
   return tone === 'failed' ? ` Timeouts are ${retryTimeouts ? '' : 'not '}retried.` : ''
 }
 
+/** Counts failed and rejected requests separately, as the metrics do. */
+function describeFailures({ requests: { served } }: ChainWorld): string {
+  const { failed, rejected } = served
+  const outcomes = [
+    ...(failed > 0 ? [`${formatNumber(failed)} failed`] : []),
+    ...(rejected > 0 ? [`${formatNumber(rejected)} ${pluralize(rejected, 'was', 'were')} rejected`] : []),
+  ].join(' and ')
+  return `Of ${formatCount(served.offered, 'requests')} so far, ${outcomes}.`
+}
+
 /** Describes service C, and warns if requests fail although it looks healthy. */
 export function caption(state: ChainRunState): Caption {
-  const { failed, offered, rejected } = state.world.requests.served
-  const notice = `${formatNumber(failed + rejected)} of ${formatCount(offered, 'requests')} failed so far.`
   const { tone, text } = describeService(state)
   return addFailureNotice(
     { tone, text: text + describeRetryConditions(state, tone) },
     state.now - state.world.stats.failedAt,
-    notice,
+    describeFailures(state.world),
   )
 }
 
@@ -73,15 +75,12 @@ function describeService({ now, params, world }: ChainRunState): Caption {
   const wasted = recent.filter((at) => world.done.orphan[at] === 1)
   const last = span < 1000 ? formatDuration(Math.round(span)) : formatRoundedDuration(span)
   if (wasted.length > 0 && wasted.length >= recent.length / 2) {
-    const all = wasted.length === recent.length && wasted.length > 1
-    const gone = `${all ? 'All ' : ''}${formatCount(wasted.length, 'callers')}`
-    const waited = range(wasted.map((at) => world.done.waited[at]!))
-    const allowed = formatDuration(shortestTimeout(params))
+    const verb = resolveCallSettings(params).cancels ? 'finished or cancelled' : 'finished'
     return {
       tone: 'failed',
       text:
-        `C finished ${calls(recent.length)} in the last ${last}. **${gone} had given up**: queueing took ` +
-        `${waited}, and C needs ${formatDuration(params.serviceTime * slow)} of the ${allowed} timeout.`,
+        `C ${verb} ${calls(recent.length)} in the last ${last}, ` +
+        `**${formatNumber(wasted.length)} of them wasted** because the caller had given up.`,
     }
   }
   if (recent.length === 0)

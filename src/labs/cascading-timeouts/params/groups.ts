@@ -155,7 +155,7 @@ const retryTiming = {
   }),
   backoff: choice(
     'half',
-    'Backoff',
+    'Backoff strategy',
     'How retry delays grow and how much jitter they have.',
     {
       half: ['Equal jitter', 'Exponential backoff, randomised to 50–100% of each delay.'],

@@ -15,18 +15,16 @@ import { Waterfall } from './Waterfall.tsx'
 const SERVICE_TIMES = 5
 /** Below this width in pixels, the time axis is vertical. */
 const NARROW = 480
-/** The number of lanes that fit above the Overview's diagram. */
-const OVERVIEW_LANES = 8
 
 type Props = LabViewProps & { readonly traced: TraceViewData }
 
 /** Shows the traced request as a waterfall, with C's workers and each service's worst case. */
 export function RequestTrace(props: Props) {
-  const { onSet, onWhy, params, traced } = props
+  const { compact, onSet, onWhy, params, traced } = props
   const container = useRef<HTMLElement>(null)
   const upright = useWidth(container) < NARROW
   const [cursor, onMove] = useState(-1)
-  const { lanes, more } = buildWaterfallLanes(traced, props.view === 'trace' ? Infinity : OVERVIEW_LANES)
+  const { lanes, more } = buildWaterfallLanes(traced)
   const bars = lanes.flatMap(describeSegments)
   const text = bars[cursor]?.text
   const timeout = Number(params['callTimeout'])
@@ -39,7 +37,7 @@ export function RequestTrace(props: Props) {
   return (
     <SystemLayout
       ref={container}
-      className="chain-view"
+      className={compact ? 'chain-view chain-compact' : 'chain-view'}
       summary={`C is processing ${formatCount(busy, 'calls')}, ${wasted} of them abandoned.`}
     >
       <Waterfall
@@ -48,7 +46,9 @@ export function RequestTrace(props: Props) {
         minDuration={Math.min(timeout, SERVICE_TIMES * Number(params['serviceTime']))}
         upright={upright}
         picking={{ label: 'Request spans', hint: 'Select a span to explain it', cursor, text, onMove, onOpen }}
-        limit={{ label: 'Call timeout', value: timeout, onSet: (value) => onSet('callTimeout', value) }}
+        limit={
+          compact ? undefined : { label: 'Call timeout', value: timeout, onSet: (value) => onSet('callTimeout', value) }
+        }
       />
       <p className="chain-reading">
         {traced.user > 0 && <b>Request {formatNumber(traced.user)}.</b>} {text ?? describeFirstDeadline(traced)}
@@ -90,9 +90,8 @@ function WorstCases({ worst }: { readonly worst: TraceViewData['worst'] }) {
         {worst.map(({ allowed, attempts, fits, name, worst: max }) => (
           <li key={name} data-fits={fits}>
             <ToneShape tone={fits ? 'fine' : 'failed'} />
-            {name}: {attempts > 1 ? `${attempts} attempts, ` : ''}
-            {formatDuration(max)} of {formatDuration(allowed)}
-            {!fits && ', too long'}
+            {attempts > 1 ? `${name}’s ${attempts} attempts` : name} can take {formatDuration(max)},{' '}
+            {fits ? 'and its caller waits' : 'but its caller waits only'} {formatDuration(allowed)}.
           </li>
         ))}
       </ul>

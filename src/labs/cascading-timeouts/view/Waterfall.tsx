@@ -27,7 +27,9 @@ interface WaterfallProps {
   /** Selection state and callbacks for the bars. */
   readonly picking: PickerSelection
   /** A time that can be dragged along the axis, in steps of 100 ms. */
-  readonly limit: { readonly label: string; readonly value: Millis; readonly onSet: (value: Millis) => void }
+  readonly limit:
+    | { readonly label: string; readonly value: Millis; readonly onSet: (value: Millis) => void }
+    | undefined
 }
 
 /** A waterfall chart that starts at time 0 and fills its container. */
@@ -42,7 +44,7 @@ export function Waterfall({ lanes, minDuration: min, limit, now, picking, uprigh
   const row = Math.floor(Math.min(MAX, Math.max(MIN, (height - AXIS_TOP_MARGIN - FOOT) / rows)))
   const drawing = { lanes, to, now, width, cursor: picking.cursor }
   return (
-    <div className="waterfall" ref={container}>
+    <div className="waterfall" data-object="waterfall" ref={container}>
       {width > 0 && (
         <Picker {...picking} count={bars.length}>
           {upright ? (
@@ -52,7 +54,7 @@ export function Waterfall({ lanes, minDuration: min, limit, now, picking, uprigh
           )}
         </Picker>
       )}
-      {limit.value <= to && (
+      {limit && limit.value <= to && (
         <DragHandle
           {...limit}
           text={formatDuration(limit.value)}

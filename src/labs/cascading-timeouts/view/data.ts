@@ -4,6 +4,7 @@ import type { View } from '../../../contract/lab.ts'
 import { computeWorstCaseDurations } from '../../../kits/requests/worst-case.ts'
 import type { ChainWorld } from '../model/world.ts'
 import type { ChainParams, params } from '../params/index.ts'
+import { readChain } from './chain.ts'
 
 /** Returns the `world.done` rows within `span`, newest first, and the duration that the log actually covers. */
 export function findRecentlyFinishedCalls(
@@ -83,7 +84,7 @@ function readWorkerTimeline(world: ChainWorld, params: ChainParams, now: Millis)
 
 /** The custom views that `View.tsx` renders. */
 export const views: readonly View<typeof params, ChainWorld>[] = [
-  { key: 'waterfall', tab: 'System', read: readTrace, first: true },
+  { key: 'waterfall', tab: 'System', read: readChain, first: true },
   { key: 'trace', tab: 'Request trace', read: readTrace },
   { key: 'work', tab: 'Workers at C', read: readWorkerTimeline },
 ]

@@ -24,12 +24,8 @@ const outcomeLabels: Readonly<Record<number, string>> = {
 const named = (name: string, { attempt }: TraceSpan): string => (attempt > 1 ? `${name} #${attempt}` : name)
 
 /** Builds the lanes from the user down to C. `more` is the number of calls that are not shown. */
-export function buildWaterfallLanes(
-  traced: TraceViewData,
-  maxLanes = Infinity,
-): { readonly lanes: readonly Lane[]; readonly more: number } {
+export function buildWaterfallLanes(traced: TraceViewData): { readonly lanes: readonly Lane[]; readonly more: number } {
   const { calls, depth, now, spans } = traced
-  const perService = Math.max(1, Math.min(MAX, Math.floor(maxLanes / (depth + 1))))
   const start = spans[0]?.sentAt ?? now
   const since = (time: Millis): Millis => (time || now) - start
   const waits = (span: TraceSpan, index: number): Lane => {
@@ -60,9 +56,9 @@ export function buildWaterfallLanes(
   const at = (service: number): readonly (readonly [TraceSpan, number])[] =>
     spans.flatMap((span, index) => (span.service === service ? [[span, index] as const] : []))
   const rows = Array.from({ length: depth }, (_, service) => at(service).map(([span, index]) => waits(span, index)))
-  const more = calls - rows.flatMap((row) => row.slice(0, perService)).length
+  const more = calls - rows.flatMap((row) => row.slice(0, MAX)).length
   rows.push(at(depth - 1).map(([span, index]) => works(span, index)))
-  const lanes = rows.flatMap((row) => row.slice(0, perService))
+  const lanes = rows.flatMap((row) => row.slice(0, MAX))
   const bars = lanes.flatMap(({ segments }) => segments)
   const numbered = (bar: Bar): Bar => ({ ...bar, item: bars.indexOf(bar) })
   return { lanes: lanes.map((lane) => ({ ...lane, segments: lane.segments.map(numbered) })), more }
@@ -108,6 +104,8 @@ export const describeSegments = ({ end, name, segments }: Lane) =>
 export function describeFirstDeadline({ depth, spans }: TraceViewData): string {
   const [outer, inner] = [1, 2].map((callee) => spans.find(({ service }) => service === callee)?.deadline)
   if (outer === undefined || inner === undefined) return 'Select a span to explain it.'
+  const next = serviceName(1, depth)
+  const order = outer <= inner ? 'before' : 'after'
   const apart = formatDuration(Math.round(Math.abs(inner - outer)))
-  return `A’s deadline is ${apart} ${outer <= inner ? 'before' : 'after'} ${serviceName(1, depth)}’s.`
+  return `A stops waiting for ${next} ${apart} ${order} ${next} stops waiting for ${serviceName(2, depth)}.`
 }

@@ -54,7 +54,9 @@ export function caption({ now, params: values, world }: RunState<typeof params, 
   if (lost > 0)
     return {
       tone: 'failed',
-      text: `${leading}. The cluster has **lost** ${formatCount(lost, 'writes')} that it had committed, because it elected a leader that did not have them.`,
+      text:
+        `${leading}. The cluster has **lost** ${formatCount(lost, 'writes')} that it had committed, because it ` +
+        'elected a leader that did not have them.',
     }
   const failures = describeFailures(world, leader.id, now)
   if (failures) return { tone: 'caution', text: `${leading}, but ${failures}.` }
@@ -104,7 +106,10 @@ export function describeEvent(event: ClusterEvent): string {
     case 'resumed':
       return `${nodeLetter(event.to)} took up a request that had waited for its disk`
     case 'stall':
-      return `The disk of ${event.node < 0 ? 'the leader' : nodeLetter(event.node)} stalled for ${formatDuration(event.duration)}`
+      return (
+        `The disk of ${event.node < 0 ? 'the leader' : nodeLetter(event.node)} stalled for ` +
+        `${formatDuration(event.duration)}`
+      )
     case 'timeout':
       return 'A request’s timeout timer fired'
     default:

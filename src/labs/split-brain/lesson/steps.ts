@@ -1,30 +1,46 @@
-import type { Lesson } from '../../../contract/lesson-step.ts'
+import type { Baseline } from '../../../contract/lesson.ts'
+import type { Lesson, StepScreen } from '../../../contract/lesson-step.ts'
 import type { params } from '../params.ts'
 import { partitionBetween } from '../presets.ts'
 
+type P = typeof params
+
+/** Plain Raft with writes only. Without check-quorum an isolated leader keeps its role, so both leaders are visible. */
+const plain = { readRate: 0, preVote: false, checkQuorum: false }
+const singleCopy = { ...plain, copiesNeeded: 1 }
 /** A and B are cut off from 3 s to 10 s. */
 const partition = { keepActs: false, acts: partitionBetween(3000, 10_000) }
-/** Without check-quorum the old leader stays in its role, so that both leaders are visible at the pause point. */
-const withoutReplicas = { ...partition, set: { copiesNeeded: 1, checkQuorum: false } }
+const cutOff = (nodes: string) => partitionBetween(3000, 10_000, nodes).slice(0, 1)
 
-export const lesson: Lesson<typeof params> = {
+const writeQuorumOfOne: Baseline<P> = { title: 'with a write quorum of 1', set: singleCopy }
+const majorities: Baseline<P> = { title: 'with both quorums at 3', set: { copiesNeeded: 3, votesNeeded: 3 } }
+
+const leaders = { label: 'Leaders', probe: 'leaders', note: '' }
+const minority = { label: 'Committed by the minority', probe: 'smallSide', note: 'writes' }
+
+const compare = (heading: string, screen: StepScreen<P>): StepScreen<P> => ({
+  compare: heading,
+  pictureHeight: 145,
+  ...screen,
+})
+
+export const lesson: Lesson<P> = {
   goal: 'Explain how a network partition creates two leaders, and choose quorums that never lose a committed write.',
   steps: [
     {
       key: 'parts',
       title: 'One leader, four followers',
       text:
-        'Five nodes each keep a copy of the same **log**, an ordered list of writes. One node, the **leader**, adds ' +
-        'each write and sends it to the **followers**. Once enough nodes have stored a write, it is **committed**: ' +
-        'the client is told that it is safe.',
-      scenario: { keepActs: false },
+        'Five nodes each keep a copy of the same **[log](logs)**, an ordered list of writes. The ' +
+        '**[leader](leader)** adds each write and sends it to the **[followers](followers)**. Once enough ' +
+        'nodes have stored a write, it is **committed**: the client is told that it is safe.',
+      scenario: { keepActs: false, set: plain },
       pauseAt: { at: 4000 },
-      screen: { metrics: ['decided'] },
+      screen: { metrics: ['decided'], chart: 'decisions', series: ['largeSide'] },
       controls: ['writeRate'],
       result:
-        'Leader A has committed {decided} writes. It also sends regular **heartbeats** to show that it is alive. If ' +
-        'they stop, the followers elect a new leader. Each election starts a new **term**, and the leader of the ' +
-        'highest term takes precedence.',
+        'Leader A has committed {decided} writes, and all five logs agree. The number of nodes that must store a ' +
+        'write is the **[write quorum](quorum)**. Here it is {copiesNeeded}.',
       claims: [
         { value: 'leaders', equals: 1 },
         { value: 'term', equals: 1 },
@@ -32,24 +48,65 @@ export const lesson: Lesson<typeof params> = {
       ],
     },
     {
-      key: 'split',
-      title: 'The network splits in two',
+      key: 'election',
+      title: 'Followers replace a silent leader',
       text:
-        'A **network partition** cuts A and B off from the other three nodes. Neither side can tell whether the ' +
-        'other has crashed. The “Write quorum”, the number of nodes that must store a write before it is committed, ' +
-        'is only {copiesNeeded} here.',
-      scenario: withoutReplicas,
-      from: 1000,
-      pauseAt: { at: 9000 },
-      screen: { metrics: [], chart: 'decisions' },
-      controls: ['copiesNeeded'],
+        'The leader sends regular **heartbeats**, but A has just frozen. A [follower](roles.follower) that hears ' +
+        'nothing for its election timeout becomes a [candidate](roles.candidate) and asks for votes. It needs ' +
+        '{votesNeeded}, the **election quorum**.',
+      scenario: { keepActs: false, set: plain, acts: [{ at: 3000, do: 'stall' }] },
+      from: 3100,
+      speed: 0.25,
+      pauseAt: { part: 'roles.wins' },
+      screen: { metrics: ['term'], chart: 'term' },
+      stepThrough: 'Step through the transitions until a candidate wins.',
       result:
-        'The larger side elected a new leader, but A never heard about it. There are now **two leaders**, and both ' +
-        'commit writes. This is **split brain**. A has committed {smallSide} writes that the new leader does not ' +
-        'have.',
+        'A new [leader](leader) was elected. Each election starts a new **term**, and ' +
+        'the leader of the highest term takes precedence. Followers cannot tell a frozen leader from a crashed one.',
+      claims: [
+        { value: 'count.roles.wins', equals: 1 },
+        { value: 'term', above: 1 },
+      ],
+    },
+    {
+      key: 'split',
+      title: 'Cause a split brain',
+      text:
+        'A **network partition** divides the nodes into sides that cannot reach each other. To either side, the ' +
+        'other looks crashed. The [write quorum](quorum) is only {copiesNeeded} here, so a leader commits alone.',
+      scenario: { keepActs: false, set: singleCopy },
+      from: 2000,
+      speed: 2,
+      pauseAt: { at: 9000 },
+      screen: { metrics: [leaders, minority], chart: 'decisions', series: ['largeSide', 'smallSide', 'refused'] },
+      turn: {
+        goal: 'Partition the network so that two [leaders](leader) commit writes at the same time.',
+        faults: [
+          { key: 'followers', label: 'Cut off D and E at 3 s', acts: cutOff('DE') },
+          { key: 'leader', label: 'Cut off A and B at 3 s', acts: cutOff('AB') },
+        ],
+        hint: 'A is the leader. The side without it needs {votesNeeded} votes to elect another one.',
+        solution: { faults: ['leader'] },
+        misses: [
+          {
+            when: [{ value: 'term', equals: 1 }],
+            text: 'A is the only leader. Every follower receives its heartbeats, so none starts an election.',
+            example: {},
+          },
+          {
+            when: [{ value: 'leaders', equals: 1 }],
+            text:
+              'A is still the only leader. D and E keep holding elections, but two nodes cannot cast ' +
+              '{votesNeeded} votes.',
+            example: { faults: ['followers'] },
+          },
+        ],
+      },
+      result:
+        'The larger side elected a leader, but A never heard about it. This is **split brain**: both leaders commit ' +
+        '[different writes](risk) at the same log positions.',
       claims: [
         { value: 'leaders', equals: 2 },
-        { value: 'smallSide', above: 20 },
         { value: 'contradicted', above: 0 },
       ],
     },
@@ -57,21 +114,20 @@ export const lesson: Lesson<typeof params> = {
       key: 'heal',
       title: 'The partition heals',
       text:
-        'The network is about to heal. The two leaders have committed different writes at the same log positions, ' +
-        'but all nodes must end up with one identical log. The diagram counts the writes in each state.',
-      scenario: withoutReplicas,
-      from: 8000,
-      pauseAt: { at: 12_000 },
-      screen: { picture: false, diagram: 'decision', nested: true, metrics: ['lost'], chart: 'harm' },
+        'The network heals at 10 s. The two leaders have [committed](decision.decided) different writes, but all ' +
+        'nodes must end up with one identical [log](logs). The diagram counts the writes in each state.',
+      scenario: { ...partition, set: singleCopy },
+      from: 9000,
+      speed: 0.5,
+      pauseAt: { at: 11_000 },
+      screen: { diagram: 'decision', metrics: ['lost'], chart: 'harm', series: ['lost'] },
       prediction: {
         question: 'What happens to the writes that A committed during the partition?',
         options: [
           {
             label: 'They are merged into the new leader’s log',
             claims: [{ value: 'lost', equals: 0 }],
-            feedback:
-              'The two sides may have made conflicting changes, such as selling the same seat, so logs are never ' +
-              'merged.',
+            feedback: 'The two sides may have sold the same seat, for example, so logs are never merged.',
           },
           {
             label: 'They are overwritten',
@@ -81,8 +137,8 @@ export const lesson: Lesson<typeof params> = {
         ],
       },
       result:
-        'A and B adopted the new leader’s log, and **{lost} committed writes were lost**. Their clients had been ' +
-        'told that those writes were safe, and they will never receive an error.',
+        'A and B adopted the new leader’s log, and **{lost} committed writes were [lost](lost)**. Their clients had ' +
+        'been told that those writes were safe, and they will never receive an error.',
       claims: [
         { value: 'leaders', equals: 1 },
         { value: 'lost', above: 20 },
@@ -90,103 +146,112 @@ export const lesson: Lesson<typeof params> = {
     },
     {
       key: 'majority',
-      title: 'Require a majority',
+      title: 'Stop the old leader from committing',
       text:
-        'The same partition happens again, but “Write quorum” is now {copiesNeeded}, a **majority** of the five ' +
-        'nodes. The “Election quorum”, the number of votes needed to become leader, is also {votesNeeded}. A can ' +
-        'reach only B.',
-      scenario: { ...partition, set: { checkQuorum: false } },
-      from: 1000,
+        'The same [partition](partition) happens again. Nothing can tell A that it has been replaced, but the ' +
+        '[write quorum](quorum) decides whether it can commit.',
+      scenario: { ...partition, set: singleCopy },
+      from: 2000,
+      speed: 2,
       pauseAt: { at: 9000 },
-      screen: { metrics: ['decided'], chart: 'decisions' },
-      prediction: {
-        question: 'Which side commits writes during the partition?',
-        options: [
+      baseline: writeQuorumOfOne,
+      screen: compare('With your write quorum', {
+        metrics: [minority, leaders],
+        chart: 'harm',
+        series: ['contradicted'],
+      }),
+      controls: [{ param: 'copiesNeeded', min: 1, max: 5 }],
+      turn: {
+        goal: 'Choose a write quorum with which only the larger side commits writes.',
+        hint: 'Count the nodes that each leader can reach, including itself.',
+        solution: { set: { copiesNeeded: 3 } },
+        misses: [
           {
-            label: 'Both sides, because each has a leader',
-            claims: [{ value: 'smallSide', above: 0 }],
-            feedback: 'A still acts as a leader, but it can store a write on only two of the three nodes required.',
+            when: [{ value: 'smallSide', above: 0 }],
+            text:
+              'A still committed {smallSide} writes. Its side has two nodes, which is enough for a write quorum ' +
+              'of {copiesNeeded}.',
+            example: { set: { copiesNeeded: 2 } },
           },
           {
-            label: 'Neither side',
-            claims: [{ value: 'last.decision.decides', below: 4000 }],
-            feedback: 'The three connected nodes are enough both to elect a leader and to commit its writes.',
-          },
-          {
-            label: 'Only the side with three nodes',
-            claims: [
-              { value: 'smallSide', equals: 0 },
-              { value: 'last.decision.decides', above: 8000 },
-            ],
-            feedback: 'However the network splits, at most one side can contain a majority of the nodes.',
+            when: [{ value: 'copiesNeeded', above: 3 }],
+            text:
+              'Neither side commits. The larger side has three nodes, too few for a write quorum of ' +
+              '{copiesNeeded}.',
+            example: { set: { copiesNeeded: 4 } },
           },
         ],
       },
       result:
-        'There are still two leaders, but **A has committed nothing** since the partition began. Its clients get ' +
-        'timeouts instead of false confirmations. A quorum does not prevent a second leader. It prevents the old ' +
-        'leader from committing.',
+        'There are still two leaders, but **A’s writes stay [uncommitted](open)** and time out. Three of five is a ' +
+        '**majority**, and only one side can ever have one.',
       claims: [
         { value: 'leaders', equals: 2 },
         { value: 'smallSide', equals: 0 },
-        { value: 'unanswered', above: 0 },
+        { value: 'last.decision.decides', above: 8000 },
       ],
     },
     {
       key: 'cost',
       title: 'The cost is availability',
       text:
-        'Clients that can reach only A or B cannot write at all. With “Check quorum” on, a leader that no longer ' +
-        'hears from a majority steps down, so these clients are rejected immediately. A and B keep holding trial ' +
-        'elections (Pre-vote), but cannot win.',
-      scenario: partition,
+        'Clients that can reach only A or B cannot write at all. With **check quorum**, a leader that no longer ' +
+        'hears from a majority [steps down](roles.stepsDown), so these clients are rejected instead of waiting for ' +
+        'a timeout.',
+      scenario: { ...partition, set: { ...plain, checkQuorum: true } },
       from: 2000,
       pauseAt: { at: 9500 },
-      baseline: { title: 'with write quorum 1', set: withoutReplicas.set },
-      screen: { metrics: ['refused', 'takeover'], chart: 'decisions' },
-      controls: ['checkQuorum', 'electionTimeout'],
+      screen: {
+        metrics: ['decided', 'refused', 'takeover'],
+        chart: 'decisions',
+        series: ['largeSide', 'refused', 'unanswered'],
+      },
+      why: { question: 'Why did A step down?', part: 'roles.stepsDown' },
       result:
         '**{refused} writes were rejected** and {unanswered} timed out, although no node crashed. Even the majority ' +
-        'side could not write for {takeover}, until it had elected a leader. The cluster gives up availability to ' +
-        'keep its data consistent.',
+        'could not write for {takeover}, until it had elected a leader. The cluster gives up availability to stay ' +
+        'consistent.',
       claims: [
         { value: 'refused', above: 10 },
         { value: 'takeover', atLeast: 500, atMost: 5000 },
         { value: 'leaders', equals: 1 },
-        { value: 'decided', below: 'against.decided' },
       ],
     },
     {
       key: 'overlap',
-      title: 'A mistake: quorums that do not overlap',
+      title: 'A smaller election quorum',
       text:
-        'To make writes faster, an operator lowers “Write quorum” to {copiesNeeded}. Every committed write still has ' +
-        'a second copy, and an election still needs {votesNeeded} votes. A and B are cut off again, and then the ' +
-        'network heals.',
-      scenario: { ...partition, set: { copiesNeeded: 2 } },
+        'To survive more crashes, an operator lowers the election quorum to {votesNeeded}. A write still needs ' +
+        '{copiesNeeded} of the five [logs](logs). D and E are cut off from 3 s to 10 s.',
+      scenario: { keepActs: false, acts: partitionBetween(3000, 10_000, 'DE'), set: { ...plain, votesNeeded: 2 } },
       from: 2000,
-      pauseAt: { at: 12_000 },
-      baseline: { title: 'with write quorum 3', set: { copiesNeeded: 3 } },
-      screen: { picture: false, diagram: 'decision', nested: true, metrics: ['lost'], chart: 'harm' },
+      speed: 2,
+      pauseAt: { at: 16_000 },
+      baseline: majorities,
+      screen: compare('With an election quorum of 2', {
+        diagram: 'decision',
+        metrics: ['lost'],
+        chart: 'harm',
+        series: ['lost'],
+      }),
       prediction: {
-        question: 'Can a committed write be lost?',
+        question: 'Can a write that is on a majority of the nodes be lost?',
         options: [
           {
-            label: 'Yes, if neither copy is on a voting node',
-            claims: [{ value: 'lost', above: 0 }],
-            feedback: 'A and B can commit a write while C, D and E elect a leader that has never seen it.',
+            label: 'No, the majority protects it',
+            claims: [{ value: 'lost', equals: 0 }],
+            feedback: 'It does only if every election includes one of those three nodes. Here D and E are enough.',
           },
           {
-            label: 'No, the second copy protects it',
-            claims: [{ value: 'lost', equals: 0 }],
-            feedback: 'Both copies can be on the same side of the partition, and then both are overwritten.',
+            label: 'Yes, if none of its copies is on a voter',
+            claims: [{ value: 'lost', above: 0 }],
+            feedback: 'D and E elect a leader that has never seen the write, and its higher term takes precedence.',
           },
         ],
       },
       result:
-        '**{lost} committed writes were lost.** Nodes do not vote for a candidate whose log is behind their own, so ' +
-        'one voter that has the write would protect it. That is guaranteed only if the two quorums add up to **more ' +
-        'than the number of nodes**.',
+        '**{lost} committed writes were [lost](lost).** No node votes for a candidate whose log is behind its own, ' +
+        'so the quorums must **overlap**: together they must exceed the number of nodes.',
       claims: [
         { value: 'lost', above: 1 },
         { value: 'safe', equals: 0 },
@@ -197,19 +262,20 @@ export const lesson: Lesson<typeof params> = {
       key: 'trade',
       title: 'Smaller writes need larger elections',
       text:
-        'A small write quorum is safe if the election quorum makes up for it. Here “Write quorum” is {copiesNeeded} ' +
-        'and “Election quorum” is {votesNeeded}. Their sum exceeds the five nodes, so they always overlap. Now the ' +
-        'leader crashes.',
-      scenario: { keepActs: false, set: { copiesNeeded: 1, votesNeeded: 5 }, acts: [{ at: 3000, do: 'crash' }] },
+        'A small write quorum is safe if the election quorum makes up for it. Here they are {copiesNeeded} and ' +
+        '{votesNeeded}. Their sum exceeds the five nodes, so they always overlap. At 3 s the leader crashes.',
+      scenario: { keepActs: false, set: { ...singleCopy, votesNeeded: 5 }, acts: [{ at: 3000, do: 'crash' }] },
       from: 1000,
       pauseAt: { at: 9000 },
-      baseline: { title: 'with majority quorums', set: { copiesNeeded: 3, votesNeeded: 3 } },
-      screen: { metrics: ['refused', 'takeover'], chart: 'decisions' },
-      controls: ['votesNeeded', 'copiesNeeded'],
+      baseline: majorities,
+      screen: compare('With write quorum 1 and election quorum 5', {
+        diagram: 'leaders',
+        metrics: ['leaderless', 'refused'],
+        chart: 'leaders',
+      }),
       result:
-        'No write was lost, but four nodes cannot cast five votes, so there has been **no leader for {leaderless}**. ' +
-        'Majority quorums replace the leader in {against.takeover}. Choose the smallest election quorum that still ' +
-        'overlaps every write.',
+        'No write was lost, but [four nodes](quorum) cannot cast five votes, so there has been **no leader for ' +
+        '{leaderless}**. Majority quorums replaced the leader in {against.takeover}.',
       claims: [
         { value: 'safe', equals: 1 },
         { value: 'lost', equals: 0 },
@@ -219,25 +285,47 @@ export const lesson: Lesson<typeof params> = {
     },
     {
       key: 'summary',
-      title: 'Summary',
+      title: 'Choose safe quorums',
       text:
-        'A partition can always leave two nodes acting as leader. Committed writes are safe if an election needs a ' +
-        'majority and the two quorums overlap. This run uses {votesNeeded} for both and cuts off the current leader ' +
-        'twice.',
-      scenario: { keepActs: false, acts: [...partitionBetween(2000, 7000), ...partitionBetween(10_000, 15_000)] },
+        'To keep writes fast, this cluster has a write quorum of {copiesNeeded}. A and B are cut off from 2 s to ' +
+        '6 s, and A crashes at 10 s.',
+      scenario: {
+        keepActs: false,
+        set: { ...plain, copiesNeeded: 2 },
+        acts: [...partitionBetween(2000, 6000, 'AB'), { at: 10_000, do: 'crash', with: { node: 0 } }],
+      },
       speed: 2,
-      pauseAt: { at: 19_000 },
-      baseline: { title: 'with write quorum 1', set: withoutReplicas.set },
-      screen: { metrics: ['refused', 'lost'], chart: 'decisions' },
-      controls: ['votesNeeded', 'copiesNeeded'],
+      pauseAt: { at: 15_000 },
+      screen: { diagram: 'leaders', metrics: ['lost', leaders], chart: 'decisions' },
+      controls: [{ param: 'votesNeeded', min: 2, max: 5 }],
+      turn: {
+        goal: 'Choose an election quorum that loses no committed write and still has a leader after the crash.',
+        hint: 'The two quorums must add up to more than five, but only four nodes are left to vote.',
+        solution: { set: { votesNeeded: 4 } },
+        misses: [
+          {
+            when: [{ value: 'lost', above: 0 }],
+            text:
+              '{lost} committed writes were lost. {copiesNeeded} + {votesNeeded} does not exceed five, so C, D and E ' +
+              'elected a leader that lacked the writes on A and B.',
+            example: {},
+          },
+          {
+            when: [{ value: 'leaders', equals: 0 }],
+            text:
+              'No write was lost, but there is no leader: the four remaining nodes cannot cast ' +
+              '{votesNeeded} votes.',
+            example: { set: { votesNeeded: 5 } },
+          },
+        ],
+      },
       result:
-        'The cluster committed {decided} of {asked} writes and **lost none**. With a write quorum of 1, it would ' +
-        'have committed {against.decided} and then lost {against.lost} of them. A client can retry a rejected write, ' +
-        'but it never learns about a lost one.',
+        '**No write was lost, and the cluster has a leader.** Writes are safe when an election needs a majority and ' +
+        'overlaps every write quorum. Choose the smallest such election quorum.',
       claims: [
         { value: 'lost', equals: 0 },
-        { value: 'against.lost', above: 10 },
-        { value: 'decided', below: 'against.decided' },
+        { value: 'safe', equals: 1 },
+        { value: 'leaders', equals: 1 },
       ],
     },
   ],

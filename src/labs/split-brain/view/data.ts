@@ -1,7 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import type { View } from '../../../contract/lab.ts'
-import { commandAt, termAt } from '../../../engines/raft/log.ts'
-import { isLeader, pendingReplicaCount, type RaftNode } from '../../../engines/raft/node.ts'
+import { isLeader, pendingReplicaCount } from '../../../engines/raft/node.ts'
 import { describeTimingDifference } from '../../../engines/raft/profiles.ts'
 import { nodesNeeded } from '../../../engines/raft/quorums.ts'
 import { splitBrainResolvers } from '../../../engines/resolvers.ts'
@@ -9,27 +8,16 @@ import { recentActivity } from '../../../kits/activity-log.ts'
 import { canConnect } from '../../../kits/network.ts'
 import { LOST, messagesBetween } from '../../../kits/tracing.ts'
 import { OUTCOME_HISTORY_SECONDS } from '../model/clients.ts'
-import { commandState } from '../model/ledger.ts'
 import { remainingStall } from '../model/stalls.ts'
-import { type ClusterWorld, findLeaders, type OutcomeCounts } from '../model/world.ts'
+import type { ClusterWorld, OutcomeCounts } from '../model/world.ts'
 import { type ClusterParams, PARTITION_SIDE_COUNT, type params } from '../params.ts'
+import { mergeEntries, readEntries, readLostSpans } from './log-spans.ts'
 
+/** How many of the latest log entries are drawn one by one, and how many as bars. */
 const ENTRIES = 30
+const BAR_ENTRIES = 400
 /** Tones for the traffic kinds recorded in `model/clients.ts`: requested, committed and rejected. */
 const tones = [undefined, 'fine', 'refused'] as const
-
-/** Returns a node's latest log entries. A committed entry is at risk if the newest leader lacks it. */
-function entriesOf(world: ClusterWorld, { commitIndex, log, term }: RaftNode) {
-  const newest = findLeaders(world).find((leader) => leader.term >= term)?.log ?? log
-  const first = Math.max(log.base, log.last - ENTRIES) + 1
-  return Array.from({ length: log.last - first + 1 }, (_, offset) => {
-    const index = first + offset
-    const decision = commandAt(log, index)
-    const confirmed = index <= commitIndex && commandState(world.ledger, decision) !== 'fenced'
-    const differs = index > newest.base && commandAt(newest, index) !== decision
-    return { index, term: termAt(log, index), state: confirmed ? (differs ? 'risk' : 'confirmed') : 'open' }
-  })
-}
 
 function sideOf(world: ClusterWorld, params: ClusterParams, now: Millis, side: number) {
   const members = world.nodes.filter(({ id }) => world.replicas.network.side[id] === side)
@@ -65,10 +53,11 @@ export function readClusterView(world: ClusterWorld, params: ClusterParams, now:
   const direct = (group: readonly number[]) =>
     group.filter((a) => group.every((b) => canConnect(network, a, b) && canConnect(network, b, a)))
   const whole = direct(groups[0] ?? []).length === params.nodes
+  const firstShown = Math.max(BAR_ENTRIES, ...world.nodes.map(({ log }) => log.last)) - BAR_ENTRIES
   const nodes = world.nodes.map((node) => {
     const { commitIndex, id, leader, log, role, term } = node
     const cutTo = world.nodes.map((other) => other.id).filter((to) => network.links.includes(id * network.nodes + to))
-    const entries = entriesOf(world, node)
+    const entries = readEntries(world, node, log.last - ENTRIES)
     return {
       id,
       leader,
@@ -76,6 +65,7 @@ export function readClusterView(world: ClusterWorld, params: ClusterParams, now:
       term,
       cutTo,
       entries,
+      spans: mergeEntries(readEntries(world, node, firstShown)),
       commit: commitIndex,
       copies: pendingReplicaCount(node),
       last: log.last,
@@ -94,6 +84,9 @@ export function readClusterView(world: ClusterWorld, params: ClusterParams, now:
     sides,
     nodes,
     survivors,
+    firstShown,
+    lost: world.ledger.population.lost,
+    lostSpans: readLostSpans(world, firstShown),
     profileDifference: describeTimingDifference(params.profile, params),
     messages: messagesBetween(messages, 0, now).filter(({ fate }) => fate !== LOST),
   }

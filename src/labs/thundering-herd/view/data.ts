@@ -1,5 +1,5 @@
 import { NONE } from '../../../base/linked-list.ts'
-import { formatCount, formatDuration, formatNumber, formatRoundedDuration, type Millis } from '../../../base/units.ts'
+import { formatNumber, formatRoundedDuration, type Millis } from '../../../base/units.ts'
 import type { View } from '../../../contract/lab.ts'
 import { stateOf } from '../../../engines/cache/cache.ts'
 import { sampleRate } from '../../../kits/latencies.ts'
@@ -7,23 +7,25 @@ import { rateAt } from '../../../kits/load.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import type { HerdWorld } from '../model/world.ts'
 import type { HerdParams, params } from '../params.ts'
+import { countSlowReaders } from '../probes.ts'
 
-/** Size of the database's query grid. */
-export const QUERY_GRID_SIZE = { columns: 40, rows: 25 }
+/** Number of cells in the database's query grid. */
+const MAX_CELLS = 1000
+/** The lanes show the traffic within this time. */
+const RATE_WINDOW: Millis = 200
 
 /**
  * Maps running queries to grid cells, leaving outlines for finished ones. One cell represents `each` queries and shows
  * the details of the oldest.
  */
 function cellsOf({ busy, queries, running, stats }: HerdWorld) {
-  const max = QUERY_GRID_SIZE.columns * QUERY_GRID_SIZE.rows
-  const each = Math.max(1, Math.ceil(busy.peak / max))
-  const length = busy.peak > 0 ? Math.min(max, Math.floor((stats.queries - busy.first) / each) + 1) : 0
+  const each = Math.max(1, Math.ceil(busy.peak / MAX_CELLS))
+  const length = busy.peak > 0 ? Math.min(MAX_CELLS, Math.floor((stats.queries - busy.first) / each) + 1) : 0
   const signs = new Array<string>(length).fill('.')
   const oldest = new Float64Array(length).fill(NONE)
   let wasted = 0
   for (let row = running.first[0]!; row !== NONE; row = running.next[row]!) {
-    const cell = Math.floor((queries.number[row]! - busy.first) / each) % max
+    const cell = Math.floor((queries.number[row]! - busy.first) / each) % MAX_CELLS
     if (oldest[cell] === NONE) [oldest[cell], signs[cell]] = [row, '#']
     if (queries.duplicate[row] === 0 && queries.orphan[row] === 0) signs[cell] = '*'
     else wasted += 1
@@ -37,29 +39,50 @@ function cellsOf({ busy, queries, running, stats }: HerdWorld) {
 export const entryName = (entry: number, { cacheIn, keys }: HerdParams): string =>
   `Key ${formatNumber((entry % keys) + 1)}${cacheIn === 'server' ? `, server ${Math.floor(entry / keys) + 1}` : ''}`
 
+/** Returns the state of the watched entry's lock, or undefined if requests are not coalesced. */
+function readLockState(
+  { audit, cache, rules, watched }: HerdWorld,
+  now: Millis,
+): 'free' | 'held' | 'crashed' | undefined {
+  if (rules.scope === 'none') return undefined
+  const isRefreshing = cache.running[watched]! > 0
+  if (rules.scope === 'process') return isRefreshing ? 'held' : 'free'
+  if (audit.until[watched % rules.keys]! <= now) return 'free'
+  // With a cache per server, the holder may be refreshing another server's entry.
+  return isRefreshing || rules.cacheIn === 'server' ? 'held' : 'crashed'
+}
+
 /** Returns display data for the System view. Rates are per second. */
 export function readSystemView(world: HerdWorld, _: HerdParams, now: Millis) {
   const { cache, readers, recent, rules, trace, versions, watched } = world
   const current = versions[watched % rules.keys]!
   const { from, state, version } = trace.history.at(-1)!
+  const hasNoValue = state === 'absent' && cache.state.length === 1
   return {
     now,
     state,
     name: cache.state.length > 1 ? entryName(watched, rules) : 'Cached key',
     time:
       state === 'fresh'
-        ? `${formatRoundedDuration(cache.expiresAt[watched]! - now)} left`
-        : `for ${formatRoundedDuration(now - from)}`,
+        ? `expires in ${formatRoundedDuration(cache.expiresAt[watched]! - now)}`
+        : `${state} for ${formatRoundedDuration(now - from)}`,
     value: state === 'absent' ? 'no value' : `version ${version}${version < current ? ` of ${current}` : ''}`,
-    capacity: `${formatCount(rules.cores, 'cores')}, ${formatDuration(rules.recomputeTime)} per query`,
+    lock: readLockState(world, now),
+    lockLeft: world.audit.until[watched % rules.keys]! - now,
     scope: rules.scope,
     waiting: readers.used,
+    slow: countSlowReaders(world, now),
+    failed: world.reads.failed,
+    failing: world.failing && now - world.failedAt < RATE_WINDOW,
     reads: rateAt(rules, now),
-    answers: sampleRate(recent.ages, now, 200),
-    queries: sampleRate(recent.queries, now, 200),
+    answers: hasNoValue && rules.staleIfError === 0 ? 0 : sampleRate(recent.ages, now, RATE_WINDOW),
+    queries: sampleRate(recent.queries, now, RATE_WINDOW),
     cells: cellsOf(world),
-    totals: { queries: world.stats.queries, duplicates: world.stats.duplicates },
-  }
+  } as const
+}
+
+export interface CacheViewProps {
+  readonly system: ReturnType<typeof readSystemView>
 }
 
 /** Returns display data for the watched entry's latest refill. */

@@ -11,7 +11,7 @@ const WASTED = { variant: 'failed', labels: ['wasted'] } as const
 const USED = { variant: 'fine', labels: ['in time'] } as const
 
 /** Shows each worker's recent calls at C, with abandoned calls in red. */
-export function Workers({ work }: { readonly work: WorkerTimelineData }) {
+export function WorkerTimeline({ work }: { readonly work: WorkerTimelineData }) {
   const container = useRef<HTMLDivElement>(null)
   const width = useWidth(container)
   const { blocks, now, span, workers } = work

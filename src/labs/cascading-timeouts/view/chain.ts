@@ -1,0 +1,83 @@
+import { entryRow } from '../../../base/circular-log.ts'
+import type { Millis } from '../../../base/units.ts'
+import { HELD_BY_SERVICE, HOLDING_WORKER, PROCESSING, QUEUED } from '../../../kits/requests/calls.ts'
+import { serviceName } from '../../../kits/requests/worst-case.ts'
+import { type ChainWorld, FAILING_ERROR_RATE } from '../model/world.ts'
+import type { ChainParams } from '../params/index.ts'
+import { probes } from '../probes.ts'
+
+/** The response lanes show the outcomes of this many recent requests. */
+const RECENT_OUTCOMES = 8
+
+/** The calls at one service. */
+export interface ServiceLoad {
+  readonly name: string
+  readonly workers: number
+  /** Calls received so far. */
+  readonly received: number
+  /** Calls received per user request. */
+  readonly perRequest: number
+  /** Workers that process a call in time, wait for the next service, or hold a call that is abandoned or will be. */
+  working: number
+  blocked: number
+  wasted: number
+  /** Calls in progress whose callers have already given up. */
+  abandonedAtWork: number
+  /** Queued calls that can still finish in time, that cannot, and whose callers have given up. */
+  waiting: number
+  late: number
+  abandoned: number
+}
+
+export type ChainViewData = ReturnType<typeof readChain>
+
+/** Returns display data for the System view. */
+export function readChain(world: ChainWorld, params: ChainParams, now: Millis) {
+  const { calls, served, services } = world.requests
+  const last = params.depth - 1
+  const workAtC = params.serviceTime * (params.service === 'slow' ? params.slowFactor : 1)
+  const perRequestAtC = probes.perUser.read(world, params, now) || 0
+  const loads = Array.from(services.reached, (received, service): ServiceLoad => {
+    // Only C has a recent figure. It caps the others' averages, which would otherwise outlast a retry storm.
+    const average = Math.min(perRequestAtC, received / Math.max(1, world.arrivals.total))
+    return {
+      name: serviceName(service, params.depth),
+      workers: service === last ? params.workers : services.limit[service]!,
+      received,
+      perRequest: service === last ? perRequestAtC : average,
+      working: 0,
+      blocked: 0,
+      wasted: 0,
+      abandonedAtWork: 0,
+      waiting: 0,
+      late: 0,
+      abandoned: 0,
+    }
+  })
+  for (let row = 0; row < calls.generation.length; row += 1) {
+    if ((calls.held[row]! & HELD_BY_SERVICE) === 0) continue
+    const load = loads[calls.service[row]!]!
+    const phase = calls.phase[row]
+    const deadline = calls.deadline[row]!
+    const isAbandoned = calls.orphan[row] === 1
+    if (phase === QUEUED) load[isAbandoned ? 'abandoned' : now + workAtC > deadline ? 'late' : 'waiting'] += 1
+    if (phase === PROCESSING) load[isAbandoned || calls.responseAt[row]! > deadline ? 'wasted' : 'working'] += 1
+    if (phase === PROCESSING && isAbandoned) load.abandonedAtWork += 1
+    if (phase === HOLDING_WORKER) load[isAbandoned ? 'wasted' : 'blocked'] += 1
+  }
+  const { users } = world
+  const recent = Array.from(
+    { length: Math.min(RECENT_OUTCOMES, users.total) },
+    (_, back) => users.good[entryRow(users, users.total - 1 - back)] === 1,
+  )
+  const recentSuccesses = recent.filter((good) => good).length
+  return {
+    now,
+    loads,
+    served: { ...served },
+    rejectedAtC: services.rejected[last]!,
+    isFailing: params.errorShare >= FAILING_ERROR_RATE,
+    recentSuccesses,
+    recentFailures: recent.length - recentSuccesses,
+  }
+}
