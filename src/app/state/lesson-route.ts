@@ -1,7 +1,7 @@
 import { parseDisplayOptions } from '../../scenario/bookmark.ts'
 import type { LinkTarget } from '../../scenario/codec.ts'
 import type { FileReadResult } from '../../scenario/file.ts'
-import type { SavedRun } from './history.ts'
+import { getUndoHistory, type SavedRun } from './history.ts'
 import { fetchLesson, startLesson } from './lesson-player.ts'
 import { fetchLab } from './loaded-labs.ts'
 import { setSpeed } from './playback.ts'
@@ -39,7 +39,10 @@ export async function loadLessonOpener(id: string): Promise<LessonOpener | undef
     if (opened.kind !== 'lab' || (!saved && STEP_ADDRESS.test(link))) return startLesson(lab, lesson, index)
     const frame = startLesson(lab, lesson, index, { shared: opened.shared, playing: saved?.playing })
     useSession.setState({ sentence: parseDisplayOptions(link).say })
-    if (saved) setSpeed(saved.speed)
+    if (saved) {
+      setSpeed(saved.speed)
+      useSession.setState(getUndoHistory(id, saved) ?? {})
+    }
     for (const text of opened.notices) showTextNotice(text)
     return frame
   }
