@@ -100,7 +100,7 @@ export function* checkOutline(lab: AnyLab, { goal, steps }: Lesson): Iterable<st
   if (steps.length < 5 || steps.length > 10) yield `there are ${steps.length} steps, not 5 to 10`
   if (new Set(steps.map(({ key }) => key)).size < steps.length) yield 'step keys are not unique'
   if (steps.filter(({ prediction }) => prediction).length < 2) yield 'fewer than two steps have a prediction'
-  if (steps.some(({ turn }) => turn)) yield* checkActivities(steps)
+  yield* checkActivities(steps)
   const [first] = steps
   if (first?.prediction ?? first?.stepThrough)
     yield 'the first step must play at once, so it cannot have a prediction or stepping'
