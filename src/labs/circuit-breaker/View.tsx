@@ -39,7 +39,8 @@ export default function View({ data, speed }: LabViewProps) {
   const summary =
     `Users make ${formatCount(rate, 'calls')} per second. ` +
     (hasBreaker ? `The breaker is ${breakerStates[state][0]}: ${waits}. ` : 'There is no breaker. ') +
-    `The backend is ${describeBackend(system)[1]}, with ${formatCount(queued, 'calls')} queued and ${formatNumber(expired)} expired.`
+    `The backend is ${describeBackend(system)[1]}, with ${formatCount(queued, 'calls')} queued ` +
+    `and ${formatNumber(expired)} expired.`
   return (
     <SystemLayout className={hasBreaker ? 'breaker' : 'breaker breaker-absent'} summary={summary} dense>
       <ServiceBox title="Users" note={`${formatNumber(callers)} waiting`} object="users">

@@ -15,7 +15,7 @@ const MAX_SHAPES = 10
 
 /** Work that left the system unfinished: a heap that gains a shape each time the count doubles. Empty at zero. */
 export function DroppedWork({ count, label, object = 'dropped', tone = 'failed' }: DroppedWorkProps) {
-  const shapes = Array.from({ length: MAX_SHAPES }, (_, power) => 2 ** power).filter((least) => count >= least)
+  const shapes = Array.from({ length: MAX_SHAPES }, (_, power) => 1 << power).filter((least) => count >= least)
   return (
     <div className="dropped-work" data-tone={tone} data-object={object}>
       {count > 0 && (

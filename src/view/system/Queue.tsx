@@ -27,7 +27,8 @@ export function Queue({ capacity, groups, label, marks = [], object = 'queue', t
   const box = useRef<HTMLDivElement>(null)
   const [width, height] = useSize(box)
   const [columns, rows] = fitQueueGrid(capacity, width, height)
-  const [dx, dy] = [width / columns, height / rows]
+  const dx = width / columns
+  const dy = height / rows
   const size = Math.max(0, Math.floor(Math.min(dx, dy, MAX_PITCH)) - GAP)
   const paths = new Map<QueuedLook | 'cross', string>()
   const draw = (look: QueuedLook | 'cross', path: string) => paths.set(look, (paths.get(look) ?? '') + path)

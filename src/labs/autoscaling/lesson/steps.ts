@@ -28,7 +28,9 @@ const instanceCount: StepScreen<P> = {
 }
 
 export const lesson: Lesson<P> = {
-  goal: 'Explain why an autoscaler reacts late and flaps, and trade spare capacity against cost with cooldowns and forecasts.',
+  goal:
+    'Explain why an autoscaler reacts late and flaps, and trade spare capacity against cost with cooldowns and ' +
+    'forecasts.',
   steps: [
     {
       key: 'parts',
@@ -126,7 +128,8 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        '**{slowShare} of requests were slow or [failed](failed).** A threshold reacts only after the load has risen, ' +
+        '**{slowShare} of requests were slow or [failed](failed).** A threshold reacts only after the load has ' +
+        'risen, ' +
         'and the capacity arrives later still.',
       claims: [
         { value: 'slowShare', atLeast: 0.3 },
@@ -198,7 +201,9 @@ export const lesson: Lesson<P> = {
           },
           {
             when: [{ value: 'actions', above: 1 }],
-            text: 'The {cooldownUp} cooldown ended before the new instance had lowered the CPU reading, so the autoscaler added another. It took {actions} actions.',
+            text:
+              'The {cooldownUp} cooldown ended before the new instance had lowered the CPU reading, so the ' +
+              'autoscaler added another. It took {actions} actions.',
             example: { set: { cooldownUp: 30_000 } },
           },
         ],
@@ -257,7 +262,9 @@ export const lesson: Lesson<P> = {
         misses: [
           {
             when: [{ value: 'slowShare', atLeast: 0.01 }],
-            text: 'Planning for {perInstance} leaves too little spare capacity: {slowShare} of requests were slow or failed.',
+            text:
+              'Planning for {perInstance} leaves too little spare capacity: {slowShare} of requests were slow or ' +
+              'failed.',
             example: { set: { perInstance: 300 } },
           },
           {

@@ -18,7 +18,8 @@ export function describeAutoscaler(system: ScalingSystemData): readonly [status:
 export function AutoscalerBox({ system }: { readonly system: ScalingSystemData }) {
   const { history } = system
   const [status, tone, note] = describeAutoscaler(system)
-  const [least, most] = [Math.min(...history), Math.max(...history)]
+  const least = Math.min(...history)
+  const most = Math.max(...history)
   const line = history.map((count, step) => `${step === 0 ? 'M0 ' : 'V'}${most - count}h1`).join('')
   return (
     <MechanismBox title={`Autoscaler: ${status}`} tone={tone} note={note} object="autoscaler">

@@ -45,7 +45,8 @@ export function ScalingSystem({ data, speed }: LabViewProps) {
   const fleet = phases.flatMap(([, count, phase]) => (count > 0 ? `${formatNumber(count)} ${phase}` : []))
   const summary =
     `${formatNumber(Math.round(load))} requests/s, ${formatNumber(queued)} queued. ` +
-    `${formatCount(desired, 'instances')} desired: ${fleet.join('; ')}. Autoscaler: ${canScale ? describeAutoscaler(system)[0] : 'none'}.`
+    `${formatCount(desired, 'instances')} desired: ${fleet.join('; ')}. ` +
+    `Autoscaler: ${canScale ? describeAutoscaler(system)[0] : 'none'}.`
   return (
     <SystemLayout className="scaling" summary={summary} dense>
       <ServiceBox title="Users" note={`send ${formatRate(load)}`} object="users" />

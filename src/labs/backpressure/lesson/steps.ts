@@ -31,7 +31,9 @@ const queueOnly: StepScreen<P> = { diagram: false, pictureHeight: 170, metrics: 
 const withDiagram: StepScreen<P> = { pictureHeight: 160, metrics: ['lost'], chart: 'depth' }
 
 export const lesson: Lesson<P> = {
-  goal: 'Explain why a larger queue cannot fix overload, and use watermarks or credit to slow producers without losing work.',
+  goal:
+    'Explain why a larger queue cannot fix overload, and use watermarks or credit to slow producers without losing ' +
+    'work.',
   steps: [
     {
       key: 'parts',
@@ -215,7 +217,8 @@ export const lesson: Lesson<P> = {
       key: 'headroom',
       title: 'Leave enough headroom',
       text:
-        'The [signal](signal) takes {feedbackDelay} to arrive. Until then, the [queue](queue) grows by about 30 items ' +
+        'The [signal](signal) takes {feedbackDelay} to arrive. Until then, the [queue](queue) grows by about 30 ' +
+        'items ' +
         'per second. A pause that starts too early has a cost too: the queue runs empty.',
       scenario: slowdown({ feedbackDelay: 1000, high: 0.9 }),
       speed: 5,
@@ -234,13 +237,16 @@ export const lesson: Lesson<P> = {
           },
           {
             when: [{ value: 'utilisation', below: 0.85 }],
-            text: 'Nothing was lost, but the queue runs empty before the producers resume. The consumer is busy only {utilisation} of the time.',
+            text:
+              'Nothing was lost, but the queue runs empty before the producers resume. The consumer is busy only ' +
+              '{utilisation} of the time.',
             example: { set: { high: 0.05 } },
           },
         ],
       },
       result:
-        '**Nothing was lost**, and the consumer’s **utilization**, the percentage of time that it is busy, is {utilisation}.',
+        '**Nothing was lost**, and the consumer’s **utilization**, the percentage of time that it is busy, is ' +
+        '{utilisation}.',
       claims: [
         { value: 'lost', equals: 0 },
         { value: 'utilisation', atLeast: 0.85 },
@@ -272,7 +278,8 @@ export const lesson: Lesson<P> = {
       key: 'summary',
       title: 'Keep the consumer busy',
       text:
-        'The same burst arrives at 2 s. Each producer now has only {prefetch} [credits](credit), and new credit takes ' +
+        'The same burst arrives at 2 s. Each producer now has only {prefetch} [credits](credit), and new credit ' +
+        'takes ' +
         '{feedbackDelay} to arrive.',
       scenario: burst(4),
       speed: 2,
@@ -286,12 +293,16 @@ export const lesson: Lesson<P> = {
         misses: [
           {
             when: [{ value: 'lost', above: 0 }],
-            text: '{producers} producers × {prefetch} credits is more than the queue holds, so the burst overflowed it. Items lost: {lost}.',
+            text:
+              '{producers} producers × {prefetch} credits is more than the queue holds, so the burst overflowed it. ' +
+              'Items lost: {lost}.',
             example: { set: { prefetch: 60 } },
           },
           {
             when: [{ value: 'utilisation', below: 0.75 }],
-            text: 'Nothing was lost, but the producers keep waiting for credit. The consumer is busy only {utilisation} of the time.',
+            text:
+              'Nothing was lost, but the producers keep waiting for credit. The consumer is busy only {utilisation} ' +
+              'of the time.',
             example: {},
           },
         ],

@@ -201,7 +201,8 @@ export const lesson: Lesson<P> = {
       baseline: { title: 'with a 1.5 s TTL', set: { ttl: 1500 } },
       screen: { compare: 'With a long TTL', pictureHeight: 140, metrics: [validWrites, 'longestWait'] },
       result:
-        '**The crash [blocked](blocked) every client for {orphanTime}** instead of {against.orphanTime}. A longer TTL ' +
+        '**The crash [blocked](blocked) every client for {orphanTime}** instead of {against.orphanTime}. A longer ' +
+        'TTL ' +
         'slows recovery from every crash, and a pause can still outlast it. Only the storage can stop a stale write.',
       claims: [
         { value: 'orphanTime', above: 'against.orphanTime', factor: 4 },
@@ -299,7 +300,8 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        'The storage already knew the new token, so **it rejected the stale write**. Registering costs one more round ' +
+        'The storage already knew the new token, so **it rejected the stale write**. Registering costs one more ' +
+        'round ' +
         'trip for each acquisition.',
       claims: [
         { value: 'conflictsSoFar', equals: 0 },

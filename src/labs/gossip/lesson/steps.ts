@@ -28,7 +28,9 @@ const hasty = { loss: 0.1, streamProbe: false, indirectProbes: 0, suspicion: fal
 const converged = { probe: 'timeToAll', atLeast: 0 } as const
 
 export const lesson: Lesson<P> = {
-  goal: 'Explain how random gossip reaches every node without a leader, limit its traffic, and use it to detect failures.',
+  goal:
+    'Explain how random gossip reaches every node without a leader, limit its traffic, and use it to detect ' +
+    'failures.',
   steps: [
     {
       key: 'parts',
@@ -58,7 +60,8 @@ export const lesson: Lesson<P> = {
       baseline: { title: 'with repeated gossip', set: { interest: 'kept' } },
       screen: { pictureHeight: 280, metrics: ['informed', 'missed'], chart: 'informed', series: ['informed'] },
       result:
-        '**The rumor died, and [{missed} nodes](missed) never got it.** It travelled along a single chain, which ends ' +
+        '**The rumor died, and [{missed} nodes](missed) never got it.** It travelled along a single chain, which ' +
+        'ends ' +
         'as soon as one message is lost or reaches a node that already has the rumor.',
       claims: [
         { value: 'informed', below: 0.1 },

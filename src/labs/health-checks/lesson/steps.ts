@@ -22,7 +22,9 @@ const detection = metric<P>('Detection time', 'detection', 'until the pod was re
 const falseAlarms = metric<P>('False alarms', 'falseRemovals', 'removals of healthy pods', { tone: 'suspect' })
 
 export const lesson: Lesson<P> = {
-  goal: 'Explain what readiness and liveness probes should check, and tune them to detect failures quickly without false alarms.',
+  goal:
+    'Explain what readiness and liveness probes should check, and tune them to detect failures quickly without false ' +
+    'alarms.',
   steps: [
     {
       key: 'parts',
@@ -69,7 +71,9 @@ export const lesson: Lesson<P> = {
         misses: [
           {
             when: [{ value: 'restarts', above: 0 }],
-            text: 'Kubernetes saw the process exit and restarted it. Only {failed} requests failed, while it was starting.',
+            text:
+              'Kubernetes saw the process exit and restarted it. Only {failed} requests failed, while it was ' +
+              'starting.',
             example: { faults: ['crash'] },
           },
           { when: [{ value: 'failed', equals: 0 }], text: 'Every pod is healthy, so no request fails.', example: {} },

@@ -138,7 +138,8 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        'The bucket **allowed {admitted} calls and [rejected](rejected) {refused}**, so the [backend](backend) stayed ' +
+        'The bucket **allowed {admitted} calls and [rejected](rejected) {refused}**, so the [backend](backend) ' +
+        'stayed ' +
         'within its capacity.',
       claims: [
         { value: 'admitted', above: 'capacity' },
@@ -151,7 +152,8 @@ export const lesson: Lesson<P> = {
       title: 'Size the bucket',
       text:
         'The diagram shows how the bucket decides each call. In any interval it allows its stored [tokens](tokens) ' +
-        'plus those that are added meanwhile. The client now floods for {patternSpread}, and this bucket is too generous.',
+        'plus those that are added meanwhile. The client now floods for {patternSpread}, and this bucket is too ' +
+        'generous.',
       scenario: burst({ patternSpread: 5000, capacity: 20, refill: 4 }),
       pauseAt: { at: 5990 },
       speed: 2,
@@ -162,17 +164,23 @@ export const lesson: Lesson<P> = {
       ],
       turn: {
         goal: 'Let at least 15 calls through without overloading the [backend](backend).',
-        hint: 'Capacity + refill rate × {window} is the most that can pass in {window}. The backend can handle {backendLimit}.',
+        hint:
+          'Capacity + refill rate × {window} is the most that can pass in {window}. The backend can handle ' +
+          '{backendLimit}.',
         solution: { set: { capacity: 10, refill: 2 } },
         misses: [
           {
             when: [{ value: 'overload', above: 0 }],
-            text: 'A capacity of {capacity} plus {window} of refill at {refill} let {most} calls through, {overload} too many.',
+            text:
+              'A capacity of {capacity} plus {window} of refill at {refill} let {most} calls through, {overload} too ' +
+              'many.',
             example: { set: { capacity: 10 } },
           },
           {
             when: [{ value: 'most', below: 15 }],
-            text: 'The backend is safe, but only {most} calls passed. The limiter rejects calls that it could have served.',
+            text:
+              'The backend is safe, but only {most} calls passed. The limiter rejects calls that it could have ' +
+              'served.',
             example: { set: { capacity: 3, refill: 1 } },
           },
         ],
@@ -259,7 +267,8 @@ export const lesson: Lesson<P> = {
       screen: tiers,
       why: { question: 'Why was user 1 rejected?', part: 'gates.denies' },
       result:
-        'User 1 emptied its own bucket and had {droppedFirst} calls rejected. **No [other user](other-users) was affected.**',
+        'User 1 emptied its own bucket and had {droppedFirst} calls rejected. **No [other user](other-users) was ' +
+        'affected.**',
       claims: [
         { value: 'droppedOthers', equals: 0 },
         { value: 'refusedByAll', equals: 0 },
@@ -296,7 +305,8 @@ export const lesson: Lesson<P> = {
               { value: 'droppedFirst', above: 0 },
             ],
             feedback:
-              'A low refill rate does not limit how fast saved tokens are spent, and each call also takes a global token.',
+              'A low refill rate does not limit how fast saved tokens are spent, and each call also takes a global ' +
+              'token.',
           },
           {
             label: 'No calls',
@@ -332,12 +342,16 @@ export const lesson: Lesson<P> = {
         misses: [
           {
             when: [{ value: 'refusedByAll', above: 0 }],
-            text: 'With {userBurst} tokens, user 1 can still empty the global bucket. Other users lost {droppedOthers} of their calls.',
+            text:
+              'With {userBurst} tokens, user 1 can still empty the global bucket. Other users lost {droppedOthers} ' +
+              'of their calls.',
             example: { set: { userBurst: 400 } },
           },
           {
             when: [{ value: 'droppedOthers', above: 0 }],
-            text: 'The flood is contained, but the other users’ own buckets are too small: they rejected {droppedOthers} of their calls.',
+            text:
+              'The flood is contained, but the other users’ own buckets are too small: they rejected {droppedOthers} ' +
+              'of their calls.',
             example: { set: { userBurst: 1 } },
           },
         ],
