@@ -141,5 +141,5 @@ function describeState(
   const route = latest === undefined ? undefined : getEdgeEndpoints(definition, latest)
   const from = route?.from.map((key) => nodeInfo(definition, key).label).join(' or ')
   const last = route ? ` Last taken: ${from} to ${nodeInfo(definition, route.to).label}.` : ''
-  return names === '' ? last.trim() : `Current: ${names}${duration}.${last}`
+  return (names === '' ? last.trim() : `Current: ${names}${duration}.${last}`).replaceAll('<br/>', ' ')
 }

@@ -11,6 +11,8 @@ const formatRate = (rate: number): string => formatQuantity(Math.round(rate), '/
 
 /** Smaller differences between two rates are rounding and noise, and are not labelled. */
 const MIN_RATE = 5
+/** A cell's token bucket absorbs a shortfall of up to this fraction of its load until the next report. */
+const ABSORBED_RATIO = 0.15
 
 /** Shows the parent, its cells and their database, and compares the three strategies on the same traffic. */
 export default function View({ compact, data, onSet, params }: LabViewProps) {
@@ -84,6 +86,7 @@ interface CellProps extends CellAllocation {
 function Cell({ admitted, demand, isConnected, isExpired, isHotspot, isParentDown, limit, number, scale }: CellProps) {
   const lost = demand - admitted
   const unused = (limit ?? admitted) - admitted
+  const isRejecting = lost >= Math.max(MIN_RATE, ABSORBED_RATIO * demand)
   const link = isExpired ? 'lease expired' : isParentDown ? 'no response' : 'partitioned'
   return (
     <li data-connected={isConnected} data-sending={admitted > 0}>
@@ -100,9 +103,9 @@ function Cell({ admitted, demand, isConnected, isExpired, isHotspot, isParentDow
         <p>
           <span>load {formatRate(demand)}</span> {limit !== undefined && <span>quota {formatRate(limit)}</span>}
         </p>
-        <RateBar served={admitted} lost={lost} unused={unused} scale={scale} />
-        <p data-lost={lost >= MIN_RATE}>
-          {lost >= MIN_RATE ? `${formatRate(lost)} rejected` : unused >= MIN_RATE && `${formatRate(unused)} unused`}
+        <RateBar served={admitted} lost={isRejecting ? lost : 0} unused={unused} scale={scale} />
+        <p data-lost={isRejecting}>
+          {isRejecting ? `${formatRate(lost)} rejected` : unused >= MIN_RATE && `${formatRate(unused)} unused`}
         </p>
       </div>
     </li>

@@ -78,15 +78,3 @@ export function MechanismBox({ children, note, object, title, tone }: MechanismB
     </section>
   )
 }
-
-/** Decorative user icons. They are the first thing hidden when space is tight. */
-export function UserIcons({ count = 8 }: { readonly count?: number }) {
-  return (
-    <div className="people" aria-hidden>
-      {Array.from({ length: count }, (_, index) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: the icons are identical
-        <i key={index} />
-      ))}
-    </div>
-  )
-}

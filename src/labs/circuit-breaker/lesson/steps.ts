@@ -135,9 +135,8 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        '**{waiting} calls are queued**, 15 s after the slowdown ended. Retries multiply {arrivalRate} by up to ' +
-        'four, ' +
-        'which keeps the backend overloaded.',
+        '**{waiting} calls are queued**, 15 s after the slowdown ended. Retries multiply {arrivalRate} by about ' +
+        'four, which keeps the backend overloaded.',
       claims: [{ value: 'waiting', above: 200 }],
     },
     {

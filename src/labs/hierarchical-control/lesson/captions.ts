@@ -42,7 +42,7 @@ function describeCells({ params: values, world }: RunState<typeof params, Budget
   const alone = states.filter((state) => state === 'alone').length
   if (alone === 0) return { tone: behind ? 'caution' : 'fine', text }
   const cells = `${alone} ${pluralize(alone, 'cell has', 'cells have')} no lease`
-  return { tone: 'failed', text: `${text} ${cells}, because no renewal from the parent arrived in time.` }
+  return { tone: 'failed', text: `${text} Now ${cells}, because no renewal from the parent arrived in time.` }
 }
 
 /** Describes an event for the log. */

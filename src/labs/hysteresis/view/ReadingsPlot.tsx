@@ -5,7 +5,7 @@ import { type SwitchingParams, userSwitchRules } from '../params.ts'
 import type { SwitchPlotData, SwitchReading } from './data.ts'
 
 const LEFT = 74
-const RIGHT = 84
+const RIGHT = 92
 const TOP = 8
 /** Height of the pool's strip, its legend and the time labels below the readings. */
 const FOOTER = 50

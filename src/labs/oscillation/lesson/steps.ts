@@ -39,7 +39,7 @@ export const lesson: Lesson<typeof params> = {
         '100.',
       scenario: { preset: 'late' },
       pauseAt: { at: 7000 },
-      screen: { ...withStates, metrics: [overshoot], chart: 'orders' },
+      screen: { ...withStates, metrics: ['ready', 'needed', 'seen'], chart: 'orders' },
       prediction: {
         question: 'What will the instance count do?',
         options: [
@@ -265,7 +265,8 @@ export const lesson: Lesson<typeof params> = {
       key: 'derivative',
       title: 'The derivative term',
       text:
-        'A higher gain, here {gain}, is faster but overshoots again. A **PID** controller adds a ' +
+        'A gain of {gain} is faster, but overshoots even with an integral time of {integralTime}. A **PID** ' +
+        'controller adds a ' +
         '**[derivative](D)** term (D), which brakes when the error is already shrinking. It looks {derivativeTime} ' +
         'evaluations ahead, its **derivative time**.',
       scenario: { preset: 'late', set: { ...failing, rule: 'trend', integralTime: 80 } },
