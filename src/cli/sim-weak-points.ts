@@ -23,6 +23,7 @@ import {
   describeWeakPointSearch,
   isBaselineUnhealthy,
   listTimingWarnings,
+  recoveryHeading,
   summarizeWeakPoints,
 } from '../scenario/weak-points-text.ts'
 import { type CliArguments, UsageError } from './sim-arguments.ts'
@@ -139,7 +140,7 @@ const toRows = ({ lab, report }: Findings): readonly (readonly CsvField[])[] => 
 
 function toText({ lab, trial, search, report }: Findings): string {
   const table = formatTable([
-    ['Fault', 'Additional failed', 'Additional hung', 'Additional latency (ms)', 'Recovered', 'Worst seed'],
+    ['Fault', 'Additional failed', 'Additional hung', 'Additional latency (ms)', recoveryHeading(report), 'Worst seed'],
     ...report.points.map((point) => [
       point.fault,
       Math.round(point.additionalFailed),

@@ -43,6 +43,10 @@ export const describeUntried = ({ duration }: WeakPointSearch): string =>
 export const isBaselineUnhealthy = ({ failed, hung, requests }: WeakPointReport['baseline']): boolean =>
   (failed + hung) / requests >= UNHEALTHY_FROM
 
+/** The heading of the recovery column. Returning to an unhealthy baseline is not a recovery. */
+export const recoveryHeading = ({ baseline }: WeakPointReport): string =>
+  isBaselineUnhealthy(baseline) ? 'Back to baseline' : 'Recovered'
+
 /** Whether the system recovered on every seed, but slowly. */
 export const isSlowRecovery = ({ recoveryTime }: WeakPoint): boolean => recoveryTime > SLOW_RECOVERY
 

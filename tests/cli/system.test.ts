@@ -126,6 +126,13 @@ test('--fault-duration sets how long faults last, and the output says what was n
   expect(report.notTried).toContain('faults longer than 45 s')
 })
 
+test('--weak-points does not call the return to an unhealthy baseline a recovery', async () => {
+  const sick = file('sick.yaml', 'traffic: { to: api, rate: 1 }\nservices: { api: { errorRate: 95% } }')
+  const { stdout } = await run('--system', sick, '--weak-points', '--seeds=1')
+  expect(stdout).toContain('Back to baseline')
+  expect(stdout).not.toContain('Recovered')
+})
+
 test('--weak-points stops at the time limit', async () => {
   expect(await runShop('--weak-points', '--within=0')).toMatchObject({
     status: 4,

@@ -13,6 +13,7 @@ import { openDialog } from './dialogs.ts'
 import { isStepUnchanged, useLesson } from './lesson.ts'
 import { getLoadedLab } from './loaded-labs.ts'
 import { usePanels } from './panels.ts'
+import { pendingOpen } from './pending-open.ts'
 import { recordLastRun } from './progress.ts'
 import { type Session, showNotice, useSession } from './session.ts'
 import { readStoredText, storeText, toScopedKey, tryParseJson } from './storage.ts'
@@ -112,10 +113,19 @@ export function persistCurrentRun(): void {
 /** Saves the current run so that returning to its history entry restores it. */
 export function saveCurrentRun(): void {
   const { playing, speed, past, future, ...session } = useSession.getState()
-  const shared = toSharedScenario(session)
+  // An edited system is stored at once, so a reload must not restore the run from before the edit.
+  const pending = session.lab?.derive && pendingOpen.current?.command
+  const shared: SharedScenario | undefined = pending
+    ? {
+        scenario: pending.scenario,
+        position: pending.position ?? { time: 0, event: 0 },
+        breakpoints: session.breakpoints,
+        ...session.study,
+      }
+    : toSharedScenario(session)
   if (!shared?.position || activeEntry === undefined) return
   // If a seek is in progress, save its target position.
-  const to = session.frame?.underway?.to
+  const to = !pending && session.frame?.underway?.to
   const goal = to && to.time < Infinity && { position: { time: to.time, event: Math.min(to.event, LAST_EVENT) } }
   const saved = { ...shared, ...goal }
   const run = encodeLinkIfShort(saved) ?? serializeScenarioFile(saved)

@@ -7,6 +7,7 @@ import type { Command, Frame, Job, JobProgress } from '../../worker/protocol.ts'
 import { readCaption, updateCaption } from './displayed-caption.ts'
 import { FrameScheduler, type SimulationClient } from './frame-scheduler.ts'
 import { createRetryActions } from './history.ts'
+import { type OpenCommand, pendingOpen } from './pending-open.ts'
 import { getPresetSpeed, measurePlaybackSpeed, trackSlowOperation } from './playback-rate.ts'
 import { dismissNoticesByTitle, type Session, showNotice, showTextNotice, useSession } from './session.ts'
 import { elapsedRange, maxAutoChartSpan, slidingRange, toChartWindow } from './time-range.ts'
@@ -18,21 +19,18 @@ const PLAY_BUDGET: Millis = 32
 const MAX_FAILURES = 3
 const NOT_STARTED = 'The simulation could not be started.'
 
-type OpenCommand = Extract<Command, { readonly kind: 'open' }>
-
 let scheduler: FrameScheduler | undefined
 let createClient: (() => SimulationClient) | undefined
 let failures = 0
-/** The latest `open` command, until its first frame arrives. The store may still hold the previous run. */
-let opening: { readonly command: OpenCommand; readonly done: (frame: Frame) => void } | undefined
 
 const now = (): Millis => performance.now()
 
 /** Returns the `open` command that is still waiting for its first frame, if any. */
-export const getPendingOpenCommand = (): OpenCommand | undefined => opening?.command
+export const getPendingOpenCommand = (): OpenCommand | undefined => pendingOpen.current?.command
 
 /** The scenario of the current run, available before its first frame arrives. */
-export const currentScenario = (): Scenario | undefined => (opening?.command ?? useSession.getState().frame)?.scenario
+export const currentScenario = (): Scenario | undefined =>
+  (pendingOpen.current?.command ?? useSession.getState().frame)?.scenario
 
 /** Connects the session store to the simulation. Call once, before opening a run. */
 export function connectSimulation(
@@ -140,7 +138,7 @@ function handleDisconnect(failure: unknown): void {
   const { frame, breakpoints, playing } = useSession.getState()
   useSession.setState({ playing: false })
   failures += 1
-  const before = opening
+  const before = pendingOpen.current
   const last: Command | undefined =
     before?.command ?? (frame && { kind: 'open', scenario: frame.scenario, position: frame.position, breakpoints })
   const again = (): void => {
@@ -168,10 +166,10 @@ export const sendOpenCommand = (command: OpenCommand): Promise<Frame> =>
     const pending = {
       command,
       done: (frame: Frame): void => {
-        if (opening === pending) opening = undefined
+        if (pendingOpen.current === pending) pendingOpen.current = undefined
         resolve(frame)
       },
     }
-    opening = pending
+    pendingOpen.current = pending
     void sendCommand(command).then(pending.done)
   })

@@ -224,3 +224,10 @@ describe('the status', () => {
     expect(getPartLabels(system, 'status.degrades')?.title).toBe('Healthy or Failing → Degraded')
   })
 })
+
+test('a caption keeps the CPU as the cause while new replicas start', () => {
+  const service = 'a: { replicas: 2, serviceTime: 80ms, cores: 0.25, startupTime: 90s, autoscaler: { max: 4 } }'
+  expect(caption(yaml('rate: 10, timeout: 2s', service), 60_000)).toContain(
+    'Service a is out of CPU, and 2 new replicas are starting.',
+  )
+})

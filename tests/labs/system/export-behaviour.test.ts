@@ -50,6 +50,17 @@ describe('a breaker', () => {
     expect(text).toContain('holds about 60 calls, but the breaker needs 100 to open')
   })
 
+  test('counts retries towards its window, which Istio does not have', () => {
+    const call = '{ timeout: 500ms, retry: { attempts: 3 }, breaker: { profile: hystrix } }'
+    const exported = (format: string, replicas: number) =>
+      exportCall(`breaker.${format}`, call, '{}', `replicas: ${replicas},`)
+    expect(exported('resilience4j', 200).limitations).toEqual([
+      expect.stringContaining('holds about 15 calls including retries'),
+    ])
+    expect(exported('resilience4j', 100).limitations).toEqual([])
+    expect(exported('istio', 200).text).not.toContain('holds about')
+  })
+
   test('behind a cache is sized for the misses', () => {
     const call = '{ breaker: { profile: resilience4j }, cache: { ttl: 9s, keys: 100 } }'
     expect(exportCall('breaker.opossum', call).text).toContain(

@@ -23,6 +23,7 @@ services:
   b: { ${b} }
 faults: [${fault && `{ at: 1s, ${fault} }`}]`
 
+const cancels = 'timeout: 1s, cancelOnTimeout: true'
 const deadline = 'timeout: 1s, propagateDeadline: true'
 
 // The place of the warning, its text, a system that has it, and a change that gives the setting an effect.
@@ -86,6 +87,18 @@ test.each<[Place, string, Partial<Record<Place, string>>, Partial<Record<Place, 
     { traffic: deadline, call: 'timeout: 2s, propagateDeadline: true' },
     { traffic: 'timeout: 1s' },
   ],
+  [
+    'call',
+    '“timeout” has no effect: callers cancel',
+    { traffic: cancels, call: 'timeout: 5s' },
+    { traffic: 'timeout: 1s' },
+  ],
+  [
+    'call',
+    'before the backoff ends',
+    { traffic: cancels, call: 'retry: { backoff: 2s }' },
+    { call: 'retry: { backoff: 2s, jitter: full }' },
+  ],
   ['call', '“attempts” is 1', { call: 'retry: { attempts: 1 }' }, { call: 'retry: { attempts: 2 }' }],
   ['call', 'budget is 0', { call: 'retry: { budget: 0 }' }, { call: 'retry: { budget: 1% }' }],
   [
@@ -145,6 +158,14 @@ test('a changed parameter is reported on its line, or on that of its owner if it
     expect.stringMatching(/^Warning on line 3: traffic\.1: “cancelOnTimeout”/),
     expect.stringMatching(/^Warning on line 7: a: “queue”/),
   ])
+})
+
+test('replicas above the autoscaler’s maximum are reported, with the minimum that follows them', () => {
+  const text = textOf({ b: 'replicas: 2, cores: 1, autoscaler: { max: 6 }' })
+  expect(warningsOf(text, { 'b.replicas': 8, 'b.autoscaler.min': 6 })).toEqual([
+    expect.stringMatching(/“replicas” \(8\) exceeds .* down to 6\. Its minimum now equals its maximum/),
+  ])
+  expect(warningsOf(text, { 'b.replicas': 8, 'b.autoscaler.min': 2 })).toEqual([expect.stringMatching(/to 6\. Raise/)])
 })
 
 test('no preset has a warning', () => {

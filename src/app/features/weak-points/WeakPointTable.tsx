@@ -1,11 +1,11 @@
 import { formatQuantity } from '../../../base/units.ts'
 import type { Tone } from '../../../machine/part.ts'
-import type { WeakPoint } from '../../../scenario/weak-points.ts'
-import { describeRecovery, isSlowRecovery } from '../../../scenario/weak-points-text.ts'
+import type { WeakPoint, WeakPointReport } from '../../../scenario/weak-points.ts'
+import { describeRecovery, isSlowRecovery, recoveryHeading } from '../../../scenario/weak-points-text.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 
 interface WeakPointTableProps {
-  readonly points: readonly WeakPoint[]
+  readonly report: WeakPointReport
   readonly onOpen: (point: WeakPoint) => void
 }
 
@@ -22,7 +22,7 @@ function recoveryTone(point: WeakPoint): Tone {
 }
 
 /** Lists the faults, worst first. Each row opens the run of its worst seed. */
-export function WeakPointTable({ points, onOpen }: WeakPointTableProps) {
+export function WeakPointTable({ report, onOpen }: WeakPointTableProps) {
   return (
     <div className="table-scroll">
       <table className="rows weak-points">
@@ -36,12 +36,12 @@ export function WeakPointTable({ points, onOpen }: WeakPointTableProps) {
             <th scope="col">Failed requests</th>
             <th scope="col">Hung requests</th>
             <th scope="col">Mean latency</th>
-            <th scope="col">Recovered</th>
+            <th scope="col">{recoveryHeading(report)}</th>
             <th scope="col">Worst seed</th>
           </tr>
         </thead>
         <tbody>
-          {points.map((point) => (
+          {report.points.map((point) => (
             <tr key={point.fault}>
               <th scope="row">
                 <span>{point.label}</span>

@@ -119,7 +119,7 @@ export default function WeakPointsDialog({ lab, onClose }: { readonly lab: AnyLa
           </button>
           {isCurrent && <SweepProgress sweeping={runs} done={report ? summarizeWeakPoints(search, report) : ''} />}
         </div>
-        {report && report.points.length > 0 && <WeakPointTable points={report.points} onOpen={open} />}
+        {report && report.points.length > 0 && <WeakPointTable report={report} onOpen={open} />}
         <p className="note">{describeUntried(search)}</p>
       </div>
     </Dialog>

@@ -1,3 +1,4 @@
+import { formatDuration } from '../../../base/units.ts'
 import { applicable, wholeDuration } from '../../../formats/export.ts'
 import { consecutiveFailuresPerHost } from './per-host.ts'
 import {
@@ -21,6 +22,17 @@ const timeWindow: Check = ({ config }) => {
   return (
     config.trip === 'count' &&
     'A failure count per time window is not supported. The exported rate needs more failures as traffic grows.'
+  )
+}
+
+const tooFewCalls: Check = ({ config, params: { arrivalRate, attemptRate } }) => {
+  if (attemptRate === undefined || config.trip !== 'rate' || config.window !== 'time') return false
+  const calls = (attemptRate * config.windowTime) / 1000
+  const retries = attemptRate > arrivalRate ? ' including retries' : ''
+  return (
+    calls < config.minimumCalls &&
+    `The window of ${formatDuration(config.windowTime)} holds about ${Math.round(calls)} calls${retries}, but the ` +
+      `breaker needs ${config.minimumCalls} to open. Lower the minimum or lengthen the window.`
   )
 }
 
@@ -75,9 +87,9 @@ const combine =
 
 /** For each export target, lists the settings that it cannot express. */
 export const breakerLimitations = {
-  resilience4j: combine(timeWindow, jitteredBackoff),
-  polly: combine(timeWindow, streak, slowCalls),
-  opossum: combine(timeWindow, streak, slowCalls, variableWait),
-  envoy: combine(timeWindow, perHost, slowCalls, clientErrors, rateLimited, localErrors),
+  resilience4j: combine(timeWindow, tooFewCalls, jitteredBackoff),
+  polly: combine(timeWindow, tooFewCalls, streak, slowCalls),
+  opossum: combine(timeWindow, tooFewCalls, streak, slowCalls, variableWait),
+  envoy: combine(timeWindow, tooFewCalls, perHost, slowCalls, clientErrors, rateLimited, localErrors),
   istio: combine(failureRate, perHost, slowCalls, clientErrors, rateLimited, localErrors),
 }

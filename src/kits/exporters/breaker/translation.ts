@@ -12,6 +12,8 @@ export interface BreakerExportSettings extends BreakerSettings, BreakerOptions {
   readonly callTimeout: Millis
   /** Calls per second through one breaker. It converts a window of calls to a window of time. */
   readonly arrivalRate: number
+  /** Attempts per second through one breaker if every retry is used. Absent if unknown. */
+  readonly attemptRate?: number
   readonly fallback: boolean
   /** The ratio of calls that get a 4xx response. */
   readonly clientErrors: number
@@ -121,20 +123,12 @@ export function toTimeWindowRule({ config, params }: ExportSource): TripRuleTran
   return { time, needed, share: rule.share, notes }
 }
 
-/** Says that each calling replica has its own breaker, and warns if its window holds too few calls to open it. */
-export function replicaNotes({ config, params }: ExportSource): readonly string[] {
-  const { arrivalRate, callers } = params
-  if (callers === undefined) return []
-  const calls = (arrivalRate * config.windowTime) / 1000
-  const isStarved = config.trip === 'rate' && config.window === 'time' && calls < config.minimumCalls
-  return applicable(
+/** Says that each calling replica has its own breaker. */
+export const replicaNotes = ({ params: { arrivalRate, callers = 1 } }: ExportSource): readonly string[] =>
+  applicable(
     callers > 1 &&
       `Each of the ${callers} calling replicas has its own breaker, which sees about ${arrivalRate} calls/s.`,
-    isStarved &&
-      `Warning: the window of ${formatDuration(config.windowTime)} holds about ${Math.round(calls)} calls, but the ` +
-        `breaker needs ${config.minimumCalls} to open. Lower the minimum or lengthen the window.`,
   )
-}
 
 /** Whether the trip rule is exported as a number of consecutive failures. */
 export const isStreakRule = ({ trip }: BreakerConfig): boolean => trip === 'consecutive' || trip === 'total'

@@ -8,7 +8,7 @@ import { type Edge, edgeSpec } from '../model/topology.ts'
 import { trafficKey } from '../spec/settings.ts'
 import type { CallSpec } from '../spec/types.ts'
 import { bindExporters, type SystemExporter } from './bind.ts'
-import { nominalRate, replicasOf } from './load.ts'
+import { attemptRate, nominalRate, replicasOf } from './load.ts'
 import { attemptTimeout, failsOnRateLimit, routingLimitations } from './retry.ts'
 
 const isMesh = (format: string): boolean => format === 'envoy' || format === 'istio'
@@ -24,6 +24,7 @@ function settingsOf(plan: Plan, edge: Edge): BreakerExportSettings {
     profile: breaker.profile,
     callTimeout: attemptTimeout(call),
     arrivalRate: Number((nominalRate(plan, edge) / callers).toPrecision(3)),
+    attemptRate: Number((attemptRate(plan, edge) / callers).toPrecision(3)),
     callers,
     hosts: replicasOf(plan.spec.services[edge.to]!),
     balancer: call.balancer,

@@ -147,6 +147,20 @@ function describeUnready(run: Observed, service: number): string | undefined {
   return `Service ${nameOf(run, service)} has ${count}${explainLostReplicas(run, service)}.`
 }
 
+/** Describes a service that is out of CPU, if its only unready replicas are new ones that are still starting. */
+function describeScaleUp(run: Observed, service: number): string | undefined {
+  const { pool, slowdown, workload } = run.world.services[service]!
+  const ready = pool.endpoints.length
+  const starting = countReplicas(
+    pool,
+    ({ phase, slot }) => phase === 'starting' && workload.pods[slot]?.container.restarts === 0,
+  )
+  if (ready === 0 || ready + starting < workload.desired) return undefined
+  if (slowdown > 1 || !isOutOfCpu(run.world, run.plan, service)) return undefined
+  const replicas = starting === 1 ? 'a new replica is' : `${starting} new replicas are`
+  return `Service ${nameOf(run, service)} is out of CPU, and ${replicas} starting.`
+}
+
 function describeLink(run: Observed, edge: EdgePlan): string | undefined {
   const link = linkOf(run, edge)
   if (run.world.edges[edge.index]!.cutBy > 0) return `The link ${link} is cut.`
@@ -160,7 +174,7 @@ function describeService(run: Observed, service: number): string | undefined {
   const { injectedErrorRate, queued, recent, slowdown, workload } = world.services[service]!
   const subject = `Service ${nameOf(run, service)}`
   const unready = describeUnready(run, service)
-  if (unready) return unready
+  if (unready) return describeScaleUp(run, service) ?? unready
   if (slowdown > 1) return `${subject} is ${formatNumber(slowdown)}× slower than usual.`
   if (injectedErrorRate > 0 || isDefective(currentRelease(workload))) return describeErrors(run, service)
   if (world.status !== 'healthy' && isOutOfCpu(world, plan, service)) return `${subject} is out of CPU.`

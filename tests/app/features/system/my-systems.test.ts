@@ -16,6 +16,7 @@ import {
 } from '../../../../src/app/features/system/store.ts'
 import { discardDraft, editDraft } from '../../../../src/app/features/system/yaml/draft.ts'
 import { choosePreset } from '../../../../src/app/state/choose-preset.ts'
+import { getSavedRun, parseSavedRun, saveCurrentRun, setActiveHistoryEntry } from '../../../../src/app/state/history.ts'
 import { usePage } from '../../../../src/app/state/navigation.ts'
 import { seek } from '../../../../src/app/state/playback.ts'
 import {
@@ -122,6 +123,18 @@ describe('saving', () => {
     expect(workers()).toEqual({ 'My system': 38 })
     await perform(redo)
     expect(workers()).toEqual({ 'My system': 39 })
+  })
+
+  test('a reload restores an edit whose run has not opened yet', async () => {
+    await perform(setWorkers(37))
+    setActiveHistoryEntry('reloaded')
+    saveCurrentRun()
+    replace('workers: 37', 'workers: 38')()
+    saveCurrentRun()
+    expect(parseSavedRun(getSavedRun('reloaded')!, [builder])).toMatchObject({
+      shared: { scenario: { params: { 'web.workers': 38 } } },
+    })
+    await perform(() => setActiveHistoryEntry(undefined))
   })
 
   test('rewinding does not take a value out of the saved system', async () => {

@@ -30,6 +30,12 @@ function checkTimeout(client: ClientSpec, caller: Inbound): Finding[] {
         'timeout',
         `“timeout” has no effect: the propagated deadline ends every attempt within ${formatDuration(caller.latestDeadline)}.`,
       ],
+    // A propagated timeout still reaches the called service as its deadline.
+    !propagateDeadline &&
+      timeout > caller.latestCancel && [
+        'timeout',
+        `“timeout” has no effect: callers cancel every request within ${formatDuration(caller.latestCancel)}.`,
+      ],
   ]
 }
 
@@ -46,6 +52,13 @@ function checkRetry({ propagateDeadline, retry }: ClientSpec, caller: Inbound): 
       [
         'retry.backoff',
         `Nothing is retried: the backoff outlasts the propagated deadline, at most ${formatDuration(caller.latestDeadline)}.`,
+      ],
+    ]
+  if (shortest > caller.latestCancel)
+    return [
+      [
+        'retry.backoff',
+        `Nothing is retried: callers cancel within ${formatDuration(caller.latestCancel)}, before the backoff ends.`,
       ],
     ]
   const longest = backoff * (1 << Math.min(30, attempts - 2))

@@ -10,6 +10,8 @@ export interface Inbound {
   readonly getsDeadline: boolean
   /** The latest deadline that a request can arrive with, or Infinity if one can arrive without. */
   readonly latestDeadline: Millis
+  /** The longest that a request runs before its caller cancels it, or Infinity if a caller never does. */
+  readonly latestCancel: Millis
 }
 
 /** What a traffic source has before it sends its own requests. */
@@ -18,14 +20,16 @@ export const inboundOfClients = (rate: number): Inbound => ({
   rate,
   getsDeadline: false,
   latestDeadline: Infinity,
+  latestCancel: Infinity,
 })
 
-function send(caller: Inbound, { propagateDeadline, retry, timeout }: ClientSpec): Inbound {
+function send(caller: Inbound, { cancelOnTimeout, propagateDeadline, retry, timeout }: ClientSpec): Inbound {
   return {
     isReached: caller.isReached,
     rate: caller.rate * (retry?.attempts ?? 1),
     getsDeadline: propagateDeadline && (timeout > 0 || caller.getsDeadline),
     latestDeadline: propagateDeadline ? Math.min(timeout || Infinity, caller.latestDeadline) : Infinity,
+    latestCancel: (cancelOnTimeout && timeout) || Infinity,
   }
 }
 
@@ -46,6 +50,7 @@ export function createInbound({ services, traffic }: SystemSpec): (name: string)
       rate: flows.reduce((sum, { rate }) => sum + rate, 0),
       getsDeadline: flows.some(({ getsDeadline }) => getsDeadline),
       latestDeadline: Math.max(0, ...flows.map(({ latestDeadline }) => latestDeadline)),
+      latestCancel: Math.max(0, ...flows.map(({ latestCancel }) => latestCancel)),
     }
     known.set(name, inbound)
     return inbound

@@ -43,12 +43,15 @@ function findIneffective(spec: SystemSpec): Unlocated[] {
     const inbound = inboundOf(name)
     const unreached = `No traffic reaches ${name}. Add a call or a traffic source to it.`
     if (!inbound.isReached) return { path: pathOf(name), scope: name, message: unreached }
+    // A probe that checks dependencies makes the same calls, and no client cancels it.
+    const probesCall = service.readinessProbe?.checkDependencies || service.livenessProbe?.checkDependencies
+    const caller = probesCall ? { ...inbound, latestCancel: Infinity } : inbound
     return [
       ...within(name, name, checkService(service, inbound)),
       ...calls.flatMap((call) => {
         const key = callKey(name, call.to)
         return within(key, key, [
-          ...checkClient(call, inbound, serviceOf(call.to)),
+          ...checkClient(call, caller, serviceOf(call.to)),
           ...checkBreaker(call, inbound, service),
         ])
       }),

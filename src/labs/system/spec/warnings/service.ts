@@ -60,6 +60,11 @@ function peakUtilisation(service: ServiceSpec): number {
 function checkAutoscaler(service: ServiceSpec): Finding {
   const { autoscaler, replicas } = service
   if (!autoscaler) return undefined
+  if (replicas > autoscaler.max) {
+    const excess = `“replicas” (${replicas}) exceeds the autoscaler’s “max”, so it scales down to ${autoscaler.max}.`
+    const fixed = autoscaler.min >= autoscaler.max ? ' Its minimum now equals its maximum, so it stays there.' : ''
+    return ['replicas', `${excess}${fixed} Raise “max” or lower “replicas”.`]
+  }
   if (autoscaler.min >= autoscaler.max && replicas === autoscaler.max)
     return ['autoscaler', `The autoscaler has no effect: its minimum and maximum are both ${replicas}.`]
   const peak = peakUtilisation(service)
