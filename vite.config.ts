@@ -69,8 +69,10 @@ const slow = [
   'tests/engines/**/*properties.test.ts',
   'tests/experiment/unfinished.test.ts',
   'tests/formats/config/{accounting,round-trip,workloads}.test.ts',
+  'tests/labs/*/design.test.ts',
   'tests/labs/production-values.test.ts',
   'tests/labs/system/{incidents,random-controllers,random-systems,theory}.test.ts',
+  'tests/scenario/system/weak-point-timing.test.ts',
   'tests/theory/*.test.ts',
 ]
 
@@ -82,6 +84,7 @@ const slowIsolated = [
   'tests/app/features/export/text-formats.test.ts',
   'tests/app/features/symptoms/{advice,symptoms,wide-inputs}.test.ts',
   'tests/cli/{jobs,package,public-reports,sim,sim-many,system,upgrade}.test.ts',
+  'tests/machine/mermaid.test.ts',
 ]
 
 /** These files run in both tiers, and register the contract rules of the tier that their project provides. */

@@ -133,7 +133,7 @@ describe('captions and labels', () => {
     }
     expect([...heard].sort()).toEqual(['closed', 'failed', 'opened', 'probing', 'reopened'])
     expect(word(play(2000, {}, [{ at: 1000, do: 'force' }]))).toBe('forced open')
-    expect(word(play(2000, {}, [{ at: 1000, do: 'disable' }]))).toBe('disabled')
+    expect(word(play(2000, {}, [{ at: 1000, do: 'disable' }]))).toBe('no breaker')
     const resets = [
       { at: 1000, do: 'force' },
       { at: 1500, do: 'reset' },
