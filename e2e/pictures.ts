@@ -21,7 +21,10 @@ export function declared(lab: Lab, diagram: Diagram, oneLoop = false): MermaidSo
     ...Object.fromEntries(params.map(([name, param]) => [name, param.default])),
     ...lab.presets[0]?.params,
   }
-  const omit = diagram.omits?.(values as never, () => false) ?? []
+  const omit = [
+    ...(diagram.omits?.(values as never, () => false) ?? []),
+    ...(diagram.unselected?.(values as never) ?? []),
+  ]
   return toMermaid(lab.partRegistry.diagrams[diagram.key], { omit, mergeSelfLoops: oneLoop })
 }
 

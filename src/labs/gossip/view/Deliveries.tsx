@@ -13,7 +13,7 @@ export function Deliveries({ frame: { deliveries, round, up } }: { readonly fram
   const scale = Math.max(1, up * round, ...Object.values(deliveries))
   return (
     <section className="gossip-deliveries" aria-label="Rumor messages" data-object="messages">
-      <p>Rumor messages so far</p>
+      <p>Rumor messages by round {round}</p>
       {rows.map(([key, label]) => (
         <div key={key} data-line={key} data-object={key}>
           <span>{label}</span>
