@@ -33,8 +33,11 @@ export const listStepMetrics = (lab: AnyLab, { metrics }: StepScreen): readonly 
 
 /** Returns the chart that a step shows, with only the series that it names. */
 export function findStepChart(lab: AnyLab, { chart: name, series }: StepScreen): Chart | undefined {
-  const chart = (lab.charts as readonly Chart[]).find(({ key }) => key === name)
-  if (!chart || !series) return chart
+  const declared = (lab.charts as readonly Chart[]).find(({ key }) => key === name)
+  if (!declared) return undefined
+  // The chart stays on screen under the settings of the baseline and of the learner's moves.
+  const { shownWhen: _shownWhen, ...chart } = declared
+  if (!series) return chart
   const kept = chart.series.filter(({ probe }) => series.includes(probe))
   // Reference lines may belong to a series that is left out, and a single line needs no pattern.
   const { marks: _, ...rest } = chart

@@ -1,5 +1,5 @@
 import './step-stage.css'
-import { useRef, useState } from 'react'
+import { useContext, useRef, useState } from 'react'
 import { formatTimestamp } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { ViewTab } from '../../../contract/layout.ts'
@@ -51,12 +51,16 @@ export function StepPictures({ lab, step: { screen, baseline }, tab, compared }:
 
 function Picture({ lab, tab, title }: Pick<StepPicturesProps, 'lab' | 'tab'> & { readonly title: string | undefined }) {
   const pausedAt = useDisplayedRun(({ frame, playing }) => (playing ? undefined : frame?.position.time))
+  const isBaseline = useContext(DisplayedRunContext) !== useSession
+  const caption = useDisplayedRun((state) => (isBaseline ? state.caption?.text : undefined))
   return (
     <figure className="step-picture" data-time={pausedAt === undefined ? undefined : formatTimestamp(pausedAt)}>
       {title && <figcaption>{title}</figcaption>}
+      {/* The baseline's picture has no controls or landmarks of its own, so its caption describes it. */}
+      {caption && <p className="unseen">{caption.replaceAll('**', '')}</p>}
       {tab.kind === 'overview' || tab.kind === 'custom' ? (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
-        <div className="view-pane" tabIndex={0}>
+        <div className="view-pane" tabIndex={0} inert={isBaseline}>
           <LabView lab={lab} view={tab.key} maps compact />
         </div>
       ) : (
