@@ -184,7 +184,7 @@ test('an incident’s challenge grades a mechanism that the user adds', extended
   await page.getByRole('menuitem', { name: /^Load shedding/ }).click()
   await button(page, 'Check again').click()
   await expect(page.getByText('Passed 3 of 3 runs')).toBeVisible({ timeout: 60_000 })
-  await expect(page.getByText('Checked your changes: with database.loadShedding.')).toBeVisible()
+  await expect(page.getByText('Checked your changes: with load shedding on database.')).toBeVisible()
 })
 
 test('the builder explains unreached services and set-aside YAML, and suggests a valid call', async ({ page }) => {
