@@ -104,9 +104,17 @@ test('the full workbench keeps the run, is remembered and can be left', async ({
     .getByRole('slider', { name: 'Arrival rate' })
     .press('ArrowRight')
   await expect(verdict(page)).toBeHidden()
-  await button(page, 'Resume lesson').click()
+  // The reload comes before the worker can return the resumed run.
+  const reloaded = page.waitForEvent('load')
+  await button(page, 'Resume lesson').evaluate((resume: HTMLElement) => {
+    resume.click()
+    dispatchEvent(new Event('pagehide'))
+    // Only what was saved at this instant counts, however long the page takes to unload.
+    Storage.prototype.setItem = () => undefined
+    location.reload()
+  })
+  await reloaded
   await expect(verdict(page)).toContainText('Goal met')
-  await page.reload()
   await button(page, 'Back to lesson').click()
   await expect(button(page, 'Open the full workbench')).toBeFocused()
   await expectResult(page, circuitBreaker, step, step.turn?.solution)

@@ -113,8 +113,8 @@ export function persistCurrentRun(): void {
 /** Saves the current run so that returning to its history entry restores it. */
 export function saveCurrentRun(): void {
   const { playing, speed, past, future, ...session } = useSession.getState()
-  // An edited system is stored at once, so a reload must not restore the run from before the edit.
-  const pending = session.lab?.derive && pendingOpen.current?.command
+  // The page shows an edit or a resumed lesson before its first frame, so a reload must not restore the previous run.
+  const pending = pendingOpen.current?.command
   const shared: SharedScenario | undefined = pending
     ? {
         scenario: pending.scenario,
