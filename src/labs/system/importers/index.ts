@@ -4,9 +4,9 @@ import { diagnoseText } from '../../../formats/syntax/diagnosis.ts'
 import { lineAt } from '../../../formats/syntax/json-error.ts'
 import { capNotices, isIgnoredKeys, type NoticeLimit, noticeTexts } from '../../../formats/syntax/notice.ts'
 import { MAX_INPUT_LENGTH } from '../../../formats/syntax/yaml.ts'
+import { type Address, ownerOf, parseKey, toYamlPath } from '../spec/address.ts'
 import { removeValue, setValue } from '../spec/edit.ts'
 import { parseSystem } from '../spec/parse.ts'
-import { pathOf } from '../spec/write.ts'
 import { detectTopology } from './detect.ts'
 import { readFlowchart } from './flowchart.ts'
 import { readManifests } from './manifests.ts'
@@ -64,9 +64,9 @@ export async function importTopology(input: string, current?: string): Promise<I
   }
 }
 
-async function readMechanisms(input: string, scope: string, wanted?: string): Promise<Mechanisms | ImportFailure> {
+async function readMechanisms(input: string, address: Address, wanted?: string): Promise<Mechanisms | ImportFailure> {
   try {
-    return await (scope.includes('.') ? readCallMechanisms : readServiceMechanisms)(input, wanted)
+    return await (address.kind === 'call' ? readCallMechanisms : readServiceMechanisms)(input, wanted)
   } catch (error) {
     if (error instanceof SettingError) return { failed: error.message, near: error.keys }
     throw error
@@ -84,7 +84,8 @@ export async function importMechanisms(
   wanted?: string,
 ): Promise<ImportOutcome> {
   if (input.length > MAX_IMPORT_LENGTH) return tooLong
-  const read = await readMechanisms(input, scope, wanted)
+  const { address } = parseKey(scope)
+  const read = await readMechanisms(input, address, wanted)
   if ('failed' in read) {
     if (read.unrecognized) return { ...read, failed: (await diagnoseText(input)) ?? read.failed }
     const key = read.near?.at(-1)
@@ -93,7 +94,7 @@ export async function importMechanisms(
   }
   const entries = Object.entries(read.settings)
   const text = entries.reduce((edited, [key, value]) => {
-    const path = [...pathOf(scope), key]
+    const path = toYamlPath(address, [key])
     return value === undefined ? removeValue(edited, path) : setValue(edited, path, value)
   }, current)
   const { diagnostics, spec } = parseSystem(text)
@@ -106,9 +107,9 @@ export async function importMechanisms(
         .replace(/\s+/g, ' ')}`,
   )
   const notices = capNotices(read.notices, NOTICE_LIMIT)
-  const titles = scope
-    .split('.calls.')
-    .map((name) => spec?.services.find((service) => service.name === name)?.label ?? name)
+  const titles = [ownerOf(address), ...(address.kind === 'call' ? [address.name] : [])].map(
+    (name) => spec?.services.find((service) => service.name === name)?.label ?? name,
+  )
   return {
     text,
     summary: `Settings for ${titles.join(' → ')}: ${changes.join('; ') || 'no change'}.`,

@@ -1,4 +1,5 @@
 import type { ParamValues } from '../../../contract/param.ts'
+import { formatKey } from './address.ts'
 import type { Field, Section } from './field.ts'
 import { callSection, serviceSection, trafficSection } from './fields.ts'
 import type { Amount, SystemSpec } from './types.ts'
@@ -15,10 +16,11 @@ export interface SpecSetting {
 }
 
 /** The key prefix of a traffic source: `traffic` for the first, then `traffic.1`. */
-export const trafficKey = (index: number): string => (index === 0 ? 'traffic' : `traffic.${index}`)
+export const trafficKey = (index: number): string => formatKey({ kind: 'traffic', index })
 
 /** The key prefix and scope of a call. */
-export const callKey = (caller: string, callee: string): string => `${caller}.calls.${callee}`
+export const callKey = (caller: string, callee: string): string =>
+  formatKey({ kind: 'call', service: caller, list: 'calls', name: callee })
 
 type Mapper = (setting: SpecSetting) => FieldValue
 

@@ -1,4 +1,5 @@
 import type { ParamValues } from '../../../contract/param.ts'
+import { parseKey, toYamlPath } from './address.ts'
 import { listDerivedDefaults } from './derived-defaults.ts'
 import { type Path, removeValue, setValue, type Value } from './edit.ts'
 import type { Field } from './field.ts'
@@ -8,11 +9,9 @@ import type { SystemSpec } from './types.ts'
 import type { FieldValue } from './values.ts'
 
 /** Converts a parameter key or scope to its place in the text. */
-export function pathOf(key: string): Path {
-  const [first, ...rest] = key.split('.')
-  if (first !== 'traffic') return ['services', ...key.split('.')]
-  if (rest.length === 0) return ['traffic']
-  return /^\d+$/.test(rest[0] ?? '') ? ['traffic', Number(rest[0]), ...rest.slice(1)] : ['traffic', 0, ...rest]
+export function pathOf(key: string, queues?: readonly string[]): Path {
+  const { address, rest } = parseKey(key, queues)
+  return toYamlPath(address, rest)
 }
 
 const percentage = (ratio: number): string => `${Number((ratio * 100).toPrecision(12))}%`

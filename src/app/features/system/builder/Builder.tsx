@@ -3,6 +3,7 @@ import { ChevronLeft, Crosshair, Pencil, Plus, Trash2 } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import { labOf, specOfLab } from '../../../../contract/derive.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { ownerOf, parseKey } from '../../../../labs/system/spec/address.ts'
 import { removeCall, removeService, removeTraffic } from '../../../../labs/system/spec/edit.ts'
 import { parseSystem } from '../../../../labs/system/spec/parse.ts'
 import type { SystemSpec } from '../../../../labs/system/spec/types.ts'
@@ -36,7 +37,7 @@ export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
   const scope = useSelectedScope()
   const [form, setForm] = useState<FormName>()
   const part = [...listServices(spec), ...listCalls(spec)].find(({ key }) => key === scope)
-  const service = part && scope?.split('.')[0]
+  const service = part && ownerOf(parseKey(part.key).address)
   const add = (name: FormName) => (
     <button
       type="button"
@@ -92,8 +93,9 @@ function leave({ currentTarget }: React.MouseEvent, action: () => void): void {
 }
 
 function remove({ traffic }: SystemSpec, { key, title }: Part): void {
-  const [service = '', , callee] = key.split('.')
-  if (callee !== undefined) editSystem(`removing ${title}`, (text) => removeCall(text, service, callee))
+  const { address } = parseKey(key)
+  const service = ownerOf(address) ?? ''
+  if (address.kind === 'call') editSystem(`removing ${title}`, (text) => removeCall(text, service, address.name))
   else if (traffic.some(({ to }) => to !== service))
     editSystem(`removing ${title}`, (text) => removeService(text, service))
   else
@@ -156,7 +158,7 @@ function WholeSystem({ lab, spec }: SystemProps) {
             <button
               key={part.key}
               type="button"
-              onClick={() => selectScope(part.key.replace(/^traffic\..*/, 'traffic'))}
+              onClick={() => selectScope(parseKey(part.key).address.kind === 'traffic' ? 'traffic' : part.key)}
             >
               <b>{part.title}</b>{' '}
               {listMechanisms(part)

@@ -1,3 +1,4 @@
+import { ownerOf, parseKey, renameInKey } from '../../../../labs/system/spec/address.ts'
 import { addService, addTraffic, removeValue, renameService, setValue } from '../../../../labs/system/spec/edit.ts'
 import type { Section } from '../../../../labs/system/spec/field.ts'
 import { parseSystem } from '../../../../labs/system/spec/parse.ts'
@@ -25,8 +26,8 @@ const startingValues: Readonly<Record<string, (spec: SystemSpec, service: Servic
 }
 
 const startingValueOf = (key: string) => {
-  const path = key.split('.')
-  return startingValues[path.slice(-2).join('.')] ?? startingValues[path.at(-1) ?? '']
+  const setting = parseKey(key).rest.join('.')
+  return Object.hasOwn(startingValues, setting) ? startingValues[setting] : undefined
 }
 
 /** Whether a setting can be added and removed by itself, as a retry budget can. */
@@ -35,7 +36,7 @@ export const isOptionalSetting = (key: string, { fields }: Section): boolean =>
 
 function startingValue(spec: SystemSpec, prefix: string, { fields }: Section, name: string) {
   const field = fields[name]!
-  const service = spec.services.find((candidate) => candidate.name === prefix.split('.')[0])
+  const service = spec.services.find((candidate) => candidate.name === ownerOf(parseKey(prefix).address))
   const fallback = field.default ?? ('min' in field ? field.min : 0)
   return toYamlValue(field, startingValueOf(`${prefix}.${name}`)?.(spec, service) ?? fallback)
 }
@@ -107,14 +108,7 @@ export const submitTraffic = (to: string): string | undefined =>
 
 export function submitName(spec: SystemSpec, from: string, to: string): string | undefined {
   if (to === from) return undefined
-  const rename = (key: string): string =>
-    key
-      .split('.')
-      .map((part, index, parts) => {
-        const isName = parts.length > 1 && (index === 0 || (index === 2 && parts[1] === 'calls'))
-        return isName && part === from ? to : part
-      })
-      .join('.')
+  const rename = (key: string): string => renameInKey(key, from, to)
   return (
     checkName(spec, to) ??
     selectAfter(

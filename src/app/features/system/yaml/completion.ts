@@ -1,3 +1,4 @@
+import { type Address, parseKey } from '../../../../labs/system/spec/address.ts'
 import { type Field, keysOf, type Section } from '../../../../labs/system/spec/field.ts'
 import {
   callSection,
@@ -17,14 +18,17 @@ export interface Completion {
   readonly info?: string
 }
 
+const sections: Partial<Record<Address['kind'], Section>> = { service: serviceSection, call: callSection }
+
 const descend = (section: Section | undefined, path: readonly string[]): Section | undefined =>
   path.reduce((parent, key) => parent?.sections?.[key], section)
 
-function sectionAt([top, ...rest]: readonly string[]): Section | undefined {
+function sectionAt([top, ...steps]: readonly string[]): Section | undefined {
   if (top === undefined) return systemSection
-  if (top !== 'services') return descend({ traffic: trafficSection, faults: faultSection }[top], rest)
-  if (rest[1] === 'calls') return rest.length > 2 ? descend(callSection, rest.slice(3)) : undefined
-  return rest.length > 0 ? descend(serviceSection, rest.slice(1)) : undefined
+  if (top !== 'services') return descend({ traffic: trafficSection, faults: faultSection }[top], steps)
+  if (steps.length === 0) return undefined
+  const { address, rest } = parseKey(steps.join('.'))
+  return descend(sections[address.kind], rest)
 }
 
 /** Finds the declared services without parsing, because the text is usually incomplete. */
