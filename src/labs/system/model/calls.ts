@@ -1,3 +1,4 @@
+import { addRow, removeRow } from '../../../base/table.ts'
 import type { Millis } from '../../../base/units.ts'
 import { recordRequest } from '../../../engines/retry-budget.ts'
 import { CONNECTION_ERROR, OK, type Outcome, REFUSED, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
@@ -12,25 +13,27 @@ import { clientOf } from './clients.ts'
 import type { SystemContext } from './context.ts'
 import type { RetryEvent } from './events.ts'
 import type { EdgePlan } from './plan.ts'
-import { CLIENTS } from './topology.ts'
+import { ATTEMPT, CLIENT_REQUEST, NO_EDGE, type RowKind } from './rows.ts'
 import type { ClientState, SystemWorld } from './world.ts'
 
 // The caller's side of an edge. Policies apply in this order: cache, retry, circuit breaker, timeout, load balancer.
-// `caller` is the row of the request that makes the call, and `row` is the row of one attempt.
+// `caller` is the row of the request that makes the call, `call` is the call's row in `logicalCalls`, and `row` is
+// the row of one attempt.
 
-/** Creates the row of an attempt or of a client request. */
+/** Creates a row in the request kit's table. */
 export function createRow(
   world: SystemWorld,
+  kind: RowKind,
   caller: number,
   request: number,
-  edge: number,
   attempt: number,
   ctx: SystemContext,
 ): number {
   const row = ctx.kit.call(world, caller, attempt, ctx)
   const { calls } = world.requests
   calls.request[row] = request
-  calls.edge[row] = edge
+  calls.kind[row] = kind
+  calls.edge[row] = NO_EDGE
   calls.deadline[row] = Infinity
   calls.hasDeadline[row] = 0
   calls.runQueueIndex[row] = -1
@@ -64,69 +67,90 @@ export function continueRequest(world: SystemWorld, caller: number, ctx: SystemC
 
 /** Starts a call on behalf of a request. */
 export function startCall(world: SystemWorld, caller: number, edge: EdgePlan, ctx: SystemContext): void {
-  const state = world.edges[edge.index]!
   const request = world.requests.calls.request[caller]!
-  const cacheKey = edge.cache ? readCache(state, edge, ctx) : 0
+  const cacheKey = edge.cache ? readCache(world.edges[edge.index]!, edge, ctx) : 0
   if (cacheKey === HIT) {
     ctx.recordStep(edge.parts.call.hit, caller, request)
     returnToCaller(world, caller, edge, OK, ctx)
     return
   }
+  const { logicalCalls } = world
+  const call = addRow(logicalCalls)
+  logicalCalls.caller[call] = caller
+  logicalCalls.callerGeneration[call] = world.requests.calls.generation[caller]!
+  logicalCalls.edge[call] = edge.index
+  logicalCalls.attempt[call] = 1
+  logicalCalls.cacheKey[call] = cacheKey
   ctx.recordStep(edge.parts.call.begins, caller, request)
   recordRequest(clientOf(world, edge, caller, ctx).budget, edge.budget, ctx.now)
-  startAttempt(world, caller, edge, 1, cacheKey, ctx)
+  startAttempt(world, call, edge, ctx)
 }
 
-function startAttempt(
-  world: SystemWorld,
-  caller: number,
-  edge: EdgePlan,
-  attempt: number,
-  cacheKey: number,
-  ctx: SystemContext,
-): void {
+/** Checks whether a call may make its next attempt. */
+function startAttempt(world: SystemWorld, call: number, edge: EdgePlan, ctx: SystemContext): void {
   const { calls } = world.requests
   const state = world.edges[edge.index]!
   const parts = edge.parts.call
+  const caller = world.logicalCalls.caller[call]!
   const request = calls.request[caller]!
   const { now } = ctx
   const client = clientOf(world, edge, caller, ctx)
   const limit = inheritedDeadline(world, edge, caller)
-  const { endpoints } = world.services[edge.to]!.pool
   if (limit <= now) {
     state.rejected += 1
     ctx.recordStep(parts.expired, caller, request, now - limit)
-    endCall(world, caller, edge, cacheKey, TIMEOUT, ctx)
+    endCall(world, call, edge, TIMEOUT, ctx)
   } else if (calls.used >= MAX_CALLS) {
     state.rejected += 1
     world.overLimit += 1
     ctx.recordStep(parts.overLimit, caller, request)
-    endCall(world, caller, edge, cacheKey, REFUSED, ctx)
+    endCall(world, call, edge, REFUSED, ctx)
   } else if (!breakerAllows(client, edge, ctx)) {
     state.rejected += 1
     ctx.because(client.openedBy)
     ctx.recordStep(parts.open, caller, request)
-    endCall(world, caller, edge, cacheKey, REFUSED, ctx)
-  } else if (endpoints.length === 0) {
+    endCall(world, call, edge, REFUSED, ctx)
+  } else {
+    world.logicalCalls.breakerGeneration[call] = client.breaker?.generation ?? 0
+    sendAttempt(world, call, edge, client, limit, ctx)
+  }
+}
+
+/** Sends an attempt that the breaker has allowed. `limit` is the inherited deadline. */
+function sendAttempt(
+  world: SystemWorld,
+  call: number,
+  edge: EdgePlan,
+  client: ClientState,
+  limit: Millis,
+  ctx: SystemContext,
+): void {
+  const { calls } = world.requests
+  const state = world.edges[edge.index]!
+  const caller = world.logicalCalls.caller[call]!
+  const attempt = world.logicalCalls.attempt[call]!
+  const request = calls.request[caller]!
+  const { endpoints } = world.services[edge.to]!.pool
+  if (endpoints.length === 0) {
     state.rejected += 1
     ctx.because(world.services[edge.to]!.lostReplicaBy)
-    ctx.recordStep(parts.noReplica, caller, request, attempt)
-    reportToBreaker(client, edge, client.breaker?.generation ?? 0, 'failure', 0, ctx)
-    retryOrFail(world, caller, edge, attempt, cacheKey, CONNECTION_ERROR, ctx)
-  } else {
-    const row = createRow(world, caller, request, edge.index, attempt, ctx)
-    calls.cacheKey[row] = cacheKey
-    calls.breakerGeneration[row] = client.breaker?.generation ?? 0
-    calls.service[row] = ctx.plan.services[edge.to]!.firstSlot + pickReplica(client, edge, endpoints, ctx)
-    calls.isBalanced[row] = isLoadAware(edge) ? 1 : 0
-    calls.deadline[row] = Math.min(now + edge.timeout, limit)
-    calls.hasDeadline[row] = edge.passesDeadline ? 1 : 0
-    state.total.requests += 1
-    state.inFlight += 1
-    if (attempt > 1) state.retries += 1
-    ctx.recordStep(parts.sent, row, request, attempt)
-    transmit(world, row, edge, ctx)
+    ctx.recordStep(edge.parts.call.noReplica, caller, request, attempt)
+    reportToBreaker(client, edge, world.logicalCalls.breakerGeneration[call]!, 'failure', 0, ctx)
+    retryOrFail(world, call, edge, CONNECTION_ERROR, ctx)
+    return
   }
+  const row = createRow(world, ATTEMPT, caller, request, attempt, ctx)
+  calls.edge[row] = edge.index
+  calls.call[row] = call
+  calls.service[row] = ctx.plan.services[edge.to]!.firstSlot + pickReplica(client, edge, endpoints, ctx)
+  calls.isBalanced[row] = isLoadAware(edge) ? 1 : 0
+  calls.deadline[row] = Math.min(ctx.now + edge.timeout, limit)
+  calls.hasDeadline[row] = edge.passesDeadline ? 1 : 0
+  state.total.requests += 1
+  state.inFlight += 1
+  if (attempt > 1) state.retries += 1
+  ctx.recordStep(edge.parts.call.sent, row, request, attempt)
+  transmit(world, row, edge, ctx)
 }
 
 /** Sends an attempt to its replica, or holds it back while the link is cut. */
@@ -181,7 +205,8 @@ export function completeAttempt(world: SystemWorld, row: number, outcome: Outcom
   const caller = calls.caller[row]!
   const request = calls.request[row]!
   const attempt = calls.attempt[row]!
-  const cacheKey = calls.cacheKey[row]!
+  const call = calls.call[row]!
+  const admitted = world.logicalCalls.breakerGeneration[call]!
   const client = clientOf(world, edge, caller, ctx)
   const took = releaseAttempt(world, row, edge, client, ctx)
   if (outcome === OK) {
@@ -189,9 +214,9 @@ export function completeAttempt(world: SystemWorld, row: number, outcome: Outcom
     state.total.latency += took
     if (ctx.now > calls.deadline[row]!) world.violations.deadlines += 1
     ctx.recordStep(parts.succeeds, row, request, attempt, took)
-    reportToBreaker(client, edge, calls.breakerGeneration[row]!, 'success', took, ctx)
-    storeResponse(state, edge, cacheKey, took, ctx)
-    endCall(world, caller, edge, cacheKey, OK, ctx)
+    reportToBreaker(client, edge, admitted, 'success', took, ctx)
+    storeResponse(state, edge, world.logicalCalls.cacheKey[call]!, took, ctx)
+    endCall(world, call, edge, OK, ctx)
     return
   }
   state.total.failed += 1
@@ -203,90 +228,71 @@ export function completeAttempt(world: SystemWorld, row: number, outcome: Outcom
   ctx.recordStep(outcome === TIMEOUT ? parts.timesOut : parts.fails, row, request, attempt, took)
   // Only the rate limit rejects a request before it is admitted.
   const isClientError = !edge.failsOnRateLimit && outcome === REFUSED && calls.admittedAt[row]! < 0
-  reportToBreaker(client, edge, calls.breakerGeneration[row]!, isClientError ? 'ignored' : 'failure', took, ctx)
+  reportToBreaker(client, edge, admitted, isClientError ? 'ignored' : 'failure', took, ctx)
   if (isClientError) {
     ctx.recordStep(parts.rateLimited, caller, request, attempt)
-    endCall(world, caller, edge, cacheKey, outcome, ctx)
-  } else retryOrFail(world, caller, edge, attempt, cacheKey, outcome, ctx)
+    endCall(world, call, edge, outcome, ctx)
+  } else retryOrFail(world, call, edge, outcome, ctx)
 }
 
-/** Releases the attempts in flight of a request that crashed or was cancelled. They get no response. */
-export function abandonAttempts(world: SystemWorld, caller: number, ctx: SystemContext): void {
+/**
+ * Releases the calls of a request that crashed or was cancelled. They get no response. A call in backoff is released
+ * when its timer fires.
+ */
+export function abandonCalls(world: SystemWorld, caller: number, ctx: SystemContext): void {
   const { calls } = world.requests
   for (let row = calls.newest[caller]!; row >= 0; row = calls.older[row]!) {
     const edge = ctx.plan.edges[calls.edge[row]!]!
-    const state = world.edges[edge.index]!
-    state.abandoned += 1
+    const call = calls.call[row]!
+    world.edges[edge.index]!.abandoned += 1
     const client = clientOf(world, edge, caller, ctx)
     const took = releaseAttempt(world, row, edge, client, ctx)
-    reportToBreaker(client, edge, calls.breakerGeneration[row]!, 'ignored', took, ctx)
-    finishRefresh(state, edge, calls.cacheKey[row]!, ctx)
+    reportToBreaker(client, edge, world.logicalCalls.breakerGeneration[call]!, 'ignored', took, ctx)
+    releaseCall(world, call, edge, ctx)
   }
 }
 
-function retryOrFail(
-  world: SystemWorld,
-  caller: number,
-  edge: EdgePlan,
-  attempt: number,
-  cacheKey: number,
-  outcome: Outcome,
-  ctx: SystemContext,
-): void {
-  const { calls } = world.requests
-  const state = world.edges[edge.index]!
-  const request = calls.request[caller]!
-  const delay = planRetry(
-    clientOf(world, edge, caller, ctx),
-    edge,
-    caller,
-    request,
-    attempt,
-    inheritedDeadline(world, edge, caller),
-    ctx,
-  )
+function retryOrFail(world: SystemWorld, call: number, edge: EdgePlan, outcome: Outcome, ctx: SystemContext): void {
+  const { logicalCalls } = world
+  const caller = logicalCalls.caller[call]!
+  const attempt = logicalCalls.attempt[call]!
+  const request = world.requests.calls.request[caller]!
+  const client = clientOf(world, edge, caller, ctx)
+  const delay = planRetry(client, edge, caller, request, attempt, inheritedDeadline(world, edge, caller), ctx)
   if (delay === NO_RETRY) {
-    endCall(world, caller, edge, cacheKey, outcome, ctx)
+    endCall(world, call, edge, outcome, ctx)
     return
   }
   if (attempt + 1 > edge.attempts) world.violations.attempts += 1
-  state.backingOff += 1
-  ctx.at(ctx.now + delay, {
-    type: 'retry',
-    row: caller,
-    generation: calls.generation[caller]!,
-    attempt: attempt + 1,
-    cacheKey,
-    request,
-    service: edge.to,
-    edge: edge.index,
-  })
+  logicalCalls.attempt[call] = attempt + 1
+  world.edges[edge.index]!.backingOff += 1
+  ctx.at(ctx.now + delay, { type: 'retry', call, attempt: attempt + 1, request, service: edge.to, edge: edge.index })
 }
 
 /** Starts the next attempt after a backoff, unless the calling request has crashed or was cancelled. */
 export function retryCall(world: SystemWorld, event: RetryEvent, ctx: SystemContext): void {
   const { calls } = world.requests
-  const { attempt, cacheKey, row: caller } = event
+  const { call } = event
+  const caller = world.logicalCalls.caller[call]!
   const edge = ctx.plan.edges[event.edge]!
-  const state = world.edges[edge.index]!
-  state.backingOff -= 1
-  if (calls.generation[caller] !== event.generation || calls.phase[caller] === FINISHED) {
-    finishRefresh(state, edge, cacheKey, ctx)
+  world.edges[edge.index]!.backingOff -= 1
+  if (calls.generation[caller] !== world.logicalCalls.callerGeneration[call] || calls.phase[caller] === FINISHED) {
+    releaseCall(world, call, edge, ctx)
     return
   }
-  ctx.recordStep(edge.parts.call.retries, caller, event.request, attempt)
-  startAttempt(world, caller, edge, attempt, cacheKey, ctx)
+  ctx.recordStep(edge.parts.call.retries, caller, event.request, event.attempt)
+  startAttempt(world, call, edge, ctx)
 }
 
-function endCall(
-  world: SystemWorld,
-  caller: number,
-  edge: EdgePlan,
-  cacheKey: number,
-  outcome: Outcome,
-  ctx: SystemContext,
-): void {
-  finishRefresh(world.edges[edge.index]!, edge, cacheKey, ctx)
+/** Frees a call's row and everything that it holds between attempts. Every call ends here, exactly once. */
+function releaseCall(world: SystemWorld, call: number, edge: EdgePlan, ctx: SystemContext): void {
+  finishRefresh(world.edges[edge.index]!, edge, world.logicalCalls.cacheKey[call]!, ctx)
+  removeRow(world.logicalCalls, call)
+}
+
+function endCall(world: SystemWorld, call: number, edge: EdgePlan, outcome: Outcome, ctx: SystemContext): void {
+  const caller = world.logicalCalls.caller[call]!
+  releaseCall(world, call, edge, ctx)
   returnToCaller(world, caller, edge, outcome, ctx)
 }
 
@@ -298,7 +304,7 @@ function returnToCaller(
   ctx: SystemContext,
 ): void {
   const { calls } = world.requests
-  if (edge.from === CLIENTS) {
+  if (calls.kind[caller] === CLIENT_REQUEST) {
     ctx.kit.end(world, caller, outcome, ctx)
     return
   }

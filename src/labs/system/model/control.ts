@@ -9,7 +9,8 @@ import { probeCpuTime, startCpuWork } from './cpu.ts'
 import { usage } from './meters.ts'
 import type { ServicePlan } from './plan.ts'
 import { dropRequests, isBusy } from './replicas.ts'
-import { PROBE_EDGE, type SystemWorld } from './world.ts'
+import { PROBE } from './rows.ts'
+import type { SystemWorld } from './world.ts'
 
 // Connects a service's controllers to its request path.
 
@@ -17,7 +18,7 @@ import { PROBE_EDGE, type SystemWorld } from './world.ts'
 function sendProbe(world: SystemWorld, service: ServicePlan, run: ProbeRun, ctx: SystemContext): void {
   const { calls } = world.requests
   const { checkDependencies, separatePort } = service.spec[`${run.probe}Probe`]!
-  const row = createRow(world, MONITOR, 0, PROBE_EDGE, 1, ctx)
+  const row = createRow(world, PROBE, MONITOR, 0, 1, ctx)
   calls.service[row] = service.firstSlot + run.slot
   calls.probe[row] = healthProbes.indexOf(run.probe)
   calls.probePod[row] = run.pod

@@ -14,13 +14,11 @@ interface Located {
 /** A step of one attempt, scheduled by the request kit. */
 export interface AttemptEvent extends CallEvent, Located {}
 
-/** A backoff has elapsed. `row` and `generation` identify the calling request. */
+/** A backoff has elapsed. `call` is a row of `logicalCalls`. */
 export interface RetryEvent extends Located {
   readonly type: 'retry'
-  readonly row: number
-  readonly generation: number
+  readonly call: number
   readonly attempt: number
-  readonly cacheKey: number
 }
 
 /** The faults that `recover` can end, in the order of its argument's values. */

@@ -9,19 +9,20 @@ import { reconfigureBreakers, runBreakerTimer } from '../policies/breaker.ts'
 import { warmCache } from '../policies/cache.ts'
 import { reconfigureLimiter } from '../policies/rate-limit.ts'
 import { shedQueued } from '../policies/shedding.ts'
-import { completeAttempt, retryCall } from './calls.ts'
+import { retryCall } from './calls.ts'
 import { listStreams, type Simulator, SystemContext, type SystemKit } from './context.ts'
-import { completeProbe, controlOf, runControlStep } from './control.ts'
+import { controlOf, runControlStep } from './control.ts'
 import { finishCpuWork, rescheduleCpu } from './cpu.ts'
 import type { AttemptEvent, SystemEvent } from './events.ts'
 import { faultHandlers } from './faults.ts'
 import { MEASURE_INTERVAL, measure } from './measure.ts'
 import { resizeMeters } from './meters.ts'
 import type { Plan } from './plan.ts'
+import { handlersOf } from './row-handlers.ts'
 import { admitRequest, enqueueRequest, finishProcessing, leaveService, startProcessing } from './service.ts'
 import type { System } from './system.ts'
-import { completeRequest, handleArrival, startTraffic } from './traffic.ts'
-import { createWorld, NO_EDGE, PROBE_EDGE, type SystemWorld } from './world.ts'
+import { handleArrival, startTraffic } from './traffic.ts'
+import { createWorld, type SystemWorld } from './world.ts'
 
 function createEvent(world: SystemWorld, type: CallEvent['type'], row: number, ctx: SystemContext): AttemptEvent {
   const { calls } = world.requests
@@ -40,10 +41,7 @@ function createEvent(world: SystemWorld, type: CallEvent['type'], row: number, c
 
 const kit: SystemKit = new CallKit<SystemWorld, SystemContext>({
   createEvent,
-  networkDelay({ plan }, _, { requests }, row) {
-    const edge = requests.calls.edge[row]!
-    return edge === PROBE_EDGE ? 0 : plan.edges[edge]!.latency
-  },
+  networkDelay: (ctx, _, world, row) => handlersOf(world, row).networkDelay(world, row, ctx),
   workers: (slot, { plan }) => plan.bySlot[slot]!.workers,
   queueCapacity: (slot, { plan }) => plan.bySlot[slot]!.queue,
   admit: admitRequest,
@@ -52,12 +50,7 @@ const kit: SystemKit = new CallKit<SystemWorld, SystemContext>({
   startWork: startProcessing,
   onWorkDone: finishProcessing,
   onLeave: leaveService,
-  onComplete(world, row, outcome, ctx) {
-    const edge = world.requests.calls.edge[row]
-    if (edge === NO_EDGE) completeRequest(world, row, outcome, ctx)
-    else if (edge === PROBE_EDGE) completeProbe(world, row, outcome, ctx)
-    else completeAttempt(world, row, outcome, ctx)
-  },
+  onComplete: (world, row, outcome, ctx) => handlersOf(world, row).complete(world, row, outcome, ctx),
 })
 
 const { worked, timeout, ...otherCallHandlers } = kit.callHandlers

@@ -5,12 +5,13 @@ import { ADMITTED, OPEN_ENDED } from '../../../kits/requests/hooks.ts'
 import { drawServiceTime } from '../../../kits/service-time.ts'
 import { isServing } from '../controllers/pool.ts'
 import { limiterAllows } from '../policies/rate-limit.ts'
-import { abandonAttempts, continueRequest } from './calls.ts'
+import { abandonCalls, continueRequest } from './calls.ts'
 import type { SystemContext } from './context.ts'
 import { probeCpuTime, startCpuWork, stopCpuWork } from './cpu.ts'
 import { addToMeter } from './meters.ts'
 import type { ServicePlan } from './plan.ts'
-import { PROBE_EDGE, type SystemWorld } from './world.ts'
+import { PROBE } from './rows.ts'
+import type { SystemWorld } from './world.ts'
 
 // The receiving side of an edge: rate limit, queue, local processing, calls and response.
 
@@ -24,7 +25,7 @@ export function admitRequest(world: SystemWorld, row: number, ctx: SystemContext
   const state = world.services[service.index]!
   const parts = service.parts.request
   calls.queued[row] = 0
-  if (calls.edge[row] === PROBE_EDGE) {
+  if (calls.kind[row] === PROBE) {
     state.probing += 1
     calls.admittedAt[row] = ctx.now
     return ADMITTED
@@ -70,7 +71,7 @@ export function startProcessing(world: SystemWorld, row: number, ctx: SystemCont
   state.processing += 1
   addToMeter(world.workerMeter, index, 1, now)
   ctx.because(state.slowedBy)
-  const isProbe = calls.edge[row] === PROBE_EDGE
+  const isProbe = calls.kind[row] === PROBE
   const time = isProbe
     ? probeCpuTime(service)
     : drawServiceTime(service.timing, ctx.serviceRandom[service.index]!.work) * state.slowdown
@@ -98,7 +99,7 @@ export function finishProcessing(world: SystemWorld, row: number, ctx: SystemCon
   state.calling += 1
   const defectRate = state.workload.pods[calls.service[row]! - service.firstSlot]!.release.errorRate
   const successRate = (1 - service.errorRate) * (1 - state.injectedErrorRate) * (1 - defectRate)
-  const canFail = successRate < 1 && calls.edge[row] !== PROBE_EDGE
+  const canFail = successRate < 1 && calls.kind[row] !== PROBE
   if (canFail && !ctx.serviceRandom[service.index]!.errors.bernoulli(successRate)) {
     ctx.because(state.errorsBy)
     if (defectRate > 0) ctx.because(state.releasedBy)
@@ -133,7 +134,7 @@ export function leaveService(
   stopCpuWork(world, row, ctx)
   if (admittedAt < 0) {
     // A probe on a separate port is not admitted, but can have calls in flight.
-    abandonAttempts(world, row, ctx)
+    abandonCalls(world, row, ctx)
     return
   }
   const index = calls.service[row]!
@@ -142,13 +143,13 @@ export function leaveService(
   const { now } = ctx
   if (phase === QUEUED) {
     state.queued -= 1
-    if (outcome === REFUSED && calls.edge[row] !== PROBE_EDGE) state.shed += 1
+    if (outcome === REFUSED && calls.kind[row] !== PROBE) state.shed += 1
   } else if (phase === PROCESSING || phase === HOLDING_WORKER) {
     if (phase === PROCESSING) stopProcessing(world, service, index, now)
     else state.calling -= 1
     addToMeter(world.workerMeter, index, -1, now)
-  } else if (calls.edge[row] !== PROBE_EDGE) state.overflowed += 1
-  if (calls.edge[row] === PROBE_EDGE) state.probing -= 1
+  } else if (calls.kind[row] !== PROBE) state.overflowed += 1
+  if (calls.kind[row] === PROBE) state.probing -= 1
   else if (outcome === OK) {
     state.total.succeeded += 1
     state.total.latency += now - admittedAt
@@ -163,5 +164,5 @@ export function leaveService(
     calls.request[row]!,
     now - admittedAt,
   )
-  abandonAttempts(world, row, ctx)
+  abandonCalls(world, row, ctx)
 }

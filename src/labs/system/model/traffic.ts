@@ -5,7 +5,8 @@ import { AWAITING_DOWNSTREAM, USER } from '../../../kits/requests/calls.ts'
 import { createRow, startCall } from './calls.ts'
 import type { SystemContext } from './context.ts'
 import { lateAfter, MIN_OVERDUE_AGE } from './overdue.ts'
-import { NO_EDGE, type SystemWorld } from './world.ts'
+import { CLIENT_REQUEST } from './rows.ts'
+import type { SystemWorld } from './world.ts'
 
 /** New requests are rejected above this many live calls, which leaves room for admitted requests to make theirs. */
 const ADMISSION_LIMIT = 0.9 * MAX_CALLS
@@ -32,7 +33,7 @@ export function handleArrival(world: SystemWorld, source: number, generation: nu
   const edge = ctx.plan.edges[source]!
   world.clients.total.requests += 1
   const request = world.clients.total.requests
-  const row = createRow(world, USER, request, NO_EDGE, 1, ctx)
+  const row = createRow(world, CLIENT_REQUEST, USER, request, 1, ctx)
   calls.phase[row] = AWAITING_DOWNSTREAM
   calls.source[row] = source
   if (calls.used <= ADMISSION_LIMIT) {

@@ -1,3 +1,4 @@
+import { type Table, table } from '../../../base/table.ts'
 import type { Millis } from '../../../base/units.ts'
 import type { Codel } from '../../../engines/backpressure/codel.ts'
 import type { Peer } from '../../../engines/balance.ts'
@@ -11,49 +12,8 @@ import { createWorkload, type Workload } from '../controllers/workload.ts'
 import type { Status } from '../diagrams/status-machine.ts'
 import { createHealth, type Health } from './health.ts'
 import type { EdgePlan, Plan, ServicePlan } from './plan.ts'
+import { logicalCallColumns, rowColumns } from './rows.ts'
 import type { RunQueue } from './run-queue.ts'
-
-/** Value of `edge` in a row that stands for a client's whole request. Its attempts are its children. */
-export const NO_EDGE = -1
-
-/** Value of `edge` in a row that stands for a health probe. */
-export const PROBE_EDGE = -2
-
-/** Columns added to the request kit's table, which has one row per attempt. */
-const callColumns = {
-  /** Number of the client request that caused the attempt. */
-  request: new Int32Array(),
-  edge: new Int32Array(),
-  /** For a client request: the index of its traffic source. */
-  source: new Uint8Array(),
-  cacheKey: new Int32Array(),
-  /** The circuit breaker's generation when it allowed the attempt. */
-  breakerGeneration: new Int32Array(),
-  /** 1 if the deadline was sent with the attempt, so that the called service knows it. */
-  hasDeadline: new Uint8Array(),
-  /** 1 if a load-aware balancer counts the attempt as in flight. */
-  isBalanced: new Uint8Array(),
-  /** 1 while the attempt waits for a cut link to be restored. */
-  stalled: new Uint8Array(),
-  /** When the replica admitted the attempt, or −1 before that. */
-  admittedAt: new Float64Array(),
-  /** 1 if the attempt had to wait for a worker. */
-  queued: new Uint8Array(),
-  /** See `Threads` in `run-queue.ts`. */
-  cpuTarget: new Float64Array(),
-  runQueueIndex: new Int32Array(),
-  /** The part of the service time that needs no core. */
-  waitAfterCpu: new Float64Array(),
-  /** How many of its own calls the request has started, and how many of those have not ended. */
-  callsStarted: new Uint8Array(),
-  callsPending: new Uint8Array(),
-  /** Number of the event in which a required call failed, or 0. */
-  failedBy: new Float64Array(),
-  /** For a health probe: its index in `healthProbes`, its pod's id and its run number. */
-  probe: new Uint8Array(),
-  probePod: new Int32Array(),
-  probeRun: new Int32Array(),
-}
 
 /** Counts of a service or an edge. `failed` includes rejections and timeouts. */
 export interface Counts {
@@ -149,7 +109,8 @@ export interface EdgeState extends Measured {
 }
 
 export interface SystemWorld {
-  readonly requests: Requests<typeof callColumns>
+  readonly requests: Requests<typeof rowColumns>
+  readonly logicalCalls: Table<typeof logicalCallColumns>
   readonly services: readonly ServiceState[]
   readonly edges: readonly EdgeState[]
   readonly clients: Measured
@@ -223,7 +184,8 @@ const createEdge = ({ cache }: EdgePlan): EdgeState => ({
 
 /** Creates an idle system whose declared replicas are running. */
 export const createWorld = (plan: Plan, now: Millis): SystemWorld => ({
-  requests: createRequests(plan.bySlot.length, callColumns),
+  requests: createRequests(plan.bySlot.length, rowColumns),
+  logicalCalls: table(logicalCallColumns),
   services: plan.services.map((service) => createService(service, now)),
   edges: plan.edges.map(createEdge),
   clients: createMeasured(),

@@ -1,7 +1,8 @@
 import type { Millis } from '../../../base/units.ts'
 import type { Resumable } from '../../../contract/tracing.ts'
 import type { SystemEvent } from '../model/events.ts'
-import { NO_EDGE, type SystemWorld } from '../model/world.ts'
+import { CLIENT_REQUEST } from '../model/rows.ts'
+import type { SystemWorld } from '../model/world.ts'
 import type { Occurrence } from './recorder.ts'
 import type { History } from './steps.ts'
 
@@ -45,6 +46,6 @@ export function* recordEvent(history: History, number: number): Resumable<EventR
 export function findOldestRequest({ requests: { calls } }: SystemWorld): number | undefined {
   let oldest = Infinity
   for (const [row, held] of calls.held.entries())
-    if (held !== 0 && calls.edge[row] === NO_EDGE) oldest = Math.min(oldest, calls.request[row]!)
+    if (held !== 0 && calls.kind[row] === CLIENT_REQUEST) oldest = Math.min(oldest, calls.request[row]!)
   return oldest < Infinity ? oldest : undefined
 }

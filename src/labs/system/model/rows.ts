@@ -1,0 +1,66 @@
+import { codeColumn } from '../../../base/table.ts'
+
+// The columns of the two tables that hold the work in progress.
+
+/** Row kind: one attempt of a call. Only these rows have an `edge` and a `call`. */
+export const ATTEMPT = 0
+/** Row kind: a client's whole request. Its attempts are its children. */
+export const CLIENT_REQUEST = 1
+/** Row kind: a health probe. */
+export const PROBE = 2
+
+/** What a row of the request kit's table stands for. Each kind has an entry in `row-handlers.ts`. */
+export type RowKind = typeof ATTEMPT | typeof CLIENT_REQUEST | typeof PROBE
+
+/** Value of `edge` in a row that is not an attempt. */
+export const NO_EDGE = -1
+
+/** Columns added to the request kit's table. */
+export const rowColumns = {
+  kind: codeColumn<RowKind>(),
+  /** Number of the client request that caused the attempt. */
+  request: new Int32Array(),
+  edge: new Int32Array(),
+  /** The attempt's row in `logicalCalls`. */
+  call: new Int32Array(),
+  /** For a client request: the index of its traffic source. */
+  source: new Uint8Array(),
+  /** 1 if the deadline was sent with the attempt, so that the called service knows it. */
+  hasDeadline: new Uint8Array(),
+  /** 1 if a load-aware balancer counts the attempt as in flight. */
+  isBalanced: new Uint8Array(),
+  /** 1 while the attempt waits for a cut link to be restored. */
+  stalled: new Uint8Array(),
+  /** When the replica admitted the attempt, or −1 before that. */
+  admittedAt: new Float64Array(),
+  /** 1 if the attempt had to wait for a worker. */
+  queued: new Uint8Array(),
+  /** See `Threads` in `run-queue.ts`. */
+  cpuTarget: new Float64Array(),
+  runQueueIndex: new Int32Array(),
+  /** The part of the service time that needs no core. */
+  waitAfterCpu: new Float64Array(),
+  /** How many of its own calls the request has started, and how many of those have not ended. */
+  callsStarted: new Uint8Array(),
+  callsPending: new Uint8Array(),
+  /** Number of the event in which a required call failed, or 0. */
+  failedBy: new Float64Array(),
+  /** For a health probe: its index in `healthProbes`, its pod's id and its run number. */
+  probe: new Uint8Array(),
+  probePod: new Int32Array(),
+  probeRun: new Int32Array(),
+}
+
+/** A call from its start to its final result, including the time before, between and after its attempts. */
+export const logicalCallColumns = {
+  /** Row and generation of the request that makes the call. */
+  caller: new Int32Array(),
+  callerGeneration: new Int32Array(),
+  edge: new Int32Array(),
+  /** Number of the current attempt, starting at 1. */
+  attempt: new Uint8Array(),
+  /** The circuit breaker's generation when it allowed the attempt. */
+  breakerGeneration: new Int32Array(),
+  /** The key whose cache entry the call refreshes. */
+  cacheKey: new Int32Array(),
+}
