@@ -1,4 +1,5 @@
 import { formatDuration, formatQuantity } from '../../../base/units.ts'
+import { averageResults } from '../../../contract/challenge-means.ts'
 import { canGrade, challengeParams } from '../../../contract/challenge-params.ts'
 import { describeBounds } from '../../../contract/condition.ts'
 import { labOf, SPEC } from '../../../contract/derive.ts'
@@ -106,14 +107,13 @@ export function CheckedSettings({ lab, challenge, settings }: DetailsProps & { r
 /** Shows the mean of each ungraded measurement, which tells the user in which direction to tune. */
 export function Readings({ lab, challenge, results }: DetailsProps & { readonly results: readonly SeedResult[] }) {
   if (challenge.readings === undefined) return null
-  const mean = (index: number): number =>
-    results.reduce((sum, { readings }) => sum + (readings?.[index] ?? Number.NaN), 0) / results.length
+  const means = averageResults(challenge, results)
   return (
     <ul className="goals">
-      {challenge.readings.map(({ probe, note }, index) => (
+      {challenge.readings.map(({ probe, note }) => (
         <li key={probe}>
-          {lab.probes[probe]?.label}: <b>{formatQuantity(mean(index), lab.probes[probe]?.unit ?? '')}</b> on average.{' '}
-          {note}
+          {lab.probes[probe]?.label}: <b>{formatQuantity(means[probe] ?? Number.NaN, lab.probes[probe]?.unit ?? '')}</b>{' '}
+          on average. {note}
         </li>
       ))}
     </ul>

@@ -1,6 +1,8 @@
 import { formatCount } from '../../../base/units.ts'
+import { averageResults } from '../../../contract/challenge-means.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Challenge } from '../../../contract/lesson.ts'
+import type { ParamValues } from '../../../contract/param.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import { selectLabProgress, useProgress } from '../../state/progress.ts'
 import type { SeedResult } from '../sweep/TrialResults.tsx'
@@ -10,14 +12,17 @@ interface VerdictProps {
   readonly lab: AnyLab
   readonly challenge: Challenge<Record<string, never>>
   readonly results: readonly SeedResult[]
+  /** The settings that were checked. */
+  readonly settings: ParamValues | undefined
 }
 
 /** The outcome of a finished check. A solved challenge offers the next one. */
-export function ChallengeVerdict({ lab, challenge, results }: VerdictProps) {
+export function ChallengeVerdict({ lab, challenge, results, settings }: VerdictProps) {
   const passed = results.filter((result) => result.passed).length
   const isSolved = passed === results.length
   const tone = isSolved ? 'fine' : 'failed'
   const broken = results.find((result) => result.broken)?.broken
+  const advice = !isSolved && settings && challenge.advise?.(averageResults(challenge, results), settings as never)
   return (
     <div className="challenge-verdict" data-tone={tone}>
       <strong>
@@ -27,12 +32,13 @@ export function ChallengeVerdict({ lab, challenge, results }: VerdictProps) {
         Passed {passed} of {formatCount(results.length, 'runs')}
       </span>
       {broken && <p>Invariant violated: {broken}.</p>}
+      {advice && <p>{advice}</p>}
       {isSolved && <NextChallenge lab={lab} challenge={challenge} />}
     </div>
   )
 }
 
-function NextChallenge({ lab, challenge }: Omit<VerdictProps, 'results'>) {
+function NextChallenge({ lab, challenge }: Omit<VerdictProps, 'results' | 'settings'>) {
   const next = useProgress((state) => {
     const { solved } = selectLabProgress(state, lab.id)
     const index = lab.challenges.findIndex(({ key }) => key === challenge.key)

@@ -125,7 +125,7 @@ function CheckPanel({ lab, challenge, check }: CardProps & { readonly check: Che
     <div className="challenge-check">
       <Goals lab={lab} challenge={challenge} shown={results.find((result) => complete && result.seed === seed)} />
       <div role="status">
-        {complete && <ChallengeVerdict lab={lab} challenge={challenge} results={results} />}
+        {complete && <ChallengeVerdict lab={lab} challenge={challenge} results={results} settings={settings} />}
         {job.running && <p className="note">{formatJobProgress(job)}</p>}
         {outdated && !job.running && <p className="note">Your settings have changed since the last check.</p>}
       </div>

@@ -27,6 +27,15 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'idle', note: 'If this part grows too, it overshoots.' },
       { probe: 'turns', note: 'They multiply when the gain or the derivative term amplifies noise.' },
     ],
+    advise({ moved = 0, idle = 0, missing = 0 }, { rule, derivativeTime }) {
+      if (rule !== 'trend' || derivativeTime < 1)
+        return 'Nothing brakes before the target. Set “Controller” to PID, with a “Derivative time” of at least 1.'
+      if (moved > 210 && derivativeTime > 2) return 'The count follows the noise. Shorten “Derivative time”.'
+      if (moved > 210) return 'The count swings, so too many instances are added and removed. Lower “Gain”.'
+      if (idle > 0.62 * missing) return 'The count overshoots after each load change. Lengthen “Integral time”.'
+      if (idle < 0.45 * missing) return 'The last part of each gap closes too late. Shorten “Integral time”.'
+      return 'The count barely overshoots, but it follows the load too slowly. Raise “Gain” a little.'
+    },
     hint:
       'Set “Controller” to PID. A high “Gain” adds and removes too many instances. The default “Integral time” ' +
       'overshoots after each load change, so make it several times longer.',
