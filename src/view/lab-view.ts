@@ -8,6 +8,8 @@ export interface LabViewProps {
   readonly view: string
   /** The value returned by the view's `read` function. */
   readonly data: unknown
+  /** The same view's data for the run that is drawn beside this one, so that both can use one scale. */
+  readonly compared?: unknown
   /** The current settings. */
   readonly params: Readonly<Record<string, Setting>>
   /** Virtual milliseconds per wall-clock millisecond. Used to keep animation durations constant at any speed. */

@@ -9,7 +9,7 @@ import { Terms } from './view/Terms.tsx'
 import './view/view.css'
 
 /** Shows the current run, with the manual controls beside it or the stability map below it. */
-export default function View({ compact, data, map, onAct, params, view }: LabViewProps) {
+export default function View({ compact, compared, data, map, onAct, params, view }: LabViewProps) {
   const { blind, delay, gain, rule } = params as LoopParams
   const run = data as RunPlotData
   const hand = rule === 'hand'
@@ -22,7 +22,15 @@ export default function View({ compact, data, map, onAct, params, view }: LabVie
     <>
       <div className="loop-run">
         <Plot height={84}>
-          {(width, height) => <Instances run={run} delay={delay} width={width} height={height} />}
+          {(width, height) => (
+            <Instances
+              run={run}
+              other={compared as RunPlotData | undefined}
+              delay={delay}
+              width={width}
+              height={height}
+            />
+          )}
         </Plot>
         {!blind && run.terms.length > 0 && <Terms terms={run.terms} />}
       </div>

@@ -3,6 +3,7 @@ import type { XYPlot } from '../../../contract/chart.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
 import { ReadOnlyContext } from '../../diagram/LiveDiagram.tsx'
+import { useBaselineRun } from '../../state/baseline-run.ts'
 import { setSecondRunParam, useSecondRun } from '../../state/compare.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../state/displayed-run.ts'
 import { explainTransitionAt, followNode } from '../../state/inspection.ts'
@@ -31,6 +32,8 @@ interface Props {
   readonly maps: boolean
   /** Omits legends, pickers and secondary rows, as in a lesson step. */
   readonly compact?: boolean
+  /** Whether a lesson step draws the run and its baseline together. */
+  readonly paired?: boolean
 }
 
 function explain(part: string, event: number): void {
@@ -39,13 +42,16 @@ function explain(part: string, event: number): void {
 }
 
 /** Renders a custom view with the lab's `View.tsx`. */
-export function LabView({ lab, view, maps, compact = false }: Props) {
+export function LabView({ lab, view, maps, compact = false, paired = false }: Props) {
   const frame = useDisplayedRun((state) => state.frame)
   const speed = useDisplayedRun((state) => state.speed)
   const playing = useDisplayedRun((state) => state.playing)
   const followed = useSession((state) => state.followed)
   const run = useContext(DisplayedRunContext)
   const first = run === useSession
+  const baselineView = useBaselineRun((state) => (first ? state.frame?.view : undefined))
+  const mainView = useSession((state) => (run === useBaselineRun ? state.frame?.view : undefined))
+  const other = paired ? (baselineView ?? mainView) : undefined
   const readOnly = useContext(ReadOnlyContext)
   const Component = components[lab.id]
   if (frame?.view?.key !== view) return waiting
@@ -55,6 +61,7 @@ export function LabView({ lab, view, maps, compact = false }: Props) {
     <Component
       view={view}
       data={frame.view.data}
+      compared={other?.key === view ? other.data : undefined}
       params={frame.params}
       compact={compact}
       speed={speed}

@@ -24,27 +24,35 @@ interface StepPicturesProps {
   readonly tab: ViewTab
   /** Whether the baseline is running. */
   readonly compared: boolean
+  /** Shows one of two compared pictures. */
+  readonly only?: 'run' | 'baseline'
+}
+
+/** Returns the height of one picture of a step, without its heading. */
+export function getPictureHeight(lab: AnyLab, { screen }: LessonStep, tab: ViewTab): number {
+  const usual = tab.kind === 'overview' ? (lab.layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT) : DEFAULT_VIEW_HEIGHT
+  return screen.pictureHeight ?? usual
 }
 
 /** A lesson step's picture, below that of its baseline if the step compares them. */
-export function StepPictures({ lab, step: { screen, baseline }, tab, compared }: StepPicturesProps) {
+export function StepPictures({ lab, step, tab, compared, only }: StepPicturesProps) {
   const root = useRef<HTMLDivElement>(null)
   const width = useWidth(root)
-  const usual = tab.kind === 'overview' ? (lab.layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT) : DEFAULT_VIEW_HEIGHT
+  const { screen, baseline } = step
   const other = compared && screen.compare !== undefined ? baseline?.title : undefined
-  const style = { '--picture-height': `${screen.pictureHeight ?? usual}px`, '--pictures': other ? 2 : 1 }
+  const style = { '--picture-height': `${getPictureHeight(lab, step, tab)}px`, '--pictures': other && !only ? 2 : 1 }
   return (
     <div
       ref={root}
       className={width > 0 && width < PHONE_WIDTH ? 'step-pictures phone' : 'step-pictures'}
       style={style as React.CSSProperties}
     >
-      {other !== undefined && (
+      {other !== undefined && only !== 'run' && (
         <DisplayedRunContext value={useBaselineRun}>
           <Picture lab={lab} tab={tab} title={other} />
         </DisplayedRunContext>
       )}
-      <Picture lab={lab} tab={tab} title={other && screen.compare} />
+      {only !== 'baseline' && <Picture lab={lab} tab={tab} title={other && screen.compare} />}
     </div>
   )
 }
@@ -61,7 +69,7 @@ function Picture({ lab, tab, title }: Pick<StepPicturesProps, 'lab' | 'tab'> & {
       {tab.kind === 'overview' || tab.kind === 'custom' ? (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
         <div className="view-pane" tabIndex={0} inert={isBaseline}>
-          <LabView lab={lab} view={tab.key} maps compact />
+          <LabView lab={lab} view={tab.key} maps compact paired={title !== undefined} />
         </div>
       ) : (
         <TabView lab={lab} tab={tab} />

@@ -1,9 +1,8 @@
 import './step-columns.css'
-import { useEffect, useRef } from 'react'
+import { useEffect } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { findViewTab } from '../../../contract/layout.ts'
 import { findStepPicture } from '../../../contract/step-screen.ts'
-import { useSize } from '../../../view/use-width.ts'
 import { Lesson } from '../../features/learn/Lesson.tsx'
 import { CaptionBar } from '../../features/stage/CaptionBar.tsx'
 import { StepResults } from '../../features/stage/StepResults.tsx'
@@ -14,6 +13,7 @@ import { type ActiveStep, isAwaitingAnswer, useLesson } from '../../state/lesson
 import { useSession } from '../../state/session.ts'
 import { useViewData } from '../../state/use-view-tab.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
+import { StepStack } from './StepStack.tsx'
 
 const WhyPanel = lazyComponent('The explanation', () => import('../../features/inspect/WhyPanel.tsx'))
 
@@ -35,8 +35,6 @@ function Columns({ lab, stacked, active }: StepColumnsProps & { readonly active:
   const hasBaseline = step.baseline !== undefined && active.phase !== 'changed'
   useViewData(lab, tab)
   useEffect(() => (hasBaseline ? startBaselineRun() : undefined), [hasBaseline])
-  const pictures = picture && <StepPictures lab={lab} step={step} tab={picture} compared={hasBaseline} />
-  const diagram = <StepDiagram lab={lab} step={step} natural={stacked} />
   // A caption could give away the answer to an open question.
   const caption = isAwaitingAnswer(active) ? <div className="caption" /> : <CaptionBar tab={tab} />
   const text = (
@@ -54,8 +52,8 @@ function Columns({ lab, stacked, active }: StepColumnsProps & { readonly active:
           <SharedCaption />
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
           <div id="view" className="stage-body" tabIndex={0}>
-            {pictures}
-            {diagram}
+            {picture && <StepPictures lab={lab} step={step} tab={picture} compared={hasBaseline} />}
+            <StepDiagram lab={lab} step={step} natural={false} />
           </div>
           {caption}
         </section>
@@ -64,44 +62,11 @@ function Columns({ lab, stacked, active }: StepColumnsProps & { readonly active:
       </div>
     )
   }
-  // A learner who steps through transitions needs the diagram beside the text, and everyone else needs the picture.
-  const [first, second] = pictures && step.stepThrough === undefined ? [pictures, diagram] : [diagram, pictures]
   return (
-    <div className="step-stack">
-      <div>
-        <PinnedFigure step={step.key}>{first}</PinnedFigure>
-        {text}
-      </div>
-      <section className="step-stage" aria-label="Details">
-        {second}
-        {caption}
-      </section>
+    <StepStack lab={lab} step={step} tab={picture} compared={hasBaseline} text={text} caption={caption}>
       {results}
       <PointedOutline />
-    </div>
-  )
-}
-
-/** The largest part of the window's height that a figure may cover while the step's text scrolls below it. */
-const MAX_PINNED_SHARE = 0.48
-
-/** The figure above a step's text on a phone. It stays in view while the learner uses the step's controls. */
-function PinnedFigure({ step, children }: { readonly step: string; readonly children: React.ReactNode }) {
-  const root = useRef<HTMLElement>(null)
-  const [, height] = useSize(root)
-  const pinned = height <= innerHeight * MAX_PINNED_SHARE
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each new step starts at the top of the page
-  useEffect(() => void scrollTo(0, 0), [step])
-  useEffect(() => {
-    const { style } = document.documentElement
-    style.setProperty('--pinned-height', `${pinned ? height : 0}px`)
-    return () => void style.removeProperty('--pinned-height')
-  }, [pinned, height])
-  return (
-    <section ref={root} id="main" className="step-stage" data-pinned={pinned} tabIndex={-1} aria-label="Simulation">
-      <SharedCaption />
-      <div id="view">{children}</div>
-    </section>
+    </StepStack>
   )
 }
 

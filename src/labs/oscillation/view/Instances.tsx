@@ -12,20 +12,24 @@ const LINE_HEIGHT = 14
 const CLOSE = [95, 120, 145] as const
 const WHOLE = [0, 100, 200] as const
 
+const staysClose = ({ needed, ready, present }: RunPlotData): boolean =>
+  [...needed, ...ready, present].every((count) => count >= CLOSE[0] && count <= CLOSE[2])
+
 interface InstancesProps {
   readonly run: RunPlotData
+  /** A run that is plotted beside this one, on the same scale. */
+  readonly other: RunPlotData | undefined
   readonly delay: number
   readonly width: number
   readonly height: number
 }
 
 /** Plots the instance count against the demand, with the gap between them shaded, and what the controller observes. */
-export function Instances({ delay, height, run, width }: InstancesProps) {
+export function Instances({ delay, height, other, run, width }: InstancesProps) {
   const { every, from, needed, present, ready, maxPoints, seen } = run
   const id = useId()
   const open = !Number.isNaN(present)
-  const isClose = open && [...needed, ...ready, present].every((count) => count >= CLOSE[0] && count <= CLOSE[2])
-  const ticks = isClose ? CLOSE : WHOLE
+  const ticks = staysClose(run) && staysClose(other ?? run) ? CLOSE : WHOLE
   const [low, , high] = ticks
   const wide = Math.max(80, width - LEFT - RIGHT)
   const x = (index: number): number => LEFT + (index * wide) / maxPoints

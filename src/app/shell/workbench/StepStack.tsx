@@ -1,0 +1,88 @@
+import { type ReactNode, useEffect, useRef, useState } from 'react'
+import type { AnyLab } from '../../../contract/lab.ts'
+import type { ViewTab } from '../../../contract/layout.ts'
+import type { LessonStep } from '../../../contract/lesson-step.ts'
+import { useSize } from '../../../view/use-width.ts'
+import { getPictureHeight, StepDiagram, StepPictures } from '../../features/stage/StepStage.tsx'
+import { SharedCaption } from '../../features/summary/Headline.tsx'
+import { Tabs } from '../../ui/Tabs.tsx'
+
+/** The largest part of the window's height that a figure may cover while the step's text scrolls below it. */
+const MAX_PINNED_SHARE = 0.48
+/** The height of a compared picture's heading, in pixels. */
+const HEADING_HEIGHT = 24
+
+const FIGURES = [
+  { key: 'picture', label: 'Picture' },
+  { key: 'diagram', label: 'Diagram' },
+] as const
+
+interface StepStackProps {
+  readonly lab: AnyLab
+  readonly step: LessonStep
+  /** The tab of the step's picture, if it has one. */
+  readonly tab: ViewTab | undefined
+  /** Whether the baseline is running. */
+  readonly compared: boolean
+  readonly text: ReactNode
+  readonly caption: ReactNode
+  readonly children: ReactNode
+}
+
+/** A lesson step on a phone: one figure stays in view above the text, and everything else follows the text. */
+export function StepStack({ lab, step, tab, compared, text, caption, children }: StepStackProps) {
+  const [diagramStep, setDiagramStep] = useState<string>()
+  // A learner who steps through transitions can bring the diagram next to the button.
+  const hasChoice = tab !== undefined && step.stepThrough !== undefined
+  const figure = !tab || (hasChoice && diagramStep === step.key) ? 'diagram' : 'picture'
+  const isPair = tab !== undefined && compared && step.screen.compare !== undefined
+  const isSplit = isPair && 2 * (getPictureHeight(lab, step, tab) + HEADING_HEIGHT) > innerHeight * MAX_PINNED_SHARE
+  const shared = tab && { lab, step, tab, compared }
+  const picture = shared && <StepPictures {...shared} {...(isSplit && { only: 'run' })} />
+  const diagram = <StepDiagram lab={lab} step={step} natural />
+  return (
+    <div className="step-stack">
+      <div>
+        <PinnedFigure step={step.key}>
+          {hasChoice && (
+            <Tabs
+              label="Figure"
+              tabs={FIGURES}
+              selected={figure}
+              panel="view"
+              onSelect={(key) => setDiagramStep(key === 'diagram' ? step.key : undefined)}
+            />
+          )}
+          <div id="view">{figure === 'picture' ? picture : diagram}</div>
+        </PinnedFigure>
+        {text}
+      </div>
+      <section className="step-stage" aria-label="Details">
+        {shared && isSplit && <StepPictures {...shared} only="baseline" />}
+        {figure === 'picture' ? diagram : picture}
+        {caption}
+      </section>
+      {children}
+    </div>
+  )
+}
+
+/** The figure above a step's text. It stays in view while the learner uses the step's controls. */
+function PinnedFigure({ step, children }: { readonly step: string; readonly children: ReactNode }) {
+  const root = useRef<HTMLElement>(null)
+  const [, height] = useSize(root)
+  const pinned = height <= innerHeight * MAX_PINNED_SHARE
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each new step starts at the top of the page
+  useEffect(() => void scrollTo(0, 0), [step])
+  useEffect(() => {
+    const { style } = document.documentElement
+    style.setProperty('--pinned-height', `${pinned ? height : 0}px`)
+    return () => void style.removeProperty('--pinned-height')
+  }, [pinned, height])
+  return (
+    <section ref={root} id="main" className="step-stage" data-pinned={pinned} tabIndex={-1} aria-label="Simulation">
+      <SharedCaption />
+      {children}
+    </section>
+  )
+}
