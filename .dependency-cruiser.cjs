@@ -21,7 +21,7 @@ const layers = {
   labs: ['base', 'machine', 'sim', 'engines', 'contract', 'formats', 'design', 'kits', 'view'],
   scenario: ['base', 'sim', 'contract', 'formats/syntax'],
   experiment: ['base', 'sim', 'contract', 'scenario'],
-  worker: ['base', 'machine', 'sim', 'contract', 'scenario', 'experiment', 'labs/catalog.ts'],
+  worker: ['base', 'machine', 'sim', 'contract', 'scenario', 'experiment', 'labs/catalog.ts', 'labs/task-catalog.ts'],
   app: [
     'base',
     'machine',
@@ -29,6 +29,7 @@ const layers = {
     'view',
     'scenario',
     'labs/catalog.ts',
+    'labs/task-catalog.ts',
     'labs/system/importers',
     'labs/system/spec',
     'labs/system/view',

@@ -9,7 +9,8 @@ import { type AnyRun, readAllProbes, runToCondition, startRun } from './conditio
 /** Default for the maximum virtual time to wait for a pause point. */
 const MAX_PAUSE_TIME: Millis = 3_600_000
 
-function takeReadings(named: AnyLab, run: AnyRun): RunReadings {
+/** Reads everything that claims and texts can refer to, at the run's current position. */
+export function takeReadings(named: AnyLab, run: AnyRun): RunReadings {
   const lab = labOf(named, run.params)
   const { counts, lastTime } = run.tally
   const byPart = (read: (part: number) => number): Record<string, number> =>

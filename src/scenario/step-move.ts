@@ -12,7 +12,7 @@ import { buildScenario } from './recipe.ts'
 import { isSameAct, type Scenario } from './scenario.ts'
 
 /** Returns the parameters that a step offers. */
-export const listStepControls = ({ controls = [] }: LessonStep): readonly StepControl[] =>
+export const listStepControls = ({ controls = [] }: Pick<LessonStep, 'controls'>): readonly StepControl[] =>
   controls.map((control) => (typeof control === 'string' ? { param: control } : control))
 
 /** Returns a parameter with the slider range or the options that a step offers. */
@@ -28,7 +28,11 @@ export function narrowParam(param: Param, { min, max, step, options }: StepContr
 }
 
 /** Returns a step's scenario after a move, including the settings that the moved ones imply. */
-export function recipeAfterMove(lab: AnyLab, step: LessonStep, { set = {}, faults = [] }: StepMove): ScenarioRecipe {
+export function recipeAfterMove(
+  lab: AnyLab,
+  step: Pick<LessonStep, 'scenario' | 'controls' | 'turn'>,
+  { set = {}, faults = [] }: StepMove,
+): ScenarioRecipe {
   let values: ParamValues = buildScenario(lab, step.scenario).params
   for (const { param: name } of listStepControls(step)) {
     const value = set[name]

@@ -1,5 +1,6 @@
 import type { AnyLab } from '../contract/lab.ts'
 import { loadLab } from '../labs/catalog.ts'
+import { loadTasks } from '../labs/task-catalog.ts'
 import { executeJob } from './job.ts'
 import type { Job, JobProgress, Request } from './protocol.ts'
 import { Session } from './session.ts'
@@ -38,7 +39,8 @@ async function respond(request: Request): Promise<void> {
 async function handleJob(job: Job): Promise<void> {
   try {
     await fetchLab(job.lab)
-    for (const progress of executeJob(labs, job)) answer(progress satisfies JobProgress)
+    const tasks = 'task' in job ? await loadTasks(job.lab) : []
+    for (const progress of executeJob(labs, job, tasks)) answer(progress satisfies JobProgress)
     answer({ finished: true })
   } catch (error) {
     answer({ failed: reason(error) })

@@ -2,6 +2,7 @@ import { labOf } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Challenge, Warning } from '../contract/lesson.ts'
 import type { Params } from '../contract/param.ts'
+import type { CourseTask } from '../contract/task-kinds.ts'
 import { runChallenge } from '../experiment/challenge.ts'
 import { runDemonstration } from '../experiment/demonstration.ts'
 import { findDifferences, minimizeRunPair } from '../experiment/difference.ts'
@@ -10,14 +11,19 @@ import { demonstrateWarning } from '../experiment/proof.ts'
 import { type AnyViolationSearch, searchForViolation } from '../experiment/search.ts'
 import { measureRun } from '../experiment/sweep.ts'
 import { runDesignTask, TASK_SCENARIO_COUNT } from '../experiment/task.ts'
+import { checkTask } from '../experiment/task-check.ts'
 import { measureTheoryRow, theoryRows } from '../experiment/theory-check.ts'
 import type { Job, JobProgress } from './protocol.ts'
 
 /** Number of search runs between progress updates. */
 const PROGRESS_INTERVAL = 10
 
-/** Executes a job and yields progress with partial results. */
-export function* executeJob(labs: readonly AnyLab[], job: Job): Generator<JobProgress> {
+/** Executes a job and yields progress with partial results. `tasks` are those of its lab, if it names one. */
+export function* executeJob(
+  labs: readonly AnyLab[],
+  job: Job,
+  tasks: readonly CourseTask[] = [],
+): Generator<JobProgress> {
   const lab = labs.find((candidate) => candidate.id === job.lab)
   if (!lab) throw new Error(`Unknown lab ${job.lab}`)
   switch (job.kind) {
@@ -31,6 +37,11 @@ export function* executeJob(labs: readonly AnyLab[], job: Job): Generator<JobPro
     }
     case 'task':
       return yield* runTaskJob(lab, job)
+    case 'check':
+      return yield completed({
+        kind: 'check',
+        verdict: checkTask(lab, findByKey(lab, 'task', tasks, job.task), job.answer),
+      })
     case 'theory': {
       const theory = findByKey(lab, 'theory check', lab.theory, job.law)
       return yield* runSteps(

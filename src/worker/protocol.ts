@@ -16,6 +16,7 @@ import type { TheoryPoint } from '../experiment/theory-check.ts'
 import type { Tone } from '../machine/part.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Sweep, SweepRunResult } from '../scenario/sweep.ts'
+import type { TaskVerdict } from '../scenario/task-run.ts'
 import type { Position } from '../sim/model.ts'
 
 export type { CausalChainEntry } from '../contract/tracing.ts'
@@ -241,6 +242,8 @@ export type Job =
     }
   /** Runs the design in `params` on all test scenarios of a task. */
   | { readonly kind: 'task'; readonly lab: string; readonly task: string; readonly params: Scenario['params'] }
+  /** Judges an answer to a task of the course. */
+  | { readonly kind: 'check'; readonly lab: string; readonly task: string; readonly answer: ParamValues }
   /** Simulates the reference points of a theoretical result, for comparison with its formula. */
   | { readonly kind: 'theory'; readonly lab: string; readonly law: string; readonly seed: number }
   /** Runs a preset and its baseline to the preset's pause point. */
@@ -273,6 +276,7 @@ export type Job =
 export type JobResult =
   | { readonly kind: 'challenge'; readonly seeds: readonly ChallengeResult[] }
   | { readonly kind: 'task'; readonly runs: readonly DesignTaskResult[] }
+  | { readonly kind: 'check'; readonly verdict: TaskVerdict }
   | { readonly kind: 'theory'; readonly points: readonly TheoryPoint[] }
   | { readonly kind: 'demonstration'; readonly outcome: DemonstrationResult | undefined }
   | { readonly kind: 'preset'; readonly outcome: PresetResult | undefined }

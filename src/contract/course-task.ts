@@ -1,0 +1,112 @@
+import type { Millis } from '../base/units.ts'
+import type { Position } from '../sim/model.ts'
+import type { Task } from './design-slot.ts'
+import type { Condition, Speed } from './lesson.ts'
+import type { Claim, ScenarioRecipe, StepControl, StepScreen } from './lesson-step.ts'
+import type { Params, ParamValues } from './param.ts'
+
+/**
+ * The learner's work: a diagram's source under `design`, settings by parameter name, or table cells by key. Links and
+ * saved progress contain these names, so they must not change.
+ */
+export type TaskAnswer = ParamValues
+
+/** What all tasks of the course have. Texts support `**bold**`. */
+export interface TaskBase<P extends Params = Params> {
+  /** The exercise and the task within it: "3.2". The course's list of tasks has its title. */
+  readonly key: string
+  /** The situation and what to complete, without the answer, in at most 420 characters. */
+  readonly problem: string
+  /** The answer that the task opens with. It must fail, and it names every value that an answer may have. */
+  readonly starter: TaskAnswer
+  /** Two to four hints of at most 240 characters, from the direction to take to nearly the answer. */
+  readonly hints: readonly string[]
+  readonly reference: TaskAnswer
+  /** Why the reference works, in at most 420 characters. It is shown with the reference. */
+  readonly explanation: string
+  /** What shows the task's run. A diagram task draws the learner's diagram, and uses only the metrics and the chart. */
+  readonly screen: StepScreen<P>
+  /** Defaults to real time. */
+  readonly speed?: Speed
+}
+
+/** One way to miss a requirement. */
+export interface TaskMiss {
+  /** This explanation is shown if all of these hold at the end of the run and no earlier one applies. */
+  readonly when: readonly Claim[]
+  /**
+   * What went wrong and why. It must be true of every run that reaches it. `{name}` is a value at the end of the run.
+   * In a diagram task, `{state}` is the name of the learner's state at `moment`.
+   */
+  readonly text: string
+  /** The failing run opens where this first holds. */
+  readonly moment?: Condition
+}
+
+/** A behaviour that a diagram must have. One that has the key of a design slot's task stands for that task in the course. */
+export interface DiagramRequirement extends Pick<Task, 'key' | 'fixed' | 'draw' | 'until' | 'goals'> {
+  /** Shown in the task's list of requirements: "Stop calling a backend that is down". */
+  readonly title: string
+  /** The number of test scenarios. Defaults to 3. */
+  readonly runs?: number
+  /** If none applies, the verdict gives the design slot's own diagnosis. */
+  readonly misses?: readonly TaskMiss[]
+}
+
+/** The learner completes a Mermaid diagram, which runs in a design slot. */
+export interface DiagramTask<P extends Params = Params> extends TaskBase<P> {
+  readonly kind: 'diagram'
+  /** Checked in order, up to the first that fails. */
+  readonly requirements: readonly DiagramRequirement[]
+  /** Settings that are part of the answer. */
+  readonly controls?: readonly StepControl<P>[]
+}
+
+/** A goal that the learner's settings must reach in one scenario, as in a lesson step. */
+export interface SettingsRequirement<P extends Params = Params> {
+  readonly key: string
+  /** Shown in the task's list of requirements, with its bounds: "Lose no update". */
+  readonly title: string
+  /** The answer applies on top of it from time 0. */
+  readonly scenario: ScenarioRecipe<P>
+  /** Defaults to the scenario's seed. */
+  readonly seeds?: readonly number[]
+  readonly until: Millis
+  /** All must hold at `until`. */
+  readonly claims: readonly Claim[]
+  /** End the list with an explanation whose `when` is empty, so that one always applies. */
+  readonly misses: readonly TaskMiss[]
+}
+
+/** The learner chooses settings until every requirement holds. */
+export interface SettingsTask<P extends Params = Params> extends TaskBase<P> {
+  readonly kind: 'settings'
+  readonly controls: readonly StepControl<P>[]
+  /** Checked in order, up to the first that fails. The task opens with the first one's run. */
+  readonly requirements: readonly SettingsRequirement<P>[]
+}
+
+/** The verdict on one answer. `Run` is a scenario, which this layer cannot name. */
+export interface Verdict<Run> {
+  readonly passed: boolean
+  /** The cause of the failure, or what the answer passed. */
+  readonly text: string
+  /** Index of the requirement that failed. The earlier ones passed, and the later ones were not checked. */
+  readonly failed?: number
+  /** The failing run at the moment that shows the cause, or a passing run at its end. */
+  readonly run?: { readonly scenario: Run; readonly position: Position }
+  /** Table tasks only: why each wrong cell is wrong, by its key. */
+  readonly cells?: Readonly<Record<string, string>>
+}
+
+/** Returns a design slot's task as a requirement of a diagram task. */
+export function requireDesignTask(
+  { tasks }: { readonly tasks: readonly Task[] },
+  key: string,
+  changes: Partial<DiagramRequirement> = {},
+): DiagramRequirement {
+  const task = tasks.find((candidate) => candidate.key === key)
+  if (!task) throw new Error(`The design slot has no task “${key}”.`)
+  const { title, fixed, draw, until, goals } = task
+  return { key, title, fixed, draw, until, goals, ...changes }
+}

@@ -1,0 +1,161 @@
+import { requireDesignTask } from '../../../contract/course-task.ts'
+import { VERSION_MARKER } from '../../../contract/design-slot.ts'
+import type { ScenarioRecipe, StepScreen } from '../../../contract/lesson-step.ts'
+import type { CourseTask } from '../../../contract/task-kinds.ts'
+import { stateDiagram } from '../../../design/design-slot.ts'
+import { designSlot } from '../design/index.ts'
+import type { params } from '../params/index.ts'
+
+type P = typeof params
+
+const outcomes: StepScreen<P> = {
+  metrics: [
+    { label: 'Sent to a dead backend', probe: 'wastedShare', note: 'of calls' },
+    { label: 'Rejected needlessly', probe: 'needlessShare', note: 'of calls' },
+  ],
+  chart: 'outcomes',
+}
+
+const stop = requireDesignTask(designSlot, 'stop', { title: 'Stop calling a backend that is down' })
+const resume = requireDesignTask(designSlot, 'return', { title: 'Resume calls soon after it recovers' })
+const probe = requireDesignTask(designSlot, 'probe', {
+  title: 'At 200 calls per second, test it with only a few calls',
+  runs: 2,
+})
+
+const states = [VERSION_MARKER, '[*] --> Closed', 'Open : call / reject', 'HalfOpen : call [in flight >= 1] / reject']
+
+const flowchart = (...edges: readonly string[]): string =>
+  [
+    'flowchart TD',
+    VERSION_MARKER,
+    'Request --> Failing{failures in a row >= 3?}',
+    'Failing -->|No| Call[allow]',
+    'Waited{now - lastProbe >= 2 s?}',
+    'Fallback[reject]',
+    'Probe[allow, lastProbe = now]',
+    ...edges,
+  ].join('\n  ')
+
+const sharedBreaker: ScenarioRecipe<P> = {
+  preset: 'stampede',
+  keepActs: false,
+  acts: [
+    { at: 3000, do: 'kill' },
+    { at: 11_000, set: { backend: 'up' } },
+  ],
+}
+
+export const tasks: readonly CourseTask<P>[] = [
+  {
+    key: '1.1',
+    kind: 'diagram',
+    problem:
+      'A backend goes down and later recovers. The breaker has three states: **Closed** allows calls, **Open** ' +
+      'rejects them, and **HalfOpen** allows one at a time. Nothing connects them yet. Add the transitions, each with ' +
+      'its trigger and condition.',
+    starter: { design: stateDiagram(...states) },
+    requirements: [stop, resume, probe],
+    hints: [
+      'You need four transitions: one out of Closed, one out of Open and two out of HalfOpen.',
+      'Leave Closed after a few failures in a row. Open sends no calls, so it sees no results: only a timer can end it.',
+      'Go from Open to HalfOpen after about 2 s. From there, a success leads to Closed and a failure back to Open.',
+    ],
+    reference: {
+      design: stateDiagram(
+        ...states,
+        'Closed --> Open : failure [failures in a row >= 3]',
+        'Open --> HalfOpen : after 2 s',
+        'HalfOpen --> Closed : success',
+        'HalfOpen --> Open : failure',
+      ),
+    },
+    explanation:
+      'Three failures in a row open the breaker, so callers fail fast. After the recovery timeout, HalfOpen risks one ' +
+      'call, the probe. Its result either closes the breaker or starts another wait.',
+    screen: outcomes,
+    speed: 5,
+  },
+  {
+    key: '1.2',
+    kind: 'diagram',
+    problem:
+      'This flowchart runs once for every request. So far it only handles a healthy backend. Connect the three loose ' +
+      'nodes, so that during an outage a request either gets the **fallback** or goes to the backend as a **probe**.',
+    starter: { design: flowchart() },
+    requirements: [stop, resume, probe],
+    hints: [
+      'Each question needs a Yes edge and a No edge. A request that reaches no decision is allowed.',
+      'When calls keep failing, ask next whether enough time has passed since the last probe.',
+      'Lead Yes from the first question to the second. There, Yes sends a probe and No rejects the request.',
+    ],
+    reference: { design: flowchart('Failing -->|Yes| Waited', 'Waited -->|Yes| Probe', 'Waited -->|No| Fallback') },
+    explanation:
+      'The three paths are the three states. Without failures the breaker is Closed. With them it is Open and rejects, ' +
+      'except for one probe every 2 s, which is Half-open. A successful probe resets the failure count.',
+    screen: outcomes,
+    speed: 5,
+  },
+  {
+    key: '1.3',
+    kind: 'settings',
+    problem:
+      'Several threads share one breaker at 300 calls per second. Each reads its state, works for a moment and writes ' +
+      'it back: that is the **critical section**. The backend is down from 3 s to 11 s. Make the breaker correct ' +
+      'without turning it into a bottleneck.',
+    controls: [{ param: 'lock' }, { param: 'sectionTime', min: 1, max: 10, step: 1 }, { param: 'threads', min: 2 }],
+    starter: { lock: false, sectionTime: 10, threads: 8 },
+    requirements: [
+      {
+        key: 'correct',
+        title: 'Lose no update, and send no extra probe',
+        scenario: sharedBreaker,
+        until: 18_000,
+        claims: [
+          { value: 'lostUpdates', equals: 0 },
+          { value: 'extraProbes', equals: 0 },
+        ],
+        misses: [
+          {
+            when: [],
+            text:
+              'Threads overwrote each other’s updates {lostUpdates} times. Without a lock, two threads can read the ' +
+              'same state, and the later write erases the earlier one.',
+            moment: { probe: 'lostUpdates', atLeast: 1 },
+          },
+        ],
+      },
+      {
+        key: 'fast',
+        title: 'Serve at least 2,200 calls in 18 s',
+        scenario: sharedBreaker,
+        until: 18_000,
+        claims: [{ value: 'answered', atLeast: 2200 }],
+        misses: [
+          {
+            when: [],
+            text:
+              'Only {answered} calls succeeded. The lock admits one thread at a time for {sectionTime} each, so calls ' +
+              'queue for it, however many threads there are.',
+            moment: { part: 'threads.waits', times: 50 },
+          },
+        ],
+      },
+    ],
+    hints: [
+      'An update is lost when two threads are inside the critical section together. A shorter section only makes that rarer.',
+      'A lock lets one thread in at a time. Each call enters twice: to ask for permission and to record its result.',
+      '600 entries per second leave less than 2 ms for each. Turn the lock on and shorten the critical section.',
+    ],
+    reference: { lock: true, sectionTime: 1, threads: 8 },
+    explanation:
+      'The lock makes each read and write one atomic step, so no update is lost. It also serializes all threads, so ' +
+      'the critical section must hold only the state check and the counter update, and never the backend call.',
+    screen: {
+      picture: false,
+      diagram: 'threads',
+      metrics: ['lostUpdates', 'extraProbes', 'answered'],
+      chart: 'outcomes',
+    },
+  },
+]

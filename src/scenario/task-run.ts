@@ -1,0 +1,26 @@
+import type { DiagramTask, SettingsRequirement, SettingsTask, TaskAnswer, Verdict } from '../contract/course-task.ts'
+import { designOf } from '../contract/design-slot.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import type { ScenarioRecipe } from '../contract/lesson-step.ts'
+import { defaults } from '../contract/param.ts'
+import type { Scenario } from './scenario.ts'
+import { recipeAfterMove } from './step-move.ts'
+
+/** The verdict on one answer to a task. */
+export type TaskVerdict = Verdict<Scenario>
+
+/** Returns the scenario in which a requirement judges the learner's settings. */
+export const recipeWithAnswer = (
+  lab: AnyLab,
+  { controls }: SettingsTask,
+  { scenario }: SettingsRequirement,
+  answer: TaskAnswer,
+): ScenarioRecipe => recipeAfterMove(lab, { scenario, controls }, { set: answer })
+
+/** Returns a typical run of a diagram task's first requirement, with every random time in the middle of its range. */
+export function diagramScenario(lab: AnyLab, { requirements: [first] }: DiagramTask, answer: TaskAnswer): Scenario {
+  const needs = lab.designSlot?.selectedBy(designOf(answer)).needs
+  const params = { ...defaults(lab.params), ...answer, ...first?.fixed, ...needs }
+  const acts = first?.draw((min, max) => Math.floor((min + max) / 2)) ?? []
+  return { lab: lab.id, semantics: lab.semantics, seed: 1, params, acts }
+}
