@@ -100,6 +100,8 @@ const libraryImporters = {
   react: '^src/(app/|view/|labs/[^/]+/(View[.]tsx$|view/(?!data[./])))',
 }
 
+const systemFormat = '^src/labs/system/(spec/|mechanisms/(formats?|[^/]+/format|[^/]+/settings)[.]ts$)'
+
 const browserCode = { path: '^src/', pathNot: '^src/(api|cli|tooling)/' }
 
 /** Builds one rule per folder of `root`: within `root`, it may import only itself and the paths in `table`. */
@@ -145,6 +147,12 @@ const rules = [
     comment: 'In the page, only the system builder may import the system lab’s modules: it loads on demand',
     from: { path: '^src/app/', pathNot: '^src/app/features/system/' },
     to: { path: '^src/labs/system/' },
+  },
+  {
+    name: 'no-model-in-system-format',
+    comment: 'The page loads the system format, so of a mechanism it may import only format.ts and settings.ts',
+    from: { path: systemFormat },
+    to: { path: '^src/labs/system/', pathNot: systemFormat },
   },
   {
     name: 'no-view-in-model',

@@ -3,6 +3,7 @@ import type { Act } from '../../contract/lab.ts'
 import type { PlannedAct } from '../../contract/lesson.ts'
 import type { Params } from '../../contract/param.ts'
 import { controllerActs } from './controllers/acts.ts'
+import { edgeMechanismsOf, mergeRecords, serviceMechanismsOf } from './mechanisms/index.ts'
 import { recoverable, type SystemEvent } from './model/events.ts'
 import type { System } from './model/system.ts'
 import { CLIENTS, type Edge, type ServiceNode } from './model/topology.ts'
@@ -60,14 +61,10 @@ const serviceActs = ({ index: service, name }: ServiceNode, title: string, repli
   }),
 })
 
-function callActs({ parts, topology }: System, { from, index: edge, key, to }: Edge): Acts {
+function callActs(system: System, call: Edge): Acts {
+  const { spec, topology } = system
+  const { from, index: edge, key, to } = call
   const link = `${plainTitle(topology.services[from]!)} → ${plainTitle(topology.services[to]!)}`
-  const flush: SystemAct = act('faults', 'Flush cache', 'Deletes every entry, so that all reads miss.', {
-    icon: 'bomb',
-    key: '',
-    flag: `${link} cache flushed`,
-    event: () => ({ type: 'flush', edge }),
-  })
   return {
     cut: act('faults', 'Cut link', 'New attempts get no response until they time out or the link is restored.', {
       icon: 'unlink',
@@ -82,7 +79,7 @@ function callActs({ parts, topology }: System, { from, index: edge, key, to }: E
       flag: `${link} restored`,
       event: () => ({ type: 'restore', edge }),
     }),
-    ...(parts.edges[edge]!.cache && { flush }),
+    ...mergeRecords(edgeMechanismsOf(spec, call).map(({ acts }) => acts?.(system, call))),
   }
 }
 
@@ -114,7 +111,10 @@ export function createActs(system: System): Acts {
   const { edges, services } = system.topology
   const calls = edges.filter(({ from }) => from !== CLIENTS)
   const replicaActs = (node: ServiceNode): Acts =>
-    controllerActs(node, system.spec.services[node.index]!, faultArgument('crash', 1))
+    mergeRecords([
+      controllerActs(node, system.spec.services[node.index]!, faultArgument('crash', 1)),
+      ...serviceMechanismsOf(system.spec, node).map(({ acts }) => acts?.(system, node)),
+    ])
   return {
     ...Object.fromEntries(
       services.flatMap((node) => scoped(node.name, node.name, serviceActs(node, plainTitle(node), replicaActs(node)))),

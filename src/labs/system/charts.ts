@@ -2,7 +2,7 @@ import type { Chart, Metric, Series } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
 import type { Params } from '../../contract/param.ts'
 import { latencyChart } from '../../kits/requests/probes.ts'
-import { controllerCharts } from './controllers/charts.ts'
+import { edgeMechanismsOf, serviceMechanismsOf } from './mechanisms/index.ts'
 import { hasCpuCapacity } from './model/measure.ts'
 import type { System } from './model/system.ts'
 import { CLIENTS, type Edge, type ServiceNode } from './model/topology.ts'
@@ -29,7 +29,8 @@ const unsentSeries = ({ topology }: System, service: number): readonly Series[] 
       ),
     )
 
-function serviceCharts(system: System, { edges, index, name }: ServiceNode): readonly Chart[] {
+function serviceCharts(system: System, node: ServiceNode): readonly Chart[] {
+  const { edges, index, name } = node
   const { planOf, spec } = system
   const key = (suffix: string): string => `${name}.${suffix}`
   const blocked = edges.length > 0 ? [series(key('blocked'), 'blocked on calls', 'caution')] : []
@@ -70,53 +71,44 @@ function serviceCharts(system: System, { edges, index, name }: ServiceNode): rea
       ],
       { floor: 2, stepped: true },
     ),
-    ...controllerCharts(spec.services[index]!),
+    ...serviceMechanismsOf(spec, node).flatMap((mechanism) => mechanism.charts?.(system, node) ?? []),
   ]
   return charts.map((chart) => ({ ...chart, scope: name }))
 }
 
-function edgeCharts({ parts, planOf, spec }: System, edge: Edge): readonly Chart[] {
-  const { index, scope } = edge
+function edgeCharts(system: System, edge: Edge): readonly Chart[] {
+  const { spec } = system
+  const { scope } = edge
+  const mechanisms = edgeMechanismsOf(spec, edge)
   const key = (suffix: string): string => `${edge.key}.${suffix}`
   const title = (text: string): string =>
     edge.from === CLIENTS && spec.traffic.length > 1 ? `${text}: ${edge.title}` : text
-  const hits = parts.edges[index]!.cache ? [series(key('cacheHits'), 'cache hits', 'idle')] : []
   const timeout = referenceLine<Params>('timeout', (params) => Number(params[key('timeout')]) || undefined)
   const charts: readonly Chart[] = [
     bars(
       key('attempts'),
-      title('Attempts'),
+      'Attempts',
       'per second',
       NO_RESPONSE,
       [
-        ...hits,
+        ...mechanisms.flatMap(({ outcomes }) => outcomes?.(edge) ?? []),
         series(key('succeeded'), 'succeeded', 'fine'),
         series(key('rejected'), 'not sent', 'refused'),
         series(key('failed'), 'failed', 'failed'),
       ],
       { floor: 4 },
     ),
-    bars(
-      key('retries'),
-      title('Retries'),
-      'per second',
-      'No retries yet.',
-      [series(key('retries'), 'retries', 'caution')],
-      {
-        floor: 4,
-        shownWhen: (params) => planOf(params).edges[index]!.attempts > 1,
-      },
-    ),
+    ...mechanisms.flatMap((mechanism) => mechanism.charts?.(system, edge) ?? []),
     lines(
       key('responseTime'),
-      title('Response time'),
+      'Response time',
       'ms',
       'No attempt succeeded in the last second.',
       [series(key('responseTime'), 'mean', 'solid')],
       { floor: 10, marks: [timeout] },
     ),
   ]
-  return charts.map((chart) => ({ ...chart, scope }))
+  return charts.map((chart) => ({ ...chart, title: title(chart.title), scope }))
 }
 
 /** Creates the clients' charts and those of every service and edge. */

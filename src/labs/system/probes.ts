@@ -1,18 +1,15 @@
 import type { Probe } from '../../contract/chart.ts'
 import { counter, gauge } from '../../contract/declare.ts'
 import type { Params } from '../../contract/param.ts'
-import { tokensAt } from '../../engines/rate-limit/token-bucket.ts'
 import { logQuantile } from '../../kits/log-histogram.ts'
 import { requestProbes } from '../../kits/requests/probes.ts'
 import { scoped } from './acts.ts'
 import { countReplicas, isActive } from './controllers/pool.ts'
-import { controllerProbes } from './controllers/probes.ts'
+import { edgeMechanismsOf, mergeRecords, serviceMechanismsOf } from './mechanisms/index.ts'
 import { findOverdue } from './model/overdue.ts'
 import type { System } from './model/system.ts'
 import type { Edge, ServiceNode } from './model/topology.ts'
 import type { EdgeState, Measured, ServiceState, SystemWorld } from './model/world.ts'
-
-import { countBreakers } from './policies/breaker.ts'
 
 export type SystemProbe = Probe<Params, SystemWorld>
 type Probes = Readonly<Record<string, SystemProbe>>
@@ -55,15 +52,12 @@ const clientProbes = (countOverdue: SystemProbe['read']): Probes => ({
   late: counter('Succeeded late', 'requests', ({ health }) => health.late),
 })
 
-function serviceProbes({ planOf, spec }: System, node: ServiceNode): Probes {
+function serviceProbes(system: System, node: ServiceNode): Probes {
   const { index, title } = node
   const count = (label: string, read: (state: ServiceState) => number): SystemProbe =>
     counter(`${title}: ${label}`, 'requests', ({ services }) => read(services[index]!))
   const level = (label: string, unit: SystemProbe['unit'], read: (state: ServiceState) => number): SystemProbe =>
     gauge(`${title}: ${label}`, unit, ({ services }) => read(services[index]!))
-  const tokens: SystemProbe = gauge(`${title}: tokens`, 'tokens', ({ services }, params, now) =>
-    tokensAt(planOf(params).services[index]!.limiter!, services[index]!.bucket!, now),
-  )
   return {
     requests: count('requests', ({ total }) => total.requests),
     succeeded: count('succeeded', ({ total }) => total.succeeded),
@@ -77,14 +71,12 @@ function serviceProbes({ planOf, spec }: System, node: ServiceNode): Probes {
     latency: level('latency', 'ms', recentLatency),
     replicas: level('replicas', 'instances', ({ pool }) => countReplicas(pool, isActive)),
     ready: level('ready replicas', 'instances', ({ pool }) => pool.endpoints.length),
-    ...(spec.services[index]!.rateLimit && { tokens }),
-    ...controllerProbes(node, spec.services[index]!),
+    ...mergeRecords(serviceMechanismsOf(system.spec, node).map(({ probes }) => probes?.(system, node))),
   }
 }
 
-function edgeProbes({ parts }: System, edge: Edge): Probes {
+function edgeProbes(system: System, edge: Edge): Probes {
   const { index, title } = edge
-  const openBreakers: SystemProbe = gauge(`${title}: open breakers`, '', (world) => countBreakers(world, edge).open)
   const count = (label: string, read: (state: EdgeState) => number): SystemProbe =>
     counter(`${title}: ${label}`, 'calls', ({ edges }) => read(edges[index]!))
   const latency: SystemProbe = gauge(`${title}: latency`, 'ms', ({ edges }) => recentLatency(edges[index]!))
@@ -96,11 +88,7 @@ function edgeProbes({ parts }: System, edge: Edge): Probes {
     rejected: count('not sent', ({ rejected }) => rejected),
     retries: count('retries', ({ retries }) => retries),
     responseTime: latency,
-    ...(parts.edges[index]!.breaker && { openBreakers }),
-    ...(parts.edges[index]!.cache && {
-      cacheHits: count('cache hits', ({ cacheHits }) => cacheHits),
-      cacheMisses: count('cache misses', ({ cacheMisses }) => cacheMisses),
-    }),
+    ...mergeRecords(edgeMechanismsOf(system.spec, edge).map(({ probes }) => probes?.(system, edge))),
   }
 }
 

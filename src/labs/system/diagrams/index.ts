@@ -1,14 +1,9 @@
-import { countByState } from '../../../contract/declare.ts'
 import type { Diagram } from '../../../contract/lab.ts'
 import type { Params } from '../../../contract/param.ts'
-import { populationOf } from '../../../engines/cache/cache.ts'
-import { topLevelState } from '../../../machine/machine.ts'
-import { controllerDiagrams } from '../controllers/diagrams.ts'
-import { isServing } from '../controllers/pool.ts'
+import { edgeMechanisms, edgeMechanismsOf, serviceMechanisms, serviceMechanismsOf } from '../mechanisms/index.ts'
 import type { System } from '../model/system.ts'
 import { CLIENTS, type Edge, type ServiceNode } from '../model/topology.ts'
 import type { SystemWorld } from '../model/world.ts'
-import { listBreakers } from '../policies/breaker.ts'
 import { UNLIMITED } from '../spec/limits.ts'
 import { edgeDiagramKey, serviceDiagramKey } from './parts.ts'
 
@@ -16,12 +11,15 @@ export type SystemDiagram = Diagram<Params, SystemWorld>
 
 const unless = (isPossible: unknown, ...parts: readonly string[]): readonly string[] => (isPossible ? [] : parts)
 
-/** Transitions that no supported breaker profile takes with the settings of the format. */
-const unusedBreakerParts = ['renews', 'opensSlow', 'prolongs', 'givesUp', 'presumes', 'forces', 'disables', 'resets']
-/** A cache-aside cache has no stale entries and does not refresh early. */
-const unusedCacheParts = ['renews', 'keeps', 'replaces', 'staysOld', 'replaced', 'ages', 'graceEnds', 'dropsStale']
+/** Lists the transitions that belong to mechanisms which an owner does not have. */
+const absentTransitions = <M extends { readonly transitions?: readonly string[] }>(
+  all: readonly M[],
+  present: readonly M[],
+): readonly string[] => all.flatMap((mechanism) => (present.includes(mechanism) ? [] : (mechanism.transitions ?? [])))
 
-function serviceDiagrams({ parts, planOf, spec }: System, node: ServiceNode): readonly SystemDiagram[] {
+function serviceDiagrams(system: System, node: ServiceNode): readonly SystemDiagram[] {
+  const { planOf, spec } = system
+  const mechanisms = serviceMechanismsOf(spec, node)
   const { index, name: scope } = node
   const requests: SystemDiagram = {
     key: serviceDiagramKey(node, 'request'),
@@ -32,12 +30,11 @@ function serviceDiagrams({ parts, planOf, spec }: System, node: ServiceNode): re
       return { current: [], population: { queued, processing, ...(node.edges.length > 0 && { calling }) } }
     },
     omits(params) {
-      const { limiter, queue, shedding } = planOf(params).services[index]!
+      const { queue } = planOf(params).services[index]!
       return [
         ...(node.edges.length > 0 ? ['responds'] : ['calls', 'completes', 'callFails']),
-        ...unless(limiter, 'limited'),
+        ...absentTransitions(serviceMechanisms, mechanisms),
         ...unless(queue < UNLIMITED, 'full'),
-        ...unless(shedding, 'shed'),
         'down',
         'abortedInQueue',
         'abortedInProcessing',
@@ -45,37 +42,14 @@ function serviceDiagrams({ parts, planOf, spec }: System, node: ServiceNode): re
       ]
     },
   }
-  const codel: SystemDiagram = {
-    key: serviceDiagramKey(node, 'codel'),
-    tab: 'CoDel',
-    scope,
-    highlight({ services }) {
-      const { codels, pool } = services[index]!
-      const states = pool.replicas.filter(isServing).map(({ slot }) => codels[slot]?.state ?? 'below')
-      return countByState(['below', 'above', 'dropping'], states)
-    },
-  }
-  return [
-    requests,
-    ...(parts.services[index]!.codel ? [codel] : []),
-    ...controllerDiagrams(node, spec.services[index]!),
-  ]
+  const others = mechanisms.flatMap(({ diagrams }) => diagrams?.(system, node) ?? [])
+  return [requests, ...others.map((diagram) => ({ ...diagram, scope }))]
 }
 
-function edgeDiagrams({ parts, planOf }: System, edge: Edge): readonly SystemDiagram[] {
+function edgeDiagrams(system: System, edge: Edge): readonly SystemDiagram[] {
+  const { planOf, spec } = system
+  const mechanisms = edgeMechanismsOf(spec, edge)
   const { index, scope } = edge
-  const breaker: SystemDiagram = {
-    key: edgeDiagramKey(edge, 'breaker'),
-    tab: 'Circuit breaker',
-    scope,
-    highlight(world) {
-      const breakers = listBreakers(world, edge)
-      const states = breakers.map((each) => each?.state ?? 'closed.monitoring')
-      if (breakers.length !== 1) return countByState<string>(['closed', 'open', 'halfOpen'], states.map(topLevelState))
-      return { current: states, ...(breakers[0] && { since: breakers[0].since }) }
-    },
-    omits: () => unusedBreakerParts,
-  }
   const call: SystemDiagram = {
     key: edgeDiagramKey(edge, 'call'),
     tab: scope === 'traffic' ? edge.title : 'Calls',
@@ -89,8 +63,7 @@ function edgeDiagrams({ parts, planOf }: System, edge: Edge): readonly SystemDia
       const retries = plan.attempts > 1
       const inherits = plan.passesDeadline && edge.from !== CLIENTS
       return [
-        ...unless(plan.cache, 'hit'),
-        ...unless(plan.breaker, 'open'),
+        ...absentTransitions(edgeMechanisms, mechanisms),
         ...unless(plan.timeout < Infinity || inherits, 'timesOut'),
         ...unless(inherits, 'expired'),
         ...unless(retries, 'backsOff', 'retries'),
@@ -102,15 +75,11 @@ function edgeDiagrams({ parts, planOf }: System, edge: Edge): readonly SystemDia
       ]
     },
   }
-  const cache: SystemDiagram = {
-    key: edgeDiagramKey(edge, 'cache'),
-    tab: 'Cache entries',
-    scope,
-    highlight: ({ edges }) => ({ current: [], population: populationOf(edges[index]!.cache!) }),
-    omits: () => unusedCacheParts,
-  }
-  const declared = parts.edges[index]!
-  return [...(declared.breaker ? [breaker] : []), call, ...(declared.cache ? [cache] : [])]
+  const shown = (first: true | undefined): readonly SystemDiagram[] =>
+    mechanisms
+      .flatMap(({ diagrams, isShownFirst }) => (isShownFirst === first && diagrams?.(system, edge)) || [])
+      .map((diagram) => ({ ...diagram, scope }))
+  return [...shown(true), call, ...shown(undefined)]
 }
 
 /** Creates the system's status machine and the live state machines of every service and edge. */

@@ -3,7 +3,7 @@ import { defaultHpaBehavior, type HpaBehavior } from '../../../engines/autoscali
 import type { Fields } from '../../../formats/syntax/fields.ts'
 import type { Notice } from '../../../formats/syntax/notice.ts'
 import { parseHpa } from '../../../kits/hpa-manifest/hpa.ts'
-import { controllerSections } from '../spec/controller-fields.ts'
+import { autoscalerFormat } from '../mechanisms/autoscaler/format.ts'
 import type { Settings } from './topology.ts'
 import { SettingError, toSettings } from './values.ts'
 
@@ -49,7 +49,7 @@ export function readAutoscaler(hpa: Fields, { cores, request }: Cpu, notices: No
   if (behavior && withoutScaleDownWindow(behavior) !== withoutScaleDownWindow(defaultHpaBehavior))
     notices.push('Of the HPA’s behavior, only the scale-down stabilization window is simulated.')
   const window = behavior?.down.stabilization
-  return toSettings(controllerSections.autoscaler, {
+  return toSettings(autoscalerFormat.section, {
     min: min || 1,
     max,
     metric: 'cpu',

@@ -6,7 +6,7 @@ import type { Fields } from '../../../formats/syntax/fields.ts'
 import type { Notice } from '../../../formats/syntax/notice.ts'
 import { type FieldReader, fieldOf, itemsOf, scalarText } from '../../../formats/syntax/source.ts'
 import { ManifestReader } from '../../../kits/hpa-manifest/manifest-reader.ts'
-import { controllerSections } from '../spec/controller-fields.ts'
+import { serviceFormats } from '../mechanisms/formats.ts'
 import { serviceSection } from '../spec/fields.ts'
 import type { Amount } from '../spec/types.ts'
 import type { Cpu } from './autoscaler.ts'
@@ -59,7 +59,7 @@ function readProbe(
   else if (isOtherPort)
     manifest.addNotice(`${key} uses a port that no Service exposes, and is assumed to need no worker.`)
   return toSettings(
-    controllerSections[key],
+    serviceFormats[key].section,
     {
       period: seconds('periodSeconds', probeDefaults.period),
       timeout: seconds('timeoutSeconds', probeDefaults.timeout),
@@ -116,7 +116,7 @@ function readLimits(update: FieldReader, isStateful: boolean): Settings {
   const maxUnavailable = readAmount(update, 'maxUnavailable', isStateful ? '1' : defaultRollingLimits.maxUnavailable)
   if (maxSurge.value === 0 && maxUnavailable.value === 0)
     throw new SettingError('maxSurge and maxUnavailable cannot both be 0.', 'maxUnavailable')
-  return toSettings(controllerSections.rollingUpdate, { maxSurge, maxUnavailable })
+  return toSettings(serviceFormats.rollingUpdate.section, { maxSurge, maxUnavailable })
 }
 
 function readCpu(container: unknown, manifest: ManifestReader): Cpu {

@@ -9,7 +9,8 @@ import { clientLatency, isSlow } from '../model/status.ts'
 import type { System } from '../model/system.ts'
 import type { Topology } from '../model/topology.ts'
 import type { SystemWorld } from '../model/world.ts'
-import { describeLoad, findMechanism, findProblem, type Observed, OVER_LIMIT } from './causes.ts'
+import { describeLoad, findMechanism, findProblem, OVER_LIMIT } from './causes.ts'
+import type { Observed } from './observed.ts'
 
 /** Says what the clients saw in the last second, or since the start if no second has passed. */
 function summarize({ now, plan, world }: Observed, overdue: number): string {

@@ -1,29 +1,12 @@
-import {
-  formatCount,
-  formatDuration,
-  formatNumber,
-  formatPercent,
-  formatQuantity,
-  type Millis,
-} from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatPercent, formatQuantity } from '../../../base/units.ts'
 import { currentRelease, isDefective, isRolling } from '../controllers/deployment.ts'
 import { countReplicas, isServing } from '../controllers/pool.ts'
-import { MEASURE_INTERVAL } from '../model/measure.ts'
-import type { EdgePlan, Plan } from '../model/plan.ts'
+import { edgeMechanismsOf, serviceMechanismsOf } from '../mechanisms/index.ts'
+import { linkName, serviceName } from '../mechanisms/names.ts'
+import type { EdgePlan } from '../model/plan.ts'
 import { findBlockingCall, findRetries, hasSlowNetwork, isOutOfCpu } from '../model/symptoms.ts'
 import { CLIENTS } from '../model/topology.ts'
-import type { SystemWorld } from '../model/world.ts'
-import { countBreakers } from '../policies/breaker.ts'
-import { plainTitle } from '../titles.ts'
-
-/** The state of a run that a caption describes. */
-export interface Observed {
-  readonly world: SystemWorld
-  readonly plan: Plan
-  readonly now: Millis
-  /** Returns when a part last occurred, or NaN if it never has. */
-  readonly last: (part: number) => Millis
-}
+import { isRecent, type Observed } from './observed.ts'
 
 /** A sentence about the service with this index, or about a call to it. */
 interface Finding {
@@ -38,13 +21,8 @@ const LONG_QUEUE = 0.25
 
 export const OVER_LIMIT = 'The run has reached the simulation’s limit on waiting calls.'
 
-const nameOf = ({ plan }: Observed, service: number): string =>
-  service === CLIENTS ? 'the clients' : plainTitle(plan.services[service]!)
-const linkOf = (run: Observed, { from, to }: EdgePlan): string => `from ${nameOf(run, from)} to ${nameOf(run, to)}`
-
-/** Whether a part occurred in the second that the recent counts cover, or since. */
-const isRecent = ({ last, now }: Observed, part: number): boolean =>
-  last(part) >= now - (now % MEASURE_INTERVAL) - MEASURE_INTERVAL
+const nameOf = ({ plan }: Observed, service: number): string => serviceName(plan, service)
+const linkOf = ({ plan }: Observed, edge: EdgePlan): string => linkName(plan, edge)
 
 /** Returns the value with the highest count. */
 const mostFrequent = <T>(...counted: readonly (readonly [count: number, value: T])[]): T =>
@@ -66,17 +44,11 @@ function explainLostReplicas({ last, plan, world }: Observed, service: number): 
   )
 }
 
-function describeBreaker(run: Observed, edge: EdgePlan): string {
-  const { open, total } = countBreakers(run.world, edge)
-  const state = open === 0 ? 'rejected calls' : total > 1 ? `is open in ${open} of ${total} replicas` : 'is open'
-  return `The circuit breaker ${linkOf(run, edge)} ${state}.`
-}
-
 function explainUnsent(run: Observed, edge: EdgePlan): string {
   const { call } = edge.parts
   return mostFrequent(
     [run.last(call.overLimit) || -1, OVER_LIMIT],
-    [run.last(call.open), describeBreaker(run, edge)],
+    ...edgeMechanismsOf(run.plan.spec, edge).flatMap(({ rejection }) => (rejection ? [rejection(run, edge)] : [])),
     [
       run.last(call.noReplica),
       describeUnready(run, edge.to) ??
@@ -161,18 +133,27 @@ function describeScaleUp(run: Observed, service: number): string | undefined {
   return `Service ${nameOf(run, service)} is out of CPU, and ${replicas} starting.`
 }
 
+const findMechanismProblem = <Planned>(
+  mechanisms: readonly { readonly problem?: (run: Observed, owner: Planned) => string | undefined }[],
+  run: Observed,
+  owner: Planned,
+): string | undefined => mechanisms.map(({ problem }) => problem?.(run, owner)).find((text) => text !== undefined)
+
 function describeLink(run: Observed, edge: EdgePlan): string | undefined {
   const link = linkOf(run, edge)
   if (run.world.edges[edge.index]!.cutBy > 0) return `The link ${link} is cut.`
   if (hasSlowNetwork(run.world, edge))
     return `The link ${link} has a network latency of ${formatDuration(edge.latency)}.`
-  return countBreakers(run.world, edge).open > 0 ? describeBreaker(run, edge) : undefined
+  return findMechanismProblem(edgeMechanismsOf(run.plan.spec, edge), run, edge)
 }
 
 function describeService(run: Observed, service: number): string | undefined {
   const { plan, world } = run
   const { injectedErrorRate, queued, recent, slowdown, workload } = world.services[service]!
   const subject = `Service ${nameOf(run, service)}`
+  const node = plan.services[service]!
+  const problem = findMechanismProblem(serviceMechanismsOf(plan.spec, node), run, node)
+  if (problem) return problem
   const unready = describeUnready(run, service)
   if (unready) return describeScaleUp(run, service) ?? unready
   if (slowdown > 1) return `${subject} is ${formatNumber(slowdown)}× slower than usual.`

@@ -5,9 +5,8 @@ import type { CallEvent } from '../../../kits/requests/hooks.ts'
 import type { Model } from '../../../sim/model.ts'
 import { reconcileDeployment } from '../controllers/deployment.ts'
 import { startControllers } from '../controllers/index.ts'
-import { reconfigureBreakers, runBreakerTimer } from '../policies/breaker.ts'
-import { warmCache } from '../policies/cache.ts'
-import { reconfigureLimiter } from '../policies/rate-limit.ts'
+import { edgeMechanismsOf, serviceMechanismsOf } from '../mechanisms/index.ts'
+import { runBreakerTimer } from '../policies/breaker.ts'
 import { shedQueued } from '../policies/shedding.ts'
 import { retryCall } from './calls.ts'
 import { listStreams, type Simulator, SystemContext, type SystemKit } from './context.ts'
@@ -71,8 +70,12 @@ const dispatch = createDispatcher<SystemWorld, SystemEvent, SystemContext>({
 function start(ctx: SystemContext): SystemWorld {
   const { now, plan } = ctx
   const world = createWorld(plan, now)
-  for (const edge of plan.edges) warmCache(world.edges[edge.index]!, edge, now)
-  for (const service of plan.services) startControllers(controlOf(world, service, ctx))
+  for (const edge of plan.edges)
+    for (const mechanism of edgeMechanismsOf(plan.spec, edge)) mechanism.start?.(world, edge, ctx)
+  for (const service of plan.services) {
+    startControllers(controlOf(world, service, ctx))
+    for (const mechanism of serviceMechanismsOf(plan.spec, service)) mechanism.start?.(world, service, ctx)
+  }
   for (const source of plan.spec.traffic.keys()) startTraffic(world, source, ctx)
   ctx.at(now + MEASURE_INTERVAL, { type: 'measure' })
   return world
@@ -82,9 +85,11 @@ function start(ctx: SystemContext): SystemWorld {
 function reconfigure(world: SystemWorld, before: Plan, ctx: SystemContext): void {
   const { now, plan } = ctx
   for (const [index, edge] of plan.edges.entries())
-    reconfigureBreakers(world.edges[index]!, before.edges[index]!, edge, now)
+    for (const mechanism of edgeMechanismsOf(plan.spec, edge))
+      mechanism.reconfigure?.(world, before.edges[index]!, edge, ctx)
   for (const [index, service] of plan.services.entries()) {
-    reconfigureLimiter(world.services[index]!, before.services[index]!, service, now)
+    for (const mechanism of serviceMechanismsOf(plan.spec, service))
+      mechanism.reconfigure?.(world, before.services[index]!, service, ctx)
     resizeMeters(world, before.services[index]!, service, now)
     if (service.cores !== before.services[index]!.cores) rescheduleCpu(world, service, ctx)
   }

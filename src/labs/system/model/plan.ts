@@ -3,17 +3,15 @@ import type { BackoffConfig } from '../../../engines/backoff.ts'
 import type { BalanceConfig } from '../../../engines/balance.ts'
 import type { CacheConfig } from '../../../engines/cache/cache.ts'
 import { cacheProfiles } from '../../../engines/cache/profiles.ts'
-import { createBreakerConfig } from '../../../engines/circuit-breaker/configuration.ts'
 import type { BreakerConfig } from '../../../engines/circuit-breaker/policy.ts'
-import { type BreakerOptions, type BreakerSettings, libraryDefaults } from '../../../engines/circuit-breaker/profile.ts'
 import type { TokenBucketConfig } from '../../../engines/rate-limit/token-bucket.ts'
 import { type RetryBudgetPolicy, retryBudgetPolicies } from '../../../engines/retry-budget.ts'
 import type { ServiceTime } from '../../../kits/service-time.ts'
 import { workloadConfig } from '../controllers/config.ts'
 import type { WorkloadConfig } from '../controllers/workload.ts'
 import type { EdgeParts, ServiceParts, SystemParts } from '../diagrams/parts.ts'
-import { activeBreakerKeys, breakerSettingNames } from '../spec/breaker-settings.ts'
-import type { BreakerSpec, CallSpec, ClientSpec, LoadSheddingSpec, ServiceSpec, SystemSpec } from '../spec/types.ts'
+import { planBreaker } from '../mechanisms/breaker/settings.ts'
+import type { CallSpec, ClientSpec, LoadSheddingSpec, ServiceSpec, SystemSpec } from '../spec/types.ts'
 import { type Edge, edgeSpec, type ServiceNode, type Topology } from './topology.ts'
 
 export interface ServicePlan extends ServiceNode {
@@ -76,38 +74,6 @@ const algorithms: Readonly<Record<ClientSpec['balancer'], BalanceConfig['balance
 
 const backoffKinds = { none: 'exponential', equal: 'equalJitter', full: 'fullJitter' } as const
 
-/** Values for the settings that a profile's library does not have, and which the engine therefore ignores. */
-const unusedBreakerSettings: BreakerSettings = {
-  failuresToOpen: 1,
-  failureRateToOpen: 1,
-  slowRateToOpen: 1,
-  slowAfter: 60_000,
-  windowCalls: 1,
-  windowTime: 0,
-  windowBuckets: 1,
-  minimumCalls: 0,
-  openWait: 0,
-  openWaitGrowth: 1,
-  openWaitLongest: 0,
-  openWaitJitter: 0,
-  probes: 1,
-  probesToClose: 1,
-  halfOpenLongest: 0,
-}
-
-/** Returns the engine's settings for a breaker: the library's defaults, overridden by the specification. */
-export function breakerSettingsOf(breaker: BreakerSpec): BreakerSettings {
-  const declared = activeBreakerKeys(breaker.profile, breaker.window !== undefined).map((key) => [
-    breakerSettingNames[key],
-    breaker[key],
-  ])
-  return { ...unusedBreakerSettings, ...libraryDefaults[breaker.profile], ...Object.fromEntries(declared) }
-}
-
-export const breakerOptionsOf = ({ window }: BreakerSpec): Pick<BreakerOptions, 'window'> => ({
-  window: window === undefined ? 'calls' : 'time',
-})
-
 function planService(node: ServiceNode, spec: ServiceSpec, parts: ServiceParts): ServicePlan {
   const { cpuTime, rateLimit, serviceTime } = spec
   return {
@@ -166,7 +132,7 @@ function planEdge(
     budget:
       retry?.budget === undefined ? retryBudgetPolicies.none : { ...retryBudgetPolicies.sre, ratio: retry.budget },
     balancer: { balance: algorithms[spec.balancer], choices: 2 },
-    breaker: breaker && createBreakerConfig(breaker.profile, breakerSettingsOf(breaker), breakerOptionsOf(breaker)),
+    breaker: breaker && planBreaker(breaker),
     cache: cache && { ...cacheProfiles.aside, ttlJitter: 0, beta: 0, refreshAfter: 0, ...cache },
   }
 }

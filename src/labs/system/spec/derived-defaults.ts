@@ -1,23 +1,13 @@
-import { DEFAULT_MAX_BACKOFF } from './limits.ts'
+import type { DerivedDefault } from '../mechanisms/format.ts'
+import { callFormats, serviceFormats } from '../mechanisms/formats.ts'
 import type { Mapping } from './reader.ts'
 import { callKey, trafficKey } from './settings.ts'
 import type { SystemSpec } from './types.ts'
 
-/** A default that is computed from other settings. Keys are relative to a service, call or traffic source. */
-export interface DerivedDefault {
-  readonly key: string
-  readonly sources: readonly string[]
-  /** Receives the values of `sources`, in order. */
-  readonly compute: (...values: number[]) => number
-}
-
-export const defaultMaxBackoff = (backoff: number): number => Math.max(DEFAULT_MAX_BACKOFF, backoff)
-
 const derivedDefaults: readonly DerivedDefault[] = [
-  { key: 'rateLimit.burst', sources: ['rateLimit.rate'], compute: (rate) => Math.max(1, Math.ceil(rate)) },
-  { key: 'autoscaler.min', sources: ['replicas', 'autoscaler.max'], compute: Math.min },
-  { key: 'retry.maxBackoff', sources: ['retry.backoff'], compute: defaultMaxBackoff },
-]
+  ...Object.values(serviceFormats),
+  ...Object.values(callFormats),
+].flatMap(({ derived = [] }) => derived)
 
 /** Fills in the derived defaults of a service, call or traffic source, and lists their keys in its `derived`. */
 export function fillDerivedDefaults({ sections, values }: Mapping): void {

@@ -61,6 +61,14 @@ export interface Section {
   readonly otherKeys?: Readonly<Record<string, string>>
 }
 
+type Scalar = number | boolean | string | Amount
+type ScalarKey<Spec> = { [Key in keyof Spec]-?: NonNullable<Spec[Key]> extends Scalar ? Key : never }[keyof Spec]
+
+/** A section that has a field for each scalar of `Spec` and no others, so that the parser produces a `Spec`. */
+export interface SectionOf<Spec> extends Section {
+  readonly fields: Readonly<Record<ScalarKey<Spec>, Field>>
+}
+
 type Options = Partial<Omit<NumberField, 'kind' | 'label' | 'help'>>
 
 const numberField =

@@ -1,125 +1,10 @@
-import { HYSTRIX_TIMING_DIFFERENCE } from '../../../engines/circuit-breaker/profile.ts'
-import { controllerSections } from './controller-fields.ts'
+import { callFormats, sectionsOf, serviceFormats, trafficFormats } from '../mechanisms/formats.ts'
 import { decimal, duration, flag, integer, oneOf, rate, ratio, type Section } from './field.ts'
-import { DEFAULT_MAX_BACKOFF, MAX_CACHE_KEYS, MAX_REPLICAS, UNLIMITED } from './limits.ts'
+import { MAX_REPLICAS, UNLIMITED } from './limits.ts'
 
 // The format's field table. It drives the parser, the generated parameters, completion and the reference in the manual.
 
 const unlimited = { [UNLIMITED]: 'Unlimited' }
-
-const retry: Section = {
-  label: 'Retry',
-  help: 'Repeats an attempt that failed, was rejected or timed out.',
-  fields: {
-    attempts: integer('Attempts', 'The maximum number of attempts, including the first.', {
-      default: 3,
-      max: 100,
-      realKey: 'maxAttempts',
-    }),
-    backoff: duration('Backoff', 'The delay before the first retry. It doubles with each further retry.', {
-      default: 0,
-      realKey: 'initialBackoff',
-    }),
-    maxBackoff: duration(
-      'Maximum backoff',
-      'The upper limit on the delay before a retry. Defaults to 1 min, or to a longer `backoff`.',
-      {
-        default: DEFAULT_MAX_BACKOFF,
-        advanced: true,
-        realKey: 'maxBackoff',
-      },
-    ),
-    jitter: oneOf('Jitter', 'Randomises the backoff so that clients do not retry at the same time.', {
-      none: ['None', 'Every retry waits for the whole backoff.'],
-      equal: ['Equal', 'A retry waits for 50% to 100% of the backoff.'],
-      full: ['Full', 'A retry waits for 0% to 100% of the backoff.'],
-    }),
-    budget: ratio(
-      'Retry budget',
-      'Limits each calling replica’s retries to this percentage of its first attempts in the last 10 s.',
-      {
-        realKey: 'percentCanRetry',
-      },
-    ),
-  },
-}
-
-const breaker: Section = {
-  label: 'Circuit breaker',
-  help: 'Rejects calls for a while after too many have failed. Each calling replica has its own, with its library’s defaults.',
-  fields: {
-    profile: {
-      ...oneOf(
-        'Breaker profile',
-        'The library whose rules and defaults apply.',
-        {
-          hystrix: ['Hystrix', 'Opens at 50% failures among at least 20 calls in 10 s, for 5 s.'],
-          resilience4j: ['resilience4j', 'Opens at 50% failures among the last 100 calls, for 60 s.'],
-          polly: ['Polly', 'Opens at 10% failures among at least 100 calls in 30 s, for 5 s.'],
-          gobreaker: ['gobreaker', 'Opens after more than 5 consecutive failures, for 60 s.'],
-          opossum: ['opossum', 'Opens above 50% failures in 10 s, for 30 s.'],
-        },
-        { structural: true },
-      ),
-      timingDifferences: { hystrix: HYSTRIX_TIMING_DIFFERENCE },
-    },
-    failureRate: ratio('Failure rate threshold', 'The failure rate in the window at which the breaker opens.', {
-      min: 0.01,
-      realKey: 'failureRateThreshold',
-    }),
-    failures: integer('Consecutive failures', 'The breaker opens after more consecutive failures than this.', {
-      unit: 'calls',
-      realKey: 'ReadyToTrip',
-    }),
-    minimumCalls: integer('Minimum calls', 'The breaker stays closed while the window has fewer calls.', {
-      unit: 'calls',
-      min: 0,
-      max: 10_000,
-      realKey: 'minimumNumberOfCalls',
-    }),
-    window: duration(
-      'Window duration',
-      'The period over which the failure rate is measured. With resilience4j, it replaces `windowCalls`.',
-      {
-        min: 500,
-        max: 600_000,
-        realKey: 'rollingCountTimeout',
-      },
-    ),
-    windowCalls: integer('Window size', 'The number of recent calls over which the failure rate is measured.', {
-      unit: 'calls',
-      max: 10_000,
-      realKey: 'slidingWindowSize',
-    }),
-    openWait: duration('Open duration', 'How long an open breaker rejects calls before it allows a probe.', {
-      min: 1,
-      realKey: 'waitDurationInOpenState',
-    }),
-    probes: integer('Half-open probes', 'The number of calls that a half-open breaker allows.', {
-      unit: 'calls',
-      max: 100,
-      realKey: 'permittedNumberOfCallsInHalfOpenState',
-    }),
-  },
-}
-
-const cache: Section = {
-  label: 'Cache',
-  help: 'Stores successful responses. A hit skips the call (cache-aside).',
-  fields: {
-    ttl: duration('Cache TTL', 'Time to live: how long a stored response is used.', {
-      required: true,
-      min: 1,
-      realKey: 'proxy_cache_valid',
-    }),
-    keys: integer('Cache keys', 'The number of distinct keys. Each call reads one of them at random.', {
-      default: 1000,
-      max: MAX_CACHE_KEYS,
-      restarts: true,
-    }),
-    warm: flag('Warm start', 'The run starts with every key cached, at evenly spread ages.', { restarts: true }),
-  },
-}
 
 const clientFields = {
   timeout: duration('Timeout', 'How long the caller waits for each attempt. 0 means no timeout.', {
@@ -186,7 +71,7 @@ export const trafficSection: Section = {
       { advanced: true, realKey: 'grpc-timeout' },
     ),
   },
-  sections: { retry },
+  sections: sectionsOf(trafficFormats),
 }
 
 export const callSection: Section = {
@@ -201,7 +86,7 @@ export const callSection: Section = {
     ),
     optional: flag('Optional', 'The caller succeeds even if this call fails.'),
   },
-  sections: { retry, breaker, cache },
+  sections: sectionsOf(callFormats),
 }
 
 export const serviceSection: Section = {
@@ -290,48 +175,7 @@ export const serviceSection: Section = {
       advanced: true,
     }),
   },
-  sections: {
-    rateLimit: {
-      label: 'Rate limit',
-      help: 'A token bucket shared by all replicas rejects requests above the limit.',
-      fields: {
-        rate: rate('Rate limit', 'The sustained number of requests allowed per second.', {
-          required: true,
-          realKey: 'tokens_per_fill',
-        }),
-        burst: integer('Burst', 'The capacity of the token bucket. Defaults to one second of `rate`.', {
-          unit: 'tokens',
-          max: 1_000_000,
-          realKey: 'max_tokens',
-        }),
-      },
-    },
-    loadShedding: {
-      label: 'Load shedding',
-      help: 'Rejects queued requests instead of processing them late.',
-      fields: {
-        policy: oneOf(
-          'Shedding policy',
-          'Which queued requests are rejected.',
-          {
-            'max-wait': ['Maximum wait', 'Rejects every request that has waited longer than the target.'],
-            codel: ['CoDel', 'Rejects at an increasing rate once the wait has exceeded the target for an interval.'],
-            deadline: [
-              'Deadline',
-              'Rejects requests that have less than the mean service time until their propagated deadline.',
-            ],
-          },
-          { structural: true },
-        ),
-        target: duration('Target wait', 'The acceptable time in the queue.', { default: 100, min: 1 }),
-        interval: duration('CoDel interval', 'How long the wait must exceed the target before CoDel rejects.', {
-          default: 100,
-          min: 1,
-        }),
-      },
-    },
-    ...controllerSections,
-  },
+  sections: sectionsOf(serviceFormats),
 }
 
 export const faultSection: Section = {

@@ -1,11 +1,11 @@
 import { dropControlCharacters } from '../../../base/text.ts'
 import { formatDuration, formatNumber } from '../../../base/units.ts'
-import { type BreakerKey, breakerKeys, withLibraryDefaults } from './breaker-settings.ts'
+import { callFormats, checkMechanisms, serviceFormats } from '../mechanisms/formats.ts'
 import { fillDerivedDefaults } from './derived-defaults.ts'
 import { callSection, serviceSection } from './fields.ts'
-import { MAX_EDGES, MAX_LABEL_LENGTH, MAX_NAME_LENGTH, UNLIMITED } from './limits.ts'
+import { MAX_EDGES, MAX_LABEL_LENGTH, MAX_NAME_LENGTH } from './limits.ts'
 import type { Entry, Mapping, SpecReader } from './reader.ts'
-import type { BreakerSpec, CallSpec, ServiceSpec } from './types.ts'
+import type { CallSpec, ServiceSpec } from './types.ts'
 import { quote, suggest } from './values.ts'
 
 /** A service with the positions that checks across services report. */
@@ -58,6 +58,7 @@ export function readService(reader: SpecReader, entry: Entry, names: readonly st
     calls: calls.map((call) => readCall(reader, call, name, names)),
   } as unknown as ServiceSpec
   checkService(reader, spec, mapping)
+  checkMechanisms(serviceFormats, reader, mapping, spec)
   return { spec, entry, calls }
 }
 
@@ -82,8 +83,8 @@ function fillImpliedValues(mapping: Mapping): void {
 }
 
 /** Reports values that contradict each other, and keys that would have no effect. */
-function checkService(reader: SpecReader, spec: ServiceSpec, { entries, sections }: Mapping): void {
-  const { autoscaler, cpuTime, distribution, loadShedding, rollingUpdate, serviceTime } = spec
+function checkService(reader: SpecReader, spec: ServiceSpec, { entries }: Mapping): void {
+  const { cpuTime, distribution, serviceTime } = spec
   const report = (entry: Entry | undefined, message: string): void => entry && reader.report(entry, message)
   if (cpuTime !== undefined && cpuTime > serviceTime)
     report(
@@ -92,44 +93,14 @@ function checkService(reader: SpecReader, spec: ServiceSpec, { entries, sections
     )
   if (distribution === 'constant' || distribution === 'exponential')
     report(entries.get('variation'), '“variation” applies only to the lognormal and pareto distributions.')
-  const shedding = sections.get('loadShedding')?.entries
-  if (loadShedding?.policy !== 'codel')
-    report(shedding?.get('interval'), '“interval” applies only to the codel policy.')
-  if (loadShedding?.policy === 'deadline')
-    report(shedding?.get('target'), '“target” does not apply to the deadline policy.')
-  if (autoscaler && autoscaler.min > autoscaler.max)
-    report(entries.get('autoscaler'), `The autoscaler’s “min” (${autoscaler.min}) exceeds “max” (${autoscaler.max}).`)
-  if (
-    autoscaler &&
-    spec.workers === UNLIMITED &&
-    (autoscaler.metric === 'workers' || (spec.cores ?? spec.cpuRequest) === undefined)
-  ) {
-    const keys = autoscaler.metric === 'cpu' ? '“cores” or “workers”' : '“workers”'
-    report(entries.get('autoscaler'), `The autoscaler needs a capacity to measure utilisation against. Add ${keys}.`)
-  }
-  if (rollingUpdate?.maxSurge.value === 0 && rollingUpdate.maxUnavailable.value === 0)
-    report(entries.get('rollingUpdate'), '“maxSurge” and “maxUnavailable” cannot both be 0.')
 }
 
 function readCall(reader: SpecReader, entry: Entry, caller: string, names: readonly string[]): CallSpec {
   checkReference(reader, entry, entry.key, names)
   const place = `the call from ${quote(caller)} to ${quote(entry.key)}`
   const mapping = reader.section(entry, callSection, place)
-  const { sections, values } = mapping
   fillDerivedDefaults(mapping)
-  const breaker = sections.get('breaker')
-  return { to: entry.key, ...values, ...(breaker && { breaker: readBreaker(reader, breaker) }) } as CallSpec
-}
-
-function readBreaker(reader: SpecReader, { entries, values }: Mapping): BreakerSpec {
-  const breaker = values as unknown as BreakerSpec
-  const keys = breakerKeys[breaker.profile]
-  for (const [key, entry] of entries) {
-    if (key !== 'profile' && !keys.includes(key as BreakerKey))
-      reader.report(entry, `The ${breaker.profile} profile has no ${quote(key)}. It supports: ${keys.join(', ')}.`)
-  }
-  const window = entries.get('window')
-  if (window && entries.has('windowCalls') && breaker.profile === 'resilience4j')
-    reader.report(window, 'A window has a duration or a size. Remove “window” or “windowCalls”.')
-  return withLibraryDefaults(breaker)
+  const call = { to: entry.key, ...mapping.values } as CallSpec
+  checkMechanisms(callFormats, reader, mapping, call)
+  return call
 }

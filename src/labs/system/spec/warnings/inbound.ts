@@ -23,6 +23,10 @@ export const inboundOfClients = (rate: number): Inbound => ({
   latestCancel: Infinity,
 })
 
+/** Whether an attempt has a timeout of its own or inherits a deadline. */
+export const canTimeOut = ({ propagateDeadline, timeout }: ClientSpec, caller: Inbound): boolean =>
+  timeout > 0 || (propagateDeadline && caller.getsDeadline)
+
 function send(caller: Inbound, { cancelOnTimeout, propagateDeadline, retry, timeout }: ClientSpec): Inbound {
   return {
     isReached: caller.isReached,

@@ -1,10 +1,11 @@
 import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from 'yaml'
 import type { SpecDiagnostic } from '../../../../contract/lab.ts'
+import { callFormats, trafficFormats, warnAboutMechanisms } from '../../mechanisms/formats.ts'
 import type { Path } from '../edit.ts'
 import { callKey, trafficKey } from '../settings.ts'
 import type { FaultSpec, SystemSpec } from '../types.ts'
 import { pathOf } from '../write.ts'
-import { checkBreaker, checkClient } from './call.ts'
+import { checkClient } from './call.ts'
 import type { Finding } from './finding.ts'
 import { createInbound, inboundOfClients } from './inbound.ts'
 import { checkService } from './service.ts'
@@ -35,9 +36,11 @@ function findIneffective(spec: SystemSpec): Unlocated[] {
     findings.flatMap((finding) =>
       finding ? { path: pathOf(`${prefix}.${finding[0]}`), scope, message: `${prefix}: ${finding[1]}` } : [],
     )
-  const sources = spec.traffic.flatMap((source, index) =>
-    within(trafficKey(index), 'traffic', checkClient(source, inboundOfClients(source.rate), serviceOf(source.to))),
-  )
+  const sources = spec.traffic.flatMap((source, index) => {
+    const around = { inbound: inboundOfClients(source.rate), caller: undefined, callee: serviceOf(source.to) }
+    const findings = [...checkClient(source, around), ...warnAboutMechanisms(trafficFormats, source, around)]
+    return within(trafficKey(index), 'traffic', findings)
+  })
   const services = spec.services.flatMap((service) => {
     const { calls, name } = service
     const inbound = inboundOf(name)
@@ -45,15 +48,13 @@ function findIneffective(spec: SystemSpec): Unlocated[] {
     if (!inbound.isReached) return { path: pathOf(name), scope: name, message: unreached }
     // A probe that checks dependencies makes the same calls, and no client cancels it.
     const probesCall = service.readinessProbe?.checkDependencies || service.livenessProbe?.checkDependencies
-    const caller = probesCall ? { ...inbound, latestCancel: Infinity } : inbound
+    const calling = probesCall ? { ...inbound, latestCancel: Infinity } : inbound
     return [
       ...within(name, name, checkService(service, inbound)),
       ...calls.flatMap((call) => {
         const key = callKey(name, call.to)
-        return within(key, key, [
-          ...checkClient(call, caller, serviceOf(call.to)),
-          ...checkBreaker(call, inbound, service),
-        ])
+        const around = { inbound: calling, caller: service, callee: serviceOf(call.to) }
+        return within(key, key, [...checkClient(call, around), ...warnAboutMechanisms(callFormats, call, around)])
       }),
     ]
   })

@@ -1,22 +1,22 @@
-import { formatDuration, type Millis } from '../../../base/units.ts'
-import { exponentialDelay } from '../../../engines/backoff.ts'
-import { applicable } from '../../../formats/export.ts'
-import { isApproximated } from '../../../kits/exporters/balancer.ts'
-import { retryExporters } from '../../../kits/exporters/retry/index.ts'
-import { istioBackoff } from '../../../kits/exporters/retry/mesh.ts'
+import { formatDuration, type Millis } from '../../../../base/units.ts'
+import { exponentialDelay } from '../../../../engines/backoff.ts'
+import { applicable } from '../../../../formats/export.ts'
+import { isApproximated } from '../../../../kits/exporters/balancer.ts'
+import { retryExporters } from '../../../../kits/exporters/retry/index.ts'
+import { istioBackoff } from '../../../../kits/exporters/retry/mesh.ts'
 import {
   type Backoff,
   describeAttempts,
   describeFit,
   type RetryPolicy,
   totalBackoff,
-} from '../../../kits/exporters/retry/policy.ts'
-import type { Plan } from '../model/plan.ts'
-import type { System } from '../model/system.ts'
-import { type Edge, edgeSpec } from '../model/topology.ts'
-import type { CallSpec, ClientSpec } from '../spec/types.ts'
-import { bindExporters, exportName, type SystemExporter } from './bind.ts'
-import { replicasOf } from './load.ts'
+} from '../../../../kits/exporters/retry/policy.ts'
+import { bindExporters, exportName, type SystemExporter } from '../../exporters/bind.ts'
+import { replicasOf } from '../../exporters/load.ts'
+import type { Plan } from '../../model/plan.ts'
+import type { System } from '../../model/system.ts'
+import { type Edge, edgeSpec } from '../../model/topology.ts'
+import type { CallSpec, ClientSpec } from '../../spec/types.ts'
 
 type Client = ClientSpec & Partial<CallSpec>
 

@@ -1,12 +1,12 @@
-import { applicable } from '../../../formats/export.ts'
-import { limiterExporters } from '../../../kits/exporters/limiter/index.ts'
-import { limiterLimitations } from '../../../kits/exporters/limiter/limitations.ts'
-import { type LimiterSettings, roundSignificant } from '../../../kits/exporters/limiter/settings.ts'
-import type { System } from '../model/system.ts'
-import type { ServiceNode } from '../model/topology.ts'
-import type { ServiceSpec } from '../spec/types.ts'
-import { bindExporters, type SystemExporter } from './bind.ts'
-import { replicasOf } from './load.ts'
+import { applicable } from '../../../../formats/export.ts'
+import { limiterExporters } from '../../../../kits/exporters/limiter/index.ts'
+import { limiterLimitations } from '../../../../kits/exporters/limiter/limitations.ts'
+import { type LimiterSettings, roundSignificant } from '../../../../kits/exporters/limiter/settings.ts'
+import { bindExporters, type SystemExporter } from '../../exporters/bind.ts'
+import { replicasOf } from '../../exporters/load.ts'
+import type { System } from '../../model/system.ts'
+import type { ServiceNode } from '../../model/topology.ts'
+import type { ServiceSpec } from '../../spec/types.ts'
 
 /** The formats that implement a token bucket. */
 const bucketFormats = limiterExporters
@@ -41,9 +41,8 @@ function listLimitations(service: ServiceSpec, format: string): readonly string[
   )
 }
 
-/** Exports a service's rate limit, if it has one. */
 export const createRateLimitExporters = (system: System, { index, name }: ServiceNode): readonly SystemExporter[] =>
-  bindExporters(system, system.spec.services[index]!.rateLimit ? bucketFormats : [], {
+  bindExporters(system, bucketFormats, {
     owner: { key: name, scope: name },
     service: name,
     path: `${name}.rateLimit`,

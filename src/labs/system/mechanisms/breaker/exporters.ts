@@ -1,15 +1,16 @@
-import { defaultBreakerOptions } from '../../../engines/circuit-breaker/profile.ts'
-import { applicable } from '../../../formats/export.ts'
-import { breakerExporters } from '../../../kits/exporters/breaker/index.ts'
-import type { BreakerExportSettings } from '../../../kits/exporters/breaker/translation.ts'
-import { breakerOptionsOf, breakerSettingsOf, type Plan } from '../model/plan.ts'
-import type { System } from '../model/system.ts'
-import { type Edge, edgeSpec } from '../model/topology.ts'
-import { trafficKey } from '../spec/settings.ts'
-import type { CallSpec } from '../spec/types.ts'
-import { bindExporters, type SystemExporter } from './bind.ts'
-import { attemptRate, nominalRate, replicasOf } from './load.ts'
-import { attemptTimeout, failsOnRateLimit, routingLimitations } from './retry.ts'
+import { defaultBreakerOptions } from '../../../../engines/circuit-breaker/profile.ts'
+import { applicable } from '../../../../formats/export.ts'
+import { breakerExporters } from '../../../../kits/exporters/breaker/index.ts'
+import type { BreakerExportSettings } from '../../../../kits/exporters/breaker/translation.ts'
+import { bindExporters, type SystemExporter } from '../../exporters/bind.ts'
+import { attemptRate, nominalRate, replicasOf } from '../../exporters/load.ts'
+import type { Plan } from '../../model/plan.ts'
+import type { System } from '../../model/system.ts'
+import { type Edge, edgeSpec } from '../../model/topology.ts'
+import { trafficKey } from '../../spec/settings.ts'
+import type { CallSpec } from '../../spec/types.ts'
+import { attemptTimeout, failsOnRateLimit, routingLimitations } from '../retry/exporters.ts'
+import { breakerOptionsOf, breakerSettingsOf } from './settings.ts'
 
 const isMesh = (format: string): boolean => format === 'envoy' || format === 'istio'
 
@@ -57,13 +58,12 @@ function listExpressed({ profile, window }: BreakerExportSettings, format: strin
   )
 }
 
-/** Exports a call's circuit breaker, if it has one. Each calling replica runs its own copy of the file. */
+/** Exports a call's circuit breaker. Each calling replica runs its own copy of the file. */
 export function createBreakerExporters(system: System, edge: Edge): readonly SystemExporter[] {
   const { services, traffic } = system.spec
   const { breaker, to } = edgeSpec(system.spec, edge) as CallSpec
-  if (!breaker) return []
   const load = [...traffic.map((_, index) => `${trafficKey(index)}.rate`), `${services[edge.from]!.name}.replicas`]
-  const convertsWindow = breaker.window === undefined
+  const convertsWindow = breaker!.window === undefined
   return bindExporters(system, breakerExporters, {
     owner: edge,
     service: to,

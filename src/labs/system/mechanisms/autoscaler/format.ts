@@ -1,0 +1,97 @@
+import { formatPercent } from '../../../../base/units.ts'
+import { defaultControllerFlags } from '../../../../engines/autoscaling/hpa/spec.ts'
+import { usesCpu } from '../../spec/cpu.ts'
+import { duration, integer, oneOf, ratio, type SectionOf } from '../../spec/field.ts'
+import { MAX_REPLICAS, UNLIMITED } from '../../spec/limits.ts'
+import type { SpecReader } from '../../spec/reader.ts'
+import type { AutoscalerSpec, ServiceSpec } from '../../spec/types.ts'
+import type { Finding } from '../../spec/warnings/finding.ts'
+import type { Declared, ServiceFormat } from '../format.ts'
+
+const replicas = { unit: 'instances', max: MAX_REPLICAS } as const
+
+const section: SectionOf<AutoscalerSpec> = {
+  label: 'Autoscaler',
+  help: 'A Kubernetes Horizontal Pod Autoscaler (HPA) sets the number of replicas.',
+  fields: {
+    min: integer('Minimum replicas', 'The autoscaler never goes below this number. Defaults to `replicas`.', {
+      ...replicas,
+      realKey: 'minReplicas',
+    }),
+    max: integer('Maximum replicas', 'The autoscaler never goes above this number.', {
+      ...replicas,
+      required: true,
+      realKey: 'maxReplicas',
+    }),
+    metric: oneOf('Scaling metric', 'The utilisation that the autoscaler keeps near its target.', {
+      cpu: [
+        'CPU',
+        'CPU time used, relative to the CPU request or limit. A worker that waits for another service uses none.',
+      ],
+      workers: ['Busy workers', 'The percentage of workers that hold a request, including those that are waiting.'],
+    }),
+    target: ratio('Target utilisation', 'The autoscaler adds replicas above this utilisation and removes them below.', {
+      default: 0.6,
+      min: 0.01,
+      realKey: 'averageUtilization',
+    }),
+    period: duration('Sync period', 'The time between evaluations. Utilisation is averaged over this period.', {
+      default: defaultControllerFlags.syncPeriod,
+      min: 1000,
+      advanced: true,
+      realKey: '--horizontal-pod-autoscaler-sync-period',
+    }),
+    scaleDownWindow: duration(
+      'Scale-down stabilization',
+      'The autoscaler keeps the highest replica count that it has recommended within this time.',
+      { default: defaultControllerFlags.downscaleStabilization, max: 3_600_000, realKey: 'stabilizationWindowSeconds' },
+    ),
+  },
+}
+
+function check(reader: SpecReader, { entry }: Declared, { autoscaler, cores, cpuRequest, workers }: ServiceSpec): void {
+  const { max, metric, min } = autoscaler!
+  if (min > max) reader.report(entry, `The autoscaler’s “min” (${min}) exceeds “max” (${max}).`)
+  if (workers === UNLIMITED && (metric === 'workers' || (cores ?? cpuRequest) === undefined)) {
+    const keys = metric === 'cpu' ? '“cores” or “workers”' : '“workers”'
+    reader.report(entry, `The autoscaler needs a capacity to measure utilisation against. Add ${keys}.`)
+  }
+}
+
+/** Returns the highest utilisation that the autoscaler can measure. */
+function peakUtilisation(service: ServiceSpec): number {
+  const { autoscaler, cores, cpuRequest, cpuTime, serviceTime, workers } = service
+  if (autoscaler?.metric !== 'cpu') return 1
+  if (!usesCpu(service)) return 0
+  const used =
+    cores === undefined ? workers * Math.min(1, (cpuTime ?? Infinity) / serviceTime) : Math.min(cores, workers)
+  return used / (cpuRequest ?? cores ?? workers)
+}
+
+function findIneffective(service: ServiceSpec): Finding {
+  const { replicas } = service
+  const autoscaler = service.autoscaler!
+  if (replicas > autoscaler.max) {
+    const excess = `“replicas” (${replicas}) exceeds the autoscaler’s “max”, so it scales down to ${autoscaler.max}.`
+    const fixed = autoscaler.min >= autoscaler.max ? ' Its minimum now equals its maximum, so it stays there.' : ''
+    return ['replicas', `${excess}${fixed} Raise “max” or lower “replicas”.`]
+  }
+  if (autoscaler.min >= autoscaler.max && replicas === autoscaler.max)
+    return ['autoscaler', `The autoscaler has no effect: its minimum and maximum are both ${replicas}.`]
+  const peak = peakUtilisation(service)
+  const { tolerance } = defaultControllerFlags
+  return (
+    peak <= autoscaler.target * (1 + tolerance) && [
+      'autoscaler.target',
+      `The autoscaler never adds a replica: utilisation must exceed the target by ${formatPercent(tolerance)}, ` +
+        `and cannot rise above ${formatPercent(peak)}.`,
+    ]
+  )
+}
+
+export const autoscalerFormat: ServiceFormat<AutoscalerSpec> = {
+  section,
+  derived: [{ key: 'autoscaler.min', sources: ['replicas', 'autoscaler.max'], compute: Math.min }],
+  check,
+  warnings: (service) => [findIneffective(service)],
+}

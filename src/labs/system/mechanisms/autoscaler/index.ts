@@ -1,0 +1,67 @@
+import { formatCount, formatNumber, formatPercent } from '../../../../base/units.ts'
+import { gauge, lines, referenceLine, series } from '../../../../contract/declare.ts'
+import type { SideEffect } from '../../../../contract/fault-response.ts'
+import type { Params } from '../../../../contract/param.ts'
+import { serviceDiagramKey } from '../../diagrams/parts.ts'
+import type { Plan, ServicePlan } from '../../model/plan.ts'
+import { plainTitle } from '../../titles.ts'
+import { CYCLES } from '../curves.ts'
+import type { ServiceMechanism } from '../mechanism.ts'
+
+function sideEffects(_: Plan, service: ServicePlan): readonly SideEffect[] {
+  const name = plainTitle(service)
+  const replicas = `${service.name}.replicas`
+  const scaling: SideEffect = {
+    probes: [replicas],
+    describe(run, baseline) {
+      const own = run(replicas)
+      const usual = baseline(replicas)
+      const changes = [...own].map((count, i) => count - usual[i]!)
+      const fewest = Math.min(...changes)
+      const most = Math.max(...changes)
+      const at = changes.indexOf(-fewest >= most ? fewest : most)
+      if (Math.abs(changes[at]!) <= usual[at]! / 4) return undefined
+      const direction = changes[at]! < 0 ? 'down' : 'up'
+      return `The autoscaler scaled ${name} ${direction} to ${formatCount(own[at]!, 'replicas')} instead of ${usual[at]}.`
+    },
+  }
+  return [scaling]
+}
+
+export const autoscaler: ServiceMechanism = {
+  isIn: (service) => service.autoscaler !== undefined,
+  probes: (_, { index, title }) => ({
+    utilisation: gauge(`${title}: scaling metric`, 'share', ({ services }) => services[index]!.workload.utilisation),
+  }),
+  charts(_, { name }) {
+    const target = referenceLine<Params>('target', (params) => Number(params[`${name}.autoscaler.target`]))
+    return [
+      lines(
+        `${name}.scaling`,
+        'Scaling metric',
+        '%',
+        'The autoscaler has no measurement yet.',
+        [series(`${name}.utilisation`, 'utilisation', 'solid')],
+        { floor: 1, stepped: true, marks: [target] },
+      ),
+    ]
+  },
+  diagrams: (_, node) => [
+    {
+      key: serviceDiagramKey(node, 'autoscaler'),
+      tab: 'Autoscaler',
+      highlight({ services }, params) {
+        const { desired, utilisation } = services[node.index]!.workload
+        const target = formatPercent(Number(params[`${node.name}.autoscaler.target`]))
+        const ratio = Number.isNaN(utilisation) ? {} : { ratio: `${formatPercent(utilisation)} ÷ ${target}` }
+        return { current: [], notes: { replicas: formatNumber(desired), ...ratio } }
+      },
+      omits: () => ['outside', 'disabled'],
+    },
+  ],
+  reactions(_, service) {
+    const { period, scaleDownWindow } = service.spec.autoscaler!
+    return [[scaleDownWindow + CYCLES * period + service.spec.startupTime, `the autoscaler of ${plainTitle(service)}`]]
+  },
+  sideEffects,
+}
