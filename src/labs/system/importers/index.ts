@@ -10,8 +10,8 @@ import { parseSystem } from '../spec/parse.ts'
 import { detectTopology } from './detect.ts'
 import { readFlowchart } from './flowchart.ts'
 import { readManifests } from './manifests.ts'
-import { type Mechanisms, readCallMechanisms, readServiceMechanisms } from './mechanisms.ts'
-import { SettingError } from './values.ts'
+import { readCallMechanisms, readServiceMechanisms } from './mechanisms.ts'
+import { type Mechanisms, SettingError } from './values.ts'
 import { writeTopology } from './write.ts'
 
 export const MAX_IMPORT_LENGTH = MAX_INPUT_LENGTH

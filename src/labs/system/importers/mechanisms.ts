@@ -1,9 +1,8 @@
 import { formatDuration } from '../../../base/units.ts'
 import type { ImportFailure } from '../../../contract/lesson.ts'
-import { libraryDefaults } from '../../../engines/circuit-breaker/profile.ts'
-import { findBreakers, type ImportedBreaker } from '../../../formats/config/breakers.ts'
+import { findBreakers } from '../../../formats/config/breakers.ts'
 import { selectByName } from '../../../formats/config/choose.ts'
-import { hasUnreadableValue, noticeIf, readFirst } from '../../../formats/config/config.ts'
+import { noticeIf, readFirst } from '../../../formats/config/config.ts'
 import { readObjects } from '../../../formats/config/kubernetes.ts'
 import { type RateLimit, sustainedRate } from '../../../formats/config/limits/limit.ts'
 import { readRateLimits } from '../../../formats/config/limits/read.ts'
@@ -12,19 +11,10 @@ import { getObjectName } from '../../../formats/config/rollout/plan.ts'
 import type { CallPolicy } from '../../../formats/config/timeouts/policy.ts'
 import { readCallPolicy } from '../../../formats/config/timeouts/read.ts'
 import { describeFailures, type Notice, noticeTexts } from '../../../formats/syntax/notice.ts'
-import { activeBreakerKeys, breakerSettingNames } from '../mechanisms/breaker/settings.ts'
-import type { Value } from '../spec/edit.ts'
+import { mapBreaker } from '../mechanisms/breaker/importer.ts'
 import { callSection, serviceSection } from '../spec/fields.ts'
 import { readAutoscaler } from './autoscaler.ts'
-import { toSettings } from './values.ts'
-
-/** Settings for one service or call. An undefined value removes the setting. */
-export interface Mechanisms {
-  readonly settings: Readonly<Record<string, Value | undefined>>
-  readonly notices: readonly Notice[]
-  /** The entries of the file that the user can choose from. */
-  readonly names?: readonly string[] | undefined
-}
+import { type Mechanisms, toSettings } from './values.ts'
 
 /** A service has one limit for all of its callers, so a limit for each user or address is used only if there is no other. */
 function selectServiceLimit(set: RateLimitSet): ReturnType<typeof selectLowestRate> {
@@ -73,36 +63,6 @@ async function readHpa(text: string, wanted?: string): Promise<Mechanisms | Impo
   return autoscaler
     ? { settings: { autoscaler }, notices, ...chosen.choice }
     : { failed: noticeTexts(notices).join(' ') }
-}
-
-function mapBreaker({ library: profile, notices, settings }: ImportedBreaker): Mechanisms {
-  const keys = activeBreakerKeys(profile, settings.window === 'time')
-  const given: Readonly<Record<string, unknown>> = settings
-  const defaults: Readonly<Record<string, unknown>> = libraryDefaults[profile]
-  const names: readonly string[] = keys.map((key) => breakerSettingNames[key])
-  const values = keys.map((key, index) => [key, given[names[index]!] ?? defaults[names[index]!]])
-  const neutral: Readonly<Record<string, unknown>> = { ...defaults, fallback: false, recovery: 'onAdmit' }
-  const unused = Object.entries(given).filter(
-    ([name, value]) =>
-      value !== undefined &&
-      ![...names, 'window', 'callTimeout'].includes(name) &&
-      value !== (name.startsWith('counts') ? true : neutral[name]),
-  )
-  const words = unused.map(([name]) => name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`))
-  return {
-    settings: {
-      ...toSettings(callSection, { timeout: settings.callTimeout }),
-      breaker: toSettings(callSection.sections!['breaker']!, { profile, ...Object.fromEntries(values) }),
-    },
-    notices: [
-      ...noticeIf(words[0], `Breaker settings that only the circuit breaker lab simulates: ${words.join(', ')}.`),
-      ...notices,
-      ...noticeIf(
-        hasUnreadableValue(notices),
-        'The library’s defaults are simulated instead of unreadable values. The call’s breaker settings show them.',
-      ),
-    ],
-  }
 }
 
 const jitters = { full: 'full', envoy: 'full', half: 'equal', grpc: 'none', fixed: 'none' } as const

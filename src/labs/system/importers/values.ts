@@ -1,3 +1,4 @@
+import type { Notice } from '../../../formats/syntax/notice.ts'
 import type { Value } from '../spec/edit.ts'
 import type { Section } from '../spec/field.ts'
 import { type FieldValue, readValue } from '../spec/values.ts'
@@ -34,4 +35,12 @@ export function toSettings(
     return [[key, written]]
   })
   return Object.fromEntries(entries)
+}
+
+/** Settings for one service or call. An undefined value removes the setting. */
+export interface Mechanisms {
+  readonly settings: Readonly<Record<string, Value | undefined>>
+  readonly notices: readonly Notice[]
+  /** The entries of the file that the user can choose from. */
+  readonly names?: readonly string[] | undefined
 }

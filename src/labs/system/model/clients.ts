@@ -1,5 +1,5 @@
-import { createBreaker } from '../../../engines/circuit-breaker/breaker.ts'
 import { createRetryBudget } from '../../../engines/retry-budget.ts'
+import { createBreakerState } from '../mechanisms/breaker/state.ts'
 import type { SystemContext } from './context.ts'
 import type { EdgePlan, ServicePlan } from './plan.ts'
 import { CLIENTS } from './topology.ts'
@@ -14,8 +14,7 @@ function createClient(world: SystemWorld, edge: EdgePlan, slot: number, ctx: Sys
   const startedAt = Math.max(0, world.services[edge.from]?.workload.pods[slot]?.container.startedAt ?? 0)
   const client: ClientState = {
     slot,
-    breaker: edge.breaker && createBreaker(edge.breaker, startedAt),
-    openedBy: 0,
+    ...createBreakerState(edge.breaker, startedAt),
     budget: createRetryBudget(edge.budget),
     // As in Envoy and gRPC, processes start at different replicas, or they would all select the same one at a time.
     position: slot === 0 ? 0 : ctx.edgeRandom[edge.index]!.balancer.below(1 << 20),

@@ -1,6 +1,6 @@
 import type { Handlers } from '../../../kits/events.ts'
 import { recoverWorkload } from '../controllers/index.ts'
-import { flushCache } from '../policies/cache.ts'
+import { flushCache } from '../mechanisms/cache/policy.ts'
 import { resumeStalled } from './calls.ts'
 import type { SystemContext } from './context.ts'
 import { controlOf } from './control.ts'

@@ -4,7 +4,7 @@ import { HOLDING_WORKER, type Phase, PROCESSING, QUEUED } from '../../../kits/re
 import { ADMITTED, OPEN_ENDED } from '../../../kits/requests/hooks.ts'
 import { drawServiceTime } from '../../../kits/service-time.ts'
 import { isServing } from '../controllers/pool.ts'
-import { limiterAllows } from '../policies/rate-limit.ts'
+import { limiterAllows } from '../mechanisms/rate-limit/policy.ts'
 import { abandonCalls, continueRequest } from './calls.ts'
 import type { SystemContext } from './context.ts'
 import { probeCpuTime, startCpuWork, stopCpuWork } from './cpu.ts'

@@ -3,13 +3,13 @@ import type { Millis } from '../../../base/units.ts'
 import type { Codel } from '../../../engines/backpressure/codel.ts'
 import type { Peer } from '../../../engines/balance.ts'
 import { type Cache, createCache } from '../../../engines/cache/cache.ts'
-import type { Breaker } from '../../../engines/circuit-breaker/breaker.ts'
 import { type TokenBucket, tokenBucket } from '../../../engines/rate-limit/token-bucket.ts'
 import type { RetryBudget } from '../../../engines/retry-budget.ts'
 import { createRequests, type Requests } from '../../../kits/requests/calls.ts'
 import { createPool, type ReplicaPool } from '../controllers/pool.ts'
 import { createWorkload, type Workload } from '../controllers/workload.ts'
 import type { Status } from '../diagrams/status-machine.ts'
+import type { BreakerState } from '../mechanisms/breaker/state.ts'
 import { createHealth, type Health } from './health.ts'
 import type { EdgePlan, Plan, ServicePlan } from './plan.ts'
 import { logicalCallColumns, rowColumns } from './rows.ts'
@@ -74,12 +74,9 @@ export interface ServiceState extends Measured {
 }
 
 /** What one calling process keeps in memory for one call. A traffic source counts as one process. */
-export interface ClientState {
+export interface ClientState extends BreakerState {
   /** The calling replica's slot. */
   readonly slot: number
-  breaker: Breaker | undefined
-  /** Number of the event in which the breaker last opened. */
-  openedBy: number
   readonly budget: RetryBudget
   /** Round robin's position among the ready replicas. Other balancers break ties from there. */
   position: number

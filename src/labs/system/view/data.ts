@@ -1,10 +1,9 @@
 import type { View } from '../../../contract/lab.ts'
 import type { Params } from '../../../contract/param.ts'
 import { countReplicas, isActive } from '../controllers/pool.ts'
+import { type BreakerCounts, countBreakers } from '../mechanisms/breaker/policy.ts'
 import type { System } from '../model/system.ts'
 import type { Measured, ServiceState, SystemWorld } from '../model/world.ts'
-
-import { type BreakerCounts, countBreakers } from '../policies/breaker.ts'
 
 /** Requests during the last second. */
 export interface Flow {

@@ -4,12 +4,12 @@ import { edgeDiagramKey } from '../../diagrams/parts.ts'
 import type { Observed } from '../../lesson/observed.ts'
 import type { EdgePlan } from '../../model/plan.ts'
 import { edgeSpec } from '../../model/topology.ts'
-import { countBreakers, listBreakers, reconfigureBreakers } from '../../policies/breaker.ts'
 import type { CallSpec } from '../../spec/types.ts'
 import type { EdgeMechanism } from '../mechanism.ts'
 import { linkName } from '../names.ts'
 import { longestWait } from '../retry/index.ts'
 import { createBreakerExporters } from './exporters.ts'
+import { countBreakers, listBreakers, reconfigureBreakers } from './policy.ts'
 
 /** Transitions that no supported breaker profile takes with the settings of the format. */
 const unusedBreakerParts = ['renews', 'opensSlow', 'prolongs', 'givesUp', 'presumes', 'forces', 'disables', 'resets']

@@ -4,11 +4,11 @@ import type { Curves, SideEffect } from '../../../../contract/fault-response.ts'
 import { populationOf } from '../../../../engines/cache/cache.ts'
 import { edgeDiagramKey } from '../../diagrams/parts.ts'
 import type { EdgePlan, Plan } from '../../model/plan.ts'
-import { warmCache } from '../../policies/cache.ts'
 import { plainTitle } from '../../titles.ts'
 import { increases, MIN_SAMPLE } from '../curves.ts'
 import type { EdgeMechanism } from '../mechanism.ts'
 import { linkName } from '../names.ts'
+import { warmCache } from './policy.ts'
 
 /** A fault is not held until a longer TTL expires. Flushing the cache shows the effect of losing it. */
 const MAX_AWAITED_TTL: Millis = 300_000

@@ -1,8 +1,8 @@
 import { gauge } from '../../../../contract/declare.ts'
 import { tokensAt } from '../../../../engines/rate-limit/token-bucket.ts'
-import { reconfigureLimiter } from '../../policies/rate-limit.ts'
 import type { ServiceMechanism } from '../mechanism.ts'
 import { createRateLimitExporters } from './exporters.ts'
+import { reconfigureLimiter } from './policy.ts'
 
 export const rateLimit: ServiceMechanism = {
   isIn: (service) => service.rateLimit !== undefined,

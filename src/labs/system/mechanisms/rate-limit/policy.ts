@@ -1,9 +1,9 @@
-import type { Millis } from '../../../base/units.ts'
-import { tryAcquire } from '../../../engines/rate-limit/algorithm.ts'
-import { createDecision } from '../../../engines/rate-limit/decision.ts'
-import { tokenBucket } from '../../../engines/rate-limit/token-bucket.ts'
-import type { ServicePlan } from '../model/plan.ts'
-import type { ServiceState } from '../model/world.ts'
+import type { Millis } from '../../../../base/units.ts'
+import { tryAcquire } from '../../../../engines/rate-limit/algorithm.ts'
+import { createDecision } from '../../../../engines/rate-limit/decision.ts'
+import { tokenBucket } from '../../../../engines/rate-limit/token-bucket.ts'
+import type { ServicePlan } from '../../model/plan.ts'
+import type { ServiceState } from '../../model/world.ts'
 
 const decision = createDecision()
 

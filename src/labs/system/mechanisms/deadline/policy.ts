@@ -1,7 +1,7 @@
-import type { Millis } from '../../../base/units.ts'
-import { propagatedDeadline } from '../../../engines/deadline.ts'
-import type { EdgePlan } from '../model/plan.ts'
-import type { SystemWorld } from '../model/world.ts'
+import type { Millis } from '../../../../base/units.ts'
+import { propagatedDeadline } from '../../../../engines/deadline.ts'
+import type { EdgePlan } from '../../model/plan.ts'
+import type { SystemWorld } from '../../model/world.ts'
 
 /** Returns the deadline that was sent with a request. Without `grpc-timeout`, a server assumes that there is none. */
 export const receivedDeadline = ({ requests: { calls } }: SystemWorld, row: number): Millis =>

@@ -1,9 +1,9 @@
-import type { Millis } from '../../../base/units.ts'
-import { backoffDelay } from '../../../engines/backoff.ts'
-import { acquireRetry } from '../../../engines/retry-budget.ts'
-import type { SystemContext } from '../model/context.ts'
-import type { EdgePlan } from '../model/plan.ts'
-import type { ClientState } from '../model/world.ts'
+import type { Millis } from '../../../../base/units.ts'
+import { backoffDelay } from '../../../../engines/backoff.ts'
+import { acquireRetry } from '../../../../engines/retry-budget.ts'
+import type { SystemContext } from '../../model/context.ts'
+import type { EdgePlan } from '../../model/plan.ts'
+import type { ClientState } from '../../model/world.ts'
 
 /** Returned by `planRetry` when the call has failed for good. */
 export const NO_RETRY = -1

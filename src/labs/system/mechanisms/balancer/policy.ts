@@ -1,9 +1,9 @@
-import type { Millis } from '../../../base/units.ts'
-import { createPeers, pickBackend, releaseBackend } from '../../../engines/balance.ts'
-import { exp, log } from '../../../sim/exact.ts'
-import type { SystemContext } from '../model/context.ts'
-import type { EdgePlan } from '../model/plan.ts'
-import type { ClientState } from '../model/world.ts'
+import type { Millis } from '../../../../base/units.ts'
+import { createPeers, pickBackend, releaseBackend } from '../../../../engines/balance.ts'
+import { exp, log } from '../../../../sim/exact.ts'
+import type { SystemContext } from '../../model/context.ts'
+import type { EdgePlan } from '../../model/plan.ts'
+import type { ClientState } from '../../model/world.ts'
 
 const maths = { exp, log }
 

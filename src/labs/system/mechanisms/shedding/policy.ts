@@ -1,11 +1,11 @@
-import { canDrop, createCodel, dropDelayedItems, recordDequeue } from '../../../engines/backpressure/codel.ts'
-import { passesDeadlineCheck } from '../../../engines/deadline.ts'
-import { REFUSED } from '../../../kits/faults.ts'
-import { recordTrail } from '../../../machine/trail.ts'
-import type { SystemContext } from '../model/context.ts'
-import type { ServicePlan } from '../model/plan.ts'
-import type { SystemWorld } from '../model/world.ts'
-import { receivedDeadline } from './deadline.ts'
+import { canDrop, createCodel, dropDelayedItems, recordDequeue } from '../../../../engines/backpressure/codel.ts'
+import { passesDeadlineCheck } from '../../../../engines/deadline.ts'
+import { REFUSED } from '../../../../kits/faults.ts'
+import { recordTrail } from '../../../../machine/trail.ts'
+import type { SystemContext } from '../../model/context.ts'
+import type { ServicePlan } from '../../model/plan.ts'
+import type { SystemWorld } from '../../model/world.ts'
+import { receivedDeadline } from '../deadline/policy.ts'
 
 /** Whether a queued request has waited too long for the service's policy or for its propagated deadline. */
 function isTooLate(world: SystemWorld, { shedding, timing }: ServicePlan, row: number, ctx: SystemContext): boolean {

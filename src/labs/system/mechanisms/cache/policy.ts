@@ -1,9 +1,9 @@
-import type { Millis } from '../../../base/units.ts'
-import { invalidate, lookup, recordRefreshEnd, recordRefreshStart, store } from '../../../engines/cache/cache.ts'
-import { recordTrail } from '../../../machine/trail.ts'
-import type { SystemContext } from '../model/context.ts'
-import type { EdgePlan } from '../model/plan.ts'
-import type { EdgeState } from '../model/world.ts'
+import type { Millis } from '../../../../base/units.ts'
+import { invalidate, lookup, recordRefreshEnd, recordRefreshStart, store } from '../../../../engines/cache/cache.ts'
+import { recordTrail } from '../../../../machine/trail.ts'
+import type { SystemContext } from '../../model/context.ts'
+import type { EdgePlan } from '../../model/plan.ts'
+import type { EdgeState } from '../../model/world.ts'
 
 /** Returned by `readCache` for a hit. */
 export const HIT = -1
