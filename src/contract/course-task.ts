@@ -97,6 +97,8 @@ export interface Verdict<Run> {
   readonly run?: { readonly scenario: Run; readonly position: Position }
   /** Table tasks only: why each wrong cell is wrong, by its key. */
   readonly cells?: Readonly<Record<string, string>>
+  /** Table tasks only: `cells` lists empty or unreadable entries. Nothing was judged, so this is not an attempt. */
+  readonly isIncomplete?: boolean
 }
 
 /** Returns a design slot's task as a requirement of a diagram task. */

@@ -1,5 +1,6 @@
 import type { DiagramTask, SettingsTask } from './course-task.ts'
 import type { Params } from './param.ts'
+import type { TableTask } from './table-task.ts'
 
 /** A task of the course. Each exercise exports three as `tasks` from `lesson/tasks.ts`; the page finds that file by name. */
-export type CourseTask<P extends Params = Params> = DiagramTask<P> | SettingsTask<P>
+export type CourseTask<P extends Params = Params> = DiagramTask<P> | SettingsTask<P> | TableTask<P>

@@ -20,6 +20,7 @@ import { LAST_EVENT } from '../scenario/valid-values.ts'
 import { type AnyRun, runToCondition, startRun } from './condition.ts'
 import { takeReadings } from './demonstration.ts'
 import { advanceOrThrow } from './limit-diagnosis.ts'
+import { checkTable } from './table-check.ts'
 import { type DesignTaskResult, runDesignTask } from './task.ts'
 
 /** The number of test scenarios of a diagram's requirement, unless it sets its own. */
@@ -137,6 +138,8 @@ export function checkTask(lab: AnyLab, task: CourseTask, answer: TaskAnswer): Ta
   switch (task.kind) {
     case 'diagram':
       return checkDiagram(lab, task, answer)
+    case 'table':
+      return checkTable(lab, task.table, answer)
     case 'settings':
       return judge(task.requirements.map((requirement) => trySettings(lab, task, requirement, answer)))
   }

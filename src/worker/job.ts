@@ -10,6 +10,7 @@ import { runPreset } from '../experiment/preset-result.ts'
 import { demonstrateWarning } from '../experiment/proof.ts'
 import { type AnyViolationSearch, searchForViolation } from '../experiment/search.ts'
 import { measureRun } from '../experiment/sweep.ts'
+import { solveTable } from '../experiment/table-check.ts'
 import { runDesignTask, TASK_SCENARIO_COUNT } from '../experiment/task.ts'
 import { checkTask } from '../experiment/task-check.ts'
 import { measureTheoryRow, theoryRows } from '../experiment/theory-check.ts'
@@ -42,6 +43,10 @@ export function* executeJob(
         kind: 'check',
         verdict: checkTask(lab, findByKey(lab, 'task', tasks, job.task), job.answer),
       })
+    case 'table': {
+      const tables = tasks.filter((task) => task.kind === 'table')
+      return yield completed({ kind: 'table', table: solveTable(lab, findByKey(lab, 'table', tables, job.task).table) })
+    }
     case 'theory': {
       const theory = findByKey(lab, 'theory check', lab.theory, job.law)
       return yield* runSteps(

@@ -4,6 +4,7 @@ import type { Caption, Evidence, Highlight } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
 import type { DemonstrationRun } from '../contract/lesson-step.ts'
 import type { ParamValues } from '../contract/param.ts'
+import type { SolvedTable } from '../contract/table-task.ts'
 import type { CausalChainEntry, RecentRequests, TracedCause, TraceQuery, TraceResult } from '../contract/tracing.ts'
 import type { VisibleDiagram } from '../contract/visible-parts.ts'
 import type { ChallengeResult } from '../experiment/challenge.ts'
@@ -244,6 +245,8 @@ export type Job =
   | { readonly kind: 'task'; readonly lab: string; readonly task: string; readonly params: Scenario['params'] }
   /** Judges an answer to a task of the course. */
   | { readonly kind: 'check'; readonly lab: string; readonly task: string; readonly answer: ParamValues }
+  /** Reads the cells of a table task from its run. */
+  | { readonly kind: 'table'; readonly lab: string; readonly task: string }
   /** Simulates the reference points of a theoretical result, for comparison with its formula. */
   | { readonly kind: 'theory'; readonly lab: string; readonly law: string; readonly seed: number }
   /** Runs a preset and its baseline to the preset's pause point. */
@@ -277,6 +280,7 @@ export type JobResult =
   | { readonly kind: 'challenge'; readonly seeds: readonly ChallengeResult[] }
   | { readonly kind: 'task'; readonly runs: readonly DesignTaskResult[] }
   | { readonly kind: 'check'; readonly verdict: TaskVerdict }
+  | { readonly kind: 'table'; readonly table: SolvedTable }
   | { readonly kind: 'theory'; readonly points: readonly TheoryPoint[] }
   | { readonly kind: 'demonstration'; readonly outcome: DemonstrationResult | undefined }
   | { readonly kind: 'preset'; readonly outcome: PresetResult | undefined }

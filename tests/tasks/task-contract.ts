@@ -4,7 +4,9 @@ import { labOf } from '../../src/contract/derive.ts'
 import { DESIGN, designOf } from '../../src/contract/design-slot.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { findStepChart, findStepPicture, listStepMetrics } from '../../src/contract/step-screen.ts'
+import { formatAnswer, listInputCells } from '../../src/contract/table-cells.ts'
 import type { CourseTask } from '../../src/contract/task-kinds.ts'
+import { solveTable } from '../../src/experiment/table-check.ts'
 import { checkTask } from '../../src/experiment/task-check.ts'
 import { loadTasks } from '../../src/labs/task-catalog.ts'
 
@@ -27,7 +29,7 @@ function* checkDeclaration(base: AnyLab, task: CourseTask): Iterable<string> {
   if (Math.max(problem.length, explanation.length) > MAX_TEXT_LENGTH) yield 'the problem or explanation is too long'
   if (hints.length < 2 || hints.length > 4) yield 'there must be two to four hints'
   for (const hint of hints) if (hint.length > MAX_HINT_LENGTH) yield `this hint is too long: ${hint}`
-  if (String(Object.keys(starter).sort()) !== String(Object.keys(reference).sort()))
+  if (task.kind !== 'table' && String(Object.keys(starter).sort()) !== String(Object.keys(reference).sort()))
     yield 'the starter and the reference name different values'
   if (screen.picture && findStepPicture(lab, screen)?.key !== screen.picture) yield `${screen.picture} is not a view`
   if (screen.diagram && !lab.diagrams.some(({ key }) => key === screen.diagram)) yield `${screen.diagram} is no diagram`
@@ -39,6 +41,12 @@ function* checkDeclaration(base: AnyLab, task: CourseTask): Iterable<string> {
   if (task.kind === 'diagram' && !lab.designSlot?.review(designOf(starter)).runs) yield 'the starter cannot run'
 }
 
+/** A table's reference is what its run shows. */
+function referenceOf(lab: AnyLab, task: CourseTask): TaskAnswer {
+  if (task.kind !== 'table') return task.reference
+  return Object.fromEntries(listInputCells(solveTable(lab, task.table)).map((cell) => [cell.key, formatAnswer(cell)]))
+}
+
 /** Proves a lab's tasks: the starter and typical mistakes fail with their cause, and correct answers pass. */
 export async function describeTasks(lab: AnyLab, answers: Readonly<Record<string, TestAnswers>>): Promise<void> {
   const tasks = await loadTasks(lab.id)
@@ -47,7 +55,7 @@ export async function describeTasks(lab: AnyLab, answers: Readonly<Record<string
   })
   describe.each(tasks.map((task) => [task.key, task] as const))('task %s', (key, task) => {
     const { correct = [], mistakes = {} } = answers[key] ?? {}
-    const check = (answer: TaskAnswer) => checkTask(lab, task, { ...task.reference, ...answer })
+    const check = (answer: TaskAnswer) => checkTask(lab, task, { ...referenceOf(lab, task), ...answer })
     const outcomeOf = (answer: TaskAnswer): string => {
       const { passed, text } = check(answer)
       return passed ? 'passed' : text

@@ -93,6 +93,12 @@ test('the tables of two running nodes can be loaded', () => {
   expect(rows().find(({ member }) => member === 'n3')).toEqual({ member: 'n3', merged: 'dead v0', rule: 'equal' })
 })
 
+test('the tables of two nodes on opposite sides of a partition are shown at once', () => {
+  const run = play(30_000, { nodes: 7, observer: 2, rumors: false }, [{ at: 1000, do: 'partition' }])
+  show('merge', readMembershipTables(run.world, run.params, run.now))
+  expect(rows()[0]).toEqual({ member: 'n0', merged: 'dead v0', rule: 'state precedence (remote)' })
+})
+
 test('the legend counts the nodes in each state', () => {
   const run = play(1500, { watch: 'off', nodes: 100 }, [{ at: 700, do: 'crash', with: { node: 9 } }])
   const data = readPropagationFrame(run.world, run.params, run.now)

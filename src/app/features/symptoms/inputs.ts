@@ -1,6 +1,6 @@
+import { parseInShownUnit } from '../../../base/quantity-text.ts'
 import { formatSetting } from '../../../base/units.ts'
 import { describeLimit, roundToValid, validRange } from '../../../contract/range.ts'
-import { parseInShownUnit } from '../../ui/controls/field-text.ts'
 import type { Symptom, SymptomField, SymptomInputs } from './symptom.ts'
 
 /** The raw text of each field, by name. */

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useState } from 'react'
+import { type ParsedInput, parseInShownUnit } from '../../../base/quantity-text.ts'
 import { MAX_RUN_DURATION } from '../../../scenario/valid-values.ts'
-import { type ParsedInput, parseInShownUnit } from './field-text.ts'
 
 /** Unit and range of a field for a time in a run. */
 export const secondsFieldProps = { unit: 's', min: 0, max: MAX_RUN_DURATION / 1000 }

@@ -16,7 +16,7 @@ import { StateShape } from './StateShape.tsx'
 const alive = (version: number): MembershipEntry => ({ state: 'alive', version })
 const dead = (version: number): MembershipEntry => ({ state: 'dead', version })
 
-/** The tables shown initially. */
+/** The tables shown initially, unless a partition separates the two nodes whose tables can be loaded. */
 const example = {
   local: { A: alive(5), B: alive(3), C: dead(2) },
   remote: { A: alive(4), B: dead(4), D: alive(1) },
@@ -32,11 +32,12 @@ interface Draft {
 
 /** Editor for two membership tables that shows the merge result and deciding rule for each member. */
 export function Merge({ data }: { readonly data: unknown }) {
-  const [draft, setDraft] = useState<Draft>(example)
+  const live = data as MembershipTablePair
+  const [edited, setDraft] = useState<Draft>()
+  const draft: Draft = edited ?? (live.isSplit ? { local: live.localTable, remote: live.remoteTable } : example)
   const [config, setConfig] = useState<MergeConfig>({ rule: 'incarnation', remoteDead: 'dead' })
   const rows = mergeTables(draft.local, draft.remote, config)
   const back = mergeTables(draft.remote, draft.local, config)
-  const live = data as MembershipTablePair
   const edit = (side: keyof Draft, member: string, entry: MembershipEntry | undefined): void => {
     const { [member]: _, ...rest } = draft[side]
     setDraft({ ...draft, [side]: entry ? { ...rest, [member]: entry } : rest })

@@ -5,8 +5,8 @@ import {
   formatFieldUnit,
   formatFieldValue,
   parseFieldInput,
-  parseInShownUnit,
 } from '../../../../src/app/ui/controls/field-text.ts'
+import { parseInShownUnit } from '../../../../src/base/quantity-text.ts'
 import type { NumberParam } from '../../../../src/contract/param.ts'
 
 const common = { kind: 'number', group: 'mechanism', label: 'x', help: '', default: 0 } as const

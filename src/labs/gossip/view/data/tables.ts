@@ -11,10 +11,12 @@ export interface MembershipTablePair {
   readonly remote: string
   readonly localTable: MembershipTable
   readonly remoteTable: MembershipTable
+  /** Whether a partition separates the two nodes. */
+  readonly isSplit: boolean
 }
 
 /** Maximum number of members per table. */
-const MAX = 6
+const MAX = 8
 
 /** Reads the tables of the observer and the next running node, preferring members that have not converged. */
 export function readMembershipTables(
@@ -36,6 +38,7 @@ export function readMembershipTables(
     remote: `n${other}`,
     localTable: tableOf(swim, stats.observer, members),
     remoteTable: tableOf(swim, other, members),
+    isSplit: replicas.network.side[stats.observer] !== replicas.network.side[other],
   }
 }
 

@@ -1,0 +1,39 @@
+import { useEffect, useEffectEvent } from 'react'
+import type { TaskAnswer } from '../../../contract/course-task.ts'
+import type { AnyLab } from '../../../contract/lab.ts'
+import type { TableTask } from '../../../contract/table-task.ts'
+import { buildScenario } from '../../../scenario/recipe.ts'
+import type { TaskVerdict } from '../../../scenario/task-run.ts'
+import { useBackgroundJob } from '../../state/use-job.ts'
+import { LoadError } from '../../ui/LoadError.tsx'
+import { AnswerTable } from './AnswerTable.tsx'
+
+interface TaskTableProps {
+  readonly lab: AnyLab
+  readonly task: TableTask
+  readonly answer: TaskAnswer
+  /** The verdict on `answer`, if it has been checked. */
+  readonly verdict: TaskVerdict | undefined
+  readonly showReference: boolean
+  readonly onChange: (answer: TaskAnswer) => void
+  readonly onShowRun: (run: NonNullable<TaskVerdict['run']>) => void
+}
+
+/** A table task's table. Its given cells are measured too, so it appears once the worker has run the scenario. */
+export function TaskTable({ lab, task, answer, verdict, showReference, onChange, onShowRun }: TaskTableProps) {
+  const { failure, progress, retry, start } = useBackgroundJob()
+  const load = useEffectEvent((id: string, key: string) => start({ kind: 'table', lab: id, task: key }))
+  useEffect(() => load(lab.id, task.key), [lab.id, task.key])
+  if (failure !== undefined) return <LoadError what="The table" failure={failure} onRetry={retry} />
+  if (progress?.result.kind !== 'table') return <p className="note">Preparing the table…</p>
+  return (
+    <AnswerTable
+      table={progress.result.table}
+      entries={answer}
+      verdict={verdict}
+      showsReference={showReference}
+      onChange={onChange}
+      onOpen={({ position }) => onShowRun({ scenario: buildScenario(lab, task.table.scenario), position })}
+    />
+  )
+}

@@ -1,0 +1,130 @@
+import { type DiagramRequirement, requireDesignTask } from '../../../contract/course-task.ts'
+import { VERSION_MARKER } from '../../../contract/design-slot.ts'
+import type { StepScreen } from '../../../contract/lesson-step.ts'
+import { defineTableTask } from '../../../contract/table-task.ts'
+import type { CourseTask } from '../../../contract/task-kinds.ts'
+import { stateDiagram } from '../../../design/design-slot.ts'
+import { designSlot } from '../design/index.ts'
+import type { params } from '../params/index.ts'
+import { matrixTable } from './matrix-table.ts'
+
+type P = typeof params
+
+const fleet: StepScreen<P> = { metrics: ['servedShare', 'actions', 'instanceHours'], chart: 'instances' }
+
+const scalesUp = requireDesignTask(designSlot, 'add', { title: 'Add instances when the load rises' })
+const scalesDown = requireDesignTask(designSlot, 'remove', { title: 'Remove them after the peak' })
+const waits = requireDesignTask(designSlot, 'cooldown', { title: 'Do not overshoot when instances take 90 s to start' })
+
+const toleratesLag: DiagramRequirement = {
+  ...scalesDown,
+  key: 'lag',
+  title: 'Scale at most 7 times when metrics are 45 s late',
+  fixed: { ...scalesDown.fixed, metricLag: 45_000 },
+  goals: [
+    { probe: 'actions', atMost: 7 },
+    { probe: 'servedShare', atLeast: 0.85 },
+    { probe: 'desired', atMost: 2 },
+  ],
+}
+
+const flowchart = (...edges: readonly string[]): string =>
+  [
+    'flowchart TD',
+    VERSION_MARKER,
+    'Reading --> Cooling{now < cooldownEnd?}',
+    'High{CPU > 80%?}',
+    'Low{CPU < 30%?}',
+    'Up[add, cooldownEnd = now + 2 min]',
+    'Down[remove, cooldownEnd = now + 1 min]',
+    'Keep[hold]',
+    ...edges,
+  ].join('\n  ')
+
+const states = [
+  VERSION_MARKER,
+  '[*] --> Stable',
+  'ScalingUp : entry / add',
+  'ScalingDown : entry / remove',
+  'Cooldown : evaluation / hold',
+  'Stable --> ScalingUp : evaluation [CPU > 80%]',
+  'Stable --> ScalingDown : evaluation [CPU < 30%]',
+]
+
+export const tasks: readonly CourseTask<P>[] = [
+  {
+    key: '5.1',
+    kind: 'diagram',
+    problem:
+      'This flowchart runs every 15 s with the latest CPU reading. It has three questions and three decisions, and each ' +
+      'scaling decision starts a **cooldown**. Connect them, so that the instances follow a load peak of about six minutes.',
+    starter: { design: flowchart() },
+    requirements: [scalesUp, scalesDown, waits],
+    hints: [
+      'Each question needs a Yes edge and a No edge. The first one asks whether a cooldown is still running.',
+      'During a cooldown the last action has not taken effect yet, so hold. Otherwise look at the CPU.',
+      'Ask whether CPU is high: Yes adds. If not, ask whether it is low: Yes removes and No holds.',
+    ],
+    reference: {
+      design: flowchart(
+        'Cooling -->|Yes| Keep',
+        'Cooling -->|No| High',
+        'High -->|Yes| Up',
+        'High -->|No| Low',
+        'Low -->|Yes| Down',
+        'Low -->|No| Keep',
+      ),
+    },
+    explanation:
+      'Between the two thresholds the autoscaler holds, so an ordinary reading changes nothing. CPU stays high until ' +
+      'a new instance is ready, and the cooldown keeps that one shortage from being corrected several times.',
+    screen: fleet,
+    speed: 20,
+  },
+  {
+    key: '5.2',
+    kind: 'diagram',
+    problem:
+      'This autoscaler adds an instance when it enters **ScalingUp** and removes one when it enters **ScalingDown**. ' +
+      'It never leaves either state. Lead it back to Stable, so that it keeps following the load without **flapping**, ' +
+      'even if instances start slowly or metrics arrive late.',
+    starter: { design: stateDiagram(...states) },
+    requirements: [scalesDown, waits, toleratesLag],
+    hints: [
+      'If the autoscaler returns to Stable before its action shows in the metrics, it reacts to the same problem again.',
+      'The event “ready” reports that an action has completed. Late metrics show its effect only some time after that.',
+      'Lead both scaling states to Cooldown on “ready”. Return from Cooldown to Stable after about 60 s.',
+    ],
+    reference: {
+      design: stateDiagram(
+        ...states,
+        'ScalingUp --> Cooldown : ready',
+        'ScalingDown --> Cooldown : ready',
+        'Cooldown --> Stable : after 60 s',
+      ),
+    },
+    explanation:
+      'Waiting for “ready” covers the startup time, however long it is. The cooldown then covers the metric lag. Only ' +
+      'after both does a CPU reading describe the new instance count, so each action is judged before the next.',
+    screen: fleet,
+    speed: 20,
+  },
+  defineTableTask({
+    key: '5.3',
+    problem:
+      'CPU alone does not say how much capacity is missing. This autoscaler uses a **decision matrix** of three ' +
+      'metrics, and evaluates it every two minutes. For each evaluation, choose the action that the matrix asks for, and ' +
+      'enter the number of instances afterwards.',
+    table: matrixTable,
+    hints: [
+      'Try the rules in order. A rule with three conditions applies only if all three hold.',
+      'The matrix asks for an action at every evaluation. During a cooldown, the autoscaler skips that action.',
+      'The first scale-up is at 2 min, so its cooldown lasts until 5 min. Carry the instance count from row to row.',
+    ],
+    explanation:
+      'High memory and a high request rate confirm an overload and earn a larger step. A moderate CPU reading removes ' +
+      'an instance only if the other metrics agree. The cooldown is a separate check: it skips the action at 4 min.',
+    screen: { picture: 'matrix', metrics: [], chart: 'instances' },
+    speed: 20,
+  }),
+]

@@ -1,0 +1,173 @@
+import { requireDesignTask, type SettingsRequirement } from '../../../contract/course-task.ts'
+import { VERSION_MARKER } from '../../../contract/design-slot.ts'
+import type { ScenarioRecipe } from '../../../contract/lesson-step.ts'
+import { defineTableTask } from '../../../contract/table-task.ts'
+import type { CourseTask } from '../../../contract/task-kinds.ts'
+import { stateDiagram } from '../../../design/design-slot.ts'
+import { designSlot } from '../design/index.ts'
+import type { dependencies } from '../model/topology.ts'
+import type { params } from '../params/index.ts'
+import { dashboardTable } from './dashboard-table.ts'
+
+type P = typeof params
+type Dependency = (typeof dependencies)[number]
+
+const UNTIL = 24_000
+
+const outage = (dependency: Dependency, set: ScenarioRecipe<P>['set'] = {}) => ({
+  scenario: {
+    preset: 'cache-down',
+    keepActs: false,
+    set: { needsApi: 1, ...set },
+    acts: [{ at: 2000, set: { [dependency]: 'down' } }],
+  },
+  until: UNTIL,
+})
+
+const survives = (dependency: Dependency): SettingsRequirement<P> => ({
+  key: dependency,
+  title: `Without the ${dependency}, keep serving and report Degraded`,
+  ...outage(dependency),
+  claims: [
+    { value: 'removals', equals: 0 },
+    { value: 'count.flow.degrades', atLeast: 1 },
+  ],
+  misses: [
+    {
+      when: [{ value: 'removals', atLeast: 1 }],
+      text:
+        `The ${dependency} check is critical, so the replicas reported Unhealthy (503) and left the rotation. ` +
+        'The load balancer rejected {refused} requests that they could have served.',
+      moment: { probe: 'removals', atLeast: 1 },
+    },
+    {
+      when: [],
+      text: `No probe reads the ${dependency} check, so the replicas report Healthy and the outage goes unnoticed.`,
+      moment: { probe: 'failing', atLeast: 1 },
+    },
+  ],
+})
+
+const failsFast = (dependency: Dependency, name: string): SettingsRequirement<P> => ({
+  key: dependency,
+  title: `Without the ${name}, leave the rotation but do not restart`,
+  ...outage(dependency, { cacheHits: 0 }),
+  claims: [
+    { value: 'available', equals: 0 },
+    { value: 'count.container.livenessKills', equals: 0 },
+  ],
+  misses: [
+    {
+      when: [{ value: 'count.container.livenessKills', atLeast: 1 }],
+      text: `Liveness reads the ${name} check, so healthy processes were killed. A restart cannot repair the ${name}.`,
+      moment: { part: 'container.livenessKills' },
+    },
+    {
+      when: [],
+      text:
+        `Readiness still responds with 200 without the ${name}, so the replicas accepted {dependencyErrors} requests ` +
+        'that could only fail. It responds with 503 only if it reads a failing critical check.',
+      moment: { probe: 'failing', atLeast: 1 },
+    },
+  ],
+})
+
+const scopes = ['own', 'critical', 'all']
+
+const states = [VERSION_MARKER, '[*] --> Healthy', 'Healthy : asked / in rotation', 'Unhealthy : asked / out']
+
+export const tasks: readonly CourseTask<P>[] = [
+  {
+    key: '7.1',
+    kind: 'settings',
+    problem:
+      'Each replica checks four dependencies and combines the results into one status: Healthy (200), Degraded (200) ' +
+      'or Unhealthy (503). No request can do without the database or the API. The cache only saves time, and the queue ' +
+      'carries background jobs. Decide which checks are **critical**, and which checks each probe reads.',
+    controls: [
+      { param: 'dbCritical' },
+      { param: 'apiCritical' },
+      { param: 'cacheCritical' },
+      { param: 'queueCritical' },
+      { param: 'readyReads', options: scopes },
+      { param: 'liveReads', options: scopes },
+    ],
+    starter: {
+      dbCritical: true,
+      apiCritical: true,
+      cacheCritical: true,
+      queueCritical: true,
+      readyReads: 'all',
+      liveReads: 'all',
+    },
+    requirements: [survives('cache'), survives('queue'), failsFast('db', 'database'), failsFast('api', 'API')],
+    hints: [
+      'A check is critical if the service cannot serve requests without it. Any other failing check makes it Degraded.',
+      'A failing readiness probe stops traffic. A failing liveness probe restarts the process, which repairs no dependency.',
+      'Make only the database and the API critical. Let readiness read all checks, and liveness only the process.',
+    ],
+    reference: {
+      dbCritical: true,
+      apiCritical: true,
+      cacheCritical: false,
+      queueCritical: false,
+      readyReads: 'all',
+      liveReads: 'own',
+    },
+    explanation:
+      'A failing critical check makes the status Unhealthy, and any other makes it Degraded, which still responds with ' +
+      '200. Readiness reports that status. Liveness ignores dependencies. If some requests could do without the ' +
+      'database, as in the lesson, it should not be critical either.',
+    screen: { metrics: ['failed', 'available', 'restarts'], chart: 'requests' },
+    speed: 2,
+  },
+  {
+    key: '7.2',
+    kind: 'diagram',
+    problem:
+      'The load balancer checks each replica every 2 s. A check ends in one of three ways: **pass**, **fail** or ' +
+      '**timeout**. Healthy keeps the replica in rotation, and Unhealthy takes it out. Add the transitions that ' +
+      'turn the results of the checks into the right state.',
+    starter: { design: stateDiagram(...states) },
+    requirements: [
+      requireDesignTask(designSlot, 'out'),
+      requireDesignTask(designSlot, 'back', { title: 'Remove a crashed replica, and readmit it after its restart' }),
+      requireDesignTask(designSlot, 'forgive', { title: 'Keep healthy replicas when 2% of probes are lost' }),
+    ],
+    hints: [
+      'A crashed process rejects the connection, so its check fails. A hung one never responds, so its check times out.',
+      'A lost probe times out too. The value “in a row” tells one lost probe from a replica that stays silent.',
+      'Go to Unhealthy on “fail” and on “timeout”, each when “in a row” is at least 3. Return on “pass”.',
+    ],
+    reference: {
+      design: stateDiagram(
+        ...states,
+        'Healthy --> Unhealthy : fail [in a row >= 3]',
+        'Healthy --> Unhealthy : timeout [in a row >= 3]',
+        'Unhealthy --> Healthy : pass',
+      ),
+    },
+    explanation:
+      'A timeout must count as a failure, because a hung process never returns an error. Three in a row are rarely ' +
+      'chance. A replica out of rotation is still checked, so a pass can bring it back.',
+    screen: { metrics: ['failed', 'available', 'falseRemovals'], chart: 'rotation' },
+    speed: 2,
+  },
+  defineTableTask({
+    key: '7.3',
+    problem:
+      'A health dashboard shows three services, each with one replica. The table lists the checks that are failing at ' +
+      'two moments. Complete it with the **status** in the detailed report, and with the HTTP response of the ' +
+      '**readiness** and **liveness** endpoints.',
+    table: dashboardTable,
+    hints: [
+      'Find the status first. It depends on whether a failing check is critical, and not on how many fail.',
+      'Only Unhealthy responds with 503. A degraded service still does useful work.',
+      'Each endpoint judges only the checks that it reads. Liveness does not see a failing dependency.',
+    ],
+    explanation:
+      'The three endpoints serve different readers. The detailed report tells operators what is degraded. Readiness ' +
+      'tells the load balancer whether to send traffic. Liveness tells the orchestrator whether a restart would help.',
+    screen: { picture: 'dashboard', metrics: [] },
+  }),
+]
