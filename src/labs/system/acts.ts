@@ -4,15 +4,14 @@ import type { PlannedAct } from '../../contract/lesson.ts'
 import type { Params } from '../../contract/param.ts'
 import { controllerActs } from './controllers/acts.ts'
 import { edgeMechanismsOf, mergeRecords, serviceMechanismsOf } from './mechanisms/index.ts'
-import { recoverable, type SystemEvent } from './model/events.ts'
+import { type FaultTarget, recoverable, type SystemEvent } from './model/events.ts'
 import type { System } from './model/system.ts'
-import { CLIENTS, type Edge, type ServiceNode } from './model/topology.ts'
+import { CLIENTS, type Edge, type OperationNode, type ServiceNode } from './model/topology.ts'
 import { rangeOf } from './params.ts'
 import type { NumberField } from './spec/field.ts'
 import { faultSection } from './spec/fields.ts'
-import { callKey } from './spec/settings.ts'
 import type { FaultKind, FaultSpec } from './spec/types.ts'
-import { plainTitle } from './titles.ts'
+import { operationTitle } from './titles.ts'
 
 export type SystemAct = Act<Params, SystemEvent>
 type Acts = Readonly<Record<string, SystemAct>>
@@ -34,37 +33,44 @@ export function faultArgument(kind: FaultKind, value: number) {
 
 const faultNames = ['All faults', 'Slowdown', 'Errors', 'Crash', 'Bad release']
 
-const serviceActs = ({ index: service, name }: ServiceNode, title: string, replicaActs: Acts): Acts => ({
-  slow: act('faults', 'Slow down', 'Multiplies the service time of new requests until the service recovers.', {
-    icon: 'snail',
-    key: '',
-    flag: `${title} {factor}× slower`,
-    args: faultArgument('slow', 10),
-    endedBy: `${name}.recover`,
-    event: ({ factor }) => ({ type: 'slow', service, factor: factor! }),
-  }),
-  errors: act('faults', 'Inject errors', 'Makes a percentage of requests fail until the service recovers.', {
-    icon: 'triangle-alert',
-    key: '',
-    flag: `${title} {rate} errors`,
-    args: faultArgument('errors', 0.5),
-    endedBy: `${name}.recover`,
-    event: ({ rate }) => ({ type: 'errors', service, rate: rate! }),
-  }),
-  ...replicaActs,
-  recover: act('faults', 'Recover', 'Ends the faults of this service. Queued requests and retries remain.', {
-    icon: 'wrench',
-    key: '',
-    flag: `${title} recovers`,
-    args: { fault: oneOf(0, 'Fault', 'The fault to end.', faultNames) },
-    event: ({ fault }) => ({ type: 'recover', service, fault: recoverable[fault!]! }),
-  }),
-})
+/** The faults of a service, or of one of its named operations. */
+function serviceActs(node: OperationNode, replicaActs: Acts): Acts {
+  const isNamed = node.name !== undefined
+  const target: FaultTarget = { service: node.service, ...(isNamed && { operation: node.index }) }
+  const title = operationTitle(node)
+  const noun = isNamed ? 'operation' : 'service'
+  return {
+    slow: act('faults', 'Slow down', `Multiplies the service time of new requests until the ${noun} recovers.`, {
+      icon: 'snail',
+      key: '',
+      flag: `${title} {factor}× slower`,
+      args: faultArgument('slow', 10),
+      endedBy: `${node.key}.recover`,
+      event: ({ factor }) => ({ type: 'slow', ...target, factor: factor! }),
+    }),
+    errors: act('faults', 'Inject errors', `Makes a percentage of requests fail until the ${noun} recovers.`, {
+      icon: 'triangle-alert',
+      key: '',
+      flag: `${title} {rate} errors`,
+      args: faultArgument('errors', 0.5),
+      endedBy: `${node.key}.recover`,
+      event: ({ rate }) => ({ type: 'errors', ...target, rate: rate! }),
+    }),
+    ...replicaActs,
+    recover: act('faults', 'Recover', `Ends the faults of this ${noun}. Queued requests and retries remain.`, {
+      icon: 'wrench',
+      key: '',
+      flag: `${title} recovers`,
+      args: { fault: oneOf(0, 'Fault', 'The fault to end.', isNamed ? faultNames.slice(0, 3) : faultNames) },
+      event: ({ fault }) => ({ type: 'recover', ...target, fault: recoverable[fault!]! }),
+    }),
+  }
+}
 
 function callActs(system: System, call: Edge): Acts {
   const { spec, topology } = system
-  const { from, index: edge, key, to } = call
-  const link = `${plainTitle(topology.services[from]!)} → ${plainTitle(topology.services[to]!)}`
+  const { fromOperation, index: edge, key, operation } = call
+  const link = `${operationTitle(topology.operations[fromOperation]!)} → ${operationTitle(topology.operations[operation]!)}`
   return {
     cut: act('faults', 'Cut link', 'New attempts get no response until they time out or the link is restored.', {
       icon: 'unlink',
@@ -102,13 +108,35 @@ const trafficActs: Acts = {
   }),
 }
 
+/** The spike of one traffic source among several. */
+function sourceActs({ topology }: System, { index: edge, key, operation }: Edge): Acts {
+  const target = operationTitle(topology.operations[operation]!)
+  return {
+    spike: act('load', 'Spike this source', 'Multiplies the rate of this traffic source until its spike ends.', {
+      icon: 'users',
+      key: '',
+      flag: `{factor}× traffic to ${target}`,
+      args: faultArgument('spike', 3),
+      endedBy: `${key}.endSpike`,
+      event: ({ factor }) => ({ type: 'spike', edge, factor: factor! }),
+    }),
+    endSpike: act('load', 'End its spike', 'Returns this traffic source to its own rate.', {
+      icon: 'rotate-ccw',
+      key: '',
+      flag: `normal traffic to ${target}`,
+      event: () => ({ type: 'spike', edge, factor: 1 }),
+    }),
+  }
+}
+
 /** Prefixes the keys of a service's or call's declarations, and sets their scope. */
 export const scoped = <T extends object>(prefix: string, scope: string, items: Readonly<Record<string, T>>) =>
   Object.entries(items).map(([key, item]) => [`${prefix}.${key}`, { ...item, scope }] as const)
 
 /** Creates the faults of every service and call, and the traffic spike. */
 export function createActs(system: System): Acts {
-  const { edges, services } = system.topology
+  const { edges, operations, services } = system.topology
+  const sources = edges.filter(({ from }) => from === CLIENTS)
   const calls = edges.filter(({ from }) => from !== CLIENTS)
   const replicaActs = (node: ServiceNode): Acts =>
     mergeRecords([
@@ -117,26 +145,34 @@ export function createActs(system: System): Acts {
     ])
   return {
     ...Object.fromEntries(
-      services.flatMap((node) => scoped(node.name, node.name, serviceActs(node, plainTitle(node), replicaActs(node)))),
+      operations.flatMap((node) =>
+        scoped(
+          node.key,
+          node.key,
+          serviceActs(node, node.name === undefined ? replicaActs(services[node.index]!) : {}),
+        ),
+      ),
     ),
     ...Object.fromEntries(calls.flatMap((edge) => scoped(edge.key, edge.scope, callActs(system, edge)))),
     ...trafficActs,
+    ...Object.fromEntries(
+      (sources.length > 1 ? sources : []).flatMap((edge) => scoped(edge.key, edge.scope, sourceActs(system, edge))),
+    ),
   }
 }
 
-function planFault({ at, callee, for: duration, kind, service = '', value }: FaultSpec): readonly PlannedAct[] {
-  const owner = callee === undefined ? service : callKey(service, callee)
+function planFault({ at, for: duration, kind, targets, value }: FaultSpec): readonly PlannedAct[] {
   const argument = argumentNames[kind]
-  const start = {
-    at,
-    do: kind === 'spike' ? kind : `${owner}.${kind}`,
-    ...(argument && { with: { [argument]: value } }),
-  }
-  if (duration === undefined) return [start]
   const fault = (recoverable as readonly string[]).indexOf(kind)
-  const end =
-    fault > 0 ? { do: `${owner}.recover`, with: { fault } } : { do: kind === 'spike' ? 'endSpike' : `${owner}.restore` }
-  return [start, { at: at + duration, ...end }]
+  return (targets.length > 0 ? targets.map((target) => `${target}.`) : ['']).flatMap((prefix) => {
+    const start = { at, do: prefix + kind, ...(argument && { with: { [argument]: value } }) }
+    if (duration === undefined) return [start]
+    const end =
+      fault > 0
+        ? { do: `${prefix}recover`, with: { fault } }
+        : { do: prefix + (kind === 'spike' ? 'endSpike' : 'restore') }
+    return [start, { at: at + duration, ...end }]
+  })
 }
 
 /** Turns `faults` into acts. Where one fault ends as another begins, the end comes first. */

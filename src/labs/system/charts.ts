@@ -3,6 +3,7 @@ import { bars, lines, metric, referenceLine, series } from '../../contract/decla
 import type { Params } from '../../contract/param.ts'
 import { latencyChart } from '../../kits/requests/probes.ts'
 import { edgeMechanismsOf, serviceMechanismsOf } from './mechanisms/index.ts'
+import { operationCharts } from './mechanisms/operations/index.ts'
 import { hasCpuCapacity } from './model/measure.ts'
 import type { System } from './model/system.ts'
 import { CLIENTS, type Edge, type ServiceNode } from './model/topology.ts'
@@ -21,10 +22,10 @@ export const metrics: readonly Metric<Params>[] = [
 const unsentSeries = ({ topology }: System, service: number): readonly Series[] =>
   topology.edges
     .filter(({ to }) => to === service)
-    .map(({ from, key }) =>
+    .map(({ fromOperation, key }) =>
       series(
         `${key}.rejected`,
-        `not sent by ${(topology.services[from]?.name ?? 'clients').slice(0, MAX_CALLER_LENGTH)}`,
+        `not sent by ${(topology.operations[fromOperation]?.key.replace('.operations', '') ?? 'clients').slice(0, MAX_CALLER_LENGTH)}`,
         'refused',
       ),
     )
@@ -123,5 +124,6 @@ export const createCharts = (system: System): readonly Chart[] => [
   ),
   latencyChart(),
   ...system.topology.services.flatMap((node) => serviceCharts(system, node)),
+  ...system.topology.operations.slice(system.topology.services.length).flatMap((node) => operationCharts(system, node)),
   ...system.topology.edges.flatMap((edge) => edgeCharts(system, edge)),
 ]

@@ -10,7 +10,10 @@ type SystemWorstCase = WorstCase<Params, SystemWorld>
 const latencies = ['meanLatency', 'meanSuccessLatency', 'p50', 'p95', 'p99', 'runP50', 'runP95', 'runP99']
 
 /** Declares how overdue requests affect the probes of the clients, and of the services and calls that they wait for. */
-export function createOverdue({ planOf, topology: { edges, services } }: System): Overdue<Params, SystemWorld> {
+export function createOverdue({
+  planOf,
+  topology: { edges, operations, services },
+}: System): Overdue<Params, SystemWorld> {
   const on =
     (indexes: readonly number[], worstCase: SystemWorstCase): SystemWorstCase =>
     (value, run) => {
@@ -24,6 +27,14 @@ export function createOverdue({ planOf, topology: { edges, services } }: System)
       [`${name}.latency`, on(incoming, asLatency)],
     ] as const
   })
+  const ofOperations = operations.slice(services.length).flatMap(({ index, isEntry, key }) => {
+    const incoming = edges.filter(({ operation }) => operation === index).map((edge) => edge.index)
+    const own = ['meanLatency', ...(isEntry ? ['runP50', 'runP95', 'runP99'] : [])]
+    return [
+      [`${key}.failed`, on(incoming, asFailures)] as const,
+      ...own.map((probe) => [`${key}.${probe}`, on(incoming, asLatency)] as const),
+    ]
+  })
   const ofEdges = edges.flatMap(
     ({ index, key }) =>
       [
@@ -36,7 +47,12 @@ export function createOverdue({ planOf, topology: { edges, services } }: System)
     worstCases: {
       failed: asFailures,
       recentSuccessRate: asSuccessRate(({ clients: { recent } }: SystemWorld) => recent.succeeded + recent.failed),
-      ...Object.fromEntries([...latencies.map((probe) => [probe, asLatency] as const), ...ofServices, ...ofEdges]),
+      ...Object.fromEntries([
+        ...latencies.map((probe) => [probe, asLatency] as const),
+        ...ofServices,
+        ...ofOperations,
+        ...ofEdges,
+      ]),
     },
   }
 }

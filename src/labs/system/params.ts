@@ -2,9 +2,11 @@ import { choice } from '../../contract/declare.ts'
 import type { Group, NumberParam, Param, Params, ParamValues } from '../../contract/param.ts'
 import type { DerivedDefault } from './mechanisms/format.ts'
 import type { System } from './model/system.ts'
+import { ownerOf, parseKey } from './spec/address.ts'
 import { listDerivedDefaults } from './spec/derived-defaults.ts'
 import type { NumberField } from './spec/field.ts'
 import { MAX_REPLICAS } from './spec/limits.ts'
+import { isRateLimited, operationsOf } from './spec/operations.ts'
 import { listSettings, type SpecSetting } from './spec/settings.ts'
 import type { Amount } from './spec/types.ts'
 
@@ -43,13 +45,15 @@ function groupOf({ key, scope }: SpecSetting): Group {
 
 /** Bounds and visibility that depend on the system or on other parameters. */
 function constraintsOf({ topology }: System, { key, scope }: SpecSetting): Partial<NumberParam> {
-  const service = topology.services.find(({ name }) => name === scope)
-  if (!service) return {}
-  const other = (params: ParamValues, name: string) => params[`${scope}.${name}`]
+  const { address, rest } = parseKey(key)
+  const service = topology.services.find(({ name }) => name === ownerOf(address))
+  if (!service || address.kind === 'call') return {}
+  // An operation takes from its service what it does not declare.
+  const other = (params: ParamValues, name: string) => params[`${scope}.${name}`] ?? params[`${service.name}.${name}`]
   const max = service.maxReplicas
   const reason = 'a run reserves its replicas when it starts; declare more in the system’s YAML'
   const replicas = { max, limits: { max, reason } }
-  switch (key.slice(scope.length + 1)) {
+  switch (rest.join('.')) {
     case 'replicas':
     case 'autoscaler.min':
       return replicas
@@ -104,8 +108,12 @@ function createParam(system: System, setting: SpecSetting): Param {
 
 /** Whether a setting has no effect under its service's shedding policy, or because the called service has no rate limit. */
 function isUnused({ spec, topology }: System, { key, scope }: SpecSetting): boolean {
-  if (key.endsWith('.rateLimitResponse'))
-    return topology.edges.some((edge) => key === `${edge.key}.rateLimitResponse` && !spec.services[edge.to]!.rateLimit)
+  if (key.endsWith('.rateLimitResponse')) {
+    const edge = topology.edges.find((each) => key === `${each.key}.rateLimitResponse`)!
+    const { name } = topology.operations[edge.operation]!
+    return !isRateLimited(operationsOf(spec.services[edge.to]!).find((operation) => operation.name === name)!)
+  }
+  if (!key.includes('.loadShedding.')) return false
   const policy = spec.services.find(({ name }) => name === scope)?.loadShedding?.policy
   if (key === `${scope}.loadShedding.interval`) return policy !== 'codel'
   return key === `${scope}.loadShedding.target` && policy === 'deadline'

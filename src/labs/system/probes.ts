@@ -6,6 +6,7 @@ import { requestProbes } from '../../kits/requests/probes.ts'
 import { scoped } from './acts.ts'
 import { countReplicas, isActive } from './controllers/pool.ts'
 import { edgeMechanismsOf, mergeRecords, serviceMechanismsOf } from './mechanisms/index.ts'
+import { operationProbes } from './mechanisms/operations/index.ts'
 import { findOverdue } from './model/overdue.ts'
 import type { System } from './model/system.ts'
 import type { Edge, ServiceNode } from './model/topology.ts'
@@ -92,12 +93,15 @@ function edgeProbes(system: System, edge: Edge): Probes {
   }
 }
 
-/** Creates the clients' probes and those of every service and edge. */
+/** Creates the clients' probes and those of every service, operation and edge. */
 export function createProbes(system: System): Probes {
-  const { edges, services } = system.topology
+  const { edges, operations, services } = system.topology
   return {
     ...clientProbes((world, params, now) => findOverdue(world, system.planOf(params), now).size),
     ...Object.fromEntries(services.flatMap((node) => scoped(node.name, node.name, serviceProbes(system, node)))),
+    ...Object.fromEntries(
+      operations.slice(services.length).flatMap((node) => scoped(node.key, node.key, operationProbes(node))),
+    ),
     ...Object.fromEntries(edges.flatMap((edge) => scoped(edge.key, edge.scope, edgeProbes(system, edge)))),
   }
 }

@@ -1,13 +1,17 @@
 import type { Scoped } from '../../contract/param.ts'
-import { CLIENTS, type ServiceNode, type Topology } from './model/topology.ts'
+import { CLIENTS, type OperationNode, type ServiceNode, type Topology } from './model/topology.ts'
 
 /** Names a service in a caption or template. A label that would be read as markup there gives way to the name. */
-export const plainTitle = ({ name, title }: ServiceNode): string => (/[*{}]/.test(title) ? name : title)
+export const plainTitle = ({ name, title }: Pick<ServiceNode, 'name' | 'title'>): string =>
+  /[*{}]/.test(title) ? name : title
+
+/** Names an operation, with its service, in a caption or template. */
+export const operationTitle = ({ key, title }: OperationNode): string => plainTitle({ name: key, title })
 
 /** Returns functions that add `scopeTitle` to every scoped declaration of a list or record. */
-export function createScopeTitler({ edges, services }: Topology) {
+export function createScopeTitler({ edges, operations }: Topology) {
   const titles = new Map<string | undefined, string>([
-    ...services.map(({ name, title }) => [name, title] as const),
+    ...operations.map(({ key, title }) => [key, title] as const),
     ...edges.map(({ from, scope, title }) => [scope, from === CLIENTS ? 'Clients' : title] as const),
   ])
   const entitle = <T extends Scoped>(item: T): T => {

@@ -18,7 +18,7 @@ test('a challenge grades an added mechanism, and still holds its fixed settings'
 
 test.each([
   ['another system', specOfLab(system)],
-  ['a removed call', removeCall(original, 'orders', 'database')],
+  ['a removed call', removeCall(original, { service: 'orders', list: 'calls', name: 'database' })],
   ['a removed fixed mechanism', removeValue(original, pathOf('orders.autoscaler'))],
 ])('a challenge does not grade %s', (_, spec) => {
   expect(canGrade(system.derive!(spec).lab!, challenge)).toBe(false)

@@ -83,8 +83,8 @@ test('removing a part also removes what refers to it', () => {
   const kindsOf = (text: string): readonly string[] => parse(text).faults.map(({ kind }) => kind)
   expect(callsOf(removeService(shop, 'db'))).toEqual(['web>orders'])
   expect(kindsOf(removeService(shop, 'db'))).toEqual(['flush'])
-  expect(kindsOf(removeCall(shop, 'web', 'db'))).toEqual(['slow', 'flush'])
-  expect(callsOf(removeCall(shop, 'orders', 'db'))).toEqual(['web>orders', 'web>db'])
+  expect(kindsOf(removeCall(shop, { service: 'web', list: 'calls', name: 'db' }))).toEqual(['slow', 'flush'])
+  expect(callsOf(removeCall(shop, { service: 'orders', list: 'calls', name: 'db' }))).toEqual(['web>orders', 'web>db'])
   expect(kindsOf(removeValue(shop, pathOf('web.calls.orders.cache')))).toEqual(['slow', 'cut'])
 })
 

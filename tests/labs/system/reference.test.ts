@@ -11,6 +11,7 @@ import {
   trafficSection,
 } from '../../../src/labs/system/spec/fields.ts'
 import { UNLIMITED } from '../../../src/labs/system/spec/limits.ts'
+import { operationSection, routeSection } from '../../../src/labs/system/spec/operation-fields.ts'
 import { start } from './run.ts'
 
 const INTRODUCTION = `# System reference
@@ -31,6 +32,7 @@ function describeValues(field: Field): string {
 
 function describeDefault(field: Field): string {
   if (field.required) return 'Required'
+  if (field.inherited) return ''
   if (field.kind === 'switch' || field.kind === 'choice') return `\`${field.default}\``
   if (field.kind === 'amount') return formatQuantity(field.default.value, field.default.percent ? 'share' : '')
   if (field.default === undefined) return ''
@@ -88,6 +90,11 @@ test('docs/system-reference.md matches the field table', async () => {
     [trafficSection, 'traffic'],
     [serviceSection, 'services.<name>'],
     [callSection, 'services.<name>.calls.<name>'],
+    [operationSection, 'services.<name>.operations.<name>'],
+    [
+      { ...routeSection, otherKeys: {}, fields: { weight: routeSection.fields['weight']! }, sections: {} },
+      'services.<name>.route.<name>',
+    ],
     [faultSection, 'faults'],
   ] as const
   const blocks = [

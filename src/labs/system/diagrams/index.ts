@@ -5,6 +5,7 @@ import type { System } from '../model/system.ts'
 import { CLIENTS, type Edge, type ServiceNode } from '../model/topology.ts'
 import type { SystemWorld } from '../model/world.ts'
 import { UNLIMITED } from '../spec/limits.ts'
+import { isRateLimited } from '../spec/operations.ts'
 import { edgeDiagramKey, serviceDiagramKey } from './parts.ts'
 
 export type SystemDiagram = Diagram<Params, SystemWorld>
@@ -30,9 +31,16 @@ function serviceDiagrams(system: System, node: ServiceNode): readonly SystemDiag
       return { current: [], population: { queued, processing, ...(node.edges.length > 0 && { calling }) } }
     },
     omits(params) {
-      const { queue } = planOf(params).services[index]!
+      const plan = planOf(params)
+      const { limiter, queue } = plan.services[index]!
+      const operations = node.operations.map((operation) => plan.operations[operation]!)
       return [
-        ...(node.edges.length > 0 ? ['responds'] : ['calls', 'completes', 'callFails']),
+        ...unless(
+          operations.some(({ edges }) => edges.length === 0),
+          'responds',
+        ),
+        ...unless(node.edges.length > 0, 'calls', 'completes', 'callFails'),
+        ...unless(limiter ?? operations.some((operation) => operation.limiter), 'limited'),
         ...absentTransitions(serviceMechanisms, mechanisms),
         ...unless(queue < UNLIMITED, 'full'),
         'down',
@@ -69,7 +77,10 @@ function edgeDiagrams(system: System, edge: Edge): readonly SystemDiagram[] {
         ...unless(retries, 'backsOff', 'retries'),
         ...unless(retries && inherits, 'tooLate'),
         ...unless(retries && plan.budget.rule !== 'none', 'overBudget'),
-        ...unless(!plan.failsOnRateLimit && planOf(params).services[plan.to]!.limiter, 'rateLimited'),
+        ...unless(
+          !plan.failsOnRateLimit && isRateLimited(planOf(params).operations[plan.operation]!.spec),
+          'rateLimited',
+        ),
         'noReplica',
         'overLimit',
       ]

@@ -1,3 +1,6 @@
+import { applicable } from '../../../formats/export.ts'
+import { ownerOf, parseKey } from '../spec/address.ts'
+import { callsOf } from '../spec/operations.ts'
 import { listSettings } from '../spec/settings.ts'
 import type { SystemSpec } from '../spec/types.ts'
 
@@ -21,7 +24,22 @@ export function listOmitted(spec: SystemSpec, owner: Owner, expressed: readonly 
     const isOtherSource = /^\d+$/.test(first)
     if (isOtherSource || expressed.includes(path) || expressed.includes(first)) continue
     if (first !== path && !expressed.some((other) => other.startsWith(`${first}.`))) omitted.add(first)
-    else if (value !== field.default) omitted.add(path)
+    else if (field.inherited || value !== field.default) omitted.add(path)
   }
-  return [...omitted]
+  return [...omitted, ...listStructure(spec, owner)]
+}
+
+/** Lists the keys that tell requests apart. No export does, so each applies to all requests to its service. */
+function listStructure({ services, traffic }: SystemSpec, { key }: Owner): readonly string[] {
+  const { address } = parseKey(key)
+  const service = services.find(({ name }) => name === ownerOf(address))
+  const client =
+    address.kind === 'traffic'
+      ? traffic[address.index]
+      : service && callsOf(service).find((call) => call.key === key)?.call
+  return applicable(
+    address.kind === 'service' && service?.operations && 'operations',
+    client?.operation !== undefined && 'operation',
+    address.kind === 'call' && address.list === 'route' && 'route',
+  )
 }

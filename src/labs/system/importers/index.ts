@@ -6,6 +6,7 @@ import { capNotices, isIgnoredKeys, type NoticeLimit, noticeTexts } from '../../
 import { MAX_INPUT_LENGTH } from '../../../formats/syntax/yaml.ts'
 import { type Address, ownerOf, parseKey, toYamlPath } from '../spec/address.ts'
 import { removeValue, setValue } from '../spec/edit.ts'
+import { callsOf } from '../spec/operations.ts'
 import { parseSystem } from '../spec/parse.ts'
 import { detectTopology } from './detect.ts'
 import { readFlowchart } from './flowchart.ts'
@@ -52,7 +53,7 @@ export async function importTopology(input: string, current?: string): Promise<I
   const { missing, notices, text } = writeTopology(topology, before)
   const { diagnostics, spec } = parseSystem(text)
   if (!spec) return { failed: diagnostics[0]!.message }
-  const calls = spec.services.flatMap((service) => service.calls).length
+  const calls = spec.services.flatMap(callsOf).length
   return {
     text,
     summary:

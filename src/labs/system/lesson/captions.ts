@@ -54,8 +54,9 @@ export function createCaption({ planOf }: System): (run: RunState<Params, System
 }
 
 /** Describes an event for the log and the causal chain. */
-export function describeEvent({ edges, services }: Topology, event: SystemEvent): string | undefined {
-  const service = 'service' in event ? services[event.service]!.title : ''
+export function describeEvent({ edges, operations }: Topology, event: SystemEvent): string | undefined {
+  const operation = 'operation' in event ? event.operation : undefined
+  const service = 'service' in event ? operations[operation ?? event.service]!.title : ''
   const edge = ('edge' in event && edges[event.edge]?.title) || service
   const request = 'request' in event && event.request > 0 ? `request ${event.request}` : 'a health probe'
   switch (event.type) {
@@ -94,8 +95,8 @@ export function describeEvent({ edges, services }: Topology, event: SystemEvent)
     case 'flush':
       return `${edge}: The cache was flushed`
     case 'spike':
-      return event.factor === 1
-        ? 'Traffic returned to normal'
-        : `Traffic changed to ${formatNumber(event.factor)}× its rate`
+      return `${edge && `${edge}: `}Traffic ${
+        event.factor === 1 ? 'returned to normal' : `changed to ${formatNumber(event.factor)}× its rate`
+      }`
   }
 }

@@ -2,9 +2,17 @@ import { formatCount, formatDuration, formatNumber, formatPercent, formatQuantit
 import { currentRelease, isDefective, isRolling } from '../controllers/deployment.ts'
 import { countReplicas, isServing } from '../controllers/pool.ts'
 import { edgeMechanismsOf, serviceMechanismsOf } from '../mechanisms/index.ts'
-import { linkName, serviceName } from '../mechanisms/names.ts'
+import { linkName, operationName, serviceName } from '../mechanisms/names.ts'
+import { MEASURE_INTERVAL } from '../model/measure.ts'
 import type { EdgePlan } from '../model/plan.ts'
-import { findBlockingCall, findRetries, hasSlowNetwork, isOutOfCpu } from '../model/symptoms.ts'
+import {
+  findBlockingCall,
+  findCrowdingOperation,
+  findFaultyOperation,
+  findRetries,
+  hasSlowNetwork,
+  isOutOfCpu,
+} from '../model/symptoms.ts'
 import { CLIENTS } from '../model/topology.ts'
 import { isRecent, type Observed } from './observed.ts'
 
@@ -69,10 +77,17 @@ function followFailures(run: Observed, edge: EdgePlan): Finding {
   if (timeouts >= errors)
     return {
       service,
-      text: `${edge.from === CLIENTS ? `Requests to ${name}` : `Calls ${linkOf(run, edge)}`} timed out.`,
+      text: `${edge.from === CLIENTS ? `Requests to ${operationName(run.plan, edge.operation)}` : `Calls ${linkOf(run, edge)}`} timed out.`,
     }
   const { limited, overflowed, shed } = health.services[service]!.recent
-  const { edges: calls, parts } = run.plan.services[service]!
+  const { parts } = run.plan.services[service]!
+  const { edges: calls, listed, totalWeight } = run.plan.operations[edge.operation]!
+  if (calls.length > listed && totalWeight === 0)
+    return {
+      service,
+      text: `Every weight in the route of ${operationName(run.plan, edge.operation)} is 0.`,
+      isRoot: true,
+    }
   const required = calls.map((index) => run.plan.edges[index]!).filter(({ optional }) => !optional)
   const unretried = ({ index }: EdgePlan): number => failuresOn(run, index) - health.edges[index]!.recent.retries
   const other = services[service]!.recent.failed - limited - overflowed - shed
@@ -83,9 +98,10 @@ function followFailures(run: Observed, edge: EdgePlan): Finding {
   const passedOn =
     downstream && isRecent(run, parts.request.callFails) ? (hasErrors ? unretried(downstream) : other) : 0
   const own = hasErrors
-    ? describeErrors(run, service)
+    ? describeErrors(run, service, edge.operation)
     : `Replicas of ${name} stopped before they could respond${explainLostReplicas(run, service)}.`
-  const limit = `The rate limit of ${name} rejected requests.`
+  const isOwnLimit = (run.world.operations[edge.operation]?.limitedAt ?? -Infinity) >= run.now - 2 * MEASURE_INTERVAL
+  const limit = `The rate limit of ${isOwnLimit ? operationName(run.plan, edge.operation) : name} rejected requests.`
   const text = mostFrequent<string | undefined>(
     [passedOn, undefined],
     [other - passedOn, own],
@@ -104,11 +120,13 @@ export function findMechanism(run: Observed): Finding {
   return followFailures(run, mostFrequent(...sources.map((edge) => [failuresOn(run, edge.index), edge] as const)))
 }
 
-function describeErrors(run: Observed, service: number): string {
-  const { injectedErrorRate, workload } = run.world.services[service]!
-  const rate = injectedErrorRate || (isDefective(currentRelease(workload)) ? 0 : run.plan.services[service]!.errorRate)
+function describeErrors({ plan, world }: Observed, service: number, operation = service): string {
+  const { injectedErrorRate, workload } = world.services[service]!
+  const own = world.operations[operation]?.injectedErrorRate ?? 0
+  const rate =
+    injectedErrorRate || own || (isDefective(currentRelease(workload)) ? 0 : plan.operations[operation]!.errorRate)
   const problem = rate > 0 ? `fails ${formatQuantity(rate, 'share')} of its requests` : 'has a bad release'
-  return `Service ${nameOf(run, service)} ${problem}.`
+  return `Service ${operationName(plan, injectedErrorRate > 0 || rate === 0 ? service : operation)} ${problem}.`
 }
 
 function describeUnready(run: Observed, service: number): string | undefined {
@@ -147,6 +165,15 @@ function describeLink(run: Observed, edge: EdgePlan): string | undefined {
   return findMechanismProblem(edgeMechanismsOf(run.plan.spec, edge), run, edge)
 }
 
+/** Names an expensive operation that holds most of a service's workers, as a clause. */
+function explainCrowding({ plan, world }: Observed, service: number): string | undefined {
+  const operation = findCrowdingOperation(world, plan, service)
+  if (!operation) return undefined
+  const { calling, processing } = world.services[service]!
+  const workers = `${world.operations[operation.index]!.busy} of its ${calling + processing} busy workers`
+  return `, because requests for ${operation.name} hold ${workers}`
+}
+
 function describeService(run: Observed, service: number): string | undefined {
   const { plan, world } = run
   const { injectedErrorRate, queued, recent, slowdown, workload } = world.services[service]!
@@ -158,11 +185,17 @@ function describeService(run: Observed, service: number): string | undefined {
   if (unready) return describeScaleUp(run, service) ?? unready
   if (slowdown > 1) return `${subject} is ${formatNumber(slowdown)}× slower than usual.`
   if (injectedErrorRate > 0 || isDefective(currentRelease(workload))) return describeErrors(run, service)
-  if (world.status !== 'healthy' && isOutOfCpu(world, plan, service)) return `${subject} is out of CPU.`
+  const slowed = findFaultyOperation(world, plan, service, 'slow')
+  if (slowed)
+    return `Service ${operationName(plan, slowed.operation.index)} is ${formatNumber(slowed.state.slowdown)}× slower than usual.`
+  const failing = findFaultyOperation(world, plan, service, 'errors')
+  if (failing) return describeErrors(run, service, failing.operation.index)
+  if (world.status !== 'healthy' && isOutOfCpu(world, plan, service))
+    return `${subject} is out of CPU${explainCrowding(run, service) ?? ''}.`
   if (queued <= Math.max(10, LONG_QUEUE * recent.succeeded)) return undefined
   const call = findBlockingCall(world, plan, service)
   const blocked = call ? `, because its workers wait for ${nameOf(run, call.to)}` : ''
-  return `${subject} has ${formatCount(queued, 'requests')} queued${blocked}.`
+  return `${subject} has ${formatCount(queued, 'requests')} queued${explainCrowding(run, service) ?? blocked}.`
 }
 
 /** Describes the most downstream problem, which is usually the cause of the others. The search starts at `first`. */
@@ -199,5 +232,8 @@ export function describeLoad(run: Observed, service: number): string | undefined
     return to === service && cacheMisses > cacheHits
   })
   if (cold) return `Most reads miss the cache ${linkOf(run, cold)}.`
-  return world.spike > 1 ? `Traffic is ${formatNumber(world.spike)}× its usual rate.` : undefined
+  if (world.spike > 1) return `Traffic is ${formatNumber(world.spike)}× its usual rate.`
+  const source = plan.edges.find(({ index }) => world.edges[index]!.spike > 1)
+  const factor = source && formatNumber(world.spike * world.edges[source.index]!.spike)
+  return source && `Traffic to ${operationName(plan, source.operation)} is ${factor}× its usual rate.`
 }

@@ -1,4 +1,5 @@
 import type { SectionOf } from '../spec/field.ts'
+import type { Operation } from '../spec/operations.ts'
 import type { Entry, Mapping, SpecReader } from '../spec/reader.ts'
 import type { ServiceSpec } from '../spec/types.ts'
 import type { Finding } from '../spec/warnings/finding.ts'
@@ -19,6 +20,8 @@ export interface CallSurroundings {
   /** Undefined for a traffic source. */
   readonly caller: ServiceSpec | undefined
   readonly callee: ServiceSpec
+  /** The called operation. */
+  readonly operation: Operation
 }
 
 /** A mechanism's mapping in the text, with the entry of its key. */

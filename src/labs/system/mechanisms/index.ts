@@ -5,6 +5,7 @@ import { breaker } from './breaker/index.ts'
 import { cache } from './cache/index.ts'
 import { healthProbes } from './health-probes/index.ts'
 import type { EdgeMechanism, ServiceMechanism } from './mechanism.ts'
+import { operations } from './operations/index.ts'
 import { rateLimit } from './rate-limit/index.ts'
 import { replicas } from './replicas/index.ts'
 import { retry } from './retry/index.ts'
@@ -14,6 +15,7 @@ import { shedding } from './shedding/index.ts'
 // The order is that of a service's or edge's probes, charts, diagrams and exports.
 
 export const serviceMechanisms: readonly ServiceMechanism[] = [
+  operations,
   rateLimit,
   shedding,
   replicas,

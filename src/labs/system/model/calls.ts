@@ -8,10 +8,12 @@ import { isLoadAware, pickReplica, releaseReplica } from '../mechanisms/balancer
 import { breakerAllows, reportToBreaker } from '../mechanisms/breaker/policy.ts'
 import { finishRefresh, HIT, readCache, storeResponse } from '../mechanisms/cache/policy.ts'
 import { inheritedDeadline } from '../mechanisms/deadline/policy.ts'
+import { drawNextCalls } from '../mechanisms/operations/policy.ts'
 import { NO_RETRY, planRetry } from '../mechanisms/retry/policy.ts'
 import { clientOf } from './clients.ts'
 import type { SystemContext } from './context.ts'
 import type { RetryEvent } from './events.ts'
+import type { OperationPlan } from './operation-plan.ts'
 import type { EdgePlan } from './plan.ts'
 import { ATTEMPT, CLIENT_REQUEST, NO_EDGE, type RowKind } from './rows.ts'
 import type { ClientState, SystemWorld } from './world.ts'
@@ -41,6 +43,7 @@ export function createRow(
   calls.admittedAt[row] = -1
   calls.callsStarted[row] = 0
   calls.callsPending[row] = 0
+  calls.repeatsLeft[row] = 0
   calls.failedBy[row] = 0
   return row
 }
@@ -51,18 +54,44 @@ export function createRow(
  */
 export function continueRequest(world: SystemWorld, caller: number, ctx: SystemContext): void {
   const { calls } = world.requests
-  const { edges, parallel } = ctx.plan.bySlot[calls.service[caller]!]!
+  const operation = ctx.plan.operations[calls.operation[caller]!]!
+  if (operation.varies) {
+    continueVaried(world, caller, operation, ctx)
+    return
+  }
+  const { edges, parallel } = operation
   const first = calls.callsStarted[caller]!
-  const failedBy = calls.failedBy[caller]!
-  if (first === edges.length || failedBy > 0) {
-    ctx.because(failedBy)
-    ctx.kit.respond(world, caller, failedBy > 0 ? SERVER_ERROR : OK, ctx)
+  if (first === edges.length || calls.failedBy[caller]! > 0) {
+    finishRequest(world, caller, ctx)
     return
   }
   const end = parallel ? edges.length : first + 1
   calls.callsStarted[caller] = end
   calls.callsPending[caller] = end - first
   for (let next = first; next < end; next += 1) startCall(world, caller, ctx.plan.edges[edges[next]!]!, ctx)
+}
+
+/** Continues a request whose calls have probabilities, repeats or a route. */
+function continueVaried(world: SystemWorld, caller: number, operation: OperationPlan, ctx: SystemContext): void {
+  const { calls } = world.requests
+  do {
+    const edges = drawNextCalls(world, caller, operation, ctx)
+    if (edges.length === 0) {
+      finishRequest(world, caller, ctx)
+      return
+    }
+    // The extra count keeps calls that end at once, such as a thousand cache hits, in this loop and off the stack.
+    calls.callsPending[caller] = edges.length + 1
+    for (const edge of edges) startCall(world, caller, ctx.plan.edges[edge]!, ctx)
+    calls.callsPending[caller]! -= 1
+  } while (calls.callsPending[caller] === 0)
+}
+
+/** Responds to a request that has no call left. */
+function finishRequest(world: SystemWorld, row: number, ctx: SystemContext): void {
+  const failedBy = world.requests.calls.failedBy[row]!
+  ctx.because(failedBy)
+  ctx.kit.respond(world, row, failedBy > 0 ? SERVER_ERROR : OK, ctx)
 }
 
 /** Starts a call on behalf of a request. */
@@ -141,6 +170,7 @@ function sendAttempt(
   }
   const row = createRow(world, ATTEMPT, caller, request, attempt, ctx)
   calls.edge[row] = edge.index
+  calls.operation[row] = edge.operation
   calls.call[row] = call
   calls.service[row] = ctx.plan.services[edge.to]!.firstSlot + pickReplica(client, edge, endpoints, ctx)
   calls.isBalanced[row] = isLoadAware(edge) ? 1 : 0

@@ -23,14 +23,16 @@ function sendProbe(world: SystemWorld, service: ServicePlan, run: ProbeRun, ctx:
   calls.probe[row] = healthProbes.indexOf(run.probe)
   calls.probePod[row] = run.pod
   calls.probeRun[row] = run.run
-  if (!checkDependencies) calls.callsStarted[row] = service.edges.length
+  const operation = ctx.plan.operations[service.probeOperation]!
+  calls.operation[row] = operation.index
+  if (!checkDependencies) calls.callsStarted[row] = operation.edges.length
   if (!separatePort) {
     ctx.kit.send(world, row, calls.service[row], Infinity, ctx)
     return
   }
   calls.phase[row] = AWAITING_DOWNSTREAM
   calls.held[row]! |= HELD_BY_SERVICE
-  const cpuTime = probeCpuTime(service)
+  const cpuTime = probeCpuTime(service, operation)
   if (cpuTime > 0) startCpuWork(world, row, cpuTime, 0, ctx)
   else continueRequest(world, row, ctx)
 }
@@ -75,6 +77,8 @@ function blameFaults(world: SystemWorld, index: number, ctx: SystemContext): voi
   for (const service of reached) {
     const { lostReplicaBy, pool, slowedBy, workload } = world.services[service]!
     ctx.because(slowedBy)
+    for (const operation of ctx.plan.services[service]!.operations)
+      ctx.because(world.operations[operation]?.slowedBy ?? 0)
     if (pool.endpoints.length < workload.desired) ctx.because(lostReplicaBy)
     for (const edge of ctx.plan.services[service]!.edges) {
       ctx.because(world.edges[edge]!.cutBy)

@@ -2,6 +2,7 @@ import type { Millis } from '../../../base/units.ts'
 import { PROCESSING } from '../../../kits/requests/calls.ts'
 import { continueRequest } from './calls.ts'
 import type { SystemContext } from './context.ts'
+import type { OperationPlan } from './operation-plan.ts'
 import type { ServicePlan } from './plan.ts'
 import {
   addThread,
@@ -22,8 +23,8 @@ const TIME_SLICE: Millis = 3
 /** Offsets each replica's quota periods from those of the previous one. The golden ratio spreads any number evenly. */
 const PERIOD_OFFSET: Millis = 61.8
 
-/** Returns the CPU time of a health probe. It never exceeds that of a request. */
-export const probeCpuTime = ({ cores, cpuRatio, timing }: ServicePlan): Millis =>
+/** Returns the CPU time of a health probe. It never exceeds that of the default operation. */
+export const probeCpuTime = ({ cores }: ServicePlan, { cpuRatio, timing }: OperationPlan): Millis =>
   cores > 0 ? Math.min(TIME_SLICE, cpuRatio * timing.serviceTime) : 0
 
 /** Returns a replica's run queue, brought up to date. */

@@ -24,13 +24,20 @@ export interface RetryEvent extends Located {
 /** The faults that `recover` can end, in the order of its argument's values. */
 export const recoverable = ['all', 'slow', 'errors', 'crash', 'badRelease'] as const
 
+/** A service, or only one of its named operations. */
+export interface FaultTarget {
+  readonly service: number
+  readonly operation?: number
+}
+
 /** The event of an act. */
 export type FaultEvent =
-  | { readonly type: 'slow'; readonly service: number; readonly factor: number }
-  | { readonly type: 'errors'; readonly service: number; readonly rate: number }
-  | { readonly type: 'recover'; readonly service: number; readonly fault: (typeof recoverable)[number] }
+  | ({ readonly type: 'slow'; readonly factor: number } & FaultTarget)
+  | ({ readonly type: 'errors'; readonly rate: number } & FaultTarget)
+  | ({ readonly type: 'recover'; readonly fault: (typeof recoverable)[number] } & FaultTarget)
   | { readonly type: 'cut' | 'restore' | 'flush'; readonly edge: number }
-  | { readonly type: 'spike'; readonly factor: number }
+  /** `edge` limits it to one traffic source. */
+  | { readonly type: 'spike'; readonly factor: number; readonly edge?: number }
 
 export type SystemEvent =
   | AttemptEvent

@@ -1,5 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import { TAIL_FACTOR } from '../../../kits/overdue.ts'
+import { callsPerRequest } from '../spec/operations.ts'
+import type { OperationPlan } from './operation-plan.ts'
 import type { EdgePlan, Plan, ServicePlan } from './plan.ts'
 
 // What the settings say about the latency of a request when nothing is wrong. Caches are assumed to miss.
@@ -19,7 +21,7 @@ export interface ExpectedLatency {
 const SLOW = { service: 5, queue: 15 }
 const OVERDUE = { service: TAIL_FACTOR, queue: 60 }
 
-function ownLatency({ cores, timing, workers }: ServicePlan): ExpectedLatency {
+function ownLatency({ cores, workers }: ServicePlan, { timing }: OperationPlan): ExpectedLatency {
   const { serviceDistribution, serviceTime, serviceVariation } = timing
   const usual = serviceTime / Math.min(1, cores || 1)
   const interval = usual / Math.min(workers, cores > 0 ? Math.max(1, cores) : workers)
@@ -52,13 +54,33 @@ const combine = (a: ExpectedLatency, b: ExpectedLatency, join: (a: Millis, b: Mi
 const sum = (a: Millis, b: Millis): Millis => a + b
 const NONE: ExpectedLatency = { usual: 0, slow: 0, longest: 0, retrying: 0 }
 
-function computeLatencies({ edges, services }: Plan): readonly ExpectedLatency[] {
+/** Adds up an operation's calls. The limits allow for a request that makes every call and takes the slowest route. */
+function combineCalls({ calls, listed, parallel }: OperationPlan, each: readonly ExpectedLatency[]): ExpectedLatency {
+  const made = each.map(({ longest, retrying, slow, usual }, position): ExpectedLatency => {
+    const call = calls[position]!
+    const share = callsPerRequest(call, calls) / call.repeat
+    const times = share === 0 ? 0 : parallel ? 1 : call.repeat
+    return { usual: share * times * usual, slow: times * slow, longest: times * longest, retrying: times * retrying }
+  })
+  const entries = made.slice(listed)
+  const route = {
+    ...entries.reduce((all, entry) => combine(all, entry, Math.max), NONE),
+    usual: entries.reduce((total, { usual }) => total + usual, 0),
+  }
+  const before = made.slice(0, listed).reduce((all, call) => combine(all, call, parallel ? Math.max : sum), NONE)
+  return combine(before, route, sum)
+}
+
+function computeLatencies({ edges, operations, services }: Plan): readonly ExpectedLatency[] {
   const known: ExpectedLatency[] = []
-  function ofService(index: number): ExpectedLatency {
-    const service = services[index]!
+  function ofOperation(index: number): ExpectedLatency {
+    const operation = operations[index]!
     known[index] ??= combine(
-      ownLatency(service),
-      service.edges.reduce((all, edge) => combine(all, ofEdge(edges[edge]!), service.parallel ? Math.max : sum), NONE),
+      ownLatency(services[operation.service]!, operation),
+      combineCalls(
+        operation,
+        operation.edges.map((edge) => ofEdge(edges[edge]!)),
+      ),
       sum,
     )
     return known[index]
@@ -66,14 +88,14 @@ function computeLatencies({ edges, services }: Plan): readonly ExpectedLatency[]
   function ofEdge(edge: EdgePlan): ExpectedLatency {
     const trip = 2 * edge.latency
     const timeouts = edge.timeout < Infinity ? edge.timeout * (edge.optional ? edge.attempts : edge.attempts - 1) : 0
-    const backoff = edge.attempts > 1 ? edge.backoff.backoffBase * services[edge.to]!.errorRate : 0
+    const backoff = edge.attempts > 1 ? edge.backoff.backoffBase * operations[edge.operation]!.errorRate : 0
     const own = {
       usual: trip + backoff,
       slow: 2 * trip + SLOW.service * backoff,
       longest: edge.attempts * trip,
       retrying: timeouts + totalBackoff(edge),
     }
-    return combine(own, ofService(edge.to), sum)
+    return combine(own, ofOperation(edge.operation), sum)
   }
   return edges.map(ofEdge)
 }

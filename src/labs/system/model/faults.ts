@@ -1,27 +1,34 @@
 import type { Handlers } from '../../../kits/events.ts'
 import { recoverWorkload } from '../controllers/index.ts'
 import { flushCache } from '../mechanisms/cache/policy.ts'
+import type { OperationState } from '../mechanisms/operations/state.ts'
 import { resumeStalled } from './calls.ts'
 import type { SystemContext } from './context.ts'
 import { controlOf } from './control.ts'
-import type { FaultEvent } from './events.ts'
+import type { FaultEvent, FaultTarget } from './events.ts'
 import { startTraffic } from './traffic.ts'
 import type { SystemWorld } from './world.ts'
 
+type Faulty = Pick<OperationState, 'slowdown' | 'slowedBy' | 'injectedErrorRate' | 'errorsBy'>
+
+const targetOf = (world: SystemWorld, { operation, service }: FaultTarget): Faulty =>
+  operation === undefined ? world.services[service]! : world.operations[operation]!
+
 /** A fault replaces an earlier one of the same kind in the same place. */
 export const faultHandlers: Handlers<SystemWorld, FaultEvent, SystemContext> = {
-  slow(world, { factor, service }, ctx) {
-    const state = world.services[service]!
-    state.slowdown = factor
+  slow(world, event, ctx) {
+    const state = targetOf(world, event)
+    state.slowdown = event.factor
     state.slowedBy = ctx.number
   },
-  errors(world, { rate, service }, ctx) {
-    const state = world.services[service]!
-    state.injectedErrorRate = rate
+  errors(world, event, ctx) {
+    const state = targetOf(world, event)
+    state.injectedErrorRate = event.rate
     state.errorsBy = ctx.number
   },
-  recover(world, { fault, service }, ctx) {
-    const state = world.services[service]!
+  recover(world, event, ctx) {
+    const { fault, operation, service } = event
+    const state = targetOf(world, event)
     if (fault === 'all' || fault === 'slow') {
       state.slowdown = 1
       state.slowedBy = 0
@@ -30,7 +37,7 @@ export const faultHandlers: Handlers<SystemWorld, FaultEvent, SystemContext> = {
       state.injectedErrorRate = 0
       state.errorsBy = 0
     }
-    recoverWorkload(controlOf(world, ctx.plan.services[service]!, ctx), fault)
+    if (operation === undefined) recoverWorkload(controlOf(world, ctx.plan.services[service]!, ctx), fault)
   },
   cut(world, { edge }, ctx) {
     world.edges[edge]!.cutBy = ctx.number
@@ -40,9 +47,10 @@ export const faultHandlers: Handlers<SystemWorld, FaultEvent, SystemContext> = {
     resumeStalled(world, ctx.plan.edges[edge]!, ctx)
   },
   flush: (world, { edge }, ctx) => flushCache(world.edges[edge]!, ctx.plan.edges[edge]!, ctx),
-  spike(world, { factor }, ctx) {
-    if (factor === world.spike) return
-    world.spike = factor
-    for (const source of ctx.plan.spec.traffic.keys()) startTraffic(world, source, ctx)
+  spike(world, { edge, factor }, ctx) {
+    const state = edge === undefined ? world : world.edges[edge]!
+    if (factor === state.spike) return
+    state.spike = factor
+    for (const source of edge === undefined ? ctx.plan.spec.traffic.keys() : [edge]) startTraffic(world, source, ctx)
   },
 }

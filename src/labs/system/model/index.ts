@@ -7,6 +7,7 @@ import { reconcileDeployment } from '../controllers/deployment.ts'
 import { startControllers } from '../controllers/index.ts'
 import { runBreakerTimer } from '../mechanisms/breaker/policy.ts'
 import { edgeMechanismsOf, serviceMechanismsOf } from '../mechanisms/index.ts'
+import { reconfigureLimiter } from '../mechanisms/rate-limit/policy.ts'
 import { shedQueued } from '../mechanisms/shedding/policy.ts'
 import { retryCall } from './calls.ts'
 import { listStreams, type Simulator, SystemContext, type SystemKit } from './context.ts'
@@ -87,6 +88,8 @@ function reconfigure(world: SystemWorld, before: Plan, ctx: SystemContext): void
   for (const [index, edge] of plan.edges.entries())
     for (const mechanism of edgeMechanismsOf(plan.spec, edge))
       mechanism.reconfigure?.(world, before.edges[index]!, edge, ctx)
+  for (const [index, state] of world.operations.entries())
+    if (state) reconfigureLimiter(state, before.operations[index]!, plan.operations[index]!, now)
   for (const [index, service] of plan.services.entries()) {
     for (const mechanism of serviceMechanismsOf(plan.spec, service))
       mechanism.reconfigure?.(world, before.services[index]!, service, ctx)

@@ -45,6 +45,22 @@ function isAccountedFor({ requests, services }: SystemWorld, { firstSlot, index,
   return isConserved && busy === processing + calling && waiting === queued
 }
 
+/** Whether a service's named operations count no more than the service does. */
+function areOperationsAccountedFor(world: SystemWorld, { index, operations }: ServicePlan): boolean {
+  const { calling, processing, queued } = world.services[index]!
+  let busy = 0
+  let waiting = 0
+  for (const operation of operations) {
+    const own = world.operations[operation]
+    if (!own) continue
+    const ownWaiting = own.requests - own.succeeded - own.failed - own.busy
+    if (own.busy < 0 || ownWaiting < 0) return false
+    busy += own.busy
+    waiting += ownWaiting
+  }
+  return busy <= calling + processing && waiting <= queued
+}
+
 /** Updates the recent counts, CPU utilisation and system status, and audits the counts. */
 export function measure(world: SystemWorld, ctx: SystemContext): void {
   ctx.at(ctx.now + MEASURE_INTERVAL, { type: 'measure' })
@@ -57,7 +73,7 @@ export function measure(world: SystemWorld, ctx: SystemContext): void {
   for (const service of ctx.plan.services) {
     rollCounts(world.services[service.index]!)
     measureCpu(world, service, ctx.now)
-    if (!isAccountedFor(world, service)) world.violations.accounting += 1
+    if (!isAccountedFor(world, service) || !areOperationsAccountedFor(world, service)) world.violations.accounting += 1
   }
   for (const [index, edge] of world.edges.entries()) rollIncreases(world.health.edges[index]!, edge)
   for (const [index, service] of world.services.entries()) rollIncreases(world.health.services[index]!, service)

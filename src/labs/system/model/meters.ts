@@ -6,7 +6,7 @@ import type { Meter, SystemWorld } from './world.ts'
 // `slot` is a replica's index within its service, and `service.firstSlot + slot` its index in the meters.
 
 /** Changes a meter's level. The integral up to any later time t is `area + level × t`. */
-export function addToMeter({ area, level }: Meter, index: number, change: 1 | -1, now: Millis): void {
+export function addToMeter({ area, level }: Meter, index: number, change: number, now: Millis): void {
   level[index]! += change
   area[index]! -= change * now
 }

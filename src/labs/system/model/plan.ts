@@ -6,12 +6,12 @@ import { cacheProfiles } from '../../../engines/cache/profiles.ts'
 import type { BreakerConfig } from '../../../engines/circuit-breaker/policy.ts'
 import type { TokenBucketConfig } from '../../../engines/rate-limit/token-bucket.ts'
 import { type RetryBudgetPolicy, retryBudgetPolicies } from '../../../engines/retry-budget.ts'
-import type { ServiceTime } from '../../../kits/service-time.ts'
 import { workloadConfig } from '../controllers/config.ts'
 import type { WorkloadConfig } from '../controllers/workload.ts'
 import type { EdgeParts, ServiceParts, SystemParts } from '../diagrams/parts.ts'
 import { planBreaker } from '../mechanisms/breaker/settings.ts'
 import type { CallSpec, ClientSpec, LoadSheddingSpec, ServiceSpec, SystemSpec } from '../spec/types.ts'
+import { type OperationPlan, planOperations } from './operation-plan.ts'
 import { type Edge, edgeSpec, type ServiceNode, type Topology } from './topology.ts'
 
 export interface ServicePlan extends ServiceNode {
@@ -20,13 +20,12 @@ export interface ServicePlan extends ServiceNode {
   readonly parts: ServiceParts
   readonly workers: number
   readonly queue: number
-  readonly timing: ServiceTime
-  /** The ratio of the service time that needs a core. */
+  /** Scales the CPU meter of a service without `cores`. With named operations it is 1, and each has its own weight. */
   readonly cpuRatio: number
+  /** Index of the operation that its health probes run. */
+  readonly probeOperation: number
   /** Cores per replica, or 0 if every worker has its own. */
   readonly cores: number
-  readonly errorRate: number
-  readonly parallel: boolean
   readonly limiter: TokenBucketConfig | undefined
   readonly shedding: LoadSheddingSpec | undefined
   readonly controllers: WorkloadConfig
@@ -58,6 +57,8 @@ export interface EdgePlan extends Edge {
 export interface Plan {
   readonly spec: SystemSpec
   readonly services: readonly ServicePlan[]
+  /** Those of the topology, and then one for each service's health probes. */
+  readonly operations: readonly OperationPlan[]
   readonly edges: readonly EdgePlan[]
   /** The service that owns each of the request kit's slots. */
   readonly bySlot: readonly ServicePlan[]
@@ -74,8 +75,8 @@ const algorithms: Readonly<Record<ClientSpec['balancer'], BalanceConfig['balance
 
 const backoffKinds = { none: 'exponential', equal: 'equalJitter', full: 'fullJitter' } as const
 
-function planService(node: ServiceNode, spec: ServiceSpec, parts: ServiceParts): ServicePlan {
-  const { cpuTime, rateLimit, serviceTime } = spec
+function planService(node: ServiceNode, spec: ServiceSpec, parts: ServiceParts, probe: OperationPlan): ServicePlan {
+  const { rateLimit } = spec
   return {
     index: node.index,
     name: node.name,
@@ -84,15 +85,14 @@ function planService(node: ServiceNode, spec: ServiceSpec, parts: ServiceParts):
     firstSlot: node.firstSlot,
     slots: node.slots,
     edges: node.edges,
+    operations: node.operations,
     spec,
     parts,
     workers: spec.workers,
     queue: spec.queue,
-    timing: { serviceDistribution: spec.distribution, serviceTime, serviceVariation: spec.variation },
-    cpuRatio: cpuTime === undefined || cpuTime >= serviceTime ? 1 : cpuTime / serviceTime,
+    cpuRatio: spec.operations ? 1 : probe.cpuRatio,
+    probeOperation: probe.index,
     cores: spec.cores ?? 0,
-    errorRate: spec.errorRate,
-    parallel: spec.parallel,
     limiter: rateLimit && { kind: 'tokenBucket', rate: rateLimit.rate / 1000, capacity: rateLimit.burst },
     shedding: spec.loadShedding,
     controllers: workloadConfig(spec),
@@ -114,6 +114,9 @@ function planEdge(
     title: edge.title,
     from: edge.from,
     to: edge.to,
+    fromOperation: edge.fromOperation,
+    operation: edge.operation,
+    position: edge.position,
     firstCallerSlot: caller?.firstSlot ?? 0,
     parts,
     timeout: spec.timeout || Infinity,
@@ -139,10 +142,15 @@ function planEdge(
 
 /** Translates a specification, with its current parameter values, into the engines' configurations. */
 export function createPlan(spec: SystemSpec, topology: Topology, parts: SystemParts): Plan {
-  const services = topology.services.map((node, i) => planService(node, spec.services[i]!, parts.services[i]!))
+  const operations = planOperations(spec, topology)
+  const probes = operations.slice(topology.operations.length)
+  const services = topology.services.map((node, i) =>
+    planService(node, spec.services[i]!, parts.services[i]!, probes[i]!),
+  )
   return {
     spec,
     services,
+    operations,
     edges: topology.edges.map((edge, i) => planEdge(edge, services[edge.from], edgeSpec(spec, edge), parts.edges[i]!)),
     bySlot: services.flatMap((service) => Array.from({ length: service.slots }, () => service)),
     status: parts.status,

@@ -21,6 +21,8 @@ export const rowColumns = {
   /** Number of the client request that caused the attempt. */
   request: new Int32Array(),
   edge: new Int32Array(),
+  /** Index of the operation that the row's replica runs. */
+  operation: new Int32Array(),
   /** The attempt's row in `logicalCalls`. */
   call: new Int32Array(),
   /** For a client request: the index of its traffic source. */
@@ -41,8 +43,13 @@ export const rowColumns = {
   /** The part of the service time that needs no core. */
   waitAfterCpu: new Float64Array(),
   /** How many of its own calls the request has started, and how many of those have not ended. */
-  callsStarted: new Uint8Array(),
-  callsPending: new Uint8Array(),
+  callsStarted: new Int32Array(),
+  callsPending: new Int32Array(),
+  /** How many more times the request makes its current call, and the edge of that call. */
+  repeatsLeft: new Int32Array(),
+  repeatedEdge: new Int32Array(),
+  /** What the request has added to the CPU meter while it is processed without a run queue. */
+  cpuWeight: new Float64Array(),
   /** Number of the event in which a required call failed, or 0. */
   failedBy: new Float64Array(),
   /** For a health probe: its index in `healthProbes`, its pod's id and its run number. */

@@ -4,7 +4,8 @@ import { HOLDING_WORKER, type Phase, PROCESSING, QUEUED } from '../../../kits/re
 import { ADMITTED, OPEN_ENDED } from '../../../kits/requests/hooks.ts'
 import { drawServiceTime } from '../../../kits/service-time.ts'
 import { isServing } from '../controllers/pool.ts'
-import { limiterAllows } from '../mechanisms/rate-limit/policy.ts'
+import { countExit } from '../mechanisms/operations/state.ts'
+import { limiterAllows, operationAllows } from '../mechanisms/rate-limit/policy.ts'
 import { abandonCalls, continueRequest } from './calls.ts'
 import type { SystemContext } from './context.ts'
 import { probeCpuTime, startCpuWork, stopCpuWork } from './cpu.ts'
@@ -30,13 +31,21 @@ export function admitRequest(world: SystemWorld, row: number, ctx: SystemContext
     calls.admittedAt[row] = ctx.now
     return ADMITTED
   }
+  const operation = calls.operation[row]!
+  const own = world.operations[operation]
   state.total.requests += 1
+  if (own) own.requests += 1
   if (!isServing(state.pool.replicas[calls.service[row]! - service.firstSlot]!)) {
     state.total.failed += 1
+    if (own) own.failed += 1
     ctx.recordStep(parts.down, row, calls.request[row]!)
     return CONNECTION_ERROR
   }
-  if (!limiterAllows(state, service, ctx.now)) {
+  if (
+    (own && !operationAllows(own, ctx.plan.operations[operation]!, ctx.now)) ||
+    !limiterAllows(state, service, ctx.now)
+  ) {
+    if (own) own.failed += 1
     state.total.failed += 1
     state.limited += 1
     ctx.recordStep(parts.limited, row, calls.request[row]!)
@@ -71,23 +80,32 @@ export function startProcessing(world: SystemWorld, row: number, ctx: SystemCont
   state.processing += 1
   addToMeter(world.workerMeter, index, 1, now)
   ctx.because(state.slowedBy)
+  const operation = ctx.plan.operations[calls.operation[row]!]!
+  const own = world.operations[operation.index]
   const isProbe = calls.kind[row] === PROBE
-  const time = isProbe
-    ? probeCpuTime(service)
-    : drawServiceTime(service.timing, ctx.serviceRandom[service.index]!.work) * state.slowdown
+  let time = isProbe
+    ? probeCpuTime(service, operation)
+    : drawServiceTime(operation.timing, ctx.serviceRandom[service.index]!.work) * state.slowdown
+  if (own) {
+    own.busy += 1
+    time *= own.slowdown
+    ctx.because(own.slowedBy)
+  }
   if (service.cores === 0) {
-    addToMeter(world.cpuMeter, index, 1, now)
+    calls.cpuWeight[row] = operation.cpuWeight
+    addToMeter(world.cpuMeter, index, operation.cpuWeight, now)
     return time
   }
-  const cpuTime = isProbe ? time : time * service.cpuRatio
+  const cpuTime = isProbe ? time : time * operation.cpuRatio
   if (cpuTime === 0) return time
   startCpuWork(world, row, cpuTime, time - cpuTime, ctx)
   return OPEN_ENDED
 }
 
-function stopProcessing(world: SystemWorld, service: ServicePlan, index: number, now: Millis): void {
+function stopProcessing(world: SystemWorld, service: ServicePlan, row: number, now: Millis): void {
+  const { calls } = world.requests
   world.services[service.index]!.processing -= 1
-  if (service.cores === 0) addToMeter(world.cpuMeter, index, -1, now)
+  if (service.cores === 0) addToMeter(world.cpuMeter, calls.service[row]!, -calls.cpuWeight[row]!, now)
 }
 
 /** Ends local processing: the request fails, makes its calls, or succeeds. */
@@ -95,18 +113,22 @@ export function finishProcessing(world: SystemWorld, row: number, ctx: SystemCon
   const { calls } = world.requests
   const service = serviceOf(world, row, ctx)
   const state = world.services[service.index]!
-  stopProcessing(world, service, calls.service[row]!, ctx.now)
+  const operation = ctx.plan.operations[calls.operation[row]!]!
+  const own = world.operations[operation.index]
+  stopProcessing(world, service, row, ctx.now)
   state.calling += 1
   const defectRate = state.workload.pods[calls.service[row]! - service.firstSlot]!.release.errorRate
-  const successRate = (1 - service.errorRate) * (1 - state.injectedErrorRate) * (1 - defectRate)
+  let successRate = (1 - operation.errorRate) * (1 - state.injectedErrorRate) * (1 - defectRate)
+  if (own) successRate *= 1 - own.injectedErrorRate
   const canFail = successRate < 1 && calls.kind[row] !== PROBE
   if (canFail && !ctx.serviceRandom[service.index]!.errors.bernoulli(successRate)) {
     ctx.because(state.errorsBy)
+    if (own) ctx.because(own.errorsBy)
     if (defectRate > 0) ctx.because(state.releasedBy)
     ctx.kit.respond(world, row, SERVER_ERROR, ctx)
     return
   }
-  if (service.edges.length > 0) ctx.recordStep(service.parts.request.calls, row, calls.request[row]!)
+  if (operation.edges.length > 0) ctx.recordStep(service.parts.request.calls, row, calls.request[row]!)
   continueRequest(world, row, ctx)
 }
 
@@ -145,7 +167,7 @@ export function leaveService(
     state.queued -= 1
     if (outcome === REFUSED && calls.kind[row] !== PROBE) state.shed += 1
   } else if (phase === PROCESSING || phase === HOLDING_WORKER) {
-    if (phase === PROCESSING) stopProcessing(world, service, index, now)
+    if (phase === PROCESSING) stopProcessing(world, service, row, now)
     else state.calling -= 1
     addToMeter(world.workerMeter, index, -1, now)
   } else if (calls.kind[row] !== PROBE) state.overflowed += 1
@@ -158,6 +180,8 @@ export function leaveService(
     state.total.failed += 1
     ctx.because(phase === HOLDING_WORKER ? 0 : state.slowedBy)
   }
+  const own = world.operations[calls.operation[row]!]
+  if (own) countExit(own, outcome === OK, phase === PROCESSING || phase === HOLDING_WORKER, now - admittedAt)
   ctx.recordStep(
     exitPart(service, phase, outcome, calls.callsStarted[row]! > 0),
     row,

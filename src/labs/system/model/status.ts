@@ -3,6 +3,7 @@ import { DEGRADED_FROM, FAILING_FROM, type Status, statusEdges } from '../diagra
 import type { SystemContext } from './context.ts'
 import { findOverdue, MIN_OVERDUE_AGE } from './overdue.ts'
 import type { Plan } from './plan.ts'
+import { highestSpike } from './symptoms.ts'
 import type { SystemWorld } from './world.ts'
 
 /** With fewer arrivals per second, a healthy system also has seconds in which no request completes. */
@@ -29,13 +30,16 @@ export const isSlow = ({ health }: SystemWorld): boolean => health.slowSeconds >
 
 /** Counts the seconds in which the latency, measured or implied by the backlog (Little's law), is far above the usual. */
 function measureSlowness(world: SystemWorld, plan: Plan): void {
-  const { clients, health, requests, spike } = world
+  const { clients, health, requests } = world
   const { latency, succeeded } = clients.recent
   const earlier = Math.max(0, MIN_SAMPLE - succeeded)
   health.latency = (health.latency * earlier + latency) / (earlier + succeeded)
   const threshold =
     Math.max(MIN_SLOW_LATENCY, clientLatency(world, plan, 'slow')) * (isSlow(world) ? RECOVERY_RATIO : 1)
-  const backlogLimit = Math.max(MIN_SAMPLE, (threshold * totalRate(plan.spec) * Math.max(1, spike)) / 1000)
+  const backlogLimit = Math.max(
+    MIN_SAMPLE,
+    (threshold * totalRate(plan.spec) * Math.max(1, highestSpike(world, plan))) / 1000,
+  )
   const isAbove = health.latency > threshold || requests.served.waiting > backlogLimit
   health.slowSeconds = isAbove ? health.slowSeconds + 1 : 0
 }

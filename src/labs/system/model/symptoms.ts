@@ -1,3 +1,5 @@
+import type { OperationState } from '../mechanisms/operations/state.ts'
+import type { OperationPlan } from './operation-plan.ts'
 import type { EdgePlan, Plan } from './plan.ts'
 import type { SystemWorld } from './world.ts'
 
@@ -24,6 +26,39 @@ export function findBlockingCall(world: SystemWorld, plan: Plan, service: number
   const waiting = (edge: number): number => world.edges[edge]!.inFlight + world.edges[edge]!.backingOff
   return plan.edges[edges.reduce((most, next) => (waiting(next) > waiting(most) ? next : most))]
 }
+
+/** An operation crowds out the others of its service from this ratio of the busy workers. */
+const MIN_CROWDING = 0.6
+
+/** Finds a named operation that holds most of a service's workers with a far smaller part of its requests. */
+export function findCrowdingOperation(world: SystemWorld, plan: Plan, service: number): OperationPlan | undefined {
+  const { calling, processing, total } = world.services[service]!
+  const index = plan.services[service]!.operations.find((operation) => {
+    const own = world.operations[operation]
+    const held = own ? own.busy / (calling + processing) : 0
+    return own && held >= MIN_CROWDING && 2 * own.requests < held * total.requests
+  })
+  return index === undefined ? undefined : plan.operations[index]
+}
+
+/** Finds a named operation of a service that has been slowed down, or that has injected errors. */
+export function findFaultyOperation(
+  world: SystemWorld,
+  plan: Plan,
+  service: number,
+  fault: 'slow' | 'errors',
+): { readonly operation: OperationPlan; readonly state: OperationState } | undefined {
+  for (const index of plan.services[service]!.operations) {
+    const state = world.operations[index]
+    if (state && (fault === 'slow' ? state.slowdown > 1 : state.injectedErrorRate > 0))
+      return { operation: plan.operations[index]!, state }
+  }
+  return undefined
+}
+
+/** The highest factor by which a spike multiplies the rate of a traffic source. */
+export const highestSpike = ({ edges, spike }: SystemWorld, { spec }: Plan): number =>
+  spike * Math.max(...spec.traffic.map((_, source) => edges[source]!.spike))
 
 /** Returns the edges on the way to a service, starting with those that lead to it directly. */
 export function listUpstreamEdges({ edges }: Plan, service: number): readonly EdgePlan[] {

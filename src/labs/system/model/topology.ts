@@ -1,6 +1,8 @@
+import { parseKey } from '../spec/address.ts'
 import { MAX_REPLICAS } from '../spec/limits.ts'
-import { callKey, trafficKey } from '../spec/settings.ts'
-import type { CallSpec, ServiceSpec, SystemSpec, TrafficSpec } from '../spec/types.ts'
+import { aliasOf, callsOfOperation, type Operation, operationsOf, targetKey, titleOf } from '../spec/operations.ts'
+import { trafficKey } from '../spec/settings.ts'
+import type { CallSpec, ClientSpec, ServiceSpec, SystemSpec, TrafficSpec } from '../spec/types.ts'
 
 /** Value of `from` for an edge that carries a traffic source. */
 export const CLIENTS = -1
@@ -15,8 +17,25 @@ export interface ServiceNode {
   /** The request kit's index of the service's slot 0. To the kit, every replica slot is a service with its own queue. */
   readonly firstSlot: number
   readonly slots: number
+  /** Indices of the outgoing edges of all of its operations. */
+  readonly edges: readonly number[]
+  /** Indices of its operations. The default operation is first, and has the service's own index. */
+  readonly operations: readonly number[]
+}
+
+export interface OperationNode {
+  readonly index: number
+  readonly service: number
+  /** Undefined for a default operation, whose key and title are its service's. */
+  readonly name: string | undefined
+  /** Prefix and scope of its parameters, probes and acts: `web.operations.browse`. */
+  readonly key: string
+  /** Includes the service: "web (browse)". */
+  readonly title: string
   /** Indices of its outgoing edges, in call order. */
   readonly edges: readonly number[]
+  /** Whether a traffic source requests it. */
+  readonly isEntry: boolean
 }
 
 /** A traffic source or a call. Sources come first, so a source's index is also its edge's. */
@@ -31,34 +50,79 @@ export interface Edge {
   /** Index of the calling service, or `CLIENTS`. */
   readonly from: number
   readonly to: number
+  /** Index of the calling operation, or `CLIENTS`, and of the called one. */
+  readonly fromOperation: number
+  readonly operation: number
+  /** Its place among the calling operation's calls, or among the traffic sources. */
+  readonly position: number
 }
 
 /** The numbering of a system's services, edges and replica slots. Parameters do not change it. */
 export interface Topology {
   readonly services: readonly ServiceNode[]
+  /** The default operations, and then the named ones. */
+  readonly operations: readonly OperationNode[]
   readonly edges: readonly Edge[]
   readonly slots: number
 }
 
 const declaredReplicas = ({ autoscaler, replicas }: ServiceSpec): number => Math.max(replicas, autoscaler?.max ?? 0)
 
-/** Numbers a system. Each service gets room to grow, within its part of the system-wide replica limit. */
-export function createTopology(spec: SystemSpec): Topology {
-  const indexOf = (name: string): number => spec.services.findIndex((service) => service.name === name)
-  const titleOf = (index: number): string => spec.services[index]!.label ?? spec.services[index]!.name
+/** Numbers the operations and the edges between them. */
+function connectOperations({ services, traffic }: SystemSpec): Pick<Topology, 'operations' | 'edges'> {
+  const byService = services.map(operationsOf)
+  const declared = [...byService.map(([first]) => first!), ...byService.flatMap((all) => all.slice(1))]
+  const indices = new Map(declared.map(({ key }, index) => [key, index]))
   const edges: Edge[] = []
+  const ids = new Set<string>()
 
-  function addEdge(key: string, from: number, callee: string): number {
-    const to = indexOf(callee)
-    const caller = spec.services[from]?.name ?? 'traffic'
-    // Names may contain hyphens, so two edges can have the same pair of names.
-    let id = `${caller}-${callee}`
-    while (edges.some((edge) => edge.id === id)) id += '_'
-    const title = `${from === CLIENTS ? 'Clients' : titleOf(from)} → ${titleOf(to)}`
-    return edges.push({ index: edges.length, key, scope: from === CLIENTS ? 'traffic' : key, id, title, from, to }) - 1
+  function addEdge(
+    key: string,
+    caller: Operation | undefined,
+    client: ClientSpec & Partial<CallSpec>,
+    position: number,
+  ) {
+    const operation = indices.get(targetKey(client))!
+    const names = caller
+      ? [caller.service.name, caller.name, client.name ?? client.to]
+      : ['traffic', client.to, client.operation]
+    // Names may contain hyphens, so two edges can have the same names.
+    let id = names.filter((name) => name !== undefined).join('-')
+    while (ids.has(id)) id += '_'
+    ids.add(id)
+    edges.push({
+      index: edges.length,
+      key,
+      scope: caller ? key : 'traffic',
+      id,
+      title: `${caller ? titleOf(caller) : 'Clients'} → ${titleOf(declared[operation]!)}${aliasOf(client)}`,
+      from: caller ? indices.get(caller.service.name)! : CLIENTS,
+      to: indices.get(client.to)!,
+      fromOperation: caller ? indices.get(caller.key)! : CLIENTS,
+      operation,
+      position,
+    })
+    return edges.length - 1
   }
 
-  for (const [index, { to }] of spec.traffic.entries()) addEdge(trafficKey(index), CLIENTS, to)
+  for (const [index, source] of traffic.entries()) addEdge(trafficKey(index), undefined, source, index)
+  const outgoing = new Map(
+    byService
+      .flat()
+      .map((caller) => [caller, callsOfOperation(caller).map(({ call, key }, i) => addEdge(key, caller, call, i))]),
+  )
+  const entries = new Set(traffic.map(targetKey))
+  const operations = declared.map((operation, index): OperationNode => {
+    const { key, name, service } = operation
+    const own = { edges: outgoing.get(operation)!, isEntry: entries.has(key) }
+    return { index, service: indices.get(service.name)!, name, key, title: titleOf(operation), ...own }
+  })
+  return { operations, edges }
+}
+
+/** Numbers a system. Each service gets room to grow, within its part of the system-wide replica limit. */
+export function createTopology(spec: SystemSpec): Topology {
+  const { edges, operations } = connectOperations(spec)
   const total = spec.services.reduce((sum, service) => sum + declaredReplicas(service), 0)
   const spare = Math.floor((MAX_REPLICAS - total) / spec.services.length)
   let nextSlot = 0
@@ -69,14 +133,26 @@ export function createTopology(spec: SystemSpec): Topology {
     const slots = 2 * maxReplicas
     const firstSlot = nextSlot
     nextSlot += slots
-    const outgoing = service.calls.map(({ to }) => addEdge(callKey(service.name, to), index, to))
-    return { index, name: service.name, title: titleOf(index), maxReplicas, firstSlot, slots, edges: outgoing }
+    const own = operations.filter((operation) => operation.service === index)
+    return {
+      index,
+      name: service.name,
+      title: operations[index]!.title,
+      maxReplicas,
+      firstSlot,
+      slots,
+      edges: own.flatMap((operation) => operation.edges),
+      operations: own.map((operation) => operation.index),
+    }
   })
-  return { services, edges, slots: nextSlot }
+  return { services, operations, edges, slots: nextSlot }
 }
 
 /** Returns the declared settings of an edge. */
-export function edgeSpec(spec: SystemSpec, { from, index, to }: Edge): TrafficSpec | CallSpec {
-  if (from === CLIENTS) return spec.traffic[index]!
-  return spec.services[from]!.calls.find((call) => call.to === spec.services[to]!.name)!
+export function edgeSpec({ services, traffic }: SystemSpec, { from, key, position }: Edge): TrafficSpec | CallSpec {
+  if (from === CLIENTS) return traffic[position]!
+  const { address } = parseKey(key)
+  const name = address.kind === 'call' ? address.operation : undefined
+  const service = services[from]!
+  return (service.operations?.find((operation) => operation.name === name) ?? service).calls[position]!
 }

@@ -14,7 +14,7 @@ const ADMISSION_LIMIT = 0.9 * MAX_CALLS
 function scheduleArrival(world: SystemWorld, source: number, ctx: SystemContext): void {
   const { arrivals, rate } = ctx.plan.spec.traffic[source]!
   if (rate === 0) return
-  const mean = 1000 / (rate * world.spike)
+  const mean = 1000 / (rate * world.spike * world.edges[source]!.spike)
   const gap = arrivals === 'constant' ? mean : ctx.edgeRandom[source]!.arrivals.exponential(mean)
   ctx.at(ctx.now + gap, { type: 'arrive', edge: source, generation: world.edges[source]!.generation })
 }

@@ -10,6 +10,7 @@ import { createPool, type ReplicaPool } from '../controllers/pool.ts'
 import { createWorkload, type Workload } from '../controllers/workload.ts'
 import type { Status } from '../diagrams/status-machine.ts'
 import type { BreakerState } from '../mechanisms/breaker/state.ts'
+import { createOperationState, type OperationState } from '../mechanisms/operations/state.ts'
 import { createHealth, type Health } from './health.ts'
 import type { EdgePlan, Plan, ServicePlan } from './plan.ts'
 import { logicalCallColumns, rowColumns } from './rows.ts'
@@ -34,7 +35,7 @@ export interface Measured {
 
 /** A quantity per replica slot, integrated over time. See `meters.ts`. */
 export interface Meter {
-  readonly level: Int32Array
+  readonly level: Float64Array
   readonly area: Float64Array
   /** Keeps the utilisation integral continuous when the capacity changes. */
   readonly offset: Float64Array
@@ -93,6 +94,8 @@ export interface EdgeState extends Measured {
   cutBy: number
   /** Incremented when a traffic source's rate changes, to invalidate its pending arrival. */
   generation: number
+  /** Factor on the rate of this traffic source alone. */
+  spike: number
   inFlight: number
   backingOff: number
   /** Attempts whose caller crashed or was cancelled. */
@@ -109,6 +112,8 @@ export interface SystemWorld {
   readonly requests: Requests<typeof rowColumns>
   readonly logicalCalls: Table<typeof logicalCallColumns>
   readonly services: readonly ServiceState[]
+  /** Only named operations have a state. */
+  readonly operations: readonly (OperationState | undefined)[]
   readonly edges: readonly EdgeState[]
   readonly clients: Measured
   /** Sum of the latencies of all completed client requests, including failed ones. */
@@ -132,7 +137,7 @@ const createCounts = (): Counts => ({ requests: 0, succeeded: 0, failed: 0, late
 const createMeasured = (): Measured => ({ total: createCounts(), recent: createCounts(), mark: createCounts() })
 
 const createMeter = (slots: number): Meter => ({
-  level: new Int32Array(slots),
+  level: new Float64Array(slots),
   area: new Float64Array(slots),
   offset: new Float64Array(slots),
 })
@@ -169,6 +174,7 @@ const createEdge = ({ cache }: EdgePlan): EdgeState => ({
   flushedBy: 0,
   cutBy: 0,
   generation: 0,
+  spike: 1,
   inFlight: 0,
   backingOff: 0,
   abandoned: 0,
@@ -184,6 +190,7 @@ export const createWorld = (plan: Plan, now: Millis): SystemWorld => ({
   requests: createRequests(plan.bySlot.length, rowColumns),
   logicalCalls: table(logicalCallColumns),
   services: plan.services.map((service) => createService(service, now)),
+  operations: plan.operations.map((operation) => createOperationState(operation, now)),
   edges: plan.edges.map(createEdge),
   clients: createMeasured(),
   totalLatency: 0,

@@ -1,4 +1,5 @@
-import type { Path } from './edit.ts'
+/** The keys and list indexes that lead to a node, such as `['services', 'web', 'workers']`. */
+export type Path = readonly (string | number)[]
 
 /** The two mappings that hold calls. A request makes all of `calls`, and one of `route`. */
 export type CallList = 'calls' | 'route'

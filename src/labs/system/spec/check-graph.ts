@@ -1,5 +1,8 @@
 import { formatNumber } from '../../../base/units.ts'
-import { MAX_CACHE_KEYS, MAX_EDGES, MAX_FAN_OUT, MAX_REPLICAS } from './limits.ts'
+import { MAX_CACHE_KEYS, MAX_EDGES, MAX_FAN_OUT, MAX_OPERATIONS, MAX_REPLICAS } from './limits.ts'
+import { checkOperation } from './names.ts'
+import { callsOf, callsPerRequest, targetKey } from './operations.ts'
+import type { ParsedOperation } from './parse-operation.ts'
 import type { ParsedService } from './parse-service.ts'
 import type { SpecReader } from './reader.ts'
 import type { ServiceSpec } from './types.ts'
@@ -7,8 +10,13 @@ import { quote } from './values.ts'
 
 const totals: readonly (readonly [noun: string, limit: number, count: (service: ServiceSpec) => number])[] = [
   ['replicas', MAX_REPLICAS, ({ autoscaler, replicas }) => Math.max(replicas, autoscaler?.max ?? 0)],
-  ['calls', MAX_EDGES, ({ calls }) => calls.length],
-  ['cache keys', MAX_CACHE_KEYS, ({ calls }) => calls.reduce((sum, { cache }) => sum + (cache?.keys ?? 0), 0)],
+  ['calls', MAX_EDGES, (service) => callsOf(service).length],
+  ['operations', MAX_OPERATIONS, ({ operations = [] }) => operations.length],
+  [
+    'cache keys',
+    MAX_CACHE_KEYS,
+    (service) => callsOf(service).reduce((sum, { call }) => sum + (call.cache?.keys ?? 0), 0),
+  ],
 ]
 
 /** Reports each system-wide limit at the service that exceeds it. */
@@ -25,32 +33,41 @@ export function checkTotals(reader: SpecReader, services: readonly ParsedService
   }
 }
 
-/** Reports calls that close a cycle, and the first service whose requests fan out into too many visits. */
+/** Names an operation in a message: `web` or `web.browse`. */
+const shortName = (key: string): string => key.replace('.operations.', '.')
+
+/** Reports calls to unknown operations, calls that close a cycle, and the first operation that fans out too far. */
 export function checkCalls(reader: SpecReader, services: readonly ParsedService[]): void {
-  const byName = new Map(services.map((service) => [service.spec.name, service]))
+  const specs = new Map(services.map(({ spec }) => [spec.name, spec]))
+  const byKey = new Map(services.flatMap(({ operations }) => operations).map((operation) => [operation.key, operation]))
   const visits = new Map<string, number>()
+  const path: string[] = []
   let isTooWide = false
 
-  function countVisits({ calls, entry, spec }: ParsedService, callers: readonly string[]): number {
-    const known = visits.get(spec.name)
+  function countVisits({ calls, entry, key }: ParsedOperation): number {
+    const known = visits.get(key)
     if (known !== undefined) return known
-    const path = [...callers, spec.name]
+    const siblings = calls.map(({ spec }) => spec)
     let count = 1
+    path.push(key)
     for (const call of calls) {
-      const callee = byName.get(call.key)
-      if (path.includes(call.key)) {
-        const cycle = [...path.slice(path.indexOf(call.key)), call.key].join(' → ')
-        reader.report(call, `The calls form a cycle: ${cycle}. Remove one of them.`)
-      } else if (callee) count += countVisits(callee, path)
+      checkOperation(reader, call.operationEntry, specs.get(call.spec.to))
+      const target = targetKey(call.spec)
+      const callee = byKey.get(target)
+      if (path.includes(target)) {
+        const cycle = [...path.slice(path.indexOf(target)), target].map(shortName).join(' → ')
+        reader.report(call.entry, `The calls form a cycle: ${cycle}. Remove one of them, or call another operation.`)
+      } else if (callee) count += callsPerRequest(call.spec, siblings) * countVisits(callee)
     }
+    path.pop()
     if (count > MAX_FAN_OUT && !isTooWide) {
       isTooWide = true
-      const fanOut = `one request to ${quote(spec.name)} causes ${formatNumber(count)} service visits`
+      const fanOut = `one request to ${quote(shortName(key))} causes ${formatNumber(Math.ceil(count))} service visits`
       reader.report(entry, `The system is too large: ${fanOut}, and the limit is ${formatNumber(MAX_FAN_OUT)}.`)
     }
-    visits.set(spec.name, count)
+    visits.set(key, count)
     return count
   }
 
-  for (const service of services) countVisits(service, [])
+  for (const operation of byKey.values()) countVisits(operation)
 }

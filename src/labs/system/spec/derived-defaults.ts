@@ -1,7 +1,8 @@
 import type { DerivedDefault } from '../mechanisms/format.ts'
 import { callFormats, serviceFormats } from '../mechanisms/formats.ts'
+import { callsOf, operationsOf } from './operations.ts'
 import type { Mapping } from './reader.ts'
-import { callKey, trafficKey } from './settings.ts'
+import { trafficKey } from './settings.ts'
 import type { SystemSpec } from './types.ts'
 
 const derivedDefaults: readonly DerivedDefault[] = [
@@ -30,7 +31,8 @@ export function listDerivedDefaults({ services, traffic }: SystemSpec): readonly
   const owners = [
     ...traffic.map((source, index) => [trafficKey(index), source] as const),
     ...services.map((service) => [service.name, service] as const),
-    ...services.flatMap(({ calls, name }) => calls.map((call) => [callKey(name, call.to), call] as const)),
+    ...services.flatMap(operationsOf).map((operation) => [operation.key, operation] as const),
+    ...services.flatMap(callsOf).map(({ call, key }) => [key, call] as const),
   ]
   return owners.flatMap(([prefix, { derived = [] }]) =>
     derivedDefaults

@@ -10,9 +10,7 @@ import {
   type YAMLMap,
   type YAMLSeq,
 } from 'yaml'
-
-/** The keys and list indexes that lead to a node, such as `['services', 'web', 'workers']`. */
-export type Path = readonly (string | number)[]
+import type { CallList, OperationAddress, Path } from './address.ts'
 
 /** A scalar, or a mapping that is written on one line. */
 export type Value = string | number | boolean | { readonly [key: string]: Value }
@@ -109,20 +107,81 @@ function deletePair(map: unknown, key: string | number): void {
   if (isMap(map)) map.items = map.items.filter((pair) => keyOf(pair) !== String(key))
 }
 
+/** A call as it is written. */
+interface CallNode {
+  readonly service: string
+  readonly operation: string | undefined
+  readonly list: CallList
+  readonly name: string
+  /** The service or operation that has the list. */
+  readonly owner: unknown
+  /** The scalar with its name, and its settings if it has any. */
+  readonly key: unknown
+  readonly settings: unknown
+  readonly to: string
+}
+
+const pairsOf = (node: unknown): readonly Pair[] => (isMap(node) ? node.items : [])
+
+function listCallNodes({ contents }: Document): readonly CallNode[] {
+  const owners = pairsOf(find(contents, ['services'])).flatMap((pair) => [
+    { service: keyOf(pair), operation: undefined, owner: pair.value },
+    ...pairsOf(find(pair.value, ['operations'])).map((own) => ({
+      service: keyOf(pair),
+      operation: keyOf(own),
+      owner: own.value,
+    })),
+  ])
+  return owners.flatMap((place) =>
+    (['calls', 'route'] as const).flatMap((list) => {
+      const node = find(place.owner, [list])
+      const items = isSeq(node) ? node.items.map((key) => ({ key, value: undefined })) : pairsOf(node)
+      return items.map(({ key, value: settings }) => {
+        const name = textOf(key) ?? ''
+        return { ...place, list, name, key, settings, to: textOf(find(settings, ['to'])) ?? name }
+      })
+    }),
+  )
+}
+
+/** Removes the scheduled faults whose call, cache, operation or traffic source is no longer there. */
+function removeStaleFaults(document: Document): void {
+  const { contents } = document
+  const calls = listCallNodes(document)
+  removeItems(document, 'faults', (fault) => {
+    const [service, operation, cut, flush] = ['service', 'operation', 'cut', 'flush'].map((key) =>
+      textOf(find(fault, [key])),
+    )
+    const callee = cut ?? flush
+    const matches = (other: string | undefined): boolean => operation === undefined || other === operation
+    if (service === undefined) return false
+    if (find(fault, ['spike']))
+      return !itemsOf(find(contents, ['traffic'])).some(
+        (source) => textOf(find(source, ['to'])) === service && matches(textOf(find(source, ['operation']))),
+      )
+    if (callee === undefined)
+      return operation !== undefined && !pairOf(find(contents, ['services', service, 'operations']), operation)
+    return !calls.some(
+      (call) =>
+        call.service === service &&
+        matches(call.operation) &&
+        (call.to === callee || call.name === callee) &&
+        (flush === undefined || pairOf(call.settings, 'cache')),
+    )
+  })
+}
+
 /** Removes a setting or mechanism. The scheduled flushes of a cache go with it. */
 export function removeValue(text: string, path: Path): string {
   return edit(text, (document) => {
     deletePair(find(document.contents, path.slice(0, -1)), path.at(-1) ?? '')
-    if (path.at(-1) === 'cache') removeCallFaults(document, path[1], path[3], ['flush'])
+    if (path.at(-1) === 'cache') removeStaleFaults(document)
   })
 }
 
 /** Adds a service with one setting per line. */
 export const addService = (text: string, name: string, settings: Value): string =>
   edit(text, (document) => setPair(document, mapAt(document, ['services']), name, document.createNode(settings)))
-
-const serviceNodes = (document: Document): readonly unknown[] =>
-  mapAt(document, ['services']).items.map(({ value }) => value)
 
 /** Keys of a traffic source or a scheduled fault whose value is the name of a service. */
 const referenceKeys = ['to', 'service', 'cut', 'flush']
@@ -133,10 +192,7 @@ export function renameService(text: string, from: string, to: string): string {
     const { contents } = document
     const references = [
       pairOf(find(contents, ['services']), from)?.key,
-      ...serviceNodes(document).flatMap((service) => [
-        pairOf(find(service, ['calls']), from)?.key,
-        ...itemsOf(find(service, ['calls'])),
-      ]),
+      ...listCallNodes(document).flatMap(({ key, settings }) => [key, find(settings, ['to'])]),
       ...['traffic', 'faults']
         .flatMap((list) => itemsOf(find(contents, [list])))
         .flatMap((item) => referenceKeys.map((key) => find(item, [key]))),
@@ -154,21 +210,11 @@ function removeItems(document: Document, key: string, matches: (item: unknown, i
   else if (isSeq(list)) list.items = kept
 }
 
-function deleteCall(service: unknown, callee: string): void {
-  const calls = find(service, ['calls'])
-  deletePair(calls, callee)
-  if (isSeq(calls)) calls.items = calls.items.filter((name) => textOf(name) !== callee)
-  if ((isMap(calls) || isSeq(calls)) && calls.items.length === 0) deletePair(service, 'calls')
-}
-
-/** Removes the scheduled faults of a call that have one of these kinds. */
-function removeCallFaults(document: Document, caller: unknown, callee: unknown, kinds: readonly string[]): void {
-  const has = (fault: unknown, key: string, name: unknown): boolean => textOf(find(fault, [key])) === name
-  removeItems(
-    document,
-    'faults',
-    (fault) => has(fault, 'service', caller) && kinds.some((kind) => has(fault, kind, callee)),
-  )
+function deleteCall({ list, name, owner }: CallNode): void {
+  const calls = find(owner, [list])
+  deletePair(calls, name)
+  if (isSeq(calls)) calls.items = calls.items.filter((item) => textOf(item) !== name)
+  if ((isMap(calls) || isSeq(calls)) && calls.items.length === 0) deletePair(owner, list)
 }
 
 /** Removes a service with its calls, traffic and scheduled faults. */
@@ -176,17 +222,36 @@ export function removeService(text: string, name: string): string {
   return edit(text, (document) => {
     const refersToIt = (item: unknown): boolean => referenceKeys.some((key) => textOf(find(item, [key])) === name)
     deletePair(find(document.contents, ['services']), name)
-    for (const service of serviceNodes(document)) deleteCall(service, name)
+    for (const call of listCallNodes(document)) if (call.to === name) deleteCall(call)
     removeItems(document, 'traffic', refersToIt)
     removeItems(document, 'faults', refersToIt)
+    removeStaleFaults(document)
   })
 }
 
 /** Removes a call with its scheduled faults. */
-export function removeCall(text: string, caller: string, callee: string): string {
+export function removeCall(text: string, address: OperationAddress & Pick<CallNode, 'list' | 'name'>): string {
   return edit(text, (document) => {
-    deleteCall(mapAt(document, ['services', caller]), callee)
-    removeCallFaults(document, caller, callee, ['cut', 'flush'])
+    const keys = ['service', 'operation', 'list', 'name'] as const
+    for (const call of listCallNodes(document)) if (keys.every((key) => call[key] === address[key])) deleteCall(call)
+    removeStaleFaults(document)
+  })
+}
+
+/** Removes an operation with its calls and faults. Calls and traffic that requested it go to the default operation. */
+export function removeOperation(text: string, service: string, name: string): string {
+  return edit(text, (document) => {
+    const { contents } = document
+    const operations = find(contents, ['services', service, 'operations'])
+    deletePair(operations, name)
+    if (pairsOf(operations).length === 0) deletePair(find(contents, ['services', service]), 'operations')
+    const clients = [
+      ...listCallNodes(document),
+      ...itemsOf(find(contents, ['traffic'])).map((settings) => ({ settings, to: textOf(find(settings, ['to'])) })),
+    ]
+    for (const { settings, to } of clients)
+      if (to === service && textOf(find(settings, ['operation'])) === name) deletePair(settings, 'operation')
+    removeStaleFaults(document)
   })
 }
 
@@ -201,7 +266,10 @@ export function addTraffic(text: string, source: Value): string {
 }
 
 export const removeTraffic = (text: string, index: number): string =>
-  edit(text, (document) => removeItems(document, 'traffic', (_, other) => other === index))
+  edit(text, (document) => {
+    removeItems(document, 'traffic', (_, other) => other === index)
+    removeStaleFaults(document)
+  })
 
 /** Returns the offset of a key in the text, or undefined if it is not there. */
 export function findKeyOffset(text: string, path: Path): number | undefined {

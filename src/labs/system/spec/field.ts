@@ -13,6 +13,8 @@ interface Common {
   readonly restarts?: true
   /** The value decides which other parameters exist, so it can be changed only in the specification. */
   readonly structural?: true
+  /** The value is absent unless it is declared, and that of the enclosing service applies. */
+  readonly inherited?: true
 }
 
 /** A field without a default is absent unless it is declared or another field implies it. */

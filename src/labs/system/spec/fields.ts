@@ -1,6 +1,6 @@
 import { callFormats, sectionsOf, serviceFormats, trafficFormats } from '../mechanisms/formats.ts'
 import { decimal, duration, flag, integer, oneOf, rate, ratio, type Section } from './field.ts'
-import { MAX_REPLICAS, UNLIMITED } from './limits.ts'
+import { MAX_REPEAT, MAX_REPLICAS, UNLIMITED } from './limits.ts'
 
 // The format's field table. It drives the parser, the generated parameters, completion and the reference in the manual.
 
@@ -49,10 +49,13 @@ const clientFields = {
   ),
 }
 
+const OPERATION_HELP =
+  'One of that service’s `operations`. Without this key, the service runs its own `serviceTime` and `calls`.'
+
 export const trafficSection: Section = {
   label: 'Traffic',
   help: 'Clients that send requests at a given rate, however slowly the system responds.',
-  otherKeys: { to: 'The service that receives the requests.' },
+  otherKeys: { to: 'The service that receives the requests.', operation: OPERATION_HELP },
   fields: {
     rate: rate('Request rate', 'The mean number of new requests per second.', { required: true }),
     arrivals: oneOf(
@@ -76,7 +79,11 @@ export const trafficSection: Section = {
 
 export const callSection: Section = {
   label: 'Call',
-  help: 'A call that every request makes after its local processing. The worker is held until the call ends.',
+  help: 'A call that a request makes after its local processing. The worker is held until the call ends.',
+  otherKeys: {
+    to: 'The called service. Defaults to the name of the call. Use it to call one service several times under other names.',
+    operation: OPERATION_HELP,
+  },
   fields: {
     ...clientFields,
     propagateDeadline: flag(
@@ -85,6 +92,16 @@ export const callSection: Section = {
       { realKey: 'grpc-timeout' },
     ),
     optional: flag('Optional', 'The caller succeeds even if this call fails.'),
+    probability: ratio('Probability', 'The percentage of requests that make this call.', { default: 1 }),
+    repeat: integer(
+      'Repeat',
+      'How often a request makes this call, as in an N+1 query. With `parallel`, all at once.',
+      {
+        unit: 'calls',
+        default: 1,
+        max: MAX_REPEAT,
+      },
+    ),
   },
   sections: sectionsOf(callFormats),
 }
@@ -95,6 +112,8 @@ export const serviceSection: Section = {
   otherKeys: {
     label: 'Text to display instead of the name.',
     calls: 'The services that this one calls, each with its settings.',
+    route: 'Services of which each request calls exactly one, after its `calls`.',
+    operations: 'Further kinds of request by name, each with its own service time and calls.',
   },
   fields: {
     replicas: integer('Replicas', 'The number of instances. With an autoscaler, this is the initial number.', {
@@ -182,7 +201,9 @@ export const faultSection: Section = {
   label: 'Fault',
   help: 'An act that happens at a fixed time. Each entry has exactly one kind of fault.',
   otherKeys: {
-    service: 'The affected service. For `cut` and `flush`, this is the caller.',
+    service:
+      'The affected service. For `cut` and `flush`, this is the caller. For `spike`, only traffic to it is multiplied.',
+    operation: 'Limits `slow`, `errors`, `cut`, `flush` or `spike` to one of the service’s operations.',
     cut: 'Cuts the link to this called service.',
     flush: 'Empties the cache of the call to this service.',
   },
@@ -194,7 +215,7 @@ export const faultSection: Section = {
     slow: decimal('Slowdown', 'Multiplies the service time.', { unit: 'x', min: 1 }),
     errors: ratio('Error rate', 'Makes this percentage of requests fail.'),
     crash: integer('Replicas', 'Crashes this many replicas.', { unit: 'instances', max: MAX_REPLICAS }),
-    spike: decimal('Traffic factor', 'Multiplies the rate of every traffic source.', { unit: 'x', max: 100 }),
+    spike: decimal('Traffic factor', 'Multiplies the rate of the traffic.', { unit: 'x', max: 100 }),
     badRelease: flag('Bad release', 'Releases a faulty version.'),
     deploy: flag('Release', 'Releases a healthy version.'),
   },

@@ -4,9 +4,13 @@ export const MAX_SERVICES = 30
 export const MAX_REPLICAS = 1000
 /** Declared calls between services. Each adds parameters and probes, which are sampled throughout the run. */
 export const MAX_EDGES = 120
+/** Named operations. Each adds parameters and probes, like a call. */
+export const MAX_OPERATIONS = 500
+/** Times that one request makes the same call. */
+export const MAX_REPEAT = 1000
 export const MAX_SOURCES = 10
 export const MAX_FAULTS = 100
-/** Service visits that one request causes without retries. Shared dependencies can make this grow exponentially. */
+/** Service visits that one request causes on average, without retries. Shared dependencies can make this grow exponentially. */
 export const MAX_FAN_OUT = 1000
 /** Total over all caches. Every checkpoint copies them. */
 export const MAX_CACHE_KEYS = 100_000

@@ -1,13 +1,18 @@
+import type { OperationAddress } from './address.ts'
 import { faultSection } from './fields.ts'
-import { checkReference } from './parse-service.ts'
+import { checkOperation, checkReference } from './names.ts'
+import { callsOf, operationKey } from './operations.ts'
 import type { Entry, SpecReader } from './reader.ts'
-import type { FaultKind, FaultSpec, ServiceSpec } from './types.ts'
+import { trafficKey } from './settings.ts'
+import type { FaultKind, FaultSpec, ServiceSpec, SystemSpec } from './types.ts'
 import { quote } from './values.ts'
+
+type Declared = Pick<SystemSpec, 'services' | 'traffic'>
 
 const kinds: readonly FaultKind[] = ['slow', 'errors', 'crash', 'badRelease', 'deploy', 'cut', 'flush', 'spike']
 
 /** Reads one item of `faults`. Returns undefined if it is too incomplete to check further. */
-export function readFault(reader: SpecReader, item: Entry, services: readonly ServiceSpec[]): FaultSpec | undefined {
+export function readFault(reader: SpecReader, item: Entry, system: Declared): FaultSpec | undefined {
   const { entries, values } = reader.section(item, faultSection, 'a fault')
   const [kind, ...others] = kinds.filter((key) => entries.has(key))
   if (kind === undefined || others.length > 0) {
@@ -27,22 +32,63 @@ export function readFault(reader: SpecReader, item: Entry, services: readonly Se
     value: typeof value === 'number' ? value : 0,
   }
   const target = entries.get('service')
-  if (kind === 'spike') {
-    if (target) reader.report(target, 'A spike applies to all traffic. Remove “service”.')
-    return fault
-  }
+  const named = entries.get('operation')
+  if (!target && kind === 'spike' && !named) return { ...fault, targets: [] }
   if (!target) reader.report(item, 'Missing key “service” in a fault.')
   const service = target && reader.text(target)
   if (!target || service === undefined) return undefined
-  const names = services.map(({ name }) => name)
+  const names = system.services.map(({ name }) => name)
   checkReference(reader, target, service, names)
-  if (kind !== 'cut' && kind !== 'flush') return { ...fault, service }
-  const callee = reader.text(entry)
-  const calls = services[names.indexOf(service)]?.calls
-  if (callee === undefined || !calls) return undefined
-  const call = calls.find(({ to }) => to === callee)
-  if (!call) reader.report(entry, `${quote(service)} does not call ${quote(callee)}. Name one of its “calls”.`)
-  else if (kind === 'flush' && !call.cache)
-    reader.report(entry, `The call from ${quote(service)} to ${quote(callee)} has no cache to flush.`)
-  return { ...fault, service, callee }
+  const owner = system.services[names.indexOf(service)]
+  checkOperation(reader, named, owner)
+  const operation = named && reader.text(named)
+  const located = { ...fault, service, ...(operation !== undefined && { operation }) }
+  if (!owner) return undefined
+  if (kind === 'spike') return { ...located, targets: findSources(reader, named ?? target, located, system) }
+  if (kind === 'cut' || kind === 'flush') {
+    const callee = reader.text(entry)
+    return callee === undefined
+      ? undefined
+      : { ...located, callee, targets: findCalls(reader, entry, located, callee, owner) }
+  }
+  if (named && kind !== 'slow' && kind !== 'errors')
+    reader.report(named, `${quote(kind)} affects all operations of a replica. Remove “operation”.`)
+  return { ...located, targets: [operationKey(located)] }
+}
+
+/** Finds the traffic sources that a spike multiplies. If they are all of them, it is a spike of all traffic. */
+function findSources(
+  reader: SpecReader,
+  entry: Entry,
+  address: OperationAddress,
+  { traffic }: Declared,
+): readonly string[] {
+  const { operation, service } = address
+  const keys = traffic.flatMap((source, index) =>
+    source.to === service && (operation === undefined || source.operation === operation) ? trafficKey(index) : [],
+  )
+  if (keys.length === 0)
+    reader.report(entry, `No traffic source sends to ${quote(operationKey(address))}, so there is nothing to multiply.`)
+  return keys.length === traffic.length ? [] : keys
+}
+
+/** Finds the calls whose link is cut or whose cache is flushed. Without an operation, those of every operation count. */
+function findCalls(
+  reader: SpecReader,
+  entry: Entry,
+  address: OperationAddress,
+  callee: string,
+  owner: ServiceSpec,
+): readonly string[] {
+  const caller = quote(operationKey(address))
+  const calls = callsOf(owner).filter(
+    ({ call, operation }) =>
+      (call.to === callee || call.name === callee) &&
+      (address.operation === undefined || operation.name === address.operation),
+  )
+  const affected = entry.key === 'flush' ? calls.filter(({ call }) => call.cache) : calls
+  if (calls.length === 0) reader.report(entry, `${caller} does not call ${quote(callee)}. Name one of its “calls”.`)
+  else if (affected.length === 0)
+    reader.report(entry, `The call from ${caller} to ${quote(callee)} has no cache to flush.`)
+  return affected.map(({ key }) => key)
 }

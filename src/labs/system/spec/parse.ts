@@ -3,10 +3,11 @@ import { checkCalls, checkTotals } from './check-graph.ts'
 import { fillDerivedDefaults } from './derived-defaults.ts'
 import { systemSection, trafficSection } from './fields.ts'
 import { MAX_FAULTS, MAX_SERVICES, MAX_SOURCES } from './limits.ts'
+import { checkOperation, checkReference, readLabel } from './names.ts'
 import { readFault } from './parse-fault.ts'
-import { checkReference, readLabel, readService } from './parse-service.ts'
+import { readService } from './parse-service.ts'
 import { type Entry, SpecReader } from './reader.ts'
-import type { SystemSpec, TrafficSpec } from './types.ts'
+import type { ServiceSpec, SystemSpec, TrafficSpec } from './types.ts'
 
 /** `spec` is present exactly when there are no diagnostics. */
 export interface ParsedSystem {
@@ -49,12 +50,12 @@ function readSystem(reader: SpecReader, root: Entry): SystemSpec | undefined {
   const faults = scheduled ? reader.items(scheduled) : []
   if (exceeds(reader, sources, MAX_SOURCES, 'traffic sources') || exceeds(reader, faults, MAX_FAULTS, 'faults'))
     return undefined
-  return {
+  const system = {
     title: readLabel(reader, entries.get('title')) ?? 'System',
-    traffic: sources.map((source) => readSource(reader, source, names)),
+    traffic: sources.map((source) => readSource(reader, source, services)),
     services,
-    faults: faults.flatMap((fault) => readFault(reader, fault, services) ?? []),
   }
+  return { ...system, faults: faults.flatMap((fault) => readFault(reader, fault, system) ?? []) }
 }
 
 /** Reports the first entry beyond a limit. */
@@ -65,7 +66,8 @@ function exceeds(reader: SpecReader, entries: readonly Entry[], limit: number, n
   return excess !== undefined
 }
 
-function readSource(reader: SpecReader, source: Entry, names: readonly string[]): TrafficSpec {
+function readSource(reader: SpecReader, source: Entry, services: readonly ServiceSpec[]): TrafficSpec {
+  const names = services.map(({ name }) => name)
   const mapping = reader.section(source, trafficSection, 'the traffic source')
   const { entries, values } = mapping
   fillDerivedDefaults(mapping)
@@ -73,5 +75,7 @@ function readSource(reader: SpecReader, source: Entry, names: readonly string[])
   const to = target && reader.text(target)
   if (!target) reader.report(source, 'Missing key “to” in the traffic source. Name the service that receives it.')
   else if (to !== undefined) checkReference(reader, target, to, names)
-  return { to, ...values } as unknown as TrafficSpec
+  const named = entries.get('operation')
+  checkOperation(reader, named, services[names.indexOf(to ?? '')])
+  return { to, ...(named && { operation: reader.text(named) }), ...values } as unknown as TrafficSpec
 }

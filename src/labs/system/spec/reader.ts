@@ -152,7 +152,7 @@ export class SpecReader {
     for (const [key, field] of Object.entries(section.fields)) {
       const child = entries.get(key)
       if (!child && field.required && isWellFormed) this.report(entry, `Missing key ${quote(key)} in ${place}.`)
-      const value = child ? this.#value(child, field) : field.default
+      const value = child ? this.#value(child, field) : field.inherited ? undefined : field.default
       if (value !== undefined) values[key] = value
     }
     const sections = new Map<string, Mapping>()

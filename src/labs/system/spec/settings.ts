@@ -1,8 +1,10 @@
 import type { ParamValues } from '../../../contract/param.ts'
-import { formatKey } from './address.ts'
+import { formatKey, type OperationAddress } from './address.ts'
 import type { Field, Section } from './field.ts'
 import { callSection, serviceSection, trafficSection } from './fields.ts'
-import type { Amount, SystemSpec } from './types.ts'
+import { operationSection, routeSection } from './operation-fields.ts'
+import { callAddress, isRouted, operationKey } from './operations.ts'
+import type { Amount, CallSpec, OperationSpec, SystemSpec } from './types.ts'
 import type { FieldValue } from './values.ts'
 
 /** One value of a specification, declared or default. */
@@ -17,10 +19,6 @@ export interface SpecSetting {
 
 /** The key prefix of a traffic source: `traffic` for the first, then `traffic.1`. */
 export const trafficKey = (index: number): string => formatKey({ kind: 'traffic', index })
-
-/** The key prefix and scope of a call. */
-export const callKey = (caller: string, callee: string): string =>
-  formatKey({ kind: 'call', service: caller, list: 'calls', name: callee })
 
 type Mapper = (setting: SpecSetting) => FieldValue
 
@@ -37,15 +35,25 @@ function mapSection<T extends object>(values: T, section: Section, prefix: strin
   return result as T
 }
 
+const mapCalls = (owner: OperationAddress, calls: readonly CallSpec[], map: Mapper): readonly CallSpec[] =>
+  calls.map((call) => {
+    const key = formatKey(callAddress(owner, call))
+    return mapSection(call, isRouted(call) ? routeSection : callSection, key, key, map)
+  })
+
+function mapOperation(service: string, operation: OperationSpec, map: Mapper): OperationSpec {
+  const address = { service, operation: operation.name }
+  const key = operationKey(address)
+  return { ...mapSection(operation, operationSection, key, key, map), calls: mapCalls(address, operation.calls, map) }
+}
+
 const mapSettings = (spec: SystemSpec, map: Mapper): SystemSpec => ({
   ...spec,
   traffic: spec.traffic.map((source, index) => mapSection(source, trafficSection, trafficKey(index), 'traffic', map)),
   services: spec.services.map((service) => ({
     ...mapSection(service, serviceSection, service.name, service.name, map),
-    calls: service.calls.map((call) => {
-      const key = callKey(service.name, call.to)
-      return mapSection(call, callSection, key, key, map)
-    }),
+    calls: mapCalls({ service: service.name }, service.calls, map),
+    ...(service.operations && { operations: service.operations.map((own) => mapOperation(service.name, own, map)) }),
   })),
 })
 

@@ -7,7 +7,7 @@ import type { Millis } from '../../../base/units.ts'
 export interface SystemSpec {
   readonly title: string
   readonly traffic: readonly TrafficSpec[]
-  /** In declaration order. The calls between them form no cycle. */
+  /** In declaration order. The calls between their operations form no cycle. */
   readonly services: readonly ServiceSpec[]
   readonly faults: readonly FaultSpec[]
 }
@@ -16,6 +16,8 @@ export interface SystemSpec {
 export interface ClientSpec {
   /** Name of the service that receives the requests. */
   readonly to: string
+  /** One of that service's `operations`. Absent means its default operation. */
+  readonly operation?: string
   /** Per attempt. 0 means no timeout. */
   readonly timeout: Millis
   /** One-way network delay. */
@@ -36,6 +38,13 @@ export interface TrafficSpec extends ClientSpec {
 }
 
 export interface CallSpec extends ClientSpec {
+  /** Its key in `calls` or `route`, if that is not the called service's name. */
+  readonly name?: string
+  /** Present exactly for the entries of a `route`. */
+  readonly weight?: number
+  /** The ratio of requests that make the call, and how often each of those makes it. */
+  readonly probability: number
+  readonly repeat: number
   readonly optional: boolean
   readonly breaker?: BreakerSpec
   readonly cache?: CacheSpec
@@ -97,9 +106,16 @@ export interface ServiceSpec {
   readonly rollingUpdate?: RollingUpdateSpec
   /** The keys, such as `rateLimit.burst`, that are not declared and follow other settings. */
   readonly derived?: readonly string[]
-  /** In declaration order, which is the order of sequential calls. */
+  /** Of the default operation, in declaration order, which is the order of sequential calls. Route entries come last. */
   readonly calls: readonly CallSpec[]
+  /** The named operations. Absent if there are none. */
+  readonly operations?: readonly OperationSpec[]
 }
+
+/** A named kind of request. Absent timings and an absent error rate are those of its service. */
+export interface OperationSpec
+  extends Partial<Pick<ServiceSpec, 'serviceTime' | 'distribution' | 'variation' | 'cpuTime' | 'errorRate'>>,
+    Pick<ServiceSpec, 'name' | 'label' | 'parallel' | 'rateLimit' | 'derived' | 'calls'> {}
 
 export interface RateLimitSpec {
   readonly rate: number
@@ -151,8 +167,12 @@ export interface FaultSpec {
   /** Absent means that the fault lasts until the end of the run. */
   readonly for?: Millis
   readonly kind: FaultKind
-  /** The affected service, or the caller for `cut` and `flush`. Absent for `spike`. */
+  /** The affected service, the caller for `cut` and `flush`, or the receiver for `spike`. Absent means all traffic. */
   readonly service?: string
+  /** Limits the fault to one of the service's operations. */
+  readonly operation?: string
+  /** The keys of the services, operations, calls or traffic sources whose act it is. Empty for a spike of all traffic. */
+  readonly targets: readonly string[]
   /** The called service, for `cut` and `flush`. */
   readonly callee?: string
   /** The factor, error rate or number of replicas. 0 for kinds without a number. */

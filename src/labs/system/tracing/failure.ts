@@ -9,9 +9,9 @@ const NOTHING: Explanation = { hops: [] }
 
 const prepend = (hop: Hop, { hops, lead }: Explanation = NOTHING): Explanation => ({ hops: [hop, ...hops], lead })
 
-const namesOf = ({ services }: Topology, { edge }: SpanRecord) => ({
-  caller: services[edge.from]?.title ?? 'the client',
-  callee: services[edge.to]!.title,
+const namesOf = ({ operations }: Topology, { edge }: SpanRecord) => ({
+  caller: operations[edge.fromOperation]?.title ?? 'the client',
+  callee: operations[edge.operation]!.title,
 })
 
 function describeOpenBreaker({ breakers, parent }: SpanRecord): string {
@@ -63,11 +63,14 @@ export function explainExit(topology: Topology, span: SpanRecord, now: Millis): 
   const { exit, failedCall, overload, replica } = span
   if (!exit) return NOTHING
   const { callee } = namesOf(topology, span)
+  const { title } = topology.services[span.edge.to]!
   const hop = (text: string): Hop => ({ event: exit.event, time: exit.time, text })
   const last = (text: string): Explanation => ({ hops: [hop(text)], lead: exit.lead })
   switch (exit.step) {
     case 'callFails':
-      return failedCall ? explainResult(topology, failedCall, now) : NOTHING
+      return failedCall
+        ? explainResult(topology, failedCall, now)
+        : last(`${callee} had no route with a weight above 0.`)
     case 'errs':
       return last(
         `${callee} returned an error${exit.lead?.kind === 'event' ? '' : ', as its error rate setting allows'}.`,
@@ -75,17 +78,17 @@ export function explainExit(topology: Topology, span: SpanRecord, now: Millis): 
     case 'limited':
       return last(`The rate limit of ${callee} rejected it.`)
     case 'full':
-      return prepend(hop(`The queue of ${callee} was full.`), overload)
+      return prepend(hop(`The queue of ${title} was full.`), overload)
     case 'shed': {
       const waited = exit.time - span.phases.find(({ activity }) => activity === 'queue')!.from
       return prepend(hop(`${callee} rejected it after ${formatDuration(waited)} in its queue.`), overload)
     }
     case 'down':
-      return last(`Replica ${replica} of ${callee} was down.`)
+      return last(`Replica ${replica} of ${title} was down.`)
     case 'abortedInQueue':
     case 'abortedInProcessing':
     case 'abortedInCalls':
-      return last(`Replica ${replica} of ${callee} stopped before it could respond.`)
+      return last(`Replica ${replica} of ${title} stopped before it could respond.`)
     case 'cancelled':
       return explainResult(topology, span, now)
     default:
@@ -105,16 +108,19 @@ function explainDelay(topology: Topology, span: SpanRecord, until: Millis): Expl
   const took = formatDuration(lengthOf(phase))
   const hop = (text: string): Hop => ({ event: phase.event, time: phase.from, text })
   const changeOf = (...keys: readonly string[]): Lead => ({ kind: 'setting', event: phase.event, keys })
-  const { name } = topology.services[span.edge.to]!
+  const { name, title } = topology.services[span.edge.to]!
+  const operation = topology.operations[span.edge.operation]!.key
   switch (phase.activity) {
     case 'queue':
-      return prepend(hop(`It waited ${took} in the queue of ${callee}.`), span.overload)
+      return prepend(hop(`It waited ${took} in the queue of ${title}.`), span.overload)
     case 'processing': {
       const spent = hop(`${callee} spent ${took} processing it.`)
       if (span.contention && !phase.lead) return prepend(spent, span.contention)
       return {
         hops: [spent],
-        lead: phase.lead ?? changeOf(`${name}.serviceTime`, `${name}.cores`, `${span.edge.key}.timeout`),
+        lead:
+          phase.lead ??
+          changeOf(`${name}.serviceTime`, `${operation}.serviceTime`, `${name}.cores`, `${span.edge.key}.timeout`),
       }
     }
     case 'stalled':
@@ -134,14 +140,17 @@ function explainWaiting(topology: Topology, span: SpanRecord, until: Millis): Ex
   const lengthOf = ({ result, start }: SpanRecord): Millis => Math.min(result?.time ?? until, until) - start.time
   const started = span.children.filter(({ start }) => start.time < until)
   const edges = [...new Set(started.map(({ edge }) => edge.index))]
-  const totalOf = (spans: readonly SpanRecord[]): Millis => spans.reduce((sum, child) => sum + lengthOf(child), 0)
+  // Parallel repeats overlap.
+  const totalOf = (spans: readonly SpanRecord[]): Millis =>
+    Math.max(...spans.map((child) => child.start.time + lengthOf(child))) - spans[0]!.start.time
   const calls = edges.map((index) => started.filter(({ edge }) => edge.index === index))
   const call = longest(calls, totalOf) ?? []
   const attempts = call.filter(({ kind }) => kind !== 'backoff')
   const attempt = longest(attempts, lengthOf)
   if (!attempt) return NOTHING
   const { callee, caller } = namesOf(topology, attempt)
-  const retries = attempts.length > 1 ? `, over ${attempts.length} attempts` : ''
+  const noun = attempts.some((each) => each.attempt > 1) ? 'attempts' : 'calls'
+  const retries = attempts.length > 1 ? `, over ${attempts.length} ${noun}` : ''
   const hop = { ...call[0]!.start, text: `${caller} waited ${formatDuration(totalOf(call))} for ${callee}${retries}.` }
   const hasFailed = attempt.result !== undefined && attempt.result.step !== 'succeeds' && attempt.result.time <= until
   const end = attempt.start.time + lengthOf(attempt)

@@ -1,7 +1,16 @@
 import { formatCount, formatDuration, formatNumber, formatPercent } from '../../../base/units.ts'
 import type { Position } from '../../../sim/model.ts'
 import type { Plan } from '../model/plan.ts'
-import { findBlockingCall, findRetries, hasSlowNetwork, isOutOfCpu, listUpstreamEdges } from '../model/symptoms.ts'
+import {
+  findBlockingCall,
+  findCrowdingOperation,
+  findFaultyOperation,
+  findRetries,
+  hasSlowNetwork,
+  highestSpike,
+  isOutOfCpu,
+  listUpstreamEdges,
+} from '../model/symptoms.ts'
 import { CLIENTS } from '../model/topology.ts'
 import type { SystemWorld } from '../model/world.ts'
 import { trafficKey } from '../spec/settings.ts'
@@ -47,17 +56,51 @@ function describeRetries(world: SystemWorld, plan: Plan, service: number): reado
   return [`Retries ${effect}: they were ${formatPercent(ratio)} of the attempts ${call}.`]
 }
 
-/** Explains why a service has no free worker or core now, by following its blocked workers downstream to the bottleneck. */
-export function explainOverload(world: SystemWorld, plan: Plan, service: number, at: Position): Explanation {
+/**
+ * Explains why a service has no free worker or core now, by following its blocked workers downstream to the bottleneck.
+ * `callers` are the services that have been followed so far.
+ */
+export function explainOverload(
+  world: SystemWorld,
+  plan: Plan,
+  service: number,
+  at: Position,
+  callers: readonly number[] = [],
+): Explanation {
+  const { hops, lead } = explainBottleneck(world, plan, service, at, callers)
+  const operation = findCrowdingOperation(world, plan, service)
+  if (!operation) return { hops, lead }
+  const { calling, processing } = world.services[service]!
+  const workers = `${world.operations[operation.index]!.busy} of the ${calling + processing} busy workers`
+  const text = `Requests for ${operation.spec.label ?? operation.name} held ${workers} of ${plan.services[service]!.title}.`
+  return { hops: [{ ...at, text }, ...hops], lead }
+}
+
+const explainer =
+  (at: Position) =>
+  (texts: readonly string[], lead?: Lead): Explanation => ({ hops: texts.map((text) => ({ ...at, text })), lead })
+
+function explainBottleneck(
+  world: SystemWorld,
+  plan: Plan,
+  service: number,
+  at: Position,
+  callers: readonly number[],
+): Explanation {
   const { name, title } = plan.services[service]!
-  const state = world.services[service]!
-  const { calling, errorsBy, injectedErrorRate, lostReplicaBy, processing, queued, recent, slowdown, slowedBy } = state
-  const because = (texts: readonly string[], lead?: Lead): Explanation => ({
-    hops: texts.map((text) => ({ ...at, text })),
-    lead,
-  })
+  const { calling, processing } = world.services[service]!
+  const because = explainer(at)
   const call = findBlockingCall(world, plan, service)
-  if (call) {
+  const path = [...callers, service]
+  const isCircular = call !== undefined && path.includes(call.to)
+  if (isCircular && world.services[call.to]!.queued > 0) {
+    const cycle = [...path.slice(path.indexOf(call.to)), call.to]
+      .map((index) => plan.services[index]!.title)
+      .join(' → ')
+    const text = `The calls ${cycle} form a cycle, so blocked workers waited for requests that were queued behind them.`
+    return because([text], { kind: 'trigger', event: at.event, keys: [`${name}.`, ...rateKeys(plan)] })
+  }
+  if (call && !isCircular) {
     const callee = plan.services[call.to]!
     const workers = `${calling} of the ${calling + processing} busy workers of ${title}`
     const text = `${workers} were blocked, mainly on calls to ${callee.title}.`
@@ -67,11 +110,25 @@ export function explainOverload(world: SystemWorld, plan: Plan, service: number,
       const network = `The link to ${callee.title} had a network latency of ${formatDuration(call.latency)}.`
       return because([text, network], { kind: 'setting', event: at.event, keys: [`${call.key}.latency`] })
     }
-    const rest = explainOverload(world, plan, callee.index, at)
+    const rest = explainOverload(world, plan, callee.index, at, path)
     return { hops: [{ ...at, text }, ...rest.hops], lead: rest.lead }
   }
+  return explainOwnLoad(world, plan, service, at)
+}
+
+/** Explains the overload of a service whose workers are not waiting for another. */
+function explainOwnLoad(world: SystemWorld, plan: Plan, service: number, at: Position): Explanation {
+  const { name, title } = plan.services[service]!
+  const state = world.services[service]!
+  const { errorsBy, injectedErrorRate, lostReplicaBy, queued, recent, slowdown, slowedBy } = state
+  const because = explainer(at)
   if (slowdown > 1)
     return because([`${title} took ${formatNumber(slowdown)}× as long as usual per request.`], leadTo(slowedBy))
+  const slowed = findFaultyOperation(world, plan, service, 'slow')
+  if (slowed) {
+    const text = `${slowed.operation.title} took ${formatNumber(slowed.state.slowdown)}× as long as usual per request.`
+    return because([text], leadTo(slowed.state.slowedBy))
+  }
   const ready = state.pool.endpoints.length
   const { desired } = state.workload
   if (ready < desired && lostReplicaBy > 0)
@@ -86,7 +143,7 @@ export function explainOverload(world: SystemWorld, plan: Plan, service: number,
     ...(queued === 0 ? [] : [recent.requests > recent.succeeded ? `${backlog} ${load}` : backlog]),
     ...describeRetries(world, plan, service),
   ]
-  if (world.spike > 1) return because(texts, { kind: 'spike', event: at.event })
+  if (highestSpike(world, plan) > 1) return because(texts, { kind: 'spike', event: at.event })
   const since = world.status === 'healthy' ? at.event : world.health.unhealthySince
   const keys = [
     `${name}.`,

@@ -5,7 +5,7 @@ import { type BreakerCounts, countBreakers } from '../mechanisms/breaker/policy.
 import { callerSlot } from '../model/clients.ts'
 import type { SystemEvent } from '../model/events.ts'
 import type { EdgePlan, Plan } from '../model/plan.ts'
-import { isOutOfCpu } from '../model/symptoms.ts'
+import { highestSpike, isOutOfCpu } from '../model/symptoms.ts'
 import type { System } from '../model/system.ts'
 import { CLIENTS } from '../model/topology.ts'
 import { type Explanation, explainOverload, type Lead, leadTo, rateKeys } from './overload.ts'
@@ -39,6 +39,10 @@ export interface SpanRecord {
   exit?: Position & { readonly step: ServiceStep | 'cancelled'; readonly lead?: Lead | undefined }
   /** The states of all calling replicas' breakers when one of them rejected the call. */
   breakers?: BreakerCounts
+  /** Its child that failed last. Parallel repeats of a call can end in any order. */
+  lastFailed?: SpanRecord
+  /** For a backoff: when it ends. */
+  due?: Millis
   /** Why the attempt was not retried. */
   lastStep?: CallStep
   /** The last attempt of the first required call that failed. */
@@ -102,14 +106,14 @@ export class SpanRecorder implements Observer<SystemEvent> {
     this.#isAffected = event !== undefined && 'request' in event && event.request === this.#subject.request
   }
 
-  onPart(part: number, request: number, value: number, _: number, row: number): void {
+  onPart(part: number, request: number, value: number, delay: number, row: number): void {
     const subject = this.#subject
     const step = request === subject.request ? this.#steps.get(part) : undefined
     if (!step) return
     this.#isAffected = true
     const span =
       step.side === 'call'
-        ? this.#onCallStep(step.key, this.#plan.edges[step.edge]!, row, value)
+        ? this.#onCallStep(step.key, this.#plan.edges[step.edge]!, row, value, delay)
         : this.#onServiceStep(step.key, step.service, row)
     if (part === subject.part && row === subject.row && this.replay.number === subject.event) this.focused = span
   }
@@ -154,7 +158,7 @@ export class SpanRecorder implements Observer<SystemEvent> {
   }
 
   /** `row` is the attempt's for `sent` and for its result, and the caller's otherwise. */
-  #onCallStep(step: CallStep, edge: EdgePlan, row: number, attempt: number): SpanRecord | undefined {
+  #onCallStep(step: CallStep, edge: EdgePlan, row: number, attempt: number, delay: Millis): SpanRecord | undefined {
     const { edges, requests } = this.replay.world
     const state = edges[edge.index]!
     switch (step) {
@@ -178,19 +182,23 @@ export class SpanRecorder implements Observer<SystemEvent> {
         this.#noteOverload(span)
         this.#noteContention(span)
         span.result = { ...this.#here, step }
+        if (step !== 'succeeds') span.parent!.lastFailed = span
         if (span.exit) this.#endPhase(span)
         if (step === 'succeeds' && edge.from === CLIENTS) span.parent!.result = span.result
         return span
       }
       case 'backsOff': {
-        const failed = this.#latestOn(edge, row)
+        const failed = this.#spanAt(row).lastFailed!
         const backoff = this.#add('backoff', failed.parent, edge, attempt + 1)
+        backoff.due = this.replay.now + delay
         this.#beginPhase(backoff, 'backoff')
         if (edge.from === CLIENTS) this.#beginPhase(failed.parent!, 'backoff')
         return failed
       }
       case 'retries': {
-        const backoff = this.#latestOn(edge, row)
+        const backoff = this.#spanAt(row).children.find(
+          (child) => child.edge.index === edge.index && !child.result && child.due === this.replay.now,
+        )!
         backoff.result = { ...this.#here, step }
         this.#endPhase(backoff)
         if (edge.from === CLIENTS) this.#beginPhase(backoff.parent!, 'calls')
@@ -200,7 +208,7 @@ export class SpanRecorder implements Observer<SystemEvent> {
       case 'tooLate':
       case 'rateLimited':
       case 'overBudget':
-        return this.#giveUp(this.#latestOn(edge, row), step)
+        return this.#giveUp(this.#spanAt(row).lastFailed!, step)
       default:
         return this.#onUnsent(step, edge, row)
     }
@@ -210,8 +218,12 @@ export class SpanRecorder implements Observer<SystemEvent> {
   #onUnsent(step: CallStep, edge: EdgePlan, row: number): SpanRecord {
     const { world } = this.replay
     const caller = this.#spanAt(row)
-    const previous = caller.children.findLast((child) => child.edge.index === edge.index)
+    const previous = caller.children.findLast(
+      ({ kind, result, ...child }) =>
+        kind === 'backoff' && child.edge.index === edge.index && result?.event === this.replay.number,
+    )
     const span = this.#add('local', caller, edge, previous?.attempt ?? 1)
+    caller.lastFailed = span
     let lead = step === 'noReplica' ? leadTo(world.services[edge.to]!.lostReplicaBy) : undefined
     if (step === 'open') {
       const { openedBy } = world.edges[edge.index]!.clients[callerSlot(world, edge, row)]!
@@ -226,10 +238,6 @@ export class SpanRecorder implements Observer<SystemEvent> {
   #giveUp(span: SpanRecord, step: CallStep): SpanRecord | undefined {
     span.lastStep = step
     return this.#failCall(span, step)
-  }
-
-  #latestOn(edge: EdgePlan, caller: number): SpanRecord {
-    return this.#spanAt(caller).children.findLast((child) => child.edge.index === edge.index)!
   }
 
   #failCall(span: SpanRecord, step: CallStep): SpanRecord {
@@ -248,7 +256,11 @@ export class SpanRecorder implements Observer<SystemEvent> {
     this.#noteOverload(span, step === 'full')
     if (step === 'starts' || step === 'dequeues') {
       const { slowdown, slowedBy } = world.services[service]!
-      this.#beginPhase(span, 'processing', slowdown > 1 ? slowedBy : 0)
+      this.#beginPhase(
+        span,
+        'processing',
+        slowdown > 1 ? slowedBy : (world.operations[span.edge.operation]?.slowedBy ?? 0),
+      )
       this.#noteContention(span)
     } else if (step === 'calls') this.#beginPhase(span, 'calls')
     else if (step !== 'queues') this.#leave(span, step, row)
@@ -290,13 +302,18 @@ export class SpanRecorder implements Observer<SystemEvent> {
     if (step.startsWith('aborted')) return leadTo(number)
     if (step === 'down') return leadTo(lostReplicaBy)
     const { name } = this.#plan.services[edge.to]!
+    const { key } = this.#plan.operations[edge.operation]!
+    const own = world.operations[edge.operation]
     const changeOf = (...keys: readonly string[]): Lead => ({ kind: 'setting', event: number, keys })
     if (step === 'limited')
-      return world.spike > 1
+      return highestSpike(world, this.#plan) > 1
         ? { kind: 'spike', event: number }
-        : changeOf(`${name}.rateLimit.`, ...rateKeys(this.#plan))
+        : changeOf(`${name}.rateLimit.`, `${key}.rateLimit.`, ...rateKeys(this.#plan))
     if (step !== 'errs') return undefined
     if (injectedErrorRate > 0) return leadTo(errorsBy)
-    return workload.pods[replica! - 1]!.release.errorRate > 0 ? leadTo(releasedBy) : changeOf(`${name}.errorRate`)
+    if (own && own.injectedErrorRate > 0) return leadTo(own.errorsBy)
+    return workload.pods[replica! - 1]!.release.errorRate > 0
+      ? leadTo(releasedBy)
+      : changeOf(`${name}.errorRate`, `${key}.errorRate`)
   }
 }

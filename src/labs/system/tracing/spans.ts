@@ -70,10 +70,10 @@ function segmentsOf(span: SpanRecord, now: Millis): Segment[] {
 }
 
 function labelsOf(
-  { services }: Topology,
+  { operations }: Topology,
   { attempt, edge, kind, replica }: SpanRecord,
 ): Pick<Span, 'title' | 'detail'> {
-  const { title } = services[edge.to]!
+  const { title } = operations[edge.operation]!
   if (kind === 'request') return { title: 'Client', detail: '' }
   if (kind === 'backoff') return { title: 'Backoff', detail: `before attempt ${attempt} on ${title}` }
   const details = [replica && `replica ${replica}`, attempt > 1 && `attempt ${attempt}`]

@@ -79,10 +79,12 @@ export function createViews({ parts, planOf, topology }: System): readonly View<
       const state = world.edges[index]!
       const caller = topology.services[from]
       const callee = topology.services[to]!
+      const origin = topology.operations[edge.fromOperation]?.title
+      const target = topology.operations[edge.operation]!.title
       return {
         key,
         scope,
-        title: caller ? `Call from ${caller.title} to ${callee.title}` : `Traffic to ${callee.title}`,
+        title: caller ? `Call from ${origin} to ${target}` : `Traffic to ${target}`,
         from: caller?.name,
         to: callee.name,
         ...flowOf(state),

@@ -1,10 +1,12 @@
 import '../system.css'
 import { ChevronLeft, Crosshair, Pencil, Plus, Trash2 } from 'lucide-react'
-import { useMemo, useState } from 'react'
+import { Fragment, useMemo, useState } from 'react'
+import { formatDuration } from '../../../../base/units.ts'
 import { labOf, specOfLab } from '../../../../contract/derive.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { ownerOf, parseKey } from '../../../../labs/system/spec/address.ts'
-import { removeCall, removeService, removeTraffic } from '../../../../labs/system/spec/edit.ts'
+import { formatKey, ownerOf, parseKey } from '../../../../labs/system/spec/address.ts'
+import { removeCall, removeOperation, removeService, removeTraffic } from '../../../../labs/system/spec/edit.ts'
+import { operationsOf } from '../../../../labs/system/spec/operations.ts'
 import { parseSystem } from '../../../../labs/system/spec/parse.ts'
 import type { SystemSpec } from '../../../../labs/system/spec/types.ts'
 import { useComparison } from '../../../state/compare.ts'
@@ -19,7 +21,7 @@ import { SaveStatus } from '../saved/SaveStatus.tsx'
 import { useSystemText, withChanges } from '../system-text.ts'
 import { BuilderDialog, type FormName } from './BuilderDialog.tsx'
 import { PartSettings } from './PartSettings.tsx'
-import { listCalls, listMechanisms, listServices, listSources, type Part } from './parts.ts'
+import { listCalls, listMechanisms, listOperations, listServices, listSources, type Part } from './parts.ts'
 import { Warnings } from './Warnings.tsx'
 
 interface SystemProps {
@@ -36,7 +38,9 @@ export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
   const text = useSystemText(first)
   const scope = useSelectedScope()
   const [form, setForm] = useState<FormName>()
-  const part = [...listServices(spec), ...listCalls(spec)].find(({ key }) => key === scope)
+  const parts = useMemo(() => [...listServices(spec), ...listOperations(spec), ...listCalls(spec)], [spec])
+  const part = parts.find(({ key }) => key === scope)
+  const kind = part && parseKey(part.key).address.kind
   const service = part && ownerOf(parseKey(part.key).address)
   const add = (name: FormName) => (
     <button
@@ -69,7 +73,7 @@ export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
         )}
         {part && (
           <IconButton
-            label={scope === service ? 'Remove service' : 'Remove call'}
+            label={`Remove ${kind}`}
             icon={Trash2}
             onClick={(event) => leave(event, () => remove(spec, part))}
           />
@@ -77,11 +81,20 @@ export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
       </div>
       <Warnings text={overrides ? withChanges(lab, overrides) : text} />
       {scope === undefined ? <WholeSystem lab={lab} spec={spec} /> : <Faults lab={first} scope={scope} />}
+      {kind === 'service' && <Operations spec={spec} service={service} add={add('operation')} />}
       {part && <PartSettings key={part.key} lab={lab} spec={spec} part={part} title="Settings" />}
       {scope === 'traffic' && <Sources lab={lab} spec={spec} />}
       {scope === 'traffic' && <div className="builder-tools">{add('traffic')}</div>}
       {scope !== undefined && <Exports lab={first} scope={scope} />}
-      {form && <BuilderDialog form={form} spec={spec} service={service} onClose={() => setForm(undefined)} />}
+      {form && (
+        <BuilderDialog
+          form={form}
+          spec={spec}
+          service={service}
+          operation={kind === 'operation' ? scope : undefined}
+          onClose={() => setForm(undefined)}
+        />
+      )}
     </section>
   )
 }
@@ -95,7 +108,9 @@ function leave({ currentTarget }: React.MouseEvent, action: () => void): void {
 function remove({ traffic }: SystemSpec, { key, title }: Part): void {
   const { address } = parseKey(key)
   const service = ownerOf(address) ?? ''
-  if (address.kind === 'call') editSystem(`removing ${title}`, (text) => removeCall(text, service, address.name))
+  if (address.kind === 'call') editSystem(`removing ${title}`, (text) => removeCall(text, address))
+  else if (address.kind === 'operation')
+    editSystem(`removing ${title}`, (text) => removeOperation(text, service, address.operation))
   else if (traffic.some(({ to }) => to !== service))
     editSystem(`removing ${title}`, (text) => removeService(text, service))
   else
@@ -105,6 +120,7 @@ function remove({ traffic }: SystemSpec, { key, title }: Part): void {
 }
 
 function ScopeMenu({ spec, scope }: { readonly spec: SystemSpec; readonly scope: string | undefined }) {
+  const operations = listOperations(spec)
   const options = (parts: readonly Part[]) =>
     parts.map(({ key, title }) => (
       <option key={key} value={key}>
@@ -121,6 +137,7 @@ function ScopeMenu({ spec, scope }: { readonly spec: SystemSpec; readonly scope:
       <option value="">Whole system</option>
       <option value="traffic">Clients</option>
       <optgroup label="Services">{options(listServices(spec))}</optgroup>
+      {operations.length > 0 && <optgroup label="Operations">{options(operations)}</optgroup>}
       <optgroup label="Calls">{options(listCalls(spec))}</optgroup>
     </select>
   )
@@ -128,7 +145,7 @@ function ScopeMenu({ spec, scope }: { readonly spec: SystemSpec; readonly scope:
 
 /** The load, and a list of the mechanisms in use that leads to their settings. */
 function WholeSystem({ lab, spec }: SystemProps) {
-  const parts = [...listSources(spec), ...listServices(spec), ...listCalls(spec)].filter(
+  const parts = [...listSources(spec), ...listServices(spec), ...listOperations(spec), ...listCalls(spec)].filter(
     (part) => listMechanisms(part).length > 0,
   )
   return (
@@ -172,8 +189,14 @@ function WholeSystem({ lab, spec }: SystemProps) {
   )
 }
 
-const listActs = (lab: AnyLab, scope: string): readonly string[] =>
-  Object.keys(lab.acts).filter((name) => lab.acts[name]?.scope === scope)
+/** Lists the acts of a scope. Those of a single traffic source are listed only for its `prefix`. */
+function listActs(lab: AnyLab, scope: string, prefix?: string): readonly string[] {
+  const sourceOf = (name: string): string | undefined => {
+    const { address } = parseKey(name)
+    return address.kind === 'traffic' ? formatKey(address) : undefined
+  }
+  return Object.keys(lab.acts).filter((name) => lab.acts[name]?.scope === scope && sourceOf(name) === prefix)
+}
 
 function Faults({ lab, scope }: { readonly lab: AnyLab; readonly scope: string }) {
   return (
@@ -184,16 +207,51 @@ function Faults({ lab, scope }: { readonly lab: AnyLab; readonly scope: string }
   )
 }
 
+interface OperationsProps {
+  readonly spec: SystemSpec
+  readonly service: string | undefined
+  /** The button that adds one. */
+  readonly add: React.ReactNode
+}
+
+/** A service's named operations, each of which leads to its settings. */
+function Operations({ spec, service, add }: OperationsProps) {
+  const own = spec.services.filter(({ name }) => name === service).flatMap((each) => operationsOf(each).slice(1))
+  return (
+    <>
+      {own.length > 0 && (
+        <section className="control-group mechanism-list" aria-label="Operations">
+          <h3>Operations</h3>
+          {own.map(({ key, label, name, serviceTime }) => (
+            <button key={key} type="button" onClick={() => selectScope(key)}>
+              <b>{label ?? name}</b> {formatDuration(serviceTime)}
+            </button>
+          ))}
+        </section>
+      )}
+      <div className="builder-tools">{add}</div>
+    </>
+  )
+}
+
 function Sources({ lab, spec }: SystemProps) {
   return listSources(spec).map((part, index, all) => (
-    <PartSettings
-      key={part.key}
-      lab={lab}
-      spec={spec}
-      part={part}
-      title={part.title}
-      onRemove={all.length > 1 ? () => editSystem('removing traffic', (text) => removeTraffic(text, index)) : undefined}
-    />
+    <Fragment key={part.key}>
+      <PartSettings
+        lab={lab}
+        spec={spec}
+        part={part}
+        title={part.title}
+        onRemove={
+          all.length > 1 ? () => editSystem('removing traffic', (text) => removeTraffic(text, index)) : undefined
+        }
+      />
+      {all.length > 1 && (
+        <section className="control-group" aria-label={`Spike of ${part.title}`}>
+          <ActButtons lab={lab} names={listActs(lab, 'traffic', part.key)} />
+        </section>
+      )}
+    </Fragment>
   ))
 }
 

@@ -1,23 +1,30 @@
 import type { SystemSpec } from '../../../../labs/system/spec/types.ts'
-import { submitCall, submitName, submitService, submitTraffic } from './edits.ts'
+import { submitCall, submitName, submitOperation, submitService, submitTraffic } from './edits.ts'
 import { Field, FormDialog } from './FormDialog.tsx'
-import { listServices, suggestCall } from './parts.ts'
+import { listEndpoints, suggestCall } from './parts.ts'
 
-export type FormName = 'service' | 'call' | 'traffic' | 'rename'
+export type FormName = 'service' | 'operation' | 'call' | 'traffic' | 'rename'
 
 interface BuilderDialogProps {
   readonly form: FormName
   readonly spec: SystemSpec
   /** The selected service, which the form starts from. */
   readonly service: string | undefined
+  /** The selected operation, if one is selected. */
+  readonly operation: string | undefined
   readonly onClose: () => void
 }
 
+const callKinds = [
+  { key: 'calls', title: 'Call: every request makes it' },
+  { key: 'route', title: 'Route entry: each request takes one entry' },
+]
+
 /** The forms that change a system's topology. */
-export function BuilderDialog({ form, spec, service, onClose }: BuilderDialogProps) {
-  const services = listServices(spec)
+export function BuilderDialog({ form, spec, service, operation, onClose }: BuilderDialogProps) {
+  const services = listEndpoints(spec)
   const from = service ?? services[0]?.key ?? ''
-  const call = form === 'call' ? suggestCall(spec, from) : undefined
+  const call = form === 'call' ? suggestCall(spec, operation ?? from) : undefined
   switch (form) {
     case 'service':
       return (
@@ -28,7 +35,18 @@ export function BuilderDialog({ form, spec, service, onClose }: BuilderDialogPro
           onClose={onClose}
         >
           <Field name="name" label="Name" />
-          <Field name="caller" label="Called by" options={services} initial={from} none="No service" />
+          <Field name="caller" label="Called by" options={services} initial={operation ?? from} none="No service" />
+        </FormDialog>
+      )
+    case 'operation':
+      return (
+        <FormDialog
+          title={`Add an operation to ${from}`}
+          submit="Add operation"
+          onSubmit={(field) => submitOperation(spec, from, field('name'))}
+          onClose={onClose}
+        >
+          <Field name="name" label="Name" />
         </FormDialog>
       )
     case 'call':
@@ -36,11 +54,14 @@ export function BuilderDialog({ form, spec, service, onClose }: BuilderDialogPro
         <FormDialog
           title="Add a call"
           submit="Add call"
-          onSubmit={(field) => submitCall(spec, field('from'), field('to'))}
+          onSubmit={(field) =>
+            submitCall(spec, field('from'), field('to'), field('list') === 'route' ? 'route' : 'calls')
+          }
           onClose={onClose}
         >
           <Field name="from" label="From" options={services} initial={call?.from} />
           <Field name="to" label="To" options={services} initial={call?.to} />
+          <Field name="list" label="Kind" options={callKinds} />
         </FormDialog>
       )
     case 'traffic':

@@ -74,7 +74,8 @@ function Group({ title, isNew, onRemove, ...props }: GroupProps) {
   const fields = Object.entries(section.fields)
   // A service has so many settings that its optional ones are listed with the advanced ones.
   const isAdvanced = ([name, field]: [string, Field]): boolean =>
-    field.advanced === true || (section.sections !== undefined && isOptionalSetting(`${key}.${name}`, section))
+    field.advanced === true ||
+    (section.sections !== undefined && !field.inherited && isOptionalSetting(`${key}.${name}`, section))
   const render = ([name, field]: [string, Field]) => <Setting key={name} {...props} name={name} field={field} />
   const remove = ({ currentTarget }: React.MouseEvent): void => {
     currentTarget.closest<HTMLElement>('.system-builder')?.focus({ preventScroll: true })

@@ -1,9 +1,17 @@
-import { ownerOf, parseKey, renameInKey } from '../../../../labs/system/spec/address.ts'
+import {
+  type CallList,
+  formatKey,
+  type OperationAddress,
+  ownerOf,
+  parseKey,
+  renameInKey,
+} from '../../../../labs/system/spec/address.ts'
 import { addService, addTraffic, removeValue, renameService, setValue } from '../../../../labs/system/spec/edit.ts'
 import type { Section } from '../../../../labs/system/spec/field.ts'
+import { findKeyProblem, findNameProblem } from '../../../../labs/system/spec/names.ts'
+import { type InheritedKey, operationSection } from '../../../../labs/system/spec/operation-fields.ts'
+import { indexOperations, isRouted, operationKey } from '../../../../labs/system/spec/operations.ts'
 import { parseSystem } from '../../../../labs/system/spec/parse.ts'
-import { findNameProblem } from '../../../../labs/system/spec/parse-service.ts'
-import { callKey } from '../../../../labs/system/spec/settings.ts'
 import type { ServiceSpec, SystemSpec } from '../../../../labs/system/spec/types.ts'
 import { pathOf, toYamlValue } from '../../../../labs/system/spec/write.ts'
 import { selectScope } from '../../../state/scope.ts'
@@ -31,12 +39,16 @@ const startingValueOf = (key: string) => {
 }
 
 /** Whether a setting can be added and removed by itself, as a retry budget can. */
-export const isOptionalSetting = (key: string, { fields }: Section): boolean =>
-  startingValueOf(key) !== undefined && !fields[key.split('.').at(-1) ?? '']?.required
+export function isOptionalSetting(key: string, { fields }: Section): boolean {
+  const field = fields[parseKey(key).rest.at(-1) ?? '']
+  return field?.inherited === true || (startingValueOf(key) !== undefined && !field?.required)
+}
 
 function startingValue(spec: SystemSpec, prefix: string, { fields }: Section, name: string) {
   const field = fields[name]!
   const service = spec.services.find((candidate) => candidate.name === ownerOf(parseKey(prefix).address))
+  const own = field.inherited && indexOperations(spec).get(prefix)
+  if (own) return toYamlValue(field, own[name as InheritedKey] ?? own.serviceTime / 2)
   const fallback = field.default ?? ('min' in field ? field.min : 0)
   return toYamlValue(field, startingValueOf(`${prefix}.${name}`)?.(spec, service) ?? fallback)
 }
@@ -77,8 +89,14 @@ function selectAfter(scope: string, error: string | undefined): string | undefin
   return error
 }
 
-const withCall = (text: string, caller: string, callee: string): string =>
-  setValue(text, pathOf(callKey(caller, callee)), {})
+/** Reads the key of a service or operation that a form's menu has chosen. */
+function readEndpoint(key: string): OperationAddress {
+  const { address } = parseKey(key)
+  return { service: ownerOf(address) ?? '', operation: address.kind === 'operation' ? address.operation : undefined }
+}
+
+const callKeyOf = (caller: string, list: CallList, name: string): string =>
+  formatKey({ kind: 'call', ...readEndpoint(caller), list, name })
 
 // The functions below apply a form. Each returns an error message if it changed nothing.
 
@@ -86,25 +104,52 @@ const withCall = (text: string, caller: string, callee: string): string =>
 export function submitService(spec: SystemSpec, name: string, caller: string): string | undefined {
   const edit = (text: string): string => {
     const added = addService(text, name, NEW_SERVICE)
-    return caller === '' ? added : withCall(added, caller, name)
+    return caller === '' ? added : setValue(added, pathOf(callKeyOf(caller, 'calls', name)), {})
   }
   return checkName(spec, name) ?? selectAfter(name, tryEdit(`adding ${name}`, edit))
 }
 
-export function submitCall({ services }: SystemSpec, caller: string, callee: string): string | undefined {
-  if (services.some(({ name, calls }) => name === caller && calls.some(({ to }) => to === callee)))
-    return `“${caller}” already calls “${callee}”.`
-  return selectAfter(
-    callKey(caller, callee),
-    tryEdit('adding a call', (text) => withCall(text, caller, callee)),
+export function submitOperation({ services }: SystemSpec, service: string, name: string): string | undefined {
+  const { operations = [], serviceTime } = services.find((other) => other.name === service)!
+  if (operations.some((operation) => operation.name === name))
+    return `“${service}” already has an operation named “${name}”. Choose another name.`
+  const key = operationKey({ service, operation: name })
+  const settings = { serviceTime: toYamlValue(operationSection.fields['serviceTime']!, serviceTime) }
+  return (
+    findKeyProblem(name) ??
+    selectAfter(
+      key,
+      tryEdit(`adding ${name}`, (text) => setValue(text, pathOf(key), settings)),
+    )
   )
 }
 
-export const submitTraffic = (to: string): string | undefined =>
-  selectAfter(
-    'traffic',
-    tryEdit('adding traffic', (text) => addTraffic(text, { to, rate: 50 })),
+/** Adds a call or route entry between two services or operations. A second one to the same service gets a name. */
+export function submitCall(spec: SystemSpec, caller: string, callee: string, list: CallList): string | undefined {
+  const { operation, service: to } = readEndpoint(callee)
+  const siblings = indexOperations(spec)
+    .get(caller)!
+    .calls.filter((call) => isRouted(call) === (list === 'route'))
+  if (siblings.some((call) => call.to === to && call.operation === operation))
+    return `“${caller}” already calls “${callee}”.`
+  const name = siblings.some((call) => (call.name ?? call.to) === to) ? `${to}-${operation ?? 'default'}` : to
+  const key = callKeyOf(caller, list, name)
+  const settings = { ...(name !== to && { to }), ...(operation !== undefined && { operation }) }
+  return selectAfter(
+    key,
+    tryEdit('adding a call', (text) => setValue(text, pathOf(key), settings)),
   )
+}
+
+export function submitTraffic(target: string): string | undefined {
+  const { operation, service: to } = readEndpoint(target)
+  return selectAfter(
+    'traffic',
+    tryEdit('adding traffic', (text) =>
+      addTraffic(text, { to, ...(operation !== undefined && { operation }), rate: 50 }),
+    ),
+  )
+}
 
 export function submitName(spec: SystemSpec, from: string, to: string): string | undefined {
   if (to === from) return undefined

@@ -1,10 +1,20 @@
 import { searchBreadthFirst } from '../../../../base/graph.ts'
 import type { Section } from '../../../../labs/system/spec/field.ts'
 import { callSection, serviceSection, trafficSection } from '../../../../labs/system/spec/fields.ts'
-import { callKey, trafficKey } from '../../../../labs/system/spec/settings.ts'
+import { operationSection, routeSection } from '../../../../labs/system/spec/operation-fields.ts'
+import {
+  aliasOf,
+  callsOf,
+  indexOperations,
+  isRouted,
+  operationsOf,
+  targetKey,
+  titleOf,
+} from '../../../../labs/system/spec/operations.ts'
+import { trafficKey } from '../../../../labs/system/spec/settings.ts'
 import type { SystemSpec } from '../../../../labs/system/spec/types.ts'
 
-/** A service, call, traffic source or mechanism: one mapping of the system's text. */
+/** A service, operation, call, traffic source or mechanism: one mapping of the system's text. */
 export interface Part {
   /** The prefix of its parameters' keys. */
   readonly key: string
@@ -26,23 +36,42 @@ export const listServices = (spec: SystemSpec): readonly Part[] =>
     values,
   }))
 
-export const listCalls = (spec: SystemSpec): readonly Part[] =>
-  spec.services.flatMap(({ name, calls }) =>
-    calls.map((values) => ({
-      key: callKey(name, values.to),
-      title: `${serviceTitle(spec, name)} → ${serviceTitle(spec, values.to)}`,
-      section: callSection,
-      values,
-    })),
+/** The named operations. */
+export const listOperations = ({ services }: SystemSpec): readonly Part[] =>
+  services.flatMap((service) =>
+    operationsOf(service)
+      .slice(1)
+      .map((operation, index) => ({
+        key: operation.key,
+        title: titleOf(operation),
+        section: operationSection,
+        values: service.operations![index]!,
+      })),
   )
 
-export const listSources = (spec: SystemSpec): readonly Part[] =>
-  spec.traffic.map((values, index) => ({
+/** What a call can come from or go to: each service, which stands for its default operation, and its named ones. */
+export const listEndpoints = ({ services }: SystemSpec): readonly Pick<Part, 'key' | 'title'>[] =>
+  services.flatMap(operationsOf).map((operation) => ({ key: operation.key, title: titleOf(operation) }))
+
+export function listCalls(spec: SystemSpec): readonly Part[] {
+  const operations = indexOperations(spec)
+  return spec.services.flatMap(callsOf).map(({ call, key, operation }) => ({
+    key,
+    title: `${titleOf(operation)} → ${titleOf(operations.get(targetKey(call))!)}${aliasOf(call)}`,
+    section: isRouted(call) ? routeSection : callSection,
+    values: call,
+  }))
+}
+
+export function listSources(spec: SystemSpec): readonly Part[] {
+  const operations = indexOperations(spec)
+  return spec.traffic.map((values, index) => ({
     key: trafficKey(index),
-    title: `Traffic to ${serviceTitle(spec, values.to)}`,
+    title: `Traffic to ${titleOf(operations.get(targetKey(values))!)}`,
     section: trafficSection,
     values,
   }))
+}
 
 export const readValue = ({ values }: Part, name: string): unknown => (values as Record<string, unknown>)[name]
 
@@ -53,20 +82,20 @@ export const listMechanisms = (part: Part): readonly Part[] =>
     return values ? { key: `${part.key}.${name}`, title: section.label, section, values } : []
   })
 
-/** Returns these services and all that they call, directly or through others. */
-function findReachable({ services }: SystemSpec, from: readonly string[]): ReadonlySet<string> {
-  return searchBreadthFirst(from, (name) =>
-    (services.find((service) => service.name === name)?.calls ?? []).map(({ to }) => to),
-  )
-}
-
-/** Suggests a call that is new and forms no cycle, from the preferred service if it has one. */
+/** Suggests a call that is new and forms no cycle of services, from the preferred service or operation if it has one. */
 export function suggestCall(spec: SystemSpec, preferred: string): { from: string; to: string } | undefined {
-  const possible = spec.services.flatMap(({ name: from, calls }) =>
-    spec.services
-      .filter(({ name }) => !calls.some(({ to }) => to === name) && !findReachable(spec, [name]).has(from))
-      .map(({ name: to }) => ({ from, to })),
+  const callees = new Map(spec.services.map((service) => [service.name, callsOf(service).map(({ call }) => call.to)]))
+  const reachable = spec.services.map(
+    ({ name }) => [name, searchBreadthFirst([name], (next) => callees.get(next) ?? [])] as const,
   )
+  const possible = spec.services
+    .flatMap(operationsOf)
+    .filter(({ key, name }) => name === undefined || key === preferred)
+    .flatMap(({ calls, key, service }) =>
+      reachable
+        .filter(([name, reached]) => !calls.some(({ to }) => to === name) && !reached.has(service.name))
+        .map(([to]) => ({ from: key, to })),
+    )
   return (
     possible.findLast(({ from }) => from === preferred) ?? possible.find(({ to }) => to === preferred) ?? possible[0]
   )

@@ -7,8 +7,9 @@ import {
   systemSection,
   trafficSection,
 } from '../../../../labs/system/spec/fields.ts'
+import { operationSection, routeSection } from '../../../../labs/system/spec/operation-fields.ts'
 import { toYamlValue } from '../../../../labs/system/spec/write.ts'
-import { findCursorContext } from './cursor-context.ts'
+import { findCursorContext, listKeys } from './cursor-context.ts'
 
 export interface Completion {
   readonly label: string
@@ -18,7 +19,11 @@ export interface Completion {
   readonly info?: string
 }
 
-const sections: Partial<Record<Address['kind'], Section>> = { service: serviceSection, call: callSection }
+function sectionOf(address: Address): Section | undefined {
+  if (address.kind === 'call') return address.list === 'route' ? routeSection : callSection
+  const sections: Partial<Record<Address['kind'], Section>> = { service: serviceSection, operation: operationSection }
+  return sections[address.kind]
+}
 
 const descend = (section: Section | undefined, path: readonly string[]): Section | undefined =>
   path.reduce((parent, key) => parent?.sections?.[key], section)
@@ -28,20 +33,24 @@ function sectionAt([top, ...steps]: readonly string[]): Section | undefined {
   if (top !== 'services') return descend({ traffic: trafficSection, faults: faultSection }[top], steps)
   if (steps.length === 0) return undefined
   const { address, rest } = parseKey(steps.join('.'))
-  return descend(sections[address.kind], rest)
+  return descend(sectionOf(address), rest)
 }
 
-/** Finds the declared services without parsing, because the text is usually incomplete. */
-function findServiceNames(text: string): readonly string[] {
-  return [...text.matchAll(/([^\s{}[\],:#]+):(?=\s)/g)].flatMap(({ 1: name = '', index }) => {
-    const isNested = /^\s{5}/.test(text.slice(text.lastIndexOf('\n', index) + 1, index))
-    return !isNested && findCursorContext(text.slice(0, index))?.path.join() === 'services' ? name : []
-  })
+/** Finds the keys of the mapping at a path without parsing, because the text is usually incomplete. */
+const findKeys = (text: string, path: readonly string[]): readonly string[] =>
+  listKeys(text).flatMap((found) => (found.path.join() === path.join() ? found.key : []))
+
+/** Finds the service whose operation is being typed: the entry's `to` or `service`, or else the name of the call. */
+function findTarget(text: string, offset: number, path: readonly string[]): string | undefined {
+  const before = text.slice(0, offset)
+  const start = Math.max(before.lastIndexOf('{'), before.lastIndexOf('- '), before.lastIndexOf(`${path.at(-1)}:`))
+  const entry = before.slice(start) + /^[^}\n]*/.exec(text.slice(offset))![0]
+  return /\b(?:to|service): +([^\s,}]+)/.exec(entry)?.[1] ?? path.at(-1)
 }
 
 function keyCompletion(section: Section, key: string): Completion {
   const field = section.fields[key]
-  const initial = field?.default === undefined ? undefined : toYamlValue(field, field.default)
+  const initial = field?.default === undefined || field.inherited ? undefined : toYamlValue(field, field.default)
   return {
     label: key,
     apply: `${key}: `,
@@ -62,10 +71,14 @@ export function listCompletions(text: string, offset: number): readonly Completi
   if (!context) return []
   const { path, key } = context
   const section = sectionAt(path)
-  const wantsCallee = key === undefined && path.length === 3 && path[2] === 'calls'
+  const wantsCallee = key === undefined && !section && path.length > 2 && ['calls', 'route'].includes(path.at(-1) ?? '')
   if (wantsCallee || ['to', 'service', 'cut', 'flush'].includes(key ?? '')) {
-    const names = findServiceNames(text).filter((name) => !wantsCallee || name !== path[1])
+    const names = findKeys(text, ['services']).filter((name) => !wantsCallee || name !== path[1])
     return names.map((label) => ({ label, apply: label, detail: 'service' }))
+  }
+  if (key === 'operation') {
+    const names = findKeys(text, ['services', findTarget(text, offset, path) ?? '', 'operations'])
+    return names.map((label) => ({ label, apply: label, detail: 'operation' }))
   }
   if (!section) return []
   return key === undefined

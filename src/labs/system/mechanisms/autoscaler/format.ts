@@ -1,6 +1,6 @@
 import { formatPercent } from '../../../../base/units.ts'
 import { defaultControllerFlags } from '../../../../engines/autoscaling/hpa/spec.ts'
-import { usesCpu } from '../../spec/cpu.ts'
+import { peakCpuRatio, usesCpu } from '../../spec/cpu.ts'
 import { duration, integer, oneOf, ratio, type SectionOf } from '../../spec/field.ts'
 import { MAX_REPLICAS, UNLIMITED } from '../../spec/limits.ts'
 import type { SpecReader } from '../../spec/reader.ts'
@@ -60,11 +60,10 @@ function check(reader: SpecReader, { entry }: Declared, { autoscaler, cores, cpu
 
 /** Returns the highest utilisation that the autoscaler can measure. */
 function peakUtilisation(service: ServiceSpec): number {
-  const { autoscaler, cores, cpuRequest, cpuTime, serviceTime, workers } = service
+  const { autoscaler, cores, cpuRequest, workers } = service
   if (autoscaler?.metric !== 'cpu') return 1
   if (!usesCpu(service)) return 0
-  const used =
-    cores === undefined ? workers * Math.min(1, (cpuTime ?? Infinity) / serviceTime) : Math.min(cores, workers)
+  const used = cores === undefined ? workers * peakCpuRatio(service) : Math.min(cores, workers)
   return used / (cpuRequest ?? cores ?? workers)
 }
 

@@ -3,6 +3,7 @@ import { probeDefaults } from '../../../../engines/health/container.ts'
 import { usesCpu } from '../../spec/cpu.ts'
 import { duration, flag, integer, type Section } from '../../spec/field.ts'
 import { UNLIMITED } from '../../spec/limits.ts'
+import { listCheckedCalls } from '../../spec/operations.ts'
 import type { ProbeSpec, ServiceSpec } from '../../spec/types.ts'
 import type { Finding } from '../../spec/warnings/finding.ts'
 import type { ServiceFormat } from '../format.ts'
@@ -55,7 +56,8 @@ const successThreshold = integer(
 )
 
 function findIneffective(service: ServiceSpec, key: 'readinessProbe' | 'livenessProbe'): Finding[] {
-  const { calls, cores, startupTime, workers, [key]: probe } = service
+  const calls = listCheckedCalls(service)
+  const { cores, startupTime, workers, [key]: probe } = service
   const { checkDependencies, initialDelay, separatePort } = probe!
   const canFail =
     workers < UNLIMITED || (cores !== undefined && usesCpu(service)) || (checkDependencies && calls.length > 0)

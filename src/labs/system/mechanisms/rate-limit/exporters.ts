@@ -5,8 +5,8 @@ import { type LimiterSettings, roundSignificant } from '../../../../kits/exporte
 import { bindExporters, type SystemExporter } from '../../exporters/bind.ts'
 import { replicasOf } from '../../exporters/load.ts'
 import type { System } from '../../model/system.ts'
-import type { ServiceNode } from '../../model/topology.ts'
-import type { ServiceSpec } from '../../spec/types.ts'
+import type { OperationNode, ServiceNode } from '../../model/topology.ts'
+import type { RateLimitSpec, ServiceSpec } from '../../spec/types.ts'
 
 /** The formats that implement a token bucket. */
 const bucketFormats = limiterExporters
@@ -16,8 +16,7 @@ const bucketFormats = limiterExporters
 /** NGINX runs in front of all replicas. The libraries run in each replica, and Envoy as its sidecar. */
 const isPerReplica = (format: string): boolean => format !== 'nginx'
 
-function settingsOf(service: ServiceSpec, format: string): LimiterSettings {
-  const { burst, rate } = service.rateLimit!
+function settingsOf(service: ServiceSpec, { burst, rate }: RateLimitSpec, format: string): LimiterSettings {
   const buckets = isPerReplica(format) ? replicasOf(service) : 1
   const ratePerSecond = buckets > 1 ? roundSignificant(rate / buckets) : rate
   return {
@@ -47,8 +46,29 @@ export const createRateLimitExporters = (system: System, { index, name }: Servic
     service: name,
     path: `${name}.rateLimit`,
     title: `${name} rate limit`,
-    settingsOf: ({ spec }, format) => settingsOf(spec.services[index]!, format),
+    settingsOf: ({ spec }, format) => settingsOf(spec.services[index]!, spec.services[index]!.rateLimit!, format),
     expresses: (_, format) => applicable('rateLimit', isPerReplica(format) && 'replicas'),
     sizedBy: (format) => (isPerReplica(format) ? [`${name}.replicas`] : []),
     limitations: ({ spec }, format) => listLimitations(spec.services[index]!, format),
   })
+
+/** Exports a named operation's own rate limit, if it has one. */
+export function createOperationLimitExporters(system: System, node: OperationNode): readonly SystemExporter[] {
+  const { index, key, service } = node
+  const { name, operations } = system.spec.services[service]!
+  const { rateLimit } = operations!.find((operation) => operation.name === node.name)!
+  return bindExporters(system, rateLimit ? bucketFormats : [], {
+    owner: { key, scope: key },
+    service: `${name}-${node.name}`,
+    path: `${key}.rateLimit`,
+    title: `${name} (${node.name}) rate limit`,
+    settingsOf: (plan, format) =>
+      settingsOf(plan.spec.services[service]!, plan.operations[index]!.spec.rateLimit!, format),
+    expresses: () => ['rateLimit'],
+    sizedBy: (format) => (isPerReplica(format) ? [`${name}.replicas`] : []),
+    limitations: ({ spec }, format) => [
+      `The simulated limit applies only to the operation ${node.name}. Attach this one to its route or handler.`,
+      ...listLimitations(spec.services[service]!, format),
+    ],
+  })
+}

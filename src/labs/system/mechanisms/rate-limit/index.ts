@@ -11,7 +11,6 @@ export const rateLimit: ServiceMechanism = {
       tokensAt(planOf(params).services[index]!.limiter!, services[index]!.bucket!, now),
     ),
   }),
-  transitions: ['limited'],
   exporters: createRateLimitExporters,
   reconfigure: (world, before, after, { now }) => reconfigureLimiter(world.services[after.index]!, before, after, now),
 }

@@ -16,6 +16,7 @@ import { replicasOf } from '../../exporters/load.ts'
 import type { Plan } from '../../model/plan.ts'
 import type { System } from '../../model/system.ts'
 import { type Edge, edgeSpec } from '../../model/topology.ts'
+import { isRateLimited } from '../../spec/operations.ts'
 import type { CallSpec, ClientSpec } from '../../spec/types.ts'
 
 type Client = ClientSpec & Partial<CallSpec>
@@ -26,8 +27,8 @@ const shortestDelays = { none: 1, equal: 0.5, full: 0 } as const
 export const attemptTimeout = ({ timeout }: ClientSpec): Millis => Math.ceil(timeout) || Infinity
 
 /** Whether a 429 counts as a failure, or undefined if the called service never sends one. */
-export const failsOnRateLimit = ({ spec }: Plan, edge: Edge): boolean | undefined =>
-  spec.services[edge.to]!.rateLimit && edgeSpec(spec, edge).rateLimitResponse === 'failure'
+export const failsOnRateLimit = ({ operations, spec }: Plan, edge: Edge): boolean | undefined =>
+  isRateLimited(operations[edge.operation]!.spec) ? edgeSpec(spec, edge).rateLimitResponse === 'failure' : undefined
 
 const retriesOf = ({ retry }: ClientSpec): number => (retry?.attempts ?? 1) - 1
 
@@ -49,10 +50,14 @@ function summarise(plan: Plan, edge: Edge): readonly string[] {
   const worst = worstDuration(client)
   if (worst === Infinity) return [`${name} has no timeout on this call, so it can wait indefinitely.`]
   const call = `${name} takes up to ${formatDuration(worst)} (${describeAttempts(retriesOf(client) + 1, attemptTimeout(client))})`
-  const allowed = Math.min(...plan.edges.filter(({ to }) => to === edge.from).map(({ timeout }) => timeout))
+  const allowed = Math.min(
+    ...plan.edges.filter(({ operation }) => operation === edge.fromOperation).map(({ timeout }) => timeout),
+  )
   if (!caller || allowed === Infinity || worst >= allowed) return [`${call}${describeFit(false, allowed)}`]
-  const durations = caller.calls.map(worstDuration)
-  const total = caller.serviceTime + (caller.parallel ? Math.max(...durations) : durations.reduce((a, b) => a + b))
+  const { calls, listed, parallel, timing } = plan.operations[edge.fromOperation]!
+  const durations = calls.map((each) => worstDuration(each) * (parallel ? 1 : each.repeat))
+  const beforeRoute = durations.slice(0, listed).reduce((a, b) => (parallel ? Math.max(a, b) : a + b), 0)
+  const total = timing.serviceTime + beforeRoute + Math.max(0, ...durations.slice(listed))
   if (total < allowed) return [`${call}${describeFit(true, allowed)}`]
   const request = total < Infinity ? `takes up to ${formatDuration(total)}` : 'has no time limit'
   return [`${call}.`, `With its service time and all of its calls, a request ${request}${describeFit(false, allowed)}`]

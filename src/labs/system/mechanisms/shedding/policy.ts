@@ -8,13 +8,14 @@ import type { SystemWorld } from '../../model/world.ts'
 import { receivedDeadline } from '../deadline/policy.ts'
 
 /** Whether a queued request has waited too long for the service's policy or for its propagated deadline. */
-function isTooLate(world: SystemWorld, { shedding, timing }: ServicePlan, row: number, ctx: SystemContext): boolean {
+function isTooLate(world: SystemWorld, { shedding }: ServicePlan, row: number, ctx: SystemContext): boolean {
   const { calls } = world.requests
   const { now } = ctx
   if (shedding?.policy === 'max-wait' && now - calls.admittedAt[row]! > shedding.target) return true
   const deadline = receivedDeadline(world, row)
   if (deadline === Infinity) return false
   const check = shedding?.policy === 'deadline' ? 'canFinish' : 'notOver'
+  const { timing } = ctx.plan.operations[calls.operation[row]!]!
   return !passesDeadlineCheck(check, deadline, timing.serviceTime, now)
 }
 

@@ -1,5 +1,6 @@
 import { formatDuration } from '../../../../base/units.ts'
 import type { CallSurroundings } from '../../mechanisms/format.ts'
+import { isRateLimited } from '../operations.ts'
 import type { ClientSpec } from '../types.ts'
 import type { Finding } from './finding.ts'
 import { canTimeOut, type Inbound } from './inbound.ts'
@@ -30,7 +31,7 @@ function checkTimeout(client: ClientSpec, caller: Inbound): Finding[] {
 }
 
 /** Checks the settings that calls and traffic sources share. */
-export const checkClient = (client: ClientSpec, { callee, inbound }: CallSurroundings): Finding[] => [
+export const checkClient = (client: ClientSpec, { callee, inbound, operation }: CallSurroundings): Finding[] => [
   ...checkTimeout(client, inbound),
   client.balancer !== 'round-robin' &&
     Math.max(callee.replicas, callee.autoscaler?.max ?? 0) === 1 && [
@@ -38,7 +39,7 @@ export const checkClient = (client: ClientSpec, { callee, inbound }: CallSurroun
       '“balancer” has no effect: there is only one replica to select.',
     ],
   client.rateLimitResponse !== 'failure' &&
-    !callee.rateLimit && [
+    !isRateLimited(operation) && [
       'rateLimitResponse',
       '“rateLimitResponse” has no effect: the called service has no rate limit.',
     ],

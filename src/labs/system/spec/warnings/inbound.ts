@@ -1,4 +1,5 @@
 import type { Millis } from '../../../../base/units.ts'
+import { callsOf, callsPerRequest, type LocatedCall, targetKey } from '../operations.ts'
 import type { ClientSpec, SystemSpec } from '../types.ts'
 
 /** Bounds on what reaches a service at the declared traffic. */
@@ -37,26 +38,40 @@ function send(caller: Inbound, { cancelOnTimeout, propagateDeadline, retry, time
   }
 }
 
-/** Returns a memoised lookup by service name. */
-export function createInbound({ services, traffic }: SystemSpec): (name: string) => Inbound {
+function merge(all: readonly Inbound[]): Inbound {
+  const flows = all.filter(({ isReached }) => isReached)
+  return {
+    isReached: flows.length > 0,
+    rate: flows.reduce((sum, { rate }) => sum + rate, 0),
+    getsDeadline: flows.some(({ getsDeadline }) => getsDeadline),
+    latestDeadline: Math.max(0, ...flows.map(({ latestDeadline }) => latestDeadline)),
+    latestCancel: Math.max(0, ...flows.map(({ latestCancel }) => latestCancel)),
+  }
+}
+
+/** Returns what reaches one of an operation's calls: each request counts as often as it makes the call. */
+export const inboundOfCall = (inbound: Inbound, { call, operation }: LocatedCall): Inbound => ({
+  ...inbound,
+  rate: inbound.rate * callsPerRequest(call, operation.calls),
+})
+
+/** Returns a memoised lookup of what reaches any of the operations with these keys. */
+export function createInbound({ services, traffic }: SystemSpec): (...keys: readonly string[]) => Inbound {
   const known = new Map<string, Inbound>()
-  return function inboundOf(name: string): Inbound {
-    const cached = known.get(name)
-    if (cached) return cached
-    const flows = [
-      ...traffic.filter(({ to }) => to === name).map((source) => send(inboundOfClients(source.rate), source)),
-      ...services.flatMap((caller) =>
-        caller.calls.filter(({ to }) => to === name).map((call) => send(inboundOf(caller.name), call)),
-      ),
-    ].filter(({ isReached }) => isReached)
-    const inbound: Inbound = {
-      isReached: flows.length > 0,
-      rate: flows.reduce((sum, { rate }) => sum + rate, 0),
-      getsDeadline: flows.some(({ getsDeadline }) => getsDeadline),
-      latestDeadline: Math.max(0, ...flows.map(({ latestDeadline }) => latestDeadline)),
-      latestCancel: Math.max(0, ...flows.map(({ latestCancel }) => latestCancel)),
-    }
-    known.set(name, inbound)
+  const calls = services.flatMap(callsOf).map((located) => ({ ...located, target: targetKey(located.call) }))
+  function inboundOf(key: string): Inbound {
+    const inbound =
+      known.get(key) ??
+      merge([
+        ...traffic
+          .filter((source) => targetKey(source) === key)
+          .map((source) => send(inboundOfClients(source.rate), source)),
+        ...calls
+          .filter(({ target }) => target === key)
+          .map((located) => send(inboundOfCall(inboundOf(located.operation.key), located), located.call)),
+      ])
+    known.set(key, inbound)
     return inbound
   }
+  return (...keys) => merge(keys.map(inboundOf))
 }

@@ -1,13 +1,15 @@
 import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from 'yaml'
 import type { SpecDiagnostic } from '../../../../contract/lab.ts'
 import { callFormats, trafficFormats, warnAboutMechanisms } from '../../mechanisms/formats.ts'
-import type { Path } from '../edit.ts'
-import { callKey, trafficKey } from '../settings.ts'
-import type { FaultSpec, SystemSpec } from '../types.ts'
+import type { Path } from '../address.ts'
+import { callsOfOperation, indexOperations, type Operation, operationsOf, targetKey } from '../operations.ts'
+import { trafficKey } from '../settings.ts'
+import type { ClientSpec, FaultSpec, SystemSpec } from '../types.ts'
 import { pathOf } from '../write.ts'
 import { checkClient } from './call.ts'
 import type { Finding } from './finding.ts'
-import { createInbound, inboundOfClients } from './inbound.ts'
+import { createInbound, inboundOfCall, inboundOfClients } from './inbound.ts'
+import { checkFrequency, checkOperation } from './operation.ts'
 import { checkService } from './service.ts'
 
 /** A valid setting that cannot have an effect. Its message names the service, call or traffic source. */
@@ -23,7 +25,11 @@ const neutralValues: Partial<Record<FaultSpec['kind'], number>> = { slow: 1, err
 
 function describeFault({ faults, services }: SystemSpec, fault: FaultSpec): string | undefined {
   const { at, kind, service, value } = fault
-  if (kind === 'slow' && services.find(({ name }) => name === service)?.serviceTime === 0)
+  const affected = services
+    .filter(({ name }) => name === service)
+    .flatMap(operationsOf)
+    .filter(({ name }) => fault.operation === undefined || name === fault.operation)
+  if (kind === 'slow' && affected.every(({ serviceTime }) => serviceTime === 0))
     return 'The fault has no effect: “slow” multiplies the service time, which is 0.'
   const replacesOther = faults.some((it) => it !== fault && it.kind === kind && it.service === service && it.at <= at)
   return value === neutralValues[kind] && !replacesOther ? `The fault has no effect: “${kind}” is ${value}.` : undefined
@@ -31,32 +37,52 @@ function describeFault({ faults, services }: SystemSpec, fault: FaultSpec): stri
 
 function findIneffective(spec: SystemSpec): Unlocated[] {
   const inboundOf = createInbound(spec)
-  const serviceOf = (name: string) => spec.services.find((service) => service.name === name)!
+  const operations = indexOperations(spec)
+  const towards = (client: ClientSpec) => {
+    const operation = operations.get(targetKey(client))!
+    return { callee: operation.service, operation }
+  }
   const within = (prefix: string, scope: string, findings: readonly Finding[]): Unlocated[] =>
     findings.flatMap((finding) =>
       finding ? { path: pathOf(`${prefix}.${finding[0]}`), scope, message: `${prefix}: ${finding[1]}` } : [],
     )
   const sources = spec.traffic.flatMap((source, index) => {
-    const around = { inbound: inboundOfClients(source.rate), caller: undefined, callee: serviceOf(source.to) }
+    const around = { inbound: inboundOfClients(source.rate), caller: undefined, ...towards(source) }
     const findings = [...checkClient(source, around), ...warnAboutMechanisms(trafficFormats, source, around)]
     return within(trafficKey(index), 'traffic', findings)
   })
   const services = spec.services.flatMap((service) => {
-    const { calls, name } = service
-    const inbound = inboundOf(name)
-    const unreached = `No traffic reaches ${name}. Add a call or a traffic source to it.`
-    if (!inbound.isReached) return { path: pathOf(name), scope: name, message: unreached }
+    const { name } = service
+    const own = operationsOf(service)
+    const inbound = inboundOf(...own.map(({ key }) => key))
+    const unreached = (key: string, message: string): Unlocated => ({ path: pathOf(key), scope: key, message })
+    if (!inbound.isReached) return unreached(name, `No traffic reaches ${name}. Add a call or a traffic source to it.`)
     // A probe that checks dependencies makes the same calls, and no client cancels it.
     const probesCall = service.readinessProbe?.checkDependencies || service.livenessProbe?.checkDependencies
-    const calling = probesCall ? { ...inbound, latestCancel: Infinity } : inbound
-    return [
-      ...within(name, name, checkService(service, inbound)),
-      ...calls.flatMap((call) => {
-        const key = callKey(name, call.to)
-        const around = { inbound: calling, caller: service, callee: serviceOf(call.to) }
-        return within(key, key, [...checkClient(call, around), ...warnAboutMechanisms(callFormats, call, around)])
-      }),
-    ]
+    const ofOperation = (operation: Operation): Unlocated[] => {
+      const { key } = operation
+      const received = inboundOf(key)
+      if (!received.isReached && operation.name !== undefined)
+        return [
+          unreached(key, `No traffic reaches ${key}. Set “operation: ${operation.name}” on a call or traffic source.`),
+        ]
+      if (!received.isReached && operation.calls.length > 0 && !probesCall)
+        return within(key, key, [
+          ['calls', 'No request makes these calls: every caller names one of the “operations”.'],
+        ])
+      const calling = probesCall ? { ...received, latestCancel: Infinity } : received
+      const calls = (received.isReached ? callsOfOperation(operation) : []).flatMap((located) => {
+        const { call } = located
+        const around = { inbound: inboundOfCall(calling, located), caller: service, ...towards(call) }
+        return within(located.key, located.key, [
+          ...checkFrequency(call, operation),
+          ...checkClient(call, around),
+          ...warnAboutMechanisms(callFormats, call, around),
+        ])
+      })
+      return [...within(key, key, checkOperation(operation)), ...calls]
+    }
+    return [...within(name, name, checkService(service, inbound)), ...own.flatMap(ofOperation)]
   })
   const faults = spec.faults.flatMap((fault, index) => {
     const message = describeFault(spec, fault)

@@ -1,0 +1,52 @@
+import type { SystemContext } from '../../model/context.ts'
+import type { OperationPlan } from '../../model/operation-plan.ts'
+import type { SystemWorld } from '../../model/world.ts'
+
+// Decides which calls a request makes when its operation has probabilities, repeats or a route.
+// A call's `arrivals` stream decides which requests make it. That of a route's first entry also chooses the entry.
+
+/** Returns the position of the route entry that a request takes, or −1 if every weight is 0. */
+function chooseRoute({ calls, edges, listed, totalWeight }: OperationPlan, ctx: SystemContext): number {
+  let left = ctx.edgeRandom[edges[listed]!]!.arrivals.uniform() * totalWeight
+  let chosen = -1
+  for (let position = listed; position < calls.length && left >= 0; position += 1) {
+    const weight = calls[position]!.weight!
+    if (weight > 0) chosen = position
+    left -= weight
+  }
+  return chosen
+}
+
+/**
+ * Returns the edges on which a request calls next, all at once, and notes its progress. An empty list means that the
+ * request is complete, or has failed.
+ */
+export function drawNextCalls(world: SystemWorld, row: number, operation: OperationPlan, ctx: SystemContext): number[] {
+  const { calls } = world.requests
+  const { edges, listed, parallel } = operation
+  if (calls.failedBy[row]! > 0) return []
+  if (calls.repeatsLeft[row]! > 0) {
+    calls.repeatsLeft[row]! -= 1
+    return [calls.repeatedEdge[row]!]
+  }
+  const next: number[] = []
+  // The route is one step, after all of the listed calls have ended.
+  const steps = Math.min(edges.length, listed + 1)
+  for (let step = calls.callsStarted[row]!; step < steps; step += 1) {
+    if (next.length > 0 && (!parallel || step === listed)) break
+    calls.callsStarted[row] = step + 1
+    const position = step < listed ? step : chooseRoute(operation, ctx)
+    if (position < 0) {
+      calls.failedBy[row] = ctx.number
+      break
+    }
+    const edge = edges[position]!
+    const { probability, repeat } = operation.calls[position]!
+    if (probability < 1 && !ctx.edgeRandom[edge]!.arrivals.bernoulli(probability)) continue
+    const atOnce = parallel ? repeat : 1
+    for (let count = 0; count < atOnce; count += 1) next.push(edge)
+    calls.repeatsLeft[row] = repeat - atOnce
+    calls.repeatedEdge[row] = edge
+  }
+  return next
+}

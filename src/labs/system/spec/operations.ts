@@ -1,0 +1,103 @@
+import { type Address, formatKey, type OperationAddress } from './address.ts'
+import type { CallSpec, ClientSpec, OperationSpec, ServiceSpec, SystemSpec } from './types.ts'
+
+type Inherited = Pick<ServiceSpec, 'serviceTime' | 'distribution' | 'variation' | 'errorRate'>
+
+/** An operation with the values that it inherits from its service. */
+export interface Operation extends Omit<OperationSpec, keyof Inherited | 'name'>, Inherited {
+  /** Absent for the default operation. */
+  readonly name?: string
+  readonly service: ServiceSpec
+  /** The prefix of its settings: `web` for the default operation, or `web.operations.browse`. */
+  readonly key: string
+}
+
+/** A call with its place in the system. */
+export interface LocatedCall {
+  readonly key: string
+  readonly call: CallSpec
+  readonly operation: Operation
+}
+
+export const operationKey = ({ operation, service }: OperationAddress): string =>
+  operation === undefined ? service : formatKey({ kind: 'operation', service, operation })
+
+/** The key of the operation that a call or traffic source requests. */
+export const targetKey = ({ operation, to }: ClientSpec): string => operationKey({ service: to, operation })
+
+export const isRouted = ({ weight }: CallSpec): boolean => weight !== undefined
+
+export const callAddress = ({ operation, service }: OperationAddress, call: CallSpec): Address => ({
+  kind: 'call',
+  service,
+  operation,
+  list: isRouted(call) ? 'route' : 'calls',
+  name: call.name ?? call.to,
+})
+
+/** Names an operation for display: "web" for a default operation, or "web (browse)". */
+export function titleOf({ label, name, service }: Operation): string {
+  const own = service.label ?? service.name
+  return name === undefined ? own : `${own} (${label ?? name})`
+}
+
+/** Returns the end of a call's title, which tells it from other calls to the same operation. */
+export const aliasOf = ({ name, operation }: Partial<CallSpec>): string =>
+  name === undefined || name === operation ? '' : `, ${name}`
+
+/** Lists a service's default operation and then its named ones. The service's rate limit belongs to none of them. */
+export function operationsOf(service: ServiceSpec): readonly Operation[] {
+  const { cpuTime, distribution, errorRate, name, operations = [], serviceTime, variation } = service
+  const inherited = { serviceTime, distribution, variation, errorRate, ...(cpuTime !== undefined && { cpuTime }) }
+  return [
+    { ...inherited, parallel: service.parallel, calls: service.calls, service, key: name },
+    ...operations.map((own) => ({
+      ...inherited,
+      ...own,
+      service,
+      key: operationKey({ service: name, operation: own.name }),
+    })),
+  ]
+}
+
+/** Whether a request for an operation passes a rate limit: its own or its service's. */
+export const isRateLimited = ({ rateLimit, service }: Operation): boolean =>
+  (rateLimit ?? service.rateLimit) !== undefined
+
+export const callsOfOperation = (operation: Operation): readonly LocatedCall[] =>
+  operation.calls.map((call) => ({
+    key: formatKey(callAddress({ service: operation.service.name, operation: operation.name }, call)),
+    call,
+    operation,
+  }))
+
+/** Lists the calls of all of a service's operations. */
+export const callsOf = (service: ServiceSpec): readonly LocatedCall[] => operationsOf(service).flatMap(callsOfOperation)
+
+/** Returns every operation of a system by its key. */
+export const indexOperations = ({ services }: Pick<SystemSpec, 'services'>): ReadonlyMap<string, Operation> =>
+  new Map(services.flatMap(operationsOf).map((operation) => [operation.key, operation]))
+
+/** Returns how often, on average, a request makes one of its operation's `calls`, if nothing fails. */
+export function callsPerRequest(call: CallSpec, calls: readonly CallSpec[]): number {
+  const { probability, repeat, weight } = call
+  if (weight === undefined) return probability * repeat
+  return weight && (probability * repeat * weight) / calls.reduce((sum, other) => sum + (other.weight ?? 0), 0)
+}
+
+/**
+ * Lists the calls of a health probe that checks dependencies: the service's own `calls`, or without any, one call to
+ * each service in its operations' `calls`. A call to a default operation is preferred, as the nearest thing to a ping.
+ */
+export function listCheckedCalls(service: ServiceSpec): readonly LocatedCall[] {
+  const listed = callsOf(service).filter(({ call }) => !isRouted(call))
+  const own = listed.filter(({ operation }) => operation.name === undefined)
+  if (own.length > 0) return own
+  const byCallee = new Map<string, LocatedCall>()
+  for (const located of listed) {
+    const known = byCallee.get(located.call.to)?.call
+    const isBetter = !known || (known.operation !== undefined && located.call.operation === undefined)
+    if (isBetter) byCallee.set(located.call.to, located)
+  }
+  return [...byCallee.values()]
+}

@@ -1,0 +1,41 @@
+import { isRouted, type Operation } from '../operations.ts'
+import type { CallSpec } from '../types.ts'
+import type { Finding } from './finding.ts'
+
+/** Checks the settings that a service has for its default operation, or that a named operation has. */
+export function checkOperation(operation: Operation): Finding[] {
+  const { calls, distribution, errorRate, name, parallel, rateLimit, service, serviceTime } = operation
+  const noun = name === undefined ? 'service' : 'operation'
+  const route = calls.filter(isRouted)
+  const canOverlap = calls.length - route.length > 1 || calls.some(({ repeat }) => repeat > 1)
+  const hint = name === undefined && service.operations ? ' Each operation has its own “parallel”.' : ''
+  const isInherited = name === undefined && service.operations !== undefined
+  return [
+    parallel && !canOverlap && ['parallel', `“parallel” has no effect: the ${noun} makes fewer than two calls.${hint}`],
+    serviceTime === 0 &&
+      !isInherited &&
+      (distribution === 'lognormal' || distribution === 'pareto') && [
+        'distribution',
+        '“distribution” has no effect: the service time is 0.',
+      ],
+    errorRate === 1 &&
+      calls.length > 0 && ['calls', 'No request makes these calls: each fails first, because “errorRate” is 100%.'],
+    route.length > 0 &&
+      route.every(({ weight }) => weight === 0) && ['route', 'Every request fails: all weights of the route are 0.'],
+    rateLimit &&
+      service.rateLimit &&
+      rateLimit.rate >= service.rateLimit.rate &&
+      rateLimit.burst >= service.rateLimit.burst && [
+        'rateLimit',
+        'The operation’s rate limit adds nothing: the service’s is at least as strict. Lower its “rate”.',
+      ],
+  ]
+}
+
+export const checkFrequency = ({ probability, weight }: CallSpec, { calls }: Operation): Finding[] => [
+  probability === 0 && ['probability', 'No request makes this call: “probability” is 0.'],
+  weight !== undefined &&
+    weight !== 0 &&
+    weight !== 1 &&
+    calls.filter(isRouted).length === 1 && ['weight', '“weight” has no effect: the route has only this entry.'],
+]
