@@ -20,6 +20,8 @@ const { values: flags, positionals } = parseArgs({
 async function capture(page: Page, name: string, screen: string): Promise<void> {
   const suffix = flags.dark ? '-dark.png' : '.png'
   await page.mouse.move(0, 0)
+  // A heat map fills in as its runs finish.
+  await page.locator('#view').getByRole('button', { name: 'Cancel' }).waitFor({ state: 'hidden' })
   // Charts redraw when the page is idle.
   await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve, { timeout: 1000 })))
   await page.screenshot({ path: `${FOLDER}/${name}-${screen}${suffix}` })

@@ -162,6 +162,12 @@ test.describe('on a phone', () => {
       for (const step of steps) {
         await expect(title(page)).toContainText(step.title)
         await expect(title(page)).toBeInViewport({ ratio: 1 })
+        if (step.turn) await expect(card(page).getByRole('slider').first()).toBeInViewport({ ratio: 0.5 })
+        if (step.stepThrough) {
+          await page.getByRole('tab', { name: 'Diagram' }).tap()
+          await expect(page.locator('#view .step-diagram')).toBeInViewport()
+          await page.getByRole('tab', { name: 'Picture' }).tap()
+        }
         if (step.turn) await button(page, 'Show me').tap()
         else await skipToResult(page, step)
         await expectResult(page, circuitBreaker, step, step.turn?.solution)

@@ -16,12 +16,21 @@ export function StepText({ text }: { readonly text: string }) {
     })
 }
 
+/** A line may break after a button, so punctuation that follows a term is grouped with it. */
+const PUNCTUATION = /^[.,:;?)]+/
+
 /** Splitting on `TERM_MARK` gives plain text, a term's words and its target in turn. */
 const withTerms = (text: string): React.ReactNode =>
   text.split(TERM_MARK).map((piece, i, pieces) => {
-    // biome-ignore lint/suspicious/noArrayIndexKey: text fragments are identified only by position
-    if (i % 3 === 1) return <Term key={i} words={piece} target={pieces[i + 1] ?? ''} />
-    return i % 3 === 0 ? piece : null
+    if (i % 3 === 0) return i === 0 ? piece : piece.replace(PUNCTUATION, '')
+    if (i % 3 === 2) return null
+    return (
+      // biome-ignore lint/suspicious/noArrayIndexKey: text fragments are identified only by position
+      <span key={i} className="step-term-group">
+        <Term words={piece} target={pieces[i + 1] ?? ''} />
+        {pieces[i + 2]?.match(PUNCTUATION)}
+      </span>
+    )
   })
 
 /** A term that outlines its object in the picture or diagram while it is pointed at, focused or tapped. */

@@ -1,6 +1,7 @@
 import { FlagTriangleRight, RotateCcw } from 'lucide-react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { openDialog } from '../../state/dialogs.ts'
+import { useLesson } from '../../state/lesson.ts'
 import { restartRun } from '../../state/run.ts'
 import { useVisibleDiagram } from '../../state/visible-diagram.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
@@ -20,12 +21,14 @@ interface PlaybackBarProps {
 /** The bar at the bottom of a lab. */
 export function PlaybackBar({ lab, compact, simple = false }: PlaybackBarProps) {
   const hasDiagram = useVisibleDiagram((state) => state.diagram !== undefined)
+  // On a phone, a second row would push the step's slider out of view.
+  const needsRoom = useLesson(({ active }) => compact && active?.step.turn !== undefined)
   return (
     <section className="playback" data-simple={simple || undefined} aria-label="Playback">
       <RunProgress />
       <div className="playback-buttons">
         <PlayButton />
-        {(!simple || hasDiagram) && <StepButtons simple={simple} />}
+        {(!simple || (hasDiagram && !needsRoom)) && <StepButtons simple={simple} />}
         {!simple &&
           (compact ? (
             <FaultButton lab={lab} />

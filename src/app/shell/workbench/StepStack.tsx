@@ -9,8 +9,9 @@ import { Tabs } from '../../ui/Tabs.tsx'
 
 /** The largest part of the window's height that a figure may cover while the step's text scrolls below it. */
 const MAX_PINNED_SHARE = 0.48
-/** The height of a compared picture's heading, in pixels. */
+/** The heights of a compared picture's heading and of the tabs, in pixels. */
 const HEADING_HEIGHT = 24
+const TABS_HEIGHT = 44
 
 const FIGURES = [
   { key: 'picture', label: 'Picture' },
@@ -36,7 +37,8 @@ export function StepStack({ lab, step, tab, compared, text, caption, children }:
   const hasChoice = tab !== undefined && step.stepThrough !== undefined
   const figure = !tab || (hasChoice && diagramStep === step.key) ? 'diagram' : 'picture'
   const isPair = tab !== undefined && compared && step.screen.compare !== undefined
-  const isSplit = isPair && 2 * (getPictureHeight(lab, step, tab) + HEADING_HEIGHT) > innerHeight * MAX_PINNED_SHARE
+  const room = innerHeight * MAX_PINNED_SHARE - (hasChoice ? TABS_HEIGHT : 0)
+  const isSplit = isPair && 2 * (getPictureHeight(lab, step, tab) + HEADING_HEIGHT) > room
   const shared = tab && { lab, step, tab, compared }
   const picture = shared && <StepPictures {...shared} {...(isSplit && { only: 'run' })} />
   const diagram = <StepDiagram lab={lab} step={step} natural />
