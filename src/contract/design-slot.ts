@@ -69,6 +69,18 @@ export interface DesignReport {
   readonly values: Readonly<Record<string, string>>
 }
 
+/** A goal that a run missed, and the side of its bounds on which the probe ended. */
+export interface MissedGoal {
+  readonly probe: string
+  readonly side: 'above' | 'below'
+}
+
+/** Why a design missed a goal, in its own state names, and the first event that shows it. */
+export interface DesignCause {
+  readonly text: string
+  readonly position: Position
+}
+
 /** A design exercise. Its test scenarios are seeded from the design's text, so a design cannot be fitted to them. */
 export interface Task {
   readonly key: string
@@ -118,6 +130,8 @@ export interface DesignSlot<Lab> extends DesignExercises {
   readonly selectedBy: (text: string) => DesignSlot<Lab>
   /** Checks a design. Never throws. */
   readonly review: (text: string) => DesignCheck
+  /** Explains a missed goal from the world at the end of a design's run, if the lab knows a cause for it. */
+  readonly findCause: (world: unknown, missed: MissedGoal) => DesignCause | undefined
   /** Returns the lab with the design installed, or the unmodified lab if the design is empty or invalid. */
   readonly install: (text: string) => Lab
 }

@@ -8,6 +8,8 @@ export interface InformalArrow {
   readonly isLoop: boolean
   /** True if the diagram says elsewhere that a success resets the failure count. */
   readonly resetsOnSuccess: boolean
+  /** The duration that the diagram grants a lease for, as in `acquire(owner, 30s)`. */
+  readonly lease?: string | undefined
 }
 
 /** The meaning of an informal flowchart condition. */
@@ -37,6 +39,8 @@ export interface Conventions {
   readonly decisions?: Readonly<Record<string, RegExp>>
   /** Interprets a flowchart condition. `question` is the node that a labeled edge leaves, and `steps` are all other nodes. */
   condition?(words: Words, question: Words, steps: readonly Words[]): FlowCondition | undefined
+  /** Returns the duration of the lease that an arrow grants, if it names one. */
+  findLease?(arrow: InformalArrow): string | undefined
   /** Words for behavior that interpreted rules do not reproduce. */
   readonly unsupported?: RegExp
 }

@@ -15,6 +15,7 @@ import type { Params } from '../contract/param.ts'
 import { formatTemplateValue } from '../contract/text.ts'
 import { createPartRegistry } from '../machine/part.ts'
 import type { SimContext } from '../sim/model.ts'
+import { type CauseDeclaration, findMainCause } from './causes.ts'
 import { DECISION_EVENT, DESIGN_LIMITS, type Design, type EvalContext, type NamedValue } from './design.ts'
 import { DiagnosticCollector } from './diagnostics.ts'
 import {
@@ -44,6 +45,8 @@ export interface DesignSlotDeclaration<World extends HasDesignSlot, Values> exte
   readonly unchecked: readonly string[]
   /** Probes that are added or overridden while a design runs. */
   readonly probes: Readonly<Record<string, Probe<Params, World>>>
+  /** The kinds of harm that explain a missed goal, by the key that the lab passes to `driver.blame`. */
+  readonly causes?: Readonly<Record<string, CauseDeclaration>>
   /** The actions and run length used to search for a difference from the reference. */
   readonly search: { readonly acts: readonly string[]; readonly until: Millis }
   /**
@@ -77,7 +80,7 @@ export function withDesignSlot<Lab extends AnyLab, World extends HasDesignSlot, 
     return design ? installDesign({ ...lab, designSlot: designSlots[index]! }, declared[index]!, design, text) : lab
   })
   const designSlots: readonly DesignSlot<AnyLab>[] = declared.map(
-    ({ about, actTargets = {}, driver, empty, exercise, needs = {}, reference, replaces, tasks }) => ({
+    ({ about, actTargets = {}, causes = {}, driver, empty, exercise, needs = {}, reference, replaces, tasks }) => ({
       about,
       actTargets,
       empty,
@@ -92,6 +95,10 @@ export function withDesignSlot<Lab extends AnyLab, World extends HasDesignSlot, 
       words: listTerms(driver),
       all: () => designSlots,
       selectedBy: (text) => designSlots[indexFor(text)]!,
+      findCause(world, missed) {
+        const { designSlot } = world as HasDesignSlot
+        return designSlot && findMainCause(driver.read(designSlot.text).design!, causes, designSlot.blamed, missed)
+      },
       review: (text) => review(declared[indexFor(text)]!.driver, text, suggestSlotDirective(declared, text)),
     }),
   )

@@ -2,6 +2,7 @@ import type { Millis, Unit } from '../base/units.ts'
 import type { Disagreement } from '../contract/design-slot.ts'
 import type { Params } from '../contract/param.ts'
 import type { SimContext } from '../sim/model.ts'
+import type { Blame } from './causes.ts'
 import {
   DECISION_EVENT,
   DESIGN_LIMITS,
@@ -37,6 +38,9 @@ export interface DesignRunState {
   enteredBy: number
   answer: string
   hasLooped: boolean
+  /** For any instance: the latest decision, its state, and the transition that began the latest state change. */
+  readonly latest: { decision: string; state: number; arrow: number }
+  readonly blamed: Blame[]
   difference?: Disagreement
 }
 
@@ -101,6 +105,7 @@ class LabExecution<World extends HasDesignSlot, Values> implements Execution {
   readonly drawn: boolean
   answer: string | undefined = undefined
   amount = 0
+  decidedIn = 0
   steps = 0
   readonly #adapter: DesignAdapter<World, Values>
   readonly #ctx: AnyContext<Values>
@@ -118,6 +123,7 @@ class LabExecution<World extends HasDesignSlot, Values> implements Execution {
   }
 
   onTransition({ compared: [a, b, c, d], index }: DesignRule): void {
+    if (this.steps === 1) this.world.designSlot!.latest.arrow = index
     if (!this.drawn) return
     const { enteredBy, firstPart } = this.world.designSlot!
     const part = firstPart + 1 + index
@@ -171,7 +177,14 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
 
   /** Dispatches the decision event. Returns the default decision if no rule makes one. */
   decide(world: World, ctx: AnyContext<Values>, member = 0): { readonly answer: string; readonly amount: number } {
-    const { answer = this.#defaultDecision, amount, drawn } = this.#dispatch(world, ctx, DECISION_EVENT, member)
+    const {
+      answer = this.#defaultDecision,
+      amount,
+      decidedIn,
+      drawn,
+    } = this.#dispatch(world, ctx, DECISION_EVENT, member)
+    world.designSlot!.latest.decision = answer
+    world.designSlot!.latest.state = decidedIn
     if (drawn) world.designSlot!.answer = answer
     return { answer, amount }
   }
@@ -194,6 +207,17 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
     ctx.recordPart(designSlot.firstPart)
   }
 
+  /** Attributes harm to the latest decision, under a key of the slot's `causes`. Does nothing if no design is running. */
+  blame({ designSlot }: World, ctx: AnyContext<Values>, cause: string): void {
+    if (!designSlot) return
+    const { blamed, latest } = designSlot
+    const known = blamed.find(
+      (blame) => blame.cause === cause && blame.state === latest.state && blame.decision === latest.decision,
+    )
+    if (known) known.count += 1
+    else blamed.push({ ...latest, cause, count: 1, time: ctx.now, event: ctx.number })
+  }
+
   /** Records the `violation` part, which is numbered after the design's transitions. */
   recordViolation(world: World, ctx: AnyContext<Values>): void {
     ctx.recordPart(world.designSlot!.firstPart + 1 + this.getDesign(world).arrows.length)
@@ -201,7 +225,17 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
 
   /** Starts all instances. Eventless transitions fire in a separate event so that they are logged. */
   start(world: World, ctx: AnyContext<Values>, text: string, firstPart: number): void {
-    world.designSlot = { text, firstPart, instances: [], tally: {}, enteredBy: 0, answer: '', hasLooped: false }
+    world.designSlot = {
+      text,
+      firstPart,
+      instances: [],
+      tally: {},
+      enteredBy: 0,
+      answer: '',
+      hasLooped: false,
+      latest: { decision: this.#defaultDecision, state: this.read(text).design!.initial, arrow: -1 },
+      blamed: [],
+    }
     for (let member = 0; member < (this.adapter.members?.(ctx.params) ?? 1); member += 1) {
       world.designSlot.instances.push(createInstance(this.getDesign(world), ctx.now))
       const execution = new LabExecution(this, world, ctx, member)

@@ -42,12 +42,19 @@ class StateInterpreter {
   readonly #diagnostics: DiagnosticCollector
   /** True if every transition is a rule, so that self-transitions mean what the language says. */
   readonly #isFormal: boolean
+  /** The arrow that grants a lease, and the lease's duration. */
+  readonly lease: { readonly line: number; readonly duration: string } | undefined
 
   constructor(outline: DiagramOutline, context: CompileContext, diagnostics: DiagnosticCollector) {
     this.#outline = outline
     this.#context = context
     this.#diagnostics = diagnostics
     this.#isFormal = outline.labels.every((label) => label.to === undefined || this.#isRule(label.text))
+    this.lease = outline.labels.flatMap((label) => {
+      const duration =
+        label.to && context.vocabulary.conventions.findLease?.({ ...this.#ends(label), words: readWords(label.text) })
+      return duration && !this.#isRule(label.text) ? { line: label.line, duration } : []
+    })[0]
   }
 
   interpret(label: OutlineLabel): readonly OutlineLabel[] {
@@ -68,7 +75,7 @@ class StateInterpreter {
       return this.#withoutEffect(label, `describes what happens inside ${from.label}`)
     const completed = this.#withNotedQuantity({ ...label, text: this.#withInnerExit(label) })
     const isAlias = resolveAlias(getRuleHead(text), this.#context.vocabulary) !== undefined
-    if (isAlias && !isLoop && completed === label.text && !this.#resetsOnSuccess(label)) return [label]
+    if (isAlias && !isLoop && !this.lease && completed === label.text && !this.#resetsOnSuccess(label)) return [label]
     return this.#readByWords(label, completed)
   }
 
@@ -187,6 +194,7 @@ class StateInterpreter {
       to: this.#role(this.#top(label.to!)) ?? this.#role(this.#box(label.to!)),
       isLoop: label.from === label.to,
       resetsOnSuccess: this.#resetsOnSuccess(label),
+      lease: this.lease?.duration,
     }
   }
 
@@ -195,6 +203,7 @@ class StateInterpreter {
     const to = this.#box(label.to!).label
     const leavingTarget = this.#outline.labels.filter((other) => other.from === label.to && other.to !== label.to)
     const repeated = leavingTarget.flatMap((other) => (other.to && readWords(other.text).duration) || [])
+    if (this.lease) repeated.push(this.lease.duration)
     const ends = this.#ends(label)
     const { rules, unclear } = interpretLabel(text, ends, this.#context, { repeated })
     if (rules.length > 0) {
@@ -249,6 +258,9 @@ export function interpretStateDiagram(
   liftConventionalStates(outline, context.vocabulary)
   const interpreter = new StateInterpreter(outline, context, diagnostics)
   outline.labels = outline.labels.flatMap((label) => interpreter.interpret(label))
+  const { lease } = interpreter
+  if (lease && !outline.labels.some(({ text }) => text.startsWith(`after ${lease.duration}`)))
+    diagnostics.add('note', lease.line, `No arrow ends this lease. Add one with the label “after ${lease.duration}”.`)
   for (const { line } of outline.exits)
     diagnostics.addReading(line, 'A controller never terminates, so an arrow to [*] changes nothing.', 'no effect')
 }

@@ -21,6 +21,8 @@ export interface Execution extends EvalContext {
   /** The first decision made. `amount` is its argument. */
   answer: string | undefined
   amount: number
+  /** The state that made the decision, or in which the default decision applies. */
+  decidedIn: number
   /**
    * Transitions attempted so far. Exceeding `DESIGN_LIMITS.steps` means an infinite loop, and the last one did not
    * fire.
@@ -59,6 +61,7 @@ function perform(actions: readonly RuleAction[], execution: Execution): void {
     else if (execution.answer === undefined) {
       execution.answer = action.answer
       execution.amount = value
+      execution.decidedIn = execution.instance.state
     }
   }
 }
@@ -142,6 +145,7 @@ export function dispatchDesignEvent(execution: Execution, event: number): void {
   const arrow = findEnabled(stateOf(execution).arrows, event, execution)
   if (arrow) fireTransition(execution, arrow)
   fireEventlessTransitions(execution)
+  if (execution.answer === undefined) execution.decidedIn = instance.state
   // A flowchart ends when no edge is enabled, and returns to its first node.
   if (execution.design.flowchart) instance.state = execution.design.initial
   if (event !== DECISION_EVENT && execution.steps > 0) return

@@ -96,6 +96,7 @@ const normalizeNumbers = (text: string): string =>
     .replace(/\b\d+ ?x (?=cool|wait|time|back|delay)/g, 'doubled ')
     .replace(/\b0 (?=fail|error)/g, 'no ')
     .replace(/\b(?:5xx|429|50[234])\b(?! ?(?:ms|s)\b)|(?<=(?:http|status|returns?) )500\b/g, 'error')
+    .replace(/\b(?:5xx|429|50[234])s\b/g, 'errors')
     .replace(/\b2xx\b|\b200 ok\b|(?<=(?:http|status|returns?) )200\b/g, 'ok')
     .replace(/(?:\/ ?|\bper |\b(?:in|within|for|after) an? )(sec(?:ond)?|s|min(?:ute)?|hour)\b/g, ' in 1 $1')
 

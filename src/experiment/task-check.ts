@@ -86,7 +86,8 @@ function describeMissedGoal(lab: AnyLab, { goals }: DiagramRequirement, result: 
   const missed = result.goals.find(({ passed }) => !passed)
   const goal = missed && goals[result.goals.indexOf(missed)]
   if (!missed || !goal) return 'This run misses the requirement.'
-  return `${lab.probes[goal.probe]?.label}: ${formatMeasurement(lab, missed)}. It must be ${describeBounds(lab, goal)}.`
+  const measured = `${lab.probes[goal.probe]?.label}: ${formatMeasurement(lab, missed)}. It must be ${describeBounds(lab, goal)}.`
+  return result.cause === undefined ? measured : `${result.cause} ${measured}`
 }
 
 function* tryDiagram(base: AnyLab, requirement: DiagramRequirement, answer: TaskAnswer): Generator<Trial> {

@@ -16,7 +16,9 @@ export const TASK_SCENARIO_COUNT = 10
 /** A design's result in one test scenario. */
 export interface DesignTaskResult extends ChallengeResult {
   readonly scenario: Scenario
-  /** The time from which the design kept missing a goal, or the end of the run if it passed. */
+  /** Why the design missed its first missed goal, in its own state names, if the lab knows. */
+  readonly cause?: string
+  /** When `cause` first shows. Without one, the time from which a goal was missed, or the end of a passing run. */
   readonly failsAt: Millis
   /** The largest deviation beyond a goal, relative to its bound. Negative if all goals were met. */
   readonly miss: number
@@ -64,6 +66,10 @@ export function runDesignTask(
   sampled(run.now)
   const goals = task.goals.map((goal) => measureGoal(lab, run, new GoalTracker({ ...goal, for: 0 })))
   const miss = Math.max(...task.goals.map((goal) => missOf(goal, readVerdictValue(lab, run, goal))))
+  const missed = task.goals.find((_, index) => !goals[index]!.passed)
+  const side = missed && readVerdictValue(lab, run, missed) > (missed.atMost ?? Infinity) ? 'above' : 'below'
+  const cause =
+    missed && broken === undefined ? lab.designSlot!.findCause(run.world, { probe: missed.probe, side }) : undefined
   // A goal that was never met is reported at the end of the run.
   return {
     seed: scenario.seed,
@@ -72,6 +78,7 @@ export function runDesignTask(
     goals,
     broken,
     miss,
-    failsAt: failsAt || task.until,
+    ...(cause && { cause: cause.text }),
+    failsAt: cause?.position.time ?? (failsAt || task.until),
   }
 }

@@ -27,7 +27,10 @@ await describeTasks(circuitBreaker, {
   '1.1': {
     correct: [machine(REJECTS, ...PROBES)],
     mistakes: {
-      'the blocking state allows calls': { answer: machine(...PROBES), says: /wasted/ },
+      'the blocking state allows calls': {
+        answer: machine(...PROBES),
+        says: /^Blocked allows calls, so the backend still receives them/,
+      },
       'the breaker never closes': { answer: machine(REJECTS), says: /rejected while the backend was up/ },
       'it closes without a probe': { answer: machine(REJECTS, 'Blocked --> Up : after 3 s'), says: /wasted/ },
     },

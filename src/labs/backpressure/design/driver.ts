@@ -55,6 +55,9 @@ export function evaluateDesign(world: PressureWorld, ctx: PressureContext, item:
   const before = currentSignal(world)
   const { answer } = designDriver.decide(world, ctx)
   designDriver.compare(world, ctx, item, answer, signalOf(world.queue.state))
-  if (answer !== before) incrementDesignCounter(world, 'signals')
-  return answer !== before
+  if (answer !== 'green' && world.queue.fifo.size === 0) designDriver.blame(world, ctx, 'starves')
+  if (answer === before) return false
+  incrementDesignCounter(world, 'signals')
+  designDriver.blame(world, ctx, 'flaps')
+  return true
 }

@@ -106,6 +106,12 @@ const exercise = `stateDiagram-v2
         Full --> Dropping: Reject New Items
     end`
 
+const lossUnder: Readonly<Record<string, string>> = {
+  green: 'signals green while the queue is full, so producers keep sending and their items are lost',
+  yellow: 'signals yellow, but items that are still arriving overflow the queue',
+  red: 'signals red, so the items that are still arriving are rejected',
+}
+
 /** Lets the user replace the backpressure state machine with their own design. */
 export const designSlot: DesignSlotDeclaration<PressureWorld, PressureParams> = {
   driver: designDriver,
@@ -116,6 +122,19 @@ export const designSlot: DesignSlotDeclaration<PressureWorld, PressureParams> = 
   hides: [],
   unchecked: ['marks'],
   probes: { signals: createDesignCounterProbe('signals', 'Signal changes') },
+  causes: {
+    loses: { above: ['lost'], text: ({ state, decision }) => `${state} ${lossUnder[decision]}.` },
+    starves: {
+      below: ['served', 'utilisation'],
+      text: ({ state, decision }) =>
+        `${state} still signals ${decision} when the queue is empty, so the consumer runs out of work.`,
+      needsExit: true,
+    },
+    flaps: {
+      above: ['signals'],
+      text: ({ state, decision }) => `${state} switches the signal to ${decision} too often.`,
+    },
+  },
   moved: (world, ctx: PressureContext) => updateDesignSignal(world, ctx, world.newest),
   search: { acts: ['burst', 'slow', 'stop', 'heal'], until: 15_000 },
   empty: stateDiagram('[*] --> Accepting'),

@@ -1,5 +1,6 @@
 import type { Conventions, InformalArrow } from '../../../design/conventions.ts'
 import { anyOf, type Outcome, type Words } from '../../../design/words.ts'
+import { params } from '../params/index.ts'
 
 /** Signals that a design cannot read. A label about one of them is not a failure threshold. */
 const OTHER_SIGNALS = /latency|\bp9\d|\bcpu\b|memory|\bcost|budget|\bload\b|queue|concurren|quota|token|progress/
@@ -26,8 +27,11 @@ function countRule({ words, from, resetsOnSuccess }: InformalArrow, outcome: Out
   if ((count === undefined ? isSingle || !isSeveral : count === '1' && comparison === '>=') && !words.period)
     return outcome
   const counter = outcome === 'success' ? 'successes' : 'failures'
-  const isStreak = isConsecutive || (resetsOnSuccess && outcome === 'failure' && from === 'Closed')
-  const isRecent = outcome === 'failure' && count === undefined
+  // A plain count of failures never resets, so it would open a healthy breaker sooner or later.
+  const isUnbounded = outcome === 'failure' && from !== 'HalfOpen' && !/total|cumulative/.test(text)
+  const exceedsWindow = isUnbounded && Number(count) + Number(comparison === '>') > params.windowCalls.default
+  const isStreak = isConsecutive || exceedsWindow || (resetsOnSuccess && outcome === 'failure' && from === 'Closed')
+  const isRecent = isUnbounded || (outcome === 'failure' && count === undefined)
   const value = windowOf(words)
     ? counter + windowOf(words)
     : isStreak

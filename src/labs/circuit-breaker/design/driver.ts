@@ -108,13 +108,18 @@ export function admitByDesign(world: BreakerWorld, ctx: BreakerContext, call: nu
     recordTransitions(world, breaker, ctx)
   }
   if (answer === 'reject') {
-    if (ctx.params.backend === 'up') incrementDesignCounter(world, 'needless')
+    if (ctx.params.backend === 'up') {
+      incrementDesignCounter(world, 'needless')
+      designDriver.blame(world, ctx, 'needless')
+    }
     return 'refused'
   }
+  if (ctx.params.backend !== 'up') designDriver.blame(world, ctx, 'wasted')
   audit.inFlight += 1
   audit.probesInFlight += 1
   if (audit.state !== 'halfOpen') return 'call'
   world.totals.probes += 1
+  if (ctx.params.backend !== 'up') designDriver.blame(world, ctx, 'probed')
   return 'probe'
 }
 

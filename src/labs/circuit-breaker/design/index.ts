@@ -161,6 +161,19 @@ export const designSlot: DesignSlotDeclaration<BreakerWorld, BreakerParams> = {
       read: (world) => getDesignCounter(world, 'needless') / Math.max(1, world.requests.served.offered),
     },
   },
+  causes: {
+    wasted: {
+      above: ['wastedShare'],
+      text: ({ state }) => `${state} allows calls, so the backend still receives them while it is down.`,
+      needsExit: true,
+    },
+    needless: {
+      above: ['needlessShare'],
+      text: ({ state }) => `${state} rejects calls although the backend is up.`,
+      needsExit: true,
+    },
+    probed: { above: ['reopens'], text: ({ state }) => `${state} probes too often while the backend is down.` },
+  },
   search: { acts: ['kill', 'heal', 'burst', 'badCall'], until: 30_000 },
   empty: stateDiagram(START),
   reference: stateDiagram(

@@ -37,4 +37,9 @@ export const corrections: readonly Correction<typeof params>[] = [
     affects: (run) => run.changes('profile', 'openWait', 'openWaitGrowth', 'openWaitLongest'),
   },
   flowchartCorrection(5),
+  {
+    semantics: 6,
+    description: 'In a design, an informal label such as “5 failures” now counts only recent failures.',
+    affects: (run) => run.hasDesign,
+  },
 ]

@@ -75,5 +75,6 @@ export function notifyClientDesign(
 export function queryClientDesign(world: LockWorld, ctx: LockContext, { token }: LockClient): string {
   const { answer } = clientDriver.decide(world, ctx)
   clientDriver.compare(world, ctx, token, answer, 'look first')
+  if (answer === 'stop' && world.groundTruth.holder[0] === DESIGNED_CLIENT) clientDriver.blame(world, ctx, 'abandons')
   return answer
 }

@@ -92,6 +92,18 @@ export const clientDesignSlot: DesignSlotDeclaration<LockWorld, LockParams> = {
     ownConflicts: createDesignCounterProbe('ownConflicts', 'Stale writes by client 1'),
     ownWrites: createDesignCounterProbe('ownWrites', 'Valid writes by client 1'),
   },
+  causes: {
+    overwrites: {
+      above: ['ownConflicts'],
+      text: ({ state, decision }) =>
+        `${state} decides “${decision}”, and the storage accepts that write after the client has lost the lock.`,
+    },
+    abandons: {
+      below: ['ownWrites'],
+      text: ({ state }) => `${state} abandons the work although the client still holds the lock.`,
+      needsExit: true,
+    },
+  },
   search: { acts: ['pause', 'crash', 'cut', 'heal', 'delayWrite', 'restart'], until: 12_000 },
   violation: 'The storage accepts a stale write from your client',
   empty: client(),

@@ -2,7 +2,7 @@ import { AT_ONCE, type Conventions, type InformalArrow } from '../../../design/c
 
 const EXPIRY = /expir|time(?:s|d)? ?out|\bttl\b|elapse|crash|stale|\bdies\b|no (?:heartbeat|renew)/
 
-function lockTransition({ from, isLoop, to, words }: InformalArrow): readonly string[] | undefined {
+function lockTransition({ from, isLoop, lease, to, words }: InformalArrow): readonly string[] | undefined {
   const { duration, isManual, outcome, text } = words
   if (isManual) return []
   const acquires =
@@ -21,7 +21,7 @@ function lockTransition({ from, isLoop, to, words }: InformalArrow): readonly st
   if (isLoop) return []
   const ends = [
     ...(/releas|unlock|\bdel(?:ete)?\b|done|complete|finish/.test(text) ? ['release [valid]'] : []),
-    ...(EXPIRY.test(text) || duration ? [`after ${duration ?? 'ttl'}`] : []),
+    ...(EXPIRY.test(text) || duration ? [`after ${duration ?? lease ?? 'ttl'}`] : []),
   ]
   if (ends.length > 0) return /auto/.test(text) ? ends.slice(-1) : ends
   return acquires && from !== 'Held' ? ['acquire'] : undefined
@@ -36,6 +36,11 @@ export const conventions: Conventions = {
     Held: { names: /\b(?:held|locked|acquired|owned|leased|extended|renewed|holding)\b/ },
   },
   transition: lockTransition,
+  // In "acquire, waiting up to 5 s", the duration is the client's timeout.
+  findLease: (arrow) =>
+    lockTransition(arrow)?.[0] === 'acquire' && !/time ?out|wait|retry|after|within/.test(arrow.words.text)
+      ? arrow.words.duration
+      : undefined,
   lifecycle: [['Free', 'Held']],
 }
 

@@ -78,5 +78,8 @@ export function dispatchToDesign(world: LockWorld, event: Message, ctx: LockCont
     answer,
     acquire(world.reference, config, 0, event, ttl, now) === 'granted' ? 'grant' : 'deny',
   )
-  return answer === 'grant'
+  if (answer === 'grant') return true
+  if (world.groundTruth.holder[0] === 0) designDriver.blame(world, ctx, 'unused')
+  else if (world.groundTruth.orphanedAt[0]! >= 0) designDriver.blame(world, ctx, 'orphaned')
+  return false
 }

@@ -95,6 +95,27 @@ export const designSlot: DesignSlotDeclaration<LockWorld, LockParams> = {
   hides: ['election'],
   unchecked: [],
   probes: {},
+  causes: {
+    regrants: {
+      above: ['conflictsSoFar', 'falseExpiryShare'],
+      text: ({ state }) => `${state} grants the lock while another client is still using it.`,
+    },
+    revokes: {
+      above: ['conflictsSoFar', 'falseExpiryShare'],
+      text: ({ arrow }) => `${arrow} frees the lock while its holder is still using it.`,
+    },
+    unused: {
+      below: ['rightWrites'],
+      text: ({ state }) => `${state} denies the lock although no client holds it.`,
+      needsExit: true,
+    },
+    orphaned: {
+      above: ['orphanTime'],
+      below: ['rightWrites'],
+      text: ({ state }) => `${state} keeps denying the lock after its holder has crashed.`,
+      needsExit: true,
+    },
+  },
   moved: syncLockWithDesign,
   search: { acts: ['pause', 'crash', 'cut', 'heal', 'loseRelease', 'restart'], until: 12_000 },
   empty: stateDiagram('[*] --> Free'),

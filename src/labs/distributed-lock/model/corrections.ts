@@ -13,4 +13,9 @@ export const corrections: readonly Correction<typeof params>[] = [
     description: 'In a design, a transition on acquire now grants the lock.',
     affects: (run) => run.hasDesign,
   },
+  {
+    semantics: 5,
+    description: 'In a design, a label such as “acquire(owner, 30s)” now grants a lease of that length.',
+    affects: (run) => run.hasDesign,
+  },
 ]

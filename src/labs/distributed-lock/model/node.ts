@@ -92,8 +92,10 @@ export function receiveAtNode(world: LockWorld, event: Message, ctx: LockContext
 export function syncLockWithDesign(world: LockWorld, ctx: LockContext, resource: number, granted = false): void {
   if (!granted && !isFree(world)) return
   const node = nodeOf(world, 0)
+  const { falseExpiries } = world.totals
   resetLock(node, resource, ctx.now)
   afterOperation(world, ctx, 0, resource, lockOf(node, resource).generation)
+  if (world.totals.falseExpiries > falseExpiries) designDriver.blame(world, ctx, granted ? 'regrants' : 'revokes')
 }
 
 const remainingTtl = (world: LockWorld, ctx: LockContext, { server, resource }: Message): Millis =>

@@ -48,6 +48,7 @@ export function decideByDesign(
   const { answer } = designDriver.decide(world, ctx, Math.max(0, keyOf(ctx.params, user) - 1))
   designDriver.compare(world, ctx, world.lastCallNumber, answer, allowed ? 'allow' : 'reject')
   const admitted = answer === 'allow'
+  if (admitted !== allowed) designDriver.blame(world, ctx, admitted ? 'excess' : 'needless')
   incrementDesignCounter(world, `${admitted ? 'followed' : 'dropped'}${user === 1 ? 'First' : 'Others'}`)
   if (index < 0) return
   world.designStats ??= createLimiterStats(ctx.now)

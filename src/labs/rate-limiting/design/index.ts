@@ -89,7 +89,7 @@ const tasks: readonly Task[] = [
     text:
       'A user may accumulate 15 s of quota. In each of three rounds, a burst follows a long idle period and ' +
       'another arrives 5 s later.',
-    fixed: { ...quiet, window: 1000 },
+    fixed: { ...quiet, window: 1000, capacity: 30 },
     draw: (between) => rounds.map((at) => at + between(0, 4000)).flatMap((at) => [burst(at, 50), burst(at + 5100, 50)]),
     until: 100_000,
     goals: [
@@ -160,6 +160,13 @@ export const designSlot: DesignSlotDeclaration<LimiterWorld, LimiterParams> = {
       metric('Peak', 'most', 'calls within {window}'),
       metric('Memory', 'kept', 'variables per user'),
     ],
+  },
+  causes: {
+    excess: { above: ['admitted', 'most'], text: ({ state }) => `${state} allows requests that exceed the limit.` },
+    needless: {
+      below: ['admitted', 'most'],
+      text: ({ state }) => `${state} rejects requests that are within the limit.`,
+    },
   },
   search: { acts: ['burst', 'call'], until: 20_000 },
   empty: stateDiagram('[*] --> Ready'),

@@ -20,4 +20,9 @@ export const corrections: readonly Correction<typeof params>[] = [
     description: 'A token bucket with waiting no longer adopts a rolled-back clock when it rejects a request.',
     affects: (run) => run.performs('setBack') && run.ever(({ longestWait }) => longestWait > 0),
   },
+  {
+    semantics: 6,
+    description: 'In a design, “429s” is no longer read as a duration.',
+    affects: (run) => run.hasDesign,
+  },
 ]

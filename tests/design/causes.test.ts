@@ -1,0 +1,69 @@
+import { expect, test } from 'vitest'
+import { stateDiagram } from '../../src/design/design-slot.ts'
+import { runDesignTask } from '../../src/experiment/task.ts'
+import { loadLabs } from '../../src/labs/catalog.ts'
+
+const labs = await loadLabs()
+
+function check(id: string, key: string, design: string) {
+  const lab = labs.find((candidate) => candidate.id === id)!
+  const task = lab.designSlot!.selectedBy(design).tasks.find((candidate) => candidate.key === key)!
+  return runDesignTask(lab, task, { design }, 0)
+}
+
+test('a state that allows calls during an outage is named, with the first call that it allowed', () => {
+  const design = stateDiagram(
+    '[*] --> Healthy',
+    'Healthy --> Blocked : too many errors',
+    'Blocked --> Testing : wait a bit',
+    'Testing --> Healthy : call works',
+    'Testing --> Blocked : call fails',
+  )
+  const { cause, failsAt, scenario } = check('circuit-breaker', 'stop', design)
+  expect(cause).toBe('Blocked allows calls, so the backend still receives them while it is down.')
+  expect(failsAt).toBeGreaterThan(scenario.acts[0]!.at)
+  expect(failsAt).toBeLessThan(scenario.acts[0]!.at + 5000)
+})
+
+const lock = ['[*] --> Open', 'Open --> Taken : acquire']
+
+test.each([
+  [
+    'circuit-breaker',
+    'return',
+    stateDiagram('[*] --> A', 'A --> B : failure', 'B : call / reject'),
+    'B rejects calls although the backend is up. No arrow leaves B.',
+  ],
+  [
+    'rate-limiting',
+    'burst',
+    'flowchart TD\nStart --> Few{requests <= 3?}\nFew -->|Yes| Go[allow]\nFew -->|No| Stop[refuse]',
+    'The path through “refuse” rejects requests that are within the limit.',
+  ],
+  [
+    'distributed-lock',
+    'crash',
+    stateDiagram(...lock, 'Taken --> Open : release [valid]'),
+    'Taken keeps denying the lock after its holder has crashed.',
+  ],
+  [
+    'distributed-lock',
+    'extend',
+    stateDiagram(...lock, 'Taken --> Open : after 1 s'),
+    'The arrow from Taken to Open (after 1 s) frees the lock while its holder is still using it.',
+  ],
+  [
+    'distributed-lock',
+    'clock',
+    stateDiagram('%% seat: client', '[*] --> Eager'),
+    'Eager decides “write”, and the storage accepts that write after the client has lost the lock.',
+  ],
+  [
+    'backpressure',
+    'early',
+    stateDiagram('[*] --> Go', 'Go --> Wait : [size > 50]', 'Wait : item / yellow'),
+    'Wait still signals yellow when the queue is empty, so the consumer runs out of work. No arrow leaves Wait.',
+  ],
+])('%s, task “%s”: the cause uses the design’s own names', (id, key, design, cause) => {
+  expect(check(id, key, design)).toMatchObject({ passed: false, cause })
+})
