@@ -13,8 +13,8 @@ export interface CausalChainEntry {
   readonly note?: string
 }
 
-/** What a request is doing. `stalled` is waiting for a cut link. */
-export type Activity = 'network' | 'stalled' | 'queue' | 'processing' | 'calls' | 'backoff'
+/** What a request is doing. `stalled` is waiting for a cut link, and `pool` for a connection. */
+export type Activity = 'network' | 'stalled' | 'queue' | 'processing' | 'calls' | 'backoff' | 'pool'
 
 export interface Segment {
   readonly activity: Activity

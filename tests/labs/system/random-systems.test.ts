@@ -1,12 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { AnyLab } from '../../../src/contract/lab.ts'
-import type { PlannedAct } from '../../../src/contract/lesson.ts'
-import { defineParams, type Params, roundToGrid } from '../../../src/contract/param.ts'
+import { defineParams } from '../../../src/contract/param.ts'
+import { changes, optional, time, toAct } from './random-changes.ts'
 import { compile, Run } from './run.ts'
-
-const time = (max: number, min = 0) => fc.integer({ min, max }).map((value) => `${value}ms`)
-const optional = <T extends Record<string, fc.Arbitrary<unknown>>>(keys: T) => fc.record(keys, { requiredKeys: [] })
 
 const client = {
   timeout: time(300),
@@ -79,25 +75,6 @@ const systems = fc
       }),
     ),
   }))
-
-const changes = fc.array(fc.record({ at: fc.nat(8000), isAct: fc.boolean(), pick: fc.nat(), value: fc.nat(5) }), {
-  minLength: 5,
-  maxLength: 25,
-})
-
-/** Turns random numbers into one of the lab's acts, or into a small value for one of its live parameters. */
-function toAct(
-  lab: AnyLab,
-  { at, isAct, pick, value }: { at: number; isAct: boolean; pick: number; value: number },
-): PlannedAct {
-  const acts = Object.keys(lab.acts)
-  if (isAct) return { at, do: acts[pick % acts.length]! }
-  const live = Object.entries(lab.params as Params).filter(([, { restarts }]) => !restarts)
-  const [key, param] = live[pick % live.length]!
-  if (param.kind === 'number') return { at, set: { [key]: roundToGrid(param, (param.default * value) / 2) } }
-  const options = param.kind === 'choice' ? Object.keys(param.options) : [true, false]
-  return { at, set: { [key]: options[value % options.length]! } }
-}
 
 const options = { seed: 33, numRuns: 40 }
 

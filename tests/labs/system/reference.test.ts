@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { formatQuantity } from '../../../src/base/units.ts'
 import { system } from '../../../src/labs/system/lab.ts'
+import { poolSection } from '../../../src/labs/system/mechanisms/pool/fields.ts'
 import type { Field, Section } from '../../../src/labs/system/spec/field.ts'
 import {
   callSection,
@@ -95,6 +96,7 @@ test('docs/system-reference.md matches the field table', async () => {
       { ...routeSection, otherKeys: {}, fields: { weight: routeSection.fields['weight']! }, sections: {} },
       'services.<name>.route.<name>',
     ],
+    [poolSection, 'services.<name>.pools.<name>'],
     [faultSection, 'faults'],
   ] as const
   const blocks = [

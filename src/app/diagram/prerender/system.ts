@@ -22,6 +22,9 @@ services:
   b: { workers: 8, queue: 200, readinessProbe: {}, calls: { d: { timeout: 1s } } }
   c: { workers: 8, queue: 200, livenessProbe: {}, calls: { d: { timeout: 1s, breaker: {} } } }
   d: { workers: 8, queue: 200 }
+  e: { pools: { f: {}, g: {} }, calls: [f, g] }
+  f: { maxConnections: 100 }
+  g: {}
 faults:
   - { at: 5s, service: d, slow: 10 }
   - { at: 5s, service: a, deploy: true }

@@ -13,6 +13,7 @@ const activities: Readonly<Record<Activity, string>> = {
   backoff: 'backoff',
   network: 'network',
   stalled: 'link cut',
+  pool: 'pool wait',
 }
 
 export function Outcome({ span: { outcome, tone } }: { readonly span: Pick<Span, 'outcome' | 'tone'> }) {

@@ -65,6 +65,7 @@ export function adoptReplica(control: Control, slot: number): void {
   const { readiness } = config.probes
   if (readiness) for (let i = 0; i < readiness.rise; i += 1) passProbe(control, pod, 'readiness', control.now - 1)
   pod.lastReading = { at: control.now, cpu: 0, workers: 0 }
+  control.openPools(slot)
   startProbing(control, pod)
 }
 
@@ -83,6 +84,7 @@ export function startProcess(control: Control, pod: Pod): void {
   if (container.restarts > 0) workload.restarts += 1
   control.record('pods', container.trail)
   publish(control, pod, 'starting')
+  control.openPools(slot)
   control.schedule(now + config.startupTime, { kind: 'listening', slot, pod: id, generation: container.generation })
 }
 

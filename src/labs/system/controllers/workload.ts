@@ -105,6 +105,8 @@ export interface Control {
   isBusy(slot: number): boolean
   /** Fails the slot's queued and running requests. */
   dropRequests(slot: number): void
+  /** Creates the connection pools of a process that is starting. */
+  openPools(slot: number): void
   /** Queues a probe for a worker. Its result arrives as a `probeResponse` step. */
   sendProbe(run: ProbeRun): void
 }

@@ -58,13 +58,14 @@ function edgeDiagrams(system: System, edge: Edge): readonly SystemDiagram[] {
   const { planOf, spec } = system
   const mechanisms = edgeMechanismsOf(spec, edge)
   const { index, scope } = edge
+  const isPooled = spec.services[edge.from]?.pools?.some(({ to }) => to === spec.services[edge.to]!.name)
   const call: SystemDiagram = {
     key: edgeDiagramKey(edge, 'call'),
     tab: scope === 'traffic' ? edge.title : 'Calls',
     scope,
     highlight({ edges }) {
-      const { backingOff, inFlight } = edges[index]!
-      return { current: [], population: { inFlight, backoff: backingOff } }
+      const { backingOff, inFlight, suspended } = edges[index]!
+      return { current: [], population: { inFlight, backoff: backingOff, ...(isPooled && { waiting: suspended }) } }
     },
     omits(params) {
       const plan = planOf(params).edges[index]!
@@ -81,6 +82,9 @@ function edgeDiagrams(system: System, edge: Edge): readonly SystemDiagram[] {
           !plan.failsOnRateLimit && isRateLimited(planOf(params).operations[plan.operation]!.spec),
           'rateLimited',
         ),
+        ...unless(isPooled, 'waits', 'acquires', 'poolTimeout'),
+        ...unless(spec.services[edge.to]!.maxConnections, 'refused'),
+        ...unless(isPooled && spec.services[edge.to]!.idleTimeout, 'reset'),
         'noReplica',
         'overLimit',
       ]

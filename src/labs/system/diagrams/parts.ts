@@ -7,6 +7,8 @@ import { containerMachine } from '../../../engines/health/container-machine.ts'
 import { rolloutMachine } from '../../../engines/rollout/machine.ts'
 import { createPartRegistry, type Drawable, type PartRegistry, type PartText } from '../../../machine/part.ts'
 import { PROGRESS_DEADLINE } from '../controllers/deployment.ts'
+import { type PoolParts, poolMachine } from '../mechanisms/pool/machine.ts'
+import { listPools } from '../mechanisms/pool/plan.ts'
 import { type Edge, edgeSpec, type ServiceNode, type Topology } from '../model/topology.ts'
 import type { CallSpec, ServiceSpec, SystemSpec } from '../spec/types.ts'
 import { callMachine } from './call-machine.ts'
@@ -73,6 +75,7 @@ export interface SystemParts {
   readonly status: PartsOf<typeof statusMachine>
   readonly services: readonly ServiceParts[]
   readonly edges: readonly EdgeParts[]
+  readonly pools: readonly PoolParts[]
 }
 
 export const serviceDiagramKey = ({ name }: ServiceNode, kind: keyof ServiceParts): string => `${name}-${kind}`
@@ -87,6 +90,8 @@ export function createSystemParts(spec: SystemSpec, { edges, services }: Topolog
   const diagrams: Record<string, Drawable> = { status: statusMachine }
   for (const [owner, kinds] of owners)
     for (const [kind, diagram] of Object.entries(kinds)) if (diagram) diagrams[`${owner}-${kind}`] = diagram
+  const pools = listPools(spec)
+  for (const { id, title } of pools) diagrams[`${id}-pool`] = bindDiagram(poolMachine, `Pool ${title}`)
   const registry = createPartRegistry(diagrams)
   const parts: readonly unknown[] = owners.map(([owner, kinds]) =>
     Object.fromEntries(Object.keys(kinds).map((kind) => [kind, registry.parts[`${owner}-${kind}`]])),
@@ -96,5 +101,6 @@ export function createSystemParts(spec: SystemSpec, { edges, services }: Topolog
     status: registry.parts['status']!,
     services: parts.slice(0, services.length) as ServiceParts[],
     edges: parts.slice(services.length) as EdgeParts[],
+    pools: pools.map(({ id }) => registry.parts[`${id}-pool`]!),
   }
 }

@@ -74,6 +74,12 @@ export function describeEvent({ edges, operations }: Topology, event: SystemEven
       return `${edge}: The cancellation of ${request} arrived`
     case 'retry':
       return `${edge}: Attempt ${event.attempt} for ${request} was due`
+    case 'permit':
+      return `${edge}: A connection was free for ${request}`
+    case 'poolTimeout':
+      return `${edge}: The pool timeout of ${request} was due`
+    case 'poolTimer':
+      return `${service}: Replica ${event.slot + 1} checked its idle connections`
     case 'breakerTimer':
       return `${edge}: The circuit breaker’s timer fired`
     case 'cpu':

@@ -6,6 +6,8 @@ import { cache } from './cache/index.ts'
 import { healthProbes } from './health-probes/index.ts'
 import type { EdgeMechanism, ServiceMechanism } from './mechanism.ts'
 import { operations } from './operations/index.ts'
+import { callConnection, connectionPools } from './pool/index.ts'
+import { connectionCount, connectionLimit } from './pool/limit.ts'
 import { rateLimit } from './rate-limit/index.ts'
 import { replicas } from './replicas/index.ts'
 import { retry } from './retry/index.ts'
@@ -18,6 +20,9 @@ export const serviceMechanisms: readonly ServiceMechanism[] = [
   operations,
   rateLimit,
   shedding,
+  connectionCount,
+  connectionLimit,
+  connectionPools,
   replicas,
   autoscaler,
   healthProbes,
@@ -27,6 +32,7 @@ export const serviceMechanisms: readonly ServiceMechanism[] = [
 export const edgeMechanisms: readonly EdgeMechanism[] = [
   // Calls and traffic sources.
   retry,
+  callConnection,
   // Calls only.
   breaker,
   cache,

@@ -9,16 +9,26 @@ import { breakerAllows, reportToBreaker } from '../mechanisms/breaker/policy.ts'
 import { finishRefresh, HIT, readCache, storeResponse } from '../mechanisms/cache/policy.ts'
 import { inheritedDeadline } from '../mechanisms/deadline/policy.ts'
 import { drawNextCalls } from '../mechanisms/operations/policy.ts'
+import {
+  acquirePermit,
+  connect,
+  disconnect,
+  filterConnectable,
+  leavePoolQueue,
+  releasePermit,
+} from '../mechanisms/pool/borrow.ts'
 import { NO_RETRY, planRetry } from '../mechanisms/retry/policy.ts'
 import { clientOf } from './clients.ts'
 import type { SystemContext } from './context.ts'
-import type { RetryEvent } from './events.ts'
+import type { RetryEvent, WaitEvent } from './events.ts'
 import type { OperationPlan } from './operation-plan.ts'
 import type { EdgePlan } from './plan.ts'
 import { ATTEMPT, CLIENT_REQUEST, NO_EDGE, type RowKind } from './rows.ts'
+import { isStillSuspended, unsuspendCall } from './suspension.ts'
 import type { ClientState, SystemWorld } from './world.ts'
 
-// The caller's side of an edge. Policies apply in this order: cache, retry, circuit breaker, timeout, load balancer.
+// The caller's side of an edge. Policies apply in this order: cache, retry, circuit breaker, connection pool,
+// timeout, load balancer.
 // `caller` is the row of the request that makes the call, `call` is the call's row in `logicalCalls`, and `row` is
 // the row of one attempt.
 
@@ -141,11 +151,11 @@ function startAttempt(world: SystemWorld, call: number, edge: EdgePlan, ctx: Sys
     endCall(world, call, edge, REFUSED, ctx)
   } else {
     world.logicalCalls.breakerGeneration[call] = client.breaker?.generation ?? 0
-    sendAttempt(world, call, edge, client, limit, ctx)
+    if (!edge.pool || acquirePermit(world, call, edge, limit, ctx)) sendAttempt(world, call, edge, client, limit, ctx)
   }
 }
 
-/** Sends an attempt that the breaker has allowed. `limit` is the inherited deadline. */
+/** Sends an attempt that the breaker and the pool have allowed. `limit` is the inherited deadline. */
 function sendAttempt(
   world: SystemWorld,
   call: number,
@@ -161,18 +171,26 @@ function sendAttempt(
   const request = calls.request[caller]!
   const { endpoints } = world.services[edge.to]!.pool
   if (endpoints.length === 0) {
-    state.rejected += 1
     ctx.because(world.services[edge.to]!.lostReplicaBy)
-    ctx.recordStep(edge.parts.call.noReplica, caller, request, attempt)
-    reportToBreaker(client, edge, world.logicalCalls.breakerGeneration[call]!, 'failure', 0, ctx)
-    retryOrFail(world, call, edge, CONNECTION_ERROR, ctx)
+    failUnsent(world, call, edge, edge.parts.call.noReplica, 0, ctx)
+    return
+  }
+  const targets = edge.countsConnections ? filterConnectable(world, call, edge, endpoints, ctx) : endpoints
+  if (targets.length === 0) {
+    failUnsent(world, call, edge, edge.parts.call.refused, 0, ctx)
+    return
+  }
+  const target = pickReplica(client, edge, targets, ctx)
+  if (edge.countsConnections && !connect(world, call, edge, target, ctx)) {
+    if (isLoadAware(edge)) releaseReplica(client, edge, target, 0, ctx.now)
+    failUnsent(world, call, edge, edge.parts.call.reset, 0, ctx)
     return
   }
   const row = createRow(world, ATTEMPT, caller, request, attempt, ctx)
   calls.edge[row] = edge.index
   calls.operation[row] = edge.operation
   calls.call[row] = call
-  calls.service[row] = ctx.plan.services[edge.to]!.firstSlot + pickReplica(client, edge, endpoints, ctx)
+  calls.service[row] = ctx.plan.services[edge.to]!.firstSlot + target
   calls.isBalanced[row] = isLoadAware(edge) ? 1 : 0
   calls.deadline[row] = Math.min(ctx.now + edge.timeout, limit)
   calls.hasDeadline[row] = edge.passesDeadline ? 1 : 0
@@ -181,6 +199,42 @@ function sendAttempt(
   if (attempt > 1) state.retries += 1
   ctx.recordStep(edge.parts.call.sent, row, request, attempt)
   transmit(world, row, edge, ctx)
+}
+
+/** Fails an attempt that found no replica or connection after waiting for `took`, and records the step `part`. */
+function failUnsent(
+  world: SystemWorld,
+  call: number,
+  edge: EdgePlan,
+  part: number,
+  took: Millis,
+  ctx: SystemContext,
+): void {
+  const { attempt, breakerGeneration } = world.logicalCalls
+  const caller = world.logicalCalls.caller[call]!
+  world.edges[edge.index]!.rejected += 1
+  ctx.recordStep(part, caller, world.requests.calls.request[caller]!, attempt[call], took)
+  releasePermit(world, call, edge, ctx)
+  reportToBreaker(clientOf(world, edge, caller, ctx), edge, breakerGeneration[call]!, 'failure', took, ctx)
+  retryOrFail(world, call, edge, CONNECTION_ERROR, ctx)
+}
+
+/** Continues a call that has waited for a connection. One that has a permit by now ignores its timeout. */
+export function endPoolWait(world: SystemWorld, event: WaitEvent, ctx: SystemContext): void {
+  const { call } = event
+  const hasTimedOut = event.type === 'poolTimeout'
+  if (!isStillSuspended(world, event) || (hasTimedOut && world.logicalCalls.hasPermit[call] === 1)) return
+  const edge = ctx.plan.edges[event.edge]!
+  const caller = world.logicalCalls.caller[call]!
+  const took = unsuspendCall(world, call, ctx.now)
+  if (hasTimedOut) {
+    leavePoolQueue(world, call, edge.pool!)
+    world.pools[edge.pool!.index]!.timeouts += 1
+    failUnsent(world, call, edge, edge.parts.call.poolTimeout, took, ctx)
+    return
+  }
+  ctx.recordStep(edge.parts.call.acquires, caller, event.request, event.attempt, took)
+  sendAttempt(world, call, edge, clientOf(world, edge, caller, ctx), inheritedDeadline(world, edge, caller), ctx)
 }
 
 /** Sends an attempt to its replica, or holds it back while the link is cut. */
@@ -209,12 +263,13 @@ export function resumeStalled(world: SystemWorld, edge: EdgePlan, ctx: SystemCon
   }
 }
 
-/** Releases what an attempt holds in the load balancer, and returns its duration. */
+/** Releases an attempt's connection and what it holds in the load balancer, and returns its duration. */
 function releaseAttempt(
   world: SystemWorld,
   row: number,
   edge: EdgePlan,
   client: ClientState,
+  hasResponse: boolean,
   ctx: SystemContext,
 ): Millis {
   const { calls } = world.requests
@@ -223,6 +278,7 @@ function releaseAttempt(
   state.inFlight -= 1
   if (calls.isBalanced[row] === 1)
     releaseReplica(client, edge, calls.service[row]! - ctx.plan.services[edge.to]!.firstSlot, took, ctx.now)
+  if (edge.countsConnections) disconnect(world, row, edge, hasResponse, ctx)
   return took
 }
 
@@ -238,7 +294,7 @@ export function completeAttempt(world: SystemWorld, row: number, outcome: Outcom
   const call = calls.call[row]!
   const admitted = world.logicalCalls.breakerGeneration[call]!
   const client = clientOf(world, edge, caller, ctx)
-  const took = releaseAttempt(world, row, edge, client, ctx)
+  const took = releaseAttempt(world, row, edge, client, outcome !== TIMEOUT && outcome !== CONNECTION_ERROR, ctx)
   if (outcome === OK) {
     state.total.succeeded += 1
     state.total.latency += took
@@ -271,15 +327,27 @@ export function completeAttempt(world: SystemWorld, row: number, outcome: Outcom
  */
 export function abandonCalls(world: SystemWorld, caller: number, ctx: SystemContext): void {
   const { calls } = world.requests
+  while (calls.newestSuspended[caller]! > 0) abandonSuspended(world, calls.newestSuspended[caller]! - 1, ctx)
   for (let row = calls.newest[caller]!; row >= 0; row = calls.older[row]!) {
     const edge = ctx.plan.edges[calls.edge[row]!]!
     const call = calls.call[row]!
     world.edges[edge.index]!.abandoned += 1
     const client = clientOf(world, edge, caller, ctx)
-    const took = releaseAttempt(world, row, edge, client, ctx)
+    const took = releaseAttempt(world, row, edge, client, false, ctx)
     reportToBreaker(client, edge, world.logicalCalls.breakerGeneration[call]!, 'ignored', took, ctx)
     releaseCall(world, call, edge, ctx)
   }
+}
+
+function abandonSuspended(world: SystemWorld, call: number, ctx: SystemContext): void {
+  const { logicalCalls } = world
+  const edge = ctx.plan.edges[logicalCalls.edge[call]!]!
+  const client = clientOf(world, edge, logicalCalls.caller[call]!, ctx)
+  const took = unsuspendCall(world, call, ctx.now)
+  if (logicalCalls.hasPermit[call] === 1) releasePermit(world, call, edge, ctx)
+  else leavePoolQueue(world, call, edge.pool!)
+  reportToBreaker(client, edge, logicalCalls.breakerGeneration[call]!, 'ignored', took, ctx)
+  releaseCall(world, call, edge, ctx)
 }
 
 function retryOrFail(world: SystemWorld, call: number, edge: EdgePlan, outcome: Outcome, ctx: SystemContext): void {

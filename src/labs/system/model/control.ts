@@ -3,6 +3,7 @@ import { AWAITING_DOWNSTREAM, HELD_BY_SERVICE, MONITOR } from '../../../kits/req
 import { recordTrail } from '../../../machine/trail.ts'
 import { handleControlStep } from '../controllers/index.ts'
 import { type Control, type ControlStep, healthProbes, type ProbeRun } from '../controllers/workload.ts'
+import { openPools } from '../mechanisms/pool/idle.ts'
 import { continueRequest, createRow } from './calls.ts'
 import type { SystemContext } from './context.ts'
 import { probeCpuTime, startCpuWork } from './cpu.ts'
@@ -67,6 +68,7 @@ export function controlOf(world: SystemWorld, service: ServicePlan, ctx: SystemC
     usage: (slot, metric) => usage(world, service, slot, metric, ctx.now),
     isBusy: (slot) => isBusy(world, service, slot),
     dropRequests: (slot) => dropRequests(world, service, slot, ctx),
+    openPools: (slot) => openPools(world, index, slot, ctx),
     sendProbe: (run) => sendProbe(world, service, run, ctx),
   }
 }

@@ -21,6 +21,14 @@ export interface RetryEvent extends Located {
   readonly attempt: number
 }
 
+/** A suspended call has got a connection, or has waited too long for one. `call` is a row of `logicalCalls`. */
+export interface WaitEvent extends Located {
+  readonly type: 'permit' | 'poolTimeout'
+  readonly call: number
+  readonly generation: number
+  readonly attempt: number
+}
+
 /** The faults that `recover` can end, in the order of its argument's values. */
 export const recoverable = ['all', 'slow', 'errors', 'crash', 'badRelease'] as const
 
@@ -42,11 +50,14 @@ export type FaultEvent =
 export type SystemEvent =
   | AttemptEvent
   | RetryEvent
+  | WaitEvent
   | FaultEvent
   /** A client request arrives. `generation` is the source's, which changes with its rate. */
   | { readonly type: 'arrive'; readonly edge: number; readonly generation: number }
   /** `slot` is the calling replica's. */
   | { readonly type: 'breakerTimer'; readonly edge: number; readonly slot: number }
+  /** The pool of the replica in `slot` may have connections to close or to open. */
+  | { readonly type: 'poolTimer'; readonly service: number; readonly pool: number; readonly slot: number }
   /** A thread in a replica's run queue may have had all of its CPU time. */
   | { readonly type: 'cpu'; readonly service: number; readonly slot: number }
   | { readonly type: 'control'; readonly service: number; readonly step: ControlStep }

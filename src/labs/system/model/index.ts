@@ -7,9 +7,10 @@ import { reconcileDeployment } from '../controllers/deployment.ts'
 import { startControllers } from '../controllers/index.ts'
 import { runBreakerTimer } from '../mechanisms/breaker/policy.ts'
 import { edgeMechanismsOf, serviceMechanismsOf } from '../mechanisms/index.ts'
+import { runPoolTimer } from '../mechanisms/pool/idle.ts'
 import { reconfigureLimiter } from '../mechanisms/rate-limit/policy.ts'
 import { shedQueued } from '../mechanisms/shedding/policy.ts'
-import { retryCall } from './calls.ts'
+import { endPoolWait, retryCall } from './calls.ts'
 import { listStreams, type Simulator, SystemContext, type SystemKit } from './context.ts'
 import { controlOf, runControlStep } from './control.ts'
 import { finishCpuWork, rescheduleCpu } from './cpu.ts'
@@ -62,6 +63,9 @@ const dispatch = createDispatcher<SystemWorld, SystemEvent, SystemContext>({
   retry: retryCall,
   ...otherCallHandlers,
   ...faultHandlers,
+  permit: endPoolWait,
+  poolTimeout: endPoolWait,
+  poolTimer: (world, { pool, slot }, ctx) => runPoolTimer(world, ctx.plan.pools[pool]!, slot, ctx),
   cpu: (world, { service, slot }, ctx) => finishCpuWork(world, ctx.plan.services[service]!, slot, ctx),
   breakerTimer: (world, { edge, slot }, ctx) => runBreakerTimer(world.edges[edge]!, slot, ctx.plan.edges[edge]!, ctx),
   control: (world, { service, step }, ctx) => runControlStep(world, service, step, ctx),

@@ -30,4 +30,9 @@ export const invariants: readonly Invariant<Params, SystemWorld>[] = [
     label: 'No response is accepted after its timeout',
     holds: ({ violations }) => violations.deadlines === 0,
   },
+  {
+    key: 'connections',
+    label: 'Every open connection is idle in a pool or held by an attempt',
+    holds: ({ violations }) => violations.connections === 0,
+  },
 ]

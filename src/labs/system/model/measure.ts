@@ -1,5 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { countReplicas, isServing } from '../controllers/pool.ts'
+import { areConnectionsAccountedFor } from '../mechanisms/pool/audit.ts'
 import { UNLIMITED } from '../spec/limits.ts'
 import type { SystemContext } from './context.ts'
 import { rollIncreases } from './health.ts'
@@ -75,6 +76,7 @@ export function measure(world: SystemWorld, ctx: SystemContext): void {
     measureCpu(world, service, ctx.now)
     if (!isAccountedFor(world, service) || !areOperationsAccountedFor(world, service)) world.violations.accounting += 1
   }
+  if (!areConnectionsAccountedFor(world, ctx.plan)) world.violations.connections += 1
   for (const [index, edge] of world.edges.entries()) rollIncreases(world.health.edges[index]!, edge)
   for (const [index, service] of world.services.entries()) rollIncreases(world.health.services[index]!, service)
   updateStatus(world, ctx)

@@ -10,6 +10,7 @@ import { workloadConfig } from '../controllers/config.ts'
 import type { WorkloadConfig } from '../controllers/workload.ts'
 import type { EdgeParts, ServiceParts, SystemParts } from '../diagrams/parts.ts'
 import { planBreaker } from '../mechanisms/breaker/settings.ts'
+import { countsConnections, type PoolPlan, planPools } from '../mechanisms/pool/plan.ts'
 import type { CallSpec, ClientSpec, LoadSheddingSpec, ServiceSpec, SystemSpec } from '../spec/types.ts'
 import { type OperationPlan, planOperations } from './operation-plan.ts'
 import { type Edge, edgeSpec, type ServiceNode, type Topology } from './topology.ts'
@@ -29,6 +30,7 @@ export interface ServicePlan extends ServiceNode {
   readonly limiter: TokenBucketConfig | undefined
   readonly shedding: LoadSheddingSpec | undefined
   readonly controllers: WorkloadConfig
+  readonly countsConnections: boolean
 }
 
 export interface EdgePlan extends Edge {
@@ -50,6 +52,9 @@ export interface EdgePlan extends Edge {
   readonly budget: RetryBudgetPolicy
   readonly balancer: BalanceConfig
   readonly breaker: BreakerConfig | undefined
+  readonly pool: PoolPlan | undefined
+  /** Whether its attempts take a connection that is counted, from a pool or of their own. */
+  readonly countsConnections: boolean
   readonly cache: (CacheConfig & { readonly keys: number; readonly warm: boolean }) | undefined
 }
 
@@ -60,6 +65,7 @@ export interface Plan {
   /** Those of the topology, and then one for each service's health probes. */
   readonly operations: readonly OperationPlan[]
   readonly edges: readonly EdgePlan[]
+  readonly pools: readonly PoolPlan[]
   /** The service that owns each of the request kit's slots. */
   readonly bySlot: readonly ServicePlan[]
   readonly status: SystemParts['status']
@@ -75,7 +81,8 @@ const algorithms: Readonly<Record<ClientSpec['balancer'], BalanceConfig['balance
 
 const backoffKinds = { none: 'exponential', equal: 'equalJitter', full: 'fullJitter' } as const
 
-function planService(node: ServiceNode, spec: ServiceSpec, parts: ServiceParts, probe: OperationPlan): ServicePlan {
+function planService(node: ServiceNode, system: SystemSpec, parts: ServiceParts, probe: OperationPlan): ServicePlan {
+  const spec = system.services[node.index]!
   const { rateLimit } = spec
   return {
     index: node.index,
@@ -96,12 +103,13 @@ function planService(node: ServiceNode, spec: ServiceSpec, parts: ServiceParts, 
     limiter: rateLimit && { kind: 'tokenBucket', rate: rateLimit.rate / 1000, capacity: rateLimit.burst },
     shedding: spec.loadShedding,
     controllers: workloadConfig(spec),
+    countsConnections: countsConnections(system, node.index),
   }
 }
 
 function planEdge(
   edge: Edge,
-  caller: ServiceNode | undefined,
+  { pools, services }: Pick<Plan, 'pools' | 'services'>,
   spec: ClientSpec & Partial<CallSpec>,
   parts: EdgeParts,
 ): EdgePlan {
@@ -117,7 +125,7 @@ function planEdge(
     fromOperation: edge.fromOperation,
     operation: edge.operation,
     position: edge.position,
-    firstCallerSlot: caller?.firstSlot ?? 0,
+    firstCallerSlot: services[edge.from]?.firstSlot ?? 0,
     parts,
     timeout: spec.timeout || Infinity,
     cancelOnTimeout: spec.cancelOnTimeout,
@@ -136,6 +144,8 @@ function planEdge(
       retry?.budget === undefined ? retryBudgetPolicies.none : { ...retryBudgetPolicies.sre, ratio: retry.budget },
     balancer: { balance: algorithms[spec.balancer], choices: 2 },
     breaker: breaker && planBreaker(breaker),
+    pool: pools.find(({ from, to }) => from === edge.from && to === edge.to),
+    countsConnections: services[edge.to]!.countsConnections,
     cache: cache && { ...cacheProfiles.aside, ttlJitter: 0, beta: 0, refreshAfter: 0, ...cache },
   }
 }
@@ -144,14 +154,14 @@ function planEdge(
 export function createPlan(spec: SystemSpec, topology: Topology, parts: SystemParts): Plan {
   const operations = planOperations(spec, topology)
   const probes = operations.slice(topology.operations.length)
-  const services = topology.services.map((node, i) =>
-    planService(node, spec.services[i]!, parts.services[i]!, probes[i]!),
-  )
+  const services = topology.services.map((node, i) => planService(node, spec, parts.services[i]!, probes[i]!))
+  const pools = planPools(spec, parts.pools)
   return {
     spec,
     services,
     operations,
-    edges: topology.edges.map((edge, i) => planEdge(edge, services[edge.from], edgeSpec(spec, edge), parts.edges[i]!)),
+    edges: topology.edges.map((edge, i) => planEdge(edge, { pools, services }, edgeSpec(spec, edge), parts.edges[i]!)),
+    pools,
     bySlot: services.flatMap((service) => Array.from({ length: service.slots }, () => service)),
     status: parts.status,
   }

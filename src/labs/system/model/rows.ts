@@ -52,6 +52,8 @@ export const rowColumns = {
   cpuWeight: new Float64Array(),
   /** Number of the event in which a required call failed, or 0. */
   failedBy: new Float64Array(),
+  /** 1 + the row in `logicalCalls` of its newest suspended call, or 0. See `suspension.ts`. */
+  newestSuspended: new Int32Array(),
   /** For a health probe: its index in `healthProbes`, its pod's id and its run number. */
   probe: new Uint8Array(),
   probePod: new Int32Array(),
@@ -70,4 +72,12 @@ export const logicalCallColumns = {
   breakerGeneration: new Int32Array(),
   /** The key whose cache entry the call refreshes. */
   cacheKey: new Int32Array(),
+  /** 1 while the call has one of its pool's permits. This and `isSuspended` are 0 again when the call ends. */
+  hasPermit: new Uint8Array(),
+  /** The generation of the replica that its attempt is connected to. */
+  serverGeneration: new Int32Array(),
+  isSuspended: new Uint8Array(),
+  suspendedAt: new Float64Array(),
+  /** The next entry of the list that `newestSuspended` starts. */
+  olderSuspended: new Int32Array(),
 }

@@ -23,7 +23,8 @@ export function findBlockingCall(world: SystemWorld, plan: Plan, service: number
   const { calling, processing } = world.services[service]!
   const { edges } = plan.services[service]!
   if (calling <= processing || edges.length === 0) return undefined
-  const waiting = (edge: number): number => world.edges[edge]!.inFlight + world.edges[edge]!.backingOff
+  const waiting = (edge: number): number =>
+    world.edges[edge]!.inFlight + world.edges[edge]!.backingOff + world.edges[edge]!.suspended
   return plan.edges[edges.reduce((most, next) => (waiting(next) > waiting(most) ? next : most))]
 }
 

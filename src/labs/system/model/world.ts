@@ -11,6 +11,7 @@ import { createWorkload, type Workload } from '../controllers/workload.ts'
 import type { Status } from '../diagrams/status-machine.ts'
 import type { BreakerState } from '../mechanisms/breaker/state.ts'
 import { createOperationState, type OperationState } from '../mechanisms/operations/state.ts'
+import { createPoolState, createServerState, type PoolState, type ServerState } from '../mechanisms/pool/state.ts'
 import { createHealth, type Health } from './health.ts'
 import type { EdgePlan, Plan, ServicePlan } from './plan.ts'
 import { logicalCallColumns, rowColumns } from './rows.ts'
@@ -44,6 +45,8 @@ export interface Meter {
 export interface ServiceState extends Measured {
   readonly pool: ReplicaPool
   readonly workload: Workload
+  /** Absent unless the service limits its connections or a caller has a pool for it. */
+  readonly connections: ServerState | undefined
   readonly bucket: TokenBucket | undefined
   /** By slot, created on first use. */
   readonly codels: Codel[]
@@ -98,6 +101,8 @@ export interface EdgeState extends Measured {
   spike: number
   inFlight: number
   backingOff: number
+  /** Calls that wait for a connection. */
+  suspended: number
   /** Attempts whose caller crashed or was cancelled. */
   abandoned: number
   retries: number
@@ -115,6 +120,7 @@ export interface SystemWorld {
   /** Only named operations have a state. */
   readonly operations: readonly (OperationState | undefined)[]
   readonly edges: readonly EdgeState[]
+  readonly pools: readonly PoolState[]
   readonly clients: Measured
   /** Sum of the latencies of all completed client requests, including failed ones. */
   totalLatency: Millis
@@ -130,7 +136,7 @@ export interface SystemWorld {
   /** Requests and attempts that failed because the run held too many calls. */
   overLimit: number
   /** Invariant violations. */
-  readonly violations: { workers: number; attempts: number; deadlines: number; accounting: number }
+  readonly violations: { workers: number; attempts: number; deadlines: number; accounting: number; connections: number }
 }
 
 const createCounts = (): Counts => ({ requests: 0, succeeded: 0, failed: 0, latency: 0 })
@@ -142,10 +148,11 @@ const createMeter = (slots: number): Meter => ({
   offset: new Float64Array(slots),
 })
 
-const createService = ({ limiter, slots, spec }: ServicePlan, now: Millis): ServiceState => ({
+const createService = ({ countsConnections, limiter, slots, spec }: ServicePlan, now: Millis): ServiceState => ({
   ...createMeasured(),
   pool: createPool(slots, spec.replicas),
   workload: createWorkload(slots, spec.replicas),
+  connections: countsConnections ? createServerState(slots) : undefined,
   bucket: limiter && tokenBucket.create(limiter, now),
   codels: [],
   runQueues: [],
@@ -177,6 +184,7 @@ const createEdge = ({ cache }: EdgePlan): EdgeState => ({
   spike: 1,
   inFlight: 0,
   backingOff: 0,
+  suspended: 0,
   abandoned: 0,
   retries: 0,
   timeouts: 0,
@@ -192,6 +200,7 @@ export const createWorld = (plan: Plan, now: Millis): SystemWorld => ({
   services: plan.services.map((service) => createService(service, now)),
   operations: plan.operations.map((operation) => createOperationState(operation, now)),
   edges: plan.edges.map(createEdge),
+  pools: plan.pools.map(({ from }) => createPoolState(plan.services[from]!.slots)),
   clients: createMeasured(),
   totalLatency: 0,
   workerMeter: createMeter(plan.bySlot.length),
@@ -202,5 +211,5 @@ export const createWorld = (plan: Plan, now: Millis): SystemWorld => ({
   statusSince: now,
   lastFailure: 0,
   overLimit: 0,
-  violations: { workers: 0, attempts: 0, deadlines: 0, accounting: 0 },
+  violations: { workers: 0, attempts: 0, deadlines: 0, accounting: 0, connections: 0 },
 })

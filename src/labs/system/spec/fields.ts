@@ -1,4 +1,5 @@
 import { callFormats, sectionsOf, serviceFormats, trafficFormats } from '../mechanisms/formats.ts'
+import { serverFields } from '../mechanisms/pool/fields.ts'
 import { decimal, duration, flag, integer, oneOf, rate, ratio, type Section } from './field.ts'
 import { MAX_REPEAT, MAX_REPLICAS, UNLIMITED } from './limits.ts'
 
@@ -114,6 +115,7 @@ export const serviceSection: Section = {
     calls: 'The services that this one calls, each with its settings.',
     route: 'Services of which each request calls exactly one, after its `calls`.',
     operations: 'Further kinds of request by name, each with its own service time and calls.',
+    pools: 'A connection pool for each called service that is named here.',
   },
   fields: {
     replicas: integer('Replicas', 'The number of instances. With an autoscaler, this is the initial number.', {
@@ -193,6 +195,7 @@ export const serviceSection: Section = {
       default: 0,
       advanced: true,
     }),
+    ...serverFields,
   },
   sections: sectionsOf(serviceFormats),
 }

@@ -25,3 +25,5 @@ export const UNLIMITED = 50_000
 export const MAX_DURATION = 30 * 86_400_000
 /** The limit on a retry's delay, unless it is declared or the first backoff is longer. */
 export const DEFAULT_MAX_BACKOFF = 60_000
+/** Per replica. A pool opens all of its connections when its process starts. */
+export const MAX_POOL_SIZE = 1000

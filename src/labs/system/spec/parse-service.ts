@@ -4,6 +4,7 @@ import { serviceSection } from './fields.ts'
 import { findNameProblem, readLabel } from './names.ts'
 import { readCalls } from './parse-call.ts'
 import { checkTiming, type ParsedOperation, readOperations } from './parse-operation.ts'
+import { readPools } from './parse-pools.ts'
 import type { Entry, Mapping, SpecReader } from './reader.ts'
 import type { OperationSpec, ServiceSpec } from './types.ts'
 import { quote } from './values.ts'
@@ -25,11 +26,13 @@ export function readService(reader: SpecReader, entry: Entry, names: readonly st
   const calls = readCalls(reader, entry, mapping, name, names)
   const named = readOperations(reader, name, mapping, names)
   const operations = named.map((operation) => operation.spec)
+  const pools = mapping.entries.get('pools')
   fillImpliedValues(mapping, operations)
   const spec = {
     name,
     ...(label && { label }),
     ...mapping.values,
+    ...(pools && { pools: readPools(reader, pools, name, names) }),
     calls: calls.map((call) => call.spec),
     ...(operations.length > 0 && { operations }),
   } as unknown as ServiceSpec

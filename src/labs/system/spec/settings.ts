@@ -1,4 +1,5 @@
 import type { ParamValues } from '../../../contract/param.ts'
+import { poolSection } from '../mechanisms/pool/fields.ts'
 import { formatKey, type OperationAddress } from './address.ts'
 import type { Field, Section } from './field.ts'
 import { callSection, serviceSection, trafficSection } from './fields.ts'
@@ -19,6 +20,9 @@ export interface SpecSetting {
 
 /** The key prefix of a traffic source: `traffic` for the first, then `traffic.1`. */
 export const trafficKey = (index: number): string => formatKey({ kind: 'traffic', index })
+
+/** The key prefix of a pool. Its scope is that of its service. */
+export const poolKey = (service: string, target: string): string => formatKey({ kind: 'pool', service, target })
 
 type Mapper = (setting: SpecSetting) => FieldValue
 
@@ -52,6 +56,11 @@ const mapSettings = (spec: SystemSpec, map: Mapper): SystemSpec => ({
   traffic: spec.traffic.map((source, index) => mapSection(source, trafficSection, trafficKey(index), 'traffic', map)),
   services: spec.services.map((service) => ({
     ...mapSection(service, serviceSection, service.name, service.name, map),
+    ...(service.pools && {
+      pools: service.pools.map((pool) =>
+        mapSection(pool, poolSection, poolKey(service.name, pool.to), service.name, map),
+      ),
+    }),
     calls: mapCalls({ service: service.name }, service.calls, map),
     ...(service.operations && { operations: service.operations.map((own) => mapOperation(service.name, own, map)) }),
   })),

@@ -98,6 +98,11 @@ export interface ServiceSpec {
   readonly errorRate: number
   readonly parallel: boolean
   readonly startupTime: Millis
+  /** Per replica. Absent means no limit. */
+  readonly maxConnections?: number
+  /** After how long the service closes an idle connection. Absent means never. */
+  readonly idleTimeout?: Millis
+  readonly pools?: readonly PoolSpec[]
   readonly rateLimit?: RateLimitSpec
   readonly loadShedding?: LoadSheddingSpec
   readonly autoscaler?: AutoscalerSpec
@@ -116,6 +121,14 @@ export interface ServiceSpec {
 export interface OperationSpec
   extends Partial<Pick<ServiceSpec, 'serviceTime' | 'distribution' | 'variation' | 'cpuTime' | 'errorRate'>>,
     Pick<ServiceSpec, 'name' | 'label' | 'parallel' | 'rateLimit' | 'derived' | 'calls'> {}
+
+/** The connections that each replica keeps to the service `to`. 0 means no limit for both timeouts. */
+export interface PoolSpec {
+  readonly to: string
+  readonly size: number
+  readonly timeout: Millis
+  readonly idleTimeout: Millis
+}
 
 export interface RateLimitSpec {
   readonly rate: number

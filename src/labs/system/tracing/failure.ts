@@ -40,6 +40,23 @@ export function explainResult(topology: Topology, span: SpanRecord, now: Millis)
       return unsent(describeOpenBreaker(span))
     case 'noReplica':
       return unsent(`${callee} had no ready replica`)
+    case 'poolTimeout':
+      return prepend(hop(`got no connection from its pool within ${took}`), span.overload)
+    case 'acquires':
+      return explainDelay(topology, span, end)
+    case 'refused':
+      return prepend(hop('was refused a connection'), span.overload)
+    case 'reset':
+      return {
+        hops: [
+          hop(`reused an idle connection just as ${callee} closed it. The pool’s idle timeout is not the shorter one`),
+        ],
+        lead: {
+          kind: 'setting',
+          event,
+          keys: [`${topology.services[span.edge.to]!.name}.idleTimeout`, span.edge.pool!.key],
+        },
+      }
     case 'overLimit':
       return unsent('the simulation held too many calls')
     case 'expired':
@@ -113,6 +130,8 @@ function explainDelay(topology: Topology, span: SpanRecord, until: Millis): Expl
   switch (phase.activity) {
     case 'queue':
       return prepend(hop(`It waited ${took} in the queue of ${title}.`), span.overload)
+    case 'pool':
+      return prepend(hop(`It waited ${took} for a connection to ${title}.`), span.overload)
     case 'processing': {
       const spent = hop(`${callee} spent ${took} processing it.`)
       if (span.contention && !phase.lead) return prepend(spent, span.contention)
@@ -149,8 +168,9 @@ function explainWaiting(topology: Topology, span: SpanRecord, until: Millis): Ex
   const attempt = longest(attempts, lengthOf)
   if (!attempt) return NOTHING
   const { callee, caller } = namesOf(topology, attempt)
+  const sent = attempts.filter(({ result }) => result?.step !== 'acquires').length
   const noun = attempts.some((each) => each.attempt > 1) ? 'attempts' : 'calls'
-  const retries = attempts.length > 1 ? `, over ${attempts.length} ${noun}` : ''
+  const retries = sent > 1 ? `, over ${sent} ${noun}` : ''
   const hop = { ...call[0]!.start, text: `${caller} waited ${formatDuration(totalOf(call))} for ${callee}${retries}.` }
   const hasFailed = attempt.result !== undefined && attempt.result.step !== 'succeeds' && attempt.result.time <= until
   const end = attempt.start.time + lengthOf(attempt)

@@ -1,6 +1,8 @@
 import { formatCount, formatDuration, formatNumber, formatPercent } from '../../../base/units.ts'
 import type { Position } from '../../../sim/model.ts'
-import type { Plan } from '../model/plan.ts'
+import { isRolling } from '../controllers/deployment.ts'
+import { describeExhaustedPool, describeHolder } from '../mechanisms/pool/why.ts'
+import type { EdgePlan, Plan } from '../model/plan.ts'
 import {
   findBlockingCall,
   findCrowdingOperation,
@@ -110,7 +112,10 @@ function explainBottleneck(
       const network = `The link to ${callee.title} had a network latency of ${formatDuration(call.latency)}.`
       return because([text, network], { kind: 'setting', event: at.event, keys: [`${call.key}.latency`] })
     }
-    const rest = explainOverload(world, plan, callee.index, at, path)
+    const rest =
+      call.pool && world.pools[call.pool.index]!.waiting > 0
+        ? explainPoolWait(world, plan, call, at, path)
+        : explainOverload(world, plan, callee.index, at, path)
     return { hops: [{ ...at, text }, ...rest.hops], lead: rest.lead }
   }
   return explainOwnLoad(world, plan, service, at)
@@ -151,4 +156,31 @@ function explainOwnLoad(world: SystemWorld, plan: Plan, service: number, at: Pos
     ...upstream.flatMap(({ from, key }) => [`${key}.`, ...(from === CLIENTS ? [] : [`${plan.services[from]!.name}.`])]),
   ]
   return because(texts, { kind: 'trigger', event: at.event, since, keys })
+}
+
+/** Explains why the pool of a call has no free connection now. */
+export function explainPoolWait(
+  world: SystemWorld,
+  plan: Plan,
+  edge: EdgePlan,
+  at: Position,
+  callers: readonly number[] = [edge.from],
+): Explanation {
+  const exhausted = { ...at, text: describeExhaustedPool(world, plan, edge.pool!) }
+  const { cutBy } = world.edges[edge.index]!
+  if (cutBy > 0) return { hops: [exhausted], lead: leadTo(cutBy) }
+  const { hops, lead } = explainOverload(world, plan, edge.to, at, callers)
+  return { hops: [exhausted, ...hops], lead }
+}
+
+/** Explains why the called service is at its connection limit now. */
+export function explainRefusal(world: SystemWorld, plan: Plan, edge: EdgePlan, at: Position): Explanation {
+  const { holder, text } = describeHolder(world, plan, edge.to)
+  const state = world.services[holder ?? CLIENTS]
+  if (state && isRolling(state.workload.rollout)) {
+    const surge = `A rolling update of ${plan.services[holder!]!.title} was running old and new replicas side by side.`
+    return { hops: [text, surge].map((each) => ({ ...at, text: each })), lead: leadTo(state.releasedBy) }
+  }
+  const { hops, lead } = explainOverload(world, plan, edge.to, at)
+  return { hops: [{ ...at, text }, ...hops], lead }
 }

@@ -8,8 +8,23 @@ import type { EdgePlan, Plan } from '../model/plan.ts'
 import { highestSpike, isOutOfCpu } from '../model/symptoms.ts'
 import type { System } from '../model/system.ts'
 import { CLIENTS } from '../model/topology.ts'
-import { type Explanation, explainOverload, type Lead, leadTo, rateKeys } from './overload.ts'
-import { type CallStep, finalFailures, type ServiceStep, type Step, type SystemReplay } from './steps.ts'
+import {
+  type Explanation,
+  explainOverload,
+  explainPoolWait,
+  explainRefusal,
+  type Lead,
+  leadTo,
+  rateKeys,
+} from './overload.ts'
+import {
+  type CallStep,
+  finalFailures,
+  type ServiceStep,
+  type Step,
+  type SystemReplay,
+  unsentFailures,
+} from './steps.ts'
 
 /** A stretch of one activity. `to` is Infinity while it lasts. */
 export interface Phase {
@@ -47,7 +62,7 @@ export interface SpanRecord {
   lastStep?: CallStep
   /** The last attempt of the first required call that failed. */
   failedCall?: SpanRecord
-  /** Why the called service had no free worker. */
+  /** Why the called service had no free worker or connection. */
   overload?: Explanation
   /** Why the called service had no free core. */
   contention?: Explanation
@@ -204,25 +219,47 @@ export class SpanRecorder implements Observer<SystemEvent> {
         if (edge.from === CLIENTS) this.#beginPhase(backoff.parent!, 'calls')
         return backoff
       }
+      case 'waits':
+        return this.#beginWait(edge, row, attempt)
+      case 'acquires':
+      case 'poolTimeout':
+        return this.#endWait(step, edge, row)
       case 'exhausted':
       case 'tooLate':
       case 'rateLimited':
       case 'overBudget':
         return this.#giveUp(this.#spanAt(row).lastFailed!, step)
       default:
-        return this.#onUnsent(step, edge, row)
+        return this.#onUnsent(step, edge, row, attempt)
     }
   }
 
+  #beginWait(edge: EdgePlan, caller: number, attempt: number): SpanRecord {
+    const span = this.#add('local', this.#spanAt(caller), edge, attempt)
+    this.#beginPhase(span, 'pool')
+    span.overload = explainPoolWait(this.replay.world, this.#plan, edge, this.#here)
+    return span
+  }
+
+  /** Ends the oldest wait of a request on an edge. */
+  #endWait(step: CallStep, edge: EdgePlan, caller: number): SpanRecord {
+    const { children } = this.#spanAt(caller)
+    const span = children.find((child) => child.edge.index === edge.index && child.kind === 'local' && !child.result)!
+    if (step === 'poolTimeout') span.parent!.lastFailed = span
+    span.result = { ...this.#here, step }
+    this.#endPhase(span)
+    return span
+  }
+
   /** Adds the span of a call that ended in its caller. */
-  #onUnsent(step: CallStep, edge: EdgePlan, row: number): SpanRecord {
+  #onUnsent(step: CallStep, edge: EdgePlan, row: number, attempt: number): SpanRecord {
     const { world } = this.replay
     const caller = this.#spanAt(row)
     const previous = caller.children.findLast(
       ({ kind, result, ...child }) =>
         kind === 'backoff' && child.edge.index === edge.index && result?.event === this.replay.number,
     )
-    const span = this.#add('local', caller, edge, previous?.attempt ?? 1)
+    const span = this.#add('local', caller, edge, unsentFailures.has(step) ? attempt : (previous?.attempt ?? 1))
     caller.lastFailed = span
     let lead = step === 'noReplica' ? leadTo(world.services[edge.to]!.lostReplicaBy) : undefined
     if (step === 'open') {
@@ -230,6 +267,7 @@ export class SpanRecorder implements Observer<SystemEvent> {
       lead = { kind: 'event', event: openedBy, edge: edge.index }
       span.breakers = countBreakers(world, edge)
     }
+    if (step === 'refused') span.overload = explainRefusal(world, this.#plan, edge, this.#here)
     span.result = { ...this.#here, step, lead }
     return finalFailures.has(step) ? this.#failCall(span, step) : span
   }
@@ -291,7 +329,7 @@ export class SpanRecorder implements Observer<SystemEvent> {
     for (const child of span.children) {
       if (child.result) continue
       child.result = { ...this.#here, step: 'dropped' }
-      if (child.kind === 'backoff') this.#endPhase(child)
+      if (child.kind !== 'attempt') this.#endPhase(child)
     }
   }
 

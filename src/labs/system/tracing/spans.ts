@@ -3,6 +3,7 @@ import type { Segment, Span } from '../../../contract/tracing.ts'
 import type { Tone } from '../../../machine/part.ts'
 import type { Topology } from '../model/topology.ts'
 import { abandonedAt, type SpanRecord } from './recorder.ts'
+import { finalFailures } from './steps.ts'
 
 type Outcome = readonly [text: string, tone: Tone]
 type Outcomes<K extends 'result' | 'exit'> = Partial<Record<NonNullable<SpanRecord[K]>['step'], Outcome>>
@@ -12,6 +13,10 @@ const results: Outcomes<'result'> = {
   hit: ['Cache hit', 'fine'],
   timesOut: ['Timed out', 'failed'],
   noReplica: ['No ready replica', 'failed'],
+  acquires: ['Connection free', 'idle'],
+  poolTimeout: ['Pool timeout', 'failed'],
+  refused: ['Too many connections', 'refused'],
+  reset: ['Connection reset', 'failed'],
   open: ['Breaker open', 'refused'],
   expired: ['Deadline passed', 'failed'],
   overLimit: ['Simulation limit', 'refused'],
@@ -44,10 +49,9 @@ function outcomeOf({ exit, kind, result }: SpanRecord): Outcome {
 
 function notesOf(span: SpanRecord): string[] {
   const { attempt, edge, exit, kind, lastStep, result } = span
-  const isCall = kind === 'attempt' || kind === 'local'
+  const isCall = kind === 'attempt' || (kind === 'local' && result?.step !== 'acquires')
   const late = exit && result && exit.time > result.time ? exits[exit.step] : undefined
-  const hasFailed =
-    lastStep !== undefined || (kind === 'local' && result?.step !== 'hit' && result?.step !== 'noReplica')
+  const hasFailed = lastStep !== undefined || (kind === 'local' && finalFailures.has(result?.step ?? ''))
   return [
     isCall && edge.cache && attempt === 1 && result?.step !== 'hit' && 'Cache miss',
     late && `Outcome after the caller gave up: ${late[0].toLowerCase()}`,
@@ -71,11 +75,12 @@ function segmentsOf(span: SpanRecord, now: Millis): Segment[] {
 
 function labelsOf(
   { operations }: Topology,
-  { attempt, edge, kind, replica }: SpanRecord,
+  { attempt, edge, kind, phases, replica }: SpanRecord,
 ): Pick<Span, 'title' | 'detail'> {
   const { title } = operations[edge.operation]!
   if (kind === 'request') return { title: 'Client', detail: '' }
   if (kind === 'backoff') return { title: 'Backoff', detail: `before attempt ${attempt} on ${title}` }
+  if (phases[0]?.activity === 'pool') return { title: 'Pool wait', detail: `for a connection to ${title}` }
   const details = [replica && `replica ${replica}`, attempt > 1 && `attempt ${attempt}`]
   return { title, detail: details.filter(Boolean).join(', ') }
 }

@@ -26,6 +26,9 @@ export const finalFailures: ReadonlySet<string> = new Set<CallStep>([
   'rateLimited',
 ])
 
+/** The steps with which an attempt fails before it is sent. It may be retried. */
+export const unsentFailures: ReadonlySet<string> = new Set<CallStep>(['noReplica', 'poolTimeout', 'refused', 'reset'])
+
 /** Maps the parts of every call and request diagram to their steps. */
 export function indexSteps({ edges, services }: SystemParts): ReadonlyMap<number, Step> {
   const steps = new Map<number, Step>()

@@ -21,12 +21,12 @@ import type { Explanation, Lead } from './overload.ts'
 import { listRecentRequests } from './recent.ts'
 import { type Occurrence, SpanRecorder } from './recorder.ts'
 import { listSpans } from './spans.ts'
-import { finalFailures, type History, indexSteps, type Step } from './steps.ts'
+import { finalFailures, type History, indexSteps, type Step, unsentFailures } from './steps.ts'
 
 /** A request, and optionally the step of it that is to be explained. */
 type Subject = Pick<Occurrence, 'request'> & Partial<Occurrence>
 
-const attemptResults: ReadonlySet<string> = new Set(['succeeds', 'fails', 'timesOut', 'noReplica'])
+const attemptResults: ReadonlySet<string> = new Set(['succeeds', 'fails', 'timesOut', ...unsentFailures])
 
 function isFault(event: SystemEvent | undefined): boolean {
   if (event?.type === 'spike') return event.factor > 1

@@ -1,6 +1,7 @@
 import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from 'yaml'
 import type { SpecDiagnostic } from '../../../../contract/lab.ts'
 import { callFormats, trafficFormats, warnAboutMechanisms } from '../../mechanisms/formats.ts'
+import { checkConnections } from '../../mechanisms/pool/warnings.ts'
 import type { Path } from '../address.ts'
 import { callsOfOperation, indexOperations, type Operation, operationsOf, targetKey } from '../operations.ts'
 import { trafficKey } from '../settings.ts'
@@ -82,7 +83,10 @@ function findIneffective(spec: SystemSpec): Unlocated[] {
       })
       return [...within(key, key, checkOperation(operation)), ...calls]
     }
-    return [...within(name, name, checkService(service, inbound)), ...own.flatMap(ofOperation)]
+    return [
+      ...within(name, name, [...checkService(service, inbound), ...checkConnections(spec, service)]),
+      ...own.flatMap(ofOperation),
+    ]
   })
   const faults = spec.faults.flatMap((fault, index) => {
     const message = describeFault(spec, fault)

@@ -1,0 +1,44 @@
+import { duration, integer, type Section } from '../../spec/field.ts'
+import { MAX_POOL_SIZE, UNLIMITED } from '../../spec/limits.ts'
+
+export const poolSection: Section = {
+  label: 'Connection pool',
+  help: 'Connections that each replica keeps to one service, for all of its calls to it. An attempt holds one until it ends.',
+  fields: {
+    size: integer('Pool size', 'The maximum number of connections per replica.', {
+      default: 10,
+      max: MAX_POOL_SIZE,
+      realKey: 'maximumPoolSize',
+    }),
+    timeout: duration('Pool timeout', 'How long an attempt waits for a free connection. 0 means no limit.', {
+      default: 30_000,
+      valueNames: { 0: 'None' },
+      realKey: 'connectionTimeout',
+    }),
+    idleTimeout: duration(
+      'Pool idle timeout',
+      'Opens connections on demand, and closes those that stay unused for this long. With 0, all `size` stay open.',
+      { default: 0, valueNames: { 0: 'Never' }, realKey: 'idleTimeoutMillis' },
+    ),
+  },
+}
+
+/** The settings of a service that concern the connections to it. */
+export const serverFields = {
+  maxConnections: integer(
+    'Connection limit',
+    'Open connections, idle or not, above which one replica refuses new ones.',
+    {
+      max: UNLIMITED,
+      realKey: 'max_connections',
+    },
+  ),
+  idleTimeout: duration(
+    'Server idle timeout',
+    'The service closes a pooled connection that stays unused for this long.',
+    {
+      min: 1,
+      realKey: 'keepAliveTimeout',
+    },
+  ),
+}

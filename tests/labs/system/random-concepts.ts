@@ -1,0 +1,98 @@
+import fc from 'fast-check'
+import { optional, time } from './random-changes.ts'
+
+// Random systems that combine the keys added since 0.3. `random-systems.test.ts` covers the earlier ones.
+
+type Mapping = Record<string, unknown>
+
+/** A system under construction. Services are named `s0`, `s1` and so on, and call only later ones. */
+interface Draft extends Mapping {
+  traffic: Mapping[]
+  services: Record<string, Mapping & { calls: Record<string, Mapping> }>
+}
+
+/** Adds the keys of one concept to a system. */
+type Concept = fc.Arbitrary<(draft: Draft) => void>
+
+const MAX_SERVICES = 4
+const int = (min: number, max: number) => fc.integer({ min, max })
+
+/** One value for each service that a system can have. */
+const perService = <T>(value: fc.Arbitrary<T>) => fc.array(value, { minLength: MAX_SERVICES, maxLength: MAX_SERVICES })
+
+const client = {
+  timeout: time(300),
+  latency: time(20),
+  cancelOnTimeout: fc.boolean(),
+  propagateDeadline: fc.boolean(),
+  balancer: fc.constantFrom('round-robin', 'least-connections', 'peak-ewma'),
+  retry: optional({ attempts: int(1, 3), backoff: time(100) }),
+}
+
+const call = optional({
+  ...client,
+  optional: fc.boolean(),
+  breaker: fc.record({ profile: fc.constantFrom('hystrix', 'gobreaker'), openWait: time(1000, 1) }),
+})
+
+const service = fc.record(
+  {
+    workers: int(1, 8),
+    replicas: int(1, 3),
+    queue: int(0, 20),
+    serviceTime: time(60, 2),
+    errorRate: fc.constantFrom(0, 0.1),
+    parallel: fc.boolean(),
+    startupTime: time(1000),
+    livenessProbe: fc.record({
+      period: fc.constant('1s'),
+      timeout: time(300, 1),
+      separatePort: fc.boolean(),
+      checkDependencies: fc.boolean(),
+    }),
+    rollingUpdate: fc.constant({}),
+  },
+  { requiredKeys: ['workers'] },
+)
+
+const drafts = fc
+  .record({
+    sources: fc.array(fc.tuple(int(5, 60), optional(client)), { minLength: 1, maxLength: 2 }),
+    services: fc.array(fc.tuple(service, perService(fc.option(call))), { minLength: 2, maxLength: MAX_SERVICES }),
+  })
+  .map(({ services, sources }) => ({
+    traffic: sources.map(([rate, settings], i) => ({ to: `s${i}`, rate, ...settings })),
+    services: Object.fromEntries(
+      services.map(([settings, calls], i) => {
+        const targets = calls.flatMap((each, j) => (each && j > i && j < services.length ? [[`s${j}`, each]] : []))
+        return [`s${i}`, { ...settings, calls: Object.fromEntries(targets) }]
+      }),
+    ),
+  }))
+
+const pools: Concept = perService(
+  fc.record({
+    server: optional({ maxConnections: int(1, 10), idleTimeout: time(400, 1) }),
+    pools: perService(
+      fc.option(fc.record({ size: int(1, 4), timeout: time(300), idleTimeout: fc.constantFrom(0, '200ms') })),
+    ),
+  }),
+).map((values) => ({ services }) => {
+  for (const [i, each] of Object.values(services).entries()) {
+    const { pools, server } = values[i]!
+    const declared = Object.keys(each.calls).flatMap((to, j) => (pools[j] ? [[to, pools[j]]] : []))
+    Object.assign(each, server, { pools: Object.fromEntries(declared) })
+  }
+})
+
+/** Applied in this order. */
+const concepts: readonly Concept[] = [
+  // One line per concept.
+  pools,
+]
+
+export const conceptSystems: fc.Arbitrary<Draft> = fc.tuple(drafts, fc.tuple(...concepts)).map(([base, additions]) => {
+  const draft: Draft = JSON.parse(JSON.stringify(base))
+  for (const add of additions) add(draft)
+  return draft
+})
