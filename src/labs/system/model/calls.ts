@@ -1,28 +1,23 @@
-import { addRow, removeRow } from '../../../base/table.ts'
+import { addRow } from '../../../base/table.ts'
 import type { Millis } from '../../../base/units.ts'
 import { recordRequest } from '../../../engines/retry-budget.ts'
 import { CONNECTION_ERROR, OK, type Outcome, REFUSED, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
 import { MAX_CALLS } from '../../../kits/requests/call-kit.ts'
-import { FINISHED, HELD_BY_CALLER } from '../../../kits/requests/calls.ts'
+import { FINISHED } from '../../../kits/requests/calls.ts'
 import { isLoadAware, pickReplica, releaseReplica } from '../mechanisms/balancer/policy.ts'
 import { breakerAllows, reportToBreaker } from '../mechanisms/breaker/policy.ts'
-import { finishRefresh, HIT, readCache, storeResponse } from '../mechanisms/cache/policy.ts'
+import { HIT, readCache, storeResponse } from '../mechanisms/cache/policy.ts'
 import { inheritedDeadline } from '../mechanisms/deadline/policy.ts'
 import { drawNextCalls } from '../mechanisms/operations/policy.ts'
-import {
-  acquirePermit,
-  connect,
-  disconnect,
-  filterConnectable,
-  leavePoolQueue,
-  releasePermit,
-} from '../mechanisms/pool/borrow.ts'
+import { acquirePermit, connect, filterConnectable, leavePoolQueue, releasePermit } from '../mechanisms/pool/borrow.ts'
 import { NO_RETRY, planRetry } from '../mechanisms/retry/policy.ts'
 import { clientOf } from './clients.ts'
 import type { SystemContext } from './context.ts'
 import type { RetryEvent, WaitEvent } from './events.ts'
+import { transmit } from './links.ts'
 import type { OperationPlan } from './operation-plan.ts'
 import type { EdgePlan } from './plan.ts'
+import { releaseAttempt, releaseCall } from './release.ts'
 import { ATTEMPT, CLIENT_REQUEST, NO_EDGE, type RowKind } from './rows.ts'
 import { isStillSuspended, unsuspendCall } from './suspension.ts'
 import type { ClientState, SystemWorld } from './world.ts'
@@ -237,51 +232,6 @@ export function endPoolWait(world: SystemWorld, event: WaitEvent, ctx: SystemCon
   sendAttempt(world, call, edge, clientOf(world, edge, caller, ctx), inheritedDeadline(world, edge, caller), ctx)
 }
 
-/** Sends an attempt to its replica, or holds it back while the link is cut. */
-function transmit(world: SystemWorld, row: number, edge: EdgePlan, ctx: SystemContext): void {
-  const { calls } = world.requests
-  const deadline = calls.deadline[row]!
-  const isCut = world.edges[edge.index]!.cutBy > 0
-  calls.stalled[row] = isCut ? 1 : 0
-  if (isCut || ctx.now + edge.latency > deadline) ctx.kit.scheduleTimeout(world, row, ctx)
-  if (!isCut) ctx.kit.send(world, row, calls.service[row]!, deadline, ctx)
-}
-
-/** Delivers the attempts that still wait for a restored link, oldest first, as TCP retransmission would. */
-export function resumeStalled(world: SystemWorld, edge: EdgePlan, ctx: SystemContext): void {
-  const { calls } = world.requests
-  const isStalled = (row: number): boolean =>
-    calls.stalled[row] === 1 && calls.edge[row] === edge.index && (calls.held[row]! & HELD_BY_CALLER) !== 0
-  const rows = [...calls.held.keys()].filter(isStalled).sort((a, b) => calls.number[a]! - calls.number[b]!)
-  for (const row of rows) {
-    if (!isStalled(row)) continue
-    const sentAt = calls.sentAt[row]!
-    const generation = calls.generation[row]
-    transmit(world, row, edge, ctx)
-    // The caller measures latency from its first transmission.
-    if (calls.generation[row] === generation) calls.sentAt[row] = sentAt
-  }
-}
-
-/** Releases an attempt's connection and what it holds in the load balancer, and returns its duration. */
-function releaseAttempt(
-  world: SystemWorld,
-  row: number,
-  edge: EdgePlan,
-  client: ClientState,
-  hasResponse: boolean,
-  ctx: SystemContext,
-): Millis {
-  const { calls } = world.requests
-  const state = world.edges[edge.index]!
-  const took = ctx.now - calls.sentAt[row]!
-  state.inFlight -= 1
-  if (calls.isBalanced[row] === 1)
-    releaseReplica(client, edge, calls.service[row]! - ctx.plan.services[edge.to]!.firstSlot, took, ctx.now)
-  if (edge.countsConnections) disconnect(world, row, edge, hasResponse, ctx)
-  return took
-}
-
 /** Handles an attempt's response or timeout. */
 export function completeAttempt(world: SystemWorld, row: number, outcome: Outcome, ctx: SystemContext): void {
   const { calls } = world.requests
@@ -321,35 +271,6 @@ export function completeAttempt(world: SystemWorld, row: number, outcome: Outcom
   } else retryOrFail(world, call, edge, outcome, ctx)
 }
 
-/**
- * Releases the calls of a request that crashed or was cancelled. They get no response. A call in backoff is released
- * when its timer fires.
- */
-export function abandonCalls(world: SystemWorld, caller: number, ctx: SystemContext): void {
-  const { calls } = world.requests
-  while (calls.newestSuspended[caller]! > 0) abandonSuspended(world, calls.newestSuspended[caller]! - 1, ctx)
-  for (let row = calls.newest[caller]!; row >= 0; row = calls.older[row]!) {
-    const edge = ctx.plan.edges[calls.edge[row]!]!
-    const call = calls.call[row]!
-    world.edges[edge.index]!.abandoned += 1
-    const client = clientOf(world, edge, caller, ctx)
-    const took = releaseAttempt(world, row, edge, client, false, ctx)
-    reportToBreaker(client, edge, world.logicalCalls.breakerGeneration[call]!, 'ignored', took, ctx)
-    releaseCall(world, call, edge, ctx)
-  }
-}
-
-function abandonSuspended(world: SystemWorld, call: number, ctx: SystemContext): void {
-  const { logicalCalls } = world
-  const edge = ctx.plan.edges[logicalCalls.edge[call]!]!
-  const client = clientOf(world, edge, logicalCalls.caller[call]!, ctx)
-  const took = unsuspendCall(world, call, ctx.now)
-  if (logicalCalls.hasPermit[call] === 1) releasePermit(world, call, edge, ctx)
-  else leavePoolQueue(world, call, edge.pool!)
-  reportToBreaker(client, edge, logicalCalls.breakerGeneration[call]!, 'ignored', took, ctx)
-  releaseCall(world, call, edge, ctx)
-}
-
 function retryOrFail(world: SystemWorld, call: number, edge: EdgePlan, outcome: Outcome, ctx: SystemContext): void {
   const { logicalCalls } = world
   const caller = logicalCalls.caller[call]!
@@ -380,12 +301,6 @@ export function retryCall(world: SystemWorld, event: RetryEvent, ctx: SystemCont
   }
   ctx.recordStep(edge.parts.call.retries, caller, event.request, event.attempt)
   startAttempt(world, call, edge, ctx)
-}
-
-/** Frees a call's row and everything that it holds between attempts. Every call ends here, exactly once. */
-function releaseCall(world: SystemWorld, call: number, edge: EdgePlan, ctx: SystemContext): void {
-  finishRefresh(world.edges[edge.index]!, edge, world.logicalCalls.cacheKey[call]!, ctx)
-  removeRow(world.logicalCalls, call)
 }
 
 function endCall(world: SystemWorld, call: number, edge: EdgePlan, outcome: Outcome, ctx: SystemContext): void {

@@ -219,11 +219,6 @@ export class SpanRecorder implements Observer<SystemEvent> {
         if (edge.from === CLIENTS) this.#beginPhase(backoff.parent!, 'calls')
         return backoff
       }
-      case 'waits':
-        return this.#beginWait(edge, row, attempt)
-      case 'acquires':
-      case 'poolTimeout':
-        return this.#endWait(step, edge, row)
       case 'exhausted':
       case 'tooLate':
       case 'rateLimited':
@@ -251,8 +246,10 @@ export class SpanRecorder implements Observer<SystemEvent> {
     return span
   }
 
-  /** Adds the span of a call that ended in its caller. */
+  /** Adds the span of a call that waits or has ended in its caller. */
   #onUnsent(step: CallStep, edge: EdgePlan, row: number, attempt: number): SpanRecord {
+    if (step === 'waits') return this.#beginWait(edge, row, attempt)
+    if (step === 'acquires' || step === 'poolTimeout') return this.#endWait(step, edge, row)
     const { world } = this.replay
     const caller = this.#spanAt(row)
     const previous = caller.children.findLast(
