@@ -29,6 +29,25 @@ const lock = ['[*] --> Open', 'Open --> Taken : acquire']
 
 test.each([
   [
+    'gossip',
+    'notice',
+    stateDiagram('[*] --> Fine'),
+    'Fine reports a crashed node as alive instead of dead. No arrow leaves Fine.',
+  ],
+  [
+    'gossip',
+    'return',
+    stateDiagram('[*] --> Fine', 'Fine --> Odd : silent', 'Fine --> Odd : accused', 'Odd : asked / suspect'),
+    'Odd reports a running node as suspect. No arrow leaves Odd.',
+  ],
+  [
+    'health-checks',
+    'last',
+    stateDiagram('[*] --> In', 'In --> Away : fail', 'In --> Away : timeout', 'Away : asked / out'),
+    'Away keeps every replica of a service out while a dependency is down, so even requests that do not need it ' +
+      'are rejected.',
+  ],
+  [
     'circuit-breaker',
     'return',
     stateDiagram('[*] --> A', 'A --> B : failure', 'B : call / reject'),

@@ -11,6 +11,7 @@ import { applyProposal, completeScalingAction, defaultScalerConfig } from '../..
 import { instanceLimits } from '../model/config.ts'
 import type { ScalingContext, ScalingWorld } from '../model/world.ts'
 import { params, type ScalingParams } from '../params/index.ts'
+import { listCauses } from './causes.ts'
 import { conventions } from './conventions.ts'
 
 const starting = ({ fleet }: ScalingWorld): number => countByPhase(fleet).starting + countByPhase(fleet).warming
@@ -76,12 +77,14 @@ export const designDriver = new DesignDriver<ScalingWorld, ScalingParams>(params
 
 const toText = (change: number): string => (change === 0 ? 'hold' : change > 0 ? `add ${change}` : `remove ${-change}`)
 
-/** Counts instances added before the request rate first rises above its initial value. */
-function countEarly(world: ScalingWorld, { rate }: ScalingParams, added: number): void {
+/** Counts instances added before the request rate first rises above its initial value. Returns true if there were any. */
+function countEarly(world: ScalingWorld, { rate }: ScalingParams, added: number): boolean {
   const { tally } = world.designSlot!
   tally['firstRate'] ??= rate
   if (rate > tally['firstRate']) tally['risen'] = 1
-  if (added > 0 && !tally['risen']) incrementDesignCounter(world, 'addedEarly', added)
+  const isEarly = added > 0 && !tally['risen']
+  if (isEarly) incrementDesignCounter(world, 'addedEarly', added)
+  return isEarly
 }
 
 /** Evaluates the user's design. The lab enforces the instance limits but adds no cooldown. */
@@ -101,9 +104,17 @@ export function evaluateDesign(
     NaN,
   )
   const limits = { ...defaultScalerConfig, ...instanceLimits(ctx.params), cooldownUp: 0, cooldownDown: 0 }
+  const { reversals } = world.autoscaler.scaler
   const decision = applyProposal(world.autoscaler.scaler, limits, proposal, reading, current, ctx.now)
   if (answer !== 'hold') world.designSlot!.tally['acting'] = answer === 'add' ? 1 : -1
-  countEarly(world, ctx.params, decision.desired - current)
+  const harms = listCauses(world, ctx, {
+    current,
+    desired: decision.desired,
+    starting: starting(world),
+    isEarly: countEarly(world, ctx.params, decision.desired - current),
+    isReversal: world.autoscaler.scaler.reversals > reversals,
+  })
+  for (const cause of harms) designDriver.blame(world, ctx, cause)
   world.reference ??= createAutoscaler(world.config, 0)
   const { desired } = evaluateAutoscaler(world.reference, world.config, observation, ctx.now)
   designDriver.compare(world, ctx, decision.evaluation, toText(decision.desired - current), toText(desired - current))

@@ -3,6 +3,7 @@ import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design
 import { createDesignCounterProbe } from '../../../design/driver.ts'
 import type { ScalingWorld } from '../model/world.ts'
 import type { ScalingParams } from '../params/index.ts'
+import { causes } from './causes.ts'
 import { designDriver } from './driver.ts'
 
 const MINUTE = 60_000
@@ -141,6 +142,7 @@ export const designSlot: DesignSlotDeclaration<ScalingWorld, ScalingParams> = {
   hides: ['decision', 'hpa', 'matrix'],
   unchecked: ['cooldown', 'hpa'],
   probes: { addedEarly: createDesignCounterProbe('addedEarly', 'Instances added before the load rose') },
+  causes,
   search: { acts: ['surge', 'kill', 'blind', 'heal'], until: 10 * MINUTE },
   empty: stateDiagram(START),
   // The engine's cooldown includes its last instant.

@@ -12,13 +12,20 @@ type P = typeof params
 
 const fleet: StepScreen<P> = { metrics: ['servedShare', 'actions', 'instanceHours'], chart: 'instances' }
 
+/** Long enough to scale down after the peak, even with a cooldown of 3 min. */
+const UNTIL = 20 * 60_000
+
 const scalesUp = requireDesignTask(designSlot, 'add', { title: 'Add instances when the load rises' })
-const scalesDown = requireDesignTask(designSlot, 'remove', { title: 'Remove them after the peak' })
-const waits = requireDesignTask(designSlot, 'cooldown', { title: 'Do not overshoot when instances take 90 s to start' })
+const scalesDown = requireDesignTask(designSlot, 'remove', { title: 'Remove them after the peak', until: UNTIL })
+const waits = requireDesignTask(designSlot, 'cooldown', {
+  title: 'Scale at most 10 times when instances take 90 s to start',
+  until: UNTIL,
+})
 
 const toleratesLag: DiagramRequirement = {
   ...scalesDown,
   key: 'lag',
+  runs: 5,
   title: 'Scale at most 7 times when metrics are 45 s late',
   fixed: { ...scalesDown.fixed, metricLag: 45_000 },
   goals: [

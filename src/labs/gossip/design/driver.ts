@@ -69,6 +69,12 @@ export const designDriver = new DesignDriver<GossipWorld, GossipParams>(params, 
   conventions,
 })
 
+/** Adds to a counter, and attributes the harm to the design's latest decision under the same key. */
+function countHarm(world: GossipWorld, ctx: GossipContext, key: string, by = 1): void {
+  incrementDesignCounter(world, key, by)
+  designDriver.blame(world, ctx, key)
+}
+
 function recordOf(world: GossipWorld, member: number) {
   world.designed ??= {}
   world.designed[member] ??= { answer: ALIVE, timeout: 0 }
@@ -118,24 +124,21 @@ export function queryUserDetector(world: GossipWorld, ctx: GossipContext, member
   const reference = overdue ? DEAD : silent ? SUSPECT : getMemberStateAtUserNode(swim, member)
   designDriver.compare(world, ctx, member, answer, memberStates[reference]!)
   const state = (memberStates as readonly string[]).indexOf(answer)
-  if (state === DEAD && record.answer !== DEAD && swim.up[member] === UP) incrementDesignCounter(world, 'buriedAlive')
+  if (state === DEAD && record.answer !== DEAD && swim.up[member] === UP) countHarm(world, ctx, 'buriedAlive')
   record.answer = state
   return state
 }
 
 /** Scores the design's last decision against the member's actual state, for one probe interval. */
-export function scoreDesignDecision(
-  world: GossipWorld,
-  { params: { probeInterval } }: GossipContext,
-  member: number,
-): void {
+export function scoreDesignDecision(world: GossipWorld, ctx: GossipContext, member: number): void {
+  const { probeInterval } = ctx.params
   const swim = world.swim!
   const { answer } = recordOf(world, member)
-  if (swim.up[member] === UP && answer !== ALIVE) incrementDesignCounter(world, 'doubtedAlive', probeInterval)
+  if (swim.up[member] === UP && answer !== ALIVE) countHarm(world, ctx, 'doubtedAlive', probeInterval)
   if (isRunning(world.replicas, member) || answer === DEAD || swim.counts[member] === 0) return
-  incrementDesignCounter(world, 'unburied', probeInterval)
-  if (answer === ALIVE) incrementDesignCounter(world, 'trustedDead', probeInterval)
+  countHarm(world, ctx, 'unburied', probeInterval)
+  if (answer === ALIVE) countHarm(world, ctx, 'trustedDead', probeInterval)
   if (getMemberStateAtUserNode(swim, member) === ALIVE) return
-  incrementDesignCounter(world, 'waited', probeInterval)
+  countHarm(world, ctx, 'waited', probeInterval)
   incrementDesignCounter(world, 'waitedPerDoubling', (probeInterval * log(2)) / log(Math.max(2, swim.members)))
 }

@@ -143,6 +143,32 @@ export const designSlot: DesignSlotDeclaration<GossipWorld, GossipParams> = {
       'ms',
     ),
   },
+  causes: {
+    buriedAlive: {
+      above: ['buriedAlive'],
+      text: ({ state }) => `${state} declares a node dead that is still running.`,
+    },
+    doubtedAlive: {
+      above: ['doubtedAlive'],
+      text: ({ state, decision }) => `${state} reports a running node as ${decision}.`,
+      needsExit: true,
+    },
+    trustedDead: {
+      above: ['trustedDead'],
+      text: ({ state }) => `${state} still reports a crashed node as alive.`,
+      needsExit: true,
+    },
+    unburied: {
+      above: ['unburied'],
+      text: ({ state, decision }) => `${state} reports a crashed node as ${decision} instead of dead.`,
+      needsExit: true,
+    },
+    waited: {
+      above: ['waited', 'waitedPerDoubling'],
+      text: ({ state }) => `${state} takes too long to declare a crashed node dead once it is suspected.`,
+      needsExit: true,
+    },
+  },
   moved: applyDesignDecision,
   search: { acts: ['crash', 'restart', 'join', 'leave', 'slow', 'partition', 'heal'], until: 30_000 },
   empty: stateDiagram('[*] --> Alive'),

@@ -1,6 +1,7 @@
 import { DesignDriver } from '../../../design/driver.ts'
+import { isAvailable, isHealthy } from '../model/rotation.ts'
 import { getServiceIndex, hostName, SERVICE_COUNT } from '../model/topology.ts'
-import type { HealthContext, HealthWorld } from '../model/world.ts'
+import { type HealthContext, type HealthWorld, hasBooted, NOT_FAULTY } from '../model/world.ts'
 import { type HealthParams, params } from '../params/index.ts'
 import { conventions } from './conventions.ts'
 
@@ -40,11 +41,32 @@ export const designDriver = new DesignDriver<HealthWorld, HealthParams>(params, 
   conventions,
 })
 
+/** Returns the key of the harm that a decision about a replica does, if any. */
+function findCause(
+  world: HealthWorld,
+  ctx: HealthContext,
+  host: number,
+  result: string,
+  isOut: boolean,
+): string | undefined {
+  const replica = world.replicas[host]!
+  if (result === 'pass') return isOut ? 'excludes' : undefined
+  const isBroken = replica.fault !== NOT_FAULTY || !hasBooted(replica, ctx.now)
+  if (isBroken) return isOut ? undefined : result === 'timeout' ? 'keepsSilent' : 'keepsFailing'
+  if (!isOut) return undefined
+  if (isHealthy(world, ctx.params, replica, ctx.now))
+    return result === 'timeout' && isAvailable(world, host) ? 'overreacts' : undefined
+  return world.rotations[getServiceIndex(host)]!.available === 0 ? 'empties' : undefined
+}
+
 /** Sends the latest probe result to the design, and returns whether it leaves the replica in rotation. */
 export function runUserHealthCheck(world: HealthWorld, ctx: HealthContext, host: number, silent: boolean): boolean {
   const { last, verdict } = world.replicas[host]!.balancer
-  designDriver.notify(world, ctx, silent ? 'timeout' : last, host)
+  const result = silent ? 'timeout' : last
+  designDriver.notify(world, ctx, result, host)
   const { answer } = designDriver.decide(world, ctx, host)
   designDriver.compare(world, ctx, host, answer, verdict === 'pass' ? 'in rotation' : 'out')
+  const cause = findCause(world, ctx, host, result, answer === 'out')
+  if (cause) designDriver.blame(world, ctx, cause)
   return answer !== 'out'
 }

@@ -107,6 +107,36 @@ export const designSlot: DesignSlotDeclaration<HealthWorld, HealthParams> = {
   hides: ['flow'],
   unchecked: [],
   probes: {},
+  causes: {
+    keepsSilent: {
+      above: ['detection', 'needlessShare'],
+      text: ({ state }) =>
+        `${state} keeps a faulty replica in rotation while its checks time out, so requests fail there.`,
+      needsExit: true,
+    },
+    keepsFailing: {
+      above: ['detection', 'needlessShare'],
+      text: ({ state }) => `${state} keeps a faulty replica in rotation while its checks fail, so requests fail there.`,
+      needsExit: true,
+    },
+    excludes: {
+      above: ['falseRemovals', 'needlessShare'],
+      // A replica that was already out when it hung has no detection time.
+      below: ['available', 'detection'],
+      text: ({ state }) => `${state} keeps a replica out of rotation although its checks pass.`,
+      needsExit: true,
+    },
+    overreacts: {
+      above: ['falseRemovals'],
+      text: ({ arrow }) => `${arrow} takes a healthy replica out of rotation, only because a probe was lost.`,
+    },
+    empties: {
+      above: ['needlessShare'],
+      text: ({ state }) =>
+        `${state} keeps every replica of a service out while a dependency is down, so even requests that do not ` +
+        'need it are rejected.',
+    },
+  },
   search: { acts: ['kill', 'hang', 'dbDown', 'loseProbes', 'heal'], until: 40_000 },
   empty: stateDiagram('[*] --> Healthy'),
   reference: outAt(' [in a row >= lbFall]', BACK),

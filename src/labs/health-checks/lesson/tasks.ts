@@ -42,7 +42,7 @@ const survives = (dependency: Dependency): SettingsRequirement<P> => ({
     },
     {
       when: [],
-      text: `No probe reads the ${dependency} check, so the replicas report Healthy and the outage goes unnoticed.`,
+      text: `The ${dependency} check is critical, so the replicas report Unhealthy although they still serve every request.`,
       moment: { probe: 'failing', atLeast: 1 },
     },
   ],

@@ -36,7 +36,7 @@ export function nextResponseId(world: HealthWorld): number {
 }
 
 /** Whether a replica is running without faults and all its critical dependencies are up. */
-function isHealthy(world: HealthWorld, params: HealthParams, replica: Replica, now: Millis): boolean {
+export function isHealthy(world: HealthWorld, params: HealthParams, replica: Replica, now: Millis): boolean {
   const { state } = replica.container
   if (replica.fault !== NOT_FAULTY || state === 'stopping' || !hasBooted(replica, now)) return false
   return dependencies.every(
