@@ -1,103 +1,64 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { button, clockOf, collectErrors, eventOf, extended } from './page.ts'
-
-const taken = (diagram: string, part: string): string => `[data-diagram="${diagram}"] [data-part="${part}"].d-taken`
-const showing = (pattern: string): string => `text=/${pattern}/`
-
-/**
- * The tab that each task must open, and an element that appears in it only once the run has exercised the mechanism.
- * For a diagram, that is one of its transitions after it has been taken.
- */
-const expected: Readonly<Record<string, readonly [tab: string, evidence: string]>> = {
-  '1.1': ['State machine', taken('machine', 'closes')],
-  '1.2': ['Request flow', taken('flow', 'whenOpen')],
-  '1.3': ['Threads', taken('threads', 'walksIn')],
-  '2.1': ['Side by side', '.limiter[aria-label="Leaky queue"] >> text=/[1-9]\\d* · [1-9]/'],
-  '2.2': ['Token bucket', taken('bucket', 'lacks')],
-  '2.3': ['Multi-tier limits', taken('gates', 'userDenies')],
-  '3.1': ['Acquisition', taken('acquisition', 'grant')],
-  '3.2': ['Life cycle', taken('life', 'expires')],
-  '3.3': ['Fencing', showing('stale write rejected')],
-  '4.1': ['State machine', taken('machine', 'fillsUp')],
-  '4.2': ['Flow', taken('flow', 'red')],
-  '4.3': ['Sending side', taken('outbound', 'tcpSignals')],
-  '5.1': ['Decision', taken('decision', 'skips')],
-  '5.2': ['Anti-flapping', taken('machine', 'expires')],
-  '5.3': ['Decision table', showing('applied')],
-  '6.1': ['Overview', showing('round [1-9]')],
-  '6.2': ['Merge', showing('Load tables of n')],
-  '6.3': ['Detection', showing('[+]5.s')],
-  '7.1': ['Aggregation', taken('flow', 'saysUnhealthy')],
-  '7.2': ['Check', taken('check', 'timesOut')],
-  '7.3': ['Dashboard', showing('FAIL')],
-}
+import { button, clockOf, collectErrors, eventOf, expectAccessible, extended } from './page.ts'
 
 const link = (page: Page, name: string | RegExp): Locator => page.getByRole('link', { name })
 const taskHeading = (page: Page, number: string): Locator => page.getByRole('heading', { name: `Task ${number}:` })
 
-for (const exercise of [1, 2, 3, 4, 5, 6, 7]) {
-  test(
-    `the task links of exercise ${exercise} play the right diagrams`,
-    exercise === 1 ? {} : extended,
-    async ({ page }) => {
-      const errors = collectErrors(page)
-      await page.goto('./#/course')
-      await expect(link(page, /^Task \d\.\d/)).toHaveCount(21)
-      for (const [number, [tab, evidence]] of Object.entries(expected)) {
-        if (!number.startsWith(`${exercise}.`)) continue
-        await link(page, `Task ${number}`).click()
-        await expect(taskHeading(page, number)).toBeVisible()
-        await expect(button(page, 'Pause')).toBeVisible()
-        const view = page.locator('.stage').getByRole('tabpanel', { name: tab, exact: true })
-        await expect(view).toBeVisible()
-        await expect(view.getByText('inactive in the current scenario')).toHaveCount(0)
-        await page.getByLabel('Speed').selectOption(exercise === 5 ? '200' : '10')
-        await expect(view.locator(evidence).first(), `task ${number}`).toBeAttached({ timeout: 20_000 })
-        await link(page, 'Back to the course').click()
-        await expect(link(page, `Task ${number}`)).toBeFocused()
-      }
-      await link(page, 'Solution in TypeScript')
-        .nth(exercise - 1)
-        .click()
-      await expect(page.getByRole('tabpanel', { name: 'Code' }).locator('.listing')).toBeVisible()
-      expect(errors).toEqual([])
-    },
-  )
-}
+const verdictOf = (page: Page): Locator => page.locator('.task-verdict')
 
-test('"Start here" and the course continue at the first unfinished lab', async ({ page }) => {
+test('a task fails with its cause, is solved, saved and shared, and leads on', async ({ page }) => {
+  const errors = collectErrors(page)
+  await page.goto('./#/course')
+  await expect(link(page, /^Task \d\.\d/)).toHaveCount(21)
+  await link(page, 'Task 1.3').click()
+  await button(page, 'Check').click()
+  await expect(verdictOf(page)).toContainText('Threads overwrote each other’s updates')
+  await expect.poll(() => clockOf(page)).toBeLessThan(1000)
+  await page.getByRole('switch', { name: /^Lock/ }).click()
+  await expect(verdictOf(page)).toHaveCount(0)
+  await page.getByRole('slider', { name: 'Critical section time' }).press('Home')
+  await page.reload()
+  await button(page, 'Check').click()
+  await expect(verdictOf(page)).toContainText('Solved')
+  await expect(button(page, /^1 of \d+ done/)).toBeVisible()
+  await button(page, 'Share').click()
+  const shared = await page.getByRole('dialog').getByLabel('Link').inputValue()
+  await page.keyboard.press('Escape')
+  await button(page, 'Start over').click()
+  await button(page, 'Keep as my answer').click()
+  await link(page, /^Next challenge/).click()
+  await expect(button(page, 'Check my settings')).toBeVisible()
+  await page.goto(shared)
+  await expect(page.getByRole('switch', { name: /^Lock/ })).toBeChecked()
+  await button(page, 'Back to my answer').click()
+  await expect(page.getByRole('switch', { name: /^Lock/ })).not.toBeChecked()
+  expect(errors).toEqual([])
+})
+
+test('a link with course=1.1 shows its run and leads to the task', async ({ page }) => {
+  await page.goto('./#/circuit-breaker/outage?acts=5000:kill;13000:heal&at=20000&picture=machine&course=1.1&end')
+  await expect(page.locator('[data-diagram="machine"] [data-part="closes"].d-taken').first()).toBeAttached()
+  await link(page, 'Open the task').click()
+  await expect(button(page, 'Check')).toBeVisible()
+})
+
+test('"Start here" and the course continue at the first unfinished lesson or task', async ({ page }) => {
   await page.addInitScript(() => {
-    const labs = { 'circuit-breaker': { tourDone: true, solved: { a: {} } }, backpressure: { tourDone: true } }
+    const designs = { stop: '', return: '', probe: '' }
+    const labs = { 'circuit-breaker': { tourDone: true, designs }, hysteresis: { tourDone: true } }
     localStorage.setItem(`setpoint.progress ${new URL('.', location.href).pathname}`, JSON.stringify({ labs }))
   })
   await page.goto('./')
   await expect(link(page, 'Start here')).toHaveAttribute('href', '#/rate-limiting')
   await page.getByRole('link', { name: 'Course', exact: true }).first().click()
-  await expect(page.getByText('2 of 20 labs finished')).toBeVisible()
-  await expect(page.getByRole('article').first()).toContainText('Lesson finished · 1 challenge solved')
-  await link(page, 'Continue with lab 2: Rate limiting').click()
-  await expect(page).toHaveTitle('Rate limiting · Setpoint')
+  await expect(page.getByText('1 of 20 labs finished')).toBeVisible()
+  await expect(page.getByRole('article').first()).toContainText(/2 of \d+ done/)
+  await link(page, 'Continue with task 1.2').click()
+  await expect(taskHeading(page, '1.2')).toBeFocused()
   await page.getByRole('link', { name: 'Course', exact: true }).click()
-  await expect(link(page, '2 Rate limiting')).toBeFocused()
-})
-
-test('a task is found by search, survives a reload, and leads to its neighbours and the lesson', async ({ page }) => {
-  await page.goto('./')
-  await page.getByRole('combobox', { name: 'Search' }).fill('task 3.2')
-  await page.keyboard.press('Enter')
-  await expect(taskHeading(page, '3.2')).toBeVisible()
-  await button(page, 'Pause').click()
-  await expect(page).toHaveURL(/at=.*course=3\.2/)
-  await page.reload()
-  await expect(taskHeading(page, '3.2')).toBeVisible()
-  await link(page, 'Next task').press('Enter')
-  await expect(taskHeading(page, '3.3')).toBeVisible()
-  await link(page, 'Next task').press('Enter')
-  await expect(taskHeading(page, '4.1')).toBeVisible()
-  await link(page, 'Previous task').click()
-  await expect(taskHeading(page, '3.3')).toBeVisible()
-  await link(page, 'Open the lesson').click()
-  await expect(page.getByRole('region', { name: 'Lesson step' })).toBeVisible()
+  await expect(link(page, /^Task 1\.2/)).toBeFocused()
+  await link(page, 'Solution in TypeScript').first().click()
+  await expect(page.getByRole('tabpanel', { name: 'Code' }).locator('.listing')).toBeVisible()
 })
 
 test('an answer opens its run paused at the measured moment, and Back returns to it', async ({ page }) => {
@@ -128,12 +89,15 @@ test('a link with an unknown task opens its run and says so', async ({ page }) =
   await expect(button(page, 'Pause')).toBeVisible()
 })
 
-test('on a phone, a task starts with its diagram and has large links', extended, async ({ page }) => {
+test('on a phone, a task is found by search and fits the screen', extended, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
-  await page.goto('./#/course')
-  await link(page, 'Task 7.1').click()
-  await expect(page.locator('[data-diagram="flow"]')).toBeInViewport()
-  expect((await link(page, 'Next task').boundingBox())?.height).toBeGreaterThanOrEqual(44)
-  await link(page, 'Next task').click()
-  await expect(page.locator('[data-diagram="check"]')).toBeInViewport()
+  await page.goto('./')
+  await page.getByRole('combobox', { name: 'Search' }).fill('task 1.3')
+  await page.keyboard.press('Enter')
+  await expect(taskHeading(page, '1.3')).toBeInViewport()
+  expect((await button(page, 'Check').boundingBox())?.height).toBeGreaterThanOrEqual(44)
+  await button(page, 'Check').click()
+  await expect(verdictOf(page)).toBeInViewport({ ratio: 1 })
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
+  await expectAccessible(page)
 })

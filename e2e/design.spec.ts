@@ -14,20 +14,17 @@ test('a breaker design is typed, fails a task, is fixed and passes', async ({ pa
   await page.keyboard.type(
     '\nClosed --> Open : failure [failures in a row >= 3]\nOpen : call / reject\nOpen --> Closed : after 5',
   )
-  await page.keyboard.press('ControlOrMeta+Enter')
-  await expect(page.getByText('Passed: 10 of 10 runs.')).toBeVisible()
-  await button(page, 'Next task').press('Enter')
-  await expect(page.getByText('Not yet: 0 of 10 runs.')).toBeVisible()
-  await button(page, 'Open the worst run').press('Enter')
-  await expect(page.getByText(/^\s*Differs at/)).toBeVisible()
-  await editorOf(page).press('Tab')
-  await page.keyboard.press('Tab')
-  await expect(button(page, 'Change to after 5 s')).toBeFocused()
-  await page.keyboard.press('Enter')
+  await button(page, 'Try it on a task').click()
+  await page.getByRole('menuitem', { name: /^Task 1\.1/ }).click()
+  await button(page, 'Keep as my answer').click()
+  await button(page, 'Check').click()
+  await expect(page.locator('.task-verdict')).toContainText('Not yet')
+  await expect(page.getByRole('list', { name: 'Requirements' })).toContainText(/: met.*: missed.*: not checked/)
+  await editorOf(page).fill(tasks[2]!.solution)
+  await expect(page.locator('.task-verdict')).toHaveCount(0)
   await editorOf(page).press('ControlOrMeta+Enter')
-  await expect(page.getByText('Passed: 10 of 10 runs.')).toBeVisible()
-  await page.getByRole('button', { name: /^Undo/ }).press('Enter')
-  await expect(editorOf(page)).toHaveText(/after 5$/)
+  await expect(page.locator('.task-verdict')).toContainText('Solved')
+  await expect(page.getByRole('link', { name: /^Next task: 1\.2/ })).toBeInViewport()
   expect(errors).toEqual([])
 })
 
@@ -48,7 +45,7 @@ const informal = (reopens: string): string => `stateDiagram-v2
   HalfOpen --> Closed : probe succeeds
   HalfOpen --> Open : ${reopens}`
 
-test('a pasted diagram gets the version marker, shows its rules and passes a task', async ({ page }) => {
+test('a pasted diagram gets the version marker, shows its rules and runs', async ({ page }) => {
   const errors = collectErrors(page)
   await openAt(page, withDesign(tasks[0]!.solution), 1000)
   await expect(editorOf(page)).toContainText('failures in a row')
@@ -64,7 +61,6 @@ test('a pasted diagram gets the version marker, shows its rules and passes a tas
   await expect(page.getByText('Open has no rule of its own').first()).toBeInViewport()
   await button(page, 'Run').click()
   await expect(page.locator('.design .d-drawing')).toContainText('≥ 4')
-  await expect(page.getByText('Passed: 10 of 10 runs.')).toBeVisible()
   expect(errors).toEqual([])
 })
 
@@ -119,7 +115,7 @@ test('a shared design opens in another browser with the same text and digest', a
   await other.close()
 })
 
-test('on a phone the forms build a design that passes', async ({ page }) => {
+test('on a phone the forms build a design that runs', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await page.goto(`./#${withDesign(empty)}&at=0`)
   await button(page, 'Add state').click()
@@ -131,7 +127,7 @@ test('on a phone the forms build a design that passes', async ({ page }) => {
   await page.getByLabel('If', { exact: true }).selectOption('failures in a row')
   await button(page, 'Add this line').click()
   await button(page, 'Run').click()
-  await expect(page.getByText('Passed: 10 of 10 runs.')).toBeVisible()
+  await expect(page.locator('.design .d-drawing')).toContainText('Open')
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
 })
 
@@ -146,7 +142,7 @@ test('the lock lab has two design slots, each with its own draft', async ({ page
   await expect(editorOf(page)).toContainText('seat: client')
   await editorOf(page).fill(client!.tasks[0]!.solution)
   await editorOf(page).press('ControlOrMeta+Enter')
-  await expect(page.getByText('Passed: 10 of 10 runs.')).toBeVisible()
+  await expect(page.locator('.design .d-drawing')).toContainText('Holding')
   await button(page, 'Your lock').click()
   await expect(editorOf(page)).toContainText('Held --> Free')
   await button(page, 'Your client').click()

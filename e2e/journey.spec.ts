@@ -153,7 +153,7 @@ test('a challenge’s solution passes on all of its seeds', async ({ page }) => 
   await expect(card.getByText('Solved')).toBeVisible({ timeout: 60_000 })
   await expect(page.getByRole('tab', { name: /Challenges/ })).toContainText('1/')
   await expect(card.getByText('Goal met')).toBeInViewport()
-  await expect(card.getByRole('button', { name: /^Next challenge/ })).toBeInViewport()
+  await expect(card.getByRole('link', { name: /^Next challenge/ })).toBeInViewport()
   await page.locator('[data-param="failuresToOpen"]').getByRole('slider').press('ArrowRight')
   await expect(card.getByText('Goal met')).toHaveCount(0)
 })

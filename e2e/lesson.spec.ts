@@ -20,7 +20,7 @@ const title = (page: Page): Locator => card(page).getByRole('heading', { level: 
 const options = (page: Page): Locator => page.locator('.step-options button')
 const verdict = (page: Page): Locator => page.locator('.turn-verdict')
 const next = (page: Page, step: LessonStep): Locator =>
-  button(page, step === steps.at(-1) ? 'Try the challenge' : 'Next')
+  button(page, step === steps.at(-1) ? /^Next (task|challenge):/ : 'Next')
 
 /** Checks that the page pauses on the same event and shows the same numbers as the headless runner. */
 async function expectResult(page: Page, lab: AnyLab, step: LessonStep, move?: StepMove): Promise<void> {

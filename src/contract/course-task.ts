@@ -93,8 +93,8 @@ export interface Verdict<Run> {
   readonly text: string
   /** Index of the requirement that failed. The earlier ones passed, and the later ones were not checked. */
   readonly failed?: number
-  /** The failing run at the moment that shows the cause, or a passing run at its end. */
-  readonly run?: { readonly scenario: Run; readonly position: Position }
+  /** The failing run at the moment that shows the cause, or a passing run at its end. `end` is when it was judged. */
+  readonly run?: { readonly scenario: Run; readonly position: Position; readonly end?: Millis }
   /** Table tasks only: why each wrong cell is wrong, by its key. */
   readonly cells?: Readonly<Record<string, string>>
   /** Table tasks only: `cells` lists empty or unreadable entries. Nothing was judged, so this is not an attempt. */

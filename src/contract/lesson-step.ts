@@ -195,6 +195,9 @@ export interface LessonStep<P extends Params = Params> extends Demonstration<P> 
   readonly why?: { readonly question: string; readonly part: string }
 }
 
+/** The fields of a step or task that determine what is on screen. */
+export type StepDisplay = Pick<LessonStep, 'screen' | 'baseline'>
+
 /** A lab's lesson. Export it as `lesson` from `lesson/steps.ts`; the page finds that file by name. */
 export interface Lesson<P extends Params = Params> {
   /** One sentence that says what the user will be able to do: "Explain why … and choose …". */

@@ -66,7 +66,7 @@ function explainMiss(
   const cause = fillResultText(lab, miss.text, result).replaceAll('{state}', () =>
     nameDesignState(lab, found ?? runUntil(lab, scenario, otherwise)),
   )
-  return { cause, run: { scenario, position: found?.position ?? endOf(otherwise) } }
+  return { cause, run: { scenario, position: found?.position ?? endOf(otherwise), end: result.position.time } }
 }
 
 function* trySettings(lab: AnyLab, task: SettingsTask, requirement: SettingsRequirement, answer: TaskAnswer) {
@@ -86,7 +86,7 @@ function describeMissedGoal(lab: AnyLab, { goals }: DiagramRequirement, result: 
   const missed = result.goals.find(({ passed }) => !passed)
   const goal = missed && goals[result.goals.indexOf(missed)]
   if (!missed || !goal) return 'This run misses the requirement.'
-  const measured = `${lab.probes[goal.probe]?.label}: ${formatMeasurement(lab, missed)}. It must be ${describeBounds(lab, goal)}.`
+  const measured = `${lab.probes[goal.probe]?.label}: ${formatMeasurement(lab, missed)} at the end. It must be ${describeBounds(lab, goal)}.`
   return result.cause === undefined ? measured : `${result.cause} ${measured}`
 }
 
@@ -102,7 +102,7 @@ function* tryDiagram(base: AnyLab, requirement: DiagramRequirement, answer: Task
       const explains = misses.length > 0 && result.broken === undefined
       const missed = explains ? explainMiss(lab, scenario, misses, measure(lab, scenario, until), failsAt) : undefined
       yield missed ?? {
-        run: { scenario, position: endOf(failsAt) },
+        run: { scenario, position: endOf(failsAt), end: until },
         cause: describeMissedGoal(lab, requirement, result),
       }
     }

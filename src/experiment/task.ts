@@ -10,9 +10,6 @@ import { type ChallengeResult, findViolatedInvariant } from './challenge.ts'
 import { GoalTracker, isWithinGoal, measureGoal, readProbe, readVerdictValue, startRun } from './condition.ts'
 import { advanceOrThrow } from './limit-diagnosis.ts'
 
-/** Number of test scenarios that a design must pass to complete a task. */
-export const TASK_SCENARIO_COUNT = 10
-
 /** A design's result in one test scenario. */
 export interface DesignTaskResult extends ChallengeResult {
   readonly scenario: Scenario

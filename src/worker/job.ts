@@ -1,4 +1,5 @@
 import { labOf } from '../contract/derive.ts'
+import { withDesignChallenges } from '../contract/design-challenge.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Challenge, Warning } from '../contract/lesson.ts'
 import type { Params } from '../contract/param.ts'
@@ -11,7 +12,6 @@ import { demonstrateWarning } from '../experiment/proof.ts'
 import { type AnyViolationSearch, searchForViolation } from '../experiment/search.ts'
 import { measureRun } from '../experiment/sweep.ts'
 import { solveTable } from '../experiment/table-check.ts'
-import { runDesignTask, TASK_SCENARIO_COUNT } from '../experiment/task.ts'
 import { checkTask } from '../experiment/task-check.ts'
 import { measureTheoryRow, theoryRows } from '../experiment/theory-check.ts'
 import type { Job, JobProgress } from './protocol.ts'
@@ -36,12 +36,10 @@ export function* executeJob(
         (seeds) => ({ kind: 'challenge', seeds }),
       )
     }
-    case 'task':
-      return yield* runTaskJob(lab, job)
     case 'check':
       return yield completed({
         kind: 'check',
-        verdict: checkTask(lab, findByKey(lab, 'task', tasks, job.task), job.answer),
+        verdict: checkTask(lab, findByKey(lab, 'task', withDesignChallenges(lab, tasks), job.task), job.answer),
       })
     case 'table': {
       const tables = tasks.filter((task) => task.kind === 'table')
@@ -86,15 +84,6 @@ function runProofJob(lab: AnyLab, job: Extract<Job, { kind: 'proof' }>): JobProg
   const proof = own ?? (warning && demonstrateWarning(lab, warning, warning.example))
   if (!proof) throw new Error(`${lab.id} cannot demonstrate a warning for ${job.param}`)
   return { kind: 'proof', proof, own: own !== undefined }
-}
-
-function runTaskJob(lab: AnyLab, job: Extract<Job, { kind: 'task' }>): Generator<JobProgress> {
-  const task = findByKey(lab, 'task', labOf(lab, job.params).designSlot?.tasks ?? [], job.task)
-  return runSteps(
-    Array.from({ length: TASK_SCENARIO_COUNT }, (_, world) => world),
-    (world) => runDesignTask(lab, task, job.params, world),
-    (runs) => ({ kind: 'task', runs }),
-  )
 }
 
 function* runSweepJob(lab: AnyLab, { runs, sweep }: Extract<Job, { kind: 'sweep' }>): Generator<JobProgress> {

@@ -12,7 +12,6 @@ import type { RunDifferences, RunPair } from '../experiment/difference.ts'
 import type { PresetResult } from '../experiment/preset-result.ts'
 import type { WarningDemonstration } from '../experiment/proof.ts'
 import type { SearchProgress } from '../experiment/search.ts'
-import type { DesignTaskResult } from '../experiment/task.ts'
 import type { TheoryPoint } from '../experiment/theory-check.ts'
 import type { Tone } from '../machine/part.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -23,7 +22,6 @@ import type { Position } from '../sim/model.ts'
 export type { CausalChainEntry } from '../contract/tracing.ts'
 export type { RunDifference, RunPair } from '../experiment/difference.ts'
 export type { PresetResult } from '../experiment/preset-result.ts'
-export type { DesignTaskResult } from '../experiment/task.ts'
 export type { Position } from '../sim/model.ts'
 
 /** The charted range of virtual time and the maximum number of points per series. */
@@ -241,8 +239,6 @@ export type Job =
       readonly challenge: string
       readonly params: ParamValues
     }
-  /** Runs the design in `params` on all test scenarios of a task. */
-  | { readonly kind: 'task'; readonly lab: string; readonly task: string; readonly params: Scenario['params'] }
   /** Judges an answer to a task of the course. */
   | { readonly kind: 'check'; readonly lab: string; readonly task: string; readonly answer: ParamValues }
   /** Reads the cells of a table task from its run. */
@@ -278,7 +274,6 @@ export type Job =
 
 export type JobResult =
   | { readonly kind: 'challenge'; readonly seeds: readonly ChallengeResult[] }
-  | { readonly kind: 'task'; readonly runs: readonly DesignTaskResult[] }
   | { readonly kind: 'check'; readonly verdict: TaskVerdict }
   | { readonly kind: 'table'; readonly table: SolvedTable }
   | { readonly kind: 'theory'; readonly points: readonly TheoryPoint[] }

@@ -29,6 +29,7 @@ const errorPage = (failure: ReactNode): ReactNode => (
 
 const page = { fallback: <p className="starting">Loading…</p>, frame: errorPage }
 const Workbench = lazyComponent('This lab', () => import('./workbench/Workbench.tsx'), page)
+const TaskPage = lazyComponent('This task', () => import('./workbench/TaskPage.tsx'), page)
 const Glossary = lazyComponent('The glossary', () => import('../features/glossary/Glossary.tsx'), page)
 const Course = lazyComponent('The course', () => import('../features/course/CoursePage.tsx'), page)
 const Reflection = lazyComponent('This page', () => import('../features/notebook/reflection/Reflection.tsx'), page)
@@ -97,6 +98,8 @@ function CurrentPage({ page }: { readonly page: Page }) {
       return <Home />
     case 'lab':
       return <Workbench presented={page.presented === true} />
+    case 'task':
+      return <TaskPage key={getHistoryEntryId()} id={page.lab} />
     case 'present':
       return <SequencePage key={getHistoryEntryId()} />
     case 'unknown':
@@ -157,6 +160,7 @@ const titles: Readonly<Record<Page['kind'], string>> = {
   starting: 'Setpoint',
   home: 'Setpoint: a playground for distributed control and coordination',
   lab: 'Setpoint',
+  task: 'Task · Setpoint',
   course: 'Course · Setpoint',
   glossary: 'Glossary · Setpoint',
   reflection: 'Reflection · Setpoint',

@@ -38,6 +38,7 @@ export type Page =
   | { readonly kind: 'starting' }
   | { readonly kind: 'home' }
   | { readonly kind: 'lab'; readonly presented?: true }
+  | { readonly kind: 'task'; readonly lab: string }
   | { readonly kind: 'present' }
   | { readonly kind: 'glossary' }
   | { readonly kind: 'about' }
@@ -98,7 +99,9 @@ export async function showCurrentRoute(): Promise<void> {
   setActiveHistoryEntry(undefined)
   if (name !== undefined) preloadLab(name)
   const saved = name === undefined ? undefined : getSavedRun(entryId)
-  const namesLesson = saved ? saved.lessonStep !== undefined : link === `#/${name}` || /[?&]lesson=/.test(link)
+  const namesLesson = saved
+    ? saved.lessonStep !== undefined
+    : link === `#/${name}` || /[?&](lesson|challenge)=/.test(link)
   const wantsLesson = namesLesson && !isEmbedded && name !== SYSTEM
   let openLesson: LessonOpener | undefined
   try {
@@ -119,6 +122,8 @@ export async function showCurrentRoute(): Promise<void> {
   if (openLesson) {
     usePage.setState({ page: { kind: 'lab' } })
     void openLesson({ link, saved, opened }).then(activate)
+  } else if (opened.kind === 'lab' && !isEmbedded && /[?&]task=/.test(link)) {
+    usePage.setState({ page: { kind: 'task', lab: opened.shared.scenario.lab } })
   } else if (opened.kind === 'lab') {
     void showLab(opened, saved?.playing).then(activate)
     applyDisplayOptions({ ...parseDisplayOptions(link), ...(saved && { speed: saved.speed }) })

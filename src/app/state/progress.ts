@@ -7,6 +7,17 @@ import { persistStore } from './storage.ts'
 
 type Solution = ParamValues
 
+/** The format of `TaskWork` that this release writes. */
+export const TASK_WORK_VERSION = 1
+
+/** The user's work on one task or design challenge. Field names are part of the storage format. */
+export interface TaskWork {
+  readonly version: number
+  readonly answer: ParamValues
+  /** The latest answer that passed. */
+  readonly solution?: ParamValues
+}
+
 /** The user's progress in one lab. Field names are part of the storage format. */
 export interface LabProgress {
   readonly opened: boolean
@@ -22,6 +33,8 @@ export interface LabProgress {
   readonly seen: Readonly<Record<string, boolean>>
   /** The design that passed a task, by its key. */
   readonly designs: Readonly<Record<string, string>>
+  /** The work on tasks and design challenges, by key. */
+  readonly tasks?: Readonly<Record<string, TaskWork>>
   /** The editor's text. `draftOver` is the design that was running when it was typed. */
   readonly draft?: string
   readonly draftOver?: string
@@ -82,6 +95,13 @@ export const progressSchema = optionalFields<Progress>({
       visited: dictionary(v.boolean()),
       seen: dictionary(v.boolean()),
       designs: dictionary(v.string()),
+      tasks: dictionary(
+        v.looseObject({
+          version: v.number(),
+          answer: dictionary(setting),
+          solution: v.exactOptional(dictionary(setting)),
+        }),
+      ),
       draft: v.string(),
       draftOver: v.string(),
       drafts: dictionary(v.string()),

@@ -69,6 +69,7 @@ export function restoreBackup(text: string): RestoreOutcome {
       [[...systems, ...legacySystems].filter(mergeSystem).length, 'systems'],
       [counts.lessons, 'lessons'],
       [counts.solved, 'solved challenges'],
+      [counts.answers, 'task answers'],
       [counts.designs, 'designs'],
       [added.length, 'notes'],
       [added.flatMap((entry) => entry.moments).length, 'bookmarks'],
@@ -80,9 +81,14 @@ export function restoreBackup(text: string): RestoreOutcome {
     counts.skippedDrafts > 0
       ? ` Skipped ${formatCount(counts.skippedDrafts, 'design drafts')}, because this browser has its own in the same lab.`
       : ''
+  const keptAnswers =
+    counts.skippedAnswers > 0
+      ? ` Skipped ${formatCount(counts.skippedAnswers, 'task answers')}, because this browser has its own for the same task.`
+      : ''
   const isStored = isProgressSaved() && areSequencesSaved() && useSavedSystems.getState().unstored.length === 0
   return {
-    done: done + kept + (isStored ? '' : ' Browser storage is full or disabled, so keep the backup file.'),
+    done:
+      done + kept + keptAnswers + (isStored ? '' : ' Browser storage is full or disabled, so keep the backup file.'),
     ...(progress.left?.link && { left: progress.left }),
     ...(skipped.length > 0 && { skipped }),
   }

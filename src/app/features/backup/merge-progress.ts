@@ -1,10 +1,20 @@
-import { type Progress, recordLastRun, selectLabProgress, updateProgress, useProgress } from '../../state/progress.ts'
+import {
+  type LabProgress,
+  type Progress,
+  recordLastRun,
+  selectLabProgress,
+  type TaskWork,
+  updateProgress,
+  useProgress,
+} from '../../state/progress.ts'
 
-/** What a merge added, and how many design drafts it skipped because this browser has others in their place. */
+/** What a merge added, and how many drafts and answers it skipped because this browser has others in their place. */
 export interface ProgressCounts {
   lessons: number
   solved: number
   designs: number
+  answers: number
+  skippedAnswers: number
   skippedDrafts: number
   lastRuns: number
 }
@@ -12,9 +22,34 @@ export interface ProgressCounts {
 const countNew = (mine: object = {}, theirs: object = {}): number =>
   Object.keys(theirs).filter((key) => !Object.hasOwn(mine, key)).length
 
+/** Merges the work on tasks. This browser keeps its answers, and gains the solutions that it lacks. */
+function mergeTasks(
+  mine: LabProgress['tasks'],
+  theirs: LabProgress['tasks'],
+  counts: ProgressCounts,
+): Record<string, TaskWork> {
+  const merged = { ...mine }
+  for (const [key, work] of Object.entries(theirs ?? {})) {
+    const own = mine?.[key]
+    const gainsSolution = work.solution !== undefined && own?.solution === undefined
+    if (!own || gainsSolution) counts.answers += 1
+    else if (JSON.stringify(own.answer) !== JSON.stringify(work.answer)) counts.skippedAnswers += 1
+    merged[key] = { ...work, ...own }
+  }
+  return merged
+}
+
 /** Merges progress from a backup. A lesson continues at the later step; in other conflicts, this browser wins. */
 export function mergeProgress(other: Progress): ProgressCounts {
-  const counts: ProgressCounts = { lessons: 0, solved: 0, designs: 0, skippedDrafts: 0, lastRuns: 0 }
+  const counts: ProgressCounts = {
+    lessons: 0,
+    solved: 0,
+    designs: 0,
+    answers: 0,
+    skippedAnswers: 0,
+    skippedDrafts: 0,
+    lastRuns: 0,
+  }
   for (const lab of Object.keys(other.labs)) {
     const mine = selectLabProgress(useProgress.getState(), lab)
     const theirs = selectLabProgress(other, lab)
@@ -28,6 +63,7 @@ export function mergeProgress(other: Progress): ProgressCounts {
     updateProgress(lab, {
       solved: { ...theirs.solved, ...mine.solved },
       designs: { ...theirs.designs, ...mine.designs },
+      ...(theirs.tasks && { tasks: mergeTasks(mine.tasks, theirs.tasks, counts) }),
       ...(takesDraft && { draft: theirs.draft, draftOver: theirs.draftOver ?? '' }),
       ...(theirs.drafts && { drafts: { ...theirs.drafts, ...mine.drafts } }),
       seen: { ...theirs.seen, ...mine.seen },

@@ -5,6 +5,7 @@ import type { Challenge } from '../../../contract/lesson.ts'
 import type { ParamValues } from '../../../contract/param.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import { selectLabProgress, useProgress } from '../../state/progress.ts'
+import { NextStepLink } from '../sequence/SequenceMenu.tsx'
 import type { SeedResult } from '../sweep/TrialResults.tsx'
 import { selectChallenge } from './selection.ts'
 
@@ -33,11 +34,13 @@ export function ChallengeVerdict({ lab, challenge, results, settings }: VerdictP
       </span>
       {broken && <p>Invariant violated: {broken}.</p>}
       {advice && <p>{advice}</p>}
-      {isSolved && <NextChallenge lab={lab} challenge={challenge} />}
+      {isSolved && !lab.derive && <NextStepLink lab={lab.id} place={{ kind: 'challenge', key: challenge.key }} />}
+      {isSolved && lab.derive && <NextChallenge lab={lab} challenge={challenge} />}
     </div>
   )
 }
 
+/** The system builder has no place in a sequence, so it offers its own next challenge. */
 function NextChallenge({ lab, challenge }: Omit<VerdictProps, 'results' | 'settings'>) {
   const next = useProgress((state) => {
     const { solved } = selectLabProgress(state, lab.id)

@@ -1,17 +1,16 @@
 import { ChevronRight } from 'lucide-react'
 import { canGrade } from '../../../contract/challenge-params.ts'
 import { labOf } from '../../../contract/derive.ts'
-import { DESIGN } from '../../../contract/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Challenge } from '../../../contract/lesson.ts'
 import type { ParamValues } from '../../../contract/param.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import { challengeScenario } from '../../state/challenge-scenario.ts'
-import { selectView } from '../../state/preferences.ts'
 import { selectLabProgress, useProgress } from '../../state/progress.ts'
 import { openScenario } from '../../state/run.ts'
 import { formatJobProgress } from '../../state/use-job.ts'
 import { LoadError } from '../../ui/LoadError.tsx'
+import { DesignLinks } from '../sequence/SequenceMenu.tsx'
 import { CustomGoals } from '../sweep/CustomGoals.tsx'
 import { TrialResults } from '../sweep/TrialResults.tsx'
 import { CheckedSettings, FixedSettings, Goals, Readings, SystemNote } from './ChallengeDetails.tsx'
@@ -39,21 +38,20 @@ export default function Challenges({ lab }: { readonly lab: AnyLab }) {
           open={challenge.key === selected?.key}
         />
       ))}
-      {lab.designSlot && (
-        <article className="card" aria-label="Design it yourself">
-          <h3>Design it yourself</h3>
-          <p className="note">
-            Replace this lab’s mechanism with your own state machine and test it on{' '}
-            {lab.designSlot.all().flatMap(({ tasks }) => tasks).length} tasks.
-          </p>
-          <button type="button" className="button" onClick={() => selectView(lab.id, DESIGN)}>
-            Open the editor
-          </button>
-        </article>
-      )}
+      {lab.designSlot && <DesignChallenges lab={lab} />}
       <CustomGoals lab={lab} />
       <CounterexampleSearches lab={lab} />
     </div>
+  )
+}
+
+function DesignChallenges({ lab }: { readonly lab: AnyLab }) {
+  return (
+    <article className="card" aria-label="Design it yourself">
+      <h3>Design it yourself</h3>
+      <p className="note">Replace this lab’s mechanism with your own state machine.</p>
+      <DesignLinks lab={lab.id} />
+    </article>
   )
 }
 

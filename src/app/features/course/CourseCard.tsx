@@ -4,12 +4,13 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import { encodeLink, readLink } from '../../../scenario/codec.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { useSession } from '../../state/session.ts'
+import { taskLink } from '../sequence/sequence.ts'
 import { AnswerBody } from './AnswerBody.tsx'
 import type { Answer } from './answers/answer.ts'
 import { answers } from './answers/index.ts'
 import { courseLink } from './position.ts'
 import { useTaskControls } from './store.ts'
-import { type Task, taskLink, tasks } from './tasks.ts'
+import { type Task, tasks } from './tasks.ts'
 
 /** The task or worked answer that a link from the course names, shown in the lab's left column. */
 export default function CourseCard({ lab, item }: { readonly lab: AnyLab; readonly item: string }) {
@@ -35,9 +36,6 @@ export default function CourseCard({ lab, item }: { readonly lab: AnyLab; readon
 const keepUnitsTogether = (text: string): string => text.replace(/(?<=\d) (?=s\b)/g, '\u00a0')
 
 function TaskCard({ task }: { readonly task: Task }) {
-  const index = tasks.indexOf(task)
-  const previous = tasks[index - 1]
-  const next = tasks[index + 1]
   useEffect(() => {
     useTaskControls.setState({ featured: { title: 'For this task', params: task.controls, acts: [] } })
     return () => useTaskControls.setState({ featured: undefined })
@@ -47,24 +45,13 @@ function TaskCard({ task }: { readonly task: Task }) {
       <h3 aria-live="polite">
         Task {task.number}: {task.title}
       </h3>
-      <p>
-        <strong>Design.</strong> {task.design}
-      </p>
+      <p>This run shows the lab’s built-in solution. In the task, you build your own and have it checked.</p>
       <p>
         <strong>Watch.</strong> {keepUnitsTogether(task.watch)}
       </p>
-      <nav className="card-buttons" aria-label="Tasks">
-        {previous && (
-          <a className="button" href={taskLink(previous)}>
-            Previous task
-          </a>
-        )}
-        {next && (
-          <a className="button primary" href={taskLink(next)}>
-            Next task
-          </a>
-        )}
-      </nav>
+      <a className="button primary" href={taskLink(task.lab, task.number)}>
+        Open the task
+      </a>
     </>
   )
 }

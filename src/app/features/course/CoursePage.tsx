@@ -30,9 +30,9 @@ export default function CoursePage() {
       <main id="main" className="course" tabIndex={-1}>
         <h1>Course: control and coordination</h1>
         <p>
-          Take the labs in order. Each begins with a short lesson that assumes no knowledge of its topic. Then work
-          through its tasks or questions, and test yourself with its challenges. Sketch your own design for a task
-          before you compare it with the live diagram.
+          Take the labs in order. Each begins with a short lesson that assumes no knowledge of its topic. Then solve its
+          tasks or read its questions, and test yourself with its challenges. The simulation checks your answers, and
+          your work is saved in this browser.
         </p>
         <Overview statusOf={statusOf} />
         <nav className="chips" aria-label="Chapters">
@@ -77,17 +77,19 @@ function Capstone() {
   )
 }
 
-/** Overall progress, and a link to the first unfinished lab. */
+/** Overall progress, and a link to the first unfinished lesson or task. */
 function Overview({ statusOf }: { readonly statusOf: (lab: ListedLab) => LabStatus }) {
   const unfinished = labs.filter((lab) => statusOf(lab).stage !== 'finished')
   const finished = labs.length - unfinished.length
   const started = labs.some((lab) => statusOf(lab).stage !== 'new')
   const [next] = unfinished
+  const item = next && statusOf(next).items.find(({ done }) => !done)
   return (
     <div className="course-overview">
       {next && (
-        <a className="button primary large" href={`#/${next.id}`}>
-          {started ? 'Continue' : 'Start'} with lab {next.number}: {next.title}
+        <a className="button primary large" href={item?.link ?? `#/${next.id}`}>
+          {started ? 'Continue' : 'Start'} with{' '}
+          {item?.kind === 'task' ? `task ${item.key}: ${item.title}` : `lab ${next.number}: ${next.title}`}
           <ArrowRight size={16} strokeWidth={1.75} aria-hidden />
         </a>
       )}

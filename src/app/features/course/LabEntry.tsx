@@ -1,14 +1,16 @@
 import { Check } from 'lucide-react'
+import { selectLabProgress, useProgress } from '../../state/progress.ts'
 import type { ListedLab } from '../catalog/lab-list.ts'
+import { SequenceBar } from '../sequence/SequenceMenu.tsx'
+import { isRequired, type SequenceItem } from '../sequence/sequence.ts'
 import { AnswerBody } from './AnswerBody.tsx'
 import { answers } from './answers/index.ts'
 import { learningGoalOf } from './goals.ts'
 import { elementIdOf, rememberCourseItem } from './position.ts'
 import { type LabStatus, reflectionPrompts } from './progress.ts'
 import { solutionLink } from './solutions.ts'
-import { taskLink, tasks } from './tasks.ts'
 
-/** One lab of the course: its number, goal and progress, followed by its tasks or questions. */
+/** One lab of the course: its number, goal and progress, followed by its sequence and questions. */
 export function LabEntry({ lab, status }: { readonly lab: ListedLab; readonly status: LabStatus }) {
   const { id, number, title, question } = lab
   // The reflection is its own chapter, which already has this id.
@@ -24,41 +26,84 @@ export function LabEntry({ lab, status }: { readonly lab: ListedLab; readonly st
         <Status {...status} />
       </header>
       <p>{learningGoalOf(id) ?? question}</p>
-      <Tasks lab={id} />
+      <Sequence lab={id} status={status} />
       <Answers lab={id} />
       {id === 'reflection' && <ReflectionQuestions />}
     </article>
   )
 }
 
-function Status({ stage, label, solved }: LabStatus) {
+function Status({ stage, label, items }: LabStatus) {
   return (
     <p className="course-status">
       {stage === 'finished' && <Check size={16} aria-hidden />}
       {label}
-      {solved > 0 && ` · ${solved} ${solved === 1 ? 'challenge' : 'challenges'} solved`}
+      <SequenceBar items={items} />
     </p>
   )
 }
 
-function Tasks({ lab }: { readonly lab: string }) {
-  const own = tasks.filter((task) => task.lab === lab)
-  if (own.length === 0) return null
+interface TileProps {
+  readonly link: string
+  /** The item of the course page that Back returns to. */
+  readonly item: string
+  readonly heading: string
+  readonly text: string
+  readonly state?: 'done' | 'next' | undefined
+  readonly id?: string | undefined
+}
+
+function Tile({ link, item, heading, text, state, id }: TileProps) {
   return (
-    <ul className="course-links">
-      {own.map((task) => (
-        <li key={task.number} id={elementIdOf(task.number)}>
-          <a href={taskLink(task)} onClick={() => rememberCourseItem(task.number)}>
-            <b>Task {task.number}</b> {task.title}
-          </a>
-        </li>
+    <li id={id} data-state={state}>
+      <a href={link} onClick={() => rememberCourseItem(item)}>
+        <b>
+          {heading}
+          {state && <span className="course-state">{state === 'done' ? ' Done' : ' Next'}</span>}
+        </b>{' '}
+        {text}
+      </a>
+    </li>
+  )
+}
+
+/** A lab's lesson, tasks and challenges in order. Once it is started, the first open one is marked. */
+function Sequence({ lab, status: { stage, items } }: { readonly lab: string; readonly status: LabStatus }) {
+  const step = useProgress((state) => selectLabProgress(state, lab).tourStep)
+  const next = stage === 'new' ? undefined : items.find(({ done }) => !done)
+  const stateOf = (item: SequenceItem): TileProps['state'] => (item.done ? 'done' : item === next ? 'next' : undefined)
+  const [lesson, ...tasks] = items.filter(isRequired)
+  const challenges = items.filter((item) => !isRequired(item))
+  const open = challenges.filter(({ done }) => !done)
+  const challenge = open[0] ?? challenges[0]
+  const code = solutionLink(lab)
+  if (!lesson) return null
+  const position = lesson.done ? 'All steps visited' : step < 0 ? 'Start at step 1' : `Continue at step ${step + 1}`
+  return (
+    <ol className="course-links course-sequence">
+      <Tile link={lesson.link} item={lab} heading="Lesson" text={position} state={stateOf(lesson)} />
+      {tasks.map((task) => (
+        <Tile
+          key={task.key}
+          id={elementIdOf(task.key)}
+          link={task.link}
+          item={task.key}
+          heading={`Task ${task.key}`}
+          text={task.title}
+          state={stateOf(task)}
+        />
       ))}
-      <li>
-        <a href={solutionLink(lab)} onClick={() => rememberCourseItem(lab)}>
-          <b>Code</b> Solution in TypeScript
-        </a>
-      </li>
-    </ul>
+      {challenge && (
+        <Tile
+          link={challenge.link}
+          item={lab}
+          heading="Challenges"
+          text={`${challenges.length - open.length} of ${challenges.length} solved`}
+          state={stateOf(challenge)}
+        />
+      )}
+      {code && <Tile link={code} item={lab} heading="Code" text="Solution in TypeScript" />}
+    </ol>
   )
 }
 

@@ -324,6 +324,6 @@ export const tasks: readonly Task[] = [
   },
 ]
 
-/** Returns the URL fragment that plays a task's run and shows the task beside it. */
-export const taskLink = ({ number, lab, scenario, view, speed }: Task): string =>
+/** Returns the URL fragment that plays the built-in mechanism of a task, with what to watch beside it. */
+export const referenceRunLink = ({ number, lab, scenario, view, speed }: Task): string =>
   `#${withDisplayOptions(`/${lab}/${scenario}`, { picture: view, speed, course: number })}`

@@ -70,7 +70,6 @@ export default function DesignPanel({ lab }: { readonly lab: AnyLab }) {
           )}
         </div>
       </div>
-      <DesignTasks key={designSlot.title} lab={lab} designSlot={designSlot} />
     </div>
   )
 }
@@ -118,6 +117,7 @@ function Source({ lab, designSlot }: SourceProps) {
           </button>
         ))}
         <TemplateMenu lab={lab} designSlot={designSlot} onChoose={setText} />
+        <DesignTasks lab={lab} />
         <button type="button" className="button small plain" onClick={() => setDialog('Syntax')}>
           Syntax
         </button>

@@ -68,8 +68,3 @@ export function chooseDesignSlot(lab: AnyLab, designSlot: DesignSlot<AnyLab>, te
   })
   if (lab.main === DESIGN) runDesign('')
 }
-
-/** Remembers the design that passed a task. */
-export function recordPassedTask(lab: string, task: string, design: string): void {
-  updateProgress(lab, { designs: { ...selectLabProgress(useProgress.getState(), lab).designs, [task]: design } })
-}

@@ -9,10 +9,11 @@ import { findPreset } from '../../state/scenario-edits.ts'
 import { showNotice, useSession } from '../../state/session.ts'
 import { Emphasis } from '../../ui/Emphasis.tsx'
 import { lazyComponent } from '../../ui/lazy.tsx'
+import { NextStepLink } from '../sequence/SequenceMenu.tsx'
+import { LESSON } from '../sequence/sequence.ts'
 import { useScenarioSummary } from '../summary/Headline.tsx'
 import { PausePointActions } from '../summary/PausePointActions.tsx'
 import { focusStepTitle } from './focus.ts'
-import { NextLabLink } from './StepButtons.tsx'
 import { StepCard } from './StepCard.tsx'
 
 const ReadMore = lazyComponent('The lesson', () => import('./ReadMore.tsx'))
@@ -41,7 +42,7 @@ export function Lesson({ lab }: { readonly lab: AnyLab }) {
           <ScenarioSummary lab={lab} />
           <div className="card-buttons">
             <StartButton lab={lab} done={done} />
-            {done && <NextLabLink lab={lab} />}
+            {done && <NextStepLink lab={lab.id} place={LESSON} />}
             {readMore}
           </div>
         </div>

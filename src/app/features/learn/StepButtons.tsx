@@ -2,15 +2,12 @@ import { ChevronLeft, RotateCcw } from 'lucide-react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { reportStep } from '../../../contract/step-text.ts'
 import { labIds } from '../../../labs/catalog.ts'
-import { challengeScenario } from '../../state/challenge-scenario.ts'
 import { type ActiveStep, isAwaitingAnswer, NO_MOVE } from '../../state/lesson.ts'
 import { answerPrediction, openStep, replayStep, resumeStep, skipToResult } from '../../state/lesson-player.ts'
-import { showLearningTab } from '../../state/panels.ts'
-import { setSpeed } from '../../state/playback.ts'
-import { openScenario } from '../../state/run.ts'
+import { useProgress } from '../../state/progress.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
-import { selectChallenge } from '../challenges/selection.ts'
-import { focusAfterRender, focusStepTitle } from './focus.ts'
+import { findNextStep, LESSON } from '../sequence/sequence.ts'
+import { focusStepTitle } from './focus.ts'
 
 export interface StepProps {
   readonly lab: AnyLab
@@ -23,15 +20,10 @@ export function goToStep({ lab, active }: StepProps, index: number): void {
   focusStepTitle()
 }
 
-/** Opens the challenge with the lab's default settings, because the last step's settings might already solve it. */
-function openFirstChallenge(lab: AnyLab): void {
-  const [challenge] = lab.challenges
-  if (!challenge) return
-  openScenario(challengeScenario(lab, challenge as never, {}, challenge.seeds[0] ?? 1), true)
-  setSpeed(lab.presets[0]?.speed ?? 1)
-  selectChallenge(challenge.key)
-  showLearningTab('challenges')
-  focusAfterRender('#learning-challenges')
+/** Returns the action that follows the lesson: the first open task or challenge. */
+function getFollowUp(lab: AnyLab): { label: string; run: () => void } {
+  const { label, link } = findNextStep(lab.id, useProgress.getState(), LESSON)
+  return { label, run: () => location.assign(link) }
 }
 
 /** Returns the action that continues the lesson. One button performs all of them, so it keeps focus. */
@@ -44,7 +36,7 @@ function getMainAction(props: StepProps): { label: string; run: () => void; prim
   if (!reached && !step.turn && move === NO_MOVE) return { label: 'Skip to result', run: () => void skipToResult() }
   // An open goal does not block the lesson, but the button stands out only once it is met.
   const primary = !step.turn || (reached && result && reportStep(lab, step, move, result)?.solved)
-  if (isLastStep(active)) return { label: 'Try the challenge', run: () => openFirstChallenge(lab), primary }
+  if (isLastStep(active)) return { ...getFollowUp(lab), primary }
   return { label: 'Next', run: () => goToStep(props, active.index + 1), primary }
 }
 
@@ -68,7 +60,7 @@ export function StepButtons(props: StepProps) {
       <IconButton label="Replay step" icon={RotateCcw} onClick={replayStep} />
       {isLastStep(active) && (active.reached || active.step.turn) && (
         <nav aria-label="Course">
-          <NextLabLink lab={lab} />
+          {label !== 'Next lab' && <NextLabLink lab={lab} />}
           <a className="button plain" href="#/course">
             Course overview
           </a>
@@ -79,7 +71,7 @@ export function StepButtons(props: StepProps) {
 }
 
 /** Links to the next lab in the catalog, or to the reflection page after the last. */
-export function NextLabLink({ lab }: { readonly lab: AnyLab }) {
+function NextLabLink({ lab }: { readonly lab: AnyLab }) {
   const next = labIds[labIds.indexOf(lab.id) + 1]
   return (
     <a className="button" href={`#/${next ?? 'reflection'}`}>

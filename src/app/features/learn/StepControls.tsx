@@ -2,7 +2,7 @@ import { Check, Zap } from 'lucide-react'
 import { useMemo } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { StepControl, StepFault } from '../../../contract/lesson-step.ts'
-import { type Param, type ParamValue, withDependentBounds } from '../../../contract/param.ts'
+import { type Param, type ParamValue, type ParamValues, withDependentBounds } from '../../../contract/param.ts'
 import { listStepControls, narrowParam } from '../../../scenario/step-move.ts'
 import type { ActiveStep } from '../../state/lesson.ts'
 import { makeMove } from '../../state/lesson-player.ts'
@@ -39,11 +39,26 @@ function Setting({ lab, active, control }: StepControlsProps & { readonly contro
   const name = control.param
   const param = useMemo(() => narrowParam(lab.params[name] as Param, control), [lab, name, control])
   const { move, scenario, initial } = active
-  const value = scenario.params[name]
-  const original = initial[name]
   const onChange = (next: ParamValue): void => makeMove({ ...move, set: { ...move.set, [name]: next } })
+  return <OfferedSetting name={name} param={param} params={scenario.params} initial={initial} onChange={onChange} />
+}
+
+interface OfferedSettingProps {
+  readonly name: string
+  readonly param: Param
+  /** The current values of all parameters. */
+  readonly params: ParamValues
+  /** The values that Reset restores. */
+  readonly initial: ParamValues
+  readonly onChange: (value: ParamValue) => void
+}
+
+/** The control for a setting that a lesson step or a task offers. */
+export function OfferedSetting({ name, param, params, initial, onChange }: OfferedSettingProps) {
+  const value = params[name]
+  const original = initial[name]
   if (param.kind === 'number') {
-    const limits = withDependentBounds(param, scenario.params)
+    const limits = withDependentBounds(param, params)
     return (
       <NumberControl
         param={param}

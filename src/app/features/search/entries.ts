@@ -4,8 +4,9 @@ import { defaults, type Params } from '../../../contract/param.ts'
 import { presetLink } from '../../../scenario/codec.ts'
 import { symptomKeys, symptomTitles } from '../../state/symptom-routes.ts'
 import type { ListedLab } from '../catalog/lab-list.ts'
-import { taskLink, tasks } from '../course/tasks.ts'
+import { tasks } from '../course/tasks.ts'
 import { glossaryTerms } from '../glossary/glossary-terms.ts'
+import { taskLink } from '../sequence/sequence.ts'
 import { builderKeywords, labKeywords, symptomKeywords } from './vocabulary/keywords.ts'
 import { keysFor } from './vocabulary/systems.ts'
 import { extractKeys, splitList } from './words.ts'
@@ -122,7 +123,7 @@ const courseEntries: readonly SearchEntry[] = [
       title: `Task ${task.number}: ${task.title}`,
       note: task.design,
       words: `task ${task.number}, exercise ${task.number}, ${task.number}`,
-      target: taskLink(task),
+      target: taskLink(task.lab, task.number),
     }),
   ),
 ]

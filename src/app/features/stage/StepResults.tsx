@@ -1,7 +1,7 @@
 import { useMemo, useRef } from 'react'
 import type { Chart } from '../../../contract/chart.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import type { LessonStep } from '../../../contract/lesson-step.ts'
+import type { StepDisplay } from '../../../contract/lesson-step.ts'
 import { findStepChart, listStepMetrics } from '../../../contract/step-screen.ts'
 import { useWidth } from '../../../view/use-width.ts'
 import type { ComparedRun } from '../../charts/chart-props.ts'
@@ -18,13 +18,15 @@ const PAIRED_CHART_HEIGHT = 186
 
 interface StepResultsProps {
   readonly lab: AnyLab
-  readonly step: LessonStep
+  readonly step: StepDisplay
   /** Whether the baseline is running. */
   readonly compared: boolean
+  /** The height of the chart without a baseline. */
+  readonly height?: number
 }
 
 /** The metrics and the chart that a lesson step declares, each with its baseline. */
-export function StepResults({ lab, step: { screen, baseline }, compared }: StepResultsProps) {
+export function StepResults({ lab, step: { screen, baseline }, compared, height = CHART_HEIGHT }: StepResultsProps) {
   const area = useRef<HTMLElement>(null)
   const width = useWidth(area)
   const withMetrics = useMemo(() => ({ ...lab, metrics: listStepMetrics(lab, screen) }), [lab, screen])
@@ -37,7 +39,7 @@ export function StepResults({ lab, step: { screen, baseline }, compared }: StepR
     <>
       <Metrics lab={withMetrics} />
       <section ref={area} className="chart-area" aria-label="Charts">
-        {props && !compared && <StepChart {...props} height={CHART_HEIGHT} />}
+        {props && !compared && <StepChart {...props} height={height} />}
         {props && compared && (isOneLine ? <Overlay {...props} {...titles} /> : <Pair {...props} {...titles} />)}
       </section>
     </>

@@ -3,7 +3,7 @@ import { useContext, useRef, useState } from 'react'
 import { formatTimestamp } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { ViewTab } from '../../../contract/layout.ts'
-import type { LessonStep } from '../../../contract/lesson-step.ts'
+import type { StepDisplay } from '../../../contract/lesson-step.ts'
 import { findStepDiagram } from '../../../contract/step-screen.ts'
 import { useWidth } from '../../../view/use-width.ts'
 import { LiveDiagram } from '../../diagram/LiveDiagram.tsx'
@@ -20,7 +20,7 @@ const DEFAULT_VIEW_HEIGHT = 380
 
 interface StepPicturesProps {
   readonly lab: AnyLab
-  readonly step: LessonStep
+  readonly step: StepDisplay
   readonly tab: ViewTab
   /** Whether the baseline is running. */
   readonly compared: boolean
@@ -29,7 +29,7 @@ interface StepPicturesProps {
 }
 
 /** Returns the height of one picture of a step, without its heading. */
-export function getPictureHeight(lab: AnyLab, { screen }: LessonStep, tab: ViewTab): number {
+export function getPictureHeight(lab: AnyLab, { screen }: StepDisplay, tab: ViewTab): number {
   const usual = tab.kind === 'overview' ? (lab.layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT) : DEFAULT_VIEW_HEIGHT
   return screen.pictureHeight ?? usual
 }
@@ -80,7 +80,7 @@ function Picture({ lab, tab, title }: Pick<StepPicturesProps, 'lab' | 'tab'> & {
 
 interface StepDiagramProps {
   readonly lab: AnyLab
-  readonly step: LessonStep
+  readonly step: StepDisplay
   /** The diagram sets its own height instead of filling the column. */
   readonly natural: boolean
 }

@@ -2,11 +2,13 @@ import { ChevronLeft, Ellipsis } from 'lucide-react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { Brand } from '../../features/navigation/Brand.tsx'
 import { ThemeButton } from '../../features/navigation/ThemeButton.tsx'
+import { SequenceMenu } from '../../features/sequence/SequenceMenu.tsx'
+import { LESSON, type SequencePlace } from '../../features/sequence/sequence.ts'
 import { stopComparing } from '../../state/compare.ts'
 import { openDialog } from '../../state/dialogs.ts'
 import { showCourseItem } from '../../state/panels.ts'
 import { setPreferences } from '../../state/preferences.ts'
-import { Menu } from '../../ui/Menu.tsx'
+import { Menu, type MenuItem } from '../../ui/Menu.tsx'
 
 /** Switches between the lesson step's screen and the full workbench, and keeps the focus in the top bar. */
 export function switchLayout(fullWorkbench: boolean): void {
@@ -18,14 +20,21 @@ export function switchLayout(fullWorkbench: boolean): void {
   )
 }
 
-const tools = [
+const lessonTools = [
   { key: 'share', label: 'Share', onSelect: () => openDialog({ shown: 'share' }) },
   { key: 'workbench', label: 'Open the full workbench', onSelect: () => switchLayout(true) },
 ] as const
 
-/** The top bar during a lesson step: the place in the course, and the way to everything that the step hides. */
-export function StepTopBar({ lab, compact }: { readonly lab: AnyLab; readonly compact: boolean }) {
-  const course = `#/course?item=${lab.id}`
+interface StepTopBarProps {
+  readonly lab: AnyLab
+  readonly compact: boolean
+  readonly place?: SequencePlace
+  readonly tools?: readonly MenuItem[]
+}
+
+/** The top bar during a lesson step or task: the place in the course, and the way to everything that is hidden. */
+export function StepTopBar({ lab, compact, place = LESSON, tools = lessonTools }: StepTopBarProps) {
+  const course = `#/course?item=${place.kind === 'task' ? place.key : lab.id}`
   if (compact) {
     return (
       <header className="top-bar">
@@ -33,6 +42,7 @@ export function StepTopBar({ lab, compact }: { readonly lab: AnyLab; readonly co
           <ChevronLeft size={20} strokeWidth={1.75} aria-hidden />
         </a>
         <strong className="step-place">{lab.title}</strong>
+        <SequenceMenu lab={lab.id} place={place} />
         <ThemeButton />
         <Menu
           label="More"
@@ -57,6 +67,7 @@ export function StepTopBar({ lab, compact }: { readonly lab: AnyLab; readonly co
           {lab.number} · {lab.title}
         </strong>
       </p>
+      <SequenceMenu lab={lab.id} place={place} />
       {tools.map(({ key, label, onSelect }) => (
         <button
           key={key}

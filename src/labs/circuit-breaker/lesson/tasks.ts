@@ -83,7 +83,8 @@ export const tasks: readonly CourseTask<P>[] = [
       'This flowchart runs once for every request. So far it only handles a healthy backend. Connect the three loose ' +
       'nodes, so that during an outage a request either gets the **fallback** or goes to the backend as a **probe**.',
     starter: { design: flowchart() },
-    requirements: [stop, resume, probe],
+    // With keys of their own, so that a state machine that met them does not solve this task.
+    requirements: [stop, resume, probe].map((each) => ({ ...each, key: `flow-${each.key}` })),
     hints: [
       'Each question needs a Yes edge and a No edge. A request that reaches no decision is allowed.',
       'When calls keep failing, ask next whether enough time has passed since the last probe.',

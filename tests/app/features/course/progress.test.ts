@@ -2,26 +2,49 @@ import { expect, test } from 'vitest'
 import { learningGoalOf } from '../../../../src/app/features/course/goals.ts'
 import { getLabStatus } from '../../../../src/app/features/course/progress.ts'
 import { createBlankEntry } from '../../../../src/app/features/notebook/notebook.ts'
+import { findNextStep, listSequence } from '../../../../src/app/features/sequence/sequence.ts'
 import type { LabProgress, Progress } from '../../../../src/app/state/progress.ts'
 import { labIds } from '../../../../src/labs/catalog.ts'
 import { loadLesson } from '../../../lessons/load.ts'
 
-const progressOf = (gossip: Partial<LabProgress>): Progress => ({
-  labs: { gossip },
+const progressOf = (lab: Partial<LabProgress>): Progress => ({
+  labs: { 'circuit-breaker': lab },
   left: { lab: '', link: '', at: 0 },
 })
 
+const work = { version: 1, answer: {} }
+const passed = { ...work, solution: {} }
+const allTasks = { '1.1': passed, '1.2': passed, '1.3': passed }
+
 test.each([
-  [{}, { stage: 'new', label: 'Not started', solved: 0 }],
-  [{ opened: true }, { stage: 'started', label: 'Opened', solved: 0 }],
-  [{ tourStep: 2 }, { stage: 'started', label: 'At step 3', solved: 0 }],
-  [{ solved: { a: {}, b: {} } }, { stage: 'started', label: 'Opened', solved: 2 }],
-  [
-    { tourDone: true, tourStep: 1 },
-    { stage: 'finished', label: 'Lesson finished', solved: 0 },
-  ],
-])('stored progress %j is shown as %j', (stored, status) => {
-  expect(getLabStatus('gossip', progressOf(stored), [])).toEqual(status)
+  [{}, 'new', /^Not started$/],
+  [{ opened: true, tasks: { '1.1': work } }, 'started', /^0 of \d+ done$/],
+  [{ tourStep: 2 }, 'started', /^0 of/],
+  [{ tourDone: true, solved: { removed: {} } }, 'started', /^1 of/],
+  [{ tasks: allTasks }, 'started', /^3 of/],
+  [{ tourDone: true, tasks: allTasks }, 'finished', /^4 of/],
+])('stored progress %j is %s', (stored, stage, label) => {
+  expect(getLabStatus('circuit-breaker', progressOf(stored), [])).toMatchObject({
+    stage,
+    label: expect.stringMatching(label),
+  })
+})
+
+test('a lab without tasks is finished with its lesson', () => {
+  const progress = { ...progressOf({}), labs: { hysteresis: { tourDone: true } } }
+  expect(getLabStatus('hysteresis', progress, []).stage).toBe('finished')
+})
+
+test('the next step is the next open item, then a skipped one, and then the next lab', () => {
+  const nextAfter = (key: string, stored: Partial<LabProgress>) =>
+    findNextStep('circuit-breaker', progressOf(stored), { kind: 'task', key }).link
+  const items = listSequence('circuit-breaker', progressOf({}))
+  const solved = Object.fromEntries(items.map(({ key }) => [key, {}]))
+  const challenges = { solved, tasks: Object.fromEntries(items.slice(4).map(({ key }) => [key, passed])) }
+  expect(nextAfter('1.1', { tasks: { '1.2': passed } })).toBe('#/circuit-breaker?task=1.3')
+  expect(nextAfter('1.3', {})).toMatch(/^#\/circuit-breaker\?challenge=/)
+  expect(nextAfter('1.3', challenges)).toBe('#/circuit-breaker?task=1.1')
+  expect(nextAfter('1.3', { solved, tasks: { ...challenges.tasks, ...allTasks } })).toBe('#/rate-limiting')
 })
 
 test('the reflection is finished when all four questions have text', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { findClosestSolution, listMismatches } from '../../../../src/app/features/code/matching.ts'
 import { solutionLink } from '../../../../src/app/features/course/solutions.ts'
-import { type Task, taskLink, tasks } from '../../../../src/app/features/course/tasks.ts'
+import { referenceRunLink, type Task, tasks } from '../../../../src/app/features/course/tasks.ts'
 import { findViewTab, isTabInactive } from '../../../../src/contract/layout.ts'
 import type { Params } from '../../../../src/contract/param.ts'
 import type { Solution } from '../../../../src/contract/solution.ts'
@@ -19,7 +19,7 @@ const labs = await loadLabs()
 /** Opens a task's link and plays it for as long as the task needs. */
 function play(task: Task) {
   const lab = labs.find(({ id }) => id === task.lab)
-  const read = readLink(taskLink(task), labs)
+  const read = readLink(referenceRunLink(task), labs)
   if (!lab || read.kind !== 'lab') throw new Error(`the link of task ${task.number} opens no lab`)
   const run = startRun(lab, read.shared.scenario)
   run.advance({ time: task.shows.by, event: Infinity })
@@ -33,7 +33,7 @@ test('there are three tasks for each of the seven exercises, in order', () => {
 
 test.each(tasks)('task $number plays an active view in which its transitions occur', (task) => {
   const { lab, run, shared, notices } = play(task)
-  const { picture, course, speed = 1 } = parseDisplayOptions(taskLink(task))
+  const { picture, course, speed = 1 } = parseDisplayOptions(referenceRunLink(task))
   expect(notices).toEqual([])
   expect(shared.position, 'a link with a position opens paused').toBeUndefined()
   const preset = lab.presets.find(({ key }) => key === findMatchingPreset(lab, shared.scenario))

@@ -1,0 +1,76 @@
+import './task.css'
+import { listTaskControls } from '../../../../scenario/task-link.ts'
+import { ToneShape } from '../../../../view/ToneShape.tsx'
+import { StepText } from '../../learn/StepText.tsx'
+import type { SequenceItem } from '../../sequence/sequence.ts'
+import { referenceRunLink, tasks } from '../tasks.ts'
+import { TaskControls } from './TaskControls.tsx'
+import type { Attempt } from './use-attempt.ts'
+
+export interface AttemptProps {
+  readonly attempt: Attempt
+}
+
+/** A task's problem, requirements and settings. */
+export function TaskBrief({ attempt, item }: AttemptProps & { readonly item: SequenceItem }) {
+  const { task } = attempt
+  return (
+    <div className="task-brief">
+      <h2 className="headline" tabIndex={-1}>
+        {item.label}
+      </h2>
+      <p>
+        <StepText text={task.problem} />
+      </p>
+      <Requirements attempt={attempt} />
+      {listTaskControls(task).length > 0 && <TaskControls attempt={attempt} />}
+    </div>
+  )
+}
+
+const outcomes = { fine: 'met', failed: 'missed', idle: 'not checked' } as const
+
+function Requirements({ attempt: { task, verdict } }: AttemptProps) {
+  if (!('requirements' in task)) return null
+  const toneOf = (index: number): keyof typeof outcomes =>
+    verdict?.passed || index < (verdict?.failed ?? 0) ? 'fine' : index === verdict?.failed ? 'failed' : 'idle'
+  return (
+    <ul className="task-requirements" aria-label="Requirements">
+      {task.requirements.map(({ key, title }, index) => (
+        <li key={key} data-tone={toneOf(index)}>
+          <ToneShape tone={toneOf(index)} />
+          {title}
+          <span className="unseen">: {outcomes[toneOf(index)]}</span>
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+const reveal = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' })
+
+/** The hints that the learner has asked for, and the explanation of the reference once it is shown or matched. */
+export function TaskHints({ attempt }: AttemptProps) {
+  const { task, source, verdict, hints } = attempt
+  return (
+    <div className="task-hints" aria-live="polite">
+      {task.hints.slice(0, hints).map((hint, index) => (
+        <p key={hint} ref={reveal}>
+          <strong>Hint {index + 1}.</strong> <StepText text={hint} />
+        </p>
+      ))}
+      {(source === 'reference' || verdict?.passed) && <Explanation attempt={attempt} />}
+    </div>
+  )
+}
+
+function Explanation({ attempt: { task } }: AttemptProps) {
+  const listed = tasks.find(({ number }) => number === task.key)
+  if (!listed) return null
+  return (
+    <p ref={reveal}>
+      <strong>The reference.</strong> <StepText text={task.explanation} />{' '}
+      <a href={referenceRunLink(listed)}>Watch the built-in mechanism</a>
+    </p>
+  )
+}

@@ -1,0 +1,116 @@
+import { useEffect, useRef } from 'react'
+import { formatTimestamp } from '../../../../base/units.ts'
+import { ToneShape } from '../../../../view/ToneShape.tsx'
+import { LoadError } from '../../../ui/LoadError.tsx'
+import { NextStepLink } from '../../sequence/SequenceMenu.tsx'
+import type { SequenceItem } from '../../sequence/sequence.ts'
+import type { AttemptProps } from './TaskBrief.tsx'
+import type { Attempt } from './use-attempt.ts'
+
+/** Brings the run into view, where it is below the task. */
+export const revealRun = (): void =>
+  void requestAnimationFrame(() => document.querySelector('.task-run')?.scrollIntoView({ block: 'nearest' }))
+
+/** A table's reference is the values of its run, and not an answer that could be edited or checked. */
+const isReadOnly = ({ task, source }: Attempt): boolean => task.kind === 'table' && source === 'reference'
+
+/** The Check button, the verdict on the current answer, and what comes next. */
+export function TaskCheck({ attempt, item }: AttemptProps & { readonly item: SequenceItem }) {
+  const { lab, verdict, job, source, check } = attempt
+  const root = useRef<HTMLDivElement>(null)
+  const isSolved = verdict?.passed === true && source === 'own'
+  useEffect(() => {
+    if (verdict) root.current?.scrollIntoView({ block: 'nearest' })
+  }, [verdict])
+  return (
+    <div ref={root} className="task-check">
+      <div role="status">
+        {verdict && <Verdict attempt={attempt} />}
+        {job.running && <p className="task-running">Checking…</p>}
+      </div>
+      {isSolved && <NextStepLink lab={lab.id} place={item} />}
+      {job.failure !== undefined && <LoadError what="The check" failure={job.failure} onRetry={check} />}
+      <div className="task-actions">
+        <button
+          type="button"
+          className={isSolved ? 'button' : 'button primary'}
+          disabled={isReadOnly(attempt)}
+          onClick={job.running ? job.cancel : check}
+        >
+          {job.running ? 'Cancel' : 'Check'}
+        </button>
+        <HelpButtons attempt={attempt} />
+      </div>
+    </div>
+  )
+}
+
+function HelpButtons({ attempt: { task, source, view, hints, setHints } }: AttemptProps) {
+  const hasMore = hints < task.hints.length
+  const isReference = source === 'reference'
+  return (
+    <>
+      <button type="button" className="button" onClick={() => setHints(hasMore ? hints + 1 : 0)}>
+        {hints === 0 ? 'Show hint' : hasMore ? 'Next hint' : 'Hide hints'}
+      </button>
+      <button
+        type="button"
+        className="button"
+        onClick={() => view(isReference ? undefined : { source: 'reference', answer: task.reference })}
+      >
+        {isReference ? 'Hide reference' : 'Show reference'}
+      </button>
+    </>
+  )
+}
+
+function Verdict({ attempt: { verdict, source, show } }: AttemptProps) {
+  if (!verdict) return null
+  const { passed, text, run } = verdict
+  const tone = passed ? 'fine' : 'failed'
+  const showMoment = (): void => {
+    if (run) show(run)
+    revealRun()
+  }
+  return (
+    <div className="task-verdict" data-tone={tone}>
+      <strong>
+        <ToneShape tone={tone} /> {!passed ? 'Not yet' : source === 'own' ? 'Solved' : 'This answer passes'}
+      </strong>
+      <p>{passed && source !== 'own' ? 'It counts as solved once you keep it and check it again.' : text}</p>
+      {!passed && run && (
+        <button type="button" className="task-moment" onClick={showMoment}>
+          Show the run at {formatTimestamp(run.position.time)}
+        </button>
+      )}
+    </div>
+  )
+}
+
+const sources = {
+  reference: 'This is the reference.',
+  link: 'This answer came with the link.',
+  starter: 'This is the task’s starting point.',
+} as const
+
+/** Says whose answer is on screen, unless it is the learner's own. */
+export function AnswerBanner({ attempt }: AttemptProps) {
+  const { source, view, keep } = attempt
+  const canKeep = !isReadOnly(attempt)
+  if (source === 'own') return null
+  return (
+    <div className="task-banner" role="status">
+      <p>
+        <strong>{sources[source]}</strong> {canKeep && 'Keeping it replaces your answer.'}
+      </p>
+      {canKeep && (
+        <button type="button" className="button" onClick={keep}>
+          Keep as my answer
+        </button>
+      )}
+      <button type="button" className="button" onClick={() => view(undefined)}>
+        Back to my answer
+      </button>
+    </div>
+  )
+}

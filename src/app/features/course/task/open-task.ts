@@ -1,0 +1,40 @@
+import { summarizeProblems } from '../../../../base/salvage.ts'
+import type { TaskAnswer } from '../../../../contract/course-task.ts'
+import { withDesignChallenges } from '../../../../contract/design-challenge.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import type { CourseTask } from '../../../../contract/task-kinds.ts'
+import { loadTasks } from '../../../../labs/task-catalog.ts'
+import { decodeAnswer } from '../../../../scenario/task-link.ts'
+import { stopComparing } from '../../../state/compare.ts'
+import { clearExplanation } from '../../../state/inspection.ts'
+import { leaveLesson } from '../../../state/lesson.ts'
+import { updateProgress } from '../../../state/progress.ts'
+import { showNotice, useSession } from '../../../state/session.ts'
+import { loadModule } from '../../../ui/module-loading.ts'
+
+/** What a task's address names. */
+export interface OpenedTask {
+  /** Undefined if the lab has no such task. */
+  readonly task: CourseTask | undefined
+  /** The answer that came with the link. */
+  readonly shared: TaskAnswer | undefined
+}
+
+/** Stops whatever the page ran before, and loads the task that a link's query names. */
+export async function openTask(lab: AnyLab, query: URLSearchParams): Promise<OpenedTask> {
+  leaveLesson()
+  stopComparing()
+  clearExplanation()
+  useSession.setState({ playing: false, study: {} })
+  updateProgress(lab.id, { opened: true })
+  const tasks = withDesignChallenges(lab, await loadModule(() => loadTasks(lab.id)))
+  const task = tasks.find(({ key }) => key === query.get('task'))
+  const packed = query.get('answer')
+  if (!task || packed === null) return { task, shared: undefined }
+  const { answer, problems } = decodeAnswer(lab, task, packed)
+  if (problems.length > 0) {
+    const title = answer ? 'Part of the answer in this link was ignored.' : 'The answer in this link cannot be opened.'
+    showNotice(title, summarizeProblems(problems))
+  }
+  return { task, shared: answer }
+}

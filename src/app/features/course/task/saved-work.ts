@@ -1,0 +1,59 @@
+import type { TaskAnswer } from '../../../../contract/course-task.ts'
+import { DESIGN, designOf } from '../../../../contract/design-slot.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import type { CourseTask } from '../../../../contract/task-kinds.ts'
+import { validateAnswer } from '../../../../scenario/task-link.ts'
+import {
+  isProgressSaved,
+  type LabProgress,
+  selectLabProgress,
+  TASK_WORK_VERSION,
+  type TaskWork,
+  updateProgress,
+  useProgress,
+} from '../../../state/progress.ts'
+import { showNotice } from '../../../state/session.ts'
+
+/**
+ * Returns the learner's answer to a task. Until they edit it, that is the latest design with which they passed one of its
+ * requirements, or else the starter.
+ */
+export function readOwnAnswer(
+  lab: AnyLab,
+  task: CourseTask,
+  { tasks, designs }: Pick<LabProgress, 'tasks' | 'designs'>,
+): TaskAnswer {
+  const work = tasks?.[task.key]
+  if (work?.version === TASK_WORK_VERSION) return validateAnswer(lab, task, work.answer).answer ?? task.starter
+  const passed = task.kind === 'diagram' ? task.requirements.findLast(({ key }) => key in designs) : undefined
+  return passed ? { ...task.starter, [DESIGN]: designs[passed.key] ?? '' } : task.starter
+}
+
+function updateWork(
+  lab: string,
+  task: CourseTask,
+  change: (work: TaskWork | undefined) => Omit<TaskWork, 'version'>,
+): void {
+  const { tasks } = selectLabProgress(useProgress.getState(), lab)
+  updateProgress(lab, { tasks: { ...tasks, [task.key]: { ...change(tasks?.[task.key]), version: TASK_WORK_VERSION } } })
+  if (!isProgressSaved())
+    showNotice('Your answer could not be saved.', [
+      'Browser storage is full or disabled. Use Share to keep it as a link.',
+    ])
+}
+
+/** Saves the learner's current answer. A task that they have solved stays solved. */
+export const saveAnswer = (lab: string, task: CourseTask, answer: TaskAnswer): void =>
+  updateWork(lab, task, (work) => ({ ...work, answer }))
+
+/** Saves an answer that passed. A design also becomes a template of the lab's design editor. */
+export function saveSolution(lab: AnyLab, task: CourseTask, solution: TaskAnswer): void {
+  updateWork(lab.id, task, (work) => ({ answer: solution, ...work, solution }))
+  if (task.kind !== 'diagram') return
+  const { tasks = [] } = lab.designSlot?.selectedBy(designOf(solution)) ?? {}
+  const passed = tasks.filter(({ key }) => task.requirements.some((requirement) => requirement.key === key))
+  const { designs } = selectLabProgress(useProgress.getState(), lab.id)
+  updateProgress(lab.id, {
+    designs: { ...designs, ...Object.fromEntries(passed.map(({ key }) => [key, designOf(solution)])) },
+  })
+}

@@ -1,0 +1,52 @@
+import type { TaskAnswer } from '../../../../contract/course-task.ts'
+import { designOf } from '../../../../contract/design-slot.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import type { CourseTask } from '../../../../contract/task-kinds.ts'
+import { buildScenario } from '../../../../scenario/recipe.ts'
+import { diagramScenario, recipeWithAnswer, type TaskVerdict } from '../../../../scenario/task-run.ts'
+import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
+import { pause, seekPosition, setSpeed } from '../../../state/playback.ts'
+import { openSession } from '../../../state/run.ts'
+import { useSession } from '../../../state/session.ts'
+
+/** A scenario and a moment in it. */
+export type TaskRun = NonNullable<TaskVerdict['run']>
+
+/** Opens a run paused at its moment. It first runs to its end, so that the chart also shows what follows. */
+export function showRun(lab: AnyLab, task: CourseTask, { scenario, position, end }: TaskRun): void {
+  const opening = openSession({
+    lab,
+    scenario,
+    position: end === undefined ? position : { time: end, event: LAST_EVENT },
+    play: false,
+  })
+  const { opened } = useSession.getState()
+  if (end !== undefined) void opening.then(() => useSession.getState().opened === opened && seekPosition(position))
+  setSpeed(task.speed ?? 1)
+}
+
+/**
+ * Opens a run of an answer that has not been checked. Settings play to the end of the first requirement. A diagram waits
+ * for Play, so that nothing moves while it is edited. A table has no such run, because it would show the answers.
+ */
+export function previewAnswer(lab: AnyLab, task: CourseTask, answer: TaskAnswer): void {
+  if (task.kind === 'diagram') {
+    const runs = lab.designSlot?.review(designOf(answer)).runs
+    const scenario = diagramScenario(lab, task, runs ? answer : task.starter)
+    showRun(lab, task, { scenario, position: { time: 0, event: 0 } })
+  } else if (task.kind === 'settings' && task.requirements[0]) {
+    const [first] = task.requirements
+    void openSession({ lab, scenario: buildScenario(lab, recipeWithAnswer(lab, task, first, answer)), play: true })
+    setSpeed(task.speed ?? 1)
+    useSession.setState({ pauseAt: { time: first.until, event: LAST_EVENT } })
+  }
+}
+
+/** Pauses a preview at its end. Returns a function that stops watching. */
+export const pauseAtPreviewEnd = (): (() => void) =>
+  useSession.subscribe(({ frame, pauseAt }, before) => {
+    // The frame of the previous run stays until this one has opened.
+    if (!pauseAt || frame === before.frame || frame?.position.time !== pauseAt.time) return
+    useSession.setState({ pauseAt: undefined })
+    pause()
+  })

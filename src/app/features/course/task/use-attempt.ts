@@ -1,0 +1,115 @@
+import { useEffect, useMemo, useRef, useState } from 'react'
+import type { Millis } from '../../../../base/units.ts'
+import type { TaskAnswer } from '../../../../contract/course-task.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import type { CourseTask } from '../../../../contract/task-kinds.ts'
+import type { TaskVerdict } from '../../../../scenario/task-run.ts'
+import { useProgress } from '../../../state/progress.ts'
+import { type JobState, useBackgroundJob } from '../../../state/use-job.ts'
+import { taskLink } from '../../sequence/sequence.ts'
+import { readOwnAnswer, saveAnswer, saveSolution } from './saved-work.ts'
+import { pauseAtPreviewEnd, previewAnswer, showRun, type TaskRun } from './task-run.ts'
+
+/** The pause in editing after which the run restarts with the new answer. */
+const PREVIEW_DELAY: Millis = 300
+
+/** An answer that is shown in place of the learner's own. Changes to it are not saved until it is kept. */
+export interface OtherAnswer {
+  readonly source: 'reference' | 'link' | 'starter'
+  readonly answer: TaskAnswer
+}
+
+/** The learner's work on one task. */
+export interface Attempt {
+  readonly lab: AnyLab
+  readonly task: CourseTask
+  /** The answer on screen. */
+  readonly answer: TaskAnswer
+  readonly source: OtherAnswer['source'] | 'own'
+  /** The verdict on `answer`. It is undefined as soon as the answer differs from the one that was checked. */
+  readonly verdict: TaskVerdict | undefined
+  readonly job: JobState
+  /** Whether the page shows a run of this task. */
+  readonly hasRun: boolean
+  /** The number of hints that are shown. */
+  readonly hints: number
+  readonly setHints: (count: number) => void
+  readonly change: (answer: TaskAnswer) => void
+  readonly check: () => void
+  readonly show: (run: TaskRun) => void
+  /** Shows another answer, or the learner's own again. */
+  readonly view: (other: OtherAnswer | undefined) => void
+  /** Makes the answer on screen the learner's own. */
+  readonly keep: () => void
+}
+
+const NO_DESIGNS = {}
+
+function useOwnAnswer(lab: AnyLab, task: CourseTask): TaskAnswer {
+  const tasks = useProgress(({ labs }) => labs[lab.id]?.tasks)
+  const designs = useProgress(({ labs }) => labs[lab.id]?.designs ?? NO_DESIGNS)
+  return useMemo(() => readOwnAnswer(lab, task, { designs, ...(tasks && { tasks }) }), [lab, task, tasks, designs])
+}
+
+/** Keeps the run in step with the answer. Returns a function that cancels a preview that is still waiting. */
+function usePreview(lab: AnyLab, task: CourseTask, answer: TaskAnswer): () => void {
+  const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
+  // An answer is read anew whenever progress changes, so only its text shows whether it has changed.
+  const text = JSON.stringify(answer)
+  useEffect(pauseAtPreviewEnd, [])
+  useEffect(() => {
+    const preview = (): void => previewAnswer(lab, task, JSON.parse(text) as TaskAnswer)
+    timer.current = setTimeout(preview, timer.current === undefined ? 0 : PREVIEW_DELAY)
+    return () => clearTimeout(timer.current)
+  }, [lab, task, text])
+  return () => clearTimeout(timer.current)
+}
+
+/** Holds the answer to a task, saves it, and checks it on request. `shared` is the answer from a link. */
+export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | undefined): Attempt {
+  const own = useOwnAnswer(lab, task)
+  const [other, setOther] = useState<OtherAnswer | undefined>(shared && { source: 'link', answer: shared })
+  const [checked, setChecked] = useState<{ readonly identity: string; readonly verdict: TaskVerdict }>()
+  const [hasRun, setHasRun] = useState(task.kind !== 'table')
+  const [hints, setHints] = useState(0)
+  const job = useBackgroundJob()
+  const answer = other?.answer ?? own
+  const source = other?.source ?? 'own'
+  const identity = `${source} ${JSON.stringify(answer)}`
+  const latest = useRef(identity)
+  latest.current = identity
+  const cancelPreview = usePreview(lab, task, answer)
+  const show = (run: TaskRun): void => {
+    cancelPreview()
+    showRun(lab, task, run)
+    setHasRun(true)
+  }
+  const check = (): void => {
+    setChecked(undefined)
+    job.start({ kind: 'check', lab: lab.id, task: task.key, answer }, (result) => {
+      if (result.kind !== 'check') return
+      const { verdict } = result
+      if (verdict.passed && source === 'own') saveSolution(lab, task, answer)
+      if (latest.current !== identity) return
+      setChecked({ identity, verdict })
+      if (verdict.run) show(verdict.run)
+    })
+  }
+  const view = (next: OtherAnswer | undefined): void => {
+    setOther(next)
+    setChecked(undefined)
+    history.replaceState(history.state, '', taskLink(lab.id, task.key))
+  }
+  const change = (next: TaskAnswer): void => {
+    if (JSON.stringify(next) === JSON.stringify(answer)) return
+    setChecked(undefined)
+    if (other) setOther({ ...other, answer: next })
+    else saveAnswer(lab.id, task, next)
+  }
+  const keep = (): void => {
+    saveAnswer(lab.id, task, answer)
+    view(undefined)
+  }
+  const verdict = checked?.identity === identity ? checked.verdict : undefined
+  return { lab, task, answer, source, verdict, job, hasRun, hints, setHints, change, check, show, view, keep }
+}

@@ -1,0 +1,87 @@
+import './sequence.css'
+import { ChevronDown } from 'lucide-react'
+import { ToneShape } from '../../../view/ToneShape.tsx'
+import { useProgress } from '../../state/progress.ts'
+import { Menu } from '../../ui/Menu.tsx'
+import {
+  describeSequence,
+  findNextStep,
+  isAt,
+  listSequence,
+  type SequenceItem,
+  type SequencePlace,
+} from './sequence.ts'
+
+interface SequenceProps {
+  readonly lab: string
+  readonly place: SequencePlace
+}
+
+/** One segment for each item of a sequence, filled once it is done. */
+export function SequenceBar({
+  items,
+  place,
+}: {
+  readonly items: readonly SequenceItem[]
+  readonly place?: SequencePlace
+}) {
+  return (
+    <span className="sequence-bar" aria-hidden>
+      {items.map((item) => (
+        <span key={item.link} data-done={item.done} data-current={(place && isAt(item, place)) || undefined} />
+      ))}
+    </span>
+  )
+}
+
+/** The progress through a lab's lesson, tasks and challenges, with a menu that opens any of them. */
+export function SequenceMenu({ lab, place }: SequenceProps) {
+  const items = listSequence(lab, useProgress())
+  const status = describeSequence(items)
+  return (
+    <Menu
+      label={`${status}: lesson, tasks and challenges`}
+      className="button plain sequence-button"
+      align="end"
+      button={
+        <>
+          <SequenceBar items={items} place={place} />
+          {status}
+          <ChevronDown size={14} strokeWidth={1.75} aria-hidden />
+        </>
+      }
+      items={items.map((item) => ({
+        key: item.link,
+        label: item.label,
+        ...(item.done && { note: 'Done' }),
+        checked: isAt(item, place),
+        onSelect: () => location.assign(item.link),
+      }))}
+    />
+  )
+}
+
+/** The link to what follows a finished item. */
+export function NextStepLink({ lab, place }: SequenceProps) {
+  const { label, link } = findNextStep(lab, useProgress(), place)
+  return (
+    <a className="button primary sequence-next" href={link}>
+      {label}
+    </a>
+  )
+}
+
+/** Links to the tasks and challenges in which a design is checked. */
+export function DesignLinks({ lab }: { readonly lab: string }) {
+  const items = listSequence(lab, useProgress()).filter(({ slot }) => slot !== undefined)
+  return (
+    <nav className="sequence-links" aria-label="Tasks and design challenges">
+      {items.map(({ link, label, done }) => (
+        <a key={link} href={link}>
+          <ToneShape tone={done ? 'fine' : 'idle'} /> {label}
+          {done && <span className="unseen">, done</span>}
+        </a>
+      ))}
+    </nav>
+  )
+}

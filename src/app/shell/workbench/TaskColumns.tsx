@@ -1,0 +1,145 @@
+import './step-columns.css'
+import './task-columns.css'
+import { DESIGN, designOf } from '../../../contract/design-slot.ts'
+import type { AnyLab } from '../../../contract/lab.ts'
+import { findViewTab } from '../../../contract/layout.ts'
+import { findStepPicture } from '../../../contract/step-screen.ts'
+import type { CourseTask } from '../../../contract/task-kinds.ts'
+import { TaskTable } from '../../features/course/TaskTable.tsx'
+import { type AttemptProps, TaskBrief, TaskHints } from '../../features/course/task/TaskBrief.tsx'
+import { AnswerBanner, revealRun, TaskCheck } from '../../features/course/task/TaskCheck.tsx'
+import { DesignWorkspace } from '../../features/design/DesignWorkspace.tsx'
+import type { SequenceItem } from '../../features/sequence/sequence.ts'
+import { CaptionBar } from '../../features/stage/CaptionBar.tsx'
+import { StepResults } from '../../features/stage/StepResults.tsx'
+import { StepDiagram, StepPictures } from '../../features/stage/StepStage.tsx'
+import { useSession } from '../../state/session.ts'
+import { useViewData } from '../../state/use-view-tab.ts'
+import { lazyComponent } from '../../ui/lazy.tsx'
+
+const WhyPanel = lazyComponent('The explanation', () => import('../../features/inspect/WhyPanel.tsx'))
+
+/** The height of the chart below the design editor, in pixels. */
+const LOW_CHART_HEIGHT = 150
+
+interface TaskColumnsProps extends AttemptProps {
+  readonly item: SequenceItem
+  /** The lab of the task's run, with the learner's design installed. Undefined while no run is shown. */
+  readonly running: AnyLab | undefined
+  readonly stacked: boolean
+}
+
+/** A task's problem and verdict beside the thing to complete and its run. On a phone, the verdict follows the work. */
+export function TaskColumns({ attempt, item, running, stacked }: TaskColumnsProps) {
+  const { task } = attempt
+  const brief = <TaskBrief attempt={attempt} item={item} />
+  const hints = <TaskHints attempt={attempt} />
+  const check = <TaskCheck attempt={attempt} item={item} />
+  const run = running && <Run lab={running} task={task} stacked={stacked} />
+  const work = (
+    <>
+      <AnswerBanner attempt={attempt} />
+      <Work attempt={attempt} />
+    </>
+  )
+  if (stacked) {
+    return (
+      <div id="main" className="task-stack step-stack" data-kind={task.kind} tabIndex={-1}>
+        {brief}
+        {work}
+        {hints}
+        {check}
+        {run}
+      </div>
+    )
+  }
+  return (
+    <div className="task-columns" data-kind={task.kind}>
+      <section className="task-side" aria-label="Task">
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
+        <div className="task-text" tabIndex={0}>
+          {brief}
+          {hints}
+        </div>
+        {check}
+      </section>
+      <div id="main" className="task-main" tabIndex={-1}>
+        {work}
+        {run}
+      </div>
+    </div>
+  )
+}
+
+/** The diagram or table that the learner completes. Settings are beside the problem instead. */
+function Work({ attempt: { lab, task, answer, source, verdict, change, check, show } }: AttemptProps) {
+  if (task.kind === 'settings') return null
+  return (
+    <section className="task-work" aria-label="Your answer">
+      {task.kind === 'diagram' ? (
+        <DesignWorkspace
+          key={source}
+          lab={lab}
+          text={designOf(answer)}
+          onChange={(text) => change({ ...answer, [DESIGN]: text })}
+          onRun={check}
+        />
+      ) : (
+        <TaskTable
+          lab={lab}
+          task={task}
+          answer={answer}
+          verdict={verdict}
+          showReference={source === 'reference'}
+          onChange={change}
+          onShowRun={(run) => {
+            show(run)
+            revealRun()
+          }}
+        />
+      )}
+    </section>
+  )
+}
+
+interface RunProps {
+  readonly lab: AnyLab
+  readonly task: CourseTask
+  readonly stacked: boolean
+}
+
+/** The task's run: what its screen declares. The editor already draws a learner's diagram. */
+function Run({ lab, task, stacked }: RunProps) {
+  const { kind, screen } = task
+  const picture = kind === 'diagram' ? undefined : findStepPicture(lab, screen)
+  const tab = picture ?? findViewTab(lab, kind === 'diagram' ? DESIGN : screen.diagram || undefined)
+  const explaining = useSession((state) => state.pinned !== undefined)
+  useViewData(lab, tab)
+  return (
+    <div className="task-run">
+      {kind !== 'diagram' && (
+        <section className="stage step-stage" aria-label="Simulation">
+          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
+          <div id="view" className="stage-body" tabIndex={0}>
+            {picture && <StepPictures lab={lab} step={task} tab={picture} compared={false} />}
+            <StepDiagram lab={lab} step={task} natural={stacked} />
+          </div>
+          <CaptionBar tab={tab} />
+        </section>
+      )}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
+      <section id="results-column" className="step-results" aria-label="Run results" tabIndex={0}>
+        {explaining ? (
+          <WhyPanel lab={lab} />
+        ) : (
+          <StepResults
+            lab={lab}
+            step={task}
+            compared={false}
+            {...(kind === 'diagram' && { height: LOW_CHART_HEIGHT })}
+          />
+        )}
+      </section>
+    </div>
+  )
+}

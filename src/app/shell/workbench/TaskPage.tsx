@@ -1,0 +1,97 @@
+import { useEffect, useState } from 'react'
+import type { TaskAnswer } from '../../../contract/course-task.ts'
+import type { AnyLab } from '../../../contract/lab.ts'
+import type { CourseTask } from '../../../contract/task-kinds.ts'
+import { type OpenedTask, openTask } from '../../features/course/task/open-task.ts'
+import { TaskShare } from '../../features/course/task/TaskShare.tsx'
+import { useAttempt } from '../../features/course/task/use-attempt.ts'
+import { PageBar } from '../../features/navigation/PageBar.tsx'
+import { PlaybackBar } from '../../features/playback/PlaybackBar.tsx'
+import { listSequence, type SequenceItem } from '../../features/sequence/sequence.ts'
+import { createRunLink } from '../../state/bookmark.ts'
+import { getLoadedLab } from '../../state/loaded-labs.ts'
+import { getHashQuery } from '../../state/navigation.ts'
+import { STACKED_LAYOUT_QUERY } from '../../state/panels.ts'
+import { nextTransition, previousTransition, togglePlayback } from '../../state/playback.ts'
+import { useProgress } from '../../state/progress.ts'
+import { useSession } from '../../state/session.ts'
+import { setPageShortcuts } from '../../state/shortcuts.ts'
+import { useMediaQuery } from '../../ui/use-media.ts'
+import { StepTopBar } from './StepTopBar.tsx'
+import { TaskColumns } from './TaskColumns.tsx'
+
+/** The page of a task or design challenge. */
+export default function TaskPage({ id }: { readonly id: string }) {
+  const lab = getLoadedLab(id)
+  const [opened, setOpened] = useState<OpenedTask | { readonly failure: unknown }>()
+  useEffect(() => {
+    if (lab) openTask(lab, new URLSearchParams(getHashQuery())).then(setOpened, (failure) => setOpened({ failure }))
+  }, [lab])
+  if (!lab || !opened) return <p className="starting">Loading…</p>
+  // The page's error boundary offers to retry.
+  if ('failure' in opened) throw opened.failure
+  const { task, shared } = opened
+  const item = listSequence(id, useProgress.getState()).find(
+    ({ kind, key }) => kind !== 'challenge' && key === task?.key,
+  )
+  if (task && item) return <TaskScreen lab={lab} task={task} item={item} shared={shared} />
+  return (
+    <div className="page">
+      <PageBar />
+      <main id="main" className="text-page" tabIndex={-1}>
+        <h1>Unknown task</h1>
+        <p>
+          This link names a task that the lab “{lab.title}” does not have.{' '}
+          <a href={`#/course?item=${id}`}>See its tasks in the course</a>.
+        </p>
+      </main>
+    </div>
+  )
+}
+
+interface TaskScreenProps {
+  readonly lab: AnyLab
+  readonly task: CourseTask
+  readonly item: SequenceItem
+  readonly shared: TaskAnswer | undefined
+}
+
+function openWorkbench(): void {
+  const link = createRunLink(useSession.getState())
+  if (link !== undefined) location.assign(`#${link}`)
+}
+
+function TaskScreen({ lab, task, item, shared }: TaskScreenProps) {
+  const attempt = useAttempt(lab, task, shared)
+  const stacked = useMediaQuery(STACKED_LAYOUT_QUERY)
+  const [sharing, setSharing] = useState(false)
+  const running = useSession((state) => (attempt.hasRun ? state.lab : undefined))
+  useEffect(() => {
+    document.title = `${item.label} · Setpoint`
+    scrollTo(0, 0)
+    document.querySelector<HTMLElement>('.task-brief > .headline')?.focus({ preventScroll: true })
+  }, [item.label])
+  useEffect(
+    () =>
+      attempt.hasRun
+        ? setPageShortcuts({ ' ': togglePlayback, '>': nextTransition, '<': previousTransition })
+        : undefined,
+    [attempt.hasRun],
+  )
+  const tools = [
+    { key: 'share', label: 'Share', onSelect: () => setSharing(true) },
+    { key: 'restart', label: 'Start over', onSelect: () => attempt.view({ source: 'starter', answer: task.starter }) },
+    ...(running ? [{ key: 'workbench', label: 'Open in the workbench', onSelect: openWorkbench }] : []),
+  ]
+  return (
+    <div className={stacked ? 'workbench stacked' : 'workbench'} data-step-screen>
+      <StepTopBar lab={lab} compact={stacked} place={item} tools={tools} />
+      <main aria-label={lab.title}>
+        <h1 className="unseen">{lab.title}</h1>
+        <TaskColumns attempt={attempt} item={item} running={running} stacked={stacked} />
+      </main>
+      <div className="workbench-footer">{running && <PlaybackBar lab={running} compact={stacked} simple />}</div>
+      {sharing && <TaskShare attempt={attempt} onClose={() => setSharing(false)} />}
+    </div>
+  )
+}

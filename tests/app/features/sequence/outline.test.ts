@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest'
+import { tasks as titles } from '../../../../src/app/features/course/tasks.ts'
+import type { OutlineEntry } from '../../../../src/app/features/sequence/sequence.ts'
+import { withDesignChallenges } from '../../../../src/contract/design-challenge.ts'
+import { designOf } from '../../../../src/contract/design-slot.ts'
+import type { AnyLab } from '../../../../src/contract/lab.ts'
+import { checkTask } from '../../../../src/experiment/task-check.ts'
+import { loadLabs } from '../../../../src/labs/catalog.ts'
+import { loadTasks } from '../../../../src/labs/task-catalog.ts'
+
+const labs = await Promise.all(
+  (await loadLabs()).map(async (lab) => ({ lab, tasks: withDesignChallenges(lab, await loadTasks(lab.id)) })),
+)
+
+const slotTasksOf = (lab: AnyLab) => (lab.designSlot?.all() ?? []).flatMap(({ tasks }) => tasks)
+
+function outlineOf({ lab, tasks }: (typeof labs)[number]): readonly OutlineEntry[] {
+  const entries = tasks.map((task): OutlineEntry => {
+    const { key } = task
+    const numbered = titles.find(({ number }) => number === key)
+    const { title = '' } = numbered ?? slotTasksOf(lab).find((each) => each.key === key) ?? {}
+    const keys = task.kind === 'diagram' ? task.requirements.map((requirement) => requirement.key) : []
+    const isFromSlot = keys.length > 0 && keys.every((name) => slotTasksOf(lab).some((each) => each.key === name))
+    const slot = task.kind === 'diagram' && lab.designSlot?.selectedBy(designOf(task.reference)).title
+    return {
+      kind: numbered ? 'task' : 'design',
+      key,
+      title,
+      ...(slot && { slot }),
+      ...(isFromSlot && { designs: keys.join(' ') }),
+    }
+  })
+  return [
+    ...entries.filter(({ kind }) => kind === 'task'),
+    ...lab.challenges.map(({ key, title }) => ({ kind: 'challenge', key, title })),
+    ...entries.filter(({ kind }) => kind === 'design'),
+  ]
+}
+
+test('the page lists the current tasks and challenges of every lab (update them with -u)', async () => {
+  const outline = Object.fromEntries(labs.map((each) => [each.lab.id, outlineOf(each)]))
+  await expect(`${JSON.stringify(outline, undefined, 2)}\n`).toMatchFileSnapshot(
+    '../../../../src/app/features/sequence/outline.json',
+  )
+})
+
+test('every task of a design slot is in the sequence', () => {
+  for (const { lab, tasks } of labs) {
+    const required = tasks.flatMap((task) => (task.kind === 'diagram' ? task.requirements.map(({ key }) => key) : []))
+    const keys = slotTasksOf(lab).map(({ key }) => key)
+    expect(required).toEqual(expect.arrayContaining(keys))
+  }
+})
+
+test('a design challenge starts from the previous solution, which fails it', () => {
+  const { lab, tasks } = labs[0]!
+  const task = tasks.find(({ key }) => key === 'backoff')!
+  expect(designOf(task.starter)).toBe(slotTasksOf(lab).at(-2)?.solution)
+  expect([task.starter, task.reference].map((answer) => checkTask(lab, task, answer).passed)).toEqual([false, true])
+})

@@ -1,0 +1,75 @@
+// @vitest-environment happy-dom
+import { beforeEach, expect, test } from 'vitest'
+import { restoreBackup, serializeBackup } from '../../src/app/features/backup/backup-file.ts'
+import { readOwnAnswer, saveAnswer, saveSolution } from '../../src/app/features/course/task/saved-work.ts'
+import { listSequence } from '../../src/app/features/sequence/sequence.ts'
+import { selectLabProgress, updateProgress, useProgress } from '../../src/app/state/progress.ts'
+import type { CourseTask } from '../../src/contract/task-kinds.ts'
+import { labIds } from '../../src/labs/catalog.ts'
+import { circuitBreaker as lab } from '../../src/labs/circuit-breaker/lab.ts'
+import { loadTasks } from '../../src/labs/task-catalog.ts'
+import names3 from './releases/91b75473/names.json' with { type: 'json' }
+import storage3 from './releases/91b75473/storage.json' with { type: 'json' }
+import names2 from './releases/3913a87/names.json' with { type: 'json' }
+import storage2 from './releases/3913a87/storage.json' with { type: 'json' }
+
+const [machine, , threads] = (await loadTasks(lab.id)) as [CourseTask, CourseTask, CourseTask]
+
+const clear = (): void => useProgress.setState({ labs: {} })
+const own = (task: CourseTask) => readOwnAnswer(lab, task, selectLabProgress(useProgress.getState(), lab.id))
+const doneIn = (id: string): readonly string[] =>
+  listSequence(id, useProgress.getState()).flatMap(({ kind, key, done }) => (done ? [`${kind} ${key}`.trim()] : []))
+
+beforeEach(clear)
+
+test.each([storage2, storage3])(
+  'a released backup keeps its finished lesson, and its tasks start fresh',
+  ({ backup }) => {
+    restoreBackup(JSON.stringify(backup))
+    expect(doneIn(lab.id)).toContain('lesson')
+    expect(own(machine)).toEqual(machine.starter)
+  },
+)
+
+type ReleasedNames = Readonly<Record<string, { readonly designTasks?: string[]; readonly challenges?: string[] }>>
+
+test.each<ReleasedNames>([names2, names3])('whatever was solved in a release is done in the sequence', (labs) => {
+  expect(labs[lab.id]?.designTasks).toContain('backoff')
+  for (const [id, { designTasks = [], challenges = [] }] of Object.entries(labs)) {
+    if (!labIds.includes(id)) continue
+    updateProgress(id, {
+      designs: Object.fromEntries(designTasks.map((key) => [key, 'a design'])),
+      solved: Object.fromEntries(challenges.map((key) => [key, {}])),
+    })
+    const items = listSequence(id, useProgress.getState())
+    expect(items.filter(({ designs, done }) => designs !== undefined && !done)).toEqual([])
+    expect(doneIn(id)).toEqual(expect.arrayContaining(challenges.map((key) => `challenge ${key}`)))
+  }
+})
+
+test('a design that passed part of a task becomes its answer, and passing all parts solves it', () => {
+  updateProgress(lab.id, { designs: { stop: 'first', return: 'second' } })
+  expect(own(machine)).toEqual({ design: 'second' })
+  expect(doneIn(lab.id)).toEqual([])
+  updateProgress(lab.id, { designs: { stop: 'first', return: 'second', probe: 'third' } })
+  expect(doneIn(lab.id)).toEqual(['task 1.1'])
+})
+
+test('a backup restores answers and solutions, and never replaces an answer', () => {
+  saveSolution(lab, threads, threads.reference)
+  saveAnswer(lab.id, threads, { ...threads.reference, threads: 3 })
+  saveAnswer(lab.id, machine, { design: 'theirs' })
+  const backup = serializeBackup()
+  clear()
+  saveAnswer(lab.id, machine, { design: 'mine' })
+  expect(restoreBackup(backup)).toMatchObject({
+    done: expect.stringMatching(/^Restored 1 task answer\. Skipped 1 task answer,/),
+  })
+  expect([own(machine), own(threads)]).toEqual([{ design: 'mine' }, { ...threads.reference, threads: 3 }])
+  expect(doneIn(lab.id)).toEqual(['task 1.3'])
+})
+
+test('work in an unknown format is not read as an answer', () => {
+  updateProgress(lab.id, { tasks: { '1.1': { version: 2, answer: { design: 'newer' } } } })
+  expect(own(machine)).toEqual(machine.starter)
+})
