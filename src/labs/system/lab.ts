@@ -24,7 +24,7 @@ export const system = defineDerivedLab({
     'Threads share their replica’s cores equally. There is no switching cost, memory, garbage collection or noisy neighbour.',
     'Networks have a fixed latency and no bandwidth limit, connection pools or packet loss.',
     'Cache keys are equally popular, and cached data never changes.',
-    'Readiness changes reach every load balancer at once, and health probes are suspended until a replica has started.',
+    'All callers learn of an endpoint change at the same time, and a replica that has gone refuses connections at once.',
     'There are no message queues, background jobs, zones or replicated data.',
   ],
 })

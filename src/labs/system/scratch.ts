@@ -9,6 +9,10 @@ services:
     workers: 32
     queue: 100
     serviceTime: 10ms
+    # Replicas start and stop as they do in Kubernetes.
+    startupProbe: false
+    endpointDelay: 2s
+    terminationGracePeriod: 30s
 `
 
 /** The smallest useful system, as a starting point for the user's own. */

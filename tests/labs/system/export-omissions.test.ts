@@ -28,7 +28,11 @@ services:
     startupTime: 20s
     rateLimit: { rate: 300 }
     loadShedding: { policy: codel }
-    autoscaler: { min: 2, max: 8 }
+    endpointDelay: 2s
+    preStop: 3s
+    terminationGracePeriod: 40s
+    autoscaler: { min: 2, max: 8, metricDelay: 15s }
+    startupProbe: {}
     readinessProbe: {}
     livenessProbe: {}
     rollingUpdate: {}

@@ -88,14 +88,7 @@ test('what is missing and what is ignored are both listed', async () => {
   const { missing, report, text } = await read(manifests)
   expect(missing.join('\n')).toMatch(/Traffic to web[\s\S]*workers[\s\S]*service time[\s\S]*Calls/)
   for (const item of missing) expect(text).toContain(`# - ${item}`)
-  for (const part of [
-    'CronJob backup',
-    'minReadySeconds',
-    'startupProbe',
-    'limits.memory',
-    'istio-proxy',
-    'Ignored: memory',
-  ])
+  for (const part of ['CronJob backup', 'minReadySeconds', 'limits.memory', 'istio-proxy', 'Ignored: memory'])
     expect(report).toContain(part)
 })
 
@@ -181,13 +174,33 @@ test('a CPU request does not limit the CPU, with or without an HPA', async () =>
   ])
 })
 
-test('an import says which delays of a cluster are assumed away', async () => {
-  const { notices } = await read(manifests.replace(/ +startupProbe.*\n/, ''))
-  for (const assumption of [
-    'There is no startupProbe',
-    'Real endpoints lag',
-    'Real metrics are',
-    'without a grace period',
-  ])
+test('an import has the delays of a cluster, and says which it assumes', async () => {
+  const { notices, service } = await read(manifests.replace(/ +startupProbe.*\n/, ''))
+  expect(service('web')).toMatchObject({
+    startupProbe: false,
+    endpointDelay: 2000,
+    terminationGracePeriod: 30_000,
+    autoscaler: { metricDelay: 15_000 },
+  })
+  for (const assumption of ['There is no startupProbe', '“endpointDelay”', '“metricDelay”'])
     expect(notices).toContainEqual(expect.stringContaining(assumption))
 })
+
+test.each(['{ sleep: { seconds: 7 } }', '{ exec: { command: [sh, -c, sleep 7] } }'])(
+  'the startup probe, the grace period and the preStop hook %s are imported',
+  async (hook) => {
+    const text = manifests
+      .replace('      containers:', '      terminationGracePeriodSeconds: 0\n      containers:')
+      .replace(
+        '          startupProbe: {',
+        `          lifecycle: { preStop: ${hook} }\n          startupProbe: { failureThreshold: 9,`,
+      )
+    const { report, service } = await read(text)
+    expect(service('web')).toMatchObject({
+      startupProbe: { failureThreshold: 9 },
+      preStop: 7000,
+      terminationGracePeriod: 0,
+    })
+    expect(report).not.toMatch(/startupProbe|lifecycle|terminationGrace/)
+  },
+)

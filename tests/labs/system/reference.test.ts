@@ -69,11 +69,11 @@ function describeSection(section: Section, path: string, level: string, seen: Se
       describeDefault(field),
       describeField(field),
     ]),
-    ...nested.map(([key, { label }]) => [
+    ...nested.map(([key, { label, whenFalse }]) => [
       `\`${key}\``,
-      'Mapping',
+      whenFalse ? 'Mapping or `false`' : 'Mapping',
       '',
-      `See [${label}](#${label.toLowerCase().replaceAll(' ', '-')}).`,
+      `See [${label}](#${label.toLowerCase().replaceAll(' ', '-')}).${whenFalse ? ` \`false\`: ${whenFalse}` : ''}`,
     ]),
   ]
   return [

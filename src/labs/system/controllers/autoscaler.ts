@@ -34,8 +34,36 @@ function samplePod(control: Control, pod: Pod, metric: AutoscalerSpec['metric'])
   pod.lastReading = replicaOf(control, pod).phase === 'crashed' ? undefined : reading
   if (!last) return undefined
   const window = now - last.at
+  if (window === 0) return undefined
   const scale = metric === 'cpu' ? FULL * control.config.capacityPerRequest : FULL
   return { value: Math.round((scale * (reading[metric] - last[metric])) / window), at: now, window }
+}
+
+/** Takes the samples that an evaluation will see after the metric delay. */
+export function scrape(control: Control, { metric }: AutoscalerSpec): void {
+  for (const pod of listPods(control.workload)) {
+    const sample = samplePod(control, pod, metric)
+    if (sample) pod.samples.push(sample)
+  }
+}
+
+/** Returns the newest sample of a pod that is at least as old as the metric delay. */
+function readSample(control: Control, pod: Pod, { metric, metricDelay = 0 }: AutoscalerSpec): PodSample | undefined {
+  const { samples } = pod
+  if (metricDelay === 0) {
+    samples.length = 0
+    return samplePod(control, pod, metric)
+  }
+  const newest = samples.findLastIndex(({ at }) => Math.round(control.now - at - metricDelay) >= 0)
+  if (newest < 0) return undefined
+  samples.splice(0, newest)
+  return samples[0]
+}
+
+/** Schedules the next evaluation, and a scrape that precedes this or a later evaluation by exactly the metric delay. */
+export function scheduleEvaluation(control: Control, { metricDelay = 0, period }: AutoscalerSpec): void {
+  if (metricDelay > 0) control.schedule(control.now + period - (metricDelay % period), { kind: 'scrape' })
+  control.schedule(control.now + period, { kind: 'autoscale' })
 }
 
 function describePod(control: Control, pod: Pod): HpaPod {
@@ -58,11 +86,11 @@ export function autoscale(control: Control, config: AutoscalerSpec): void {
     current: workload.desired,
     existing: pods.length,
     pods: pods.map((pod) => describePod(control, pod)),
-    measurements: [{ kind: 'perPod', samples: pods.map((pod) => samplePod(control, pod, config.metric)) }] as const,
+    measurements: [{ kind: 'perPod', samples: pods.map((pod) => readSample(control, pod, config)) }] as const,
   }
   const { desired, metrics } = evaluateHpa(workload.hpa, hpaSpec(config), defaultControllerFlags, input, now)
   control.record('autoscaler', workload.hpa.trail)
   workload.desired = desired
   workload.utilisation = (metrics[0]?.ratio ?? NaN) * config.target
-  control.schedule(now + config.period, { kind: 'autoscale' })
+  scheduleEvaluation(control, config)
 }

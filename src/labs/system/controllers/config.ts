@@ -13,15 +13,19 @@ const defaultRollingUpdate: RollingUpdateSpec = {
 export function workloadConfig(service: ServiceSpec): WorkloadConfig {
   const { autoscaler, livenessProbe, readinessProbe, rollingUpdate = defaultRollingUpdate, startupTime } = service
   const { maxSurge, maxUnavailable } = rollingUpdate
-  const { cores, cpuRequest, workers } = service
+  const { cores, cpuRequest, startupProbe, workers } = service
   return {
     autoscaler,
     capacityPerRequest: cpuRequest === undefined ? 1 : (cores ?? workers) / cpuRequest,
     startupTime,
+    assumesStartupProbe: startupProbe === undefined,
+    endpointDelay: service.endpointDelay,
+    preStop: service.preStop ?? 0,
+    gracePeriod: service.terminationGracePeriod,
     container: {
       backOff: backOffDefaults,
       probes: {
-        startup: probeRule('startup', probeDefaults),
+        ...(startupProbe !== false && { startup: probeRule('startup', { ...probeDefaults, ...startupProbe }) }),
         ...(readinessProbe && { readiness: probeRule('readiness', { ...probeDefaults, ...readinessProbe }) }),
         ...(livenessProbe && { liveness: probeRule('liveness', { ...probeDefaults, ...livenessProbe }) }),
       },

@@ -1,8 +1,9 @@
 import type { Millis } from '../../../base/units.ts'
 import { applyCommand, isReleasing, reconcile } from '../../../engines/rollout/rollout.ts'
 import type { ReplicaSet, Rollout, RolloutConfig } from '../../../engines/rollout/state.ts'
-import { createPod, replicaOf, terminatePod } from './pods.ts'
+import { createPod, replicaOf } from './pods.ts'
 import { isActive } from './pool.ts'
+import { terminatePod } from './termination.ts'
 import { type Control, listPods, type Pod, type Release, type Workload } from './workload.ts'
 
 /** How often a release in progress is checked against its progress deadline. */
@@ -62,7 +63,7 @@ function removeSurplus(control: Control, set: ReplicaSet): void {
 /** Creates a replica set's missing pods. If terminating pods occupy the free slots, the rest follow when they exit. */
 function addMissing(control: Control, set: ReplicaSet): void {
   const missing = set.desired - podsOf(control, set).length
-  const free = control.pool.replicas.filter(({ phase }) => phase === 'absent')
+  const free = control.pool.replicas.filter(({ isRouted, phase }) => phase === 'absent' && !isRouted)
   for (const { slot } of free.slice(0, Math.max(0, missing))) createPod(control, slot, set.version)
 }
 

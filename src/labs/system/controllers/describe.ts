@@ -6,6 +6,12 @@ export function describeControlStep(step: ControlStep): string {
   switch (step.kind) {
     case 'autoscale':
       return 'The autoscaler evaluated its metric'
+    case 'scrape':
+      return 'The replicas’ utilisation was collected for the autoscaler'
+    case 'endpointRemoval':
+      return `The endpoint delay of replica ${step.slot + 1} elapsed`
+    case 'stop':
+      return `Container ${step.pod}, which had failed a probe, was checked for unfinished requests`
     case 'rolloutTick':
       return 'The release was checked against its progress deadline'
     case 'crash':

@@ -1,6 +1,7 @@
 import { runDeadline } from '../../../engines/health/check.ts'
 import { completeProbe, probeReadinessNow, tickProbe, timeOutProbe } from '../../../engines/health/kubelet.ts'
-import { exitProcess, publish } from './pods.ts'
+import { publish, replicaOf } from './pods.ts'
+import { killContainer } from './termination.ts'
 import type { Control, HealthProbe, Pod, ProbeRun } from './workload.ts'
 
 /** Sends run number `run` of a probe and starts its timer. The kubelet engine returns 0 when there is none to send. */
@@ -9,7 +10,7 @@ function send(control: Control, pod: Pod, probe: HealthProbe, run: number): void
   if (run === 0 || !rule) return
   const sent: ProbeRun = { slot: pod.slot, pod: pod.id, probe, run }
   control.schedule(runDeadline(pod.container.workers[probe].check, rule), { kind: 'probeTimeout', ...sent })
-  if (probe === 'readiness' && pod.release.failsReadiness)
+  if (!replicaOf(control, pod).isListening || (probe === 'readiness' && pod.release.failsReadiness))
     control.schedule(control.now, { kind: 'probeResponse', passed: false, ...sent })
   else control.sendProbe(sent)
 }
@@ -44,15 +45,19 @@ export function finishProbe(
     control.schedule(deadline, { kind: 'probeTimeout', slot: pod.slot, pod: pod.id, probe, run })
     return
   }
+  const { started, state } = container
   const next =
     result === 'timeout'
       ? timeOutProbe(container, config.container, probe, run, now)
       : completeProbe(container, config.container, probe, run, result, now)
-  if (check.last !== 'pass') workload.probeFailures += 1
+  // A probe that is refused during startup is expected, unless it counts towards a liveness kill.
+  const isExpected = probe !== 'liveness' && replicaOf(control, pod).phase === 'starting'
+  if (check.last !== 'pass' && !isExpected) workload.probeFailures += 1
   control.record('pods', container.trail)
-  if (container.state === 'stopping') exitProcess(control, pod)
+  if (container.state === 'stopping' && state !== 'stopping') killContainer(control, pod)
   else {
-    publish(control, pod, 'running')
+    publish(control, pod, replicaOf(control, pod).phase)
     send(control, pod, probe, next)
+    if (container.started && !started) probeReadiness(control, pod)
   }
 }

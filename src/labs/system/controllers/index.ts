@@ -1,15 +1,16 @@
-import { autoscale } from './autoscaler.ts'
+import { autoscale, scheduleEvaluation, scrape } from './autoscaler.ts'
 import { isRolling, reconcileDeployment, startRelease, undoBadRelease } from './deployment.ts'
 import { finishProbe, probeReadiness, runProbe } from './health.ts'
 import {
   adoptReplica,
   crashPods,
-  drainPod,
   finishStartup,
   releaseCrashedPods,
+  removeEndpoint,
   replicaOf,
   startProcess,
 } from './pods.ts'
+import { drainPod, stopContainer } from './termination.ts'
 import type { Control, ControlStep } from './workload.ts'
 
 type PodStep = Extract<ControlStep, { readonly pod: number }>
@@ -18,7 +19,7 @@ type PodStep = Extract<ControlStep, { readonly pod: number }>
 export function startControllers(control: Control): void {
   for (const slot of control.pool.endpoints) adoptReplica(control, slot)
   const { autoscaler } = control.config
-  if (autoscaler) control.schedule(control.now + autoscaler.period, { kind: 'autoscale' })
+  if (autoscaler) scheduleEvaluation(control, autoscaler)
 }
 
 /** Ends a crash, a bad release or both. */
@@ -38,13 +39,17 @@ function handlePodStep(control: Control, step: PodStep): void {
     case 'drain':
       drainPod(control, pod, step.deadline)
       break
+    case 'stop':
+      if (phase !== 'crashed' && step.generation === pod.container.generation)
+        stopContainer(control, pod, step.deadline)
+      break
     case 'restart':
       startProcess(control, pod)
       break
     case 'listening':
       if (phase !== 'starting' || step.generation !== pod.container.generation) break
       finishStartup(control, pod)
-      probeReadiness(control, pod)
+      if (control.config.assumesStartupProbe) probeReadiness(control, pod)
       break
     case 'probeDue':
       runProbe(control, pod, step.probe)
@@ -66,6 +71,8 @@ export function handleControlStep(control: Control, step: ControlStep): void {
     const freedSlot = step.kind === 'drain' && control.workload.pods[step.slot] === undefined
     if (!freedSlot && !(isRolling(control.workload.rollout) && endpoints !== control.pool.endpoints)) return
   } else if (step.kind === 'autoscale') autoscale(control, control.config.autoscaler!)
+  else if (step.kind === 'scrape') scrape(control, control.config.autoscaler!)
+  else if (step.kind === 'endpointRemoval') removeEndpoint(control, step.slot)
   else if (step.kind === 'crash') crashPods(control, step.replicas)
   else if (step.kind === 'release')
     startRelease(control, { errorRate: step.errorRate, failsReadiness: step.failsReadiness })

@@ -1,13 +1,9 @@
 import type { Millis } from '../../../base/units.ts'
 import { createContainer, earliestStartTime, isRunning } from '../../../engines/health/container.ts'
 import { completeProbe, exitContainer, startContainer, tickProbe } from '../../../engines/health/kubelet.ts'
-import { isActive, type Replica, type ReplicaPhase, setReplica } from './pool.ts'
+import { isActive, type Replica, type ReplicaPhase, setReplica, setRouted } from './pool.ts'
 import { type Control, healthProbes, listPods, type Pod } from './workload.ts'
 
-/** Kubernetes' default `terminationGracePeriodSeconds`. */
-const GRACE_PERIOD: Millis = 30_000
-/** How often a terminating pod checks whether its requests have finished. */
-const DRAIN_INTERVAL: Millis = 250
 /** The first pods start long before the run, so that the HPA does not discard their CPU samples as warm-up. */
 const LONG_AGO: Millis = -3_600_000
 
@@ -16,9 +12,23 @@ export const replicaOf = ({ pool }: Control, { slot }: Pod): Replica => pool.rep
 /** Publishes a pod's phase and its container's readiness to the load balancers. */
 export function publish(control: Control, pod: Pod, phase: ReplicaPhase): void {
   const replica = replicaOf(control, pod)
-  const ready = phase === 'running' && pod.container.ready
-  if (ready !== replica.ready) pod.readyChanged = control.now
+  const ready = (phase === 'running' || phase === 'starting') && pod.container.ready
+  const hasChanged = ready !== replica.ready
   setReplica(control.pool, replica, phase, ready)
+  if (!hasChanged) return
+  pod.readyChanged = control.now
+  const { endpointDelay = 0 } = control.config
+  if (ready || endpointDelay === 0) setRouted(control.pool, replica, ready)
+  else {
+    replica.routedUntil = control.now + endpointDelay
+    control.schedule(replica.routedUntil, { kind: 'endpointRemoval', slot: pod.slot })
+  }
+}
+
+/** Tells the load balancers that a replica has gone, unless it has been ready again since. */
+export function removeEndpoint({ now, pool }: Control, slot: number): void {
+  const replica = pool.replicas[slot]!
+  if (!replica.ready && replica.routedUntil <= now) setRouted(pool, replica, false)
 }
 
 function addPod({ config, pool, workload }: Control, slot: number, set: 1 | 2, now: Millis): Pod {
@@ -35,7 +45,9 @@ function addPod({ config, pool, workload }: Control, slot: number, set: 1 | 2, n
     createdAt: now,
     readyChanged: now,
     heldDown: false,
+    wasKilledStarting: false,
     lastReading: undefined,
+    samples: [],
   }
   workload.pods[slot] = pod
   pool.replicas[slot]!.version = release.version
@@ -46,7 +58,7 @@ function addPod({ config, pool, workload }: Control, slot: number, set: 1 | 2, n
 function startProbing(control: Control, { id, slot }: Pod): void {
   for (const probe of healthProbes) {
     const rule = control.config.container.probes[probe]
-    if (!rule) continue
+    if (!rule || (probe === 'startup' && control.config.assumesStartupProbe)) continue
     control.schedule(control.now + rule.interval * control.uniform(), { kind: 'probeDue', slot, pod: id, probe })
   }
 }
@@ -60,8 +72,8 @@ function passProbe({ config }: Control, { container }: Pod, probe: 'startup' | '
 export function adoptReplica(control: Control, slot: number): void {
   const { container: config } = control.config
   const pod = addPod(control, slot, 1, LONG_AGO)
-  startContainer(pod.container, config, LONG_AGO)
-  passProbe(control, pod, 'startup', LONG_AGO)
+  const { startup: _, ...probes } = config.probes
+  startContainer(pod.container, { ...config, probes }, LONG_AGO)
   const { readiness } = config.probes
   if (readiness) for (let i = 0; i < readiness.rise; i += 1) passProbe(control, pod, 'readiness', control.now - 1)
   pod.lastReading = { at: control.now, cpu: 0, workers: 0 }
@@ -88,10 +100,13 @@ export function startProcess(control: Control, pod: Pod): void {
   control.schedule(now + config.startupTime, { kind: 'listening', slot, pod: id, generation: container.generation })
 }
 
-/** Ends a container's startup. This acts as a startup probe that passes as soon as the process listens. */
+/** Lets a container's process accept connections. An assumed startup probe passes at that moment. */
 export function finishStartup(control: Control, pod: Pod): void {
-  passProbe(control, pod, 'startup', control.now)
-  control.record('pods', pod.container.trail)
+  if (control.config.assumesStartupProbe) {
+    passProbe(control, pod, 'startup', control.now)
+    control.record('pods', pod.container.trail)
+  }
+  pod.wasKilledStarting = false
   publish(control, pod, 'running')
 }
 
@@ -100,6 +115,7 @@ export function exitProcess(control: Control, pod: Pod): void {
   exitContainer(pod.container, control.config.container, control.now)
   control.record('pods', pod.container.trail)
   pod.lastReading = undefined
+  pod.samples.length = 0
   publish(control, pod, 'crashed')
   control.dropRequests(pod.slot)
   scheduleRestart(control, pod)
@@ -128,22 +144,4 @@ export function releaseCrashedPods(control: Control): void {
     pod.heldDown = false
     scheduleRestart(control, pod)
   }
-}
-
-/** Takes a pod out of rotation and lets it finish its requests. */
-export function terminatePod(control: Control, pod: Pod): void {
-  publish(control, pod, 'terminating')
-  drainPod(control, pod, control.now + GRACE_PERIOD)
-}
-
-/** Frees a terminating pod's slot once it is idle or its grace period has expired. */
-export function drainPod(control: Control, pod: Pod, deadline: Millis): void {
-  const { id, slot } = pod
-  if (control.isBusy(slot) && control.now < deadline) {
-    control.schedule(Math.min(deadline, control.now + DRAIN_INTERVAL), { kind: 'drain', slot, pod: id, deadline })
-    return
-  }
-  control.workload.pods[slot] = undefined
-  publish(control, pod, 'absent')
-  control.dropRequests(slot)
 }

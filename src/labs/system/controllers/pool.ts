@@ -1,3 +1,5 @@
+import type { Millis } from '../../../base/units.ts'
+
 /**
  * Lifecycle of a slot. A `starting` process does not accept connections yet. A `terminating` replica gets no new
  * requests but finishes those that it has.
@@ -8,8 +10,16 @@ export type ReplicaPhase = 'absent' | 'starting' | 'running' | 'crashed' | 'term
 export interface Replica {
   readonly slot: number
   phase: ReplicaPhase
-  /** Whether load balancers send requests to it. A dead replica can stay ready until a probe notices. */
+  /** Kubernetes' view. Without a probe, a replica that is still starting can be ready. */
   ready: boolean
+  /** Whether the process accepts connections. */
+  isListening: boolean
+  /** Whether load balancers select it. With an endpoint delay, they do so for a while after it was ready. */
+  isRouted: boolean
+  /** When a replica that is no longer ready stops being routed. */
+  routedUntil: Millis
+  /** The pool's `routeChanges` after the replica last became routed. */
+  routedFrom: number
   /** Revision of the pod template. The first is 1, and every release adds one. */
   version: number
   /** Incremented whenever the slot's process ends, to recognise events of an earlier process. */
@@ -20,8 +30,11 @@ export interface Replica {
 export interface ReplicaPool {
   /** Fixed slots, so that an index stays valid for the whole run. */
   readonly replicas: readonly Replica[]
-  /** Slots that receive traffic, in ascending order. `setReplica` maintains it. */
+  /** Slots that are ready, in ascending order. `setReplica` maintains it. */
   endpoints: number[]
+  /** Slots that load balancers select, in ascending order, and how often that list has changed. */
+  routed: number[]
+  routeChanges: number
 }
 
 /** Creates a pool of `slots` slots, of which the first `running` are running and ready. */
@@ -32,11 +45,15 @@ export function createPool(slots: number, running: number): ReplicaPool {
       slot,
       phase: slot < running ? 'running' : 'absent',
       ready: slot < running,
+      isListening: slot < running,
+      isRouted: slot < running,
+      routedUntil: 0,
+      routedFrom: 0,
       version: 1,
       generation: 0,
     }),
   )
-  return { replicas, endpoints: listEndpoints(replicas) }
+  return { replicas, endpoints: listEndpoints(replicas), routed: listEndpoints(replicas), routeChanges: 0 }
 }
 
 const listEndpoints = (replicas: readonly Replica[]): number[] =>
@@ -51,10 +68,19 @@ export const isActive = ({ phase }: Replica): boolean => phase !== 'absent' && p
 /** Changes a replica's phase and readiness. This is the only way to change either. */
 export function setReplica(pool: ReplicaPool, replica: Replica, phase: ReplicaPhase, ready: boolean): void {
   if (phase !== replica.phase && (phase === 'crashed' || phase === 'absent')) replica.generation += 1
+  if (phase !== replica.phase && phase !== 'terminating') replica.isListening = phase === 'running'
   replica.phase = phase
   if (replica.ready === ready) return
   replica.ready = ready
   pool.endpoints = listEndpoints(pool.replicas)
+}
+
+export function setRouted(pool: ReplicaPool, replica: Replica, isRouted: boolean): void {
+  if (replica.isRouted === isRouted) return
+  replica.isRouted = isRouted
+  pool.routeChanges += 1
+  if (isRouted) replica.routedFrom = pool.routeChanges
+  pool.routed = pool.replicas.filter((each) => each.isRouted).map(({ slot }) => slot)
 }
 
 /** Counts the replicas that satisfy `test`. */

@@ -1,5 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { createHpa, type Hpa } from '../../../engines/autoscaling/hpa/hpa.ts'
+import type { PodSample } from '../../../engines/autoscaling/hpa/pods.ts'
 import type { Container, ContainerConfig, ProbeKind } from '../../../engines/health/container.ts'
 import { createRollout, type ReplicaLimits, type Rollout } from '../../../engines/rollout/state.ts'
 import type { Trail } from '../../../machine/trail.ts'
@@ -7,7 +8,7 @@ import type { AutoscalerSpec } from '../spec/types.ts'
 import type { ReplicaPool } from './pool.ts'
 
 /** The probes that a specification can declare. */
-export const healthProbes = ['readiness', 'liveness'] as const satisfies readonly ProbeKind[]
+export const healthProbes = ['readiness', 'liveness', 'startup'] as const satisfies readonly ProbeKind[]
 export type HealthProbe = (typeof healthProbes)[number]
 
 /** What the controllers know about the pod in an occupied slot. */
@@ -24,8 +25,12 @@ export interface Pod {
   readyChanged: Millis
   /** Set while a crash fault prevents the container from restarting. */
   heldDown: boolean
+  /** Whether a probe has killed its process during startup, and no later process has started. */
+  wasKilledStarting: boolean
   /** The autoscaler's last reading of the pod's usage counters, unless the process has restarted since. */
   lastReading: { readonly at: Millis; readonly cpu: Millis; readonly workers: Millis } | undefined
+  /** With a metric delay: the samples that the autoscaler has yet to see, oldest first, after the last that it saw. */
+  readonly samples: PodSample[]
 }
 
 /** A revision of the pod template, with its defects. */
@@ -58,6 +63,12 @@ export interface Workload {
 /** The current settings of one service's controllers. */
 export interface WorkloadConfig {
   readonly startupTime: Millis
+  /** Whether startup ends when the process listens, without a probe. `container` then has a nominal startup probe. */
+  readonly assumesStartupProbe: boolean
+  /** See `ServiceSpec`. */
+  readonly endpointDelay: Millis | undefined
+  readonly preStop: Millis
+  readonly gracePeriod: Millis | undefined
   readonly container: ContainerConfig
   readonly rollingUpdate: Omit<ReplicaLimits, 'replicas'>
   readonly autoscaler: AutoscalerSpec | undefined
@@ -78,12 +89,14 @@ export interface ProbeRun extends PodRef {
 
 /** A timer, response or command for the controllers of one service. */
 export type ControlStep =
-  | { readonly kind: 'autoscale' | 'rolloutTick' }
+  | { readonly kind: 'autoscale' | 'scrape' | 'rolloutTick' }
+  | { readonly kind: 'endpointRemoval'; readonly slot: number }
   | { readonly kind: 'crash'; readonly replicas: number }
   | { readonly kind: 'release'; readonly errorRate: number; readonly failsReadiness: boolean }
   | ({ readonly kind: 'restart' } & PodRef)
   | ({ readonly kind: 'listening'; readonly generation: number } & PodRef)
   | ({ readonly kind: 'drain'; readonly deadline: Millis } & PodRef)
+  | ({ readonly kind: 'stop'; readonly deadline: Millis; readonly generation: number } & PodRef)
   | ({ readonly kind: 'probeDue'; readonly probe: HealthProbe } & PodRef)
   | ({ readonly kind: 'probeTimeout' } & ProbeRun)
   | ({ readonly kind: 'probeResponse'; readonly passed: boolean } & ProbeRun)

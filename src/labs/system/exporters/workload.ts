@@ -31,7 +31,7 @@ const formatAmount = ({ percent, value }: Amount): string =>
   percent ? `${value && Math.max(1, Math.round(100 * value))}%` : String(value)
 
 /** Probes every second, so that a pod is ready as soon as in the simulation, and allows twice the startup time. */
-const startupProbe = (startupTime: Millis): ProbeConfig => ({
+const assumedStartupProbe = (startupTime: Millis): ProbeConfig => ({
   ...probeDefaults,
   period: 1000,
   failureThreshold: Math.max(10, Math.ceil((2 * startupTime) / 1000)),
@@ -41,18 +41,27 @@ const formatCpu = (cores: number): string => `{ cpu: ${Math.ceil(Number(formatDe
 
 function deploymentText(workload: Workload, name = ''): string {
   const { guessed, service } = workload
-  const { autoscaler, livenessProbe, readinessProbe, replicas, rollingUpdate, startupTime } = service
+  const { autoscaler, livenessProbe, preStop, readinessProbe, replicas, rollingUpdate, startupProbe } = service
+  const grace = service.terminationGracePeriod
+  const startupTime = guessed.includes('startupTime') ? 0 : service.startupTime
   const cores = coresOf(workload)
   const request = service.cpuRequest ?? cores
   const limits = cores === undefined ? '' : `, limits: ${formatCpu(cores)}`
   return exportDeployment({
     name: kubernetesName(name),
     probes: {
-      ...(startupTime > 0 && !guessed.includes('startupTime') && { startup: startupProbe(startupTime) }),
+      ...(startupProbe === undefined && startupTime > 0 && { startup: assumedStartupProbe(startupTime) }),
+      ...(startupProbe && { startup: { ...probeDefaults, ...startupProbe } }),
       ...(readinessProbe && { readiness: { ...probeDefaults, ...readinessProbe } }),
       ...(livenessProbe && { liveness: { ...probeDefaults, ...livenessProbe } }),
     },
-    separatePorts: { readiness: readinessProbe?.separatePort, liveness: livenessProbe?.separatePort },
+    failsDuringStartup: { startup: startupTime, liveness: startupTime },
+    ...(grace !== undefined && { grace }),
+    separatePorts: {
+      startup: (startupProbe || undefined)?.separatePort,
+      readiness: readinessProbe?.separatePort,
+      liveness: livenessProbe?.separatePort,
+    },
     rules: { live: livenessProbe?.checkDependencies ? 'critical' : 'own' },
     specLines: applicable(
       autoscaler
@@ -66,6 +75,9 @@ function deploymentText(workload: Workload, name = ''): string {
     containerLines: applicable(
       '# Replace the image, and the paths and ports of any probes, with your own.',
       request !== undefined && `resources: { requests: ${formatCpu(request)}${limits} }`,
+      preStop !== undefined &&
+        preStop > 0 &&
+        `lifecycle: { preStop: { sleep: { seconds: ${Math.ceil(preStop / 1000)} } } }`,
     ),
   })
 }
@@ -76,8 +88,8 @@ const deployment: SharedExporter<Workload> = {
   evidence: apiServer,
   language: 'yaml',
   text: deploymentText,
-  limitations({ guessed, service: { cores = Infinity, cpuRequest = 0, livenessProbe, readinessProbe } }) {
-    const probes = [readinessProbe, livenessProbe]
+  limitations({ guessed, service: { cores = Infinity, cpuRequest = 0, livenessProbe, readinessProbe, startupProbe } }) {
+    const probes = [startupProbe || undefined, readinessProbe, livenessProbe]
     return applicable(
       probes.some((probe) => probe?.checkDependencies) &&
         'The application must implement the health endpoint’s dependency checks.',
@@ -112,11 +124,14 @@ const probeKeys = ['period', 'timeout', 'failureThreshold', 'successThreshold', 
 
 function listExpressed({ guessed, service }: Workload, format: string): readonly string[] {
   if (format === 'hpa') return ['min', 'max', 'metric', 'target', 'scaleDownWindow'].map((key) => `autoscaler.${key}`)
+  const isLeftOut = { replicas: service.autoscaler, cores: false, startupTime: service.startupProbe !== undefined }
   return [
-    ...guessable.filter((key) => !guessed.includes(key) && !(key === 'replicas' && service.autoscaler)),
+    ...guessable.filter((key) => !guessed.includes(key) && !isLeftOut[key]),
     'cpuRequest',
+    'preStop',
+    'terminationGracePeriod',
     'rollingUpdate',
-    ...probeKeys.flatMap((key) => [`readinessProbe.${key}`, `livenessProbe.${key}`]),
+    ...probeKeys.flatMap((key) => [`startupProbe.${key}`, `readinessProbe.${key}`, `livenessProbe.${key}`]),
   ]
 }
 

@@ -1,9 +1,9 @@
-import { formatNumber } from '../../../base/units.ts'
+import { formatDuration, formatNumber } from '../../../base/units.ts'
 import { defaultHpaBehavior, type HpaBehavior } from '../../../engines/autoscaling/hpa/spec.ts'
 import type { Fields } from '../../../formats/syntax/fields.ts'
 import type { Notice } from '../../../formats/syntax/notice.ts'
 import { parseHpa } from '../../../kits/hpa-manifest/hpa.ts'
-import { autoscalerFormat } from '../mechanisms/autoscaler/format.ts'
+import { autoscalerFormat, TYPICAL_METRIC_DELAY } from '../mechanisms/autoscaler/format.ts'
 import type { Settings } from './topology.ts'
 import { SettingError, toSettings } from './values.ts'
 
@@ -44,7 +44,10 @@ export function readAutoscaler(hpa: Fields, { cores, request }: Cpu, notices: No
   else if (!request)
     notices.push('The CPU request is unknown, so the HPA’s target is taken as a percentage of “cores”.')
   else if (ratio !== 1) notices.push(`The HPA’s target, ${cpu.target.percent}% of the CPU request, is ${percent}.`)
-  notices.push('The HPA is assumed to see its metric at once. Real metrics are 15 s to 60 s old, so it reacts later.')
+  notices.push(
+    `The HPA’s metric is assumed to be ${formatDuration(TYPICAL_METRIC_DELAY)} old. ` +
+      'Set “metricDelay” to the --metric-resolution of your metrics-server.',
+  )
   if (min === 0) notices.push('Scaling to zero is not simulated, so minReplicas was raised to 1.')
   if (behavior && withoutScaleDownWindow(behavior) !== withoutScaleDownWindow(defaultHpaBehavior))
     notices.push('Of the HPA’s behavior, only the scale-down stabilization window is simulated.')
@@ -55,5 +58,6 @@ export function readAutoscaler(hpa: Fields, { cores, request }: Cpu, notices: No
     metric: 'cpu',
     target,
     scaleDownWindow: Number.isNaN(window) ? undefined : window,
+    metricDelay: TYPICAL_METRIC_DELAY,
   })
 }

@@ -1,3 +1,4 @@
+import { formatDuration, type Millis } from '../../../base/units.ts'
 import { probeDefaults } from '../../../engines/health/container.ts'
 import { isSidecar, podSpecOf } from '../../../formats/config/kubernetes.ts'
 import { defaultRollingLimits } from '../../../formats/config/rollout/deployment.ts'
@@ -7,6 +8,7 @@ import type { Notice } from '../../../formats/syntax/notice.ts'
 import { type FieldReader, fieldOf, itemsOf, scalarText } from '../../../formats/syntax/source.ts'
 import { ManifestReader } from '../../../kits/hpa-manifest/manifest-reader.ts'
 import { serviceFormats } from '../mechanisms/formats.ts'
+import { DEFAULT_GRACE_PERIOD, TYPICAL_ENDPOINT_DELAY } from '../mechanisms/termination/settings.ts'
 import { serviceSection } from '../spec/fields.ts'
 import type { Amount } from '../spec/types.ts'
 import type { Cpu } from './autoscaler.ts'
@@ -39,7 +41,7 @@ function portNumber(container: unknown, port: unknown): string | undefined {
 
 function readProbe(
   container: unknown,
-  key: 'readinessProbe' | 'livenessProbe',
+  key: 'startupProbe' | 'readinessProbe' | 'livenessProbe',
   servicePorts: readonly unknown[],
   manifest: ManifestReader,
 ): Settings | undefined {
@@ -128,21 +130,39 @@ function readCpu(container: unknown, manifest: ManifestReader): Cpu {
   return { cores: limit, request: request ?? limit }
 }
 
-/** Says where the model is kinder to a workload than a cluster would be. */
-function noteTiming(container: unknown, manifest: ManifestReader): void {
-  const has = (key: string): boolean => fieldOf(container, key) !== undefined
+/** Returns the duration of a preStop hook that sleeps. */
+function readPreStop(container: unknown, manifest: ManifestReader): Millis | undefined {
+  const lifecycle = fieldOf(container, 'lifecycle')
+  const hook = fieldOf(lifecycle, 'preStop')
+  if (hook === undefined) return undefined
+  recordUsage(lifecycle, 'preStop', 'handled')
+  const command = itemsOf(fieldOf(hook, 'exec', 'command'))
+    .map(scalarText)
+    .join(' ')
+  const seconds = Number(fieldOf(hook, 'sleep', 'seconds') ?? /\bsleep (\d+(?:\.\d+)?)s?(?![\w.])/.exec(command)?.[1])
+  if (seconds >= 0) return 1000 * seconds
   manifest.addNotice(
-    'Callers are assumed to learn at once that a pod has gone. ' +
-      'Real endpoints lag by seconds, so crashes and releases lose more requests.',
+    'The preStop hook is not a sleep, so it is assumed to take no time. Set “preStop” to its duration.',
   )
-  if (!has('livenessProbe')) return
-  manifest.addNotice('A failed liveness probe is assumed to kill the container at once, without a grace period.')
+  return undefined
+}
+
+function readTermination(workload: Fields, container: unknown, manifest: ManifestReader): Settings {
+  const pod = podSpecOf(workload)
+  const grace = fieldOf(pod, 'terminationGracePeriodSeconds')
+  recordUsage(pod, 'terminationGracePeriodSeconds', 'handled')
+  const seconds = manifest
+    .open({ terminationGracePeriodSeconds: grace }, 'spec')
+    .integer('terminationGracePeriodSeconds', 0)
   manifest.addNotice(
-    has('startupProbe')
-      ? 'The startupProbe is assumed to allow for the whole “startupTime”.'
-      : 'There is no startupProbe, but probes are assumed to wait for “startupTime”. ' +
-          'Kubernetes restarts a container that fails its liveness probe while it starts, so it may never start.',
+    `Callers are assumed to learn after ${formatDuration(TYPICAL_ENDPOINT_DELAY)} that a pod has gone. ` +
+      'Set “endpointDelay” to your cluster’s figure.',
   )
+  return toSettings(serviceSection, {
+    endpointDelay: TYPICAL_ENDPOINT_DELAY,
+    preStop: readPreStop(container, manifest),
+    terminationGracePeriod: seconds === undefined ? DEFAULT_GRACE_PERIOD : 1000 * seconds,
+  })
 }
 
 /**
@@ -162,15 +182,19 @@ export function readWorkload(workload: Fields, servicePorts: readonly unknown[])
       `The container ${scalarText(fieldOf(other, 'name'))} was ignored. Only the main one is simulated.`,
     )
   const cpu = readCpu(container, manifest)
-  noteTiming(container, manifest)
   const sections = {
     readinessProbe: readProbe(container, 'readinessProbe', servicePorts, manifest),
     livenessProbe: readProbe(container, 'livenessProbe', servicePorts, manifest),
     rollingUpdate: readRollingUpdate(workload, manifest),
   }
+  const startupProbe = readProbe(container, 'startupProbe', servicePorts, manifest) ?? false
+  if (!startupProbe && sections.livenessProbe)
+    manifest.addNotice('There is no startupProbe, so the liveness probe runs during startup. Check “startupTime”.')
   const replicas = spec.integer('replicas', 1) ?? spec.defaultFor('replicas', 1)
   const settings = {
     ...toSettings(serviceSection, { replicas, cores: cpu.cores }),
+    ...readTermination(workload, container, manifest),
+    startupProbe,
     ...(Object.fromEntries(Object.entries(sections).filter(([, section]) => section)) as Settings),
   }
   return { settings, cpu, notices: manifest.notices }

@@ -1,5 +1,6 @@
 import { type Document, isScalar, isSeq, type Node, type YAMLMap, type YAMLSeq } from 'yaml'
 import { noticeIf } from '../../../formats/config/config.ts'
+import { clusterTiming } from '../mechanisms/termination/settings.ts'
 import { edit, find, mapAt, setPair, type Value } from '../spec/edit.ts'
 import { serviceSection } from '../spec/fields.ts'
 import { MAX_SOURCES } from '../spec/limits.ts'
@@ -77,7 +78,7 @@ class TopologyWriter {
       const isNeeded = !existing || key === 'cores' || (key === 'cpuTime' && existing.serviceTime >= 1)
       if (isNeeded && !map.has(key)) put(key, placeholders[key], PLACEHOLDER)
     }
-    for (const [key, value] of Object.entries(settings)) put(key, value)
+    for (const [key, value] of Object.entries(existing ? settings : { ...clusterTiming, ...settings })) put(key, value)
   }
 
   /** Calls nearer to the traffic are added first, so that a cycle loses the call that leads back. */

@@ -47,9 +47,19 @@ function explainLostReplicas({ last, plan, world }: Observed, service: number): 
   return mostFrequent(
     [(autoscaler && last(autoscaler.applies)) || -1, ''],
     [last(pods.livenessKills), ', because failed liveness probes caused restarts'],
+    [last(pods.startupKills), ', because failed startup probes caused restarts'],
     [areRunning ? last(pods.unreadies) : NaN, ', because readiness probes failed'],
     [last(pods.crashes), ', because of a crash'],
   )
+}
+
+function describeLostConnections(run: Observed, service: number): string {
+  const { abortedInCalls, abortedInProcessing, abortedInQueue, down } = run.plan.services[service]!.parts.request
+  const replicas = `Replicas of ${nameOf(run, service)}`
+  const wereAborted = [abortedInQueue, abortedInProcessing, abortedInCalls].some((part) => isRecent(run, part))
+  return isRecent(run, down) && !wereAborted
+    ? `${replicas} refused connections.`
+    : `${replicas} stopped before they could respond${explainLostReplicas(run, service)}.`
 }
 
 function explainUnsent(run: Observed, edge: EdgePlan): string {
@@ -99,7 +109,7 @@ function followFailures(run: Observed, edge: EdgePlan): Finding {
     downstream && isRecent(run, parts.request.callFails) ? (hasErrors ? unretried(downstream) : other) : 0
   const own = hasErrors
     ? describeErrors(run, service, edge.operation)
-    : `Replicas of ${name} stopped before they could respond${explainLostReplicas(run, service)}.`
+    : describeLostConnections(run, service)
   const isOwnLimit = (run.world.operations[edge.operation]?.limitedAt ?? -Infinity) >= run.now - 2 * MEASURE_INTERVAL
   const limit = `The rate limit of ${isOwnLimit ? operationName(run.plan, edge.operation) : name} rejected requests.`
   const text = mostFrequent<string | undefined>(

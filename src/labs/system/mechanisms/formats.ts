@@ -5,7 +5,7 @@ import { autoscalerFormat } from './autoscaler/format.ts'
 import { breakerFormat } from './breaker/format.ts'
 import { cacheFormat } from './cache/format.ts'
 import type { MechanismFormat } from './format.ts'
-import { livenessFormat, readinessFormat } from './health-probes/format.ts'
+import { livenessFormat, readinessFormat, startupFormat } from './health-probes/format.ts'
 import { rateLimitFormat } from './rate-limit/format.ts'
 import { retryFormat } from './retry/format.ts'
 import { rollingUpdateFormat } from './rolling-update/format.ts'
@@ -25,6 +25,7 @@ export const serviceFormats = {
   rateLimit: rateLimitFormat,
   loadShedding: sheddingFormat,
   autoscaler: autoscalerFormat,
+  startupProbe: startupFormat,
   readinessProbe: readinessFormat,
   livenessProbe: livenessFormat,
   rollingUpdate: rollingUpdateFormat,

@@ -13,6 +13,7 @@ import { replicas } from './replicas/index.ts'
 import { retry } from './retry/index.ts'
 import { rollingUpdate } from './rolling-update/index.ts'
 import { shedding } from './shedding/index.ts'
+import { termination } from './termination/index.ts'
 
 // The order is that of a service's or edge's probes, charts, diagrams and exports.
 
@@ -26,6 +27,7 @@ export const serviceMechanisms: readonly ServiceMechanism[] = [
   replicas,
   autoscaler,
   healthProbes,
+  termination,
   rollingUpdate,
 ]
 

@@ -164,7 +164,7 @@ function sendAttempt(
   const caller = world.logicalCalls.caller[call]!
   const attempt = world.logicalCalls.attempt[call]!
   const request = calls.request[caller]!
-  const { endpoints } = world.services[edge.to]!.pool
+  const endpoints = world.services[edge.to]!.pool.routed
   if (endpoints.length === 0) {
     ctx.because(world.services[edge.to]!.lostReplicaBy)
     failUnsent(world, call, edge, edge.parts.call.noReplica, 0, ctx)

@@ -4,6 +4,7 @@ import { recordTrail } from '../../../machine/trail.ts'
 import { handleControlStep } from '../controllers/index.ts'
 import { type Control, type ControlStep, healthProbes, type ProbeRun } from '../controllers/workload.ts'
 import { openPools } from '../mechanisms/pool/idle.ts'
+import type { ProbeSpec } from '../spec/types.ts'
 import { continueRequest, createRow } from './calls.ts'
 import type { SystemContext } from './context.ts'
 import { probeCpuTime, startCpuWork } from './cpu.ts'
@@ -18,7 +19,7 @@ import type { SystemWorld } from './world.ts'
 /** Sends a health probe. It belongs to no client request, so its request number is 0. */
 function sendProbe(world: SystemWorld, service: ServicePlan, run: ProbeRun, ctx: SystemContext): void {
   const { calls } = world.requests
-  const { checkDependencies, separatePort } = service.spec[`${run.probe}Probe`]!
+  const { checkDependencies, separatePort } = service.spec[`${run.probe}Probe`] as ProbeSpec
   const row = createRow(world, PROBE, MONITOR, 0, 1, ctx)
   calls.service[row] = service.firstSlot + run.slot
   calls.probe[row] = healthProbes.indexOf(run.probe)

@@ -3,7 +3,6 @@ import { CONNECTION_ERROR, OK, type Outcome, REFUSED, SERVER_ERROR } from '../..
 import { HOLDING_WORKER, type Phase, PROCESSING, QUEUED } from '../../../kits/requests/calls.ts'
 import { ADMITTED, OPEN_ENDED } from '../../../kits/requests/hooks.ts'
 import { drawServiceTime } from '../../../kits/service-time.ts'
-import { isServing } from '../controllers/pool.ts'
 import { countExit } from '../mechanisms/operations/state.ts'
 import { limiterAllows, operationAllows } from '../mechanisms/rate-limit/policy.ts'
 import { continueRequest } from './calls.ts'
@@ -36,7 +35,7 @@ export function admitRequest(world: SystemWorld, row: number, ctx: SystemContext
   const own = world.operations[operation]
   state.total.requests += 1
   if (own) own.requests += 1
-  if (!isServing(state.pool.replicas[calls.service[row]! - service.firstSlot]!)) {
+  if (!state.pool.replicas[calls.service[row]! - service.firstSlot]!.isListening) {
     state.total.failed += 1
     if (own) own.failed += 1
     ctx.recordStep(parts.down, row, calls.request[row]!)

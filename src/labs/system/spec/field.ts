@@ -27,6 +27,8 @@ export interface NumberField extends Common {
   /** The slider's step. A declared value may be finer, except for integers. */
   readonly step: number
   readonly default?: number
+  /** The value that imports and new systems get, where it differs from what an absent key means. */
+  readonly recommended?: number
   /** Words for the values that mean no limit. */
   readonly valueNames?: Readonly<Record<number, string>>
 }
@@ -59,6 +61,8 @@ export interface Section {
   readonly help: string
   readonly fields: Readonly<Record<string, Field>>
   readonly sections?: Readonly<Record<string, Section>>
+  /** What `false` means in place of the mapping, if that differs from an absent key. */
+  readonly whenFalse?: string
   /** Help for the keys that are not settings, such as `to` and `calls`. */
   readonly otherKeys?: Readonly<Record<string, string>>
 }

@@ -1,5 +1,6 @@
 import { callFormats, sectionsOf, serviceFormats, trafficFormats } from '../mechanisms/formats.ts'
 import { serverFields } from '../mechanisms/pool/fields.ts'
+import { terminationFields } from '../mechanisms/termination/format.ts'
 import { decimal, duration, flag, integer, oneOf, rate, ratio, type Section } from './field.ts'
 import { MAX_REPEAT, MAX_REPLICAS, UNLIMITED } from './limits.ts'
 
@@ -195,6 +196,7 @@ export const serviceSection: Section = {
       default: 0,
       advanced: true,
     }),
+    ...terminationFields,
     ...serverFields,
   },
   sections: sectionsOf(serviceFormats),

@@ -159,6 +159,10 @@ export class SpecReader {
     for (const [key, nested] of Object.entries(section.sections ?? {})) {
       const child = entries.get(key)
       if (!child) continue
+      if (nested.whenFalse && isScalar(child.node) && child.node.value === false) {
+        values[key] = false
+        continue
+      }
       const mapping = this.section(child, nested, `${quote(key)} of ${place}`)
       sections.set(key, mapping)
       values[key] = mapping.values

@@ -98,6 +98,12 @@ export interface ServiceSpec {
   readonly errorRate: number
   readonly parallel: boolean
   readonly startupTime: Millis
+  /** How long callers keep selecting a replica that is no longer ready. Absent means that they learn of it at once. */
+  readonly endpointDelay?: Millis
+  /** The sleep before SIGTERM. */
+  readonly preStop?: Millis
+  /** Absent means 30 s for a removed replica, and none after a failed probe. */
+  readonly terminationGracePeriod?: Millis
   /** Per replica. Absent means no limit. */
   readonly maxConnections?: number
   /** After how long the service closes an idle connection. Absent means never. */
@@ -106,6 +112,8 @@ export interface ServiceSpec {
   readonly rateLimit?: RateLimitSpec
   readonly loadShedding?: LoadSheddingSpec
   readonly autoscaler?: AutoscalerSpec
+  /** Absent means that the other probes wait for exactly `startupTime`, and false that they do not wait. */
+  readonly startupProbe?: ProbeSpec | false
   readonly readinessProbe?: ProbeSpec
   readonly livenessProbe?: ProbeSpec
   readonly rollingUpdate?: RollingUpdateSpec
@@ -148,6 +156,8 @@ export interface AutoscalerSpec {
   readonly target: number
   readonly period: Millis
   readonly scaleDownWindow: Millis
+  /** The age of the samples that an evaluation uses. Absent means 0. */
+  readonly metricDelay?: Millis
 }
 
 export interface ProbeSpec {

@@ -7,7 +7,7 @@ import { ChoiceControl } from '../../../ui/controls/ChoiceControl.tsx'
 import { IconButton } from '../../../ui/IconButton.tsx'
 import { Menu } from '../../../ui/Menu.tsx'
 import { Controls } from '../../parameters/Controls.tsx'
-import { addMechanism, addSetting, chooseVariant, isOptionalSetting, removeByKey } from './edits.ts'
+import { addMechanism, addSetting, chooseVariant, isOptionalSetting, removeByKey, removeMechanism } from './edits.ts'
 import { listMechanisms, type Part, readValue } from './parts.ts'
 
 interface PartProps {
@@ -50,7 +50,7 @@ export function PartSettings({ lab, spec, part, title, onRemove }: PartProps & P
           part={mechanism}
           title={mechanism.title}
           isNew={mechanism.key === added}
-          onRemove={() => removeByKey(mechanism.key, mechanism.title)}
+          onRemove={() => removeMechanism(mechanism.key, mechanism.section)}
         />
       ))}
     </>

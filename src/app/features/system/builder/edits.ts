@@ -1,3 +1,4 @@
+import { clusterTiming } from '../../../../labs/system/mechanisms/termination/settings.ts'
 import {
   type CallList,
   formatKey,
@@ -7,7 +8,7 @@ import {
   renameInKey,
 } from '../../../../labs/system/spec/address.ts'
 import { addService, addTraffic, removeValue, renameService, setValue } from '../../../../labs/system/spec/edit.ts'
-import type { Section } from '../../../../labs/system/spec/field.ts'
+import type { Field, Section } from '../../../../labs/system/spec/field.ts'
 import { findKeyProblem, findNameProblem } from '../../../../labs/system/spec/names.ts'
 import { type InheritedKey, operationSection } from '../../../../labs/system/spec/operation-fields.ts'
 import { indexOperations, isRouted, operationKey } from '../../../../labs/system/spec/operations.ts'
@@ -18,7 +19,7 @@ import { selectScope } from '../../../state/scope.ts'
 import { editMechanism, tryEdit } from '../run-system.ts'
 
 /** A new service has limits, so that it can be overloaded and autoscaled. */
-const NEW_SERVICE = { replicas: 1, workers: 16, queue: 100, serviceTime: '20ms' }
+const NEW_SERVICE = { replicas: 1, workers: 16, queue: 100, serviceTime: '20ms', ...clusterTiming }
 
 const totalRate = ({ traffic }: SystemSpec): number => traffic.reduce((sum, { rate }) => sum + rate, 0)
 
@@ -38,10 +39,13 @@ const startingValueOf = (key: string) => {
   return Object.hasOwn(startingValues, setting) ? startingValues[setting] : undefined
 }
 
+const recommendedOf = (field: Field | undefined): number | undefined =>
+  field && 'recommended' in field ? field.recommended : undefined
+
 /** Whether a setting can be added and removed by itself, as a retry budget can. */
 export function isOptionalSetting(key: string, { fields }: Section): boolean {
   const field = fields[parseKey(key).rest.at(-1) ?? '']
-  return field?.inherited === true || (startingValueOf(key) !== undefined && !field?.required)
+  return field?.inherited === true || ((startingValueOf(key) ?? recommendedOf(field)) !== undefined && !field?.required)
 }
 
 function startingValue(spec: SystemSpec, prefix: string, { fields }: Section, name: string) {
@@ -49,14 +53,16 @@ function startingValue(spec: SystemSpec, prefix: string, { fields }: Section, na
   const service = spec.services.find((candidate) => candidate.name === ownerOf(parseKey(prefix).address))
   const own = field.inherited && indexOperations(spec).get(prefix)
   if (own) return toYamlValue(field, own[name as InheritedKey] ?? own.serviceTime / 2)
-  const fallback = field.default ?? ('min' in field ? field.min : 0)
+  const fallback = field.default ?? recommendedOf(field) ?? ('min' in field ? field.min : 0)
   return toYamlValue(field, startingValueOf(`${prefix}.${name}`)?.(spec, service) ?? fallback)
 }
 
-/** Adds a mechanism. Its first setting and the required ones are written out, and the others keep their defaults. */
+/** Adds a mechanism. Its first, required and recommended settings are written out, and the others keep their defaults. */
 export function addMechanism(spec: SystemSpec, key: string, section: Section): void {
   const settings = Object.entries(section.fields)
-    .filter(([, field], index) => field.required || (index === 0 && field.default !== undefined))
+    .filter(
+      ([, field], index) => field.required || recommendedOf(field) || (index === 0 && field.default !== undefined),
+    )
     .map(([name]) => [name, startingValue(spec, key, section, name)] as const)
   editMechanism(`adding ${section.label}`, (text) => setValue(text, pathOf(key), Object.fromEntries(settings)))
 }
@@ -68,6 +74,10 @@ export function addSetting(spec: SystemSpec, prefix: string, section: Section, n
 
 export const removeByKey = (key: string, label: string): void =>
   editMechanism(`removing ${label}`, (text) => removeValue(text, pathOf(key)))
+
+/** Removes a mechanism. One that is assumed without its key is set to `false`. */
+export const removeMechanism = (key: string, { label, whenFalse }: Section): void =>
+  whenFalse ? editMechanism(`removing ${label}`, (text) => setValue(text, pathOf(key), false)) : removeByKey(key, label)
 
 /** Sets a choice that decides which settings a mechanism has. They are reset if one of them no longer applies. */
 export function chooseVariant(prefix: string, name: string, option: string, label: string): void {

@@ -8,6 +8,9 @@ import type { AutoscalerSpec, ServiceSpec } from '../../spec/types.ts'
 import type { Finding } from '../../spec/warnings/finding.ts'
 import type { Declared, ServiceFormat } from '../format.ts'
 
+/** The Helm chart of metrics-server scrapes every 15 s. */
+export const TYPICAL_METRIC_DELAY = 15_000
+
 const replicas = { unit: 'instances', max: MAX_REPLICAS } as const
 
 const section: SectionOf<AutoscalerSpec> = {
@@ -45,6 +48,11 @@ const section: SectionOf<AutoscalerSpec> = {
       'Scale-down stabilization',
       'The autoscaler keeps the highest replica count that it has recommended within this time.',
       { default: defaultControllerFlags.downscaleStabilization, max: 3_600_000, realKey: 'stabilizationWindowSeconds' },
+    ),
+    metricDelay: duration(
+      'Metric delay',
+      'The age of the CPU or worker utilisation that the autoscaler sees. Defaults to none.',
+      { max: 600_000, step: 1000, advanced: true, recommended: TYPICAL_METRIC_DELAY, realKey: '--metric-resolution' },
     ),
   },
 }

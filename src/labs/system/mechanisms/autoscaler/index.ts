@@ -60,8 +60,13 @@ export const autoscaler: ServiceMechanism = {
     },
   ],
   reactions(_, service) {
-    const { period, scaleDownWindow } = service.spec.autoscaler!
-    return [[scaleDownWindow + CYCLES * period + service.spec.startupTime, `the autoscaler of ${plainTitle(service)}`]]
+    const { metricDelay = 0, period, scaleDownWindow } = service.spec.autoscaler!
+    return [
+      [
+        scaleDownWindow + metricDelay + CYCLES * period + service.spec.startupTime,
+        `the autoscaler of ${plainTitle(service)}`,
+      ],
+    ]
   },
   sideEffects,
 }

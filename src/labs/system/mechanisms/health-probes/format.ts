@@ -55,13 +55,36 @@ const successThreshold = integer(
   },
 )
 
-function findIneffective(service: ServiceSpec, key: 'readinessProbe' | 'livenessProbe'): Finding[] {
+type ProbeKey = 'startupProbe' | 'readinessProbe' | 'livenessProbe'
+
+/** Warns about a probe that can reach its failure threshold while the process is still starting. */
+function checkStartupKill({ startupTime, ...service }: ServiceSpec, key: ProbeKey): Finding {
+  const probe = service[key]
+  if (!probe || key !== (service.startupProbe === false ? 'livenessProbe' : 'startupProbe')) return undefined
+  const earliest = probe.initialDelay + (probe.failureThreshold - 1) * probe.period
+  const outcome =
+    earliest + probe.period <= startupTime ? 'No new or restarted replica can start' : 'Some replicas cannot start'
+  const fix = key === 'startupProbe' ? 'Raise its “failureThreshold”.' : 'Add a “startupProbe”.'
+  return (
+    earliest < startupTime && [
+      key,
+      `${outcome}: this probe kills a container after ${formatDuration(earliest)} to ` +
+        `${formatDuration(earliest + probe.period)}, but startup takes ${formatDuration(startupTime)}. ${fix}`,
+    ]
+  )
+}
+
+function findIneffective(service: ServiceSpec, key: ProbeKey): Finding[] {
   const calls = listCheckedCalls(service)
-  const { cores, startupTime, workers, [key]: probe } = service
-  const { checkDependencies, initialDelay, separatePort } = probe!
+  const { cores, startupProbe, startupTime, workers, [key]: probe } = service
+  const { checkDependencies, initialDelay, separatePort } = probe as ProbeSpec
   const canFail =
-    workers < UNLIMITED || (cores !== undefined && usesCpu(service)) || (checkDependencies && calls.length > 0)
+    (startupProbe === false && startupTime > initialDelay) ||
+    workers < UNLIMITED ||
+    (cores !== undefined && usesCpu(service)) ||
+    (checkDependencies && calls.length > 0)
   return [
+    checkStartupKill(service, key),
     // A bad release can fail a readiness probe.
     key === 'livenessProbe' &&
       !canFail && [
@@ -79,12 +102,27 @@ function findIneffective(service: ServiceSpec, key: 'readinessProbe' | 'liveness
         '“separatePort” has no effect: with unlimited workers, the probe never waits for one.',
       ],
     initialDelay > 0 &&
+      startupProbe !== false &&
+      key !== 'startupProbe' &&
       initialDelay <= startupTime && [
         `${key}.initialDelay`,
         `“initialDelay” has no effect in the simulation, ` +
           `which suspends probes for the startup time of ${formatDuration(startupTime)}.`,
       ],
   ]
+}
+
+export const startupFormat: ServiceFormat<Omit<ProbeSpec, 'successThreshold'>> = {
+  section: {
+    ...probe(
+      'Startup probe',
+      'The other probes wait until this one passes, and a replica that fails it is restarted. ' +
+        'Without the key, they wait for exactly the startup time.',
+      {},
+    ),
+    whenFalse: 'There is no startup probe, so the other probes run while a replica starts, as in Kubernetes.',
+  },
+  warnings: (service) => findIneffective(service, 'startupProbe'),
 }
 
 export const readinessFormat: ServiceFormat<ProbeSpec> = {

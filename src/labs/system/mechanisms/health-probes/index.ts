@@ -1,13 +1,15 @@
 import { formatCount, type Millis } from '../../../../base/units.ts'
 import { bars, counter, series } from '../../../../contract/declare.ts'
 import type { Curves, SideEffect } from '../../../../contract/fault-response.ts'
+import { listPods } from '../../controllers/workload.ts'
+import type { Observed } from '../../lesson/observed.ts'
 import type { Plan, ServicePlan } from '../../model/plan.ts'
 import type { ProbeSpec } from '../../spec/types.ts'
 import { plainTitle } from '../../titles.ts'
 import { CYCLES, last } from '../curves.ts'
 import type { ServiceMechanism } from '../mechanism.ts'
 
-const detectionTime = (probe: ProbeSpec | undefined): Millis =>
+const detectionTime = (probe: ProbeSpec | false | undefined): Millis =>
   probe ? probe.initialDelay + probe.period * probe.failureThreshold + probe.timeout : 0
 
 function sideEffects(_: Plan, service: ServicePlan): readonly SideEffect[] {
@@ -37,8 +39,22 @@ function sideEffects(_: Plan, service: ServicePlan): readonly SideEffect[] {
   return [...(livenessProbe ? [restarting] : []), ...(readinessProbe ? [unready] : [])]
 }
 
+/** Describes replicas that a probe keeps killing before they have started. */
+function describeCrashLoop({ last: lastAt, world }: Observed, service: ServicePlan): string | undefined {
+  const { pool, workload } = world.services[service.index]!
+  const { parts, spec } = service
+  const probe = spec.startupProbe === false ? 'liveness' : 'startup'
+  if (Number.isNaN(lastAt(parts.pods[`${probe}Kills`]))) return undefined
+  const looping = listPods(workload).filter(
+    ({ slot, wasKilledStarting }) => wasKilledStarting && pool.replicas[slot]!.phase !== 'running',
+  )
+  if (looping.length === 0) return undefined
+  const replicas = formatCount(looping.length, 'replicas')
+  return `The ${probe} probe of ${plainTitle(service)} killed ${replicas} during startup (CrashLoopBackOff).`
+}
+
 export const healthProbes: ServiceMechanism = {
-  isIn: ({ livenessProbe, readinessProbe }) => (livenessProbe ?? readinessProbe) !== undefined,
+  isIn: ({ livenessProbe, readinessProbe, startupProbe }) => Boolean(livenessProbe ?? readinessProbe ?? startupProbe),
   probes: (_, { index, title }) => ({
     probeFailures: counter(`${title}: failed probes`, '', ({ services }) => services[index]!.workload.probeFailures),
   }),
@@ -52,10 +68,15 @@ export const healthProbes: ServiceMechanism = {
       { floor: 1 },
     ),
   ],
+  problem: describeCrashLoop,
   reactions(_, service) {
-    const { livenessProbe, readinessProbe, startupTime } = service.spec
+    const { livenessProbe, readinessProbe, startupProbe, startupTime } = service.spec
     const name = plainTitle(service)
     return [
+      [
+        startupProbe ? CYCLES * (startupTime + startupProbe.initialDelay + startupProbe.period) : 0,
+        `the startup probe of ${name}`,
+      ],
       [CYCLES * detectionTime(readinessProbe), `the readiness probe of ${name}`],
       [livenessProbe ? CYCLES * detectionTime(livenessProbe) + startupTime : 0, `the liveness probe of ${name}`],
     ]

@@ -35,9 +35,10 @@ export const replicas: ServiceMechanism = {
           )
         },
         omits: () => [
-          'startupKills',
+          ...(spec.startupProbe ? [] : ['startupKills']),
           ...(spec.readinessProbe ? [] : ['unreadies']),
-          ...(spec.livenessProbe ? [] : ['livenessKills', 'stops']),
+          ...(spec.livenessProbe ? [] : ['livenessKills']),
+          ...(spec.livenessProbe || spec.startupProbe ? [] : ['stops']),
         ],
       },
     ]

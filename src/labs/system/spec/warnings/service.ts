@@ -1,4 +1,5 @@
 import { serviceFormats, warnAboutMechanisms } from '../../mechanisms/formats.ts'
+import { checkTermination } from '../../mechanisms/termination/format.ts'
 import { usesCpu } from '../cpu.ts'
 import { UNLIMITED } from '../limits.ts'
 import type { ServiceSpec } from '../types.ts'
@@ -20,5 +21,6 @@ function checkWork(service: ServiceSpec): Finding[] {
 export const checkService = (service: ServiceSpec, inbound: Inbound): Finding[] => [
   service.workers === UNLIMITED && service.queue < UNLIMITED && ['queue', `“queue” has no effect: ${NEVER_QUEUED}`],
   ...checkWork(service),
+  checkTermination(service),
   ...warnAboutMechanisms(serviceFormats, service, inbound),
 ]
