@@ -107,9 +107,7 @@ function followFailures(run: Observed, edge: EdgePlan): Finding {
   const hasErrors = isRecent(run, parts.request.errs)
   const passedOn =
     downstream && isRecent(run, parts.request.callFails) ? (hasErrors ? unretried(downstream) : other) : 0
-  const own = hasErrors
-    ? describeErrors(run, service, edge.operation)
-    : describeLostConnections(run, service)
+  const own = hasErrors ? describeErrors(run, service, edge.operation) : describeLostConnections(run, service)
   const isOwnLimit = (run.world.operations[edge.operation]?.limitedAt ?? -Infinity) >= run.now - 2 * MEASURE_INTERVAL
   const limit = `The rate limit of ${isOwnLimit ? operationName(run.plan, edge.operation) : name} rejected requests.`
   const text = mostFrequent<string | undefined>(

@@ -59,7 +59,9 @@ function findIneffective(spec: SystemSpec): Unlocated[] {
     const unreached = (key: string, message: string): Unlocated => ({ path: pathOf(key), scope: key, message })
     if (!inbound.isReached) return unreached(name, `No traffic reaches ${name}. Add a call or a traffic source to it.`)
     // A probe that checks dependencies makes the same calls, and no client cancels it.
-    const probesCall = [service.startupProbe || undefined, service.readinessProbe, service.livenessProbe].some((probe) => probe?.checkDependencies)
+    const probesCall = [service.startupProbe || undefined, service.readinessProbe, service.livenessProbe].some(
+      (probe) => probe?.checkDependencies,
+    )
     const ofOperation = (operation: Operation): Unlocated[] => {
       const { key } = operation
       const received = inboundOf(key)
