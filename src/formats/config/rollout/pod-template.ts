@@ -10,7 +10,7 @@ const SHELL_PREFIX = /^(?:\S*\/)?(?:ba|a|da)?sh +-\w*c +/
 const SLEEP = /^(?:exec +)?(?:\S*\/)?sleep +(\d+(?:\.\d+)?)([smh]?)$/
 
 /** Adds up the `sleep` commands that a hook starts with. A later command may stop the process, so counting ends there. */
-function readSleepCommand(command: readonly unknown[], notices: Notice[]): Millis | undefined {
+export function readSleepCommand(command: readonly unknown[], notices: Notice[]): Millis | undefined {
   const script = command
     .map((word) => (typeof word === 'object' ? '?' : String(word)))
     .join(' ')

@@ -2,6 +2,7 @@ import { formatDuration, type Millis } from '../../../base/units.ts'
 import { probeDefaults } from '../../../engines/health/container.ts'
 import { isSidecar, podSpecOf } from '../../../formats/config/kubernetes.ts'
 import { defaultRollingLimits } from '../../../formats/config/rollout/deployment.ts'
+import { readSleepCommand } from '../../../formats/config/rollout/pod-template.ts'
 import { recordUsage } from '../../../formats/syntax/accounting.ts'
 import type { Fields } from '../../../formats/syntax/fields.ts'
 import type { Notice } from '../../../formats/syntax/notice.ts'
@@ -136,11 +137,11 @@ function readPreStop(container: unknown, manifest: ManifestReader): Millis | und
   const hook = fieldOf(lifecycle, 'preStop')
   if (hook === undefined) return undefined
   recordUsage(lifecycle, 'preStop', 'handled')
-  const command = itemsOf(fieldOf(hook, 'exec', 'command'))
-    .map(scalarText)
-    .join(' ')
-  const seconds = Number(fieldOf(hook, 'sleep', 'seconds') ?? /\bsleep (\d+(?:\.\d+)?)s?(?![\w.])/.exec(command)?.[1])
-  if (seconds >= 0) return 1000 * seconds
+  const notices: Notice[] = []
+  const sleep = manifest.open(fieldOf(hook, 'sleep'), 'preStop.sleep').time('seconds', 1000)
+  const delay = sleep ?? readSleepCommand(itemsOf(fieldOf(hook, 'exec', 'command')), notices)
+  for (const notice of notices) manifest.addNotice(notice)
+  if (delay !== undefined) return delay
   manifest.addNotice(
     'The preStop hook is not a sleep, so it is assumed to take no time. Set “preStop” to its duration.',
   )
