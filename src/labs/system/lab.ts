@@ -4,7 +4,7 @@ import { example } from './example.ts'
 import { incidentChallenges } from './incidents/index.ts'
 import { corrections } from './model/corrections.ts'
 import { presets } from './presets.ts'
-import { scratch } from './scratch.ts'
+import { newSystem, scratch } from './scratch.ts'
 
 /** A graph of services and mechanisms that the user describes in YAML. */
 export const system = defineDerivedLab({
@@ -16,7 +16,7 @@ export const system = defineDerivedLab({
   corrections,
   example,
   compile: compileText,
-  presets: [...presets, scratch],
+  presets: [...presets, newSystem, scratch],
   challenges: incidentChallenges,
   omissions: [
     'A call’s cache is shared by all replicas of the caller, and all clients of a traffic source share one retry budget.',

@@ -72,8 +72,10 @@ function passProbe({ config }: Control, { container }: Pod, probe: 'startup' | '
 export function adoptReplica(control: Control, slot: number): void {
   const { container: config } = control.config
   const pod = addPod(control, slot, 1, LONG_AGO)
+  // A declared startup probe can have any initial delay, so it is skipped.
   const { startup: _, ...probes } = config.probes
-  startContainer(pod.container, { ...config, probes }, LONG_AGO)
+  startContainer(pod.container, control.config.assumesStartupProbe ? config : { ...config, probes }, LONG_AGO)
+  if (control.config.assumesStartupProbe) passProbe(control, pod, 'startup', LONG_AGO)
   const { readiness } = config.probes
   if (readiness) for (let i = 0; i < readiness.rise; i += 1) passProbe(control, pod, 'readiness', control.now - 1)
   pod.lastReading = { at: control.now, cpu: 0, workers: 0 }

@@ -83,7 +83,7 @@ function Examples({ lab }: { readonly lab: AnyLab }) {
   return (
     <>
       <Menu label="Open an incident" className="button small" button={button} items={items} />
-      <button type="button" className="button small" onClick={() => choosePreset(lab, 'scratch')}>
+      <button type="button" className="button small" onClick={() => choosePreset(lab, 'new')}>
         Start from scratch
       </button>
     </>
