@@ -100,7 +100,10 @@ export interface StepScreen<P extends Params = Params> {
   readonly picture?: string | false
   /** The height that one picture needs, in pixels. Defaults to the lab's `systemHeight`. */
   readonly pictureHeight?: number
-  /** A heading for this run, such as "With the breaker". If set, the baseline's picture is drawn above this run's. */
+  /**
+   * A heading for this run, such as "With the breaker". If set, the baseline's picture is drawn above this run's.
+   * Placeholders name parameters and follow the step's controls: "With a TTL of {ttl}".
+   */
   readonly compare?: string
   /** Key of a diagram, or false for none. With the system view it defaults to the Overview's, and otherwise to none. */
   readonly diagram?: string | false

@@ -33,6 +33,7 @@ function* checkTexts(lab: AnyLab, step: LessonStep, result: DemonstrationResult)
   const { question, options = [] } = step.prediction ?? {}
   const early: (readonly [TextKind, string])[] = [
     ['text', step.text],
+    ...(step.screen.compare === undefined ? [] : [['label', step.screen.compare] as const]),
     ...(question === undefined ? [] : [['question', question] as const]),
     ...options.map(({ label }) => ['label', label] as const),
     ...(step.turn ? [['goal', step.turn.goal] as const, ['hint', step.turn.hint] as const] : []),

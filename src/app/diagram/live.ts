@@ -135,11 +135,13 @@ function describeState(
   latest?: string,
 ) {
   const counts =
-    population && Object.entries(population).map(([key, count]) => `${nodeInfo(definition, key).label} ${count}`)
+    population &&
+    Object.entries(population).map(([key, count]) => `${count} in state ${nodeInfo(definition, key).label}`)
   const names = (counts ?? current.map((key) => nodeInfo(definition, key).label)).join(', ')
   const duration = since === undefined ? '' : ` for ${formatTimeInState(Math.max(0, time - since))}`
   const route = latest === undefined ? undefined : getEdgeEndpoints(definition, latest)
   const from = route?.from.map((key) => nodeInfo(definition, key).label).join(' or ')
   const last = route ? ` Last taken: ${from} to ${nodeInfo(definition, route.to).label}.` : ''
-  return (names === '' ? last.trim() : `Current: ${names}${duration}.${last}`).replaceAll('<br/>', ' ')
+  const now = `${counts ? 'Currently' : 'Current state:'} ${names}${duration}.`
+  return (names === '' ? last.trim() : now + last).replaceAll('<br/>', ' ')
 }

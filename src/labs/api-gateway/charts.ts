@@ -5,7 +5,7 @@ import type { params } from './params/index.ts'
 
 const idle = 'No requests yet.'
 const spread = (probe: string) => [
-  series(`watched${probe}`, 'underlined backend'),
+  series(`watched${probe}`, 'charted backend'),
   series(`most${probe}`, 'max'),
   series(`least${probe}`, 'min'),
 ]

@@ -16,6 +16,8 @@ import './view/view.css'
 const RATE_PER_MARKER = 40
 /** The queue length that fills the box: three seconds of work at the nominal capacity. */
 const LONG_QUEUE = 900
+/** Failed requests that one shape of the heap represents: about one second of demand. */
+const FAILURES_PER_SHAPE = 200
 
 function describeResponses({ answered, expired }: LoopViewData, errors: number): string {
   if (expired > 0) return answered > 0 ? 'some time out' : 'all time out'
@@ -49,7 +51,7 @@ export default function View({ data, params, speed }: LabViewProps) {
     <SystemLayout className="loops" summary={summary} dense>
       <ServiceBox title="Clients" note={`Goodput ${formatNumber(answered)}/s`} object="clients">
         <span>Demand {formatNumber(users)}/s</span>
-        <DroppedWork count={failed} label="failed" object="failed" />
+        <DroppedWork count={failed} label="failed" object="failed" perShape={FAILURES_PER_SHAPE} />
       </ServiceBox>
       <Lane markers={mixMarkers(sent, RATE_PER_MARKER, phase)} idle={attempts === 0} object="attempts">
         {formatNumber(attempts)} attempts/s

@@ -35,7 +35,11 @@ export default function View({ compact, data, onSet, params }: LabViewProps) {
           <Cell key={cell.number} {...cell} scale={scale} isHotspot={cell.demand > rate} isParentDown={isParentDown} />
         ))}
       </ol>
-      <Database load={sum(cells.map(({ admitted }) => admitted))} budget={budget} />
+      <Database
+        load={sum(cells.map(({ admitted }) => admitted))}
+        demand={sum(cells.map(({ demand }) => demand))}
+        budget={budget}
+      />
       {!compact && (
         <div className="hierarchy-strategies">
           {results.map(({ messages, served, strategy }) => (
@@ -83,14 +87,18 @@ interface CellProps extends CellAllocation {
 }
 
 /** A cell with its links to the parent and to the database. */
-function Cell({ admitted, demand, isConnected, isExpired, isHotspot, isParentDown, limit, number, scale }: CellProps) {
+function Cell(props: CellProps) {
+  const { admitted, demand, isConnected, isExpired, isHotspot, isParentDown, limit, move, number, scale } = props
   const lost = demand - admitted
   const unused = (limit ?? admitted) - admitted
   const isRejecting = lost >= Math.max(MIN_RATE, ABSORBED_RATIO * demand)
+  const isOutdated = move === 'to' ? isRejecting : move === 'from' && unused >= MIN_RATE
   const link = isExpired ? 'lease expired' : isParentDown ? 'no response' : 'partitioned'
   return (
     <li data-connected={isConnected} data-sending={admitted > 0}>
-      <p className="hierarchy-link">{!isConnected && <span>{link}</span>}</p>
+      <p className="hierarchy-link">
+        {isConnected ? isOutdated && <span data-tone="caution">outdated quota</span> : <span>{link}</span>}
+      </p>
       <div
         className="hierarchy-cell"
         data-hotspot={isHotspot}
@@ -98,7 +106,8 @@ function Cell({ admitted, demand, isConnected, isExpired, isHotspot, isParentDow
       >
         <b>
           Cell {number}
-          {isHotspot && <span>: hotspot</span>}
+          {isHotspot && <span>: {move === 'to' && 'new '}hotspot</span>}
+          {move === 'from' && <span>: old hotspot</span>}
         </b>
         <p>
           <span>load {formatRate(demand)}</span> {limit !== undefined && <span>quota {formatRate(limit)}</span>}
@@ -112,14 +121,24 @@ function Cell({ admitted, demand, isConnected, isExpired, isHotspot, isParentDow
   )
 }
 
+interface DatabaseProps {
+  /** The rate that the cells admit, and the rate that they receive. */
+  readonly load: number
+  readonly demand: number
+  readonly budget: number
+}
+
 /** The total that the cells admit, against the budget. */
-function Database({ load, budget }: { readonly load: number; readonly budget: number }) {
+function Database({ load, demand, budget }: DatabaseProps) {
   const excess = load - budget
   const isOverloaded = excess >= MIN_RATE
   return (
     <div className="hierarchy-database" data-object="database" data-tone={isOverloaded ? 'failed' : undefined}>
       <p>
         <b>Database</b> {formatRate(load)} of {formatRate(budget)}
+        {demand - budget >= MIN_RATE && (
+          <span className="hierarchy-demand">; the cells receive {formatRate(demand)}</span>
+        )}
       </p>
       <p data-lost={isOverloaded}>
         {isOverloaded

@@ -1,5 +1,7 @@
 import { type ReactNode, useRef } from 'react'
+import { formatNumber } from '../../base/units.ts'
 import type { Tone } from '../../machine/part.ts'
+import { ToneShape } from '../ToneShape.tsx'
 import { useSize } from '../use-width.ts'
 import { fillQueueCells, fitQueueGrid, MAX_PITCH, type QueuedLook, type QueueGroup } from './queue-cells.ts'
 import './pieces.css'
@@ -18,6 +20,25 @@ interface QueueProps {
   /** Leaves the tail end open. */
   readonly unbounded?: boolean
   readonly object?: string
+}
+
+interface QueueKeyProps {
+  readonly look: 'late' | 'expired'
+  readonly count: number
+  /** What the cells mean, shown after the count: "over 200 ms". */
+  readonly children: ReactNode
+}
+
+/** Explains a queue's late or expired cells with their shape and count. Empty at zero. */
+export function QueueKey({ children, count, look }: QueueKeyProps) {
+  const tone = look === 'late' ? 'caution' : 'failed'
+  return (
+    count > 0 && (
+      <span className="queue-key" data-tone={tone}>
+        <ToneShape tone={tone} /> {formatNumber(count)} {children}
+      </span>
+    )
+  )
 }
 
 const GAP = 2

@@ -11,6 +11,7 @@ import { DisplayedRunContext } from '../../state/displayed-run.ts'
 import { useSession } from '../../state/session.ts'
 import { LiveCharts } from './ChartArea.tsx'
 import { Metrics } from './Metrics.tsx'
+import { useStepHeading } from './use-step-heading.ts'
 
 /** Heights in pixels of a step's only chart, and of each of two. */
 const CHART_HEIGHT = 280
@@ -31,7 +32,7 @@ export function StepResults({ lab, step: { screen, baseline }, compared, height 
   const width = useWidth(area)
   const withMetrics = useMemo(() => ({ ...lab, metrics: listStepMetrics(lab, screen) }), [lab, screen])
   const chart = useMemo(() => findStepChart(lab, screen), [lab, screen])
-  const titles = { own: screen.compare ?? 'This run', other: baseline?.title ?? '' }
+  const titles = { own: useStepHeading(lab, screen) ?? 'This run', other: baseline?.title ?? '' }
   // The state strip belongs to the diagram, so it is left out with it.
   const props = chart && width > 0 && { lab, chart, width, hasStrip: screen.diagram !== false }
   const isOneLine = chart?.kind === 'lines' && chart.series.length === 1

@@ -13,6 +13,7 @@ import { useLesson } from '../../state/lesson.ts'
 import { useSession } from '../../state/session.ts'
 import { LabView } from './LabView.tsx'
 import { DEFAULT_SYSTEM_HEIGHT } from './Overview.tsx'
+import { useStepHeading } from './use-step-heading.ts'
 import { PHONE_WIDTH, TabView } from './Views.tsx'
 
 /** The height of a picture other than the system view, in pixels. */
@@ -39,6 +40,7 @@ export function StepPictures({ lab, step, tab, compared, only }: StepPicturesPro
   const root = useRef<HTMLDivElement>(null)
   const width = useWidth(root)
   const { screen, baseline } = step
+  const heading = useStepHeading(lab, screen)
   const other = compared && screen.compare !== undefined ? baseline?.title : undefined
   const style = { '--picture-height': `${getPictureHeight(lab, step, tab)}px`, '--pictures': other && !only ? 2 : 1 }
   return (
@@ -52,7 +54,7 @@ export function StepPictures({ lab, step, tab, compared, only }: StepPicturesPro
           <Picture lab={lab} tab={tab} title={other} />
         </DisplayedRunContext>
       )}
-      {only !== 'baseline' && <Picture lab={lab} tab={tab} title={other && screen.compare} />}
+      {only !== 'baseline' && <Picture lab={lab} tab={tab} title={other && heading} />}
     </div>
   )
 }

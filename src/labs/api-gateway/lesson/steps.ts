@@ -87,7 +87,12 @@ export const lesson: Lesson<typeof params> = {
       speed: 2,
       pauseAt: { at: 6000 },
       baseline: { title: 'without a user limit', set: { userRate: 0 } },
-      screen: { ...beside('With a user limit'), diagram: 'gates', metrics: [failed, latency], chart: 'hurt' },
+      screen: {
+        ...beside('With a user limit of {userRate}'),
+        diagram: 'gates',
+        metrics: [failed, latency],
+        chart: 'hurt',
+      },
       controls: [{ param: 'userRate', min: 5, max: 1000, step: 5 }],
       turn: {
         goal: 'Find a limit that never rejects ordinary users and keeps their p99 latency below 400 ms.',

@@ -164,7 +164,7 @@ function RemainingBackends({ count, down, percent }: RequestPathData['rest']) {
 }
 
 /** Backend listbox with one tab stop and arrow-key navigation. Selected options are the faulty backends. */
-function Backends({ traffic, params, onSet }: Props) {
+function Backends({ compact, traffic, params, onSet }: Props) {
   const workers = Number(params['workers'])
   return (
     <div
@@ -193,11 +193,11 @@ function Backends({ traffic, params, onSet }: Props) {
             style={{ backgroundSize: `${percent}% 100%` }}
             onClick={() => onSet(name, next)}
           >
-            <b data-marked={index === traffic.watched}>{index + 1}</b>
+            <b data-marked={!compact && index === traffic.watched}>{index + 1}</b>
             <Workers total={workers} working={busy} max={WORKER_TILES} columns={Math.min(workers, WORKER_TILES)} />
-            <ToneShape tone={tone} /> <span>{status}</span>{' '}
+            <ToneShape tone={tone} /> <span data-status={status}>{status}</span>{' '}
             {queued > workers && (
-              <Queue label={formatNumber(queued)} groups={[['waiting', queued]]} capacity={LONG_QUEUE} />
+              <Queue label={`${formatNumber(queued)} queued`} groups={[['waiting', queued]]} capacity={LONG_QUEUE} />
             )}
             <em>
               {state !== 'used' && params['guard'] === 'breaker' && <small>Breaker: </small>}
@@ -225,7 +225,9 @@ export function RequestPathView(props: Props) {
       <Gates {...props} chosen={chosen} choose={choose} />
       <Fan {...props} chosen={chosen} />
       <Backends {...props} />
-
+      <p className="gateway-columns" aria-hidden>
+        {!compact && <u>charted backend</u>} <span>share of traffic</span>
+      </p>
       {chosen && <RequestTrace key={chosen.number} request={chosen} onClose={() => choose(undefined)} />}
     </SystemLayout>
   )

@@ -1,4 +1,4 @@
-import { formatDuration, formatQuantity, type Millis } from '../../../base/units.ts'
+import { formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import { hasSharedCooldown } from '../model/config.ts'
 import type { ScalingWorld } from '../model/world.ts'
@@ -76,10 +76,9 @@ function machineLabels(params: ScalingParams): Labels {
   if (!hasSharedCooldown(params)) return {}
   const { cooldownDown, cooldownUp } = params
   if (cooldownUp === cooldownDown) return { expires: `after<br/>${formatDuration(cooldownUp)}` }
-  return {
-    added: `action taken,<br/>${formatDuration(cooldownUp)}`,
-    removed: `action taken,<br/>${formatDuration(cooldownDown)}`,
-  }
+  // These labels must fit the space of those that they replace.
+  const wait = (cooldown: Millis): string => `wait ${formatNumber(cooldown / 1000)} s`
+  return { added: wait(cooldownUp), removed: wait(cooldownDown), expires: 'wait<br/>ends' }
 }
 
 /** Hides transitions that cannot occur with the current cooldown settings. */

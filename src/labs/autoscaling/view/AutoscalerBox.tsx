@@ -8,7 +8,7 @@ export const formatTimeLeft = (time: Millis): string => formatDuration(Math.max(
 /** Returns what the autoscaler is doing, and the figure behind it. */
 export function describeAutoscaler(system: ScalingSystemData): readonly [status: string, tone: Tone, note: string] {
   const { actions, change, cooldownLeft, isFlapping, isOverloaded, reading, startupLeft } = system
-  if (isFlapping) return ['flapping', 'failed', formatCount(actions, 'actions')]
+  if (isFlapping) return ['flapping', 'failed', formatCount(actions, 'scaling actions')]
   if (change !== 0) return [`${change > 0 ? 'added' : 'removed'} ${formatNumber(Math.abs(change))}`, 'caution', reading]
   if (Number.isNaN(cooldownLeft)) return ['no change', isOverloaded ? 'idle' : 'fine', reading]
   return ['cooldown', 'idle', startupLeft > 0 ? 'waits for startup' : `${formatTimeLeft(cooldownLeft)} left`]
@@ -16,7 +16,7 @@ export function describeAutoscaler(system: ScalingSystemData): readonly [status:
 
 /** The autoscaler, with a step line of the instance count that it has asked for. */
 export function AutoscalerBox({ system }: { readonly system: ScalingSystemData }) {
-  const { history } = system
+  const { cooldown, history, isFlapping } = system
   const [status, tone, note] = describeAutoscaler(system)
   const least = Math.min(...history)
   const most = Math.max(...history)
@@ -30,6 +30,8 @@ export function AutoscalerBox({ system }: { readonly system: ScalingSystemData }
         <svg viewBox={`0 -0.5 ${history.length} ${most - least + 1}`} preserveAspectRatio="none" aria-hidden="true">
           <path d={line} />
         </svg>
+        {cooldown > 0 && <small>{formatDuration(cooldown)} cooldown</small>}
+        {cooldown === 0 && isFlapping && <small>no cooldown</small>}
       </div>
     </MechanismBox>
   )

@@ -1,11 +1,11 @@
-import { formatCount, formatNumber } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
 import type { Tone } from '../../../machine/part.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
 import { ServiceBox, SystemLayout } from '../../../view/system/Boxes.tsx'
 import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import { Lane } from '../../../view/system/Lane.tsx'
 import { computeMarkerStream, computeStreamPhase, mixMarkers } from '../../../view/system/lane-animation.ts'
-import { Queue } from '../../../view/system/Queue.tsx'
+import { Queue, QueueKey } from '../../../view/system/Queue.tsx'
 import { InstanceTiles, type TileVariant } from '../../../view/system/Tiles.tsx'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
 import { AutoscalerBox, describeAutoscaler, formatTimeLeft } from './AutoscalerBox.tsx'
@@ -26,7 +26,7 @@ function describeCapacity({ capacity, isOverloaded, load }: ScalingSystemData): 
 }
 
 /** Draws the load, the queue with its failed requests, the instances by phase, and the autoscaler if it can act. */
-export function ScalingSystem({ data, speed }: LabViewProps) {
+export function ScalingSystem({ data, params, speed }: LabViewProps) {
   const system = data as ScalingSystemData
   const { canScale, capacity, change, counts, desired, failed, isOverloaded, late, load, now, queued, startupLeft } =
     system
@@ -49,10 +49,17 @@ export function ScalingSystem({ data, speed }: LabViewProps) {
     `Autoscaler: ${canScale ? describeAutoscaler(system)[0] : 'none'}.`
   return (
     <SystemLayout className="scaling" summary={summary} dense>
-      <ServiceBox title="Users" note={`send ${formatRate(load)}`} object="users" />
+      <ServiceBox title="Users" note={`send ${system.isSteady ? 'a steady ' : ''}${formatRate(load)}`} object="users" />
       <Lane markers={markers} idle={load === 0} />
       <Queue
-        label={`Queue: ${formatNumber(queued)}`}
+        label={
+          <>
+            Queue: {formatNumber(queued)}
+            <QueueKey look="late" count={late}>
+              <span>over {formatDuration(Number(params['latencyGoal']))}</span>
+            </QueueKey>
+          </>
+        }
         groups={[
           ['late', late],
           ['waiting', queued - late],

@@ -6,7 +6,7 @@ import { ServiceBox, SystemLayout } from '../../../view/system/Boxes.tsx'
 import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import { Lane } from '../../../view/system/Lane.tsx'
 import { computeStreamPhase, mixMarkers } from '../../../view/system/lane-animation.ts'
-import { Queue } from '../../../view/system/Queue.tsx'
+import { Queue, QueueKey } from '../../../view/system/Queue.tsx'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
 import { Workers } from '../../../view/system/Workers.tsx'
 import { usesWatermarks } from '../charts.ts'
@@ -47,11 +47,9 @@ export function QueueSystem({ data, speed }: LabViewProps) {
         label={
           <>
             Queue: {depth >= capacity ? `full (${formatNumber(depth)})` : waits}
-            {late > 0 && (
-              <span>
-                {formatNumber(late)} waited over {formatDuration(LATE_AFTER)}
-              </span>
-            )}
+            <QueueKey look="late" count={late}>
+              waited over {formatDuration(LATE_AFTER)}
+            </QueueKey>
           </>
         }
         groups={[

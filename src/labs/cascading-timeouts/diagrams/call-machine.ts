@@ -174,6 +174,16 @@ export function countCallsByState({ calls }: Requests, service: number): Readonl
   return counted
 }
 
+/** Counts the calls in a service's queue whose callers have given up. */
+export function countAbandonedInQueue({ calls }: Requests, service: number): number {
+  let count = 0
+  for (let row = 0; row < calls.generation.length; row += 1) {
+    const here = (calls.held[row]! & HELD_BY_SERVICE) !== 0 && calls.service[row] === service
+    if (here && calls.phase[row] === QUEUED && calls.orphan[row] === 1) count += 1
+  }
+  return count
+}
+
 /** Returns the transition by which a call leaves its service, or undefined if it was lost in transit. */
 export function exitTransition(
   { calls }: Requests,

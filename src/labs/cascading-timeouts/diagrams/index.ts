@@ -1,8 +1,9 @@
-import type { Diagram } from '../../../contract/lab.ts'
+import { formatNumber } from '../../../base/units.ts'
+import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import { resolveCallSettings } from '../../../kits/requests/settings.ts'
 import type { ChainWorld } from '../model/world.ts'
 import { type ChainParams, type params, selectedServiceIndex } from '../params/index.ts'
-import { countCallsByState } from './call-machine.ts'
+import { countAbandonedInQueue, countCallsByState } from './call-machine.ts'
 
 /** Hides the edges of disabled features. */
 function retryOmits(values: ChainParams): readonly string[] {
@@ -10,15 +11,23 @@ function retryOmits(values: ChainParams): readonly string[] {
   return [...(budget === 'none' ? ['spent'] : []), ...(breaker || throttle ? [] : ['held'])]
 }
 
+/** Counts the calls in each state. The picture's queue also holds abandoned calls, so the note says how many. */
+function callHighlight({ requests }: ChainWorld, values: ChainParams): Highlight {
+  const service = selectedServiceIndex(values)
+  const queued = countAbandonedInQueue(requests, service)
+  return {
+    current: [],
+    population: countCallsByState(requests, service),
+    notes: queued > 0 ? { orphan: `${formatNumber(queued)} in queue` } : {},
+  }
+}
+
 export const diagrams: readonly Diagram<typeof params, ChainWorld>[] = [
   {
     key: 'call',
     tab: 'Calls',
     chooser: 'watched',
-    highlight: ({ requests }, values) => ({
-      current: [],
-      population: countCallsByState(requests, selectedServiceIndex(values)),
-    }),
+    highlight: callHighlight,
     omits: (values) => [
       ...(selectedServiceIndex(values) === values.depth - 1 ? ['asks', 'retries', 'fails'] : []),
       ...(resolveCallSettings(values).cancels ? [] : ['cancelled']),

@@ -254,7 +254,7 @@ export const lesson: Lesson<P> = {
       speed: 5,
       pauseAt: { at: 30_000 },
       baseline: unboundedQueue,
-      screen: compare('With a bounded queue', { metrics: [succeeded, rejected, wasted], chart: 'work' }),
+      screen: compare('With a queue of at most {queueRoom}', { metrics: [succeeded, rejected, wasted], chart: 'work' }),
       controls: [{ param: 'queueRoom', min: 0, max: 20, step: 1 }],
       turn: {
         goal: 'Choose a queue capacity at which at least 45 requests succeed by 30 s.',
@@ -299,7 +299,7 @@ export const lesson: Lesson<P> = {
       speed: 5,
       pauseAt: { at: 30_000 },
       baseline: { title: 'without a deadline check', set: { begins: 'anything' } },
-      screen: compare('With your deadline check', { metrics: [wasted, succeeded], chart: 'work' }),
+      screen: compare('With the deadline check “{begins}”', { metrics: [wasted, succeeded], chart: 'work' }),
       controls: ['begins'],
       turn: {
         goal: 'Choose a check with which C wastes less than 30% of its work at 30 s.',

@@ -7,7 +7,7 @@ import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import { Lane } from '../../../view/system/Lane.tsx'
 import type { LaneMarker } from '../../../view/system/LaneMarkers.tsx'
 import { computeStreamPhase, mixMarkers } from '../../../view/system/lane-animation.ts'
-import { Queue } from '../../../view/system/Queue.tsx'
+import { Queue, QueueKey } from '../../../view/system/Queue.tsx'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
 import { Workers } from '../../../view/system/Workers.tsx'
 import { ToneShape } from '../../../view/ToneShape.tsx'
@@ -67,7 +67,9 @@ export function ServiceChain(props: Props) {
           <ServiceBox
             title={load.name}
             note={
-              showsCallCounts(chain) ? formatCount(load.received, 'calls') : `${formatNumber(load.blocked)} blocked`
+              showsCallCounts(chain)
+                ? formatCount(load.received, 'calls')
+                : `${formatNumber(load.blocked)} of ${formatNumber(load.workers)} blocked`
             }
             object="callers"
           >
@@ -114,7 +116,10 @@ function describeStatus({ chain, params }: Props, load: ServiceLoad): readonly [
 
 function describeWork(chain: ChainViewData, load: ServiceLoad): string {
   const busy = formatNumber(countBusy(load))
-  if (load.wasted >= load.workers) return load.abandonedAtWork > 0 ? 'all work is wasted' : 'all will time out'
+  if (load.wasted >= load.workers)
+    return load.abandonedAtWork > 0
+      ? `${formatNumber(load.abandonedAtWork)} abandoned, all work is wasted`
+      : 'all will time out'
   if (load.wasted > 0) return `${busy} busy, ${formatNumber(load.wasted)} wasted`
   return showsCallCounts(chain) ? formatCount(load.received, 'calls') : `${busy} of ${formatNumber(load.workers)} busy`
 }
@@ -133,9 +138,9 @@ function LastService(props: Props & { readonly load: ServiceLoad }) {
           label={
             <>
               {queueRoom === 0 ? 'No queue' : length}
-              {abandoned + late > 0 && (
-                <span>{abandoned > 0 ? `${formatNumber(abandoned)} abandoned` : `${formatNumber(late)} too late`}</span>
-              )}
+              <QueueKey look="expired" count={abandoned}>
+                abandoned
+              </QueueKey>
             </>
           }
           groups={[
@@ -147,6 +152,9 @@ function LastService(props: Props & { readonly load: ServiceLoad }) {
           unbounded={isUnbounded && countQueued(load) > 0}
           tone={abandoned > 0 ? 'failed' : late > 0 ? 'caution' : undefined}
         />
+        <QueueKey look="late" count={late}>
+          too late
+        </QueueKey>
         <DroppedWork count={chain.rejectedAtC} label="rejected" tone="refused" object="rejected" />
       </div>
       <ServiceBox title="C" state={describeStatus(props, load)} note={describeWork(chain, load)} object="last">

@@ -112,7 +112,7 @@ export const lesson: Lesson<P> = {
       speed: 10,
       pauseAt: { at: 49_000 },
       baseline: rollingUpdate,
-      screen: { ...beside('With a canary'), metrics: ['hurt'], chart: 'hurt', series: ['hurt'] },
+      screen: { ...beside('With a canary at {weight1}'), metrics: ['hurt'], chart: 'hurt', series: ['hurt'] },
       controls: [{ param: 'weight1', min: 0.05, max: 0.5, step: 0.05 }],
       turn: {
         goal: 'Change the weight so that fewer than 60 users are affected just before the third check.',
@@ -315,7 +315,7 @@ export const lesson: Lesson<P> = {
       speed: 100,
       pauseAt: { at: 600_000 },
       baseline: { title: 'with pauses of 1 min', set: { pause: 60_000 } },
-      screen: { ...beside('With your pauses'), metrics: ['hurt'], chart: 'hurt', series: ['hurt'] },
+      screen: { ...beside('With pauses of {param.pause}'), metrics: ['hurt'], chart: 'hurt', series: ['hurt'] },
       controls: [{ param: 'pause', min: 30_000, max: 300_000, step: 30_000 }],
       turn: {
         goal: 'Lengthen the pause until the canary rolls the leak back.',

@@ -34,6 +34,8 @@ export function describeCheck({ at, canary, isFailure: bad, event, outcome }: An
     at,
     event,
     label,
+    /** The measured error rate, if the label gives counts. */
+    errorRate: label === counts && canary.total > 0 ? canary.failed / canary.total : undefined,
     hint: `${rate}, ${rule}`,
     tone: bad ? 'failed' : outcome === 'good' ? 'fine' : 'idle',
   } as const
@@ -130,6 +132,11 @@ export function readSystemView(world: ReleaseWorld, set: ReleaseParams, now: Mil
     versions,
     answers: latestResponses(world),
     checks: listShownChecks(world).map((check) => describeCheck(check, set)),
+    /** The error rate above which a check fails, if checks are judged that way. */
+    limit:
+      config.analysed && set.judge === 'threshold' && !world.designSlot && rollout.state !== 'stable'
+        ? set.limit
+        : undefined,
     checkSummary: summarizeChecks(world, set, now),
   }
 }

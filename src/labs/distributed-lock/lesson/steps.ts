@@ -199,7 +199,7 @@ export const lesson: Lesson<P> = {
       speed: 2,
       pauseAt: { at: 11_500 },
       baseline: { title: 'with a 1.5 s TTL', set: { ttl: 1500 } },
-      screen: { compare: 'With a long TTL', pictureHeight: 140, metrics: [validWrites, 'longestWait'] },
+      screen: { compare: 'With a {ttl} TTL', pictureHeight: 140, metrics: [validWrites, 'longestWait'] },
       result:
         '**The crash [blocked](blocked) every client for {orphanTime}** instead of {against.orphanTime}. A longer ' +
         'TTL ' +

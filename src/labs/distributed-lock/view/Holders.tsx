@@ -9,7 +9,7 @@ import { CHAR_WIDTH, TimelineRow } from './Bars.tsx'
 import { BLOCKED, ORPHANED, STALE_VALUE, type StaleWrite } from './data/harm.ts'
 import type { HoldersTimeline } from './data/timeline.ts'
 import type { TimelineSpan, TimelineWrite } from './data/timeline-items.ts'
-import { Legend, WriteMarker, type WriteOutcome } from './Marks.tsx'
+import { Legend, SHORT_LEGEND_WIDTH, ShortLegend, WriteMarker, type WriteOutcome } from './Marks.tsx'
 
 /** Sizes in CSS pixels: the rows, the time labels above them, the note below them and the names beside them. */
 const MIN_ROW_HEIGHT = 18
@@ -28,7 +28,7 @@ export function Holders({ compact = false, data }: LabViewProps) {
   return (
     <SystemLayout className="holders" summary={`Lock 1: ${label}.${staleWrite ? ` ${staleWrite.text}.` : ''}`}>
       <Plot height={AXIS_HEIGHT + NOTE_HEIGHT + (locks.length + clients.length + 1) * MIN_ROW_HEIGHT}>
-        {(width, height) => <Chart timeline={timeline} width={width} height={height} />}
+        {(width, height) => <Chart timeline={timeline} hasKey={compact} width={width} height={height} />}
       </Plot>
       {!compact && <Legend />}
       {(clients.length < clientCount || locks.length < resources) && (
@@ -75,11 +75,13 @@ const valueLabels = ({ client, kind }: TimelineSpan): readonly string[] =>
 
 interface ChartProps {
   readonly timeline: HoldersTimeline
+  /** Explains the marks below the rows, in place of the legend. */
+  readonly hasKey: boolean
   readonly width: number
   readonly height: number
 }
 
-function Chart({ height, timeline, width }: ChartProps) {
+function Chart({ hasKey, height, timeline, width }: ChartProps) {
   const { clients, from, locks, now, resources, spans, staleWrite, to, values, writes } = timeline
   const x = createTimeScale(from, to, width, NAME_WIDTH)
   const rows = locks.length + clients.length + 1
@@ -89,6 +91,10 @@ function Chart({ height, timeline, width }: ChartProps) {
   const clientsTop = top + locks.length * row
   const storage = clientsTop + clients.length * row + 2
   const bottom = storage + bar
+  // The note ends just right of the stale write, unless it would leave the picture.
+  const noteWidth = ((staleWrite?.text.length ?? 0) + 5) * CHAR_WIDTH
+  const noteEnd = Math.min(width - 4, staleWrite ? Math.max(x(staleWrite.at) + 24, noteWidth) : width)
+  const noteStart = noteEnd - noteWidth
   return (
     <g className="lock-chart">
       <TimeAxis from={from} to={to} now={now} x={x} top={top} bottom={bottom} />
@@ -131,7 +137,8 @@ function Chart({ height, timeline, width }: ChartProps) {
             x={x}
           />
         ))}
-      {staleWrite && <StaleNote write={staleWrite} x={x(staleWrite.at)} y={bottom} width={width} />}
+      {hasKey && noteStart >= SHORT_LEGEND_WIDTH && <ShortLegend y={bottom + NOTE_HEIGHT / 2 + 1} />}
+      {staleWrite && <StaleNote write={staleWrite} x={noteEnd} y={bottom} />}
     </g>
   )
 }
@@ -140,14 +147,12 @@ interface StaleNoteProps {
   readonly write: StaleWrite
   readonly x: number
   readonly y: number
-  readonly width: number
 }
 
-/** Says what a stale write did. The text ends just right of the write, unless it would leave the picture. */
-function StaleNote({ width, write: { accepted, text }, x, y }: StaleNoteProps) {
-  const end = Math.min(width - 4, Math.max(x + 24, (text.length + 5) * CHAR_WIDTH))
+/** Says what a stale write did, in text that ends at `x`. */
+function StaleNote({ write: { accepted, text }, x, y }: StaleNoteProps) {
   return (
-    <text className="stale-note" data-object="stale-write" data-accepted={accepted} x={end} y={y + NOTE_HEIGHT / 2 + 1}>
+    <text className="stale-note" data-object="stale-write" data-accepted={accepted} x={x} y={y + NOTE_HEIGHT / 2 + 1}>
       {text}
     </text>
   )

@@ -36,7 +36,7 @@ const verdicts = {
 /** Legend entries for bars: CSS class, label, top offset and height. */
 const bars = [
   ['believes', 'thinks it holds', 0, 12],
-  ['granted', 'holds', 9, 3],
+  ['granted', 'really holds', 9, 3],
   ['waits', 'waiting', 0, 12],
   ['paused', 'paused', 0, 12],
 ] as const
@@ -64,3 +64,20 @@ const signs = [
 
 /** The legend for timeline bars and write markers. */
 export const Legend = () => <Signs items={signs} />
+
+/** The width of `ShortLegend`, in pixels. */
+export const SHORT_LEGEND_WIDTH = 220
+
+/** Explains the two marks that carry no label, in one line of the timeline that is centred on `y`. */
+export function ShortLegend({ y }: { readonly y: number }) {
+  return (
+    <g className="short-legend" transform={`translate(8 ${y})`}>
+      <g className="bar granted">
+        <rect y="-1" width="18" height="3" rx="1" />
+      </g>
+      <text x="23">really holds the lock</text>
+      <WriteMarker verdict="accepted" x={156} y={0} />
+      <text x="165">write</text>
+    </g>
+  )
+}

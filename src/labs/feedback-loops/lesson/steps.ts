@@ -201,7 +201,7 @@ export const lesson: Lesson<P> = {
       pauseAt: { at: 20_000 },
       speed: 5,
       baseline: withoutBudget,
-      screen: bothRuns('With a budget'),
+      screen: bothRuns('With a budget of {budget}'),
       controls: [{ param: 'budget', min: 0.1, max: 1, step: 0.1 }],
       turn: {
         goal: 'Choose a budget with which the service is [Steady](condition.steady) again at 20 s.',

@@ -12,7 +12,7 @@ const SPENT = 0.95
 
 /** The link from failed attempts back to the load: retries add attempts, and throttling removes them. */
 export function ClientLoop({ settings, system }: ClientLoopProps) {
-  const { budgetUsed, delayed, expired, held, repeated } = system
+  const { budgetUsed, expired, held, repeated } = system
   const { budget, late, tryAfter } = settings
   if (late === 'less')
     return (
@@ -30,11 +30,7 @@ export function ClientLoop({ settings, system }: ClientLoopProps) {
       <p>
         <b>Retries +{formatNumber(repeated)}/s</b>
         {isReinforcing && <span>reinforcing loop</span>}
-        {tryAfter > 0 && (
-          <span>
-            {formatNumber(delayed)} in {formatRoundedDuration(tryAfter)} backoff
-          </span>
-        )}
+        {tryAfter > 0 && <span>each delayed by {formatRoundedDuration(tryAfter)}</span>}
         {budget > 0 && (
           <span
             className="retry-budget"

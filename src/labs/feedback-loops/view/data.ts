@@ -23,8 +23,6 @@ export interface LoopViewData {
   readonly expired: number
   /** Requests that have failed since the run started. */
   readonly failed: number
-  /** Retries that are waiting for their delay to end. */
-  readonly delayed: number
   /** The used fraction of the retry budget, from 0 to 1. */
   readonly budgetUsed: number
   /** When the last pause ends, or −1 if there has been none. */
@@ -88,7 +86,6 @@ export const views: readonly View<typeof params, FeedbackWorld>[] = [
       queued: world.requests.services.waiting[0]!,
       expired: countExpired(world, now),
       failed: world.lost,
-      delayed: world.requests.pendingRetries,
       budgetUsed: measureBudgetUse(world, budget),
       resumeAt: world.resumeAt,
     }),

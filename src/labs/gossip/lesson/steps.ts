@@ -182,7 +182,14 @@ export const lesson: Lesson<P> = {
       scenario: rumor(stopAfter(3)),
       speed: 2,
       pauseAt: { at: 9500 },
-      screen: { pictureHeight: 280, metrics: ['missed', 'messagesPerNode'], chart: 'informed', series: ['informed'] },
+      baseline: { title: 'without anti-entropy', set: { antiEntropy: 0 } },
+      screen: {
+        compare: 'With an anti-entropy interval of {antiEntropy}',
+        pictureHeight: 160,
+        metrics: ['missed', 'messagesPerNode'],
+        chart: 'informed',
+        series: ['informed'],
+      },
       controls: [{ param: 'antiEntropy', min: 0, max: 8000, step: 500 }],
       turn: {
         goal: 'Inform every node by the end of the run, with at most 8 messages per node.',

@@ -1,4 +1,4 @@
-import { formatNumber } from '../../../base/units.ts'
+import { formatCount, formatNumber } from '../../../base/units.ts'
 import type { PropagationFrame } from './data/propagation.ts'
 
 const rows = [
@@ -9,11 +9,11 @@ const rows = [
 
 /** Bars of the rumor messages so far by outcome, in the colours of their lines. A full bar is one message per node
  * and round, so that two runs can be compared. */
-export function Deliveries({ frame: { deliveries, round, up } }: { readonly frame: PropagationFrame }) {
+export function Deliveries({ frame: { comparisons, deliveries, round, up } }: { readonly frame: PropagationFrame }) {
   const scale = Math.max(1, up * round, ...Object.values(deliveries))
   return (
     <section className="gossip-deliveries" aria-label="Rumor messages" data-object="messages">
-      <p>Rumor messages by round {round}</p>
+      <p>Messages in {formatCount(round, 'rounds')}</p>
       {rows.map(([key, label]) => (
         <div key={key} data-line={key} data-object={key}>
           <span>{label}</span>
@@ -21,6 +21,12 @@ export function Deliveries({ frame: { deliveries, round, up } }: { readonly fram
           <i style={{ width: `${(100 * deliveries[key]) / scale}%` }} />
         </div>
       ))}
+      {comparisons > 0 && (
+        <div>
+          <span>anti-entropy</span>
+          <b>{formatNumber(comparisons)}</b>
+        </div>
+      )}
     </section>
   )
 }

@@ -2,6 +2,7 @@ import { formatNumber } from '../../../base/units.ts'
 import { MAX_CIRCLE_NODES } from '../model/geometry.ts'
 import { type NodeStatus, nodeStatuses, type PropagationFrame } from './data/propagation.ts'
 import { paints } from './dots.ts'
+import { MAX_NAMED_NODES } from './scene.ts'
 
 interface LegendEntry {
   readonly shape: string
@@ -9,10 +10,7 @@ interface LegendEntry {
   readonly count: number
 }
 
-/**
- * Builds the legend. Rare states appear only while present. The informed count includes newly informed and stopped
- * nodes.
- */
+/** Builds the legend. Rare states appear only while present. Newly informed nodes also count as informed. */
 function legendEntries({
   condemned,
   counts,
@@ -22,15 +20,21 @@ function legendEntries({
   suspected,
 }: PropagationFrame): readonly LegendEntry[] {
   const count = (status: NodeStatus): number => counts[nodeStatuses.indexOf(status)] ?? 0
+  const active = count('knows') + count('fresh')
+  const informed: readonly LegendEntry[] = [
+    { shape: 'knows', text: 'informed, sending', count: active },
+    { shape: 'silent', text: 'informed, stopped', count: count('silent') },
+  ]
   const spreading: readonly LegendEntry[] = [
-    { shape: 'knows', text: 'informed nodes', count: count('knows') + count('fresh') + count('silent') },
+    ...(count('silent') > 0
+      ? informed.filter((entry) => entry.count > 0)
+      : [{ shape: 'knows', text: 'informed nodes', count: active }]),
     count('missed') > 0
       ? { shape: 'missed', text: 'never reached', count: count('missed') }
       : { shape: 'ignorant', text: 'uninformed', count: count('ignorant') },
   ]
   const rare: readonly LegendEntry[] = [
     { shape: 'fresh', text: 'new this round', count: count('fresh') },
-    { shape: 'silent', text: 'stopped spreading', count: count('silent') },
     { shape: 'suspect', text: `suspected by n${observer}`, count: suspected },
     { shape: 'condemned', text: `marked dead by n${observer}`, count: condemned },
     { shape: 'slow', text: 'slow or distant', count: slow },
@@ -85,6 +89,17 @@ export function NodeLegend({ asPixels, frame }: NodeLegendProps) {
           <dd>{formatNumber(count)}</dd>
         </div>
       ))}
+      {frame.rumor > 0 && frame.flags.length > MAX_NAMED_NODES && (
+        <div className="gossip-source">
+          <dt>
+            <svg viewBox="0 0 12 12" width="12" height="12" aria-hidden>
+              <circle cx="6" cy="6" r="5" />
+            </svg>
+            source
+          </dt>
+          <dd>n{frame.source}</dd>
+        </div>
+      )}
     </dl>
   )
 }

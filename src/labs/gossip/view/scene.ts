@@ -191,7 +191,10 @@ function drawTokens(
   }
 }
 
-/** Labels every node in a small cluster, or only the rumor's source in a large one. */
+/** Larger clusters have no room for node names. */
+export const MAX_NAMED_NODES = 30
+
+/** Names every node in a small cluster, or circles the rumor's source in a large one. */
 export function drawNodeLabels(
   context: CanvasRenderingContext2D,
   color: ColorResolver,
@@ -202,9 +205,15 @@ export function drawNodeLabels(
   context.font = font
   context.textBaseline = 'middle'
   const { flags, source } = data
-  if (flags.length <= 30)
+  if (flags.length <= MAX_NAMED_NODES)
     for (let node = 0; node < flags.length; node += 1) drawName(context, color, layout, node, data)
-  else if (data.rumor > 0) drawName(context, color, layout, source, data)
+  else if (data.rumor > 0) {
+    context.beginPath()
+    context.arc(layout.x[source] as number, layout.y[source] as number, layout.radius + 3, 0, 2 * Math.PI)
+    context.strokeStyle = color('--ink')
+    context.lineWidth = 2
+    context.stroke()
+  }
 }
 
 function drawName(
@@ -222,15 +231,6 @@ function drawName(
   const shift = radius + 8
   const wide = context.measureText(text).width
   const start = left ? a - shift - wide : a + shift
-  if (!layout.circle) {
-    context.beginPath()
-    context.arc(a, b, radius + 4, 0, 2 * Math.PI)
-    context.strokeStyle = color('--ink')
-    context.lineWidth = 2.5
-    context.stroke()
-    context.fillStyle = color('--bg')
-    context.fillRect(start - 3, b - 9, wide + 6, 18)
-  }
   context.fillStyle = color('--ink')
   context.fillText(text, start, b)
 }

@@ -5,7 +5,7 @@ type P = typeof params
 
 const staticQuotas = { title: 'with static quotas', set: { way: 'own' } } as const
 const single = { pictureHeight: 220 }
-const paired = { pictureHeight: 168, diagram: false } as const
+const paired = { pictureHeight: 168, diagram: 'budget' } as const
 const leasesAndStatic: StepScreen<P> = {
   ...paired,
   compare: 'With leases',
@@ -266,7 +266,7 @@ export const lesson: Lesson<P> = {
       pauseAt: { at: 33_000 },
       speed: 2,
       baseline: { title: 'when centralized', set: { way: 'central' } },
-      screen: { ...leasesAndStatic, metrics: ['served'] },
+      screen: { ...leasesAndStatic, diagram: 'lease', metrics: ['served'] },
       result:
         'The cells kept serving within the budget: throughput is {served} instead of {against.served}. **Cells make ' +
         'the fast decisions, and the parent makes the slow, global one.** The costs are report traffic, quotas that ' +

@@ -16,6 +16,8 @@ export interface CellAllocation {
   readonly limit: number | undefined
   readonly isConnected: boolean
   readonly isExpired: boolean
+  /** Set for the two cells between which the hotspot has moved, until the quota has followed. */
+  readonly move: 'from' | 'to' | undefined
 }
 
 /** Data for the budget allocation view. */
@@ -33,12 +35,15 @@ export const unallocatedBudget = ({ leases }: BudgetWorld, { budget }: BudgetPar
 export function listCells(world: BudgetWorld, values: BudgetParams): readonly CellAllocation[] {
   const demands = world.leases.map((_, cell) => cellArrivalRate(cell, world.hotspotCell, values))
   const centralRatio = Math.min(1, values.budget / sum(demands.slice(world.cut)))
+  const isBehind = values.way === 'handed' && values.crowd > 1 && world.behind
+  const previous = (world.hotspotCell + CELL_COUNT - 1) % CELL_COUNT
   return demands.map((demand, cell) => {
     const limit = { handed: world.leases[cell]!.limit, own: values.budget / CELL_COUNT, central: undefined }[values.way]
     const isConnected = cell >= world.cut
     const admitted = Math.min(demand, limit ?? (isConnected ? demand * centralRatio : 0))
     const isExpired = values.way === 'handed' && world.states[cell] === 'alone'
-    return { number: cell + 1, demand, admitted, limit, isConnected, isExpired }
+    const move = isBehind && cell === world.hotspotCell ? 'to' : isBehind && cell === previous ? 'from' : undefined
+    return { number: cell + 1, demand, admitted, limit, isConnected, isExpired, move }
   })
 }
 

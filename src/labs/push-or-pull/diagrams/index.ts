@@ -36,9 +36,11 @@ export const diagrams: readonly Diagram<typeof params, FleetWorld>[] = [
       current: [],
       notes: {
         event: way === 'watch' ? 'on each change' : `poll every ${formatDuration(pullEvery)}`,
-        timer: way !== 'watch' ? 'watch only' : resyncEvery > 0 ? `every ${formatDuration(resyncEvery)}` : 'off',
+        timer: resyncEvery > 0 ? `every ${formatDuration(resyncEvery)}` : 'off',
       },
     }),
+    // Only a watching agent has a resync timer.
+    unselected: ({ way }) => (way === 'watch' ? [] : ['passed']),
   },
   { key: 'watch', tab: 'Watch', highlight: (world) => countByState(states, statesOf(world)) },
   { key: 'messages', tab: 'Messages', highlight: () => ({ current: [] }) },

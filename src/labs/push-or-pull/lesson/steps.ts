@@ -223,7 +223,7 @@ export const lesson: Lesson<P> = {
       pauseAt: { at: 60_000 },
       speed: 20,
       baseline: { title: 'without a resync', set: { resyncEvery: 0 } },
-      screen: { ...compareCost('With your resync interval'), chart: 'drift', series: ['wrong'] },
+      screen: { ...compareCost('With a resync interval of {resyncEvery}'), chart: 'drift', series: ['wrong'] },
       controls: [{ param: 'resyncEvery', min: 0, max: 30_000, step: 1000 }],
       turn: {
         goal: 'Keep at most 1% of the agents out of sync on average.',

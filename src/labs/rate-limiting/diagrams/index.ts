@@ -6,10 +6,10 @@ import { bucketOf, flowchartLimiter } from '../model/buckets.ts'
 import { listTierLimits, type TierLimit } from '../model/tier-limits.ts'
 import { addressOf, type LimiterWorld, selectedUser } from '../model/world.ts'
 import type { LimiterParams, params } from '../params/index.ts'
+import { formatLevel } from '../view/level.ts'
 import { getTierStatuses } from '../view/quota-status.ts'
 
-const of = (tokens: number, capacity: number): string =>
-  `${formatNumber(Math.round(tokens * 100) / 100)} / ${formatNumber(capacity)}`
+const of = (tokens: number, capacity: number): string => `${formatLevel(tokens)} / ${formatNumber(capacity)}`
 
 function bucketHighlight(world: LimiterWorld, settings: LimiterParams, now: Millis): Highlight {
   const lane = flowchartLimiter(settings.code)
@@ -18,13 +18,13 @@ function bucketHighlight(world: LimiterWorld, settings: LimiterParams, now: Mill
     last: now + world.offset,
   }
   const config: TokenBucketConfig = { kind: 'tokenBucket', rate: settings.refill / 1000, capacity: settings.capacity }
-  const balance = formatNumber(Math.round(stored.tokens * 100) / 100)
+  const balance = formatLevel(stored.tokens)
   const present = tokensAt(config, stored, now + world.offset)
   return {
     current: [],
     notes: {
       bucket: `${balance} at ${formatEventTime(stored.last)}${keysText(world, settings, lane)}`,
-      refill: `${formatNumber(settings.refill)}/s, now ${formatNumber(Math.round(present * 100) / 100)}`,
+      refill: `${balance} + refill = ${formatLevel(present)} now`,
     },
   }
 }

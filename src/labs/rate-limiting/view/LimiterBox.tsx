@@ -1,9 +1,12 @@
 import { formatNumber, formatQuantity } from '../../../base/units.ts'
 import { MechanismBox } from '../../../view/system/Boxes.tsx'
 import type { LimiterRow, LimiterSystemData } from './data.ts'
+import { formatLevel } from './level.ts'
 
 /** Above this capacity, each slot of a gauge represents several tokens or calls. */
 const MAX_SLOTS = 10
+/** The same for a gauge that has the box to itself and can use several rows. */
+const MAX_SLOTS_ALONE = 30
 
 /** Whether the charted limiter has just rejected a call, or would reject one now. */
 const isAtLimit = ({ rows, senders }: LimiterSystemData): boolean =>
@@ -47,16 +50,20 @@ type Gauge = Pick<LimiterRow, 'level' | 'levelLabel' | 'name' | 'top'> & { reado
 
 function Level({ gauge, isNamed }: { readonly gauge: Gauge; readonly isNamed: boolean }) {
   const { by, level, levelLabel, name, top } = gauge
-  const slots = Number.isNaN(level) ? 0 : Math.min(MAX_SLOTS, Math.ceil(top))
+  const slots = Number.isNaN(level)
+    ? 0
+    : !isNamed && top <= MAX_SLOTS_ALONE
+      ? Math.ceil(top)
+      : Math.min(MAX_SLOTS, Math.ceil(top))
   const fill = (slot: number): string => `${Math.max(0, Math.min(1, (level / top) * slots - slot)) * 100}%`
   return (
     <li data-object={by === undefined ? 'tokens' : `${by}-bucket`}>
       <span>
         {isNamed && <b>{name.includes(':') ? `${name}, ` : `${name}: `}</b>}
-        {slots > 0 && `${formatNumber(Math.floor(level * 10) / 10)} of ${formatNumber(top)}`}
+        {slots > 0 && `${formatLevel(level)} of ${formatNumber(top)}`}
         {slots > 0 && <span> {levelLabel}</span>}
       </span>
-      <span className="limiter-slots" aria-hidden>
+      <span className="limiter-slots" data-wraps={slots > MAX_SLOTS} aria-hidden>
         {Array.from({ length: slots }, (_, slot) => slot).map((slot) => (
           <i key={slot} style={{ backgroundSize: `${fill(slot)} 100%` }} />
         ))}

@@ -124,7 +124,7 @@ export function TimeAxis({ plotRef, scale }: AxisProps) {
             const x = timeToX(scale, time)
             return (
               x < now - 84 && (
-                <text key={time} x={Math.max(x, 14)} y={16} textAnchor="middle">
+                <text key={time} x={Math.max(x, 18)} y={16} textAnchor="middle">
                   {formatTimestamp(time).replace(/\.\d+$/, '')}
                 </text>
               )

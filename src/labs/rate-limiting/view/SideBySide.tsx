@@ -1,9 +1,10 @@
-import { type CSSProperties, useRef } from 'react'
+import { useRef } from 'react'
 import { formatDuration, formatNumber } from '../../../base/units.ts'
 import { useSize, useWidth } from '../../../view/use-width.ts'
 import { selectableLimiters } from '../model/lanes.ts'
 import { limitParams, visibilityParamName } from '../params/limits.ts'
 import type { LimiterRow, SideBySideData } from './data.ts'
+import { formatLevel } from './level.ts'
 import { Arrivals, LimiterPlot, TimeAxis } from './Plots.tsx'
 import type { TimeScale } from './paths.ts'
 import './view.css'
@@ -92,8 +93,6 @@ interface LimiterProps {
   readonly compact: boolean
 }
 
-const rounded = (level: number): string => formatNumber(Math.round(level * 10) / 10)
-
 /** Formats a duration rounded up, so that waiting the displayed time is always enough. */
 const upTo = (time: number): string => {
   const step = time < 10 ? 0.1 : time < 1000 ? 1 : 10
@@ -129,11 +128,11 @@ function Limiter({ compact, row, side, scale }: LimiterProps) {
               <b>{formatNumber(admitted)}</b> · {formatNumber(refused)}
             </dd>
           </div>
-          {levelLabel !== '' && !compact && (
+          {levelLabel !== '' && (
             <div className="limiter-line">
-              <dt>{levelLabel}</dt>
+              <dt className="limiter-key">{levelLabel}</dt>
               <dd>
-                <b>{rounded(level)}</b> / {formatNumber(top)}
+                <b>{formatLevel(level)}</b> / {formatNumber(top)}
               </dd>
             </div>
           )}
@@ -145,7 +144,6 @@ function Limiter({ compact, row, side, scale }: LimiterProps) {
           )}
         </dl>
       </div>
-      <Gauge share={level / top} />
       <div className="limiter-plot">
         <LimiterPlot row={row} side={side} scale={scale} over={over} />
       </div>
@@ -161,22 +159,6 @@ function Limiter({ compact, row, side, scale }: LimiterProps) {
 }
 
 const PEAK_HINT = 'The peak number of calls allowed in any window-length interval, and the limiter’s nominal limit.'
-
-const SEGMENTS = 10
-
-function Gauge({ share }: { readonly share: number }) {
-  const filled = Math.max(0, Math.min(1, Number.isNaN(share) ? 0 : share)) * SEGMENTS
-  const style = (part: number): CSSProperties => ({ inlineSize: `${Math.max(0, Math.min(1, part)) * 100}%` })
-  return (
-    <div className="limiter-gauge" aria-hidden>
-      {Array.from({ length: SEGMENTS }, (_, i) => SEGMENTS - 1 - i).map((segment) => (
-        <span key={segment}>
-          <i style={style(filled - segment)} />
-        </span>
-      ))}
-    </div>
-  )
-}
 
 function Shape({ tone }: { readonly tone: 'fine' | 'failed' | 'none' }) {
   if (tone === 'none') return null

@@ -155,7 +155,7 @@ export const lesson: Lesson<P> = {
       speed: 2,
       pauseAt: { at: 9000 },
       baseline: writeQuorumOfOne,
-      screen: compare('With your write quorum', {
+      screen: compare('With a write quorum of {copiesNeeded}', {
         metrics: [minority, leaders],
         chart: 'harm',
         series: ['contradicted'],

@@ -48,6 +48,7 @@ export function LogBars({ cluster }: { readonly cluster: ClusterViewData }) {
       ))}
     </div>
   )
+  const largest = sides.toSorted((a, b) => b.members.length - a.members.length)[0]
   const committing = sides.filter((side) => isCommitting(side, nodes)).length
   const roles = nodes.map((node) => `${nodeLetter(node.id)}: ${roleOf(node)}`).join(', ')
   return (
@@ -82,6 +83,7 @@ export function LogBars({ cluster }: { readonly cluster: ClusterViewData }) {
                 <span>
                   {formatCount(side.running.length, 'nodes')} up, {side.quorum} needed
                 </span>
+                {side === largest && <span className="raft-key">not committed</span>}
               </p>
             </div>
           </Fragment>
@@ -105,7 +107,12 @@ const isCommitting = ({ canCommit, members }: SideViewData, nodes: readonly Node
 
 /** Describes what clients on a side get. `committing` is the number of sides that commit writes. */
 function describeSide(side: SideViewData, nodes: readonly NodeViewData[], committing: number): readonly [Tone, string] {
-  if (isCommitting(side, nodes)) return committing > 1 ? ['failed', 'Both commit'] : ['fine', 'Commits']
+  if (isCommitting(side, nodes)) {
+    if (committing > 1) return ['failed', 'Both commit']
+    const leaders = nodes.filter((node) => side.members.includes(node.id) && isLeading(node))
+    const [newest, previous] = leaders.toSorted((a, b) => b.term - a.term).map(({ id }) => nodeLetter(id))
+    return ['fine', previous ? `${newest} replaced ${previous}` : 'Commits']
+  }
   if (side.canCommit) return ['caution', 'Needs a leader']
   return ['caution', side.members.some((id) => isLeading(nodes[id]!)) ? 'Writes stall' : 'Rejects writes']
 }

@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import type { View } from '../../../contract/lab.ts'
-import { isLeader, pendingReplicaCount } from '../../../engines/raft/node.ts'
+import { isLeader, NO_NODE, pendingReplicaCount } from '../../../engines/raft/node.ts'
 import { describeTimingDifference } from '../../../engines/raft/profiles.ts'
 import { nodesNeeded } from '../../../engines/raft/quorums.ts'
 import { splitBrainResolvers } from '../../../engines/resolvers.ts'
@@ -55,7 +55,7 @@ export function readClusterView(world: ClusterWorld, params: ClusterParams, now:
   const whole = direct(groups[0] ?? []).length === params.nodes
   const firstShown = Math.max(BAR_ENTRIES, ...world.nodes.map(({ log }) => log.last)) - BAR_ENTRIES
   const nodes = world.nodes.map((node) => {
-    const { commitIndex, id, leader, log, role, term } = node
+    const { commitIndex, id, leader, log, role, term, votedFor } = node
     const cutTo = world.nodes.map((other) => other.id).filter((to) => network.links.includes(id * network.nodes + to))
     const entries = readEntries(world, node, log.last - ENTRIES)
     return {
@@ -63,6 +63,8 @@ export function readClusterView(world: ClusterWorld, params: ClusterParams, now:
       leader,
       role,
       term,
+      /** The other node that received this one's vote in its current term, if any. */
+      vote: votedFor === NO_NODE || votedFor === id ? undefined : votedFor,
       cutTo,
       entries,
       spans: mergeEntries(readEntries(world, node, firstShown)),

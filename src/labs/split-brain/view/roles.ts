@@ -14,8 +14,13 @@ const roles: Readonly<Record<NodeViewData['role'], readonly [words: string, tone
   down: ['down', 'failed'],
 }
 
-export const roleOf = ({ leader, role, stalled }: NodeViewData): string =>
-  stalled ? 'disk stalled' : role === 'follower.following' ? `follows ${nodeLetter(leader)}` : roles[role][0]
+/** Names a node's role. A follower that has voted but has not yet heard from a leader shows its vote. */
+export function roleOf(node: NodeViewData): string {
+  const { leader, role, stalled, vote } = node
+  if (stalled) return isLeading(node) ? 'stalled leader' : 'disk stalled'
+  if (role === 'follower.following') return `follows ${nodeLetter(leader)}`
+  return role === 'follower.leaderless' && vote !== undefined ? `voted for ${nodeLetter(vote)}` : roles[role][0]
+}
 
 export const toneOf = ({ role, stalled }: NodeViewData): Tone => (stalled ? 'caution' : roles[role][1])
 

@@ -202,7 +202,11 @@ export const lesson: Lesson<P> = {
       speed: 0.5,
       pauseAt: { at: 6000 },
       baseline: { title: 'with a lock TTL of 10 s', set: { lockTtl: 10_000 } },
-      screen: compare('With your lock TTL', { diagram: 'entry', metrics: [waiting, 'duplicates'], chart: 'waiting' }),
+      screen: compare('With a lock TTL of {lockTtl}', {
+        diagram: 'entry',
+        metrics: [waiting, 'duplicates'],
+        chart: 'waiting',
+      }),
       controls: [{ param: 'lockTtl', min: 50, max: 3000, step: 50 }],
       turn: {
         goal: 'Set the lock TTL so that no reader is waiting at 6 s and no duplicate query runs.',
@@ -335,7 +339,11 @@ export const lesson: Lesson<P> = {
       from: 1000,
       pauseAt: { at: 3190 },
       baseline: { title: 'without protection', set: { scope: 'none', early: 'never' } },
-      screen: compare('With your settings', { diagram: 'entry', metrics: ['duplicates', waiting], chart: 'running' }),
+      screen: compare('Coalescing: {scope}; early refresh: {early}', {
+        diagram: 'entry',
+        metrics: ['duplicates', waiting],
+        chart: 'running',
+      }),
       controls: [
         { param: 'scope', options: ['none', 'process', 'shared'] },
         { param: 'early', options: ['never', 'age'] },

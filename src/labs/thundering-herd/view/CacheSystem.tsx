@@ -1,12 +1,13 @@
-import { formatNumber } from '../../../base/units.ts'
+import { formatDuration, formatNumber } from '../../../base/units.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
 import { ServiceBox, SystemLayout } from '../../../view/system/Boxes.tsx'
 import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import { Lane } from '../../../view/system/Lane.tsx'
 import { computeStreamPhase, type LaneTraffic, mixMarkers } from '../../../view/system/lane-animation.ts'
-import { Queue } from '../../../view/system/Queue.tsx'
+import { Queue, QueueKey } from '../../../view/system/Queue.tsx'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
 import { formatQueries } from '../lesson/captions.ts'
+import { SLOW_THRESHOLD } from '../model/world.ts'
 import { CacheBox } from './CacheBox.tsx'
 import { Database } from './Database.tsx'
 import type { CacheViewProps } from './data.ts'
@@ -40,7 +41,14 @@ export function CacheSystem(props: LabViewProps & CacheViewProps) {
         {responses > 0 ? <span data-tone={tone}>{response}</span> : waiting > 0 && 'no response'}
       </Lane>
       <Queue
-        label={`${formatNumber(waiting)} waiting`}
+        label={
+          <>
+            {formatNumber(waiting)} waiting
+            <QueueKey look="late" count={slow}>
+              <span>over {formatDuration(SLOW_THRESHOLD)}</span>
+            </QueueKey>
+          </>
+        }
         groups={[
           ['late', slow],
           ['waiting', waiting - slow],

@@ -1,10 +1,10 @@
-import { formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import { tokensOf } from '../../../engines/scheduling/bucket.ts'
 import { modeOf } from '../../../engines/scheduling/htb.ts'
 import { flattenQueues } from '../../../engines/scheduling/queue.ts'
 import { rateOf } from '../../../kits/flows/counter.ts'
-import { getSchedulerClasses, MBIT, type ShaperWorld, toRouterConfig } from '../model/world.ts'
+import { getSchedulerClasses, MBIT, type ShaperWorld, toRouterConfig, totalDropped } from '../model/world.ts'
 import { classLabels, type params, type ShaperParams, usesFqCodel } from '../params.ts'
 import { modemDelay, routerDelay } from '../probes.ts'
 import { partRegistry } from './parts.ts'
@@ -24,7 +24,11 @@ function packetHighlight(world: ShaperWorld, values: ShaperParams, now: Millis):
   const { flows, linkBytes, router } = world
   const rate = (of: typeof linkBytes): string =>
     formatQuantity(of.totals.reduce((sum, _, type) => sum + rateOf(of, type, 1000, now), 0) / MBIT, 'Mbit/s')
-  const rates = { arrival: rate(flows.offered), line: rate(linkBytes), drop: rate(flows.dropped) }
+  const rates = {
+    arrival: rate(flows.offered),
+    line: rate(linkBytes),
+    drop: formatCount(totalDropped(world), 'packets'),
+  }
   const queues = { queue: formatDuration(routerDelay(world, values)), modem: formatDuration(modemDelay(world, values)) }
   const tokens = router.shaper && { bucket: `${formatNumber(Math.round(tokensOf(router.shaper, now)))} bytes` }
   return { current: [], notes: { ...rates, ...queues, ...tokens } }

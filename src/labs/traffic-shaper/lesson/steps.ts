@@ -204,7 +204,7 @@ export const lesson: Lesson<typeof params> = {
       speed: 2,
       pauseAt: { at: 7000 },
       baseline: { title: 'without a shaper', set: { shapedTo: 0 } },
-      screen: { ...beside('With a shaper'), metrics: ['callP99', 'served'], ...voiceDelay },
+      screen: { ...beside('With a shaper at {shapedTo} of the link'), metrics: ['callP99', 'served'], ...voiceDelay },
       controls: [{ param: 'shapedTo', min: 0.5, max: 1, step: 0.01 }],
       turn: {
         goal: 'Keep the voice delay below 20 ms and the throughput above 8.5 Mbit/s.',
@@ -273,7 +273,11 @@ export const lesson: Lesson<typeof params> = {
       speed: 2,
       pauseAt: { at: 6000 },
       baseline: { title: 'with no overhead counted', set: { overhead: 0 } },
-      screen: { ...beside('With your overhead'), metrics: ['callP99', utilization], ...voiceDelay },
+      screen: {
+        ...beside('With {overhead} bytes of overhead counted'),
+        metrics: ['callP99', utilization],
+        ...voiceDelay,
+      },
       controls: [{ param: 'overhead', min: 0, max: 100, step: 2 }],
       turn: {
         goal: 'Keep the voice delay below 20 ms and the link over 93% busy.',

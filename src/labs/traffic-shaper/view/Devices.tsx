@@ -17,6 +17,7 @@ const blocking = ['failed', 'voice waits'] as const
 export const Devices = memo(({ viewData: { modem, router }, marked, onMark }: DevicesProps) => (
   <>
     <ServiceBox title="Router" state={router.delaysVoice ? blocking : undefined} object="router">
+      {router.lanes.every(({ folds }) => folds === 1) && <small className="shaper-column">queued now</small>}
       {router.lanes.map((lane) => (
         <PacketLane key={lane.label} lane={lane} marked={marked} onMark={onMark} />
       ))}

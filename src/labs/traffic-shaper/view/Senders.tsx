@@ -24,8 +24,8 @@ interface Sender {
 
 function describeCalls({ state, wait }: ShaperViewData['calls']): Sender['status'] {
   if (Number.isNaN(wait)) return state === 'good' ? undefined : ['failed', 'cut off']
-  const delay = formatDuration(wait)
-  return state === 'good' ? ['fine', `${delay} delay`] : ['failed', wait < 50 ? 'degraded' : `${delay} late`]
+  const delay = `p99 delay ${formatDuration(wait < 10 ? Number(wait.toPrecision(2)) : Math.round(wait))}`
+  return state === 'good' ? ['fine', delay] : ['failed', wait < 50 ? 'degraded' : delay]
 }
 
 function listSenders({ calls, videoShortfall }: ShaperViewData, values: ShaperParams): readonly Sender[] {

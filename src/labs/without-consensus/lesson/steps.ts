@@ -248,7 +248,7 @@ export const lesson: Lesson<P> = {
       pauseAt: { at: 6000 },
       speed: 2,
       baseline: { title: 'with equal quotas', set: { firstShare: 'equal', asksBelow: 0 } },
-      screen: bothRuns('With your settings', 'refused'),
+      screen: bothRuns('Initial quotas: {firstShare}', 'refused'),
       controls: ['firstShare', { param: 'asksBelow', min: 0, max: 6 }],
       turn: {
         goal: 'Reject at most 5 buyers in the first 6 s.',

@@ -1,6 +1,6 @@
 import type { Millis } from '../../../../base/units.ts'
 import { countByPhase } from '../../../../engines/autoscaling/fleet.ts'
-import { instanceLimits } from '../../model/config.ts'
+import { hasSharedCooldown, instanceLimits } from '../../model/config.ts'
 import { actionsSince, type DecisionRecord, decisionAt, lastDecision } from '../../model/decision-log.ts'
 import { describeMetric } from '../../model/metric-units.ts'
 import { offeredLoad } from '../../model/service.ts'
@@ -13,6 +13,8 @@ export interface ScalingSystemData {
   /** Offered load, followed by the capacity of all serving instances, in requests per second. */
   readonly load: number
   readonly capacity: number
+  /** Whether the load has stayed the same over the evaluations shown. */
+  readonly isSteady: boolean
   readonly desired: number
   readonly counts: Readonly<Record<'pending' | 'starting' | 'warming' | 'ready' | 'terminating', number>>
   /** Time until the next starting instance is up, or NaN if none is starting. */
@@ -37,10 +39,14 @@ export interface ScalingSystemData {
   readonly actions: number
   /** Remaining cooldown, or NaN if none is active. */
   readonly cooldownLeft: Millis
+  /** The cooldown after scaling up, or NaN if the policy has no such setting. */
+  readonly cooldown: Millis
 }
 
 /** Number of recent evaluations shown. */
 const EVALUATIONS_SHOWN = 64
+/** The load is called steady only after this many evaluations. */
+const STEADY_EVALUATIONS = 8
 /** How long a scaling action is reported. */
 const ACTION_DISPLAY_DURATION: Millis = 20_000
 /** Number of direction reversals within the window below that counts as flapping. */
@@ -83,6 +89,10 @@ export function readSystem(world: ScalingWorld, params: ScalingParams, now: Mill
     now,
     load,
     capacity: traffic.capacity * params.burstCpu * 1000,
+    isSteady:
+      world.surge.until <= 0 &&
+      decisions.length >= STEADY_EVALUATIONS &&
+      decisions.every(({ at }) => offeredLoad(world, params, at) === load),
     desired: fleet.desired,
     counts: { ...countByPhase(fleet) },
     startupLeft: (fleet.instances.find(({ phase }) => phase === 'starting')?.due ?? NaN) - now,
@@ -99,5 +109,6 @@ export function readSystem(world: ScalingWorld, params: ScalingParams, now: Mill
     history: [decisions[0]?.current ?? fleet.desired, ...decisions.map(({ desired }) => desired)],
     actions: decisionLog.actions,
     cooldownLeft: scaler.state === 'cooldown.waiting' ? scaler.since + scaler.cooldown - now : NaN,
+    cooldown: hasSharedCooldown(params) ? params.cooldownUp : NaN,
   }
 }

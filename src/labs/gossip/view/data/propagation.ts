@@ -47,6 +47,8 @@ export interface PropagationFrame {
   readonly up: number
   /** The rumor messages of the run so far, by outcome. */
   readonly deliveries: { readonly news: number; readonly known: number; readonly lost: number }
+  /** The anti-entropy messages of the run so far. */
+  readonly comparisons: number
   /** Sender and receiver of each message, interleaved. */
   readonly pairs: Int32Array
   readonly kinds: Uint8Array
@@ -85,6 +87,7 @@ export function readPropagationFrame(world: GossipWorld, { cutShare }: GossipPar
     round: world.round.number,
     up,
     deliveries: { news: world.totals.news, known: world.totals.known, lost: world.totals.lost },
+    comparisons: world.totals.comparisons,
     cutShare: partitioned ? cutShare : 0,
     ...messages(world, now),
   }
