@@ -14,9 +14,9 @@ export const params = defineParams({
       'Client response to failure',
       'How clients react when a request times out or fails.',
       {
-        again: ['+ retry', 'Reinforcing (positive) feedback: timeouts cause retries, which cause more timeouts.'],
-        none: ['give up', 'No feedback: failures do not affect the load.'],
-        less: ['− throttle', 'Balancing (negative) feedback: timeouts make clients send fewer requests.'],
+        again: ['Retry', 'Reinforcing (positive) feedback: timeouts cause retries, which cause more timeouts.'],
+        none: ['Give up', 'No feedback: failures do not affect the load.'],
+        less: ['Throttle', 'Balancing (negative) feedback: timeouts make clients send fewer requests.'],
       },
       { as: 'menu' },
     ),
@@ -53,10 +53,10 @@ export const params = defineParams({
       'Capacity feedback',
       'How the service’s capacity changes as its queue grows.',
       {
-        added: ['+ increases', 'Balancing (negative) feedback: a longer queue adds capacity, as with an autoscaler.'],
-        fixed: ['stays fixed', 'No feedback: the queue does not affect capacity.'],
+        added: ['Increases', 'Balancing (negative) feedback: a longer queue adds capacity, as with an autoscaler.'],
+        fixed: ['Stays fixed', 'No feedback: the queue does not affect capacity.'],
         taken: [
-          '− decreases',
+          'Decreases',
           'Reinforcing (positive) feedback: a longer queue removes capacity, as when health checks fail under load.',
         ],
       },

@@ -40,7 +40,7 @@ export const params = defineParams({
     threshold: ratioParam(
       0.8,
       'Center threshold',
-      'Utilization above which the spare pool is needed. Your two thresholds are centered on it.',
+      'Utilization above which the spare pool is needed. The upper and lower thresholds are centered on it.',
       {
         min: 0.5,
         max: 0.95,

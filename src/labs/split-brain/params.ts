@@ -140,7 +140,7 @@ export const params = defineParams({
       preVote: toggle(
         true,
         'Pre-vote',
-        'A node checks that it could win before incrementing its term (pre-vote in etcd).',
+        'A node checks that it could win an election before it starts one and increments its term (pre-vote in etcd).',
       ),
       checkQuorum: toggle(
         true,

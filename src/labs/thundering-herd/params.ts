@@ -33,7 +33,11 @@ const profiles = {
       'Other readers poll every 50 ms, an assumed interval.',
     timingDifference: ASSUMED_POLLING,
   },
-  xfetch: ['XFetch', 'Readers refresh early at random. This does not protect an empty cache.'],
+  xfetch: [
+    'XFetch',
+    'Each reader may refresh the value early, with a probability that rises towards expiry. This does not protect an ' +
+      'empty cache.',
+  ],
   symfony: {
     label: 'Symfony Cache',
     help: 'XFetch, and a lock file on each host.',
@@ -164,12 +168,18 @@ const mechanism = group('mechanism', {
     earlyRules,
     whenConfigurable('early'),
   ),
-  beta: numberParam(1, '', 'β', 'XFetch parameter. Larger values refresh earlier.', {
-    min: 0.1,
-    max: 5,
-    step: 0.1,
-    ...whenConfigurable('beta', 'early', 'chance'),
-  }),
+  beta: numberParam(
+    1,
+    '',
+    'Early refresh factor (β)',
+    'Scales how long before expiry XFetch tends to refresh a value. Larger values refresh earlier.',
+    {
+      min: 0.1,
+      max: 5,
+      step: 0.1,
+      ...whenConfigurable('beta', 'early', 'chance'),
+    },
+  ),
   refreshAfter: durationParam(
     4000,
     'Refresh after',

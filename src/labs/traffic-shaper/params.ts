@@ -69,7 +69,13 @@ function classParams<Name extends TrafficClassName>(name: Name, priority: number
   const cburst = { ...burst, ...htbOr('singleRate', 'twoRate') }
   return prefixParams(name, {
     Priority: numberParam(priority, '', 'priority', 'Lower numbers are served first (prio in tc).', ranked),
-    Weight: numberParam(1, '', 'weight', 'Backlogged classes share the link in proportion to their weights.', weighted),
+    Weight: numberParam(
+      1,
+      '',
+      'weight',
+      'Classes that have packets waiting share the link in proportion to their weights.',
+      weighted,
+    ),
     Rate: numberParam(
       guarantee,
       'Mbit/s',
@@ -173,7 +179,7 @@ export const params = defineParams({
       'Bulk transfers from the household that also has the calls and video.',
       senders(16),
     ),
-    evenPages: toggle(false, 'Uniform pages', 'Pages are exactly 100 kB and load at regular intervals.', {
+    evenPages: toggle(false, 'Identical web pages', 'Pages are exactly 100 kB and load at regular intervals.', {
       advanced: true,
     }),
     roundTrip: durationParam(20, 'Round-trip time', 'Time from a packet’s transmission to its acknowledgement.', {
@@ -188,7 +194,7 @@ export const params = defineParams({
       fifo: ['FIFO', 'All traffic shares one first-in, first-out queue.'],
       priority: ['Strict priority', 'A class sends only when all higher-priority classes are empty.'],
       roundRobin: ['Round robin', 'One packet from each queue in turn, whatever its size.'],
-      drr: ['Deficit round robin (DRR)', 'Each queue sends a quantum of bytes in turn.'],
+      drr: ['Deficit round robin (DRR)', 'Each queue in turn sends a fixed number of bytes, its quantum.'],
       wfq: [
         'Weighted fair (WF2Q+)',
         'Sends the packet that would finish first if all queues shared the link by weight.',
@@ -199,7 +205,7 @@ export const params = defineParams({
       ],
       fqCodel: [
         'Fair queueing (fq_codel)',
-        'One queue per connection. Sparse flows go first, and CoDel keeps every queue short.',
+        'One queue per connection. Connections that send little go first, and CoDel keeps every queue short.',
       ],
     }),
     ...group('mechanism', { between, inside }, { shownWhen: classful }),
@@ -263,11 +269,22 @@ export const params = defineParams({
       'Bytes that a class with weight 1 may send per round.',
       more(100, 30_000, when('scheduler', 'drr')),
     ),
-    r2q: numberParam(10, '', 'r2q', 'Quantum = rate in bytes/s ÷ r2q.', more(1, 1000, when('scheduler', 'htb'))),
-    target: durationParam(5, 'CoDel target', 'Acceptable standing queue delay (target in fq_codel).', {
-      ...more(1, 200, usesFqCodel),
-      limits: subMillisecond,
-    }),
+    r2q: numberParam(
+      10,
+      '',
+      'Rate-to-quantum divisor',
+      'An HTB class that borrows may send its rate in bytes/s, divided by this value, per turn (r2q in tc).',
+      more(1, 1000, when('scheduler', 'htb')),
+    ),
+    target: durationParam(
+      5,
+      'CoDel target',
+      'Queueing delay that is acceptable even if it persists (target in fq_codel).',
+      {
+        ...more(1, 200, usesFqCodel),
+        limits: subMillisecond,
+      },
+    ),
     interval: durationParam(100, 'CoDel interval', 'How long the delay may exceed the target before dropping starts.', {
       ...more(10, 2000, usesFqCodel),
       limits: subMillisecond,

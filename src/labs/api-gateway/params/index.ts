@@ -67,7 +67,8 @@ const main = {
       leastRequest: ['Two choices, Envoy', 'Like two choices, but may sample the same backend twice (LEAST_REQUEST).'],
       peakEwma: [
         'Peak EWMA',
-        'Samples two backends and selects the lower recent latency × (in flight + 1), as Finagle does.',
+        'Samples two backends and selects the lower moving average (EWMA) of latency × (requests in flight + 1), as ' +
+          'Finagle does.',
       ],
       latency: [
         'Lowest latency',
@@ -148,7 +149,7 @@ const details = {
       step: 10,
     },
   ),
-  choices: numberParam(2, '', 'Choices', 'Number of backends sampled and compared (Envoy: choice_count).', {
+  choices: numberParam(2, '', 'Backends compared', 'Number of backends sampled and compared (Envoy: choice_count).', {
     min: 2,
     max: 12,
     limits: { ...poolLimit, min: 2, reason: 'a choice is among 2 or more of the at most 1,000 backends' },
@@ -161,12 +162,12 @@ const details = {
   ),
   audience403: toggle(
     true,
-    'Wrong audience is 403',
-    'Returns 403 as Envoy does, instead of the 401 specified by RFC 6750.',
+    'Reject wrong audience with 403',
+    'A token issued for another service gets 403, as in Envoy, instead of the 401 specified by RFC 6750.',
   ),
   verifyCost: durationParam(
     0.2,
-    'Signature check',
+    'Signature check time',
     'Time to verify one signature. Checks run serially; a request that would queue for over 1 s gets 503.',
     {
       ...upTo(20),
@@ -265,7 +266,7 @@ const outlier = {
   panic: ratioParam(
     0.5,
     'Panic threshold',
-    'Ejections are ignored when fewer than this percentage of backends are available (healthy_panic_threshold).',
+    'Below this percentage of available backends, traffic goes to ejected ones too (healthy_panic_threshold).',
   ),
 }
 
@@ -312,7 +313,7 @@ const conditions = {
   fails: ['Fails fast (500)', 'Returns HTTP 500 after 2 ms.', 'failed'],
   silent: ['Unresponsive', 'Never responds.', 'failed'],
   refuses: ['Connection refused', 'Refuses the connection after 1 ms.', 'failed'],
-  slow: ['Slow', 'Service time is multiplied by the slow factor.', 'caution'],
+  slow: ['Slow', 'Service time is multiplied by the slowdown factor.', 'caution'],
 } as const
 
 const faults = {
@@ -324,10 +325,10 @@ const faults = {
     const display = { as: 'menu', advanced: backend !== 3, shownWhen: above('backends', backend - 1) } as const
     return choice('healthy', `Backend ${backend}`, 'How this backend responds to requests.', conditions, display)
   }),
-  slowFactor: numberParam(10, 'x', 'Slow factor', 'Service time multiplier for a slow backend.', upTo(100, 2)),
+  slowFactor: numberParam(10, 'x', 'Slowdown factor', 'Service time multiplier for a slow backend.', upTo(100, 2)),
   poisonEvery: durationParam(
     0,
-    'Poison interval',
+    'Poison request interval',
     'Time between poison requests, which crash the backend that processes them. 0 disables them.',
     { ...seconds(120, 0), valueNames: { 0: 'Never' } },
   ),

@@ -32,7 +32,13 @@ export const traffic = {
     'POST requests',
     'Percentage of requests that are not idempotent and must not reach a backend twice.',
   ),
-  noisyRate: numberParam(0, '/s', 'Noisy user', 'Request rate of one extra user on the shared IP address.', upTo(1000)),
+  noisyRate: numberParam(
+    0,
+    '/s',
+    'Noisy user rate',
+    'Request rate of one extra user on the shared IP address.',
+    upTo(1000),
+  ),
   forgedRate: numberParam(
     0,
     '/s',

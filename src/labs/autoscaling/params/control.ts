@@ -20,12 +20,12 @@ export const controlParams = group('mechanism', {
       matrix: ['Matrix', 'Combines CPU, memory and request rate to scale by +3, +2, −1 or −2.'],
       steps: {
         label: 'Step scaling',
-        help: 'AWS step scaling: a larger alarm breach triggers a larger adjustment.',
+        help: 'AWS step scaling: the further CPU is beyond an alarm threshold, the larger the adjustment.',
         impliedParams: everyMinute,
       },
       tracking: {
         label: 'Target tracking',
-        help: 'AWS target tracking: scales in proportion to the target, out quickly and in slowly.',
+        help: 'AWS target tracking: keeps CPU near a target. It adds instances quickly and removes them slowly.',
         impliedParams: { ...everyMinute, periodsHigh: 3, periodsLow: 15, lowShare: 0.9 },
       },
       hpa: {
@@ -111,7 +111,7 @@ export const controlParams = group('mechanism', {
     'Behavior during cooldown',
     'Whether the policy is still evaluated while scaling is blocked.',
     {
-      evaluates: ['Evaluate, skip', 'Evaluates the policy and logs the skipped action.'],
+      evaluates: ['Evaluate without scaling', 'Evaluates the policy and logs the skipped action.'],
       ignores: ['Ignore', 'Ignores metrics until the cooldown expires.'],
     },
     { as: 'segments', advanced: true, shownWhen: cooled },

@@ -68,7 +68,7 @@ export const predictionParams = group('mechanism', {
   }),
   coversPresent: toggle(
     true,
-    'Cover current load',
+    'Never scale below current load',
     'Provisions for at least the current load, even if the forecast is lower.',
     { shownWhen: predictive },
   ),

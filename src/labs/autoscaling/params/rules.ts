@@ -83,15 +83,25 @@ export const ruleParams = group('mechanism', {
     'A per-instance request rate below this value counts as low.',
     { min: 1, max: 2000, scale: 'log', within: notAbove('manyRequests'), shownWhen: matrix },
   ),
-  highAlarm: ratioParam(0.7, 'High alarm threshold', 'CPU at or above this value triggers scale-out.', {
-    min: 0.01,
-    shownWhen: steps,
-  }),
-  lowAlarm: ratioParam(0.3, 'Low alarm threshold', 'CPU at or below this value triggers scale-in.', {
-    min: 0.01,
-    within: notAbove('highAlarm'),
-    shownWhen: steps,
-  }),
+  highAlarm: ratioParam(
+    0.7,
+    'High alarm threshold',
+    'CPU at or above this value fires the alarm that adds instances (scale-out).',
+    {
+      min: 0.01,
+      shownWhen: steps,
+    },
+  ),
+  lowAlarm: ratioParam(
+    0.3,
+    'Low alarm threshold',
+    'CPU at or below this value fires the alarm that removes instances (scale-in).',
+    {
+      min: 0.01,
+      within: notAbove('highAlarm'),
+      shownWhen: steps,
+    },
+  ),
   firstStep: numberParam(1, '', 'First step', `Capacity added when the high alarm fires. ${tenths}`, {
     min: 1,
     max: 20,
@@ -142,7 +152,7 @@ export const ruleParams = group('mechanism', {
     1,
     '',
     'Evaluation periods',
-    'Consecutive breaches required to fire an alarm (EvaluationPeriods).',
+    'Consecutive evaluations beyond a threshold that are required to fire an alarm (EvaluationPeriods).',
     {
       min: 1,
       max: 20,

@@ -264,7 +264,7 @@ export const lesson: Lesson<P> = {
       pauseAt: { at: 2100 },
       speed: 0.25,
       baseline: { title: 'with watermarks', set: { reaction: 'pause' } },
-      screen: { ...queueOnly, compare: 'With credit', diagram: 'flow', pictureHeight: 140, metrics: ['lost'] },
+      screen: { ...queueOnly, compare: 'With credit', pictureHeight: 150, metrics: ['lost'] },
       result:
         'The burst [waits at the producers](held-back), so **no items were lost** instead of {against.lost}. The ' +
         'queue cannot overflow, because {producers} producers × {prefetch} credits is less than its capacity of ' +
@@ -284,7 +284,7 @@ export const lesson: Lesson<P> = {
       scenario: burst(4),
       speed: 2,
       pauseAt: { at: 10_000 },
-      screen: { ...queueOnly, diagram: 'flow', metrics: ['lost', utilization] },
+      screen: { ...queueOnly, metrics: ['lost', utilization] },
       controls: [{ param: 'prefetch', min: 1, max: 100 }],
       turn: {
         goal: 'Lose no items, and keep the [consumer](consumer) busy at least 75% of the time.',

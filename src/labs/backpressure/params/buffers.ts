@@ -32,7 +32,7 @@ export const bufferParams = group('mechanism', {
   obeys: toggle(
     true,
     'Propagate backpressure',
-    'When off, each layer keeps forwarding until the next buffer is full.',
+    'Each layer stops forwarding when the next one signals backpressure. When off, it forwards until the next buffer is full.',
     {
       shownWhen: hasBuffers,
     },

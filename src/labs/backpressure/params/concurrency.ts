@@ -34,7 +34,7 @@ export const concurrencyParams = {
     limitTimeout: durationParam(
       100,
       'Limiter timeout',
-      'Work that takes longer counts as a drop and lowers the limit.',
+      'An item that takes longer than this counts as timed out, which lowers the concurrency limit.',
       {
         min: 10,
         max: 60_000,

@@ -26,7 +26,7 @@ export const loadParams = group('load', {
   rateSpread: numberParam(
     1,
     'x',
-    'Rate spread',
+    'Producer rate ratio',
     'Ratio of the fastest producer’s rate to the slowest. The others are evenly spaced in between.',
     { min: 1, max: 8, step: 0.5 },
   ),
@@ -42,23 +42,29 @@ export const loadParams = group('load', {
   }),
   serviceDistribution: choice(
     'exponential',
-    'Distribution',
+    'Service time distribution',
     'How service times spread around their mean.',
     {
-      constant: ['Constant', 'Every item takes the mean.'],
+      constant: ['Constant', 'Every item takes the same time.'],
       exponential: ['Exponential', 'Most items are quick, some take several times the mean.'],
       lognormal: ['Log-normal', 'Most items are near the median, with a long tail of slow ones.'],
       pareto: ['Pareto', 'Heavy-tailed: a few items take very long.'],
     },
     { as: 'menu', advanced: true },
   ),
-  serviceVariation: numberParam(1, 'x', 'Variation', 'Standard deviation of the service time divided by its mean.', {
-    min: 0.1,
-    max: 3,
-    step: 0.1,
-    advanced: true,
-    shownWhen: varied,
-  }),
+  serviceVariation: numberParam(
+    1,
+    'x',
+    'Service time variation',
+    'Standard deviation of the service time divided by its mean.',
+    {
+      min: 0.1,
+      max: 3,
+      step: 0.1,
+      advanced: true,
+      shownWhen: varied,
+    },
+  ),
   loadShape: choice(
     'steady',
     'Load shape',

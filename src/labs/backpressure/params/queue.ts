@@ -11,7 +11,7 @@ export const queueParams = group('mechanism', {
   capacity: numberParam(100, '', 'Capacity', 'Maximum number of queued items.', { min: 1, max: 2000, scale: 'log' }),
   bounded: toggle(
     true,
-    'Bounded',
+    'Bounded queue',
     'When off, the queue grows past its capacity, as in Netty, until memory runs out at 10,000 items ' +
       'or five times the capacity, whichever is more.',
     { advanced: true },
@@ -52,9 +52,14 @@ export const queueParams = group('mechanism', {
         params['rule'] === 'bands' || (params['rule'] === 'watermarks' && params['hysteresis'] === true),
     },
   ),
-  hysteresis: toggle(true, 'Hysteresis', 'When off, the high watermark both starts and ends backpressure.', {
-    shownWhen: (params: ParamValues) => params['rule'] === 'watermarks',
-  }),
+  hysteresis: toggle(
+    true,
+    'Hysteresis',
+    'Uses separate levels to start and end backpressure. When off, the high watermark does both.',
+    {
+      shownWhen: (params: ParamValues) => params['rule'] === 'watermarks',
+    },
+  ),
   overflow: choice(
     'reject',
     'Overflow policy',
@@ -74,7 +79,7 @@ export const queueParams = group('mechanism', {
   target: durationParam(
     50,
     'CoDel target',
-    'Acceptable standing queue delay. RFC 8289 recommends 5 ms for network links.',
+    'Queueing delay that is acceptable even if it persists. RFC 8289 recommends 5 ms for network links.',
     {
       min: 1,
       max: 1000,

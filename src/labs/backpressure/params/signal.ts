@@ -13,10 +13,13 @@ export const signalParams = group('mechanism', {
     'Producer strategy',
     'How producers respond to backpressure.',
     {
-      ignore: ['Ignore backpressure', 'With this choice, a full queue does not slow them.'],
+      ignore: ['Ignore backpressure', 'Producers keep their rate even when the queue is full.'],
       pause: ['Pause and resume', 'Producers pause at the high watermark and resume when the queue has drained.'],
       fixedDelay: ['Add a fixed delay', 'Producers delay each item while the queue applies backpressure.'],
-      aimd: ['AIMD', 'Additive increase, multiplicative decrease: the rate rises on green and is cut otherwise.'],
+      aimd: [
+        'AIMD',
+        'Additive increase, multiplicative decrease: the rate rises steadily without backpressure and is cut sharply under it.',
+      ],
       credit: [
         'Credit-based',
         'Producers send only as many items as consumers request, like request(n) in Reactive Streams.',
@@ -32,7 +35,7 @@ export const signalParams = group('mechanism', {
   ),
   pausesAt: choice(
     'yellow',
-    'Pause at',
+    'Pause signal level',
     'The lowest signal level that pauses producers.',
     {
       yellow: ['Yellow', 'Producers pause as soon as backpressure starts.'],
@@ -56,13 +59,13 @@ export const signalParams = group('mechanism', {
     2,
     '/s',
     'Additive increase',
-    'Items per second added to each producer’s rate in every green period.',
+    'Items per second added to each producer’s rate in every period without backpressure.',
     { min: 0.1, max: 20, step: 0.1, shownWhen: usesStrategy('aimd') },
   ),
   decrease: ratioParam(
     0.5,
     'Decrease factor',
-    'Multiplies the rate after a yellow or red signal or a rejection, at most once per round.',
+    'Multiplies the rate after a backpressure signal or a rejection, at most once per AIMD round.',
     { min: 0.1, max: 0.95, step: 0.05, shownWhen: usesStrategy('aimd') },
   ),
   period: numberParam(

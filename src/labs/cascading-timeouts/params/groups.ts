@@ -246,7 +246,7 @@ export const retryPolicyParams = () =>
     throttle: toggle(
       false,
       'Client throttle',
-      'A service rejects calls locally once it attempts more than twice as many as succeed.',
+      'A caller rejects some of its own calls without sending them, once fewer than half of its attempts succeed.',
       {
         advanced: true,
         shownWhen: isConfigurable('throttle'),
@@ -297,7 +297,7 @@ export const faultParams = (name: string) =>
       `Service ${name}`,
       `Whether ${name} is running, slow or stopped.`,
       {
-        running: ['Running', 'Works at its usual speed.', 'fine'],
+        running: ['Running', 'The service works at its usual speed.', 'fine'],
         slow: ['Slow', 'New calls take longer by the slowdown factor.', 'caution'],
         stopped: ['Stopped', 'The service takes no calls, and its queue grows.', 'failed'],
       },

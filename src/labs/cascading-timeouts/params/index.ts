@@ -50,7 +50,7 @@ const chain = group(
     ),
     estimate: ratioParam(
       0.5,
-      'Estimate percentile',
+      'Duration estimate percentile',
       'Percentile of the last 100 call durations that deadline checks use as their estimate.',
       {
         shownWhen: when('begins', 'canFinish'),
@@ -71,7 +71,7 @@ const chain = group(
         shownWhen: above('followed'),
       },
     ),
-    depth: numberParam(3, '', 'Services', 'Length of the chain. A is the first, C the last.', {
+    depth: numberParam(3, '', 'Services', 'Number of services in the chain. The first is A, and the last is C.', {
       min: 2,
       max: 6,
       limits: { min: 2, max: 10, reason: 'a chain has a caller, and the views draw a lane for each service' },

@@ -9,13 +9,13 @@ export const faultParams = {
       'Backend',
       'The backend’s condition. When it goes down, calls in progress are lost.',
       {
-        up: ['Up', 'Serves at its usual speed.', 'fine'],
-        slow: ['Slow', 'Service time is multiplied by the slow factor.', 'caution'],
+        up: ['Up', 'Serves calls at its usual speed.', 'fine'],
+        slow: ['Slow', 'Service time is multiplied by the slowdown factor.', 'caution'],
         down: ['Down', 'Serves no calls.', 'failed'],
       },
       { as: 'segments' },
     ),
-    slowFactor: numberParam(8, 'x', 'Slow factor', 'Service time multiplier for a slow backend.', {
+    slowFactor: numberParam(8, 'x', 'Slowdown factor', 'Service time multiplier for a slow backend.', {
       min: 1.5,
       max: 50,
       step: 0.5,
@@ -28,7 +28,7 @@ export const faultParams = {
       'Whether calls time out or fail immediately while the backend is down.',
       {
         silent: ['Unresponsive', 'Calls receive no response and time out.'],
-        refusing: ['Refusing', 'Connections are refused within milliseconds.'],
+        refusing: ['Connection refused', 'Connections are refused within milliseconds.'],
       },
       { advanced: true },
     ),

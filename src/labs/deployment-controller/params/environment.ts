@@ -60,14 +60,14 @@ export const environmentParams = {
     ),
     leakAfter: durationParam(
       0,
-      'Leak onset',
-      'Time after the release at which version 2 degrades, as with a memory leak. 0 disables the leak.',
+      'Delayed fault onset',
+      'Time after the release at which version 2 degrades, as with a memory leak. 0 disables the fault.',
       { ...secondsRange(0, 1800), valueNames: { 0: 'Never' } },
     ),
-    leakTo: ratioParam(0.2, 'Error rate after onset', 'Error rate of version 2 once the leak takes effect.', {
+    leakTo: ratioParam(0.2, 'Error rate after onset', 'Error rate of version 2 once the delayed fault has started.', {
       shownWhen: above('leakAfter'),
     }),
-    neverReady: toggle(false, 'Never ready', 'New pods of version 2 fail their readiness probe.'),
+    neverReady: toggle(false, 'Version 2 never becomes ready', 'New pods of version 2 fail their readiness probe.'),
   }),
   ...group(
     'faults',

@@ -89,7 +89,7 @@ const steps = group('mechanism', {
   ...weights,
   preview: durationParam(
     30_000,
-    'Preview',
+    'Preview duration',
     'How long the new replica set runs before traffic is switched (autoPromotionSeconds).',
     secondsRange(0, 3600, blueGreen),
   ),
@@ -100,7 +100,12 @@ const steps = group('mechanism', {
       'after the switch.',
     secondsRange(0, 3600, (set) => canary(set) || argoRules(set)),
   ),
-  analysis: toggle(true, 'Analysis', 'Checks the metrics, and aborts a bad release.', { shownWhen: argo }),
+  analysis: toggle(
+    true,
+    'Analysis',
+    'Checks the metrics during the release and aborts it if the new version is faulty.',
+    { shownWhen: argo },
+  ),
   pipeline: toggle(false, 'Pipeline analysis', 'An external script checks the metrics and undoes a bad release.', {
     shownWhen: deployment,
   }),
@@ -111,7 +116,7 @@ const checks = group(
   {
     judge: choice(
       'threshold',
-      'Judge',
+      'Analysis method',
       'The test that decides whether a check passes or fails.',
       {
         threshold: ['Threshold', 'Fails if the error rate in the query window exceeds the limit.'],
@@ -156,7 +161,7 @@ const checks = group(
       within: (set) => ({ max: Number(set['limit']) - 0.0004 }),
       shownWhen: judgedBy('sprt', 'cusum'),
     }),
-    interval: durationParam(10_000, 'Interval', 'Time between checks (interval). Flagger’s minimum is 10 s.', {
+    interval: durationParam(10_000, 'Check interval', 'Time between checks (interval). Flagger’s minimum is 10 s.', {
       ...retainedRange(1, 600),
       within: (set) => (flagger(set) ? { min: FLAGGER_MIN_INTERVAL } : {}),
     }),
@@ -197,11 +202,11 @@ const checks = group(
 const details = group(
   'mechanism',
   {
-    alpha: ratioParam(0.05, 'α', 'Accepted probability of rejecting a good version.', {
+    alpha: ratioParam(0.05, 'False alarm rate (α)', 'Accepted probability of rejecting a good version.', {
       ...risk,
       shownWhen: judgedBy('zTest', 'sprt'),
     }),
-    beta: ratioParam(0.05, 'β', 'Accepted probability of passing a bad version.', {
+    beta: ratioParam(0.05, 'Missed fault rate (β)', 'Accepted probability of passing a bad version.', {
       ...risk,
       shownWhen: judgedBy('sprt'),
     }),

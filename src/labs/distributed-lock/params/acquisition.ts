@@ -96,7 +96,7 @@ export const acquisitionParams = group('mechanism', {
   ),
   repeated: choice(
     'refused',
-    'Duplicate acquire',
+    'Repeated acquire request',
     'What happens when the current owner retries its request because the first response was lost.',
     {
       refused: ['Deny', 'As with SET NX, the client is blocked by its own lock until the TTL expires.'],
@@ -141,7 +141,7 @@ export const acquisitionParams = group('mechanism', {
     0,
     'ms',
     'Sweep interval',
-    'An expired lock stays unavailable until the next sweep. 0 frees it immediately.',
+    'How often the service looks for expired locks, which stay unavailable until then. 0 frees them immediately.',
     {
       min: 0,
       max: 5000,

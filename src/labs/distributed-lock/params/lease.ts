@@ -9,7 +9,7 @@ export const holdingParams = group('mechanism', {
     'Whether the storage rejects writes with a token below the highest it has seen, and how it learns new tokens.',
     {
       none: ['Off', 'The storage accepts every write, so the lock is only advisory.', 'failed'],
-      maxSeen: ['Highest seen', 'The storage rejects a token once it has received a write with a higher one.'],
+      maxSeen: ['Highest token seen', 'The storage rejects a token once it has received a write with a higher one.'],
       stamped: [
         'Registered by holder',
         'The new holder registers its token with the storage before it starts working.',

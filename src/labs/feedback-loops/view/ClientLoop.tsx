@@ -30,7 +30,7 @@ export function ClientLoop({ settings, system }: ClientLoopProps) {
       <p>
         <b>Retries +{formatNumber(repeated)}/s</b>
         {isReinforcing && <span>reinforcing loop</span>}
-        {tryAfter > 0 && <span>each delayed by {formatRoundedDuration(tryAfter)}</span>}
+        {tryAfter > 0 && <span>mean backoff {formatRoundedDuration(tryAfter)}</span>}
         {budget > 0 && (
           <span
             className="retry-budget"

@@ -30,7 +30,7 @@ export const detectionParams = group('mechanism', {
     },
     { restarts: true },
   ),
-  heartbeatInterval: durationParam(1000, 'Heartbeat interval', 'Time between two heartbeats of a node.', {
+  heartbeatInterval: durationParam(1000, 'Heartbeat interval', 'Time between consecutive heartbeats from a node.', {
     min: 100,
     max: 60_000,
     step: 100,
@@ -39,7 +39,7 @@ export const detectionParams = group('mechanism', {
   suspectAfter: durationParam(
     4000,
     'Suspect timeout',
-    'A member becomes suspect this long after it sent its last received heartbeat.',
+    'A member becomes suspect when the newest heartbeat received from it is this old.',
     { min: 200, max: 600_000, step: 100, shownWhen: usesFixedTimeouts },
   ),
   deadAfter: durationParam(

@@ -36,7 +36,7 @@ export const disseminationParams = group('mechanism', {
     {
       kept: ['Never', 'Nodes never stop. Every node is reached, but the traffic never ends.'],
       counter: ['Counter', 'A node stops after k duplicates or, in Blind mode, after k messages.'],
-      coin: ['Coin', 'After each duplicate, a node stops with probability 1/k.'],
+      coin: ['Coin', 'A node stops with probability 1/k after each duplicate or, in Blind mode, after each message.'],
     },
     { as: 'segments', shownWhen: hasRumors },
   ),

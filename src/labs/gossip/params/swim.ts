@@ -162,7 +162,7 @@ export const swimParams = group('mechanism', {
   ),
   remoteDead: choice(
     'suspect',
-    'Remote dead state',
+    'Dead entries from a sync',
     'How a node treats a “dead” entry received in a push/pull sync.',
     {
       suspect: ['Suspect', 'The member has time to refute, as in memberlist.'],

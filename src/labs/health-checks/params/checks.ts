@@ -1,21 +1,27 @@
+import { capitalize } from '../../../base/units.ts'
 import { choice, durationParam, group, numberParam, ratioParam, toggle } from '../../../contract/declare.ts'
 import { successThresholdLimits } from './limits.ts'
 
 const timeout = (what: string) =>
   durationParam(
     5000,
-    `${what} check: timeout`,
+    `${capitalize(what)} check: timeout`,
     `The ${what} check fails if the response takes this long or longer. The next run can then start.`,
     { min: 50, max: 300_000, step: 50 },
   )
 
 const interval = (what: string) =>
-  durationParam(10_000, `${what} check: interval`, `Time between the starts of consecutive ${what} checks.`, {
-    min: 200,
-    max: 3_600_000,
-    step: 100,
-    advanced: true,
-  })
+  durationParam(
+    10_000,
+    `${capitalize(what)} check: interval`,
+    `Time between the starts of consecutive ${what} checks.`,
+    {
+      min: 200,
+      max: 3_600_000,
+      step: 100,
+      advanced: true,
+    },
+  )
 
 const critical = (what: string, value: boolean) =>
   toggle(

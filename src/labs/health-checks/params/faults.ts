@@ -69,7 +69,7 @@ export const faultParams = group('faults', {
   ),
   checkCost: durationParam(
     5,
-    'Work per check',
+    'Dependency time per check',
     'How long each check occupies its dependency. Other checks and user requests queue for up to 30 s.',
     { min: 0, max: 500, advanced: true },
   ),

@@ -2,7 +2,7 @@ import { durationParam, group, numberParam, ratioParam } from '../../../contract
 
 /** Request load and service capacity settings. */
 export const loadParams = group('load', {
-  arrivalRate: numberParam(30, '/s', 'Requests', 'User requests per second across all three services.', {
+  arrivalRate: numberParam(30, '/s', 'Request rate', 'User requests per second across all three services.', {
     min: 0,
     max: 500,
     scale: 'log',

@@ -94,7 +94,7 @@ export const orchestratorParams = {
       {
         none: ['Off', 'No readiness probe. Every running replica receives traffic.', 'caution'],
         own: ['Process', 'Checks only the process, so a dependency outage does not remove replicas.'],
-        critical: ['Critical', 'The process and its critical dependencies.'],
+        critical: ['Critical', 'Checks the process and its critical dependencies.'],
         all: ['All', 'Includes every check. Non-critical failures only degrade the service.'],
       },
       { as: 'segments' },

@@ -113,6 +113,7 @@ export const lesson: Lesson<P> = {
       screen: {
         compare: 'With a token bucket',
         pictureHeight: 130,
+        diagram: false,
         metrics: [peak, rejected],
         chart: 'outcomes',
       },

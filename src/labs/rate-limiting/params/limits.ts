@@ -97,13 +97,19 @@ export const limitParams = group('mechanism', {
     {
       tokenBucket: ['Token bucket', 'Tokens refill at a constant rate, and each call consumes them.'],
       slidingLog: ['Sliding log', 'Stores the timestamp of every allowed call.'],
-      slidingCounter: ['Sliding counter', 'Approximates a sliding log with two counters.'],
+      slidingCounter: [
+        'Sliding counter',
+        'Approximates a sliding log from the counts of the current and the previous window.',
+      ],
       fixedWindow: ['Fixed window', 'Resets its count at each window boundary.'],
       leakyQueue: ['Leaky queue', 'Queues calls and releases them at a constant rate.'],
-      leakyMeter: ['Leaky meter', 'Each call fills a bucket that drains at a constant rate.'],
+      leakyMeter: [
+        'Leaky meter',
+        'Each call adds to a bucket that drains at a constant rate. A call that would overflow it is rejected.',
+      ],
       gcra: ['GCRA', 'Generic cell rate algorithm: stores the theoretical arrival time of the next call.'],
       distributed: ['Distributed', 'A window that several gateways share on one server.'],
-      hybrid: ['Hybrid', 'Burst, sustained and per-IP limit together.'],
+      hybrid: ['Hybrid', 'Every call must pass a per-user burst limit, a per-user sustained limit and a per-IP limit.'],
       gates: ['Multi-tier', 'Every call must pass several limits, per user, per IP address or global.'],
     },
     { as: 'menu' },

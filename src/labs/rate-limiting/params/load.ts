@@ -90,7 +90,7 @@ export const trafficParams = group('load', {
     0,
     '',
     'Traffic skew',
-    'Zipf exponent: user n’s traffic is proportional to 1 ÷ n to this power. 0 makes all users equal.',
+    'How unevenly users send. With 0 all are equal. With 1, the second user sends half as much as the first (Zipf exponent).',
     {
       min: 0,
       max: 2,

@@ -83,7 +83,7 @@ export function LogBars({ cluster }: { readonly cluster: ClusterViewData }) {
                 <span>
                   {formatCount(side.running.length, 'nodes')} up, {side.quorum} needed
                 </span>
-                {side === largest && <span className="raft-key">not committed</span>}
+                {side === largest && <span className="raft-key">= not committed</span>}
               </p>
             </div>
           </Fragment>

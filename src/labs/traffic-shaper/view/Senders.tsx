@@ -24,7 +24,7 @@ interface Sender {
 
 function describeCalls({ state, wait }: ShaperViewData['calls']): Sender['status'] {
   if (Number.isNaN(wait)) return state === 'good' ? undefined : ['failed', 'cut off']
-  const delay = `p99 delay ${formatDuration(wait < 10 ? Number(wait.toPrecision(2)) : Math.round(wait))}`
+  const delay = `p99 delay\n${formatDuration(wait < 10 ? Number(wait.toPrecision(2)) : Math.round(wait))}`
   return state === 'good' ? ['fine', delay] : ['failed', wait < 50 ? 'degraded' : delay]
 }
 
