@@ -2,6 +2,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
 import { DroppedWork } from '../../src/view/system/DroppedWork.tsx'
 import { computeLaneAnimation, mixMarkers } from '../../src/view/system/lane-animation.ts'
+import { QueueKey } from '../../src/view/system/Queue.tsx'
 import { fillQueueCells, fitQueueGrid } from '../../src/view/system/queue-cells.ts'
 import { Replicas } from '../../src/view/system/Replicas.tsx'
 import { Workers } from '../../src/view/system/Workers.tsx'
@@ -59,6 +60,18 @@ test('a large worker pool is drawn in proportion', () => {
 test('dropped work shows its count, and nothing at zero', () => {
   expect(renderToStaticMarkup(<DroppedWork count={1200} label="dropped" />)).toContain('1,200 dropped')
   expect(renderToStaticMarkup(<DroppedWork count={0} label="lost" />)).not.toContain('lost')
+})
+
+test('a proportional heap tells large counts apart', () => {
+  const countShapes = (count: number) =>
+    renderToStaticMarkup(<DroppedWork count={count} label="failed" perShape={200} />).match(/<svg/g)?.length
+  expect([1, 1200, 3000].map(countShapes)).toEqual([1, 6, 15])
+})
+
+test('a queue’s key counts its late items, and is empty without any', () => {
+  const render = (count: number) => renderToStaticMarkup(<QueueKey look="late" count={count}>too late</QueueKey>)
+  expect(render(18)).toMatch(/caution.*18 too late/)
+  expect(render(0)).toBe('')
 })
 
 test('a replica shows its actual status before the believed one', () => {

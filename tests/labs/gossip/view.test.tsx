@@ -120,6 +120,13 @@ test('the picture counts duplicates, and marks the nodes that a stopped rumor ne
   expect(page.querySelector('[data-object="missed"]')?.textContent).toBe(`never reached${200 - rumor.informed}`)
 })
 
+test('the legend has no entry for sending nodes once all have stopped', () => {
+  const run = play(8000, { watch: 'off', nodes: 200, interest: 'counter', response: 'blind', k: 2 })
+  show('propagation', readPropagationFrame(run.world, run.params, run.now))
+  expect(page.querySelector('[data-object="knows"]')).toBeNull()
+  expect(page.querySelector('[data-object="silent"]')?.textContent).toBe(`informed, stopped${run.world.rumor.informed}`)
+})
+
 test('a large cluster shows a bounded sample of the current round’s messages', () => {
   const run = play(4190, { watch: 'off', nodes: 10_000 })
   const { kinds, pairs, sent } = readPropagationFrame(run.world, run.params, run.now)

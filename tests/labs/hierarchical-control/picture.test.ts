@@ -31,3 +31,13 @@ test('the request path shows only the selected strategy, although all three run'
   const shown = Object.keys(lab.partRegistry.parts.call).filter((edge) => !hidden.includes(edge))
   expect(shown).toEqual(['asksParent', 'parentYes', 'parentNo'])
 })
+
+test('the picture marks the old and the new hotspot until the quota has followed', () => {
+  const movesWith = (reportEvery) => {
+    const run = startRun(lab, withSettings(presetScenario(lab, 'slow-parent'), { reportEvery }))
+    run.advance({ time: 42_000, event: Infinity })
+    return lab.views[0].read(run.world, run.params, run.now).cells.map(({ move }) => move)
+  }
+  expect(movesWith(8000)).toEqual(['to', undefined, undefined, 'from'])
+  expect(movesWith(1500)).toEqual([undefined, undefined, undefined, undefined])
+})

@@ -30,7 +30,7 @@ export function AutoscalerBox({ system }: { readonly system: ScalingSystemData }
         <svg viewBox={`0 -0.5 ${history.length} ${most - least + 1}`} preserveAspectRatio="none" aria-hidden="true">
           <path d={line} />
         </svg>
-        {cooldown > 0 && <small>{formatDuration(cooldown)} cooldown</small>}
+        {cooldown > 0 && <small>{formatNumber(cooldown / 1000)} s cooldown</small>}
         {cooldown === 0 && isFlapping && <small>no cooldown</small>}
       </div>
     </MechanismBox>

@@ -299,7 +299,7 @@ export const lesson: Lesson<P> = {
       speed: 5,
       pauseAt: { at: 30_000 },
       baseline: { title: 'without a deadline check', set: { begins: 'anything' } },
-      screen: compare('With the deadline check “{begins}”', { metrics: [wasted, succeeded], chart: 'work' }),
+      screen: compare('Check: {begins}', { metrics: [wasted, succeeded], chart: 'work' }),
       controls: ['begins'],
       turn: {
         goal: 'Choose a check with which C wastes less than 30% of its work at 30 s.',
