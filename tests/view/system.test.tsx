@@ -69,7 +69,12 @@ test('a proportional heap tells large counts apart', () => {
 })
 
 test('a queue’s key counts its late items, and is empty without any', () => {
-  const render = (count: number) => renderToStaticMarkup(<QueueKey look="late" count={count}>too late</QueueKey>)
+  const render = (count: number) =>
+    renderToStaticMarkup(
+      <QueueKey look="late" count={count}>
+        too late
+      </QueueKey>,
+    )
   expect(render(18)).toMatch(/caution.*18 too late/)
   expect(render(0)).toBe('')
 })
