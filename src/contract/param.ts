@@ -112,7 +112,7 @@ export interface SpecParam extends Common {
 }
 
 /** Maximum length of a specification, in characters. Compressed, it fits in a link. */
-export const MAX_SPEC_LENGTH = 50_000
+export const MAX_SPEC_LENGTH = 300_000
 
 export type Param = NumberParam | ChoiceParam | SwitchParam | TraceParam | SpecParam
 /** What a scenario can set: a parameter with a control, or a design. */

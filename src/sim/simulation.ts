@@ -8,7 +8,7 @@ import { SampleGrid } from './grid.ts'
 import { type ExceededLimit, LimitMonitor } from './limits.ts'
 import type { Intervention, Model, Observer, Position, SimContext } from './model.ts'
 import { namedStreams, type Random, seededStreams } from './random.ts'
-import { createTally, fillTally, TALLY_COLUMNS, type Tally, tallyRows } from './tally.ts'
+import { createTally, fillTally, TALLY_COLUMNS, type Tally } from './tally.ts'
 
 /** Number of values recorded with each occurrence of a part. */
 export const VALUES_PER_PART = 4
@@ -55,7 +55,6 @@ export class Simulation<Params, World, Event, Stream extends string = string>
   readonly #samples: SampleGrid
   readonly #tally: Tally
   readonly #rows: Float64Array
-  readonly #rowOf: readonly Float64Array[]
   /** The clock is stored in a typed array to avoid boxing and to expose its bits for hashing. */
   readonly #clock = new Float64Array(1)
   readonly #clockBits = new Int32Array(this.#clock.buffer)
@@ -81,7 +80,6 @@ export class Simulation<Params, World, Event, Stream extends string = string>
     this.random = namedStreams(this.#streams, setup.model.streams)
     this.#tally = createTally(setup.parts)
     this.#rows = new Float64Array(setup.parts * TALLY_COLUMNS)
-    this.#rowOf = tallyRows(this.#rows)
     this.world = setup.model.start(this)
     // Restoring now gives the state the same hidden classes as after a seek, so that the JIT compiles handlers only
     // once.
@@ -142,16 +140,18 @@ export class Simulation<Params, World, Event, Stream extends string = string>
   }
 
   recordPart(part: number, a = 0, b = 0, c = 0, d = 0): void {
-    const row = this.#rowOf[part]
-    if (row === undefined) throw unknownPartError(part)
-    row[0] = (row[0] as number) + 1
-    row[1] = this.#clock[0] as number
-    row[2] = this.number
-    row[3] = a
-    row[4] = b
-    row[5] = c
-    row[6] = d
-    row[7] = mixWord(row[7] as number, this.number)
+    const rows = this.#rows
+    const at = part * TALLY_COLUMNS
+    const count = rows[at]
+    if (count === undefined) throw unknownPartError(part)
+    rows[at] = count + 1
+    rows[at + 1] = this.#clock[0] as number
+    rows[at + 2] = this.number
+    rows[at + 3] = a
+    rows[at + 4] = b
+    rows[at + 5] = c
+    rows[at + 6] = d
+    rows[at + 7] = mixWord(rows[at + 7] as number, this.number)
     this.#partOrder.word(part)
     this.observer?.onPart?.(part, a, b, c, d)
   }

@@ -3,12 +3,6 @@ const VALUES_PER_PART = 4
 /** Columns per part: count, last time, last event, its four numbers, and a running hash of its event numbers. */
 export const TALLY_COLUMNS = 8
 
-/** Creates a view of each part's row, so that recording needs no offset calculation. */
-export const tallyRows = (rows: Float64Array): readonly Float64Array[] =>
-  Array.from({ length: rows.length / TALLY_COLUMNS }, (_, part) =>
-    rows.subarray(part * TALLY_COLUMNS, (part + 1) * TALLY_COLUMNS),
-  )
-
 /** Each part's occurrence count, and the time, event and values of its latest occurrence. */
 export interface Tally {
   readonly counts: Float64Array

@@ -75,6 +75,8 @@ export class Recorder implements Observer<unknown> {
   /** The top-level target state of each transition of the per-node machine, by part index. */
   readonly #nodeTargets: readonly (string | undefined)[]
   readonly #flows: readonly (string | undefined)[]
+  /** 1 for each part that leaves no record. One dense table keeps a system's thousands of parts in the CPU's cache. */
+  readonly #unrecorded: Uint8Array
   readonly history: SampleHistory
   #lines: Line[] = []
   /** Caches formatted settings by parameter object. */
@@ -109,6 +111,9 @@ export class Recorder implements Observer<unknown> {
       (key) => lab.partRegistry.diagrams[key]?.kind === 'flow',
     )
     this.#flows = lab.partRegistry.names.map((name: string) => flows.find((key) => name.startsWith(`${key}.`)))
+    this.#unrecorded = Uint8Array.from(this.#texts, ({ quiet }, part) =>
+      Number(quiet === true && this.#flows[part] === undefined && this.#nodeTargets[part] === undefined),
+    )
     this.#anyFails = anyFails(lab.invariants.map(({ holds }) => holds))
     this.history = new SampleHistory(lab)
     this.breakpoints = new Breakpoints(lab, simulation, [])
@@ -124,6 +129,7 @@ export class Recorder implements Observer<unknown> {
   onPart(part: number, a: number, b: number, c: number, d: number): void {
     const event = this.#simulation.number
     if (this.armed && event !== this.resumedEvent) this.#pause(this.breakpoints.onPart(part))
+    if (this.#unrecorded[part] === 1) return
     const flow = this.#flows[part]
     if (flow !== undefined) this.#paths.add(flow, a, this.#lab.partRegistry.names[part]!, this.#simulation.now, event)
     const role = this.#nodeTargets[part]

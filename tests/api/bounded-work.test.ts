@@ -31,7 +31,7 @@ test('reading a system stops at the limit on calls', async () => {
   const names = Array.from({ length: 8000 }, (_, i) => `n${i}`)
   const copies = Array.from({ length: 29 }, (_, i) => `  b${i}: *c\n`).join('')
   const system = `traffic: {to: a, rate: 5}\nservices:\n  a: &c {calls: [${names}]}\n${copies}`
-  await expect(run({ system })).rejects.toThrow('“a” has 8,000 calls, and the limit is 120')
+  await expect(run({ system })).rejects.toThrow('“a” has 8,000 calls, and the limit is 500')
 })
 
 test('reading a system stops at the limit on errors', async () => {

@@ -25,7 +25,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --symptoms the time to a verdict on the page of each symptom, or of those named
   --designs the time to read a design, hostile texts included
   --imports the time and memory to import each format, or those named, at a usual size and at ten times that size
-  --system  the speed of a system of ten services, at several request rates
+  --system  the speed of a system of ten services, and its growth at ten times the services, traffic or backlog
   --jobs    the packaged CLI with one job against one per core: goals, a sweep and weak points
   --against the labs, or those named, against another checkout of this repository: a ratio for each`
 
@@ -88,8 +88,11 @@ if (values.measure !== undefined) {
   await (await import('./symptoms.ts')).reportSymptoms(Number(values.rounds ?? (values.quick ? 3 : 5)), positionals)
 } else if (values.ends) await (await import('./ends.ts')).reportEnds(values.quick, positionals)
 else if (values.designs) (await import('./designs.ts')).reportDesigns(Number(values.rounds ?? 5))
-else if (values.system) (await import('./system.ts')).reportSystem(Number(values.rounds ?? 5))
-else if (values.jobs) await (await import('./jobs.ts')).reportJobs(Number(values.rounds ?? 5))
+else if (values.system) {
+  const { reportSystem } = await import('./system.ts')
+  const { reportSystemScale } = await import('./system-scale.ts')
+  for (const report of [reportSystem, reportSystemScale]) report(Number(values.rounds ?? 5))
+} else if (values.jobs) await (await import('./jobs.ts')).reportJobs(Number(values.rounds ?? 5))
 else if (values.imports) await (await import('./imports.ts')).reportImports(Number(values.rounds ?? 5), positionals)
 else if (values.sweep) await (await import('./sweep.ts')).reportSweep()
 else if (values.page) await (await import('./page.ts')).reportPage()

@@ -20,7 +20,7 @@ export const system = defineDerivedLab({
   challenges: incidentChallenges,
   omissions: [
     'A call’s cache is shared by all replicas of the caller, and all clients of a traffic source share one retry budget.',
-    'There is one kind of request per service, and it makes every declared call once.',
+    'Operations share one FIFO queue per replica. Calls are chosen independently, and repeat a fixed number of times.',
     'Threads share their replica’s cores equally. There is no switching cost, memory, garbage collection or noisy neighbour.',
     'Networks have a fixed latency and no bandwidth limit, connection pools or packet loss.',
     'Cache keys are equally popular, and cached data never changes.',

@@ -212,3 +212,38 @@ test('a caption keeps the CPU as the cause while new replicas start', () => {
     'Service a is out of CPU, and 2 new replicas are starting.',
   )
 })
+
+describe('with operations', () => {
+  const crowded = (faults = ''): string => `
+traffic: [{ to: a, operation: page, rate: 10, timeout: 1s }, { to: a, operation: report, rate: 0.5, arrivals: constant }]
+services: { a: { workers: 4, distribution: constant, operations: { page: {}, report: { serviceTime: 1s } } } }
+faults: [${faults}]`
+
+  test('the caption and Why name the operation that holds the workers, and the spike of its source', () => {
+    const text = crowded('{ at: 1s, service: a, operation: report, spike: 10 }')
+    expect(caption(text, 20_000)).toMatch(
+      /a \(page\) timed out.*requests for report hold 4 of its 4.*to a \(report\) is 10×/,
+    )
+    const path = why(text, 20_000, 'traffic-a-page-call.timesOut')
+    expect(path).toContain('Requests for report held 4 of the 4 busy workers of a.')
+    expect(path.at(-1)).toBe('Injected fault: 10× traffic to a (report).')
+  })
+
+  test.each([
+    ['slow: 20', /a \(report\) is 20× slower/, 'timesOut', 'report'],
+    ['errors: 1', /a \(page\) fails 100% of its requests/, 'fails', 'page'],
+  ])('both follow “%s” of one operation', (fault, sentence, part, operation) => {
+    const text = crowded(`{ at: 1s, service: a, operation: ${operation}, ${fault} }`)
+    expect(caption(text, 20_000)).toMatch(sentence)
+    expect(why(text, 20_000, `traffic-a-page-call.${part}`).at(-1)).toContain(`Injected fault: a (${operation})`)
+  })
+
+  test('Why names a cycle of services whose workers wait for each other', () => {
+    const text = yaml(
+      'rate: 200, timeout: 1s',
+      'a: { workers: 2, calls: [b], operations: { auth: {} } }, b: { calls: { a: { operation: auth } } }',
+    )
+    expect(why(text, 3000, 'traffic-a-call.timesOut').join(' ')).toContain('The calls a → b → a form a cycle')
+    expect(caption(text, 3000)).toContain('its workers wait for b')
+  })
+})

@@ -3,6 +3,7 @@ import {
   addService,
   addTraffic,
   removeCall,
+  removeOperation,
   removeService,
   removeTraffic,
   removeValue,
@@ -99,4 +100,36 @@ test.each(['a', 'b'])('editing %s does not change a service that shares its sett
   const text = 'traffic: { to: a, rate: 1 }\nservices:\n  a: &small { workers: 2 }\n  b: *small\n'
   const { services } = parse(setValue(text, pathOf(`${name}.workers`), 9))
   expect(services.map(({ workers }) => workers)).toEqual(name === 'a' ? [9, 2] : [2, 9])
+})
+
+const withOperations = `traffic: [{ to: web, operation: buy, rate: 1 }, { to: web, rate: 1 }]
+services:
+  web:
+    operations:
+      buy: { calls: { db: {}, save: { to: db, operation: write } }, route: [pay] }
+  db: { operations: { write: {} } }
+  pay: {}
+faults:
+  - { at: 1s, service: web, cut: save }
+  - { at: 1s, service: db, operation: write, slow: 2 }
+  - { at: 1s, service: web, operation: buy, spike: 2 }
+`
+
+test.each([
+  ['renaming a service', renameService(withOperations, 'db', 'store'), 'store store:write pay', 'cut slow spike'],
+  ['removing a service', removeService(withOperations, 'db'), 'pay', 'spike'],
+  ['removing an operation', removeOperation(withOperations, 'db', 'write'), 'db db pay', 'cut spike'],
+  ['removing a source', removeTraffic(withOperations, 0), 'db db:write pay', 'cut slow'],
+  [
+    'removing a call',
+    removeCall(withOperations, { service: 'web', operation: 'buy', list: 'calls', name: 'save' }),
+    'db pay',
+    'slow spike',
+  ],
+])('%s updates the calls and faults of operations', (_, text, calls, faults) => {
+  const spec = parseSystem(text).spec!
+  const targets = spec.services[0]!.operations![0]!.calls.map(({ operation, to }) =>
+    operation ? `${to}:${operation}` : to,
+  )
+  expect([targets.join(' '), spec.faults.map(({ kind }) => kind).join(' ')]).toEqual([calls, faults])
 })

@@ -156,7 +156,7 @@ test.each([
   ['a\nsubgraph x\nb', 'Line 3: This subgraph has no “end”.'],
   ['a\nend', 'Line 3: This “end” has no subgraph to close.'],
   ['', 'The flowchart has no services.'],
-  [Array.from({ length: 31 }, (_, i) => `s${i}`).join(' --> '), 'it has 31 services, and the limit is 30'],
+  [Array.from({ length: 101 }, (_, i) => `s${i}`).join(' --> '), 'it has 101 services, and the limit is 100'],
   [`${'a & '.repeat(30)}a --> ${'b & '.repeat(30)}b`, 'Line 2: The flowchart has more than 500 edges.'],
   ['a\n'.repeat(30_000), 'longer than the limit of 50,000 characters'],
   [' '.repeat(2_000_000), 'longer than the limit of 2,000,000 characters'],

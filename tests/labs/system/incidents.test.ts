@@ -66,6 +66,15 @@ describe.each(seeds)('seed %i', (seed) => {
     expect(run.increase('catalog.calls.database.succeeded', 40, 60)).toBe(0)
   })
 
+  test('a crawler’s few long requests take every worker, and limiting or blocking it cures that', () => {
+    const run = incident('expensive-operation', 130, seed)
+    expect(run.increase('web.operations.export.requests', 10, 130)).toBeCloseTo(24, -0.5)
+    expect(run.at('web.operations.export.busy', 60)).toBe(6)
+    expect(run.increase('traffic.failed', 40, 130) / run.increase('traffic.requests', 40, 130)).toBeGreaterThan(0.9)
+    for (const fix of [{ 'web.operations.export.rateLimit.rate': 0.06 }, { 'traffic.1.rate': 0 }])
+      expect(incident('expensive-operation', 130, seed, fix).at('traffic.failed', 130)).toBe(0)
+  })
+
   test('probes take out overloaded replicas, and the outage outlasts the crash', () => {
     const run = incident('probe-cascade', 150, seed)
     expect(run.times('api-pods.crashes')).toHaveLength(2)

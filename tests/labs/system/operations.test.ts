@@ -219,3 +219,10 @@ it.each([
   const lab = compile(system(web))
   expect(lab.specWarnings!({} as never)).toMatchObject([{ message: expect.stringContaining(message) }])
 })
+
+it('operations and routes share a replica’s pool to a service', () => {
+  const operations = { a: { calls: { db: { repeat: 2 } }, parallel: true }, b: { route: { scan: { to: 'db' } } } }
+  const services = { web: fixed('0ms', { pools: { db: { size: 1, timeout: '1s' } }, operations }), db: fixed('10ms') }
+  const run = start({ traffic: [once('a'), once('b')], services }).until(19_000)
+  expect(['a', 'b'].map((name) => run.read(`web.operations.${name}.meanLatency`))).toEqual([20, 30])
+})

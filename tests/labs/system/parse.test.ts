@@ -108,23 +108,23 @@ describe('invalid input', () => {
     ['a fault without a service', withFault('{ at: 1s, slow: 2 }'), 6, 'Missing key “service”'],
     ['a cut without a link', withFault('{ at: 1s, service: b, cut: a }'), 6, '“b” does not call “a”'],
     ['a flush without a cache', withFault('{ at: 1s, service: a, flush: b }'), 6, 'no cache to flush'],
-    ['too much text', `${example}#${'x'.repeat(50_000)}`, 1, 'too large'],
+    ['too much text', `${example}#${'x'.repeat(300_000)}`, 1, 'too large'],
     ['deep nesting', '['.repeat(20_000), 1, 'nested too deeply'],
     [
-      '31 services',
+      '101 services',
       withService(
         '{}',
-        lines(29, (i) => `  s${i}: {}`),
+        lines(99, (i) => `  s${i}: {}`),
       ),
-      33,
-      'it has 31 services, and the limit is 30',
+      103,
+      'it has 101 services, and the limit is 100',
     ],
     ['1,001 replicas', withService('{ workers: 1, autoscaler: { max: 1000 } }'), 4, '1,001 replicas'],
     [
       'exponential fan-out',
       `traffic: { to: s0, rate: 1 }\nservices:\n${lines(30, diamond)}`,
-      18,
-      '1,596 service visits',
+      15,
+      '6,764 service visits',
     ],
     ['an alias without an anchor', withService('*missing'), 3, 'has no anchor'],
     ['a recursive alias', withService('&self { calls: { b: { retry: *self } } }'), 3, 'Unknown key “calls”'],
@@ -138,7 +138,7 @@ describe('invalid input', () => {
     const level = (i: number) => `  - &x${i + 1} [${Array(9).fill(`*x${i}`)}]`
     const bomb = (levels: number) => withService('{}', `faults:\n  - &x0 [a]\n${lines(levels, level)}`)
     expect(parseSystem(bomb(20)).diagnostics[0]).toMatchObject({ line: 6, message: expect.stringContaining('mapping') })
-    expect(parseSystem(bomb(40)).diagnostics[0]?.message).toContain('too many YAML aliases')
+    expect(parseSystem(bomb(400)).diagnostics[0]?.message).toContain('too many YAML aliases')
   })
 
   test('several problems are reported together, in order', () => {

@@ -85,10 +85,45 @@ const pools: Concept = perService(
   }
 })
 
+const frequency = optional({ probability: fc.constantFrom(0.3, 0.9), repeat: int(1, 3) })
+
+/** Gives each service a second operation with a route, and one without calls, which the last service calls back. */
+const operations: Concept = perService(
+  fc.record({
+    own: optional({
+      serviceTime: time(80, 2),
+      cpuTime: time(2),
+      errorRate: fc.constant(0.2),
+      parallel: fc.boolean(),
+      rateLimit: fc.record({ rate: int(1, 30) }),
+    }),
+    frequencies: perService(frequency),
+    weights: perService(int(0, 3)),
+    isRequested: fc.boolean(),
+  }),
+).map((values) => ({ services, traffic }) => {
+  const all = Object.values(services)
+  for (const [i, each] of all.entries()) {
+    const { frequencies, isRequested, own, weights } = values[i]!
+    const targets = Object.entries(each.calls)
+    for (const [j, [, settings]] of targets.entries()) Object.assign(settings, frequencies[j])
+    const route = targets.map(([to, settings], j) => [to, { ...settings, operation: 'other', weight: weights[j] }])
+    const calls = targets.slice(0, 1).map(([to, settings]) => ['second', { ...settings, to, operation: 'leaf' }])
+    each['operations'] = {
+      other: { ...own, calls: Object.fromEntries(calls), route: Object.fromEntries(route) },
+      leaf: {},
+    }
+    if (isRequested) traffic.push({ to: `s${i}`, operation: 'other', rate: 10 })
+  }
+  // The timeout ends the deadlock that a cycle of services can cause.
+  if (values[0]!.isRequested) all.at(-1)!.calls['back'] = { to: 's0', operation: 'leaf', timeout: '200ms' }
+})
+
 /** Applied in this order. */
 const concepts: readonly Concept[] = [
   // One line per concept.
   pools,
+  operations,
 ]
 
 export const conceptSystems: fc.Arbitrary<Draft> = fc.tuple(drafts, fc.tuple(...concepts)).map(([base, additions]) => {

@@ -264,3 +264,21 @@ describe('why', () => {
     expect(path.at(-1)).toBe('Possible trigger: database 10× slower.')
   })
 })
+
+test('parallel repeats each have their own attempts and backoffs, under the names of their operations', () => {
+  const db = { operation: 'read', repeat: 3, timeout: '5ms', retry: { attempts: 2, backoff: '20ms', jitter: 'equal' } }
+  const services = {
+    web: { ...fixed('1ms'), parallel: true, calls: { db } },
+    db: { operations: { read: fixed('50ms') } },
+  }
+  const { spans } = open({ traffic: oncePerSecond, services }, 1900).trace(1)
+  const calls = spans.filter(({ depth }) => depth === 2)
+  const timedOut = (detail: string) => new Array(3).fill(`db (read) ${detail} Timed out`)
+  expect(
+    calls.filter(({ kind }) => kind === 'attempt').map(({ detail, outcome, title }) => `${title} ${detail} ${outcome}`),
+  ).toEqual([...timedOut('replica 1'), ...timedOut('replica 1, attempt 2')])
+  const times = (kind: string, key: 'start' | 'end') =>
+    calls.filter((span) => span.kind === kind).map((span) => span[key])
+  expect(times('backoff', 'end').sort()).toEqual(times('attempt', 'start').slice(3))
+  expect(calls.filter(({ notes }) => notes.includes('No attempts left'))).toHaveLength(3)
+})

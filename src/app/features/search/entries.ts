@@ -7,6 +7,7 @@ import type { ListedLab } from '../catalog/lab-list.ts'
 import { tasks } from '../course/tasks.ts'
 import { glossaryTerms } from '../glossary/glossary-terms.ts'
 import { taskLink } from '../sequence/sequence.ts'
+import { builderTopics } from './vocabulary/builder.ts'
 import { builderKeywords, labKeywords, symptomKeywords } from './vocabulary/keywords.ts'
 import { keysFor } from './vocabulary/systems.ts'
 import { extractKeys, splitList } from './words.ts'
@@ -14,7 +15,17 @@ import { extractKeys, splitList } from './words.ts'
 /** An item in the search index. */
 export interface SearchEntry {
   /** The category shown beside the title. */
-  readonly kind: 'Symptom' | 'Lab' | 'Course' | 'Task' | 'Scenario' | 'Code' | 'Setting' | 'Term' | 'Command'
+  readonly kind:
+    | 'Symptom'
+    | 'Lab'
+    | 'Course'
+    | 'Task'
+    | 'Scenario'
+    | 'Builder'
+    | 'Code'
+    | 'Setting'
+    | 'Term'
+    | 'Command'
   readonly title: string
   /** Secondary text shown below the title. */
   readonly note?: string
@@ -28,6 +39,8 @@ export interface SearchEntry {
   readonly configKeys?: readonly string[]
   /** The key of this lab or symptom page in the vocabulary. */
   readonly topic?: string
+  /** For an entry without a `topic`: the phrases that find it, in the syntax of `Phrases`. */
+  readonly phrases?: string
   /** Returns related configuration keys. Lazy because collecting them runs the exporters. */
   readonly keys?: () => string
   /** A URL fragment to open or a command to run. */
@@ -117,6 +130,13 @@ const courseEntries: readonly SearchEntry[] = [
     topic: 'system',
     target: '#/system',
   },
+  ...builderTopics.map(
+    ({ preset, ...topic }): SearchEntry => ({
+      ...topic,
+      kind: 'Builder',
+      target: preset === undefined ? '#/system' : `#${presetLink('system', preset)}`,
+    }),
+  ),
   ...tasks.map(
     (task): SearchEntry => ({
       kind: 'Task',

@@ -10,6 +10,7 @@ const weights: Readonly<Record<SearchEntry['kind'], number>> = {
   Course: 3,
   Term: 1.5,
   Scenario: 1.2,
+  Builder: 1.2,
   Task: 0.7,
   Code: 1,
   Setting: 0.6,

@@ -37,6 +37,16 @@ function namedSubject(entry: SearchEntry): Subject<SearchEntry> {
   }
 }
 
+/** The builder's phrases describe one situation, so they outweigh a topic that matches as many words. */
+const builderSubject = (entry: SearchEntry, phrases: string): Subject<SearchEntry> => ({
+  value: entry,
+  phrases: splitList(phrases),
+  cues: [],
+  hints: [],
+  weight: 1.3,
+  slack: SLACK,
+})
+
 /** A gap's phrases name a cause, so they outweigh a topic that matches as many words. */
 const gapSubject = (gap: Gap): Subject<Gap> => ({
   value: gap,
@@ -51,6 +61,7 @@ const gapSubject = (gap: Gap): Subject<Gap> => ({
 export const listSubjects = (entries: readonly SearchEntry[]): readonly Subject<SearchEntry | Gap>[] => [
   ...entries.flatMap((entry) => {
     if (entry.topic) return [topicSubject(entry, entry.topic)]
+    if (entry.phrases) return [builderSubject(entry, entry.phrases)]
     return entry.kind === 'Term' || entry.kind === 'Scenario' ? [namedSubject(entry)] : []
   }),
   ...gaps.map(gapSubject),

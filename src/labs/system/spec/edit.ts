@@ -6,11 +6,11 @@ import {
   type Node,
   type Pair,
   parseDocument,
-  visit,
   type YAMLMap,
   type YAMLSeq,
 } from 'yaml'
 import type { CallList, OperationAddress, Path } from './address.ts'
+import { visitAliases } from './aliases.ts'
 
 /** A scalar, or a mapping that is written on one line. */
 export type Value = string | number | boolean | { readonly [key: string]: Value }
@@ -61,11 +61,9 @@ export function setPair(document: Document, map: YAMLMap, key: string, value: No
 /** Replaces each alias with a copy, so that an edit changes only one place. Returns whether there was any. */
 function expandAliases(document: Document): boolean {
   let found = false
-  visit(document, {
-    Alias(_, alias) {
-      found = true
-      return Object.assign(alias.resolve(document)!.clone() as Node, { anchor: undefined, comment: alias.comment })
-    },
+  visitAliases(document, (alias, target) => {
+    found = true
+    return Object.assign(target!.clone() as Node, { anchor: undefined, comment: alias.comment })
   })
   return found
 }
@@ -85,23 +83,40 @@ const isPlain = (value: Value): value is string | number | boolean =>
 /** An importer's comment after a value, which stops being true when the value is set. */
 const PLACEHOLDER_COMMENT = /^( \})? # placeholder(?:, assumed entry point)?(?=\n|$)/
 
-/** Sets a value. Replacing a plain scalar leaves the rest of the text as it is, except for a placeholder comment. */
-export function setValue(text: string, path: Path, value: Value): string {
+/** Sets values. Replacing only plain scalars leaves the rest of the text as it is, except for placeholder comments. */
+export function setValues(text: string, changes: readonly (readonly [path: Path, value: Value])[]): string {
+  if (changes.length === 0) return text
   const parsed = parseDocument(text)
-  const old = expandAliases(parsed) ? undefined : find(parsed.contents, path)
-  if (isScalar(old) && old.range && old.value !== null && isPlain(value))
-    return `${text.slice(0, old.range[0])}${value}${text.slice(old.range[1]).replace(PLACEHOLDER_COMMENT, '$1')}`
-  return edit(text, (document) => {
-    const parent = mapAt(document, path.slice(0, -1))
-    const { comment = null } = (find(parent, path.slice(-1)) ?? {}) as Node
-    setPair(
-      document,
-      parent,
-      String(path.at(-1)),
-      Object.assign(document.createNode(value, { flow: true }), { comment }),
+  const hasAliases = expandAliases(parsed)
+  const located = changes.map(([path, value]) => {
+    const old = hasAliases ? undefined : find(parsed.contents, path)
+    return { path, value, range: isScalar(old) && old.value !== null && isPlain(value) ? old.range : undefined }
+  })
+  const replaced = located
+    .flatMap(({ range, value }) => (range ? { from: range[0], to: range[1], value: String(value) } : []))
+    .sort((a, b) => b.from - a.from)
+    .reduce(
+      (edited, { from, to, value }) =>
+        edited.slice(0, from) + value + edited.slice(to).replace(PLACEHOLDER_COMMENT, '$1'),
+      text,
     )
+  const others = located.filter(({ range }) => !range)
+  if (others.length === 0) return replaced
+  return edit(replaced, (document) => {
+    for (const { path, value } of others) {
+      const parent = mapAt(document, path.slice(0, -1))
+      const { comment = null } = (find(parent, path.slice(-1)) ?? {}) as Node
+      setPair(
+        document,
+        parent,
+        String(path.at(-1)),
+        Object.assign(document.createNode(value, { flow: true }), { comment }),
+      )
+    }
   })
 }
+
+export const setValue = (text: string, path: Path, value: Value): string => setValues(text, [[path, value]])
 
 function deletePair(map: unknown, key: string | number): void {
   if (isMap(map)) map.items = map.items.filter((pair) => keyOf(pair) !== String(key))

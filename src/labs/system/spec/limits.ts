@@ -1,21 +1,22 @@
-/** More services do not fit in a readable graph. */
-export const MAX_SERVICES = 30
+/** Every service is measured once per second and copied into every checkpoint, however idle it is. */
+export const MAX_SERVICES = 100
 /** Total over all services, counting each autoscaler at its maximum. */
 export const MAX_REPLICAS = 1000
 /** Declared calls between services. Each adds parameters and probes, which are sampled throughout the run. */
-export const MAX_EDGES = 120
+export const MAX_EDGES = 500
 /** Named operations. Each adds parameters and probes, like a call. */
 export const MAX_OPERATIONS = 500
 /** Times that one request makes the same call. */
 export const MAX_REPEAT = 1000
-export const MAX_SOURCES = 10
+/** Each operation that receives traffic keeps a histogram of 10 kB. */
+export const MAX_SOURCES = 100
 export const MAX_FAULTS = 100
 /** Service visits that one request causes on average, without retries. Shared dependencies can make this grow exponentially. */
-export const MAX_FAN_OUT = 1000
+export const MAX_FAN_OUT = 5000
 /** Total over all caches. Every checkpoint copies them. */
 export const MAX_CACHE_KEYS = 100_000
-/** Resolving an alias scans the whole document. */
-export const MAX_ALIASES = 200
+/** Enough for every call and operation to share settings. An edit replaces each alias with a copy. */
+export const MAX_ALIASES = 2000
 /** The length of a Kubernetes name. */
 export const MAX_NAME_LENGTH = 63
 export const MAX_LABEL_LENGTH = 100

@@ -15,8 +15,20 @@ export interface ParsedSystem {
   readonly diagnostics: readonly SpecDiagnostic[]
 }
 
+/** The page reads the same few texts in many places, and a large one takes a tenth of a second to parse. */
+const MAX_REMEMBERED = 4
+const remembered = new Map<string, ParsedSystem>()
+
 /** Parses and validates a system specification in YAML or JSON. Never throws. */
 export function parseSystem(text: string): ParsedSystem {
+  const parsed = remembered.get(text) ?? parse(text)
+  remembered.delete(text)
+  remembered.set(text, parsed)
+  for (const oldest of [...remembered.keys()].slice(0, -MAX_REMEMBERED)) remembered.delete(oldest)
+  return parsed
+}
+
+function parse(text: string): ParsedSystem {
   const reader = new SpecReader()
   const spec = reader.untilFull(() => {
     const root = reader.open(text)

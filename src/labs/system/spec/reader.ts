@@ -3,6 +3,7 @@ import { formatNumber } from '../../../base/units.ts'
 import type { SpecDiagnostic } from '../../../contract/lab.ts'
 import { MAX_SPEC_LENGTH } from '../../../contract/param.ts'
 import { describeYamlError, nestsTooDeep } from '../../../formats/syntax/yaml.ts'
+import { visitAliases } from './aliases.ts'
 import { keysOf, type Section } from './field.ts'
 import { MAX_ALIASES } from './limits.ts'
 import { quote, readValue, suggest } from './values.ts'
@@ -24,6 +25,9 @@ export interface Mapping {
 /** Further problems are usually consequences of the first ones. */
 const MAX_DIAGNOSTICS = 20
 
+/** Above what the other limits allow. Aliases of services and operations multiply before those limits are checked. */
+const MAX_SECTIONS = 10_000
+
 class TooManyProblems extends Error {}
 
 const offsetOf = (node: unknown, fallback: number): number => (isNode(node) ? node.range?.[0] : undefined) ?? fallback
@@ -36,6 +40,8 @@ const isEmpty = (node: unknown): boolean => node === null || (isScalar(node) && 
 export class SpecReader {
   readonly #found: SpecDiagnostic[] = []
   readonly #lines = new LineCounter()
+  readonly #targets = new Map<unknown, unknown>()
+  #sections = 0
   #document: Document | undefined
 
   get diagnostics(): readonly SpecDiagnostic[] {
@@ -82,20 +88,20 @@ export class SpecReader {
   }
 
   #checkAliases(document: Document): void {
-    let count = 0
-    visit(document, {
-      Alias: (_, alias) => {
-        count += 1
-        const at = { offset: offsetOf(alias, 0) }
-        if (count > MAX_ALIASES) this.report(at, `There are too many YAML aliases. The limit is ${MAX_ALIASES}.`)
-        else if (!alias.resolve(document)) this.report(at, `The alias ${quote(alias.source)} has no anchor before it.`)
-        return count > MAX_ALIASES ? visit.BREAK : undefined
-      },
+    visitAliases(document, (alias, target) => {
+      const at = { offset: offsetOf(alias, 0) }
+      this.#targets.set(alias, target)
+      if (this.#targets.size > MAX_ALIASES) {
+        this.report(at, `There are too many YAML aliases. The limit is ${formatNumber(MAX_ALIASES)}.`)
+        return visit.BREAK
+      }
+      if (!target) this.report(at, `The alias ${quote(alias.source)} has no anchor before it.`)
+      return undefined
     })
   }
 
   #resolve(node: unknown): unknown {
-    return isAlias(node) ? node.resolve(this.#document!) : node
+    return isAlias(node) ? this.#targets.get(node) : node
   }
 
   isList = ({ node }: Entry): boolean => isSeq(node)
@@ -139,6 +145,14 @@ export class SpecReader {
 
   /** Reads a mapping's fields and nested sections. `place` names it in messages: "service “web”". */
   section(entry: Entry, section: Section, place: string): Mapping {
+    this.#sections += 1
+    if (this.#sections > MAX_SECTIONS) {
+      this.report(
+        entry,
+        `The system is too large: with its aliases expanded, it has over ${formatNumber(MAX_SECTIONS)} mappings.`,
+      )
+      throw new TooManyProblems()
+    }
     const known = keysOf(section)
     const entries = new Map<string, Entry>()
     const before = this.#found.length

@@ -1,7 +1,7 @@
 import type { ParamValues } from '../../../contract/param.ts'
 import { type Path, parseKey, toYamlPath } from './address.ts'
 import { listDerivedDefaults } from './derived-defaults.ts'
-import { removeValue, setValue, type Value } from './edit.ts'
+import { removeValue, setValues, type Value } from './edit.ts'
 import type { Field } from './field.ts'
 import { parseSystem } from './parse.ts'
 import { applyParams, listSettings, type SpecSetting } from './settings.ts'
@@ -30,14 +30,17 @@ function findDifferences(spec: SystemSpec, wanted: readonly SpecSetting[]): read
 }
 
 const write = (text: string, settings: readonly SpecSetting[]): string =>
-  settings.reduce((edited, { key, field, value }) => setValue(edited, pathOf(key), toYamlValue(field, value)), text)
+  setValues(
+    text,
+    settings.map(({ key, field, value }) => [pathOf(key), toYamlValue(field, value)]),
+  )
 
 /**
  * Writes parameter values into a valid specification. `isUsed` tells whether a setting has an effect with these
  * values, because the format rejects one that has none.
  */
 export function writeParams(text: string, params: ParamValues, isUsed: (key: string) => boolean): string {
-  const { spec } = parseSystem(text)
+  const spec = Object.keys(params).length > 0 ? parseSystem(text).spec : undefined
   if (!spec) return text
   const settings = listSettings(applyParams(spec, params))
   const wanted = settings.filter(({ key }) => isUsed(key))

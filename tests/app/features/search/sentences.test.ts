@@ -2,12 +2,14 @@ import { expect, test } from 'vitest'
 import { listLabs } from '../../../../src/app/features/catalog/lab-list.ts'
 import { buildSearchEntries } from '../../../../src/app/features/search/entries.ts'
 import { createSearch } from '../../../../src/app/features/search/search.ts'
+import { builderTopics } from '../../../../src/app/features/search/vocabulary/builder.ts'
 import { cues } from '../../../../src/app/features/search/vocabulary/cues.ts'
 import { descriptions } from '../../../../src/app/features/search/vocabulary/descriptions.ts'
 import { gaps } from '../../../../src/app/features/search/vocabulary/gaps.ts'
 import { systems } from '../../../../src/app/features/search/vocabulary/systems.ts'
 import { splitList } from '../../../../src/app/features/search/words.ts'
 import { loadLabs } from '../../../../src/labs/catalog.ts'
+import { system } from '../../../../src/labs/system/lab.ts'
 
 const entries = buildSearchEntries(listLabs(await loadLabs()))
 const search = createSearch(entries)
@@ -141,4 +143,22 @@ test('no log message or alert in the vocabulary is reported as not covered', () 
 
 test('uneven gRPC load leads to the API gateway', () => {
   expect(firstHit('gRPC load is uneven after adding pods')).toBe('api-gateway')
+})
+
+test.each([
+  ['autoscaler removes pods when a dependency is slow', 'system/hpa-scale-down'],
+  ['HPA scaled down during the outage', 'system/hpa-scale-down'],
+  ['we have retries at every layer', 'system/retry-amplification'],
+  ['a crawler took our site down', 'system/expensive-operation'],
+  ['one slow endpoint blocks all other requests', 'system/expensive-operation'],
+  ['[pool www] server reached pm.max_children setting (6), consider raising it', 'system/expensive-operation'],
+  ['N+1 queries', 'system'],
+])('“%s” finds the builder’s %s', (query, hit) => {
+  expect(firstHit(query)).toBe(hit)
+})
+
+test('every incident of the builder is listed under its title', () => {
+  const incidents = system.presets.filter(({ key }) => system.challenges.some((challenge) => challenge.key === key))
+  const listed = builderTopics.flatMap(({ preset, title }) => (preset ? `${preset}: ${title}` : []))
+  expect(listed.sort()).toEqual(incidents.map(({ key, title }) => `${key}: ${title}`).sort())
 })

@@ -27,3 +27,18 @@ test('service names complete calls and references', () => {
 test.each(['# |', 'services:\n  |', 'services:\n  web:\n    workers: |'])('%j offers nothing', (text) => {
   expect(complete(text)).toEqual([])
 })
+
+const withOperations = (web: string): string =>
+  `services:\n  db: { operations: { scan: {}, read: {} } }\n  web:\n${web}`
+
+test.each([
+  ['    operations:\n      browse:\n        |', 'serviceTime'],
+  ['    operations:\n      browse: { route: { |', 'db'],
+  ['    operations:\n      browse: { route: { db: { |', 'weight'],
+  ['    operations:\n      browse: { calls: { db: { retry: { |', 'attempts'],
+  ['    calls: { db: { operation: |', 'scan'],
+  ['    calls:\n      save:\n        to: db\n        operation: |', 'read'],
+  ['traffic: { operation: |, to: db }', 'scan'],
+])('%j offers %s in a system with operations', (text, label) => {
+  expect(complete(withOperations(text))).toContain(label)
+})

@@ -3,6 +3,7 @@ import type { SpecDiagnostic } from '../../../../contract/lab.ts'
 import { callFormats, trafficFormats, warnAboutMechanisms } from '../../mechanisms/formats.ts'
 import { checkConnections } from '../../mechanisms/pool/warnings.ts'
 import type { Path } from '../address.ts'
+import { visitAliases } from '../aliases.ts'
 import { callsOfOperation, indexOperations, type Operation, operationsOf, targetKey } from '../operations.ts'
 import { trafficKey } from '../settings.ts'
 import type { ClientSpec, FaultSpec, SystemSpec } from '../types.ts'
@@ -101,11 +102,13 @@ function findIneffective(spec: SystemSpec): Unlocated[] {
 function createLocator(text: string): (path: Path) => Pick<SpecDiagnostic, 'line' | 'column'> {
   const lineCounter = new LineCounter()
   const document = parseDocument(text, { lineCounter })
+  const targets = new Map<unknown, unknown>()
+  visitAliases(document, (alias, target) => void targets.set(alias, target))
   return (path) => {
     let node: unknown = document.contents
     let offset = 0
     for (const step of path) {
-      if (isAlias(node)) node = node.resolve(document)
+      if (isAlias(node)) node = targets.get(node)
       // A single traffic source need not be in a list.
       if (step === 0 && isMap(node)) continue
       const pair = isMap(node) ? node.items.find(({ key }) => isScalar(key) && key.source === step) : undefined

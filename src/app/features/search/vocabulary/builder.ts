@@ -1,0 +1,59 @@
+/** An example incident of the system builder, or something that only the builder models. */
+interface BuilderTopic {
+  /** The key of the incident, whose title this has. Without it, the result opens the builder. */
+  readonly preset?: string
+  readonly title: string
+  readonly note: string
+  /** Phrases in the syntax of `Phrases`, including those of log lines. */
+  readonly phrases: string
+}
+
+/** Search does not load the builder, so its incidents are listed here. */
+export const builderTopics: readonly BuilderTopic[] = [
+  {
+    preset: 'autoscaling-overload',
+    title: 'Autoscaling overloads a slow database',
+    note: 'Added replicas send more retries than the database can serve.',
+    phrases: `autoscaler|autoscaling|hpa overloads|kills database|db, more pods|replicas overload database|db,
+      scaling|autoscaling made outage worse`,
+  },
+  {
+    preset: 'hpa-scale-down',
+    title: 'The HPA scales down while threads are blocked',
+    note: 'Workers that wait for a slow dependency use no CPU, so the autoscaler removes replicas.',
+    phrases: `autoscaler|hpa removes|removed pods|replicas dependency slow, autoscaler|hpa scales down dependency slow,
+      autoscaler|hpa scales down during outage|incident, cpu low|drops threads|workers blocked|waiting`,
+  },
+  {
+    preset: 'retry-amplification',
+    title: 'Retries multiply across three layers',
+    note: 'Three layers of three attempts cause 27 queries per request.',
+    phrases: 'retries every|each|multiple layer|hop|tier, nested|layered retries',
+  },
+  {
+    preset: 'cold-cache',
+    title: 'A cold cache cannot refill',
+    note: 'Responses arrive after the timeout, so they are never cached.',
+    phrases: 'cache never warms|refills|fills, hit rate never recovers, cache flush|flushed database never recovers',
+  },
+  {
+    preset: 'probe-cascade',
+    title: 'Health checks remove the remaining capacity',
+    note: 'Probes time out in the queues of overloaded replicas, which are then restarted.',
+    phrases: 'remaining|other|surviving pods|replicas restarted|killed probes, probe cascade',
+  },
+  {
+    preset: 'expensive-operation',
+    title: 'A crawler starves ordinary requests',
+    note: 'A few requests for an expensive operation hold the workers that all operations share.',
+    phrases: `crawler, scraper, googlebot, expensive|heavy|slow endpoint|operation|report|export,
+      expensive|heavy|slow endpoint|operation|report|export|requests starves|blocks other|cheap|fast,
+      bot|bots overload|hammering, WORKER TIMEOUT gunicorn, reached max_children, reached MaxRequestWorkers`,
+  },
+  {
+    title: 'Operations, repeated calls and weighted routes',
+    note: 'Give a service several kinds of request, and a call a probability, a repeat count or a weight.',
+    phrases: `n+1 query|queries, weighted route|routing|clusters, route weight, call probability, rpc methods,
+      several|multiple|different endpoints|operations service`,
+  },
+]
