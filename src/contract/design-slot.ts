@@ -1,5 +1,6 @@
 import type { Millis, Unit } from '../base/units.ts'
 import type { Position } from '../sim/model.ts'
+import type { DesignParts } from './design-parts.ts'
 import type { Goal, PlannedAct } from './lesson.ts'
 import { type DesignParam, MAX_DESIGN_LENGTH, type Params, type ParamValues, type Setting } from './param.ts'
 
@@ -37,19 +38,24 @@ export interface RuleQuestion {
 
 /** A term of the design language. */
 export interface DesignTerm {
-  readonly kind: 'event' | 'answer' | 'reading' | 'slider' | 'phrase'
+  readonly kind: 'event' | 'answer' | 'reading' | 'slider' | 'update' | 'phrase'
   readonly text: string
   /** An earlier spelling that is still accepted. */
   readonly alias?: string | undefined
   readonly description: string
   readonly unit?: Unit | undefined
+  /** True for a reading that is a condition by itself. */
+  readonly isFlag?: boolean | undefined
+  /** True for a decision that takes a number, as in `add 2`. */
+  readonly hasAmount?: boolean
 }
 
 /** The result of checking a design, for the editor. */
 export interface DesignCheck {
   readonly diagnostics: readonly Diagnostic[]
   readonly runs: boolean
-  readonly states: readonly string[]
+  /** Undefined if the design cannot run. */
+  readonly parts: DesignParts | undefined
   /** Source line of each transition, by part name. */
   readonly lines: Readonly<Record<string, number>>
 }

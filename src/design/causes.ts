@@ -1,4 +1,5 @@
 import type { DesignCause, MissedGoal } from '../contract/design-slot.ts'
+import { labelLines } from '../machine/mermaid-text.ts'
 import type { Position } from '../sim/model.ts'
 import { type Design, NEVER } from './design.ts'
 
@@ -36,7 +37,7 @@ const oneLine = (label: string): string => label.replaceAll('<br/>', ' ').replac
 
 function nameCulprit({ arrows, flowchart, states }: Design, blame: Blame): Culprit {
   const { label, outer } = states[blame.state]!
-  const state = flowchart ? `The path through “${oneLine(label)}”` : oneLine(states[outer]!.label)
+  const state = flowchart ? `The path through “${labelLines(label)[0]}”` : oneLine(states[outer]!.label)
   const fired = arrows[blame.arrow]
   const arrow = fired
     ? oneLine(`The arrow from ${states[fired.from]!.label} to ${states[fired.to!]!.label} (${fired.label})`)

@@ -21,6 +21,7 @@ import { DiagnosticCollector } from './diagnostics.ts'
 import {
   arrowKey,
   createViolationMachine,
+  describeDecisions,
   designToFlow,
   designToMachine,
   getStateTone,
@@ -106,7 +107,7 @@ export function withDesignSlot<Lab extends AnyLab, World extends HasDesignSlot, 
   return lab
 }
 
-function listTerms({ adapter: { answers, events, phrases }, scope }: AnyDriver): readonly DesignTerm[] {
+function listTerms({ adapter: { answers, events, phrases, updates = {} }, scope }: AnyDriver): readonly DesignTerm[] {
   const aliasOf = (rule: string): string | undefined => {
     const [trigger, action = ''] = rule.split(' / ')
     const alias = answers[action]?.alias
@@ -115,16 +116,25 @@ function listTerms({ adapter: { answers, events, phrases }, scope }: AnyDriver):
   return [
     ...Object.entries(events).map(([text, { description }]): DesignTerm => ({ kind: 'event', text, description })),
     ...Object.entries(answers).map(
-      ([text, { alias, description }]): DesignTerm => ({ kind: 'answer', text, alias, description }),
+      ([text, { alias, amount, description, unit }]): DesignTerm => ({
+        kind: 'answer',
+        text,
+        alias,
+        description,
+        unit,
+        hasAmount: amount !== undefined,
+      }),
     ),
     ...[...new Set(scope.values())].map(
-      ({ kind, name, description, unit }): DesignTerm => ({
+      ({ kind, name, description, isFlag, unit }): DesignTerm => ({
         kind: kind === 'slider' ? kind : 'reading',
         text: name,
         description,
         unit,
+        isFlag,
       }),
     ),
+    ...Object.entries(updates).map(([text, description]): DesignTerm => ({ kind: 'update', text, description })),
     ...Object.entries(phrases).map(
       ([text, [description = '']]): DesignTerm => ({ kind: 'phrase', text, alias: aliasOf(text), description }),
     ),
@@ -146,9 +156,9 @@ function suggestSlotDirective([first, ...others]: readonly AnyDesignSlot[], text
 }
 
 function review(driver: AnyDriver, text: string, before: readonly Diagnostic[]): DesignCheck {
-  const { design, diagnostics, states } = driver.read(text)
+  const { design, diagnostics, parts } = driver.read(text)
   const lines = Object.fromEntries(design?.arrows.map((arrow) => [`${DESIGN}.${arrowKey(arrow)}`, arrow.line]) ?? [])
-  return { diagnostics: [...before, ...diagnostics], states, lines, runs: design !== undefined }
+  return { diagnostics: [...before, ...diagnostics], parts, lines, runs: design !== undefined }
 }
 
 const isTimer = (event: { readonly type?: string }): event is DesignTimer => event.type === 'designTimer'
@@ -184,8 +194,8 @@ function createPresenters({ adapter, scope }: AnyDriver, design: Design) {
     .filter((state) => !reached.has(state))
     .map((state) => stateKey(design, state))
   const notes = Object.fromEntries(
-    design.states.flatMap(({ answers, outer }, state) =>
-      outer !== state ? [] : [[stateKey(design, state), answers.join(' or ')]],
+    design.states.flatMap((state, index) =>
+      state.outer !== index ? [] : [[stateKey(design, index), describeDecisions(state)]],
     ),
   )
   const instanceIn = (world: HasDesignSlot) => world.designSlot!.instances[member]!

@@ -1,7 +1,7 @@
 import { defineFlow, type Flow, type FlowEdge, type FlowNode } from '../machine/flow.ts'
 import { defineMachine, type Machine, type OuterState } from '../machine/machine.ts'
 import type { Tone } from '../machine/part.ts'
-import { type Design, type DesignRule, type DesignState, type DesignVocabulary, NEVER } from './design.ts'
+import { type Design, type DesignRule, type DesignState, type DesignVocabulary, ENTRY, NEVER } from './design.ts'
 import { toPlaceholder } from './expression.ts'
 
 /** Returns a state's diagram key. Keys are numbered so that user text never becomes a property name or DOM id. */
@@ -19,9 +19,18 @@ export const getStateTone = ({ answers: [answer = '', ...more] }: DesignState, {
 
 const oneLine = (label: string): string => label.replaceAll('<br/>', ' ')
 
-function describeState({ answers, label, rules }: DesignState) {
+/** Says what a state decides, such as "allow or reject" or "add on entry, then hold". */
+export function describeDecisions({ answers, rules, shape }: DesignState): string {
+  const onEntry = rules.flatMap(({ actions, trigger }) =>
+    trigger === ENTRY && !shape ? actions.flatMap((action) => ('answer' in action ? action.answer : [])) : [],
+  )
+  return `${onEntry.length > 0 ? `${onEntry.join(' or ')} on entry, then ` : ''}${answers.join(' or ')}`
+}
+
+function describeState(state: DesignState) {
+  const { label, rules } = state
   const source = rules.map((rule) => ` ${oneLine(rule.label).replace(/[{}]/g, '')}.`).join('')
-  return { label, description: `Decision: ${answers.join(' or ') || 'none'}.${source}` }
+  return { label, description: `Decision: ${describeDecisions(state) || 'none'}.${source}` }
 }
 
 function toEdge(design: Design, arrow: DesignRule, vocabulary: DesignVocabulary): FlowEdge<string> {

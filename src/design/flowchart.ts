@@ -92,7 +92,7 @@ function reportLine({ line, text }: SourceLine, diagnostics: DiagnosticCollector
 }
 
 /** Parses the nodes, edges and subgraphs of a flowchart. */
-function parseGraph(lines: readonly SourceLine[], diagnostics: DiagnosticCollector): Graph {
+export function parseGraph(lines: readonly SourceLine[], diagnostics: DiagnosticCollector): Graph {
   const graph: Graph = { nodes: new Map(), edges: [], open: [], groups: new Map() }
   for (const line of lines) {
     const [, titled, title = titled] = /^subgraph (?:[^["]+\[(.*)\]|(.*))$/.exec(line.text) ?? []
@@ -104,7 +104,7 @@ function parseGraph(lines: readonly SourceLine[], diagnostics: DiagnosticCollect
 }
 
 /** Extracts the actions from a node's label and ignores its prose. One line may list several actions. */
-function extractActions(words: string, vocabulary: DesignVocabulary, isInformal: boolean): readonly string[] {
+export function extractActions(words: string, vocabulary: DesignVocabulary, isInformal: boolean): readonly string[] {
   const answers = Object.entries(vocabulary.answers)
   const resolveActions = (text: string): readonly string[] => {
     if (text.endsWith('?')) return []

@@ -242,7 +242,7 @@ export function addConventionalRules(
       return isRule && (isInside(from) || from === outer)
     })
     if (declared.some(decides)) continue
-    outline.labels.push({ line, from: name, text: rule })
+    outline.labels.push({ line, from: name, text: rule, isImplied: true })
     const message = `${label} has no rule of its own, so it behaves as that name usually does: “${rule}”.`
     if (outline.isDerived) diagnostics.add('note', line, message)
     else diagnostics.addMissingLine('note', line, message, `${box.initial ? 'note right of ' : ''}${name} : ${rule}`)

@@ -30,6 +30,8 @@ export interface OutlineLabel extends SourceLine {
   /** For a flowchart edge: its original label, and the line that holds its condition. */
   readonly caption?: string
   readonly conditionLine?: number
+  /** True for the rule that a state gets from its conventional name. */
+  readonly isImplied?: boolean
   /** Set for an arrow that is drawn with this remark but never fires. */
   readonly inert?: 'no effect' | 'ignored'
 }

@@ -1,3 +1,4 @@
+import type { DesignParts } from '../contract/design-parts.ts'
 import { type Diagnostic, declaredVersionOf, VERSION_MARKER } from '../contract/design-slot.ts'
 import { MAX_DESIGN_LENGTH } from '../contract/param.ts'
 import { compileOutline } from './compiler.ts'
@@ -14,13 +15,14 @@ import {
   type SourceLine,
   splitSourceLines,
 } from './outline.ts'
+import { listFlowchartParts, listStateParts } from './parts.ts'
 
 /** The result of parsing a design. `design` is undefined after a fatal error. */
 export interface ParsedDesign {
   readonly design: Design | undefined
   /** Sorted by priority, then by line. */
   readonly diagnostics: readonly Diagnostic[]
-  readonly states: readonly string[]
+  readonly parts: DesignParts | undefined
 }
 
 /** Sort order: errors, warnings and notes. Within each, those that the user can act on come first. */
@@ -51,7 +53,7 @@ function parseAs(isInformal: boolean, text: string, vocabulary: DesignVocabulary
   const diagnostics = new DiagnosticCollector(text)
   const lines = text.length > MAX_DESIGN_LENGTH ? [] : splitSourceLines(text)
   checkText(text, lines[0], vocabulary, diagnostics)
-  if (diagnostics.hasFatalError) return { design: undefined, diagnostics: diagnostics.all, states: [] }
+  if (diagnostics.hasFatalError) return { design: undefined, diagnostics: diagnostics.all, parts: undefined }
   const isFlowchart = /^(flowchart|graph)\b/.test(lines[0]?.text ?? '')
   const written = (isFlowchart ? parseFlowchart : parseStateDiagram)(lines, vocabulary, diagnostics, isInformal)
   if (isInformal)
@@ -60,6 +62,7 @@ function parseAs(isInformal: boolean, text: string, vocabulary: DesignVocabulary
       DESIGN_LIMITS.arrows,
       'transitions and rules',
     )
+  const { labels } = written
   const outline =
     isInformal && !diagnostics.hasFatalError ? interpretOutline(written, vocabulary, scope, diagnostics) : written
   checkOutline(outline, diagnostics)
@@ -67,7 +70,12 @@ function parseAs(isInformal: boolean, text: string, vocabulary: DesignVocabulary
   const design = tables && outline.flowchart ? { ...tables, states: tables.states.map(asNode) } : tables
   if (design) (outline.flowchart ? lintFlowchart : lintStateDiagram)(design, vocabulary, diagnostics)
   diagnostics.all.sort((a, b) => getPriority(a) - getPriority(b) || a.line - b.line)
-  return { design, diagnostics: diagnostics.all, states: isFlowchart ? [] : [...outline.boxes.keys()] }
+  const parts =
+    design &&
+    (isFlowchart
+      ? listFlowchartParts(lines, design, vocabulary, isInformal)
+      : listStateParts(labels, outline, design, vocabulary))
+  return { design, diagnostics: diagnostics.all, parts }
 }
 
 /** Rejects source that is too long, is another diagram type, or targets another design slot. */

@@ -1,3 +1,4 @@
+import type { RuleText } from '../contract/design-parts.ts'
 import {
   AFTER,
   ALWAYS,
@@ -20,13 +21,6 @@ import {
   toPlaceholder,
   type ValueScope,
 } from './expression.ts'
-
-/** The source text of a rule's three parts. */
-export interface RuleText {
-  readonly event: string
-  readonly guard: string
-  readonly actions: readonly string[]
-}
 
 /** Name resolution context for compiling one design. */
 export interface CompileContext {

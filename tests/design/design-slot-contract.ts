@@ -44,7 +44,7 @@ export function designSlotContract(lab: AnyLab, draws = 30, designSlot = lab.des
 
   test('every term and example parses', () => {
     const rules = words.map(({ kind, text }) => {
-      if (kind === 'answer') return `${question} / ${text}`
+      if (kind === 'answer' || kind === 'update') return `${question} / ${text}`
       return kind === 'reading' || kind === 'slider' ? `[${text} > 0]` : text
     })
     const texts = rules.map((rule) => `${empty}\nOne --> Two : ${rule}`)

@@ -61,6 +61,7 @@ function DiagramOfLab(props: DiagramProps) {
           definition={definition}
           offset={offsetOf(props)}
           frame={mounted.live.frame}
+          edits={target.kind === 'state' ? props.onPickState !== undefined : props.editsParts === true}
         />
       )}
     </div>
@@ -182,6 +183,10 @@ function interactionOf(
     toggleBreakpoint: (part: string) => latest.current?.onToggleBreakpoint?.(name(part)),
     pick({ kind, key }: DiagramTarget) {
       const props = latest.current
+      if (kind === 'state' && props?.onPickState) {
+        props.onPickState(key)
+        return
+      }
       const part = kind === 'part' ? key : props && entryOf(props, mountedRef.current, key)
       if (part) props?.onPick?.(name(part))
     },

@@ -30,6 +30,8 @@ interface LiveDiagramProps {
   readonly onHeights?: ((heights: DiagramHeights) => void) | undefined
   /** Disables inspection, breakpoints and counts. */
   readonly idle?: boolean
+  /** Called with the key of a clicked state, instead of explaining how it was entered. */
+  readonly onPickState?: (state: string) => void
 }
 
 const inspect = (part: string): void => {

@@ -34,5 +34,9 @@ export interface DiagramProps {
   readonly featured?: string | undefined
   /** Called with `diagram.part` on click or Enter. Without it, the diagram is read-only. */
   readonly onPick?: (part: string) => void
+  /** Called with a state's key instead of `onPick`, in an editor. */
+  readonly onPickState?: ((state: string) => void) | undefined
+  /** True if `onPick` edits the transition instead of explaining it. */
+  readonly editsParts?: boolean
   readonly onToggleBreakpoint?: (part: string) => void
 }

@@ -3,7 +3,7 @@ import { formatCount } from '../../../base/units.ts'
 import { applyQuickFix, type DesignSlot, type Diagnostic } from '../../../contract/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
-import { ChooseRuleDialog } from './AddDialogs.tsx'
+import { ChooseRuleDialog } from './pickers/ChooseRuleDialog.tsx'
 
 const severityStyles = {
   stops: { tone: 'failed', words: ' has an error' },
@@ -77,14 +77,15 @@ export function DiagnosticList({ designSlot, diagnostics, text, onChange }: Prop
           </li>
         ))}
       </ul>
-      {asked?.question && (
+      {asked?.question && text !== undefined && (
         <ChooseRuleDialog
           designSlot={designSlot}
           question={asked.question}
-          onAdd={(lines) => {
+          diagnostic={asked}
+          text={text}
+          onChange={(answered) => {
             hasAnswered.current = true
-            applyFix({ ...asked, fix: { label: '', lines } })
-            setAsked(undefined)
+            onChange(answered)
           }}
           onClose={() => setAsked(undefined)}
         />

@@ -6,7 +6,7 @@ import type { CodeEditor, EditorProps } from './code-mirror.ts'
 /** The design editor. Falls back to a textarea while CodeMirror loads, or if it fails to load. */
 export function DesignEditor(props: EditorProps) {
   const { marked, onChange, onRun, designSlot, text } = props
-  const label = `${designSlot.title} as a state diagram`
+  const label = `${designSlot.title} as Mermaid source`
   const holder = useRef<HTMLDivElement>(null)
   const field = useRef<HTMLTextAreaElement>(null)
   const latest = useRef(props)

@@ -2,7 +2,6 @@ import { useEffect } from 'react'
 import { formatTimestamp } from '../../../base/units.ts'
 import { DESIGN, type Disagreement } from '../../../contract/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { ToneShape } from '../../../view/ToneShape.tsx'
 import { compareWith } from '../../state/compare.ts'
 import { seekEvent } from '../../state/playback.ts'
 import { selectDesignReport } from '../../state/reference.ts'
@@ -16,9 +15,9 @@ const describeDifference = (found: Disagreement | undefined): string =>
   found
     ? `Differs at ${formatTimestamp(found.time)}: for ${found.subject} your design decides “${found.yours}”, the ` +
       `reference “${found.reference}”.`
-    : 'Matches the reference so far.'
+    : 'No decision has differed from the reference in this run yet.'
 
-/** Shows the first decision on which the design and the reference differ, with tools to investigate it. */
+/** Shows the first decision on which the design and the reference differ, with tools to investigate it. It is no verdict. */
 export function ReferenceComparison({ lab }: { readonly lab: AnyLab }) {
   const summary = useSession((state) => describeDifference(selectDesignReport(state)?.difference))
   const event = useSession((state) => selectDesignReport(state)?.difference?.event)
@@ -38,9 +37,7 @@ export function ReferenceComparison({ lab }: { readonly lab: AnyLab }) {
   }
   return (
     <div className="design-beside">
-      <p role="status">
-        {known && <ToneShape tone={event === undefined ? 'fine' : 'suspect'} />} {known && summary}
-      </p>
+      <p role="status">{known && summary}</p>
       {event !== undefined && (
         <button type="button" className="button small" onClick={() => seekEvent(event)}>
           Go to difference

@@ -83,6 +83,11 @@ export const designDriver: DesignDriver<BreakerWorld, BreakerParams> = new Desig
       'success [successes >= probesToClose]': ['Enough successes', 'Success Count ≥ Threshold'],
       call: ['Request'],
     },
+    updates: {
+      'lastProbe = now': 'Remember the time of this probe',
+      'wait = 1 s': 'Start with a short wait',
+      'wait = min(2 * wait, 16 s)': 'Double the wait, up to a limit',
+    },
     conventions,
     entered,
   },

@@ -36,6 +36,7 @@ export const designDriver = new DesignDriver<LockWorld, LockParams>(params, {
     },
     valid: {
       description: '1 if the last message came from the holder, else 0.',
+      isFlag: true,
       read: ({ world }) => getDesignCounter(world, 'valid'),
     },
     token: { description: 'The most recently issued token.', read: ({ world }) => world.nodes[0]!.locks[0]!.issued },

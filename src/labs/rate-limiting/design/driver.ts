@@ -30,6 +30,12 @@ export const designDriver = new DesignDriver<LimiterWorld, LimiterParams>(params
     'request / reject': ['Reject request', 'Reject'],
     'after window': ['Window ends'],
   },
+  updates: {
+    'tokens += (now - last) * refill, last = now': 'Refill for the time since the last request',
+    'tokens = min(tokens, capacity)': 'Cap the tokens at the capacity',
+    'tokens -= cost': 'Take the request’s tokens',
+    'tokens = capacity': 'Fill the bucket',
+  },
   conventions,
   initialValues: { tokens: 'capacity' },
 })

@@ -1,0 +1,104 @@
+import type { DesignArrow, FlowchartParts, RuleText, StateNode, StateParts } from '../contract/design-parts.ts'
+import { DESIGN } from '../contract/design-slot.ts'
+import { labelLines } from '../machine/mermaid-text.ts'
+import { DECISION_EVENT, type Design, type DesignVocabulary, NEVER } from './design.ts'
+import { DiagnosticCollector, RuleError } from './diagnostics.ts'
+import { arrowKey, describeDecisions, stateKey } from './drawing.ts'
+import { extractActions, parseGraph } from './flowchart.ts'
+import type { DiagramOutline, OutlineLabel, OutlineState, SourceLine } from './outline.ts'
+import { findTrigger, getRuleHead, resolveAlias, splitActions, splitRule } from './rule.ts'
+
+/** Splits a label into its rule, with a phrase replaced by what it stands for. Undefined if it is not a rule. */
+function readRule(label: string, vocabulary: DesignVocabulary): RuleText | undefined {
+  const text = labelLines(label).join(' ')
+  const phrase = resolveAlias(getRuleHead(text), vocabulary)
+  try {
+    const rule = splitRule(phrase ?? text, vocabulary)
+    if (findTrigger(rule.event, vocabulary) === undefined) return undefined
+    return phrase === undefined ? rule : { ...rule, actions: [...splitActions(text), ...rule.actions] }
+  } catch (error) {
+    if (error instanceof RuleError) return undefined
+    throw error
+  }
+}
+
+function describeDrawn(design: Design, name: string): Pick<StateNode, 'key' | 'decides'> {
+  const index = design.states.findIndex((state) => state.name === name)
+  if (index < 0) return { key: undefined, decides: '' }
+  return { key: stateKey(design, index), decides: describeDecisions(design.states[index]!) }
+}
+
+function describeArrow({ arrows, states }: Design, { from, line, text, to }: OutlineLabel): DesignArrow {
+  const drawn = arrows.find(
+    (arrow) => arrow.line === line && states[arrow.from]!.name === from && states[arrow.to!]!.name === to,
+  )
+  return { line, from, to: to!, label: text, part: drawn && `${DESIGN}.${arrowKey(drawn)}` }
+}
+
+const listVariables = ({ variables }: Design) => variables.map(({ name, unit }) => ({ name, unit }))
+
+/** Lists a state diagram's elements. `written` has the labels from before `outline` was interpreted. */
+export function listStateParts(
+  written: readonly OutlineLabel[],
+  outline: DiagramOutline,
+  design: Design,
+  vocabulary: DesignVocabulary,
+): StateParts {
+  const describeState = ({ choice, initial, label, line, name }: OutlineState): StateNode => ({
+    name,
+    label,
+    line,
+    ...describeDrawn(design, name),
+    kind: choice ? 'choice' : initial === undefined ? 'state' : 'composite',
+    isInitial: outline.start?.from === name,
+    rules: outline.labels.flatMap((item) => {
+      const isOwn = item.from === name && item.to === undefined && (item.isImplied || written.includes(item))
+      const rule = isOwn ? readRule(item.text, vocabulary) : undefined
+      return rule?.actions.length ? { ...rule, line: item.isImplied ? undefined : item.line } : []
+    }),
+    isDecidedByArrow: (design.states.find((state) => state.name === name)?.arrows ?? []).some(
+      ({ actions, guard, trigger }) =>
+        trigger === DECISION_EVENT && !guard && actions.some((action) => 'answer' in action),
+    ),
+  })
+  const arrows = written
+    .filter(({ to }) => to !== undefined)
+    .map((arrow) => {
+      const [read, ...others] = outline.labels.filter(({ isImplied, line }) => line === arrow.line && !isImplied)
+      const fires = design.arrows.some(({ line, trigger }) => line === arrow.line && trigger !== NEVER)
+      const rule = read && others.length === 0 && fires ? readRule(read.text, vocabulary) : undefined
+      return { ...describeArrow(design, arrow), rule }
+    })
+  return {
+    kind: 'states',
+    nodes: [...outline.boxes.values()].map(describeState),
+    arrows,
+    variables: listVariables(design),
+  }
+}
+
+/** Lists a flowchart's elements, including the nodes that no edge touches. */
+export function listFlowchartParts(
+  lines: readonly SourceLine[],
+  design: Design,
+  vocabulary: DesignVocabulary,
+  isInformal: boolean,
+): FlowchartParts {
+  const { edges, nodes } = parseGraph(lines.slice(1), new DiagnosticCollector(''))
+  const actionsOf = (text: string) => extractActions(text, vocabulary, isInformal)
+  return {
+    kind: 'flowchart',
+    nodes: [...nodes].map(([name, { isCondition, line, text }]) => ({
+      name,
+      label: text,
+      line,
+      ...describeDrawn(design, name),
+      kind: isCondition ? 'question' : 'step',
+      isInitial: edges[0]?.from === name,
+      actions: isCondition ? [] : actionsOf(text),
+      prose: labelLines(text).filter((words) => isCondition || actionsOf(words).length === 0),
+    })),
+    arrows: edges.map((edge) => describeArrow(design, edge)),
+    variables: listVariables(design),
+  }
+}
