@@ -77,5 +77,5 @@ export function checkTable(lab: AnyLab, table: TableDeclaration, answer: TaskAns
   const [first] = failed
   if (!first) return { passed: true, text: `All ${total} match the run.`, cells: {} }
   const count = `${failed.length} of ${total} ${pluralize(failed.length, 'differs', 'differ')} from the run.`
-  return { passed: false, text: `${count} ${first.name}: ${first.explanation}`, cells: wrong }
+  return { passed: false, text: `${count} See “${first.name}”. ${first.explanation}`, cells: wrong }
 }

@@ -18,7 +18,7 @@ await describeTasks(gossip, {
     mistakes: {
       'dead always wins': {
         answer: { 'n5.state': 'dead', 'n5.version': '0' },
-        says: /^2 of 12 cells differ from the run\. n5, Merged state: The remote entry is newer/,
+        says: /^2 of 12 cells differ from the run\. See “n5, Merged state”\. The remote entry is newer/,
       },
       'the local entry wins a tie': { answer: { 'n0.state': 'alive' }, says: /equal, so the more severe remote state/ },
       'a suspicion outlives its refutation': { answer: { 'n1.state': 'suspect' }, says: /The local entry is newer/ },

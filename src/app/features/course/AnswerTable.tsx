@@ -25,7 +25,7 @@ export function AnswerTable({ table, entries, verdict, showsReference, onChange,
   const problemOf = ({ key }: InputCell) => verdict?.cells?.[key]
   const isJudged = verdict !== undefined && !verdict.isIncomplete
   return (
-    <div className="answer-table">
+    <div className="task-table">
       <ul>
         {facts.map((fact) => (
           <li key={fact}>{fact}</li>

@@ -297,8 +297,7 @@ export const tasks: readonly Task[] = [
     number: '7.2',
     lab: 'health-checks',
     title: 'Health check state flow',
-    design:
-      'Model one execution of a check. It must end in success, failure or a timeout, even if the dependency hangs.',
+    design: 'A check ends in success, failure or a timeout. Decide how each result changes the state of a replica.',
     watch:
       'Checks pass at first. From 2 s the cache is down and its checks fail at once. From 6 s the database ' +
       'responds too slowly and its checks time out.',

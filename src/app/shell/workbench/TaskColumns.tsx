@@ -114,6 +114,7 @@ function Run({ lab, task, stacked }: RunProps) {
   const picture = kind === 'diagram' ? undefined : findStepPicture(lab, screen)
   const tab = picture ?? findViewTab(lab, kind === 'diagram' ? DESIGN : screen.diagram || undefined)
   const explaining = useSession((state) => state.pinned !== undefined)
+  const hasResults = explaining || screen.metrics.length > 0 || screen.chart !== undefined
   useViewData(lab, tab)
   return (
     <div className="task-run">
@@ -128,7 +129,7 @@ function Run({ lab, task, stacked }: RunProps) {
         </section>
       )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
-      <section id="results-column" className="step-results" aria-label="Run results" tabIndex={0}>
+      <section id="results-column" className="step-results" aria-label="Run results" tabIndex={0} hidden={!hasResults}>
         {explaining ? (
           <WhyPanel lab={lab} />
         ) : (

@@ -30,9 +30,9 @@ const explainLiveness = ({ counts }: EndpointResponse): string =>
     ? 'The process check itself fails, which is the one fault that a restart can repair.'
     : 'Liveness reads only the process check, which passes. A restart would not repair a dependency.'
 
-const httpAnswer = (response: EndpointResponse, explain: typeof explainStatus): CellAnswer => ({
+const httpAnswer = (response: EndpointResponse, replica: string, explain: typeof explainStatus): CellAnswer => ({
   value: String(response.http),
-  explanation: explain(response),
+  explanation: `${explain(response)} In the run, select ${replica} and ${endpointPath[response.endpoint]}.`,
 })
 
 const serviceAt = (index: number, at: Millis): TableRow<typeof params, HealthWorld> => ({
@@ -50,8 +50,8 @@ const serviceAt = (index: number, at: Millis): TableRow<typeof params, HealthWor
         return {
           failing: checkLabels.filter((_, source) => verdicts[source] !== 'pass').join(', ') || 'None',
           status: { value: capitalize(detailed.status), explanation: explainStatus(detailed) },
-          ready: httpAnswer(call('ready'), explainReadiness),
-          live: httpAnswer(call('live'), explainLiveness),
+          ready: httpAnswer(call('ready'), service.name, explainReadiness),
+          live: httpAnswer(call('live'), service.name, explainLiveness),
         }
       },
     },
