@@ -26,7 +26,7 @@ const outage = (dependency: Dependency, set: ScenarioRecipe<P>['set'] = {}) => (
 
 const survives = (dependency: Dependency): SettingsRequirement<P> => ({
   key: dependency,
-  title: `Without the ${dependency}, keep serving and report Degraded`,
+  title: `No ${dependency}: keep serving, as Degraded`,
   ...outage(dependency),
   claims: [
     { value: 'removals', equals: 0 },
@@ -37,7 +37,7 @@ const survives = (dependency: Dependency): SettingsRequirement<P> => ({
       when: [{ value: 'removals', atLeast: 1 }],
       text:
         `The ${dependency} check is critical, so the replicas reported Unhealthy (503) and left the rotation. ` +
-        'The load balancer rejected {refused} requests that they could have served.',
+        'By {pause.time}, the load balancer had rejected {refused} requests that they could have served.',
       moment: { probe: 'removals', atLeast: 1 },
     },
     {
@@ -50,7 +50,7 @@ const survives = (dependency: Dependency): SettingsRequirement<P> => ({
 
 const failsFast = (dependency: Dependency, name: string): SettingsRequirement<P> => ({
   key: dependency,
-  title: `Without the ${name}, leave the rotation but do not restart`,
+  title: `No ${name}: stop traffic, no restarts`,
   ...outage(dependency, { cacheHits: 0 }),
   claims: [
     { value: 'available', equals: 0 },
@@ -65,8 +65,8 @@ const failsFast = (dependency: Dependency, name: string): SettingsRequirement<P>
     {
       when: [],
       text:
-        `Readiness still responds with 200 without the ${name}, so the replicas accepted {dependencyErrors} requests ` +
-        'that could only fail. It responds with 503 only if it reads a failing critical check.',
+        `Readiness still responds with 200 without the ${name}. By {pause.time}, replicas had accepted {dependencyErrors} ` +
+        'requests that could only fail. Readiness fails only if it reads a failing critical check.',
       moment: { probe: 'failing', atLeast: 1 },
     },
   ],
@@ -100,7 +100,7 @@ export const tasks: readonly CourseTask<P>[] = [
       readyReads: 'all',
       liveReads: 'all',
     },
-    requirements: [survives('cache'), survives('queue'), failsFast('db', 'database'), failsFast('api', 'API')],
+    requirements: [survives('cache'), failsFast('db', 'database'), failsFast('api', 'API'), survives('queue')],
     hints: [
       'A check is critical if the service cannot serve requests without it. Any other failing check makes it Degraded.',
       'A failing readiness probe stops traffic. A failing liveness probe restarts the process, which repairs no dependency.',
@@ -118,7 +118,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'A failing critical check makes the status Unhealthy, and any other makes it Degraded, which still responds with ' +
       '200. Readiness reports that status. Liveness ignores dependencies. If some requests could do without the ' +
       'database, as in the lesson, it should not be critical either.',
-    screen: { metrics: ['failed', 'available', 'restarts'], chart: 'requests' },
+    screen: { diagram: 'flow', metrics: ['failed', 'available', 'restarts'], chart: 'requests' },
     speed: 2,
   },
   {
