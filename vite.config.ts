@@ -56,7 +56,7 @@ const withGlobals = [
   'tests/app/**/*.test.ts',
   'tests/**/*.test.tsx',
   'tests/**/{mermaid,client}.test.ts',
-  'tests/compatibility/{pages,storage}.test.ts',
+  'tests/compatibility/{course,pages,storage}.test.ts',
 ]
 
 /**
@@ -114,7 +114,19 @@ export default defineConfig({
     chunkSizeWarningLimit: 2500,
     rolldownOptions: {
       output: {
-        codeSplitting: { groups: [{ name: 'react', test: /node_modules[\\/](react|react-dom|scheduler)[\\/]/ }] },
+        codeSplitting: {
+          groups: [
+            { name: 'react', test: /node_modules[\\/](react|react-dom|scheduler)[\\/]/ },
+            // Each page that loads on demand uses other stores, which would split them into many chunks that compress badly.
+            {
+              name: 'state',
+              test: /src[\\/]app[\\/](state|ui)[\\/]|node_modules[\\/]zustand[\\/]/,
+              tags: ['$initial'],
+              minShareCount: 2,
+              includeDependenciesRecursively: false,
+            },
+          ],
+        },
       },
     },
   },

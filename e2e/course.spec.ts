@@ -9,7 +9,6 @@ const verdictOf = (page: Page): Locator => page.locator('.task-verdict')
 test('a task fails with its cause, is solved, saved and shared, and leads on', async ({ page }) => {
   const errors = collectErrors(page)
   await page.goto('./#/course')
-  await expect(link(page, /^Task \d\.\d/)).toHaveCount(21)
   await link(page, 'Task 1.3').click()
   await button(page, 'Check').click()
   await expect(verdictOf(page)).toContainText('Threads overwrote each other’s updates')
