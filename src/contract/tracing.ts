@@ -13,8 +13,8 @@ export interface CausalChainEntry {
   readonly note?: string
 }
 
-/** What a request is doing. `stalled` is waiting for a cut link, and `pool` for a connection. */
-export type Activity = 'network' | 'stalled' | 'queue' | 'processing' | 'calls' | 'backoff' | 'pool'
+/** What a request is doing. `stalled` is waiting for a cut link, `pool` for a connection, and `coalesced` for another call. */
+export type Activity = 'network' | 'stalled' | 'queue' | 'processing' | 'calls' | 'backoff' | 'pool' | 'coalesced'
 
 export interface Segment {
   readonly activity: Activity

@@ -71,15 +71,16 @@ function callActs(system: System, call: Edge): Acts {
   const { spec, topology } = system
   const { fromOperation, index: edge, key, operation } = call
   const link = `${operationTitle(topology.operations[fromOperation]!)} → ${operationTitle(topology.operations[operation]!)}`
+  const noun = call.lookupFor === undefined ? 'link' : 'cache link'
   return {
-    cut: act('faults', 'Cut link', 'New attempts get no response until they time out or the link is restored.', {
+    cut: act('faults', `Cut ${noun}`, 'New attempts get no response until they time out or the link is restored.', {
       icon: 'unlink',
       key: '',
       flag: `${link} cut`,
       endedBy: `${key}.restore`,
       event: () => ({ type: 'cut', edge }),
     }),
-    restore: act('faults', 'Restore link', 'Delivers new attempts and those that are still waiting.', {
+    restore: act('faults', `Restore ${noun}`, 'Delivers new attempts and those that are still waiting.', {
       icon: 'link-2',
       key: '',
       flag: `${link} restored`,

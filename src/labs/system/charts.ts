@@ -83,7 +83,7 @@ function edgeCharts(system: System, edge: Edge): readonly Chart[] {
   const mechanisms = edgeMechanismsOf(spec, edge)
   const key = (suffix: string): string => `${edge.key}.${suffix}`
   const title = (text: string): string =>
-    edge.from === CLIENTS && spec.traffic.length > 1 ? `${text}: ${edge.title}` : text
+    edge.lookupFor !== undefined || (edge.from === CLIENTS && spec.traffic.length > 1) ? `${text}: ${edge.title}` : text
   const timeout = referenceLine<Params>('timeout', (params) => Number(params[key('timeout')]) || undefined)
   const charts: readonly Chart[] = [
     bars(

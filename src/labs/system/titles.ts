@@ -12,7 +12,9 @@ export const operationTitle = ({ key, title }: OperationNode): string => plainTi
 export function createScopeTitler({ edges, operations }: Topology) {
   const titles = new Map<string | undefined, string>([
     ...operations.map(({ key, title }) => [key, title] as const),
-    ...edges.map(({ from, scope, title }) => [scope, from === CLIENTS ? 'Clients' : title] as const),
+    ...edges
+      .filter(({ lookupFor }) => lookupFor === undefined)
+      .map(({ from, scope, title }) => [scope, from === CLIENTS ? 'Clients' : title] as const),
   ])
   const entitle = <T extends Scoped>(item: T): T => {
     const scopeTitle = titles.get(item.scope)

@@ -85,6 +85,30 @@ const pools: Concept = perService(
   }
 })
 
+/** The last service holds the caches of the calls to the others. */
+const caches: Concept = perService(
+  fc.option(
+    fc.record({
+      settings: fc.record({
+        ttl: time(500, 1),
+        keys: int(1, 8),
+        warm: fc.boolean(),
+        skew: int(0, 2),
+        coalesce: fc.boolean(),
+      }),
+      lookup: fc.option(optional({ timeout: time(100), latency: time(5) })),
+    }),
+  ),
+).map((values) => ({ services }) => {
+  const server = Object.keys(services).at(-1)
+  for (const [i, { calls }] of Object.values(services).entries())
+    for (const [j, [to, settings]] of Object.entries(calls).entries()) {
+      const value = values[(i + j) % MAX_SERVICES]
+      if (value)
+        settings['cache'] = { ...value.settings, ...(value.lookup && to !== server && { server, ...value.lookup }) }
+    }
+})
+
 const frequency = optional({ probability: fc.constantFrom(0.3, 0.9), repeat: int(1, 3) })
 
 /** Gives each service a second operation with a route, and one without calls, which the last service calls back. */
@@ -123,6 +147,7 @@ const operations: Concept = perService(
 const concepts: readonly Concept[] = [
   // One line per concept.
   pools,
+  caches,
   operations,
 ]
 

@@ -22,7 +22,7 @@ services:
   b: { workers: 8, queue: 200, readinessProbe: {}, calls: { d: { timeout: 1s } } }
   c: { workers: 8, queue: 200, livenessProbe: {}, calls: { d: { timeout: 1s, breaker: {} } } }
   d: { workers: 8, queue: 200 }
-  e: { pools: { f: {}, g: {} }, calls: [f, g] }
+  e: { pools: { f: {}, g: {} }, calls: { f: {}, g: {}, d: { cache: { ttl: 5s, coalesce: true } } } }
   f: { maxConnections: 100 }
   g: {}
 faults:

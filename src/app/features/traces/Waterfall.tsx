@@ -14,6 +14,7 @@ const activities: Readonly<Record<Activity, string>> = {
   network: 'network',
   stalled: 'link cut',
   pool: 'pool wait',
+  coalesced: 'coalesced miss',
 }
 
 export function Outcome({ span: { outcome, tone } }: { readonly span: Pick<Span, 'outcome' | 'tone'> }) {

@@ -9,6 +9,11 @@ export const callMachine = defineMachine({
   initial: 'started',
   states: {
     started: { label: 'Started', description: 'A request needs a response from the called service.', tone: 'idle' },
+    following: {
+      label: 'Coalesced',
+      description: 'Another call of this replica is fetching the same cache key.',
+      tone: 'plain',
+    },
     sending: {
       label: 'Sending',
       description: 'The caller checks its deadline and breaker, and selects a replica.',
@@ -44,6 +49,40 @@ export const callMachine = defineMachine({
       description: 'The cache has the response, so nothing is sent.',
       message: 'Request {request} was served from the cache',
       tone: 'fine',
+    },
+    joins: {
+      from: 'started',
+      to: 'following',
+      label: 'key in flight',
+      description: 'The read missed, and the replica is already fetching the key.',
+      numbers: attempt,
+      message: 'Request {request} waits for another call for the same key',
+    },
+    shares: {
+      from: 'following',
+      to: 'succeeded',
+      label: 'shared response',
+      description: 'The other call succeeded.',
+      numbers: result,
+      message: 'Request {request} shared another call’s response after {took}',
+      tone: 'fine',
+    },
+    sharesFailure: {
+      from: 'following',
+      to: 'failed',
+      label: 'shared error',
+      description: 'The other call failed, and so do all that waited for it.',
+      numbers: result,
+      message: 'Request {request} shared another call’s failure after {took}',
+      tone: 'failed',
+    },
+    takesOver: {
+      from: 'following',
+      to: 'started',
+      label: 'abandoned',
+      description: 'The other call was cancelled, so the first that waited for it fetches the key.',
+      numbers: result,
+      message: 'The call that request {request} waited for was abandoned after {took}',
     },
     sent: {
       from: 'sending',

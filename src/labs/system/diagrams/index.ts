@@ -1,6 +1,7 @@
 import type { Diagram } from '../../../contract/lab.ts'
 import type { Params } from '../../../contract/param.ts'
 import { edgeMechanisms, edgeMechanismsOf, serviceMechanisms, serviceMechanismsOf } from '../mechanisms/index.ts'
+import type { Plan } from '../model/plan.ts'
 import type { System } from '../model/system.ts'
 import { CLIENTS, type Edge, type ServiceNode } from '../model/topology.ts'
 import type { SystemWorld } from '../model/world.ts'
@@ -54,41 +55,46 @@ function serviceDiagrams(system: System, node: ServiceNode): readonly SystemDiag
   return [requests, ...others.map((diagram) => ({ ...diagram, scope }))]
 }
 
+/** Lists the transitions of a call diagram that the settings rule out, or that are too rare to draw. */
+function listUnusedSteps({ edges, operations, spec }: Plan, index: number): readonly string[] {
+  const plan = edges[index]!
+  const retries = plan.attempts > 1
+  const inherits = plan.passesDeadline && plan.from !== CLIENTS
+  return [
+    ...unless(plan.timeout < Infinity || inherits, 'timesOut'),
+    ...unless(inherits, 'expired'),
+    ...unless(retries, 'backsOff', 'retries'),
+    ...unless(retries && inherits, 'tooLate'),
+    ...unless(retries && plan.budget.rule !== 'none', 'overBudget'),
+    ...unless(!plan.failsOnRateLimit && isRateLimited(operations[plan.operation]!.spec), 'rateLimited'),
+    ...unless(plan.pool, 'waits', 'acquires', 'poolTimeout'),
+    ...unless(spec.services[plan.to]!.maxConnections, 'refused'),
+    ...unless(plan.pool && spec.services[plan.to]!.idleTimeout, 'reset'),
+    ...unless(plan.cache?.coalesce, 'joins', 'shares', 'sharesFailure'),
+    'takesOver',
+    'noReplica',
+    'overLimit',
+  ]
+}
+
 function edgeDiagrams(system: System, edge: Edge): readonly SystemDiagram[] {
   const { planOf, spec } = system
   const mechanisms = edgeMechanismsOf(spec, edge)
   const { index, scope } = edge
-  const isPooled = spec.services[edge.from]?.pools?.some(({ to }) => to === spec.services[edge.to]!.name)
   const call: SystemDiagram = {
     key: edgeDiagramKey(edge, 'call'),
-    tab: scope === 'traffic' ? edge.title : 'Calls',
+    tab: scope === 'traffic' ? edge.title : edge.lookupFor === undefined ? 'Calls' : 'Cache lookups',
     scope,
-    highlight({ edges }) {
-      const { backingOff, inFlight, suspended } = edges[index]!
-      return { current: [], population: { inFlight, backoff: backingOff, ...(isPooled && { waiting: suspended }) } }
+    highlight({ edges }, params) {
+      const { backingOff, following, inFlight, suspended } = edges[index]!
+      const { cache, pool } = planOf(params).edges[index]!
+      const waits = {
+        ...(pool && { waiting: suspended - following }),
+        ...(cache?.coalesce && { following }),
+      }
+      return { current: [], population: { inFlight, backoff: backingOff, ...waits } }
     },
-    omits(params) {
-      const plan = planOf(params).edges[index]!
-      const retries = plan.attempts > 1
-      const inherits = plan.passesDeadline && edge.from !== CLIENTS
-      return [
-        ...absentTransitions(edgeMechanisms, mechanisms),
-        ...unless(plan.timeout < Infinity || inherits, 'timesOut'),
-        ...unless(inherits, 'expired'),
-        ...unless(retries, 'backsOff', 'retries'),
-        ...unless(retries && inherits, 'tooLate'),
-        ...unless(retries && plan.budget.rule !== 'none', 'overBudget'),
-        ...unless(
-          !plan.failsOnRateLimit && isRateLimited(planOf(params).operations[plan.operation]!.spec),
-          'rateLimited',
-        ),
-        ...unless(isPooled, 'waits', 'acquires', 'poolTimeout'),
-        ...unless(spec.services[edge.to]!.maxConnections, 'refused'),
-        ...unless(isPooled && spec.services[edge.to]!.idleTimeout, 'reset'),
-        'noReplica',
-        'overLimit',
-      ]
-    },
+    omits: (params) => [...absentTransitions(edgeMechanisms, mechanisms), ...listUnusedSteps(planOf(params), index)],
   }
   const shown = (first: true | undefined): readonly SystemDiagram[] =>
     mechanisms

@@ -9,7 +9,7 @@ export const createExporters = (system: System): readonly SystemExporter[] => [
     ...createWorkloadExporters(system, node),
     ...serviceMechanismsOf(system.spec, node).flatMap(({ exporters }) => exporters?.(system, node) ?? []),
   ]),
-  ...system.topology.edges.flatMap((edge) =>
-    edgeMechanismsOf(system.spec, edge).flatMap(({ exporters }) => exporters?.(system, edge) ?? []),
-  ),
+  ...system.topology.edges
+    .filter(({ lookupFor }) => lookupFor === undefined)
+    .flatMap((edge) => edgeMechanismsOf(system.spec, edge).flatMap(({ exporters }) => exporters?.(system, edge) ?? [])),
 ]

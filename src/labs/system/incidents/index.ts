@@ -2,14 +2,25 @@ import { planFaults } from '../acts.ts'
 import { parseSystem } from '../spec/parse.ts'
 import { listSettings } from '../spec/settings.ts'
 import { autoscalingOverload } from './autoscaling-overload.ts'
+import { cacheServerFailure } from './cache-server-failure.ts'
 import { coldCache } from './cold-cache.ts'
 import { expensiveOperation } from './expensive-operation.ts'
+import { connectionExhaustion } from './connection-exhaustion.ts'
 import { hpaScaleDown } from './hpa-scale-down.ts'
 import type { Incident, SystemChallenge, SystemPreset } from './incident.ts'
 import { probeCascade } from './probe-cascade.ts'
 import { retryAmplification } from './retry-amplification.ts'
 
-const incidents = [autoscalingOverload, hpaScaleDown, retryAmplification, coldCache, probeCascade, expensiveOperation]
+const incidents = [
+  autoscalingOverload,
+  hpaScaleDown,
+  retryAmplification,
+  coldCache,
+  probeCascade,
+  expensiveOperation,
+  connectionExhaustion,
+  cacheServerFailure,
+]
 
 function toChallenge({ challenge, fixed, key, spec }: Incident): SystemChallenge {
   const system = parseSystem(spec).spec!

@@ -78,6 +78,10 @@ export function describeEvent({ edges, operations }: Topology, event: SystemEven
       return `${edge}: A connection was free for ${request}`
     case 'poolTimeout':
       return `${edge}: The pool timeout of ${request} was due`
+    case 'sharedSuccess':
+    case 'sharedFailure':
+    case 'leaderLost':
+      return `${edge}: The call that ${request} was waiting for ended`
     case 'poolTimer':
       return `${service}: Replica ${event.slot + 1} checked its idle connections`
     case 'breakerTimer':

@@ -1,6 +1,7 @@
 import { formatCount, formatDuration, formatNumber, formatPercent, formatQuantity } from '../../../base/units.ts'
 import { currentRelease, isDefective, isRolling } from '../controllers/deployment.ts'
 import { countReplicas, isServing } from '../controllers/pool.ts'
+import { findFallback } from '../mechanisms/cache/server.ts'
 import { edgeMechanismsOf, serviceMechanismsOf } from '../mechanisms/index.ts'
 import { linkName, operationName, serviceName } from '../mechanisms/names.ts'
 import { MEASURE_INTERVAL } from '../model/measure.ts'
@@ -234,6 +235,12 @@ export function describeLoad(run: Observed, service: number): string | undefined
   if (retries) {
     const effect = retries.sustainsOverload ? 'sustain the overload: they are' : 'are'
     return `Retries ${effect} ${formatPercent(retries.ratio)} of the attempts ${linkOf(run, retries.edge)}.`
+  }
+  const fallback = findFallback(world, plan, service)
+  if (fallback) {
+    const server = nameOf(run, fallback.edge.to)
+    const cause = fallback.kind === 'failing' ? `Lookups in ${server} fail` : `The cache in ${server} lost its entries`
+    return `${cause}, so ${fallback.missed} of the reads fall back to ${nameOf(run, service)}.`
   }
   const cold = plan.edges.find(({ index, to }) => {
     const { cacheHits, cacheMisses } = world.health.edges[index]!.recent

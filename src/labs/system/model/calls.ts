@@ -6,7 +6,8 @@ import { MAX_CALLS } from '../../../kits/requests/call-kit.ts'
 import { FINISHED } from '../../../kits/requests/calls.ts'
 import { isLoadAware, pickReplica, releaseReplica } from '../mechanisms/balancer/policy.ts'
 import { breakerAllows, reportToBreaker } from '../mechanisms/breaker/policy.ts'
-import { HIT, readCache, storeResponse } from '../mechanisms/cache/policy.ts'
+import { joinLeader } from '../mechanisms/cache/coalesce.ts'
+import { drawKey, readCache, storeResponse } from '../mechanisms/cache/policy.ts'
 import { inheritedDeadline } from '../mechanisms/deadline/policy.ts'
 import { drawNextCalls } from '../mechanisms/operations/policy.ts'
 import { acquirePermit, connect, filterConnectable, leavePoolQueue, releasePermit } from '../mechanisms/pool/borrow.ts'
@@ -99,23 +100,51 @@ function finishRequest(world: SystemWorld, row: number, ctx: SystemContext): voi
   ctx.kit.respond(world, row, failedBy > 0 ? SERVER_ERROR : OK, ctx)
 }
 
-/** Starts a call on behalf of a request. */
+/** Starts a call on behalf of a request. With a cache server, its lookup comes first. */
 export function startCall(world: SystemWorld, caller: number, edge: EdgePlan, ctx: SystemContext): void {
-  const request = world.requests.calls.request[caller]!
-  const cacheKey = edge.cache ? readCache(world.edges[edge.index]!, edge, ctx) : 0
-  if (cacheKey === HIT) {
-    ctx.recordStep(edge.parts.call.hit, caller, request)
-    returnToCaller(world, caller, edge, OK, ctx)
-    return
+  if (!edge.cache) beginCall(world, createCall(world, caller, edge, 0), edge, ctx)
+  else if (edge.lookups === undefined) readThenCall(world, caller, edge, drawKey(edge, ctx), true, ctx)
+  else {
+    const lookups = ctx.plan.edges[edge.lookups]!
+    beginCall(world, createCall(world, caller, lookups, drawKey(edge, ctx)), lookups, ctx)
   }
-  const { logicalCalls } = world
+}
+
+function createCall({ logicalCalls, requests }: SystemWorld, caller: number, edge: EdgePlan, cacheKey: number): number {
   const call = addRow(logicalCalls)
   logicalCalls.caller[call] = caller
-  logicalCalls.callerGeneration[call] = world.requests.calls.generation[caller]!
+  logicalCalls.callerGeneration[call] = requests.calls.generation[caller]!
   logicalCalls.edge[call] = edge.index
   logicalCalls.attempt[call] = 1
   logicalCalls.cacheKey[call] = cacheKey
-  ctx.recordStep(edge.parts.call.begins, caller, request)
+  return call
+}
+
+/** Makes a call unless its key is cached. If the cache could not be read, that is a miss whose response is not stored. */
+function readThenCall(
+  world: SystemWorld,
+  caller: number,
+  edge: EdgePlan,
+  key: number,
+  isReadable: boolean,
+  ctx: SystemContext,
+): void {
+  const state = world.edges[edge.index]!
+  if (!isReadable) state.cacheMisses += 1
+  else if (readCache(state, edge, key, ctx)) {
+    ctx.recordStep(edge.parts.call.hit, caller, world.requests.calls.request[caller]!)
+    returnToCaller(world, caller, edge, OK, ctx)
+    return
+  }
+  const call = createCall(world, caller, edge, key)
+  world.logicalCalls.refreshes[call] = isReadable ? 1 : 0
+  if (!edge.cache!.coalesce || !joinLeader(world, call, edge, ctx)) beginCall(world, call, edge, ctx)
+}
+
+/** Makes the first attempt of a call. */
+export function beginCall(world: SystemWorld, call: number, edge: EdgePlan, ctx: SystemContext): void {
+  const caller = world.logicalCalls.caller[call]!
+  ctx.recordStep(edge.parts.call.begins, caller, world.requests.calls.request[caller]!)
   recordRequest(clientOf(world, edge, caller, ctx).budget, edge.budget, ctx.now)
   startAttempt(world, call, edge, ctx)
 }
@@ -251,7 +280,8 @@ export function completeAttempt(world: SystemWorld, row: number, outcome: Outcom
     if (ctx.now > calls.deadline[row]!) world.violations.deadlines += 1
     ctx.recordStep(parts.succeeds, row, request, attempt, took)
     reportToBreaker(client, edge, admitted, 'success', took, ctx)
-    storeResponse(state, edge, world.logicalCalls.cacheKey[call]!, took, ctx)
+    if (world.logicalCalls.refreshes[call] === 1)
+      storeResponse(world, edge, world.logicalCalls.cacheKey[call]!, took, ctx)
     endCall(world, call, edge, OK, ctx)
     return
   }
@@ -296,17 +326,20 @@ export function retryCall(world: SystemWorld, event: RetryEvent, ctx: SystemCont
   const edge = ctx.plan.edges[event.edge]!
   world.edges[edge.index]!.backingOff -= 1
   if (calls.generation[caller] !== world.logicalCalls.callerGeneration[call] || calls.phase[caller] === FINISHED) {
-    releaseCall(world, call, edge, ctx)
+    releaseCall(world, call, edge, 'leaderLost', ctx)
     return
   }
   ctx.recordStep(edge.parts.call.retries, caller, event.request, event.attempt)
   startAttempt(world, call, edge, ctx)
 }
 
-function endCall(world: SystemWorld, call: number, edge: EdgePlan, outcome: Outcome, ctx: SystemContext): void {
+/** Gives the result of a call to its request, or that of a lookup to its call. */
+export function endCall(world: SystemWorld, call: number, edge: EdgePlan, outcome: Outcome, ctx: SystemContext): void {
   const caller = world.logicalCalls.caller[call]!
-  releaseCall(world, call, edge, ctx)
-  returnToCaller(world, caller, edge, outcome, ctx)
+  const key = world.logicalCalls.cacheKey[call]!
+  releaseCall(world, call, edge, outcome === OK ? 'sharedSuccess' : 'sharedFailure', ctx)
+  if (edge.lookupFor === undefined) returnToCaller(world, caller, edge, outcome, ctx)
+  else readThenCall(world, caller, ctx.plan.edges[edge.lookupFor]!, key, outcome === OK, ctx)
 }
 
 function returnToCaller(

@@ -21,9 +21,9 @@ export interface RetryEvent extends Located {
   readonly attempt: number
 }
 
-/** A suspended call has got a connection, or has waited too long for one. `call` is a row of `logicalCalls`. */
+/** A suspended call has got a connection or waited too long for one, or its leader has ended. `call` is a row of `logicalCalls`. */
 export interface WaitEvent extends Located {
-  readonly type: 'permit' | 'poolTimeout'
+  readonly type: 'permit' | 'poolTimeout' | 'sharedSuccess' | 'sharedFailure' | 'leaderLost'
   readonly call: number
   readonly generation: number
   readonly attempt: number

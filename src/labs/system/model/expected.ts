@@ -95,7 +95,8 @@ function computeLatencies({ edges, operations, services }: Plan): readonly Expec
       longest: edge.attempts * trip,
       retrying: timeouts + totalBackoff(edge),
     }
-    return combine(own, ofOperation(edge.operation), sum)
+    const lookup = edge.lookups === undefined ? NONE : ofEdge(edges[edge.lookups]!)
+    return combine(combine(own, ofOperation(edge.operation), sum), lookup, sum)
   }
   return edges.map(ofEdge)
 }

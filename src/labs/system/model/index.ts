@@ -16,6 +16,7 @@ import { controlOf, runControlStep } from './control.ts'
 import { finishCpuWork, rescheduleCpu } from './cpu.ts'
 import type { AttemptEvent, SystemEvent } from './events.ts'
 import { faultHandlers } from './faults.ts'
+import { endFollowing } from './followers.ts'
 import { MEASURE_INTERVAL, measure } from './measure.ts'
 import { resizeMeters } from './meters.ts'
 import type { Plan } from './plan.ts'
@@ -65,6 +66,9 @@ const dispatch = createDispatcher<SystemWorld, SystemEvent, SystemContext>({
   ...faultHandlers,
   permit: endPoolWait,
   poolTimeout: endPoolWait,
+  sharedSuccess: endFollowing,
+  sharedFailure: endFollowing,
+  leaderLost: endFollowing,
   poolTimer: (world, { pool, slot }, ctx) => runPoolTimer(world, ctx.plan.pools[pool]!, slot, ctx),
   cpu: (world, { service, slot }, ctx) => finishCpuWork(world, ctx.plan.services[service]!, slot, ctx),
   breakerTimer: (world, { edge, slot }, ctx) => runBreakerTimer(world.edges[edge]!, slot, ctx.plan.edges[edge]!, ctx),

@@ -1,8 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import type { BackoffConfig } from '../../../engines/backoff.ts'
 import type { BalanceConfig } from '../../../engines/balance.ts'
-import type { CacheConfig } from '../../../engines/cache/cache.ts'
-import { cacheProfiles } from '../../../engines/cache/profiles.ts'
 import type { BreakerConfig } from '../../../engines/circuit-breaker/policy.ts'
 import type { TokenBucketConfig } from '../../../engines/rate-limit/token-bucket.ts'
 import { type RetryBudgetPolicy, retryBudgetPolicies } from '../../../engines/retry-budget.ts'
@@ -10,6 +8,7 @@ import { workloadConfig } from '../controllers/config.ts'
 import type { WorkloadConfig } from '../controllers/workload.ts'
 import type { EdgeParts, ServiceParts, SystemParts } from '../diagrams/parts.ts'
 import { planBreaker } from '../mechanisms/breaker/settings.ts'
+import { type CachePlan, planCache } from '../mechanisms/cache/plan.ts'
 import { countsConnections, type PoolPlan, planPools } from '../mechanisms/pool/plan.ts'
 import type { CallSpec, ClientSpec, LoadSheddingSpec, ServiceSpec, SystemSpec } from '../spec/types.ts'
 import { type OperationPlan, planOperations } from './operation-plan.ts'
@@ -55,7 +54,7 @@ export interface EdgePlan extends Edge {
   readonly pool: PoolPlan | undefined
   /** Whether its attempts take a connection that is counted, from a pool or of their own. */
   readonly countsConnections: boolean
-  readonly cache: (CacheConfig & { readonly keys: number; readonly warm: boolean }) | undefined
+  readonly cache: CachePlan | undefined
 }
 
 /** The current settings in the engines' terms, indexed so that handling a request needs no lookup by name. */
@@ -125,6 +124,8 @@ function planEdge(
     fromOperation: edge.fromOperation,
     operation: edge.operation,
     position: edge.position,
+    lookups: edge.lookups,
+    lookupFor: edge.lookupFor,
     firstCallerSlot: services[edge.from]?.firstSlot ?? 0,
     parts,
     timeout: spec.timeout || Infinity,
@@ -146,7 +147,7 @@ function planEdge(
     breaker: breaker && planBreaker(breaker),
     pool: pools.find(({ from, to }) => from === edge.from && to === edge.to),
     countsConnections: services[edge.to]!.countsConnections,
-    cache: cache && { ...cacheProfiles.aside, ttlJitter: 0, beta: 0, refreshAfter: 0, ...cache },
+    cache: cache && planCache(cache),
   }
 }
 

@@ -2,11 +2,14 @@ import { removeRow } from '../../../base/table.ts'
 import type { Millis } from '../../../base/units.ts'
 import { releaseReplica } from '../mechanisms/balancer/policy.ts'
 import { reportToBreaker } from '../mechanisms/breaker/policy.ts'
+import { wakeFollowers } from '../mechanisms/cache/coalesce.ts'
 import { finishRefresh } from '../mechanisms/cache/policy.ts'
 import { disconnect, leavePoolQueue, releasePermit } from '../mechanisms/pool/borrow.ts'
 import { clientOf } from './clients.ts'
 import type { SystemContext } from './context.ts'
+import type { WaitEvent } from './events.ts'
 import type { EdgePlan } from './plan.ts'
+import { ALONE, FOLLOWER, LEADER } from './rows.ts'
 import { unsuspendCall } from './suspension.ts'
 import type { ClientState, SystemWorld } from './world.ts'
 
@@ -31,9 +34,24 @@ export function releaseAttempt(
   return took
 }
 
-/** Frees a call's row and everything that it holds between attempts. Every call ends here, exactly once. */
-export function releaseCall(world: SystemWorld, call: number, edge: EdgePlan, ctx: SystemContext): void {
-  finishRefresh(world.edges[edge.index]!, edge, world.logicalCalls.cacheKey[call]!, ctx)
+/**
+ * Frees a call's row and everything that it holds between attempts. Every call ends here, exactly once.
+ * `news` is what its followers learn, if it has any.
+ */
+export function releaseCall(
+  world: SystemWorld,
+  call: number,
+  edge: EdgePlan,
+  news: WaitEvent['type'],
+  ctx: SystemContext,
+): void {
+  if (edge.cache) {
+    const { cacheKey, refreshes, role } = world.logicalCalls
+    if (refreshes[call] === 1) finishRefresh(world.edges[edge.index]!, edge, cacheKey[call]!, ctx)
+    if (role[call] === LEADER) wakeFollowers(world, call, edge, news, ctx)
+    refreshes[call] = 0
+    role[call] = ALONE
+  }
   removeRow(world.logicalCalls, call)
 }
 
@@ -51,17 +69,20 @@ export function abandonCalls(world: SystemWorld, caller: number, ctx: SystemCont
     const client = clientOf(world, edge, caller, ctx)
     const took = releaseAttempt(world, row, edge, client, false, ctx)
     reportToBreaker(client, edge, world.logicalCalls.breakerGeneration[call]!, 'ignored', took, ctx)
-    releaseCall(world, call, edge, ctx)
+    releaseCall(world, call, edge, 'leaderLost', ctx)
   }
 }
 
 function abandonSuspended(world: SystemWorld, call: number, ctx: SystemContext): void {
   const { logicalCalls } = world
   const edge = ctx.plan.edges[logicalCalls.edge[call]!]!
-  const client = clientOf(world, edge, logicalCalls.caller[call]!, ctx)
   const took = unsuspendCall(world, call, ctx.now)
-  if (logicalCalls.hasPermit[call] === 1) releasePermit(world, call, edge, ctx)
-  else leavePoolQueue(world, call, edge.pool!)
-  reportToBreaker(client, edge, logicalCalls.breakerGeneration[call]!, 'ignored', took, ctx)
-  releaseCall(world, call, edge, ctx)
+  if (logicalCalls.role[call] === FOLLOWER) world.edges[edge.index]!.following -= 1
+  else {
+    if (logicalCalls.hasPermit[call] === 1) releasePermit(world, call, edge, ctx)
+    else leavePoolQueue(world, call, edge.pool!)
+    const client = clientOf(world, edge, logicalCalls.caller[call]!, ctx)
+    reportToBreaker(client, edge, logicalCalls.breakerGeneration[call]!, 'ignored', took, ctx)
+  }
+  releaseCall(world, call, edge, 'leaderLost', ctx)
 }

@@ -1,5 +1,6 @@
 import { CONNECTION_ERROR } from '../../../kits/faults.ts'
 import { AWAITING_DOWNSTREAM, HELD_BY_SERVICE, HOLDING_WORKER, PROCESSING } from '../../../kits/requests/calls.ts'
+import { loseEntries } from '../mechanisms/cache/policy.ts'
 import { closeConnections } from '../mechanisms/pool/idle.ts'
 import { resetClients } from './clients.ts'
 import type { SystemContext } from './context.ts'
@@ -15,6 +16,7 @@ export function isBusy({ requests: { services } }: SystemWorld, { firstSlot }: S
 export function dropRequests(world: SystemWorld, service: ServicePlan, slot: number, ctx: SystemContext): void {
   const { calls, services } = world.requests
   const index = service.firstSlot + slot
+  loseEntries(world, service.index, slot, ctx)
   closeConnections(world, service.index, slot, ctx)
   // The queue goes first, so that a freed worker has nothing to take.
   while (services.waiting[index]! > 0) ctx.kit.respond(world, services.queues.first[index]!, CONNECTION_ERROR, ctx)

@@ -60,6 +60,11 @@ export const rowColumns = {
   probeRun: new Int32Array(),
 }
 
+/** A call's part in the coalescing of cache misses. */
+export const ALONE = 0
+export const LEADER = 1
+export const FOLLOWER = 2
+
 /** A call from its start to its final result, including the time before, between and after its attempts. */
 export const logicalCallColumns = {
   /** Row and generation of the request that makes the call. */
@@ -70,8 +75,13 @@ export const logicalCallColumns = {
   attempt: new Uint8Array(),
   /** The circuit breaker's generation when it allowed the attempt. */
   breakerGeneration: new Int32Array(),
-  /** The key whose cache entry the call refreshes. */
+  /** The cache key that it missed, or that a lookup asks for. */
   cacheKey: new Int32Array(),
+  /** 1 if it refreshes the key's entry. After a failed lookup it does not. */
+  refreshes: new Uint8Array(),
+  role: codeColumn<typeof ALONE | typeof LEADER | typeof FOLLOWER>(),
+  /** A leader's key in its edge's `flights`. */
+  flight: new Int32Array(),
   /** 1 while the call has one of its pool's permits. This and `isSuspended` are 0 again when the call ends. */
   hasPermit: new Uint8Array(),
   /** The generation of the replica that its attempt is connected to. */

@@ -1,6 +1,16 @@
 import { parseKey } from '../spec/address.ts'
 import { MAX_REPLICAS } from '../spec/limits.ts'
-import { aliasOf, callsOfOperation, type Operation, operationsOf, targetKey, titleOf } from '../spec/operations.ts'
+import {
+  aliasOf,
+  callsOfOperation,
+  type LocatedCall,
+  listLookups,
+  lookupOf,
+  type Operation,
+  operationsOf,
+  targetKey,
+  titleOf,
+} from '../spec/operations.ts'
 import { trafficKey } from '../spec/settings.ts'
 import type { CallSpec, ClientSpec, ServiceSpec, SystemSpec, TrafficSpec } from '../spec/types.ts'
 
@@ -55,6 +65,10 @@ export interface Edge {
   readonly operation: number
   /** Its place among the calling operation's calls, or among the traffic sources. */
   readonly position: number
+  /** For a call with a cache server, the edge of its lookups. */
+  readonly lookups?: number | undefined
+  /** For such an edge, that of the call. It has the call's scope and position, and is not among its operation's edges. */
+  readonly lookupFor?: number | undefined
 }
 
 /** The numbering of a system's services, edges and replica slots. Parameters do not change it. */
@@ -67,6 +81,20 @@ export interface Topology {
 }
 
 const declaredReplicas = ({ autoscaler, replicas }: ServiceSpec): number => Math.max(replicas, autoscaler?.max ?? 0)
+
+/** Appends an edge for the lookups of each cache server. The edges of `calls` must be the last so far. */
+function addLookups(
+  calls: readonly LocatedCall[],
+  edges: Edge[],
+  addEdge: (key: string, caller: Operation, call: CallSpec, position: number) => number,
+): void {
+  for (const [offset, cached] of edges.slice(edges.length - calls.length).entries())
+    for (const { call, key, operation } of listLookups([calls[offset]!])) {
+      const lookups = addEdge(key, operation, call, cached.position)
+      edges[lookups] = { ...edges[lookups]!, scope: cached.scope, lookupFor: cached.index }
+      edges[cached.index] = { ...cached, lookups }
+    }
+}
 
 /** Numbers the operations and the edges between them. */
 function connectOperations({ services, traffic }: SystemSpec): Pick<Topology, 'operations' | 'edges'> {
@@ -111,6 +139,7 @@ function connectOperations({ services, traffic }: SystemSpec): Pick<Topology, 'o
       .flat()
       .map((caller) => [caller, callsOfOperation(caller).map(({ call, key }, i) => addEdge(key, caller, call, i))]),
   )
+  addLookups(byService.flat().flatMap(callsOfOperation), edges, addEdge)
   const entries = new Set(traffic.map(targetKey))
   const operations = declared.map((operation, index): OperationNode => {
     const { key, name, service } = operation
@@ -141,7 +170,7 @@ export function createTopology(spec: SystemSpec): Topology {
       maxReplicas,
       firstSlot,
       slots,
-      edges: own.flatMap((operation) => operation.edges),
+      edges: own.flatMap((operation) => operation.edges).flatMap((edge) => [edges[edge]!.lookups ?? [], edge].flat()),
       operations: own.map((operation) => operation.index),
     }
   })
@@ -149,10 +178,14 @@ export function createTopology(spec: SystemSpec): Topology {
 }
 
 /** Returns the declared settings of an edge. */
-export function edgeSpec({ services, traffic }: SystemSpec, { from, key, position }: Edge): TrafficSpec | CallSpec {
+export function edgeSpec(
+  { services, traffic }: SystemSpec,
+  { from, key, lookupFor, position }: Edge,
+): TrafficSpec | CallSpec {
   if (from === CLIENTS) return traffic[position]!
   const { address } = parseKey(key)
   const name = address.kind === 'call' ? address.operation : undefined
   const service = services[from]!
-  return (service.operations?.find((operation) => operation.name === name) ?? service).calls[position]!
+  const call = (service.operations?.find((operation) => operation.name === name) ?? service).calls[position]!
+  return lookupFor === undefined ? call : lookupOf(call)!
 }

@@ -92,6 +92,10 @@ export interface EdgeState extends Measured {
   /** By calling slot. A process has none until its first call. */
   readonly clients: (ClientState | undefined)[]
   readonly cache: Cache | undefined
+  /** With a cache server: by key, the slot of the replica that holds the entry. */
+  readonly holders: Int32Array | undefined
+  /** By calling slot and cache key, the calls that wait for the one in progress. See `coalesce.ts`. */
+  readonly flights: Record<number, { readonly call: number; readonly generation: number }[]>
   flushedBy: number
   /** Number of the event that cut the link, or 0 while it is connected. */
   cutBy: number
@@ -101,8 +105,9 @@ export interface EdgeState extends Measured {
   spike: number
   inFlight: number
   backingOff: number
-  /** Calls that wait for a connection. */
+  /** Calls that wait for a connection or for a leader, and those of them that wait for a leader. */
   suspended: number
+  following: number
   /** Attempts whose caller crashed or was cancelled. */
   abandoned: number
   retries: number
@@ -111,6 +116,8 @@ export interface EdgeState extends Measured {
   rejected: number
   cacheHits: number
   cacheMisses: number
+  /** Misses that shared the result of another call. */
+  coalesced: number
 }
 
 export interface SystemWorld {
@@ -174,10 +181,12 @@ const createService = ({ countsConnections, limiter, slots, spec }: ServicePlan,
   cpuMark: 0,
 })
 
-const createEdge = ({ cache }: EdgePlan): EdgeState => ({
+const createEdge = ({ cache, lookups }: EdgePlan): EdgeState => ({
   ...createMeasured(),
   clients: [],
   cache: cache && createCache(cache.keys),
+  holders: cache && lookups !== undefined ? new Int32Array(cache.keys) : undefined,
+  flights: {},
   flushedBy: 0,
   cutBy: 0,
   generation: 0,
@@ -185,12 +194,14 @@ const createEdge = ({ cache }: EdgePlan): EdgeState => ({
   inFlight: 0,
   backingOff: 0,
   suspended: 0,
+  following: 0,
   abandoned: 0,
   retries: 0,
   timeouts: 0,
   rejected: 0,
   cacheHits: 0,
   cacheMisses: 0,
+  coalesced: 0,
 })
 
 /** Creates an idle system whose declared replicas are running. */

@@ -1,7 +1,7 @@
 import { formatNumber } from '../../../base/units.ts'
 import { MAX_CACHE_KEYS, MAX_EDGES, MAX_FAN_OUT, MAX_OPERATIONS, MAX_REPLICAS } from './limits.ts'
 import { checkOperation } from './names.ts'
-import { callsOf, callsPerRequest, targetKey } from './operations.ts'
+import { callsOf, callsPerRequest, lookupOf, outgoingOf, targetKey } from './operations.ts'
 import type { ParsedOperation } from './parse-operation.ts'
 import type { ParsedService } from './parse-service.ts'
 import type { SpecReader } from './reader.ts'
@@ -10,7 +10,7 @@ import { quote } from './values.ts'
 
 const totals: readonly (readonly [noun: string, limit: number, count: (service: ServiceSpec) => number])[] = [
   ['replicas', MAX_REPLICAS, ({ autoscaler, replicas }) => Math.max(replicas, autoscaler?.max ?? 0)],
-  ['calls', MAX_EDGES, (service) => callsOf(service).length],
+  ['calls', MAX_EDGES, (service) => outgoingOf(service).length],
   ['operations', MAX_OPERATIONS, ({ operations = [] }) => operations.length],
   [
     'cache keys',
@@ -50,7 +50,11 @@ export function checkCalls(reader: SpecReader, services: readonly ParsedService[
     const siblings = calls.map(({ spec }) => spec)
     let count = 1
     path.push(key)
-    for (const call of calls) {
+    const lookups = calls.flatMap((call) => {
+      const spec = lookupOf(call.spec)
+      return spec ? { spec, entry: call.entry, operationEntry: undefined } : []
+    })
+    for (const call of [...calls, ...lookups]) {
       checkOperation(reader, call.operationEntry, specs.get(call.spec.to))
       const target = targetKey(call.spec)
       const callee = byKey.get(target)

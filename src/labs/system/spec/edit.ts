@@ -159,6 +159,27 @@ function listCallNodes({ contents }: Document): readonly CallNode[] {
   )
 }
 
+const serverOf = ({ settings }: CallNode): unknown => find(settings, ['cache', 'server'])
+
+const listPoolNodes = ({ contents }: Document): readonly unknown[] =>
+  pairsOf(find(contents, ['services'])).map(({ value }) => find(value, ['pools']))
+
+/** Removes the pools for `callee` of the services that no longer call it. */
+function removeUnusedPools(document: Document, callee: string): void {
+  const calls = listCallNodes(document).filter((call) => call.to === callee || textOf(serverOf(call)) === callee)
+  for (const pair of pairsOf(find(document.contents, ['services']))) {
+    const pools = find(pair.value, ['pools'])
+    if (!pairOf(pools, callee) || calls.some(({ service }) => service === keyOf(pair))) continue
+    deletePair(pools, callee)
+    if (pairsOf(pools).length === 0) deletePair(pair.value, 'pools')
+  }
+}
+
+/** Turns a cache with a server into one without. */
+function deleteServer(cache: unknown): void {
+  for (const key of ['server', 'timeout', 'latency']) deletePair(cache, key)
+}
+
 /** Removes the scheduled faults whose call, cache, operation or traffic source is no longer there. */
 function removeStaleFaults(document: Document): void {
   const { contents } = document
@@ -180,7 +201,7 @@ function removeStaleFaults(document: Document): void {
       (call) =>
         call.service === service &&
         matches(call.operation) &&
-        (call.to === callee || call.name === callee) &&
+        (call.to === callee || call.name === callee || (flush === undefined && textOf(serverOf(call)) === callee)) &&
         (flush === undefined || pairOf(call.settings, 'cache')),
     )
   })
@@ -189,8 +210,13 @@ function removeStaleFaults(document: Document): void {
 /** Removes a setting or mechanism. The scheduled flushes of a cache go with it. */
 export function removeValue(text: string, path: Path): string {
   return edit(text, (document) => {
-    deletePair(find(document.contents, path.slice(0, -1)), path.at(-1) ?? '')
-    if (path.at(-1) === 'cache') removeStaleFaults(document)
+    const parent = find(document.contents, path.slice(0, -1))
+    const isServer = path.at(-2) === 'cache' && path.at(-1) === 'server'
+    if (isServer) deleteServer(parent)
+    else deletePair(parent, path.at(-1) ?? '')
+    if (path.at(-2) === 'pools' && pairsOf(parent).length === 0)
+      deletePair(find(document.contents, path.slice(0, -2)), 'pools')
+    if (isServer || path.at(-1) === 'cache') removeStaleFaults(document)
   })
 }
 
@@ -207,7 +233,8 @@ export function renameService(text: string, from: string, to: string): string {
     const { contents } = document
     const references = [
       pairOf(find(contents, ['services']), from)?.key,
-      ...listCallNodes(document).flatMap(({ key, settings }) => [key, find(settings, ['to'])]),
+      ...listCallNodes(document).flatMap((call) => [call.key, find(call.settings, ['to']), serverOf(call)]),
+      ...listPoolNodes(document).map((pools) => pairOf(pools, from)?.key),
       ...['traffic', 'faults']
         .flatMap((list) => itemsOf(find(contents, [list])))
         .flatMap((item) => referenceKeys.map((key) => find(item, [key]))),
@@ -237,7 +264,11 @@ export function removeService(text: string, name: string): string {
   return edit(text, (document) => {
     const refersToIt = (item: unknown): boolean => referenceKeys.some((key) => textOf(find(item, [key])) === name)
     deletePair(find(document.contents, ['services']), name)
-    for (const call of listCallNodes(document)) if (call.to === name) deleteCall(call)
+    for (const call of listCallNodes(document)) {
+      if (call.to === name) deleteCall(call)
+      else if (textOf(serverOf(call)) === name) deleteServer(find(call.settings, ['cache']))
+    }
+    removeUnusedPools(document, name)
     removeItems(document, 'traffic', refersToIt)
     removeItems(document, 'faults', refersToIt)
     removeStaleFaults(document)
@@ -248,7 +279,11 @@ export function removeService(text: string, name: string): string {
 export function removeCall(text: string, address: OperationAddress & Pick<CallNode, 'list' | 'name'>): string {
   return edit(text, (document) => {
     const keys = ['service', 'operation', 'list', 'name'] as const
-    for (const call of listCallNodes(document)) if (keys.every((key) => call[key] === address[key])) deleteCall(call)
+    for (const call of listCallNodes(document)) {
+      if (keys.some((key) => call[key] !== address[key])) continue
+      deleteCall(call)
+      removeUnusedPools(document, call.to)
+    }
     removeStaleFaults(document)
   })
 }

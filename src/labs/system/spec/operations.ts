@@ -74,6 +74,37 @@ export const callsOfOperation = (operation: Operation): readonly LocatedCall[] =
 /** Lists the calls of all of a service's operations. */
 export const callsOf = (service: ServiceSpec): readonly LocatedCall[] => operationsOf(service).flatMap(callsOfOperation)
 
+/** Returns the call with which a call looks up its cache server, if it has one. It is made as often as the call itself. */
+export function lookupOf({ cache, probability, repeat, weight }: CallSpec): CallSpec | undefined {
+  if (cache?.server === undefined) return undefined
+  return {
+    to: cache.server,
+    timeout: cache.timeout!,
+    latency: cache.latency!,
+    balancer: 'round-robin',
+    cancelOnTimeout: false,
+    rateLimitResponse: 'failure',
+    propagateDeadline: false,
+    optional: true,
+    probability,
+    repeat,
+    ...(weight !== undefined && { weight }),
+  }
+}
+
+/** Lists the lookups of some calls' cache servers. The key of each is that of the cache. */
+export const listLookups = (calls: readonly LocatedCall[]): readonly LocatedCall[] =>
+  calls.flatMap(({ call, key, operation }) => {
+    const lookup = lookupOf(call)
+    return lookup ? { key: `${key}.cache`, call: lookup, operation } : []
+  })
+
+/** Lists everything that a service sends: its calls, and then its lookups. */
+export const outgoingOf = (service: ServiceSpec): readonly LocatedCall[] => [
+  ...callsOf(service),
+  ...listLookups(callsOf(service)),
+]
+
 /** Returns every operation of a system by its key. */
 export const indexOperations = ({ services }: Pick<SystemSpec, 'services'>): ReadonlyMap<string, Operation> =>
   new Map(services.flatMap(operationsOf).map((operation) => [operation.key, operation]))

@@ -79,5 +79,7 @@ function readCall(
     ...values,
   } as CallSpec
   checkMechanisms(callFormats, reader, mapping, spec)
+  const serverEntry = mapping.sections.get('cache')?.entries.get('server')
+  if (serverEntry && spec.cache?.server !== undefined) checkReference(reader, serverEntry, spec.cache.server, names)
   return { spec, entry, operationEntry }
 }

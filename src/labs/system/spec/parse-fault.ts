@@ -1,7 +1,7 @@
 import type { OperationAddress } from './address.ts'
 import { faultSection } from './fields.ts'
 import { checkOperation, checkReference } from './names.ts'
-import { callsOf, operationKey } from './operations.ts'
+import { operationKey, outgoingOf } from './operations.ts'
 import type { Entry, SpecReader } from './reader.ts'
 import { trafficKey } from './settings.ts'
 import type { FaultKind, FaultSpec, ServiceSpec, SystemSpec } from './types.ts'
@@ -81,7 +81,7 @@ function findCalls(
   owner: ServiceSpec,
 ): readonly string[] {
   const caller = quote(operationKey(address))
-  const calls = callsOf(owner).filter(
+  const calls = outgoingOf(owner).filter(
     ({ call, operation }) =>
       (call.to === callee || call.name === callee) &&
       (address.operation === undefined || operation.name === address.operation),

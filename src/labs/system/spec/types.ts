@@ -76,6 +76,13 @@ export interface CacheSpec {
   readonly ttl: Millis
   readonly keys: number
   readonly warm: boolean
+  /** The Zipf exponent of key popularity. */
+  readonly skew: number
+  readonly coalesce: boolean
+  /** The service that holds the entries. `timeout` and `latency` belong to its lookups, and are present only with it. */
+  readonly server?: string
+  readonly timeout?: Millis
+  readonly latency?: Millis
 }
 
 export interface ServiceSpec {

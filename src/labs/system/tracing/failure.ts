@@ -42,6 +42,10 @@ export function explainResult(topology: Topology, span: SpanRecord, now: Millis)
       return unsent(`${callee} had no ready replica`)
     case 'poolTimeout':
       return prepend(hop(`got no connection from its pool within ${took}`), span.overload)
+    case 'sharesFailure':
+      return prepend(hop('failed with another call for the same cache key, which it had waited for'), span.overload)
+    case 'shares':
+    case 'takesOver':
     case 'acquires':
       return explainDelay(topology, span, end)
     case 'refused':
@@ -132,6 +136,8 @@ function explainDelay(topology: Topology, span: SpanRecord, until: Millis): Expl
       return prepend(hop(`It waited ${took} in the queue of ${title}.`), span.overload)
     case 'pool':
       return prepend(hop(`It waited ${took} for a connection to ${title}.`), span.overload)
+    case 'coalesced':
+      return { hops: [hop(`It waited ${took} for another call for the same cache key.`)] }
     case 'processing': {
       const spent = hop(`${callee} spent ${took} processing it.`)
       if (span.contention && !phase.lead) return prepend(spent, span.contention)

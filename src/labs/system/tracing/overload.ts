@@ -1,6 +1,7 @@
 import { formatCount, formatDuration, formatNumber, formatPercent } from '../../../base/units.ts'
 import type { Position } from '../../../sim/model.ts'
 import { isRolling } from '../controllers/deployment.ts'
+import { findFallback } from '../mechanisms/cache/server.ts'
 import { describeExhaustedPool, describeHolder } from '../mechanisms/pool/why.ts'
 import type { EdgePlan, Plan } from '../model/plan.ts'
 import {
@@ -148,6 +149,16 @@ function explainOwnLoad(world: SystemWorld, plan: Plan, service: number, at: Pos
     ...(queued === 0 ? [] : [recent.requests > recent.succeeded ? `${backlog} ${load}` : backlog]),
     ...describeRetries(world, plan, service),
   ]
+  const fallback = findFallback(world, plan, service)
+  if (fallback) {
+    const server = plan.services[fallback.edge.to]!.title
+    const cause =
+      fallback.kind === 'failing' ? `Lookups in ${server} were failing` : `The cache in ${server} had lost its entries`
+    return because(
+      [...texts, `${cause}, so ${fallback.missed} of the reads fell back to ${title}.`],
+      leadTo(fallback.cause),
+    )
+  }
   if (highestSpike(world, plan) > 1) return because(texts, { kind: 'spike', event: at.event })
   const since = world.status === 'healthy' ? at.event : world.health.unhealthySince
   const keys = [

@@ -24,6 +24,7 @@ import {
   type Step,
   type SystemReplay,
   unsentFailures,
+  waitEnds,
 } from './steps.ts'
 
 /** A stretch of one activity. `to` is Infinity while it lasts. */
@@ -225,31 +226,38 @@ export class SpanRecorder implements Observer<SystemEvent> {
       case 'overBudget':
         return this.#giveUp(this.#spanAt(row).lastFailed!, step)
       default:
-        return this.#onUnsent(step, edge, row, attempt)
+        return this.#onUnsent(step, edge, row, attempt, delay)
     }
   }
 
-  #beginWait(edge: EdgePlan, caller: number, attempt: number): SpanRecord {
+  #beginWait(step: CallStep, edge: EdgePlan, caller: number, attempt: number): SpanRecord {
+    const { world } = this.replay
     const span = this.#add('local', this.#spanAt(caller), edge, attempt)
-    this.#beginPhase(span, 'pool')
-    span.overload = explainPoolWait(this.replay.world, this.#plan, edge, this.#here)
+    this.#beginPhase(span, step === 'waits' ? 'pool' : 'coalesced')
+    if (step === 'waits') span.overload = explainPoolWait(world, this.#plan, edge, this.#here)
     return span
   }
 
-  /** Ends the oldest wait of a request on an edge. */
-  #endWait(step: CallStep, edge: EdgePlan, caller: number): SpanRecord {
-    const { children } = this.#spanAt(caller)
-    const span = children.find((child) => child.edge.index === edge.index && child.kind === 'local' && !child.result)!
+  /** Ends the wait of a request on an edge that has lasted for `took`. */
+  #endWait(step: CallStep, edge: EdgePlan, caller: number, took: Millis): SpanRecord {
+    const { now, world } = this.replay
+    const activity = step === 'acquires' || step === 'poolTimeout' ? 'pool' : 'coalesced'
+    const span = this.#spanAt(caller).children.find(
+      ({ phases, result, start, ...child }) =>
+        child.edge.index === edge.index && phases[0]?.activity === activity && !result && now - start.time === took,
+    )!
     if (step === 'poolTimeout') span.parent!.lastFailed = span
     span.result = { ...this.#here, step }
     this.#endPhase(span)
-    return span
+    if (step !== 'sharesFailure') return span
+    span.overload = explainOverload(world, this.#plan, edge.to, this.#here)
+    return this.#failCall(span, step)
   }
 
   /** Adds the span of a call that waits or has ended in its caller. */
-  #onUnsent(step: CallStep, edge: EdgePlan, row: number, attempt: number): SpanRecord {
-    if (step === 'waits') return this.#beginWait(edge, row, attempt)
-    if (step === 'acquires' || step === 'poolTimeout') return this.#endWait(step, edge, row)
+  #onUnsent(step: CallStep, edge: EdgePlan, row: number, attempt: number, took: Millis): SpanRecord {
+    if (step === 'waits' || step === 'joins') return this.#beginWait(step, edge, row, attempt)
+    if (waitEnds.has(step)) return this.#endWait(step, edge, row, took)
     const { world } = this.replay
     const caller = this.#spanAt(row)
     const previous = caller.children.findLast(

@@ -17,6 +17,9 @@ const results: Outcomes<'result'> = {
   poolTimeout: ['Pool timeout', 'failed'],
   refused: ['Too many connections', 'refused'],
   reset: ['Connection reset', 'failed'],
+  shares: ['Shared response', 'fine'],
+  sharesFailure: ['Shared error', 'failed'],
+  takesOver: ['Other call abandoned', 'caution'],
   open: ['Breaker open', 'refused'],
   expired: ['Deadline passed', 'failed'],
   overLimit: ['Simulation limit', 'refused'],
@@ -50,6 +53,7 @@ function outcomeOf({ exit, kind, result }: SpanRecord): Outcome {
 function notesOf(span: SpanRecord): string[] {
   const { attempt, edge, exit, kind, lastStep, result } = span
   const isCall = kind === 'attempt' || (kind === 'local' && result?.step !== 'acquires')
+  const isLookup = edge.lookupFor !== undefined
   const late = exit && result && exit.time > result.time ? exits[exit.step] : undefined
   const hasFailed = lastStep !== undefined || (kind === 'local' && finalFailures.has(result?.step ?? ''))
   return [
@@ -59,7 +63,9 @@ function notesOf(span: SpanRecord): string[] {
     lastStep === 'tooLate' && 'No time left for a retry',
     lastStep === 'rateLimited' && 'A 429 is not retried',
     lastStep === 'overBudget' && 'Retry budget exhausted',
-    hasFailed && edge.optional && 'Optional call, so the caller continued',
+    hasFailed &&
+      edge.optional &&
+      (isLookup ? 'A failed lookup counts as a miss' : 'Optional call, so the caller continued'),
   ].filter((note) => typeof note === 'string')
 }
 
@@ -81,7 +87,12 @@ function labelsOf(
   if (kind === 'request') return { title: 'Client', detail: '' }
   if (kind === 'backoff') return { title: 'Backoff', detail: `before attempt ${attempt} on ${title}` }
   if (phases[0]?.activity === 'pool') return { title: 'Pool wait', detail: `for a connection to ${title}` }
-  const details = [replica && `replica ${replica}`, attempt > 1 && `attempt ${attempt}`]
+  if (phases[0]?.activity === 'coalesced') return { title, detail: 'waits for another call for the same key' }
+  const details = [
+    edge.lookupFor !== undefined && 'cache lookup',
+    replica && `replica ${replica}`,
+    attempt > 1 && `attempt ${attempt}`,
+  ]
   return { title, detail: details.filter(Boolean).join(', ') }
 }
 

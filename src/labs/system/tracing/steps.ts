@@ -24,10 +24,20 @@ export const finalFailures: ReadonlySet<string> = new Set<CallStep>([
   'tooLate',
   'overBudget',
   'rateLimited',
+  'sharesFailure',
 ])
 
 /** The steps with which an attempt fails before it is sent. It may be retried. */
 export const unsentFailures: ReadonlySet<string> = new Set<CallStep>(['noReplica', 'poolTimeout', 'refused', 'reset'])
+
+/** The steps that end a wait for a connection or for another call. */
+export const waitEnds: ReadonlySet<string> = new Set<CallStep>([
+  'acquires',
+  'poolTimeout',
+  'shares',
+  'sharesFailure',
+  'takesOver',
+])
 
 /** Maps the parts of every call and request diagram to their steps. */
 export function indexSteps({ edges, services }: SystemParts): ReadonlyMap<number, Step> {

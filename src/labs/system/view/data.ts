@@ -84,7 +84,9 @@ export function createViews({ parts, planOf, topology }: System): readonly View<
       return {
         key,
         scope,
-        title: caller ? `Call from ${origin} to ${target}` : `Traffic to ${target}`,
+        title: caller
+          ? `${edge.lookupFor === undefined ? 'Call' : 'Cache lookup'} from ${origin} to ${target}`
+          : `Traffic to ${target}`,
         from: caller?.name,
         to: callee.name,
         ...flowOf(state),

@@ -146,7 +146,7 @@ function ScopeMenu({ spec, scope }: { readonly spec: SystemSpec; readonly scope:
 /** The load, and a list of the mechanisms in use that leads to their settings. */
 function WholeSystem({ lab, spec }: SystemProps) {
   const parts = [...listSources(spec), ...listServices(spec), ...listOperations(spec), ...listCalls(spec)].filter(
-    (part) => listMechanisms(part).length > 0,
+    (part) => listMechanisms(spec, part).length > 0,
   )
   return (
     <>
@@ -178,7 +178,7 @@ function WholeSystem({ lab, spec }: SystemProps) {
               onClick={() => selectScope(parseKey(part.key).address.kind === 'traffic' ? 'traffic' : part.key)}
             >
               <b>{part.title}</b>{' '}
-              {listMechanisms(part)
+              {listMechanisms(spec, part)
                 .map(({ title }) => title)
                 .join(', ')}
             </button>

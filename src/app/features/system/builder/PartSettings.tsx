@@ -7,8 +7,9 @@ import { ChoiceControl } from '../../../ui/controls/ChoiceControl.tsx'
 import { IconButton } from '../../../ui/IconButton.tsx'
 import { Menu } from '../../../ui/Menu.tsx'
 import { Controls } from '../../parameters/Controls.tsx'
+import { CacheServer } from './CacheServer.tsx'
 import { addMechanism, addSetting, chooseVariant, isOptionalSetting, removeByKey, removeMechanism } from './edits.ts'
-import { listMechanisms, type Part, readValue } from './parts.ts'
+import { listMechanisms, listPossibleMechanisms, type Part, readValue } from './parts.ts'
 
 interface PartProps {
   readonly lab: AnyLab
@@ -18,15 +19,15 @@ interface PartProps {
 
 /** The mechanisms and settings of a service, call or traffic source. */
 export function PartSettings({ lab, spec, part, title, onRemove }: PartProps & Pick<GroupProps, 'title' | 'onRemove'>) {
-  const absent = Object.entries(part.section.sections ?? {}).filter(([name]) => !readValue(part, name))
+  const absent = listPossibleMechanisms(spec, part).filter(({ values }) => !values)
   const [added, setAdded] = useState<string>()
-  const items = absent.map(([name, section]) => ({
-    key: name,
-    label: section.label,
+  const items = absent.map(({ key, section, title: label }) => ({
+    key,
+    label,
     note: section.help,
     onSelect: () => {
-      setAdded(`${part.key}.${name}`)
-      addMechanism(spec, `${part.key}.${name}`, section)
+      setAdded(key)
+      addMechanism(spec, key, section)
     },
   }))
   const button = (
@@ -42,7 +43,7 @@ export function PartSettings({ lab, spec, part, title, onRemove }: PartProps & P
         </div>
       )}
       <Group lab={lab} spec={spec} part={part} title={title} onRemove={onRemove} />
-      {listMechanisms(part).map((mechanism) => (
+      {listMechanisms(spec, part).map((mechanism) => (
         <Group
           key={mechanism.key}
           lab={lab}
@@ -87,6 +88,7 @@ function Group({ title, isNew, onRemove, ...props }: GroupProps) {
         <h3 data-hint={section.help}>{title}</h3>
         {onRemove && <IconButton label={`Remove ${title}`} icon={X} onClick={remove} />}
       </header>
+      {section.otherKeys?.['server'] && <CacheServer spec={props.spec} cache={props.part} />}
       {fields.filter((entry) => !isAdvanced(entry)).map(render)}
       {fields.some(isAdvanced) && (
         <details>

@@ -31,6 +31,8 @@ const startingValues: Readonly<Record<string, (spec: SystemSpec, service: Servic
   'autoscaler.max': (_, service) => 2 * (service?.replicas ?? 1) + 2,
   cpuTime: (_, service) => (service?.serviceTime ?? 0) / 2,
   cores: () => 1,
+  maxConnections: () => 100,
+  idleTimeout: () => 5000,
   cpuRequest: (_, service) => service?.cores ?? 1,
 }
 
@@ -85,6 +87,12 @@ export function chooseVariant(prefix: string, name: string, option: string, labe
     const edited = setValue(text, pathOf(`${prefix}.${name}`), option)
     return parseSystem(edited).spec ? edited : setValue(text, pathOf(prefix), { [name]: option })
   })
+}
+
+/** Moves a cache to a server, or off its server if the name is empty. */
+export function chooseCacheServer(cache: string, name: string): void {
+  const path = pathOf(`${cache}.server`)
+  editMechanism('the cache server', (text) => (name === '' ? removeValue(text, path) : setValue(text, path, name)))
 }
 
 function checkName({ services }: SystemSpec, name: string): string | undefined {

@@ -1,4 +1,5 @@
 import { searchBreadthFirst } from '../../../../base/graph.ts'
+import { poolSection } from '../../../../labs/system/mechanisms/pool/fields.ts'
 import type { Section } from '../../../../labs/system/spec/field.ts'
 import { callSection, serviceSection, trafficSection } from '../../../../labs/system/spec/fields.ts'
 import { operationSection, routeSection } from '../../../../labs/system/spec/operation-fields.ts'
@@ -8,10 +9,11 @@ import {
   indexOperations,
   isRouted,
   operationsOf,
+  outgoingOf,
   targetKey,
   titleOf,
 } from '../../../../labs/system/spec/operations.ts'
-import { trafficKey } from '../../../../labs/system/spec/settings.ts'
+import { poolKey, trafficKey } from '../../../../labs/system/spec/settings.ts'
 import type { SystemSpec } from '../../../../labs/system/spec/types.ts'
 
 /** A service, operation, call, traffic source or mechanism: one mapping of the system's text. */
@@ -75,12 +77,42 @@ export function listSources(spec: SystemSpec): readonly Part[] {
 
 export const readValue = ({ values }: Part, name: string): unknown => (values as Record<string, unknown>)[name]
 
+/** A mechanism that a part has or can get. Without `values` it is absent. */
+type Mechanism = Omit<Part, 'values'> & { readonly values: object | undefined }
+
+/** A service can have a pool for each service that it calls. */
+function listPools(spec: SystemSpec, { key }: Part): readonly Mechanism[] {
+  const service = spec.services.find(({ name }) => name === key)
+  if (!service) return []
+  const { pools = [] } = service
+  const targets = new Set([...pools, ...outgoingOf(service).map(({ call }) => call)].map(({ to }) => to))
+  return [...targets].map((target) => ({
+    key: poolKey(key, target),
+    title: `Connection pool for ${serviceTitle(spec, target)}`,
+    section: poolSection,
+    values: pools.find(({ to }) => to === target),
+  }))
+}
+
+export const listPossibleMechanisms = (spec: SystemSpec, part: Part): readonly Mechanism[] => [
+  ...Object.entries(part.section.sections ?? {}).map(([name, section]) => ({
+    key: `${part.key}.${name}`,
+    title: section.label,
+    section,
+    values: (readValue(part, name) || undefined) as object | undefined,
+  })),
+  ...listPools(spec, part),
+]
+
 /** The mechanisms that a part has. */
-export const listMechanisms = (part: Part): readonly Part[] =>
-  Object.entries(part.section.sections ?? {}).flatMap(([name, section]) => {
-    const values = readValue(part, name) as object | undefined
-    return values ? { key: `${part.key}.${name}`, title: section.label, section, values } : []
-  })
+export const listMechanisms = (spec: SystemSpec, part: Part): readonly Part[] =>
+  listPossibleMechanisms(spec, part).flatMap(({ values, ...rest }) => (values ? { ...rest, values } : []))
+
+/** The services that can hold the cache with this key: all but the two ends of its call. */
+export function listCacheServers(spec: SystemSpec, cache: string): readonly Part[] {
+  const { call, operation } = spec.services.flatMap(callsOf).find(({ key }) => `${key}.cache` === cache)!
+  return listServices(spec).filter(({ key }) => key !== call.to && key !== operation.service.name)
+}
 
 /** Suggests a call that is new and forms no cycle of services, from the preferred service or operation if it has one. */
 export function suggestCall(spec: SystemSpec, preferred: string): { from: string; to: string } | undefined {

@@ -1,3 +1,4 @@
+import { poolSection } from '../../../../labs/system/mechanisms/pool/fields.ts'
 import { type Address, parseKey } from '../../../../labs/system/spec/address.ts'
 import { type Field, keysOf, type Section } from '../../../../labs/system/spec/field.ts'
 import {
@@ -21,7 +22,11 @@ export interface Completion {
 
 function sectionOf(address: Address): Section | undefined {
   if (address.kind === 'call') return address.list === 'route' ? routeSection : callSection
-  const sections: Partial<Record<Address['kind'], Section>> = { service: serviceSection, operation: operationSection }
+  const sections: Partial<Record<Address['kind'], Section>> = {
+    service: serviceSection,
+    operation: operationSection,
+    pool: poolSection,
+  }
   return sections[address.kind]
 }
 
@@ -71,8 +76,9 @@ export function listCompletions(text: string, offset: number): readonly Completi
   if (!context) return []
   const { path, key } = context
   const section = sectionAt(path)
-  const wantsCallee = key === undefined && !section && path.length > 2 && ['calls', 'route'].includes(path.at(-1) ?? '')
-  if (wantsCallee || ['to', 'service', 'cut', 'flush'].includes(key ?? '')) {
+  const wantsCallee =
+    key === undefined && !section && path.length > 2 && ['calls', 'route', 'pools'].includes(path.at(-1) ?? '')
+  if (wantsCallee || ['to', 'service', 'cut', 'flush', 'server'].includes(key ?? '')) {
     const names = findKeys(text, ['services']).filter((name) => !wantsCallee || name !== path[1])
     return names.map((label) => ({ label, apply: label, detail: 'service' }))
   }

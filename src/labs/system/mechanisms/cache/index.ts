@@ -1,5 +1,5 @@
 import { formatPercent, type Millis } from '../../../../base/units.ts'
-import { act, counter, series } from '../../../../contract/declare.ts'
+import { act, bars, counter, series } from '../../../../contract/declare.ts'
 import type { Curves, SideEffect } from '../../../../contract/fault-response.ts'
 import { populationOf } from '../../../../engines/cache/cache.ts'
 import { edgeDiagramKey } from '../../diagrams/parts.ts'
@@ -7,7 +7,7 @@ import type { EdgePlan, Plan } from '../../model/plan.ts'
 import { plainTitle } from '../../titles.ts'
 import { increases, MIN_SAMPLE } from '../curves.ts'
 import type { EdgeMechanism } from '../mechanism.ts'
-import { linkName } from '../names.ts'
+import { linkName, serviceName } from '../names.ts'
 import { warmCache } from './policy.ts'
 
 /** A fault is not held until a longer TTL expires. Flushing the cache shows the effect of losing it. */
@@ -31,7 +31,19 @@ function sideEffects(plan: Plan, edge: EdgePlan): readonly SideEffect[] {
           `its hit rate ended at ${formatPercent(hitRate(run))} instead of ${formatPercent(hitRate(baseline))}.`
         : undefined,
   }
-  return [coldCache]
+  if (edge.lookups === undefined) return [coldCache]
+  const server = serviceName(plan, plan.edges[edge.lookups]!.to)
+  const fallback: SideEffect = {
+    probes: [hits, misses],
+    describe(run, baseline) {
+      const usual = Math.max(...increases(baseline(misses)))
+      const peak = Math.max(...increases(run(misses)))
+      return peak >= MIN_SAMPLE && peak > 2 * usual
+        ? `Reads missed the cache in ${server} and fell back to ${serviceName(plan, edge.to)}.`
+        : undefined
+    },
+  }
+  return [coldCache, fallback]
 }
 
 export const cache: EdgeMechanism = {
@@ -39,8 +51,22 @@ export const cache: EdgeMechanism = {
   probes: (_, { index, title }) => ({
     cacheHits: counter(`${title}: cache hits`, 'calls', ({ edges }) => edges[index]!.cacheHits),
     cacheMisses: counter(`${title}: cache misses`, 'calls', ({ edges }) => edges[index]!.cacheMisses),
+    coalesced: counter(`${title}: coalesced misses`, 'calls', ({ edges }) => edges[index]!.coalesced),
   }),
   outcomes: ({ key }) => [series(`${key}.cacheHits`, 'cache hits', 'idle')],
+  charts: ({ planOf }, { index, key }) => [
+    bars(
+      `${key}.coalesced`,
+      'Coalesced misses',
+      'per second',
+      'No miss has shared a result yet.',
+      [series(`${key}.coalesced`, 'coalesced', 'idle')],
+      {
+        floor: 4,
+        shownWhen: (params) => planOf(params).edges[index]!.cache!.coalesce,
+      },
+    ),
+  ],
   diagrams: (_, edge) => [
     {
       key: edgeDiagramKey(edge, 'cache'),
@@ -58,7 +84,7 @@ export const cache: EdgeMechanism = {
       event: () => ({ type: 'flush', edge: index }),
     }),
   }),
-  start: (world, edge, { now }) => warmCache(world.edges[edge.index]!, edge, now),
+  start: warmCache,
   reactions(plan, edge) {
     const { ttl } = edge.cache!
     return [[ttl <= MAX_AWAITED_TTL ? ttl : 0, `the expiry of the cache ${linkName(plan, edge)}`]]

@@ -1,4 +1,4 @@
-import { callsOf } from '../../spec/operations.ts'
+import { outgoingOf } from '../../spec/operations.ts'
 import type { ServiceSpec, SystemSpec } from '../../spec/types.ts'
 import type { Finding } from '../../spec/warnings/finding.ts'
 
@@ -6,7 +6,7 @@ import type { Finding } from '../../spec/warnings/finding.ts'
 export function checkConnections({ services }: SystemSpec, service: ServiceSpec): readonly Finding[] {
   const { idleTimeout, name, pools = [] } = service
   const inbound = services.flatMap((caller) => caller.pools?.filter(({ to }) => to === name) ?? [])
-  const callees = callsOf(service).map(({ call }) => call.to)
+  const callees = outgoingOf(service).map(({ call }) => call.to)
   return [
     ...pools.map(
       ({ to }): Finding =>

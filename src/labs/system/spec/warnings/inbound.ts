@@ -1,5 +1,5 @@
 import type { Millis } from '../../../../base/units.ts'
-import { callsOf, callsPerRequest, type LocatedCall, targetKey } from '../operations.ts'
+import { callsPerRequest, type LocatedCall, outgoingOf, targetKey } from '../operations.ts'
 import type { ClientSpec, SystemSpec } from '../types.ts'
 
 /** Bounds on what reaches a service at the declared traffic. */
@@ -58,7 +58,7 @@ export const inboundOfCall = (inbound: Inbound, { call, operation }: LocatedCall
 /** Returns a memoised lookup of what reaches any of the operations with these keys. */
 export function createInbound({ services, traffic }: SystemSpec): (...keys: readonly string[]) => Inbound {
   const known = new Map<string, Inbound>()
-  const calls = services.flatMap(callsOf).map((located) => ({ ...located, target: targetKey(located.call) }))
+  const calls = services.flatMap(outgoingOf).map((located) => ({ ...located, target: targetKey(located.call) }))
   function inboundOf(key: string): Inbound {
     const inbound =
       known.get(key) ??
