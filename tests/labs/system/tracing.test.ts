@@ -1,3 +1,5 @@
+import fc from 'fast-check'
+import { conceptSystems } from './random-concepts.ts'
 import { describe, expect, test } from 'vitest'
 import type { Millis } from '../../../src/base/units.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
@@ -281,4 +283,28 @@ test('parallel repeats each have their own attempts and backoffs, under the name
     calls.filter((span) => span.kind === kind).map((span) => span[key])
   expect(times('backoff', 'end').sort()).toEqual(times('attempt', 'start').slice(3))
   expect(calls.filter(({ notes }) => notes.includes('No attempts left'))).toHaveLength(3)
+})
+
+test('a trace shows a failed lookup, the wait for a connection and a coalesced miss', () => {
+  const cache = { server: 'redis', ttl: '1s', keys: 1, timeout: '20ms', coalesce: true }
+  const calls = { audit: { to: 'db' }, db: { cache, repeat: 2 } }
+  const web = { ...fixed('0ms'), parallel: true, pools: { db: { size: 1 } }, calls }
+  const services = { web, redis: fixed('30ms'), db: fixed('100ms') }
+  expect(rows(open({ traffic: oncePerSecond, services }, 1500).trace(1)).slice(2)).toEqual([
+    '2 db Succeeded 100',
+    '2 redis Timed out 20',
+    '2 redis Timed out 20',
+    '2 Pool wait Connection free 80',
+    '2 db Shared response 180',
+    '2 db Succeeded 100',
+  ])
+})
+
+test('the requests of random systems with every concept can be traced', () => {
+  for (const spec of fc.sample(conceptSystems, { seed: 7, numRuns: 12 })) {
+    const { list, trace } = open(spec, 1000)
+    const { all, failed } = list().lists
+    for (const { hasFailed, request } of [...all.slice(0, 3), ...failed.slice(0, 3)])
+      expect(trace(request).failurePath.length > 0).toBe(hasFailed)
+  }
 })

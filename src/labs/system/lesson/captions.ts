@@ -2,7 +2,7 @@ import { formatCount, formatDuration, formatNumber, formatPercent, pluralize } f
 import type { Caption, RunState } from '../../../contract/lab.ts'
 import type { Params } from '../../../contract/param.ts'
 import { describeControlStep } from '../controllers/describe.ts'
-import type { SystemEvent } from '../model/events.ts'
+import type { SystemEvent, WaitEvent } from '../model/events.ts'
 import { MEASURE_INTERVAL } from '../model/measure.ts'
 import { findOverdue } from '../model/overdue.ts'
 import { clientLatency, isSlow } from '../model/status.ts'
@@ -53,12 +53,23 @@ export function createCaption({ planOf }: System): (run: RunState<Params, System
   }
 }
 
+const waitTexts: Readonly<Record<WaitEvent['type'], string>> = {
+  permit: 'A connection was free for',
+  poolTimeout: 'The pool timeout was due for',
+  sharedSuccess: 'Another call fetched the cache key of',
+  sharedFailure: 'Another call failed to fetch the cache key of',
+  leaderLost: 'Another call stopped fetching the cache key of',
+}
+
+const isWaitEvent = (event: SystemEvent): event is WaitEvent => event.type in waitTexts
+
 /** Describes an event for the log and the causal chain. */
 export function describeEvent({ edges, operations }: Topology, event: SystemEvent): string | undefined {
   const operation = 'operation' in event ? event.operation : undefined
   const service = 'service' in event ? operations[operation ?? event.service]!.title : ''
   const edge = ('edge' in event && edges[event.edge]?.title) || service
   const request = 'request' in event && event.request > 0 ? `request ${event.request}` : 'a health probe'
+  if (isWaitEvent(event)) return `${edge}: ${waitTexts[event.type]} ${request}`
   switch (event.type) {
     case 'arrive':
       return `${edge}: A client sent a request`
@@ -74,14 +85,6 @@ export function describeEvent({ edges, operations }: Topology, event: SystemEven
       return `${edge}: The cancellation of ${request} arrived`
     case 'retry':
       return `${edge}: Attempt ${event.attempt} for ${request} was due`
-    case 'permit':
-      return `${edge}: A connection was free for ${request}`
-    case 'poolTimeout':
-      return `${edge}: The pool timeout of ${request} was due`
-    case 'sharedSuccess':
-    case 'sharedFailure':
-    case 'leaderLost':
-      return `${edge}: The call that ${request} was waiting for ended`
     case 'poolTimer':
       return `${service}: Replica ${event.slot + 1} checked its idle connections`
     case 'breakerTimer':

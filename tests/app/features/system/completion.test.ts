@@ -38,6 +38,9 @@ test.each([
   ['    operations:\n      browse: { calls: { db: { retry: { |', 'attempts'],
   ['    calls: { db: { operation: |', 'scan'],
   ['    calls:\n      save:\n        to: db\n        operation: |', 'read'],
+  ['    pools: { |', 'db'],
+  ['    pools: { db: { |', 'idleTimeout'],
+  ['    calls: { x: { cache: { server: |', 'db'],
   ['traffic: { operation: |, to: db }', 'scan'],
 ])('%j offers %s in a system with operations', (text, label) => {
   expect(complete(withOperations(text))).toContain(label)

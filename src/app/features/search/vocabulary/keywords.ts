@@ -4,7 +4,7 @@ import type { SymptomKey } from '../../../state/symptom-routes.ts'
 export const symptomKeywords: Readonly<Record<SymptomKey, string>> = {
   'slow-service':
     'thread pool exhausted, all threads busy, timeout, hangs, cascading failure, bulkhead, 503 everywhere, ' +
-    'connection pool, slow dependency, Tomcat, OkHttp, HikariCP, too many connections, SocketTimeoutException, ETIMEDOUT',
+    'connection pool, slow dependency, Tomcat, OkHttp, HikariCP, SocketTimeoutException, ETIMEDOUT',
   retries:
     'retry storm, retry, thundering retries, does not recover, metastable failure, still down after restart, ' +
     'maxAttempts, exponential backoff, amplification',

@@ -38,7 +38,7 @@ export const libraries: readonly System[] = [
     names: 'Tomcat, HikariCP, JDBC',
     messages: {
       'why/slow-service': `connection not available request timed out, HikariPool, RejectedExecutionException, max_children,
-        timeout waiting connection pool, too many clients, QueuePool limit, remaining connection slots, maxThreads`,
+        timeout waiting connection pool, QueuePool limit, maxThreads`,
     },
   },
   {

@@ -37,8 +37,9 @@ const startingValues: Readonly<Record<string, (spec: SystemSpec, service: Servic
 }
 
 const startingValueOf = (key: string) => {
-  const setting = parseKey(key).rest.join('.')
-  return Object.hasOwn(startingValues, setting) ? startingValues[setting] : undefined
+  const { address, rest } = parseKey(key)
+  const setting = rest.join('.')
+  return address.kind !== 'pool' && Object.hasOwn(startingValues, setting) ? startingValues[setting] : undefined
 }
 
 const recommendedOf = (field: Field | undefined): number | undefined =>
