@@ -14,7 +14,9 @@ services:
 `
 
 test('pool timeouts are blamed on the pool while the database has no queue', () => {
-  expect(caption(smallPool, 5000)).toContain('timed out waiting for the connection pool from web to db, which has a size of 2')
+  expect(caption(smallPool, 5000)).toContain(
+    'timed out waiting for the connection pool from web to db, which has a size of 2',
+  )
   const path = why(smallPool, 5000, 'web-db-call.poolTimeout')
   expect(path[0]).toBe('The call from web to db got no connection from its pool within 1 s.')
   expect(path[1]).toMatch(/\(2 per replica\) was exhausted, with \d+ calls waiting, although db had no queue/)
@@ -22,7 +24,9 @@ test('pool timeouts are blamed on the pool while the database has no queue', () 
 
 test('refused connections are traced to the idle pools of a rolling update', () => {
   const text = incident('connection-exhaustion')
-  expect(caption(text, 17_000)).toMatch(/refused connections at its limit of 237. Service api holds 237 with 20 replicas/)
+  expect(caption(text, 17_000)).toMatch(
+    /refused connections at its limit of 237. Service api holds 237 with 20 replicas/,
+  )
   const path = why(text, 17_000, 'api-database-call.refused')
   expect(path.slice(1)).toEqual([
     expect.stringMatching(/at its limit of 237 connections.*of them idle/),

@@ -1,5 +1,4 @@
 import fc from 'fast-check'
-import { conceptSystems } from './random-concepts.ts'
 import { describe, expect, test } from 'vitest'
 import type { Millis } from '../../../src/base/units.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
@@ -10,6 +9,7 @@ import { system } from '../../../src/labs/system/lab.ts'
 import { presetScenario, type Scenario } from '../../../src/scenario/scenario.ts'
 import type { Command, Frame } from '../../../src/worker/protocol.ts'
 import { Session } from '../../../src/worker/session.ts'
+import { conceptSystems } from './random-concepts.ts'
 import { compile, Run } from './run.ts'
 
 const scenarioOf = (lab: AnyLab): Scenario => ({

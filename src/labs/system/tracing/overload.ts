@@ -1,6 +1,6 @@
 import { formatCount, formatDuration, formatNumber, formatPercent } from '../../../base/units.ts'
 import type { Position } from '../../../sim/model.ts'
-import { isRolling } from '../controllers/deployment.ts'
+import { listPods } from '../controllers/workload.ts'
 import { findFallback } from '../mechanisms/cache/server.ts'
 import { describeExhaustedPool, describeHolder } from '../mechanisms/pool/why.ts'
 import type { EdgePlan, Plan } from '../model/plan.ts'
@@ -188,7 +188,7 @@ export function explainPoolWait(
 export function explainRefusal(world: SystemWorld, plan: Plan, edge: EdgePlan, at: Position): Explanation {
   const { holder, text } = describeHolder(world, plan, edge.to)
   const state = world.services[holder ?? CLIENTS]
-  if (state && isRolling(state.workload.rollout)) {
+  if (state && new Set(listPods(state.workload).map(({ release }) => release.version)).size > 1) {
     const surge = `A rolling update of ${plan.services[holder!]!.title} was running old and new replicas side by side.`
     return { hops: [text, surge].map((each) => ({ ...at, text: each })), lead: leadTo(state.releasedBy) }
   }

@@ -154,7 +154,10 @@ test.each([
   ['[pool www] server reached pm.max_children setting (6), consider raising it', 'system/expensive-operation'],
   ['N+1 queries', 'system'],
   ['too many clients already', 'system/connection-exhaustion'],
-  ['FATAL: remaining connection slots are reserved for non-replication superuser connections', 'system/connection-exhaustion'],
+  [
+    'FATAL: remaining connection slots are reserved for non-replication superuser connections',
+    'system/connection-exhaustion',
+  ],
   ['redis went down and took the database with it', 'system/cache-server-failure'],
   ['keepAliveTimeout 502', 'system'],
   ['Error: timeout exceeded when trying to connect', 'system'],
