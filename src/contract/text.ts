@@ -142,6 +142,7 @@ export function describeAct(lab: AnyLab, act: PlannedAct, values: ParamValues): 
     const label = arg.label.toLowerCase()
     const value = act.with?.[name] ?? arg.default
     if (arg.as === 'switch') return value === 1 ? [label] : []
+    if (arg.advanced && value === arg.default) return []
     return flag.includes(`{${name}}`) ? [] : [`${label}: ${arg.nameOf?.(value) ?? bare(arg, value)}`]
   })
   return markerLabel(lab, act, values) + (details.length > 0 ? ` (${details.join(', ')})` : '')

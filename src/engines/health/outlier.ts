@@ -58,9 +58,9 @@ export const createOutlierDetector = (hosts: number): OutlierDetector => ({
   returns: 0,
 })
 
-/** Whether one more host may be ejected. */
-export const canEject = ({ active, ejected }: OutlierDetector, config: OutlierConfig): boolean =>
-  100 * (active + 1) <= Math.round(100 * config.maxEjectionRatio) * ejected.length || (config.alwaysOne && active === 0)
+/** Whether one more host may be ejected. `hosts` is the size of the cluster, if not every index is in use. */
+export const canEject = ({ active, ejected }: OutlierDetector, config: OutlierConfig, hosts = ejected.length): boolean =>
+  100 * (active + 1) <= Math.round(100 * config.maxEjectionRatio) * hosts || (config.alwaysOne && active === 0)
 
 /** Records a host's response and returns true if it causes an ejection. Responses from ejected hosts are ignored. */
 export function recordHostResponse(
@@ -69,13 +69,14 @@ export function recordHostResponse(
   host: number,
   succeeded: boolean,
   now: Millis,
+  hosts = outliers.ejected.length,
 ): boolean {
   if (outliers.ejected[host] === 1) return false
   const errors = succeeded ? 0 : (outliers.errors[host] as number) + 1
   outliers.errors[host] = errors
   if (config.errorsInRow === 0 || errors < config.errorsInRow) return false
   outliers.errors[host] = 0
-  if (!canEject(outliers, config)) {
+  if (!canEject(outliers, config, hosts)) {
     outliers.overflows += 1
     return false
   }

@@ -31,6 +31,16 @@ export function faultArgument(kind: FaultKind, value: number) {
   return { [argumentNames[kind]!]: { kind: 'number', label, help, ...rangeOf(field, value), default: value } } as const
 }
 
+/** The argument of `slow` and `errors` that limits them to some replicas. */
+const affectedReplicas = {
+  kind: 'number',
+  label: 'Affected replicas',
+  help: 'How many of the current replicas the fault affects. 0 means all, including later ones.',
+  ...rangeOf({ ...(faultSection.fields['replicas'] as NumberField), min: 0, valueNames: { 0: 'All' } }, 0),
+  default: 0,
+  advanced: true,
+} as const
+
 const faultNames = ['All faults', 'Slowdown', 'Errors', 'Crash', 'Bad release']
 
 /** The faults of a service, or of one of its named operations. */
@@ -38,23 +48,24 @@ function serviceActs(node: OperationNode, replicaActs: Acts): Acts {
   const isNamed = node.name !== undefined
   const target: FaultTarget = { service: node.service, ...(isNamed && { operation: node.index }) }
   const title = operationTitle(node)
+  const extent: Record<string, typeof affectedReplicas> = isNamed ? {} : { replicas: affectedReplicas }
   const noun = isNamed ? 'operation' : 'service'
   return {
     slow: act('faults', 'Slow down', `Multiplies the service time of new requests until the ${noun} recovers.`, {
       icon: 'snail',
       key: '',
       flag: `${title} {factor}× slower`,
-      args: faultArgument('slow', 10),
+      args: { ...faultArgument('slow', 10), ...extent },
       endedBy: `${node.key}.recover`,
-      event: ({ factor }) => ({ type: 'slow', ...target, factor: factor! }),
+      event: ({ factor, replicas }) => ({ type: 'slow', ...target, factor: factor!, ...(replicas && { replicas }) }),
     }),
     errors: act('faults', 'Inject errors', `Makes a percentage of requests fail until the ${noun} recovers.`, {
       icon: 'triangle-alert',
       key: '',
       flag: `${title} {rate} errors`,
-      args: faultArgument('errors', 0.5),
+      args: { ...faultArgument('errors', 0.5), ...extent },
       endedBy: `${node.key}.recover`,
-      event: ({ rate }) => ({ type: 'errors', ...target, rate: rate! }),
+      event: ({ rate, replicas }) => ({ type: 'errors', ...target, rate: rate!, ...(replicas && { replicas }) }),
     }),
     ...replicaActs,
     recover: act('faults', 'Recover', `Ends the faults of this ${noun}. Queued requests and retries remain.`, {
@@ -162,11 +173,11 @@ export function createActs(system: System): Acts {
   }
 }
 
-function planFault({ at, for: duration, kind, targets, value }: FaultSpec): readonly PlannedAct[] {
+function planFault({ at, for: duration, kind, replicas, targets, value }: FaultSpec): readonly PlannedAct[] {
   const argument = argumentNames[kind]
   const fault = (recoverable as readonly string[]).indexOf(kind)
   return (targets.length > 0 ? targets.map((target) => `${target}.`) : ['']).flatMap((prefix) => {
-    const start = { at, do: prefix + kind, ...(argument && { with: { [argument]: value } }) }
+    const start = { at, do: prefix + kind, ...(argument && { with: { [argument]: value, ...(replicas && { replicas }) } }) }
     if (duration === undefined) return [start]
     const end =
       fault > 0

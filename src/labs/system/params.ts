@@ -13,7 +13,7 @@ import type { Amount } from './spec/types.ts'
 /** The parser keeps six decimal places. */
 const PRECISION = 1e-6
 /** A slider reaches at least this far, and at least ten times the declared value. */
-const sliderMaxima = { integer: 100, number: 10, duration: 10_000, ratio: 1, rate: 1000 } as const
+const sliderMaxima = { integer: 100, number: 10, duration: 10_000, ratio: 1, rate: 1000, size: 10 } as const
 
 type Range = Pick<NumberParam, 'unit' | 'min' | 'max' | 'step' | 'scale' | 'limits' | 'valueNames'>
 

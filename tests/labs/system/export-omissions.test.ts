@@ -16,7 +16,7 @@ services:
     rateLimit: { rate: 400 }
     calls:
       api: { ${policy}, breaker: { profile: resilience4j, minimumCalls: 40 }, cache: { ttl: 1s } }
-      db: { timeout: 1s, breaker: { profile: polly } }
+      db: { timeout: 1s, outlierDetection: {}, breaker: { profile: polly } }
       mail: { breaker: { profile: gobreaker } }
       search: { breaker: { profile: resilience4j, window: 20s } }
   api:
@@ -33,6 +33,7 @@ services:
     terminationGracePeriod: 40s
     autoscaler: { min: 2, max: 8, metricDelay: 15s }
     startupProbe: {}
+    memory: { limit: 1Gi, perRequest: 2Mi }
     readinessProbe: {}
     livenessProbe: {}
     rollingUpdate: {}

@@ -143,12 +143,48 @@ const operations: Concept = perService(
   if (values[0]!.isRequested) all.at(-1)!.calls['back'] = { to: 's0', operation: 'leaf', timeout: '200ms' }
 })
 
+const controllerDelays: Concept = perService(
+  optional({
+    startupProbe: fc.constantFrom<unknown>(false, { period: '1s', failureThreshold: 1 }, { period: '1s' }),
+    readinessProbe: fc.constant({ period: '1s', failureThreshold: 1 }),
+    endpointDelay: time(1500),
+    preStop: time(1000),
+    terminationGracePeriod: time(2000),
+    autoscaler: fc.record({ max: fc.constant(4), period: fc.constant('1s'), metricDelay: time(2500) }),
+  }),
+).map((values) => ({ services }) => {
+  for (const [i, each] of Object.values(services).entries()) Object.assign(each, values[i])
+})
+
+const outlierDetection: Concept = perService(
+  fc.option(
+    fc.record({
+      consecutiveErrors: int(1, 3),
+      interval: time(1000, 100),
+      baseEjectionTime: time(1000, 1),
+      maxEjectionPercent: fc.constantFrom(0.5, 1),
+      panicThreshold: fc.constantFrom(0, 0.5),
+    }),
+  ),
+).map((values) => ({ services, traffic }) => {
+  const clients = [...traffic, ...Object.values(services).flatMap(({ calls }) => Object.values(calls))]
+  for (const [i, each] of clients.entries()) if (values[i % MAX_SERVICES]) each['outlierDetection'] = values[i % MAX_SERVICES]
+})
+
+const memory: Concept = perService(fc.option(int(2, 15), { freq: 2 })).map((limits) => ({ services }) => {
+  for (const [i, each] of Object.values(services).entries())
+    if (limits[i]) each['memory'] = { limit: `${limits[i]}Mi`, perRequest: '1Mi' }
+})
+
 /** Applied in this order. */
 const concepts: readonly Concept[] = [
   // One line per concept.
   pools,
   caches,
   operations,
+  controllerDelays,
+  outlierDetection,
+  memory,
 ]
 
 export const conceptSystems: fc.Arbitrary<Draft> = fc.tuple(drafts, fc.tuple(...concepts)).map(([base, additions]) => {

@@ -18,7 +18,7 @@ services:
     calls:
       b: { timeout: 1s, retry: {}, breaker: {} }
       c: { timeout: 1s, cache: { ttl: 5s, warm: true } }
-      d: { timeout: 1s, retry: { budget: 10% } }
+      d: { timeout: 1s, retry: { budget: 10% }, outlierDetection: {} }
   b: { workers: 8, queue: 200, readinessProbe: {}, calls: { d: { timeout: 1s } } }
   c: { workers: 8, queue: 200, livenessProbe: {}, calls: { d: { timeout: 1s, breaker: {} } } }
   d: { workers: 8, queue: 200 }

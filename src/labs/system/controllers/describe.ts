@@ -18,6 +18,8 @@ export function describeControlStep(step: ControlStep): string {
       return `Up to ${formatCount(step.replicas, 'instances')} crashed`
     case 'release':
       return step.errorRate > 0 || step.failsReadiness ? 'A bad release was deployed' : 'A new version was deployed'
+    case 'outOfMemory':
+      return `Container ${step.pod} exceeded its memory limit and was killed (OOMKilled)`
     case 'restart':
       return `The restart of container ${step.pod} was due`
     case 'listening':

@@ -10,7 +10,7 @@ import {
   replicaOf,
   startProcess,
 } from './pods.ts'
-import { drainPod, stopContainer } from './termination.ts'
+import { drainPod, killOutOfMemory, stopContainer } from './termination.ts'
 import type { Control, ControlStep } from './workload.ts'
 
 type PodStep = Extract<ControlStep, { readonly pod: number }>
@@ -34,7 +34,7 @@ function handlePodStep(control: Control, step: PodStep): void {
   const pod = control.workload.pods[step.slot]
   if (pod?.id !== step.pod) return
   const { phase } = replicaOf(control, pod)
-  if (phase === 'terminating' && step.kind !== 'drain') return
+  if (phase === 'terminating' && step.kind !== 'drain' && step.kind !== 'outOfMemory') return
   switch (step.kind) {
     case 'drain':
       drainPod(control, pod, step.deadline)
@@ -42,6 +42,9 @@ function handlePodStep(control: Control, step: PodStep): void {
     case 'stop':
       if (phase !== 'crashed' && step.generation === pod.container.generation)
         stopContainer(control, pod, step.deadline)
+      break
+    case 'outOfMemory':
+      if (phase !== 'crashed' && step.generation === pod.container.generation) killOutOfMemory(control, pod)
       break
     case 'restart':
       startProcess(control, pod)
@@ -68,7 +71,7 @@ export function handleControlStep(control: Control, step: ControlStep): void {
     const { endpoints } = control.pool
     handlePodStep(control, step)
     // Most pod steps are probes that change nothing, and a reconcile pass visits every pod.
-    const freedSlot = step.kind === 'drain' && control.workload.pods[step.slot] === undefined
+    const freedSlot = (step.kind === 'drain' || step.kind === 'outOfMemory') && control.workload.pods[step.slot] === undefined
     if (!freedSlot && !(isRolling(control.workload.rollout) && endpoints !== control.pool.endpoints)) return
   } else if (step.kind === 'autoscale') autoscale(control, control.config.autoscaler!)
   else if (step.kind === 'scrape') scrape(control, control.config.autoscaler!)

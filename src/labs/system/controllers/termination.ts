@@ -59,3 +59,11 @@ export function stopContainer(control: Control, pod: Pod, deadline: Millis): voi
   if (due === undefined) exitProcess(control, pod)
   else control.schedule(due, { kind: 'stop', slot, pod: id, generation: container.generation, deadline })
 }
+
+/** The kernel kills a process above its memory limit without a grace period. A pod that was being deleted is not restarted. */
+export function killOutOfMemory(control: Control, pod: Pod): void {
+  control.workload.oomKills += 1
+  control.workload.outOfMemoryAt = control.now
+  if (replicaOf(control, pod).phase === 'terminating') drainPod(control, pod, control.now)
+  else exitProcess(control, pod)
+}

@@ -58,6 +58,9 @@ export interface Workload {
   podsCreated: number
   restarts: number
   probeFailures: number
+  oomKills: number
+  /** When a replica last exceeded its memory limit, or NaN. */
+  outOfMemoryAt: Millis
 }
 
 /** The current settings of one service's controllers. */
@@ -94,7 +97,7 @@ export type ControlStep =
   | { readonly kind: 'crash'; readonly replicas: number }
   | { readonly kind: 'release'; readonly errorRate: number; readonly failsReadiness: boolean }
   | ({ readonly kind: 'restart' } & PodRef)
-  | ({ readonly kind: 'listening'; readonly generation: number } & PodRef)
+  | ({ readonly kind: 'listening' | 'outOfMemory'; readonly generation: number } & PodRef)
   | ({ readonly kind: 'drain'; readonly deadline: Millis } & PodRef)
   | ({ readonly kind: 'stop'; readonly deadline: Millis; readonly generation: number } & PodRef)
   | ({ readonly kind: 'probeDue'; readonly probe: HealthProbe } & PodRef)
@@ -138,6 +141,8 @@ export function createWorkload(slots: number, replicas: number): Workload {
     podsCreated: 0,
     restarts: 0,
     probeFailures: 0,
+    oomKills: 0,
+    outOfMemoryAt: NaN,
   }
 }
 

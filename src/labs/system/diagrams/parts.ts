@@ -1,3 +1,4 @@
+import { ejectionMachine } from '../mechanisms/outlier-detection/machine.ts'
 import { formatDuration } from '../../../base/units.ts'
 import { hpaFlow } from '../../../engines/autoscaling/hpa-flow.ts'
 import { codelMachine } from '../../../engines/backpressure/codel-machine.ts'
@@ -55,9 +56,10 @@ const serviceDiagrams = ({ title }: ServiceNode, { autoscaler, loadShedding }: S
 const isReplicated = (service: ServiceSpec | undefined): boolean =>
   service !== undefined && (service.replicas > 1 || service.autoscaler !== undefined)
 
-const edgeDiagrams = ({ title }: Edge, { breaker, cache }: Partial<CallSpec>, caller: ServiceSpec | undefined) => ({
+const edgeDiagrams = ({ title }: Edge, { breaker, cache, outlierDetection }: Partial<CallSpec>, caller: ServiceSpec | undefined) => ({
   call: bindDiagram(callMachine, title),
   breaker: breaker && bindDiagram(breakerMachine, isReplicated(caller) ? `${title}, in one replica` : title),
+  outliers: outlierDetection && bindDiagram(ejectionMachine, isReplicated(caller) ? `${title}, in one caller` : title),
   cache: cache && bindDiagram(entryMachine, title, { quiet: true }),
 })
 

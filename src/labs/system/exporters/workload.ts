@@ -37,7 +37,7 @@ const assumedStartupProbe = (startupTime: Millis): ProbeConfig => ({
   failureThreshold: Math.max(10, Math.ceil((2 * startupTime) / 1000)),
 })
 
-const formatCpu = (cores: number): string => `{ cpu: ${Math.ceil(Number(formatDecimal(1000 * cores)))}m }`
+const formatCpu = (cores: number): string => `cpu: ${Math.ceil(Number(formatDecimal(1000 * cores)))}m`
 
 function deploymentText(workload: Workload, name = ''): string {
   const { guessed, service } = workload
@@ -46,7 +46,12 @@ function deploymentText(workload: Workload, name = ''): string {
   const startupTime = guessed.includes('startupTime') ? 0 : service.startupTime
   const cores = coresOf(workload)
   const request = service.cpuRequest ?? cores
-  const limits = cores === undefined ? '' : `, limits: ${formatCpu(cores)}`
+  const memory = service.memory && `memory: ${Math.ceil(service.memory.limit)}Mi`
+  const limits = applicable(cores !== undefined && formatCpu(cores), memory)
+  const resources = applicable(
+    request !== undefined && `requests: { ${formatCpu(request)} }`,
+    limits.length > 0 && `limits: { ${limits.join(', ')} }`,
+  )
   return exportDeployment({
     name: kubernetesName(name),
     probes: {
@@ -74,7 +79,7 @@ function deploymentText(workload: Workload, name = ''): string {
     ),
     containerLines: applicable(
       '# Replace the image, and the paths and ports of any probes, with your own.',
-      request !== undefined && `resources: { requests: ${formatCpu(request)}${limits} }`,
+      resources.length > 0 && `resources: { ${resources.join(', ')} }`,
       preStop !== undefined &&
         preStop > 0 &&
         `lifecycle: { preStop: { sleep: { seconds: ${Math.ceil(preStop / 1000)} } } }`,
@@ -128,6 +133,7 @@ function listExpressed({ guessed, service }: Workload, format: string): readonly
   return [
     ...guessable.filter((key) => !guessed.includes(key) && !isLeftOut[key]),
     'cpuRequest',
+    'memory.limit',
     'preStop',
     'terminationGracePeriod',
     'rollingUpdate',

@@ -1,8 +1,10 @@
+import { mapClusters } from '../../../formats/config/cluster.ts'
+import { readOutlierDetection } from '../mechanisms/outlier-detection/importer.ts'
 import { formatDuration } from '../../../base/units.ts'
 import type { ImportFailure } from '../../../contract/lesson.ts'
 import { findBreakers } from '../../../formats/config/breakers.ts'
 import { selectByName } from '../../../formats/config/choose.ts'
-import { noticeIf, readFirst } from '../../../formats/config/config.ts'
+import { noticeIf, type ReadFailure, readFirst } from '../../../formats/config/config.ts'
 import { readObjects } from '../../../formats/config/kubernetes.ts'
 import { type RateLimit, sustainedRate } from '../../../formats/config/limits/limit.ts'
 import { readRateLimits } from '../../../formats/config/limits/read.ts'
@@ -110,23 +112,33 @@ function mapPolicy(policy: CallPolicy): Mechanisms {
   }
 }
 
-/** Reads a circuit breaker, timeouts and retries for a call. Throws `SettingError`. */
-export async function readCallMechanisms(text: string, wanted?: string): Promise<Mechanisms | ImportFailure> {
-  const missing = 'No timeout, retry policy or circuit breaker was found. For a rate limit or HPA, select a service.'
-  const firstBreaker = await readFirst(text, findBreakers, missing)
-  const firstPolicy = await readCallPolicy(text)
-  const names = [
-    ...new Set([firstBreaker, firstPolicy].flatMap((read) => ('failed' in read ? [] : (read.names ?? [])))),
-  ]
-  if ('failed' in firstBreaker && 'failed' in firstPolicy) return firstPolicy.unrecognized ? firstBreaker : firstPolicy
-  const name = wanted ?? names[0]
-  const breaker = await readFirst(text, findBreakers, missing, name)
+const NO_CALL_MECHANISM =
+  'No timeout, retry policy, circuit breaker or outlier detection was found. For a rate limit or HPA, select a service.'
+
+/** Reads each kind of mechanism from the entry `name`, or from the first entry that has it. */
+async function readCallParts(text: string, name?: string): Promise<readonly (Mechanisms | ReadFailure)[]> {
   const policy = await readCallPolicy(text, name)
-  if ('failed' in breaker && 'failed' in policy) return 'failed' in firstBreaker ? policy : breaker
-  const parts = [
-    ...('failed' in policy ? [] : [mapPolicy(policy)]),
-    ...('failed' in breaker ? [] : [mapBreaker(breaker)]),
+  const breaker = await readFirst(text, findBreakers, NO_CALL_MECHANISM, name)
+  const outliers = await readFirst(text, (config) => mapClusters(config, readOutlierDetection), NO_CALL_MECHANISM, name)
+  return [
+    'failed' in policy ? policy : { ...mapPolicy(policy), names: policy.names },
+    'failed' in breaker ? breaker : { ...mapBreaker(breaker), names: breaker.names },
+    outliers,
   ]
+}
+
+const isRead = (part: Mechanisms | ReadFailure): part is Mechanisms => !('failed' in part)
+
+/** Reads timeouts, retries, a circuit breaker and outlier detection for a call. Throws `SettingError`. */
+export async function readCallMechanisms(text: string, wanted?: string): Promise<Mechanisms | ImportFailure> {
+  const first = await readCallParts(text)
+  const [policy, breaker, outliers] = first
+  const found = [breaker!, policy!, outliers!].filter(isRead)
+  if (found.length === 0) return first.find((part) => !isRead(part) && !part.unrecognized) ?? breaker!
+  const names = [...new Set(found.flatMap((part) => part.names ?? []))]
+  const chosen = await readCallParts(text, wanted ?? names[0])
+  const parts = chosen.filter(isRead)
+  if (parts.length === 0) return chosen[first.indexOf(found[0]!)]!
   return {
     settings: Object.fromEntries(parts.flatMap(({ settings }) => Object.entries(settings))),
     notices: parts.flatMap(({ notices }) => notices),

@@ -126,6 +126,8 @@ function readCpu(container: unknown, manifest: ManifestReader): Cpu {
   const [limit, request] = ['limits', 'requests'].map(
     (key) => manifest.open(fieldOf(container, 'resources', key), `resources.${key}`).quantity('cpu') || undefined,
   )
+  if (fieldOf(container, 'resources', 'limits', 'memory') !== undefined)
+    manifest.addNotice('A manifest does not say how much memory a request needs. To simulate the limit, add “memory”.')
   if (request && !limit)
     manifest.addNotice('There is no CPU limit, so the CPU is unlimited. The CPU request matters only to an HPA.')
   return { cores: limit, request: request ?? limit }

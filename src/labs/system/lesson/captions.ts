@@ -89,6 +89,8 @@ export function describeEvent({ edges, operations }: Topology, event: SystemEven
       return `${service}: Replica ${event.slot + 1} checked its idle connections`
     case 'breakerTimer':
       return `${edge}: The circuit breaker’s timer fired`
+    case 'outlierSweep':
+      return `${edge}: Outlier detection looked for expired ejections`
     case 'cpu':
       return `${service}: The CPU of replica ${event.slot + 1} ran its threads`
     case 'control':

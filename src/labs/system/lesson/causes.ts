@@ -1,3 +1,4 @@
+import { describeExtent } from '../model/partial-faults.ts'
 import { formatCount, formatDuration, formatNumber, formatPercent, formatQuantity } from '../../../base/units.ts'
 import { currentRelease, isDefective, isRolling } from '../controllers/deployment.ts'
 import { countReplicas, isServing } from '../controllers/pool.ts'
@@ -50,6 +51,7 @@ function explainLostReplicas({ last, plan, world }: Observed, service: number): 
     [last(pods.livenessKills), ', because failed liveness probes caused restarts'],
     [last(pods.startupKills), ', because failed startup probes caused restarts'],
     [areRunning ? last(pods.unreadies) : NaN, ', because readiness probes failed'],
+    [workload.outOfMemoryAt, ', because of the memory limit'],
     [last(pods.crashes), ', because of a crash'],
   )
 }
@@ -134,8 +136,10 @@ function describeErrors({ plan, world }: Observed, service: number, operation = 
   const own = world.operations[operation]?.injectedErrorRate ?? 0
   const rate =
     injectedErrorRate || own || (isDefective(currentRelease(workload)) ? 0 : plan.operations[operation]!.errorRate)
+  const state = world.services[service]!
+  const extent = injectedErrorRate > 0 ? describeExtent(state, state.failingPods) : ''
   const problem = rate > 0 ? `fails ${formatQuantity(rate, 'share')} of its requests` : 'has a bad release'
-  return `Service ${operationName(plan, injectedErrorRate > 0 || rate === 0 ? service : operation)} ${problem}.`
+  return `Service ${operationName(plan, injectedErrorRate > 0 || rate === 0 ? service : operation)} ${problem}${extent}.`
 }
 
 function describeUnready(run: Observed, service: number): string | undefined {
@@ -192,7 +196,8 @@ function describeService(run: Observed, service: number): string | undefined {
   if (problem) return problem
   const unready = describeUnready(run, service)
   if (unready) return describeScaleUp(run, service) ?? unready
-  if (slowdown > 1) return `${subject} is ${formatNumber(slowdown)}× slower than usual.`
+  const extent = describeExtent(world.services[service]!, world.services[service]!.slowedPods)
+  if (slowdown > 1) return `${subject} is ${formatNumber(slowdown)}× slower than usual${extent}.`
   if (injectedErrorRate > 0 || isDefective(currentRelease(workload))) return describeErrors(run, service)
   const slowed = findFaultyOperation(world, plan, service, 'slow')
   if (slowed)

@@ -1,3 +1,5 @@
+import { memoryFormat } from './memory/format.ts'
+import { outlierFormat } from './outlier-detection/format.ts'
 import type { Section } from '../spec/field.ts'
 import type { Mapping, SpecReader } from '../spec/reader.ts'
 import type { Finding } from '../spec/warnings/finding.ts'
@@ -13,17 +15,19 @@ import { sheddingFormat } from './shedding/format.ts'
 
 // The mechanisms by their YAML keys, in the order of the forms and the reference.
 
-export const trafficFormats = { retry: retryFormat }
+export const trafficFormats = { retry: retryFormat, outlierDetection: outlierFormat }
 
 export const callFormats = {
   retry: retryFormat,
   breaker: breakerFormat,
   cache: cacheFormat,
+  outlierDetection: outlierFormat,
 }
 
 export const serviceFormats = {
   rateLimit: rateLimitFormat,
   loadShedding: sheddingFormat,
+  memory: memoryFormat,
   autoscaler: autoscalerFormat,
   startupProbe: startupFormat,
   readinessProbe: readinessFormat,

@@ -1,3 +1,5 @@
+import { memory } from './memory/index.ts'
+import { outlierDetection } from './outlier-detection/index.ts'
 import { type Edge, edgeSpec, type ServiceNode } from '../model/topology.ts'
 import type { SystemSpec } from '../spec/types.ts'
 import { autoscaler } from './autoscaler/index.ts'
@@ -25,6 +27,7 @@ export const serviceMechanisms: readonly ServiceMechanism[] = [
   connectionLimit,
   connectionPools,
   replicas,
+  memory,
   autoscaler,
   healthProbes,
   termination,
@@ -34,6 +37,7 @@ export const serviceMechanisms: readonly ServiceMechanism[] = [
 export const edgeMechanisms: readonly EdgeMechanism[] = [
   // Calls and traffic sources.
   retry,
+  outlierDetection,
   callConnection,
   // Calls only.
   breaker,

@@ -1,3 +1,4 @@
+import { listSelectable, reportToOutliers } from '../mechanisms/outlier-detection/policy.ts'
 import { addRow } from '../../../base/table.ts'
 import type { Millis } from '../../../base/units.ts'
 import { recordRequest } from '../../../engines/retry-budget.ts'
@@ -193,9 +194,10 @@ function sendAttempt(
   const caller = world.logicalCalls.caller[call]!
   const attempt = world.logicalCalls.attempt[call]!
   const request = calls.request[caller]!
-  const endpoints = world.services[edge.to]!.pool.routed
+  const endpoints = listSelectable(world, client, edge, ctx)
   if (endpoints.length === 0) {
-    ctx.because(world.services[edge.to]!.lostReplicaBy)
+    const { lostReplicaBy, pool } = world.services[edge.to]!
+    ctx.because(pool.routed.length > 0 ? client.outliers!.ejectedBy : lostReplicaBy)
     failUnsent(world, call, edge, edge.parts.call.noReplica, 0, ctx)
     return
   }
@@ -207,6 +209,7 @@ function sendAttempt(
   const target = pickReplica(client, edge, targets, ctx)
   if (edge.countsConnections && !connect(world, call, edge, target, ctx)) {
     if (isLoadAware(edge)) releaseReplica(client, edge, target, 0, ctx.now)
+    if (edge.outliers) reportToOutliers(world, client, edge, target, true, ctx)
     failUnsent(world, call, edge, edge.parts.call.reset, 0, ctx)
     return
   }
@@ -274,6 +277,12 @@ export function completeAttempt(world: SystemWorld, row: number, outcome: Outcom
   const admitted = world.logicalCalls.breakerGeneration[call]!
   const client = clientOf(world, edge, caller, ctx)
   const took = releaseAttempt(world, row, edge, client, outcome !== TIMEOUT && outcome !== CONNECTION_ERROR, ctx)
+  // Only the rate limit rejects a request before it is admitted.
+  const isLimited = outcome === REFUSED && calls.admittedAt[row]! < 0
+  if (edge.outliers) {
+    const target = calls.service[row]! - ctx.plan.services[edge.to]!.firstSlot
+    reportToOutliers(world, client, edge, target, outcome !== OK && !isLimited, ctx)
+  }
   if (outcome === OK) {
     state.total.succeeded += 1
     state.total.latency += took
@@ -292,8 +301,7 @@ export function completeAttempt(world: SystemWorld, row: number, outcome: Outcom
     if (edge.cancelOnTimeout) ctx.kit.cancel(world, row, ctx)
   }
   ctx.recordStep(outcome === TIMEOUT ? parts.timesOut : parts.fails, row, request, attempt, took)
-  // Only the rate limit rejects a request before it is admitted.
-  const isClientError = !edge.failsOnRateLimit && outcome === REFUSED && calls.admittedAt[row]! < 0
+  const isClientError = !edge.failsOnRateLimit && isLimited
   reportToBreaker(client, edge, admitted, isClientError ? 'ignored' : 'failure', took, ctx)
   if (isClientError) {
     ctx.recordStep(parts.rateLimited, caller, request, attempt)

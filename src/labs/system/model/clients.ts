@@ -19,6 +19,7 @@ function createClient(world: SystemWorld, edge: EdgePlan, slot: number, ctx: Sys
     // As in Envoy and gRPC, processes start at different replicas, or they would all select the same one at a time.
     position: slot === 0 ? 0 : ctx.edgeRandom[edge.index]!.balancer.below(1 << 20),
     peers: [],
+    outliers: undefined,
   }
   while (clients.length <= slot) clients.push(undefined)
   clients[slot] = client

@@ -1,3 +1,4 @@
+import type { SweepEvent } from '../mechanisms/outlier-detection/state.ts'
 import type { CallEvent } from '../../../kits/requests/hooks.ts'
 import type { ControlStep } from '../controllers/workload.ts'
 
@@ -40,8 +41,8 @@ export interface FaultTarget {
 
 /** The event of an act. */
 export type FaultEvent =
-  | ({ readonly type: 'slow'; readonly factor: number } & FaultTarget)
-  | ({ readonly type: 'errors'; readonly rate: number } & FaultTarget)
+  | ({ readonly type: 'slow'; readonly factor: number; readonly replicas?: number } & FaultTarget)
+  | ({ readonly type: 'errors'; readonly rate: number; readonly replicas?: number } & FaultTarget)
   | ({ readonly type: 'recover'; readonly fault: (typeof recoverable)[number] } & FaultTarget)
   | { readonly type: 'cut' | 'restore' | 'flush'; readonly edge: number }
   /** `edge` limits it to one traffic source. */
@@ -50,6 +51,7 @@ export type FaultEvent =
 export type SystemEvent =
   | AttemptEvent
   | RetryEvent
+  | SweepEvent
   | WaitEvent
   | FaultEvent
   /** A client request arrives. `generation` is the source's, which changes with its rate. */

@@ -1,3 +1,4 @@
+import { selectPods } from './partial-faults.ts'
 import type { Handlers } from '../../../kits/events.ts'
 import { recoverWorkload } from '../controllers/index.ts'
 import { flushCache } from '../mechanisms/cache/policy.ts'
@@ -20,11 +21,15 @@ export const faultHandlers: Handlers<SystemWorld, FaultEvent, SystemContext> = {
     const state = targetOf(world, event)
     state.slowdown = event.factor
     state.slowedBy = ctx.number
+    const service = world.services[event.service]!
+    if (state === service) service.slowedPods = selectPods(service, event.replicas)
   },
   errors(world, event, ctx) {
     const state = targetOf(world, event)
     state.injectedErrorRate = event.rate
     state.errorsBy = ctx.number
+    const service = world.services[event.service]!
+    if (state === service) service.failingPods = selectPods(service, event.replicas)
   },
   recover(world, event, ctx) {
     const { fault, operation, service } = event

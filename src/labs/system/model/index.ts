@@ -1,3 +1,4 @@
+import { sweepOutliers } from '../mechanisms/outlier-detection/policy.ts'
 import type { ParamValues } from '../../../contract/param.ts'
 import { createDispatcher } from '../../../kits/events.ts'
 import { CallKit } from '../../../kits/requests/call-kit.ts'
@@ -72,6 +73,7 @@ const dispatch = createDispatcher<SystemWorld, SystemEvent, SystemContext>({
   poolTimer: (world, { pool, slot }, ctx) => runPoolTimer(world, ctx.plan.pools[pool]!, slot, ctx),
   cpu: (world, { service, slot }, ctx) => finishCpuWork(world, ctx.plan.services[service]!, slot, ctx),
   breakerTimer: (world, { edge, slot }, ctx) => runBreakerTimer(world.edges[edge]!, slot, ctx.plan.edges[edge]!, ctx),
+  outlierSweep: sweepOutliers,
   control: (world, { service, step }, ctx) => runControlStep(world, service, step, ctx),
   measure: (world, _, ctx) => measure(world, ctx),
 })

@@ -1,3 +1,4 @@
+import { type OutlierPlan, planOutliers } from '../mechanisms/outlier-detection/state.ts'
 import type { Millis } from '../../../base/units.ts'
 import type { BackoffConfig } from '../../../engines/backoff.ts'
 import type { BalanceConfig } from '../../../engines/balance.ts'
@@ -50,6 +51,7 @@ export interface EdgePlan extends Edge {
   readonly backoff: BackoffConfig
   readonly budget: RetryBudgetPolicy
   readonly balancer: BalanceConfig
+  readonly outliers: OutlierPlan | undefined
   readonly breaker: BreakerConfig | undefined
   readonly pool: PoolPlan | undefined
   /** Whether its attempts take a connection that is counted, from a pool or of their own. */
@@ -144,6 +146,7 @@ function planEdge(
     budget:
       retry?.budget === undefined ? retryBudgetPolicies.none : { ...retryBudgetPolicies.sre, ratio: retry.budget },
     balancer: { balance: algorithms[spec.balancer], choices: 2 },
+    outliers: spec.outlierDetection && planOutliers(spec.outlierDetection),
     breaker: breaker && planBreaker(breaker),
     pool: pools.find(({ from, to }) => from === edge.from && to === edge.to),
     countsConnections: services[edge.to]!.countsConnections,

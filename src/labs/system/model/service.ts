@@ -1,3 +1,5 @@
+import { injectedErrorsIn, slowdownIn } from './partial-faults.ts'
+import { checkMemory } from '../mechanisms/memory/policy.ts'
 import type { Millis } from '../../../base/units.ts'
 import { CONNECTION_ERROR, OK, type Outcome, REFUSED, SERVER_ERROR } from '../../../kits/faults.ts'
 import { HOLDING_WORKER, type Phase, PROCESSING, QUEUED } from '../../../kits/requests/calls.ts'
@@ -61,6 +63,7 @@ export function enqueueRequest(world: SystemWorld, row: number, ctx: SystemConte
   world.services[service.index]!.queued += 1
   calls.queued[row] = 1
   ctx.recordStep(service.parts.request.queues, row, calls.request[row]!, services.waiting[calls.service[row]!])
+  if (service.spec.memory) checkMemory(world, service, calls.service[row]! - service.firstSlot, 0, ctx)
 }
 
 /** Gives a request to a worker and returns its processing time, which is not known yet if it shares a core. */
@@ -77,15 +80,17 @@ export function startProcessing(world: SystemWorld, row: number, ctx: SystemCont
     ctx.recordStep(parts.dequeues, row, calls.request[row]!, now - calls.admittedAt[row]!)
   } else ctx.recordStep(parts.starts, row, calls.request[row]!)
   if (services.busy[index]! >= service.workers) world.violations.workers += 1
+  if (service.spec.memory && calls.queued[row] === 0) checkMemory(world, service, index - service.firstSlot, 1, ctx)
   state.processing += 1
   addToMeter(world.workerMeter, index, 1, now)
-  ctx.because(state.slowedBy)
+  const slowdown = slowdownIn(state, index - service.firstSlot)
+  if (slowdown === state.slowdown) ctx.because(state.slowedBy)
   const operation = ctx.plan.operations[calls.operation[row]!]!
   const own = world.operations[operation.index]
   const isProbe = calls.kind[row] === PROBE
   let time = isProbe
     ? probeCpuTime(service, operation)
-    : drawServiceTime(operation.timing, ctx.serviceRandom[service.index]!.work) * state.slowdown
+    : drawServiceTime(operation.timing, ctx.serviceRandom[service.index]!.work) * slowdown
   if (own) {
     own.busy += 1
     time *= own.slowdown
@@ -117,12 +122,14 @@ export function finishProcessing(world: SystemWorld, row: number, ctx: SystemCon
   const own = world.operations[operation.index]
   stopProcessing(world, service, row, ctx.now)
   state.calling += 1
-  const defectRate = state.workload.pods[calls.service[row]! - service.firstSlot]!.release.errorRate
-  let successRate = (1 - operation.errorRate) * (1 - state.injectedErrorRate) * (1 - defectRate)
+  const slot = calls.service[row]! - service.firstSlot
+  const injectedRate = injectedErrorsIn(state, slot)
+  const defectRate = state.workload.pods[slot]!.release.errorRate
+  let successRate = (1 - operation.errorRate) * (1 - injectedRate) * (1 - defectRate)
   if (own) successRate *= 1 - own.injectedErrorRate
   const canFail = successRate < 1 && calls.kind[row] !== PROBE
   if (canFail && !ctx.serviceRandom[service.index]!.errors.bernoulli(successRate)) {
-    ctx.because(state.errorsBy)
+    if (injectedRate === state.injectedErrorRate) ctx.because(state.errorsBy)
     if (own) ctx.because(own.errorsBy)
     if (defectRate > 0) ctx.because(state.releasedBy)
     ctx.kit.respond(world, row, SERVER_ERROR, ctx)

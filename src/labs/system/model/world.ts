@@ -1,3 +1,4 @@
+import type { Outliers } from '../mechanisms/outlier-detection/state.ts'
 import { type Table, table } from '../../../base/table.ts'
 import type { Millis } from '../../../base/units.ts'
 import type { Codel } from '../../../engines/backpressure/codel.ts'
@@ -57,6 +58,9 @@ export interface ServiceState extends Measured {
   slowedBy: number
   injectedErrorRate: number
   errorsBy: number
+  /** The ids of the pods that each fault affects, if it does not affect all. */
+  slowedPods: readonly number[] | undefined
+  failingPods: readonly number[] | undefined
   /** Numbers of the events that started the last release and that last took a replica out of rotation. */
   releasedBy: number
   lostReplicaBy: number
@@ -86,6 +90,7 @@ export interface ClientState extends BreakerState {
   position: number
   /** What a load-aware balancer knows about the called service, by slot. Created on first use. */
   readonly peers: Peer[]
+  outliers: Outliers | undefined
 }
 
 export interface EdgeState extends Measured {
@@ -114,6 +119,8 @@ export interface EdgeState extends Measured {
   timeouts: number
   /** Attempts that were not sent, for example because the breaker was open. */
   rejected: number
+  /** By outlier detection, over all callers. */
+  ejections: number
   cacheHits: number
   cacheMisses: number
   /** Misses that shared the result of another call. */
@@ -167,6 +174,8 @@ const createService = ({ countsConnections, limiter, slots, spec }: ServicePlan,
   slowedBy: 0,
   injectedErrorRate: 0,
   errorsBy: 0,
+  slowedPods: undefined,
+  failingPods: undefined,
   releasedBy: 0,
   lostReplicaBy: 0,
   probing: 0,
@@ -199,6 +208,7 @@ const createEdge = ({ cache, lookups }: EdgePlan): EdgeState => ({
   retries: 0,
   timeouts: 0,
   rejected: 0,
+  ejections: 0,
   cacheHits: 0,
   cacheMisses: 0,
   coalesced: 0,

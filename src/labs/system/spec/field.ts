@@ -19,8 +19,8 @@ interface Common {
 
 /** A field without a default is absent unless it is declared or another field implies it. */
 export interface NumberField extends Common {
-  /** A `duration` needs a unit, a `ratio` accepts `0.25` or `25%`, and a `rate` accepts `200` or `200/s`. */
-  readonly kind: 'integer' | 'number' | 'duration' | 'ratio' | 'rate'
+  /** A `duration` or `size` needs a unit, a `ratio` accepts `0.25` or `25%`, and a `rate` accepts `200` or `200/s`. */
+  readonly kind: 'integer' | 'number' | 'duration' | 'ratio' | 'rate' | 'size'
   readonly unit: Unit
   readonly min: number
   readonly max: number
@@ -86,6 +86,7 @@ export const decimal = numberField('number', { unit: '', min: 0.1, max: 1000, st
 export const duration = numberField('duration', { unit: 'ms', min: 0, max: MAX_DURATION, step: 1 })
 export const ratio = numberField('ratio', { unit: 'share', min: 0, max: 1, step: 0.01 })
 export const rate = numberField('rate', { unit: '/s', min: 0, max: 100_000, step: 1 })
+export const size = numberField('size', { unit: 'MiB', min: 0, max: 1_048_576, step: 1 })
 
 /** Declares a boolean field that is off by default. */
 export const flag = (label: string, help: string, options: Partial<Common> = {}): SwitchField => ({

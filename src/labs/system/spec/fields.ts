@@ -219,6 +219,11 @@ export const faultSection: Section = {
     }),
     slow: decimal('Slowdown', 'Multiplies the service time.', { unit: 'x', min: 1 }),
     errors: ratio('Error rate', 'Makes this percentage of requests fail.'),
+    replicas: integer(
+      'Affected replicas',
+      'Limits `slow` or `errors` to this many of the current replicas. A replica that replaces one of them is healthy.',
+      { unit: 'instances', max: MAX_REPLICAS },
+    ),
     crash: integer('Replicas', 'Crashes this many replicas.', { unit: 'instances', max: MAX_REPLICAS }),
     spike: decimal('Traffic factor', 'Multiplies the rate of the traffic.', { unit: 'x', max: 100 }),
     badRelease: flag('Bad release', 'Releases a faulty version.'),

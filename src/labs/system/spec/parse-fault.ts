@@ -25,7 +25,13 @@ export function readFault(reader: SpecReader, item: Entry, system: Declared): Fa
   if (value === false) reader.report(entry, `${quote(kind)} must be true. Remove the fault to disable it.`)
   if (lasts && (kind === 'flush' || kind === 'deploy'))
     reader.report(lasts, `${quote(kind)} happens once and has no duration. Remove “for”.`)
+  const partial = entries.get('replicas')
+  if (partial && kind !== 'slow' && kind !== 'errors')
+    reader.report(partial, '“replicas” applies only to “slow” and “errors”. To crash two replicas, write “crash: 2”.')
+  else if (partial && entries.has('operation'))
+    reader.report(partial, 'A fault is limited to an “operation” or to some “replicas”. Remove one of the two.')
   const fault = {
+    ...(partial && { replicas: Number(values['replicas']) }),
     at: Number(values['at']),
     ...(lasts && { for: Number(values['for']) }),
     kind,

@@ -27,6 +27,7 @@ export interface ClientSpec {
   readonly rateLimitResponse: 'failure' | 'client-error'
   readonly propagateDeadline: boolean
   readonly retry?: RetrySpec
+  readonly outlierDetection?: OutlierDetectionSpec
   /** The keys, such as `retry.maxBackoff`, that are not declared and follow other settings. */
   readonly derived?: readonly string[]
 }
@@ -70,6 +71,16 @@ export interface BreakerSpec {
   readonly windowCalls?: number
   readonly openWait?: Millis
   readonly probes?: number
+}
+
+export interface OutlierDetectionSpec {
+  readonly consecutiveErrors: number
+  readonly interval: Millis
+  readonly baseEjectionTime: Millis
+  readonly maxEjectionTime: Millis
+  readonly maxEjectionPercent: number
+  readonly alwaysEjectOneHost: boolean
+  readonly panicThreshold: number
 }
 
 export interface CacheSpec {
@@ -118,6 +129,7 @@ export interface ServiceSpec {
   readonly pools?: readonly PoolSpec[]
   readonly rateLimit?: RateLimitSpec
   readonly loadShedding?: LoadSheddingSpec
+  readonly memory?: MemorySpec
   readonly autoscaler?: AutoscalerSpec
   /** Absent means that the other probes wait for exactly `startupTime`, and false that they do not wait. */
   readonly startupProbe?: ProbeSpec | false
@@ -148,6 +160,13 @@ export interface PoolSpec {
 export interface RateLimitSpec {
   readonly rate: number
   readonly burst: number
+}
+
+/** Per replica, in MiB. */
+export interface MemorySpec {
+  readonly limit: number
+  readonly base: number
+  readonly perRequest: number
 }
 
 export interface LoadSheddingSpec {
@@ -205,6 +224,8 @@ export interface FaultSpec {
   readonly targets: readonly string[]
   /** The called service, for `cut` and `flush`. */
   readonly callee?: string
+  /** Limits `slow` or `errors` to this many replicas. */
+  readonly replicas?: number
   /** The factor, error rate or number of replicas. 0 for kinds without a number. */
   readonly value: number
 }

@@ -49,6 +49,7 @@ const expectations: Readonly<Record<NumberField['kind'], string>> = {
   number: 'a number without a unit',
   duration: 'a duration in ms, s, min, h or d, such as 250ms or 1.5s',
   ratio: 'a ratio such as 0.25 or a percentage such as 25%',
+  size: 'an amount of memory, such as 200Ki, 512Mi or 2Gi',
   rate: 'a number per second, or a rate in /s, /min or /h, such as 200 or 600/min',
 }
 
@@ -56,6 +57,8 @@ function readNumber(field: NumberField, raw: unknown): Reading {
   const { kind, max, min, unit } = field
   if (kind === 'duration' && typeof raw === 'number' && raw > 0 && Number.isFinite(raw))
     return { problem: `needs a unit. Write ${raw}ms or ${raw}s.` }
+  if (kind === 'size' && typeof raw === 'number' && raw > 0 && Number.isFinite(raw))
+    return { problem: `needs a unit. Write ${raw}Mi or ${raw}Gi.` }
   const exact = toNumber(kind, raw)
   if (!Number.isFinite(exact) || (kind === 'integer' && !Number.isInteger(exact)))
     return { problem: `must be ${expectations[kind]}, not ${quote(String(raw))}.` }
@@ -74,6 +77,8 @@ function toNumber(kind: NumberField['kind'], raw: unknown): number {
   if (typeof raw === 'number') return kind === 'duration' && raw !== 0 ? NaN : raw
   if (typeof raw !== 'string') return NaN
   if (kind === 'duration') return parseDuration(raw.replace(' ', '')) ?? parseWithUnit(raw, 'ms') ?? NaN
+  // Kubernetes writes 500 MB as 500M.
+  if (kind === 'size') return /[a-z]$/i.test(raw) ? (parseWithUnit(raw.replace(/[kMGT]$/, '$&B'), 'MiB') ?? NaN) : NaN
   if (kind === 'ratio') return withSuffix(raw, '%') / 100
   return kind === 'rate' ? (parseWithUnit(raw.trim().replace(/\s+/g, ' '), '/s') ?? NaN) : NaN
 }

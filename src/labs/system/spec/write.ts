@@ -21,6 +21,7 @@ export function toYamlValue(field: Field, value: FieldValue): Value {
   if (typeof value === 'object') return value.percent ? percentage(value.value) : value.value
   if (typeof value !== 'number' || value === 0) return value
   if (field.kind === 'duration') return value >= 1000 && value % 100 === 0 ? `${value / 1000}s` : `${value}ms`
+  if (field.kind === 'size') return `${value}Mi`
   return field.kind === 'ratio' ? percentage(value) : value
 }
 

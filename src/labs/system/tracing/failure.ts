@@ -39,7 +39,7 @@ export function explainResult(topology: Topology, span: SpanRecord, now: Millis)
     case 'open':
       return unsent(describeOpenBreaker(span))
     case 'noReplica':
-      return unsent(`${callee} had no ready replica`)
+      return unsent(span.reason ?? `${callee} had no ready replica`)
     case 'poolTimeout':
       return prepend(hop(`got no connection from its pool within ${took}`), span.overload)
     case 'sharesFailure':
@@ -105,7 +105,7 @@ export function explainExit(topology: Topology, span: SpanRecord, now: Millis): 
       return prepend(hop(`${callee} rejected it after ${formatDuration(waited)} in its queue.`), overload)
     }
     case 'down':
-      return last(`Replica ${replica} of ${title} was down.`)
+      return last(`Replica ${replica} of ${title} ${span.reason}.`)
     case 'abortedInQueue':
     case 'abortedInProcessing':
     case 'abortedInCalls':

@@ -1,3 +1,5 @@
+import { injectedErrorsIn, slowdownIn } from '../model/partial-faults.ts'
+import { describeRefusal } from '../mechanisms/termination/why.ts'
 import type { Millis } from '../../../base/units.ts'
 import type { Activity, Span } from '../../../contract/tracing.ts'
 import type { Observer, Position } from '../../../sim/model.ts'
@@ -55,6 +57,8 @@ export interface SpanRecord {
   exit?: Position & { readonly step: ServiceStep | 'cancelled'; readonly lead?: Lead | undefined }
   /** The states of all calling replicas' breakers when one of them rejected the call. */
   breakers?: BreakerCounts
+  /** Why no replica was selectable although some were ready, or why the selected one refused the connection. */
+  reason?: string
   /** Its child that failed last. Parallel repeats of a call can end in any order. */
   lastFailed?: SpanRecord
   /** For a backoff: when it ends. */
@@ -272,6 +276,10 @@ export class SpanRecorder implements Observer<SystemEvent> {
       lead = { kind: 'event', event: openedBy, edge: edge.index }
       span.breakers = countBreakers(world, edge)
     }
+    if (step === 'noReplica' && world.services[edge.to]!.pool.routed.length > 0) {
+      lead = leadTo(world.edges[edge.index]!.clients[callerSlot(world, edge, row)]!.outliers!.ejectedBy)
+      span.reason = `outlier detection had ejected every replica of ${this.#plan.services[edge.to]!.title}`
+    }
     if (step === 'refused') span.overload = explainRefusal(world, this.#plan, edge, this.#here)
     span.result = { ...this.#here, step, lead }
     return finalFailures.has(step) ? this.#failCall(span, step) : span
@@ -298,11 +306,11 @@ export class SpanRecorder implements Observer<SystemEvent> {
     if (step === 'queues') this.#beginPhase(span, 'queue')
     this.#noteOverload(span, step === 'full')
     if (step === 'starts' || step === 'dequeues') {
-      const { slowdown, slowedBy } = world.services[service]!
+      const state = world.services[service]!
       this.#beginPhase(
         span,
         'processing',
-        slowdown > 1 ? slowedBy : (world.operations[span.edge.operation]?.slowedBy ?? 0),
+        slowdownIn(state, span.replica! - 1) > 1 ? state.slowedBy : (world.operations[span.edge.operation]?.slowedBy ?? 0),
       )
       this.#noteContention(span)
     } else if (step === 'calls') this.#beginPhase(span, 'calls')
@@ -325,6 +333,7 @@ export class SpanRecorder implements Observer<SystemEvent> {
 
   #leave(span: SpanRecord, step: ServiceStep, row: number): void {
     const event = this.#event
+    if (step === 'down') span.reason = describeRefusal(this.replay.world.services[span.edge.to]!.pool, span.replica! - 1)
     const isCancelled = event?.type === 'cancel' && event.row === row
     span.exit = isCancelled
       ? { ...this.#here, step: 'cancelled' }
@@ -341,9 +350,12 @@ export class SpanRecorder implements Observer<SystemEvent> {
   /** Returns the fault that made a service fail a request in this way. */
   #blame({ edge, replica }: SpanRecord, step: ServiceStep): Lead | undefined {
     const { number, world } = this.replay
-    const { errorsBy, injectedErrorRate, lostReplicaBy, releasedBy, workload } = world.services[edge.to]!
+    const { errorsBy, lostReplicaBy, pool, releasedBy, workload } = world.services[edge.to]!
     if (step.startsWith('aborted')) return leadTo(number)
-    if (step === 'down') return leadTo(lostReplicaBy)
+    if (step === 'down') {
+      const isNew = workload.pods[replica! - 1]?.container.restarts === 0 && pool.replicas[replica! - 1]!.phase === 'starting'
+      return leadTo(isNew ? releasedBy : lostReplicaBy)
+    }
     const { name } = this.#plan.services[edge.to]!
     const { key } = this.#plan.operations[edge.operation]!
     const own = world.operations[edge.operation]
@@ -353,7 +365,7 @@ export class SpanRecorder implements Observer<SystemEvent> {
         ? { kind: 'spike', event: number }
         : changeOf(`${name}.rateLimit.`, `${key}.rateLimit.`, ...rateKeys(this.#plan))
     if (step !== 'errs') return undefined
-    if (injectedErrorRate > 0) return leadTo(errorsBy)
+    if (injectedErrorsIn(world.services[edge.to]!, replica! - 1) > 0) return leadTo(errorsBy)
     if (own && own.injectedErrorRate > 0) return leadTo(own.errorsBy)
     return workload.pods[replica! - 1]!.release.errorRate > 0
       ? leadTo(releasedBy)

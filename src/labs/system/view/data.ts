@@ -50,10 +50,11 @@ const flowOf = ({ recent: { failed, requests, succeeded } }: Measured): Flow => 
   errorRatio: failed > 0 ? failed / (succeeded + failed) : 0,
 })
 
-function describeFault({ injectedErrorRate, pool, slowdown }: ServiceState): string | undefined {
+function describeFault({ failingPods, injectedErrorRate, pool, slowdown, slowedPods }: ServiceState): string | undefined {
   if (pool.replicas.some(({ phase }) => phase === 'crashed')) return 'crashed'
-  if (slowdown > 1) return `${slowdown}× slower`
-  return injectedErrorRate > 0 ? 'errors injected' : undefined
+  if (slowdown > 1) return slowedPods ? `${slowedPods.length} slow` : `${slowdown}× slower`
+  if (injectedErrorRate === 0) return undefined
+  return failingPods ? `${failingPods.length} failing` : 'errors injected'
 }
 
 /** Creates the views that show the graph: the Overview, the YAML editor beside it, and Traces where it is read-only. */
