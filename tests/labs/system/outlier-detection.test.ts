@@ -96,7 +96,7 @@ describe('outlier detection', () => {
 
   test('a restarted caller has no ejections', () => {
     const run = start(yaml(detection(), `${failing(1)}, { at: 5010ms, for: 10ms, service: web, crash: 1 }`))
-    expect(run.during(6000, 45_000, 'web.calls.api.ejections')).toEqual([1])
+    expect(run.during(5000, 45_000, 'web.calls.api.ejections')).toEqual([1])
     expect(run.count('web-api-outliers.returns')).toBe(0)
   })
 

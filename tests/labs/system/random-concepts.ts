@@ -171,6 +171,14 @@ const outlierDetection: Concept = perService(
   for (const [i, each] of clients.entries()) if (values[i % MAX_SERVICES]) each['outlierDetection'] = values[i % MAX_SERVICES]
 })
 
+const partialFaults: Concept = fc
+  .array(fc.record({ at: time(7000), service: fc.constantFrom('s0', 's1'), replicas: int(1, 2), isSlow: fc.boolean() }), {
+    maxLength: 3,
+  })
+  .map((faults) => (draft) => {
+    draft['faults'] = faults.map(({ isSlow, ...fault }) => ({ ...fault, ...(isSlow ? { slow: 5 } : { errors: 1 }) }))
+  })
+
 const memory: Concept = perService(fc.option(int(2, 15), { freq: 2 })).map((limits) => ({ services }) => {
   for (const [i, each] of Object.values(services).entries())
     if (limits[i]) each['memory'] = { limit: `${limits[i]}Mi`, perRequest: '1Mi' }
@@ -184,6 +192,7 @@ const concepts: readonly Concept[] = [
   operations,
   controllerDelays,
   outlierDetection,
+  partialFaults,
   memory,
 ]
 

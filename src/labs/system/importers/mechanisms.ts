@@ -112,33 +112,39 @@ function mapPolicy(policy: CallPolicy): Mechanisms {
   }
 }
 
+type Part = Mechanisms | ReadFailure
+
 const NO_CALL_MECHANISM =
   'No timeout, retry policy, circuit breaker or outlier detection was found. For a rate limit or HPA, select a service.'
 
 /** Reads each kind of mechanism from the entry `name`, or from the first entry that has it. */
-async function readCallParts(text: string, name?: string): Promise<readonly (Mechanisms | ReadFailure)[]> {
+async function readCallParts(text: string, name?: string): Promise<Record<'policy' | 'breaker' | 'outliers', Part>> {
   const policy = await readCallPolicy(text, name)
   const breaker = await readFirst(text, findBreakers, NO_CALL_MECHANISM, name)
   const outliers = await readFirst(text, (config) => mapClusters(config, readOutlierDetection), NO_CALL_MECHANISM, name)
-  return [
-    'failed' in policy ? policy : { ...mapPolicy(policy), names: policy.names },
-    'failed' in breaker ? breaker : { ...mapBreaker(breaker), names: breaker.names },
+  return {
+    policy: 'failed' in policy ? policy : { ...mapPolicy(policy), names: policy.names },
+    breaker: 'failed' in breaker ? breaker : { ...mapBreaker(breaker), names: breaker.names },
     outliers,
-  ]
+  }
 }
 
-const isRead = (part: Mechanisms | ReadFailure): part is Mechanisms => !('failed' in part)
+const isRead = (part: Part): part is Mechanisms => !('failed' in part)
 
 /** Reads timeouts, retries, a circuit breaker and outlier detection for a call. Throws `SettingError`. */
 export async function readCallMechanisms(text: string, wanted?: string): Promise<Mechanisms | ImportFailure> {
   const first = await readCallParts(text)
-  const [policy, breaker, outliers] = first
-  const found = [breaker!, policy!, outliers!].filter(isRead)
-  if (found.length === 0) return first.find((part) => !isRead(part) && !part.unrecognized) ?? breaker!
-  const names = [...new Set(found.flatMap((part) => part.names ?? []))]
+  const { outliers } = first
+  const found = (['breaker', 'policy', 'outliers'] as const).filter((kind) => isRead(first[kind]))
+  const failures = Object.values(first).filter((part) => 'failed' in part)
+  if (!found[0]) return failures.find(({ unrecognized }) => !unrecognized) ?? first.breaker
+  const names = [...new Set(found.flatMap((kind) => (first[kind] as Mechanisms).names ?? []))]
   const chosen = await readCallParts(text, wanted ?? names[0])
-  const parts = chosen.filter(isRead)
-  if (parts.length === 0) return chosen[first.indexOf(found[0]!)]!
+  const parts = Object.values(chosen).filter(isRead)
+  if (parts.length === 0) return chosen[found[0]]
+  // Routes and clusters have different names, so a file's only cluster is taken to belong to the chosen route.
+  if (isRead(outliers) && !isRead(chosen.outliers) && (outliers.names?.length ?? 1) === 1)
+    parts.push({ ...outliers, notices: ['The file’s only outlier detection is assumed to apply to this call.', ...outliers.notices] })
   return {
     settings: Object.fromEntries(parts.flatMap(({ settings }) => Object.entries(settings))),
     notices: parts.flatMap(({ notices }) => notices),
