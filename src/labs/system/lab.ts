@@ -21,7 +21,8 @@ export const system = defineDerivedLab({
   omissions: [
     'A call’s cache is shared by all replicas of the caller, and all clients of a traffic source share one retry budget.',
     'Operations share one FIFO queue per replica. Calls are chosen independently, and repeat a fixed number of times.',
-    'Threads share their replica’s cores equally. There is no switching cost, memory, garbage collection or noisy neighbour.',
+    'Threads share their replica’s cores equally. There is no switching cost, garbage collection or noisy neighbour.',
+    'All requests of a service hold the same memory, and none leaks. Outlier detection counts only consecutive errors.',
     'Networks have a fixed latency and no bandwidth limit or packet loss.',
     'Opening a connection takes no time, and one whose attempt timed out stops counting towards the server’s limit at once.',
     'Cached data never changes and is never evicted. Storing it in a cache server is not a call, and lookups are not retried.',

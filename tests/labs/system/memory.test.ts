@@ -81,30 +81,33 @@ describe('an amount of memory', () => {
   })
 })
 
-describe('replicas that run out of memory one after another', () => {
-  // Four replicas can serve 80 requests per second, and each holds 40.
+describe('after one of four replicas crashes, the others', () => {
+  // Each replica can serve 20 requests per second and hold 40.
   const incident = (rest = ''): string =>
     yaml(
-      'replicas: 4, workers: 4, serviceTime: 200ms, startupTime: 20s, autoscaler: { max: 8, metric: workers, target: 80% }, ' +
-        `memory: { limit: 512Mi, base: 192Mi, perRequest: 8Mi }, ${rest}`,
-      '{ at: 10s, for: 10s, spike: 2 }',
-      'rate: 60',
+      'replicas: 4, workers: 4, serviceTime: 200ms, distribution: constant, startupTime: 30s, ' +
+        `autoscaler: { max: 6, metric: workers, target: 85% }, memory: { limit: 512Mi, base: 192Mi, perRequest: 8Mi }, ${rest}`,
+      '{ at: 10s, for: 1s, service: api, crash: 1 }',
+      'rate: 68, arrivals: constant',
     )
 
-  test('keep dying after the spike, although the autoscaler adds more', () => {
+  test('run out of memory in turn, and each one that returns gets all the traffic and dies again', () => {
     const run = observe(incident(), 240)
     expect(run.successRate(1, 10)).toBe(1)
-    expect(run.successRate(120, 240)).toBeLessThan(0.5)
+    expect(run.successRate(120, 240)).toBeLessThan(0.2)
     expect(run.increase('api.oomKills', 120, 240)).toBeGreaterThan(3)
   })
 
   test('recover when traffic is blocked and let back in gradually', () => {
-    const acts = [0, 15, 30, 45, 60].map((rate, step) => ({ at: step === 0 ? 120_000 : 180_000 + 20_000 * step, set: { 'traffic.rate': rate } }))
-    expect(observe(incident(), 300, { acts }).successRate(260, 300)).toBe(1)
+    const acts = [0, 17, 34, 51, 68].map((rate, step) => ({
+      at: step === 0 ? 120_000 : 240_000 + 20_000 * step,
+      set: { 'traffic.rate': rate },
+    }))
+    expect(observe(incident(), 360, { acts }).successRate(260, 360)).toBe(1)
   })
 
   test('survive with a queue that fits', () => {
-    const run = observe(incident('queue: 30'), 60)
-    expect([run.at('api.oomKills', 60), run.successRate(30, 60)]).toEqual([0, 1])
+    const run = observe(incident('queue: 30'), 80)
+    expect([run.at('api.oomKills', 80), run.successRate(50, 80)]).toEqual([0, 1])
   })
 })

@@ -84,4 +84,21 @@ export const builderTopics: readonly BuilderTopic[] = [
     phrases: `n+1 query|queries, weighted route|routing|clusters, route weight, call probability, rpc methods,
       several|multiple|different endpoints|operations service`,
   },
+  {
+    title: 'Memory limits and OOM kills',
+    note: 'Queued and running requests hold memory, and a replica above its limit is killed and restarted.',
+    phrases: `exit code 137, memory cgroup killed process, pods|replicas|containers OOMKilled|oom cascade|spike|load|traffic,
+      memory per request, container|pod memory limit exceeded`,
+  },
+  {
+    title: 'Outlier detection and faults of single replicas',
+    note: 'Make one replica slow or failing, and let each caller eject it.',
+    phrases: 'one|single bad|slow|failing pod|replica eject|ejected, outlier per caller|sidecar, all hosts|pods ejected',
+  },
+  {
+    title: 'Startup probes, endpoint delays and grace periods',
+    note: 'See what a crash or release costs a whole system when Kubernetes’ controllers take their time.',
+    phrases: `liveness kills|killed pod|container during|before startup|starts, stale endpoints, endpoint removal|propagation delay,
+      metrics-server delay|resolution`,
+  },
 ]
