@@ -59,7 +59,11 @@ export const createOutlierDetector = (hosts: number): OutlierDetector => ({
 })
 
 /** Whether one more host may be ejected. `hosts` is the size of the cluster, if not every index is in use. */
-export const canEject = ({ active, ejected }: OutlierDetector, config: OutlierConfig, hosts = ejected.length): boolean =>
+export const canEject = (
+  { active, ejected }: OutlierDetector,
+  config: OutlierConfig,
+  hosts = ejected.length,
+): boolean =>
   100 * (active + 1) <= Math.round(100 * config.maxEjectionRatio) * hosts || (config.alwaysOne && active === 0)
 
 /** Records a host's response and returns true if it causes an ejection. Responses from ejected hosts are ignored. */

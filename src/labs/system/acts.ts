@@ -177,7 +177,11 @@ function planFault({ at, for: duration, kind, replicas, targets, value }: FaultS
   const argument = argumentNames[kind]
   const fault = (recoverable as readonly string[]).indexOf(kind)
   return (targets.length > 0 ? targets.map((target) => `${target}.`) : ['']).flatMap((prefix) => {
-    const start = { at, do: prefix + kind, ...(argument && { with: { [argument]: value, ...(replicas && { replicas }) } }) }
+    const start = {
+      at,
+      do: prefix + kind,
+      ...(argument && { with: { [argument]: value, ...(replicas && { replicas }) } }),
+    }
     if (duration === undefined) return [start]
     const end =
       fault > 0

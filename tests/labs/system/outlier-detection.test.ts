@@ -50,7 +50,11 @@ describe('outlier detection', () => {
   test('each calling replica decides for itself', () => {
     const spec = yaml(detection(), failing(1), { callers: 5 })
     const run = start(spec).until(20_000)
-    expect(['failed', 'web.calls.api.ejections', 'web.calls.api.ejected'].map((probe) => run.read(probe))).toEqual([5 * 5, 5, 1])
+    expect(['failed', 'web.calls.api.ejections', 'web.calls.api.ejected'].map((probe) => run.read(probe))).toEqual([
+      5 * 5,
+      5,
+      1,
+    ])
     expect(caption(spec, 20_000)).toContain('fails 100% of its requests in 1 of 4 replicas')
   })
 
@@ -66,7 +70,9 @@ describe('outlier detection', () => {
   })
 
   test('below the panic threshold, ejected replicas are selected again', () => {
-    const run = start(yaml(detection(), failing(3)), { acts: [{ at: 15_010, set: { 'web.calls.api.outlierDetection.panicThreshold': 0 } }] })
+    const run = start(yaml(detection(), failing(3)), {
+      acts: [{ at: 15_010, set: { 'web.calls.api.outlierDetection.panicThreshold': 0 } }],
+    })
     expect(run.during(5000, 15_000, 'failed')).toEqual([150])
     expect(run.during(16_000, 26_000, 'failed')).toEqual([0])
     expect(['panics', 'calms'].map((part) => run.count(`web-api-outliers.${part}`))).toEqual([1, 1])
@@ -77,7 +83,9 @@ describe('outlier detection', () => {
     const run = observe(spec, 45)
     expect([run.successRate(5, 39), run.successRate(41, 45)]).toEqual([0, 1])
     expect(caption(spec, 20_000)).toContain('Outlier detection from web to api has ejected 4 of 4 replicas.')
-    expect(why(spec, 20_000, 'web-api-call.noReplica').join('\n')).toMatch(/had ejected every replica of api[\s\S]*Injected fault/)
+    expect(why(spec, 20_000, 'web-api-call.noReplica').join('\n')).toMatch(
+      /had ejected every replica of api[\s\S]*Injected fault/,
+    )
   })
 
   test('timeouts count, and a 429 does not', () => {
@@ -101,17 +109,23 @@ describe('outlier detection', () => {
   })
 
   test('a pool connects only to the remaining replicas', () => {
-    const spec = yaml(detection(), failing(1)).replace('serviceTime: 0ms', 'serviceTime: 0ms, pools: { api: { size: 2 } }')
+    const spec = yaml(detection(), failing(1)).replace(
+      'serviceTime: 0ms',
+      'serviceTime: 0ms, pools: { api: { size: 2 } }',
+    )
     expect(start(spec).until(20_000).read('failed')).toBe(5)
   })
 })
 
 test.each(['envoy', 'istio'])('the %s export imports as the same settings', async (format) => {
-  const settings = 'consecutiveErrors: 3, interval: 2500ms, baseEjectionTime: 12s, maxEjectionPercent: 40%, panicThreshold: 30%'
+  const settings =
+    'consecutiveErrors: 3, interval: 2500ms, baseEjectionTime: 12s, maxEjectionPercent: 40%, panicThreshold: 30%'
   const text = yaml(`outlierDetection: { ${settings} }`, '')
   const file = exporterOf(compile(text))(`web.calls.api.outlierDetection.${format}`).text
   const { report, service } = await imported(importMechanisms(file, yaml('', ''), 'web.calls.api'))
-  expect(service('web').calls[0]!.outlierDetection).toEqual(parseSystem(text).spec!.services[0]!.calls[0]!.outlierDetection)
+  expect(service('web').calls[0]!.outlierDetection).toEqual(
+    parseSystem(text).spec!.services[0]!.calls[0]!.outlierDetection,
+  )
   expect(report).not.toMatch(/Ignored.*outlier/i)
 })
 

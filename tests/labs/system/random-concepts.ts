@@ -168,13 +168,17 @@ const outlierDetection: Concept = perService(
   ),
 ).map((values) => ({ services, traffic }) => {
   const clients = [...traffic, ...Object.values(services).flatMap(({ calls }) => Object.values(calls))]
-  for (const [i, each] of clients.entries()) if (values[i % MAX_SERVICES]) each['outlierDetection'] = values[i % MAX_SERVICES]
+  for (const [i, each] of clients.entries())
+    if (values[i % MAX_SERVICES]) each['outlierDetection'] = values[i % MAX_SERVICES]
 })
 
 const partialFaults: Concept = fc
-  .array(fc.record({ at: time(7000), service: fc.constantFrom('s0', 's1'), replicas: int(1, 2), isSlow: fc.boolean() }), {
-    maxLength: 3,
-  })
+  .array(
+    fc.record({ at: time(7000), service: fc.constantFrom('s0', 's1'), replicas: int(1, 2), isSlow: fc.boolean() }),
+    {
+      maxLength: 3,
+    },
+  )
   .map((faults) => (draft) => {
     draft['faults'] = faults.map(({ isSlow, ...fault }) => ({ ...fault, ...(isSlow ? { slow: 5 } : { errors: 1 }) }))
   })

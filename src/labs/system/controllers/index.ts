@@ -71,7 +71,8 @@ export function handleControlStep(control: Control, step: ControlStep): void {
     const { endpoints } = control.pool
     handlePodStep(control, step)
     // Most pod steps are probes that change nothing, and a reconcile pass visits every pod.
-    const freedSlot = (step.kind === 'drain' || step.kind === 'outOfMemory') && control.workload.pods[step.slot] === undefined
+    const freedSlot =
+      (step.kind === 'drain' || step.kind === 'outOfMemory') && control.workload.pods[step.slot] === undefined
     if (!freedSlot && !(isRolling(control.workload.rollout) && endpoints !== control.pool.endpoints)) return
   } else if (step.kind === 'autoscale') autoscale(control, control.config.autoscaler!)
   else if (step.kind === 'scrape') scrape(control, control.config.autoscaler!)

@@ -1,4 +1,3 @@
-import { ejectionMachine } from '../mechanisms/outlier-detection/machine.ts'
 import { formatDuration } from '../../../base/units.ts'
 import { hpaFlow } from '../../../engines/autoscaling/hpa-flow.ts'
 import { codelMachine } from '../../../engines/backpressure/codel-machine.ts'
@@ -8,6 +7,7 @@ import { containerMachine } from '../../../engines/health/container-machine.ts'
 import { rolloutMachine } from '../../../engines/rollout/machine.ts'
 import { createPartRegistry, type Drawable, type PartRegistry, type PartText } from '../../../machine/part.ts'
 import { PROGRESS_DEADLINE } from '../controllers/deployment.ts'
+import { ejectionMachine } from '../mechanisms/outlier-detection/machine.ts'
 import { type PoolParts, poolMachine } from '../mechanisms/pool/machine.ts'
 import { listPools } from '../mechanisms/pool/plan.ts'
 import { type Edge, edgeSpec, type ServiceNode, type Topology } from '../model/topology.ts'
@@ -56,7 +56,11 @@ const serviceDiagrams = ({ title }: ServiceNode, { autoscaler, loadShedding }: S
 const isReplicated = (service: ServiceSpec | undefined): boolean =>
   service !== undefined && (service.replicas > 1 || service.autoscaler !== undefined)
 
-const edgeDiagrams = ({ title }: Edge, { breaker, cache, outlierDetection }: Partial<CallSpec>, caller: ServiceSpec | undefined) => ({
+const edgeDiagrams = (
+  { title }: Edge,
+  { breaker, cache, outlierDetection }: Partial<CallSpec>,
+  caller: ServiceSpec | undefined,
+) => ({
   call: bindDiagram(callMachine, title),
   breaker: breaker && bindDiagram(breakerMachine, isReplicated(caller) ? `${title}, in one replica` : title),
   outliers: outlierDetection && bindDiagram(ejectionMachine, isReplicated(caller) ? `${title}, in one caller` : title),

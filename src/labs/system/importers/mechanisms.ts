@@ -1,9 +1,8 @@
-import { mapClusters } from '../../../formats/config/cluster.ts'
-import { readOutlierDetection } from '../mechanisms/outlier-detection/importer.ts'
 import { formatDuration } from '../../../base/units.ts'
 import type { ImportFailure } from '../../../contract/lesson.ts'
 import { findBreakers } from '../../../formats/config/breakers.ts'
 import { selectByName } from '../../../formats/config/choose.ts'
+import { mapClusters } from '../../../formats/config/cluster.ts'
 import { noticeIf, type ReadFailure, readFirst } from '../../../formats/config/config.ts'
 import { readObjects } from '../../../formats/config/kubernetes.ts'
 import { type RateLimit, sustainedRate } from '../../../formats/config/limits/limit.ts'
@@ -14,6 +13,7 @@ import type { CallPolicy } from '../../../formats/config/timeouts/policy.ts'
 import { readCallPolicy } from '../../../formats/config/timeouts/read.ts'
 import { describeFailures, type Notice, noticeTexts } from '../../../formats/syntax/notice.ts'
 import { mapBreaker } from '../mechanisms/breaker/importer.ts'
+import { readOutlierDetection } from '../mechanisms/outlier-detection/importer.ts'
 import { callSection, serviceSection } from '../spec/fields.ts'
 import { readAutoscaler } from './autoscaler.ts'
 import { type Mechanisms, toSettings } from './values.ts'
@@ -144,7 +144,10 @@ export async function readCallMechanisms(text: string, wanted?: string): Promise
   if (parts.length === 0) return chosen[found[0]]
   // Routes and clusters have different names, so a file's only cluster is taken to belong to the chosen route.
   if (isRead(outliers) && !isRead(chosen.outliers) && (outliers.names?.length ?? 1) === 1)
-    parts.push({ ...outliers, notices: ['The file’s only outlier detection is assumed to apply to this call.', ...outliers.notices] })
+    parts.push({
+      ...outliers,
+      notices: ['The file’s only outlier detection is assumed to apply to this call.', ...outliers.notices],
+    })
   return {
     settings: Object.fromEntries(parts.flatMap(({ settings }) => Object.entries(settings))),
     notices: parts.flatMap(({ notices }) => notices),

@@ -1,4 +1,3 @@
-import { describeExtent } from '../model/partial-faults.ts'
 import { formatCount, formatDuration, formatNumber, formatPercent, formatQuantity } from '../../../base/units.ts'
 import { currentRelease, isDefective, isRolling } from '../controllers/deployment.ts'
 import { countReplicas, isServing } from '../controllers/pool.ts'
@@ -6,6 +5,7 @@ import { findFallback } from '../mechanisms/cache/server.ts'
 import { edgeMechanismsOf, serviceMechanismsOf } from '../mechanisms/index.ts'
 import { linkName, operationName, serviceName } from '../mechanisms/names.ts'
 import { MEASURE_INTERVAL } from '../model/measure.ts'
+import { describeExtent } from '../model/partial-faults.ts'
 import type { EdgePlan } from '../model/plan.ts'
 import {
   findBlockingCall,

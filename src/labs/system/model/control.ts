@@ -96,7 +96,8 @@ export function runControlStep(world: SystemWorld, index: number, step: ControlS
   const ready = state.pool.endpoints.length
   const { desired, probeFailures } = state.workload
   handleControlStep(controlOf(world, ctx.plan.services[index]!, ctx), step)
-  if (step.kind === 'outOfMemory' || state.workload.probeFailures > probeFailures || state.workload.desired !== desired) blameFaults(world, index, ctx)
+  if (step.kind === 'outOfMemory' || state.workload.probeFailures > probeFailures || state.workload.desired !== desired)
+    blameFaults(world, index, ctx)
   if (state.pool.endpoints.length < ready) state.lostReplicaBy = ctx.number
   if (step.kind === 'release') state.releasedBy = ctx.number
 }

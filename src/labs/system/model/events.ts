@@ -1,6 +1,6 @@
-import type { SweepEvent } from '../mechanisms/outlier-detection/state.ts'
 import type { CallEvent } from '../../../kits/requests/hooks.ts'
 import type { ControlStep } from '../controllers/workload.ts'
+import type { SweepEvent } from '../mechanisms/outlier-detection/state.ts'
 
 /** Where in the system an event happens. */
 interface Located {

@@ -1,4 +1,3 @@
-import { selectPods } from './partial-faults.ts'
 import type { Handlers } from '../../../kits/events.ts'
 import { recoverWorkload } from '../controllers/index.ts'
 import { flushCache } from '../mechanisms/cache/policy.ts'
@@ -7,6 +6,7 @@ import type { SystemContext } from './context.ts'
 import { controlOf } from './control.ts'
 import type { FaultEvent, FaultTarget } from './events.ts'
 import { resumeStalled } from './links.ts'
+import { selectPods } from './partial-faults.ts'
 import { startTraffic } from './traffic.ts'
 import type { SystemWorld } from './world.ts'
 

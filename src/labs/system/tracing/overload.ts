@@ -1,9 +1,9 @@
-import { describeExtent } from '../model/partial-faults.ts'
 import { formatCount, formatDuration, formatNumber, formatPercent } from '../../../base/units.ts'
 import type { Position } from '../../../sim/model.ts'
 import { listPods } from '../controllers/workload.ts'
 import { findFallback } from '../mechanisms/cache/server.ts'
 import { describeExhaustedPool, describeHolder } from '../mechanisms/pool/why.ts'
+import { describeExtent } from '../model/partial-faults.ts'
 import type { EdgePlan, Plan } from '../model/plan.ts'
 import {
   findBlockingCall,
@@ -130,7 +130,12 @@ function explainOwnLoad(world: SystemWorld, plan: Plan, service: number, at: Pos
   const { errorsBy, injectedErrorRate, lostReplicaBy, queued, recent, slowdown, slowedBy } = state
   const because = explainer(at)
   if (slowdown > 1)
-    return because([`${title} took ${formatNumber(slowdown)}× as long as usual per request${describeExtent(state, state.slowedPods)}.`], leadTo(slowedBy))
+    return because(
+      [
+        `${title} took ${formatNumber(slowdown)}× as long as usual per request${describeExtent(state, state.slowedPods)}.`,
+      ],
+      leadTo(slowedBy),
+    )
   const slowed = findFaultyOperation(world, plan, service, 'slow')
   if (slowed) {
     const text = `${slowed.operation.title} took ${formatNumber(slowed.state.slowdown)}× as long as usual per request.`

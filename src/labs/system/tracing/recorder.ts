@@ -1,11 +1,11 @@
-import { injectedErrorsIn, slowdownIn } from '../model/partial-faults.ts'
-import { describeRefusal } from '../mechanisms/termination/why.ts'
 import type { Millis } from '../../../base/units.ts'
 import type { Activity, Span } from '../../../contract/tracing.ts'
 import type { Observer, Position } from '../../../sim/model.ts'
 import { type BreakerCounts, countBreakers } from '../mechanisms/breaker/policy.ts'
+import { describeRefusal } from '../mechanisms/termination/why.ts'
 import { callerSlot } from '../model/clients.ts'
 import type { SystemEvent } from '../model/events.ts'
+import { injectedErrorsIn, slowdownIn } from '../model/partial-faults.ts'
 import type { EdgePlan, Plan } from '../model/plan.ts'
 import { highestSpike, isOutOfCpu } from '../model/symptoms.ts'
 import type { System } from '../model/system.ts'
@@ -310,7 +310,9 @@ export class SpanRecorder implements Observer<SystemEvent> {
       this.#beginPhase(
         span,
         'processing',
-        slowdownIn(state, span.replica! - 1) > 1 ? state.slowedBy : (world.operations[span.edge.operation]?.slowedBy ?? 0),
+        slowdownIn(state, span.replica! - 1) > 1
+          ? state.slowedBy
+          : (world.operations[span.edge.operation]?.slowedBy ?? 0),
       )
       this.#noteContention(span)
     } else if (step === 'calls') this.#beginPhase(span, 'calls')
@@ -333,7 +335,8 @@ export class SpanRecorder implements Observer<SystemEvent> {
 
   #leave(span: SpanRecord, step: ServiceStep, row: number): void {
     const event = this.#event
-    if (step === 'down') span.reason = describeRefusal(this.replay.world.services[span.edge.to]!.pool, span.replica! - 1)
+    if (step === 'down')
+      span.reason = describeRefusal(this.replay.world.services[span.edge.to]!.pool, span.replica! - 1)
     const isCancelled = event?.type === 'cancel' && event.row === row
     span.exit = isCancelled
       ? { ...this.#here, step: 'cancelled' }
@@ -353,7 +356,8 @@ export class SpanRecorder implements Observer<SystemEvent> {
     const { errorsBy, lostReplicaBy, pool, releasedBy, workload } = world.services[edge.to]!
     if (step.startsWith('aborted')) return leadTo(number)
     if (step === 'down') {
-      const isNew = workload.pods[replica! - 1]?.container.restarts === 0 && pool.replicas[replica! - 1]!.phase === 'starting'
+      const isNew =
+        workload.pods[replica! - 1]?.container.restarts === 0 && pool.replicas[replica! - 1]!.phase === 'starting'
       return leadTo(isNew ? releasedBy : lostReplicaBy)
     }
     const { name } = this.#plan.services[edge.to]!

@@ -50,7 +50,13 @@ const flowOf = ({ recent: { failed, requests, succeeded } }: Measured): Flow => 
   errorRatio: failed > 0 ? failed / (succeeded + failed) : 0,
 })
 
-function describeFault({ failingPods, injectedErrorRate, pool, slowdown, slowedPods }: ServiceState): string | undefined {
+function describeFault({
+  failingPods,
+  injectedErrorRate,
+  pool,
+  slowdown,
+  slowedPods,
+}: ServiceState): string | undefined {
   if (pool.replicas.some(({ phase }) => phase === 'crashed')) return 'crashed'
   if (slowdown > 1) return slowedPods ? `${slowedPods.length} slow` : `${slowdown}× slower`
   if (injectedErrorRate === 0) return undefined

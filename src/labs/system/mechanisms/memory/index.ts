@@ -15,7 +15,9 @@ import { checkMemory, countHeld } from './policy.ts'
 /** Returns the memory of the fullest replica, or NaN if none is running. */
 function readMemory(world: SystemWorld, service: ServicePlan): number {
   const { base, perRequest } = service.spec.memory!
-  const held = world.services[service.index]!.pool.replicas.filter(isServing).map(({ slot }) => countHeld(world, service, slot))
+  const held = world.services[service.index]!.pool.replicas.filter(isServing).map(({ slot }) =>
+    countHeld(world, service, slot),
+  )
   return held.length === 0 ? NaN : base + perRequest * Math.max(...held)
 }
 
@@ -24,7 +26,8 @@ function describeKills({ last: lastAt, now, world }: Observed, service: ServiceP
   const { pool, workload } = world.services[service.index]!
   const { desired, outOfMemoryAt } = workload
   const ready = pool.replicas.filter((replica) => replica.ready).length
-  const isCurrent = now - outOfMemoryAt < 2000 || (ready < desired && outOfMemoryAt >= lastAt(service.parts.pods.crashes))
+  const isCurrent =
+    now - outOfMemoryAt < 2000 || (ready < desired && outOfMemoryAt >= lastAt(service.parts.pods.crashes))
   if (!isCurrent) return undefined
   const fitting = formatCount(countFitting(service.spec.memory!), 'requests')
   const state = ready < desired ? `, and ${formatNumber(ready)} of ${formatNumber(desired)} are ready` : ''
@@ -57,7 +60,8 @@ export const memory: ServiceMechanism = {
   },
   reconfigure(world, before, after, ctx) {
     if (countFitting(after.spec.memory!) >= countFitting(before.spec.memory!)) return
-    for (const { slot } of world.services[after.index]!.pool.replicas.filter(isServing)) checkMemory(world, after, slot, 0, ctx)
+    for (const { slot } of world.services[after.index]!.pool.replicas.filter(isServing))
+      checkMemory(world, after, slot, 0, ctx)
   },
   problem: describeKills,
   sideEffects,

@@ -64,7 +64,8 @@ const istio: SharedExporter<Client> = {
   limitations(client) {
     const { alwaysEjectOneHost, maxEjectionPercent, maxEjectionTime } = client.outlierDetection!
     return applicable(
-      alwaysEjectOneHost && 'Istio has no always_eject_one_host. Raise maxEjectionPercent so that it allows one replica.',
+      alwaysEjectOneHost &&
+        'Istio has no always_eject_one_host. Raise maxEjectionPercent so that it allows one replica.',
       percent(maxEjectionPercent) === 0 && 'Istio reads a maxEjectionPercent of 0 as its default of 10.',
       maxEjectionTime !== ISTIO_MAX_EJECTION_TIME && 'Istio cannot set the maximum ejection time, which is 5 min.',
       replacesBreaker(client),

@@ -14,10 +14,14 @@ const section: SectionOf<OutlierDetectionSpec> = {
       'A replica is ejected after this many errors or timeouts in a row. A 429 is not an error.',
       { default: outlierDefaults.errorsInRow, realKey: 'consecutive_5xx' },
     ),
-    maxEjectionPercent: ratio('Maximum ejected', 'The percentage of the replicas that may be ejected at the same time.', {
-      default: outlierDefaults.maxEjectionRatio,
-      realKey: 'max_ejection_percent',
-    }),
+    maxEjectionPercent: ratio(
+      'Maximum ejected',
+      'The percentage of the replicas that may be ejected at the same time.',
+      {
+        default: outlierDefaults.maxEjectionRatio,
+        realKey: 'max_ejection_percent',
+      },
+    ),
     alwaysEjectOneHost: flag('Always eject one', 'One replica may be ejected even if that exceeds the maximum.', {
       realKey: 'always_eject_one_host',
     }),

@@ -8,7 +8,9 @@ export function readOutlierDetection(cluster: Cluster): readonly ((ConfigEntry &
   const { notices, outliers, panicThreshold } = readEjection(cluster)
   if (!outliers) return []
   if (outliers.errorsInRow === 0)
-    return [{ failed: `${cluster.name} does not eject after consecutive errors, which is the only rule that a system has.` }]
+    return [
+      { failed: `${cluster.name} does not eject after consecutive errors, which is the only rule that a system has.` },
+    ]
   const outlierDetection = toSettings(outlierFormat.section, {
     consecutiveErrors: outliers.errorsInRow,
     maxEjectionPercent: outliers.mostEjected,

@@ -27,7 +27,9 @@ function listViews({ edges, services }: SystemWorld, { from, index, to }: Edge):
   return callers.map((caller) => {
     const outliers = edges[index]!.clients[caller]?.outliers
     if (!outliers?.detector.active) return { ejected: [], isInPanic: false }
-    const ejected = pool.routed.filter((slot) => outliers.detector.ejected[slot] === 1 && !isForgotten(outliers, pool, slot))
+    const ejected = pool.routed.filter(
+      (slot) => outliers.detector.ejected[slot] === 1 && !isForgotten(outliers, pool, slot),
+    )
     return { ejected, isInPanic: outliers.isInPanic && ejected.length > 0 }
   })
 }

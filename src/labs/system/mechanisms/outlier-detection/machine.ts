@@ -5,7 +5,11 @@ export const ejectionMachine = defineMachine({
   title: 'Outlier detection',
   initial: 'selectable',
   states: {
-    selectable: { label: 'Selectable', description: 'The caller’s load balancer can select the replica.', tone: 'fine' },
+    selectable: {
+      label: 'Selectable',
+      description: 'The caller’s load balancer can select the replica.',
+      tone: 'fine',
+    },
     ejected: {
       label: 'Ejected',
       description: 'This caller sends the replica nothing. Other callers decide for themselves.',

@@ -1,4 +1,10 @@
-import { createOutlierDetector, ejectionTime, recordHostResponse, resetHost, sweepEjections } from '../../../../engines/health/outlier.ts'
+import {
+  createOutlierDetector,
+  ejectionTime,
+  recordHostResponse,
+  resetHost,
+  sweepEjections,
+} from '../../../../engines/health/outlier.ts'
 import { isInPanic } from '../../../../engines/health/rotation.ts'
 import type { ReplicaPool } from '../../controllers/pool.ts'
 import type { SystemContext } from '../../model/context.ts'
@@ -28,7 +34,12 @@ export function refreshOutliers(world: SystemWorld, outliers: Outliers, edge: Ed
 }
 
 /** Returns the slots that a caller's load balancer may select, in ascending order. */
-export function listSelectable(world: SystemWorld, { outliers }: ClientState, edge: EdgePlan, ctx: SystemContext): number[] {
+export function listSelectable(
+  world: SystemWorld,
+  { outliers }: ClientState,
+  edge: EdgePlan,
+  ctx: SystemContext,
+): number[] {
   const { pool } = world.services[edge.to]!
   if (!outliers) return pool.routed
   if (outliers.routeChanges !== pool.routeChanges) refreshOutliers(world, outliers, edge, ctx)
