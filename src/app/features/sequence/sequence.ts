@@ -10,7 +10,7 @@ export interface OutlineEntry {
   readonly title: string
   /** The title of the design slot, if the answer is a diagram. */
   readonly slot?: string
-  /** The keys of the design slot's tasks that it consists of, separated by spaces. Passing all of them solves it. */
+  /** The keys of the design slot's tasks that it includes, separated by spaces. Passing all of them solves it. */
   readonly designs?: string
 }
 

@@ -20,14 +20,14 @@ function outlineOf({ lab, tasks }: (typeof labs)[number]): readonly OutlineEntry
     const numbered = titles.find(({ number }) => number === key)
     const { title = '' } = numbered ?? slotTasksOf(lab).find((each) => each.key === key) ?? {}
     const keys = task.kind === 'diagram' ? task.requirements.map((requirement) => requirement.key) : []
-    const isFromSlot = keys.length > 0 && keys.every((name) => slotTasksOf(lab).some((each) => each.key === name))
+    const fromSlot = keys.filter((name) => slotTasksOf(lab).some((each) => each.key === name))
     const slot = task.kind === 'diagram' && lab.designSlot?.selectedBy(designOf(task.reference)).title
     return {
       kind: numbered ? 'task' : 'design',
       key,
       title,
       ...(slot && { slot }),
-      ...(isFromSlot && { designs: keys.join(' ') }),
+      ...(fromSlot.length > 0 && { designs: fromSlot.join(' ') }),
     }
   })
   return [

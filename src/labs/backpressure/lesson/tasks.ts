@@ -1,0 +1,226 @@
+import { type DiagramRequirement, requireDesignTask, type SettingsRequirement } from '../../../contract/course-task.ts'
+import { metric } from '../../../contract/declare.ts'
+import { VERSION_MARKER } from '../../../contract/design-slot.ts'
+import type { StepScreen } from '../../../contract/lesson-step.ts'
+import type { CourseTask } from '../../../contract/task-kinds.ts'
+import { stateDiagram } from '../../../design/design-slot.ts'
+import { designSlot } from '../design/index.ts'
+import type { params } from '../params/index.ts'
+
+type P = typeof params
+
+const served = metric<P>('Served', 'served', 'items', { tone: 'fine' })
+const signalScreen: StepScreen<P> = { metrics: [served, 'lost', 'depth'], chart: 'depth' }
+
+/** One producer ignores every signal, so only rejection can keep the mean depth below `depth`. */
+const withRogueProducer = (capacity: number, depth: number): DiagramRequirement => ({
+  key: 'rogue',
+  title: `When a producer ignores the signal, keep the mean depth below ${depth}`,
+  fixed: { capacity, offered: 200, disobedient: 1, excess: 6 },
+  // The mean depth starts again with each change of settings, so the time in which the queue fills is left out.
+  draw: (between) => [{ at: between(7000, 8000), do: 'slow' }],
+  until: 16_000,
+  goals: [
+    { probe: 'meanDepth', atMost: depth },
+    { probe: 'served', atLeast: 1000 },
+  ],
+  runs: 2,
+  misses: [
+    {
+      when: [{ value: 'meanDepth', above: depth }],
+      text:
+        'The queue held {meanDepth} items on average. A producer that ignores the signal is stopped only by red, ' +
+        `which rejects its items, and red does not come before a depth of ${depth}.`,
+      moment: { probe: 'depth', atLeast: depth + 1 },
+    },
+  ],
+})
+
+const states = [VERSION_MARKER, '[*] --> Accepting', 'Pressuring : item / yellow', 'Rejecting : item / red']
+
+const flowchart = (...lines: readonly string[]): string => ['flowchart TD', VERSION_MARKER, ...lines].join('\n  ')
+
+const LARGE_QUEUE = 1000
+
+const slowNetwork: Pick<SettingsRequirement<P>, 'scenario' | 'until'> = {
+  scenario: {
+    preset: 'cascade',
+    keepActs: false,
+    set: { ownLimit: 20, low: 0.2 },
+    acts: [{ at: 4000, set: { networkRate: 40 } }],
+  },
+  until: 25_000,
+}
+
+export const tasks: readonly CourseTask<P>[] = [
+  {
+    key: '4.1',
+    kind: 'diagram',
+    problem:
+      'A queue holds 100 items, and its producers are faster than its consumer. **Accepting** signals green. ' +
+      '**Pressuring** signals yellow, which pauses the producers 200 ms later. **Rejecting** signals red and rejects new ' +
+      'items. Connect the states with conditions on the queue’s **size**.',
+    starter: { design: stateDiagram(...states) },
+    requirements: [
+      requireDesignTask(designSlot, 'early', { title: 'Lose no item, and keep serving', runs: 2 }),
+      requireDesignTask(designSlot, 'calm', { title: 'Change the signal at most 50 times in 40 s', runs: 2 }),
+      withRogueProducer(100, 90),
+    ],
+    hints: [
+      'You need an arrow each way between Accepting and Pressuring, and between Pressuring and Rejecting. For “When”, choose “no event”.',
+      'Up to 30 more items arrive while yellow is on its way, so the high watermark needs that much headroom below the level that rejects.',
+      'A low watermark far below the high one keeps the signal steady. Try Pressuring above 45 and Accepting below 10, with Rejecting from 85 until the size is below 85.',
+    ],
+    reference: {
+      design: stateDiagram(
+        ...states,
+        'Accepting --> Pressuring : [size > 45]',
+        'Pressuring --> Accepting : [size < 10]',
+        'Pressuring --> Rejecting : [size >= 85]',
+        'Rejecting --> Pressuring : [size < 85]',
+      ),
+    },
+    explanation:
+      'The high watermark leaves headroom for the items that arrive while the signal travels. The gap to the low ' +
+      'watermark is hysteresis: each change of signal lasts a while. Rejecting is the last resort, for producers that ' +
+      'do not cooperate.',
+    screen: signalScreen,
+    speed: 2,
+  },
+  {
+    key: '4.2',
+    kind: 'diagram',
+    problem:
+      'This flowchart chooses the signal whenever an item enters or leaves a queue of 1,000. **Green** lets producers ' +
+      'send, **yellow** pauses them 200 ms later, and **red** also rejects new items. So far it is always green. Add ' +
+      'questions about the queue’s **size** that divide it into three bands.',
+    starter: { design: flowchart('Start[Item enters or leaves] --> Green[green]', 'Yellow[yellow]', 'Red[red]') },
+    requirements: [
+      {
+        key: 'overload',
+        title: 'Under sustained overload, lose no item',
+        fixed: { capacity: LARGE_QUEUE, offered: 250 },
+        draw: () => [],
+        until: 15_000,
+        goals: [
+          { probe: 'lost', atMost: 0 },
+          { probe: 'served', atLeast: 1200 },
+        ],
+        runs: 2,
+      },
+      {
+        key: 'absorb',
+        title: 'Absorb a burst of 500 items and stay green',
+        fixed: { capacity: LARGE_QUEUE, offered: 40 },
+        draw: (between) => [{ at: between(1000, 3000), do: 'burst', with: { items: 500 } }],
+        until: 8000,
+        goals: [{ probe: 'signals', atMost: 0 }],
+        runs: 2,
+        misses: [
+          {
+            when: [],
+            text: 'The signal left green for a burst that the queue has room for, so the producers were held back needlessly.',
+            moment: { probe: 'signals', atLeast: 1 },
+          },
+        ],
+      },
+      withRogueProducer(LARGE_QUEUE, 850),
+    ],
+    hints: [
+      'Three bands need two questions. Add a question about “size” between the start and green, then give it both a Yes and a No arrow.',
+      'Green must cover the burst of 500. Yellow must start well before red, because items keep arriving for 200 ms.',
+      'Ask whether the size is less than 600: Yes leads to green. No leads to a second question, whether it is less than 800: Yes is yellow, and No is red.',
+    ],
+    reference: {
+      design: flowchart(
+        'Start[Item enters or leaves] --> Low{size < 600?}',
+        'Low -->|Yes| Green[green]',
+        'Low -->|No| Middle{size < 800?}',
+        'Middle -->|Yes| Yellow[yellow]',
+        'Middle -->|No| Red[red]',
+      ),
+    },
+    explanation:
+      'The green band absorbs bursts. The yellow band slows cooperative producers, and is wide enough for what they ' +
+      'send before the signal arrives. The red band bounds the queue, and so the waiting time, whatever producers do.',
+    screen: signalScreen,
+    speed: 2,
+  },
+  {
+    key: '4.3',
+    kind: 'settings',
+    problem:
+      'Producers send 80 items per second through a queue and then the **application**, **TCP** and **OS** buffers to ' +
+      'a network. At 4 s the network slows to 40 per second. Make that slowdown travel back through every layer to the ' +
+      'producers, before items are lost or wait too long.',
+    controls: [
+      { param: 'obeys' },
+      { param: 'reaction', options: ['ignore', 'pause'] },
+      { param: 'high', min: 0.25, max: 1, step: 0.05 },
+    ],
+    starter: { obeys: false, reaction: 'ignore', high: 1 },
+    requirements: [
+      {
+        key: 'lossless',
+        title: 'Lose no item, and keep the network busy',
+        ...slowNetwork,
+        claims: [
+          { value: 'lost', equals: 0 },
+          { value: 'served', atLeast: 1100 },
+        ],
+        misses: [
+          {
+            when: [
+              { value: 'count.machine.presses', equals: 0 },
+              { value: 'count.machine.fillsUp', equals: 0 },
+              { value: 'lost', atLeast: 1 },
+            ],
+            text:
+              'The application rejected {lost} items, while the queue stayed short. Each layer kept forwarding into a ' +
+              'full buffer, so the backpressure never reached the queue or the producers.',
+            moment: { probe: 'lost', atLeast: 1 },
+          },
+          {
+            when: [{ value: 'lost', atLeast: 1 }],
+            text: 'The backpressure reached the queue, but the producers did not stop before it was full. Items lost: {lost}.',
+            moment: { probe: 'lost', atLeast: 1 },
+          },
+          { when: [], text: 'Only {served} items were served, so the network was often idle.' },
+        ],
+      },
+      {
+        key: 'fresh',
+        title: 'Keep the queue’s p99 latency below 2 s',
+        ...slowNetwork,
+        claims: [{ value: 'p99', below: 2000 }],
+        misses: [
+          {
+            when: [],
+            text:
+              'The p99 latency is {p99}. The queue fills to its high watermark of {high} before it signals, and drains ' +
+              'at only 40 items per second.',
+            moment: { probe: 'p99', atLeast: 2000 },
+          },
+        ],
+      },
+    ],
+    hints: [
+      'Backpressure is a chain: OS, TCP, application, queue, producers. It ends at the first layer that ignores it, and items are lost there.',
+      'Each buffer must propagate backpressure, and the producers must pause. They pause 200 ms late, so the queue needs headroom.',
+      'At 40 items per second, 80 queued items wait 2 s. Lower the high watermark to about 50%.',
+    ],
+    reference: { obeys: true, reaction: 'pause', high: 0.5 },
+    explanation:
+      'Each layer stops forwarding when the next one passes its watermark, so the buffers fill from the network ' +
+      'backwards until the producers pause. Everything that is buffered on the way is waiting time, so a lower ' +
+      'watermark both signals sooner and keeps latency down.',
+    screen: {
+      picture: 'pipeline',
+      pictureHeight: 220,
+      diagram: 'outbound',
+      metrics: [served, 'lost', 'p99'],
+      chart: 'depth',
+    },
+    speed: 2,
+  },
+]

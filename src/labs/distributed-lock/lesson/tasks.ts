@@ -1,0 +1,228 @@
+import { type DiagramRequirement, requireDesignTask, type SettingsRequirement } from '../../../contract/course-task.ts'
+import { metric } from '../../../contract/declare.ts'
+import { VERSION_MARKER } from '../../../contract/design-slot.ts'
+import type { PlannedAct } from '../../../contract/lesson.ts'
+import type { CourseTask } from '../../../contract/task-kinds.ts'
+import { stateDiagram } from '../../../design/design-slot.ts'
+import { designSlot } from '../design/index.ts'
+import type { params } from '../params/index.ts'
+
+type P = typeof params
+
+const validWrites = metric<P>('Valid writes', 'rightWrites', 'so far', { tone: 'fine' })
+
+const contention: Pick<SettingsRequirement<P>, 'scenario' | 'seeds' | 'until'> = {
+  scenario: {
+    preset: 'contention',
+    keepActs: false,
+    set: { clients: 6, workDistribution: 'constant', workTime: 300, thinkTime: 1500 },
+  },
+  until: 40_000,
+}
+
+const lockStates = [VERSION_MARKER, '[*] --> Available', 'Available --> Held : acquire']
+
+const lateRelease: DiagramRequirement = requireDesignTask(designSlot, 'extend', {
+  key: 'late',
+  title: 'Ignore a late release from an earlier holder',
+  draw: (between) =>
+    [2000, 14_000, 26_000].map((at) => ({ at: at + between(0, 2000), do: 'loseRelease', with: { late: 3000 } })),
+  goals: [{ probe: 'falseExpiryShare', atMost: 0 }],
+})
+
+/** The requirement that a fault, injected twice, causes no stale write. */
+const noStaleWrite = (
+  key: string,
+  title: string,
+  fault: Omit<PlannedAct, 'at'>,
+  text: string,
+): SettingsRequirement<P> => ({
+  key,
+  title,
+  scenario: { preset: 'fenced', keepActs: false, acts: [3000, 10_000].map((at) => ({ ...fault, at })) },
+  until: 18_000,
+  claims: [
+    { value: 'conflictsSoFar', equals: 0 },
+    { value: 'rightWrites', atLeast: 5 },
+  ],
+  misses: [
+    { when: [{ value: 'conflictsSoFar', atLeast: 1 }], text, moment: { part: 'storage.conflicts' } },
+    { when: [], text: 'The clients made only {rightWrites} valid writes.' },
+  ],
+})
+
+export const tasks: readonly CourseTask<P>[] = [
+  {
+    key: '3.1',
+    kind: 'settings',
+    problem:
+      'Six clients share one lock, and each holds it for 300 ms. A client sends **acquire**, and the service denies it ' +
+      'while another client holds the lock. So far a denied client gives up at once. Decide how long it keeps trying ' +
+      '(the **acquire timeout**) and how long it waits between attempts (the **backoff**).',
+    controls: [
+      { param: 'acquireTimeout', min: 0, max: 15_000, step: 500 },
+      { param: 'backoff', options: ['none', 'fixed', 'fullJitter'] },
+      { param: 'backoffBase', min: 10, max: 800, step: 10 },
+    ],
+    starter: { acquireTimeout: 0, backoff: 'none', backoffBase: 10 },
+    requirements: [
+      {
+        key: 'patient',
+        title: 'No client gives up',
+        ...contention,
+        claims: [{ value: 'gaveUp', equals: 0 }],
+        misses: [
+          {
+            when: [{ value: 'acquireTimeout', equals: 0 }],
+            text: 'Clients gave up {gaveUp} times. Each makes a single attempt, which fails whenever another client holds the lock.',
+            moment: { probe: 'gaveUp', atLeast: 1 },
+          },
+          {
+            when: [],
+            text:
+              'Acquisitions that timed out: {gaveUp}. Denied clients form no queue, so one can lose several times in ' +
+              'a row and wait longer than the acquire timeout of {acquireTimeout}.',
+            moment: { probe: 'gaveUp', atLeast: 1 },
+          },
+        ],
+      },
+      {
+        key: 'quiet',
+        title: 'Send at most 6 requests per acquisition',
+        ...contention,
+        claims: [{ value: 'requestsEach', atMost: 6 }],
+        misses: [
+          {
+            when: [],
+            text:
+              'Each acquisition took {requestsEach} requests. Denied clients ask again long before the holder can have ' +
+              'finished, which only loads the lock service.',
+            moment: { part: 'client.denied', times: 10 },
+          },
+        ],
+      },
+      {
+        key: 'busy',
+        title: 'Make at least 80 writes in 40 s',
+        ...contention,
+        claims: [{ value: 'rightWrites', atLeast: 80 }],
+        misses: [
+          {
+            when: [],
+            text: 'The clients made only {rightWrites} writes. The lock is often free while every waiting client is still backing off.',
+            moment: { part: 'client.denied', times: 10 },
+          },
+        ],
+      },
+    ],
+    hints: [
+      'The lock is held most of the time, so a single attempt usually fails. An unlucky client needs many turns of 300 ms.',
+      'A retry after a few milliseconds meets the same holder. A retry after much more than 300 ms leaves the lock unused.',
+      'Try an acquire timeout of 10 s or more, and a backoff of about 200 ms.',
+    ],
+    reference: { acquireTimeout: 12_000, backoff: 'fullJitter', backoffBase: 200 },
+    explanation:
+      'The service only tests and sets a key, so waiting is the client’s job. A backoff close to the holding time ' +
+      'wastes neither requests nor lock time, and jitter keeps the clients from retrying together. Polling is not ' +
+      'fair, so the timeout must be far longer than the usual wait.',
+    screen: {
+      picture: false,
+      diagram: 'acquisition',
+      metrics: ['gaveUp', 'requestsEach', validWrites],
+      chart: 'clients',
+    },
+  },
+  {
+    key: '3.2',
+    kind: 'diagram',
+    problem:
+      'This lock is granted once, with a new fencing token, and then stays **Held** for ever. Complete its life cycle. ' +
+      'A holder sends **extend** every 500 ms while it works, and **release** when it is done. It can also crash, and ' +
+      'its messages can arrive after it has lost the lock.',
+    starter: { design: stateDiagram(...lockStates) },
+    requirements: [
+      requireDesignTask(designSlot, 'one', { title: 'Pass the lock from one client to the next' }),
+      requireDesignTask(designSlot, 'crash', { title: 'Free the lock when its holder crashes' }),
+      requireDesignTask(designSlot, 'extend', {
+        title: 'Keep it through 3 s of work, but free it within 2 s of a crash',
+      }),
+      lateRelease,
+    ],
+    hints: [
+      'Held needs two arrows back to Available: one for a holder that finishes, and one for a holder that sends nothing more.',
+      'A crashed holder is noticed only by a timer: “after” the time to live, ttl. An arrow from Held to Held restarts that timer.',
+      'Restart the timer on “extend”. Add the condition “valid” to the extend and release arrows, so that only the holder’s messages count.',
+    ],
+    reference: {
+      design: stateDiagram(
+        ...lockStates,
+        'Held --> Available : release [valid]',
+        'Held --> Available : after ttl',
+        'Held --> Held : extend [valid]',
+      ),
+    },
+    explanation:
+      'The lock is a lease: it ends on release, or when its time to live passes without a heartbeat. Each heartbeat ' +
+      'restarts the timer, so a short TTL suits long work too. Checking the sender keeps an earlier holder from ' +
+      'releasing or extending someone else’s lock.',
+    screen: { metrics: [validWrites, 'falseExpiryShare', 'orphanTime'], chart: 'clients' },
+    speed: 2,
+  },
+  {
+    key: '3.3',
+    kind: 'settings',
+    problem:
+      'Three clients take turns writing to one store. A holder can pause, its write can be delayed in the network, and ' +
+      'it can crash. A write that is accepted after its client has lost the lock is **stale**. Choose the checks and ' +
+      'the time to live (TTL) that prevent stale writes without blocking the other clients for long.',
+    controls: [{ param: 'fencing' }, { param: 'guard' }, { param: 'ttl', min: 1500, max: 8000, step: 500 }],
+    starter: { fencing: 'none', guard: 'none', ttl: 1500 },
+    requirements: [
+      noStaleWrite(
+        'pause',
+        'No stale write after a 4.5 s pause',
+        { do: 'pause', with: { time: 4500 } },
+        'The pause made the holder outlast its TTL, so another client got the lock. It then resumed and wrote, and ' +
+          'the storage accepted that write.',
+      ),
+      noStaleWrite(
+        'delay',
+        'No stale write after a 4.5 s network delay',
+        { do: 'delayWrite', with: { late: 4500 } },
+        'The write was sent while its client held the lock, and arrived after the lock had passed on. No check in the ' +
+          'client can stop a write that is already on its way.',
+      ),
+      noStaleWrite(
+        'gap',
+        'No stale write just after the lock changes hands',
+        { do: 'delayWrite', with: { late: 1200 } },
+        'The stale write arrived before the new holder’s first one. The storage had not yet seen the newer token, so ' +
+          'it accepted the old one.',
+      ),
+      {
+        key: 'crash',
+        title: 'Free a crashed holder’s lock within 3 s',
+        scenario: { preset: 'fenced', keepActs: false, acts: [{ at: 3000, do: 'crash' }] },
+        until: 14_000,
+        claims: [{ value: 'orphanTime', atMost: 3000 }],
+        misses: [
+          {
+            when: [],
+            text: 'The crashed holder blocked every client for {orphanTime}, because only the TTL of {ttl} frees its lock.',
+            moment: { probe: 'orphanTime', atLeast: 3000 },
+          },
+        ],
+      },
+    ],
+    hints: [
+      'A pause or delay can outlast any TTL, and can begin right after any check in the client. Only the storage sees the write arrive.',
+      'With fencing, the storage rejects a token that is lower than the highest it knows. Consider when it learns a new token.',
+      'Have the new token registered with the storage before its holder starts to work, and keep the TTL short.',
+    ],
+    reference: { fencing: 'published', guard: 'none', ttl: 1500 },
+    explanation:
+      'Each grant has a higher token, and the storage learns it before the new holder starts. From then on it rejects ' +
+      'every older token, however late that write arrives. Safety no longer depends on timing, so the TTL can be short.',
+    screen: { pictureHeight: 260, metrics: [validWrites, 'conflictsSoFar', 'rejected'] },
+  },
+]

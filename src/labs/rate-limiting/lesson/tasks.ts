@@ -1,0 +1,186 @@
+import { requireDesignTask } from '../../../contract/course-task.ts'
+import { metric } from '../../../contract/declare.ts'
+import { VERSION_MARKER } from '../../../contract/design-slot.ts'
+import type { ScenarioRecipe } from '../../../contract/lesson-step.ts'
+import { defineTableTask } from '../../../contract/table-task.ts'
+import type { CourseTask } from '../../../contract/task-kinds.ts'
+import { designSlot } from '../design/index.ts'
+import type { params } from '../params/index.ts'
+import { burstTable } from './burst-table.ts'
+
+type P = typeof params
+
+const flowchart = (...lines: readonly string[]): string => ['flowchart TD', VERSION_MARKER, ...lines].join('\n  ')
+
+const TAKE = 'Check -->|Yes| Take[Take a token<br/>tokens -= cost<br/>allow]'
+
+/** 100 users behind 20 addresses send 40 calls per second, and user 1 floods. */
+const service = (set: ScenarioRecipe<P>['set']): ScenarioRecipe<P> => ({
+  preset: 'noisy',
+  keepActs: false,
+  set: { userBurst: 10, ...set },
+})
+
+export const tasks: readonly CourseTask<P>[] = [
+  defineTableTask<P>({
+    key: '2.1',
+    problem:
+      'A token bucket, a sliding window log and a leaky queue all allow two calls per second on average, but they ' +
+      'treat bursts differently. All three receive the same three bursts. Predict what each one does.',
+    table: burstTable,
+    hints: [
+      'The token bucket spends what it has saved, and earns two tokens per second. A rejected call costs nothing.',
+      'The log remembers each allowed call for 5 s. It has room again only when those entries expire, all at once.',
+      'The leaky queue forwards one call every 500 ms and stores the others. Each call that leaves frees one place.',
+    ],
+    explanation:
+      'The token bucket and the leaky queue regain room steadily, but only the queue smooths what the backend ' +
+      'receives, at the price of delay. The log never exceeds its limit in any window, so it rejects everything until ' +
+      'the first burst has expired.',
+    screen: { picture: 'side', pictureHeight: 300, metrics: ['calls'] },
+  }),
+  {
+    key: '2.2',
+    kind: 'diagram',
+    problem:
+      'This flowchart runs once for every request. The bucket starts with 10 tokens, which is its **capacity**, and ' +
+      'should regain two per second. So far it only takes a token if there is one. Add what is missing, so that it ' +
+      'limits both bursts and the sustained rate.',
+    starter: { design: flowchart('Start[Request arrives] --> Check{tokens >= cost?}', TAKE) },
+    requirements: [
+      requireDesignTask(designSlot, 'rate', { title: 'Allow two requests per second under a flood' }),
+      requireDesignTask(designSlot, 'burst', { title: 'After an idle period, allow a burst of exactly ten' }),
+      requireDesignTask(designSlot, 'border', { title: 'Allow no second burst before the bucket has refilled' }),
+    ],
+    hints: [
+      'A request that reaches no decision is allowed. Add a step that decides “reject”, and lead the question’s No arrow to it.',
+      'Nothing returns tokens yet. Add a step between the start and the question, with the update that refills the bucket.',
+      'An idle bucket would now fill without limit. Add a step that caps the tokens, after the refill and before the question.',
+    ],
+    reference: {
+      design: flowchart(
+        'Start[Request arrives] --> Refill["Refill<br/>tokens += (now - last) * refill, last = now"]',
+        'Refill --> Cap["Cap<br/>tokens = min(tokens, capacity)"]',
+        'Cap --> Check{tokens >= cost?}',
+        TAKE,
+        'Check -->|No| Reject[reject]',
+      ),
+    },
+    explanation:
+      'The bucket needs no timer: each request adds the tokens that were earned since the previous one. The refill ' +
+      'rate limits sustained traffic. The cap comes after the refill, and limits the burst that an idle user can save up.',
+    screen: {
+      metrics: [metric('Allowed', 'admitted', 'calls', { tone: 'fine' }), metric('Rejected', 'refused', 'calls')],
+      chart: 'outcomes',
+    },
+    speed: 5,
+  },
+  {
+    key: '2.3',
+    kind: 'settings',
+    problem:
+      'A backend can handle 60 calls per second. Normally 100 users send 40 in total, and five users share each IP ' +
+      'address. Every call must pass a **per-user**, a **per-IP** and a **global** limit. Set the three rates so that ' +
+      'each stops its kind of overload without hurting normal users.',
+    controls: [
+      { param: 'userRate', min: 1, max: 100, step: 1 },
+      { param: 'addressRate', min: 1, max: 100, step: 1 },
+      { param: 'globalRate', min: 10, max: 200, step: 5 },
+    ],
+    starter: { userRate: 100, addressRate: 100, globalRate: 200 },
+    requirements: [
+      {
+        key: 'backend',
+        title: 'In a rush of 200 calls per second, allow 50 to 60',
+        scenario: service({ pattern: 'none', background: 200, addresses: 100 }),
+        until: 20_000,
+        // The global bucket starts with one second's quota.
+        claims: [{ value: 'count.gates.allows', atLeast: 1000, atMost: 1260 }],
+        misses: [
+          {
+            when: [{ value: 'count.gates.allows', above: 1260 }],
+            text:
+              'The backend received {count.gates.allows} calls in 20 s, which is more than 60 per second. The rush comes from ' +
+              'many users and addresses, so only the global limit bounds their sum.',
+            moment: { part: 'gates.allows', times: 1261 },
+          },
+          {
+            when: [],
+            text: 'Only {count.gates.allows} calls were allowed in 20 s, so the limits leave part of the backend’s capacity unused.',
+            moment: { part: 'gates.denies' },
+          },
+        ],
+      },
+      {
+        key: 'user',
+        title: 'When one user floods, reject no other user',
+        scenario: service({}),
+        until: 20_000,
+        claims: [{ value: 'othersRefused', atMost: 0.005 }],
+        misses: [
+          {
+            when: [{ value: 'refusedByAll', above: 'refusedByAddress' }],
+            text:
+              'The per-user limit lets user 1 use up the global quota, so {droppedOthers} calls from other users ' +
+              'were rejected.',
+            moment: { probe: 'droppedOthers', atLeast: 1 },
+          },
+          {
+            when: [],
+            text:
+              '{droppedOthers} calls from other users were rejected. The per-IP limit must leave room for one user ' +
+              'at the per-user limit and for the others who share that address.',
+            moment: { probe: 'droppedOthers', atLeast: 1 },
+          },
+        ],
+      },
+      {
+        key: 'address',
+        title: 'Give 100 accounts on one address at most a third of the capacity',
+        scenario: service({ pattern: 'none', background: 200, addresses: 1 }),
+        until: 20_000,
+        claims: [{ value: 'count.gates.allows', atMost: 420 }],
+        misses: [
+          {
+            when: [],
+            text:
+              'One address got {count.gates.allows} calls in 20 s. Each account has its own per-user quota, so only the ' +
+              'per-IP limit can hold them to 20 calls per second together.',
+            moment: { part: 'gates.allows', times: 421 },
+          },
+        ],
+      },
+      {
+        key: 'busy',
+        title: 'Never reject a busy user who sends about 4 calls per second',
+        scenario: service({ pattern: 'steady', patternRate: 3.5 }),
+        until: 20_000,
+        claims: [{ value: 'droppedFirst', equals: 0 }],
+        misses: [
+          {
+            when: [],
+            text: 'The limits rejected {droppedFirst} calls of this user, whose rate is legitimate.',
+            moment: { probe: 'droppedFirst', atLeast: 1 },
+          },
+        ],
+      },
+    ],
+    hints: [
+      'Each limit has one job. The global limit protects the backend, so start by setting it to the backend’s capacity.',
+      'One attacker can own many accounts. The per-IP rate bounds their sum, and a third of the capacity is 20 per second.',
+      'The per-user rate must exceed the busy user’s 4 per second, and stay well below the per-IP rate. Try about 6.',
+    ],
+    reference: { userRate: 6, addressRate: 20, globalRate: 60 },
+    explanation:
+      'The limits are nested: user, then address, then service. The narrowest one stops a flood before it can use up ' +
+      'a quota that others share. The wider ones stop what no single user shows: many accounts on one address, or a ' +
+      'rush from everywhere.',
+    screen: {
+      pictureHeight: 150,
+      diagram: 'gates',
+      metrics: ['followedOthers', 'droppedFirst', 'droppedOthers'],
+      chart: 'users',
+    },
+    speed: 2,
+  },
+]
