@@ -18,5 +18,7 @@ export interface FaultResponse {
   readonly reactionTime: Millis
   /** The probes that count queued requests. */
   readonly queues: readonly string[]
+  /** In a system with message queues: for a probe that counts requests, the probe that counts messages in the same way. */
+  readonly addends?: Readonly<Record<string, string>>
   readonly sideEffects: readonly SideEffect[]
 }

@@ -13,8 +13,21 @@ export interface CausalChainEntry {
   readonly note?: string
 }
 
-/** What a request is doing. `stalled` is waiting for a cut link, `pool` for a connection, and `coalesced` for another call. */
-export type Activity = 'network' | 'stalled' | 'queue' | 'processing' | 'calls' | 'backoff' | 'pool' | 'coalesced'
+/**
+ * What a request is doing. `stalled` is waiting for a cut link, `pool` for a connection, and `coalesced` for another call.
+ * A message is `invisible` after a failed delivery.
+ */
+export type Activity =
+  | 'network'
+  | 'stalled'
+  | 'queue'
+  | 'processing'
+  | 'calls'
+  | 'backoff'
+  | 'pool'
+  | 'coalesced'
+  | 'delivered'
+  | 'invisible'
 
 export interface Segment {
   readonly activity: Activity
@@ -24,9 +37,9 @@ export interface Segment {
   readonly isAbandoned: boolean
 }
 
-/** One row of a waterfall: the client request, an attempt, a backoff, or a call that ended without being sent. */
+/** One row of a waterfall: the client request, an attempt, a backoff, a call that was not sent, a message or its delivery. */
 export interface Span {
-  readonly kind: 'request' | 'attempt' | 'backoff' | 'local'
+  readonly kind: 'request' | 'attempt' | 'backoff' | 'local' | 'message' | 'delivery'
   /** 0 for the client request. A span's caller is the nearest earlier span with a lower depth. */
   readonly depth: number
   readonly title: string

@@ -18,7 +18,10 @@ export function describeWeakPointSearch({ faults, at, duration, response, sweep 
   return (
     `Each of ${formatCount(faults.length, 'faults')} is injected alone at ${formatDuration(at)} and held for ` +
     `${formatDuration(duration)}${reason}. Every run lasts ${formatDuration(sweep.until)} and is compared with a run ` +
-    'without faults on the same seed.'
+    'without faults on the same seed.' +
+    (response.addends
+      ? ' Each message counts as a request, which fails if it is dead-lettered and hangs if it is overdue.'
+      : '')
   )
 }
 

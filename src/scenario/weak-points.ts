@@ -1,6 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import { labOf } from '../contract/derive.ts'
-import type { FaultResponse } from '../contract/fault-response.ts'
+import type { Curves, FaultResponse } from '../contract/fault-response.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
 import { describeAct } from '../contract/text.ts'
@@ -123,13 +123,21 @@ export function createWeakPointSearch(named: AnyLab, scenario: Scenario, trial: 
     target: scope,
     label: describeAct(lab, { at, do: fault }, scenario.params),
   }))
-  const watched = [...response.queues, ...response.sideEffects.flatMap(({ probes }) => probes)]
+  const watched = [
+    ...response.queues,
+    ...Object.values(response.addends ?? {}),
+    ...response.sideEffects.flatMap(({ probes }) => probes),
+  ]
   const sampled = [...new Set([...recoveryProbes, 'failed', 'late', 'overdue', 'meanLatency', ...watched])]
   return { faults, at, duration, response, sweep: { ...seeded, scenarios, sampled, drawn: until, points: POINTS } }
 }
 
-function readRun(sweep: Sweep, result: SweepRunResult) {
-  const curves = readCurves(sweep, result)
+function readRun({ response, sweep }: WeakPointSearch, result: SweepRunResult) {
+  const sampled = readCurves(sweep, result)
+  const curves: Curves = (probe) => {
+    const addend = response.addends?.[probe]
+    return addend === undefined ? sampled(probe) : sampled(probe).map((value, at) => value + sampled(addend)[at]!)
+  }
   const final = (probe: string): number => curves(probe).at(-1)!
   const hung = final('late') + final('overdue')
   return { curves, requests: final('requests'), failed: final('failed'), hung, latency: final('meanLatency') }
@@ -148,12 +156,9 @@ const descending =
     scores.map((score) => (score(b) || 0) - (score(a) || 0)).find((difference) => difference !== 0) ?? 0
 
 /** Compares the run of one fault with its baseline. */
-function compareRun(
-  { response, sweep }: WeakPointSearch,
-  result: SweepRunResult,
-  baseline: ReturnType<typeof readRun>,
-) {
-  const { curves, failed, hung, latency } = readRun(sweep, result)
+function compareRun(search: WeakPointSearch, result: SweepRunResult, baseline: ReturnType<typeof readRun>) {
+  const { response, sweep } = search
+  const { curves, failed, hung, latency } = readRun(search, result)
   const scenario = sweep.scenarios[result.run] as Scenario
   const times = { faultEnd: scenario.acts.at(-1)!.at, until: sweep.until }
   const stopped = result.failed
@@ -176,7 +181,7 @@ export function rankWeakPoints(search: WeakPointSearch, results: readonly SweepR
   const byRun = new Map(results.map((result) => [result.run, result]))
   const baselines = sweep.scenarios.flatMap((_, run) => {
     const result = run % (faults.length + 1) === 0 ? byRun.get(run) : undefined
-    return result && result.failed === undefined ? [{ run, ...readRun(sweep, result) }] : []
+    return result && result.failed === undefined ? [{ run, ...readRun(search, result) }] : []
   })
   const points = faults.flatMap((fault, index): readonly WeakPoint[] => {
     const runs = baselines.flatMap((baseline) => {

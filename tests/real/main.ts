@@ -7,7 +7,9 @@ import { grpc } from './programs/grpc.ts'
 import { kubernetes } from './programs/kubernetes.ts'
 import { nginx } from './programs/nginx.ts'
 import { opossum } from './programs/opossum.ts'
+import { postgresql } from './programs/postgresql.ts'
 import { promtool } from './programs/promtool.ts'
+import { rabbitmq } from './programs/rabbitmq.ts'
 import { redis } from './programs/redis.ts'
 import { system } from './programs/system.ts'
 import { systemExports } from './programs/system-exports.ts'
@@ -24,6 +26,8 @@ const programs: readonly Program[] = [
   grpc,
   system,
   cpu,
+  postgresql,
+  rabbitmq,
   systemExports,
   kubernetes,
 ]

@@ -30,9 +30,18 @@ export async function freePort(): Promise<number> {
   return port
 }
 
+export interface ProcessOptions {
+  readonly env?: Readonly<Record<string, string>>
+  /** The account to run as, for a program that refuses to run as root. */
+  readonly account?: { readonly uid: number; readonly gid: number } | undefined
+  /** Replaces SIGKILL for a program that must release something outside the sandbox's folder. */
+  readonly stopSignal?: NodeJS.Signals
+  readonly onOutput?: (output: string) => void
+}
+
 /** Kills a child and its descendants, such as Varnish's cache process. */
-function killGroup({ exitCode, pid, signalCode }: ChildProcessWithoutNullStreams): void {
-  if (pid !== undefined && exitCode === null && signalCode === null) process.kill(-pid, 'SIGKILL')
+function killGroup({ exitCode, pid, signalCode }: ChildProcessWithoutNullStreams, signal: NodeJS.Signals): void {
+  if (pid !== undefined && exitCode === null && signalCode === null) process.kill(-pid, signal)
 }
 
 /** Owns the files, processes, listeners and load of one run, and releases them together. */
@@ -81,12 +90,17 @@ export class Sandbox {
   async execute(
     command: string,
     args: readonly string[],
-    onOutput?: (output: string) => void,
+    { account, env, onOutput, stopSignal = 'SIGKILL' }: ProcessOptions = {},
   ): Promise<{ status: number | null; output: string }> {
     this.#requireOpen()
     requireLoopback(args.join(' '))
-    const child = spawn(command, args, { cwd: this.directory, env: childEnvironment, detached: true })
-    this.defer(() => killGroup(child))
+    const child = spawn(command, args, {
+      cwd: this.directory,
+      env: { ...childEnvironment, ...env },
+      detached: true,
+      ...account,
+    })
+    this.defer(() => killGroup(child, stopSignal))
     let output = ''
     for (const stream of [child.stdout, child.stderr])
       stream.on('data', (chunk: Buffer) => {
@@ -98,9 +112,9 @@ export class Sandbox {
   }
 
   /** Starts a server and waits for its own log to report readiness. An open port could belong to another process. */
-  serve(command: string, args: readonly string[], ready: RegExp): Promise<void> {
+  serve(command: string, args: readonly string[], ready: RegExp, options: ProcessOptions = {}): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.execute(command, args, (output) => ready.test(output) && resolve()).then(
+      this.execute(command, args, { ...options, onOutput: (output) => ready.test(output) && resolve() }).then(
         ({ output }) => reject(new Error(`${command} exited during startup:\n${output.slice(-2000)}`)),
         reject,
       )

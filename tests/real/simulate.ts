@@ -11,7 +11,7 @@ import { Simulation } from '../../src/sim/simulation.ts'
 import type { Arrival, Case, Run } from './case.ts'
 
 /** Time for requests in flight to complete after the load stops. */
-const DRAIN: Millis = 10_000
+export const DRAIN: Millis = 10_000
 
 function scenarioOf(lab: AnyLab, { acts = [], duration, load, set }: Case, seed: number): Scenario {
   for (const [name, value] of Object.entries(set)) {

@@ -6,12 +6,12 @@ import { controllerActs } from './controllers/acts.ts'
 import { edgeMechanismsOf, mergeRecords, serviceMechanismsOf } from './mechanisms/index.ts'
 import { type FaultTarget, recoverable, type SystemEvent } from './model/events.ts'
 import type { System } from './model/system.ts'
-import { CLIENTS, type Edge, type OperationNode, type ServiceNode } from './model/topology.ts'
+import { CLIENTS, type Edge, type OperationNode, type QueueNode, type ServiceNode } from './model/topology.ts'
 import { rangeOf } from './params.ts'
 import type { NumberField } from './spec/field.ts'
 import { faultSection } from './spec/fields.ts'
 import type { FaultKind, FaultSpec } from './spec/types.ts'
-import { operationTitle } from './titles.ts'
+import { operationTitle, plainTitle } from './titles.ts'
 
 export type SystemAct = Act<Params, SystemEvent>
 type Acts = Readonly<Record<string, SystemAct>>
@@ -22,6 +22,7 @@ const argumentNames: Partial<Record<FaultKind, string>> = {
   errors: 'rate',
   crash: 'replicas',
   spike: 'factor',
+  burst: 'messages',
 }
 
 /** Declares an act's argument with the same range as the fault has in `faults`. */
@@ -101,6 +102,16 @@ function callActs(system: System, call: Edge): Acts {
   }
 }
 
+const queueActs = (node: QueueNode): Acts => ({
+  burst: act('load', 'Publish a burst', 'Producers outside the system publish many messages at once.', {
+    icon: 'megaphone',
+    key: '',
+    flag: `{messages} to ${plainTitle(node)}`,
+    args: faultArgument('burst', 100),
+    event: ({ messages }) => ({ type: 'burst', queue: node.index, messages: messages! }),
+  }),
+})
+
 const trafficActs: Acts = {
   spike: act('load', 'Spike traffic', 'Multiplies the rate of every traffic source until the spike ends.', {
     scope: 'traffic',
@@ -147,7 +158,7 @@ export const scoped = <T extends object>(prefix: string, scope: string, items: R
 
 /** Creates the faults of every service and call, and the traffic spike. */
 export function createActs(system: System): Acts {
-  const { edges, operations, services } = system.topology
+  const { edges, operations, queues, services } = system.topology
   const sources = edges.filter(({ from }) => from === CLIENTS)
   const calls = edges.filter(({ from }) => from !== CLIENTS)
   const replicaActs = (node: ServiceNode): Acts =>
@@ -166,6 +177,7 @@ export function createActs(system: System): Acts {
       ),
     ),
     ...Object.fromEntries(calls.flatMap((edge) => scoped(edge.key, edge.scope, callActs(system, edge)))),
+    ...Object.fromEntries(queues.flatMap((node) => scoped(node.name, node.name, queueActs(node)))),
     ...trafficActs,
     ...Object.fromEntries(
       (sources.length > 1 ? sources : []).flatMap((edge) => scoped(edge.key, edge.scope, sourceActs(system, edge))),

@@ -4,6 +4,7 @@ import type { Params } from '../../contract/param.ts'
 import { latencyChart } from '../../kits/requests/probes.ts'
 import { edgeMechanismsOf, serviceMechanismsOf } from './mechanisms/index.ts'
 import { operationCharts } from './mechanisms/operations/index.ts'
+import { queueCharts, storedChart } from './mechanisms/queue/index.ts'
 import { hasCpuCapacity } from './model/measure.ts'
 import type { System } from './model/system.ts'
 import { CLIENTS, type Edge, type ServiceNode } from './model/topology.ts'
@@ -12,11 +13,22 @@ const NO_RESPONSE = 'No request has completed yet.'
 /** Keeps a legend entry within the 30 characters allowed for a series label. */
 const MAX_CALLER_LENGTH = 18
 
-export const metrics: readonly Metric<Params>[] = [
+const clientMetrics: readonly Metric<Params>[] = [
   metric('Succeeded', 'succeeded', 'of {requests} requests', { tone: 'fine' }),
   metric('Failed', 'failed', 'requests', { tone: 'failed' }),
   metric('Latency p99', 'p99', 'recently', { none: 'no recent responses' }),
 ]
+
+const storedMetric = metric<Params>('In queues', 'messagesStored', 'messages')
+
+export function createMetrics({ spec: { queues, traffic } }: System): readonly Metric<Params>[] {
+  if (traffic.length > 0) return queues ? [...clientMetrics, storedMetric] : clientMetrics
+  return [
+    metric('Processed', 'messagesProcessed', 'of {messages} messages', { tone: 'fine' }),
+    metric('Lost', 'messagesLost', 'messages', { tone: 'failed' }),
+    storedMetric,
+  ]
+}
 
 /** Attempts that fail in a caller, for example because no replica is ready, never reach the service's own counters. */
 const unsentSeries = ({ topology }: System, service: number): readonly Series[] =>
@@ -112,8 +124,7 @@ function edgeCharts(system: System, edge: Edge): readonly Chart[] {
   return charts.map((chart) => ({ ...chart, title: title(chart.title), scope }))
 }
 
-/** Creates the clients' charts and those of every service and edge. */
-export const createCharts = (system: System): readonly Chart[] => [
+const clientCharts: readonly Chart[] = [
   bars(
     'requests',
     'Requests',
@@ -123,6 +134,13 @@ export const createCharts = (system: System): readonly Chart[] => [
     { tall: true, floor: 4 },
   ),
   latencyChart(),
+]
+
+/** Creates the clients' charts and those of every service and edge. */
+export const createCharts = (system: System): readonly Chart[] => [
+  ...(system.spec.traffic.length > 0 ? clientCharts : []),
+  ...(system.topology.queues.length > 0 ? [storedChart] : []),
+  ...system.topology.queues.flatMap((node) => queueCharts(system, node)),
   ...system.topology.services.flatMap((node) => serviceCharts(system, node)),
   ...system.topology.operations.slice(system.topology.services.length).flatMap((node) => operationCharts(system, node)),
   ...system.topology.edges.flatMap((edge) => edgeCharts(system, edge)),

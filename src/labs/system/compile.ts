@@ -2,14 +2,14 @@ import type { CompiledLab } from '../../contract/derive.ts'
 import type { Derivation } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import { createActs, planFaults } from './acts.ts'
-import { createCharts, metrics } from './charts.ts'
+import { createCharts, createMetrics } from './charts.ts'
 import { createDiagrams } from './diagrams/index.ts'
 import { createExporters } from './exporters/index.ts'
 import { describeFaultResponse } from './fault-response.ts'
 import { createCaption, describeEvent } from './lesson/captions.ts'
 import type { SystemEvent } from './model/events.ts'
 import { createModel } from './model/index.ts'
-import { invariants } from './model/invariants.ts'
+import { invariants, messageInvariant } from './model/invariants.ts'
 import { createSystem } from './model/system.ts'
 import { createOverdue } from './overdue.ts'
 import { createParams } from './params.ts'
@@ -25,7 +25,10 @@ import { createViews } from './view/data.ts'
 /** Compiles a valid specification into the simulation part of a lab. */
 export function compileSystem(spec: SystemSpec): CompiledLab {
   const system = createSystem(spec)
-  const entry = spec.traffic[0]!.to
+  const source = spec.traffic[0]
+  const queue = spec.queues?.[0]
+  const entry = source?.to ?? queue!.consumer
+  const load = source ? 'traffic.rate' : `${queue!.name}.rate`
   const titled = createScopeTitler(system.topology)
   return {
     params: titled.record(createParams(system)),
@@ -40,17 +43,17 @@ export function compileSystem(spec: SystemSpec): CompiledLab {
     overdue: createOverdue(system),
     faultResponse: (params) => describeFaultResponse(system.planOf(params)),
     charts: titled.list(createCharts(system)),
-    metrics,
+    metrics: createMetrics(system),
     layout: {
       mainSettings: [`${entry}.replicas`, `${entry}.workers`],
       overviewDiagram: () => 'status',
       statusOnly: ['status'],
     },
-    dials: ['traffic.rate', `${spec.services.at(-1)!.name}.errorRate`],
-    firstSweep: { param: 'traffic.rate', probe: 'failed' },
+    dials: [load, `${spec.services.at(-1)!.name}.errorRate`],
+    firstSweep: { param: load, probe: source ? 'failed' : 'overdue' },
     sampleInterval: 500,
     caption: createCaption(system),
-    invariants,
+    invariants: spec.queues ? [...invariants, messageInvariant] : invariants,
     tracer: new SystemTracer(system),
     exporters: createExporters(system),
     describeEvent: (event: SystemEvent) => describeEvent(system.topology, event),

@@ -3,6 +3,7 @@ import { CYCLES, last } from './mechanisms/curves.ts'
 import { edgeMechanismsOf, serviceMechanismsOf } from './mechanisms/index.ts'
 import type { Reaction } from './mechanisms/mechanism.ts'
 import { linkName } from './mechanisms/names.ts'
+import { messageAddends, queueEffects, queueReactions } from './mechanisms/queue/weak-points.ts'
 import { retryEffect } from './mechanisms/retry/amplification.ts'
 import { expectedLatencies } from './model/expected.ts'
 import type { EdgePlan, Plan, ServicePlan } from './model/plan.ts'
@@ -41,15 +42,18 @@ export function describeFaultResponse(plan: Plan): FaultResponse {
   const reactions = [
     ...services.flatMap((service) => serviceReactions(plan, service)),
     ...edges.flatMap((edge) => edgeReactions(plan, edge)),
+    ...plan.queues.flatMap((queue) => queueReactions(plan, queue)),
   ]
   const [reactionTime, slowest] = reactions.reduce((longest, next) => (next[0] > longest[0] ? next : longest))
   return {
     reactionTime,
     slowest,
     queues: services.map(({ name }) => `${name}.queue`),
+    ...(plan.queues.length > 0 && { addends: messageAddends }),
     sideEffects: [
       ...services.flatMap((service) => serviceEffects(plan, service)),
       ...edges.flatMap((edge) => edgeEffects(plan, edge)),
+      ...plan.queues.flatMap(queueEffects),
       retryEffect(plan),
     ],
   }

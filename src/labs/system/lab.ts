@@ -27,6 +27,7 @@ export const system = defineDerivedLab({
     'Opening a connection takes no time, and one whose attempt timed out stops counting towards the server’s limit at once.',
     'Cached data never changes and is never evicted. Storing it in a cache server is not a call, and lookups are not retried.',
     'All callers learn of an endpoint change at the same time, and a replica that has gone refuses connections at once.',
-    'There are no message queues, background jobs, zones or replicated data.',
+    'A broker never fails and adds no latency. It has no prefetch, batching, retention limit, heartbeats or order within a key.',
+    'There are no zones or replicated data.',
   ],
 })

@@ -40,11 +40,12 @@ const amountRange = ({ percent }: Amount): Range => ({
 
 function groupOf({ key, scope }: SpecSetting): Group {
   if (scope === 'traffic' && /\.(rate|arrivals)$/.test(key)) return 'load'
+  if (key === `${scope}.rate` || key === `${scope}.arrivals`) return 'load'
   return key === `${scope}.errorRate` ? 'faults' : 'mechanism'
 }
 
 /** Bounds and visibility that depend on the system or on other parameters. */
-function constraintsOf({ topology }: System, { key, scope }: SpecSetting): Partial<NumberParam> {
+function constraintsOf({ spec, topology }: System, { key, scope }: SpecSetting): Partial<NumberParam> {
   const { address, rest } = parseKey(key)
   const service = topology.services.find(({ name }) => name === ownerOf(address))
   if (!service || address.kind === 'call') return {}
@@ -52,13 +53,15 @@ function constraintsOf({ topology }: System, { key, scope }: SpecSetting): Parti
   const other = (params: ParamValues, name: string) => params[`${scope}.${name}`] ?? params[`${service.name}.${name}`]
   const max = service.maxReplicas
   const reason = 'a run reserves its replicas when it starts; declare more in the system’s YAML'
+  const min = spec.services[service.index]!.autoscaler?.metric === 'backlog' ? 0 : 1
   const replicas = { max, limits: { max, reason } }
   switch (rest.join('.')) {
     case 'replicas':
+      return { ...replicas, min }
     case 'autoscaler.min':
       return replicas
     case 'autoscaler.max':
-      return { ...replicas, within: (params) => ({ min: Number(other(params, 'autoscaler.min')) }) }
+      return { ...replicas, within: (params) => ({ min: Math.max(1, Number(other(params, 'autoscaler.min'))) }) }
     case 'cpuTime':
       return { within: (params) => ({ max: Number(other(params, 'serviceTime')) }) }
     case 'variation':
@@ -92,8 +95,11 @@ function createParam(system: System, setting: SpecSetting): Param {
   switch (field.kind) {
     case 'switch':
       return { ...common, kind: 'switch', default: value === true }
-    case 'choice':
-      return { ...choice(String(value), label, help, field.options, { as: 'menu' }), ...common }
+    case 'choice': {
+      // The backlog metric has other settings, so only the text can choose it.
+      const options = Object.fromEntries(Object.entries(field.options).filter(([option]) => option !== 'backlog'))
+      return { ...choice(String(value), label, help, options, { as: 'menu' }), ...common }
+    }
     case 'amount':
       return { ...common, kind: 'number', ...amountRange(value as Amount), default: (value as Amount).value }
     default: {

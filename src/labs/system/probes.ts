@@ -7,6 +7,7 @@ import { scoped } from './acts.ts'
 import { countReplicas, isActive } from './controllers/pool.ts'
 import { edgeMechanismsOf, mergeRecords, serviceMechanismsOf } from './mechanisms/index.ts'
 import { operationProbes } from './mechanisms/operations/index.ts'
+import { messageProbes, queueProbes } from './mechanisms/queue/index.ts'
 import { findOverdue } from './model/overdue.ts'
 import type { System } from './model/system.ts'
 import type { Edge, ServiceNode } from './model/topology.ts'
@@ -95,9 +96,11 @@ function edgeProbes(system: System, edge: Edge): Probes {
 
 /** Creates the clients' probes and those of every service, operation and edge. */
 export function createProbes(system: System): Probes {
-  const { edges, operations, services } = system.topology
+  const { edges, operations, queues, services } = system.topology
   return {
     ...clientProbes((world, params, now) => findOverdue(world, system.planOf(params), now).size),
+    ...(queues.length > 0 && messageProbes(system)),
+    ...Object.fromEntries(queues.flatMap((node) => scoped(node.name, node.name, queueProbes(node)))),
     ...Object.fromEntries(services.flatMap((node) => scoped(node.name, node.name, serviceProbes(system, node)))),
     ...Object.fromEntries(
       operations.slice(services.length).flatMap((node) => scoped(node.key, node.key, operationProbes(node))),

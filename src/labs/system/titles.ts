@@ -9,9 +9,10 @@ export const plainTitle = ({ name, title }: Pick<ServiceNode, 'name' | 'title'>)
 export const operationTitle = ({ key, title }: OperationNode): string => plainTitle({ name: key, title })
 
 /** Returns functions that add `scopeTitle` to every scoped declaration of a list or record. */
-export function createScopeTitler({ edges, operations }: Topology) {
+export function createScopeTitler({ edges, operations, queues }: Topology) {
   const titles = new Map<string | undefined, string>([
     ...operations.map(({ key, title }) => [key, title] as const),
+    ...queues.map(({ name, title }) => [name, title] as const),
     ...edges
       .filter(({ lookupFor }) => lookupFor === undefined)
       .map(({ from, scope, title }) => [scope, from === CLIENTS ? 'Clients' : title] as const),

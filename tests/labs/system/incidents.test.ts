@@ -56,6 +56,17 @@ describe.each(seeds)('seed %i', (seed) => {
     expect(run.successRate(20, 60)).toBeLessThan(0.01)
   })
 
+  test('redelivery halves the useful throughput, and a longer timeout or fewer workers restore it', () => {
+    const run = incident('redelivery-backlog', 180, seed)
+    expect(run.increase('invoices.redelivered', 0, 20)).toBe(0)
+    expect(run.increase('database.succeeded', 120, 180) / 60).toBeCloseTo(20, 0)
+    expect(run.increase('invoices.processed', 120, 180) / 60).toBeLessThan(12)
+    expect(run.increase('invoices.backlog', 120, 180)).toBeGreaterThan(100)
+    expect(run.at('failed', 180)).toBe(0)
+    for (const fix of [{ 'invoices.visibilityTimeout': 60_000 }, { 'worker.workers': 4 }])
+      expect(incident('redelivery-backlog', 180, seed, fix).at('invoices.backlog', 180)).toBeLessThan(10)
+  })
+
   test('a flushed cache stays cold because responses arrive after the timeout', () => {
     const run = incident('cold-cache', 60, seed)
     const hitRatio = (from: number, to: number): number =>
@@ -106,7 +117,8 @@ describe.each(challenges)('$key', (challenge) => {
       expect(name.startsWith('against.') ? against[name.slice('against.'.length)] : here[name]).toBeGreaterThanOrEqual(
         0,
       )
-    expect(against['failed']).toBeLessThan(0.7 * here['failed']!)
+    const harm = 'messagesStored' in here ? 'messagesStored' : 'failed'
+    expect(against[harm]).toBeLessThan(0.7 * here[harm]!)
   })
 })
 

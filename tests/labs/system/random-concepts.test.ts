@@ -30,7 +30,7 @@ test('once traffic and faults stop, a system with every concept completes its re
   fc.assert(
     fc.property(conceptSystems, changes, (spec, random) => {
       const lab = compile(spec)
-      const loads = Object.keys(lab.params).filter((key) => /^traffic.*\.(rate|clients)$/.test(key))
+      const loads = Object.keys(lab.params).filter((key) => /^(traffic.*|q\d)\.(rate|clients)$/.test(key))
       const checks = Object.keys(lab.params).filter((key) => key.endsWith('.checkDependencies'))
       const repairs = Object.keys(lab.acts).filter((key) => /\.(recover|restore)$/.test(key))
       const acts = [
@@ -40,9 +40,11 @@ test('once traffic and faults stop, a system with every concept completes its re
       ]
       const run = new Run(lab, { acts }).until(10_000)
       const { logicalCalls, pools } = run.simulation.world as SystemWorld
-      for (let time = 15_000; time <= 400_000 && logicalCalls.used + run.read('inFlight') > 0; time += 5000)
+      const stored = (): number => (lab.probes['messagesStored'] ? run.read('messagesStored') : 0)
+      for (let time = 15_000; time <= 400_000 && logicalCalls.used + run.read('inFlight') + stored() > 0; time += 5000)
         run.until(time)
       expect(run.read('inFlight')).toBe(0)
+      expect(stored()).toBe(0)
       expect(logicalCalls.used).toBe(0)
       expect(pools.flatMap(({ processes }) => processes.filter(({ permits }) => permits > 0))).toEqual([])
     }),

@@ -188,6 +188,34 @@ const memory: Concept = perService(fc.option(int(2, 15), { freq: 2 })).map((limi
     if (limits[i]) each['memory'] = { limit: `${limits[i]}Mi`, perRequest: '1Mi' }
 })
 
+/** Each queue is consumed by a later service than its producer, so that no cycle forms. */
+const queues: Concept = perService(
+  fc.option(
+    fc.record({
+      queue: optional({
+        rate: int(0, 20),
+        visibilityTimeout: time(1500, 20),
+        capacity: int(1, 30),
+        partitions: int(1, 5),
+      }),
+      maxDeliveries: int(1, 4),
+      scaling: fc.option(
+        fc.record({ min: int(0, 1), target: int(1, 5), spareBusy: fc.boolean(), scaleDownWindow: time(2000) }),
+      ),
+    }),
+  ),
+).map((values) => (draft) => {
+  const declared: Mapping = {}
+  for (const [i, consumer] of Object.values(draft.services).entries()) {
+    const value = values[i]
+    if (!value) continue
+    declared[`q${i}`] = { ...value.queue, maxDeliveries: value.maxDeliveries, consumer: `s${i}` }
+    if (i > 0) draft.services[`s${i - 1}`]!['publishes'] = [`q${i}`]
+    if (value.scaling) consumer['autoscaler'] = { ...value.scaling, metric: 'backlog', max: 4, period: '1s' }
+  }
+  draft['queues'] = declared
+})
+
 /** Applied in this order. */
 const concepts: readonly Concept[] = [
   // One line per concept.
@@ -198,6 +226,7 @@ const concepts: readonly Concept[] = [
   outlierDetection,
   partialFaults,
   memory,
+  queues,
 ]
 
 export const conceptSystems: fc.Arbitrary<Draft> = fc.tuple(drafts, fc.tuple(...concepts)).map(([base, additions]) => {

@@ -3,7 +3,8 @@ import { expect, test } from 'vitest'
 import { formatQuantity } from '../../../src/base/units.ts'
 import { system } from '../../../src/labs/system/lab.ts'
 import { poolSection } from '../../../src/labs/system/mechanisms/pool/fields.ts'
-import type { Field, Section } from '../../../src/labs/system/spec/field.ts'
+import { queueSection } from '../../../src/labs/system/mechanisms/queue/format.ts'
+import { conditionOf, type Field, type Section } from '../../../src/labs/system/spec/field.ts'
 import {
   callSection,
   faultSection,
@@ -55,6 +56,22 @@ function formatTable([header = [], ...body]: readonly (readonly string[])[]): st
   return rows.map((row) => `| ${row.map((cell, column) => cell.padEnd(widths[column]!)).join(' | ')} |`).join('\n')
 }
 
+/** Describes the keys in which a variant differs from its section. */
+function describeVariant(base: Section, variant: NonNullable<Section['variant']>, path: string): readonly string[] {
+  const { fields, help, label } = variant.section
+  const own = Object.fromEntries(
+    Object.entries(fields).filter(([key, field]) => base.fields[key] !== field && key !== 'metric'),
+  )
+  const absent = Object.keys(base.fields).flatMap((key) => (key in fields ? [] : `\`${key}\``))
+  const others = `Its other keys are those above${absent.length > 0 ? `, except ${absent.join(' and ')}` : ''}.`
+  return describeSection(
+    { label, help: `With \`${conditionOf(variant)}\`. ${help} ${others}`, fields: own },
+    path,
+    '###',
+    new Set(),
+  )
+}
+
 /** Describes a section and then its nested ones. A section that was already described gets only a link. */
 function describeSection(section: Section, path: string, level: string, seen: Set<Section>): readonly string[] {
   if (seen.has(section)) return []
@@ -80,6 +97,7 @@ function describeSection(section: Section, path: string, level: string, seen: Se
     `${level} ${section.label}`,
     `${path && `\`${path}\`: `}${section.help}`,
     formatTable(rows),
+    ...(section.variant ? describeVariant(section, section.variant, path) : []),
     ...nested.flatMap(([key, child]) => describeSection(child, key, '###', seen)),
   ]
 }
@@ -97,6 +115,7 @@ test('docs/system-reference.md matches the field table', async () => {
       'services.<name>.route.<name>',
     ],
     [poolSection, 'services.<name>.pools.<name>'],
+    [queueSection, 'queues.<name>'],
     [faultSection, 'faults'],
   ] as const
   const blocks = [
@@ -108,7 +127,7 @@ test('docs/system-reference.md matches the field table', async () => {
   await expect(`${blocks.join('\n\n')}\n`).toMatchFileSnapshot('../../../docs/system-reference.md')
 })
 
-test.each(['docs/system.md', 'docs/system-model.md'])('every complete system in %s runs', (page) => {
+test.each(['docs/system.md', 'docs/system-model.md', 'docs/system-queues.md'])('every complete system in %s runs', (page) => {
   const blocks = [...readFileSync(page, 'utf8').matchAll(/```yaml\n(.*?)```/gs)].map(([, text]) => text!)
   const complete = blocks.filter((text) => /^services:/m.test(text) && /^traffic:/m.test(text))
   expect(complete).not.toEqual([])

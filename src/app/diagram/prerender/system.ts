@@ -25,6 +25,11 @@ services:
   e: { pools: { f: {}, g: {} }, calls: { f: {}, g: {}, d: { cache: { ttl: 5s, coalesce: true } } } }
   f: { maxConnections: 100 }
   g: {}
+  h: { workers: 16 }
+queues:
+  q: { consumer: h, rate: 20 }
+  r: { consumer: h, rate: 20, maxDeliveries: 3 }
+  s: { consumer: h, rate: 20, capacity: 100 }
 faults:
   - { at: 5s, service: d, slow: 10 }
   - { at: 5s, service: a, deploy: true }

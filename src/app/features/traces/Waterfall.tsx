@@ -11,6 +11,8 @@ const activities: Readonly<Record<Activity, string>> = {
   processing: 'processing',
   calls: 'waiting on calls',
   backoff: 'backoff',
+  delivered: 'with a worker',
+  invisible: 'visibility timeout',
   network: 'network',
   stalled: 'link cut',
   pool: 'pool wait',

@@ -7,6 +7,7 @@ import {
   type MetricSpec,
 } from '../../../engines/autoscaling/hpa/spec.ts'
 import type { AutoscalerSpec } from '../spec/types.ts'
+import { PER_MESSAGE, scaleOnBacklog } from './backlog.ts'
 import { replicaOf } from './pods.ts'
 import { isActive } from './pool.ts'
 import { type Control, listPods, type Pod } from './workload.ts'
@@ -14,13 +15,20 @@ import { type Control, listPods, type Pod } from './workload.ts'
 /** The HPA works in milli-units. Both metrics are scaled so that a fully used replica reports this value. */
 const FULL = 1000
 
-const metricSpec = ({ metric, target }: AutoscalerSpec): MetricSpec =>
-  metric === 'cpu'
+function metricSpec({ metric, target }: AutoscalerSpec): MetricSpec {
+  if (metric === 'backlog')
+    return {
+      kind: 'external',
+      name: 'backlog',
+      target: { kind: 'averageValue', value: Math.round(PER_MESSAGE * target) },
+    }
+  return metric === 'cpu'
     ? { kind: 'resource', name: 'cpu', target: { kind: 'utilization', percent: Math.round(100 * target) } }
     : { kind: 'pods', name: 'workers', value: Math.round(FULL * target) }
+}
 
 export const hpaSpec = (config: AutoscalerSpec): HpaSpec => ({
-  min: Math.min(config.min, config.max),
+  min: Math.max(1, Math.min(config.min, config.max)),
   max: config.max,
   metrics: [metricSpec(config)],
   behavior: { ...defaultHpaBehavior, down: { ...defaultHpaBehavior.down, stabilization: config.scaleDownWindow } },
@@ -36,7 +44,8 @@ function samplePod(control: Control, pod: Pod, metric: AutoscalerSpec['metric'])
   const window = now - last.at
   if (window === 0) return undefined
   const scale = metric === 'cpu' ? FULL * control.config.capacityPerRequest : FULL
-  return { value: Math.round((scale * (reading[metric] - last[metric])) / window), at: now, window }
+  const used = metric === 'cpu' ? reading.cpu - last.cpu : reading.workers - last.workers
+  return { value: Math.round((scale * used) / window), at: now, window }
 }
 
 /** Takes the samples that an evaluation will see after the metric delay. */
@@ -78,8 +87,7 @@ function describePod(control: Control, pod: Pod): HpaPod {
   }
 }
 
-/** Runs one HPA evaluation, updates the desired replica count and schedules the next evaluation. */
-export function autoscale(control: Control, config: AutoscalerSpec): void {
+function scaleOnUtilisation(control: Control, config: AutoscalerSpec): void {
   const { now, workload } = control
   const pods = listPods(workload)
   const input = {
@@ -89,8 +97,14 @@ export function autoscale(control: Control, config: AutoscalerSpec): void {
     measurements: [{ kind: 'perPod', samples: pods.map((pod) => readSample(control, pod, config)) }] as const,
   }
   const { desired, metrics } = evaluateHpa(workload.hpa, hpaSpec(config), defaultControllerFlags, input, now)
-  control.record('autoscaler', workload.hpa.trail)
   workload.desired = desired
   workload.utilisation = (metrics[0]?.ratio ?? NaN) * config.target
+}
+
+/** Runs one evaluation, updates the desired replica count and schedules the next evaluation. */
+export function autoscale(control: Control, config: AutoscalerSpec): void {
+  if (config.metric === 'backlog') scaleOnBacklog(control, config, hpaSpec(config))
+  else scaleOnUtilisation(control, config)
+  control.record('autoscaler', control.workload.hpa.trail)
   scheduleEvaluation(control, config)
 }

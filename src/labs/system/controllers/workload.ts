@@ -4,7 +4,7 @@ import type { PodSample } from '../../../engines/autoscaling/hpa/pods.ts'
 import type { Container, ContainerConfig, ProbeKind } from '../../../engines/health/container.ts'
 import { createRollout, type ReplicaLimits, type Rollout } from '../../../engines/rollout/state.ts'
 import type { Trail } from '../../../machine/trail.ts'
-import type { AutoscalerSpec } from '../spec/types.ts'
+import type { ServiceSpec } from '../spec/types.ts'
 import type { ReplicaPool } from './pool.ts'
 
 /** The probes that a specification can declare. */
@@ -51,8 +51,10 @@ export interface Workload {
   /** The template of each replica set. */
   readonly templates: Record<1 | 2, Release>
   readonly hpa: Hpa
-  /** Mean utilisation at the autoscaler's last evaluation, or NaN if it had no metric. */
+  /** Mean utilisation or messages per replica at the autoscaler's last evaluation, or NaN if it had no metric. */
   utilisation: number
+  /** When an autoscaler that follows a backlog last saw a message. */
+  lastActiveAt: Millis
   /** Time of the next rollout tick, or NaN if none is scheduled. */
   rolloutTick: Millis
   podsCreated: number
@@ -74,7 +76,7 @@ export interface WorkloadConfig {
   readonly gracePeriod: Millis | undefined
   readonly container: ContainerConfig
   readonly rollingUpdate: Omit<ReplicaLimits, 'replicas'>
-  readonly autoscaler: AutoscalerSpec | undefined
+  readonly autoscaler: ServiceSpec['autoscaler']
   /** A replica's CPU capacity divided by its request, against which the autoscaler measures. */
   readonly capacityPerRequest: number
 }
@@ -116,7 +118,9 @@ export interface Control {
   /** Draws from [0, 1). */
   uniform(): number
   /** Returns the slot's utilisation integrated over the run: 500 ms for each second at 50%. */
-  usage(slot: number, metric: AutoscalerSpec['metric']): Millis
+  usage(slot: number, metric: 'cpu' | 'workers'): Millis
+  /** Counts the messages that are waiting or in flight in the queues that the service consumes. */
+  countMessages(): number
   /** Whether the slot has queued or running requests. */
   isBusy(slot: number): boolean
   /** Fails the slot's queued and running requests. */
@@ -137,6 +141,7 @@ export function createWorkload(slots: number, replicas: number): Workload {
     templates: { 1: release, 2: { ...release } },
     hpa: createHpa(),
     utilisation: NaN,
+    lastActiveAt: 0,
     rolloutTick: NaN,
     podsCreated: 0,
     restarts: 0,

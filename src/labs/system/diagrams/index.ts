@@ -1,9 +1,10 @@
 import type { Diagram } from '../../../contract/lab.ts'
 import type { Params } from '../../../contract/param.ts'
 import { edgeMechanisms, edgeMechanismsOf, serviceMechanisms, serviceMechanismsOf } from '../mechanisms/index.ts'
+import { queueDiagram } from '../mechanisms/queue/index.ts'
 import type { Plan } from '../model/plan.ts'
 import type { System } from '../model/system.ts'
-import { CLIENTS, type Edge, type ServiceNode } from '../model/topology.ts'
+import { CLIENTS, type Edge, makesCalls, type ServiceNode } from '../model/topology.ts'
 import type { SystemWorld } from '../model/world.ts'
 import { UNLIMITED } from '../spec/limits.ts'
 import { isRateLimited } from '../spec/operations.ts'
@@ -36,11 +37,8 @@ function serviceDiagrams(system: System, node: ServiceNode): readonly SystemDiag
       const { limiter, queue } = plan.services[index]!
       const operations = node.operations.map((operation) => plan.operations[operation]!)
       return [
-        ...unless(
-          operations.some(({ edges }) => edges.length === 0),
-          'responds',
-        ),
-        ...unless(node.edges.length > 0, 'calls', 'completes', 'callFails'),
+        ...unless(!operations.every(makesCalls), 'responds'),
+        ...unless(operations.some(makesCalls), 'calls', 'completes', 'callFails'),
         ...unless(limiter ?? operations.some((operation) => operation.limiter), 'limited'),
         ...absentTransitions(serviceMechanisms, mechanisms),
         ...unless(queue < UNLIMITED, 'full'),
@@ -108,4 +106,5 @@ export const createDiagrams = (system: System): readonly SystemDiagram[] => [
   { key: 'status', tab: 'Status', highlight: ({ status, statusSince }) => ({ current: [status], since: statusSince }) },
   ...system.topology.services.flatMap((node) => serviceDiagrams(system, node)),
   ...system.topology.edges.flatMap((edge) => edgeDiagrams(system, edge)),
+  ...system.topology.queues.map((node) => queueDiagram(system, node)),
 ]

@@ -10,11 +10,12 @@ import { PROGRESS_DEADLINE } from '../controllers/deployment.ts'
 import { ejectionMachine } from '../mechanisms/outlier-detection/machine.ts'
 import { type PoolParts, poolMachine } from '../mechanisms/pool/machine.ts'
 import { listPools } from '../mechanisms/pool/plan.ts'
-import { type Edge, edgeSpec, type ServiceNode, type Topology } from '../model/topology.ts'
+import { messageMachine } from '../mechanisms/queue/machine.ts'
+import { type Edge, edgeSpec, type QueueNode, type ServiceNode, type Topology } from '../model/topology.ts'
 import type { CallSpec, ServiceSpec, SystemSpec } from '../spec/types.ts'
 import { callMachine } from './call-machine.ts'
 import { requestMachine } from './request-machine.ts'
-import { statusMachine } from './status-machine.ts'
+import { queuedStatusMachine, statusMachine } from './status-machine.ts'
 
 /**
  * Returns a copy of a shared diagram whose log messages name one service or call. Its labels are unchanged, so every
@@ -82,22 +83,25 @@ export interface SystemParts {
   readonly services: readonly ServiceParts[]
   readonly edges: readonly EdgeParts[]
   readonly pools: readonly PoolParts[]
+  readonly queues: readonly PartsOf<typeof messageMachine>[]
 }
 
 export const serviceDiagramKey = ({ name }: ServiceNode, kind: keyof ServiceParts): string => `${name}-${kind}`
+export const queueDiagramKey = ({ name }: QueueNode): string => `${name}-message`
 export const edgeDiagramKey = ({ id }: Edge, kind: keyof EdgeParts): string => `${id}-${kind}`
 
 /** Registers one copy of each diagram for every service and edge that has its mechanism. */
-export function createSystemParts(spec: SystemSpec, { edges, services }: Topology): SystemParts {
+export function createSystemParts(spec: SystemSpec, { edges, queues, services }: Topology): SystemParts {
   const owners: readonly (readonly [string, Readonly<Record<string, Drawable | undefined>>])[] = [
     ...services.map((node) => [node.name, serviceDiagrams(node, spec.services[node.index]!)] as const),
     ...edges.map((edge) => [edge.id, edgeDiagrams(edge, edgeSpec(spec, edge), spec.services[edge.from])] as const),
   ]
-  const diagrams: Record<string, Drawable> = { status: statusMachine }
+  const diagrams: Record<string, Drawable> = { status: queues.length > 0 ? queuedStatusMachine : statusMachine }
   for (const [owner, kinds] of owners)
     for (const [kind, diagram] of Object.entries(kinds)) if (diagram) diagrams[`${owner}-${kind}`] = diagram
   const pools = listPools(spec)
   for (const { id, title } of pools) diagrams[`${id}-pool`] = bindDiagram(poolMachine, `Pool ${title}`)
+  for (const node of queues) diagrams[queueDiagramKey(node)] = bindDiagram(messageMachine, node.title)
   const registry = createPartRegistry(diagrams)
   const parts: readonly unknown[] = owners.map(([owner, kinds]) =>
     Object.fromEntries(Object.keys(kinds).map((kind) => [kind, registry.parts[`${owner}-${kind}`]])),
@@ -105,6 +109,7 @@ export function createSystemParts(spec: SystemSpec, { edges, services }: Topolog
   return {
     registry,
     status: registry.parts['status']!,
+    queues: queues.map((node) => registry.parts[queueDiagramKey(node)]!),
     services: parts.slice(0, services.length) as ServiceParts[],
     edges: parts.slice(services.length) as EdgeParts[],
     pools: pools.map(({ id }) => registry.parts[`${id}-pool`]!),

@@ -63,3 +63,25 @@ export type Status = typeof statusMachine.initial
 
 /** The transition that enters each status. */
 export const statusEdges = { healthy: 'recovers', degraded: 'degrades', failing: 'fails' } as const
+
+const WITH_QUEUES = `${LAST_SECOND}, and the queues hold {inFlight} messages`
+const queueCauses: Readonly<Record<string, string>> = {
+  degrades: 'Or messages are overdue, are lost or mostly fail.',
+  fails: 'Or a queue has overdue or lost messages, and none is processed.',
+  recovers: 'Every queue keeps up.',
+}
+
+/** The status of a system with queues. Its last number counts messages. */
+export const queuedStatusMachine: typeof statusMachine = {
+  ...statusMachine,
+  partText(key) {
+    const text = statusMachine.partText(key)
+    const message = text.message?.replace(/: .*/, `: ${WITH_QUEUES}`)
+    return {
+      ...text,
+      description: `${text.description} ${queueCauses[key] ?? ''}`,
+      rule: WITH_QUEUES,
+      ...(message && { message }),
+    }
+  },
+}

@@ -5,19 +5,32 @@ import type { ServiceSpec } from '../spec/types.ts'
 
 /** The replicas that a service starts with. An autoscaler keeps the load of each near its value at this count. */
 export const replicasOf = ({ autoscaler, replicas }: ServiceSpec): number =>
-  autoscaler ? Math.min(autoscaler.max, Math.max(autoscaler.min, replicas)) : replicas
+  autoscaler ? Math.min(autoscaler.max, Math.max(1, autoscaler.min, replicas)) : replicas
 
 /** Returns a function that gives the rate of an edge. */
 function createRates(plan: Plan, attemptsOf: (edge: Edge) => number): (edge: Edge) => number {
   const known: number[] = []
   function admittedBy(operation: number): number {
     const { service, spec } = plan.operations[operation]!
-    known[operation] ??= Math.min(
-      plan.edges.reduce((sum, edge) => sum + (edge.operation === operation ? rateOf(edge) : 0), 0),
-      spec.rateLimit?.rate ?? Infinity,
-      plan.spec.services[service]!.rateLimit?.rate ?? Infinity,
-    )
+    known[operation] ??=
+      messagesFor(operation) +
+      Math.min(
+        plan.edges.reduce((sum, edge) => sum + (edge.operation === operation ? rateOf(edge) : 0), 0),
+        spec.rateLimit?.rate ?? Infinity,
+        plan.spec.services[service]!.rateLimit?.rate ?? Infinity,
+      )
     return known[operation]
+  }
+  function messagesFor(operation: number): number {
+    const publishedTo = (queue: number): number =>
+      plan.operations.reduce(
+        (sum, { index, publishes }) => sum + (publishes.includes(queue) ? admittedBy(index) : 0),
+        0,
+      )
+    return plan.queues.reduce(
+      (sum, queue) => sum + (queue.operation === operation ? queue.spec.rate + publishedTo(queue.index) : 0),
+      0,
+    )
   }
   function rateOf(edge: Edge): number {
     const { from, fromOperation, index, position } = edge

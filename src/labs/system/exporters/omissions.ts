@@ -39,6 +39,7 @@ function listStructure({ services, traffic }: SystemSpec, { key }: Owner): reado
       : service && callsOf(service).find((call) => call.key === key)?.call
   return applicable(
     address.kind === 'service' && service?.operations && 'operations',
+    address.kind === 'service' && service?.publishes && 'publishes',
     client?.operation !== undefined && 'operation',
     address.kind === 'call' && address.list === 'route' && 'route',
   )

@@ -141,9 +141,12 @@ function listExpressed({ guessed, service }: Workload, format: string): readonly
   ]
 }
 
+/** An autoscaler that follows a backlog exports itself, for KEDA. */
+const hasHpa = ({ autoscaler }: ServiceSpec): boolean => autoscaler !== undefined && autoscaler.metric !== 'backlog'
+
 /** Exports a service's Deployment, and its autoscaler if it has one. */
 export const createWorkloadExporters = (system: System, { index, name }: ServiceNode): readonly SystemExporter[] =>
-  bindExporters(system, system.spec.services[index]!.autoscaler ? [deployment, hpa] : [deployment], {
+  bindExporters(system, hasHpa(system.spec.services[index]!) ? [deployment, hpa] : [deployment], {
     owner: { key: name, scope: name },
     service: name,
     path: name,

@@ -9,6 +9,7 @@ import { expensiveOperation } from './expensive-operation.ts'
 import { hpaScaleDown } from './hpa-scale-down.ts'
 import type { Incident, SystemChallenge, SystemPreset } from './incident.ts'
 import { probeCascade } from './probe-cascade.ts'
+import { redeliveryBacklog } from './redelivery-backlog.ts'
 import { retryAmplification } from './retry-amplification.ts'
 
 const incidents = [
@@ -20,6 +21,7 @@ const incidents = [
   expensiveOperation,
   connectionExhaustion,
   cacheServerFailure,
+  redeliveryBacklog,
 ]
 
 function toChallenge({ challenge, fixed, key, spec }: Incident): SystemChallenge {

@@ -2,6 +2,8 @@ import { formatCount, formatDuration, formatNumber, formatPercent, pluralize } f
 import type { Caption, RunState } from '../../../contract/lab.ts'
 import type { Params } from '../../../contract/param.ts'
 import { describeControlStep } from '../controllers/describe.ts'
+import { describeQueue, describeQueueEvent, findTroubledQueue, summarizeQueues } from '../mechanisms/queue/describe.ts'
+import { storedIn, sumQueues } from '../mechanisms/queue/state.ts'
 import type { SystemEvent, WaitEvent } from '../model/events.ts'
 import { MEASURE_INTERVAL } from '../model/measure.ts'
 import { findOverdue } from '../model/overdue.ts'
@@ -38,14 +40,17 @@ export function createCaption({ planOf }: System): (run: RunState<Params, System
     const { clients, overLimit, status } = world
     const overdue = findOverdue(world, run.plan, now).size
     const mechanism = clients.recent.failed > 0 ? findMechanism(run) : undefined
-    const problem = mechanism?.isRoot ? undefined : findProblem(run, mechanism?.service)
+    const queue = findTroubledQueue(world, run.plan, now)
+    const problem = mechanism?.isRoot ? undefined : findProblem(run, mechanism?.service ?? queue?.consumer)
     const culprit = problem ?? mechanism
     const load = culprit && status !== 'healthy' ? describeLoad(run, culprit.service) : undefined
     const limit = mechanism && overLimit > 0 ? OVER_LIMIT : undefined
-    const sentences = new Set([summarize(run, overdue), mechanism?.text, problem?.text, load, limit])
+    const backlog = queue && describeQueue(world, run.plan, queue, now)
+    const summary = run.plan.spec.traffic.length > 0 ? summarize(run, overdue) : !queue && summarizeQueues(world)
+    const sentences = new Set([summary, mechanism?.text, backlog, problem?.text, load, limit])
     const { failed, succeeded } = now < MEASURE_INTERVAL ? clients.total : clients.recent
-    const hasTrouble = status === 'degraded' || problem !== undefined || overdue > 0
-    const calm = succeeded + failed === 0 ? 'idle' : 'fine'
+    const hasTrouble = status === 'degraded' || problem !== undefined || queue !== undefined || overdue > 0
+    const calm = succeeded + failed + sumQueues(world.messaging, storedIn) === 0 ? 'idle' : 'fine'
     return {
       tone: status === 'failing' ? 'failed' : hasTrouble ? 'caution' : calm,
       text: [...sentences].filter(Boolean).join(' '),
@@ -64,7 +69,7 @@ const waitTexts: Readonly<Record<WaitEvent['type'], string>> = {
 const isWaitEvent = (event: SystemEvent): event is WaitEvent => event.type in waitTexts
 
 /** Describes an event for the log and the causal chain. */
-export function describeEvent({ edges, operations }: Topology, event: SystemEvent): string | undefined {
+export function describeEvent({ edges, operations, queues }: Topology, event: SystemEvent): string | undefined {
   const operation = 'operation' in event ? event.operation : undefined
   const service = 'service' in event ? operations[operation ?? event.service]!.title : ''
   const edge = ('edge' in event && edges[event.edge]?.title) || service
@@ -113,5 +118,7 @@ export function describeEvent({ edges, operations }: Topology, event: SystemEven
       return `${edge && `${edge}: `}Traffic ${
         event.factor === 1 ? 'returned to normal' : `changed to ${formatNumber(event.factor)}× its rate`
       }`
+    default:
+      return describeQueueEvent(queues, service, event)
   }
 }

@@ -6,7 +6,7 @@ import { edgeMechanismsOf, serviceMechanismsOf } from '../mechanisms/index.ts'
 import { linkName, operationName, serviceName } from '../mechanisms/names.ts'
 import { MEASURE_INTERVAL } from '../model/measure.ts'
 import { describeExtent } from '../model/partial-faults.ts'
-import type { EdgePlan } from '../model/plan.ts'
+import type { EdgePlan, QueuePlan } from '../model/plan.ts'
 import {
   findBlockingCall,
   findCrowdingOperation,
@@ -16,6 +16,7 @@ import {
   isOutOfCpu,
 } from '../model/symptoms.ts'
 import { CLIENTS } from '../model/topology.ts'
+import { plainTitle } from '../titles.ts'
 import { isRecent, type Observed } from './observed.ts'
 
 /** A sentence about the service with this index, or about a call to it. */
@@ -79,6 +80,13 @@ function explainUnsent(run: Observed, edge: EdgePlan): string {
   )
 }
 
+/** Returns a queue that has just rejected a message, among those to which a service publishes. */
+function findFullQueue(run: Observed, service: number): QueuePlan | undefined {
+  const { operations, queues, services } = run.plan
+  const used = services[service]!.operations.flatMap((operation) => operations[operation]!.publishes)
+  return queues.find(({ index, parts }) => used.includes(index) && isRecent(run, parts.rejects))
+}
+
 /** Follows the most frequent kind of failure on an edge to the mechanism that produced it. */
 function followFailures(run: Observed, edge: EdgePlan): Finding {
   const { health, edges, services } = run.world
@@ -104,6 +112,8 @@ function followFailures(run: Observed, edge: EdgePlan): Finding {
   const required = calls.map((index) => run.plan.edges[index]!).filter(({ optional }) => !optional)
   const unretried = ({ index }: EdgePlan): number => failuresOn(run, index) - health.edges[index]!.recent.retries
   const other = services[service]!.recent.failed - limited - overflowed - shed
+  const full = findFullQueue(run, service)
+  if (full) return { service, text: `Queue ${plainTitle(full)} was full, so ${name} could not publish.` }
   const [downstream] = required.toSorted(
     (a, b) => unretried(b) - unretried(a) || failuresOn(run, b.index) - failuresOn(run, a.index),
   )
@@ -145,6 +155,8 @@ function describeErrors({ plan, world }: Observed, service: number, operation = 
 function describeUnready(run: Observed, service: number): string | undefined {
   const { pool, workload } = run.world.services[service]!
   const ready = pool.endpoints.length
+  // A consumer that is scaled to zero is idle.
+  if (workload.desired === 0) return undefined
   if (ready > 0 && (ready >= workload.desired || isRolling(workload.rollout))) return undefined
   const count = ready === 0 ? 'no ready replica' : `${ready} of ${workload.desired} replicas ready`
   return `Service ${nameOf(run, service)} has ${count}${explainLostReplicas(run, service)}.`

@@ -12,6 +12,7 @@ import { inheritedDeadline } from '../mechanisms/deadline/policy.ts'
 import { drawNextCalls } from '../mechanisms/operations/policy.ts'
 import { listSelectable, reportToOutliers } from '../mechanisms/outlier-detection/policy.ts'
 import { acquirePermit, connect, filterConnectable, leavePoolQueue, releasePermit } from '../mechanisms/pool/borrow.ts'
+import { publishAll } from '../mechanisms/queue/publish.ts'
 import { NO_RETRY, planRetry } from '../mechanisms/retry/policy.ts'
 import { clientOf } from './clients.ts'
 import type { SystemContext } from './context.ts'
@@ -94,8 +95,9 @@ function continueVaried(world: SystemWorld, caller: number, operation: Operation
   } while (calls.callsPending[caller] === 0)
 }
 
-/** Responds to a request that has no call left. */
+/** Publishes the messages of a request that has no call left, and responds. */
 function finishRequest(world: SystemWorld, row: number, ctx: SystemContext): void {
+  if (ctx.plan.queues.length > 0) publishAll(world, row, ctx)
   const failedBy = world.requests.calls.failedBy[row]!
   ctx.because(failedBy)
   ctx.kit.respond(world, row, failedBy > 0 ? SERVER_ERROR : OK, ctx)

@@ -14,9 +14,10 @@ const serviceStreams = ['work', 'errors', 'control'] as const
 const edgeStreams = ['arrivals', 'balancer', 'backoff', 'cache'] as const
 
 /** Streams are named after their service or call, so that adding one does not shift the draws of the others. */
-export const listStreams = ({ edges, services }: Topology): readonly string[] => [
+export const listStreams = ({ edges, queues, services }: Topology): readonly string[] => [
   ...services.flatMap(({ name }) => serviceStreams.map((stream) => `${name}:${stream}`)),
   ...edges.flatMap(({ key }) => edgeStreams.map((stream) => `${key}:${stream}`)),
+  ...queues.map(({ name }) => `${name}:arrivals`),
 ]
 
 export type Simulator = SimContext<ParamValues, SystemEvent>
@@ -33,6 +34,7 @@ export class SystemContext {
   readonly kit: SystemKit
   readonly serviceRandom: readonly Streams<typeof serviceStreams>[]
   readonly edgeRandom: readonly Streams<typeof edgeStreams>[]
+  readonly queueRandom: readonly Random[]
   /** Scratch lists of a load balancer's candidates, by service. */
   readonly candidates: readonly Peer[][]
 
@@ -45,6 +47,7 @@ export class SystemContext {
     this.kit = kit
     this.serviceRandom = plan.services.map(({ name }) => streams(name, serviceStreams))
     this.edgeRandom = plan.edges.map(({ key }) => streams(key, edgeStreams))
+    this.queueRandom = plan.queues.map(({ name }) => simulator.random[`${name}:arrivals`]!)
     this.candidates = plan.services.map(() => [])
   }
 

@@ -4,6 +4,8 @@ import { recordTrail } from '../../../machine/trail.ts'
 import { handleControlStep } from '../controllers/index.ts'
 import { type Control, type ControlStep, healthProbes, type ProbeRun } from '../controllers/workload.ts'
 import { openPools } from '../mechanisms/pool/idle.ts'
+import { requestPoll } from '../mechanisms/queue/publish.ts'
+import { storedIn } from '../mechanisms/queue/state.ts'
 import type { ProbeSpec } from '../spec/types.ts'
 import { continueRequest, createRow } from './calls.ts'
 import type { SystemContext } from './context.ts'
@@ -67,6 +69,7 @@ export function controlOf(world: SystemWorld, service: ServicePlan, ctx: SystemC
     record: (diagram, trail) => recordTrail<string>(trail, service.parts[diagram]!, ctx),
     uniform: () => ctx.serviceRandom[index]!.control.uniform(),
     usage: (slot, metric) => usage(world, service, slot, metric, ctx.now),
+    countMessages: () => service.consumes.reduce((sum, queue) => sum + storedIn(world.messaging.queues[queue]!), 0),
     isBusy: (slot) => isBusy(world, service, slot),
     dropRequests: (slot) => dropRequests(world, service, slot, ctx),
     openPools: (slot) => openPools(world, index, slot, ctx),
@@ -99,5 +102,6 @@ export function runControlStep(world: SystemWorld, index: number, step: ControlS
   if (step.kind === 'outOfMemory' || state.workload.probeFailures > probeFailures || state.workload.desired !== desired)
     blameFaults(world, index, ctx)
   if (state.pool.endpoints.length < ready) state.lostReplicaBy = ctx.number
+  requestPoll(world, index, ctx)
   if (step.kind === 'release') state.releasedBy = ctx.number
 }

@@ -48,7 +48,17 @@ export type FaultEvent =
   /** `edge` limits it to one traffic source. */
   | { readonly type: 'spike'; readonly factor: number; readonly edge?: number }
 
+export type QueueEvent =
+  /** A message arrives from outside. `generation` is the queue's, which changes with its rate. */
+  | { readonly type: 'publish'; readonly queue: number; readonly generation: number }
+  | { readonly type: 'burst'; readonly queue: number; readonly messages: number }
+  /** A service's free workers look for messages. */
+  | { readonly type: 'poll'; readonly service: number }
+  /** A visibility timeout may have expired. */
+  | { readonly type: 'expire'; readonly queue: number }
+
 export type SystemEvent =
+  | QueueEvent
   | AttemptEvent
   | RetryEvent
   | SweepEvent

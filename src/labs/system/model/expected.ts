@@ -71,7 +71,12 @@ function combineCalls({ calls, listed, parallel }: OperationPlan, each: readonly
   return combine(before, route, sum)
 }
 
-function computeLatencies({ edges, operations, services }: Plan): readonly ExpectedLatency[] {
+interface Latencies {
+  readonly edges: readonly ExpectedLatency[]
+  readonly ofOperation: (index: number) => ExpectedLatency
+}
+
+function computeLatencies({ edges, operations, services }: Plan): Latencies {
   const known: ExpectedLatency[] = []
   function ofOperation(index: number): ExpectedLatency {
     const operation = operations[index]!
@@ -98,13 +103,12 @@ function computeLatencies({ edges, operations, services }: Plan): readonly Expec
     const lookup = edge.lookups === undefined ? NONE : ofEdge(edges[edge.lookups]!)
     return combine(combine(own, ofOperation(edge.operation), sum), lookup, sum)
   }
-  return edges.map(ofEdge)
+  return { edges: edges.map(ofEdge), ofOperation }
 }
 
-const latencies = new WeakMap<Plan, readonly ExpectedLatency[]>()
+const latencies = new WeakMap<Plan, Latencies>()
 
-/** Returns the expected latency of each edge. Traffic sources come first. */
-export function expectedLatencies(plan: Plan): readonly ExpectedLatency[] {
+function latenciesOf(plan: Plan): Latencies {
   let found = latencies.get(plan)
   if (!found) {
     found = computeLatencies(plan)
@@ -112,3 +116,10 @@ export function expectedLatencies(plan: Plan): readonly ExpectedLatency[] {
   }
   return found
 }
+
+/** Returns the expected latency of each edge. Traffic sources come first. */
+export const expectedLatencies = (plan: Plan): readonly ExpectedLatency[] => latenciesOf(plan).edges
+
+/** Returns the expected latency of an operation, including its calls. */
+export const operationLatency = (plan: Plan, operation: number): ExpectedLatency =>
+  latenciesOf(plan).ofOperation(operation)

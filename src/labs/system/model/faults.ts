@@ -2,6 +2,7 @@ import type { Handlers } from '../../../kits/events.ts'
 import { recoverWorkload } from '../controllers/index.ts'
 import { flushCache } from '../mechanisms/cache/policy.ts'
 import type { OperationState } from '../mechanisms/operations/state.ts'
+import { startProducers } from '../mechanisms/queue/publish.ts'
 import type { SystemContext } from './context.ts'
 import { controlOf } from './control.ts'
 import type { FaultEvent, FaultTarget } from './events.ts'
@@ -57,5 +58,6 @@ export const faultHandlers: Handlers<SystemWorld, FaultEvent, SystemContext> = {
     if (factor === state.spike) return
     state.spike = factor
     for (const source of edge === undefined ? ctx.plan.spec.traffic.keys() : [edge]) startTraffic(world, source, ctx)
+    if (edge === undefined) for (const queue of ctx.plan.queues) startProducers(world, queue, ctx)
   },
 }

@@ -1,5 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { createLogHistogram, type LogHistogram } from '../../../kits/log-histogram.ts'
+import type { Status } from '../diagrams/status-machine.ts'
 import { type ExpectedLatency, expectedLatencies } from './expected.ts'
 import type { Plan } from './plan.ts'
 
@@ -29,6 +30,8 @@ export interface Health {
   readonly networkDelays: readonly Millis[]
   /** For how many consecutive seconds the latency or the backlog has been far above the usual. */
   slowSeconds: number
+  /** The status that client requests alone would give. */
+  requestStatus: Status
   /** Number of the event in which the status last stopped being healthy. */
   unhealthySince: number
   readonly edges: readonly Increases<(typeof edgeCounters)[number]>[]
@@ -59,6 +62,7 @@ export const createHealth = (plan: Plan, now: Millis): Health => ({
   expected: expectedLatencies(plan).map((expected) => ({ ...expected })),
   networkDelays: plan.edges.map(({ latency }) => latency),
   slowSeconds: 0,
+  requestStatus: 'healthy',
   unhealthySince: 0,
   edges: plan.edges.map(() => createIncreases([...edgeCounters])),
   services: plan.services.map(() => createIncreases([...serviceCounters])),

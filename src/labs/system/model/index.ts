@@ -9,6 +9,8 @@ import { runBreakerTimer } from '../mechanisms/breaker/policy.ts'
 import { edgeMechanismsOf, serviceMechanismsOf } from '../mechanisms/index.ts'
 import { sweepOutliers } from '../mechanisms/outlier-detection/policy.ts'
 import { runPoolTimer } from '../mechanisms/pool/idle.ts'
+import { queueHandlers, reconfigureQueues } from '../mechanisms/queue/handlers.ts'
+import { startProducers } from '../mechanisms/queue/publish.ts'
 import { reconfigureLimiter } from '../mechanisms/rate-limit/policy.ts'
 import { shedQueued } from '../mechanisms/shedding/policy.ts'
 import { endPoolWait, retryCall } from './calls.ts'
@@ -71,6 +73,7 @@ const dispatch = createDispatcher<SystemWorld, SystemEvent, SystemContext>({
   sharedFailure: endFollowing,
   leaderLost: endFollowing,
   poolTimer: (world, { pool, slot }, ctx) => runPoolTimer(world, ctx.plan.pools[pool]!, slot, ctx),
+  ...queueHandlers,
   cpu: (world, { service, slot }, ctx) => finishCpuWork(world, ctx.plan.services[service]!, slot, ctx),
   breakerTimer: (world, { edge, slot }, ctx) => runBreakerTimer(world.edges[edge]!, slot, ctx.plan.edges[edge]!, ctx),
   outlierSweep: sweepOutliers,
@@ -88,6 +91,7 @@ function start(ctx: SystemContext): SystemWorld {
     for (const mechanism of serviceMechanismsOf(plan.spec, service)) mechanism.start?.(world, service, ctx)
   }
   for (const source of plan.spec.traffic.keys()) startTraffic(world, source, ctx)
+  for (const queue of plan.queues) startProducers(world, queue, ctx)
   ctx.at(now + MEASURE_INTERVAL, { type: 'measure' })
   return world
 }
@@ -113,6 +117,7 @@ function reconfigure(world: SystemWorld, before: Plan, ctx: SystemContext): void
     reconcileDeployment(controlOf(world, service, ctx))
   }
   for (const slot of plan.bySlot.keys()) kit.serve(world, slot, ctx)
+  reconfigureQueues(world, before, ctx)
   for (const [source, { arrivals, rate }] of plan.spec.traffic.entries()) {
     const old = before.spec.traffic[source]!
     if (rate !== old.rate || arrivals !== old.arrivals) startTraffic(world, source, ctx)

@@ -36,3 +36,10 @@ export const invariants: readonly Invariant<Params, SystemWorld>[] = [
     holds: ({ violations }) => violations.connections === 0,
   },
 ]
+
+/** Applies to a system with queues. */
+export const messageInvariant: Invariant<Params, SystemWorld> = {
+  key: 'messages',
+  label: 'Every published message is waiting, in flight, processed or dead-lettered',
+  holds: ({ violations }) => violations.messages === 0,
+}

@@ -1,6 +1,8 @@
 import type { Millis } from '../../../base/units.ts'
 import { countReplicas, isServing } from '../controllers/pool.ts'
 import { areConnectionsAccountedFor } from '../mechanisms/pool/audit.ts'
+import { measureQueue } from '../mechanisms/queue/health.ts'
+import { requestPoll } from '../mechanisms/queue/publish.ts'
 import { UNLIMITED } from '../spec/limits.ts'
 import type { SystemContext } from './context.ts'
 import { rollIncreases } from './health.ts'
@@ -79,5 +81,11 @@ export function measure(world: SystemWorld, ctx: SystemContext): void {
   if (!areConnectionsAccountedFor(world, ctx.plan)) world.violations.connections += 1
   for (const [index, edge] of world.edges.entries()) rollIncreases(world.health.edges[index]!, edge)
   for (const [index, service] of world.services.entries()) rollIncreases(world.health.services[index]!, service)
+  for (const queue of ctx.plan.queues) {
+    measureQueue(world, ctx.plan, queue, ctx.now)
+    // Deliveries pause at the run's limit on calls, and no event of the consumer may follow.
+    if (world.messaging.isPaused) requestPoll(world, queue.consumer, ctx)
+  }
+  world.messaging.isPaused = false
   updateStatus(world, ctx)
 }

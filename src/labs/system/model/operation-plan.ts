@@ -40,6 +40,7 @@ function planOperation(node: OperationNode, spec: Operation): OperationPlan {
     title: node.title,
     edges: node.edges,
     isEntry: node.isEntry,
+    publishes: node.publishes,
     spec,
     timing: { serviceDistribution: spec.distribution, serviceTime, serviceVariation: spec.variation },
     cpuRatio,
@@ -66,7 +67,12 @@ export function planOperations(spec: SystemSpec, { edges, operations, services }
   const probes = services.map(({ index }) => {
     const checked = listCheckedCalls(spec.services[index]!)
     return planOperation(
-      { ...operations[index]!, index: operations.length + index, edges: checked.map(({ key }) => edgeByKey.get(key)!) },
+      {
+        ...operations[index]!,
+        index: operations.length + index,
+        publishes: [],
+        edges: checked.map(({ key }) => edgeByKey.get(key)!),
+      },
       { ...plans[index]!.spec, calls: checked.map(({ call }) => ({ ...call, probability: 1, repeat: 1 })) },
     )
   })

@@ -1,5 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { HELD_BY_CALLER, USER } from '../../../kits/requests/calls.ts'
+import { sumQueues } from '../mechanisms/queue/state.ts'
 import { expectedLatencies } from './expected.ts'
 import type { Plan } from './plan.ts'
 import type { SystemWorld } from './world.ts'
@@ -54,3 +55,7 @@ export function countOverdueAttempts(world: SystemWorld, plan: Plan, edges: read
     if ((held[row]! & HELD_BY_CALLER) !== 0 && edges.includes(edge[row]!) && overdue.has(request[row]!)) count += 1
   return count
 }
+
+/** Counts the overdue client requests and messages. */
+export const countOverdue = (world: SystemWorld, plan: Plan, now: Millis): number =>
+  findOverdue(world, plan, now).size + sumQueues(world.messaging, ({ overdue }) => overdue)

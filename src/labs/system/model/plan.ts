@@ -11,9 +11,9 @@ import { planBreaker } from '../mechanisms/breaker/settings.ts'
 import { type CachePlan, planCache } from '../mechanisms/cache/plan.ts'
 import { type OutlierPlan, planOutliers } from '../mechanisms/outlier-detection/state.ts'
 import { countsConnections, type PoolPlan, planPools } from '../mechanisms/pool/plan.ts'
-import type { CallSpec, ClientSpec, LoadSheddingSpec, ServiceSpec, SystemSpec } from '../spec/types.ts'
+import type { CallSpec, ClientSpec, LoadSheddingSpec, QueueSpec, ServiceSpec, SystemSpec } from '../spec/types.ts'
 import { type OperationPlan, planOperations } from './operation-plan.ts'
-import { type Edge, edgeSpec, type ServiceNode, type Topology } from './topology.ts'
+import { type Edge, edgeSpec, type QueueNode, type ServiceNode, type Topology } from './topology.ts'
 
 export interface ServicePlan extends ServiceNode {
   /** The service's settings with the current parameter values. */
@@ -59,6 +59,11 @@ export interface EdgePlan extends Edge {
   readonly cache: CachePlan | undefined
 }
 
+export interface QueuePlan extends QueueNode {
+  readonly spec: QueueSpec
+  readonly parts: SystemParts['queues'][number]
+}
+
 /** The current settings in the engines' terms, indexed so that handling a request needs no lookup by name. */
 export interface Plan {
   readonly spec: SystemSpec
@@ -67,6 +72,7 @@ export interface Plan {
   readonly operations: readonly OperationPlan[]
   readonly edges: readonly EdgePlan[]
   readonly pools: readonly PoolPlan[]
+  readonly queues: readonly QueuePlan[]
   /** The service that owns each of the request kit's slots. */
   readonly bySlot: readonly ServicePlan[]
   readonly status: SystemParts['status']
@@ -94,6 +100,7 @@ function planService(node: ServiceNode, system: SystemSpec, parts: ServiceParts,
     slots: node.slots,
     edges: node.edges,
     operations: node.operations,
+    consumes: node.consumes,
     spec,
     parts,
     workers: spec.workers,
@@ -166,6 +173,7 @@ export function createPlan(spec: SystemSpec, topology: Topology, parts: SystemPa
     operations,
     edges: topology.edges.map((edge, i) => planEdge(edge, { pools, services }, edgeSpec(spec, edge), parts.edges[i]!)),
     pools,
+    queues: topology.queues.map((node, i) => ({ ...node, spec: spec.queues![i]!, parts: parts.queues[i]! })),
     bySlot: services.flatMap((service) => Array.from({ length: service.slots }, () => service)),
     status: parts.status,
   }

@@ -1,9 +1,10 @@
 import type { Millis } from '../../../base/units.ts'
 import type { Outcome } from '../../../kits/faults.ts'
+import { completeDelivery } from '../mechanisms/queue/deliver.ts'
 import { completeAttempt } from './calls.ts'
 import type { SystemContext } from './context.ts'
 import { completeProbe } from './control.ts'
-import { ATTEMPT, CLIENT_REQUEST, PROBE, type RowKind } from './rows.ts'
+import { ATTEMPT, CLIENT_REQUEST, DELIVERY, PROBE, type RowKind } from './rows.ts'
 import { completeRequest } from './traffic.ts'
 import type { SystemWorld } from './world.ts'
 
@@ -23,6 +24,7 @@ const rowHandlers: Readonly<Record<RowKind, RowHandlers>> = {
     complete: completeAttempt,
   },
   [CLIENT_REQUEST]: { networkDelay: noDelay, complete: completeRequest },
+  [DELIVERY]: { networkDelay: noDelay, complete: completeDelivery },
   [PROBE]: { networkDelay: noDelay, complete: completeProbe },
 }
 

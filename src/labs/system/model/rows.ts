@@ -1,4 +1,5 @@
 import { codeColumn } from '../../../base/table.ts'
+import { MAX_CALLS } from '../../../kits/requests/call-kit.ts'
 
 // The columns of the two tables that hold the work in progress.
 
@@ -8,12 +9,20 @@ export const ATTEMPT = 0
 export const CLIENT_REQUEST = 1
 /** Row kind: a health probe. */
 export const PROBE = 2
+/** Row kind: one delivery of a message to a worker. */
+export const DELIVERY = 3
 
 /** What a row of the request kit's table stands for. Each kind has an entry in `row-handlers.ts`. */
-export type RowKind = typeof ATTEMPT | typeof CLIENT_REQUEST | typeof PROBE
+export type RowKind = typeof ATTEMPT | typeof CLIENT_REQUEST | typeof PROBE | typeof DELIVERY
 
 /** Value of `edge` in a row that is not an attempt. */
 export const NO_EDGE = -1
+
+/** In a recorded step: no row of the request table is concerned. */
+export const NO_ROW = -1
+
+/** No request or delivery starts above this many live calls, which leaves room for admitted requests to make theirs. */
+export const ADMISSION_LIMIT = 0.9 * MAX_CALLS
 
 /** Columns added to the request kit's table. */
 export const rowColumns = {
@@ -58,6 +67,10 @@ export const rowColumns = {
   probe: new Uint8Array(),
   probePod: new Int32Array(),
   probeRun: new Int32Array(),
+  /** For a delivery: its queue, and its message's row and generation there. */
+  messageQueue: new Uint8Array(),
+  message: new Int32Array(),
+  messageGeneration: new Int32Array(),
 }
 
 /** A call's part in the coalescing of cache misses. */

@@ -5,6 +5,7 @@ import { ADMITTED, OPEN_ENDED } from '../../../kits/requests/hooks.ts'
 import { drawServiceTime } from '../../../kits/service-time.ts'
 import { checkMemory } from '../mechanisms/memory/policy.ts'
 import { countExit } from '../mechanisms/operations/state.ts'
+import { requestPoll } from '../mechanisms/queue/publish.ts'
 import { limiterAllows, operationAllows } from '../mechanisms/rate-limit/policy.ts'
 import { continueRequest } from './calls.ts'
 import type { SystemContext } from './context.ts'
@@ -13,7 +14,8 @@ import { addToMeter } from './meters.ts'
 import { injectedErrorsIn, slowdownIn } from './partial-faults.ts'
 import type { ServicePlan } from './plan.ts'
 import { abandonCalls } from './release.ts'
-import { PROBE } from './rows.ts'
+import { DELIVERY, PROBE } from './rows.ts'
+import { makesCalls } from './topology.ts'
 import type { SystemWorld } from './world.ts'
 
 // The receiving side of an edge: rate limit, queue, local processing, calls and response.
@@ -43,9 +45,11 @@ export function admitRequest(world: SystemWorld, row: number, ctx: SystemContext
     ctx.recordStep(parts.down, row, calls.request[row]!)
     return CONNECTION_ERROR
   }
+  // A worker pulls a message, so no rate limit rejects it.
   if (
-    (own && !operationAllows(own, ctx.plan.operations[operation]!, ctx.now)) ||
-    !limiterAllows(state, service, ctx.now)
+    calls.kind[row] !== DELIVERY &&
+    ((own && !operationAllows(own, ctx.plan.operations[operation]!, ctx.now)) ||
+      !limiterAllows(state, service, ctx.now))
   ) {
     if (own) own.failed += 1
     state.total.failed += 1
@@ -135,7 +139,7 @@ export function finishProcessing(world: SystemWorld, row: number, ctx: SystemCon
     ctx.kit.respond(world, row, SERVER_ERROR, ctx)
     return
   }
-  if (operation.edges.length > 0) ctx.recordStep(service.parts.request.calls, row, calls.request[row]!)
+  if (makesCalls(operation)) ctx.recordStep(service.parts.request.calls, row, calls.request[row]!)
   continueRequest(world, row, ctx)
 }
 
@@ -177,6 +181,7 @@ export function leaveService(
     if (phase === PROCESSING) stopProcessing(world, service, row, now)
     else state.calling -= 1
     addToMeter(world.workerMeter, index, -1, now)
+    if (service.consumes.length > 0) requestPoll(world, service.index, ctx)
   } else if (calls.kind[row] !== PROBE) state.overflowed += 1
   if (calls.kind[row] === PROBE) state.probing -= 1
   else if (outcome === OK) {

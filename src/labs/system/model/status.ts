@@ -1,5 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { DEGRADED_FROM, FAILING_FROM, type Status, statusEdges } from '../diagrams/status-machine.ts'
+import { storedIn, sumQueues } from '../mechanisms/queue/state.ts'
 import type { SystemContext } from './context.ts'
 import { findOverdue, MIN_OVERDUE_AGE } from './overdue.ts'
 import type { Plan } from './plan.ts'
@@ -58,19 +59,23 @@ function classify(world: SystemWorld, plan: Plan, now: Millis): Status {
     completed === 0 && requests >= MIN_STUCK_REQUESTS && sinceSuccess > clientLatency(world, plan, 'slow')
   if (isSilent && isBacklogged(world)) return 'failing'
   if (hasOverdue && sinceSuccess > MIN_OVERDUE_AGE) return 'failing'
-  if (completed === 0 && world.status !== 'healthy') return world.status
+  if (completed === 0 && world.health.requestStatus !== 'healthy') return world.health.requestStatus
   return failed / completed >= DEGRADED_FROM || hasOverdue || isSlow(world) ? 'degraded' : 'healthy'
 }
+
+const worseOf = (a: Status, b: Status): Status => (a === 'failing' || b === 'healthy' ? a : b)
 
 /** Updates the status from the counts of the last second. */
 export function updateStatus(world: SystemWorld, ctx: SystemContext): void {
   measureSlowness(world, ctx.plan)
-  const status = classify(world, ctx.plan, ctx.now)
+  const { health, messaging } = world
+  health.requestStatus = classify(world, ctx.plan, ctx.now)
+  const status = messaging.queues.reduce((worst, queue) => worseOf(worst, queue.status), health.requestStatus)
   if (status === world.status) return
   const { failed, latency, succeeded } = world.clients.recent
   const completed = succeeded + failed
   if (failed / completed >= DEGRADED_FROM) ctx.because(world.lastFailure)
-  const inFlight = world.requests.served.waiting
+  const inFlight = messaging.queues.length > 0 ? sumQueues(messaging, storedIn) : world.requests.served.waiting
   ctx.recordPart(ctx.plan.status[statusEdges[status]], succeeded, completed, latency / succeeded || 0, inFlight)
   if (world.status === 'healthy') world.health.unhealthySince = ctx.number
   world.status = status

@@ -3,6 +3,7 @@ import { MAX_REPLICAS } from '../spec/limits.ts'
 import {
   aliasOf,
   callsOfOperation,
+  consumerKey,
   type LocatedCall,
   listLookups,
   lookupOf,
@@ -12,7 +13,7 @@ import {
   titleOf,
 } from '../spec/operations.ts'
 import { trafficKey } from '../spec/settings.ts'
-import type { CallSpec, ClientSpec, ServiceSpec, SystemSpec, TrafficSpec } from '../spec/types.ts'
+import type { CallSpec, ClientSpec, QueueSpec, ServiceSpec, SystemSpec, TrafficSpec } from '../spec/types.ts'
 
 /** Value of `from` for an edge that carries a traffic source. */
 export const CLIENTS = -1
@@ -31,6 +32,8 @@ export interface ServiceNode {
   readonly edges: readonly number[]
   /** Indices of its operations. The default operation is first, and has the service's own index. */
   readonly operations: readonly number[]
+  /** Indices of the queues whose messages its workers take. */
+  readonly consumes: readonly number[]
 }
 
 export interface OperationNode {
@@ -46,6 +49,17 @@ export interface OperationNode {
   readonly edges: readonly number[]
   /** Whether a traffic source requests it. */
   readonly isEntry: boolean
+  /** Indices of the queues that it publishes to. */
+  readonly publishes: readonly number[]
+}
+
+export interface QueueNode {
+  readonly index: number
+  readonly name: string
+  readonly title: string
+  /** Index of the service, and of its operation, that processes the messages. */
+  readonly consumer: number
+  readonly operation: number
 }
 
 /** A traffic source or a call. Sources come first, so a source's index is also its edge's. */
@@ -77,6 +91,7 @@ export interface Topology {
   /** The default operations, and then the named ones. */
   readonly operations: readonly OperationNode[]
   readonly edges: readonly Edge[]
+  readonly queues: readonly QueueNode[]
   readonly slots: number
 }
 
@@ -96,8 +111,23 @@ function addLookups(
     }
 }
 
+function createQueueNode(queue: QueueSpec, index: number, operations: ReadonlyMap<string, number>): QueueNode {
+  const { consumer, label, name } = queue
+  return {
+    index,
+    name,
+    title: label ?? name,
+    consumer: operations.get(consumer)!,
+    operation: operations.get(consumerKey(queue))!,
+  }
+}
+
 /** Numbers the operations and the edges between them. */
-function connectOperations({ services, traffic }: SystemSpec): Pick<Topology, 'operations' | 'edges'> {
+function connectOperations({
+  queues = [],
+  services,
+  traffic,
+}: SystemSpec): Pick<Topology, 'operations' | 'edges' | 'queues'> {
   const byService = services.map(operationsOf)
   const declared = [...byService.map(([first]) => first!), ...byService.flatMap((all) => all.slice(1))]
   const indices = new Map(declared.map(({ key }, index) => [key, index]))
@@ -143,15 +173,16 @@ function connectOperations({ services, traffic }: SystemSpec): Pick<Topology, 'o
   const entries = new Set(traffic.map(targetKey))
   const operations = declared.map((operation, index): OperationNode => {
     const { key, name, service } = operation
-    const own = { edges: outgoing.get(operation)!, isEntry: entries.has(key) }
+    const publishes = (operation.publishes ?? []).map((queue) => queues.findIndex((other) => other.name === queue))
+    const own = { edges: outgoing.get(operation)!, isEntry: entries.has(key), publishes }
     return { index, service: indices.get(service.name)!, name, key, title: titleOf(operation), ...own }
   })
-  return { operations, edges }
+  return { operations, edges, queues: queues.map((queue, index) => createQueueNode(queue, index, indices)) }
 }
 
 /** Numbers a system. Each service gets room to grow, within its part of the system-wide replica limit. */
 export function createTopology(spec: SystemSpec): Topology {
-  const { edges, operations } = connectOperations(spec)
+  const { edges, operations, queues } = connectOperations(spec)
   const total = spec.services.reduce((sum, service) => sum + declaredReplicas(service), 0)
   const spare = Math.floor((MAX_REPLICAS - total) / spec.services.length)
   let nextSlot = 0
@@ -172,9 +203,10 @@ export function createTopology(spec: SystemSpec): Topology {
       slots,
       edges: own.flatMap((operation) => operation.edges).flatMap((edge) => [edges[edge]!.lookups ?? [], edge].flat()),
       operations: own.map((operation) => operation.index),
+      consumes: queues.filter(({ consumer }) => consumer === index).map((queue) => queue.index),
     }
   })
-  return { services, operations, edges, slots: nextSlot }
+  return { services, operations, edges, queues, slots: nextSlot }
 }
 
 /** Returns the declared settings of an edge. */
@@ -189,3 +221,6 @@ export function edgeSpec(
   const call = (service.operations?.find((operation) => operation.name === name) ?? service).calls[position]!
   return lookupFor === undefined ? call : lookupOf(call)!
 }
+
+/** Whether an operation does anything after its local processing. */
+export const makesCalls = ({ edges, publishes }: OperationNode): boolean => edges.length + publishes.length > 0

@@ -1,15 +1,11 @@
 import { OK, type Outcome, REFUSED } from '../../../kits/faults.ts'
 import { addToLogHistogram } from '../../../kits/log-histogram.ts'
-import { MAX_CALLS } from '../../../kits/requests/call-kit.ts'
 import { AWAITING_DOWNSTREAM, USER } from '../../../kits/requests/calls.ts'
 import { createRow, startCall } from './calls.ts'
 import type { SystemContext } from './context.ts'
 import { lateAfter, MIN_OVERDUE_AGE } from './overdue.ts'
-import { CLIENT_REQUEST } from './rows.ts'
-import type { SystemWorld } from './world.ts'
-
-/** New requests are rejected above this many live calls, which leaves room for admitted requests to make theirs. */
-const ADMISSION_LIMIT = 0.9 * MAX_CALLS
+import { ADMISSION_LIMIT, CLIENT_REQUEST } from './rows.ts'
+import { lastRequest, type SystemWorld } from './world.ts'
 
 function scheduleArrival(world: SystemWorld, source: number, ctx: SystemContext): void {
   const { arrivals, rate } = ctx.plan.spec.traffic[source]!
@@ -32,7 +28,7 @@ export function handleArrival(world: SystemWorld, source: number, generation: nu
   const { calls } = world.requests
   const edge = ctx.plan.edges[source]!
   world.clients.total.requests += 1
-  const request = world.clients.total.requests
+  const request = lastRequest(world)
   const row = createRow(world, CLIENT_REQUEST, USER, request, 1, ctx)
   calls.phase[row] = AWAITING_DOWNSTREAM
   calls.source[row] = source

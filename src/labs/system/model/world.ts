@@ -13,6 +13,7 @@ import type { BreakerState } from '../mechanisms/breaker/state.ts'
 import { createOperationState, type OperationState } from '../mechanisms/operations/state.ts'
 import type { Outliers } from '../mechanisms/outlier-detection/state.ts'
 import { createPoolState, createServerState, type PoolState, type ServerState } from '../mechanisms/pool/state.ts'
+import { createMessaging, type Messaging } from '../mechanisms/queue/state.ts'
 import { createHealth, type Health } from './health.ts'
 import type { EdgePlan, Plan, ServicePlan } from './plan.ts'
 import { logicalCallColumns, rowColumns } from './rows.ts'
@@ -136,6 +137,7 @@ export interface SystemWorld {
   readonly edges: readonly EdgeState[]
   readonly pools: readonly PoolState[]
   readonly clients: Measured
+  readonly messaging: Messaging
   /** Sum of the latencies of all completed client requests, including failed ones. */
   totalLatency: Millis
   readonly workerMeter: Meter
@@ -150,7 +152,14 @@ export interface SystemWorld {
   /** Requests and attempts that failed because the run held too many calls. */
   overLimit: number
   /** Invariant violations. */
-  readonly violations: { workers: number; attempts: number; deadlines: number; accounting: number; connections: number }
+  readonly violations: {
+    workers: number
+    attempts: number
+    deadlines: number
+    accounting: number
+    connections: number
+    messages: number
+  }
 }
 
 const createCounts = (): Counts => ({ requests: 0, succeeded: 0, failed: 0, latency: 0 })
@@ -223,6 +232,7 @@ export const createWorld = (plan: Plan, now: Millis): SystemWorld => ({
   edges: plan.edges.map(createEdge),
   pools: plan.pools.map(({ from }) => createPoolState(plan.services[from]!.slots)),
   clients: createMeasured(),
+  messaging: createMessaging(plan.queues.length, plan.services.length, now),
   totalLatency: 0,
   workerMeter: createMeter(plan.bySlot.length),
   cpuMeter: createMeter(plan.bySlot.length),
@@ -232,5 +242,8 @@ export const createWorld = (plan: Plan, now: Millis): SystemWorld => ({
   statusSince: now,
   lastFailure: 0,
   overLimit: 0,
-  violations: { workers: 0, attempts: 0, deadlines: 0, accounting: 0, connections: 0 },
+  violations: { workers: 0, attempts: 0, deadlines: 0, accounting: 0, connections: 0, messages: 0 },
 })
+
+/** The latest request number. Client requests and messages from outside share one sequence. */
+export const lastRequest = ({ clients, messaging }: SystemWorld): number => clients.total.requests + messaging.external

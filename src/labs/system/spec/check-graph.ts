@@ -1,11 +1,11 @@
 import { formatNumber } from '../../../base/units.ts'
 import { MAX_CACHE_KEYS, MAX_EDGES, MAX_FAN_OUT, MAX_OPERATIONS, MAX_REPLICAS } from './limits.ts'
 import { checkOperation } from './names.ts'
-import { callsOf, callsPerRequest, lookupOf, outgoingOf, targetKey } from './operations.ts'
+import { callsOf, callsPerRequest, consumerKey, lookupOf, outgoingOf, targetKey } from './operations.ts'
 import type { ParsedOperation } from './parse-operation.ts'
 import type { ParsedService } from './parse-service.ts'
 import type { SpecReader } from './reader.ts'
-import type { ServiceSpec } from './types.ts'
+import type { QueueSpec, ServiceSpec } from './types.ts'
 import { quote } from './values.ts'
 
 const totals: readonly (readonly [noun: string, limit: number, count: (service: ServiceSpec) => number])[] = [
@@ -37,14 +37,15 @@ export function checkTotals(reader: SpecReader, services: readonly ParsedService
 const shortName = (key: string): string => key.replace('.operations.', '.')
 
 /** Reports calls to unknown operations, calls that close a cycle, and the first operation that fans out too far. */
-export function checkCalls(reader: SpecReader, services: readonly ParsedService[]): void {
+export function checkCalls(reader: SpecReader, services: readonly ParsedService[], queues: readonly QueueSpec[]): void {
+  const consumers = new Map(queues.map((queue) => [queue.name, consumerKey(queue)]))
   const specs = new Map(services.map(({ spec }) => [spec.name, spec]))
   const byKey = new Map(services.flatMap(({ operations }) => operations).map((operation) => [operation.key, operation]))
   const visits = new Map<string, number>()
   const path: string[] = []
   let isTooWide = false
 
-  function countVisits({ calls, entry, key }: ParsedOperation): number {
+  function countVisits({ calls, entry, key, publishes }: ParsedOperation): number {
     const known = visits.get(key)
     if (known !== undefined) return known
     const siblings = calls.map(({ spec }) => spec)
@@ -62,6 +63,14 @@ export function checkCalls(reader: SpecReader, services: readonly ParsedService[
         const cycle = [...path.slice(path.indexOf(target)), target].map(shortName).join(' → ')
         reader.report(call.entry, `The calls form a cycle: ${cycle}. Remove one of them, or call another operation.`)
       } else if (callee) count += callsPerRequest(call.spec, siblings) * countVisits(callee)
+    }
+    for (const queue of publishes) {
+      const target = consumers.get(queue.key) ?? ''
+      const consumer = byKey.get(target)
+      if (path.includes(target)) {
+        const cycle = [...path.slice(path.indexOf(target)), queue.key, target].map(shortName).join(' → ')
+        reader.report(queue, `The messages form a cycle: ${cycle}. Let another operation consume the queue.`)
+      } else if (consumer) count += countVisits(consumer)
     }
     path.pop()
     if (count > MAX_FAN_OUT && !isTooWide) {

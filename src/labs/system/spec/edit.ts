@@ -16,7 +16,7 @@ import { visitAliases } from './aliases.ts'
 export type Value = string | number | boolean | { readonly [key: string]: Value }
 
 /** A key as it was written, so that a service named `007` or `true` is found by its name. */
-const keyOf = ({ key }: Pair): string => (isScalar(key) ? (key.source ?? String(key.value)) : String(key))
+export const keyOf = ({ key }: Pair): string => (isScalar(key) ? (key.source ?? String(key.value)) : String(key))
 
 const pairOf = (map: unknown, key: string | number): Pair | undefined =>
   isMap(map) ? map.items.find((pair) => keyOf(pair) === String(key)) : undefined
@@ -29,9 +29,10 @@ export function find(node: unknown, path: Path): unknown {
   }, node)
 }
 
-const itemsOf = (node: unknown): readonly unknown[] => (isSeq(node) ? node.items : node ? [node] : [])
+export const itemsOf = (node: unknown): readonly unknown[] => (isSeq(node) ? node.items : node ? [node] : [])
 
-const textOf = (node: unknown): string | undefined => (isScalar(node) ? (node.source ?? String(node.value)) : undefined)
+export const textOf = (node: unknown): string | undefined =>
+  isScalar(node) ? (node.source ?? String(node.value)) : undefined
 
 /** Returns the mapping at a path. Creates missing mappings, and turns a list of calls into a mapping. */
 export function mapAt(document: Document, path: Path): YAMLMap {
@@ -118,7 +119,7 @@ export function setValues(text: string, changes: readonly (readonly [path: Path,
 
 export const setValue = (text: string, path: Path, value: Value): string => setValues(text, [[path, value]])
 
-function deletePair(map: unknown, key: string | number): void {
+export function deletePair(map: unknown, key: string | number): void {
   if (isMap(map)) map.items = map.items.filter((pair) => keyOf(pair) !== String(key))
 }
 
@@ -136,10 +137,11 @@ interface CallNode {
   readonly to: string
 }
 
-const pairsOf = (node: unknown): readonly Pair[] => (isMap(node) ? node.items : [])
+export const pairsOf = (node: unknown): readonly Pair[] => (isMap(node) ? node.items : [])
 
-function listCallNodes({ contents }: Document): readonly CallNode[] {
-  const owners = pairsOf(find(contents, ['services'])).flatMap((pair) => [
+/** Lists the mappings of all services and operations. */
+export const listOwners = ({ contents }: Document): readonly Pick<CallNode, 'service' | 'operation' | 'owner'>[] =>
+  pairsOf(find(contents, ['services'])).flatMap((pair) => [
     { service: keyOf(pair), operation: undefined, owner: pair.value },
     ...pairsOf(find(pair.value, ['operations'])).map((own) => ({
       service: keyOf(pair),
@@ -147,7 +149,9 @@ function listCallNodes({ contents }: Document): readonly CallNode[] {
       owner: own.value,
     })),
   ])
-  return owners.flatMap((place) =>
+
+function listCallNodes(document: Document): readonly CallNode[] {
+  return listOwners(document).flatMap((place) =>
     (['calls', 'route'] as const).flatMap((list) => {
       const node = find(place.owner, [list])
       const items = isSeq(node) ? node.items.map((key) => ({ key, value: undefined })) : pairsOf(node)
@@ -224,10 +228,13 @@ export function removeValue(text: string, path: Path): string {
 export const addService = (text: string, name: string, settings: Value): string =>
   edit(text, (document) => setPair(document, mapAt(document, ['services']), name, document.createNode(settings)))
 
+const listQueueNodes = ({ contents }: Document): readonly unknown[] =>
+  pairsOf(find(contents, ['queues'])).map(({ value }) => value)
+
 /** Keys of a traffic source or a scheduled fault whose value is the name of a service. */
 const referenceKeys = ['to', 'service', 'cut', 'flush']
 
-/** Renames a service, and every call, traffic source and fault that refers to it. */
+/** Renames a service, and every call, traffic source, queue and fault that refers to it. */
 export function renameService(text: string, from: string, to: string): string {
   return edit(text, (document) => {
     const { contents } = document
@@ -235,6 +242,7 @@ export function renameService(text: string, from: string, to: string): string {
       pairOf(find(contents, ['services']), from)?.key,
       ...listCallNodes(document).flatMap((call) => [call.key, find(call.settings, ['to']), serverOf(call)]),
       ...listPoolNodes(document).map((pools) => pairOf(pools, from)?.key),
+      ...listQueueNodes(document).map((queue) => find(queue, ['consumer'])),
       ...['traffic', 'faults']
         .flatMap((list) => itemsOf(find(contents, [list])))
         .flatMap((item) => referenceKeys.map((key) => find(item, [key]))),
@@ -245,7 +253,7 @@ export function renameService(text: string, from: string, to: string): string {
 }
 
 /** Removes matching items from a top-level list, and the list itself if none remains. */
-function removeItems(document: Document, key: string, matches: (item: unknown, index: number) => boolean): void {
+export function removeItems(document: Document, key: string, matches: (item: unknown, index: number) => boolean): void {
   const list = find(document.contents, [key])
   const kept = itemsOf(list).filter((item, index) => !matches(item, index))
   if (kept.length === 0) deletePair(document.contents, key)
@@ -298,6 +306,7 @@ export function removeOperation(text: string, service: string, name: string): st
     const clients = [
       ...listCallNodes(document),
       ...itemsOf(find(contents, ['traffic'])).map((settings) => ({ settings, to: textOf(find(settings, ['to'])) })),
+      ...listQueueNodes(document).map((settings) => ({ settings, to: textOf(find(settings, ['consumer'])) })),
     ]
     for (const { settings, to } of clients)
       if (to === service && textOf(find(settings, ['operation'])) === name) deletePair(settings, 'operation')

@@ -65,6 +65,8 @@ export interface Section {
   readonly whenFalse?: string
   /** Help for the keys that are not settings, such as `to` and `calls`. */
   readonly otherKeys?: Readonly<Record<string, string>>
+  /** Another form of the mapping, which applies if `key` is declared, and has `value` if that is given. */
+  readonly variant?: { readonly key: string; readonly value?: string; readonly section: Section }
 }
 
 type Scalar = number | boolean | string | Amount
@@ -111,3 +113,16 @@ export const keysOf = ({ fields, otherKeys = {}, sections = {} }: Section): read
   ...Object.keys(fields),
   ...Object.keys(sections),
 ]
+
+/** Returns the form of a section that a mapping has. `read` gives the value of one of its keys, or undefined. */
+export function formOf(section: Section, read: (key: string) => unknown): Section {
+  const { variant } = section
+  const value = variant && read(variant.key)
+  return variant && value !== undefined && (variant.value === undefined || variant.value === value)
+    ? variant.section
+    : section
+}
+
+/** Names what selects a section's variant: `metric: backlog`. */
+export const conditionOf = ({ key, value }: NonNullable<Section['variant']>): string =>
+  value === undefined ? key : `${key}: ${value}`

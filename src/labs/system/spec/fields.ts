@@ -114,17 +114,23 @@ export const serviceSection: Section = {
   otherKeys: {
     label: 'Text to display instead of the name.',
     calls: 'The services that this one calls, each with its settings.',
+    publishes: 'Queues to which a request sends one message each, after its calls have succeeded.',
     route: 'Services of which each request calls exactly one, after its `calls`.',
     operations: 'Further kinds of request by name, each with its own service time and calls.',
     pools: 'A connection pool for each called service that is named here.',
   },
   fields: {
-    replicas: integer('Replicas', 'The number of instances. With an autoscaler, this is the initial number.', {
-      unit: 'instances',
-      default: 1,
-      max: MAX_REPLICAS,
-      realKey: 'spec.replicas',
-    }),
+    replicas: integer(
+      'Replicas',
+      'The number of instances. With an autoscaler, this is the initial number. It can be 0 only if that scales on a backlog.',
+      {
+        min: 0,
+        unit: 'instances',
+        default: 1,
+        max: MAX_REPLICAS,
+        realKey: 'spec.replicas',
+      },
+    ),
     workers: integer('Workers', 'Requests that one replica handles at a time. 50,000 means unlimited.', {
       unit: 'workers',
       default: UNLIMITED,
@@ -209,6 +215,7 @@ export const faultSection: Section = {
     service:
       'The affected service. For `cut` and `flush`, this is the caller. For `spike`, only traffic to it is multiplied.',
     operation: 'Limits `slow`, `errors`, `cut`, `flush` or `spike` to one of the service’s operations.',
+    queue: 'The queue that receives a `burst`.',
     cut: 'Cuts the link to this called service.',
     flush: 'Empties the cache of the call to this service.',
   },
@@ -226,6 +233,7 @@ export const faultSection: Section = {
     ),
     crash: integer('Replicas', 'Crashes this many replicas.', { unit: 'instances', max: MAX_REPLICAS }),
     spike: decimal('Traffic factor', 'Multiplies the rate of the traffic.', { unit: 'x', max: 100 }),
+    burst: integer('Messages', 'Publishes this many messages at once.', { unit: 'messages', max: 100_000 }),
     badRelease: flag('Bad release', 'Releases a faulty version.'),
     deploy: flag('Release', 'Releases a healthy version.'),
   },
@@ -237,8 +245,9 @@ export const systemSection: Section = {
   otherKeys: {
     version: 'The version of the format. The only version is 1.',
     title: 'The name of the system.',
-    traffic: 'One traffic source, or a list of them.',
+    traffic: 'One traffic source, or a list of them. It is optional in a system with queues.',
     services: 'The services by name.',
+    queues: 'The message queues by name. They share the names of the services.',
     faults: 'A list of scheduled faults.',
   },
   fields: {},

@@ -28,3 +28,6 @@ export const MAX_DURATION = 30 * 86_400_000
 export const DEFAULT_MAX_BACKOFF = 60_000
 /** Per replica. A pool opens all of its connections when its process starts. */
 export const MAX_POOL_SIZE = 1000
+export const MAX_QUEUES = 50
+/** Messages that all queues together can hold. Every checkpoint copies them. */
+export const MAX_MESSAGES = 250_000

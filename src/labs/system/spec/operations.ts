@@ -1,5 +1,5 @@
 import { type Address, formatKey, type OperationAddress } from './address.ts'
-import type { CallSpec, ClientSpec, OperationSpec, ServiceSpec, SystemSpec } from './types.ts'
+import type { CallSpec, ClientSpec, OperationSpec, QueueSpec, ServiceSpec, SystemSpec } from './types.ts'
 
 type Inherited = Pick<ServiceSpec, 'serviceTime' | 'distribution' | 'variation' | 'errorRate'>
 
@@ -50,7 +50,14 @@ export function operationsOf(service: ServiceSpec): readonly Operation[] {
   const { cpuTime, distribution, errorRate, name, operations = [], serviceTime, variation } = service
   const inherited = { serviceTime, distribution, variation, errorRate, ...(cpuTime !== undefined && { cpuTime }) }
   return [
-    { ...inherited, parallel: service.parallel, calls: service.calls, service, key: name },
+    {
+      ...inherited,
+      parallel: service.parallel,
+      calls: service.calls,
+      ...(service.publishes && { publishes: service.publishes }),
+      service,
+      key: name,
+    },
     ...operations.map((own) => ({
       ...inherited,
       ...own,
@@ -132,3 +139,9 @@ export function listCheckedCalls(service: ServiceSpec): readonly LocatedCall[] {
   }
   return [...byCallee.values()]
 }
+
+/** The key of the operation that processes a queue's messages. */
+export const consumerKey = ({ consumer, operation }: QueueSpec): string =>
+  operationKey({ service: consumer, operation })
+
+export const queueNames = ({ queues = [] }: SystemSpec): readonly string[] => queues.map(({ name }) => name)

@@ -5,11 +5,21 @@ import { operationKey, outgoingOf } from './operations.ts'
 import type { Entry, SpecReader } from './reader.ts'
 import { trafficKey } from './settings.ts'
 import type { FaultKind, FaultSpec, ServiceSpec, SystemSpec } from './types.ts'
-import { quote } from './values.ts'
+import { quote, suggest } from './values.ts'
 
-type Declared = Pick<SystemSpec, 'services' | 'traffic'>
+type Declared = Pick<SystemSpec, 'services' | 'traffic' | 'queues'>
 
-const kinds: readonly FaultKind[] = ['slow', 'errors', 'crash', 'badRelease', 'deploy', 'cut', 'flush', 'spike']
+const kinds: readonly FaultKind[] = [
+  'slow',
+  'errors',
+  'crash',
+  'badRelease',
+  'deploy',
+  'cut',
+  'flush',
+  'spike',
+  'burst',
+]
 
 /** Reads one item of `faults`. Returns undefined if it is too incomplete to check further. */
 export function readFault(reader: SpecReader, item: Entry, system: Declared): FaultSpec | undefined {
@@ -23,7 +33,7 @@ export function readFault(reader: SpecReader, item: Entry, system: Declared): Fa
   const value = values[kind]
   const lasts = entries.get('for')
   if (value === false) reader.report(entry, `${quote(kind)} must be true. Remove the fault to disable it.`)
-  if (lasts && (kind === 'flush' || kind === 'deploy'))
+  if (lasts && (kind === 'flush' || kind === 'deploy' || kind === 'burst'))
     reader.report(lasts, `${quote(kind)} happens once and has no duration. Remove “for”.`)
   const partial = entries.get('replicas')
   if (partial && kind !== 'slow' && kind !== 'errors')
@@ -39,8 +49,15 @@ export function readFault(reader: SpecReader, item: Entry, system: Declared): Fa
   }
   const target = entries.get('service')
   const named = entries.get('operation')
+  const queue = entries.get('queue')
+  if (kind === 'burst') {
+    for (const other of [target, named])
+      if (other) reader.report(other, `A burst goes to a “queue”. Remove ${quote(other.key)}.`)
+    return { ...fault, targets: findQueue(reader, item, queue, system) }
+  }
+  if (queue) reader.report(queue, `${quote(kind)} does not apply to a queue. Name its consumer as “service”.`)
   if (!target && kind === 'spike' && !named) return { ...fault, targets: [] }
-  if (!target) reader.report(item, 'Missing key “service” in a fault.')
+  if (!target && !queue) reader.report(item, 'Missing key “service” in a fault.')
   const service = target && reader.text(target)
   if (!target || service === undefined) return undefined
   const names = system.services.map(({ name }) => name)
@@ -60,6 +77,20 @@ export function readFault(reader: SpecReader, item: Entry, system: Declared): Fa
   if (named && kind !== 'slow' && kind !== 'errors')
     reader.report(named, `${quote(kind)} affects all operations of a replica. Remove “operation”.`)
   return { ...located, targets: [operationKey(located)] }
+}
+
+function findQueue(
+  reader: SpecReader,
+  item: Entry,
+  entry: Entry | undefined,
+  { queues = [] }: Declared,
+): readonly string[] {
+  const name = entry && reader.text(entry)
+  const names = queues.map((queue) => queue.name)
+  if (!entry) reader.report(item, 'Missing key “queue” in a fault.')
+  else if (name !== undefined && !names.includes(name))
+    reader.report(entry, `Unknown queue ${quote(name)}. ${suggest(name, names)}`)
+  return name === undefined ? [] : [name]
 }
 
 /** Finds the traffic sources that a spike multiplies. If they are all of them, it is a spike of all traffic. */

@@ -5,6 +5,7 @@ import { findKeyProblem, readLabel } from './names.ts'
 import { operationSection } from './operation-fields.ts'
 import { operationKey } from './operations.ts'
 import { type ParsedCall, readCalls } from './parse-call.ts'
+import { readPublishes } from './parse-publishes.ts'
 import type { Entry, Mapping, SpecReader } from './reader.ts'
 import type { OperationSpec, ServiceSpec } from './types.ts'
 import { quote } from './values.ts'
@@ -14,6 +15,8 @@ export interface ParsedOperation {
   readonly key: string
   readonly entry: Entry
   readonly calls: readonly ParsedCall[]
+  /** The key of each is the name of a queue. */
+  readonly publishes: readonly Entry[]
 }
 
 type Timing = Pick<ServiceSpec, 'serviceTime' | 'cpuTime' | 'distribution'>
@@ -54,7 +57,8 @@ export function readOperations(
     const label = readLabel(reader, own.entries.get('label'))
     const key = operationKey({ service, operation: name })
     const calls = readCalls(reader, entry, own, `${service}.${name}`, names)
+    const publishes = readPublishes(reader, own)
     const spec = { name, ...(label && { label }), ...own.values, calls: calls.map((call) => call.spec) }
-    return { key, entry, calls, spec: spec as unknown as OperationSpec }
+    return { key, entry, calls, publishes, spec: spec as unknown as OperationSpec }
   })
 }

@@ -5,6 +5,7 @@ import { findNameProblem, readLabel } from './names.ts'
 import { readCalls } from './parse-call.ts'
 import { checkTiming, type ParsedOperation, readOperations } from './parse-operation.ts'
 import { readPools } from './parse-pools.ts'
+import { readPublishes } from './parse-publishes.ts'
 import type { Entry, Mapping, SpecReader } from './reader.ts'
 import type { OperationSpec, ServiceSpec } from './types.ts'
 import { quote } from './values.ts'
@@ -24,6 +25,7 @@ export function readService(reader: SpecReader, entry: Entry, names: readonly st
   const mapping = reader.section(entry, serviceSection, `service ${quote(name)}`)
   const label = readLabel(reader, mapping.entries.get('label'))
   const calls = readCalls(reader, entry, mapping, name, names)
+  const publishes = readPublishes(reader, mapping)
   const named = readOperations(reader, name, mapping, names)
   const operations = named.map((operation) => operation.spec)
   const pools = mapping.entries.get('pools')
@@ -37,8 +39,13 @@ export function readService(reader: SpecReader, entry: Entry, names: readonly st
     ...(operations.length > 0 && { operations }),
   } as unknown as ServiceSpec
   checkTiming(reader, spec, mapping.entries)
+  if (spec.replicas === 0 && spec.autoscaler?.metric !== 'backlog')
+    reader.report(
+      mapping.entries.get('replicas')!,
+      '“replicas” must be at least 1, unless an autoscaler with “metric: backlog” starts them.',
+    )
   checkMechanisms(serviceFormats, reader, mapping, spec)
-  return { spec, entry, operations: [{ key: name, entry, calls }, ...named] }
+  return { spec, entry, operations: [{ key: name, entry, calls, publishes }, ...named] }
 }
 
 /** Fills in the defaults that depend on other fields. */

@@ -2,9 +2,10 @@ import type { SpecDiagnostic } from '../../../contract/lab.ts'
 import { checkCalls, checkTotals } from './check-graph.ts'
 import { fillDerivedDefaults } from './derived-defaults.ts'
 import { systemSection, trafficSection } from './fields.ts'
-import { MAX_FAULTS, MAX_SERVICES, MAX_SOURCES } from './limits.ts'
+import { MAX_FAULTS, MAX_QUEUES, MAX_SERVICES, MAX_SOURCES } from './limits.ts'
 import { checkOperation, checkReference, readLabel } from './names.ts'
 import { readFault } from './parse-fault.ts'
+import { checkQueueUse, readQueue } from './parse-queue.ts'
 import { readService } from './parse-service.ts'
 import { type Entry, SpecReader } from './reader.ts'
 import type { ServiceSpec, SystemSpec, TrafficSpec } from './types.ts'
@@ -51,12 +52,17 @@ function readSystem(reader: SpecReader, root: Entry): SystemSpec | undefined {
   const names = serviceEntries.map(({ key }) => key)
   const parsed = serviceEntries.map((entry) => readService(reader, entry, names))
   checkTotals(reader, parsed)
-  checkCalls(reader, parsed)
   const services = parsed.map(({ spec }) => spec)
+  const declaredQueues = entries.get('queues')
+  const queueEntries = declaredQueues ? reader.entries(declaredQueues) : []
+  if (exceeds(reader, queueEntries, MAX_QUEUES, 'queues')) return undefined
+  const queues = queueEntries.map((entry) => readQueue(reader, entry, services))
+  checkCalls(reader, parsed, queues)
+  checkQueueUse(reader, parsed, queues)
 
   const traffic = entries.get('traffic')
   const sources = traffic ? (reader.isList(traffic) ? reader.items(traffic) : [traffic]) : []
-  if (sources.length === 0 && isWellFormed)
+  if (sources.length === 0 && queues.length === 0 && isWellFormed)
     reader.report(traffic ?? root, `The system has no traffic. Add “traffic: { to: ${names[0]}, rate: 100 }”.`)
   const scheduled = entries.get('faults')
   const faults = scheduled ? reader.items(scheduled) : []
@@ -66,6 +72,7 @@ function readSystem(reader: SpecReader, root: Entry): SystemSpec | undefined {
     title: readLabel(reader, entries.get('title')) ?? 'System',
     traffic: sources.map((source) => readSource(reader, source, services)),
     services,
+    ...(queues.length > 0 && { queues }),
   }
   return { ...system, faults: faults.flatMap((fault) => readFault(reader, fault, system) ?? []) }
 }

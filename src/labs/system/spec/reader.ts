@@ -4,7 +4,7 @@ import type { SpecDiagnostic } from '../../../contract/lab.ts'
 import { MAX_SPEC_LENGTH } from '../../../contract/param.ts'
 import { describeYamlError, nestsTooDeep } from '../../../formats/syntax/yaml.ts'
 import { visitAliases } from './aliases.ts'
-import { keysOf, type Section } from './field.ts'
+import { conditionOf, formOf, keysOf, type Section } from './field.ts'
 import { MAX_ALIASES } from './limits.ts'
 import { quote, readValue, suggest } from './values.ts'
 
@@ -144,7 +144,7 @@ export class SpecReader {
   }
 
   /** Reads a mapping's fields and nested sections. `place` names it in messages: "service “web”". */
-  section(entry: Entry, section: Section, place: string): Mapping {
+  section(entry: Entry, base: Section, place: string): Mapping {
     this.#sections += 1
     if (this.#sections > MAX_SECTIONS) {
       this.report(
@@ -153,12 +153,21 @@ export class SpecReader {
       )
       throw new TooManyProblems()
     }
-    const known = keysOf(section)
     const entries = new Map<string, Entry>()
     const before = this.#found.length
-    for (const child of this.entries(entry)) {
+    const children = this.entries(entry)
+    const section = formOf(base, (key) => {
+      const node = children.find((child) => child.key === key)?.node
+      return isScalar(node) ? node.value : node
+    })
+    const known = keysOf(section)
+    const { variant } = base
+    for (const child of children) {
       if (known.includes(child.key)) entries.set(child.key, child)
-      else this.report(child, `Unknown key ${quote(child.key)} in ${place}. ${suggest(child.key, known)}`)
+      else if (variant && keysOf(section === base ? variant.section : base).includes(child.key)) {
+        const applies = section === base ? 'applies only' : 'does not apply'
+        this.report(child, `${quote(child.key)} ${applies} with ${quote(conditionOf(variant))}.`)
+      } else this.report(child, `Unknown key ${quote(child.key)} in ${place}. ${suggest(child.key, known)}`)
     }
     // A misspelt key has already been reported, and is probably the missing one.
     const isWellFormed = this.#found.length === before

@@ -1,7 +1,8 @@
 import type { ParamValues } from '../../../contract/param.ts'
 import { poolSection } from '../mechanisms/pool/fields.ts'
+import { queueSection } from '../mechanisms/queue/format.ts'
 import { formatKey, type OperationAddress } from './address.ts'
-import type { Field, Section } from './field.ts'
+import { type Field, formOf, type Section } from './field.ts'
 import { callSection, serviceSection, trafficSection } from './fields.ts'
 import { operationSection, routeSection } from './operation-fields.ts'
 import { callAddress, isRouted, operationKey } from './operations.ts'
@@ -26,8 +27,9 @@ export const poolKey = (service: string, target: string): string => formatKey({ 
 
 type Mapper = (setting: SpecSetting) => FieldValue
 
-function mapSection<T extends object>(values: T, section: Section, prefix: string, scope: string, map: Mapper): T {
+function mapSection<T extends object>(values: T, base: Section, prefix: string, scope: string, map: Mapper): T {
   const result = { ...values } as Record<string, unknown>
+  const section = formOf(base, (key) => result[key])
   for (const [name, field] of Object.entries(section.fields)) {
     const value = result[name] as FieldValue | undefined
     if (value !== undefined) result[name] = map({ key: `${prefix}.${name}`, scope, field, value })
@@ -64,6 +66,9 @@ const mapSettings = (spec: SystemSpec, map: Mapper): SystemSpec => ({
     calls: mapCalls({ service: service.name }, service.calls, map),
     ...(service.operations && { operations: service.operations.map((own) => mapOperation(service.name, own, map)) }),
   })),
+  ...(spec.queues && {
+    queues: spec.queues.map((queue) => mapSection(queue, queueSection, queue.name, queue.name, map)),
+  }),
 })
 
 /** Lists every value of a specification, in the order of the field table. */

@@ -9,6 +9,8 @@ export interface SystemSpec {
   readonly traffic: readonly TrafficSpec[]
   /** In declaration order. The calls between their operations form no cycle. */
   readonly services: readonly ServiceSpec[]
+  /** Absent if there are none. */
+  readonly queues?: readonly QueueSpec[]
   readonly faults: readonly FaultSpec[]
 }
 
@@ -130,9 +132,9 @@ export interface ServiceSpec {
   readonly rateLimit?: RateLimitSpec
   readonly loadShedding?: LoadSheddingSpec
   readonly memory?: MemorySpec
-  readonly autoscaler?: AutoscalerSpec
   /** Absent means that the other probes wait for exactly `startupTime`, and false that they do not wait. */
   readonly startupProbe?: ProbeSpec | false
+  readonly autoscaler?: AutoscalerSpec & Partial<BacklogScalingSpec>
   readonly readinessProbe?: ProbeSpec
   readonly livenessProbe?: ProbeSpec
   readonly rollingUpdate?: RollingUpdateSpec
@@ -140,6 +142,8 @@ export interface ServiceSpec {
   readonly derived?: readonly string[]
   /** Of the default operation, in declaration order, which is the order of sequential calls. Route entries come last. */
   readonly calls: readonly CallSpec[]
+  /** Names of the queues that get a message after the calls. Absent if there are none. */
+  readonly publishes?: readonly string[]
   /** The named operations. Absent if there are none. */
   readonly operations?: readonly OperationSpec[]
 }
@@ -147,7 +151,7 @@ export interface ServiceSpec {
 /** A named kind of request. Absent timings and an absent error rate are those of its service. */
 export interface OperationSpec
   extends Partial<Pick<ServiceSpec, 'serviceTime' | 'distribution' | 'variation' | 'cpuTime' | 'errorRate'>>,
-    Pick<ServiceSpec, 'name' | 'label' | 'parallel' | 'rateLimit' | 'derived' | 'calls'> {}
+    Pick<ServiceSpec, 'name' | 'label' | 'parallel' | 'rateLimit' | 'derived' | 'calls' | 'publishes'> {}
 
 /** The connections that each replica keeps to the service `to`. 0 means no limit for both timeouts. */
 export interface PoolSpec {
@@ -178,12 +182,34 @@ export interface LoadSheddingSpec {
 export interface AutoscalerSpec {
   readonly min: number
   readonly max: number
-  readonly metric: 'cpu' | 'workers'
+  readonly metric: 'cpu' | 'workers' | 'backlog'
+  /** A utilisation, or for `backlog` the messages per replica. */
   readonly target: number
   readonly period: Millis
   readonly scaleDownWindow: Millis
   /** The age of the samples that an evaluation uses. Absent means 0. */
   readonly metricDelay?: Millis
+}
+
+/** What an autoscaler has in addition if its metric is `backlog`. */
+export interface BacklogScalingSpec {
+  readonly spareBusy: boolean
+}
+
+export interface QueueSpec {
+  readonly name: string
+  readonly label?: string
+  /** The service whose workers take the messages, and its operation unless that is the default one. */
+  readonly consumer: string
+  readonly operation?: string
+  /** Messages per second from outside the system. */
+  readonly rate: number
+  readonly arrivals: 'poisson' | 'constant'
+  readonly visibilityTimeout: Millis
+  /** Each is absent if there is no limit. */
+  readonly maxDeliveries?: number
+  readonly capacity?: number
+  readonly partitions?: number
 }
 
 export interface ProbeSpec {
@@ -208,7 +234,7 @@ export interface RollingUpdateSpec {
   readonly maxUnavailable: Amount
 }
 
-export type FaultKind = 'slow' | 'errors' | 'crash' | 'badRelease' | 'deploy' | 'cut' | 'flush' | 'spike'
+export type FaultKind = 'slow' | 'errors' | 'crash' | 'badRelease' | 'deploy' | 'cut' | 'flush' | 'spike' | 'burst'
 
 /** A scheduled act. */
 export interface FaultSpec {

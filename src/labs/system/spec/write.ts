@@ -3,6 +3,7 @@ import { type Path, parseKey, toYamlPath } from './address.ts'
 import { listDerivedDefaults } from './derived-defaults.ts'
 import { removeValue, setValues, type Value } from './edit.ts'
 import type { Field } from './field.ts'
+import { queueNames } from './operations.ts'
 import { parseSystem } from './parse.ts'
 import { applyParams, listSettings, type SpecSetting } from './settings.ts'
 import type { SystemSpec } from './types.ts'
@@ -30,10 +31,10 @@ function findDifferences(spec: SystemSpec, wanted: readonly SpecSetting[]): read
   return wanted.filter(({ key, value }) => declared.get(key) !== JSON.stringify(value))
 }
 
-const write = (text: string, settings: readonly SpecSetting[]): string =>
+const write = (text: string, settings: readonly SpecSetting[], queues: readonly string[]): string =>
   setValues(
     text,
-    settings.map(({ key, field, value }) => [pathOf(key), toYamlValue(field, value)]),
+    settings.map(({ key, field, value }) => [pathOf(key, queues), toYamlValue(field, value)]),
   )
 
 /**
@@ -47,17 +48,19 @@ export function writeParams(text: string, params: ParamValues, isUsed: (key: str
   const wanted = settings.filter(({ key }) => isUsed(key))
   const changed = findDifferences(spec, wanted)
   if (changed.length === 0) return text
+  const queues = queueNames(spec)
   const derived = listDerivedDefaults(spec).map(({ key }) => key)
   let edited = write(
     text,
     changed.filter(({ key }) => !derived.includes(key)),
+    queues,
   )
   if (!parseSystem(edited).spec) {
     const scopes = new Set(changed.map(({ scope }) => scope))
     for (const { key, scope } of settings)
-      if (scopes.has(scope) && !isUsed(key)) edited = removeValue(edited, pathOf(key))
+      if (scopes.has(scope) && !isUsed(key)) edited = removeValue(edited, pathOf(key, queues))
   }
   // A derived default, such as `burst`, is declared only if it differs from what the new values imply.
   const result = parseSystem(edited).spec
-  return result ? write(edited, findDifferences(result, wanted)) : edited
+  return result ? write(edited, findDifferences(result, wanted), queues) : edited
 }

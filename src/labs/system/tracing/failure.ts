@@ -1,7 +1,8 @@
 import { formatDuration, type Millis } from '../../../base/units.ts'
 import type { Topology } from '../model/topology.ts'
+import { describeMessage } from './messages.ts'
 import type { Explanation, Hop, Lead } from './overload.ts'
-import type { Phase, SpanRecord } from './recorder.ts'
+import type { Phase, SpanRecord } from './span-record.ts'
 
 // Follows a failure through the spans of one request. `now` is the time up to which the request was replayed.
 
@@ -23,6 +24,7 @@ function describeOpenBreaker({ breakers, parent }: SpanRecord): string {
 
 /** Explains how a request or an attempt ended for its caller, or why it has not ended. */
 export function explainResult(topology: Topology, span: SpanRecord, now: Millis): Explanation {
+  if (span.message) return explainMessage(topology, span, now)
   if (span.kind === 'request') {
     const attempt = span.failedCall ?? span.children.findLast(({ kind }) => kind !== 'backoff')
     return attempt ? explainResult(topology, attempt, now) : NOTHING
@@ -77,6 +79,37 @@ export function explainResult(topology: Topology, span: SpanRecord, now: Millis)
     default:
       return prepend(hop(`had no response after ${took}`), explainDelay(topology, span, end))
   }
+}
+
+/** Explains why a message was rejected, is late or was dead-lettered: by its first wait, or by its last bad delivery. */
+function explainMessage(topology: Topology, span: SpanRecord, now: Millis): Explanation {
+  const { children, message, overload, result, start } = span
+  const { number, queue } = message!
+  const { event, time } = result ?? span.children.at(-1)?.start ?? start
+  if (result?.step === 'rejects')
+    return prepend({ event, time, text: `Queue ${queue.title} was full and rejected the message.` }, overload)
+  const end = result?.time ?? now
+  const state = {
+    event,
+    time,
+    text: describeMessage(`Message ${number} of ${queue.title}`, result?.step, children.length, end - start.time),
+  }
+  const bad = children.findLast((child) => child.hasExpired || child.result?.step === 'fails')
+  const waited = (children[0]?.start.time ?? end) - start.time
+  // The wait is no explanation for a delivery that has just gone wrong.
+  const isAboutDelivery = result?.step === 'deadLetters' || span.phases.at(-1)!.from === now
+  if (children.length === 0) return prepend(state, overload)
+  if (!bad || (2 * waited > end - start.time && !isAboutDelivery))
+    return prepend(
+      state,
+      waited > 0
+        ? prepend({ ...start, text: `It waited ${formatDuration(waited)} for its first delivery.` }, overload)
+        : NOTHING,
+    )
+  const hop = (text: string): Hop => ({ ...bad.start, text: `Delivery ${bad.attempt} ${text}.` })
+  if (!bad.hasExpired) return prepend(state, prepend(hop('failed'), explainExit(topology, bad, now)))
+  const expired = hop(`outlasted the visibility timeout of ${formatDuration(queue.spec.visibilityTimeout)}`)
+  return prepend(state, prepend(expired, explainDelay(topology, bad, bad.result?.time ?? now)))
 }
 
 /** Explains why the called service failed an attempt. Has no hops if it did not. */
@@ -163,7 +196,7 @@ function explainDelay(topology: Topology, span: SpanRecord, until: Millis): Expl
 /** Follows the call that a service waited for longest, counting all of its attempts and backoffs. */
 function explainWaiting(topology: Topology, span: SpanRecord, until: Millis): Explanation {
   const lengthOf = ({ result, start }: SpanRecord): Millis => Math.min(result?.time ?? until, until) - start.time
-  const started = span.children.filter(({ start }) => start.time < until)
+  const started = span.children.filter(({ message, start }) => !message && start.time < until)
   const edges = [...new Set(started.map(({ edge }) => edge.index))]
   // Parallel repeats overlap.
   const totalOf = (spans: readonly SpanRecord[]): Millis =>

@@ -47,8 +47,10 @@ export interface Explanation {
 export const leadTo = (event: number): Lead | undefined => (event > 0 ? { kind: 'event', event } : undefined)
 
 /** The keys of the traffic sources' rates. */
-export const rateKeys = ({ spec }: Plan): readonly string[] =>
-  spec.traffic.map((_, index) => `${trafficKey(index)}.rate`)
+export const rateKeys = ({ queues, spec }: Plan): readonly string[] => [
+  ...spec.traffic.map((_, index) => `${trafficKey(index)}.rate`),
+  ...queues.map(({ name }) => `${name}.rate`),
+]
 
 /** Returns the statement that retries add to a service's load, if they do. */
 function describeRetries(world: SystemWorld, plan: Plan, service: number): readonly string[] {

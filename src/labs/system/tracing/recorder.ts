@@ -1,8 +1,8 @@
 import type { Millis } from '../../../base/units.ts'
 import type { Activity, Span } from '../../../contract/tracing.ts'
 import type { Observer, Position } from '../../../sim/model.ts'
-import { type BreakerCounts, countBreakers } from '../mechanisms/breaker/policy.ts'
 import { describeRefusal } from '../mechanisms/termination/why.ts'
+import { countBreakers } from '../mechanisms/breaker/policy.ts'
 import { callerSlot } from '../model/clients.ts'
 import type { SystemEvent } from '../model/events.ts'
 import { injectedErrorsIn, slowdownIn } from '../model/partial-faults.ts'
@@ -10,15 +10,9 @@ import type { EdgePlan, Plan } from '../model/plan.ts'
 import { highestSpike, isOutOfCpu } from '../model/symptoms.ts'
 import type { System } from '../model/system.ts'
 import { CLIENTS } from '../model/topology.ts'
-import {
-  type Explanation,
-  explainOverload,
-  explainPoolWait,
-  explainRefusal,
-  type Lead,
-  leadTo,
-  rateKeys,
-} from './overload.ts'
+import { MessageSpans } from './message-spans.ts'
+import { explainOverload, explainPoolWait, explainRefusal, type Lead, leadTo, rateKeys } from './overload.ts'
+import type { SpanEdge, SpanRecord } from './span-record.ts'
 import {
   type CallStep,
   finalFailures,
@@ -29,50 +23,6 @@ import {
   waitEnds,
 } from './steps.ts'
 
-/** A stretch of one activity. `to` is Infinity while it lasts. */
-export interface Phase {
-  readonly activity: Activity
-  readonly from: Millis
-  to: Millis
-  /** The number of the event that began it. */
-  readonly event: number
-  /** The fault that prolonged it. */
-  readonly lead: Lead | undefined
-}
-
-/** What a replay observed about one span. */
-export interface SpanRecord {
-  readonly kind: Span['kind']
-  readonly parent: SpanRecord | undefined
-  readonly children: SpanRecord[]
-  readonly edge: EdgePlan
-  readonly attempt: number
-  readonly start: Position
-  readonly phases: Phase[]
-  /** Numbered from 1. */
-  replica?: number
-  /** How and when it ended for the caller. `dropped` means that the caller itself crashed or was cancelled. */
-  result?: Position & { readonly step: CallStep | 'dropped'; readonly lead?: Lead | undefined }
-  /** How and when it left the called service. */
-  exit?: Position & { readonly step: ServiceStep | 'cancelled'; readonly lead?: Lead | undefined }
-  /** The states of all calling replicas' breakers when one of them rejected the call. */
-  breakers?: BreakerCounts
-  /** Why no replica was selectable although some were ready, or why the selected one refused the connection. */
-  reason?: string
-  /** Its child that failed last. Parallel repeats of a call can end in any order. */
-  lastFailed?: SpanRecord
-  /** For a backoff: when it ends. */
-  due?: Millis
-  /** Why the attempt was not retried. */
-  lastStep?: CallStep
-  /** The last attempt of the first required call that failed. */
-  failedCall?: SpanRecord
-  /** Why the called service had no free worker or connection. */
-  overload?: Explanation
-  /** Why the called service had no free core. */
-  contention?: Explanation
-}
-
 /** One occurrence of a step. */
 export interface Occurrence {
   readonly event: number
@@ -81,9 +31,9 @@ export interface Occurrence {
   readonly row: number
 }
 
-/** Returns when a span's caller, or any caller above it, stopped waiting. */
+/** Returns when a span's caller, or any caller above it, stopped waiting. A message outlives its producer. */
 export const abandonedAt = (span: SpanRecord | undefined): Millis =>
-  span ? Math.min(span.result?.time ?? Infinity, abandonedAt(span.parent)) : Infinity
+  span ? Math.min(span.result?.time ?? Infinity, span.message ? Infinity : abandonedAt(span.parent)) : Infinity
 
 /** Builds the spans of one request from the steps of a replay, and stops it when no work for the request is left. */
 export class SpanRecorder implements Observer<SystemEvent> {
@@ -92,6 +42,7 @@ export class SpanRecorder implements Observer<SystemEvent> {
   focused: SpanRecord | undefined
   isComplete = false
   readonly replay: SystemReplay
+  readonly messages: MessageSpans
   readonly #system: System
   readonly #steps: ReadonlyMap<number, Step>
   readonly #subject: Pick<Occurrence, 'request'> & Partial<Occurrence>
@@ -111,6 +62,15 @@ export class SpanRecorder implements Observer<SystemEvent> {
     this.#steps = steps
     this.replay = replay
     this.#subject = subject
+    this.messages = new MessageSpans({
+      replay,
+      plan: () => this.#plan,
+      add: (kind, parent, edge, attempt) => this.#add(kind, parent, edge, attempt),
+      track: (row, span) => this.#track(row, span),
+      spanAt: (row) => this.#spanAt(row),
+      beginPhase: (span, activity) => this.#beginPhase(span, activity),
+      endPhase: (span) => this.#endPhase(span),
+    })
   }
 
   get #here(): Position {
@@ -134,7 +94,11 @@ export class SpanRecorder implements Observer<SystemEvent> {
     const span =
       step.side === 'call'
         ? this.#onCallStep(step.key, this.#plan.edges[step.edge]!, row, value, delay)
-        : this.#onServiceStep(step.key, step.service, row)
+        : step.side === 'message'
+          ? this.messages.onStep(step.key, this.#plan.queues[step.queue]!, value, row)
+          : this.#onServiceStep(step.key, step.service, row)
+    // A message from outside has no client request above it.
+    this.root ??= span
     if (part === subject.part && row === subject.row && this.replay.number === subject.event) this.focused = span
   }
 
@@ -147,11 +111,11 @@ export class SpanRecorder implements Observer<SystemEvent> {
       this.#endPhase(live.span)
       this.#live.delete(row)
     }
-    this.isComplete = this.root !== undefined && this.#live.size === 0
+    this.isComplete = this.root !== undefined && this.#live.size === 0 && this.messages.isComplete
     if (this.isComplete) this.replay.stop()
   }
 
-  #add(kind: Span['kind'], parent: SpanRecord | undefined, edge: EdgePlan, attempt: number): SpanRecord {
+  #add(kind: Span['kind'], parent: SpanRecord | undefined, edge: SpanEdge, attempt: number): SpanRecord {
     const span: SpanRecord = { kind, parent, children: [], edge, attempt, start: this.#here, phases: [] }
     parent?.children.push(span)
     return span
@@ -341,10 +305,12 @@ export class SpanRecorder implements Observer<SystemEvent> {
     span.exit = isCancelled
       ? { ...this.#here, step: 'cancelled' }
       : { ...this.#here, step, lead: this.#blame(span, step) }
+    if (span.kind === 'delivery')
+      span.result = { ...this.#here, step: step === 'responds' || step === 'completes' ? 'succeeds' : 'fails' }
     if (span.result) this.#endPhase(span)
     else this.#beginPhase(span, 'network')
     for (const child of span.children) {
-      if (child.result) continue
+      if (child.result || child.message) continue
       child.result = { ...this.#here, step: 'dropped' }
       if (child.kind !== 'attempt') this.#endPhase(child)
     }

@@ -2,7 +2,8 @@ import type { Millis } from '../../../base/units.ts'
 import type { Segment, Span } from '../../../contract/tracing.ts'
 import type { Tone } from '../../../machine/part.ts'
 import type { Topology } from '../model/topology.ts'
-import { abandonedAt, type SpanRecord } from './recorder.ts'
+import { abandonedAt } from './recorder.ts'
+import type { SpanRecord } from './span-record.ts'
 import { finalFailures } from './steps.ts'
 
 type Outcome = readonly [text: string, tone: Tone]
@@ -24,6 +25,10 @@ const results: Outcomes<'result'> = {
   expired: ['Deadline passed', 'failed'],
   overLimit: ['Simulation limit', 'refused'],
   retries: ['Elapsed', 'idle'],
+  acknowledges: ['Processed', 'fine'],
+  acknowledgesLate: ['Processed', 'fine'],
+  deadLetters: ['Dead-lettered', 'failed'],
+  rejects: ['Queue full', 'refused'],
   dropped: ['Caller stopped', 'caution'],
 }
 
@@ -44,8 +49,8 @@ const exits: Outcomes<'exit'> = {
 
 const FAILED: Outcome = ['Failed', 'failed']
 
-function outcomeOf({ exit, kind, result }: SpanRecord): Outcome {
-  if (!result) return ['In flight', 'idle']
+function outcomeOf({ exit, kind, phases, result }: SpanRecord): Outcome {
+  if (!result) return [kind === 'message' && phases.at(-1)!.activity === 'queue' ? 'Waiting' : 'In flight', 'idle']
   if (kind === 'request' && result.step !== 'succeeds') return FAILED
   return results[result.step] ?? (exit && exits[exit.step]) ?? FAILED
 }
@@ -59,6 +64,7 @@ function notesOf(span: SpanRecord): string[] {
   return [
     isCall && edge.cache && attempt === 1 && result?.step !== 'hit' && 'Cache miss',
     late && `Outcome after the caller gave up: ${late[0].toLowerCase()}`,
+    span.hasExpired && 'Outlasted the visibility timeout',
     lastStep === 'exhausted' && edge.attempts > 1 && 'No attempts left',
     lastStep === 'tooLate' && 'No time left for a retry',
     lastStep === 'rateLimited' && 'A 429 is not retried',
@@ -81,17 +87,19 @@ function segmentsOf(span: SpanRecord, now: Millis): Segment[] {
 
 function labelsOf(
   { operations }: Topology,
-  { attempt, edge, kind, phases, replica }: SpanRecord,
+  { attempt, edge, kind, message, phases, replica }: SpanRecord,
 ): Pick<Span, 'title' | 'detail'> {
   const { title } = operations[edge.operation]!
   if (kind === 'request') return { title: 'Client', detail: '' }
+  if (message)
+    return { title: message.queue.title, detail: message.number > 0 ? `message ${message.number}` : 'message' }
   if (kind === 'backoff') return { title: 'Backoff', detail: `before attempt ${attempt} on ${title}` }
   if (phases[0]?.activity === 'pool') return { title: 'Pool wait', detail: `for a connection to ${title}` }
   if (phases[0]?.activity === 'coalesced') return { title, detail: 'waits for another call for the same key' }
   const details = [
     edge.lookupFor !== undefined && 'cache lookup',
     replica && `replica ${replica}`,
-    attempt > 1 && `attempt ${attempt}`,
+    attempt > 1 && `${kind === 'delivery' ? kind : 'attempt'} ${attempt}`,
   ]
   return { title, detail: details.filter(Boolean).join(', ') }
 }

@@ -9,11 +9,13 @@ export type SystemReplay = Replay<ParamValues, SystemWorld>
 
 export type CallStep = keyof SystemParts['edges'][number]['call']
 export type ServiceStep = keyof SystemParts['services'][number]['request']
+export type MessageStep = keyof SystemParts['queues'][number]
 
 /** The meaning of a part that concerns one request. */
 export type Step =
   | { readonly side: 'call'; readonly key: CallStep; readonly edge: number }
   | { readonly side: 'service'; readonly key: ServiceStep; readonly service: number }
+  | { readonly side: 'message'; readonly key: MessageStep; readonly queue: number }
 
 /** The steps with which a call fails for good. */
 export const finalFailures: ReadonlySet<string> = new Set<CallStep>([
@@ -39,13 +41,16 @@ export const waitEnds: ReadonlySet<string> = new Set<CallStep>([
   'takesOver',
 ])
 
-/** Maps the parts of every call and request diagram to their steps. */
-export function indexSteps({ edges, services }: SystemParts): ReadonlyMap<number, Step> {
+/** Maps the parts of every call, request and message diagram to their steps. */
+export function indexSteps({ edges, queues, services }: SystemParts): ReadonlyMap<number, Step> {
   const steps = new Map<number, Step>()
   for (const [edge, { call }] of edges.entries())
     for (const [key, part] of Object.entries(call)) steps.set(part, { side: 'call', key: key as CallStep, edge })
   for (const [service, { request }] of services.entries())
     for (const [key, part] of Object.entries(request))
       steps.set(part, { side: 'service', key: key as ServiceStep, service })
+  for (const [queue, parts] of queues.entries())
+    for (const [key, part] of Object.entries(parts))
+      steps.set(part, { side: 'message', key: key as MessageStep, queue })
   return steps
 }

@@ -14,9 +14,10 @@ import { describeEvent } from '../lesson/captions.ts'
 import type { SystemEvent } from '../model/events.ts'
 import type { System } from '../model/system.ts'
 import { CLIENTS } from '../model/topology.ts'
-import type { SystemWorld } from '../model/world.ts'
+import { lastRequest, type SystemWorld } from '../model/world.ts'
 import { type EventRecord, findOldestRequest, recordEvent } from './event-record.ts'
 import { explainExit, explainResult } from './failure.ts'
+import { findTroubledRequest } from './messages.ts'
 import type { Explanation, Lead } from './overload.ts'
 import { listRecentRequests } from './recent.ts'
 import { type Occurrence, SpanRecorder } from './recorder.ts'
@@ -24,7 +25,7 @@ import { listSpans } from './spans.ts'
 import { finalFailures, type History, indexSteps, type Step, unsentFailures } from './steps.ts'
 
 /** A request, and optionally the step of it that is to be explained. */
-type Subject = Pick<Occurrence, 'request'> & Partial<Occurrence>
+type Subject = Pick<Occurrence, 'request'> & Partial<Occurrence> & { readonly isAboutMessage?: true }
 
 const attemptResults: ReadonlySet<string> = new Set(['succeeds', 'fails', 'timesOut', ...unsentFailures])
 
@@ -75,15 +76,18 @@ export class SystemTracer implements Tracer<ParamValues, SystemWorld, SystemEven
     if (!subject) return { error: 'No client request caused this transition, so it has no trace.' }
     const { request } = subject
     if (!Number.isInteger(request) || request < 1) return { error: 'A request number is a whole number from 1.' }
-    const { isComplete, replay, root } = yield* this.#record(history, { request }, history.end)
+    const { isComplete, messages, replay, root } = yield* this.#record(history, { request }, history.end)
     if (!root) {
-      const sent = replay.world.clients.total.requests
+      const sent = lastRequest(replay.world)
       const hint = sent === 0 ? 'Start the run first.' : `Enter a number from 1 to ${formatNumber(sent)}.`
       return { error: `Request ${request} has not been sent yet. ${hint}` }
     }
     const { topology } = this.#system
-    const hasFailed = root.result !== undefined && root.result.step !== 'succeeds'
-    const failurePath = hasFailed ? yield* this.#follow(history, explainResult(topology, root, replay.now)) : []
+    const hasFailed = !root.message && root.result !== undefined && root.result.step !== 'succeeds'
+    const failed = hasFailed
+      ? root
+      : messages.all.find(({ result }) => result?.step === 'deadLetters' || result?.step === 'rejects')
+    const failurePath = failed ? yield* this.#follow(history, explainResult(topology, failed, replay.now)) : []
     return { trace: { request, spans: listSpans(topology, root, replay.now), isComplete, failurePath } }
   }
 
@@ -99,7 +103,7 @@ export class SystemTracer implements Tracer<ParamValues, SystemWorld, SystemEven
 
   #record(history: History, subject: Subject, to: Position): Resumable<SpanRecorder> {
     return history.replay(
-      (world) => world.clients.total.requests < subject.request,
+      (world) => lastRequest(world) < subject.request,
       to,
       (replay) => new SpanRecorder(this.#system, this.#steps, replay, subject),
     )
@@ -115,6 +119,8 @@ export class SystemTracer implements Tracer<ParamValues, SystemWorld, SystemEven
     if (index < 0) return undefined
     if (this.#openings.has(part)) return this.#findOpeningAttempt(record, index)
     if (this.#steps.has(part)) return record.parts[index]!.request > 0 ? record.parts[index] : undefined
+    const troubled = findTroubledRequest(record.world)
+    if (troubled !== undefined) return { request: troubled, isAboutMessage: true }
     // A status change names the last failed request as its cause, unless no request completed at all.
     const [lastFailure] = record.causes
     if (lastFailure === undefined) {
@@ -139,8 +145,9 @@ export class SystemTracer implements Tracer<ParamValues, SystemWorld, SystemEven
 
   /** Explains a step, or a whole request, with what was known after event number `event`. */
   *#explainSubject(history: History, subject: Subject, event: number): Resumable<CausalChainEntry[]> {
-    const { focused, replay, root } = yield* this.#record(history, subject, { time: Infinity, event })
-    const span = focused ?? root
+    const { focused, messages, replay, root } = yield* this.#record(history, subject, { time: Infinity, event })
+    messages.finish()
+    const span = subject.isAboutMessage ? messages.findTroubled() : (focused ?? root)
     if (!span || span.kind === 'backoff') return []
     const explain = this.#steps.get(subject.part ?? -1)?.side === 'service' ? explainExit : explainResult
     return yield* this.#follow(history, explain(this.#system.topology, span, replay.now))

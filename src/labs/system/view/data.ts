@@ -1,8 +1,11 @@
 import type { View } from '../../../contract/lab.ts'
 import type { Params } from '../../../contract/param.ts'
 import { countReplicas, isActive } from '../controllers/pool.ts'
+import type { Status } from '../diagrams/status-machine.ts'
 import { type BreakerCounts, countBreakers } from '../mechanisms/breaker/policy.ts'
+import { storedIn } from '../mechanisms/queue/state.ts'
 import type { System } from '../model/system.ts'
+import type { QueueNode } from '../model/topology.ts'
 import type { Measured, ServiceState, SystemWorld } from '../model/world.ts'
 
 /** Requests during the last second. */
@@ -25,6 +28,8 @@ export interface ServiceData extends NodeData {
   readonly replicas: number
   /** A short description of the injected fault, if there is one. */
   readonly fault: string | undefined
+  /** Present if the node is a message queue. Its `queue` is then its backlog, and it has no replicas. */
+  readonly messages?: { readonly inFlight: number; readonly deadLettered: number; readonly status: Status }
 }
 
 /** A call, or a traffic source if `from` is undefined. */
@@ -36,6 +41,8 @@ export interface CallData extends Flow {
   readonly to: string
   readonly breakers: BreakerCounts | undefined
   readonly isCut: boolean
+  /** Whether it carries messages to or from a queue, so that its sender does not wait. */
+  readonly isAsync?: true
 }
 
 /** What the live graph shows at one instant. */
@@ -63,44 +70,96 @@ function describeFault({
   return failingPods ? `${failingPods.length} failing` : 'errors injected'
 }
 
+function readQueue({ messaging }: SystemWorld, { index, name, title }: QueueNode): ServiceData {
+  const state = messaging.queues[index]!
+  const { broker, deadLettered, lastSecond, status } = state
+  const messages = { inFlight: storedIn(state) - broker.waiting, deadLettered, status }
+  return {
+    scope: name,
+    title,
+    rate: lastSecond.published,
+    errorRatio: 0,
+    queue: broker.waiting,
+    workers: 0,
+    ready: 0,
+    replicas: 0,
+    fault: undefined,
+    messages,
+  }
+}
+
+/** The arrows to and from a queue. */
+function readQueueLinks({ messaging }: SystemWorld, { spec, topology }: System, queue: QueueNode): readonly CallData[] {
+  const { byProducer, delivered, published } = messaging.queues[queue.index]!.lastSecond
+  const { name, title } = queue
+  const consumer = topology.services[queue.consumer]!
+  const link = (from: string | undefined, to: string, text: string, rate: number): CallData => ({
+    key: `${from ?? ''}>${to}`,
+    scope: name,
+    title: text,
+    from,
+    to,
+    rate,
+    errorRatio: 0,
+    breakers: undefined,
+    isCut: false,
+    isAsync: true,
+  })
+  const producers = topology.services.filter(({ operations }) =>
+    operations.some((operation) => topology.operations[operation]!.publishes.includes(queue.index)),
+  )
+  return [
+    ...(producers.length + spec.traffic.length === 0 ? [link(undefined, name, `Messages to ${title}`, published)] : []),
+    ...producers.map((producer) =>
+      link(producer.name, name, `Messages from ${producer.title} to ${title}`, byProducer[producer.index] ?? 0),
+    ),
+    link(name, consumer.name, `Deliveries from ${title} to ${consumer.title}`, delivered),
+  ]
+}
+
 /** Creates the views that show the graph: the Overview, the YAML editor beside it, and Traces where it is read-only. */
-export function createViews({ parts, planOf, topology }: System): readonly View<Params, SystemWorld>[] {
+export function createViews(system: System): readonly View<Params, SystemWorld>[] {
+  const { parts, planOf, spec, topology } = system
   const read: View<Params, SystemWorld>['read'] = (world, params): GraphData => ({
-    clients: { scope: 'traffic', title: 'Clients', ...flowOf(world.clients) },
-    services: topology.services.map(({ index, name, title }) => {
-      const state = world.services[index]!
-      const ready = countReplicas(state.pool, (replica) => replica.ready && replica.phase === 'running')
-      return {
-        scope: name,
-        title,
-        ...flowOf(state),
-        queue: state.queued,
-        workers: ready * planOf(params).services[index]!.workers,
-        ready,
-        replicas: countReplicas(state.pool, isActive),
-        fault: describeFault(state),
-      }
-    }),
-    calls: topology.edges.map((edge) => {
-      const { from, index, key, scope, to } = edge
-      const state = world.edges[index]!
-      const caller = topology.services[from]
-      const callee = topology.services[to]!
-      const origin = topology.operations[edge.fromOperation]?.title
-      const target = topology.operations[edge.operation]!.title
-      return {
-        key,
-        scope,
-        title: caller
-          ? `${edge.lookupFor === undefined ? 'Call' : 'Cache lookup'} from ${origin} to ${target}`
-          : `Traffic to ${target}`,
-        from: caller?.name,
-        to: callee.name,
-        ...flowOf(state),
-        breakers: parts.edges[index]!.breaker && countBreakers(world, edge),
-        isCut: state.cutBy > 0,
-      }
-    }),
+    clients: { scope: 'traffic', title: spec.traffic.length > 0 ? 'Clients' : 'Producers', ...flowOf(world.clients) },
+    services: topology.services
+      .map(({ index, name, title }): ServiceData => {
+        const state = world.services[index]!
+        const ready = countReplicas(state.pool, (replica) => replica.ready && replica.phase === 'running')
+        return {
+          scope: name,
+          title,
+          ...flowOf(state),
+          queue: state.queued,
+          workers: ready * planOf(params).services[index]!.workers,
+          ready,
+          replicas: countReplicas(state.pool, isActive),
+          fault: describeFault(state),
+        }
+      })
+      .concat(topology.queues.map((queue) => readQueue(world, queue))),
+    calls: topology.edges
+      .map((edge): CallData => {
+        const { from, index, key, scope, to } = edge
+        const state = world.edges[index]!
+        const caller = topology.services[from]
+        const callee = topology.services[to]!
+        const origin = topology.operations[edge.fromOperation]?.title
+        const target = topology.operations[edge.operation]!.title
+        return {
+          key,
+          scope,
+          title: caller
+            ? `${edge.lookupFor === undefined ? 'Call' : 'Cache lookup'} from ${origin} to ${target}`
+            : `Traffic to ${target}`,
+          from: caller?.name,
+          to: callee.name,
+          ...flowOf(state),
+          breakers: parts.edges[index]!.breaker && countBreakers(world, edge),
+          isCut: state.cutBy > 0,
+        }
+      })
+      .concat(topology.queues.flatMap((queue) => readQueueLinks(world, system, queue))),
   })
   return [
     { key: 'graph', tab: 'Overview', first: true, read },

@@ -1,3 +1,5 @@
+import { removeQueue } from '../../../../labs/system/spec/edit-queues.ts'
+import { Producers } from './Producers.tsx'
 import '../system.css'
 import { ChevronLeft, Crosshair, Pencil, Plus, Trash2 } from 'lucide-react'
 import { Fragment, useMemo, useState } from 'react'
@@ -6,7 +8,7 @@ import { labOf, specOfLab } from '../../../../contract/derive.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { formatKey, ownerOf, parseKey } from '../../../../labs/system/spec/address.ts'
 import { removeCall, removeOperation, removeService, removeTraffic } from '../../../../labs/system/spec/edit.ts'
-import { operationsOf } from '../../../../labs/system/spec/operations.ts'
+import { operationsOf, queueNames } from '../../../../labs/system/spec/operations.ts'
 import { parseSystem } from '../../../../labs/system/spec/parse.ts'
 import type { SystemSpec } from '../../../../labs/system/spec/types.ts'
 import { useComparison } from '../../../state/compare.ts'
@@ -21,7 +23,16 @@ import { SaveStatus } from '../saved/SaveStatus.tsx'
 import { useSystemText, withChanges } from '../system-text.ts'
 import { BuilderDialog, type FormName } from './BuilderDialog.tsx'
 import { PartSettings } from './PartSettings.tsx'
-import { listCalls, listMechanisms, listOperations, listServices, listSources, type Part } from './parts.ts'
+import {
+  listCalls,
+  listLoadKeys,
+  listMechanisms,
+  listOperations,
+  listQueues,
+  listServices,
+  listSources,
+  type Part,
+} from './parts.ts'
 import { Warnings } from './Warnings.tsx'
 
 interface SystemProps {
@@ -38,10 +49,14 @@ export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
   const text = useSystemText(first)
   const scope = useSelectedScope()
   const [form, setForm] = useState<FormName>()
-  const parts = useMemo(() => [...listServices(spec), ...listOperations(spec), ...listCalls(spec)], [spec])
+  const parts = useMemo(
+    () => [...listServices(spec), ...listOperations(spec), ...listCalls(spec), ...listQueues(spec)],
+    [spec],
+  )
   const part = parts.find(({ key }) => key === scope)
-  const kind = part && parseKey(part.key).address.kind
-  const service = part && ownerOf(parseKey(part.key).address)
+  const address = part && parseKey(part.key, queueNames(spec)).address
+  const kind = address?.kind
+  const service = address && ownerOf(address)
   const add = (name: FormName) => (
     <button
       type="button"
@@ -58,6 +73,7 @@ export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
       <div className="builder-tools">
         {add('service')}
         {add('call')}
+        {add('queue')}
       </div>
       <div className="builder-selection">
         {scope !== undefined && (
@@ -82,6 +98,7 @@ export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
       <Warnings text={overrides ? withChanges(lab, overrides) : text} />
       {scope === undefined ? <WholeSystem lab={lab} spec={spec} /> : <Faults lab={first} scope={scope} />}
       {kind === 'service' && <Operations spec={spec} service={service} add={add('operation')} />}
+      {address?.kind === 'queue' && <Producers spec={spec} queue={address.queue} />}
       {part && <PartSettings key={part.key} lab={lab} spec={spec} part={part} title="Settings" />}
       {scope === 'traffic' && <Sources lab={lab} spec={spec} />}
       {scope === 'traffic' && <div className="builder-tools">{add('traffic')}</div>}
@@ -105,13 +122,20 @@ function leave({ currentTarget }: React.MouseEvent, action: () => void): void {
   action()
 }
 
-function remove({ traffic }: SystemSpec, { key, title }: Part): void {
-  const { address } = parseKey(key)
+function remove(spec: SystemSpec, { key, title }: Part): void {
+  const { queues = [], traffic } = spec
+  const { address } = parseKey(key, queueNames(spec))
   const service = ownerOf(address) ?? ''
-  if (address.kind === 'call') editSystem(`removing ${title}`, (text) => removeCall(text, address))
+  const consumed = queues.find(({ consumer }) => consumer === service)
+  if (address.kind === 'queue') editSystem(`removing ${title}`, (text) => removeQueue(text, key))
+  else if (address.kind === 'call') editSystem(`removing ${title}`, (text) => removeCall(text, address))
   else if (address.kind === 'operation')
     editSystem(`removing ${title}`, (text) => removeOperation(text, service, address.operation))
-  else if (traffic.some(({ to }) => to !== service))
+  else if (consumed)
+    showNotice(`“${title}” consumes the queue “${consumed.name}”.`, [
+      'Remove the queue first, or give it another consumer in the YAML.',
+    ])
+  else if (queues.length > 0 || traffic.some(({ to }) => to !== service))
     editSystem(`removing ${title}`, (text) => removeService(text, service))
   else
     showNotice(`“${title}” receives all the traffic.`, [
@@ -139,6 +163,7 @@ function ScopeMenu({ spec, scope }: { readonly spec: SystemSpec; readonly scope:
       <optgroup label="Services">{options(listServices(spec))}</optgroup>
       {operations.length > 0 && <optgroup label="Operations">{options(operations)}</optgroup>}
       <optgroup label="Calls">{options(listCalls(spec))}</optgroup>
+      {spec.queues && <optgroup label="Queues">{options(listQueues(spec))}</optgroup>}
     </select>
   )
 }
@@ -155,7 +180,7 @@ function WholeSystem({ lab, spec }: SystemProps) {
       </p>
       <section className="control-group" aria-label="Load">
         <h3>Load</h3>
-        <Controls lab={lab} names={listSources(spec).map(({ key }) => `${key}.rate`)} />
+        <Controls lab={lab} names={listLoadKeys(spec)} />
         <ActButtons lab={lab} names={listActs(lab, 'traffic')} />
       </section>
       <div className="builder-tools">

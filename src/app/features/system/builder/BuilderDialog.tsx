@@ -1,9 +1,9 @@
 import type { SystemSpec } from '../../../../labs/system/spec/types.ts'
-import { submitCall, submitName, submitOperation, submitService, submitTraffic } from './edits.ts'
+import { submitCall, submitName, submitOperation, submitQueue, submitService, submitTraffic } from './edits.ts'
 import { Field, FormDialog } from './FormDialog.tsx'
 import { listEndpoints, suggestCall } from './parts.ts'
 
-export type FormName = 'service' | 'operation' | 'call' | 'traffic' | 'rename'
+export type FormName = 'service' | 'operation' | 'call' | 'queue' | 'traffic' | 'rename'
 
 interface BuilderDialogProps {
   readonly form: FormName
@@ -20,11 +20,58 @@ const callKinds = [
   { key: 'route', title: 'Route entry: each request takes one entry' },
 ]
 
+function CallForm({
+  spec,
+  caller,
+  onClose,
+}: Pick<BuilderDialogProps, 'spec' | 'onClose'> & { readonly caller: string }) {
+  const services = listEndpoints(spec)
+  const call = suggestCall(spec, caller)
+  return (
+    <FormDialog
+      title="Add a call"
+      submit="Add call"
+      onSubmit={(field) => submitCall(spec, field('from'), field('to'), field('list') === 'route' ? 'route' : 'calls')}
+      onClose={onClose}
+    >
+      <Field name="from" label="From" options={services} initial={call?.from} />
+      <Field name="to" label="To" options={services} initial={call?.to} />
+      <Field name="list" label="Kind" options={callKinds} />
+    </FormDialog>
+  )
+}
+
+function QueueForm({
+  spec,
+  producer,
+  onClose,
+}: Pick<BuilderDialogProps, 'spec' | 'onClose'> & { readonly producer: string }) {
+  const endpoints = listEndpoints(spec)
+  const consumer = endpoints.findLast(({ key }) => key !== producer)?.key
+  return (
+    <FormDialog
+      title="Add a message queue"
+      submit="Add queue"
+      onSubmit={(field) => submitQueue(spec, field('name'), field('producer'), field('consumer'))}
+      onClose={onClose}
+    >
+      <Field name="name" label="Name" />
+      <Field
+        name="producer"
+        label="Producer"
+        options={endpoints}
+        initial={consumer === undefined ? '' : producer}
+        none="Outside the system"
+      />
+      <Field name="consumer" label="Consumer" options={endpoints} initial={consumer} />
+    </FormDialog>
+  )
+}
+
 /** The forms that change a system's topology. */
 export function BuilderDialog({ form, spec, service, operation, onClose }: BuilderDialogProps) {
   const services = listEndpoints(spec)
   const from = service ?? services[0]?.key ?? ''
-  const call = form === 'call' ? suggestCall(spec, operation ?? from) : undefined
   switch (form) {
     case 'service':
       return (
@@ -50,20 +97,9 @@ export function BuilderDialog({ form, spec, service, operation, onClose }: Build
         </FormDialog>
       )
     case 'call':
-      return (
-        <FormDialog
-          title="Add a call"
-          submit="Add call"
-          onSubmit={(field) =>
-            submitCall(spec, field('from'), field('to'), field('list') === 'route' ? 'route' : 'calls')
-          }
-          onClose={onClose}
-        >
-          <Field name="from" label="From" options={services} initial={call?.from} />
-          <Field name="to" label="To" options={services} initial={call?.to} />
-          <Field name="list" label="Kind" options={callKinds} />
-        </FormDialog>
-      )
+      return <CallForm spec={spec} caller={operation ?? from} onClose={onClose} />
+    case 'queue':
+      return <QueueForm spec={spec} producer={operation ?? from} onClose={onClose} />
     case 'traffic':
       return (
         <FormDialog

@@ -51,7 +51,7 @@ export function PartSettings({ lab, spec, part, title, onRemove }: PartProps & P
           part={mechanism}
           title={mechanism.title}
           isNew={mechanism.key === added}
-          onRemove={() => removeMechanism(mechanism.key, mechanism.section)}
+          onRemove={() => removeMechanism(spec, mechanism.key, mechanism.section)}
         />
       ))}
     </>
@@ -118,7 +118,8 @@ function Setting({ lab, spec, part, name, field }: PartProps & { readonly name: 
     )
   }
   const isSet = value !== undefined
-  const toggle = (): void => (isSet ? removeByKey(key, field.label) : addSetting(spec, part.key, part.section, name))
+  const toggle = (): void =>
+    isSet ? removeByKey(spec, key, field.label) : addSetting(spec, part.key, part.section, name)
   return (
     <>
       <Controls lab={lab} names={[key]} />

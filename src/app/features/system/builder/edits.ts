@@ -8,10 +8,11 @@ import {
   renameInKey,
 } from '../../../../labs/system/spec/address.ts'
 import { addService, addTraffic, removeValue, renameService, setValue } from '../../../../labs/system/spec/edit.ts'
+import { setProducer } from '../../../../labs/system/spec/edit-queues.ts'
 import type { Field, Section } from '../../../../labs/system/spec/field.ts'
 import { findKeyProblem, findNameProblem } from '../../../../labs/system/spec/names.ts'
 import { type InheritedKey, operationSection } from '../../../../labs/system/spec/operation-fields.ts'
-import { indexOperations, isRouted, operationKey } from '../../../../labs/system/spec/operations.ts'
+import { indexOperations, isRouted, operationKey, queueNames } from '../../../../labs/system/spec/operations.ts'
 import { parseSystem } from '../../../../labs/system/spec/parse.ts'
 import type { ServiceSpec, SystemSpec } from '../../../../labs/system/spec/types.ts'
 import { pathOf, toYamlValue } from '../../../../labs/system/spec/write.ts'
@@ -33,6 +34,9 @@ const startingValues: Readonly<Record<string, (spec: SystemSpec, service: Servic
   cores: () => 1,
   maxConnections: () => 100,
   idleTimeout: () => 5000,
+  maxDeliveries: () => 5,
+  capacity: () => 1000,
+  partitions: () => 4,
   cpuRequest: (_, service) => service?.cores ?? 1,
 }
 
@@ -61,32 +65,44 @@ function startingValue(spec: SystemSpec, prefix: string, { fields }: Section, na
 }
 
 /** Adds a mechanism. Its first, required and recommended settings are written out, and the others keep their defaults. */
-export function addMechanism(spec: SystemSpec, key: string, section: Section): void {
+export function addMechanism(spec: SystemSpec, key: string, base: Section): void {
+  // The autoscaler of a consumer follows its backlog.
+  const isConsumer = spec.queues?.some(({ consumer }) => key === `${consumer}.autoscaler`)
+  const section = isConsumer ? base.variant!.section : base
   const settings = Object.entries(section.fields)
     .filter(
       ([, field], index) => field.required || recommendedOf(field) || (index === 0 && field.default !== undefined),
     )
     .map(([name]) => [name, startingValue(spec, key, section, name)] as const)
-  editMechanism(`adding ${section.label}`, (text) => setValue(text, pathOf(key), Object.fromEntries(settings)))
+  const values = { ...(isConsumer && { metric: 'backlog' }), ...Object.fromEntries(settings) }
+  editMechanism(`adding ${section.label}`, (text) => setValue(text, pathOf(key), values))
 }
 
 export function addSetting(spec: SystemSpec, prefix: string, section: Section, name: string): void {
   const value = startingValue(spec, prefix, section, name)
-  editMechanism(`adding ${section.fields[name]?.label}`, (text) => setValue(text, pathOf(`${prefix}.${name}`), value))
+  editMechanism(`adding ${section.fields[name]?.label}`, (text) =>
+    setValue(text, pathOf(`${prefix}.${name}`, queueNames(spec)), value),
+  )
 }
 
-export const removeByKey = (key: string, label: string): void =>
-  editMechanism(`removing ${label}`, (text) => removeValue(text, pathOf(key)))
+export const removeByKey = (spec: SystemSpec, key: string, label: string): void =>
+  editMechanism(`removing ${label}`, (text) => removeValue(text, pathOf(key, queueNames(spec))))
 
 /** Removes a mechanism. One that is assumed without its key is set to `false`. */
-export const removeMechanism = (key: string, { label, whenFalse }: Section): void =>
-  whenFalse ? editMechanism(`removing ${label}`, (text) => setValue(text, pathOf(key), false)) : removeByKey(key, label)
+export const removeMechanism = (spec: SystemSpec, key: string, { label, whenFalse }: Section): void =>
+  whenFalse
+    ? editMechanism(`removing ${label}`, (text) => setValue(text, pathOf(key), false))
+    : removeByKey(spec, key, label)
 
 /** Sets a choice that decides which settings a mechanism has. They are reset if one of them no longer applies. */
 export function chooseVariant(prefix: string, name: string, option: string, label: string): void {
   editMechanism(label, (text) => {
     const edited = setValue(text, pathOf(`${prefix}.${name}`), option)
-    return parseSystem(edited).spec ? edited : setValue(text, pathOf(prefix), { [name]: option })
+    const reset = (): string =>
+      name === 'metric'
+        ? ['target', 'min', 'spareBusy'].reduce((rest, key) => removeValue(rest, pathOf(`${prefix}.${key}`)), edited)
+        : setValue(text, pathOf(prefix), { [name]: option })
+    return parseSystem(edited).spec ? edited : reset()
   })
 }
 
@@ -96,8 +112,9 @@ export function chooseCacheServer(cache: string, name: string): void {
   editMechanism('the cache server', (text) => (name === '' ? removeValue(text, path) : setValue(text, path, name)))
 }
 
-function checkName({ services }: SystemSpec, name: string): string | undefined {
-  return services.some((service) => service.name === name)
+function checkName(spec: SystemSpec, name: string): string | undefined {
+  if (queueNames(spec).includes(name)) return `There is already a queue named “${name}”. Choose another name.`
+  return spec.services.some((service) => service.name === name)
     ? `There is already a service named “${name}”. Choose another name.`
     : findNameProblem(name)
 }
@@ -158,6 +175,21 @@ export function submitCall(spec: SystemSpec, caller: string, callee: string, lis
     key,
     tryEdit('adding a call', (text) => setValue(text, pathOf(key), settings)),
   )
+}
+
+/** Adds a queue. Without a producer, it gets a rate of its own. */
+export function submitQueue(spec: SystemSpec, name: string, producer: string, consumer: string): string | undefined {
+  const { operation, service } = readEndpoint(consumer)
+  const settings = {
+    consumer: service,
+    ...(operation !== undefined && { operation }),
+    ...(producer === '' && { rate: 10 }),
+  }
+  const edit = (text: string): string => {
+    const added = setValue(text, pathOf(name, [name]), settings)
+    return producer === '' ? added : setProducer(added, readEndpoint(producer), name, true)
+  }
+  return checkName(spec, name) ?? selectAfter(name, tryEdit(`adding ${name}`, edit))
 }
 
 export function submitTraffic(target: string): string | undefined {

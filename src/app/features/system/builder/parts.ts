@@ -1,6 +1,7 @@
 import { searchBreadthFirst } from '../../../../base/graph.ts'
 import { poolSection } from '../../../../labs/system/mechanisms/pool/fields.ts'
-import type { Section } from '../../../../labs/system/spec/field.ts'
+import { queueSection } from '../../../../labs/system/mechanisms/queue/format.ts'
+import { formOf, type Section } from '../../../../labs/system/spec/field.ts'
 import { callSection, serviceSection, trafficSection } from '../../../../labs/system/spec/fields.ts'
 import { operationSection, routeSection } from '../../../../labs/system/spec/operation-fields.ts'
 import {
@@ -75,6 +76,9 @@ export function listSources(spec: SystemSpec): readonly Part[] {
   }))
 }
 
+export const listQueues = ({ queues = [] }: SystemSpec): readonly Part[] =>
+  queues.map((values) => ({ key: values.name, title: values.label ?? values.name, section: queueSection, values }))
+
 export const readValue = ({ values }: Part, name: string): unknown => (values as Record<string, unknown>)[name]
 
 /** A mechanism that a part has or can get. Without `values` it is absent. */
@@ -95,12 +99,11 @@ function listPools(spec: SystemSpec, { key }: Part): readonly Mechanism[] {
 }
 
 export const listPossibleMechanisms = (spec: SystemSpec, part: Part): readonly Mechanism[] => [
-  ...Object.entries(part.section.sections ?? {}).map(([name, section]) => ({
-    key: `${part.key}.${name}`,
-    title: section.label,
-    section,
-    values: (readValue(part, name) || undefined) as object | undefined,
-  })),
+  ...Object.entries(part.section.sections ?? {}).map(([name, base]) => {
+    const values = (readValue(part, name) || undefined) as Readonly<Record<string, unknown>> | undefined
+    const section = formOf(base, (key) => values?.[key])
+    return { key: `${part.key}.${name}`, title: section.label, section, values }
+  }),
   ...listPools(spec, part),
 ]
 
@@ -132,3 +135,9 @@ export function suggestCall(spec: SystemSpec, preferred: string): { from: string
     possible.findLast(({ from }) => from === preferred) ?? possible.find(({ to }) => to === preferred) ?? possible[0]
   )
 }
+
+/** The parameters that set the load: those of the traffic sources, and of the queues that have a rate of their own. */
+export const listLoadKeys = ({ queues = [], traffic }: SystemSpec): readonly string[] => [
+  ...traffic.map((_, index) => `${trafficKey(index)}.rate`),
+  ...queues.filter(({ rate }) => rate > 0).map(({ name }) => `${name}.rate`),
+]

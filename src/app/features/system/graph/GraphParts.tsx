@@ -5,6 +5,7 @@ import { type Box, type Density, truncateTitle } from './layout.ts'
 import {
   callTone,
   describeCall,
+  describeMessages,
   flowTone,
   formatErrors,
   formatRate,
@@ -101,25 +102,27 @@ export function ClientsNode({ clients, box, selection }: PartProps & { readonly 
 }
 
 export function ServiceNode({ service, box, density, selection }: PartProps & { readonly service: ServiceData }) {
-  const { scope, title, fault } = service
+  const { scope, title, fault, messages } = service
   const flow = [formatRate(service), formatErrors(service)]
-  const figures = [
-    ...(box.height > 5 * LINE_HEIGHT ? flow : [flow.join(' · ')]),
-    `queue ${formatNumber(service.queue)}`,
-    formatReplicas(service),
-  ]
+  const figures = messages
+    ? describeMessages(service.queue, messages)
+    : [
+        ...(box.height > 5 * LINE_HEIGHT ? flow : [flow.join(' · ')]),
+        `queue ${formatNumber(service.queue)}`,
+        formatReplicas(service),
+      ]
   const status = [...figures, ...(fault ? [fault] : [])].join(', ')
   const detailed = density === 'detailed'
   return (
     <Selectable
       kind="node"
-      name={`Service ${title}`}
+      name={`${messages ? 'Queue' : 'Service'} ${title}`}
       scope={scope}
       status={status}
       selection={selection}
       tone={serviceTone(service)}
     >
-      <Frame box={box} radius={8} />
+      <Frame box={box} radius={messages ? 22 : 8} />
       <Lines box={box} lines={[truncateTitle(title), ...(detailed ? figures : [summarizeService(service)])]} />
       {detailed && fault && <Pill className="graph-fault" x={box.x} y={box.y + box.height / 2 + 6} lines={[fault]} />}
     </Selectable>

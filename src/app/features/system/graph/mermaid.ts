@@ -1,6 +1,6 @@
 import type { GraphData } from '../../../../labs/system/view/data.ts'
 import { escapeLabel } from '../../../../machine/mermaid-text.ts'
-import { describeCall, formatErrors, formatReplicas } from './status.ts'
+import { describeCall, describeMessages, formatErrors, formatReplicas } from './status.ts'
 
 const label = (...lines: readonly string[]): string => `"${escapeLabel(lines.filter(Boolean).join('\n'))}"`
 
@@ -11,10 +11,14 @@ export function graphToMermaid(viewData: unknown): string {
   const lines = [
     `n0([${label(clients.title)}])`,
     ...services.map((service) => {
+      if (service.messages)
+        return `${idOf(service.scope)}[[${label(service.title, ...describeMessages(service.queue, service.messages))}]]`
       const text = label(service.title, formatErrors(service), `queue ${service.queue}`, formatReplicas(service))
       return `${idOf(service.scope)}[${text}]`
     }),
-    ...calls.map((call) => `${idOf(call.from)} -->|${label(...describeCall(call))}| ${idOf(call.to)}`),
+    ...calls.map(
+      (call) => `${idOf(call.from)} ${call.isAsync ? '-.->' : '-->'}|${label(...describeCall(call))}| ${idOf(call.to)}`,
+    ),
   ]
   return `flowchart LR\n${lines.map((line) => `  ${line}\n`).join('')}`
 }

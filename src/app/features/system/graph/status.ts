@@ -18,8 +18,12 @@ export function flowTone({ rate, errorRatio }: Flow): StatusTone {
   return rate > 0 ? 'fine' : 'idle'
 }
 
+const queueTones: Readonly<Record<string, StatusTone>> = { degraded: 'caution', failing: 'failed' }
+
 /** A service is also degraded while more requests wait than its workers can hold. */
 export function serviceTone(service: ServiceData): StatusTone {
+  if (service.messages) return queueTones[service.messages.status] ?? flowTone(service)
+  if (service.replicas === 0) return 'idle'
   const tone = service.ready === 0 ? 'failed' : flowTone(service)
   return tone !== 'failed' && (service.queue > service.workers || service.fault) ? 'caution' : tone
 }
@@ -37,6 +41,16 @@ export function callTone(call: CallData): StatusTone {
 export const formatReplicas = ({ ready, replicas }: ServiceData): string =>
   `${ready === replicas ? '' : `${ready}/`}${replicas} ${replicas === 1 ? 'replica' : 'replicas'}`
 
+/** The figures of a message queue. */
+export const describeMessages = (
+  queue: number,
+  { deadLettered, inFlight }: NonNullable<ServiceData['messages']>,
+): readonly string[] => [
+  `backlog ${formatNumber(queue)}`,
+  `${formatNumber(inFlight)} in flight`,
+  `${formatNumber(deadLettered)} dead`,
+]
+
 function describeBreakers({ open, halfOpen, total }: NonNullable<CallData['breakers']>): string {
   if (open > 0) return open === total ? 'breaker open' : `${open} of ${total} open`
   if (halfOpen > 0) return halfOpen === total ? 'half-open' : `${halfOpen}/${total} half-open`
@@ -52,6 +66,8 @@ export function describeCall(call: CallData): readonly string[] {
 
 /** The most important fact about a service, for the compact graph. */
 export function summarizeService(service: ServiceData): string {
+  if (service.messages) return `backlog ${formatNumber(service.queue)}`
+  if (service.replicas === 0) return '0 replicas'
   if (service.ready === 0) return 'down'
   if (service.errorRatio >= DEGRADED) return formatErrors(service)
   if (service.queue > service.workers) return `queue ${formatNumber(service.queue)}`

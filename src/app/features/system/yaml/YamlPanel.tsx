@@ -65,7 +65,7 @@ function useEditor(holder: React.RefObject<HTMLElement | null>, text: string): Y
   useEffect(() => editor?.setText(text), [editor, text])
   useEffect(() => {
     if (scope === undefined || holder.current?.contains(document.activeElement)) return
-    const offset = findKeyOffset(latest.current, pathOf(scope))
+    const offset = findKeyOffset(latest.current, pathOf(scope)) ?? findKeyOffset(latest.current, pathOf(scope, [scope]))
     if (offset !== undefined) editor?.reveal(offset)
   }, [editor, scope, holder])
   return editor

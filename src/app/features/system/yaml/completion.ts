@@ -1,4 +1,5 @@
 import { poolSection } from '../../../../labs/system/mechanisms/pool/fields.ts'
+import { queueSection } from '../../../../labs/system/mechanisms/queue/format.ts'
 import { type Address, parseKey } from '../../../../labs/system/spec/address.ts'
 import { type Field, keysOf, type Section } from '../../../../labs/system/spec/field.ts'
 import {
@@ -35,6 +36,7 @@ const descend = (section: Section | undefined, path: readonly string[]): Section
 
 function sectionAt([top, ...steps]: readonly string[]): Section | undefined {
   if (top === undefined) return systemSection
+  if (top === 'queues') return steps.length === 1 ? queueSection : undefined
   if (top !== 'services') return descend({ traffic: trafficSection, faults: faultSection }[top], steps)
   if (steps.length === 0) return undefined
   const { address, rest } = parseKey(steps.join('.'))
@@ -50,7 +52,7 @@ function findTarget(text: string, offset: number, path: readonly string[]): stri
   const before = text.slice(0, offset)
   const start = Math.max(before.lastIndexOf('{'), before.lastIndexOf('- '), before.lastIndexOf(`${path.at(-1)}:`))
   const entry = before.slice(start) + /^[^}\n]*/.exec(text.slice(offset))![0]
-  return /\b(?:to|service): +([^\s,}]+)/.exec(entry)?.[1] ?? path.at(-1)
+  return /\b(?:to|service|consumer): +([^\s,}]+)/.exec(entry)?.[1] ?? path.at(-1)
 }
 
 function keyCompletion(section: Section, key: string): Completion {
@@ -78,16 +80,22 @@ export function listCompletions(text: string, offset: number): readonly Completi
   const section = sectionAt(path)
   const wantsCallee =
     key === undefined && !section && path.length > 2 && ['calls', 'route', 'pools'].includes(path.at(-1) ?? '')
-  if (wantsCallee || ['to', 'service', 'cut', 'flush', 'server'].includes(key ?? '')) {
+  if (wantsCallee || ['to', 'service', 'cut', 'flush', 'server', 'consumer'].includes(key ?? '')) {
     const names = findKeys(text, ['services']).filter((name) => !wantsCallee || name !== path[1])
     return names.map((label) => ({ label, apply: label, detail: 'service' }))
   }
+  if ((key ?? path.at(-1)) === 'publishes' || (key === 'queue' && path[0] === 'faults'))
+    return findKeys(text, ['queues']).map((label) => ({ label, apply: label, detail: 'queue' }))
   if (key === 'operation') {
     const names = findKeys(text, ['services', findTarget(text, offset, path) ?? '', 'operations'])
     return names.map((label) => ({ label, apply: label, detail: 'operation' }))
   }
   if (!section) return []
-  return key === undefined
-    ? keysOf(section).map((name) => keyCompletion(section, name))
-    : valueCompletions(section.fields[key])
+  const variant = section.variant?.section ?? section
+  if (key !== undefined) return valueCompletions(section.fields[key] ?? variant.fields[key])
+  const own = keysOf(section)
+  return [
+    ...own.map((name) => keyCompletion(section, name)),
+    ...keysOf(variant).flatMap((name) => (own.includes(name) ? [] : keyCompletion(variant, name))),
+  ]
 }

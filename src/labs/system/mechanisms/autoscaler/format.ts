@@ -1,10 +1,10 @@
 import { formatPercent } from '../../../../base/units.ts'
 import { defaultControllerFlags } from '../../../../engines/autoscaling/hpa/spec.ts'
 import { peakCpuRatio, usesCpu } from '../../spec/cpu.ts'
-import { duration, integer, oneOf, ratio, type SectionOf } from '../../spec/field.ts'
-import { MAX_REPLICAS, UNLIMITED } from '../../spec/limits.ts'
+import { decimal, duration, flag, integer, oneOf, ratio, type SectionOf } from '../../spec/field.ts'
+import { MAX_MESSAGES, MAX_REPLICAS, UNLIMITED } from '../../spec/limits.ts'
 import type { SpecReader } from '../../spec/reader.ts'
-import type { AutoscalerSpec, ServiceSpec } from '../../spec/types.ts'
+import type { AutoscalerSpec, BacklogScalingSpec, ServiceSpec } from '../../spec/types.ts'
 import type { Finding } from '../../spec/warnings/finding.ts'
 import type { Declared, ServiceFormat } from '../format.ts'
 
@@ -13,7 +13,7 @@ export const TYPICAL_METRIC_DELAY = 15_000
 
 const replicas = { unit: 'instances', max: MAX_REPLICAS } as const
 
-const section: SectionOf<AutoscalerSpec> = {
+const hpaSection: SectionOf<AutoscalerSpec> = {
   label: 'Autoscaler',
   help: 'A Kubernetes Horizontal Pod Autoscaler (HPA) sets the number of replicas.',
   fields: {
@@ -32,6 +32,7 @@ const section: SectionOf<AutoscalerSpec> = {
         'CPU time used, relative to the CPU request or limit. A worker that waits for another service uses none.',
       ],
       workers: ['Busy workers', 'The percentage of workers that hold a request, including those that are waiting.'],
+      backlog: ['Backlog', 'The messages in the queues that the service consumes. See the backlog autoscaler’s keys.'],
     }),
     target: ratio('Target utilisation', 'The autoscaler adds replicas above this utilisation and removes them below.', {
       default: 0.6,
@@ -57,10 +58,51 @@ const section: SectionOf<AutoscalerSpec> = {
   },
 }
 
+/** KEDA asks the broker at each evaluation, so there is no metric delay. */
+const { metricDelay: _, ...fields } = hpaSection.fields
+
+const backlogSection: SectionOf<Omit<AutoscalerSpec, 'metricDelay'> & BacklogScalingSpec> = {
+  label: 'Backlog autoscaler',
+  help: 'KEDA sets the number of replicas from the messages that are waiting or in flight in the service’s queues.',
+  fields: {
+    ...fields,
+    min: integer('Minimum replicas', 'With 0, the service stops while its queues are empty. Defaults to `replicas`.', {
+      ...replicas,
+      min: 0,
+      realKey: 'minReplicaCount',
+    }),
+    max: { ...fields.max, realKey: 'maxReplicaCount' },
+    metric: { ...fields.metric, structural: true },
+    target: decimal('Target backlog', 'The autoscaler asks for one replica per this many messages.', {
+      unit: 'messages',
+      default: 5,
+      max: MAX_MESSAGES,
+      realKey: 'queueLength',
+    }),
+    period: {
+      ...fields.period,
+      help: 'The time between evaluations, also while there is no replica.',
+      realKey: 'pollingInterval',
+    },
+    scaleDownWindow: {
+      ...fields.scaleDownWindow,
+      help: `${fields.scaleDownWindow.help} It scales to zero once it has seen no message for this time.`,
+      realKey: 'cooldownPeriod',
+    },
+    spareBusy: flag(
+      'Spare busy replicas',
+      'Scaling down removes idle replicas before those that are processing a message.',
+      {
+        realKey: 'pod-deletion-cost',
+      },
+    ),
+  },
+}
+
 function check(reader: SpecReader, { entry }: Declared, { autoscaler, cores, cpuRequest, workers }: ServiceSpec): void {
   const { max, metric, min } = autoscaler!
   if (min > max) reader.report(entry, `The autoscaler’s “min” (${min}) exceeds “max” (${max}).`)
-  if (workers === UNLIMITED && (metric === 'workers' || (cores ?? cpuRequest) === undefined)) {
+  if (metric !== 'backlog' && workers === UNLIMITED && (metric === 'workers' || (cores ?? cpuRequest) === undefined)) {
     const keys = metric === 'cpu' ? '“cores” or “workers”' : '“workers”'
     reader.report(entry, `The autoscaler needs a capacity to measure utilisation against. Add ${keys}.`)
   }
@@ -85,6 +127,7 @@ function findIneffective(service: ServiceSpec): Finding {
   }
   if (autoscaler.min >= autoscaler.max && replicas === autoscaler.max)
     return ['autoscaler', `The autoscaler has no effect: its minimum and maximum are both ${replicas}.`]
+  if (autoscaler.metric === 'backlog') return false
   const peak = peakUtilisation(service)
   const { tolerance } = defaultControllerFlags
   return (
@@ -97,7 +140,7 @@ function findIneffective(service: ServiceSpec): Finding {
 }
 
 export const autoscalerFormat: ServiceFormat<AutoscalerSpec> = {
-  section,
+  section: { ...hpaSection, variant: { key: 'metric', value: 'backlog', section: backlogSection } },
   derived: [{ key: 'autoscaler.min', sources: ['replicas', 'autoscaler.max'], compute: Math.min }],
   check,
   warnings: (service) => [findIneffective(service)],

@@ -4,9 +4,14 @@ import type { SideEffect } from '../../../../contract/fault-response.ts'
 import type { Params } from '../../../../contract/param.ts'
 import { serviceDiagramKey } from '../../diagrams/parts.ts'
 import type { Plan, ServicePlan } from '../../model/plan.ts'
+import type { System } from '../../model/system.ts'
 import { plainTitle } from '../../titles.ts'
 import { CYCLES } from '../curves.ts'
 import type { ServiceMechanism } from '../mechanism.ts'
+import { createKedaExporters } from './exporters.ts'
+
+const unitOf = ({ spec }: System, service: number): 'share' | 'messages' =>
+  spec.services[service]!.autoscaler!.metric === 'backlog' ? 'messages' : 'share'
 
 function sideEffects(_: Plan, service: ServicePlan): readonly SideEffect[] {
   const name = plainTitle(service)
@@ -30,30 +35,36 @@ function sideEffects(_: Plan, service: ServicePlan): readonly SideEffect[] {
 
 export const autoscaler: ServiceMechanism = {
   isIn: (service) => service.autoscaler !== undefined,
-  probes: (_, { index, title }) => ({
-    utilisation: gauge(`${title}: scaling metric`, 'share', ({ services }) => services[index]!.workload.utilisation),
+  probes: (system, { index, title }) => ({
+    utilisation: gauge(
+      `${title}: scaling metric`,
+      unitOf(system, index),
+      ({ services }) => services[index]!.workload.utilisation,
+    ),
   }),
-  charts(_, { name }) {
+  charts(system, { index, name }) {
+    const isRatio = unitOf(system, index) === 'share'
     const target = referenceLine<Params>('target', (params) => Number(params[`${name}.autoscaler.target`]))
     return [
       lines(
         `${name}.scaling`,
         'Scaling metric',
-        '%',
+        isRatio ? '%' : 'messages',
         'The autoscaler has no measurement yet.',
-        [series(`${name}.utilisation`, 'utilisation', 'solid')],
+        [series(`${name}.utilisation`, isRatio ? 'utilisation' : 'messages per replica', 'solid')],
         { floor: 1, stepped: true, marks: [target] },
       ),
     ]
   },
-  diagrams: (_, node) => [
+  diagrams: (system, node) => [
     {
       key: serviceDiagramKey(node, 'autoscaler'),
       tab: 'Autoscaler',
       highlight({ services }, params) {
         const { desired, utilisation } = services[node.index]!.workload
-        const target = formatPercent(Number(params[`${node.name}.autoscaler.target`]))
-        const ratio = Number.isNaN(utilisation) ? {} : { ratio: `${formatPercent(utilisation)} ÷ ${target}` }
+        const format = unitOf(system, node.index) === 'share' ? formatPercent : formatNumber
+        const target = format(Number(params[`${node.name}.autoscaler.target`]))
+        const ratio = Number.isNaN(utilisation) ? {} : { ratio: `${format(utilisation)} ÷ ${target}` }
         return { current: [], notes: { replicas: formatNumber(desired), ...ratio } }
       },
       omits: () => ['outside', 'disabled'],
@@ -69,4 +80,5 @@ export const autoscaler: ServiceMechanism = {
     ]
   },
   sideEffects,
+  exporters: (system, node) => (unitOf(system, node.index) === 'share' ? [] : createKedaExporters(system, node)),
 }

@@ -1,10 +1,12 @@
 import type { Millis } from '../../../../base/units.ts'
-import { callsPerRequest, type LocatedCall, outgoingOf, targetKey } from '../operations.ts'
-import type { ClientSpec, SystemSpec } from '../types.ts'
+import { callsPerRequest, consumerKey, type LocatedCall, operationsOf, outgoingOf, targetKey } from '../operations.ts'
+import type { ClientSpec, QueueSpec, SystemSpec } from '../types.ts'
 
 /** Bounds on what reaches a service at the declared traffic. */
 export interface Inbound {
   readonly isReached: boolean
+  /** False if only messages reach it. */
+  readonly getsRequests: boolean
   /** The most attempts per second, if every caller uses all of its retries. */
   readonly rate: number
   /** Whether any request arrives with a deadline. */
@@ -18,6 +20,7 @@ export interface Inbound {
 /** What a traffic source has before it sends its own requests. */
 export const inboundOfClients = (rate: number): Inbound => ({
   isReached: true,
+  getsRequests: true,
   rate,
   getsDeadline: false,
   latestDeadline: Infinity,
@@ -31,6 +34,7 @@ export const canTimeOut = ({ propagateDeadline, timeout }: ClientSpec, caller: I
 function send(caller: Inbound, { cancelOnTimeout, propagateDeadline, retry, timeout }: ClientSpec): Inbound {
   return {
     isReached: caller.isReached,
+    getsRequests: true,
     rate: caller.rate * (retry?.attempts ?? 1),
     getsDeadline: propagateDeadline && (timeout > 0 || caller.getsDeadline),
     latestDeadline: propagateDeadline ? Math.min(timeout || Infinity, caller.latestDeadline) : Infinity,
@@ -42,6 +46,7 @@ function merge(all: readonly Inbound[]): Inbound {
   const flows = all.filter(({ isReached }) => isReached)
   return {
     isReached: flows.length > 0,
+    getsRequests: flows.some(({ getsRequests }) => getsRequests),
     rate: flows.reduce((sum, { rate }) => sum + rate, 0),
     getsDeadline: flows.some(({ getsDeadline }) => getsDeadline),
     latestDeadline: Math.max(0, ...flows.map(({ latestDeadline }) => latestDeadline)),
@@ -56,13 +61,22 @@ export const inboundOfCall = (inbound: Inbound, { call, operation }: LocatedCall
 })
 
 /** Returns a memoised lookup of what reaches any of the operations with these keys. */
-export function createInbound({ services, traffic }: SystemSpec): (...keys: readonly string[]) => Inbound {
+export function createInbound({ queues = [], services, traffic }: SystemSpec): (...keys: readonly string[]) => Inbound {
   const known = new Map<string, Inbound>()
   const calls = services.flatMap(outgoingOf).map((located) => ({ ...located, target: targetKey(located.call) }))
+  const producers = services.flatMap(operationsOf).filter(({ publishes }) => publishes)
+  /** Messages carry no deadline, and an act can publish to any queue. */
+  function ofQueue({ maxDeliveries = 1, name, rate }: QueueSpec): Inbound {
+    const published = merge(
+      producers.filter(({ publishes }) => publishes!.includes(name)).map(({ key }) => inboundOf(key)),
+    )
+    return { ...inboundOfClients(maxDeliveries * (rate + published.rate)), getsRequests: false }
+  }
   function inboundOf(key: string): Inbound {
     const inbound =
       known.get(key) ??
       merge([
+        ...queues.filter((queue) => consumerKey(queue) === key).map(ofQueue),
         ...traffic
           .filter((source) => targetKey(source) === key)
           .map((source) => send(inboundOfClients(source.rate), source)),

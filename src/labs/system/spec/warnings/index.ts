@@ -2,9 +2,17 @@ import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } f
 import type { SpecDiagnostic } from '../../../../contract/lab.ts'
 import { callFormats, trafficFormats, warnAboutMechanisms } from '../../mechanisms/formats.ts'
 import { checkConnections } from '../../mechanisms/pool/warnings.ts'
+import { checkQueue } from '../../mechanisms/queue/format.ts'
 import type { Path } from '../address.ts'
 import { visitAliases } from '../aliases.ts'
-import { callsOfOperation, indexOperations, type Operation, operationsOf, targetKey } from '../operations.ts'
+import {
+  callsOfOperation,
+  indexOperations,
+  type Operation,
+  operationsOf,
+  queueNames,
+  targetKey,
+} from '../operations.ts'
 import { trafficKey } from '../settings.ts'
 import type { ClientSpec, FaultSpec, SystemSpec } from '../types.ts'
 import { pathOf } from '../write.ts'
@@ -37,6 +45,25 @@ function describeFault({ faults, services }: SystemSpec, fault: FaultSpec): stri
   return value === neutralValues[kind] && !replacesOther ? `The fault has no effect: “${kind}” is ${value}.` : undefined
 }
 
+const toWarnings = (spec: SystemSpec, prefix: string, scope: string, findings: readonly Finding[]): Unlocated[] =>
+  findings.flatMap((finding) =>
+    finding
+      ? { path: pathOf(`${prefix}.${finding[0]}`, queueNames(spec)), scope, message: `${prefix}: ${finding[1]}` }
+      : [],
+  )
+
+function findInQueuesAndFaults(spec: SystemSpec): Unlocated[] {
+  const operations = indexOperations(spec)
+  const queues = (spec.queues ?? []).flatMap((queue) =>
+    toWarnings(spec, queue.name, queue.name, checkQueue(queue, spec, operations)),
+  )
+  const faults = spec.faults.flatMap((fault, index) => {
+    const message = describeFault(spec, fault)
+    return message ? { path: ['faults', index], scope: undefined, message } : []
+  })
+  return [...queues, ...faults]
+}
+
 function findIneffective(spec: SystemSpec): Unlocated[] {
   const inboundOf = createInbound(spec)
   const operations = indexOperations(spec)
@@ -44,10 +71,8 @@ function findIneffective(spec: SystemSpec): Unlocated[] {
     const operation = operations.get(targetKey(client))!
     return { callee: operation.service, operation }
   }
-  const within = (prefix: string, scope: string, findings: readonly Finding[]): Unlocated[] =>
-    findings.flatMap((finding) =>
-      finding ? { path: pathOf(`${prefix}.${finding[0]}`), scope, message: `${prefix}: ${finding[1]}` } : [],
-    )
+  const within = (prefix: string, scope: string, findings: readonly Finding[]) =>
+    toWarnings(spec, prefix, scope, findings)
   const sources = spec.traffic.flatMap((source, index) => {
     const around = { inbound: inboundOfClients(source.rate), caller: undefined, ...towards(source) }
     const findings = [...checkClient(source, around), ...warnAboutMechanisms(trafficFormats, source, around)]
@@ -91,11 +116,7 @@ function findIneffective(spec: SystemSpec): Unlocated[] {
       ...own.flatMap(ofOperation),
     ]
   })
-  const faults = spec.faults.flatMap((fault, index) => {
-    const message = describeFault(spec, fault)
-    return message ? { path: ['faults', index], scope: undefined, message } : []
-  })
-  return [...sources, ...services, ...faults]
+  return [...sources, ...services, ...findInQueuesAndFaults(spec)]
 }
 
 /** Returns a function that finds the position of a path's key, or of its nearest ancestor that the text declares. */

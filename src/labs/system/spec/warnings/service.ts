@@ -18,9 +18,21 @@ function checkWork(service: ServiceSpec): Finding[] {
   ]
 }
 
+/** Workers pull messages, which therefore pass neither a rate limit nor the replica's queue. */
+const checkConsumer = (service: ServiceSpec, { getsRequests }: Inbound): Finding[] =>
+  (['rateLimit', 'loadShedding'] as const).map(
+    (key) =>
+      !getsRequests &&
+      service[key] !== undefined && [
+        key,
+        `“${key}” has no effect on messages. Limit them with “workers” or the queue’s “partitions”.`,
+      ],
+  )
+
 export const checkService = (service: ServiceSpec, inbound: Inbound): Finding[] => [
   service.workers === UNLIMITED && service.queue < UNLIMITED && ['queue', `“queue” has no effect: ${NEVER_QUEUED}`],
   ...checkWork(service),
   checkTermination(service),
+  ...checkConsumer(service, inbound),
   ...warnAboutMechanisms(serviceFormats, service, inbound),
 ]

@@ -1,0 +1,98 @@
+import { NONE } from '../../../../base/linked-list.ts'
+import { formatCount, formatDuration, formatNumber, formatPercent, type Millis } from '../../../../base/units.ts'
+import { countReplicas } from '../../controllers/pool.ts'
+import type { QueueEvent } from '../../model/events.ts'
+import type { Plan, QueuePlan } from '../../model/plan.ts'
+import type { QueueNode } from '../../model/topology.ts'
+import type { SystemWorld } from '../../model/world.ts'
+import { plainTitle } from '../../titles.ts'
+import { oldestWaiting } from './broker.ts'
+import { failsDeliveries, losesMessages } from './health.ts'
+import { type QueueState, storedIn, sumQueues } from './state.ts'
+
+// The sentences about queues that captions and the Why panel share.
+
+/** A backlog is worth mentioning once its oldest message has waited this long. */
+const LONG_WAIT: Millis = 5000
+/** Expired deliveries are worth mentioning from this ratio of the recent ones. */
+const MIN_EXPIRED_RATIO = 0.2
+
+const waitOf = ({ broker }: QueueState, now: Millis): Millis =>
+  oldestWaiting(broker) === NONE ? 0 : now - broker.messages.publishedAt[oldestWaiting(broker)]!
+
+const severityOf = (state: QueueState, now: Millis): number =>
+  ['healthy', 'degraded', 'failing'].indexOf(state.status) * 2 + Number(waitOf(state, now) >= LONG_WAIT)
+
+/** Returns the queue in the worst state, unless all keep up. */
+export function findTroubledQueue({ messaging }: SystemWorld, { queues }: Plan, now: Millis): QueuePlan | undefined {
+  const severity = ({ index }: QueuePlan): number => severityOf(messaging.queues[index]!, now)
+  return queues.filter((queue) => severity(queue) > 0).toSorted((a, b) => severity(b) - severity(a))[0]
+}
+
+/** The ratio of recent deliveries that outlasted the visibility timeout, if that is a large part of them, or 0. */
+export function expiredRatio({ recent: { delivered, expired } }: QueueState): number {
+  return expired >= 1 && expired >= MIN_EXPIRED_RATIO * delivered ? Math.min(1, expired / delivered) : 0
+}
+
+/** Why free capacity does not take a queue's messages, if something other than busy workers prevents it. */
+export function findObstacle(
+  world: SystemWorld,
+  queue: QueuePlan,
+): 'partitions' | 'scaledToZero' | 'noReplica' | undefined {
+  const { pool, workload } = world.services[queue.consumer]!
+  if (workload.desired === 0) return 'scaledToZero'
+  if (countReplicas(pool, ({ phase }) => phase === 'running') === 0) return 'noReplica'
+  return world.messaging.queues[queue.index]!.running >= (queue.spec.partitions ?? Infinity) ? 'partitions' : undefined
+}
+
+function describeState(state: QueueState, name: string, now: Millis): string {
+  const { broker, deadLettered, dropped, lastRejectedAt, overdue } = state
+  if (losesMessages(state))
+    return now - lastRejectedAt < LONG_WAIT && dropped > 0
+      ? `**Queue ${name} is full** and has rejected ${formatCount(dropped, 'messages')}.`
+      : `**Queue ${name} has dead-lettered ${formatCount(deadLettered, 'messages')}.**`
+  const wait = waitOf(state, now)
+  if (wait >= LONG_WAIT)
+    return `**Queue ${name} has a backlog of ${formatCount(broker.waiting, 'messages')}**, and the oldest is ${formatDuration(wait)} old.`
+  return failsDeliveries(state)
+    ? `**Most deliveries of queue ${name} are not acknowledged in time.**`
+    : `**Queue ${name} has ${formatCount(overdue, 'overdue messages')}.**`
+}
+
+/** Says what is wrong with a queue, and which of its own mechanisms contributes. */
+export function describeQueue(world: SystemWorld, plan: Plan, queue: QueuePlan, now: Millis): string {
+  const state = world.messaging.queues[queue.index]!
+  const consumer = plainTitle(plan.services[queue.consumer]!)
+  const obstacle = state.broker.waiting > 0 ? findObstacle(world, queue) : undefined
+  const expired = expiredRatio(state)
+  const sentences = [
+    describeState(state, plainTitle(queue), now),
+    obstacle === 'partitions' && `Its partitions allow only ${formatNumber(queue.spec.partitions!)} at a time.`,
+    obstacle === 'scaledToZero' && `Service ${consumer} is scaled to zero until its autoscaler next looks.`,
+    expired > 0 &&
+      `${formatPercent(expired)} of deliveries outlast the visibility timeout, so their messages return to the queue.`,
+  ]
+  return sentences.filter(Boolean).join(' ')
+}
+
+/** Summarises a system that has no clients, while its queues keep up. */
+export function summarizeQueues({ messaging }: SystemWorld): string {
+  const processed = sumQueues(messaging, (queue) => queue.processed)
+  const waiting = sumQueues(messaging, ({ broker }) => broker.waiting)
+  const inFlight = sumQueues(messaging, storedIn) - waiting
+  return `**${formatCount(processed, 'messages')} processed** so far, with ${formatNumber(inFlight)} in flight and ${formatNumber(waiting)} waiting.`
+}
+
+/** Describes an event for the log. `service` is the title of the event's service, if it has one. */
+export function describeQueueEvent(queues: readonly QueueNode[], service: string, event: QueueEvent): string {
+  switch (event.type) {
+    case 'publish':
+      return `${queues[event.queue]!.title}: A message arrived`
+    case 'burst':
+      return `${queues[event.queue]!.title}: ${formatCount(event.messages, 'messages')} arrived at once`
+    case 'poll':
+      return `${service}: Free workers looked for messages`
+    case 'expire':
+      return `${queues[event.queue]!.title}: The visibility timer fired`
+  }
+}

@@ -1,0 +1,149 @@
+import { expect, test } from 'vitest'
+import { graphToMermaid } from '../../../src/app/features/system/graph/mermaid.ts'
+import { listCompletions } from '../../../src/app/features/system/yaml/completion.ts'
+import type { Millis } from '../../../src/base/units.ts'
+import { readWorstCase } from '../../../src/experiment/condition.ts'
+import { redeliveryBacklog } from '../../../src/labs/system/incidents/redelivery-backlog.ts'
+import { system } from '../../../src/labs/system/lab.ts'
+import { specScenario } from '../../../src/scenario/scenario.ts'
+import { readCaption } from '../../../src/worker/caption.ts'
+import type { Command, Frame } from '../../../src/worker/protocol.ts'
+import { Session } from '../../../src/worker/session.ts'
+import { compile, start } from './run.ts'
+
+function open(text: string, until: Millis) {
+  const session = new Session([system], () => 0)
+  const send = (command: Command): Frame => session.handle({ ...command, id: 0 })
+  send({ kind: 'open', scenario: specScenario(compile(text)) })
+  send({ kind: 'go', to: { time: until, event: Infinity }, budget: 1e9, jump: true })
+  function trace(request: number) {
+    const result = send({ kind: 'trace', query: { request } }).trace!
+    if ('error' in result) throw new Error(result.error)
+    return result.trace
+  }
+  const why = (part: string): string =>
+    send({ kind: 'why', part })
+      .why!.taken!.traced!.failurePath.map(({ text }) => text)
+      .join('\n')
+  return { trace, why, list: () => send({ kind: 'requests' }).requests!.lists }
+}
+
+function caption(text: string, until: Millis): string {
+  const { lab, simulation } = start(text).until(until)
+  return readCaption(lab, simulation as never).text
+}
+
+const shop = (queue: string, faults: string): string => `
+traffic: { to: web, rate: 1, arrivals: constant }
+services:
+  web: { serviceTime: 10ms, distribution: constant, publishes: [jobs] }
+  worker: { workers: 4, serviceTime: 1s, distribution: constant }
+queues: { jobs: { consumer: worker, ${queue} } }
+faults: [${faults}]`
+
+const crashed = shop('', '{ at: 5s, service: worker, crash: 1 }')
+const failing = shop('visibilityTimeout: 3s, maxDeliveries: 2', '{ at: 0s, service: worker, errors: 100% }')
+const standalone = `
+services: { worker: { replicas: 0, serviceTime: 1s, autoscaler: { metric: backlog, max: 1, min: 0 } } }
+queues: { jobs: { consumer: worker, rate: 1, arrivals: constant } }`
+
+test('a trace follows a request’s message through its deliveries', () => {
+  const { failurePath, isComplete, spans } = open(failing, 10_000).trace(1)
+  expect(spans.map(({ depth, end, outcome, start, title }) => `${depth} ${title} ${outcome} ${end - start}`)).toEqual([
+    '0 Client Succeeded 10',
+    '1 web Succeeded 10',
+    '2 jobs Dead-lettered 6000',
+    '3 worker Error 1000',
+    '3 worker Error 1000',
+  ])
+  expect(spans[2]!.segments.map(({ activity }) => activity)).toEqual([
+    'delivered',
+    'invisible',
+    'delivered',
+    'invisible',
+  ])
+  expect(spans.flatMap(({ segments }) => segments).filter(({ isAbandoned }) => isAbandoned)).toEqual([])
+  expect([isComplete, failurePath.at(-1)!.text]).toEqual([true, expect.stringContaining('Injected fault')])
+})
+
+test('a message from outside has a trace of its own, and is listed', () => {
+  const { list, trace } = open(standalone, 30_000)
+  expect(trace(1).spans[0]).toMatchObject({ title: 'jobs', outcome: 'Processed', start: 1000 })
+  expect(list().all.map(({ request }) => request)).toContain(1)
+})
+
+test('the status is degraded while messages are overdue, although every request succeeds', () => {
+  const run = start(crashed)
+  expect(run.until(60_000).count('status.degrades') + run.count('status.fails')).toBe(0)
+  expect([run.until(70_000).count('status.fails'), run.read('failed')]).toEqual([1, 0])
+  expect(run.read('overdue')).toBe(run.read('jobs.overdue'))
+  for (const probe of ['failed', 'jobs.deadLettered'])
+    expect(readWorstCase(run.lab, run.simulation, probe)).toBe(run.read('overdue'))
+  expect(readWorstCase(run.lab, run.simulation, 'runP99')).toBe(run.read('runP99'))
+})
+
+test('the status of a system without clients recovers when its queue has drained', () => {
+  const run = start(`${standalone}\nfaults: [{ at: 20s, for: 100s, service: worker, crash: 1 }]`).until(200_000)
+  expect(run.count('status.recovers')).toBe(1)
+})
+
+test.each([
+  [
+    shop('', '{ at: 0s, service: worker, crash: 1 }'),
+    70_000,
+    'status.fails',
+    /for a worker\.\nworker had no running replica\.\nInjected fault/,
+  ],
+  [
+    failing,
+    8000,
+    'jobs-message.deadLetters',
+    /dead-lettered after 6 s and 2 deliveries\.\nDelivery 2 failed\.[\s\S]*Injected fault/,
+  ],
+  [
+    shop('capacity: 2', '{ at: 0s, service: worker, crash: 1 }'),
+    5000,
+    'status.fails',
+    /jobs was full[\s\S]*no running replica/,
+  ],
+  [
+    redeliveryBacklog.spec,
+    60_000,
+    'status.degrades',
+    /Redelivery added to the load[\s\S]*calls to database[\s\S]*Injected fault/,
+  ],
+  [
+    shop('visibilityTimeout: 3s', '{ at: 0s, service: worker, slow: 5 }'),
+    4500,
+    'jobs-message.expires',
+    /outlasted the visibility timeout of 3 s\.\nworker spent[\s\S]*Injected fault/,
+  ],
+])('Why follows queued work to its cause (%#)', (text, until, part, expected) => {
+  expect(open(text, until).why(part)).toMatch(expected)
+})
+
+test.each([
+  [crashed, 30_000, /All requests succeeded.*Queue jobs has a backlog of 25 messages.*worker has no ready replica/],
+  [failing, 20_000, /Queue jobs has dead-lettered 13 messages.*worker fails 100%/],
+  [shop('capacity: 2', '{ at: 0s, service: worker, crash: 1 }'), 5000, /Queue jobs was full, so web could not publish/],
+  [standalone, 10_000, /^\*\*Queue jobs has a backlog.*worker is scaled to zero[^.]*\.$/],
+  [redeliveryBacklog.spec, 120_000, /Queue invoices has a backlog.*deliveries outlast the visibility timeout/],
+])('a caption reports queued work (%#)', (text, until, expected) => {
+  expect(caption(text, until)).toMatch(expected)
+})
+
+test('the Mermaid export draws a queue with dotted arrows', () => {
+  const { lab, simulation } = start(crashed).until(10_000)
+  const source = graphToMermaid(lab.views[0]!.read(simulation.world, simulation.params, simulation.now))
+  expect(source).toMatch(/n3\[\["jobs<br\/?>backlog 5[\s\S]*n1 -\.->\|"1\/s"\| n3\n {2}n3 -\.->\|"0\/s"\| n2/)
+})
+
+test.each([
+  ['queues:\n  jobs: { consumer: ', 'worker'],
+  ['queues:\n  jobs:\n    ', 'visibilityTimeout'],
+  ['  web: { publishes: [', 'first'],
+  ['  web: { autoscaler: { ', 'spareBusy'],
+])('completion after %j offers %s', (typed, label) => {
+  const before = `${typed.startsWith('queues') ? '' : 'queues:\n  first: {}\n'}services:\n  worker: {}\n${typed}`
+  expect(listCompletions(before, before.length).map((completion) => completion.label)).toContain(label)
+})

@@ -1,0 +1,71 @@
+import { randomUUID } from 'node:crypto'
+import { existsSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Millis } from '../../../src/base/units.ts'
+import { LOOPBACK } from '../loopback.ts'
+import { freePort, type Sandbox } from '../sandbox.ts'
+
+/** Debian's `rabbitmq-server` command switches to the system service's account and folders. This script does not. */
+const SERVER = '/usr/lib/rabbitmq/bin/rabbitmq-server'
+const RELEASES = '/usr/lib/rabbitmq/lib'
+const NODE = 'setpoint@localhost'
+/** How often a channel looks for expired deliveries. The default is one minute. */
+const TICK: Millis = 25
+
+export const rabbitVersion = (): string | undefined =>
+  existsSync(SERVER) ? /\d+\.\d+\.\d+/.exec(readdirSync(RELEASES).join())?.[0] : undefined
+
+async function startBroker(sandbox: Sandbox, consumerTimeout: Millis): Promise<string> {
+  const { directory } = sandbox
+  const port = await freePort()
+  const mapperPort = await freePort()
+  const distributionPort = await freePort()
+  const password = randomUUID()
+  // Erlang would otherwise start its port mapper as a daemon, on every interface.
+  await sandbox.serve('epmd', ['-d', '-address', LOOPBACK, '-port', String(mapperPort)], /epmd running/)
+  const config = [
+    `listeners.tcp.1 = ${LOOPBACK}:${port}`,
+    `consumer_timeout = ${consumerTimeout}`,
+    'default_user = setpoint',
+    `default_pass = ${password}`,
+  ]
+  const erlangFlags = [
+    `-sname ${NODE} -start_epmd false`,
+    `-kernel inet_dist_use_interface {${LOOPBACK.replaceAll('.', ',')}}`,
+    `-kernel inet_dist_listen_min ${distributionPort} -kernel inet_dist_listen_max ${distributionPort}`,
+  ]
+  const env = {
+    HOME: directory,
+    LANG: 'C.UTF-8',
+    ERL_EPMD_ADDRESS: LOOPBACK,
+    ERL_EPMD_PORT: String(mapperPort),
+    RABBITMQ_NODENAME: NODE,
+    RABBITMQ_DIST_PORT: String(distributionPort),
+    RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: erlangFlags.join(' '),
+    RABBITMQ_SCHEDULER_BIND_TYPE: 'u',
+    RABBITMQ_CONF_ENV_FILE: join(directory, 'absent.conf'),
+    RABBITMQ_CONFIG_FILE: sandbox.write('rabbitmq.conf', `${config.join('\n')}\n`),
+    RABBITMQ_CONFIG_FILES: join(directory, 'absent.d'),
+    RABBITMQ_ADVANCED_CONFIG_FILE: sandbox.write(
+      'advanced.config',
+      `[{rabbit, [{channel_tick_interval, ${TICK}}]}].\n`,
+    ),
+    RABBITMQ_ENABLED_PLUGINS_FILE: sandbox.write('plugins', '[].\n'),
+    RABBITMQ_MNESIA_BASE: join(directory, 'data'),
+    RABBITMQ_LOG_BASE: directory,
+    RABBITMQ_LOGS: '-',
+  }
+  await sandbox.serve(SERVER, [], /Server startup complete/, { env })
+  return `amqp://setpoint:${password}@${LOOPBACK}:${port}?noDelay=true`
+}
+
+const brokers = new Map<Millis, Promise<string>>()
+
+/** Returns the URL of a broker. Starting one takes seconds of CPU time, so runs with the same timeout share it. */
+export function sharedBroker(sandbox: Sandbox, consumerTimeout: Millis): Promise<string> {
+  if (!brokers.has(consumerTimeout)) {
+    brokers.set(consumerTimeout, startBroker(sandbox, consumerTimeout))
+    sandbox.defer(() => brokers.delete(consumerTimeout))
+  }
+  return brokers.get(consumerTimeout)!
+}
