@@ -29,6 +29,10 @@ export function explainResult(topology: Topology, span: SpanRecord, now: Millis)
     const attempt = span.failedCall ?? span.children.findLast(({ kind }) => kind !== 'backoff')
     return attempt ? explainResult(topology, attempt, now) : NOTHING
   }
+  return explainCall(topology, span, now)
+}
+
+function explainCall(topology: Topology, span: SpanRecord, now: Millis): Explanation {
   const { callee, caller } = namesOf(topology, span)
   const { attempt, result, start } = span
   const call = `${attempt > 1 ? `Attempt ${attempt} of the` : 'The'} call from ${caller} to ${callee}`
