@@ -77,7 +77,7 @@ function Verdict({ attempt: { verdict, source, show } }: AttemptProps) {
       <strong>
         <ToneShape tone={tone} /> {!passed ? 'Not yet' : source === 'own' ? 'Solved' : 'This answer passes'}
       </strong>
-      <p>{passed && source !== 'own' ? 'It counts as solved once you keep it and check it again.' : text}</p>
+      <p>{passed && source !== 'own' ? 'It counts as solved once you keep it as your answer.' : text}</p>
       {!passed && run && (
         <button type="button" className="task-moment" onClick={showMoment}>
           Show the run at {formatTimestamp(run.position.time)}

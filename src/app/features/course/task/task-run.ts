@@ -28,18 +28,19 @@ export function showRun(lab: AnyLab, task: CourseTask, { scenario, position, end
 /**
  * Opens a run of an answer that has not been checked. Settings play to the end of the first requirement. A diagram waits
  * for Play, so that nothing moves while it is edited. A table has no such run, because it would show the answers.
+ * Returns whether a run was opened.
  */
-export function previewAnswer(lab: AnyLab, task: CourseTask, answer: TaskAnswer): void {
-  if (task.kind === 'diagram') {
-    const runs = lab.designSlot?.review(designOf(answer)).runs
-    const scenario = diagramScenario(lab, task, runs ? answer : task.starter)
-    showRun(lab, task, { scenario, position: { time: 0, event: 0 } })
-  } else if (task.kind === 'settings' && task.requirements[0]) {
-    const [first] = task.requirements
-    void openSession({ lab, scenario: buildScenario(lab, recipeWithAnswer(lab, task, first, answer)), play: true })
-    setSpeed(task.speed ?? 1)
-    useSession.setState({ pauseAt: { time: first.until, event: LAST_EVENT } })
+export function previewAnswer(lab: AnyLab, task: CourseTask, answer: TaskAnswer): boolean {
+  if (task.kind === 'diagram' && lab.designSlot?.review(designOf(answer)).runs) {
+    showRun(lab, task, { scenario: diagramScenario(lab, task, answer), position: { time: 0, event: 0 } })
+    return true
   }
+  if (task.kind !== 'settings' || !task.requirements[0]) return false
+  const [first] = task.requirements
+  void openSession({ lab, scenario: buildScenario(lab, recipeWithAnswer(lab, task, first, answer)), play: true })
+  setSpeed(task.speed ?? 1)
+  useSession.setState({ pauseAt: { time: first.until, event: LAST_EVENT } })
+  return true
 }
 
 /** Pauses a preview at its end. Returns a function that stops watching. */

@@ -58,8 +58,12 @@ function usePreview(lab: AnyLab, task: CourseTask, answer: TaskAnswer): () => vo
   const text = JSON.stringify(answer)
   useEffect(pauseAtPreviewEnd, [])
   useEffect(() => {
-    const preview = (): void => previewAnswer(lab, task, JSON.parse(text) as TaskAnswer)
-    timer.current = setTimeout(preview, timer.current === undefined ? 0 : PREVIEW_DELAY)
+    const isFirst = timer.current === undefined
+    const preview = (): void => {
+      // While a diagram cannot run, the previous run stays. At first there is none, so the starter's opens.
+      if (!previewAnswer(lab, task, JSON.parse(text) as TaskAnswer) && isFirst) previewAnswer(lab, task, task.starter)
+    }
+    timer.current = setTimeout(preview, isFirst ? 0 : PREVIEW_DELAY)
     return () => clearTimeout(timer.current)
   }, [lab, task, text])
   return () => clearTimeout(timer.current)
@@ -75,9 +79,10 @@ export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | u
   const job = useBackgroundJob()
   const answer = other?.answer ?? own
   const source = other?.source ?? 'own'
-  const identity = `${source} ${JSON.stringify(answer)}`
-  const latest = useRef(identity)
-  latest.current = identity
+  const identity = JSON.stringify(answer)
+  const latest = useRef({ identity, source })
+  latest.current = { identity, source }
+  const verdict = checked?.identity === identity ? checked.verdict : undefined
   const cancelPreview = usePreview(lab, task, answer)
   const show = (run: TaskRun): void => {
     cancelPreview()
@@ -89,8 +94,9 @@ export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | u
     job.start({ kind: 'check', lab: lab.id, task: task.key, answer }, (result) => {
       if (result.kind !== 'check') return
       const { verdict } = result
-      if (verdict.passed && source === 'own') saveSolution(lab, task, answer)
-      if (latest.current !== identity) return
+      const isCurrent = latest.current.identity === identity
+      if (verdict.passed && (isCurrent ? latest.current.source : source) === 'own') saveSolution(lab, task, answer)
+      if (!isCurrent) return
       setChecked({ identity, verdict })
       if (verdict.run) show(verdict.run)
     })
@@ -108,8 +114,9 @@ export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | u
   }
   const keep = (): void => {
     saveAnswer(lab.id, task, answer)
+    if (verdict?.passed) saveSolution(lab, task, answer)
     view(undefined)
+    setChecked(checked)
   }
-  const verdict = checked?.identity === identity ? checked.verdict : undefined
   return { lab, task, answer, source, verdict, job, hasRun, hints, setHints, change, check, show, view, keep }
 }
