@@ -19,7 +19,7 @@ test('a task fails with its cause, is solved, saved and shared, and leads on', a
   await page.reload()
   await button(page, 'Check').click()
   await expect(verdictOf(page)).toContainText('Solved')
-  await expect(button(page, /^1 of \d+ done/)).toBeVisible()
+  await expect(button(page, /^Lab: 1 of \d+ done/)).toBeVisible()
   await button(page, 'Share').click()
   const shared = await page.getByRole('dialog').getByLabel('Link').inputValue()
   await page.keyboard.press('Escape')

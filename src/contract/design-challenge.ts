@@ -21,7 +21,7 @@ function toDiagramTask(lab: AnyLab, slot: DesignSlot<AnyLab>, task: Task): Diagr
   return {
     kind: 'diagram',
     key,
-    problem: text,
+    problem: `${text} Change the diagram until it meets this goal:`,
     starter: {
       [DESIGN]: slot.tasks[slot.tasks.indexOf(task) - 1]?.solution ?? withVersionMarker(slot.empty),
       ...Object.fromEntries(settings.map((name) => [name, initial[name]])),

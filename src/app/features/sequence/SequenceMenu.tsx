@@ -37,10 +37,10 @@ export function SequenceBar({
 /** The progress through a lab's lesson, tasks and challenges, with a menu that opens any of them. */
 export function SequenceMenu({ lab, place }: SequenceProps) {
   const items = listSequence(lab, useProgress())
-  const status = describeSequence(items)
+  const status = `Lab: ${describeSequence(items)}`
   return (
     <Menu
-      label={`${status}: lesson, tasks and challenges`}
+      label={`${status}. Lesson, tasks and challenges`}
       className="button plain sequence-button"
       align="end"
       button={
@@ -53,8 +53,7 @@ export function SequenceMenu({ lab, place }: SequenceProps) {
       items={items.map((item) => ({
         key: item.link,
         label: item.label,
-        ...(item.done && { note: 'Done' }),
-        checked: isAt(item, place),
+        ...((item.done || isAt(item, place)) && { note: item.done ? 'Done' : 'You are here' }),
         onSelect: () => location.assign(item.link),
       }))}
     />

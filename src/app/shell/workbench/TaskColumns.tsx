@@ -39,7 +39,7 @@ export function TaskColumns({ attempt, item, running, stacked }: TaskColumnsProp
   const work = (
     <>
       <AnswerBanner attempt={attempt} />
-      <Work attempt={attempt} />
+      <Work attempt={attempt} running={running} />
     </>
   )
   if (stacked) {
@@ -72,14 +72,15 @@ export function TaskColumns({ attempt, item, running, stacked }: TaskColumnsProp
 }
 
 /** The diagram or table that the learner completes. Settings are beside the problem instead. */
-function Work({ attempt: { lab, task, answer, source, verdict, change, check, show } }: AttemptProps) {
+function Work({ attempt, running }: Pick<TaskColumnsProps, 'attempt' | 'running'>) {
+  const { lab, task, answer, source, showsReference, verdict, change, check, show } = attempt
   if (task.kind === 'settings') return null
   return (
     <section className="task-work" aria-label="Your answer">
       {task.kind === 'diagram' ? (
         <DesignWorkspace
           key={source}
-          lab={lab}
+          lab={running ?? lab}
           text={designOf(answer)}
           onChange={(text) => change({ ...answer, [DESIGN]: text })}
           onRun={check}
@@ -90,7 +91,7 @@ function Work({ attempt: { lab, task, answer, source, verdict, change, check, sh
           task={task}
           answer={answer}
           verdict={verdict}
-          showReference={source === 'reference'}
+          showReference={showsReference}
           onChange={change}
           onShowRun={(run) => {
             show(run)

@@ -52,7 +52,7 @@ export const tasks: readonly CourseTask<P>[] = [
     kind: 'diagram',
     problem:
       'A backend goes down and later recovers. The breaker has three states: **Closed** allows calls, **Open** ' +
-      'rejects them, and **HalfOpen** allows one at a time. Nothing connects them yet. Add the transitions, each with ' +
+      'rejects them, and **HalfOpen** allows one at a time. Nothing connects them yet. Add an arrow for each transition, with ' +
       'its trigger and condition.',
     starter: { design: stateDiagram(...states) },
     requirements: [stop, resume, probe],
@@ -81,12 +81,13 @@ export const tasks: readonly CourseTask<P>[] = [
     kind: 'diagram',
     problem:
       'This flowchart runs once for every request. So far it only handles a healthy backend. Connect the three loose ' +
-      'nodes, so that during an outage a request either gets the **fallback** or goes to the backend as a **probe**.',
+      'nodes, so that during an outage a request is either **rejected** and gets the fallback, or goes to the backend ' +
+      'as a **probe**. The variable lastProbe holds the time of the latest probe.',
     starter: { design: flowchart() },
     // With keys of their own, so that a state machine that met them does not solve this task.
     requirements: [stop, resume, probe].map((each) => ({ ...each, key: `flow-${each.key}` })),
     hints: [
-      'Each question needs a Yes edge and a No edge. A request that reaches no decision is allowed.',
+      'Each question needs a Yes arrow and a No arrow. A request that reaches no decision is allowed.',
       'When calls keep failing, ask next whether enough time has passed since the last probe.',
       'Lead Yes from the first question to the second. There, Yes sends a probe and No rejects the request.',
     ],

@@ -47,7 +47,7 @@ const tasks: readonly Task[] = [
   {
     key: 'extend',
     title: 'Extend on heartbeats',
-    text: 'Work now takes 3 s, with a heartbeat every 500 ms. After this, go on to “Your client”.',
+    text: 'Work now takes 3 s, with a heartbeat every 500 ms.',
     fixed: { ...fixed, workTime: 3000 },
     draw: crashes,
     until: 40_000,

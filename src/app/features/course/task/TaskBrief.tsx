@@ -51,7 +51,7 @@ const reveal = (element: HTMLElement | null): void => element?.scrollIntoView({ 
 
 /** The hints that the learner has asked for, and the explanation of the reference once it is shown or matched. */
 export function TaskHints({ attempt }: AttemptProps) {
-  const { task, source, verdict, hints } = attempt
+  const { task, showsReference, verdict, hints } = attempt
   return (
     <div className="task-hints" aria-live="polite">
       {task.hints.slice(0, hints).map((hint, index) => (
@@ -59,7 +59,7 @@ export function TaskHints({ attempt }: AttemptProps) {
           <strong>Hint {index + 1}.</strong> <StepText text={hint} />
         </p>
       ))}
-      {(source === 'reference' || verdict?.passed) && <Explanation attempt={attempt} />}
+      {(showsReference || verdict?.passed) && <Explanation attempt={attempt} />}
     </div>
   )
 }

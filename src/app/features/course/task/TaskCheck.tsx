@@ -5,14 +5,10 @@ import { LoadError } from '../../../ui/LoadError.tsx'
 import { NextStepLink } from '../../sequence/SequenceMenu.tsx'
 import type { SequenceItem } from '../../sequence/sequence.ts'
 import type { AttemptProps } from './TaskBrief.tsx'
-import type { Attempt } from './use-attempt.ts'
 
 /** Brings the run into view, where it is below the task. */
 export const revealRun = (): void =>
   void requestAnimationFrame(() => document.querySelector('.task-run')?.scrollIntoView({ block: 'nearest' }))
-
-/** A table's reference is the values of its run, and not an answer that could be edited or checked. */
-const isReadOnly = ({ task, source }: Attempt): boolean => task.kind === 'table' && source === 'reference'
 
 /** The Check button, the verdict on the current answer, and what comes next. */
 export function TaskCheck({ attempt, item }: AttemptProps & { readonly item: SequenceItem }) {
@@ -34,7 +30,6 @@ export function TaskCheck({ attempt, item }: AttemptProps & { readonly item: Seq
         <button
           type="button"
           className={isSolved ? 'button' : 'button primary'}
-          disabled={isReadOnly(attempt)}
           onClick={job.running ? job.cancel : check}
         >
           {job.running ? 'Cancel' : 'Check'}
@@ -45,20 +40,15 @@ export function TaskCheck({ attempt, item }: AttemptProps & { readonly item: Seq
   )
 }
 
-function HelpButtons({ attempt: { task, source, view, hints, setHints } }: AttemptProps) {
+function HelpButtons({ attempt: { task, showsReference, toggleReference, hints, setHints } }: AttemptProps) {
   const hasMore = hints < task.hints.length
-  const isReference = source === 'reference'
   return (
     <>
       <button type="button" className="button" onClick={() => setHints(hasMore ? hints + 1 : 0)}>
         {hints === 0 ? 'Show hint' : hasMore ? 'Next hint' : 'Hide hints'}
       </button>
-      <button
-        type="button"
-        className="button"
-        onClick={() => view(isReference ? undefined : { source: 'reference', answer: task.reference })}
-      >
-        {isReference ? 'Hide reference' : 'Show reference'}
+      <button type="button" className="button" onClick={toggleReference}>
+        {showsReference ? 'Hide reference' : 'Show reference'}
       </button>
     </>
   )
@@ -94,20 +84,16 @@ const sources = {
 } as const
 
 /** Says whose answer is on screen, unless it is the learner's own. */
-export function AnswerBanner({ attempt }: AttemptProps) {
-  const { source, view, keep } = attempt
-  const canKeep = !isReadOnly(attempt)
+export function AnswerBanner({ attempt: { source, view, keep } }: AttemptProps) {
   if (source === 'own') return null
   return (
     <div className="task-banner" role="status">
       <p>
-        <strong>{sources[source]}</strong> {canKeep && 'Keeping it replaces your answer.'}
+        <strong>{sources[source]}</strong> Keeping it replaces your answer.
       </p>
-      {canKeep && (
-        <button type="button" className="button" onClick={keep}>
-          Keep as my answer
-        </button>
-      )}
+      <button type="button" className="button" onClick={keep}>
+        Keep as my answer
+      </button>
       <button type="button" className="button" onClick={() => view(undefined)}>
         Back to my answer
       </button>

@@ -39,6 +39,8 @@ export interface Attempt {
   readonly show: (run: TaskRun) => void
   /** Shows another answer, or the learner's own again. */
   readonly view: (other: OtherAnswer | undefined) => void
+  readonly showsReference: boolean
+  readonly toggleReference: () => void
   /** Makes the answer on screen the learner's own. */
   readonly keep: () => void
 }
@@ -52,7 +54,7 @@ function useOwnAnswer(lab: AnyLab, task: CourseTask): TaskAnswer {
 }
 
 /** Keeps the run in step with the answer. Returns a function that cancels a preview that is still waiting. */
-function usePreview(lab: AnyLab, task: CourseTask, answer: TaskAnswer): () => void {
+function usePreview(lab: AnyLab, task: CourseTask, answer: TaskAnswer, onOpen: (opened: boolean) => void): () => void {
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
   // An answer is read anew whenever progress changes, so only its text shows whether it has changed.
   const text = JSON.stringify(answer)
@@ -62,10 +64,11 @@ function usePreview(lab: AnyLab, task: CourseTask, answer: TaskAnswer): () => vo
     const preview = (): void => {
       // While a diagram cannot run, the previous run stays. At first there is none, so the starter's opens.
       if (!previewAnswer(lab, task, JSON.parse(text) as TaskAnswer) && isFirst) previewAnswer(lab, task, task.starter)
+      if (task.kind !== 'table') onOpen(true)
     }
     timer.current = setTimeout(preview, isFirst ? 0 : PREVIEW_DELAY)
     return () => clearTimeout(timer.current)
-  }, [lab, task, text])
+  }, [lab, task, text, onOpen])
   return () => clearTimeout(timer.current)
 }
 
@@ -74,8 +77,9 @@ export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | u
   const own = useOwnAnswer(lab, task)
   const [other, setOther] = useState<OtherAnswer | undefined>(shared && { source: 'link', answer: shared })
   const [checked, setChecked] = useState<{ readonly identity: string; readonly verdict: TaskVerdict }>()
-  const [hasRun, setHasRun] = useState(task.kind !== 'table')
+  const [hasRun, setHasRun] = useState(false)
   const [hints, setHints] = useState(0)
+  const [showsCells, setShowsCells] = useState(false)
   const job = useBackgroundJob()
   const answer = other?.answer ?? own
   const source = other?.source ?? 'own'
@@ -83,7 +87,7 @@ export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | u
   const latest = useRef({ identity, source })
   latest.current = { identity, source }
   const verdict = checked?.identity === identity ? checked.verdict : undefined
-  const cancelPreview = usePreview(lab, task, answer)
+  const cancelPreview = usePreview(lab, task, answer, setHasRun)
   const show = (run: TaskRun): void => {
     cancelPreview()
     showRun(lab, task, run)
@@ -112,11 +116,34 @@ export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | u
     if (other) setOther({ ...other, answer: next })
     else saveAnswer(lab.id, task, next)
   }
+  // A table shows its reference below the learner's own entries.
+  const showsReference = showsCells || source === 'reference'
+  const toggleReference = (): void => {
+    if (task.kind === 'table') setShowsCells(!showsCells)
+    else view(showsReference ? undefined : { source: 'reference', answer: task.reference })
+  }
   const keep = (): void => {
     saveAnswer(lab.id, task, answer)
     if (verdict?.passed) saveSolution(lab, task, answer)
     view(undefined)
     setChecked(checked)
   }
-  return { lab, task, answer, source, verdict, job, hasRun, hints, setHints, change, check, show, view, keep }
+  return {
+    lab,
+    task,
+    answer,
+    source,
+    verdict,
+    job,
+    hasRun,
+    hints,
+    setHints,
+    change,
+    check,
+    show,
+    view,
+    showsReference,
+    toggleReference,
+    keep,
+  }
 }
