@@ -72,14 +72,26 @@ function usePreview(lab: AnyLab, task: CourseTask, answer: TaskAnswer, onOpen: (
   return () => clearTimeout(timer.current)
 }
 
+type Help = Pick<Attempt, 'hints' | 'setHints' | 'showsReference' | 'toggleReference'>
+
+function useHelp(task: CourseTask, source: Attempt['source'], view: Attempt['view']): Help {
+  const [hints, setHints] = useState(0)
+  const [showsCells, setShowsCells] = useState(false)
+  // A table shows its reference below the learner's own entries.
+  const showsReference = showsCells || source === 'reference'
+  const toggleReference = (): void => {
+    if (task.kind === 'table') setShowsCells(!showsCells)
+    else view(showsReference ? undefined : { source: 'reference', answer: task.reference })
+  }
+  return { hints, setHints, showsReference, toggleReference }
+}
+
 /** Holds the answer to a task, saves it, and checks it on request. `shared` is the answer from a link. */
 export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | undefined): Attempt {
   const own = useOwnAnswer(lab, task)
   const [other, setOther] = useState<OtherAnswer | undefined>(shared && { source: 'link', answer: shared })
   const [checked, setChecked] = useState<{ readonly identity: string; readonly verdict: TaskVerdict }>()
   const [hasRun, setHasRun] = useState(false)
-  const [hints, setHints] = useState(0)
-  const [showsCells, setShowsCells] = useState(false)
   const job = useBackgroundJob()
   const answer = other?.answer ?? own
   const source = other?.source ?? 'own'
@@ -116,34 +128,12 @@ export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | u
     if (other) setOther({ ...other, answer: next })
     else saveAnswer(lab.id, task, next)
   }
-  // A table shows its reference below the learner's own entries.
-  const showsReference = showsCells || source === 'reference'
-  const toggleReference = (): void => {
-    if (task.kind === 'table') setShowsCells(!showsCells)
-    else view(showsReference ? undefined : { source: 'reference', answer: task.reference })
-  }
+  const help = useHelp(task, source, view)
   const keep = (): void => {
     saveAnswer(lab.id, task, answer)
     if (verdict?.passed) saveSolution(lab, task, answer)
     view(undefined)
     setChecked(checked)
   }
-  return {
-    lab,
-    task,
-    answer,
-    source,
-    verdict,
-    job,
-    hasRun,
-    hints,
-    setHints,
-    change,
-    check,
-    show,
-    view,
-    showsReference,
-    toggleReference,
-    keep,
-  }
+  return { lab, task, answer, source, verdict, job, hasRun, change, check, show, view, keep, ...help }
 }
