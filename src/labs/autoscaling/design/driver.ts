@@ -72,6 +72,11 @@ export const designDriver = new DesignDriver<ScalingWorld, ScalingParams>(params
     ready: ['Action taken'],
     'after cooldownUp': ['Timer expires'],
   },
+  updates: {
+    'cooldownEnd = now + 2 min': 'Start a cooldown',
+    'mean = 0.8 * mean + 0.2 * CPU': 'Update a moving average of CPU',
+    'mean = 55%': 'Reset the moving average',
+  },
   conventions,
 })
 

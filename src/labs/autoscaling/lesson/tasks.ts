@@ -16,7 +16,7 @@ const fleet: StepScreen<P> = { metrics: ['servedShare', 'actions', 'instanceHour
 const UNTIL = 20 * 60_000
 
 const scalesUp = requireDesignTask(designSlot, 'add', { title: 'Add instances when the load rises' })
-const scalesDown = requireDesignTask(designSlot, 'remove', { title: 'Remove them after the peak', until: UNTIL })
+const scalesDown = requireDesignTask(designSlot, 'remove', { title: 'Remove idle instances after the peak', until: UNTIL })
 const waits = requireDesignTask(designSlot, 'cooldown', {
   title: 'Scale at most 10 times when instances take 90 s to start',
   until: UNTIL,

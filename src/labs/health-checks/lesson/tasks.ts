@@ -118,7 +118,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'A failing critical check makes the status Unhealthy, and any other makes it Degraded, which still responds with ' +
       '200. Readiness reports that status. Liveness ignores dependencies. If some requests could do without the ' +
       'database, as in the lesson, it should not be critical either.',
-    screen: { diagram: 'flow', metrics: ['failed', 'available', 'restarts'], chart: 'requests' },
+    screen: { metrics: ['failed', 'available', 'restarts'], chart: 'requests' },
     speed: 2,
   },
   {
@@ -150,7 +150,7 @@ export const tasks: readonly CourseTask<P>[] = [
     explanation:
       'A timeout must count as a failure, because a hung process never returns an error. Three in a row are rarely ' +
       'chance. A replica out of rotation is still checked, so a pass can bring it back.',
-    screen: { metrics: ['failed', 'available', 'falseRemovals'], chart: 'rotation' },
+    screen: { metrics: ['failed', 'available'], chart: 'rotation' },
     speed: 2,
   },
   defineTableTask({
