@@ -42,8 +42,8 @@ const flowchart = (...edges: readonly string[]): string =>
     'Reading --> Cooling{now < cooldownEnd?}',
     'High{CPU > 80%?}',
     'Low{CPU < 30%?}',
-    'Up[add, cooldownEnd = now + 2 min]',
-    'Down[remove, cooldownEnd = now + 1 min]',
+    'Up[add] --> Wait[cooldownEnd = now + 2 min]',
+    'Down[remove] --> Wait',
     'Keep[hold]',
     ...edges,
   ].join('\n  ')
