@@ -66,7 +66,8 @@ export const tasks: readonly CourseTask<P>[] = [
       'This flowchart runs every 15 s with the latest CPU reading. It has three questions and three decisions, and each ' +
       'scaling decision starts a **cooldown**. Connect them, so that the instances follow a load peak of about six minutes.',
     starter: { design: flowchart() },
-    requirements: [scalesUp, scalesDown, waits],
+    // Progress is stored by the design slot's keys, so each of them belongs to one task only.
+    requirements: [scalesUp, scalesDown, { ...waits, key: 'wait' }],
     hints: [
       'Each question needs a Yes edge and a No edge. The first one asks whether a cooldown is still running.',
       'During a cooldown the last action has not taken effect yet, so hold. Otherwise look at the CPU.',
@@ -96,7 +97,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'It never leaves either state. Lead it back to Stable, so that it keeps following the load without **flapping**, ' +
       'even if instances start slowly or metrics arrive late.',
     starter: { design: stateDiagram(...states) },
-    requirements: [scalesDown, waits, toleratesLag],
+    requirements: [{ ...scalesDown, key: 'follow' }, waits, toleratesLag],
     hints: [
       'If the autoscaler returns to Stable before its action shows in the metrics, it reacts to the same problem again.',
       'The event “ready” reports that an action has completed. Late metrics show its effect only some time after that.',
