@@ -26,6 +26,13 @@ services:
   f: { maxConnections: 100 }
   g: {}
   h: { workers: 16 }
+  i:
+    pools: { d: {}, f: {}, g: {} }
+    calls:
+      d: { timeout: 1s, cache: { ttl: 5s } }
+      f: { timeout: 1s, retry: { budget: 10% }, breaker: {} }
+      g: { timeout: 1s, retry: { budget: 10% }, breaker: {}, cache: { ttl: 5s }, propagateDeadline: true }
+      a: { retry: { budget: 10% }, breaker: {}, cache: { ttl: 5s }, propagateDeadline: true, rateLimitResponse: client-error }
 queues:
   q: { consumer: h, rate: 20 }
   r: { consumer: h, rate: 20, maxDeliveries: 3 }

@@ -3,6 +3,7 @@ import type { Params } from '../../../contract/param.ts'
 import { countReplicas, isActive } from '../controllers/pool.ts'
 import type { Status } from '../diagrams/status-machine.ts'
 import { type BreakerCounts, countBreakers } from '../mechanisms/breaker/policy.ts'
+import { isRefusing } from '../mechanisms/pool/state.ts'
 import { storedIn } from '../mechanisms/queue/state.ts'
 import type { System } from '../model/system.ts'
 import type { QueueNode } from '../model/topology.ts'
@@ -26,7 +27,7 @@ export interface ServiceData extends NodeData {
   readonly workers: number
   readonly ready: number
   readonly replicas: number
-  /** A short description of the injected fault, if there is one. */
+  /** A short description of the injected fault or of an exhausted limit, if there is one. */
   readonly fault: string | undefined
   /** Present if the node is a message queue. Its `queue` is then its backlog, and it has no replicas. */
   readonly messages?: { readonly inFlight: number; readonly deadLettered: number; readonly status: Status }
@@ -120,7 +121,7 @@ function readQueueLinks({ messaging }: SystemWorld, { spec, topology }: System, 
 /** Creates the views that show the graph: the Overview, the YAML editor beside it, and Traces where it is read-only. */
 export function createViews(system: System): readonly View<Params, SystemWorld>[] {
   const { parts, planOf, spec, topology } = system
-  const read: View<Params, SystemWorld>['read'] = (world, params): GraphData => ({
+  const read: View<Params, SystemWorld>['read'] = (world, params, now): GraphData => ({
     clients: { scope: 'traffic', title: spec.traffic.length > 0 ? 'Clients' : 'Producers', ...flowOf(world.clients) },
     services: topology.services
       .map(({ index, name, title }): ServiceData => {
@@ -134,7 +135,7 @@ export function createViews(system: System): readonly View<Params, SystemWorld>[
           workers: ready * planOf(params).services[index]!.workers,
           ready,
           replicas: countReplicas(state.pool, isActive),
-          fault: describeFault(state),
+          fault: describeFault(state) ?? (isRefusing(state.connections, now) ? 'connections full' : undefined),
         }
       })
       .concat(topology.queues.map((queue) => readQueue(world, queue))),

@@ -1,4 +1,4 @@
-import { formatCount, formatNumber, type Millis } from '../../../../base/units.ts'
+import { formatCount, formatNumber } from '../../../../base/units.ts'
 import { bars, counter, gauge, lines, series } from '../../../../contract/declare.ts'
 import { countReplicas, isServing } from '../../controllers/pool.ts'
 import type { Observed } from '../../lesson/observed.ts'
@@ -8,10 +8,7 @@ import { last } from '../curves.ts'
 import type { ServiceMechanism } from '../mechanism.ts'
 import { serviceName } from '../names.ts'
 import { countsConnections } from './plan.ts'
-import { countOpen, countPooled, type ServerState } from './state.ts'
-
-/** A refusal stays in the caption for this long. Pools that lack connections try again sooner. */
-const RECENT: Millis = 2000
+import { countOpen, countPooled, isRefusing, type ServerState } from './state.ts'
 
 const connectionsOf = ({ services }: SystemWorld, server: number): ServerState => services[server]!.connections!
 
@@ -72,7 +69,7 @@ export const connectionLimit: ServiceMechanism = {
     ),
   ],
   problem: (run, { index }) =>
-    run.now - connectionsOf(run.world, index).refusedAt <= RECENT ? describeLimit(run, index) : undefined,
+    isRefusing(connectionsOf(run.world, index), run.now) ? describeLimit(run, index) : undefined,
   sideEffects(plan, { index, name }) {
     const probe = `${name}.refusedConnections`
     const text = `Service ${serviceName(plan, index)} reached its connection limit and refused connections.`

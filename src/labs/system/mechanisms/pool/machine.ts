@@ -11,7 +11,7 @@ export const poolMachine = defineMachine({
       description: 'The connection is free, and still counts towards the server’s connection limit.',
       tone: 'fine',
     },
-    inUse: { label: 'In use', description: 'An attempt holds the connection until it ends.', tone: 'caution' },
+    inUse: { label: 'In use', description: 'An attempt holds the connection until it ends.', tone: 'plain' },
   },
   each: { numbers: ['replica'], quiet: true },
   edges: {

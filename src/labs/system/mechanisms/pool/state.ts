@@ -67,3 +67,9 @@ export function countPooled({ processes }: PoolState): { idle: number; inUse: nu
   }
   return sum
 }
+
+/** A refusal is reported for this long. Pools that lack connections try again sooner. */
+const RECENT: Millis = 2000
+
+export const isRefusing = (server: ServerState | undefined, now: Millis): boolean =>
+  server !== undefined && now - server.refusedAt <= RECENT
