@@ -117,7 +117,7 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 20_000 },
       speed: 5,
       baseline: { title: 'with a gain of 50%', set: { gain: 0.5 } },
-      screen: { ...paired, compare: 'With your gain', metrics: [overshoot, missing] },
+      screen: { ...paired, compare: 'With a gain of {gain}', metrics: [overshoot, missing] },
       controls: [{ param: 'gain', max: 0.5 }],
       turn: {
         goal: 'Overshoot by at most 2 instances, and miss at most 130 instance-seconds.',
