@@ -89,8 +89,8 @@ export interface Challenge<P extends Params> {
   readonly goals: readonly Goal[]
   /** Further probes that the check reports, each with a sentence on how to interpret it. They are not graded. */
   readonly readings?: readonly { readonly probe: string; readonly note: string }[]
-  /** Says what to change after a failed check. `means` has the mean over all seeds of each goal's and reading's probe. */
-  advise?(means: Readonly<Record<string, number>>, settings: Values<P>): string
+  /** Says what to change after a failed check. `averages` has the mean over all seeds of each goal's and reading's probe. */
+  advise?(averages: Readonly<Record<string, number>>, settings: Values<P>): string
   readonly hint: string
   readonly solution: Partial<Values<P>>
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { averageResults } from '../../../src/contract/challenge-means.ts'
+import { averageResults } from '../../../src/app/features/challenges/averages.ts'
 import { runChallenge } from '../../../src/experiment/challenge.ts'
 import { oscillation } from '../../../src/labs/oscillation/lab.ts'
 

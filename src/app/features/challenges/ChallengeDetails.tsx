@@ -1,5 +1,4 @@
 import { formatDuration, formatQuantity } from '../../../base/units.ts'
-import { averageResults } from '../../../contract/challenge-means.ts'
 import { canGrade, challengeParams } from '../../../contract/challenge-params.ts'
 import { describeBounds } from '../../../contract/condition.ts'
 import { labOf, SPEC } from '../../../contract/derive.ts'
@@ -11,6 +10,7 @@ import { formatParamValue, qualifiedLabel } from '../../../contract/text.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import { useSession } from '../../state/session.ts'
 import { formatResult, type SeedResult } from '../sweep/TrialResults.tsx'
+import { averageResults } from './averages.ts'
 
 interface DetailsProps {
   readonly lab: AnyLab
@@ -107,13 +107,13 @@ export function CheckedSettings({ lab, challenge, settings }: DetailsProps & { r
 /** Shows the mean of each ungraded measurement, which tells the user in which direction to tune. */
 export function Readings({ lab, challenge, results }: DetailsProps & { readonly results: readonly SeedResult[] }) {
   if (challenge.readings === undefined) return null
-  const means = averageResults(challenge, results)
+  const averages = averageResults(challenge, results)
   return (
     <ul className="goals">
       {challenge.readings.map(({ probe, note }) => (
         <li key={probe}>
-          {lab.probes[probe]?.label}: <b>{formatQuantity(means[probe] ?? Number.NaN, lab.probes[probe]?.unit ?? '')}</b>{' '}
-          on average. {note}
+          {lab.probes[probe]?.label}:{' '}
+          <b>{formatQuantity(averages[probe] ?? Number.NaN, lab.probes[probe]?.unit ?? '')}</b> on average. {note}
         </li>
       ))}
     </ul>

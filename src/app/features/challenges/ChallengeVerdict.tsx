@@ -1,5 +1,4 @@
 import { formatCount } from '../../../base/units.ts'
-import { averageResults } from '../../../contract/challenge-means.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Challenge } from '../../../contract/lesson.ts'
 import type { ParamValues } from '../../../contract/param.ts'
@@ -7,6 +6,7 @@ import { ToneShape } from '../../../view/ToneShape.tsx'
 import { selectLabProgress, useProgress } from '../../state/progress.ts'
 import { NextStepLink } from '../sequence/SequenceMenu.tsx'
 import type { SeedResult } from '../sweep/TrialResults.tsx'
+import { averageResults } from './averages.ts'
 import { selectChallenge } from './selection.ts'
 
 interface VerdictProps {

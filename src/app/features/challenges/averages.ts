@@ -1,4 +1,4 @@
-import type { Challenge } from './lesson.ts'
+import type { Challenge } from '../../../contract/lesson.ts'
 
 /** What one seed of a challenge measured, in the order of its goals and readings. */
 interface SeedValues {
