@@ -6,8 +6,8 @@ import type { DiagramHeights } from '../../diagram/fit.ts'
 import { LiveDiagram, ReadOnlyContext } from '../../diagram/LiveDiagram.tsx'
 import { useComparison } from '../../state/compare.ts'
 import { DisplayedRunContext } from '../../state/displayed-run.ts'
-import { useSelectedScope } from '../../state/scope.ts'
 import { useSession } from '../../state/session.ts'
+import { useDrawnScope } from './graph/drawn-scope.ts'
 import { SystemGraph } from './graph/SystemGraph.tsx'
 
 interface SystemOverviewProps {
@@ -20,7 +20,7 @@ interface SystemOverviewProps {
 
 /** The graph of a system, above the state machines of the selected service or call. */
 export default function SystemOverview({ lab, view, natural, caption }: SystemOverviewProps) {
-  const scope = useSelectedScope()
+  const scope = useDrawnScope()
   const isReadOnly = useContext(ReadOnlyContext)
   const diagrams = scope === undefined || isReadOnly ? [] : lab.diagrams.filter((diagram) => diagram.scope === scope)
   return (

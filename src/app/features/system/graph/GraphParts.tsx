@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react'
 import { formatNumber } from '../../../../base/units.ts'
 import type { CallData, GraphData, ServiceData } from '../../../../labs/system/view/data.ts'
-import { type Box, type Density, truncateTitle } from './layout.ts'
+import type { Box, Density } from './geometry.ts'
+import { truncateTitle } from './layout.ts'
 import {
   callTone,
   describeCall,

@@ -8,9 +8,10 @@ import { useSize } from '../../../../view/use-width.ts'
 import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
 import { createPanZoom, type PanZoom } from '../../../diagram/pan-zoom.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/displayed-run.ts'
-import { toggleScope, useSelectedScope } from '../../../state/scope.ts'
+import { toggleScope } from '../../../state/scope.ts'
+import { useDrawnScope } from './drawn-scope.ts'
 import { CallEdge, ClientsNode, type Selection, ServiceNode } from './GraphParts.tsx'
-import type { GraphLayout } from './layout.ts'
+import type { GraphLayout } from './geometry.ts'
 import { useGraphLayout } from './use-graph-layout.ts'
 
 /** Minimum time between updates during playback, so that the figures can be read. */
@@ -50,7 +51,7 @@ export function SystemGraph({ view, natural }: SystemGraphProps) {
   const [width, available] = useSize(container)
   const { layout, height = LOADING_HEIGHT } = useGraphLayout(data, width, natural ? undefined : available)
   const playing = useDisplayedRun((state) => state.playing)
-  const scope = useSelectedScope()
+  const scope = useDrawnScope()
   const onSelect = useContext(ReadOnlyContext) ? undefined : toggleScope
   return (
     // biome-ignore lint/a11y/useSemanticElements: this groups graphics, not form fields
@@ -107,8 +108,8 @@ function Drawing({ data, layout, selection }: DrawingProps) {
   )
 }
 
-/** Each node is followed by its outgoing calls, which gives the keyboard a meaningful order. */
-function Parts({ data: { clients, services, calls }, layout: { nodes, edges, density }, selection }: DrawingProps) {
+/** Each node is followed by its outgoing calls, which gives the keyboard a meaningful order. A grid's calls come first. */
+function Parts({ data: { clients, services, calls }, layout: { nodes, edges, density, isGrid }, selection }: DrawingProps) {
   const markers = useId()
   const shared = { density, selection }
   const callsFrom = (from: string | undefined) =>
@@ -137,6 +138,7 @@ function Parts({ data: { clients, services, calls }, layout: { nodes, edges, den
           </marker>
         ))}
       </defs>
+      {isGrid && services.flatMap(({ scope }) => callsFrom(scope))}
       {clientsBox && <ClientsNode clients={clients} box={clientsBox} {...shared} />}
       {callsFrom(undefined)}
       {services.map((service) => {
@@ -144,7 +146,7 @@ function Parts({ data: { clients, services, calls }, layout: { nodes, edges, den
         return (
           <g key={service.scope}>
             {box && <ServiceNode service={service} box={box} {...shared} />}
-            {callsFrom(service.scope)}
+            {!isGrid && callsFrom(service.scope)}
           </g>
         )
       })}

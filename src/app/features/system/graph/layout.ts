@@ -1,29 +1,7 @@
 import type { GraphData } from '../../../../labs/system/view/data.ts'
 import { renderSvg } from '../../../diagram/draw.ts'
-import type { Size } from '../../../diagram/fit.ts'
-
-/** `compact` omits the labels of healthy calls and most figures, so that large systems stay legible. */
-export type Density = 'detailed' | 'compact'
-
-/** A rectangle, positioned by its centre. */
-export interface Box extends Size {
-  readonly x: number
-  readonly y: number
-}
-
-/** The geometry of a graph. Nodes and edges are keyed by scope. */
-export interface GraphLayout extends Size {
-  readonly density: Density
-  readonly viewBox: string
-  readonly nodes: ReadonlyMap<string, Box>
-  readonly edges: ReadonlyMap<string, { readonly path: string; readonly label: Box }>
-}
-
-/** Everything that affects the layout. The first node stands for the clients. */
-export interface Topology {
-  readonly nodes: readonly (readonly [scope: string, titleLength: number])[]
-  readonly edges: readonly (readonly [key: string, from: number, to: number, hasBreaker: boolean])[]
-}
+import type { Box, Density, GraphLayout, Topology } from './geometry.ts'
+import { layOutGrid, loopOn } from './grid-layout.ts'
 
 /** Longer names are truncated in the graph. */
 const MAX_TITLE_LENGTH = 22
@@ -116,13 +94,42 @@ async function layOut(topology: Topology, direction: 'LR' | 'TB', density: Densi
   return { width, height: fullHeight, density, viewBox, nodes: new Map(nodes), edges: new Map(edges) }
 }
 
+/** Mermaid needs seconds for more arrows than this, and refuses more than 500. */
+const MAX_ROUTED_EDGES = 130
+const GRID_COLUMNS = [10, 6, 3]
+
+/** Room for a loop and its label, above and beside its service. */
+const LOOP_MARGIN = 44
+
+/** Mermaid draws a loop as several edges, so a service's calls to itself are added to its layout. */
+async function layOutAll({ nodes, edges }: Topology, density: Density): Promise<readonly GraphLayout[]> {
+  const between = { nodes, edges: edges.filter(([, from, to]) => from !== to) }
+  const loops = edges.filter(([, from, to]) => from === to)
+  const layouts =
+    edges.length > MAX_ROUTED_EDGES
+      ? GRID_COLUMNS.map((columns) => layOutGrid(between, columns))
+      : [await layOut(between, 'LR', density), await layOut(between, 'TB', density)]
+  return layouts.map((layout) => {
+    const drawn = loops.map(([key, from], index) => {
+      const earlier = loops.slice(0, index).filter((loop) => loop[1] === from).length
+      return [key, loopOn(layout.nodes.get(nodes[from]![0])!, earlier)] as const
+    })
+    const margin = loops.length > 0 ? LOOP_MARGIN : 0
+    const [left = 0, top = 0] = layout.viewBox.split(' ').map(Number)
+    const width = layout.width + margin
+    const height = layout.height + margin
+    const viewBox = `${left} ${top - margin} ${width} ${height}`
+    return { ...layout, width, height, viewBox, edges: new Map([...layout.edges, ...drawn]) }
+  })
+}
+
 const MAX_CACHED = 16
 const cache = new Map<string, readonly GraphLayout[]>()
 
 /** Lays out a topology from left to right and from top to bottom. Recent results are cached. */
 export async function loadGraphLayouts(topology: Topology, density: Density): Promise<readonly GraphLayout[]> {
   const key = JSON.stringify([topology, density])
-  const layouts = cache.get(key) ?? [await layOut(topology, 'LR', density), await layOut(topology, 'TB', density)]
+  const layouts = cache.get(key) ?? (await layOutAll(topology, density))
   cache.set(key, layouts)
   for (const oldest of [...cache.keys()].slice(0, -MAX_CACHED)) cache.delete(oldest)
   return layouts

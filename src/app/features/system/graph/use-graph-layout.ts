@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'react'
 import type { GraphData } from '../../../../labs/system/view/data.ts'
 import { chooseLayout, fitScale, requiredHeights, type Size } from '../../../diagram/fit.ts'
-import { type Density, type GraphLayout, loadGraphLayouts, type Topology, toTopology } from './layout.ts'
+import type { Density, GraphLayout, Topology } from './geometry.ts'
+import { loadGraphLayouts, toTopology } from './layout.ts'
 
 /** The scale at which the smallest text of the detailed graph, 14.5 drawing units, is 11 px tall. */
 const MIN_DETAILED_SCALE = 11 / 14.5
