@@ -83,6 +83,14 @@ export const formatProbes = (
     }),
   )
 
+/** Returns the declarations that some templates name. A system has thousands, which are too many to format for a frame. */
+function mentionedIn<T>(templates: string, declared: Readonly<Record<string, T>>): Readonly<Record<string, T>> {
+  const names = [...templates.matchAll(PLACEHOLDER)].map(([, name = '']) => name)
+  return Object.fromEntries(
+    names.filter((name) => Object.hasOwn(declared, name)).map((name) => [name, declared[name]!]),
+  )
+}
+
 /** Formats parameter values by name, for templates. */
 export const formatParams = (params: Params, values: ParamValues): Record<string, string> =>
   Object.fromEntries(Object.entries(params).map(([name, param]) => [name, bare(param, values[name] ?? param.default)]))
@@ -131,7 +139,9 @@ export function markerLabel(lab: AnyLab, act: PlannedAct, values: ParamValues): 
   const texts = args.map(([name, arg]) => [name, bare(arg, act.with?.[name] ?? arg.default)])
   const flag = fillTemplate(declared.flag, Object.fromEntries(texts))
   // A derived lab has hundreds of parameters, so they are formatted only if the label uses one.
-  const words = flag.includes('{') ? fillTemplate(flag, formatParams(lab.params, { ...values, ...act.set })) : flag
+  const words = flag.includes('{')
+    ? fillTemplate(flag, formatParams(mentionedIn(flag, lab.params), { ...values, ...act.set }))
+    : flag
   return [words, ...parts].join(', ')
 }
 
@@ -155,7 +165,11 @@ export function formatMetrics(
   readings: Readonly<Record<string, number>>,
   overdue = 0,
 ): readonly (Metric<Params> & { readonly value: string })[] {
-  const texts = summaryValues(lab, params, readings)
+  const templates = lab.metrics.map(({ note, probe }) => `{${probe}} ${note}`).join()
+  const texts = {
+    ...formatParams(mentionedIn(templates, lab.params), params),
+    ...formatProbes(mentionedIn(templates, lab.probes), readings),
+  }
   return (lab.metrics as readonly Metric<Params>[])
     .filter(({ shownWhen }) => shownWhen?.(params as never) ?? true)
     .map((metric) => {
@@ -192,7 +206,10 @@ export function formatGuard(
   params: ParamValues,
 ): { readonly names?: string; readonly numbers: string } | undefined {
   if (!part.rule) return undefined
-  const numbers = fillTemplate(part.rule, { ...formatParams(lab.params, params), ...formatPartValues(part, values, 0) })
+  const numbers = fillTemplate(part.rule, {
+    ...formatParams(mentionedIn(part.rule, lab.params), params),
+    ...formatPartValues(part, values, 0),
+  })
   if (!/[<>=≤≥≠]/.test(part.rule) && /[a-z]{4}/i.test(part.rule.replace(PLACEHOLDER, ''))) return { numbers }
   const labels = Object.entries(lab.params as Params).map(([name, { label }]) => [name, label.toLowerCase()])
   const operands = (part.numbers ?? [])

@@ -1,6 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import type { ChartWindow, Command, Frame, Job, JobProgress, Request } from './protocol.ts'
-import { reuseUnchangedFrameFields } from './sharing.ts'
+import { reuseUnchangedFrameFields, type SentFrame } from './sharing.ts'
 
 /** The main thread's interface to the simulation worker. If the worker crashes, all pending commands are rejected. */
 export interface WorkerClient {
@@ -19,7 +19,7 @@ export interface WorkerClient {
 }
 
 type SessionResponse =
-  | Frame
+  | SentFrame
   | { readonly id: number; readonly failed: string }
   | { readonly id: number; readonly begun: true }
 type JobResponse = JobProgress | { readonly finished: true } | { readonly failed: string }

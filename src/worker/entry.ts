@@ -2,8 +2,9 @@ import type { AnyLab } from '../contract/lab.ts'
 import { loadLab } from '../labs/catalog.ts'
 import { loadTasks } from '../labs/task-catalog.ts'
 import { executeJob } from './job.ts'
-import type { Job, JobProgress, Request } from './protocol.ts'
+import type { Frame, Job, JobProgress, Request } from './protocol.ts'
 import { Session } from './session.ts'
+import { omitUnchangedSettings } from './sharing.ts'
 
 /** A message to the worker: a session request, a job, or the ID of a lab to preload. */
 export type WorkerMessage = { readonly request: Request } | { readonly job: Job } | { readonly prepare: string }
@@ -24,13 +25,17 @@ self.onmessage = ({ data }: MessageEvent<WorkerMessage>): void => {
   else turn = 'request' in data ? turn.then(() => respond(data.request)) : handleJob(data.job)
 }
 
+let newest: Frame | undefined
+
 async function respond(request: Request): Promise<void> {
   try {
     if (request.kind === 'open') {
       await fetchLab(request.scenario.lab)
       answer({ id: request.id, begun: true })
     }
-    answer(session.handle(request))
+    const frame = session.handle(request)
+    answer(omitUnchangedSettings(frame, newest))
+    newest = frame
   } catch (error) {
     answer({ id: request.id, failed: reason(error) })
   }

@@ -74,7 +74,7 @@ export class SampleHistory {
 
   /**
    * Downsamples each probe to at most `points` points. Buckets are aligned to a fixed grid so that charts do not
-   * jitter. `now`, `world` and `params` describe the current position. `only` selects the probes to downsample.
+   * jitter. `now`, `world` and `params` describe the current position. `only` selects the probes.
    */
   samples(
     { from, to, points }: ChartWindow,
@@ -102,11 +102,11 @@ export class SampleHistory {
       }
       values[name] = target
     })
-    return { time, values, here: this.#here(now, world, params, step) }
+    return { time, values, here: this.#here(now, world, params, step, only) }
   }
 
   /** Reads the current probe values, and each counter's increase since the last bucket of `step` rows. */
-  #here(now: Millis, world: unknown, params: unknown, step: number): Samples['here'] {
+  #here(now: Millis, world: unknown, params: unknown, step: number, only?: ReadonlySet<string>): Samples['here'] {
     // The sample at the current time may not have been recorded yet.
     const newest = Math.min(now / (this.#every * this.#stride), this.#rows - 1)
     const since = Math.floor(newest / step) * step
@@ -116,6 +116,7 @@ export class SampleHistory {
     const pending: Record<string, number> = {}
     this.#probes.forEach(({ kind, read, unfinished }, p) => {
       const name = this.#names[p] as string
+      if (only?.has(name) === false) return
       const value = read(world, params as never, now)
       if (unfinished?.(world, params as never)) pending[name] = UNFINISHED
       if (kind === 'count') {

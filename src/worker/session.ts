@@ -175,7 +175,8 @@ export class Session {
   #visibleParts(diagram: VisibleDiagram | undefined): readonly number[] {
     const { lab, run } = this.#current
     const names = listVisibleParts(lab, run.simulation.params as ParamValues, diagram)
-    return names.map((name) => lab.partRegistry.names.indexOf(name))
+    const indices = new Map(lab.partRegistry.names.map((name, index) => [name, index]))
+    return names.map((name) => indices.get(name) ?? -1)
   }
 
   *#toNextTransition(diagram: VisibleDiagram | undefined): Work {

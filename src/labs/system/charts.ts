@@ -3,11 +3,12 @@ import { bars, lines, metric, referenceLine, series } from '../../contract/decla
 import type { Params } from '../../contract/param.ts'
 import { latencyChart } from '../../kits/requests/probes.ts'
 import { edgeMechanismsOf, serviceMechanismsOf } from './mechanisms/index.ts'
-import { operationCharts } from './mechanisms/operations/index.ts'
+import { compareOperations, operationCharts } from './mechanisms/operations/index.ts'
 import { queueCharts, storedChart } from './mechanisms/queue/index.ts'
 import { hasCpuCapacity } from './model/measure.ts'
 import type { System } from './model/system.ts'
 import { CLIENTS, type Edge, type ServiceNode } from './model/topology.ts'
+import { hasManyCallers } from './probes.ts'
 
 const NO_RESPONSE = 'No request has completed yet.'
 /** Keeps a legend entry within the 30 characters allowed for a series label. */
@@ -31,16 +32,18 @@ export function createMetrics({ spec: { queues, traffic } }: System): readonly M
 }
 
 /** Attempts that fail in a caller, for example because no replica is ready, never reach the service's own counters. */
-const unsentSeries = ({ topology }: System, service: number): readonly Series[] =>
-  topology.edges
-    .filter(({ to }) => to === service)
-    .map(({ fromOperation, key }) =>
+function unsentSeries({ topology }: System, node: ServiceNode): readonly Series[] {
+  if (hasManyCallers(topology, node)) return [series(`${node.name}.unsent`, 'not sent by callers', 'refused')]
+  return topology.edges
+    .filter(({ to }) => to === node.index)
+    .map(({ from, key }) =>
       series(
         `${key}.rejected`,
-        `not sent by ${(topology.operations[fromOperation]?.key.replace('.operations', '') ?? 'clients').slice(0, MAX_CALLER_LENGTH)}`,
+        `not sent by ${(topology.services[from]?.name ?? 'clients').slice(0, MAX_CALLER_LENGTH)}`,
         'refused',
       ),
     )
+}
 
 function serviceCharts(system: System, node: ServiceNode): readonly Chart[] {
   const { edges, index, name } = node
@@ -48,6 +51,7 @@ function serviceCharts(system: System, node: ServiceNode): readonly Chart[] {
   const key = (suffix: string): string => `${name}.${suffix}`
   const blocked = edges.length > 0 ? [series(key('blocked'), 'blocked on calls', 'caution')] : []
   const charts: readonly Chart[] = [
+    ...compareOperations(system, node),
     bars(
       key('responses'),
       'Incoming attempts',
@@ -56,7 +60,7 @@ function serviceCharts(system: System, node: ServiceNode): readonly Chart[] {
       [
         series(key('succeeded'), 'succeeded', 'fine'),
         series(key('failed'), 'failed here', 'failed'),
-        ...unsentSeries(system, index),
+        ...unsentSeries(system, node),
       ],
       { floor: 4 },
     ),

@@ -54,12 +54,25 @@ const clientProbes = (countOverdue: SystemProbe['read']): Probes => ({
   late: counter('Succeeded late', 'requests', ({ health }) => health.late),
 })
 
+/** A legend cannot tell more callers than this apart. */
+const MAX_LISTED_CALLERS = 3
+
+/** Whether a service's chart adds up the attempts that its callers did not send, instead of listing each caller. */
+export function hasManyCallers({ edges }: System['topology'], { index }: ServiceNode): boolean {
+  const callers = edges.filter(({ to }) => to === index).map(({ from }) => from)
+  return callers.length > Math.min(MAX_LISTED_CALLERS, new Set(callers).size)
+}
+
 function serviceProbes(system: System, node: ServiceNode): Probes {
   const { index, title } = node
   const count = (label: string, read: (state: ServiceState) => number): SystemProbe =>
     counter(`${title}: ${label}`, 'requests', ({ services }) => read(services[index]!))
   const level = (label: string, unit: SystemProbe['unit'], read: (state: ServiceState) => number): SystemProbe =>
     gauge(`${title}: ${label}`, unit, ({ services }) => read(services[index]!))
+  const incoming = system.topology.edges.filter(({ to }) => to === index)
+  const unsent: SystemProbe = counter(`${title}: not sent by callers`, 'calls', ({ edges }) =>
+    incoming.reduce((sum, edge) => sum + edges[edge.index]!.rejected, 0),
+  )
   return {
     requests: count('requests', ({ total }) => total.requests),
     succeeded: count('succeeded', ({ total }) => total.succeeded),
@@ -73,6 +86,7 @@ function serviceProbes(system: System, node: ServiceNode): Probes {
     latency: level('latency', 'ms', recentLatency),
     replicas: level('replicas', 'instances', ({ pool }) => countReplicas(pool, isActive)),
     ready: level('ready replicas', 'instances', ({ pool }) => pool.endpoints.length),
+    ...(hasManyCallers(system.topology, node) && { unsent }),
     ...mergeRecords(serviceMechanismsOf(system.spec, node).map(({ probes }) => probes?.(system, node))),
   }
 }

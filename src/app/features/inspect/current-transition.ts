@@ -26,9 +26,9 @@ export function findCurrentTransition(
 ): CurrentTransition | undefined {
   const { names, texts } = lab.partRegistry
   const rank = (index: number): number => (texts[index]?.quiet ? 0 : 2) + (texts[index]?.rule ? 1 : 0)
-  const [index = -1] = listVisibleParts(lab, frame.params, diagram)
-    .map((name) => names.indexOf(name))
-    .filter((i) => frame.counts[i] && frame.lastEvent[i] === frame.position.event)
+  const visible = listVisibleParts(lab, frame.params, diagram)
+  const [index = -1] = [...names.keys()]
+    .filter((i) => frame.counts[i] && frame.lastEvent[i] === frame.position.event && visible.includes(names[i]!))
     .sort((a, b) => rank(b) - rank(a) || b - a)
   const part = names[index] ?? ''
   const labels = getPartLabels(lab, part)

@@ -1,4 +1,4 @@
-import { useMemo } from 'react'
+import { rememberLast } from '../../../base/remember.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Params, ParamValues } from '../../../contract/param.ts'
 import { useComparison } from '../../state/compare.ts'
@@ -12,11 +12,14 @@ interface EditedSettings {
   readonly baseline: ParamValues
 }
 
+/** Every group of controls asks for these. */
+const presetParamsOf = rememberLast(getPresetParams)
+
 /** Returns the current settings of the run that the controls edit. */
 export function useSettings(lab: AnyLab): EditedSettings {
   const preset = useSession((state) => state.preset)
   const stepParams = useLesson((state) => state.active?.initial)
-  const baseline = useMemo(() => stepParams ?? getPresetParams(lab, preset), [lab, preset, stepParams])
+  const baseline = stepParams ?? presetParamsOf(lab, preset)
   const values = useSession((state) => state.frame?.params) ?? baseline
   const overrides = useComparison((state) => (state.on && state.editing === 'second' ? state.overrides : undefined))
   return overrides ? { values: { ...values, ...overrides }, baseline: values } : { values, baseline }

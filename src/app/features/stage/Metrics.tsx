@@ -65,7 +65,7 @@ export function Metrics({ lab }: { readonly lab: AnyLab }) {
   const overdue = useDisplayedRun((state) => state.detail?.overdue)
   const baseline = useBaseline()
   if (!params) return <dl className="metrics" />
-  const baselineTexts = formatProbes(lab.probes, baseline?.readings ?? nothing)
+  const baselineTexts = baseline ? formatProbes(lab.probes, baseline.readings) : {}
   return (
     <dl className="metrics">
       {formatMetrics(lab, params, readings, overdue)

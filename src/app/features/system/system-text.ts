@@ -1,4 +1,5 @@
 import { useMemo } from 'react'
+import { rememberLast } from '../../../base/remember.ts'
 import type { Millis } from '../../../base/units.ts'
 import { specOfLab } from '../../../contract/derive.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
@@ -22,10 +23,16 @@ export function getCurrentRun({ frame }: Session): CurrentRun | undefined {
   return frame && { scenario: frame.scenario, time: target < Infinity ? target : frame.position.time }
 }
 
-/** The settings that differ from the text. Values that injected faults have set do not count. */
+const differencesFrom = (lab: AnyLab, params: ParamValues): ParamValues =>
+  Object.fromEntries(Object.entries(params).filter(([key, value]) => lab.params[key]?.default !== value))
+
+const initialDifferences = rememberLast(differencesFrom)
+
+/** The settings that differ from the text. Values that injected faults have set do not count. It runs in every frame. */
 export function findChanges(lab: AnyLab, run: CurrentRun | undefined): ParamValues {
-  const params = run ? createRestartScenario(run.scenario, [], run.time).params : {}
-  return Object.fromEntries(Object.entries(params).filter(([key, value]) => lab.params[key]?.default !== value))
+  if (!run) return {}
+  const params = initialDifferences(lab, run.scenario.params)
+  return differencesFrom(lab, createRestartScenario({ ...run.scenario, params }, [], run.time).params)
 }
 
 /** Returns a system's text with these parameter values. */

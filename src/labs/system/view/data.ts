@@ -3,6 +3,7 @@ import type { Params } from '../../../contract/param.ts'
 import { countReplicas, isActive } from '../controllers/pool.ts'
 import type { Status } from '../diagrams/status-machine.ts'
 import { type BreakerCounts, countBreakers } from '../mechanisms/breaker/policy.ts'
+import { describeFrequency } from '../mechanisms/operations/label.ts'
 import { isRefusing } from '../mechanisms/pool/state.ts'
 import { storedIn } from '../mechanisms/queue/state.ts'
 import type { System } from '../model/system.ts'
@@ -40,6 +41,8 @@ export interface CallData extends Flow {
   readonly title: string
   readonly from: string | undefined
   readonly to: string
+  /** Which requests make the call, and how often, unless all of them make it once. */
+  readonly note?: string | undefined
   readonly breakers: BreakerCounts | undefined
   readonly isCut: boolean
   /** Whether it carries messages to or from a queue, so that its sender does not wait. */
@@ -155,6 +158,7 @@ export function createViews(system: System): readonly View<Params, SystemWorld>[
             : `Traffic to ${target}`,
           from: caller?.name,
           to: callee.name,
+          note: describeFrequency(planOf(params), edge),
           ...flowOf(state),
           breakers: parts.edges[index]!.breaker && countBreakers(world, edge),
           isCut: state.cutBy > 0,

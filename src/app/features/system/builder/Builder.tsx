@@ -25,6 +25,7 @@ import { BuilderDialog, type FormName } from './BuilderDialog.tsx'
 import { PartSettings } from './PartSettings.tsx'
 import {
   listCalls,
+  listEndpoints,
   listLoadKeys,
   listMechanisms,
   listOperations,
@@ -61,7 +62,7 @@ export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
     <button
       type="button"
       className="button"
-      disabled={name === 'call' && spec.services.length < 2}
+      disabled={name === 'call' && listEndpoints(spec).length < 2}
       onClick={() => setForm(name)}
     >
       <Plus size={14} aria-hidden /> Add {name}
@@ -180,7 +181,7 @@ function WholeSystem({ lab, spec }: SystemProps) {
       </p>
       <section className="control-group" aria-label="Load">
         <h3>Load</h3>
-        <Controls lab={lab} names={listLoadKeys(spec)} />
+        <Loads lab={lab} spec={spec} />
         <ActButtons lab={lab} names={listActs(lab, 'traffic')} />
       </section>
       <div className="builder-tools">
@@ -212,6 +213,19 @@ function WholeSystem({ lab, spec }: SystemProps) {
       )}
     </>
   )
+}
+
+/** The controls that set the load. Several have the same label, so each then gets the title of its source. */
+function Loads({ lab, spec }: SystemProps) {
+  const keys = listLoadKeys(spec)
+  const owners = [...listSources(spec), ...listQueues(spec)]
+  if (keys.length < 2) return <Controls lab={lab} names={keys} />
+  return keys.map((key) => (
+    <fieldset key={key} className="load-source">
+      <legend>{owners.findLast((owner) => key.startsWith(`${owner.key}.`))?.title}</legend>
+      <Controls lab={lab} names={[key]} />
+    </fieldset>
+  ))
 }
 
 /** Lists the acts of a scope. Those of a single traffic source are listed only for its `prefix`. */

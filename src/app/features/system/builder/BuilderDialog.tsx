@@ -1,3 +1,4 @@
+import { parseKey } from '../../../../labs/system/spec/address.ts'
 import type { SystemSpec } from '../../../../labs/system/spec/types.ts'
 import { submitCall, submitName, submitOperation, submitQueue, submitService, submitTraffic } from './edits.ts'
 import { Field, FormDialog } from './FormDialog.tsx'
@@ -27,6 +28,7 @@ function CallForm({
 }: Pick<BuilderDialogProps, 'spec' | 'onClose'> & { readonly caller: string }) {
   const services = listEndpoints(spec)
   const call = suggestCall(spec, caller)
+  const isOperation = parseKey(caller).address.kind === 'operation'
   return (
     <FormDialog
       title="Add a call"
@@ -34,7 +36,7 @@ function CallForm({
       onSubmit={(field) => submitCall(spec, field('from'), field('to'), field('list') === 'route' ? 'route' : 'calls')}
       onClose={onClose}
     >
-      <Field name="from" label="From" options={services} initial={call?.from} />
+      <Field name="from" label="From" options={services} initial={isOperation ? caller : call?.from} />
       <Field name="to" label="To" options={services} initial={call?.to} />
       <Field name="list" label="Kind" options={callKinds} />
     </FormDialog>

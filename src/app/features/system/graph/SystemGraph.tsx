@@ -109,7 +109,11 @@ function Drawing({ data, layout, selection }: DrawingProps) {
 }
 
 /** Each node is followed by its outgoing calls, which gives the keyboard a meaningful order. A grid's calls come first. */
-function Parts({ data: { clients, services, calls }, layout: { nodes, edges, density, isGrid }, selection }: DrawingProps) {
+function Parts({
+  data: { clients, services, calls },
+  layout: { nodes, edges, density, isGrid },
+  selection,
+}: DrawingProps) {
   const markers = useId()
   const shared = { density, selection }
   const callsFrom = (from: string | undefined) =>

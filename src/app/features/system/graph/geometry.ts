@@ -22,5 +22,5 @@ export interface GraphLayout extends Size {
 /** Everything that affects the layout. The first node stands for the clients. */
 export interface Topology {
   readonly nodes: readonly (readonly [scope: string, titleLength: number])[]
-  readonly edges: readonly (readonly [key: string, from: number, to: number, hasBreaker: boolean])[]
+  readonly edges: readonly (readonly [key: string, from: number, to: number, hasBreaker: boolean, noteLength: number])[]
 }

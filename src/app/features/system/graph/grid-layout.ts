@@ -1,7 +1,7 @@
 import { searchBreadthFirst } from '../../../../base/graph.ts'
 import type { Box, GraphLayout, Topology } from './geometry.ts'
 
-const LETTER_WIDTH = 8.6
+const LETTER_WIDTH = 9.6
 const NODE_HEIGHT = 44
 const GAP = { x: 22, y: 30 }
 
@@ -15,10 +15,10 @@ function exitOf(box: Box, towards: Box): { readonly x: number; readonly y: numbe
 
 /** Draws a call from a service to itself as a loop on its top edge. `count` is the number of loops before it. */
 export function loopOn({ x, y, width, height }: Box, count: number) {
-  const right = x + width / 2 - 8 - 26 * count
+  const left = x - width / 2 + 8 + 26 * count
   const top = y - height / 2
-  const path = `M${right - 18} ${top}C${right - 22} ${top - 26} ${right + 4} ${top - 26} ${right} ${top - 3}`
-  return { path, label: { x: right + 12, y: top - 18, width: 0, height: 0 } }
+  const path = `M${left} ${top}C${left - 4} ${top - 26} ${left + 22} ${top - 26} ${left + 18} ${top - 3}`
+  return { path, label: { x: left + 9, y: top - 40, width: 0, height: 0 } }
 }
 
 /** Places services in rows, nearest to the clients first, with straight arrows. It takes linear time. */

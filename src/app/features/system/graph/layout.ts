@@ -21,7 +21,13 @@ export function toTopology({ clients, services, calls }: GraphData): Topology {
   const indexOf = (name: string | undefined): number => 1 + services.findIndex(({ scope }) => scope === name)
   return {
     nodes,
-    edges: calls.map(({ key, from, to, breakers }) => [key, indexOf(from), indexOf(to), breakers !== undefined]),
+    edges: calls.map(({ key, from, to, breakers, note }) => [
+      key,
+      indexOf(from),
+      indexOf(to),
+      breakers !== undefined,
+      note?.length ?? 0,
+    ]),
   }
 }
 
@@ -42,15 +48,17 @@ function toLayoutSource({ nodes, edges }: Topology, direction: 'LR' | 'TB', dens
         ? placeholder(Math.max(length, 9), 5)
         : placeholder(Math.max(length, 12), 4)
   }
-  const label = (from: number, hasBreaker: boolean): string =>
-    from === 0 ? placeholder(5, 1) : hasBreaker ? placeholder(11, 3) : placeholder(9, 2)
+  const label = (from: number, hasBreaker: boolean, noteLength: number): string => {
+    const size = from === 0 ? { length: 5, lines: 1 } : hasBreaker ? { length: 11, lines: 3 } : { length: 9, lines: 2 }
+    return placeholder(Math.max(size.length, noteLength), size.lines + Math.sign(noteLength))
+  }
   return [
     `---\nconfig:\n  flowchart: { ${spacing} }\n---`,
     `flowchart ${direction}`,
     ...nodes.map(([, length], index) => `  n${index}[${node(length, index)}]`),
     ...edges.map(
-      ([, from, to, hasBreaker], index) =>
-        `  n${from} e${index}@-->${detailed ? `|${label(from, hasBreaker)}|` : ''} n${to}`,
+      ([, from, to, hasBreaker, noteLength], index) =>
+        `  n${from} e${index}@-->${detailed ? `|${label(from, hasBreaker, noteLength)}|` : ''} n${to}`,
     ),
   ].join('\n')
 }
@@ -98,8 +106,8 @@ async function layOut(topology: Topology, direction: 'LR' | 'TB', density: Densi
 const MAX_ROUTED_EDGES = 130
 const GRID_COLUMNS = [10, 6, 3]
 
-/** Room for a loop and its label, above and beside its service. */
-const LOOP_MARGIN = 44
+/** Room above a service for a loop, and for its label in a detailed graph. */
+const LOOP_MARGIN = { compact: 24, detailed: 64 }
 
 /** Mermaid draws a loop as several edges, so a service's calls to itself are added to its layout. */
 async function layOutAll({ nodes, edges }: Topology, density: Density): Promise<readonly GraphLayout[]> {
@@ -114,12 +122,11 @@ async function layOutAll({ nodes, edges }: Topology, density: Density): Promise<
       const earlier = loops.slice(0, index).filter((loop) => loop[1] === from).length
       return [key, loopOn(layout.nodes.get(nodes[from]![0])!, earlier)] as const
     })
-    const margin = loops.length > 0 ? LOOP_MARGIN : 0
+    const margin = loops.length > 0 ? LOOP_MARGIN[density] : 0
     const [left = 0, top = 0] = layout.viewBox.split(' ').map(Number)
-    const width = layout.width + margin
     const height = layout.height + margin
-    const viewBox = `${left} ${top - margin} ${width} ${height}`
-    return { ...layout, width, height, viewBox, edges: new Map([...layout.edges, ...drawn]) }
+    const viewBox = `${left} ${top - margin} ${layout.width} ${height}`
+    return { ...layout, height, viewBox, edges: new Map([...layout.edges, ...drawn]) }
   })
 }
 

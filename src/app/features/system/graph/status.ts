@@ -60,7 +60,12 @@ function describeBreakers({ open, halfOpen, total }: NonNullable<CallData['break
 /** The lines of a call's label. The errors of a traffic source are shown on the clients. */
 export function describeCall(call: CallData): readonly string[] {
   const errors = call.from !== undefined && call.errorRatio >= DEGRADED && formatErrors(call)
-  const lines = [formatRate(call), call.isCut ? 'link cut' : errors, call.breakers && describeBreakers(call.breakers)]
+  const lines = [
+    call.note,
+    formatRate(call),
+    call.isCut ? 'link cut' : errors,
+    call.breakers && describeBreakers(call.breakers),
+  ]
   return lines.filter((line) => typeof line === 'string')
 }
 

@@ -56,17 +56,19 @@ export function operationCharts({ topology }: System, { key, service }: Operatio
   ].map((chart) => ({ ...chart, scope: key }))
 }
 
+/** Returns the chart that leads those of a service with operations. */
+export function compareOperations(system: System, node: ServiceNode): readonly Chart[] {
+  const named = namedOperations(system, node)
+  if (named.length === 0 || named.length > lineStyles.length) return []
+  const busy = named.map(({ key, name = '' }, i) =>
+    series(`${key}.busy`, name.slice(0, MAX_SERIES_LABEL), lineStyles[i]!),
+  )
+  return [lines(`${node.name}.byOperation`, 'Busy workers by operation', 'workers', NO_REQUEST, busy, { floor: 4 })]
+}
+
 /** What named operations add to their service. Each also has a scope of its own, with the probes and charts above. */
 export const operations: ServiceMechanism = {
   isIn: (service) => service.operations !== undefined,
-  charts(system, node) {
-    const named = namedOperations(system, node)
-    if (named.length > lineStyles.length) return []
-    const busy = named.map(({ key, name = '' }, i) =>
-      series(`${key}.busy`, name.slice(0, MAX_SERIES_LABEL), lineStyles[i]!),
-    )
-    return [lines(`${node.name}.byOperation`, 'Busy workers by operation', 'workers', NO_REQUEST, busy, { floor: 4 })]
-  },
   exporters: (system, node) =>
     namedOperations(system, node).flatMap((operation) => createOperationLimitExporters(system, operation)),
 }
