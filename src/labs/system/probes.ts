@@ -85,7 +85,7 @@ function serviceProbes(system: System, node: ServiceNode): Probes {
     cpu: level('CPU utilisation', 'share', ({ cpu }) => cpu),
     latency: level('latency', 'ms', recentLatency),
     replicas: level('replicas', 'instances', ({ pool }) => countReplicas(pool, isActive)),
-    ready: level('ready replicas', 'instances', ({ pool }) => pool.endpoints.length),
+    ready: level('ready replicas', 'instances', ({ pool }) => pool.readySlots.length),
     ...(hasManyCallers(system.topology, node) && { unsent }),
     ...mergeRecords(serviceMechanismsOf(system.spec, node).map(({ probes }) => probes?.(system, node))),
   }

@@ -17,7 +17,7 @@ type PodStep = Extract<ControlStep, { readonly pod: number }>
 
 /** Creates pods for the pool's initial replicas and starts the controllers' timers. */
 export function startControllers(control: Control): void {
-  for (const slot of control.pool.endpoints) adoptReplica(control, slot)
+  for (const slot of control.pool.readySlots) adoptReplica(control, slot)
   const { autoscaler } = control.config
   if (autoscaler) scheduleEvaluation(control, autoscaler)
 }
@@ -68,12 +68,12 @@ function handlePodStep(control: Control, step: PodStep): void {
 /** Handles a step, then lets the Deployment controller react to its effects. */
 export function handleControlStep(control: Control, step: ControlStep): void {
   if ('pod' in step) {
-    const { endpoints } = control.pool
+    const { readySlots } = control.pool
     handlePodStep(control, step)
     // Most pod steps are probes that change nothing, and a reconcile pass visits every pod.
     const freedSlot =
       (step.kind === 'drain' || step.kind === 'outOfMemory') && control.workload.pods[step.slot] === undefined
-    if (!freedSlot && !(isRolling(control.workload.rollout) && endpoints !== control.pool.endpoints)) return
+    if (!freedSlot && !(isRolling(control.workload.rollout) && readySlots !== control.pool.readySlots)) return
   } else if (step.kind === 'autoscale') autoscale(control, control.config.autoscaler!)
   else if (step.kind === 'scrape') scrape(control, control.config.autoscaler!)
   else if (step.kind === 'endpointRemoval') removeEndpoint(control, step.slot)

@@ -31,7 +31,7 @@ export interface ReplicaPool {
   /** Fixed slots, so that an index stays valid for the whole run. */
   readonly replicas: readonly Replica[]
   /** Slots that are ready, in ascending order. `setReplica` maintains it. */
-  endpoints: number[]
+  readySlots: number[]
   /** Slots that load balancers select, in ascending order, and how often that list has changed. */
   routed: number[]
   routeChanges: number
@@ -53,10 +53,10 @@ export function createPool(slots: number, running: number): ReplicaPool {
       generation: 0,
     }),
   )
-  return { replicas, endpoints: listEndpoints(replicas), routed: listEndpoints(replicas), routeChanges: 0 }
+  return { replicas, readySlots: listReadySlots(replicas), routed: listReadySlots(replicas), routeChanges: 0 }
 }
 
-const listEndpoints = (replicas: readonly Replica[]): number[] =>
+const listReadySlots = (replicas: readonly Replica[]): number[] =>
   replicas.filter(({ ready }) => ready).map(({ slot }) => slot)
 
 /** Whether the replica's process can work on requests. */
@@ -72,7 +72,7 @@ export function setReplica(pool: ReplicaPool, replica: Replica, phase: ReplicaPh
   replica.phase = phase
   if (replica.ready === ready) return
   replica.ready = ready
-  pool.endpoints = listEndpoints(pool.replicas)
+  pool.readySlots = listReadySlots(pool.replicas)
 }
 
 export function setRouted(pool: ReplicaPool, replica: Replica, isRouted: boolean): void {

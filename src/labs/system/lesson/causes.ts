@@ -154,7 +154,7 @@ function describeErrors({ plan, world }: Observed, service: number, operation = 
 
 function describeUnready(run: Observed, service: number): string | undefined {
   const { pool, workload } = run.world.services[service]!
-  const ready = pool.endpoints.length
+  const ready = pool.readySlots.length
   // A consumer that is scaled to zero is idle.
   if (workload.desired === 0) return undefined
   if (ready > 0 && (ready >= workload.desired || isRolling(workload.rollout))) return undefined
@@ -165,7 +165,7 @@ function describeUnready(run: Observed, service: number): string | undefined {
 /** Describes a service that is out of CPU, if its only unready replicas are new ones that are still starting. */
 function describeScaleUp(run: Observed, service: number): string | undefined {
   const { pool, slowdown, workload } = run.world.services[service]!
-  const ready = pool.endpoints.length
+  const ready = pool.readySlots.length
   const starting = countReplicas(
     pool,
     ({ phase, slot }) => phase === 'starting' && workload.pods[slot]?.container.restarts === 0,

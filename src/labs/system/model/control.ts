@@ -85,7 +85,7 @@ function blameFaults(world: SystemWorld, index: number, ctx: SystemContext): voi
     ctx.because(slowedBy)
     for (const operation of ctx.plan.services[service]!.operations)
       ctx.because(world.operations[operation]?.slowedBy ?? 0)
-    if (pool.endpoints.length < workload.desired) ctx.because(lostReplicaBy)
+    if (pool.readySlots.length < workload.desired) ctx.because(lostReplicaBy)
     for (const edge of ctx.plan.services[service]!.edges) {
       ctx.because(world.edges[edge]!.cutBy)
       reached.add(ctx.plan.edges[edge]!.to)
@@ -96,12 +96,12 @@ function blameFaults(world: SystemWorld, index: number, ctx: SystemContext): voi
 /** Runs a controller step, and remembers the events that later failures are traced back to. */
 export function runControlStep(world: SystemWorld, index: number, step: ControlStep, ctx: SystemContext): void {
   const state = world.services[index]!
-  const ready = state.pool.endpoints.length
+  const ready = state.pool.readySlots.length
   const { desired, probeFailures } = state.workload
   handleControlStep(controlOf(world, ctx.plan.services[index]!, ctx), step)
   if (step.kind === 'outOfMemory' || state.workload.probeFailures > probeFailures || state.workload.desired !== desired)
     blameFaults(world, index, ctx)
-  if (state.pool.endpoints.length < ready) state.lostReplicaBy = ctx.number
+  if (state.pool.readySlots.length < ready) state.lostReplicaBy = ctx.number
   requestPoll(world, index, ctx)
   if (step.kind === 'release') state.releasedBy = ctx.number
 }

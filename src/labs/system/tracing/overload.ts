@@ -143,7 +143,7 @@ function explainOwnLoad(world: SystemWorld, plan: Plan, service: number, at: Pos
     const text = `${slowed.operation.title} took ${formatNumber(slowed.state.slowdown)}× as long as usual per request.`
     return because([text], leadTo(slowed.state.slowedBy))
   }
-  const ready = state.pool.endpoints.length
+  const ready = state.pool.readySlots.length
   const { desired } = state.workload
   if (ready < desired && lostReplicaBy > 0)
     return because([`${title} had only ${ready} of ${formatCount(desired, 'replicas')} ready.`], leadTo(lostReplicaBy))

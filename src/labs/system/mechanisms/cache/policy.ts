@@ -46,8 +46,8 @@ export function storeResponse(world: SystemWorld, edge: EdgePlan, key: number, t
   const state = world.edges[edge.index]!
   const cache = state.cache!
   if (edge.lookups !== undefined) {
-    const { endpoints, replicas } = world.services[ctx.plan.edges[edge.lookups]!.to]!.pool
-    const holder = replicas[endpoints[key % endpoints.length] ?? -1]
+    const { readySlots, replicas } = world.services[ctx.plan.edges[edge.lookups]!.to]!.pool
+    const holder = replicas[readySlots[key % readySlots.length] ?? -1]
     if (!holder || !isServing(holder) || world.edges[edge.lookups]!.cutBy > 0) return
     state.holders![key] = holder.slot
   }

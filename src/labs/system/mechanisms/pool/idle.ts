@@ -70,8 +70,8 @@ export function scheduleUpkeep(world: SystemWorld, pool: PoolPlan, slot: number,
 export function fillPool(world: SystemWorld, pool: PoolPlan, slot: number, ctx: SystemContext): void {
   const process = processOf(world, pool, slot)
   const server = ctx.plan.services[pool.to]!
-  const { endpoints, replicas } = world.services[pool.to]!.pool
-  const ready = endpoints.filter((target) => isServing(replicas[target]!))
+  const { readySlots, replicas } = world.services[pool.to]!.pool
+  const ready = readySlots.filter((target) => isServing(replicas[target]!))
   while (process.isOpen && ready.length > 0 && isShort(process, pool)) {
     const targets = ready.filter((target) => hasRoom(world, server, target))
     if (targets.length === 0) {
