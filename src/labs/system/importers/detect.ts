@@ -8,8 +8,10 @@ const CONTAINERS = /\b(?:containers|workloadRef)["']?:/
 
 export const hasManifests = (text: string): boolean => WORKLOAD.test(text) && CONTAINERS.test(text)
 
+export type SourceKind = 'flowchart' | 'manifests'
+
 /** Returns the format of a text that describes several services, or undefined for any other text. */
-export function detectTopology(text: string): 'flowchart' | 'manifests' | undefined {
+export function detectTopology(text: string): SourceKind | undefined {
   const header = FLOWCHART_HEADER.exec(text)?.[0]
   // An indented flowchart among manifests belongs to a ConfigMap or an annotation.
   if (hasManifests(text) && (header === undefined || header.startsWith(' '))) return 'manifests'

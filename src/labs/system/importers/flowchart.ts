@@ -9,7 +9,8 @@ import {
 import { MAX_EDGES, MAX_LABEL_LENGTH, MAX_SERVICES } from '../spec/limits.ts'
 import { quote } from '../spec/values.ts'
 import { hasManifests } from './detect.ts'
-import { createNamer, findReachable, type ImportedService, type Topology } from './topology.ts'
+import type { ImportedGraph, ImportedService } from './graph.ts'
+import { createNamer, findReachable } from './topology.ts'
 
 const CLIENT = /\b(?:(?:user|client|customer|visitor|caller|browser|actor|admin)s?|internet|mobile|traffic)\b/
 const SERVER = /\b(?:service|svc|api|db|database|server|backend|store|cache|queue|gateway|manager|table|data)s?\b/
@@ -118,7 +119,7 @@ function toService(node: FlowchartNode, nameOf: (text: string) => string): Impor
 }
 
 /** Reads a Mermaid flowchart: nodes are services, edges are calls, and users are traffic. */
-export function readFlowchart(text: string): Topology | ImportFailure {
+export function readFlowchart(text: string): ImportedGraph | ImportFailure {
   const chart = parseFlowchart(text)
   if ('failed' in chart) return chart
   if (chart.nodes.length > MAX_NODES)

@@ -9,9 +9,8 @@ import { removeValue, setValue } from '../spec/edit.ts'
 import { callsOf } from '../spec/operations.ts'
 import { parseSystem } from '../spec/parse.ts'
 import { detectTopology } from './detect.ts'
-import { readFlowchart } from './flowchart.ts'
-import { readManifests } from './manifests.ts'
 import { readCallMechanisms, readServiceMechanisms } from './mechanisms.ts'
+import { sources } from './sources.ts'
 import { type Mechanisms, SettingError } from './values.ts'
 import { writeTopology } from './write.ts'
 
@@ -47,7 +46,8 @@ const count = (amount: number, noun: string): string => `${amount} ${noun}${amou
  */
 export async function importTopology(input: string, current?: string): Promise<ImportOutcome> {
   if (input.length > MAX_IMPORT_LENGTH) return tooLong
-  const topology = detectTopology(input) === 'flowchart' ? readFlowchart(input) : await readManifests(input)
+  const read = await sources[detectTopology(input) ?? 'manifests'].load()
+  const topology = await read([{ name: '', text: input }], {})
   if ('failed' in topology) return topology
   const before = current === undefined ? undefined : { text: current, spec: parseSystem(current).spec! }
   const { missing, notices, text } = writeTopology(topology, before)

@@ -13,9 +13,10 @@ import { serviceSection } from '../spec/fields.ts'
 import { MAX_SERVICES } from '../spec/limits.ts'
 import { type Address, isAt, isInNamespace, listAddresses, listBackends, namespaceOf, selects } from './addresses.ts'
 import { readAutoscaler } from './autoscaler.ts'
+import type { ImportedCall, ImportedGraph, ImportedService } from './graph.ts'
 import { findLine } from './locate.ts'
 import { findReferencedWorkload, withTemplateOf } from './rollout.ts'
-import { createNamer, type ImportedCall, type ImportedService, type Settings, type Topology } from './topology.ts'
+import { createNamer, type Settings } from './topology.ts'
 import { SettingError, toSettings } from './values.ts'
 import { mainContainerOf, readWorkload } from './workload.ts'
 
@@ -56,7 +57,7 @@ class ClusterReader {
     this.#members = this.#findMembers()
   }
 
-  read(): Topology {
+  read(): ImportedGraph {
     for (const backend of this.#ofKind(...ROUTES).flatMap(listBackends))
       this.#entryPoints.push(...this.#resolve(backend).map(({ name }) => name))
     for (const member of this.#members) this.#readMember(member)
@@ -226,7 +227,7 @@ function locateError(text: string, { code, failed }: ImportFailure): ImportFailu
 }
 
 /** Reads the Deployments, StatefulSets and Argo Rollouts in Kubernetes manifests, with their autoscalers. Never throws. */
-export async function readManifests(text: string): Promise<Topology | ImportFailure> {
+export async function readManifests(text: string): Promise<ImportedGraph | ImportFailure> {
   const read = await readObjects(text, /\S/)
   if ('failed' in read) return locateError(text, read)
   if (read.errors[0]) return locateError(text, read.errors[0])

@@ -1,5 +1,6 @@
 import type { ServiceSpec } from '../spec/types.ts'
-import { createNamer, type ImportedService } from './topology.ts'
+import type { ImportedService } from './graph.ts'
+import { createNamer } from './topology.ts'
 
 /** Makes `Order Service`, `order-svc` and `orders` equal. */
 const simplify = (name: string): string =>

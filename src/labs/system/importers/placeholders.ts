@@ -4,7 +4,8 @@ import type { ParamValues } from '../../../contract/param.ts'
 import { listSettings } from '../spec/settings.ts'
 import type { SystemSpec } from '../spec/types.ts'
 import { pathOf } from '../spec/write.ts'
-import { PLACEHOLDER, PLACEHOLDER_RATE, type PlaceholderKey, placeholders } from './topology.ts'
+import type { GuessKey } from './graph.ts'
+import { PLACEHOLDER, PLACEHOLDER_RATE, placeholders } from './topology.ts'
 
 /** Returns those of the parameter `keys` that still have the example value that an import gave them. */
 export function findPlaceholders(spec: SystemSpec, params: ParamValues, keys: readonly string[]): readonly string[] {
@@ -18,7 +19,7 @@ export function findPlaceholders(spec: SystemSpec, params: ParamValues, keys: re
       return isMap(source) && source.get('rate') === PLACEHOLDER_RATE && !!source.comment?.startsWith(PLACEHOLDER)
     }
     const node = document.getIn(path, true)
-    return isScalar(node) && node.comment === PLACEHOLDER && node.value === placeholders[path.at(-1) as PlaceholderKey]
+    return isScalar(node) && node.comment === PLACEHOLDER && node.value === placeholders[path.at(-1) as GuessKey]
   }
   return listSettings(spec)
     .filter(({ key, value }) => keys.includes(key) && params[key] === value && isMarked(key))

@@ -20,44 +20,6 @@ export const placeholders = {
 export const PLACEHOLDER = ' placeholder'
 export const PLACEHOLDER_RATE = 20
 
-export type PlaceholderKey = keyof typeof placeholders
-
-export interface ImportedService {
-  readonly name: string
-  readonly label?: string
-  /** Other names by which a merge finds it in the current system. */
-  readonly aliases: readonly string[]
-  readonly settings: Settings
-  readonly placeholders: readonly PlaceholderKey[]
-}
-
-export interface ImportedCall {
-  readonly from: string
-  readonly to: string
-  /** Where it comes from, to start a notice: "Line 4". */
-  readonly origin: string
-  readonly settings: Settings
-  readonly comment: string
-  /** A guess, which is not added to a service that already declares its calls. */
-  readonly isAssumed?: true
-}
-
-/** The services and calls that a flowchart or a set of manifests describes. */
-export interface Topology {
-  readonly title: string
-  readonly services: readonly ImportedService[]
-  /** They may contain cycles and duplicates. */
-  readonly calls: readonly ImportedCall[]
-  /** The services that the input shows to receive traffic. */
-  readonly entryPoints: readonly string[]
-  /** What the user must supply, apart from the placeholders. */
-  readonly missing: readonly string[]
-  /** Assumptions and approximations. */
-  readonly notices: readonly string[]
-  /** Parts of the input that have no effect. */
-  readonly ignored: readonly string[]
-}
-
 /** Returns a function that turns any text into a valid service name that it has not returned before. */
 export function createNamer(taken: Iterable<string> = []): (text: string) => string {
   const used = new Set(['traffic', ...taken])

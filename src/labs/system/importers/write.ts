@@ -5,16 +5,9 @@ import { edit, find, mapAt, setPair, type Value } from '../spec/edit.ts'
 import { serviceSection } from '../spec/fields.ts'
 import { MAX_SOURCES } from '../spec/limits.ts'
 import type { SystemSpec } from '../spec/types.ts'
+import type { ImportedCall, ImportedGraph, ImportedService } from './graph.ts'
 import { matchServices } from './match.ts'
-import {
-  findReachable,
-  type ImportedCall,
-  type ImportedService,
-  PLACEHOLDER,
-  PLACEHOLDER_RATE,
-  placeholders,
-  type Topology,
-} from './topology.ts'
+import { findReachable, PLACEHOLDER, PLACEHOLDER_RATE, placeholders } from './topology.ts'
 
 /** Marks traffic whose destination is a guess too. A later merge that knows better removes it. */
 const ASSUMED_ENTRY = ' placeholder, assumed entry point'
@@ -182,7 +175,7 @@ class TopologyWriter {
 }
 
 /** Writes a topology as a new system, or merges it into the current one. Comments mark what the user must supply. */
-export function writeTopology(topology: Topology, current?: CurrentSystem): WrittenTopology {
+export function writeTopology(topology: ImportedGraph, current?: CurrentSystem): WrittenTopology {
   const existing = current?.spec.services ?? []
   const matches = matchServices(topology.services, existing)
   const rename = (name: string): string => matches.get(name) ?? name

@@ -1,0 +1,27 @@
+import type { SourceKind } from './detect.ts'
+import type { GraphReader } from './reader.ts'
+
+/** A kind of file that describes several services. */
+interface Source {
+  /** Each file is read alone, because files of this kind do not refer to each other. */
+  readonly isSeparate?: true
+  readonly load: () => Promise<GraphReader>
+}
+
+/** In ascending order of authority: where two sources give the same setting, the later one wins. */
+export const sources: Readonly<Record<SourceKind, Source>> = {
+  flowchart: {
+    isSeparate: true,
+    load: async () => {
+      const { readFlowchart } = await import('./flowchart.ts')
+      return ([file]) => readFlowchart(file!.text)
+    },
+  },
+
+  manifests: {
+    load: async () => {
+      const { readManifests } = await import('./manifests.ts')
+      return (files) => readManifests(files.map(({ text }) => text).join('\n---\n'))
+    },
+  },
+}
