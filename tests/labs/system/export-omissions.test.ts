@@ -15,7 +15,7 @@ services:
     replicas: 2
     rateLimit: { rate: 400 }
     calls:
-      api: { ${policy}, breaker: { profile: resilience4j, minimumCalls: 40 }, cache: { ttl: 1s } }
+      api: { ${policy}, breaker: { profile: resilience4j, minimumCalls: 40 }, cache: { ttl: 1s, server: search } }
       db: { timeout: 1s, outlierDetection: {}, breaker: { profile: polly } }
       mail: { breaker: { profile: gobreaker } }
       search: { breaker: { profile: resilience4j, window: 20s } }
@@ -33,6 +33,9 @@ services:
     terminationGracePeriod: 40s
     autoscaler: { min: 2, max: 8, metricDelay: 15s }
     startupProbe: {}
+    maxConnections: 100
+    idleTimeout: 5s
+    pools: { db: {} }
     memory: { limit: 1Gi, perRequest: 2Mi }
     readinessProbe: {}
     livenessProbe: {}

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { formatQuantity } from '../../../src/base/units.ts'
 import { system } from '../../../src/labs/system/lab.ts'
-import { poolSection } from '../../../src/labs/system/mechanisms/pool/fields.ts'
 import { queueSection } from '../../../src/labs/system/mechanisms/queue/format.ts'
 import { conditionOf, type Field, type Section } from '../../../src/labs/system/spec/field.ts'
 import {
@@ -14,6 +13,7 @@ import {
 } from '../../../src/labs/system/spec/fields.ts'
 import { UNLIMITED } from '../../../src/labs/system/spec/limits.ts'
 import { operationSection, routeSection } from '../../../src/labs/system/spec/operation-fields.ts'
+import { poolSection } from '../../../src/labs/system/spec/pool-fields.ts'
 import { start } from './run.ts'
 
 const INTRODUCTION = `# System reference
@@ -127,9 +127,12 @@ test('docs/system-reference.md matches the field table', async () => {
   await expect(`${blocks.join('\n\n')}\n`).toMatchFileSnapshot('../../../docs/system-reference.md')
 })
 
-test.each(['docs/system.md', 'docs/system-model.md', 'docs/system-queues.md'])('every complete system in %s runs', (page) => {
-  const blocks = [...readFileSync(page, 'utf8').matchAll(/```yaml\n(.*?)```/gs)].map(([, text]) => text!)
-  const complete = blocks.filter((text) => /^services:/m.test(text) && /^traffic:/m.test(text))
-  expect(complete).not.toEqual([])
-  for (const text of complete) expect(start(text).until(5000).read('succeeded')).toBeGreaterThan(0)
-})
+test.each(['docs/system.md', 'docs/system-model.md', 'docs/system-queues.md'])(
+  'every complete system in %s runs',
+  (page) => {
+    const blocks = [...readFileSync(page, 'utf8').matchAll(/```yaml\n(.*?)```/gs)].map(([, text]) => text!)
+    const complete = blocks.filter((text) => /^services:/m.test(text) && /^traffic:/m.test(text))
+    expect(complete).not.toEqual([])
+    for (const text of complete) expect(start(text).until(5000).read('succeeded')).toBeGreaterThan(0)
+  },
+)

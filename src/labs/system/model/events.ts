@@ -22,7 +22,7 @@ export interface RetryEvent extends Located {
   readonly attempt: number
 }
 
-/** A suspended call has got a connection or waited too long for one, or its leader has ended. `call` is a row of `logicalCalls`. */
+/** The wait of a suspended call for a connection or for its leader ends. `call` is a row of `logicalCalls`. */
 export interface WaitEvent extends Located {
   readonly type: 'permit' | 'poolTimeout' | 'sharedSuccess' | 'sharedFailure' | 'leaderLost'
   readonly call: number

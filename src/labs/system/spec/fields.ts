@@ -1,8 +1,8 @@
 import { callFormats, sectionsOf, serviceFormats, trafficFormats } from '../mechanisms/formats.ts'
-import { serverFields } from '../mechanisms/pool/fields.ts'
 import { terminationFields } from '../mechanisms/termination/format.ts'
 import { decimal, duration, flag, integer, oneOf, rate, ratio, type Section } from './field.ts'
 import { MAX_REPEAT, MAX_REPLICAS, UNLIMITED } from './limits.ts'
+import { serverFields } from './pool-fields.ts'
 
 // The format's field table. It drives the parser, the generated parameters, completion and the reference in the manual.
 

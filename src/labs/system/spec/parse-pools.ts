@@ -1,4 +1,4 @@
-import { poolSection } from '../mechanisms/pool/fields.ts'
+import { poolSection } from './pool-fields.ts'
 import type { Entry, SpecReader } from './reader.ts'
 import type { PoolSpec } from './types.ts'
 import { quote, suggest } from './values.ts'

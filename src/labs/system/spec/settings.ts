@@ -1,11 +1,11 @@
 import type { ParamValues } from '../../../contract/param.ts'
-import { poolSection } from '../mechanisms/pool/fields.ts'
 import { queueSection } from '../mechanisms/queue/format.ts'
 import { formatKey, type OperationAddress } from './address.ts'
 import { type Field, formOf, type Section } from './field.ts'
 import { callSection, serviceSection, trafficSection } from './fields.ts'
 import { operationSection, routeSection } from './operation-fields.ts'
 import { callAddress, isRouted, operationKey } from './operations.ts'
+import { poolSection } from './pool-fields.ts'
 import type { Amount, CallSpec, OperationSpec, SystemSpec } from './types.ts'
 import type { FieldValue } from './values.ts'
 

@@ -1,5 +1,4 @@
 import { searchBreadthFirst } from '../../../../base/graph.ts'
-import { poolSection } from '../../../../labs/system/mechanisms/pool/fields.ts'
 import { queueSection } from '../../../../labs/system/mechanisms/queue/format.ts'
 import { formOf, type Section } from '../../../../labs/system/spec/field.ts'
 import { callSection, serviceSection, trafficSection } from '../../../../labs/system/spec/fields.ts'
@@ -14,6 +13,7 @@ import {
   targetKey,
   titleOf,
 } from '../../../../labs/system/spec/operations.ts'
+import { poolSection } from '../../../../labs/system/spec/pool-fields.ts'
 import { poolKey, trafficKey } from '../../../../labs/system/spec/settings.ts'
 import type { SystemSpec } from '../../../../labs/system/spec/types.ts'
 

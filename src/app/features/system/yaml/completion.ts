@@ -1,4 +1,3 @@
-import { poolSection } from '../../../../labs/system/mechanisms/pool/fields.ts'
 import { queueSection } from '../../../../labs/system/mechanisms/queue/format.ts'
 import { type Address, parseKey } from '../../../../labs/system/spec/address.ts'
 import { type Field, keysOf, type Section } from '../../../../labs/system/spec/field.ts'
@@ -10,6 +9,7 @@ import {
   trafficSection,
 } from '../../../../labs/system/spec/fields.ts'
 import { operationSection, routeSection } from '../../../../labs/system/spec/operation-fields.ts'
+import { poolSection } from '../../../../labs/system/spec/pool-fields.ts'
 import { toYamlValue } from '../../../../labs/system/spec/write.ts'
 import { findCursorContext, listKeys } from './cursor-context.ts'
 

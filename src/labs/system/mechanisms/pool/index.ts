@@ -125,7 +125,8 @@ export const callConnection: EdgeMechanism = {
         ],
         [
           run.last(parts.call.reset),
-          `Service ${server} closed connections after ${idleTimeout} without use, just as ${serviceName(plan, pool.from)} reused them.`,
+          `Service ${server} closed connections after ${idleTimeout} without use, ` +
+            `just as ${serviceName(plan, pool.from)} reused them.`,
         ],
       )
     }

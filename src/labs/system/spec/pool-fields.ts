@@ -1,5 +1,5 @@
-import { duration, integer, type Section } from '../../spec/field.ts'
-import { MAX_POOL_SIZE, UNLIMITED } from '../../spec/limits.ts'
+import { duration, integer, type Section } from './field.ts'
+import { MAX_POOL_SIZE, UNLIMITED } from './limits.ts'
 
 export const poolSection: Section = {
   label: 'Connection pool',

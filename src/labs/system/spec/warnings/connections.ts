@@ -1,6 +1,6 @@
-import { outgoingOf } from '../../spec/operations.ts'
-import type { ServiceSpec, SystemSpec } from '../../spec/types.ts'
-import type { Finding } from '../../spec/warnings/finding.ts'
+import { outgoingOf } from '../operations.ts'
+import type { ServiceSpec, SystemSpec } from '../types.ts'
+import type { Finding } from './finding.ts'
 
 /** Lists the settings of a service's pools, and of the connections to it, that cannot have an effect. */
 export function checkConnections({ services }: SystemSpec, service: ServiceSpec): readonly Finding[] {
