@@ -120,7 +120,7 @@ test('the full workbench keeps the run, is remembered and can be left', async ({
   await expectResult(page, circuitBreaker, step, step.turn?.solution)
 })
 
-test('a new user follows a whole lesson by keyboard and opens the challenge', extended, async ({ page }) => {
+test('a new user follows a whole lesson by keyboard and opens the first task', extended, async ({ page }) => {
   const errors = collectErrors(page)
   await page.goto('./#/circuit-breaker/outage')
   await button(page, 'Start lesson').press('Enter')
@@ -143,10 +143,8 @@ test('a new user follows a whole lesson by keyboard and opens the challenge', ex
     if (step.key === 'no-breaker' || step.key === 'threshold') await expectAccessible(page)
     await pressWithKeyboard(page, next(page, step))
   }
-  await expect(page.getByRole('tab', { name: 'Challenges', selected: true })).toBeFocused()
-  await expect(page.getByRole('region', { name: 'For this challenge' })).toBeVisible()
-  await openTab(page, 'Lesson')
-  await expect(button(page, 'Repeat lesson')).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Task 1.1:' })).toBeFocused()
+  await expect(button(page, /^Lab: 1 of/)).toBeVisible()
   expect(errors).toEqual([])
 })
 

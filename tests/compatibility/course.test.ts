@@ -5,6 +5,7 @@ import { readOwnAnswer, saveAnswer, saveSolution } from '../../src/app/features/
 import { listSequence } from '../../src/app/features/sequence/sequence.ts'
 import { selectLabProgress, updateProgress, useProgress } from '../../src/app/state/progress.ts'
 import type { CourseTask } from '../../src/contract/task-kinds.ts'
+import { autoscaling } from '../../src/labs/autoscaling/lab.ts'
 import { labIds } from '../../src/labs/catalog.ts'
 import { circuitBreaker as lab } from '../../src/labs/circuit-breaker/lab.ts'
 import { loadTasks } from '../../src/labs/task-catalog.ts'
@@ -53,6 +54,12 @@ test('a design that passed part of a task becomes its answer, and passing all pa
   expect(doneIn(lab.id)).toEqual([])
   updateProgress(lab.id, { designs: { stop: 'first', return: 'second', probe: 'third' } })
   expect(doneIn(lab.id)).toEqual(['task 1.1'])
+})
+
+test('solving a task does not solve another with the same requirements', async () => {
+  const [flow] = (await loadTasks(autoscaling.id)) as [CourseTask]
+  saveSolution(autoscaling, flow, flow.reference)
+  expect(doneIn(autoscaling.id)).toEqual(['task 5.1'])
 })
 
 test('a backup restores answers and solutions, and never replaces an answer', () => {

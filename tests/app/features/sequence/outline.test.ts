@@ -44,6 +44,11 @@ test('the page lists the current tasks and challenges of every lab (update them 
   )
 })
 
+test('each task of the course is declared by its lab', () => {
+  const declared = labs.flatMap(({ lab, tasks }) => tasks.map(({ key }) => `${lab.id} ${key}`))
+  expect(declared).toEqual(expect.arrayContaining(titles.map(({ lab, number }) => `${lab} ${number}`)))
+})
+
 test('every task of a design slot is in the sequence', () => {
   for (const { lab, tasks } of labs) {
     const required = tasks.flatMap((task) => (task.kind === 'diagram' ? task.requirements.map(({ key }) => key) : []))

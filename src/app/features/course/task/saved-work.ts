@@ -46,14 +46,11 @@ function updateWork(
 export const saveAnswer = (lab: string, task: CourseTask, answer: TaskAnswer): void =>
   updateWork(lab, task, (work) => ({ ...work, answer }))
 
-/** Saves an answer that passed. A design also becomes a template of the lab's design editor. */
+/** Saves an answer that passed. The solution of a design challenge also becomes a template of the lab's design editor. */
 export function saveSolution(lab: AnyLab, task: CourseTask, solution: TaskAnswer): void {
   updateWork(lab.id, task, (work) => ({ answer: solution, ...work, solution }))
-  if (task.kind !== 'diagram') return
-  const { tasks = [] } = lab.designSlot?.selectedBy(designOf(solution)) ?? {}
-  const passed = tasks.filter(({ key }) => task.requirements.some((requirement) => requirement.key === key))
+  // Numbered tasks can share requirements, so recording those would solve one task with the answer to another.
+  if (!lab.designSlot?.all().some(({ tasks }) => tasks.some(({ key }) => key === task.key))) return
   const { designs } = selectLabProgress(useProgress.getState(), lab.id)
-  updateProgress(lab.id, {
-    designs: { ...designs, ...Object.fromEntries(passed.map(({ key }) => [key, designOf(solution)])) },
-  })
+  updateProgress(lab.id, { designs: { ...designs, [task.key]: designOf(solution) } })
 }
