@@ -189,6 +189,8 @@ const runtimeModules = [
   '/contract/param.ts',
   '/contract/range.ts',
   '/contract/derive.ts',
+  '/contract/design-challenge.ts',
+  '/contract/table-cells.ts',
   '/contract/design-slot.ts',
   '/contract/step-screen.ts',
   '/contract/step-text.ts',

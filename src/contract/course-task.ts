@@ -36,11 +36,11 @@ export interface TaskMiss {
   readonly when: readonly Claim[]
   /**
    * What went wrong and why. It must be true of every run that reaches it. `{name}` is a value at the end of the run.
-   * In a diagram task, `{state}` is the name of the learner's state at `moment`.
+   * In a diagram task, `{state}` is the name of the learner's state at `showAt`.
    */
   readonly text: string
   /** The failing run opens where this first holds. */
-  readonly moment?: Condition
+  readonly showAt?: Condition
 }
 
 /** A behaviour that a diagram must have. One that has the key of a design slot's task stands for that task in the course. */

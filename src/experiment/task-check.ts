@@ -62,7 +62,7 @@ function explainMiss(
 ): Trial | undefined {
   const miss = misses.find(({ when }) => when.every((claim) => claimHolds(claim, result)))
   if (!miss) return undefined
-  const found = miss.moment && runToCondition(lab, scenario, miss.moment, result.position.time)
+  const found = miss.showAt && runToCondition(lab, scenario, miss.showAt, result.position.time)
   const cause = fillResultText(lab, miss.text, result).replaceAll('{state}', () =>
     nameDesignState(lab, found ?? runUntil(lab, scenario, otherwise)),
   )
@@ -86,7 +86,8 @@ function describeMissedGoal(lab: AnyLab, { goals }: DiagramRequirement, result: 
   const missed = result.goals.find(({ passed }) => !passed)
   const goal = missed && goals[result.goals.indexOf(missed)]
   if (!missed || !goal) return 'This run misses the requirement.'
-  const measured = `${lab.probes[goal.probe]?.label}: ${formatMeasurement(lab, missed)} at the end. It must be ${describeBounds(lab, goal)}.`
+  const value = `${lab.probes[goal.probe]?.label}: ${formatMeasurement(lab, missed)}`
+  const measured = `${value} at the end. It must be ${describeBounds(lab, goal)}.`
   return result.cause === undefined ? measured : `${result.cause} ${measured}`
 }
 

@@ -31,7 +31,7 @@ const withRogueProducer = (capacity: number, depth: number): DiagramRequirement 
       text:
         'The queue held {meanDepth} items on average. A producer that ignores the signal is stopped only by red, ' +
         `which rejects its items, and red does not come before a depth of ${depth}.`,
-      moment: { probe: 'depth', atLeast: depth + 1 },
+      showAt: { probe: 'depth', atLeast: depth + 1 },
     },
   ],
 })
@@ -120,7 +120,7 @@ export const tasks: readonly CourseTask<P>[] = [
           {
             when: [],
             text: 'The signal left green for a burst that the queue has room for, so the producers were held back needlessly.',
-            moment: { probe: 'signals', atLeast: 1 },
+            showAt: { probe: 'signals', atLeast: 1 },
           },
         ],
       },
@@ -178,12 +178,12 @@ export const tasks: readonly CourseTask<P>[] = [
             text:
               'The application rejected {lost} items, while the queue stayed short. Each layer kept forwarding into a ' +
               'full buffer, so the backpressure never reached the queue or the producers.',
-            moment: { probe: 'lost', atLeast: 1 },
+            showAt: { probe: 'lost', atLeast: 1 },
           },
           {
             when: [{ value: 'lost', atLeast: 1 }],
             text: 'The backpressure reached the queue, but the producers did not stop before it was full. Items lost: {lost}.',
-            moment: { probe: 'lost', atLeast: 1 },
+            showAt: { probe: 'lost', atLeast: 1 },
           },
           { when: [], text: 'Only {served} items were served, so the network was often idle.' },
         ],
@@ -199,7 +199,7 @@ export const tasks: readonly CourseTask<P>[] = [
             text:
               'The p99 latency is {p99}. The queue fills to its high watermark of {high} before it signals, and drains ' +
               'at only 40 items per second.',
-            moment: { probe: 'p99', atLeast: 2000 },
+            showAt: { probe: 'p99', atLeast: 2000 },
           },
         ],
       },

@@ -33,7 +33,7 @@ const flowchart = (...edges: readonly string[]): string =>
     'Failing -->|No| Call[allow]',
     'Waited{now - lastProbe >= 2 s?}',
     'Fallback[reject]',
-    'Probe[allow, lastProbe = now]',
+    'Probe[lastProbe = now] --> Call',
     ...edges,
   ].join('\n  ')
 
@@ -89,7 +89,7 @@ export const tasks: readonly CourseTask<P>[] = [
     hints: [
       'Each question needs a Yes arrow and a No arrow. A request that reaches no decision is allowed.',
       'When calls keep failing, ask next whether enough time has passed since the last probe.',
-      'Lead Yes from the first question to the second. There, Yes sends a probe and No rejects the request.',
+      'Lead Yes from the first question to the second. There, Yes records the time of a probe and No rejects the request.',
     ],
     reference: { design: flowchart('Failing -->|Yes| Waited', 'Waited -->|Yes| Probe', 'Waited -->|No| Fallback') },
     explanation:
@@ -123,7 +123,7 @@ export const tasks: readonly CourseTask<P>[] = [
             text:
               'Threads overwrote each other’s updates {lostUpdates} times. Without a lock, two threads can read the ' +
               'same state, and the later write erases the earlier one.',
-            moment: { probe: 'lostUpdates', atLeast: 1 },
+            showAt: { probe: 'lostUpdates', atLeast: 1 },
           },
         ],
       },
@@ -139,7 +139,7 @@ export const tasks: readonly CourseTask<P>[] = [
             text:
               'Only {answered} calls succeeded. The lock admits one thread at a time for {sectionTime} each, so calls ' +
               'queue for it, however many threads there are.',
-            moment: { part: 'threads.waits', times: 50 },
+            showAt: { part: 'threads.waits', times: 50 },
           },
         ],
       },

@@ -46,7 +46,7 @@ const noStaleWrite = (
     { value: 'rightWrites', atLeast: 5 },
   ],
   misses: [
-    { when: [{ value: 'conflictsSoFar', atLeast: 1 }], text, moment: { part: 'storage.conflicts' } },
+    { when: [{ value: 'conflictsSoFar', atLeast: 1 }], text, showAt: { part: 'storage.conflicts' } },
     { when: [], text: 'The clients made only {rightWrites} valid writes.' },
   ],
 })
@@ -75,14 +75,14 @@ export const tasks: readonly CourseTask<P>[] = [
           {
             when: [{ value: 'acquireTimeout', equals: 0 }],
             text: 'Clients gave up {gaveUp} times. Each makes a single attempt, which fails whenever another client holds the lock.',
-            moment: { probe: 'gaveUp', atLeast: 1 },
+            showAt: { probe: 'gaveUp', atLeast: 1 },
           },
           {
             when: [],
             text:
               'Acquisitions that timed out: {gaveUp}. Denied clients form no queue, so one can lose several times in ' +
               'a row and wait longer than the acquire timeout of {acquireTimeout}.',
-            moment: { probe: 'gaveUp', atLeast: 1 },
+            showAt: { probe: 'gaveUp', atLeast: 1 },
           },
         ],
       },
@@ -97,7 +97,7 @@ export const tasks: readonly CourseTask<P>[] = [
             text:
               'Each acquisition took {requestsEach} requests. Denied clients ask again long before the holder can have ' +
               'finished, which only loads the lock service.',
-            moment: { part: 'client.denied', times: 10 },
+            showAt: { part: 'client.denied', times: 10 },
           },
         ],
       },
@@ -110,7 +110,7 @@ export const tasks: readonly CourseTask<P>[] = [
           {
             when: [],
             text: 'The clients made only {rightWrites} writes. The lock is often free while every waiting client is still backing off.',
-            moment: { part: 'client.denied', times: 10 },
+            showAt: { part: 'client.denied', times: 10 },
           },
         ],
       },
@@ -209,7 +209,7 @@ export const tasks: readonly CourseTask<P>[] = [
           {
             when: [],
             text: 'The crashed holder blocked every client for {orphanTime}, because only the TTL of {ttl} frees its lock.',
-            moment: { probe: 'orphanTime', atLeast: 3000 },
+            showAt: { probe: 'orphanTime', atLeast: 3000 },
           },
         ],
       },

@@ -61,7 +61,7 @@ export const tasks: readonly CourseTask<P>[] = [
             text:
               'The nodes sent {messagesPerNode} messages each. They keep contacting peers after everyone is informed, ' +
               'so each extra peer per round mostly adds messages that carry nothing new.',
-            moment: { probe: 'messagesPerNode', atLeast: 16 },
+            showAt: { probe: 'messagesPerNode', atLeast: 16 },
           },
         ],
       },

@@ -38,12 +38,12 @@ const survives = (dependency: Dependency): SettingsRequirement<P> => ({
       text:
         `The ${dependency} check is critical, so the replicas reported Unhealthy (503) and left the rotation. ` +
         'By {pause.time}, the load balancer had rejected {refused} requests that they could have served.',
-      moment: { probe: 'removals', atLeast: 1 },
+      showAt: { probe: 'removals', atLeast: 1 },
     },
     {
       when: [],
       text: `The ${dependency} check is critical, so the replicas report Unhealthy although they still serve every request.`,
-      moment: { probe: 'failing', atLeast: 1 },
+      showAt: { probe: 'failing', atLeast: 1 },
     },
   ],
 })
@@ -60,14 +60,14 @@ const failsFast = (dependency: Dependency, name: string): SettingsRequirement<P>
     {
       when: [{ value: 'count.container.livenessKills', atLeast: 1 }],
       text: `Liveness reads the ${name} check, so healthy processes were killed. A restart cannot repair the ${name}.`,
-      moment: { part: 'container.livenessKills' },
+      showAt: { part: 'container.livenessKills' },
     },
     {
       when: [],
       text:
         `Readiness still responds with 200 without the ${name}. By {pause.time}, replicas had accepted {dependencyErrors} ` +
         'requests that could only fail. Readiness fails only if it reads a failing critical check.',
-      moment: { probe: 'failing', atLeast: 1 },
+      showAt: { probe: 'failing', atLeast: 1 },
     },
   ],
 })

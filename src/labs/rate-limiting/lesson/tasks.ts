@@ -102,12 +102,12 @@ export const tasks: readonly CourseTask<P>[] = [
             text:
               'The backend received {count.gates.allows} calls in 20 s, which is more than 60 per second. The rush comes from ' +
               'many users and addresses, so only the global limit bounds their sum.',
-            moment: { part: 'gates.allows', times: 1261 },
+            showAt: { part: 'gates.allows', times: 1261 },
           },
           {
             when: [],
             text: 'Only {count.gates.allows} calls were allowed in 20 s, so the limits leave part of the backend’s capacity unused.',
-            moment: { part: 'gates.denies' },
+            showAt: { part: 'gates.denies' },
           },
         ],
       },
@@ -123,14 +123,14 @@ export const tasks: readonly CourseTask<P>[] = [
             text:
               'The per-user limit lets user 1 use up the global quota, so {droppedOthers} calls from other users ' +
               'were rejected.',
-            moment: { probe: 'droppedOthers', atLeast: 1 },
+            showAt: { probe: 'droppedOthers', atLeast: 1 },
           },
           {
             when: [],
             text:
               '{droppedOthers} calls from other users were rejected. The per-IP limit must leave room for one user ' +
               'at the per-user limit and for the others who share that address.',
-            moment: { probe: 'droppedOthers', atLeast: 1 },
+            showAt: { probe: 'droppedOthers', atLeast: 1 },
           },
         ],
       },
@@ -146,7 +146,7 @@ export const tasks: readonly CourseTask<P>[] = [
             text:
               'One address got {count.gates.allows} calls in 20 s. Each account has its own per-user quota, so only the ' +
               'per-IP limit can hold them to 20 calls per second together.',
-            moment: { part: 'gates.allows', times: 421 },
+            showAt: { part: 'gates.allows', times: 421 },
           },
         ],
       },
@@ -160,7 +160,7 @@ export const tasks: readonly CourseTask<P>[] = [
           {
             when: [],
             text: 'The limits rejected {droppedFirst} calls of this user, whose rate is legitimate.',
-            moment: { probe: 'droppedFirst', atLeast: 1 },
+            showAt: { probe: 'droppedFirst', atLeast: 1 },
           },
         ],
       },

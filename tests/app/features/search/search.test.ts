@@ -161,7 +161,7 @@ test('the nearest symptom is the one with most of the words', () => {
 
 test.each(['1.1', '2.3', '3.2', '7.3'])('task %s is found by its number', (number) => {
   for (const query of [`task ${number}`, `Exercise ${number}`, number])
-    for (const find of [search, palette]) expect(find(query).entries[0]?.target, query).toContain(`course=${number}&`)
+    for (const find of [search, palette]) expect(find(query).entries[0]?.target, query).toContain(`?task=${number}`)
 })
 
 test.each(['course', 'start here', 'tutorial'])('“%s” finds the course', (query) => {

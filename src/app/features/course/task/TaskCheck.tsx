@@ -58,7 +58,7 @@ function Verdict({ attempt: { verdict, source, show } }: AttemptProps) {
   if (!verdict) return null
   const { passed, text, run } = verdict
   const tone = passed ? 'fine' : 'failed'
-  const showMoment = (): void => {
+  const showFailure = (): void => {
     if (run) show(run)
     revealRun()
   }
@@ -69,7 +69,7 @@ function Verdict({ attempt: { verdict, source, show } }: AttemptProps) {
       </strong>
       <p>{passed && source !== 'own' ? 'It counts as solved once you keep it as your answer.' : text}</p>
       {!passed && run && (
-        <button type="button" className="task-moment" onClick={showMoment}>
+        <button type="button" className="task-moment" onClick={showFailure}>
           Show the run at {formatTimestamp(run.position.time)}
         </button>
       )}
