@@ -23,9 +23,11 @@ interface Cost {
   /** CPU time in microseconds. */
   readonly time: number
   readonly visits: number
-  /** Of the state and the pending events at the end. */
+  /** Of the state and the pending events, as a mean over the run, because tables grow by doubling. */
   readonly bytes: number
 }
+
+const STEPS = 10
 
 function measure({ isRecorded, spec, until, warmUp }: Pair, size: number): Cost {
   const lab = labOf(system, { spec: spec(size) })
@@ -39,17 +41,19 @@ function measure({ isRecorded, spec, until, warmUp }: Pair, size: number): Cost 
     counters.reduce((sum, [, { read }]) => sum + read(simulation.world, simulation.params, simulation.now), 0)
   simulation.advance({ time: warmUp, event: Infinity })
   const earlier = countVisits()
-  const before = process.cpuUsage()
-  const result = simulation.advance({ time: until, event: Infinity })
-  const { system: kernel, user } = process.cpuUsage(before)
-  if (result !== 'arrived' || lab.probes['overLimit']!.read(simulation.world, simulation.params, until) > 0)
-    throw new Error(`The system of size ${size} exceeded a limit of the simulation.`)
-  const { queue, world } = simulation.snapshot()
-  return {
-    time: kernel + user,
-    visits: countVisits() - earlier,
-    bytes: estimateBytes(world) + estimateBytes(queue.events),
+  let time = 0
+  let bytes = 0
+  for (let step = 1; step <= STEPS; step += 1) {
+    const before = process.cpuUsage()
+    const result = simulation.advance({ time: warmUp + ((until - warmUp) * step) / STEPS, event: Infinity })
+    const { system: kernel, user } = process.cpuUsage(before)
+    if (result !== 'arrived' || lab.probes['failed']!.read(simulation.world, simulation.params, simulation.now) > 0)
+      throw new Error(`The system of size ${size} did not keep all of its requests.`)
+    const { queue, world } = simulation.snapshot()
+    time += kernel + user
+    bytes += (estimateBytes(world) + estimateBytes(queue.events)) / STEPS
   }
+  return { time, visits: countVisits() - earlier, bytes }
 }
 
 /** Both sizes make 10,000 visits per second. */
@@ -64,6 +68,9 @@ const services = (title: string, call: string): Pair => ({
 const backlog = (size: number): string =>
   `traffic: { to: s0, rate: ${200 * size} }\nservices:\n  s0: { workers: ${size}, serviceTime: 10ms }`
 
+const messages = (size: number): string =>
+  `queues: { jobs: { consumer: s0, rate: ${2000 * size} } }\nservices:\n  s0: { workers: ${10 * size}, serviceTime: 10ms }`
+
 const pairs: readonly Pair[] = [
   services('services, no policies', '{}'),
   services('services, timeout, retry and breaker', policies),
@@ -72,10 +79,11 @@ const pairs: readonly Pair[] = [
     title: 'services, at 250 requests/s',
     spec: (size) => treeSpec(250, policies, 10 * size),
     warmUp: 2000,
-    until: 22_000,
+    until: 12_000,
   },
   { title: 'traffic', spec: (size) => treeSpec(400 * size, policies), warmUp: 2000, until: 14_000, isRecorded: true },
   { title: 'backlog of requests', spec: backlog, warmUp: 0, until: 20_000, isRecorded: true },
+  { title: 'backlog of messages', spec: messages, warmUp: 0, until: 10_000, isRecorded: true },
 ]
 
 /** Reports how time and memory grow with ten times the services, traffic or backlog. */
@@ -89,7 +97,7 @@ export function reportSystemScale(rounds: number): void {
     return [pair.title, ...figures.map((figure) => figure.toFixed(2)), plain(all[0]![1].bytes / 1000)]
   })
   printTable(
-    `Ten times the size: 10 to 100 services, 400 to 4,000 requests/s, 2,000 to 20,000 queued; median of ${rounds}`,
+    `Growth from 10 services, 400 requests/s, 2,000 queued requests or 10,000 messages; CPU time, median of ${rounds}`,
     [['ten times the', 'µs per visit', 'at ten times', 'ratio', '× time', '× memory', 'kB at ten times'], ...rows],
   )
 }
