@@ -31,7 +31,7 @@ const layers = {
     'labs/catalog.ts',
     'labs/task-catalog.ts',
     'labs/system/importers',
-    'labs/system/mechanisms/termination/settings.ts',
+    'labs/system/mechanisms/[^/]+/(format|settings).ts',
     'labs/system/spec',
     'labs/system/view',
     'worker/client.ts',

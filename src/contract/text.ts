@@ -142,7 +142,12 @@ export function markerLabel(lab: AnyLab, act: PlannedAct, values: ParamValues): 
   const words = flag.includes('{')
     ? fillTemplate(flag, formatParams(mentionedIn(flag, lab.params), { ...values, ...act.set }))
     : flag
-  return [words, ...parts].join(', ')
+  // An advanced argument is named only where it was changed.
+  const changed = args.flatMap(([name, arg]) => {
+    const value = act.with?.[name] ?? arg.default
+    return arg.advanced && value !== arg.default ? `${arg.label.toLowerCase()}: ${bare(arg, value)}` : []
+  })
+  return [words, ...changed, ...parts].join(', ')
 }
 
 /** Describes an act, including arguments that its marker omits: "crash (node: B)". */
@@ -152,7 +157,7 @@ export function describeAct(lab: AnyLab, act: PlannedAct, values: ParamValues): 
     const label = arg.label.toLowerCase()
     const value = act.with?.[name] ?? arg.default
     if (arg.as === 'switch') return value === 1 ? [label] : []
-    if (arg.advanced && value === arg.default) return []
+    if (arg.advanced) return []
     return flag.includes(`{${name}}`) ? [] : [`${label}: ${arg.nameOf?.(value) ?? bare(arg, value)}`]
   })
   return markerLabel(lab, act, values) + (details.length > 0 ? ` (${details.join(', ')})` : '')

@@ -133,3 +133,22 @@ test.each([
   expect(run.between('api.replicas', at - 1, at).map((count) => count > 2)).toEqual([false, true])
   expect(Math.abs(run.at('api.utilisation', at) - value)).toBeLessThan(0.02)
 })
+
+test('a consumer takes no message while it starts or after SIGTERM, although it counts as ready', () => {
+  const spec = `
+services: { api: { workers: 1, serviceTime: 10ms, startupTime: 5s, startupProbe: false, endpointDelay: 2s } }
+queues: { jobs: { consumer: api, rate: 20 } }
+faults: [${deploy}]`
+  const run = observe(spec, 60)
+  expect([run.increase('jobs.processed', 11, 15), run.at('jobs.redelivered', 60)]).toEqual([0, 0])
+  expect(run.at('jobs.backlog', 20)).toBeLessThan(3)
+})
+
+test('a consumer that has failed its liveness probe finishes its message and takes no other', () => {
+  const probe = 'terminationGracePeriod: 1min, livenessProbe: { period: 2s, failureThreshold: 1 }'
+  const spec = `
+services: { api: { workers: 1, serviceTime: 8s, distribution: constant, ${probe} } }
+queues: { jobs: { consumer: api } }
+faults: [{ at: 0s, queue: jobs, burst: 10 }]`
+  expect(observe(spec, 10).times('api-pods.stops').map(Math.floor)).toEqual([8])
+})

@@ -64,6 +64,21 @@ test('the caption and Why name the memory limit and the fault behind it', () => 
   expect(why(hanging(), 4000, 'api-request.abortedInProcessing').join('\n')).toMatch(/OOMKilled[\s\S]*Injected fault/)
 })
 
+test('a consumer holds memory only for the messages that it is processing', () => {
+  const consumer = (workers: number): string => `
+services: { api: { workers: ${workers}, serviceTime: 1s, distribution: constant, ${MEMORY} } }
+queues: { jobs: { consumer: api } }
+faults: [{ at: 1s, queue: jobs, burst: 100 }]`
+  const read = (workers: number): number[] => {
+    const run = start(consumer(workers)).until(9000)
+    return ['api.oomKills', 'jobs.processed'].map((probe) => run.read(probe))
+  }
+  expect([read(20), read(21)]).toEqual([
+    [0, 100],
+    [2, 0],
+  ])
+})
+
 test('the Deployment has the limit', () => {
   expect(exporterOf(compile(hanging('cores: 1')))('api.deployment').text).toContain(
     'limits: { cpu: 1000m, memory: 300Mi }',

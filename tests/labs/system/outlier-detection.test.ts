@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { describeAct } from '../../../src/contract/text.ts'
 import { importMechanisms } from '../../../src/labs/system/importers/index.ts'
 import { system } from '../../../src/labs/system/lab.ts'
 import { parseSystem } from '../../../src/labs/system/spec/parse.ts'
@@ -34,6 +35,14 @@ describe('a fault of some replicas', () => {
     expect(widened.during(7000, 12_000, 'failed')).toEqual([100])
   })
 
+  test('is named on the timeline', () => {
+    const lab = compile(yaml('', `${failing(2)}, { at: 5s, service: api, errors: 100% }`))
+    expect(lab.plannedActs!.map((act) => describeAct(lab, act, {}))).toEqual([
+      'api 100% errors, affected replicas: 2',
+      'api 100% errors',
+    ])
+  })
+
   test('must be a slowdown or errors', () => {
     const { diagnostics } = system.derive!(yaml('', '{ at: 1s, service: api, crash: 1, replicas: 2 }'))
     expect(diagnostics).toMatchObject([{ line: 6, message: expect.stringContaining('applies only to') }])
@@ -55,7 +64,7 @@ describe('outlier detection', () => {
       5,
       1,
     ])
-    expect(caption(spec, 20_000)).toContain('fails 100% of its requests in 1 of 4 replicas')
+    expect(caption(spec, 20_000)).toMatch(/requests in 1 of 4 replicas\. .* ejected 1 of 4 replicas, in 5 of 5 callers/)
   })
 
   test.each([

@@ -236,7 +236,11 @@ export function findProblem(run: Observed, first?: number): Finding | undefined 
       if (found) return found
     }
     const links = edges.filter(({ to }) => to === service).map((edge) => describeLink(run, edge))
-    const text = describeService(run, service) ?? links.find((link) => link !== undefined)
+    const link = links.find((each) => each !== undefined)
+    const own = describeService(run, service)
+    // What callers do about a fault of some replicas explains why its effect is smaller or larger than their share.
+    const { failingPods, slowedPods } = run.world.services[service]!
+    const text = own && link && (failingPods ?? slowedPods) ? `${own} ${link}` : (own ?? link)
     return text === undefined ? undefined : { text, service }
   }
   return [...(first === undefined ? [] : [first]), ...services.keys()].reduce<Finding | undefined>(

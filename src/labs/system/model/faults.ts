@@ -43,7 +43,10 @@ export const faultHandlers: Handlers<SystemWorld, FaultEvent, SystemContext> = {
       state.injectedErrorRate = 0
       state.errorsBy = 0
     }
-    if (operation === undefined) recoverWorkload(controlOf(world, ctx.plan.services[service]!, ctx), fault)
+    if (operation !== undefined) return
+    if (state.slowedBy === 0) world.services[service]!.slowedPods = undefined
+    if (state.errorsBy === 0) world.services[service]!.failingPods = undefined
+    recoverWorkload(controlOf(world, ctx.plan.services[service]!, ctx), fault)
   },
   cut(world, { edge }, ctx) {
     world.edges[edge]!.cutBy = ctx.number

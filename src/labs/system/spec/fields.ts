@@ -1,8 +1,9 @@
 import { callFormats, sectionsOf, serviceFormats, trafficFormats } from '../mechanisms/formats.ts'
 import { terminationFields } from '../mechanisms/termination/format.ts'
-import { decimal, duration, flag, integer, oneOf, rate, ratio, type Section } from './field.ts'
+import { decimal, duration, flag, integer, oneOf, rate, ratio, type Section, type SectionOf } from './field.ts'
 import { MAX_REPEAT, MAX_REPLICAS, UNLIMITED } from './limits.ts'
 import { serverFields } from './pool-fields.ts'
+import type { CallSpec, ServiceSpec } from './types.ts'
 
 // The format's field table. It drives the parser, the generated parameters, completion and the reference in the manual.
 
@@ -106,7 +107,7 @@ export const callSection: Section = {
     ),
   },
   sections: sectionsOf(callFormats),
-}
+} satisfies SectionOf<Omit<CallSpec, 'to' | 'operation' | 'name' | 'weight'>>
 
 export const serviceSection: Section = {
   label: 'Service',
@@ -206,7 +207,7 @@ export const serviceSection: Section = {
     ...serverFields,
   },
   sections: sectionsOf(serviceFormats),
-}
+} satisfies SectionOf<Omit<ServiceSpec, 'name' | 'label'>>
 
 export const faultSection: Section = {
   label: 'Fault',

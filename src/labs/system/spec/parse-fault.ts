@@ -37,7 +37,7 @@ export function readFault(reader: SpecReader, item: Entry, system: Declared): Fa
     reader.report(lasts, `${quote(kind)} happens once and has no duration. Remove “for”.`)
   const partial = entries.get('replicas')
   if (partial && kind !== 'slow' && kind !== 'errors')
-    reader.report(partial, '“replicas” applies only to “slow” and “errors”. To crash two replicas, write “crash: 2”.')
+    reader.report(partial, '“replicas” applies only to “slow” and “errors”. To crash two, write “crash: 2”.')
   else if (partial && entries.has('operation'))
     reader.report(partial, 'A fault is limited to an “operation” or to some “replicas”. Remove one of the two.')
   const fault = {

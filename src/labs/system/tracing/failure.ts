@@ -15,13 +15,6 @@ const namesOf = ({ operations }: Topology, { edge }: SpanRecord) => ({
   callee: operations[edge.operation]!.title,
 })
 
-function describeOpenBreaker({ breakers, parent }: SpanRecord): string {
-  if (!breakers || breakers.total <= 1) return 'the circuit breaker was open'
-  const { halfOpen, open, total } = breakers
-  const states = `${open} of ${total} open${halfOpen > 0 ? `, ${halfOpen} half-open` : ''}`
-  return `the circuit breaker of replica ${parent!.replica} rejected it (${states})`
-}
-
 /** Explains how a request or an attempt ended for its caller, or why it has not ended. */
 export function explainResult(topology: Topology, span: SpanRecord, now: Millis): Explanation {
   if (span.message) return explainMessage(topology, span, now)
@@ -43,7 +36,7 @@ function explainCall(topology: Topology, span: SpanRecord, now: Millis): Explana
   const unsent = (reason: string): Explanation => ({ hops: [hop(`was not sent: ${reason}`)], lead: result?.lead })
   switch (result?.step) {
     case 'open':
-      return unsent(describeOpenBreaker(span))
+      return unsent(span.reason!)
     case 'noReplica':
       return unsent(span.reason ?? `${callee} had no ready replica`)
     case 'poolTimeout':

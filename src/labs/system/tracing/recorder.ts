@@ -1,8 +1,8 @@
 import type { Millis } from '../../../base/units.ts'
 import type { Activity, Span } from '../../../contract/tracing.ts'
 import type { Observer, Position } from '../../../sim/model.ts'
+import { describeRejection } from '../mechanisms/breaker/why.ts'
 import { describeRefusal } from '../mechanisms/termination/why.ts'
-import { countBreakers } from '../mechanisms/breaker/policy.ts'
 import { callerSlot } from '../model/clients.ts'
 import type { SystemEvent } from '../model/events.ts'
 import { injectedErrorsIn, slowdownIn } from '../model/partial-faults.ts'
@@ -238,7 +238,7 @@ export class SpanRecorder implements Observer<SystemEvent> {
     if (step === 'open') {
       const { openedBy } = world.edges[edge.index]!.clients[callerSlot(world, edge, row)]!
       lead = { kind: 'event', event: openedBy, edge: edge.index }
-      span.breakers = countBreakers(world, edge)
+      span.reason = describeRejection(world, edge, callerSlot(world, edge, row))
     }
     if (step === 'noReplica' && world.services[edge.to]!.pool.routed.length > 0) {
       lead = leadTo(world.edges[edge.index]!.clients[callerSlot(world, edge, row)]!.outliers!.ejectedBy)

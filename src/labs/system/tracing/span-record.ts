@@ -1,7 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import type { Activity, Span } from '../../../contract/tracing.ts'
 import type { Position } from '../../../sim/model.ts'
-import type { BreakerCounts } from '../mechanisms/breaker/policy.ts'
 import type { EdgePlan, QueuePlan } from '../model/plan.ts'
 import type { Explanation, Lead } from './overload.ts'
 import type { CallStep, MessageStep, ServiceStep } from './steps.ts'
@@ -49,9 +48,7 @@ export interface SpanRecord {
   result?: Position & { readonly step: CallStep | MessageStep | 'dropped'; readonly lead?: Lead | undefined }
   /** How and when it left the called service. */
   exit?: Position & { readonly step: ServiceStep | 'cancelled'; readonly lead?: Lead | undefined }
-  /** The states of all calling replicas' breakers when one of them rejected the call. */
-  breakers?: BreakerCounts
-  /** Why no replica was selectable although some were ready, or why the selected one refused the connection. */
+  /** A mechanism's account of why the attempt was not sent, or why its replica refused the connection. */
   reason?: string
   /** Its child that failed last. Parallel repeats of a call can end in any order. */
   lastFailed?: SpanRecord

@@ -39,6 +39,7 @@ test.each([
   ['    calls: { db: { operation: |', 'scan'],
   ['    calls:\n      save:\n        to: db\n        operation: |', 'read'],
   ['    pools: { |', 'db'],
+  ['    startupProbe: |', 'false'],
   ['    pools: { db: { |', 'idleTimeout'],
   ['    calls: { x: { cache: { server: |', 'db'],
   ['traffic: { operation: |, to: db }', 'scan'],

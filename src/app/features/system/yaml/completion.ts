@@ -91,6 +91,8 @@ export function listCompletions(text: string, offset: number): readonly Completi
     return names.map((label) => ({ label, apply: label, detail: 'operation' }))
   }
   if (!section) return []
+  const whenFalse = section.sections?.[key ?? '']?.whenFalse
+  if (whenFalse) return [{ label: 'false', apply: 'false', info: whenFalse }]
   const variant = section.variant?.section ?? section
   if (key !== undefined) return valueCompletions(section.fields[key] ?? variant.fields[key])
   const own = keysOf(section)

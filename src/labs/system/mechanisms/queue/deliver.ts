@@ -42,7 +42,8 @@ function findFreeSlot({ messaging, requests, services }: SystemWorld, service: S
   const { replicas } = services[index]!.pool
   for (let step = 0; step < slots; step += 1) {
     const slot = (messaging.position[index]! + step) % slots
-    if (replicas[slot]!.phase !== 'running' || requests.services.busy[firstSlot + slot]! >= workers) continue
+    const { isListening, phase } = replicas[slot]!
+    if (phase !== 'running' || !isListening || requests.services.busy[firstSlot + slot]! >= workers) continue
     messaging.position[index] = slot + 1
     return slot
   }
