@@ -113,15 +113,20 @@ const queueActs = (node: QueueNode): Acts => ({
 })
 
 const trafficActs: Acts = {
-  spike: act('load', 'Spike traffic', 'Multiplies the rate of every traffic source until the spike ends.', {
-    scope: 'traffic',
-    icon: 'users',
-    key: '',
-    flag: '{factor}× traffic',
-    args: faultArgument('spike', 3),
-    endedBy: 'endSpike',
-    event: ({ factor }) => ({ type: 'spike', factor: factor! }),
-  }),
+  spike: act(
+    'load',
+    'Spike traffic',
+    'Multiplies the rate or the clients of every traffic source until the spike ends.',
+    {
+      scope: 'traffic',
+      icon: 'users',
+      key: '',
+      flag: '{factor}× traffic',
+      args: faultArgument('spike', 3),
+      endedBy: 'endSpike',
+      event: ({ factor }) => ({ type: 'spike', factor: factor! }),
+    },
+  ),
   endSpike: act('load', 'End spike', 'Returns every traffic source to its own rate.', {
     scope: 'traffic',
     icon: 'rotate-ccw',

@@ -7,6 +7,7 @@ import { createDiagrams } from './diagrams/index.ts'
 import { createExporters } from './exporters/index.ts'
 import { describeFaultResponse } from './fault-response.ts'
 import { createCaption, describeEvent } from './lesson/captions.ts'
+import { loadSetting } from './mechanisms/closed-loop/settings.ts'
 import type { SystemEvent } from './model/events.ts'
 import { createModel } from './model/index.ts'
 import { invariants, messageInvariant } from './model/invariants.ts'
@@ -28,7 +29,7 @@ export function compileSystem(spec: SystemSpec): CompiledLab {
   const source = spec.traffic[0]
   const queue = spec.queues?.[0]
   const entry = source?.to ?? queue!.consumer
-  const load = source ? 'traffic.rate' : `${queue!.name}.rate`
+  const load = source ? `traffic.${loadSetting(source)}` : `${queue!.name}.rate`
   const titled = createScopeTitler(system.topology)
   return {
     params: titled.record(createParams(system)),

@@ -39,7 +39,7 @@ const amountRange = ({ percent }: Amount): Range => ({
 })
 
 function groupOf({ key, scope }: SpecSetting): Group {
-  if (scope === 'traffic' && /\.(rate|arrivals)$/.test(key)) return 'load'
+  if (scope === 'traffic' && /\.(rate|arrivals|clients|think\w+)$/.test(key)) return 'load'
   if (key === `${scope}.rate` || key === `${scope}.arrivals`) return 'load'
   return key === `${scope}.errorRate` ? 'faults' : 'mechanism'
 }

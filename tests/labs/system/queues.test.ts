@@ -149,6 +149,15 @@ describe('delivery', () => {
     expect(read(run.until(12_500), 'processed', 'redelivered')).toEqual([6, 4])
   })
 
+  test('a backlog that all workers take at once exhausts the memory, unless they are fewer', () => {
+    const run = (workers: number): Run =>
+      start(consume({ workers, ...fixed('1s'), memory: { limit: '10Mi', perRequest: '1Mi' } }, {}, burst(50))).until(
+        20_000,
+      )
+    expect([run(50).read('worker.restarts') > 0, run(50).read('jobs.processed')]).toEqual([true, 0])
+    expect([run(5).read('worker.restarts'), run(5).read('jobs.processed')]).toEqual([0, 50])
+  })
+
   test('neither a rate limit nor failed readiness stops a consumer', () => {
     const readinessProbe = { period: '1s', failureThreshold: 1, timeout: '1ms' }
     const worker = { workers: 1, ...fixed('5s'), rateLimit: { rate: 0.01 }, readinessProbe }

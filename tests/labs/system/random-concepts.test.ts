@@ -33,7 +33,10 @@ test('once traffic and faults stop, a system with every concept completes its re
       const loads = Object.keys(lab.params).filter((key) => /^(traffic.*|q\d)\.(rate|clients)$/.test(key))
       const checks = Object.keys(lab.params).filter((key) => key.endsWith('.checkDependencies'))
       const repairs = Object.keys(lab.acts).filter((key) => /\.(recover|restore)$/.test(key))
+      // A consumer whose workers need more than its memory limit is killed for as long as it has a backlog.
+      const limits = Object.keys(lab.params).filter((key) => key.endsWith('.memory.limit'))
       const acts = [
+        ...limits.map((key) => ({ at: 8001, set: { [key]: 1000 * lab.params[key].default } })),
         ...random.map((change) => toAct(lab, change)),
         ...repairs.map((key) => ({ at: 8001, do: key })),
         { at: 8001, set: Object.fromEntries([...loads.map((key) => [key, 0]), ...checks.map((key) => [key, false])]) },

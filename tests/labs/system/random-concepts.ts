@@ -216,6 +216,21 @@ const queues: Concept = perService(
   draft['queues'] = declared
 })
 
+const closedLoop: Concept = fc
+  .option(
+    fc.record({
+      clients: int(1, 10),
+      thinkTime: time(300, 20),
+      thinkDistribution: fc.constantFrom('exponential', 'constant'),
+      thinkJitter: time(50),
+    }),
+    { freq: 2 },
+  )
+  .map((clients) => ({ traffic }) => {
+    if (clients)
+      traffic[0] = { ...Object.fromEntries(Object.entries(traffic[0]!).filter(([key]) => key !== 'rate')), ...clients }
+  })
+
 /** Applied in this order. */
 const concepts: readonly Concept[] = [
   // One line per concept.
@@ -227,6 +242,7 @@ const concepts: readonly Concept[] = [
   partialFaults,
   memory,
   queues,
+  closedLoop,
 ]
 
 export const conceptSystems: fc.Arbitrary<Draft> = fc.tuple(drafts, fc.tuple(...concepts)).map(([base, additions]) => {

@@ -1,7 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Millis } from '../../../src/base/units.ts'
 import { LOOPBACK } from '../loopback.ts'
 import { freePort, type Sandbox } from '../sandbox.ts'
 
@@ -9,13 +8,11 @@ import { freePort, type Sandbox } from '../sandbox.ts'
 const SERVER = '/usr/lib/rabbitmq/bin/rabbitmq-server'
 const RELEASES = '/usr/lib/rabbitmq/lib'
 const NODE = 'setpoint@localhost'
-/** How often a channel looks for expired deliveries. The default is one minute. */
-const TICK: Millis = 25
 
 export const rabbitVersion = (): string | undefined =>
   existsSync(SERVER) ? /\d+\.\d+\.\d+/.exec(readdirSync(RELEASES).join())?.[0] : undefined
 
-async function startBroker(sandbox: Sandbox, consumerTimeout: Millis): Promise<string> {
+async function startBroker(sandbox: Sandbox): Promise<string> {
   const { directory } = sandbox
   const port = await freePort()
   const mapperPort = await freePort()
@@ -25,7 +22,6 @@ async function startBroker(sandbox: Sandbox, consumerTimeout: Millis): Promise<s
   await sandbox.serve('epmd', ['-d', '-address', LOOPBACK, '-port', String(mapperPort)], /epmd running/)
   const config = [
     `listeners.tcp.1 = ${LOOPBACK}:${port}`,
-    `consumer_timeout = ${consumerTimeout}`,
     'default_user = setpoint',
     `default_pass = ${password}`,
   ]
@@ -46,10 +42,7 @@ async function startBroker(sandbox: Sandbox, consumerTimeout: Millis): Promise<s
     RABBITMQ_CONF_ENV_FILE: join(directory, 'absent.conf'),
     RABBITMQ_CONFIG_FILE: sandbox.write('rabbitmq.conf', `${config.join('\n')}\n`),
     RABBITMQ_CONFIG_FILES: join(directory, 'absent.d'),
-    RABBITMQ_ADVANCED_CONFIG_FILE: sandbox.write(
-      'advanced.config',
-      `[{rabbit, [{channel_tick_interval, ${TICK}}]}].\n`,
-    ),
+    RABBITMQ_ADVANCED_CONFIG_FILE: join(directory, 'absent.config'),
     RABBITMQ_ENABLED_PLUGINS_FILE: sandbox.write('plugins', '[].\n'),
     RABBITMQ_MNESIA_BASE: join(directory, 'data'),
     RABBITMQ_LOG_BASE: directory,
@@ -59,13 +52,15 @@ async function startBroker(sandbox: Sandbox, consumerTimeout: Millis): Promise<s
   return `amqp://setpoint:${password}@${LOOPBACK}:${port}?noDelay=true`
 }
 
-const brokers = new Map<Millis, Promise<string>>()
+let broker: Promise<string> | undefined
 
-/** Returns the URL of a broker. Starting one takes seconds of CPU time, so runs with the same timeout share it. */
-export function sharedBroker(sandbox: Sandbox, consumerTimeout: Millis): Promise<string> {
-  if (!brokers.has(consumerTimeout)) {
-    brokers.set(consumerTimeout, startBroker(sandbox, consumerTimeout))
-    sandbox.defer(() => brokers.delete(consumerTimeout))
+/** Returns the URL of a broker. Starting one takes seconds of CPU time, so the runs of a batch share it. */
+export function sharedBroker(sandbox: Sandbox): Promise<string> {
+  if (!broker) {
+    broker = startBroker(sandbox)
+    sandbox.defer(() => {
+      broker = undefined
+    })
   }
-  return brokers.get(consumerTimeout)!
+  return broker
 }

@@ -1,6 +1,7 @@
+import type { Millis } from '../../../src/base/units.ts'
 import { randomUUID } from 'node:crypto'
 import { setTimeout as delay } from 'node:timers/promises'
-import type { Channel, ChannelModel, ConsumeMessage } from 'amqplib'
+import type { Channel, ConsumeMessage } from 'amqplib'
 import { parseSystem } from '../../../src/labs/system/spec/parse.ts'
 import type { QueueSpec } from '../../../src/labs/system/spec/types.ts'
 import { type Case, countOf, type Program, replaceRequired } from '../case.ts'
@@ -44,23 +45,25 @@ const argumentsOf = ({ capacity, maxDeliveries }: QueueSpec, deadLetters: string
 })
 
 /**
- * Starts a worker that holds one message at a time. After a failure it leaves the message unacknowledged and continues on
- * a new channel. The broker's `consumer_timeout` then closes the old channel, which returns the message.
+ * Starts a worker that takes one message at a time. RabbitMQ has no visibility timeout, so after a failure the worker
+ * subscribes anew for its next message, and holds the failed one until that time has passed.
  */
-async function startWorker(
-  connection: ChannelModel,
+async function subscribe(
+  channel: Channel,
   queue: string,
+  visibilityTimeout: Millis,
   handle: (message: ConsumeMessage) => Promise<boolean>,
 ): Promise<void> {
-  const channel: Channel = await connection.createChannel()
-  channel.on('error', (error: Error & { code?: number }) => {
-    const PRECONDITION_FAILED = 406
-    if (error.code !== PRECONDITION_FAILED) throw error
-  })
-  await channel.prefetch(1)
   async function consume(message: ConsumeMessage): Promise<void> {
-    if (await handle(message)) channel.ack(message)
-    else await startWorker(connection, queue, handle)
+    const timeout = delay(visibilityTimeout)
+    if (await handle(message)) {
+      channel.ack(message)
+      return
+    }
+    await subscribe(channel, queue, visibilityTimeout, handle)
+    await channel.cancel(message.fields.consumerTag)
+    await timeout
+    channel.nack(message)
   }
   await channel.consume(queue, (message) => {
     if (message) void consume(message)
@@ -72,7 +75,7 @@ const start: Case['start'] = async (run, sandbox) => {
   const spec = parseSystem(run.text).spec!
   const declared = spec.queues![0]!
   const { name, replicas, serviceTime, workers } = spec.services.find((service) => service.name === declared.consumer)!
-  const connection = await connect(await sharedBroker(sandbox, declared.visibilityTimeout))
+  const connection = await connect(await sharedBroker(sandbox))
   let hasEnded = false
   connection.on('error', (error: Error) => {
     if (!hasEnded) throw error
@@ -96,7 +99,11 @@ const start: Case['start'] = async (run, sandbox) => {
     latencies.push(performance.now() - Number(content.toString()))
     return true
   }
-  for (let worker = 0; worker < replicas * workers; worker += 1) await startWorker(connection, queue, handle)
+  for (let worker = 0; worker < replicas * workers; worker += 1) {
+ const channel = await connection.createChannel()
+ await channel.prefetch(1)
+ await subscribe(channel, queue, declared.visibilityTimeout, handle)
+}
 
   const publish = (): Promise<boolean> =>
     new Promise((resolve) => {

@@ -1,3 +1,5 @@
+import { sourceRate } from '../mechanisms/closed-loop/settings.ts'
+import { expectedLatencies } from '../model/expected.ts'
 import type { Plan } from '../model/plan.ts'
 import { CLIENTS, type Edge, edgeSpec } from '../model/topology.ts'
 import { callsPerRequest } from '../spec/operations.ts'
@@ -34,7 +36,8 @@ function createRates(plan: Plan, attemptsOf: (edge: Edge) => number): (edge: Edg
   }
   function rateOf(edge: Edge): number {
     const { from, fromOperation, index, position } = edge
-    if (from === CLIENTS) return plan.spec.traffic[index]!.rate * attemptsOf(edge)
+    if (from === CLIENTS)
+      return sourceRate(plan.spec.traffic[index]!, expectedLatencies(plan)[index]!.usual) * attemptsOf(edge)
     const { calls } = plan.operations[fromOperation]!
     const reads = admittedBy(fromOperation) * callsPerRequest(calls[position]!, calls)
     const { cache } = plan.edges[index]!

@@ -2,6 +2,7 @@ import { formatCount, formatDuration, formatNumber, formatPercent, pluralize } f
 import type { Caption, RunState } from '../../../contract/lab.ts'
 import type { Params } from '../../../contract/param.ts'
 import { describeControlStep } from '../controllers/describe.ts'
+import { describeWaitingClients } from '../mechanisms/closed-loop/index.ts'
 import { describeQueue, describeQueueEvent, findTroubledQueue, summarizeQueues } from '../mechanisms/queue/describe.ts'
 import { storedIn, sumQueues } from '../mechanisms/queue/state.ts'
 import type { SystemEvent, WaitEvent } from '../model/events.ts'
@@ -37,17 +38,18 @@ function summarize({ now, plan, world }: Observed, overdue: number): string {
 export function createCaption({ planOf }: System): (run: RunState<Params, SystemWorld>) => Caption {
   return ({ last, now, params, world }) => {
     const run: Observed = { last, now, plan: planOf(params), world }
-    const { clients, overLimit, status } = world
+    const { clients, health, overLimit, status } = world
     const overdue = findOverdue(world, run.plan, now).size
     const mechanism = clients.recent.failed > 0 ? findMechanism(run) : undefined
     const queue = findTroubledQueue(world, run.plan, now)
     const problem = mechanism?.isRoot ? undefined : findProblem(run, mechanism?.service ?? queue?.consumer)
     const culprit = problem ?? mechanism
     const load = culprit && status !== 'healthy' ? describeLoad(run, culprit.service) : undefined
+    const waiting = health.requestStatus !== 'healthy' && describeWaitingClients(run)
     const limit = mechanism && overLimit > 0 ? OVER_LIMIT : undefined
     const backlog = queue && describeQueue(world, run.plan, queue, now)
     const summary = run.plan.spec.traffic.length > 0 ? summarize(run, overdue) : !queue && summarizeQueues(world)
-    const sentences = new Set([summary, mechanism?.text, backlog, problem?.text, load, limit])
+    const sentences = new Set([summary, mechanism?.text, backlog, problem?.text, load, waiting, limit])
     const { failed, succeeded } = now < MEASURE_INTERVAL ? clients.total : clients.recent
     const hasTrouble = status === 'degraded' || problem !== undefined || queue !== undefined || overdue > 0
     const calm = succeeded + failed + sumQueues(world.messaging, storedIn) === 0 ? 'idle' : 'fine'
@@ -76,8 +78,9 @@ export function describeEvent({ edges, operations, queues }: Topology, event: Sy
   const request = 'request' in event && event.request > 0 ? `request ${event.request}` : 'a health probe'
   if (isWaitEvent(event)) return `${edge}: ${waitTexts[event.type]} ${request}`
   switch (event.type) {
+    case 'wake':
     case 'arrive':
-      return `${edge}: A client sent a request`
+      return `${edge}: A client ${event.type === 'wake' ? 'finished thinking' : 'sent a request'}`
     case 'reach':
       return `${edge}: The service received ${request}`
     case 'worked':

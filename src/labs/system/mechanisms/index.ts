@@ -3,6 +3,7 @@ import type { SystemSpec } from '../spec/types.ts'
 import { autoscaler } from './autoscaler/index.ts'
 import { breaker } from './breaker/index.ts'
 import { cache } from './cache/index.ts'
+import { closedLoop } from './closed-loop/index.ts'
 import { healthProbes } from './health-probes/index.ts'
 import type { EdgeMechanism, ServiceMechanism } from './mechanism.ts'
 import { memory } from './memory/index.ts'
@@ -37,6 +38,7 @@ export const serviceMechanisms: readonly ServiceMechanism[] = [
 export const edgeMechanisms: readonly EdgeMechanism[] = [
   // Calls and traffic sources.
   retry,
+  closedLoop,
   outlierDetection,
   callConnection,
   // Calls only.

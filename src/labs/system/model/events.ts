@@ -73,4 +73,6 @@ export type SystemEvent =
   /** A thread in a replica's run queue may have had all of its CPU time. */
   | { readonly type: 'cpu'; readonly service: number; readonly slot: number }
   | { readonly type: 'control'; readonly service: number; readonly step: ControlStep }
+  /** A closed-loop client has finished thinking. */
+  | { readonly type: 'wake'; readonly edge: number }
   | { readonly type: 'measure' }

@@ -26,7 +26,7 @@ import type { Plan } from './plan.ts'
 import { handlersOf } from './row-handlers.ts'
 import { admitRequest, enqueueRequest, finishProcessing, leaveService, startProcessing } from './service.ts'
 import type { System } from './system.ts'
-import { handleArrival, startTraffic } from './traffic.ts'
+import { handleArrival, handleWake, startTraffic } from './traffic.ts'
 import { createWorld, type SystemWorld } from './world.ts'
 
 function createEvent(world: SystemWorld, type: CallEvent['type'], row: number, ctx: SystemContext): AttemptEvent {
@@ -74,6 +74,7 @@ const dispatch = createDispatcher<SystemWorld, SystemEvent, SystemContext>({
   leaderLost: endFollowing,
   poolTimer: (world, { pool, slot }, ctx) => runPoolTimer(world, ctx.plan.pools[pool]!, slot, ctx),
   ...queueHandlers,
+  wake: (world, { edge }, ctx) => handleWake(world, edge, ctx),
   cpu: (world, { service, slot }, ctx) => finishCpuWork(world, ctx.plan.services[service]!, slot, ctx),
   breakerTimer: (world, { edge, slot }, ctx) => runBreakerTimer(world.edges[edge]!, slot, ctx.plan.edges[edge]!, ctx),
   outlierSweep: sweepOutliers,
@@ -118,9 +119,10 @@ function reconfigure(world: SystemWorld, before: Plan, ctx: SystemContext): void
   }
   for (const slot of plan.bySlot.keys()) kit.serve(world, slot, ctx)
   reconfigureQueues(world, before, ctx)
-  for (const [source, { arrivals, rate }] of plan.spec.traffic.entries()) {
+  for (const [source, spec] of plan.spec.traffic.entries()) {
     const old = before.spec.traffic[source]!
-    if (rate !== old.rate || arrivals !== old.arrivals) startTraffic(world, source, ctx)
+    if ('clients' in spec || 'clients' in old || spec.rate !== old.rate || spec.arrivals !== old.arrivals)
+      startTraffic(world, source, ctx)
   }
 }
 

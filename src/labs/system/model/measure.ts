@@ -1,5 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { countReplicas, isServing } from '../controllers/pool.ts'
+import { areClientsAccountedFor } from '../mechanisms/closed-loop/policy.ts'
 import { areConnectionsAccountedFor } from '../mechanisms/pool/audit.ts'
 import { measureQueue } from '../mechanisms/queue/health.ts'
 import { requestPoll } from '../mechanisms/queue/publish.ts'
@@ -68,6 +69,7 @@ function areOperationsAccountedFor(world: SystemWorld, { index, operations }: Se
 export function measure(world: SystemWorld, ctx: SystemContext): void {
   ctx.at(ctx.now + MEASURE_INTERVAL, { type: 'measure' })
   rollCounts(world.clients)
+  if (!areClientsAccountedFor(world, ctx.plan.spec)) world.violations.accounting += 1
   for (const edge of world.edges) {
     rollCounts(edge)
     const { failed, requests, succeeded } = edge.total

@@ -1,5 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { DEGRADED_FROM, FAILING_FROM, type Status, statusEdges } from '../diagrams/status-machine.ts'
+import { sourceRate } from '../mechanisms/closed-loop/settings.ts'
 import { storedIn, sumQueues } from '../mechanisms/queue/state.ts'
 import type { SystemContext } from './context.ts'
 import { findOverdue, MIN_OVERDUE_AGE } from './overdue.ts'
@@ -19,12 +20,15 @@ const RECOVERY_RATIO = 0.7
 
 /** The mean of an expected latency over the traffic sources, weighted by their rates. NaN without traffic. */
 export function clientLatency({ health }: SystemWorld, { spec }: Plan, kind: 'usual' | 'slow'): Millis {
-  return (
-    spec.traffic.reduce((sum, { rate }, source) => sum + rate * health.expected[source]![kind], 0) / totalRate(spec)
+  const weighted = spec.traffic.reduce(
+    (sum, source, index) => sum + sourceRate(source, health.expected[index]!.usual) * health.expected[index]![kind],
+    0,
   )
+  return weighted / totalRate(health, spec)
 }
 
-const totalRate = ({ traffic }: Plan['spec']): number => traffic.reduce((sum, { rate }) => sum + rate, 0)
+const totalRate = ({ expected }: SystemWorld['health'], { traffic }: Plan['spec']): number =>
+  traffic.reduce((sum, source, index) => sum + sourceRate(source, expected[index]!.usual), 0)
 
 /** Whether the latency or the backlog has been far above the usual for longer than a burst explains. */
 export const isSlow = ({ health }: SystemWorld): boolean => health.slowSeconds >= MIN_SLOW_SECONDS
@@ -39,7 +43,7 @@ function measureSlowness(world: SystemWorld, plan: Plan): void {
     Math.max(MIN_SLOW_LATENCY, clientLatency(world, plan, 'slow')) * (isSlow(world) ? RECOVERY_RATIO : 1)
   const backlogLimit = Math.max(
     MIN_SAMPLE,
-    (threshold * totalRate(plan.spec) * Math.max(1, highestSpike(world, plan))) / 1000,
+    (threshold * totalRate(health, plan.spec) * Math.max(1, highestSpike(world, plan))) / 1000,
   )
   const isAbove = health.latency > threshold || requests.served.waiting > backlogLimit
   health.slowSeconds = isAbove ? health.slowSeconds + 1 : 0

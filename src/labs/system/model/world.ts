@@ -105,6 +105,9 @@ export interface EdgeState extends Measured {
   flushedBy: number
   /** Number of the event that cut the link, or 0 while it is connected. */
   cutBy: number
+  /** The closed-loop clients of a traffic source, and those of them that have no request in flight. */
+  population: number
+  thinking: number
   /** Incremented when a traffic source's rate changes, to invalidate its pending arrival. */
   generation: number
   /** Factor on the rate of this traffic source alone. */
@@ -207,6 +210,8 @@ const createEdge = ({ cache, lookups }: EdgePlan): EdgeState => ({
   flights: {},
   flushedBy: 0,
   cutBy: 0,
+  population: 0,
+  thinking: 0,
   generation: 0,
   spike: 1,
   inFlight: 0,

@@ -1,3 +1,4 @@
+import { closedLoopFields } from '../mechanisms/closed-loop/format.ts'
 import { callFormats, sectionsOf, serviceFormats, trafficFormats } from '../mechanisms/formats.ts'
 import { terminationFields } from '../mechanisms/termination/format.ts'
 import { decimal, duration, flag, integer, oneOf, rate, ratio, type Section, type SectionOf } from './field.ts'
@@ -55,12 +56,23 @@ const clientFields = {
 const OPERATION_HELP =
   'One of that service’s `operations`. Without this key, the service runs its own `serviceTime` and `calls`.'
 
-export const trafficSection: Section = {
+const sourceFields = {
+  ...clientFields,
+  propagateDeadline: flag(
+    'Deadline propagation',
+    'Clients send their timeout as a deadline. The service drops expired requests and can pass the deadline on.',
+    { advanced: true, realKey: 'grpc-timeout' },
+  ),
+}
+
+const openLoopSection: Section = {
   label: 'Traffic',
   help: 'Clients that send requests at a given rate, however slowly the system responds.',
   otherKeys: { to: 'The service that receives the requests.', operation: OPERATION_HELP },
   fields: {
-    rate: rate('Request rate', 'The mean number of new requests per second.', { required: true }),
+    rate: rate('Request rate', 'The mean number of new requests per second. `clients` replaces it.', {
+      required: true,
+    }),
     arrivals: oneOf(
       'Arrivals',
       'How requests are spread over time.',
@@ -70,15 +82,19 @@ export const trafficSection: Section = {
       },
       { advanced: true },
     ),
-    ...clientFields,
-    propagateDeadline: flag(
-      'Deadline propagation',
-      'Clients send their timeout as a deadline. The service drops expired requests and can pass the deadline on.',
-      { advanced: true, realKey: 'grpc-timeout' },
-    ),
+    ...sourceFields,
   },
   sections: sectionsOf(trafficFormats),
 }
+
+const closedLoopSection: Section = {
+  ...openLoopSection,
+  label: 'Closed-loop clients',
+  help: 'A fixed set of clients. Each sends a request, waits for its result, thinks and repeats.',
+  fields: { ...closedLoopFields, ...sourceFields },
+}
+
+export const trafficSection: Section = { ...openLoopSection, variant: { key: 'clients', section: closedLoopSection } }
 
 export const callSection: Section = {
   label: 'Call',

@@ -31,3 +31,5 @@ export const MAX_POOL_SIZE = 1000
 export const MAX_QUEUES = 50
 /** Messages that all queues together can hold. Every checkpoint copies them. */
 export const MAX_MESSAGES = 250_000
+/** Per traffic source, also during a spike. Each client is a pending event. */
+export const MAX_CLIENTS = 100_000

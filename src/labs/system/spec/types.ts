@@ -34,7 +34,16 @@ export interface ClientSpec {
   readonly derived?: readonly string[]
 }
 
-export interface TrafficSpec extends ClientSpec {
+export type TrafficSpec = ClientSpec & (OpenLoopSpec | ClosedLoopSpec)
+
+export interface ClosedLoopSpec {
+  readonly clients: number
+  readonly thinkTime: Millis
+  readonly thinkDistribution: 'exponential' | 'constant'
+  readonly thinkJitter: Millis
+}
+
+interface OpenLoopSpec {
   /** Mean arrivals per second. */
   readonly rate: number
   readonly arrivals: 'poisson' | 'constant'

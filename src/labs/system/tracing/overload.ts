@@ -46,9 +46,9 @@ export interface Explanation {
 /** Returns the lead to an event, where 0 stands for none. */
 export const leadTo = (event: number): Lead | undefined => (event > 0 ? { kind: 'event', event } : undefined)
 
-/** The keys of the traffic sources' rates. */
+/** The keys of the settings that decide the load, or their common beginnings. */
 export const rateKeys = ({ queues, spec }: Plan): readonly string[] => [
-  ...spec.traffic.map((_, index) => `${trafficKey(index)}.rate`),
+  ...spec.traffic.flatMap((_, index) => ['rate', 'clients', 'think'].map((key) => `${trafficKey(index)}.${key}`)),
   ...queues.map(({ name }) => `${name}.rate`),
 ]
 

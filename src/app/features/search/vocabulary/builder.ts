@@ -94,6 +94,12 @@ export const builderTopics: readonly BuilderTopic[] = [
       scale|scaling|autoscaler queue length|depth, keda kills|killed|terminates busy|running worker|job|pod`,
   },
   {
+    title: 'Closed-loop clients',
+    note: 'A fixed set of clients waits for each result and then thinks, or reconnects after a fixed delay.',
+    phrases: `closed loop clients|load|workload|test, virtual users, think time, coordinated omission, concurrent users,
+      k6|locust|jmeter vus|users|threads, fixed number|set clients`,
+  },
+  {
     title: 'Operations, repeated calls and weighted routes',
     note: 'Give a service several kinds of request, and a call a probability, a repeat count or a weight.',
     phrases: `n+1 query|queries, weighted route|routing|clusters, route weight, call probability, rpc methods,

@@ -16,6 +16,11 @@ interface BuilderDialogProps {
   readonly onClose: () => void
 }
 
+const trafficKinds = [
+  { key: 'open', title: 'Open loop: requests arrive at a rate' },
+  { key: 'closed', title: 'Closed loop: each client waits for its response' },
+]
+
 const callKinds = [
   { key: 'calls', title: 'Call: every request makes it' },
   { key: 'route', title: 'Route entry: each request takes one entry' },
@@ -107,10 +112,11 @@ export function BuilderDialog({ form, spec, service, operation, onClose }: Build
         <FormDialog
           title="Add a traffic source"
           submit="Add traffic"
-          onSubmit={(field) => submitTraffic(field('to'))}
+          onSubmit={(field) => submitTraffic(field('to'), field('loop') === 'closed')}
           onClose={onClose}
         >
           <Field name="to" label="To" options={services} />
+          <Field name="loop" label="Kind" options={trafficKinds} />
         </FormDialog>
       )
     case 'rename':

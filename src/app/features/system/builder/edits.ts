@@ -1,3 +1,4 @@
+import { sourceRate } from '../../../../labs/system/mechanisms/closed-loop/settings.ts'
 import { clusterTiming } from '../../../../labs/system/mechanisms/termination/settings.ts'
 import {
   type CallList,
@@ -22,7 +23,7 @@ import { editMechanism, tryEdit } from '../run-system.ts'
 /** A new service has limits, so that it can be overloaded and autoscaled. */
 const NEW_SERVICE = { replicas: 1, workers: 16, queue: 100, serviceTime: '20ms', ...clusterTiming }
 
-const totalRate = ({ traffic }: SystemSpec): number => traffic.reduce((sum, { rate }) => sum + rate, 0)
+const totalRate = ({ traffic }: SystemSpec): number => traffic.reduce((sum, source) => sum + sourceRate(source), 0)
 
 /** Starting values for the fields that have no default, by their key and that of their mechanism. */
 const startingValues: Readonly<Record<string, (spec: SystemSpec, service: ServiceSpec | undefined) => number>> = {
@@ -192,12 +193,16 @@ export function submitQueue(spec: SystemSpec, name: string, producer: string, co
   return checkName(spec, name) ?? selectAfter(name, tryEdit(`adding ${name}`, edit))
 }
 
-export function submitTraffic(target: string): string | undefined {
+export function submitTraffic(target: string, isClosedLoop: boolean): string | undefined {
   const { operation, service: to } = readEndpoint(target)
   return selectAfter(
     'traffic',
     tryEdit('adding traffic', (text) =>
-      addTraffic(text, { to, ...(operation !== undefined && { operation }), rate: 50 }),
+      addTraffic(text, {
+        to,
+        ...(operation !== undefined && { operation }),
+        ...(isClosedLoop ? { clients: 50, thinkTime: '1s' } : { rate: 50 }),
+      }),
     ),
   )
 }

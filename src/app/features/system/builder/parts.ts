@@ -1,4 +1,5 @@
 import { searchBreadthFirst } from '../../../../base/graph.ts'
+import { loadSetting } from '../../../../labs/system/mechanisms/closed-loop/settings.ts'
 import { queueSection } from '../../../../labs/system/mechanisms/queue/format.ts'
 import { formOf, type Section } from '../../../../labs/system/spec/field.ts'
 import { callSection, serviceSection, trafficSection } from '../../../../labs/system/spec/fields.ts'
@@ -71,7 +72,7 @@ export function listSources(spec: SystemSpec): readonly Part[] {
   return spec.traffic.map((values, index) => ({
     key: trafficKey(index),
     title: `Traffic to ${titleOf(operations.get(targetKey(values))!)}`,
-    section: trafficSection,
+    section: formOf(trafficSection, (key) => (key in values ? true : undefined)),
     values,
   }))
 }
@@ -138,6 +139,6 @@ export function suggestCall(spec: SystemSpec, preferred: string): { from: string
 
 /** The parameters that set the load: those of the traffic sources, and of the queues that have a rate of their own. */
 export const listLoadKeys = ({ queues = [], traffic }: SystemSpec): readonly string[] => [
-  ...traffic.map((_, index) => `${trafficKey(index)}.rate`),
+  ...traffic.map((source, index) => `${trafficKey(index)}.${loadSetting(source)}`),
   ...queues.filter(({ rate }) => rate > 0).map(({ name }) => `${name}.rate`),
 ]

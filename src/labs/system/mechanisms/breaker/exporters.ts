@@ -9,6 +9,7 @@ import type { System } from '../../model/system.ts'
 import { type Edge, edgeSpec } from '../../model/topology.ts'
 import { trafficKey } from '../../spec/settings.ts'
 import type { CallSpec } from '../../spec/types.ts'
+import { loadSetting } from '../closed-loop/settings.ts'
 import { attemptTimeout, failsOnRateLimit, routingLimitations } from '../retry/exporters.ts'
 import { breakerOptionsOf, breakerSettingsOf } from './settings.ts'
 
@@ -62,7 +63,10 @@ function listExpressed({ profile, window }: BreakerExportSettings, format: strin
 export function createBreakerExporters(system: System, edge: Edge): readonly SystemExporter[] {
   const { services, traffic } = system.spec
   const { breaker, to } = edgeSpec(system.spec, edge) as CallSpec
-  const load = [...traffic.map((_, index) => `${trafficKey(index)}.rate`), `${services[edge.from]!.name}.replicas`]
+  const load = [
+    ...traffic.map((source, index) => `${trafficKey(index)}.${loadSetting(source)}`),
+    `${services[edge.from]!.name}.replicas`,
+  ]
   const convertsWindow = breaker!.window === undefined
   return bindExporters(system, breakerExporters, {
     owner: edge,

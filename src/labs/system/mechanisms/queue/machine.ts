@@ -69,7 +69,7 @@ export const messageMachine = defineMachine({
     acknowledges: {
       from: 'delivered',
       to: 'processed',
-      label: 'acknowledged',
+      label: 'ack',
       description: 'A delivery succeeded.',
       numbers: aged,
       message: 'Message {message} was processed {age} after it was published',
@@ -106,7 +106,7 @@ export const messageMachine = defineMachine({
     acknowledgesLate: {
       from: ['waiting', 'invisible'],
       to: 'processed',
-      label: 'late acknowledgement',
+      label: 'late ack',
       description: 'A delivery succeeded after its visibility timeout had expired.',
       numbers: aged,
       message: 'Message {message} was processed by an expired delivery, {age} after it was published',
@@ -115,7 +115,7 @@ export const messageMachine = defineMachine({
     deadLetters: {
       from: ['delivered', 'invisible'],
       to: 'deadLettered',
-      label: 'last timeout',
+      label: 'at limit',
       description: 'The visibility timeout of the last allowed delivery expired.',
       numbers: delivery,
       message: 'Message {message} was dead-lettered after delivery {delivery}',

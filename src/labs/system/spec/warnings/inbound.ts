@@ -1,4 +1,5 @@
 import type { Millis } from '../../../../base/units.ts'
+import { sourceRate } from '../../mechanisms/closed-loop/settings.ts'
 import { callsPerRequest, consumerKey, type LocatedCall, operationsOf, outgoingOf, targetKey } from '../operations.ts'
 import type { ClientSpec, QueueSpec, SystemSpec } from '../types.ts'
 
@@ -79,7 +80,7 @@ export function createInbound({ queues = [], services, traffic }: SystemSpec): (
         ...queues.filter((queue) => consumerKey(queue) === key).map(ofQueue),
         ...traffic
           .filter((source) => targetKey(source) === key)
-          .map((source) => send(inboundOfClients(source.rate), source)),
+          .map((source) => send(inboundOfClients(sourceRate(source)), source)),
         ...calls
           .filter(({ target }) => target === key)
           .map((located) => send(inboundOfCall(inboundOf(located.operation.key), located), located.call)),

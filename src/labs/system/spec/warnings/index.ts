@@ -1,5 +1,7 @@
 import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from 'yaml'
 import type { SpecDiagnostic } from '../../../../contract/lab.ts'
+import { checkClosedLoop } from '../../mechanisms/closed-loop/format.ts'
+import { sourceRate } from '../../mechanisms/closed-loop/settings.ts'
 import { callFormats, trafficFormats, warnAboutMechanisms } from '../../mechanisms/formats.ts'
 import { checkQueue } from '../../mechanisms/queue/format.ts'
 import type { Path } from '../address.ts'
@@ -71,11 +73,14 @@ function findIneffective(spec: SystemSpec): Unlocated[] {
     const operation = operations.get(targetKey(client))!
     return { callee: operation.service, operation }
   }
-  const within = (prefix: string, scope: string, findings: readonly Finding[]) =>
-    toWarnings(spec, prefix, scope, findings)
+  const within = toWarnings.bind(undefined, spec)
   const sources = spec.traffic.flatMap((source, index) => {
-    const around = { inbound: inboundOfClients(source.rate), caller: undefined, ...towards(source) }
-    const findings = [...checkClient(source, around), ...warnAboutMechanisms(trafficFormats, source, around)]
+    const around = { inbound: inboundOfClients(sourceRate(source)), caller: undefined, ...towards(source) }
+    const findings = [
+      ...checkClosedLoop(source),
+      ...checkClient(source, around),
+      ...warnAboutMechanisms(trafficFormats, source, around),
+    ]
     return within(trafficKey(index), 'traffic', findings)
   })
   const services = spec.services.flatMap((service) => {
