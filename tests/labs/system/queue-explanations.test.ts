@@ -6,9 +6,9 @@ import { readWorstCase } from '../../../src/experiment/condition.ts'
 import { redeliveryBacklog } from '../../../src/labs/system/incidents/redelivery-backlog.ts'
 import { system } from '../../../src/labs/system/lab.ts'
 import { specScenario } from '../../../src/scenario/scenario.ts'
-import { readCaption } from '../../../src/worker/caption.ts'
 import type { Command, Frame } from '../../../src/worker/protocol.ts'
 import { Session } from '../../../src/worker/session.ts'
+import { caption, why } from './explained.ts'
 import { compile, start } from './run.ts'
 
 function open(text: string, until: Millis) {
@@ -21,16 +21,7 @@ function open(text: string, until: Millis) {
     if ('error' in result) throw new Error(result.error)
     return result.trace
   }
-  const why = (part: string): string =>
-    send({ kind: 'why', part })
-      .why!.taken!.traced!.failurePath.map(({ text }) => text)
-      .join('\n')
-  return { trace, why, list: () => send({ kind: 'requests' }).requests!.lists }
-}
-
-function caption(text: string, until: Millis): string {
-  const { lab, simulation } = start(text).until(until)
-  return readCaption(lab, simulation as never).text
+  return { trace, list: () => send({ kind: 'requests' }).requests!.lists }
 }
 
 const shop = (queue: string, faults: string): string => `
@@ -119,7 +110,7 @@ test.each([
     /outlasted the visibility timeout of 3 s\.\nworker spent[\s\S]*Injected fault/,
   ],
 ])('Why follows queued work to its cause (%#)', (text, until, part, expected) => {
-  expect(open(text, until).why(part)).toMatch(expected)
+  expect(why(text, until, part).join('\n')).toMatch(expected)
 })
 
 test.each([

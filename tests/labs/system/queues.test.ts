@@ -158,6 +158,14 @@ describe('delivery', () => {
     expect([run(5).read('worker.restarts'), run(5).read('jobs.processed')]).toEqual([0, 50])
   })
 
+  test('a replica takes no message before its process has started, even without a startup probe', () => {
+    const worker = { ...fixed('1s'), startupTime: '5s', startupProbe: false }
+    const run = start(consume(worker, {}, { at: '0s', for: '1s', service: 'worker', crash: 1 }, burst(1, '2s'))).until(
+      20_000,
+    )
+    expect(read(run, 'processed', 'redelivered', 'meanLatency')).toEqual([1, 0, 5000])
+  })
+
   test('neither a rate limit nor failed readiness stops a consumer', () => {
     const readinessProbe = { period: '1s', failureThreshold: 1, timeout: '1ms' }
     const worker = { workers: 1, ...fixed('5s'), rateLimit: { rate: 0.01 }, readinessProbe }

@@ -20,11 +20,7 @@ async function startBroker(sandbox: Sandbox): Promise<string> {
   const password = randomUUID()
   // Erlang would otherwise start its port mapper as a daemon, on every interface.
   await sandbox.serve('epmd', ['-d', '-address', LOOPBACK, '-port', String(mapperPort)], /epmd running/)
-  const config = [
-    `listeners.tcp.1 = ${LOOPBACK}:${port}`,
-    'default_user = setpoint',
-    `default_pass = ${password}`,
-  ]
+  const config = [`listeners.tcp.1 = ${LOOPBACK}:${port}`, 'default_user = setpoint', `default_pass = ${password}`]
   const erlangFlags = [
     `-sname ${NODE} -start_epmd false`,
     `-kernel inet_dist_use_interface {${LOOPBACK.replaceAll('.', ',')}}`,

@@ -1,7 +1,7 @@
-import type { Millis } from '../../../src/base/units.ts'
 import { randomUUID } from 'node:crypto'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Channel, ConsumeMessage } from 'amqplib'
+import type { Millis } from '../../../src/base/units.ts'
 import { parseSystem } from '../../../src/labs/system/spec/parse.ts'
 import type { QueueSpec } from '../../../src/labs/system/spec/types.ts'
 import { type Case, countOf, type Program, replaceRequired } from '../case.ts'
@@ -25,7 +25,7 @@ const failingConsumers = `
 traffic: { to: web, rate: 6 }
 services:
   web: { serviceTime: 0ms, publishes: [jobs] }
-  worker: { replicas: 2, workers: 4, serviceTime: 400ms, distribution: constant }
+  worker: { replicas: 2, workers: 8, serviceTime: 400ms, distribution: constant }
 queues:
   jobs: { consumer: worker, visibilityTimeout: 3s, maxDeliveries: 3 }
 faults:
@@ -100,10 +100,10 @@ const start: Case['start'] = async (run, sandbox) => {
     return true
   }
   for (let worker = 0; worker < replicas * workers; worker += 1) {
- const channel = await connection.createChannel()
- await channel.prefetch(1)
- await subscribe(channel, queue, declared.visibilityTimeout, handle)
-}
+    const channel = await connection.createChannel()
+    await channel.prefetch(1)
+    await subscribe(channel, queue, declared.visibilityTimeout, handle)
+  }
 
   const publish = (): Promise<boolean> =>
     new Promise((resolve) => {

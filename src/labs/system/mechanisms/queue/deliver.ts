@@ -17,6 +17,7 @@ import {
 } from './broker.ts'
 import { overdueAge } from './health.ts'
 import { requestPoll } from './publish.ts'
+import { isConsuming } from './state.ts'
 
 // The consumers' side of a queue. A delivery is a row of the request table that nothing waits for except its message.
 
@@ -42,8 +43,7 @@ function findFreeSlot({ messaging, requests, services }: SystemWorld, service: S
   const { replicas } = services[index]!.pool
   for (let step = 0; step < slots; step += 1) {
     const slot = (messaging.position[index]! + step) % slots
-    const { isListening, phase } = replicas[slot]!
-    if (phase !== 'running' || !isListening || requests.services.busy[firstSlot + slot]! >= workers) continue
+    if (!isConsuming(replicas[slot]!) || requests.services.busy[firstSlot + slot]! >= workers) continue
     messaging.position[index] = slot + 1
     return slot
   }

@@ -8,7 +8,7 @@ import type { SystemWorld } from '../../model/world.ts'
 import { plainTitle } from '../../titles.ts'
 import { oldestWaiting } from './broker.ts'
 import { failsDeliveries, losesMessages } from './health.ts'
-import { type QueueState, storedIn, sumQueues } from './state.ts'
+import { isConsuming, type QueueState, storedIn, sumQueues } from './state.ts'
 
 // The sentences about queues that captions and the Why panel share.
 
@@ -41,7 +41,7 @@ export function findObstacle(
 ): 'partitions' | 'scaledToZero' | 'noReplica' | undefined {
   const { pool, workload } = world.services[queue.consumer]!
   if (workload.desired === 0) return 'scaledToZero'
-  if (countReplicas(pool, ({ phase }) => phase === 'running') === 0) return 'noReplica'
+  if (countReplicas(pool, isConsuming) === 0) return 'noReplica'
   return world.messaging.queues[queue.index]!.running >= (queue.spec.partitions ?? Infinity) ? 'partitions' : undefined
 }
 

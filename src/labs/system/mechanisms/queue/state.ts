@@ -1,4 +1,5 @@
 import type { Millis } from '../../../../base/units.ts'
+import type { Replica } from '../../controllers/pool.ts'
 import type { Status } from '../../diagrams/status-machine.ts'
 import { type Broker, createBroker } from './broker.ts'
 
@@ -106,3 +107,6 @@ export function sumQueues({ queues }: Messaging, read: (queue: QueueState) => nu
 
 /** The messages that are waiting or in flight. */
 export const storedIn = ({ broker }: QueueState): number => broker.messages.used
+
+/** Whether a replica's workers take messages: its process has started, and is not being stopped. */
+export const isConsuming = ({ isListening, phase }: Replica): boolean => phase === 'running' && isListening
