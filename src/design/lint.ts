@@ -88,7 +88,9 @@ export function lintFlowchart(design: Design, { answers }: DesignVocabulary, dia
     } else if (shape === 'end' && node.answers.length === 0)
       note(`“${label.replaceAll('<br/>', ' ')}” is not a decision, so this path defaults to ${defaultDecision}`)
     else if (shape === 'question' && branches.length === 1 && branches[0]!.guard)
-      note(`${name} has only one outgoing edge. If it is not taken, the decision defaults to “${names[0]}”.`)
+      note(
+        `“${label.replaceAll('<br/>', ' ')}” has only one outgoing edge. If it is not taken, the decision defaults to “${names[0]}”.`,
+      )
     if (shape === 'question' && branches[0]?.label === '')
       note(`The condition in ${name} is never evaluated. Label its edges |Yes| and |No|.`)
   }

@@ -79,7 +79,7 @@ export const tasks: readonly Task[] = [
     lab: 'rate-limiting',
     title: 'Rate limiting algorithms compared',
     design:
-      'Compare a token bucket, a sliding window and a leaky bucket. For each, name the state that it stores and ' +
+      'Compare a token bucket, a sliding window and a leaky bucket. From the state that each one stores, ' +
       'predict how it handles a burst.',
     watch:
       'All three receive the same bursts. The token bucket spends its saved tokens, the sliding window log ' +

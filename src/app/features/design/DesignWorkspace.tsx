@@ -1,4 +1,4 @@
-import { Plus, Undo2 } from 'lucide-react'
+import { BookOpen, Plus, Undo2 } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
 import type { DesignParts } from '../../../contract/design-parts.ts'
 import { DESIGN, type DesignSlot } from '../../../contract/design-slot.ts'
@@ -165,9 +165,7 @@ function Toolbar({ designSlot, parts, pane, onPane, onEdit, onUndo }: ToolbarPro
         </button>
       ))}
       <IconButton label="Revert the last edit" icon={Undo2} aria-disabled={!onUndo} onClick={onUndo} />
-      <button type="button" className="button small plain" onClick={() => setShowsSyntax(true)}>
-        Syntax
-      </button>
+      <IconButton label="Syntax" icon={BookOpen} onClick={() => setShowsSyntax(true)} />
       {showsSyntax && <LanguageReference designSlot={designSlot} onClose={() => setShowsSyntax(false)} />}
     </div>
   )
@@ -181,7 +179,7 @@ function Drawing({ lab, text, parts, onEdit }: DrawingProps) {
   const [drawn, setDrawn] = useState(text)
   if (drawn !== text && review(text).runs) setDrawn(text)
   const drawnParts = review(drawn).parts
-  const isLive = useSession((state) => state.design === drawn) && lab.main === DESIGN
+  const running = useSession((state) => (state.design === drawn && state.lab?.main === DESIGN ? state.lab : undefined))
   const onPickState = (state: string): void => {
     const node = parts?.nodes.find(({ key }) => key === state)
     if (node) onEdit({ kind: 'node', node: node.name })
@@ -192,12 +190,12 @@ function Drawing({ lab, text, parts, onEdit }: DrawingProps) {
   }
   return (
     <div className="design-drawing" data-direction={install(drawn).partRegistry.diagrams[DESIGN]?.direction}>
-      {isLive ? (
-        <LiveDiagram lab={lab} name={DESIGN} onPickState={onPickState} />
+      {running ? (
+        <LiveDiagram lab={running} name={DESIGN} onPickState={onPickState} />
       ) : (
         drawnParts && <DraftDiagram lab={install(drawn)} parts={drawnParts} onPick={onPick} onPickState={onPickState} />
       )}
-      {(!isLive || drawn !== text) && (
+      {(!running || drawn !== text) && (
         <p className="design-draft-note">
           {review(text).runs
             ? 'This draft is not running. Select a state or an arrow to change it.'

@@ -63,8 +63,8 @@ export const tasks: readonly CourseTask<P>[] = [
     starter: { design: stateDiagram(...states) },
     requirements: [
       requireDesignTask(designSlot, 'early', { title: 'Lose no item, and keep serving', runs: 2 }),
-      requireDesignTask(designSlot, 'calm', { title: 'Change the signal at most 50 times in 40 s', runs: 2 }),
       withRogueProducer(100, 90),
+      requireDesignTask(designSlot, 'calm', { title: 'Change the signal at most 50 times in 40 s', runs: 2 }),
     ],
     hints: [
       'You need an arrow each way between Accepting and Pressuring, and between Pressuring and Rejecting. For “When”, choose “no event”.',
@@ -108,6 +108,7 @@ export const tasks: readonly CourseTask<P>[] = [
         ],
         runs: 2,
       },
+      withRogueProducer(LARGE_QUEUE, 850),
       {
         key: 'absorb',
         title: 'Absorb a burst of 500 items and stay green',
@@ -124,7 +125,6 @@ export const tasks: readonly CourseTask<P>[] = [
           },
         ],
       },
-      withRogueProducer(LARGE_QUEUE, 850),
     ],
     hints: [
       'Three bands need two questions. Add a question about “size” between the start and green, then give it both a Yes and a No arrow.',
@@ -216,7 +216,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'watermark both signals sooner and keeps latency down.',
     screen: {
       picture: 'pipeline',
-      pictureHeight: 220,
+      pictureHeight: 290,
       diagram: 'outbound',
       metrics: [served, 'lost', 'p99'],
       chart: 'depth',

@@ -187,14 +187,14 @@ export const tasks: readonly CourseTask<P>[] = [
       ),
       noStaleWrite(
         'delay',
-        'No stale write after a 4.5 s network delay',
+        'No stale write after a 4.5 s delay',
         { do: 'delayWrite', with: { late: 4500 } },
         'The write was sent while its client held the lock, and arrived after the lock had passed on. No check in the ' +
           'client can stop a write that is already on its way.',
       ),
       noStaleWrite(
         'gap',
-        'No stale write just after the lock changes hands',
+        'No stale write after a 1.2 s delay',
         { do: 'delayWrite', with: { late: 1200 } },
         'The stale write arrived before the new holder’s first one. The storage had not yet seen the newer token, so ' +
           'it accepted the old one.',

@@ -91,7 +91,7 @@ export const tasks: readonly CourseTask<P>[] = [
     requirements: [
       {
         key: 'backend',
-        title: 'In a rush of 200 calls per second, allow 50 to 60',
+        title: 'In a rush, allow 50 to 60 per second',
         scenario: service({ pattern: 'none', background: 200, addresses: 100 }),
         until: 20_000,
         // The global bucket starts with one second's quota.
@@ -113,7 +113,7 @@ export const tasks: readonly CourseTask<P>[] = [
       },
       {
         key: 'user',
-        title: 'When one user floods, reject no other user',
+        title: 'If one user floods, reject no other',
         scenario: service({}),
         until: 20_000,
         claims: [{ value: 'othersRefused', atMost: 0.005 }],
@@ -136,7 +136,7 @@ export const tasks: readonly CourseTask<P>[] = [
       },
       {
         key: 'address',
-        title: 'Give 100 accounts on one address at most a third of the capacity',
+        title: 'Hold one address to 20 per second',
         scenario: service({ pattern: 'none', background: 200, addresses: 1 }),
         until: 20_000,
         claims: [{ value: 'count.gates.allows', atMost: 420 }],
@@ -152,7 +152,7 @@ export const tasks: readonly CourseTask<P>[] = [
       },
       {
         key: 'busy',
-        title: 'Never reject a busy user who sends about 4 calls per second',
+        title: 'Allow a busy user 4 per second',
         scenario: service({ pattern: 'steady', patternRate: 3.5 }),
         until: 20_000,
         claims: [{ value: 'droppedFirst', equals: 0 }],
@@ -167,7 +167,7 @@ export const tasks: readonly CourseTask<P>[] = [
     ],
     hints: [
       'Each limit has one job. The global limit protects the backend, so start by setting it to the backend’s capacity.',
-      'One attacker can own many accounts. The per-IP rate bounds their sum, and a third of the capacity is 20 per second.',
+      'One attacker can own many accounts. The per-IP rate bounds their sum, whatever the per-user rate is.',
       'The per-user rate must exceed the busy user’s 4 per second, and stay well below the per-IP rate. Try about 6.',
     ],
     reference: { userRate: 6, addressRate: 20, globalRate: 60 },
@@ -178,7 +178,11 @@ export const tasks: readonly CourseTask<P>[] = [
     screen: {
       pictureHeight: 150,
       diagram: 'gates',
-      metrics: ['followedOthers', 'droppedFirst', 'droppedOthers'],
+      metrics: [
+        metric('Allowed', 'followedOthers', 'calls from other users', { tone: 'fine' }),
+        metric('User 1', 'droppedFirst', 'calls rejected'),
+        'droppedOthers',
+      ],
       chart: 'users',
     },
     speed: 2,

@@ -37,6 +37,9 @@ const AddButton = ({ action, onClick, children }: ButtonProps) => (
 
 const isState = (node: StateNode | FlowchartNode): node is StateNode => 'rules' in node
 
+/** A question has two branches, and a step that decides needs no successor. */
+const countExits = ({ decides, kind }: FlowchartNode): number => (kind === 'question' ? 2 : decides === '' ? 1 : 0)
+
 /** Lists each state or node with its decision, rules and outgoing arrows, all of which can be changed. */
 export function PartList(props: Props) {
   const { parts, onEdit } = props
@@ -57,7 +60,7 @@ export function PartList(props: Props) {
                   Rule
                 </AddButton>
               )}
-              {(isState(node) || leaving.length < (node.kind === 'question' ? 2 : 1)) && (
+              {(isState(node) || leaving.length < countExits(node)) && (
                 <AddButton
                   action={`Add arrow from ${title}`}
                   onClick={() => onEdit({ kind: 'arrow', node: node.name })}
