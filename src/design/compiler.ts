@@ -108,7 +108,7 @@ function compileLabel({ caption, text, to }: OutlineLabel, context: CompileConte
 }
 
 /** Truncates a label to four lines and removes template and Markdown syntax. */
-const truncateLabel = (words: string, maxLength = 40): string =>
+export const truncateLabel = (words: string, maxLength = 40): string =>
   labelLines(words.replace(/[{}]/g, '').replaceAll('*', '×'))
     .map((line, index, all) =>
       line.length > maxLength || (index === 3 && all.length > 4) ? `${line.slice(0, maxLength)}…` : line,

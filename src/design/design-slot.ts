@@ -255,7 +255,9 @@ const withoutControls = (params: Params, names: readonly string[]): Params => ({
 /** Returns the lab with the design as its main diagram. The design's parts are numbered after the lab's. */
 function installDesign(lab: AnyLab, declared: AnyDesignSlot, design: Design, text: string): AnyLab {
   const { changes, driver, hides, probes, replaces, search, violation } = declared
-  const diagram = (design.flowchart ? designToFlow : designToMachine)(design, driver.adapter)
+  const diagram = design.flowchart
+    ? designToFlow(design, driver.adapter, driver.read(text).parts!.nodes)
+    : designToMachine(design, driver.adapter)
   const presenters = createPresenters(driver, design)
   const shown = ({ key }: { readonly key: string }): boolean => key !== replaces && !hides.includes(key)
   const isOwn = (part: number): boolean => part < lab.partRegistry.names.length

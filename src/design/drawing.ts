@@ -1,7 +1,17 @@
+import type { DesignParts } from '../contract/design-parts.ts'
 import { defineFlow, type Flow, type FlowEdge, type FlowNode } from '../machine/flow.ts'
 import { defineMachine, type Machine, type OuterState } from '../machine/machine.ts'
 import type { Tone } from '../machine/part.ts'
-import { type Design, type DesignRule, type DesignState, type DesignVocabulary, ENTRY, NEVER } from './design.ts'
+import { truncateLabel } from './compiler.ts'
+import {
+  DESIGN_LIMITS,
+  type Design,
+  type DesignRule,
+  type DesignState,
+  type DesignVocabulary,
+  ENTRY,
+  NEVER,
+} from './design.ts'
 import { toPlaceholder } from './expression.ts'
 
 /** Returns a state's diagram key. Keys are numbered so that user text never becomes a property name or DOM id. */
@@ -9,6 +19,9 @@ export function stateKey({ states }: Design, index: number): string {
   const { outer } = states[index]!
   return outer === index ? `state${index}` : `state${outer}.state${index}`
 }
+
+/** Returns the diagram key of a flowchart node that no edge touches, from its index among the written nodes. */
+export const looseKey = (index: number): string => `loose${index}`
 
 /** Returns a transition's diagram key. */
 export const arrowKey = ({ index }: DesignRule): string => `arrow${index + 1}`
@@ -73,8 +86,20 @@ export function designToMachine(design: Design, vocabulary: DesignVocabulary): M
   })
 }
 
+/** Returns the nodes that no edge touches yet, up to the limit on nodes. They are drawn, but take no part in a run. */
+const listLooseNodes = (written: DesignParts['nodes']): readonly (readonly [string, FlowNode])[] =>
+  written
+    .flatMap(({ key, kind, label }, index): (readonly [string, FlowNode])[] => {
+      const description = 'No arrow is connected to this node.'
+      const shape = kind === 'question' ? kind : 'step'
+      return key === looseKey(index)
+        ? [[key, { label: truncateLabel(label, 100), description, shape, tone: 'plain' }]]
+        : []
+    })
+    .slice(0, DESIGN_LIMITS.states)
+
 /** Converts a flowchart design to a `Flow`. Each pass through it is one decision, numbered from 1. */
-export function designToFlow(design: Design, vocabulary: DesignVocabulary): Flow {
+export function designToFlow(design: Design, vocabulary: DesignVocabulary, written: DesignParts['nodes']): Flow {
   const toneIn = (node: DesignState): Tone => (node.answers.length > 0 ? getStateTone(node, vocabulary) : 'plain')
   const nodes = design.states.map((node, index): [string, FlowNode] => [
     stateKey(design, index),
@@ -93,7 +118,7 @@ export function designToFlow(design: Design, vocabulary: DesignVocabulary): Flow
     const tone = arrow.trigger === NEVER ? 'idle' : toneIn(design.states[arrow.to!]!)
     return [arrowKey(arrow), { ...edge, numbers: ['decision', ...numbers], quiet: true, tone }]
   })
-  return defineFlow<string, string, string>({
+  const flow = defineFlow<string, string, string>({
     title: `Your ${vocabulary.component}`,
     direction: design.flowchart!,
     subject: 'Decision',
@@ -101,6 +126,7 @@ export function designToFlow(design: Design, vocabulary: DesignVocabulary): Flow
     nodes: Object.fromEntries(nodes),
     edges: Object.fromEntries(edges),
   })
+  return { ...flow, nodes: { ...flow.nodes, ...Object.fromEntries(listLooseNodes(written)) } }
 }
 
 /**

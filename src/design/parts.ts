@@ -3,7 +3,7 @@ import { DESIGN } from '../contract/design-slot.ts'
 import { labelLines } from '../machine/mermaid-text.ts'
 import { DECISION_EVENT, type Design, type DesignVocabulary, NEVER } from './design.ts'
 import { DiagnosticCollector, RuleError } from './diagnostics.ts'
-import { arrowKey, describeDecisions, stateKey } from './drawing.ts'
+import { arrowKey, describeDecisions, looseKey, stateKey } from './drawing.ts'
 import { extractActions, parseGraph } from './flowchart.ts'
 import type { DiagramOutline, OutlineLabel, OutlineState, SourceLine } from './outline.ts'
 import { findTrigger, getRuleHead, resolveAlias, splitActions, splitRule } from './rule.ts'
@@ -88,11 +88,12 @@ export function listFlowchartParts(
   const actionsOf = (text: string) => extractActions(text, vocabulary, isInformal)
   return {
     kind: 'flowchart',
-    nodes: [...nodes].map(([name, { isCondition, line, text }]) => ({
+    nodes: [...nodes].map(([name, { isCondition, line, text }], index) => ({
       name,
       label: text,
       line,
       ...describeDrawn(design, name),
+      ...(!edges.some(({ from, to }) => from === name || to === name) && { key: looseKey(index) }),
       kind: isCondition ? 'question' : 'step',
       isInitial: edges[0]?.from === name,
       actions: isCondition ? [] : actionsOf(text),

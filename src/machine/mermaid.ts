@@ -20,7 +20,7 @@ export interface MermaidOptions {
   readonly portable?: boolean
   /** An extra label line by node key. */
   readonly notes?: Readonly<Record<string, string>>
-  /** Keys of parts to leave out. Nodes that are left without edges are omitted too. */
+  /** Keys of parts to leave out. Nodes that lose all their edges this way are omitted too. */
   readonly omit?: readonly string[]
   /** Direction inside composite states. Defaults to `TB`. */
   readonly innerDirection?: 'LR' | 'TB'
@@ -151,6 +151,7 @@ function machineToMermaid(machine: Machine, options: MermaidOptions): MermaidSou
     topLevelState(machine.initial),
     ...lines.flatMap(({ from, to }) => [topLevelState(from), topLevelState(to)]),
   ])
+  const connected = new Set(listEdgeLines(machine, {}).flatMap(({ from, to }) => [from, to].map(topLevelState)))
   const text = ['stateDiagram-v2', `  direction ${direction ?? (compact ? 'TB' : 'LR')}`]
   let edges = 0
   const write = (indent: string, from: string, to: string, label?: string) => {
@@ -163,7 +164,7 @@ function machineToMermaid(machine: Machine, options: MermaidOptions): MermaidSou
     for (const key of keys) parts[key] = [...(parts[key] ?? []), id]
   }
   for (const [key, state] of Object.entries(machine.states)) {
-    if (!touched.has(key)) continue
+    if (connected.has(key) && !touched.has(key)) continue
     const composite = state.inner !== undefined && !compact
     nodeIds[key] = { kind: composite ? 'composite' : 'state', id: allocateId(key) }
     const label =
@@ -210,11 +211,12 @@ function flowToMermaid(flow: Flow, options: MermaidOptions): MermaidSource {
   const { direction, compact = false, omit = [], portable } = options
   const edges = Object.entries(flow.edges).filter(([key]) => !omit.includes(key))
   const touched = new Set(edges.flatMap(([, { from, to }]) => [from, to]))
+  const connected = new Set(Object.values(flow.edges).flatMap(({ from, to }) => [from, to]))
   const allocateId = createIdAllocator()
   const nodeIds: Record<string, MermaidNode> = {}
   const groups: Record<string, MermaidNode> = {}
   const text = [`flowchart ${direction ?? (compact ? 'TB' : flow.direction)}`]
-  const nodes = Object.entries(flow.nodes).filter(([key]) => touched.has(key))
+  const nodes = Object.entries(flow.nodes).filter(([key]) => touched.has(key) || !connected.has(key))
   for (const [key] of nodes) nodeIds[key] = { kind: 'node', id: allocateId(key) }
   const write = (indent: string, key: string) => {
     const node = flow.nodes[key]

@@ -234,7 +234,7 @@ test('the quick fix for a flowchart condition targets the line that defines it',
 
 test.each([
   ['Q -->|Yes| R[Deny]\nQ -->|No| pass', '“Deny” is not a decision'],
-  ['Q -->|Yes| pass', 'Q has only one outgoing edge'],
+  ['Q -->|Yes| pass', '” has only one outgoing edge'],
   ['Q --> refuse', 'Q is never evaluated'],
   ['Q -->|Yes| pass --> refuse\nQ -->|No| refuse', 'the first decision wins'],
   ['Q -->|Yes| pass\nQ -->|No| refuse\nT --> S', 'No edge leads to T'],

@@ -18,6 +18,7 @@ import type { FlowchartParts, StateParts } from '../../../../src/contract/design
 import { stateDiagram } from '../../../../src/design/design-slot.ts'
 import { circuitBreaker } from '../../../../src/labs/circuit-breaker/lab.ts'
 import { rateLimiting } from '../../../../src/labs/rate-limiting/lab.ts'
+import { toMermaid } from '../../../../src/machine/mermaid.ts'
 
 describe('state diagram edits', () => {
   const slot = circuitBreaker.designSlot!
@@ -101,6 +102,13 @@ describe('state diagram edits', () => {
     'a != 2',
   ])('the guard “%s” survives the pickers', (guard) => expect(joinGuard(splitGuard(guard))).toBe(guard))
 })
+
+test.each(['stateDiagram-v2\n[*] --> A\nLoose : call / reject', 'flowchart TD\nA --> B\nC[Loose]'])(
+  '%j is drawn with its unconnected node',
+  (text) => {
+    expect(toMermaid(circuitBreaker.designSlot!.install(text).partRegistry.diagrams.design).text).toContain('Loose')
+  },
+)
 
 describe('flowchart edits', () => {
   const slot = rateLimiting.designSlot!

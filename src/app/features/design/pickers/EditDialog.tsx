@@ -18,21 +18,31 @@ interface Props extends Omit<EditContext, 'parts'> {
   /** The source after the edit, or undefined while the form is incomplete. */
   readonly edited: string | undefined
   readonly problem?: string | undefined
+  /** True if a warning does not prevent the edit, because a later edit may resolve it. */
+  readonly allowsWarnings?: boolean
   /** The source without the element, if it can be removed. */
   readonly removed?: string | undefined
   readonly children: React.ReactNode
 }
 
 /** Returns the first error or warning that an edit would add. */
-function findNewProblem({ review }: DesignSlot<AnyLab>, text: string, edited: string): string | undefined {
+function findNewProblem(
+  { review }: DesignSlot<AnyLab>,
+  text: string,
+  edited: string,
+  allowsWarnings = false,
+): string | undefined {
   const known = review(text).diagnostics.map(({ message }) => message)
-  return review(edited).diagnostics.find(({ message, severity }) => severity !== 'note' && !known.includes(message))
-    ?.message
+  return review(edited).diagnostics.find(
+    ({ message, severity }) =>
+      (allowsWarnings ? severity === 'stops' : severity !== 'note') && !known.includes(message),
+  )?.message
 }
 
 /** A form that shows the source lines that it writes, and refuses an edit that would not run. */
 export function EditDialog({ designSlot, text, onChange, onClose, title, submit, edited, removed, ...form }: Props) {
-  const problem = form.problem ?? (edited === undefined ? undefined : findNewProblem(designSlot, text, edited))
+  const problem =
+    form.problem ?? (edited === undefined ? undefined : findNewProblem(designSlot, text, edited, form.allowsWarnings))
   const known = new Set(text.split('\n'))
   const written = (edited ?? text).split('\n').filter((line) => !known.has(line))
   const apply = (next: string): void => {

@@ -107,6 +107,8 @@ export function EdgeDialog({
       title={arrow ? 'Change an arrow' : 'Add an arrow'}
       submit={arrow ? 'Apply' : 'Add'}
       edited={edited}
+      // A question may read a variable that only a node without arrows assigns so far.
+      allowsWarnings
       problem={
         isRepeat
           ? repeat
