@@ -89,7 +89,8 @@ export function lintFlowchart(design: Design, { answers }: DesignVocabulary, dia
       note(`“${label.replaceAll('<br/>', ' ')}” is not a decision, so this path defaults to ${defaultDecision}`)
     else if (shape === 'question' && branches.length === 1 && branches[0]!.guard)
       note(
-        `“${label.replaceAll('<br/>', ' ')}” has only one outgoing edge. If it is not taken, the decision defaults to “${names[0]}”.`,
+        `“${label.replaceAll('<br/>', ' ')}” has only one outgoing edge. ` +
+          `If it is not taken, the decision defaults to “${names[0]}”.`,
       )
     if (shape === 'question' && branches[0]?.label === '')
       note(`The condition in ${name} is never evaluated. Label its edges |Yes| and |No|.`)

@@ -58,7 +58,8 @@ export const tasks: readonly CourseTask<P>[] = [
     kind: 'diagram',
     problem:
       'A queue holds 100 items, and its producers are faster than its consumer. **Accepting** signals green. ' +
-      '**Pressuring** signals yellow, which pauses the producers 200 ms later. **Rejecting** signals red and rejects new ' +
+      '**Pressuring** signals yellow, which pauses the producers 200 ms later. **Rejecting** signals red and rejects ' +
+      'new ' +
       'items. Connect the states with conditions on the queue’s **size**.',
     starter: { design: stateDiagram(...states) },
     requirements: [
@@ -67,9 +68,12 @@ export const tasks: readonly CourseTask<P>[] = [
       requireDesignTask(designSlot, 'calm', { title: 'Change the signal at most 50 times in 40 s', runs: 2 }),
     ],
     hints: [
-      'You need an arrow each way between Accepting and Pressuring, and between Pressuring and Rejecting. For “When”, choose “no event”.',
-      'Up to 30 more items arrive while yellow is on its way, so the high watermark needs that much headroom below the level that rejects.',
-      'A low watermark far below the high one keeps the signal steady. Try Pressuring above 45 and Accepting below 10, with Rejecting from 85 until the size is below 85.',
+      'You need an arrow each way between Accepting and Pressuring, and between Pressuring and Rejecting. For ' +
+        '“When”, choose “no event”.',
+      'Up to 30 more items arrive while yellow is on its way, so the high watermark needs that much headroom below ' +
+        'the level that rejects.',
+      'A low watermark far below the high one keeps the signal steady. Try Pressuring above 45 and Accepting below ' +
+        '10, with Rejecting from 85 until the size is below 85.',
     ],
     reference: {
       design: stateDiagram(
@@ -82,7 +86,8 @@ export const tasks: readonly CourseTask<P>[] = [
     },
     explanation:
       'The high watermark leaves headroom for the items that arrive while the signal travels. The gap to the low ' +
-      'watermark is hysteresis: each change of signal lasts a while. Rejecting is the last resort, for producers that ' +
+      'watermark is hysteresis: each change of signal lasts a while. Rejecting is the last resort, for producers ' +
+      'that ' +
       'do not cooperate.',
     screen: signalScreen,
     speed: 2,
@@ -91,7 +96,8 @@ export const tasks: readonly CourseTask<P>[] = [
     key: '4.2',
     kind: 'diagram',
     problem:
-      'This flowchart chooses the signal whenever an item enters or leaves a queue of 1,000. **Green** lets producers ' +
+      'This flowchart chooses the signal whenever an item enters or leaves a queue of 1,000. **Green** lets ' +
+      'producers ' +
       'send, **yellow** pauses them 200 ms later, and **red** also rejects new items. So far it is always green. Add ' +
       'questions about the queue’s **size** that divide it into three bands.',
     starter: { design: flowchart('Start[Item enters or leaves] --> Green[green]', 'Yellow[yellow]', 'Red[red]') },
@@ -120,16 +126,20 @@ export const tasks: readonly CourseTask<P>[] = [
         misses: [
           {
             when: [],
-            text: 'The signal left green for a burst that the queue has room for, so the producers were held back needlessly.',
+            text:
+              'The signal left green for a burst that the queue has room for, so the producers were held back ' +
+              'needlessly.',
             showAt: { probe: 'signals', atLeast: 1 },
           },
         ],
       },
     ],
     hints: [
-      'Three bands need two questions. Add a question about “size” between the start and green, then give it both a Yes and a No arrow.',
+      'Three bands need two questions. Add a question about “size” between the start and green, then give it both a ' +
+        'Yes and a No arrow.',
       'Green must cover the burst of 500. Yellow must start well before red, because items keep arriving for 200 ms.',
-      'Ask whether the size is less than 600: Yes leads to green. No leads to a second question, whether it is less than 800: Yes is yellow, and No is red.',
+      'Ask whether the size is less than 600: Yes leads to green. No leads to a second question, whether it is less ' +
+        'than 800: Yes is yellow, and No is red.',
     ],
     reference: {
       design: flowchart(
@@ -150,8 +160,10 @@ export const tasks: readonly CourseTask<P>[] = [
     key: '4.3',
     kind: 'settings',
     problem:
-      'Producers send 80 items per second through a queue and then the **application**, **TCP** and **OS** buffers to ' +
-      'a network. At 4 s the network slows to 40 per second. Make that slowdown travel back through every layer to the ' +
+      'Producers send 80 items per second through a queue and then the **application**, **TCP** and **OS** buffers ' +
+      'to ' +
+      'a network. At 4 s the network slows to 40 per second. Make that slowdown travel back through every layer to ' +
+      'the ' +
       'producers, before items are lost or wait too long.',
     controls: [
       { param: 'obeys' },
@@ -176,13 +188,16 @@ export const tasks: readonly CourseTask<P>[] = [
               { value: 'lost', atLeast: 1 },
             ],
             text:
-              'The application rejected {lost} items, while the queue stayed short. Each layer kept forwarding into a ' +
+              'The application rejected {lost} items, while the queue stayed short. Each layer kept forwarding into ' +
+              'a ' +
               'full buffer, so the backpressure never reached the queue or the producers.',
             showAt: { probe: 'lost', atLeast: 1 },
           },
           {
             when: [{ value: 'lost', atLeast: 1 }],
-            text: 'The backpressure reached the queue, but the producers did not stop before it was full. Items lost: {lost}.',
+            text:
+              'The backpressure reached the queue, but the producers did not stop before it was full. Items lost: ' +
+              '{lost}.',
             showAt: { probe: 'lost', atLeast: 1 },
           },
           { when: [], text: 'Only {served} items were served, so the network was often idle.' },
@@ -197,7 +212,8 @@ export const tasks: readonly CourseTask<P>[] = [
           {
             when: [],
             text:
-              'The p99 latency is {p99}. The queue fills to its high watermark of {high} before it signals, and drains ' +
+              'The p99 latency is {p99}. The queue fills to its high watermark of {high} before it signals, and ' +
+              'drains ' +
               'at only 40 items per second.',
             showAt: { probe: 'p99', atLeast: 2000 },
           },
@@ -205,8 +221,10 @@ export const tasks: readonly CourseTask<P>[] = [
       },
     ],
     hints: [
-      'Backpressure is a chain: OS, TCP, application, queue, producers. It ends at the first layer that ignores it, and items are lost there.',
-      'Each buffer must propagate backpressure, and the producers must pause. They pause 200 ms late, so the queue needs headroom.',
+      'Backpressure is a chain: OS, TCP, application, queue, producers. It ends at the first layer that ignores it, ' +
+        'and items are lost there.',
+      'Each buffer must propagate backpressure, and the producers must pause. They pause 200 ms late, so the queue ' +
+        'needs headroom.',
       'At 40 items per second, 80 queued items wait 2 s. Lower the high watermark to about 50%.',
     ],
     reference: { obeys: true, reaction: 'pause', high: 0.5 },

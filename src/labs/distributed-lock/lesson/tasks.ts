@@ -56,7 +56,8 @@ export const tasks: readonly CourseTask<P>[] = [
     key: '3.1',
     kind: 'settings',
     problem:
-      'Six clients share one lock, and each holds it for 300 ms. A client sends **acquire**, and the service denies it ' +
+      'Six clients share one lock, and each holds it for 300 ms. A client sends **acquire**, and the service denies ' +
+      'it ' +
       'while another client holds the lock. So far a denied client gives up at once. Decide how long it keeps trying ' +
       '(the **acquire timeout**) and how long it waits between attempts (the **backoff**).',
     controls: [
@@ -74,7 +75,9 @@ export const tasks: readonly CourseTask<P>[] = [
         misses: [
           {
             when: [{ value: 'acquireTimeout', equals: 0 }],
-            text: 'Clients gave up {gaveUp} times. Each makes a single attempt, which fails whenever another client holds the lock.',
+            text:
+              'Clients gave up {gaveUp} times. Each makes a single attempt, which fails whenever another client ' +
+              'holds the lock.',
             showAt: { probe: 'gaveUp', atLeast: 1 },
           },
           {
@@ -95,7 +98,8 @@ export const tasks: readonly CourseTask<P>[] = [
           {
             when: [],
             text:
-              'Each acquisition took {requestsEach} requests. Denied clients ask again long before the holder can have ' +
+              'Each acquisition took {requestsEach} requests. Denied clients ask again long before the holder can ' +
+              'have ' +
               'finished, which only loads the lock service.',
             showAt: { part: 'client.denied', times: 10 },
           },
@@ -109,15 +113,19 @@ export const tasks: readonly CourseTask<P>[] = [
         misses: [
           {
             when: [],
-            text: 'The clients made only {rightWrites} writes. The lock is often free while every waiting client is still backing off.',
+            text:
+              'The clients made only {rightWrites} writes. The lock is often free while every waiting client is ' +
+              'still backing off.',
             showAt: { part: 'client.denied', times: 10 },
           },
         ],
       },
     ],
     hints: [
-      'The lock is held most of the time, so a single attempt usually fails. An unlucky client needs many turns of 300 ms.',
-      'A retry after a few milliseconds meets the same holder. A retry after much more than 300 ms leaves the lock unused.',
+      'The lock is held most of the time, so a single attempt usually fails. An unlucky client needs many turns of ' +
+        '300 ms.',
+      'A retry after a few milliseconds meets the same holder. A retry after much more than 300 ms leaves the lock ' +
+        'unused.',
       'Try an acquire timeout of 10 s or more, and a backoff of about 200 ms.',
     ],
     reference: { acquireTimeout: 12_000, backoff: 'fullJitter', backoffBase: 200 },
@@ -136,8 +144,10 @@ export const tasks: readonly CourseTask<P>[] = [
     key: '3.2',
     kind: 'diagram',
     problem:
-      'This lock is granted once, with a new fencing token, and then stays **Held** for ever. Complete its life cycle. ' +
-      'A holder sends **extend** every 500 ms while it works, and **release** when it is done. It can also crash, and ' +
+      'This lock is granted once, with a new fencing token, and then stays **Held** for ever. Complete its life ' +
+      'cycle. ' +
+      'A holder sends **extend** every 500 ms while it works, and **release** when it is done. It can also crash, ' +
+      'and ' +
       'its messages can arrive after it has lost the lock.',
     starter: { design: stateDiagram(...lockStates) },
     requirements: [
@@ -149,9 +159,12 @@ export const tasks: readonly CourseTask<P>[] = [
       lateRelease,
     ],
     hints: [
-      'Held needs two arrows back to Available: one for a holder that finishes, and one for a holder that sends nothing more.',
-      'A crashed holder is noticed only by a timer: “after” the time to live, ttl. An arrow from Held to Held restarts that timer.',
-      'Restart the timer on “extend”. Add the condition “valid” to the extend and release arrows, so that only the holder’s messages count.',
+      'Held needs two arrows back to Available: one for a holder that finishes, and one for a holder that sends ' +
+        'nothing more.',
+      'A crashed holder is noticed only by a timer: “after” the time to live, ttl. An arrow from Held to Held ' +
+        'restarts that timer.',
+      'Restart the timer on “extend”. Add the condition “valid” to the extend and release arrows, so that only the ' +
+        'holder’s messages count.',
     ],
     reference: {
       design: stateDiagram(
@@ -172,7 +185,8 @@ export const tasks: readonly CourseTask<P>[] = [
     key: '3.3',
     kind: 'settings',
     problem:
-      'Three clients take turns writing to one store. A holder can pause, its write can be delayed in the network, and ' +
+      'Three clients take turns writing to one store. A holder can pause, its write can be delayed in the network, ' +
+      'and ' +
       'it can crash. A write that is accepted after its client has lost the lock is **stale**. Choose the checks and ' +
       'the time to live (TTL) that prevent stale writes without blocking the other clients for long.',
     controls: [{ param: 'fencing' }, { param: 'guard' }, { param: 'ttl', min: 1500, max: 8000, step: 500 }],
@@ -189,7 +203,8 @@ export const tasks: readonly CourseTask<P>[] = [
         'delay',
         'No stale write after a 4.5 s delay',
         { do: 'delayWrite', with: { late: 4500 } },
-        'The write was sent while its client held the lock, and arrived after the lock had passed on. No check in the ' +
+        'The write was sent while its client held the lock, and arrived after the lock had passed on. No check in ' +
+          'the ' +
           'client can stop a write that is already on its way.',
       ),
       noStaleWrite(
@@ -208,21 +223,27 @@ export const tasks: readonly CourseTask<P>[] = [
         misses: [
           {
             when: [],
-            text: 'The crashed holder blocked every client for {orphanTime}, because only the TTL of {ttl} frees its lock.',
+            text:
+              'The crashed holder blocked every client for {orphanTime}, because only the TTL of {ttl} frees its ' +
+              'lock.',
             showAt: { probe: 'orphanTime', atLeast: 3000 },
           },
         ],
       },
     ],
     hints: [
-      'A pause or delay can outlast any TTL, and can begin right after any check in the client. Only the storage sees the write arrive.',
-      'With fencing, the storage rejects a token that is lower than the highest it knows. Consider when it learns a new token.',
+      'A pause or delay can outlast any TTL, and can begin right after any check in the client. Only the storage ' +
+        'sees the write arrive.',
+      'With fencing, the storage rejects a token that is lower than the highest it knows. Consider when it learns a ' +
+        'new token.',
       'Have the new token registered with the storage before its holder starts to work, and keep the TTL short.',
     ],
     reference: { fencing: 'published', guard: 'none', ttl: 1500 },
     explanation:
-      'Each grant has a higher token, and the storage learns it before the new holder starts. From then on it rejects ' +
-      'every older token, however late that write arrives. Safety no longer depends on timing, so the TTL can be short.',
+      'Each grant has a higher token, and the storage learns it before the new holder starts. From then on it ' +
+      'rejects ' +
+      'every older token, however late that write arrives. Safety no longer depends on timing, so the TTL can be ' +
+      'short.',
     screen: { pictureHeight: 260, metrics: [validWrites, 'conflictsSoFar', 'rejected'] },
   },
 ]

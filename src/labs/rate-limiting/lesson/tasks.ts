@@ -35,7 +35,8 @@ export const tasks: readonly CourseTask<P>[] = [
     ],
     explanation:
       'The token bucket and the leaky queue regain room steadily, but only the queue smooths what the backend ' +
-      'receives, at the price of delay. The log never exceeds its limit in any window, so it rejects everything until ' +
+      'receives, at the price of delay. The log never exceeds its limit in any window, so it rejects everything ' +
+      'until ' +
       'the first burst has expired.',
     screen: { picture: 'side', pictureHeight: 300, metrics: ['calls'] },
   }),
@@ -53,9 +54,12 @@ export const tasks: readonly CourseTask<P>[] = [
       requireDesignTask(designSlot, 'border', { title: 'Allow no second burst before the bucket has refilled' }),
     ],
     hints: [
-      'A request that reaches no decision is allowed. Add a step that decides “reject”, and lead the question’s No arrow to it.',
-      'Nothing returns tokens yet. Add a step between the start and the question, with the update that refills the bucket.',
-      'An idle bucket would now fill without limit. Add a step that caps the tokens, after the refill and before the question.',
+      'A request that reaches no decision is allowed. Add a step that decides “reject”, and lead the question’s No ' +
+        'arrow to it.',
+      'Nothing returns tokens yet. Add a step between the start and the question, with the update that refills the ' +
+        'bucket.',
+      'An idle bucket would now fill without limit. Add a step that caps the tokens, after the refill and before the ' +
+        'question.',
     ],
     reference: {
       design: flowchart(
@@ -68,7 +72,8 @@ export const tasks: readonly CourseTask<P>[] = [
     },
     explanation:
       'The bucket needs no timer: each request adds the tokens that were earned since the previous one. The refill ' +
-      'rate limits sustained traffic. The cap comes after the refill, and limits the burst that an idle user can save up.',
+      'rate limits sustained traffic. The cap comes after the refill, and limits the burst that an idle user can ' +
+      'save up.',
     screen: {
       metrics: [metric('Allowed', 'admitted', 'calls', { tone: 'fine' }), metric('Rejected', 'refused', 'calls')],
       chart: 'outcomes',
@@ -80,7 +85,8 @@ export const tasks: readonly CourseTask<P>[] = [
     kind: 'settings',
     problem:
       'A backend can handle 60 calls per second. Normally 100 users send 40 in total, and five users share each IP ' +
-      'address. Every call must pass a **per-user**, a **per-IP** and a **global** limit. Set the three rates so that ' +
+      'address. Every call must pass a **per-user**, a **per-IP** and a **global** limit. Set the three rates so ' +
+      'that ' +
       'each stops its kind of overload without hurting normal users.',
     controls: [
       { param: 'userRate', min: 1, max: 100, step: 1 },
@@ -100,13 +106,16 @@ export const tasks: readonly CourseTask<P>[] = [
           {
             when: [{ value: 'count.gates.allows', above: 1260 }],
             text:
-              'The backend received {count.gates.allows} calls in 20 s, which is more than 60 per second. The rush comes from ' +
+              'The backend received {count.gates.allows} calls in 20 s, which is more than 60 per second. The rush ' +
+              'comes from ' +
               'many users and addresses, so only the global limit bounds their sum.',
             showAt: { part: 'gates.allows', times: 1261 },
           },
           {
             when: [],
-            text: 'Only {count.gates.allows} calls were allowed in 20 s, so the limits leave part of the backend’s capacity unused.',
+            text:
+              'Only {count.gates.allows} calls were allowed in 20 s, so the limits leave part of the backend’s ' +
+              'capacity unused.',
             showAt: { part: 'gates.denies' },
           },
         ],
@@ -144,7 +153,8 @@ export const tasks: readonly CourseTask<P>[] = [
           {
             when: [],
             text:
-              'One address got {count.gates.allows} calls in 20 s. Each account has its own per-user quota, so only the ' +
+              'One address got {count.gates.allows} calls in 20 s. Each account has its own per-user quota, so only ' +
+              'the ' +
               'per-IP limit can hold them to 20 calls per second together.',
             showAt: { part: 'gates.allows', times: 421 },
           },
@@ -166,7 +176,8 @@ export const tasks: readonly CourseTask<P>[] = [
       },
     ],
     hints: [
-      'Each limit has one job. The global limit protects the backend, so start by setting it to the backend’s capacity.',
+      'Each limit has one job. The global limit protects the backend, so start by setting it to the backend’s ' +
+        'capacity.',
       'One attacker can own many accounts. The per-IP rate bounds their sum, whatever the per-user rate is.',
       'The per-user rate must exceed the busy user’s 4 per second, and stay well below the per-IP rate. Try about 6.',
     ],
