@@ -120,7 +120,7 @@ export const builderTopics: readonly BuilderTopic[] = [
   {
     title: 'Startup probes, endpoint delays and grace periods',
     note: 'See what a crash or release costs a whole system when Kubernetes’ controllers take their time.',
-    phrases: `liveness kills|killed pod|container during|before startup|starts, stale endpoints, endpoint removal|propagation delay,
-      metrics-server delay|resolution`,
+    phrases: `liveness kills|killed pod|container during|before startup|starts, stale endpoints,
+      endpoint removal|propagation delay, metrics-server delay|resolution`,
   },
 ]
