@@ -95,11 +95,9 @@ function followFailures(run: Observed, edge: EdgePlan): Finding {
   const service = edge.to
   const name = nameOf(run, service)
   if (rejected > Math.max(timeouts, errors)) return { service, text: explainUnsent(run, edge) }
-  if (timeouts >= errors)
-    return {
-      service,
-      text: `${edge.from === CLIENTS ? `Requests to ${operationName(run.plan, edge.operation)}` : `Calls ${linkOf(run, edge)}`} timed out.`,
-    }
+  const sent =
+    edge.from === CLIENTS ? `Requests to ${operationName(run.plan, edge.operation)}` : `Calls ${linkOf(run, edge)}`
+  if (timeouts >= errors) return { service, text: `${sent} timed out.` }
   const { limited, overflowed, shed } = health.services[service]!.recent
   const { parts } = run.plan.services[service]!
   const { edges: calls, listed, totalWeight } = run.plan.operations[edge.operation]!
