@@ -1,5 +1,6 @@
 import type { AnyLab } from '../contract/lab.ts'
 import { applyDependentBounds, type ParamValues } from '../contract/param.ts'
+import type { SpecFile, SpecImportOptions } from '../contract/spec-import.ts'
 import { applyDependentLimits } from '../scenario/dependent-limits.ts'
 import { type RenderedExport, renderExport } from '../scenario/export.ts'
 import { findImporters, importersOf, importText, mayBelongElsewhere } from '../scenario/import.ts'
@@ -42,6 +43,17 @@ export async function readConfig(
     notices: read.flatMap(({ notices }) => notices),
     name: wanted ?? read.findLast(({ names }) => names?.[0] !== undefined)?.names?.[0],
   }
+}
+
+/** Builds a system's YAML from files. Throws `SetpointError` if they give no valid system. */
+export async function readSystem(lab: AnyLab, files: readonly SpecFile[], options: SpecImportOptions) {
+  const { samplingRate = 1 } = options
+  if (!(samplingRate > 0 && samplingRate <= 1))
+    throw new SetpointError('The sampling rate must be a ratio above 0 and at most 1, such as 0.1 for 10%.')
+  const read = await lab.importSpec!(files, options)
+  if (!('failed' in read)) return read
+  const [, line] = /\bline (\d+)/i.exec(read.failed) ?? []
+  throw invalidConfig(read.failed, line === undefined ? undefined : Number(line))
 }
 
 const invalidConfig = (message: string, line?: number) => new SetpointError(message, 'INVALID_CONFIG', line)

@@ -1,6 +1,7 @@
 import { ResourceLimitError } from '../experiment/limit-diagnosis.ts'
+import { serializeScenarioFile } from '../scenario/file.ts'
 import { withImpliedSettings } from '../scenario/implied-settings.ts'
-import { fitImportedSettings, readConfig, writeConfig } from './config.ts'
+import { fitImportedSettings, readConfig, readSystem, writeConfig } from './config.ts'
 import { SetpointError } from './error.ts'
 import { Execution } from './execution.ts'
 import { loadAllLabs, loadInput } from './input.ts'
@@ -8,7 +9,7 @@ import { linkTo } from './link.ts'
 import type { Notation } from './notation.ts'
 import { runParameterSweep, toRecords } from './parameter-sweep.ts'
 import { listActiveWarnings, type RunRequest, resolveRequest } from './request.ts'
-import { optionSchemas, text as textSchema, validate } from './schemas.ts'
+import { optionSchemas, systemFiles, text as textSchema, validate } from './schemas.ts'
 import {
   describeExceededLimit,
   describeViolation,
@@ -21,7 +22,9 @@ import type {
   ExportedConfig,
   ExportOptions,
   ImportedConfig,
+  ImportedSystem,
   ImportOptions,
+  ImportSystemOptions,
   Input,
   LabInfo,
   LinkOptions,
@@ -29,6 +32,7 @@ import type {
   RunResult,
   SweepOptions,
   SweepResult,
+  SystemFile,
 } from './types.ts'
 
 // biome-ignore lint/performance/noBarrelFile: this is the package's entry point
@@ -84,6 +88,24 @@ export async function importConfig(input: Input, text: string, options: ImportOp
     settings: Object.fromEntries(affected.map((key) => [key, settings[key] ?? params[key]!])),
     ...(name !== undefined && { name }),
     warnings: [...notices, ...adjustments],
+  }
+}
+
+/** Builds a system from traces, Kubernetes manifests, Compose files and Mermaid diagrams, in any order. */
+export async function importSystem(
+  files: readonly SystemFile[],
+  options: ImportSystemOptions = {},
+): Promise<ImportedSystem> {
+  const { system: current, ...rest } = validate(optionSchemas.importSystem, options, 'options') as ImportSystemOptions
+  const checked = validate(systemFiles, files, 'files') as readonly SystemFile[]
+  const base = await loadInput(current === undefined ? { lab: 'system' } : { system: current })
+  const { text, notices } = await readSystem(base.lab, checked, { ...rest, current })
+  const { lab, shared } = await loadInput({ system: text })
+  return {
+    system: text,
+    scenario: JSON.parse(serializeScenarioFile(shared)) as Input,
+    guessed: lab.guesses!(shared.scenario.params as never),
+    warnings: notices,
   }
 }
 

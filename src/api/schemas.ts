@@ -92,12 +92,15 @@ const executionOptions = {
   onProgress: callback<Progress>(),
 }
 
+export const systemFiles = list(fields({ name: text, text, ...optional({ target: text }) }))
+
 export const optionSchemas = {
   run: fields(optional({ ...linkOptions, ...executionOptions })),
   sweep: fields({
     vary: record(list(number)),
     ...optional({ ...trialOptions, ...executionOptions, probe: text, best: text }),
   }),
+  importSystem: fields(optional({ system: text, samplingRate: number, omit: list(text) })),
   importConfig: fields(optional({ name: text })),
   exportConfig: fields(optional({ ...scenarioOptions, name: text })),
   toLink: fields(optional(linkOptions)),

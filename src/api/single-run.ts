@@ -104,6 +104,7 @@ export function summarizeRun(
   const omitsOverdue = (name: string): boolean =>
     !Object.is(readWorstCase(lab, simulation, name), readProbe(lab, simulation, name))
   const broken = new Set(violations.map(({ invariant }) => invariant.key))
+  const guessed = lab.guesses?.(scenario.params as never) ?? []
   return {
     lab: lab.id,
     semantics: lab.semantics,
@@ -116,6 +117,7 @@ export function summarizeRun(
       (name) => isProbeUnfinished(lab, simulation, name) || omitsOverdue(name),
     ),
     overdue: countOverdue(lab, simulation),
+    ...(guessed.length > 0 && { guessed }),
     parts: Object.fromEntries(lab.partRegistry.names.map((name, part) => [name, simulation.tally.counts[part] ?? 0])),
     invariants: Object.fromEntries(
       invariants.map(({ key }) => [key, broken.has(key) ? false : checked.has(key) ? true : null]),

@@ -28,6 +28,11 @@ Single run:
                     scenario file, it replaces that scenario's system.
   --import file     Import settings from a configuration file or load trace. Repeatable.
                     Use file#name to select one breaker, limit, route or autoscaler.
+                    With --lab system: build a system from traces, Kubernetes manifests, Compose
+                    files and Mermaid diagrams, as in --import a.json b.yaml. With --system or
+                    a scenario, merge them into that system. file#web.calls.db configures one call.
+  --sampling-rate ratio  The ratio of requests that imported traces hold: 0.1 or 10%. Default: 1.
+  --omit service    Leave a service out of an imported system. Repeatable.
   --design file     Replace the built-in mechanism with a Mermaid diagram.
   --set name=value  Set a parameter, overriding any import: openWait=2s. Repeatable.
                     A value may have a unit: 2hours, 600/min, 25%, 100kB, 2MiB, 1Gbit/s.
@@ -70,6 +75,7 @@ Without running:
   --export format   Print the settings as configuration for a real system, with its evidence
                     and limitations. Uses the settings at --until, the saved position or time 0.
   --save            Print the scenario file, including settings and goals.
+  --yaml            Print an imported system as YAML, for --system.
   --link            Print the scenario as a URL fragment, to append to the site's address.
                     With --site, print the whole URL.
   --schema          Print the JSON Schema of scenario files.
@@ -92,6 +98,8 @@ export interface CliArguments {
   readonly lab?: string
   readonly preset?: string
   readonly import: readonly string[]
+  readonly 'sampling-rate'?: string
+  readonly omit?: readonly string[]
   readonly design?: string
   readonly system?: string
   readonly 'versus-system'?: string
@@ -117,7 +125,7 @@ export interface CliArguments {
   /** Undefined for human-readable text. */
   readonly format: 'json' | 'csv' | 'jsonl' | undefined
   /** What to print instead of running the scenario. */
-  readonly shows: 'list' | 'export' | 'save' | 'link' | 'schema' | 'version' | undefined
+  readonly shows: 'list' | 'export' | 'save' | 'yaml' | 'link' | 'schema' | 'version' | undefined
   readonly help: boolean
 }
 
@@ -132,6 +140,8 @@ const options = {
   system: single,
   'versus-system': single,
   import: repeatable,
+  'sampling-rate': single,
+  omit: repeatable,
   set: repeatable,
   act: repeatable,
   goal: repeatable,
@@ -155,6 +165,7 @@ const options = {
   jsonl: flag,
   list: flag,
   save: flag,
+  yaml: flag,
   link: flag,
   'weak-points': flag,
   schema: flag,
@@ -174,7 +185,9 @@ export function parseArguments(argv: readonly string[]): CliArguments {
     checkOption(token, input.has(`--${token.name}`))
     input.add(`--${token.name}`)
   }
-  const [source, extra] = parsed.positionals
+  // A lab excludes a link or scenario file, so the other arguments of a system's import are further files.
+  const importsAll = parsed.values['lab'] === 'system' && input.has('--import')
+  const [source, extra] = importsAll ? [] : parsed.positionals
   if (extra !== undefined)
     throw new UsageError(`Expected one link or file, but got ${quoteUntrusted(source)} and ${quoteUntrusted(extra)}.`)
   const { until, within, jobs, 'fault-duration': faultDuration, ...values } = parsed.values as OptionValues
@@ -190,6 +203,7 @@ export function parseArguments(argv: readonly string[]): CliArguments {
     sweep: [],
     help: false,
     ...values,
+    ...(importsAll && { import: [...values.import!, ...parsed.positionals] }),
     ...(source !== undefined && { source }),
     ...(until !== undefined && { until: parseDuration('--until', until) }),
     ...(faultDuration !== undefined && { 'fault-duration': parseDuration('--fault-duration', faultDuration) }),
@@ -233,10 +247,11 @@ function outputOf(input: ReadonlySet<string>): Pick<CliArguments, 'prints' | 'sh
   const idle = inapplicableOptions[prints ?? 'figures'].find((option) => input.has(option))
   if (idle)
     throw new UsageError(`${idle} has no effect on ${prints ? `--${prints}` : 'a single run’s summary'}; see --help.`)
-  const shows = oneOf('list', 'export', 'save', 'link', 'schema', 'version')
+  const shows = oneOf('list', 'export', 'save', 'yaml', 'link', 'schema', 'version')
   if (shows) oneOf<string>(shows, prints ?? 'json')
   // An export does not run the scenario, so exit status 0 must not suggest that a goal was met.
   if (shows === 'export') oneOf('export', 'goal', 'seeds')
+  if (shows === 'yaml') for (const name of ['set', 'act', 'goal', 'seeds']) oneOf('yaml', name)
   return { prints, shows, format: oneOf('json', 'csv', 'jsonl') }
 }
 

@@ -1,9 +1,9 @@
-import { existsSync } from 'node:fs'
 import manifest from '../../package.json' with { type: 'json' }
 import { fitImportedSettings, readConfig, writeConfig } from '../api/config.ts'
 import { linkTo } from '../api/link.ts'
 import { listActiveWarnings, type RunRequest } from '../api/request.ts'
 import type { Progress } from '../api/types.ts'
+import { specOfLab } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { LIMITATIONS_WARNING } from '../scenario/export.ts'
 import { serializeScenarioFile } from '../scenario/file.ts'
@@ -11,6 +11,7 @@ import { importersOf, maxImportLength } from '../scenario/import.ts'
 import { scenarioSchema } from '../scenario/schema.ts'
 import { type CliArguments, parseArguments, UsageError } from './sim-arguments.ts'
 import { readTextFile } from './sim-files.ts'
+import { type Imported, importSystem, splitImport } from './sim-import.ts'
 import { listLabKeys, listLabs } from './sim-list.ts'
 import { type CommandResult, errorResult, simulate } from './sim-run.ts'
 import { requestOf } from './sim-scenario.ts'
@@ -36,16 +37,13 @@ export async function runSimCommand(
       // --system cannot be combined with --preset.
       return success(listLabKeys(args.system === undefined ? lab : { ...lab, presets: [] }))
     }
-    const {
-      settings,
-      resourceName,
-      importNotices: messages,
-    } = await importAll(args.import, requestOf({ ...withoutEstimate, set: [] }, labs), labs)
+    const { settings, resourceName, importNotices: messages } = await importAll(args, labs)
     const request = requestOf(args.shows ? args : withoutEstimate, labs, settings)
     const { shared, notices } = request
     let ended: CommandResult
     if (args.export !== undefined) ended = exportConfiguration(request, args.export, resourceName)
     else if (args.shows === 'save') ended = success(serializeScenarioFile(shared))
+    else if (args.shows === 'yaml') ended = success(specOfLab(request.lab))
     else if (args.shows === 'link') ended = success(`${linkOf(request, args)}\n`)
     else ended = await simulate(argv, labs, undefined, settings, onProgress)
     const lines = [...messages, ...listActiveWarnings(request), ...(args.shows ? notices : [])]
@@ -68,12 +66,20 @@ function exportConfiguration(request: RunRequest, format: string, name?: string)
 }
 
 /** Converts each `file` or `file#name` to settings and collects the importers' notices. */
-async function importAll(inputs: readonly string[], request: RunRequest, labs: readonly AnyLab[]) {
+async function importAll(args: CliArguments, labs: readonly AnyLab[]): Promise<Imported> {
+  const inputs = args.import
+  const unset = { ...args, until: args.until ?? 0, set: [] }
+  // Acts, goals and comparisons may name services that only the import adds.
+  const { lab } = requestOf({ ...unset, act: [], goal: [], versus: [] }, labs)
+  if (lab.importSpec && inputs.length > 0) return importSystem(args, lab)
+  const idle = args.shows === 'yaml' ? 'yaml' : (['sampling-rate', 'omit'] as const).find((name) => name in args)
+  if (idle) throw new UsageError(`--${idle} needs --import with a system, such as --lab system --import traces.json.`)
+  const request = requestOf(unset, labs)
   const imported = {}
   const messages: string[] = []
   let resourceName: string | undefined
   for (const input of inputs) {
-    const [, path = input, wanted] = existsSync(input) ? [] : (/^(.+)#(.+)$/.exec(input) ?? [])
+    const { path, wanted } = splitImport(input)
     const text = readTextFile(path, maxImportLength(importersOf(request.lab)))
     const { set, notices, name } = await readConfig(request, { text, label: path, wanted }, () => Promise.resolve(labs))
     Object.assign(imported, set)

@@ -3,6 +3,7 @@ import type { RunRequest } from '../api/request.ts'
 import { type FinishedRun, type InvariantViolation, summarizeRun } from '../api/single-run.ts'
 import { formatCount, formatNumber, formatQuantity, formatSignificant, formatTimestamp } from '../base/units.ts'
 import { type CsvField, formatCsv } from '../scenario/csv.ts'
+import { describeGuesses } from '../scenario/warnings.ts'
 import type { CliArguments } from './sim-arguments.ts'
 
 /** Formats the run summary as JSON, merged with the fields of `more`. The field names are public. */
@@ -16,6 +17,7 @@ export function formatRunText(request: RunRequest, outcome: FinishedRun): string
     outcome,
   )
   const { lab } = request
+  const guesses = describeGuesses(lab, request.shared.scenario.params)
   const state = (holds: boolean | null): string => (holds === null ? 'not checked' : holds ? 'holds' : 'broken')
   function formatProbe(name: string, value: number): string {
     const text = formatQuantity(value, lab.probes[name]?.unit ?? '')
@@ -26,6 +28,7 @@ export function formatRunText(request: RunRequest, outcome: FinishedRun): string
     `${lab.title}, seed ${seed}: ${formatTimestamp(position.time)} and ` +
       `${formatCount(position.event, 'events')}, digest ${digest}`,
     `  ${caption}`,
+    guesses ? `  ${guesses}` : '',
     overdue > 0 ? `  Overdue requests: ${formatNumber(overdue)}. Goals and sweeps count them as failed.` : '',
     formatTable(Object.entries(probes).map(([name, value]) => [name, formatProbe(name, value ?? NaN)])),
     formatTable(Object.entries(parts).map(([name, times]) => [name, formatNumber(times)])),

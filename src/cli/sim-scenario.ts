@@ -3,6 +3,7 @@ import { fromParsed, fromPreset, fromSystem, type LoadedScenario, requireLab } f
 import type { Notation } from '../api/notation.ts'
 import { type RunRequest, resolveRequest } from '../api/request.ts'
 import { parseWithUnit } from '../base/unit-text.ts'
+import { SPEC } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
 import { MAX_DESIGN_LENGTH, type Params, type ParamValues } from '../contract/param.ts'
@@ -50,10 +51,12 @@ export function resolveArguments(
   imported: ParamValues = {},
   budget?: Budget,
 ): Resumable<RunRequest> {
-  const loaded = loadScenario(args, labs)
+  const { [SPEC]: spec, ...settings } = imported
+  const given = loadScenario(args, labs)
+  const loaded = spec === undefined ? given : withImportedSystem(args, given, String(spec))
   const versusPath = args['versus-system']
   const overrides = {
-    imported,
+    imported: settings,
     design: args.design === undefined ? undefined : readDesignFile(args.design),
     set: args.set.map(splitAssignment),
     versus: args.versus.map(splitAssignment),
@@ -79,7 +82,7 @@ function loadScenario(args: CliArguments, labs: readonly AnyLab[]): LoadedScenar
   const { source, system, lab, preset } = args
   if (source !== undefined) {
     const loaded = loadSource(args, source, labs)
-    return system === undefined ? loaded : replaceSystem(loaded, system)
+    return system === undefined ? loaded : replaceSystem(loaded, readSystemFile(system, loaded.lab), system)
   }
   if (system !== undefined) {
     if (preset !== undefined) throw new UsageError('--system cannot be combined with --preset.')
@@ -91,8 +94,7 @@ function loadScenario(args: CliArguments, labs: readonly AnyLab[]): LoadedScenar
 }
 
 /** Runs a saved scenario on another system. All of its acts are kept, so that no goal passes without its fault. */
-function replaceSystem({ lab: saved, shared, notices }: LoadedScenario, path: string): LoadedScenario {
-  const lab = readSystemFile(path, saved)
+function replaceSystem({ shared, notices }: LoadedScenario, lab: AnyLab, path: string): LoadedScenario {
   const { scenario, dropped } = changeSpec(shared.scenario, lab)
   const { acts } = shared.scenario
   const unknownActs = acts.flatMap((act) => act.do ?? []).filter((name) => !Object.hasOwn(lab.acts, name))
@@ -100,6 +102,12 @@ function replaceSystem({ lab: saved, shared, notices }: LoadedScenario, path: st
   if (missing.length > 0)
     throw new UsageError(`The scenario uses ${missing.join(', ')}, which ${path} does not support.`)
   return { lab, shared: { ...shared, scenario: { ...scenario, acts } }, notices }
+}
+
+/** Runs an imported system, with the acts and goals of a saved scenario if there is one. */
+function withImportedSystem({ source }: CliArguments, given: LoadedScenario, text: string): LoadedScenario {
+  const lab = given.lab.derive!(text).lab!
+  return source === undefined ? fromSystem(lab) : replaceSystem(given, lab, 'the imported system')
 }
 
 function loadSource(args: CliArguments, source: string, labs: readonly AnyLab[]): LoadedScenario {

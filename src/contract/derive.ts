@@ -17,7 +17,7 @@ export type CompiledLab = Omit<AnyLab, Identity | Teaching> & Partial<Pick<AnyLa
 /** What all labs derived by one compiler share. A preset or challenge selects its specification by setting `spec`. */
 export interface LabFamily
   extends Pick<AnyLab, Identity | 'presets'>,
-    Partial<Pick<AnyLab, Exclude<Teaching, 'presets'> | 'corrections' | 'importers'>> {
+    Partial<Pick<AnyLab, Exclude<Teaching, 'presets'> | 'corrections' | 'importers' | 'importSpec'>> {
   /** The specification that runs when a scenario has none. */
   readonly example: string
   /** Compiles untrusted text. Never throws. */

@@ -10,6 +10,7 @@ import type { OutcomeCurve, SweepMap } from './map.ts'
 import type { Overdue } from './overdue.ts'
 import type { Argument, Params, Scoped, Values } from './param.ts'
 import type { Solution } from './solution.ts'
+import type { SpecImporter } from './spec-import.ts'
 import type { Theory } from './theory.ts'
 import type { Tracer } from './tracing.ts'
 
@@ -222,6 +223,10 @@ export interface Lab<
   readonly warnings?: readonly Warning<P>[]
   /** For a derived lab: the settings of its specification that cannot have an effect with these values. */
   readonly specWarnings?: (params: Values<P>) => readonly SpecDiagnostic[]
+  /** For a derived lab: the parameters that still have the value that an import guessed. */
+  readonly guesses?: (params: Values<P>) => readonly string[]
+  /** For a derived lab: builds its specification from files. */
+  readonly importSpec?: SpecImporter
   readonly importers?: readonly Importer<NoInfer<P>>[]
   /** Two-parameter sweeps. A view with the same key embeds the map. */
   readonly maps?: readonly SweepMap<P>[]

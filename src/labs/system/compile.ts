@@ -15,6 +15,7 @@ import { createSystem } from './model/system.ts'
 import { createOverdue } from './overdue.ts'
 import { createParams } from './params.ts'
 import { createProbes } from './probes.ts'
+import { findGuesses } from './spec/guesses.ts'
 import { parseSystem } from './spec/parse.ts'
 import { applyParams } from './spec/settings.ts'
 import type { SystemSpec } from './spec/types.ts'
@@ -57,6 +58,7 @@ export function compileSystem(spec: SystemSpec): CompiledLab {
     invariants: spec.queues ? [...invariants, messageInvariant] : invariants,
     tracer: new SystemTracer(system),
     exporters: createExporters(system),
+    guesses: (params) => findGuesses(spec, params).map(({ key }) => key),
     describeEvent: (event: SystemEvent) => describeEvent(system.topology, event),
   }
 }

@@ -16,6 +16,7 @@ export const system = defineDerivedLab({
   corrections,
   example,
   compile: compileText,
+  importSpec: async (files, options) => (await import('./importers/index.ts')).importFiles(files, options),
   presets: [...presets, newSystem, scratch],
   challenges: incidentChallenges,
   omissions: [

@@ -43,8 +43,7 @@ More prose --> that is not a chart.`),
     'Mailer',
   ])
   expect(system.service('orders').calls.map(({ optional }) => optional)).toEqual([false, true])
-  expect(system.text).toContain('serviceTime: 10ms # placeholder')
-  for (const item of system.missing) expect(system.text).toContain(`# - ${item}`)
+  expect(system.service('orders').guessed).toEqual(['replicas', 'workers', 'queue', 'serviceTime'])
   expect(start(system.text).until(5000).read('successRate')).toBe(1)
 })
 
@@ -164,9 +163,10 @@ test.each([
   await expect(chart(body)).rejects.toThrow(message)
 })
 
-test('setting a value removes its placeholder comment', async () => {
+test('setting a value removes its guess', async () => {
   const text = writeParams((await chart('user --> web')).text, { 'web.workers': 8, 'traffic.rate': 90 }, () => true)
-  for (const line of ['workers: 8\n', 'rate: 90 }\n', 'queue: 100 # placeholder\n']) expect(text).toContain(line)
+  for (const line of ['workers: 8\n', 'rate: 90 }\n', 'guessed: { replicas: 1, queue: 100, serviceTime: 10ms }\n'])
+    expect(text).toContain(line)
 })
 
 test('a merge keeps the settings, comments and faults of the current system', async () => {

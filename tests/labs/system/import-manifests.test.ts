@@ -85,9 +85,8 @@ test('a List in JSON gives the same system', async () => {
 })
 
 test('what is missing and what is ignored are both listed', async () => {
-  const { missing, report, text } = await read(manifests)
-  expect(missing.join('\n')).toMatch(/Traffic to web[\s\S]*workers[\s\S]*service time[\s\S]*Calls/)
-  for (const item of missing) expect(text).toContain(`# - ${item}`)
+  const { missing, report } = await read(manifests)
+  expect(missing.join('\n')).toMatch(/Calls[\s\S]*Timeouts/)
   for (const part of ['CronJob backup', 'minReadySeconds', 'limits.memory', 'istio-proxy', 'Ignored: memory'])
     expect(report).toContain(part)
 })
@@ -122,9 +121,9 @@ test.each([
 })
 
 test('an unreadable value is named, and its setting is a placeholder', async () => {
-  const { report, missing } = await read(manifests.replace('spec: { strategy', 'spec: { replicas: $COUNT, strategy'))
+  const { report, service } = await read(manifests.replace('spec: { strategy', 'spec: { replicas: $COUNT, strategy'))
   expect(report).toContain('cache: $COUNT has no value in this file.')
-  expect(missing).toContain('Placeholders in cache: replicas (1).')
+  expect(service('cache').guessed).toContain('replicas')
 })
 
 test.each([
@@ -150,8 +149,7 @@ test('a flowchart and manifests give the same system in either order', async () 
     expect(system.traffic).toEqual(['web'])
     expect(system.calls.toSorted()).toEqual(['web>cache', 'web>db'])
     expect(system.service('web')).toMatchObject({ replicas: 3, cores: 0.5, cpuTime: 1, autoscaler: { max: 9 } })
-    expect(system.text.match(/Still to supply/g)).toHaveLength(1)
-    expect(system.text).not.toContain('replicas: 3 # placeholder')
+    expect(system.service('web').guessed).not.toContain('replicas')
   }
 })
 

@@ -1,5 +1,9 @@
-import type { ImportOutcome } from '../../../src/labs/system/importers/index.ts'
+import { type ImportOutcome, importSystem } from '../../../src/labs/system/importers/system.ts'
 import { parseSystem } from '../../../src/labs/system/spec/parse.ts'
+
+/** Imports one text as a new system, or merges it into `current`. */
+export const importTopology = (text: string, current?: string): Promise<ImportOutcome> =>
+  importSystem([{ name: '', text }], { current })
 
 /** Returns a successful import with its parsed system. Throws the error of a failed one. */
 export async function imported(pending: Promise<ImportOutcome>) {

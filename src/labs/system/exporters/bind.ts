@@ -2,9 +2,9 @@ import type { Exporter } from '../../../contract/lesson.ts'
 import type { Params, ParamValues } from '../../../contract/param.ts'
 import { applicable, kubernetesName } from '../../../formats/export.ts'
 import type { SharedExporter } from '../../../kits/exporters/exporter.ts'
-import { findPlaceholders } from '../importers/placeholders.ts'
 import type { Plan } from '../model/plan.ts'
 import type { System } from '../model/system.ts'
+import { filterGuessed } from '../spec/guesses.ts'
 import { listOmitted, type Owner } from './omissions.ts'
 
 export type SystemExporter = Exporter<Params>
@@ -51,7 +51,7 @@ export const bindExporters = <Settings>(
       text: (params, name = exportName(service)) => format.text(current(params), name),
       omits: (params) => listOmitted(planOf(params).spec, owner, expresses(current(params), format.key)),
       limitations(params) {
-        const guessed = findPlaceholders(spec, params, sizedBy?.(format.key) ?? [])
+        const guessed = filterGuessed(spec, params, sizedBy?.(format.key) ?? [])
         return applicable(
           ...(format.limitations?.(current(params)) ?? []),
           ...(limitations?.(planOf(params), format.key) ?? []),

@@ -8,9 +8,9 @@ import type { SharedExporter } from '../../../kits/exporters/exporter.ts'
 import { formatDecimal } from '../../../kits/exporters/format.ts'
 import { formatHpa } from '../../../kits/exporters/hpa.ts'
 import { hpaSpec } from '../controllers/autoscaler.ts'
-import { findPlaceholders } from '../importers/placeholders.ts'
 import type { System } from '../model/system.ts'
 import type { ServiceNode } from '../model/topology.ts'
+import { filterGuessed } from '../spec/guesses.ts'
 import type { Amount, ServiceSpec } from '../spec/types.ts'
 import { bindExporters, type SystemExporter } from './bind.ts'
 
@@ -153,7 +153,7 @@ export const createWorkloadExporters = (system: System, { index, name }: Service
     title: name,
     settingsOf({ spec }, _, params) {
       const keys = guessable.map((key) => `${name}.${key}`)
-      const found = findPlaceholders(system.spec, params, keys)
+      const found = filterGuessed(system.spec, params, keys)
       return { service: spec.services[index]!, guessed: guessable.filter((key) => found.includes(`${name}.${key}`)) }
     },
     expresses: listExpressed,

@@ -1,69 +1,26 @@
-import { formatNumber } from '../../../base/units.ts'
 import type { ImportFailure } from '../../../contract/lesson.ts'
+import type { SpecImporter } from '../../../contract/spec-import.ts'
 import { diagnoseText } from '../../../formats/syntax/diagnosis.ts'
 import { lineAt } from '../../../formats/syntax/json-error.ts'
-import { capNotices, isIgnoredKeys, type NoticeLimit, noticeTexts } from '../../../formats/syntax/notice.ts'
+import { capNotices, isIgnoredKeys, noticeTexts } from '../../../formats/syntax/notice.ts'
 import { MAX_INPUT_LENGTH } from '../../../formats/syntax/yaml.ts'
 import { type Address, ownerOf, parseKey, toYamlPath } from '../spec/address.ts'
 import { removeValue, setValue } from '../spec/edit.ts'
 import { callsOf } from '../spec/operations.ts'
 import { parseSystem } from '../spec/parse.ts'
-import { detectTopology } from './detect.ts'
+import { quote, suggest } from '../spec/values.ts'
 import { readCallMechanisms, readServiceMechanisms } from './mechanisms.ts'
-import { sources } from './sources.ts'
+import { describeTooLong } from './read-files.ts'
+import { type ImportOutcome, importSystem, NOTICE_LIMIT } from './system.ts'
+import { nameUnsupported } from './unsupported.ts'
 import { type Mechanisms, SettingError } from './values.ts'
-import { writeTopology } from './write.ts'
 
+/** Applies to every text except traces. */
 export const MAX_IMPORT_LENGTH = MAX_INPUT_LENGTH
 
-/** A valid system that results from an import. */
-interface ImportedSystem {
-  readonly text: string
-  readonly summary: string
-  /** What the user must still supply. */
-  readonly missing: readonly string[]
-  /** Assumptions, approximations, and calls that were left out. */
-  readonly notices: readonly string[]
-  /** Parts of the input that have no effect. */
-  readonly ignored: readonly string[]
-  /** The entries of a configuration file that the user can choose from. */
-  readonly names?: readonly string[] | undefined
-}
-
-/** A failure of one entry still names the others. */
-export type ImportOutcome = ImportedSystem | (ImportFailure & Pick<ImportedSystem, 'names'>)
-
-const tooLong = { failed: `The input is longer than the limit of ${formatNumber(MAX_IMPORT_LENGTH)} characters.` }
-
-/** Real inputs cause fewer notices. The limit only bounds the length of the preview. */
-const NOTICE_LIMIT: NoticeLimit = { max: 200, describeOmitted: (count) => `${count} more notices.` }
-
-const count = (amount: number, noun: string): string => `${amount} ${noun}${amount === 1 ? '' : 's'}`
-
-/**
- * Imports a Mermaid flowchart or Kubernetes manifests as a new system, or merges them into the valid system `current`.
- * Never throws.
- */
-export async function importTopology(input: string, current?: string): Promise<ImportOutcome> {
-  if (input.length > MAX_IMPORT_LENGTH) return tooLong
-  const read = await sources[detectTopology(input) ?? 'manifests'].load()
-  const topology = await read([{ name: '', text: input }], {})
-  if ('failed' in topology) return topology
-  const before = current === undefined ? undefined : { text: current, spec: parseSystem(current).spec! }
-  const { missing, notices, text } = writeTopology(topology, before)
-  const { diagnostics, spec } = parseSystem(text)
-  if (!spec) return { failed: diagnostics[0]!.message }
-  const calls = spec.services.flatMap(callsOf).length
-  return {
-    text,
-    summary:
-      `The system will have ${count(spec.services.length, 'service')}, ${count(calls, 'call')} and ` +
-      `${count(spec.traffic.length, 'traffic source')}.`,
-    missing,
-    notices: [...capNotices(topology.notices, NOTICE_LIMIT), ...capNotices(notices, NOTICE_LIMIT)],
-    ignored: capNotices(topology.ignored, NOTICE_LIMIT),
-  }
-}
+/** Imports one text as a new system, or merges it into the valid system `current`. Never throws. */
+export const importTopology = (text: string, current?: string): Promise<ImportOutcome> =>
+  importSystem([{ name: '', text }], { current })
 
 async function readMechanisms(input: string, address: Address, wanted?: string): Promise<Mechanisms | ImportFailure> {
   try {
@@ -84,11 +41,12 @@ export async function importMechanisms(
   scope: string,
   wanted?: string,
 ): Promise<ImportOutcome> {
-  if (input.length > MAX_IMPORT_LENGTH) return tooLong
+  if (input.length > MAX_IMPORT_LENGTH) return { failed: describeTooLong(MAX_IMPORT_LENGTH) }
   const { address } = parseKey(scope)
   const read = await readMechanisms(input, address, wanted)
   if ('failed' in read) {
-    if (read.unrecognized) return { ...read, failed: (await diagnoseText(input)) ?? read.failed }
+    if (read.unrecognized)
+      return { ...read, failed: nameUnsupported(input) ?? (await diagnoseText(input)) ?? read.failed }
     const key = read.near?.at(-1)
     const isUnique = key !== undefined && input.split(key, 3).length === 2
     return isUnique ? { failed: `Line ${lineAt(input, input.indexOf(key))}: ${read.failed}` } : read
@@ -119,4 +77,37 @@ export async function importMechanisms(
     ignored: noticeTexts(notices.filter(isIgnoredKeys)),
     names: read.names,
   }
+}
+
+/** Imports a configuration file into a service or call whose key the user has typed. */
+function configure(input: string, current: string, target: string): Promise<ImportOutcome> | ImportFailure {
+  const { services } = parseSystem(current).spec!
+  const keys = services.flatMap((service) => [service.name, ...callsOf(service).map(({ key }) => key)])
+  if (keys.includes(target)) return importMechanisms(input, current, target)
+  return { failed: `The system has no service or call ${quote(target)}. ${suggest(target, keys)}` }
+}
+
+/** The importer of the CLI and the API: it merges the files without a target, and then applies the others. */
+export const importFiles: SpecImporter = async (files, { current, omit = [], samplingRate }) => {
+  const described = files.filter(({ target }) => target === undefined)
+  const notices: string[] = []
+  let text = current
+  if (described.length > 0 || omit.length > 0 || text === undefined) {
+    const outcome = await importSystem(described, { current, samplingRate, choices: { omitted: omit } })
+    const names = outcome.outline?.services.map(({ name }) => name)
+    const unknown = names && omit.find((name) => !names.includes(name))
+    if (names && unknown !== undefined)
+      return { failed: `There is no service ${quote(unknown)} to leave out. ${suggest(unknown, names)}` }
+    if ('failed' in outcome) return outcome
+    notices.push(outcome.summary, ...outcome.missing, ...outcome.notices, ...outcome.ignored)
+    text = outcome.text
+  }
+  for (const { name, target, text: input } of files) {
+    if (target === undefined) continue
+    const outcome: ImportOutcome = await configure(input, text, target)
+    if ('failed' in outcome) return { failed: `${name}: ${outcome.failed}` }
+    notices.push(...[outcome.summary, ...outcome.notices, ...outcome.ignored].map((notice) => `${name}: ${notice}`))
+    text = outcome.text
+  }
+  return { text, notices }
 }

@@ -1,35 +1,44 @@
-import type { ServiceSpec } from '../spec/types.ts'
 import type { ImportedService } from './graph.ts'
 import { createNamer } from './topology.ts'
 
+type Named = Pick<ImportedService, 'name' | 'aliases'>
+
 /** Makes `Order Service`, `order-svc` and `orders` equal. */
-const simplify = (name: string): string =>
+export const simplifyName = (name: string): string =>
   name
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]/gu, '')
     .replace(/(?<=.)(?:service|svc|deployment)$/, '')
     .replace(/(?<=..)s$/, '')
 
+const simplifyAll = ({ aliases, name }: Named): readonly string[] =>
+  [name, ...aliases].map(simplifyName).filter(Boolean)
+
 /**
  * Maps the name of each imported service to its name in the system: the existing service with the same name, else the
- * only one with a similar name or label, else a new name.
+ * only one with a similar name or alias, else a new name that none of the `queues` has.
  */
 export function matchServices(
-  imported: readonly ImportedService[],
-  existing: readonly ServiceSpec[],
+  imported: readonly Named[],
+  existing: readonly Named[],
+  queues: readonly string[],
 ): ReadonlyMap<string, string> {
-  const unmatched = new Set(existing.filter(({ name }) => !imported.some((service) => service.name === name)))
-  const nameOf = createNamer(existing.map(({ name }) => name))
+  const names = existing.map(({ name }) => name)
+  const unmatched = new Map(
+    existing
+      .filter(({ name }) => !imported.some((service) => service.name === name))
+      .map((own) => [own.name, simplifyAll(own)]),
+  )
+  const nameOf = createNamer([...names, ...queues])
   return new Map(
-    imported.map(({ aliases, name }) => {
-      if (existing.some((service) => service.name === name)) return [name, name]
-      const wanted = [name, ...aliases].map(simplify).filter(Boolean)
-      const [match, other] = [...unmatched].filter((service) =>
-        [service.name, service.label ?? ''].some((text) => wanted.includes(simplify(text))),
-      )
+    imported.map((service) => {
+      const { name } = service
+      if (names.includes(name)) return [name, name]
+      const wanted = simplifyAll(service)
+      const [match, other] = [...unmatched].filter(([, known]) => known.some((text) => wanted.includes(text)))
       if (!match || other) return [name, nameOf(name)]
-      unmatched.delete(match)
-      return [name, match.name]
+      unmatched.delete(match[0])
+      return [name, match[0]]
     }),
   )
 }

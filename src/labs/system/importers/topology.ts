@@ -5,21 +5,6 @@ import { MAX_NAME_LENGTH } from '../spec/limits.ts'
 /** Settings as they are written in the text, with their units. */
 export type Settings = Readonly<Record<string, Value>>
 
-/** Example values for settings that neither a flowchart nor a manifest contains. */
-export const placeholders = {
-  replicas: 1,
-  workers: 64,
-  queue: 100,
-  serviceTime: '10ms',
-  cpuTime: '1ms',
-  cores: 1,
-  startupTime: '10s',
-} as const
-
-/** The comment that marks an example value in the text. */
-export const PLACEHOLDER = ' placeholder'
-export const PLACEHOLDER_RATE = 20
-
 /** Returns a function that turns any text into a valid service name that it has not returned before. */
 export function createNamer(taken: Iterable<string> = []): (text: string) => string {
   const used = new Set(['traffic', ...taken])

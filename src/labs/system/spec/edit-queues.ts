@@ -49,25 +49,26 @@ export function setProducer(
 }
 
 /** Removes a queue with its bursts and its entries in `publishes`. An autoscaler goes with the last backlog that it follows. */
-export function removeQueue(text: string, queue: string): string {
-  return edit(text, (document) => {
-    const { contents } = document
-    const queues = find(contents, ['queues'])
-    const consumer = textOf(find(queues, [queue, 'consumer'])) ?? ''
-    deletePair(queues, queue)
-    if (pairsOf(queues).length === 0) deletePair(contents, 'queues')
-    for (const { owner } of listOwners(document))
-      if (publishesOf(owner).includes(queue))
-        setPublishes(
-          document,
-          owner,
-          publishesOf(owner).filter((name) => name !== queue),
-        )
-    removeItems(document, 'faults', (fault) => textOf(find(fault, ['queue'])) === queue)
-    const service = find(contents, ['services', consumer])
-    const consumesOther = pairsOf(queues).some((pair) => textOf(find(queues, [keyOf(pair), 'consumer'])) === consumer)
-    if (consumesOther || textOf(find(service, ['autoscaler', 'metric'])) !== 'backlog') return
-    deletePair(service, 'autoscaler')
-    if (textOf(find(service, ['replicas'])) === '0') deletePair(service, 'replicas')
-  })
+export function deleteQueue(document: Document, queue: string): void {
+  const { contents } = document
+  const queues = find(contents, ['queues'])
+  const consumer = textOf(find(queues, [queue, 'consumer'])) ?? ''
+  deletePair(queues, queue)
+  if (pairsOf(queues).length === 0) deletePair(contents, 'queues')
+  for (const { owner } of listOwners(document))
+    if (publishesOf(owner).includes(queue))
+      setPublishes(
+        document,
+        owner,
+        publishesOf(owner).filter((name) => name !== queue),
+      )
+  removeItems(document, 'faults', (fault) => textOf(find(fault, ['queue'])) === queue)
+  const service = find(contents, ['services', consumer])
+  const consumesOther = pairsOf(queues).some((pair) => textOf(find(queues, [keyOf(pair), 'consumer'])) === consumer)
+  if (consumesOther || textOf(find(service, ['autoscaler', 'metric'])) !== 'backlog') return
+  deletePair(service, 'autoscaler')
+  if (textOf(find(service, ['replicas'])) === '0') deletePair(service, 'replicas')
 }
+
+export const removeQueue = (text: string, queue: string): string =>
+  edit(text, (document) => deleteQueue(document, queue))

@@ -81,16 +81,24 @@ export function edit(text: string, change: (document: Document) => void): string
 const isPlain = (value: Value): value is string | number | boolean =>
   typeof value !== 'object' && /^[\w.%-]+$/.test(String(value)) && parseDocument(String(value)).toJS() === value
 
-/** An importer's comment after a value, which stops being true when the value is set. */
+/** The comment with which release 0.3 marked a guessed value. It stops being true when the value is set. */
 const PLACEHOLDER_COMMENT = /^( \})? # placeholder(?:, assumed entry point)?(?=\n|$)/
 
-/** Sets values. Replacing only plain scalars leaves the rest of the text as it is, except for placeholder comments. */
+/** Records that a setting of a mapping is no longer guessed. */
+export function forgetGuess(map: unknown, key: string): void {
+  const guessed = find(map, ['guessed'])
+  deletePair(guessed, key)
+  if (pairsOf(guessed).length === 0) deletePair(map, 'guessed')
+}
+
+/** Sets values, which are then no longer guessed. Replacing only plain scalars leaves the rest of the text as it is. */
 export function setValues(text: string, changes: readonly (readonly [path: Path, value: Value])[]): string {
   if (changes.length === 0) return text
   const parsed = parseDocument(text)
   const hasAliases = expandAliases(parsed)
   const located = changes.map(([path, value]) => {
-    const old = hasAliases ? undefined : find(parsed.contents, path)
+    const isGuessed = find(parsed.contents, [...path.slice(0, -1), 'guessed', path.at(-1)!]) !== undefined
+    const old = hasAliases || isGuessed ? undefined : find(parsed.contents, path)
     return { path, value, range: isScalar(old) && old.value !== null && isPlain(value) ? old.range : undefined }
   })
   const replaced = located
@@ -107,6 +115,7 @@ export function setValues(text: string, changes: readonly (readonly [path: Path,
     for (const { path, value } of others) {
       const parent = mapAt(document, path.slice(0, -1))
       const { comment = null } = (find(parent, path.slice(-1)) ?? {}) as Node
+      forgetGuess(parent, String(path.at(-1)))
       setPair(
         document,
         parent,
@@ -124,7 +133,7 @@ export function deletePair(map: unknown, key: string | number): void {
 }
 
 /** A call as it is written. */
-interface CallNode {
+export interface CallNode {
   readonly service: string
   readonly operation: string | undefined
   readonly list: CallList
@@ -150,7 +159,7 @@ export const listOwners = ({ contents }: Document): readonly Pick<CallNode, 'ser
     })),
   ])
 
-function listCallNodes(document: Document): readonly CallNode[] {
+export function listCallNodes(document: Document): readonly CallNode[] {
   return listOwners(document).flatMap((place) =>
     (['calls', 'route'] as const).flatMap((list) => {
       const node = find(place.owner, [list])
@@ -260,7 +269,7 @@ export function removeItems(document: Document, key: string, matches: (item: unk
   else if (isSeq(list)) list.items = kept
 }
 
-function deleteCall({ list, name, owner }: CallNode): void {
+export function deleteCall({ list, name, owner }: CallNode): void {
   const calls = find(owner, [list])
   deletePair(calls, name)
   if (isSeq(calls)) calls.items = calls.items.filter((item) => textOf(item) !== name)
@@ -268,20 +277,21 @@ function deleteCall({ list, name, owner }: CallNode): void {
 }
 
 /** Removes a service with its calls, traffic and scheduled faults. */
-export function removeService(text: string, name: string): string {
-  return edit(text, (document) => {
-    const refersToIt = (item: unknown): boolean => referenceKeys.some((key) => textOf(find(item, [key])) === name)
-    deletePair(find(document.contents, ['services']), name)
-    for (const call of listCallNodes(document)) {
-      if (call.to === name) deleteCall(call)
-      else if (textOf(serverOf(call)) === name) deleteServer(find(call.settings, ['cache']))
-    }
-    removeUnusedPools(document, name)
-    removeItems(document, 'traffic', refersToIt)
-    removeItems(document, 'faults', refersToIt)
-    removeStaleFaults(document)
-  })
+export function deleteService(document: Document, name: string): void {
+  const refersToIt = (item: unknown): boolean => referenceKeys.some((key) => textOf(find(item, [key])) === name)
+  deletePair(find(document.contents, ['services']), name)
+  for (const call of listCallNodes(document)) {
+    if (call.to === name) deleteCall(call)
+    else if (textOf(serverOf(call)) === name) deleteServer(find(call.settings, ['cache']))
+  }
+  removeUnusedPools(document, name)
+  removeItems(document, 'traffic', refersToIt)
+  removeItems(document, 'faults', refersToIt)
+  removeStaleFaults(document)
 }
+
+export const removeService = (text: string, name: string): string =>
+  edit(text, (document) => deleteService(document, name))
 
 /** Removes a call with its scheduled faults. */
 export function removeCall(text: string, address: OperationAddress & Pick<CallNode, 'list' | 'name'>): string {

@@ -2,6 +2,7 @@ import { closedLoopFields } from '../mechanisms/closed-loop/format.ts'
 import { callFormats, sectionsOf, serviceFormats, trafficFormats } from '../mechanisms/formats.ts'
 import { terminationFields } from '../mechanisms/termination/format.ts'
 import { decimal, duration, flag, integer, oneOf, rate, ratio, type Section, type SectionOf } from './field.ts'
+import { GUESSED_HELP } from './import-fields.ts'
 import { MAX_REPEAT, MAX_REPLICAS, UNLIMITED } from './limits.ts'
 import { serverFields } from './pool-fields.ts'
 import type { CallSpec, ServiceSpec } from './types.ts'
@@ -68,7 +69,13 @@ const sourceFields = {
 const openLoopSection: Section = {
   label: 'Traffic',
   help: 'Clients that send requests at a given rate, however slowly the system responds.',
-  otherKeys: { to: 'The service that receives the requests.', operation: OPERATION_HELP },
+  otherKeys: {
+    to: 'The service that receives the requests.',
+    operation: OPERATION_HELP,
+    guessed: GUESSED_HELP,
+    observed:
+      'The `rate`, `median` and `p95` that the real system measured. The overview shows them beside the simulated ones.',
+  },
   fields: {
     rate: rate('Request rate', 'The mean number of new requests per second. `clients` replaces it.', {
       required: true,
@@ -130,6 +137,7 @@ export const serviceSection: Section = {
   help: 'A group of identical replicas, each with its own workers and queue.',
   otherKeys: {
     label: 'Text to display instead of the name.',
+    guessed: GUESSED_HELP,
     calls: 'The services that this one calls, each with its settings.',
     publishes: 'Queues to which a request sends one message each, after its calls have succeeded.',
     route: 'Services of which each request calls exactly one, after its `calls`.',

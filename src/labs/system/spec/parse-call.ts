@@ -6,6 +6,7 @@ import { callSection } from './fields.ts'
 import { MAX_EDGES } from './limits.ts'
 import { checkReference, findKeyProblem } from './names.ts'
 import { routeSection } from './operation-fields.ts'
+import { readGuesses } from './parse-guesses.ts'
 import type { Entry, Mapping, SpecReader } from './reader.ts'
 import type { CallSpec } from './types.ts'
 import { quote } from './values.ts'
@@ -70,6 +71,7 @@ function readCall(
     if (problem) reader.report(entry, problem)
   }
   fillDerivedDefaults(mapping)
+  if (list === 'route') readGuesses(reader, entry, routeSection, mapping)
   const operationEntry = entries.get('operation')
   const operation = operationEntry && reader.text(operationEntry)
   const spec = {

@@ -1,5 +1,6 @@
 import { queueSection } from '../mechanisms/queue/format.ts'
 import { checkOperation, checkReference, findNameProblem, readLabel } from './names.ts'
+import { readGuesses } from './parse-guesses.ts'
 import type { ParsedService } from './parse-service.ts'
 import type { Entry, SpecReader } from './reader.ts'
 import type { QueueSpec, ServiceSpec } from './types.ts'
@@ -13,7 +14,9 @@ export function readQueue(reader: SpecReader, entry: Entry, services: readonly S
     ? `There is already a service named ${quote(name)}. Queues and services need different names.`
     : findNameProblem(name)
   if (problem) reader.report(entry, problem)
-  const { entries, values } = reader.section(entry, queueSection, `queue ${quote(name)}`)
+  const mapping = reader.section(entry, queueSection, `queue ${quote(name)}`)
+  const { entries, values } = mapping
+  readGuesses(reader, entry, queueSection, mapping)
   const target = entries.get('consumer')
   const consumer = target && reader.text(target)
   if (!target)

@@ -3,6 +3,7 @@ import { fillDerivedDefaults } from './derived-defaults.ts'
 import { serviceSection } from './fields.ts'
 import { findNameProblem, readLabel } from './names.ts'
 import { readCalls } from './parse-call.ts'
+import { readGuesses } from './parse-guesses.ts'
 import { checkTiming, type ParsedOperation, readOperations } from './parse-operation.ts'
 import { readPools } from './parse-pools.ts'
 import { readPublishes } from './parse-publishes.ts'
@@ -30,6 +31,7 @@ export function readService(reader: SpecReader, entry: Entry, names: readonly st
   const operations = named.map((operation) => operation.spec)
   const pools = mapping.entries.get('pools')
   fillImpliedValues(mapping, operations)
+  readGuesses(reader, entry, serviceSection, mapping)
   const spec = {
     name,
     ...(label && { label }),

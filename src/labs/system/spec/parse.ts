@@ -2,9 +2,11 @@ import type { SpecDiagnostic } from '../../../contract/lab.ts'
 import { checkCalls, checkTotals } from './check-graph.ts'
 import { fillDerivedDefaults } from './derived-defaults.ts'
 import { systemSection, trafficSection } from './fields.ts'
+import { observedSection } from './import-fields.ts'
 import { MAX_FAULTS, MAX_QUEUES, MAX_SERVICES, MAX_SOURCES } from './limits.ts'
 import { checkOperation, checkReference, readLabel } from './names.ts'
 import { readFault } from './parse-fault.ts'
+import { readGuesses } from './parse-guesses.ts'
 import { checkQueueUse, readQueue } from './parse-queue.ts'
 import { readService } from './parse-service.ts'
 import { type Entry, SpecReader } from './reader.ts'
@@ -90,6 +92,10 @@ function readSource(reader: SpecReader, source: Entry, services: readonly Servic
   const mapping = reader.section(source, trafficSection, 'the traffic source')
   const { entries, values } = mapping
   fillDerivedDefaults(mapping)
+  readGuesses(reader, source, trafficSection, mapping)
+  const observed = entries.get('observed')
+  if (observed)
+    values['observed'] = reader.section(observed, observedSection, '“observed” of the traffic source').values
   const target = entries.get('to')
   const to = target && reader.text(target)
   if (!target) reader.report(source, 'Missing key “to” in the traffic source. Name the service that receives it.')

@@ -17,6 +17,8 @@ export interface SpecSetting {
   readonly scope: string
   readonly field: Field
   readonly value: FieldValue
+  /** Whether an import made the declared value up. */
+  readonly isGuessed: boolean
 }
 
 /** The key prefix of a traffic source: `traffic` for the first, then `traffic.1`. */
@@ -32,7 +34,8 @@ function mapSection<T extends object>(values: T, base: Section, prefix: string, 
   const section = formOf(base, (key) => result[key])
   for (const [name, field] of Object.entries(section.fields)) {
     const value = result[name] as FieldValue | undefined
-    if (value !== undefined) result[name] = map({ key: `${prefix}.${name}`, scope, field, value })
+    const isGuessed = (result['guessed'] as readonly string[] | undefined)?.includes(name) ?? false
+    if (value !== undefined) result[name] = map({ key: `${prefix}.${name}`, scope, field, value, isGuessed })
   }
   for (const [name, nested] of Object.entries(section.sections ?? {})) {
     const value = result[name] as object | undefined

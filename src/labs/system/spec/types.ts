@@ -14,8 +14,14 @@ export interface SystemSpec {
   readonly faults: readonly FaultSpec[]
 }
 
+/** A part of a system for which an import can guess values. */
+interface Guessable {
+  /** The keys, such as `workers`, that still have their guessed value. Absent if there are none. */
+  readonly guessed?: readonly string[]
+}
+
 /** The client-side settings that traffic sources and calls share. */
-export interface ClientSpec {
+export interface ClientSpec extends Guessable {
   /** Name of the service that receives the requests. */
   readonly to: string
   /** One of that service's `operations`. Absent means its default operation. */
@@ -34,7 +40,14 @@ export interface ClientSpec {
   readonly derived?: readonly string[]
 }
 
-export type TrafficSpec = ClientSpec & (OpenLoopSpec | ClosedLoopSpec)
+export type TrafficSpec = ClientSpec & (OpenLoopSpec | ClosedLoopSpec) & { readonly observed?: ObservedSpec }
+
+/** What the real system measured for a traffic source, for comparison. */
+export interface ObservedSpec {
+  readonly rate?: number
+  readonly median?: Millis
+  readonly p95?: Millis
+}
 
 export interface ClosedLoopSpec {
   readonly clients: number
@@ -107,7 +120,7 @@ export interface CacheSpec {
   readonly latency?: Millis
 }
 
-export interface ServiceSpec {
+export interface ServiceSpec extends Guessable {
   readonly name: string
   /** Free text to display instead of the name. */
   readonly label?: string
@@ -205,7 +218,7 @@ export interface BacklogScalingSpec {
   readonly spareBusy: boolean
 }
 
-export interface QueueSpec {
+export interface QueueSpec extends Guessable {
   readonly name: string
   readonly label?: string
   /** The service whose workers take the messages, and its operation unless that is the default one. */

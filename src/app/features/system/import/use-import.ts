@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { Millis } from '../../../../base/units.ts'
-import { type ImportOutcome, importMechanisms, importTopology } from '../../../../labs/system/importers/index.ts'
+import { importMechanisms, importTopology } from '../../../../labs/system/importers/index.ts'
+import type { ImportOutcome } from '../../../../labs/system/importers/system.ts'
 import { loadModule } from '../../../ui/module-loading.ts'
 
 /** The pause in typing after which the text is read. */

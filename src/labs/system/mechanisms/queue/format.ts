@@ -1,5 +1,6 @@
 import { formatDuration } from '../../../../base/units.ts'
 import { duration, integer, oneOf, rate, type Section } from '../../spec/field.ts'
+import { GUESSED_HELP } from '../../spec/import-fields.ts'
 import { MAX_MESSAGES, UNLIMITED } from '../../spec/limits.ts'
 import { consumerKey, type Operation } from '../../spec/operations.ts'
 import type { QueueSpec, SystemSpec } from '../../spec/types.ts'
@@ -10,6 +11,7 @@ export const queueSection: Section = {
   help: 'Stores messages until a worker of its consumer is free. A producer does not wait for the consumer.',
   otherKeys: {
     label: 'Text to display instead of the name.',
+    guessed: GUESSED_HELP,
     consumer: 'The service whose workers take the messages.',
     operation: 'The consumer’s operation that processes a message. Defaults to the service’s own settings and `calls`.',
   },

@@ -1,0 +1,77 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { importSystem, run } from '../../src/api/index.ts'
+import { runSimCommand } from '../../src/cli/sim-command.ts'
+import { system } from '../../src/labs/system/lab.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'setpoint-import-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+
+function save(name: string, text: string) {
+  writeFileSync(join(folder, name), text)
+  return { name: join(folder, name), text }
+}
+
+const chart = save('shop.mmd', 'graph LR\nuser --> shop --> stock')
+const manifest = save(
+  'shop.yaml',
+  'kind: Deployment\nmetadata: { name: shop }\nspec: { replicas: 3, template: { spec: { containers: [{}] } } }',
+)
+const sim = (...argv: readonly string[]) => runSimCommand(argv, [system])
+const importing = (...argv: readonly string[]) => sim('--lab', 'system', '--import', manifest.name, chart.name, ...argv)
+
+test('the CLI and the API print the same system, as a scenario or as YAML', async () => {
+  const fromApi = await importSystem([chart, manifest])
+  const saved = await importing('--save')
+  expect(JSON.parse(saved.stdout)).toMatchObject(fromApi.scenario as object)
+  expect(JSON.parse(saved.stdout).params.spec).toBe(fromApi.system)
+  expect((await importing('--yaml')).stdout).toBe(fromApi.system)
+  expect(saved.stderr).toContain('2 services, 1 call and 1 traffic source')
+  expect(fromApi.guessed).toContain('stock.workers')
+  expect(fromApi.guessed).not.toContain('shop.replicas')
+})
+
+test('results say how many values are still guessed', async () => {
+  const { guessed, scenario } = await importSystem([chart, manifest])
+  const { status, stderr, stdout } = await importing(
+    '--until',
+    '1s',
+    '--set',
+    'stock.workers=3',
+    '--goal',
+    'stock.failed:atMost:0',
+    '--seeds',
+    '1',
+  )
+  expect(status).toBe(0)
+  for (const output of [stdout, stderr]) expect(output).toContain(`rest on ${guessed.length - 1} guessed values`)
+  expect((await run(scenario, { until: 100 })).guessed).toEqual(guessed)
+  expect(await run({ lab: 'system' }, { until: 100 })).not.toHaveProperty('guessed')
+})
+
+test('files merge into --system, and one with a target configures that call', async () => {
+  const base = save('base.yaml', 'traffic: { to: shop, rate: 5 }\nservices: { shop: { workers: 7 } }')
+  const breaker = save('app.properties', 'resilience4j.circuitbreaker.instances.a.failureRateThreshold=35')
+  const { stdout } = await sim(
+    '--system',
+    base.name,
+    '--import',
+    `${breaker.name}#shop.calls.stock`,
+    '--import',
+    chart.name,
+    '--yaml',
+  )
+  expect(stdout).toMatch(/workers: 7[\s\S]*stock: .*failureRate: 35%/)
+  expect((await importing('--omit', 'stock', '--yaml')).stdout).not.toContain('stock')
+})
+
+test.each([
+  [['--omit', 'stok'], 'There is no service “stok” to leave out. Did you mean “stock”?'],
+  [['--sampling-rate', '10'], 'The sampling rate must be a ratio above 0 and at most 1'],
+  [['--yaml', '--set', 'shop.workers=1'], '--yaml cannot be combined with --set.'],
+  [[save('main.tf', 'resource "aws_lb" "web" {}').name], 'main.tf: This is a Terraform configuration.'],
+])('rejects an import with %j', async (argv, message) => {
+  expect(await importing(...argv)).toMatchObject({ status: 2, stdout: '', stderr: expect.stringContaining(message) })
+})
