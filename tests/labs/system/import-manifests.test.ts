@@ -87,7 +87,7 @@ test('a List in JSON gives the same system', async () => {
 test('what is missing and what is ignored are both listed', async () => {
   const { missing, report } = await read(manifests)
   expect(missing.join('\n')).toMatch(/Calls[\s\S]*Timeouts/)
-  for (const part of ['CronJob backup', 'minReadySeconds', 'limits.memory', 'istio-proxy', 'Ignored: memory'])
+  for (const part of ['CronJob backup', 'minReadySeconds', 'add “memory”', 'istio-proxy', 'Ignored: memory'])
     expect(report).toContain(part)
 })
 
