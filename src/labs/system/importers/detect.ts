@@ -8,10 +8,17 @@ const CONTAINERS = /\b(?:containers|workloadRef)["']?:/
 
 export const hasManifests = (text: string): boolean => WORKLOAD.test(text) && CONTAINERS.test(text)
 
-export type SourceKind = 'flowchart' | 'manifests'
+/** JSON with a key that only OTLP (also as Tempo writes it), Jaeger or Zipkin has. */
+const TRACE_KEY = /"(?:resourceSpans|resource_spans|scopeSpans|instrumentationLibrarySpans|spanID|localEndpoint)"\s*:/
+const ZIPKIN_START = /^\s*\[[\s[]*\{[^{]*"traceId"\s*:/
+
+const hasTraces = (text: string): boolean => /^\s*[[{]/.test(text) && (TRACE_KEY.test(text) || ZIPKIN_START.test(text))
+
+export type SourceKind = 'flowchart' | 'manifests' | 'traces'
 
 /** Returns the format of a text that describes several services, or undefined for any other text. */
 export function detectTopology(text: string): SourceKind | undefined {
+  if (hasTraces(text)) return 'traces'
   const header = FLOWCHART_HEADER.exec(text)?.[0]
   // An indented flowchart among manifests belongs to a ConfigMap or an annotation.
   if (hasManifests(text) && (header === undefined || header.startsWith(' '))) return 'manifests'

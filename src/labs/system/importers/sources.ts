@@ -24,4 +24,6 @@ export const sources: Readonly<Record<SourceKind, Source>> = {
       return (files) => readManifests(files.map(({ text }) => text).join('\n---\n'))
     },
   },
+
+  traces: { load: async () => (await import('./traces/index.ts')).readTraces },
 }
