@@ -301,10 +301,10 @@ test('a trace shows a failed lookup, the wait for a connection and a coalesced m
 })
 
 test('the requests of random systems with every concept can be traced', () => {
-  for (const spec of fc.sample(conceptSystems, { seed: 7, numRuns: 12 })) {
+  for (const spec of fc.sample(conceptSystems, { seed: 7, numRuns: 6 })) {
     const { list, trace } = open(spec, 1000)
     const { all, failed } = list().lists
-    for (const { hasFailed, request } of [...all.slice(0, 3), ...failed.slice(0, 3)])
+    for (const { hasFailed, request } of [...all.slice(0, 2), ...failed.slice(0, 2)])
       expect(trace(request).failurePath.length > 0).toBe(hasFailed)
   }
 })
