@@ -60,6 +60,9 @@ function findDownstreamNodes({ initial, states }: Design, from: readonly DesignS
   return found
 }
 
+/** Names a flowchart's node as it is drawn. */
+const quote = ({ label }: DesignState): string => `“${label.replaceAll('<br/>', ' ')}”`
+
 /** Reports flowchart paths whose decision is probably not the intended one. */
 export function lintFlowchart(design: Design, { answers }: DesignVocabulary, diagnostics: DiagnosticCollector): void {
   const { arrows, initial, states } = design
@@ -77,22 +80,22 @@ export function lintFlowchart(design: Design, { answers }: DesignVocabulary, dia
   const reached = findReachableStates(design)
   const answered = findDownstreamNodes(design, answering)
   for (const [index, node] of states.entries()) {
-    const { label, line, name, shape } = node
+    const { line, name, shape } = node
     const note = (message: string): void => diagnostics.add('note', line, message, name)
     const branches = arrows.filter(({ from }) => from === index)
     if (index !== initial && !arrows.some(({ to }) => to === index))
-      note(`No edge leads to ${name}. The flow starts at ${states[initial]!.name}, the source of the first edge.`)
+      note(`No arrow leads to ${quote(node)}. The flow starts at ${quote(states[initial]!)}.`)
     if (!reached.has(index)) continue
     if (answered.has(node)) {
-      if (node.answers.length > 0) note(`A node before ${name} also makes a decision, and the first decision wins.`)
+      if (node.answers.length > 0)
+        note(`A node before ${quote(node)} also makes a decision, and the first decision wins.`)
     } else if (shape === 'end' && node.answers.length === 0)
-      note(`“${label.replaceAll('<br/>', ' ')}” is not a decision, so this path defaults to ${defaultDecision}`)
+      note(`${quote(node)} is not a decision, so this path defaults to ${defaultDecision}`)
     else if (shape === 'question' && branches.length === 1 && branches[0]!.guard)
       note(
-        `“${label.replaceAll('<br/>', ' ')}” has only one outgoing edge. ` +
-          `If it is not taken, the decision defaults to “${names[0]}”.`,
+        `${quote(node)} has only one outgoing arrow. ` + `If it is not taken, the decision defaults to “${names[0]}”.`,
       )
     if (shape === 'question' && branches[0]?.label === '')
-      note(`The condition in ${name} is never evaluated. Label its edges |Yes| and |No|.`)
+      note(`The condition in ${quote(node)} is never evaluated. Label its arrows Yes and No.`)
   }
 }

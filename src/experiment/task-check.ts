@@ -87,7 +87,8 @@ function describeMissedGoal(lab: AnyLab, { goals }: DiagramRequirement, result: 
   const goal = missed && goals[result.goals.indexOf(missed)]
   if (!missed || !goal) return 'This run misses the requirement.'
   const value = `${lab.probes[goal.probe]?.label}: ${formatMeasurement(lab, missed)}`
-  const measured = `${value} at the end. It must be ${describeBounds(lab, goal)}.`
+  const bounds = goal.atMost === 0 && !goal.for ? 'zero' : describeBounds(lab, goal)
+  const measured = `${value} at the end. It must be ${bounds}.`
   return result.cause === undefined ? measured : `${result.cause} ${measured}`
 }
 

@@ -234,10 +234,10 @@ test('the quick fix for a flowchart condition targets the line that defines it',
 
 test.each([
   ['Q -->|Yes| R[Deny]\nQ -->|No| pass', '“Deny” is not a decision'],
-  ['Q -->|Yes| pass', '” has only one outgoing edge'],
-  ['Q --> refuse', 'Q is never evaluated'],
+  ['Q -->|Yes| pass', '” has only one outgoing arrow'],
+  ['Q --> refuse', '2?” is never evaluated'],
   ['Q -->|Yes| pass --> refuse\nQ -->|No| refuse', 'the first decision wins'],
-  ['Q -->|Yes| pass\nQ -->|No| refuse\nT --> S', 'No edge leads to T'],
+  ['Q -->|Yes| pass\nQ -->|No| refuse\nT --> S', 'No arrow leads to “T”'],
   ['Q -> refuse', 'Use --> to write an arrow'],
 ])('a flowchart ending in %j reports: %s', (lines, message) => {
   expect(review(`flowchart TD\nS --> Q{calls > 2?}\n${lines}\n${LITERAL}`).diagnostics).toMatchObject([

@@ -110,6 +110,7 @@ export function DesignWorkspace({ lab, text, onChange, onRun, initialPane = 'Pic
           <DiagnosticList
             designSlot={designSlot}
             diagnostics={diagnostics}
+            showsLines={pane === 'Source'}
             text={settled === text ? text : undefined}
             onChange={edit}
           />

@@ -16,11 +16,13 @@ interface Props {
   readonly diagnostics: readonly Diagnostic[]
   /** The source that the diagnostics refer to. Undefined while it is being edited. */
   readonly text: string | undefined
+  /** Whether the source and its line numbers are on screen. */
+  readonly showsLines: boolean
   readonly onChange: (text: string) => void
 }
 
 /** Lists a design's diagnostics with their quick fixes and questions. */
-export function DiagnosticList({ designSlot, diagnostics, text, onChange }: Props) {
+export function DiagnosticList({ designSlot, diagnostics, text, showsLines, onChange }: Props) {
   const list = useRef<HTMLUListElement>(null)
   const hasAnswered = useRef(false)
   const [asked, setAsked] = useState<Diagnostic>()
@@ -48,10 +50,12 @@ export function DiagnosticList({ designSlot, diagnostics, text, onChange }: Prop
           <li key={`${diagnostic.line} ${diagnostic.message}`} data-tone={severityStyles[diagnostic.severity].tone}>
             <ToneShape tone={severityStyles[diagnostic.severity].tone} />
             <p>
-              <b>
-                Line {diagnostic.line}
-                {severityStyles[diagnostic.severity].words}.
-              </b>{' '}
+              {(showsLines || diagnostic.severity !== 'note') && (
+                <b>
+                  Line {diagnostic.line}
+                  {severityStyles[diagnostic.severity].words}.{' '}
+                </b>
+              )}
               {diagnostic.message}
             </p>
             {diagnostic.fix && (

@@ -5,9 +5,11 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import { findViewTab } from '../../../contract/layout.ts'
 import { findStepPicture } from '../../../contract/step-screen.ts'
 import type { CourseTask } from '../../../contract/task-kinds.ts'
+import { listTaskControls } from '../../../scenario/task-link.ts'
 import { TaskTable } from '../../features/course/TaskTable.tsx'
 import { type AttemptProps, TaskBrief, TaskHints } from '../../features/course/task/TaskBrief.tsx'
 import { AnswerBanner, revealRun, TaskCheck } from '../../features/course/task/TaskCheck.tsx'
+import { TaskControls } from '../../features/course/task/TaskControls.tsx'
 import { DesignWorkspace } from '../../features/design/DesignWorkspace.tsx'
 import type { SequenceItem } from '../../features/sequence/sequence.ts'
 import { CaptionBar } from '../../features/stage/CaptionBar.tsx'
@@ -32,10 +34,17 @@ interface TaskColumnsProps extends AttemptProps {
 /** A task's problem and verdict beside the thing to complete and its run. On a phone, the verdict follows the work. */
 export function TaskColumns({ attempt, item, running, stacked }: TaskColumnsProps) {
   const { task } = attempt
-  const brief = <TaskBrief attempt={attempt} item={item} />
+  const controls = listTaskControls(task).length > 0 && <TaskControls attempt={attempt} />
+  // Below the problem, a verdict would cover the settings that it asks the learner to change.
+  const isBesideRun = task.kind === 'settings' && !stacked
+  const brief = (
+    <TaskBrief attempt={attempt} item={item}>
+      {!isBesideRun && controls}
+    </TaskBrief>
+  )
   const hints = <TaskHints attempt={attempt} />
   const check = <TaskCheck attempt={attempt} item={item} />
-  const run = running && <Run lab={running} task={task} stacked={stacked} />
+  const run = running && <Run lab={running} task={task} stacked={stacked} controls={isBesideRun && controls} />
   const work = (
     <>
       <AnswerBanner attempt={attempt} />
@@ -71,7 +80,7 @@ export function TaskColumns({ attempt, item, running, stacked }: TaskColumnsProp
   )
 }
 
-/** The diagram or table that the learner completes. Settings are beside the problem instead. */
+/** The diagram or table that the learner completes. Settings are beside the run instead. */
 function Work({ attempt, running }: Pick<TaskColumnsProps, 'attempt' | 'running'>) {
   const { lab, task, answer, source, showsReference, verdict, change, check, show } = attempt
   if (task.kind === 'settings') return null
@@ -106,16 +115,18 @@ function Work({ attempt, running }: Pick<TaskColumnsProps, 'attempt' | 'running'
 interface RunProps {
   readonly lab: AnyLab
   readonly task: CourseTask
+  /** Settings to show above the results. */
+  readonly controls: React.ReactNode
   readonly stacked: boolean
 }
 
 /** The task's run: what its screen declares. The editor already draws a learner's diagram. */
-function Run({ lab, task, stacked }: RunProps) {
+function Run({ lab, task, controls, stacked }: RunProps) {
   const { kind, screen } = task
   const picture = kind === 'diagram' ? undefined : findStepPicture(lab, screen)
   const tab = picture ?? findViewTab(lab, kind === 'diagram' ? DESIGN : screen.diagram || undefined)
   const explaining = useSession((state) => state.pinned !== undefined)
-  const hasResults = explaining || screen.metrics.length > 0 || screen.chart !== undefined
+  const hasResults = explaining || controls !== false || screen.metrics.length > 0 || screen.chart !== undefined
   useViewData(lab, tab)
   return (
     <div className="task-run">
@@ -131,6 +142,7 @@ function Run({ lab, task, stacked }: RunProps) {
       )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
       <section id="results-column" className="step-results" aria-label="Run results" tabIndex={0} hidden={!hasResults}>
+        {controls}
         {explaining ? (
           <WhyPanel lab={lab} />
         ) : (

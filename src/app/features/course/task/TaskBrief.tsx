@@ -1,18 +1,21 @@
 import './task.css'
-import { listTaskControls } from '../../../../scenario/task-link.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import { StepText } from '../../learn/StepText.tsx'
 import type { SequenceItem } from '../../sequence/sequence.ts'
 import { referenceRunLink, tasks } from '../tasks.ts'
-import { TaskControls } from './TaskControls.tsx'
 import type { Attempt } from './use-attempt.ts'
 
 export interface AttemptProps {
   readonly attempt: Attempt
 }
 
-/** A task's problem, requirements and settings. */
-export function TaskBrief({ attempt, item }: AttemptProps & { readonly item: SequenceItem }) {
+interface BriefProps extends AttemptProps {
+  readonly item: SequenceItem
+  readonly children?: React.ReactNode
+}
+
+/** A task's problem and requirements, followed by `children`. */
+export function TaskBrief({ attempt, item, children }: BriefProps) {
   const { task } = attempt
   return (
     <div className="task-brief">
@@ -23,7 +26,7 @@ export function TaskBrief({ attempt, item }: AttemptProps & { readonly item: Seq
         <StepText text={task.problem} />
       </p>
       <Requirements attempt={attempt} />
-      {listTaskControls(task).length > 0 && <TaskControls attempt={attempt} />}
+      {children}
     </div>
   )
 }
@@ -69,7 +72,7 @@ function Explanation({ attempt: { task } }: AttemptProps) {
   if (!listed) return null
   return (
     <p ref={reveal}>
-      <strong>The reference.</strong> <StepText text={task.explanation} />{' '}
+      <strong>How the reference solves it.</strong> <StepText text={task.explanation} />{' '}
       <a href={referenceRunLink(listed)}>Watch the built-in mechanism</a>
     </p>
   )
