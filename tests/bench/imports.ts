@@ -9,7 +9,7 @@ import { median, plain, printTable } from './table.ts'
 const MAX_RATIO = 25
 
 /** CPU time in milliseconds, which other processes on the machine affect less than elapsed time. */
-async function cpuTime(work: () => Promise<unknown>): Promise<number> {
+export async function cpuTime(work: () => Promise<unknown>): Promise<number> {
   const before = process.cpuUsage()
   await work()
   const { user, system } = process.cpuUsage(before)

@@ -25,7 +25,7 @@ export const hasFailed = ({ target }: Call): boolean => target.span.isError
 /** Half of what a client span takes beyond its server span. Durations, unlike timestamps, are free of clock skew. */
 function measureLatency(calls: readonly Call[]): Settings {
   const gaps = calls
-    .filter(({ span, target }) => span !== target.span && !span.isError)
+    .filter(({ span, target }) => span !== target.span && !(span.isError && span.duration < target.duration))
     .map(({ span, target }) => span.duration - target.duration)
     .filter((gap) => !Number.isNaN(gap))
   const latency = mean(gaps.map((gap) => Math.max(0, gap))) / 2
@@ -60,7 +60,7 @@ export function measureCalls(visits: readonly Visit[], keyOf: (target: Visit) =>
           ? 'is optional, because its caller usually succeeded when it failed. If the caller retries instead, set “retry”.'
           : isWhole
             ? undefined
-            : `is made a varying number of times. Its “repeat” and “probability” keep the mean of ${formatNumber(sample.length / total)}.`
+            : `varies in number. Its “repeat” and “probability” keep the mean of ${formatNumber(sample.length / total)}.`
     return {
       target: group[0]!.call.target,
       offset: mean(group.map(({ call, caller }) => call.span.start - caller.start || 0)),

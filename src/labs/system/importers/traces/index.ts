@@ -49,7 +49,8 @@ function describeUntraced({ nodes }: Forest, visits: readonly Visit[]): readonly
   return [
     inferred.length > 0 && `Known only from client spans, whose times include the network: ${inferred.join(', ')}.`,
     clients.length > 0 &&
-      `Modelled as traffic, because they only send requests or messages: ${clients.slice(0, 20).join(', ')}.`,
+      `No spans show these handling a request, so what they send counts as traffic or as their parent’s calls: ` +
+        clients.slice(0, 20).join(', ').concat('.'),
   ].filter((notice) => notice !== false)
 }
 
@@ -74,6 +75,8 @@ function inferSystem(files: readonly SourceFile[], { onProgress, samplingRate }:
     )
   const name = createNamer()
   const places = findPlaces(visits, name)
+  const nameQueue = (text: string): string =>
+    name(places.all.some(({ service }) => service === text) ? `${text}-queue` : text)
   const rateOf = measurePeriod(visits, samplingRate, notices)
   const rooted = new Set(visits.filter(({ origin }) => origin === 'root').map(({ span }) => span.trace))
   const traffic = places.all.flatMap((place) => {
@@ -84,10 +87,10 @@ function inferSystem(files: readonly SourceFile[], { onProgress, samplingRate }:
     title: 'System from traces',
     services: describeServices(places, notices),
     calls: describeCalls(places, notices),
-    queues: describeQueues([...published, ...detached], { places, rateOf, nameQueue: name, notices }),
+    queues: describeQueues([...published, ...detached], { places, rateOf, nameQueue, notices }),
     entryPoints: [...new Set(traffic.map(({ to }) => to))],
     traffic,
-    missing: ['Timeouts, retries and connection pool sizes, which traces do not show.'],
+    missing: ['Connection pools: traces do not show their sizes, so a call has none.'],
     notices,
     ignored: [],
   }

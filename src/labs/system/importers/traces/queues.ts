@@ -52,8 +52,10 @@ function describeInflow(
         'consumed. The model delivers all of them.',
     )
   for (const [place, messages] of groupBy(published, ({ publisher }) => publisher && places.of(publisher))) {
-    const perRequest = place ? messages.length / countRequests(place.visits.filter(({ span }) => !span.isError)) : 0
-    const isOne = Math.abs(perRequest - 1) <= TOLERANCE || perRequest === Number.POSITIVE_INFINITY
+    // A request may fail before it publishes.
+    const sent = messages.filter(({ publisher }) => !publisher?.span.isError).length
+    const perRequest = place ? sent / countRequests(place.visits.filter(({ span }) => !span.isError)) : 0
+    const isOne = Math.abs(perRequest - 1) <= TOLERANCE || Number.isNaN(perRequest)
     const isPublisher = isOne || rateOf(1) === undefined
     if (place && isPublisher)
       publishers.push({ from: place.service, ...(place.operation && { fromOperation: place.operation }) })

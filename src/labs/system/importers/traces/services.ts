@@ -9,7 +9,7 @@ import type { Visit } from './visits.ts'
 /** An operation under its names in the YAML, with its visits. */
 export interface Place {
   readonly service: string
-  /** Absent for a service's only operation, which becomes its default one. */
+  /** Absent for a service's only operation, which becomes its default one unless it has traffic to compare. */
   readonly operation: string | undefined
   /** The operation as the traces name it. */
   readonly label: string
@@ -39,7 +39,8 @@ export function findPlaces(visits: readonly Visit[], nameService: (text: string)
     const nameOperation = createNamer()
     const groups = [...groupBy(all, ({ operation }) => operation)].sort(byKey)
     const places = groups.map(([label, group]): [string, Place] => {
-      const operation = groups.length > 1 ? nameOperation(label) : undefined
+      const isEntry = group.some(({ origin }) => origin === 'root' || origin === 'orphan')
+      const operation = groups.length > 1 || isEntry ? nameOperation(label) : undefined
       return [label, { service, operation, label, title: operation ? `${service} (${label})` : service, visits: group }]
     })
     index.set(source, new Map(places))

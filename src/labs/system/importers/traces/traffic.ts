@@ -29,8 +29,9 @@ export function measurePeriod(visits: readonly Visit[], samplingRate: number | u
   for (const { span, start } of visits) if (start >= 0 && !firsts.has(span.trace)) firsts.set(span.trace, start)
   const starts = Float64Array.from(firsts.values()).sort()
   const whole = starts.length > 1 ? starts.at(-1)! - starts[0]! : 0
-  if (whole === 0) {
-    notices.push(`${starts.length > 1 ? 'Traces that start together give' : 'One trace gives'} no traffic rate.`)
+  const isBurst = starts.length < FEW_ARRIVALS && visits.some(({ duration }) => duration > whole)
+  if (whole === 0 || isBurst) {
+    notices.push(`${starts.length > 1 ? 'A few traces that overlap give' : 'One trace gives'} no traffic rate.`)
     return () => undefined
   }
   const longestGap = starts.reduce(

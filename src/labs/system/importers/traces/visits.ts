@@ -7,7 +7,7 @@ import type { Forest, SpanNode } from './tree.ts'
 export interface Visit {
   service: string
   operation: string
-  readonly span: Span
+  span: Span
   start: Millis
   duration: Millis
   /** `root` starts a trace, `orphan` has lost its caller, and `message` comes from a queue. */
@@ -48,6 +48,9 @@ function roleOf({ attributes: { broker, messaging }, kind, name }: Span): SpanKi
 /** Whether a span only polls for messages or acknowledges them. */
 const isPolling = ({ attributes: { messaging } }: Span): boolean => messaging === 'receive' || messaging === 'settle'
 
+/** Brave records one such span below a consumer span for each message that it processes. */
+const isListener = ({ span }: SpanNode): boolean => span.name === 'on-message'
+
 /** Returns the nodes below which a request is sent or received, so that a client span among them is not the last word. */
 function findWrappers(nodes: readonly SpanNode[]): ReadonlySet<SpanNode> {
   const wrappers = new Set<SpanNode>()
@@ -73,6 +76,7 @@ interface Context {
 interface Walk {
   readonly nameOperation: (span: Span) => string
   readonly wrappers: ReadonlySet<SpanNode>
+  readonly services: ReadonlySet<string>
   /** The services with spans for processing messages, whose spans for polling add nothing. */
   readonly processors: ReadonlySet<string>
   readonly contexts: Map<SpanNode, Context>
@@ -101,12 +105,17 @@ function beginVisit(walk: Walk, span: Span, { client, isOrphan, visit: caller }:
 /** Begins a visit at a span, or folds the span into the one in progress. */
 function receive(walk: Walk, node: SpanNode, above: Context, role: SpanKind): Context {
   const { parent, span } = node
-  const isRemote = parent !== undefined && parent.span.service !== span.service
+  // A sidecar or library can report a service's outgoing calls under a name of its own.
+  const isSidecar =
+    (role === 'client' || role === 'producer') && above.visit !== undefined && !above.client && !above.message
+  const isRemote =
+    parent !== undefined && span.service !== parent.span.service && span.service !== above.visit?.service && !isSidecar
   const isOwn = above.visit?.service === span.service && !above.client && !above.message
   const isConsuming = isOwn && above.visit?.origin === 'message'
   const isMessage = role === 'consumer' ? !isConsuming : above.message !== undefined && (isRemote || role === 'server')
   if (!(isMessage || isRemote || (role === 'server' ? !isOwn : !parent && span.kind === 'internal'))) {
     if (isConsuming) extend(above.visit!, span)
+    if (isConsuming && isListener(node) && span.isError) above.visit!.span = { ...above.visit!.span, isError: true }
     return above
   }
   const visit = beginVisit(walk, span, above, isMessage)
@@ -132,7 +141,12 @@ function enter(walk: Walk, node: SpanNode, above: Context): Context {
   const calling = { ...context, client: span }
   if (!walk.wrappers.has(node)) {
     const visit = beginVisit(walk, span, calling, false)
-    visit.service = namePeer(span) || `${span.service}-dependency`
+    // The span that opens a connection may name the host when the request's does not.
+    const peer = [node, ...node.children].map((each) => namePeer(each.span)).find(Boolean)
+    const isStore = span.attributes['dbSystem'] !== undefined
+    // A database is often named after the service that owns it.
+    const isTaken = peer === span.service || (isStore && walk.services.has(peer ?? ''))
+    visit.service = peer && !isTaken ? peer : `${peer ?? span.service}-${isStore ? 'database' : 'dependency'}`
     visit.operation = nameRequest(span)
     visit.isInferred = true
   }
@@ -153,8 +167,8 @@ function joinProducers({ contexts }: Walk, { find }: Forest, node: SpanNode, vis
   }
   visit.operation = visit.consumed[0]?.destination ?? own
   // The producers of the remaining messages are not in the files.
-  while (visit.consumed.length < Math.max(1, span.links.length))
-    visit.consumed.push({ destination: visit.operation, publisher: undefined })
+  const size = Math.max(1, span.links.length, node.children.filter(isListener).length)
+  while (visit.consumed.length < size) visit.consumed.push({ destination: visit.operation, publisher: undefined })
 }
 
 /** Turns spans into visits, the calls between them and the messages that they publish. */
@@ -163,6 +177,7 @@ export function findVisits(forest: Forest): Activity {
   const walk: Walk = {
     nameOperation: createOperationNamer(),
     wrappers: findWrappers(nodes),
+    services: new Set(nodes.map(({ span }) => span.service)),
     processors: new Set(
       nodes.filter(({ span }) => span.kind === 'consumer' && !isPolling(span)).map(({ span }) => span.service),
     ),
