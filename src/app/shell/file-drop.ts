@@ -19,9 +19,9 @@ export function handleDroppedFiles(): void {
   })
 }
 
-/** Docker Compose and Kong files also have `services`, but no `traffic`. */
+/** Docker Compose and Kong files also have `services`, but neither `traffic` nor `queues`. */
 const looksLikeSystem = (text: string): boolean =>
-  /^(services| *"services"):/m.test(text) && /^(traffic| *"traffic"):/m.test(text)
+  /^(services| *"services"):/m.test(text) && /^(traffic|queues| *"(traffic|queues)"):/m.test(text)
 
 /** Opens a file of any supported kind, and reports a failure as a notice. Only the system builder reads `others`. */
 export async function openDroppedFile(file: File, others: readonly File[] = []): Promise<void> {

@@ -66,7 +66,7 @@ export const statusEdges = { healthy: 'recovers', degraded: 'degrades', failing:
 
 const WITH_QUEUES = `${LAST_SECOND}, and the queues hold {inFlight} messages`
 const queueCauses: Readonly<Record<string, string>> = {
-  degrades: 'Or messages are overdue, are lost or mostly fail.',
+  degrades: 'Or messages are overdue, are lost or often fail.',
   fails: 'Or a queue has overdue or lost messages, and none is processed.',
   recovers: 'Every queue keeps up.',
 }

@@ -123,7 +123,7 @@ export function ServiceNode({ service, box, density, selection }: PartProps & { 
       selection={selection}
       tone={serviceTone(service)}
     >
-      <Frame box={box} radius={messages ? 22 : 8} />
+      <Frame box={box} radius={messages ? 16 : 8} />
       <Lines box={box} lines={[truncateTitle(title), ...(detailed ? figures : [summarizeService(service)])]} />
       {detailed && fault && <Pill className="graph-fault" x={box.x} y={box.y + box.height / 2 + 6} lines={[fault]} />}
     </Selectable>

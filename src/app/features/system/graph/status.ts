@@ -71,7 +71,7 @@ export function describeCall(call: CallData): readonly string[] {
 
 /** The most important fact about a service, for the compact graph. */
 export function summarizeService(service: ServiceData): string {
-  if (service.messages) return `backlog ${formatNumber(service.queue)}`
+  if (service.messages) return `queue ${formatNumber(service.queue)}`
   if (service.replicas === 0) return '0 replicas'
   if (service.ready === 0) return 'down'
   if (service.errorRatio >= DEGRADED) return formatErrors(service)

@@ -53,9 +53,9 @@ function describeState(state: QueueState, name: string, now: Millis): string {
       : `**Queue ${name} has dead-lettered ${formatCount(deadLettered, 'messages')}.**`
   const wait = waitOf(state, now)
   if (wait >= LONG_WAIT)
-    return `**Queue ${name} has a backlog of ${formatCount(broker.waiting, 'messages')}**, and the oldest is ${formatDuration(wait)} old.`
+    return `**Queue ${name} has a backlog of ${formatCount(broker.waiting, 'messages')}**, and the first has waited ${formatDuration(wait)}.`
   return failsDeliveries(state)
-    ? `**Most deliveries of queue ${name} are not acknowledged in time.**`
+    ? `**Many deliveries of queue ${name} are not acknowledged in time.**`
     : `**Queue ${name} has ${formatCount(overdue, 'overdue messages')}.**`
 }
 

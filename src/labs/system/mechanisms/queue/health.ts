@@ -1,5 +1,5 @@
 import type { Millis } from '../../../../base/units.ts'
-import { DEGRADED_FROM, FAILING_FROM, type Status } from '../../diagrams/status-machine.ts'
+import { DEGRADED_FROM, type Status } from '../../diagrams/status-machine.ts'
 import { operationLatency } from '../../model/expected.ts'
 import type { Plan, QueuePlan } from '../../model/plan.ts'
 import type { SystemWorld } from '../../model/world.ts'
@@ -15,6 +15,8 @@ const FADING = 0.9
 /** One lost message counts for about seven seconds. Failed deliveries are repeated, so it takes several of them. */
 const MIN_LOST = 0.5
 const MIN_FAILED = 3
+/** Well below one half, which is the ratio when every message is delivered twice. */
+const MIN_FAILED_RATIO = 0.25
 
 /** The age above which a message is overdue. It allows for a consumer that must start from zero replicas. */
 export function overdueAge(plan: Plan, { consumer, operation, spec }: QueuePlan, wasDelivered: boolean): Millis {
@@ -28,9 +30,9 @@ export function overdueAge(plan: Plan, { consumer, operation, spec }: QueuePlan,
 export const losesMessages = ({ recent: { lost, processed } }: QueueState): boolean =>
   lost >= MIN_LOST && lost >= DEGRADED_FROM * (lost + processed)
 
-/** Whether most of the recent deliveries failed or outlasted the visibility timeout. */
+/** Whether many of the recent deliveries failed or outlasted the visibility timeout. */
 export const failsDeliveries = ({ recent: { delivered, expired, failed } }: QueueState): boolean =>
-  failed + expired >= MIN_FAILED && failed + expired >= FAILING_FROM * delivered
+  failed + expired >= MIN_FAILED && failed + expired >= MIN_FAILED_RATIO * delivered
 
 function classify(state: QueueState, longestWait: Millis, now: Millis): Status {
   const hasTrouble = state.overdue > 0 || losesMessages(state)
