@@ -25,6 +25,8 @@ interface NumberColumn extends ColumnHeading {
   readonly kind: 'number'
   /** The unit of the cells' values and of a number typed without one: "s", "%" or a plural noun. */
   readonly unit: string
+  /** A letter that may precede the number, as in “v2”. */
+  readonly prefix?: string
   /** The largest accepted difference, in `unit`. Without it, the cells are whole numbers and must match exactly. */
   readonly tolerance?: number
 }

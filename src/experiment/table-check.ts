@@ -42,7 +42,8 @@ function parseEntry({ column }: InputCell, entry: string): ParsedEntry {
   if (column.kind === 'choice') return column.options.includes(text) ? { value: text } : { error: 'Choose an option.' }
   if (text === '') return { error: 'Enter a number.' }
   if (text.length > MAX_ENTRY_LENGTH) return { error: `Enter a number of at most ${MAX_ENTRY_LENGTH} characters.` }
-  const { value } = parseInShownUnit(text.replace(/^\+(?=\d)/, ''), column.unit)
+  const number = column.prefix && text.toLowerCase().startsWith(column.prefix) ? text.slice(column.prefix.length) : text
+  const { value } = parseInShownUnit(number.replace(/^\+(?=\d)/, ''), column.unit)
   if (value === undefined) {
     const isUnitWrong = /^\d+(?:[.,]\d+)? ?[\p{L}%/]+$/u.test(text)
     const advice = describeValidUnits(baseUnitOf(column.unit))

@@ -14,7 +14,7 @@ await describeTasks(gossip, {
     },
   },
   '6.2': {
-    correct: 'The merge has one result.',
+    correct: [{ 'n5.version': 'v1', 'n0.version': 'V0' }],
     mistakes: {
       'dead always wins': {
         answer: { 'n5.state': 'dead', 'n5.version': '0' },

@@ -10,13 +10,16 @@ import { matrixTable } from './matrix-table.ts'
 
 type P = typeof params
 
-const fleet: StepScreen<P> = { metrics: ['servedShare', 'actions', 'instanceHours'], chart: 'instances' }
+const fleet: StepScreen<P> = { metrics: ['cpuSeen', 'cpu', 'actions', 'servedShare'], chart: 'instances' }
 
 /** Long enough to scale down after the peak, even with a cooldown of 3 min. */
 const UNTIL = 20 * 60_000
 
 const scalesUp = requireDesignTask(designSlot, 'add', { title: 'Add instances when the load rises' })
-const scalesDown = requireDesignTask(designSlot, 'remove', { title: 'Remove idle instances after the peak', until: UNTIL })
+const scalesDown = requireDesignTask(designSlot, 'remove', {
+  title: 'Remove idle instances after the peak',
+  until: UNTIL,
+})
 const waits = requireDesignTask(designSlot, 'cooldown', {
   title: 'Scale at most 10 times when instances take 90 s to start',
   until: UNTIL,
@@ -63,13 +66,15 @@ export const tasks: readonly CourseTask<P>[] = [
     key: '5.1',
     kind: 'diagram',
     problem:
-      'This flowchart runs every 15 s with the latest CPU reading. It has three questions and three decisions, and each ' +
-      'scaling decision starts a **cooldown**. Connect them, so that the instances follow a load peak of about six minutes.',
+      'This flowchart runs every 15 s with the latest CPU reading. It has three questions and three decisions, and ' +
+      'each ' +
+      'scaling decision starts a **cooldown**. Connect them, so that the instances follow a load peak of about six ' +
+      'minutes.',
     starter: { design: flowchart() },
     // Progress is stored by the design slot's keys, so each of them belongs to one task only.
     requirements: [scalesUp, scalesDown, { ...waits, key: 'wait' }],
     hints: [
-      'Each question needs a Yes edge and a No edge. The first one asks whether a cooldown is still running.',
+      'Each question needs a Yes arrow and a No arrow. The first one asks whether a cooldown is still running.',
       'During a cooldown the last action has not taken effect yet, so hold. Otherwise look at the CPU.',
       'Ask whether CPU is high: Yes adds. If not, ask whether it is low: Yes removes and No holds.',
     ],
@@ -93,13 +98,16 @@ export const tasks: readonly CourseTask<P>[] = [
     key: '5.2',
     kind: 'diagram',
     problem:
-      'This autoscaler adds an instance when it enters **ScalingUp** and removes one when it enters **ScalingDown**. ' +
-      'It never leaves either state. Lead it back to Stable, so that it keeps following the load without **flapping**, ' +
+      'This autoscaler adds one instance on entering **ScalingUp**, removes one on entering **ScalingDown**, and ' +
+      'otherwise holds. ' +
+      'It never leaves those states. Lead it back to Stable, so that it keeps following the load without ' +
+      '**flapping**, ' +
       'even if instances start slowly or metrics arrive late.',
     starter: { design: stateDiagram(...states) },
     requirements: [{ ...scalesDown, key: 'follow' }, waits, toleratesLag],
     hints: [
-      'If the autoscaler returns to Stable before its action shows in the metrics, it reacts to the same problem again.',
+      'If the autoscaler returns to Stable before its action shows in the metrics, it reacts to the same problem ' +
+        'again.',
       'The event “ready” reports that an action has completed. Late metrics show its effect only some time after that.',
       'Lead both scaling states to Cooldown on “ready”. Return from Cooldown to Stable after about 60 s.',
     ],
@@ -112,7 +120,8 @@ export const tasks: readonly CourseTask<P>[] = [
       ),
     },
     explanation:
-      'Waiting for “ready” covers the startup time, however long it is. The cooldown then covers the metric lag. Only ' +
+      'Waiting for “ready” covers the startup time, however long it is. The cooldown then covers the metric lag. ' +
+      'Only ' +
       'after both does a CPU reading describe the new instance count, so each action is judged before the next.',
     screen: fleet,
     speed: 20,
@@ -121,7 +130,8 @@ export const tasks: readonly CourseTask<P>[] = [
     key: '5.3',
     problem:
       'CPU alone does not say how much capacity is missing. This autoscaler uses a **decision matrix** of three ' +
-      'metrics, and evaluates it every two minutes. For each evaluation, choose the action that the matrix asks for, and ' +
+      'metrics, and evaluates it every two minutes. For each evaluation, choose the action that the matrix asks for, ' +
+      'and ' +
       'enter the number of instances afterwards.',
     table: matrixTable,
     hints: [
@@ -130,7 +140,8 @@ export const tasks: readonly CourseTask<P>[] = [
       'The first scale-up is at 2 min, so its cooldown lasts until 5 min. Carry the instance count from row to row.',
     ],
     explanation:
-      'High memory and a high request rate confirm an overload and earn a larger step. A moderate CPU reading removes ' +
+      'High memory and a high request rate confirm an overload and earn a larger step. A moderate CPU reading ' +
+      'removes ' +
       'an instance only if the other metrics agree. The cooldown is a separate check: it skips the action at 4 min.',
     screen: { picture: 'matrix', metrics: [], chart: 'instances' },
     speed: 20,

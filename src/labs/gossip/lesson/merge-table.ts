@@ -41,14 +41,14 @@ export const mergeTable: TableDeclaration<typeof params, GossipWorld> = {
   facts: [
     'Each entry has a state and a version, such as v1. SWIM calls the version the incarnation number.',
     'Only a member itself raises its version, which it does to refute a report that it is suspect or dead.',
-    'The result must be the same whichever of the two nodes performs the merge.',
+    'A report that a member has not refuted stands, whichever of the two nodes performs the merge.',
   ],
   rowHeading: 'Member',
   columns: [
     { kind: 'given', key: 'local', label: 'Local entry' },
     { kind: 'given', key: 'remote', label: 'Remote entry' },
     { kind: 'choice', key: 'state', label: 'Merged state', options: ['alive', 'suspect', 'dead'] },
-    { kind: 'number', key: 'version', label: 'Merged version', unit: 'versions' },
+    { kind: 'number', key: 'version', label: 'Merged version', unit: 'versions', prefix: 'v' },
   ],
   scenario: {
     preset: 'death',

@@ -1,4 +1,5 @@
 import type { SettingsRequirement } from '../../../contract/course-task.ts'
+import { metric } from '../../../contract/declare.ts'
 import { defineTableTask } from '../../../contract/table-task.ts'
 import type { CourseTask } from '../../../contract/task-kinds.ts'
 import type { params } from '../params/index.ts'
@@ -75,10 +76,11 @@ export const tasks: readonly CourseTask<P>[] = [
     reference: { way: 'pushPull', fanout: 1 },
     explanation:
       'The informed group grows by a constant factor per round, so the number of rounds grows only with the logarithm ' +
-      'of the cluster size. Push starts the spread, and pull lets the last nodes fetch the update instead of waiting for it.',
+      'of the cluster size. Push starts the spread, and pull lets the last nodes fetch the update. Push alone also ' +
+      'succeeds if a larger fan-out makes up for the messages that it wastes near the end.',
     screen: {
       pictureHeight: 280,
-      metrics: ['round', 'missed', 'messagesPerNode'],
+      metrics: ['round', metric('Uninformed', 'missed', 'nodes'), 'messagesPerNode'],
       chart: 'informed',
       series: ['informed'],
     },

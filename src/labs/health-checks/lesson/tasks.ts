@@ -1,4 +1,5 @@
 import { requireDesignTask, type SettingsRequirement } from '../../../contract/course-task.ts'
+import { metric } from '../../../contract/declare.ts'
 import { VERSION_MARKER } from '../../../contract/design-slot.ts'
 import type { ScenarioRecipe } from '../../../contract/lesson-step.ts'
 import { defineTableTask } from '../../../contract/table-task.ts'
@@ -26,7 +27,7 @@ const outage = (dependency: Dependency, set: ScenarioRecipe<P>['set'] = {}) => (
 
 const survives = (dependency: Dependency): SettingsRequirement<P> => ({
   key: dependency,
-  title: `No ${dependency}: keep serving, as Degraded`,
+  title: `While the ${dependency} is down, keep serving`,
   ...outage(dependency),
   claims: [
     { value: 'removals', equals: 0 },
@@ -50,7 +51,7 @@ const survives = (dependency: Dependency): SettingsRequirement<P> => ({
 
 const failsFast = (dependency: Dependency, name: string): SettingsRequirement<P> => ({
   key: dependency,
-  title: `No ${name}: stop traffic, no restarts`,
+  title: `While the ${name} is down, stop traffic but restart nothing`,
   ...outage(dependency, { cacheHits: 0 }),
   claims: [
     { value: 'available', equals: 0 },
@@ -60,7 +61,7 @@ const failsFast = (dependency: Dependency, name: string): SettingsRequirement<P>
     {
       when: [{ value: 'count.container.livenessKills', atLeast: 1 }],
       text: `Liveness reads the ${name} check, so healthy processes were killed. A restart cannot repair the ${name}.`,
-      showAt: { part: 'container.livenessKills' },
+      showAt: { probe: 'restarts', atLeast: 1 },
     },
     {
       when: [],
@@ -127,7 +128,8 @@ export const tasks: readonly CourseTask<P>[] = [
     problem:
       'The load balancer checks each replica every 2 s. A check ends in one of three ways: **pass**, **fail** or ' +
       '**timeout**. Healthy keeps the replica in rotation, and Unhealthy takes it out. Add the transitions that ' +
-      'turn the results of the checks into the right state.',
+      'turn the results into the right state. All nine replicas run your design. The diagram follows only the one that ' +
+      'develops a fault.',
     starter: { design: stateDiagram(...states) },
     requirements: [
       requireDesignTask(designSlot, 'out'),
@@ -150,7 +152,14 @@ export const tasks: readonly CourseTask<P>[] = [
     explanation:
       'A timeout must count as a failure, because a hung process never returns an error. Three in a row are rarely ' +
       'chance. A replica out of rotation is still checked, so a pass can bring it back.',
-    screen: { metrics: ['failed', 'available'], chart: 'rotation' },
+    screen: {
+      metrics: [
+        'available',
+        metric('Healthy replicas removed', 'falseRemovals', 'times'),
+        metric('Failed', 'failed', 'requests'),
+      ],
+      chart: 'rotation',
+    },
     speed: 2,
   },
   defineTableTask({
