@@ -6,7 +6,7 @@ const services = (page: Page): Locator =>
 
 async function openImport(page: Page): Promise<void> {
   await button(page, 'Import').click()
-  await page.getByRole('menuitem', { name: 'Flowchart, manifests or configuration' }).click()
+  await page.getByRole('menuitem', { name: 'Traces, manifests or diagrams' }).click()
 }
 
 const file = (name: string, text: string) => ({ name, mimeType: 'text/yaml', buffer: Buffer.from(text) })
@@ -44,6 +44,25 @@ test('a pasted flowchart, manifests and a breaker configuration make one system'
   await button(page, 'Apply settings').click()
   await expect(page.getByRole('textbox', { name: /^Failure rate threshold/ })).toHaveValue(/^35/)
   expect(errors).toEqual([])
+})
+
+test('the preview is editable, and results name guesses until they are confirmed', async ({ page }) => {
+  const dialog = page.getByRole('dialog')
+  await openAt(page, '/system/scratch', 1000)
+  await openImport(page)
+  await dialog.getByLabel('Text to import').fill('graph LR\nuser --> web --> ads\nweb --> stock\ndb')
+  await dialog.getByLabel('Include ads').uncheck()
+  await button(page, 'Add calls from stock').click()
+  await dialog.getByRole('group', { name: 'Services that stock calls' }).getByLabel('db').check()
+  await expect(dialog).toContainText('3 services, 2 calls and 1 traffic source')
+  await button(page, 'Replace system').click()
+
+  await expect(page.getByText('These results rest on 13 guessed values')).toBeVisible()
+  await button(page, 'Review guesses').click()
+  await dialog.getByLabel('web: Workers').fill('8')
+  for (const owner of ['Traffic to web', 'web', 'stock', 'db']) await dialog.getByLabel(`Confirm ${owner}`).check()
+  await button(page, 'Apply values').click()
+  await expect(button(page, 'Review guesses')).toBeHidden()
 })
 
 for (const [screen, viewport] of screens) {

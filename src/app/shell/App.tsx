@@ -139,7 +139,7 @@ function CurrentDialog() {
         />
       )}
       {dialog.shown === 'system-import' && lab?.derive && (
-        <SystemImportDialog lab={lab} initialText={dialog.text} onClose={closeDialog} />
+        <SystemImportDialog lab={lab} initialText={dialog.text} initialFiles={dialog.files} onClose={closeDialog} />
       )}
       {dialog.shown === 'plan' && lab && <PlanDialog key={lab.id} lab={lab} act={dialog.act} onClose={closeDialog} />}
       {dialog.shown === 'sweep' && lab && <SweepDialog key={lab.id} lab={lab} onClose={closeDialog} />}

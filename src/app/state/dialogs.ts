@@ -7,7 +7,7 @@ export type DialogState =
   | { readonly shown: 'export'; readonly target?: string }
   | { readonly shown: 'plan'; readonly act?: PlannedAct | string }
   | { readonly shown: 'theory'; readonly law: string }
-  | { readonly shown: 'system-import'; readonly text?: string }
+  | { readonly shown: 'system-import'; readonly text?: string; readonly files?: readonly File[] }
   | { readonly shown: 'import'; readonly source: string; readonly text?: string }
 
 export const useDialogs = create<DialogState>()((): DialogState => ({ shown: 'none' }))

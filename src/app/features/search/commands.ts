@@ -56,7 +56,7 @@ export function listCommands(lab: AnyLab | undefined): readonly SearchEntry[] {
     ),
     ...(lab.derive
       ? [
-          command('Import into the system', 'mermaid, flowchart, kubernetes', () =>
+          command('Import into the system', 'traces, compose, mermaid, flowchart, kubernetes', () =>
             openDialog({ shown: 'system-import' }),
           ),
         ]

@@ -10,6 +10,7 @@ import { updateExperimentConfig } from '../../state/session.ts'
 import { openSweepRun, useExperimentConfig } from '../../state/study.ts'
 import { useLocalSweep } from '../../state/sweep.ts'
 import { ConditionForm } from '../inspect/ConditionForm.tsx'
+import { GuessNote } from './GuessNote.tsx'
 import { SweepProgress } from './SweepProgress.tsx'
 import { TrialFields } from './TrialFields.tsx'
 import { TrialResults } from './TrialResults.tsx'
@@ -64,7 +65,7 @@ function GoalCheck({ lab }: { readonly lab: AnyLab }) {
   const current = isSameSweep(sweeping.sweep, sweep)
   const [results = []] = current ? groupByCell(sweep, sweeping.results) : []
   const missed = results.find((result) => !meetsGoals(result))
-  const tone = missed ? 'failed' : 'fine'
+  const tone = missed ? 'failed' : lab.guesses?.(scenario.params as never).length ? 'caution' : 'fine'
   const seedResults = (goal: number) =>
     results.map((result) => ({
       seed: getSweepRunScenario(sweep, result.run).seed,
@@ -94,6 +95,7 @@ function GoalCheck({ lab }: { readonly lab: AnyLab }) {
         )}{' '}
         {missed?.failed} {shortRunWarnings(sweep).join(' ')}
       </p>
+      <GuessNote lab={lab} />
       {sweep.goals.map((goal, i) => (
         <TrialResults
           key={serializeCondition(goal)}

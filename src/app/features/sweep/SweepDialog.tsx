@@ -10,6 +10,7 @@ import { useSelectedScope } from '../../state/scope.ts'
 import { useExperimentConfig } from '../../state/study.ts'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { GoalList } from './CustomGoals.tsx'
+import { GuessNote } from './GuessNote.tsx'
 import { SweepSpecFields } from './QuestionFields.tsx'
 import { SweepProgress } from './SweepProgress.tsx'
 import { SweepResult } from './SweepResult.tsx'
@@ -90,6 +91,7 @@ function SweepRunner({ lab, question, sweep, onStart }: SweepRunnerProps) {
           {validationError || (measured && !current && '(results are from before your last change)')}
         </span>
       </div>
+      <GuessNote lab={lab} />
       {measured && submitted && (
         <SweepResult lab={lab} question={current ? question : submitted} sweep={measured} results={sweeping.results} />
       )}

@@ -9,6 +9,7 @@ import { DisplayedRunContext } from '../../state/displayed-run.ts'
 import { useSession } from '../../state/session.ts'
 import { useDrawnScope } from './graph/drawn-scope.ts'
 import { SystemGraph } from './graph/SystemGraph.tsx'
+import { ImportedNotes } from './ImportedNotes.tsx'
 
 interface SystemOverviewProps {
   readonly lab: AnyLab
@@ -28,6 +29,7 @@ export default function SystemOverview({ lab, view, natural, caption }: SystemOv
       <div className="view-pane" data-kind="diagram">
         <SystemGraph view={view} natural={natural} />
       </div>
+      <ImportedNotes lab={lab} view={view} />
       {diagrams.length > 0 && <Mechanisms lab={lab} diagrams={diagrams} natural={natural} />}
       {caption}
     </div>

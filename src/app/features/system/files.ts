@@ -44,26 +44,22 @@ export async function openSystem(text: string): Promise<void> {
 
 const reportUnreadable = (): void => showNotice('This file could not be read. Nothing was changed.')
 
-const previewImport = (text: string): void => openDialog({ shown: 'system-import', text })
-
 /** Reads files as one text with a YAML document separator between them. */
 export const readFiles = async (files: readonly Blob[]): Promise<string> =>
   (await Promise.all(files.map(readFileText))).join('\n---\n')
 
-/** Opens the import dialog with the contents of files. */
-export function importFiles(files: readonly Blob[]): void {
-  readFiles(files).then(previewImport, reportUnreadable)
+/** Opens the import dialog with these files. */
+export const importFiles = (files: readonly File[]): void => openDialog({ shown: 'system-import', files })
+
+/** Runs a system file. Files that describe services open in the import dialog instead. */
+export function openSystemFiles(files: readonly File[]): void {
+  readFiles(files).then((text) => (detectTopology(text) ? importFiles(files) : openSystem(text)), reportUnreadable)
 }
 
-/** Runs a system file. A flowchart or manifests open in the import dialog instead. */
-export function openSystemFiles(files: readonly Blob[]): void {
-  readFiles(files).then((text) => (detectTopology(text) ? previewImport(text) : openSystem(text)), reportUnreadable)
-}
-
-/** Takes over a paste of a flowchart or manifests, and a drop of files, before the YAML editor inserts them as text. */
+/** Takes over a paste that describes services, and a drop of files, before the YAML editor inserts them as text. */
 export function interceptImport(event: React.ClipboardEvent | React.DragEvent): void {
   const text = 'clipboardData' in event ? event.clipboardData.getData('text/plain') : ''
-  if (detectTopology(text)) previewImport(text)
+  if (detectTopology(text)) openDialog({ shown: 'system-import', text })
   else if ('dataTransfer' in event && event.dataTransfer.files.length > 0)
     openSystemFiles([...event.dataTransfer.files])
   else return

@@ -19,6 +19,7 @@ import { pause } from '../../state/playback.ts'
 import { openScenario } from '../../state/run.ts'
 import { useExperimentConfig } from '../../state/study.ts'
 import { Dialog } from '../../ui/Dialog.tsx'
+import { GuessNote } from '../sweep/GuessNote.tsx'
 import { SweepProgress } from '../sweep/SweepProgress.tsx'
 import { LabelledNumber } from '../sweep/TrialFields.tsx'
 import { useWeakPointRuns, useWeakPointTrial } from './store.ts'
@@ -119,6 +120,7 @@ export default function WeakPointsDialog({ lab, onClose }: { readonly lab: AnyLa
           </button>
           {isCurrent && <SweepProgress sweeping={runs} done={report ? summarizeWeakPoints(search, report) : ''} />}
         </div>
+        <GuessNote lab={lab} />
         {report && report.points.length > 0 && <WeakPointTable report={report} onOpen={open} />}
         <p className="note">{describeUntried(search)}</p>
       </div>

@@ -107,8 +107,8 @@ function CompactBar({ lab }: { readonly lab: AnyLab }) {
 
 const systemImport: MenuItem = {
   key: 'import-system',
-  label: 'Flowchart, manifests or configuration',
-  note: 'Mermaid, Kubernetes, resilience4j, NGINX, Envoy and others',
+  label: 'Traces, manifests or diagrams',
+  note: 'OpenTelemetry, Kubernetes, Compose, Mermaid, Envoy and others',
   onSelect: () => openDialog({ shown: 'system-import' }),
 }
 

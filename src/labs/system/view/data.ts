@@ -4,6 +4,7 @@ import { countReplicas, isActive } from '../controllers/pool.ts'
 import type { Status } from '../diagrams/status-machine.ts'
 import { type BreakerCounts, countBreakers } from '../mechanisms/breaker/policy.ts'
 import { describeFrequency } from '../mechanisms/operations/label.ts'
+import { type ObservedData, readObserved } from '../mechanisms/operations/observed.ts'
 import { isRefusing } from '../mechanisms/pool/state.ts'
 import { storedIn } from '../mechanisms/queue/state.ts'
 import type { System } from '../model/system.ts'
@@ -54,6 +55,8 @@ export interface GraphData {
   readonly clients: NodeData
   readonly services: readonly ServiceData[]
   readonly calls: readonly CallData[]
+  /** Absent unless some traffic has observed figures. */
+  readonly observed?: readonly ObservedData[]
 }
 
 const flowOf = ({ recent: { failed, requests, succeeded } }: Measured): Flow => ({
@@ -125,6 +128,7 @@ function readQueueLinks({ messaging }: SystemWorld, { spec, topology }: System, 
 export function createViews(system: System): readonly View<Params, SystemWorld>[] {
   const { parts, planOf, spec, topology } = system
   const read: View<Params, SystemWorld>['read'] = (world, params, now): GraphData => ({
+    ...(spec.traffic.some(({ observed }) => observed) && { observed: readObserved(world, system, now) }),
     clients: { scope: 'traffic', title: spec.traffic.length > 0 ? 'Clients' : 'Producers', ...flowOf(world.clients) },
     services: topology.services
       .map(({ index, name, title }): ServiceData => {

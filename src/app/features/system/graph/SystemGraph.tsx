@@ -2,40 +2,20 @@ import '../../../diagram/diagram.css'
 import './graph.css'
 import { Maximize, Minus, Plus } from 'lucide-react'
 import { useContext, useEffect, useId, useLayoutEffect, useRef, useState } from 'react'
-import type { Millis } from '../../../../base/units.ts'
 import type { GraphData } from '../../../../labs/system/view/data.ts'
 import { useSize } from '../../../../view/use-width.ts'
 import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
 import { createPanZoom, type PanZoom } from '../../../diagram/pan-zoom.ts'
-import { DisplayedRunContext, useDisplayedRun } from '../../../state/displayed-run.ts'
+import { useDisplayedRun } from '../../../state/displayed-run.ts'
 import { toggleScope } from '../../../state/scope.ts'
 import { useDrawnScope } from './drawn-scope.ts'
 import { CallEdge, ClientsNode, type Selection, ServiceNode } from './GraphParts.tsx'
 import type { GraphLayout } from './geometry.ts'
+import { useGraphData } from './use-graph-data.ts'
 import { useGraphLayout } from './use-graph-layout.ts'
 
-/** Minimum time between updates during playback, so that the figures can be read. */
-const UPDATE_INTERVAL: Millis = 200
 const LOADING_HEIGHT = 320
 const tones = ['fine', 'caution', 'failed', 'idle'] as const
-
-/** Returns the displayed run's graph. The previous graph stays while an edited system starts. */
-function useGraphData(view: string): GraphData | undefined {
-  const run = useContext(DisplayedRunContext)
-  const [data, setData] = useState<GraphData>()
-  useEffect(() => {
-    let updatedAt = -Infinity
-    const update = (): void => {
-      const { frame, playing } = run.getState()
-      if (frame?.view?.key !== view || (playing && performance.now() - updatedAt < UPDATE_INTERVAL)) return
-      updatedAt = performance.now()
-      setData(frame.view.data as GraphData)
-    }
-    update()
-    return run.subscribe(update)
-  }, [run, view])
-  return data
-}
 
 interface SystemGraphProps {
   /** Key of the lab view that provides the data. */

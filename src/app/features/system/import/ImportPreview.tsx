@@ -4,10 +4,12 @@ import { OtherImporters } from '../../import/OtherImporters.tsx'
 interface ImportPreviewProps {
   readonly outcome: ImportOutcome | undefined
   readonly text: string
+  /** Controls that change the outcome. */
+  readonly children?: React.ReactNode
 }
 
 /** What an import would do, or why it fails. */
-export function ImportPreview({ outcome, text }: ImportPreviewProps) {
+export function ImportPreview({ children, outcome, text }: ImportPreviewProps) {
   const failure = outcome && 'failed' in outcome ? outcome : undefined
   const system = outcome && 'text' in outcome ? outcome : undefined
   return (
@@ -15,7 +17,8 @@ export function ImportPreview({ outcome, text }: ImportPreviewProps) {
       <p role="status" className={failure && 'failed-text'}>
         {failure ? `${failure.failed} Nothing was changed.` : system?.summary}
       </p>
-      {failure?.unrecognized && <OtherImporters key={text} text={text} />}
+      {failure?.unrecognized && text !== '' && <OtherImporters key={text} text={text} />}
+      {children}
       {system && (
         <>
           <List title="Still to supply" items={system.missing} />

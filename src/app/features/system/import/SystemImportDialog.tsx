@@ -1,108 +1,90 @@
 import './import.css'
-import { FileUp } from 'lucide-react'
-import { useMemo, useState } from 'react'
+import { FileUp, X } from 'lucide-react'
+import { useEffect, useMemo, useState } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { detectTopology } from '../../../../labs/system/importers/detect.ts'
 import { MAX_IMPORT_LENGTH } from '../../../../labs/system/importers/index.ts'
-import { parseSystem } from '../../../../labs/system/spec/parse.ts'
 import { sizeLimitNotice } from '../../../../scenario/notice.ts'
-import { useSelectedScope } from '../../../state/scope.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { pickFiles } from '../../../ui/file-text.ts'
-import { listCalls, listServices } from '../builder/parts.ts'
-import { openSystem, readFiles } from '../files.ts'
-import { editSystem } from '../run-system.ts'
+import { readFiles } from '../files.ts'
 import { useSystemText } from '../system-text.ts'
+import { ConfigImport } from './ConfigImport.tsx'
 import { examples } from './examples.ts'
-import { ImportPreview } from './ImportPreview.tsx'
-import { useImport } from './use-import.ts'
+import { SourceImport } from './SourceImport.tsx'
 
 interface SystemImportDialogProps {
   readonly lab: AnyLab
   readonly initialText?: string | undefined
+  readonly initialFiles?: readonly File[] | undefined
   readonly onClose: () => void
 }
 
-/** Imports a flowchart or manifests as services, or a configuration file into one service or call, after a preview. */
-export default function SystemImportDialog({ lab, initialText = '', onClose }: SystemImportDialogProps) {
+/** Imports files that describe services, or a configuration file into one service or call, after a preview. */
+export default function SystemImportDialog({ lab, initialText = '', initialFiles, onClose }: SystemImportDialogProps) {
   const running = useSystemText(lab)
-  const parts = useMemo(() => {
-    const { spec } = parseSystem(running)
-    return spec ? [...listServices(spec), ...listCalls(spec)] : []
-  }, [running])
-  const scope = useSelectedScope()
-  const { text, error, edit, take } = useInput(initialText)
-  const [merges, setMerges] = useState(false)
-  const [part, setPart] = useState((parts.find(({ key }) => key === scope) ?? parts[0])?.key)
-  const [entry, setEntry] = useState<{
-    readonly text: string
-    readonly part: string | undefined
-    readonly name: string
-  }>()
-  const isTopology = useMemo(() => text.trim() === '' || detectTopology(text) !== undefined, [text])
-  const replaces = isTopology && !merges
-  const wanted = entry?.text === text && entry.part === part ? entry.name : undefined
-  const { outcome, isCurrent } = useImport({
-    text,
-    current: replaces ? undefined : running,
-    target: isTopology ? undefined : part,
-    wanted,
-  })
-  const result = outcome && 'text' in outcome ? outcome : undefined
-  const names = outcome?.names ?? []
-  const apply = (): void => {
-    if (!result) return
-    if (replaces) void openSystem(result.text)
-    else editSystem('import', () => result.text)
-    onClose()
-  }
+  const [input, setInput] = useState<Input>(() => ({ files: [], ...checkLength(initialText) }))
+  const { error, files, text } = input
+  const edit = (edited: string): void => setInput({ files, ...checkLength(edited) })
+  const take = (taken: readonly File[]): void => void addFiles(taken).then(setInput)
+  useEffect(() => {
+    if (initialFiles) void addFiles(initialFiles).then(setInput)
+  }, [initialFiles])
+  const isConfiguration = useMemo(() => !describesServices(input) && input.text.trim() !== '', [input])
   return (
-    <Dialog onClose={onClose} title="Import into the system" shape="wide" onFile={(_, files) => take(files)}>
+    <Dialog onClose={onClose} title="Import into the system" shape="wide" onFile={(_, all) => take(all)}>
       <Source text={text} onText={edit} onFiles={take} />
-      <fieldset className="system-import-options" aria-label="Destination">
-        {isTopology ? (
-          [false, true].map((value) => (
-            <label key={String(value)} className="import-choice">
-              <input type="radio" name="merges" checked={merges === value} onChange={() => setMerges(value)} />
-              {value ? 'Merge into the current system' : 'Replace the system'}
-            </label>
-          ))
-        ) : (
-          <Choice label="Apply to" value={part} options={parts} onChange={setPart} />
-        )}
-        {names.length > 1 && (
-          <Choice
-            label="Entry"
-            value={wanted ?? names[0]}
-            options={names.map((name) => ({ key: name, title: name }))}
-            onChange={(name) => setEntry({ text, part, name })}
-          />
-        )}
-      </fieldset>
-      <ImportPreview outcome={error === undefined ? outcome : { failed: error }} text={text} />
-      <div className="dialog-buttons">
-        <button type="button" className="button primary" disabled={!result || !isCurrent || !!error} onClick={apply}>
-          {replaces ? 'Replace system' : isTopology ? 'Merge' : 'Apply settings'}
-        </button>
-        <button type="button" className="button" onClick={onClose}>
-          Cancel
-        </button>
-      </div>
+      {files.length > 0 && (
+        <fieldset className="chips" aria-label="Files to import">
+          {files.map((file) => (
+            <button
+              key={identify(file)}
+              type="button"
+              className="button small"
+              aria-label={`Remove ${file.name}`}
+              onClick={() => setInput({ text, files: files.filter((other) => other !== file) })}
+            >
+              {file.name} <X size={14} aria-hidden />
+            </button>
+          ))}
+        </fieldset>
+      )}
+      {isConfiguration ? (
+        <ConfigImport text={text} running={running} error={error} onClose={onClose} />
+      ) : (
+        <SourceImport files={files} text={text} running={running} error={error} onClose={onClose} />
+      )}
     </Dialog>
   )
 }
 
+interface Input {
+  readonly text: string
+  /** Files that describe services. They stay out of the text area, because traces can be large. */
+  readonly files: readonly File[]
+  /** Why the last file or paste was rejected. */
+  readonly error?: string
+}
+
 /** Oversized input never reaches the text area, whose layout alone would block the page. */
-const checkLength = (text: string): { readonly text: string; readonly error?: string } =>
+const checkLength = (text: string): Omit<Input, 'files'> =>
   text.length > MAX_IMPORT_LENGTH ? { text: '', error: sizeLimitNotice(MAX_IMPORT_LENGTH) } : { text }
 
-/** The text to import, with the reason why the last file or paste was rejected. */
-function useInput(initialText: string) {
-  const [input, setInput] = useState(() => checkLength(initialText))
-  const edit = (text: string): void => setInput(checkLength(text))
-  const take = (files: readonly File[]): void =>
-    void readFiles(files).then(edit, () => setInput({ text: input.text, error: 'A file could not be read.' }))
-  return { ...input, edit, take }
+const describesServices = ({ files, text }: Input): boolean => files.length > 0 || detectTopology(text) !== undefined
+
+const identify = ({ name, size }: File): string => `${name} ${size}`
+
+/** Returns the change that adds files to the input. Configuration files on their own replace its text instead. */
+async function addFiles(added: readonly File[]): Promise<(input: Input) => Input> {
+  const isLarge = added.reduce((sum, { size }) => sum + size, 0) > MAX_IMPORT_LENGTH
+  const texts = isLarge ? [] : await Promise.all(added.map((file) => readFiles([file]))).catch(() => undefined)
+  if (!texts) return (input) => ({ ...input, error: 'A file could not be read.' })
+  const hasServices = isLarge || texts.some((text) => detectTopology(text) !== undefined)
+  return (input) => {
+    if (!hasServices && input.files.length === 0) return { files: input.files, text: texts.join('\n---\n') }
+    const files = new Map([...input.files, ...added].map((file) => [identify(file), file]))
+    return { text: describesServices(input) ? input.text : '', files: [...files.values()] }
+  }
 }
 
 interface SourceProps {
@@ -115,8 +97,9 @@ function Source({ text, onText, onFiles }: SourceProps) {
   return (
     <>
       <p>
-        A Mermaid flowchart or Kubernetes manifests create services. A circuit breaker, timeout, retry, rate limit or
-        HPA configuration fills one service or call.
+        Traces (OTLP, Jaeger, Zipkin), Kubernetes manifests, Compose files and Mermaid diagrams create services, and can
+        be combined. Nothing is uploaded. A circuit breaker, timeout, retry, rate limit or HPA configuration fills one
+        service or call.
       </p>
       <textarea
         aria-label="Text to import"
@@ -124,7 +107,7 @@ function Source({ text, onText, onFiles }: SourceProps) {
         value={text}
         placeholder={examples.flowchart}
         spellCheck={false}
-        rows={7}
+        rows={5}
         onChange={({ target }) => onText(target.value)}
       />
       <div className="dialog-buttons">
@@ -138,27 +121,5 @@ function Source({ text, onText, onFiles }: SourceProps) {
         ))}
       </div>
     </>
-  )
-}
-
-interface ChoiceProps {
-  readonly label: string
-  readonly value: string | undefined
-  readonly options: readonly { readonly key: string; readonly title: string }[]
-  readonly onChange: (key: string) => void
-}
-
-function Choice({ label, value, options, onChange }: ChoiceProps) {
-  return (
-    <label className="import-choice">
-      {label}
-      <select className="menu" value={value} onChange={({ target }) => onChange(target.value)}>
-        {options.map(({ key, title }) => (
-          <option key={key} value={key}>
-            {title}
-          </option>
-        ))}
-      </select>
-    </label>
   )
 }

@@ -1,28 +1,25 @@
 import { useEffect, useState } from 'react'
 import type { Millis } from '../../../../base/units.ts'
-import { importMechanisms, importTopology } from '../../../../labs/system/importers/index.ts'
+import { importMechanisms } from '../../../../labs/system/importers/index.ts'
 import type { ImportOutcome } from '../../../../labs/system/importers/system.ts'
 import { loadModule } from '../../../ui/module-loading.ts'
 
 /** The pause in typing after which the text is read. */
-const TYPING_PAUSE: Millis = 150
+export const TYPING_PAUSE: Millis = 150
+
+export const NOT_LOADED = { failed: 'The importer could not run. Check your connection and reload.' }
 
 interface ImportRequest {
   readonly text: string
-  /** The running system's text, unless the import replaces it. */
-  readonly current: string | undefined
-  /** The service or call that a configuration file fills. Undefined for a flowchart or manifests. */
-  readonly target: string | undefined
+  /** The running system's text. */
+  readonly current: string
+  /** The service or call that a configuration file fills. */
+  readonly target: string
   readonly wanted: string | undefined
 }
 
-function runImport({ current, target, text, wanted }: ImportRequest): Promise<ImportOutcome> {
-  const read = () =>
-    target === undefined || current === undefined
-      ? importTopology(text, current)
-      : importMechanisms(text, current, target, wanted)
-  return loadModule(read).catch(() => ({ failed: 'The importer could not run. Check your connection and reload.' }))
-}
+const runImport = ({ current, target, text, wanted }: ImportRequest): Promise<ImportOutcome> =>
+  loadModule(() => importMechanisms(text, current, target, wanted)).catch(() => NOT_LOADED)
 
 /** Returns the latest outcome, and whether it belongs to this request. An older one stays while the next is read. */
 export function useImport({ current, target, text, wanted }: ImportRequest): {

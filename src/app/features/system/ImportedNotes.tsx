@@ -1,0 +1,119 @@
+import { useContext, useMemo, useState } from 'react'
+import { formatQuantity, type Unit } from '../../../base/units.ts'
+import { specOfLab } from '../../../contract/derive.ts'
+import type { AnyLab } from '../../../contract/lab.ts'
+import { settleGuesses } from '../../../labs/system/spec/guesses.ts'
+import { parseSystem } from '../../../labs/system/spec/parse.ts'
+import { describeGuesses } from '../../../scenario/warnings.ts'
+import { ToneShape } from '../../../view/ToneShape.tsx'
+import { ReadOnlyContext } from '../../diagram/LiveDiagram.tsx'
+import { DisplayedRunContext, useDisplayedRun } from '../../state/displayed-run.ts'
+import { selectScope } from '../../state/scope.ts'
+import { useSession } from '../../state/session.ts'
+import { Dialog } from '../../ui/Dialog.tsx'
+import { useGraphData } from './graph/use-graph-data.ts'
+import { GuessTable } from './import/GuessTable.tsx'
+import { ImportButtons } from './import/ImportButtons.tsx'
+import { editSystem } from './run-system.ts'
+import { useSystemText } from './system-text.ts'
+
+/** Shows how far an imported system can be trusted: its guessed values, and what the real system measured. */
+export function ImportedNotes({ lab, view }: { readonly lab: AnyLab; readonly view: string }) {
+  const params = useDisplayedRun((state) => state.frame?.params)
+  const guesses = useMemo(() => params && describeGuesses(lab, params), [lab, params])
+  const isRunA = useContext(DisplayedRunContext) === useSession
+  const isEditable = !useContext(ReadOnlyContext) && isRunA
+  const [isOpen, setOpen] = useState(false)
+  const isObserved = useMemo(() => parseSystem(specOfLab(lab)).spec?.traffic.some(({ observed }) => observed), [lab])
+  return (
+    <>
+      {guesses && (
+        <p className="system-guess-note">
+          <span>
+            <ToneShape tone="caution" /> {guesses}
+          </span>
+          {isEditable && (
+            <button type="button" className="button small" onClick={() => setOpen(true)}>
+              Review guesses
+            </button>
+          )}
+        </p>
+      )}
+      {isObserved && <ObservedTable view={view} />}
+      {isOpen && <GuessDialog lab={lab} onClose={() => setOpen(false)} />}
+    </>
+  )
+}
+
+function GuessDialog({ lab, onClose }: { readonly lab: AnyLab; readonly onClose: () => void }) {
+  const text = useSystemText(lab)
+  const [entered, setEntered] = useState<ReadonlyMap<string, string>>(new Map())
+  const settled = useMemo(() => settleGuesses(text, entered), [text, entered])
+  const apply = (result: string): void => {
+    editSystem('replacing guessed values', () => result)
+    onClose()
+  }
+  return (
+    <Dialog title="Guessed values" shape="wide" onClose={onClose}>
+      <div className="import-preview system-import-preview">
+        <GuessTable text={text} entered={entered} settled={settled} onChange={setEntered} />
+      </div>
+      <ImportButtons
+        label="Apply values"
+        result={'text' in settled && entered.size > 0 ? settled.text : undefined}
+        onApply={apply}
+        onClose={onClose}
+      />
+    </Dialog>
+  )
+}
+
+const figures = [
+  ['rate', 'Rate', '/s'],
+  ['median', 'Median', 'ms'],
+  ['p95', 'p95', 'ms'],
+] as const
+
+const format = (value: number | undefined, unit: Unit): string =>
+  value === undefined || Number.isNaN(value) ? 'unknown' : formatQuantity(Number(value.toPrecision(3)), unit)
+
+function ObservedTable({ view }: { readonly view: string }) {
+  const rows = useGraphData(view)?.observed ?? []
+  return (
+    <details className="system-observed" open>
+      <summary>Observed and simulated, over the whole run</summary>
+      <div className="table-scroll">
+        <table className="rows" aria-label="Observed and simulated figures">
+          <thead>
+            <tr>
+              <th scope="col">Entry operation</th>
+              {figures.flatMap(([key, label]) =>
+                ['observed', 'simulated'].map((kind) => (
+                  <th key={key + kind} scope="col">
+                    {label}, {kind}
+                  </th>
+                )),
+              )}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map((row) => (
+              <tr key={row.key}>
+                <th scope="row">
+                  <button type="button" onClick={() => selectScope('traffic')}>
+                    {row.title}
+                  </button>
+                </th>
+                {figures.flatMap(([key, , unit]) =>
+                  (['observed', 'simulated'] as const).map((kind) => (
+                    <td key={key + kind}>{format(row[kind][key], unit)}</td>
+                  )),
+                )}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+    </details>
+  )
+}

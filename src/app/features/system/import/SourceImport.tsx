@@ -1,0 +1,99 @@
+import { useMemo, useState } from 'react'
+import { formatCount } from '../../../../base/units.ts'
+import { buildSystem } from '../../../../labs/system/importers/system.ts'
+import type { ImportChoices } from '../../../../labs/system/importers/write/index.ts'
+import { listGuesses, settleGuesses } from '../../../../labs/system/spec/guesses.ts'
+import { openSystem } from '../files.ts'
+import { editSystem } from '../run-system.ts'
+import { GuessTable } from './GuessTable.tsx'
+import { ImportButtons } from './ImportButtons.tsx'
+import { ImportPreview } from './ImportPreview.tsx'
+import { OutlineEditor } from './OutlineEditor.tsx'
+import { useSources } from './use-sources.ts'
+
+interface SourceImportProps {
+  readonly files: readonly File[]
+  readonly text: string
+  /** The text of the running system. */
+  readonly running: string
+  /** Why the last file or paste was rejected. */
+  readonly error: string | undefined
+  readonly onClose: () => void
+}
+
+/** Previews the system that traces, manifests, Compose files and diagrams give, and lets the user correct it. */
+export function SourceImport({ error, files, onClose, running, text }: SourceImportProps) {
+  const [merges, setMerges] = useState(false)
+  const [sampling, setSampling] = useState('')
+  const [choices, setChoices] = useState<ImportChoices>({})
+  const [entered, setEntered] = useState<ReadonlyMap<string, string>>(new Map())
+  const percent = sampling.trim() === '' ? undefined : Number(sampling)
+  const isSamplingValid = percent === undefined || (percent > 0 && percent <= 100)
+  const { progress, read } = useSources({
+    files,
+    text,
+    samplingRate: percent && isSamplingValid ? percent / 100 : undefined,
+  })
+  const current = merges ? running : undefined
+  const built = useMemo(
+    () => (read && 'graphs' in read ? buildSystem(read.graphs, { current, choices }) : undefined),
+    [read, current, choices],
+  )
+  const system = built && 'text' in built ? built : undefined
+  const settled = useMemo(() => system && settleGuesses(system.text, entered), [system, entered])
+  const result = settled && 'text' in settled ? settled.text : undefined
+  const guessed = useMemo(() => (system ? listGuesses(system.text) : []), [system])
+  const failed = error ?? (isSamplingValid ? undefined : 'The sampling rate must be above 0% and at most 100%.')
+  const outcome = system ? { ...system, text: result ?? system.text } : read && 'failed' in read ? read : built
+  const apply = (imported: string): void => {
+    if (merges) editSystem('import', () => imported)
+    else void openSystem(imported)
+    onClose()
+  }
+  return (
+    <>
+      <fieldset className="system-import-options" aria-label="Destination">
+        {[false, true].map((value) => (
+          <label key={String(value)} className="import-choice">
+            <input type="radio" name="merges" checked={merges === value} onChange={() => setMerges(value)} />
+            {value ? 'Merge into the current system' : 'Replace the system'}
+          </label>
+        ))}
+        {(sampling !== '' || (read && 'kinds' in read && read.kinds.includes('traces'))) && (
+          <label className="import-choice">
+            Trace sampling rate (%)
+            <input
+              inputMode="decimal"
+              placeholder="100"
+              aria-invalid={!isSamplingValid}
+              value={sampling}
+              onChange={({ target }) => setSampling(target.value)}
+            />
+          </label>
+        )}
+        {progress !== undefined && files.length > 0 && (
+          <label className="import-choice">
+            Reading files <progress value={progress || undefined} />
+          </label>
+        )}
+      </fieldset>
+      <ImportPreview outcome={failed === undefined ? outcome : { failed }} text={text}>
+        {built?.outline && <OutlineEditor outline={built.outline} choices={choices} onChange={setChoices} />}
+        {system && settled && guessed.length > 0 && (
+          <details>
+            <summary>
+              {formatCount(guessed.filter(({ id }) => !entered.has(id)).length, 'guessed values')} to replace or confirm
+            </summary>
+            <GuessTable text={system.text} entered={entered} settled={settled} onChange={setEntered} />
+          </details>
+        )}
+      </ImportPreview>
+      <ImportButtons
+        label={merges ? 'Merge' : 'Replace system'}
+        result={progress === undefined && failed === undefined ? result : undefined}
+        onApply={apply}
+        onClose={onClose}
+      />
+    </>
+  )
+}
