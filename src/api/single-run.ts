@@ -105,6 +105,7 @@ export function summarizeRun(
     !Object.is(readWorstCase(lab, simulation, name), readProbe(lab, simulation, name))
   const broken = new Set(violations.map(({ invariant }) => invariant.key))
   const guessed = lab.guesses?.(scenario.params as never) ?? []
+  const { counts } = simulation.tally
   return {
     lab: lab.id,
     semantics: lab.semantics,
@@ -118,7 +119,7 @@ export function summarizeRun(
     ),
     overdue: countOverdue(lab, simulation),
     ...(guessed.length > 0 && { guessed }),
-    parts: Object.fromEntries(lab.partRegistry.names.map((name, part) => [name, simulation.tally.counts[part] ?? 0])),
+    parts: Object.fromEntries(lab.partRegistry.names.map((name, part) => [name, counts[part] ?? 0])),
     invariants: Object.fromEntries(
       invariants.map(({ key }) => [key, broken.has(key) ? false : checked.has(key) ? true : null]),
     ),

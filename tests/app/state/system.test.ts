@@ -135,13 +135,14 @@ test('continuing with a second system leaves no parameter of the first', async (
   expect(state().frame?.scenario).toEqual(specScenario(small))
 })
 
-test('frames carry diagrams and series only for the watched scopes, and current values for all', async () => {
+test('frames carry diagrams, series and current values only for the watched scopes', async () => {
   const scope = 'web.calls.order-db'
   const diagram = shop.diagrams.find((candidate) => candidate.scope === scope && candidate.key !== shop.main)!
   const probe = `${scope}.retries`
   expect(state().frame?.highlight[diagram.key]).toBeUndefined()
   expect(state().detail?.samples.values[probe]).toBeUndefined()
-  expect(state().detail?.samples.here.totals[probe]).toBeDefined()
+  expect(state().detail?.samples.here.totals[probe]).toBeUndefined()
+  expect(state().detail?.samples.here.totals['requests']).toBeDefined()
   useSession.setState({ scopes: [scope] })
   refreshFrameDetail()
   await settle()
