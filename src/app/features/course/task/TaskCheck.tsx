@@ -54,9 +54,10 @@ function HelpButtons({ attempt: { task, showsReference, toggleReference, hints, 
   )
 }
 
-function Verdict({ attempt: { verdict, source, show } }: AttemptProps) {
+function Verdict({ attempt: { task, verdict, source, show } }: AttemptProps) {
   if (!verdict) return null
-  const { passed, text, run } = verdict
+  const { passed, text, run, failed = -1 } = verdict
+  const missed = 'requirements' in task ? task.requirements[failed] : undefined
   const tone = passed ? 'fine' : 'failed'
   const showFailure = (): void => {
     if (run) show(run)
@@ -67,6 +68,7 @@ function Verdict({ attempt: { verdict, source, show } }: AttemptProps) {
       <strong>
         <ToneShape tone={tone} /> {!passed ? 'Not yet' : source === 'own' ? 'Solved' : 'This answer passes'}
       </strong>
+      {missed && <p className="task-missed">Missed: {missed.title}</p>}
       <p>{passed && source !== 'own' ? 'It counts as solved once you keep it as your answer.' : text}</p>
       {!passed && run && (
         <button type="button" className="task-moment" onClick={showFailure}>
