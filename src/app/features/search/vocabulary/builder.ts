@@ -82,15 +82,14 @@ export const builderTopics: readonly BuilderTopic[] = [
     preset: 'redelivery-backlog',
     title: 'Redelivery feeds a backlog',
     note: 'Jobs outlast the visibility timeout, so their messages are delivered again and slow the other jobs.',
-    phrases: `visibility timeout, redelivery, redelivered, message|messages|job|jobs processed|delivered twice|again,
-      duplicate message|messages|jobs sqs|rabbitmq|queue, backlog never drains, receipt handle expired,
+    phrases: `visibility timeout, redelivery, redelivered, backlog never drains, receipt handle expired,
       delivery acknowledgement timed out, consumer_timeout, ack deadline, max.poll.interval.ms`,
   },
   {
     title: 'Message queues and scaling on backlog',
     note: 'Add a queue with its consumers, dead letters and partitions, and scale the consumers from zero.',
     phrases: `message queue|broker, dead letter, dlq, maxReceiveCount, poison message|pill, consumer lag,
-      ApproximateAgeOfOldestMessage, sqs|rabbitmq|kafka|celery|sidekiq backlog|consumers|workers, background job|jobs,
+      ApproximateAgeOfOldestMessage, sqs|rabbitmq|kafka consumers|workers, background job|jobs,
       scale|scaling|autoscaler queue length|depth, keda kills|killed|terminates busy|running worker|job|pod`,
   },
   {

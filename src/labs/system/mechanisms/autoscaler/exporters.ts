@@ -54,7 +54,7 @@ const keda: SharedExporter<BacklogScaling> = {
       ),
     ]),
   limitations: ({ queues }) => [
-    'pollingInterval applies to scaling from and to zero. Other changes follow the HPA’s sync period, which is a controller flag.',
+    'pollingInterval applies to scaling from and to zero. Other changes follow the HPA’s sync period.',
     ...(queues.length > 1 ? ['KEDA follows the longest queue, and the simulation follows their sum.'] : []),
   ],
 }

@@ -21,7 +21,7 @@ function lostThroughput(plan: Plan, edge: EdgePlan): SideEffect {
       const total = baseline(probe).at(-1)!
       const ratio = 1 - run(probe).at(-1)! / total
       return missing >= MIN_SAMPLE && ratio * total >= MIN_SAMPLE
-        ? `The clients of ${serviceName(plan, edge.to)} waited instead of sending, and made ${formatPercent(ratio)} fewer requests in the run.`
+        ? `The clients of ${serviceName(plan, edge.to)} waited, and sent ${formatPercent(ratio)} fewer requests in the run.`
         : undefined
     },
   }

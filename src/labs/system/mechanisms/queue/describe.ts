@@ -52,8 +52,9 @@ function describeState(state: QueueState, name: string, now: Millis): string {
       ? `**Queue ${name} is full** and has rejected ${formatCount(dropped, 'messages')}.`
       : `**Queue ${name} has dead-lettered ${formatCount(deadLettered, 'messages')}.**`
   const wait = waitOf(state, now)
+  const backlog = formatCount(broker.waiting, 'messages')
   if (wait >= LONG_WAIT)
-    return `**Queue ${name} has a backlog of ${formatCount(broker.waiting, 'messages')}**, and the first has waited ${formatDuration(wait)}.`
+    return `**Queue ${name} has a backlog of ${backlog}**, and the first has waited ${formatDuration(wait)}.`
   return failsDeliveries(state)
     ? `**Many deliveries of queue ${name} are not acknowledged in time.**`
     : `**Queue ${name} has ${formatCount(overdue, 'overdue messages')}.**`
@@ -80,7 +81,8 @@ export function summarizeQueues({ messaging }: SystemWorld): string {
   const processed = sumQueues(messaging, (queue) => queue.processed)
   const waiting = sumQueues(messaging, ({ broker }) => broker.waiting)
   const inFlight = sumQueues(messaging, storedIn) - waiting
-  return `**${formatCount(processed, 'messages')} processed** so far, with ${formatNumber(inFlight)} in flight and ${formatNumber(waiting)} waiting.`
+  const stored = `${formatNumber(inFlight)} in flight and ${formatNumber(waiting)} waiting`
+  return `**${formatCount(processed, 'messages')} processed** so far, with ${stored}.`
 }
 
 /** Describes an event for the log. `service` is the title of the event's service, if it has one. */
