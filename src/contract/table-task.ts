@@ -38,6 +38,10 @@ export interface CellAnswer {
   readonly value: number | string
   /** The rule that produced the value. It is shown for any wrong entry, so it must not depend on the entry. */
   readonly explanation: string
+  /** What the picture selects when the cell's run is opened, in the view's own keys. */
+  readonly selects?: Readonly<Record<string, string | number>>
+  /** Opens the run this much later, for a picture in which a change takes time to become visible. */
+  readonly showAfter?: Millis
 }
 
 /** A run at one position. */

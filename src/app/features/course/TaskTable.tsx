@@ -1,9 +1,10 @@
 import { useEffect, useEffectEvent } from 'react'
 import type { TaskAnswer } from '../../../contract/course-task.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import type { TableTask } from '../../../contract/table-task.ts'
+import type { CellAnswer, TableTask } from '../../../contract/table-task.ts'
 import { buildScenario } from '../../../scenario/recipe.ts'
 import type { TaskVerdict } from '../../../scenario/task-run.ts'
+import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import { useBackgroundJob } from '../../state/use-job.ts'
 import { LoadError } from '../../ui/LoadError.tsx'
 import { AnswerTable } from './AnswerTable.tsx'
@@ -16,7 +17,7 @@ interface TaskTableProps {
   readonly verdict: TaskVerdict | undefined
   readonly showReference: boolean
   readonly onChange: (answer: TaskAnswer) => void
-  readonly onShowRun: (run: NonNullable<TaskVerdict['run']>) => void
+  readonly onShowRun: (run: NonNullable<TaskVerdict['run']>, selects: CellAnswer['selects']) => void
 }
 
 /** A table task's table. Its given cells are measured too, so it appears once the worker has run the scenario. */
@@ -33,7 +34,10 @@ export function TaskTable({ lab, task, answer, verdict, showReference, onChange,
       verdict={verdict}
       showsReference={showReference}
       onChange={onChange}
-      onOpen={({ position }) => onShowRun({ scenario: buildScenario(lab, task.table.scenario), position })}
+      onOpen={({ position: read, selects, showAfter }) => {
+        const position = showAfter ? { time: read.time + showAfter, event: LAST_EVENT } : read
+        onShowRun({ scenario: buildScenario(lab, task.table.scenario), position }, selects)
+      }}
     />
   )
 }

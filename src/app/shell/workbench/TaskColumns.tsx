@@ -1,11 +1,14 @@
 import './step-columns.css'
 import './task-columns.css'
+import { useState } from 'react'
 import { DESIGN, designOf } from '../../../contract/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { findViewTab } from '../../../contract/layout.ts'
 import { findStepPicture } from '../../../contract/step-screen.ts'
+import type { CellAnswer } from '../../../contract/table-task.ts'
 import type { CourseTask } from '../../../contract/task-kinds.ts'
 import { listTaskControls } from '../../../scenario/task-link.ts'
+import { InitialSelection } from '../../../view/selection.ts'
 import { TaskTable } from '../../features/course/TaskTable.tsx'
 import { type AttemptProps, TaskBrief, TaskHints } from '../../features/course/task/TaskBrief.tsx'
 import { AnswerBanner, revealRun, TaskCheck } from '../../features/course/task/TaskCheck.tsx'
@@ -34,6 +37,7 @@ interface TaskColumnsProps extends AttemptProps {
 /** A task's problem and verdict beside the thing to complete and its run. On a phone, the verdict follows the work. */
 export function TaskColumns({ attempt, item, running, stacked }: TaskColumnsProps) {
   const { task } = attempt
+  const [selects, setSelects] = useState<CellAnswer['selects']>()
   const controls = listTaskControls(task).length > 0 && <TaskControls attempt={attempt} />
   // Below the problem, a verdict would cover the settings that it asks the learner to change.
   const isBesideRun = task.kind === 'settings' && !stacked
@@ -44,11 +48,15 @@ export function TaskColumns({ attempt, item, running, stacked }: TaskColumnsProp
   )
   const hints = <TaskHints attempt={attempt} />
   const check = <TaskCheck attempt={attempt} item={item} />
-  const run = running && <Run lab={running} task={task} stacked={stacked} controls={isBesideRun && controls} />
+  const run = running && (
+    <InitialSelection key={JSON.stringify(selects)} value={selects}>
+      <Run lab={running} task={task} stacked={stacked} controls={isBesideRun && controls} />
+    </InitialSelection>
+  )
   const work = (
     <>
       <AnswerBanner attempt={attempt} />
-      <Work attempt={attempt} running={running} />
+      <Work attempt={attempt} running={running} onSelect={setSelects} />
     </>
   )
   if (stacked) {
@@ -80,8 +88,12 @@ export function TaskColumns({ attempt, item, running, stacked }: TaskColumnsProp
   )
 }
 
+interface WorkProps extends Pick<TaskColumnsProps, 'attempt' | 'running'> {
+  readonly onSelect: (selects: CellAnswer['selects']) => void
+}
+
 /** The diagram or table that the learner completes. Settings are beside the run instead. */
-function Work({ attempt, running }: Pick<TaskColumnsProps, 'attempt' | 'running'>) {
+function Work({ attempt, running, onSelect }: WorkProps) {
   const { lab, task, answer, source, showsReference, verdict, change, check, show } = attempt
   if (task.kind === 'settings') return null
   return (
@@ -102,7 +114,8 @@ function Work({ attempt, running }: Pick<TaskColumnsProps, 'attempt' | 'running'
           verdict={verdict}
           showReference={showsReference}
           onChange={change}
-          onShowRun={(run) => {
+          onShowRun={(run, selects) => {
+            onSelect(selects)
             show(run)
             revealRun()
           }}

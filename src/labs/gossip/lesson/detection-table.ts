@@ -31,7 +31,9 @@ function peerRow({ node, delay }: (typeof peers)[number]): TableRow<typeof param
   const arrival = delay === 0 ? 'arrives at once' : `takes ${formatDuration(delay)} to reach node ${node}`
   const entering = (state: number, column: string, explain: (run: Run) => string) => ({
     at: ({ world }: Run) => stateOf(world.heartbeats!.views[entryOf(world, node)]!) === state,
-    read: (run: Run) => ({ [column]: { value: Math.round(run.now / 100) / 10, explanation: explain(run) } }),
+    read: (run: Run) => ({
+      [column]: { value: Math.round(run.now / 100) / 10, explanation: explain(run), showAfter: 500 },
+    }),
   })
   return {
     key: `node${node}`,

@@ -60,7 +60,7 @@ export const tasks: readonly CourseTask<P>[] = [
           {
             when: [],
             text:
-              'The nodes sent {messagesPerNode} messages each. They keep contacting peers after everyone is informed, ' +
+              'The nodes sent {messagesPerNode} messages each, requests included. They keep contacting peers after everyone is informed, ' +
               'so each extra peer per round mostly adds messages that carry nothing new.',
             showAt: { probe: 'messagesPerNode', atLeast: 16 },
           },

@@ -13,7 +13,7 @@ export function Deliveries({ frame: { comparisons, deliveries, round, up } }: { 
   const scale = Math.max(1, up * round, ...Object.values(deliveries))
   return (
     <section className="gossip-deliveries" aria-label="Rumor messages" data-object="messages">
-      <p>Messages in {formatCount(round, 'rounds')}</p>
+      <p>Rumors sent in {formatCount(round, 'rounds')}</p>
       {rows.map(([key, label]) => (
         <div key={key} data-line={key} data-object={key}>
           <span>{label}</span>

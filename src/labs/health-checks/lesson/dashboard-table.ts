@@ -30,9 +30,10 @@ const explainLiveness = ({ counts }: EndpointResponse): string =>
     ? 'The process check itself fails, which is the one fault that a restart can repair.'
     : 'Liveness reads only the process check, which passes. A restart would not repair a dependency.'
 
-const httpAnswer = (response: EndpointResponse, replica: string, explain: typeof explainStatus): CellAnswer => ({
+const httpAnswer = (response: EndpointResponse, host: number, explain: typeof explainStatus): CellAnswer => ({
   value: String(response.http),
-  explanation: `${explain(response)} In the run, select ${replica} and ${endpointPath[response.endpoint]}.`,
+  explanation: explain(response),
+  selects: { host, endpoint: response.endpoint },
 })
 
 const serviceAt = (index: number, at: Millis): TableRow<typeof params, HealthWorld> => ({
@@ -42,16 +43,17 @@ const serviceAt = (index: number, at: Millis): TableRow<typeof params, HealthWor
     {
       at,
       read: ({ world: { replicas, rules }, now }) => {
-        const service = toEndpointService(replicas[getHostId(index, 0)]!, rules, now)
+        const host = getHostId(index, 0)
+        const service = toEndpointService(replicas[host]!, rules, now)
         const call = (endpoint: EndpointResponse['endpoint']) =>
           evaluateEndpoint(endpoint, service, rules.endpoints, now)
         const verdicts = service.checks.map(({ check, config }) => verdictAt(check, config, now))
         const detailed = call('detailed')
         return {
           failing: checkLabels.filter((_, source) => verdicts[source] !== 'pass').join(', ') || 'None',
-          status: { value: capitalize(detailed.status), explanation: explainStatus(detailed) },
-          ready: httpAnswer(call('ready'), service.name, explainReadiness),
-          live: httpAnswer(call('live'), service.name, explainLiveness),
+          status: { ...httpAnswer(detailed, host, explainStatus), value: capitalize(detailed.status) },
+          ready: httpAnswer(call('ready'), host, explainReadiness),
+          live: httpAnswer(call('live'), host, explainLiveness),
         }
       },
     },

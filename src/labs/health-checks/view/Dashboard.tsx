@@ -1,9 +1,10 @@
-import { useState } from 'react'
+import { useContext, useState } from 'react'
 import { formatNumber } from '../../../base/units.ts'
 import { type HealthStatus, statusLabels } from '../../../engines/health/aggregate.ts'
 import type { Endpoint } from '../../../engines/health/endpoint.ts'
 import type { Tone } from '../../../machine/part.ts'
 import { Legend } from '../../../view/Legend.tsx'
+import { InitialSelection } from '../../../view/selection.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import { checkLabels } from '../model/topology.ts'
 import type {
@@ -19,8 +20,9 @@ import { ResponsePanel } from './ResponsePanel.tsx'
 /** Shows a health matrix of all services, and the endpoint responses of the selected replica. */
 export function Dashboard({ data }: { readonly data: unknown }) {
   const board = data as Data
-  const [host, choose] = useState(1)
-  const [endpoint, call] = useState<Endpoint>('ready')
+  const initial = useContext(InitialSelection)
+  const [host, choose] = useState(Number(initial?.['host'] ?? 1))
+  const [endpoint, call] = useState((initial?.['endpoint'] ?? 'ready') as Endpoint)
   const rows = board.services.flatMap(({ replicas }) => replicas)
   const chosen = rows.find((row) => row.host === host) ?? rows[0]
   const hidden = board.services.reduce((sum, { total }) => sum + total, -rows.length)
