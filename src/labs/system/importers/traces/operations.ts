@@ -57,8 +57,8 @@ export function splitCommands(visits: readonly Visit[]): void {
   )
   for (const uses of groupBy(commands, ({ target }) => `${target.service}\n${target.operation}`).values()) {
     const byCaller = [...groupBy(uses, ({ caller }) => `${caller.service} ${caller.operation}`)]
-    const means = byCaller.map(([, group]) => mean(group.map(({ target }) => target.duration || 0)))
-    if (Math.max(...means) <= SPLIT_FACTOR * Math.min(...means)) continue
+    const averages = byCaller.map(([, group]) => mean(group.map(({ target }) => target.duration || 0)))
+    if (Math.max(...averages) <= SPLIT_FACTOR * Math.min(...averages)) continue
     for (const [caller, group] of byCaller) for (const { target } of group) target.operation += ` for ${caller}`
   }
 }
