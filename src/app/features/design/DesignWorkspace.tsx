@@ -1,4 +1,4 @@
-import { BookOpen, Plus, Undo2 } from 'lucide-react'
+import { CircleHelp, Plus, Undo2 } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
 import type { DesignParts } from '../../../contract/design-parts.ts'
 import { DESIGN, type DesignSlot } from '../../../contract/design-slot.ts'
@@ -166,7 +166,7 @@ function Toolbar({ designSlot, parts, pane, onPane, onEdit, onUndo }: ToolbarPro
         </button>
       ))}
       <IconButton label="Revert the last edit" icon={Undo2} aria-disabled={!onUndo} onClick={onUndo} />
-      <IconButton label="Syntax" icon={BookOpen} onClick={() => setShowsSyntax(true)} />
+      <IconButton label="Syntax" icon={CircleHelp} onClick={() => setShowsSyntax(true)} />
       {showsSyntax && <LanguageReference designSlot={designSlot} onClose={() => setShowsSyntax(false)} />}
     </div>
   )
