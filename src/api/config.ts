@@ -25,6 +25,7 @@ export async function readConfig(
   { text, label, wanted }: ConfigText,
   loadAllLabs: () => Promise<readonly AnyLab[]>,
 ) {
+  if (lab.importSpec) throw invalidConfig(`${label}: a system’s files are imported with importSystem.`)
   const importers = importersOf(lab)
   const read = await importText(importers, text, wanted)
   if ('failed' in read) {

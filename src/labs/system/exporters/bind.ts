@@ -56,7 +56,7 @@ export const bindExporters = <Settings>(
           ...(format.limitations?.(current(params)) ?? []),
           ...(limitations?.(planOf(params), format.key) ?? []),
           guessed.length > 0 &&
-            `This file is sized with placeholders from an import. Set ${guessed.join(', ')} and export it again.`,
+            `This file is sized with values that an import guessed. Set ${guessed.join(', ')} and export it again.`,
         )
       },
     }

@@ -14,12 +14,12 @@ import { filterGuessed } from '../spec/guesses.ts'
 import type { Amount, ServiceSpec } from '../spec/types.ts'
 import { bindExporters, type SystemExporter } from './bind.ts'
 
-/** The settings of a Deployment for which an import writes placeholders. */
+/** The settings of a Deployment that an import can guess. */
 const guessable = ['replicas', 'cores', 'startupTime'] as const
 
 interface Workload {
   readonly service: ServiceSpec
-  /** Settings that are still placeholders. Applying them would resize the real workload, so they are left out. */
+  /** Settings that are still guessed. Applying them would resize the real workload, so they are left out. */
   readonly guessed: readonly (typeof guessable)[number][]
 }
 
@@ -102,7 +102,7 @@ const deployment: SharedExporter<Workload> = {
         `The application must serve the health endpoint on port ${MANAGEMENT_PORT}, with its own thread. ` +
           'Such a probe can pass while the main port is broken.',
       cpuRequest > cores && 'Kubernetes rejects a CPU request above the limit. Lower cpuRequest or raise cores.',
-      guessed.length > 0 && `Placeholders from an import are left out. Set ${guessed.join(', ')} and export again.`,
+      guessed.length > 0 && `Guessed values are left out. Set ${guessed.join(', ')} and export again.`,
     )
   },
 }

@@ -2,6 +2,7 @@ import { diagnoseText } from '../../../formats/syntax/diagnosis.ts'
 
 const SUPPORTED =
   'Import traces (OTLP, Jaeger or Zipkin JSON), Kubernetes manifests, a Compose file or a Mermaid diagram.'
+const CONFIGURATION = 'A configuration file is imported on its own, into one service or call.'
 const USE_TRACES = 'Import traces as OTLP, Jaeger or Zipkin JSON instead.'
 const USE_MERMAID = 'Import the architecture as a Mermaid flowchart instead.'
 
@@ -48,4 +49,6 @@ export function nameUnsupported(text: string): string | undefined {
 
 /** Explains why a text gives no services. */
 export const describeUnsupported = async (text: string): Promise<string> =>
-  nameUnsupported(text) ?? (await diagnoseText(text)) ?? `This file describes no services. ${SUPPORTED}`
+  nameUnsupported(text) ??
+  (await diagnoseText(text)) ??
+  `This file describes no services. ${SUPPORTED} ${CONFIGURATION}`

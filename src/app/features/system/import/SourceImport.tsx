@@ -25,7 +25,16 @@ interface SourceImportProps {
 export function SourceImport({ error, files, onClose, running, text }: SourceImportProps) {
   const [merges, setMerges] = useState(false)
   const [sampling, setSampling] = useState('')
-  const [choices, setChoices] = useState<ImportChoices>({})
+  const input = useMemo(() => ({ files, merges, text }), [files, merges, text])
+  const [chosen, setChosen] = useState<{ readonly input: typeof input; readonly choices: ImportChoices }>({
+    input,
+    choices: {},
+  })
+  // Entry points replace all others, so a choice among the services of another input would remove traffic.
+  const choices = useMemo((): ImportChoices => {
+    const { calls = [], omitted = [] } = chosen.choices
+    return chosen.input === input ? chosen.choices : { calls, omitted }
+  }, [chosen, input])
   const [entered, setEntered] = useState<ReadonlyMap<string, string>>(new Map())
   const percent = sampling.trim() === '' ? undefined : Number(sampling)
   const isSamplingValid = percent === undefined || (percent > 0 && percent <= 100)
@@ -78,7 +87,13 @@ export function SourceImport({ error, files, onClose, running, text }: SourceImp
         )}
       </fieldset>
       <ImportPreview outcome={failed === undefined ? outcome : { failed }} text={text}>
-        {built?.outline && <OutlineEditor outline={built.outline} choices={choices} onChange={setChoices} />}
+        {built?.outline && (
+          <OutlineEditor
+            outline={built.outline}
+            choices={choices}
+            onChange={(next) => setChosen({ input, choices: next })}
+          />
+        )}
         {system && settled && guessed.length > 0 && (
           <details>
             <summary>
