@@ -21,7 +21,17 @@ const layers = {
   labs: ['base', 'machine', 'sim', 'engines', 'contract', 'formats', 'design', 'kits', 'view'],
   scenario: ['base', 'sim', 'contract', 'formats/syntax'],
   experiment: ['base', 'sim', 'contract', 'scenario'],
-  worker: ['base', 'machine', 'sim', 'contract', 'scenario', 'experiment', 'labs/catalog.ts', 'labs/task-catalog.ts'],
+  worker: [
+    'base',
+    'machine',
+    'sim',
+    'contract',
+    'scenario',
+    'experiment',
+    'labs/catalog.ts',
+    'labs/task-catalog.ts',
+    'labs/system/importers/read-input.ts',
+  ],
   app: [
     'base',
     'machine',

@@ -27,7 +27,8 @@ type JobResponse = JobProgress | { readonly finished: true } | { readonly failed
 /** An error event without a message means that the worker's script failed to load. */
 const errorMessage = ({ message }: ErrorEvent): string => message || 'The worker script could not be loaded.'
 
-const startWorker = (): Worker => new Worker(new URL('./entry.ts', import.meta.url), { type: 'module' })
+/** Starts a worker. The import of a system's files has its own, which it can stop at any time. */
+export const startWorker = (): Worker => new Worker(new URL('./entry.ts', import.meta.url), { type: 'module' })
 
 interface PendingRequest {
   readonly resolve: (frame: Frame) => void

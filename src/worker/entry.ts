@@ -1,13 +1,19 @@
 import type { AnyLab } from '../contract/lab.ts'
 import { loadLab } from '../labs/catalog.ts'
+import type { ReadRequest } from '../labs/system/importers/read-input.ts'
 import { loadTasks } from '../labs/task-catalog.ts'
+import { decodeText } from '../scenario/encoding.ts'
 import { executeJob } from './job.ts'
 import type { Frame, Job, JobProgress, Request } from './protocol.ts'
 import { Session } from './session.ts'
 import { omitUnchangedSettings } from './sharing.ts'
 
-/** A message to the worker: a session request, a job, or the ID of a lab to preload. */
-export type WorkerMessage = { readonly request: Request } | { readonly job: Job } | { readonly prepare: string }
+/** A message to the worker: a session request, a job, the ID of a lab to preload, or the files of a system. */
+export type WorkerMessage =
+  | { readonly sources: ReadRequest }
+  | { readonly request: Request }
+  | { readonly job: Job }
+  | { readonly prepare: string }
 
 /** The labs loaded so far. */
 const labs: AnyLab[] = []
@@ -22,6 +28,7 @@ let turn: Promise<void> = Promise.resolve()
 self.onmessage = ({ data }: MessageEvent<WorkerMessage>): void => {
   // A failed preload is retried, and reported, when the lab is opened.
   if ('prepare' in data) fetchLab(data.prepare).catch(() => undefined)
+  else if ('sources' in data) readSources(data.sources).catch((error: unknown) => answer({ failed: reason(error) }))
   else turn = 'request' in data ? turn.then(() => respond(data.request)) : handleJob(data.job)
 }
 
@@ -50,6 +57,11 @@ async function handleJob(job: Job): Promise<void> {
   } catch (error) {
     answer({ failed: reason(error) })
   }
+}
+
+async function readSources(request: ReadRequest): Promise<void> {
+  const { readInput } = await import('../labs/system/importers/read-input.ts')
+  await readInput(request, decodeText, answer)
 }
 
 async function fetchLab(id: string): Promise<void> {

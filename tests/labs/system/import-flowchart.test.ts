@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
-import { importTopology } from '../../../src/labs/system/importers/index.ts'
 import { writeParams } from '../../../src/labs/system/spec/write.ts'
-import { imported } from './imported.ts'
+import { imported, importTopology } from './imported.ts'
 import { start } from './run.ts'
 
 const chart = (body: string, current?: string) => imported(importTopology(`flowchart LR\n${body}`, current))

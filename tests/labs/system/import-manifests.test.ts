@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
-import { importTopology } from '../../../src/labs/system/importers/index.ts'
-import { imported } from './imported.ts'
+import { imported, importTopology } from './imported.ts'
 import { start } from './run.ts'
 
 const manifests = `apiVersion: apps/v1

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { detectTopology } from '../../../src/labs/system/importers/detect.ts'
-import { importTopology } from '../../../src/labs/system/importers/index.ts'
-import { imported } from './imported.ts'
+import { imported, importTopology } from './imported.ts'
 
 const template =
   'template: { spec: { containers: [{ name: web, livenessProbe: { httpGet: { port: 80 }, periodSeconds: 5 } }] } }'

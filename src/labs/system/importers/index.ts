@@ -18,10 +18,6 @@ import { type Mechanisms, SettingError } from './values.ts'
 /** Applies to every text except traces. */
 export const MAX_IMPORT_LENGTH = MAX_INPUT_LENGTH
 
-/** Imports one text as a new system, or merges it into the valid system `current`. Never throws. */
-export const importTopology = (text: string, current?: string): Promise<ImportOutcome> =>
-  importSystem([{ name: '', text }], { current })
-
 async function readMechanisms(input: string, address: Address, wanted?: string): Promise<Mechanisms | ImportFailure> {
   try {
     return await (address.kind === 'call' ? readCallMechanisms : readServiceMechanisms)(input, wanted)

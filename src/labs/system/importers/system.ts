@@ -1,8 +1,6 @@
-import { formatCount } from '../../../base/units.ts'
 import type { ImportFailure } from '../../../contract/lesson.ts'
 import { noticeIf } from '../../../formats/config/config.ts'
 import { capNotices, type NoticeLimit } from '../../../formats/syntax/notice.ts'
-import { findGuesses } from '../spec/guesses.ts'
 import { callsOf } from '../spec/operations.ts'
 import { parseSystem } from '../spec/parse.ts'
 import type { SystemSpec } from '../spec/types.ts'
@@ -48,9 +46,7 @@ function summarize(spec: SystemSpec): string {
     count(services.flatMap(callsOf).length, 'call'),
     ...(queues ? [count(queues.length, 'queue')] : []),
   ]
-  const guessed = findGuesses(spec).length
-  const guesses = guessed > 0 ? ` It has ${formatCount(guessed, 'guessed values')}.` : ''
-  return `The system will have ${parts.join(', ')} and ${count(traffic.length, 'traffic source')}.${guesses}`
+  return `The system will have ${parts.join(', ')} and ${count(traffic.length, 'traffic source')}.`
 }
 
 /** Merges graphs, in ascending order of authority, into a valid system. Never throws. */

@@ -77,7 +77,7 @@ export function GuessTable({ entered, onChange, settled, text }: GuessTableProps
           </tbody>
         </table>
       </div>
-      <p role="alert" className="failed-text">
+      <p role="alert" className="failed-text system-guess-error">
         {failure?.failed}
       </p>
     </>

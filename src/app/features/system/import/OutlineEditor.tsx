@@ -60,65 +60,68 @@ export function OutlineEditor({ choices, onChange, outline: { offers, services }
       ))
   return (
     <>
-      <table className="rows system-outline" aria-label="Services">
-        <thead>
-          <tr>
-            <th scope="col">Service</th>
-            <th scope="col">Entry point</th>
-            <th scope="col" colSpan={2}>
-              Calls
-            </th>
-          </tr>
-        </thead>
-        <tbody>
-          {services.map(({ calls: called, isEntry, name, title }) => (
-            <Fragment key={name}>
-              <tr>
-                <th scope="row">
-                  <Check
-                    checked={!omitted.includes(name)}
-                    onChange={(isIn) => onChange({ ...choices, omitted: toggle(omitted, name, !isIn) })}
-                  >
-                    <span className="unseen">Include </span>
-                    {title}
-                  </Check>
-                </th>
-                <td>
-                  <Check
-                    checked={isEntry}
-                    disabled={omitted.includes(name)}
-                    onChange={(isIn) => onChange({ ...choices, entryPoints: toggle(entryPoints, name, isIn) })}
-                  >
-                    <span className="unseen">Send traffic to {title}</span>
-                  </Check>
-                </td>
-                <td>{omitted.includes(name) ? 'Left out' : called.map(titleOf).join(', ')}</td>
-                <td>
-                  <button
-                    type="button"
-                    className="button small"
-                    aria-label={`Add calls from ${title}`}
-                    aria-expanded={caller === name}
-                    disabled={omitted.includes(name) || services.length - omitted.length < 2}
-                    onClick={() => setCaller(caller === name ? undefined : name)}
-                  >
-                    Add calls
-                  </button>
-                </td>
-              </tr>
-              {caller === name && !omitted.includes(name) && (
+      <div className="table-scroll">
+        <table className="rows system-outline" aria-label="Services">
+          <thead>
+            <tr>
+              <th scope="col">Service</th>
+              <th scope="col">Entry point</th>
+              <th scope="col" colSpan={2}>
+                Calls
+              </th>
+            </tr>
+          </thead>
+          <tbody>
+            {services.map(({ calls: called, isEntry, name, title }) => (
+              <Fragment key={name}>
                 <tr>
-                  <td colSpan={4}>
-                    <fieldset className="chips" aria-label={`Services that ${title} calls`}>
-                      {callees(name, called)}
-                    </fieldset>
+                  <th scope="row">
+                    <Check
+                      checked={!omitted.includes(name)}
+                      onChange={(isIn) => onChange({ ...choices, omitted: toggle(omitted, name, !isIn) })}
+                    >
+                      <span className="unseen">Include </span>
+                      {title}
+                    </Check>
+                  </th>
+                  <td>
+                    <Check
+                      checked={isEntry}
+                      disabled={omitted.includes(name)}
+                      onChange={(isIn) => onChange({ ...choices, entryPoints: toggle(entryPoints, name, isIn) })}
+                    >
+                      <span className="unseen">Send traffic to {title}</span>
+                    </Check>
+                  </td>
+                  <td>{omitted.includes(name) ? 'Left out' : called.map(titleOf).join(', ')}</td>
+                  <td>
+                    <button
+                      type="button"
+                      className="button small"
+                      aria-label={`Add calls from ${title}`}
+                      aria-expanded={caller === name}
+                      disabled={omitted.includes(name) || services.length - omitted.length < 2}
+                      onClick={() => setCaller(caller === name ? undefined : name)}
+                    >
+                      Add calls
+                    </button>
                   </td>
                 </tr>
-              )}
-            </Fragment>
-          ))}
-        </tbody>
-      </table>
+                {caller === name && !omitted.includes(name) && (
+                  <tr>
+                    <td colSpan={4}>
+                      <fieldset className="chips" aria-label={`Services that ${title} calls`}>
+                        <span className="system-check note">{title} calls:</span>
+                        {callees(name, called)}
+                      </fieldset>
+                    </td>
+                  </tr>
+                )}
+              </Fragment>
+            ))}
+          </tbody>
+        </table>
+      </div>
       {offers.length > 0 && (
         <fieldset className="system-offers">
           <legend>Possible calls: select those that your services make</legend>

@@ -25,16 +25,7 @@ interface SourceImportProps {
 export function SourceImport({ error, files, onClose, running, text }: SourceImportProps) {
   const [merges, setMerges] = useState(false)
   const [sampling, setSampling] = useState('')
-  const input = useMemo(() => ({ files, merges, text }), [files, merges, text])
-  const [chosen, setChosen] = useState<{ readonly input: typeof input; readonly choices: ImportChoices }>({
-    input,
-    choices: {},
-  })
-  // Entry points replace all others, so a choice among the services of another input would remove traffic.
-  const choices = useMemo((): ImportChoices => {
-    const { calls = [], omitted = [] } = chosen.choices
-    return chosen.input === input ? chosen.choices : { calls, omitted }
-  }, [chosen, input])
+  const { choices, setChoices } = useChoices(useMemo(() => ({ files, merges, text }), [files, merges, text]))
   const [entered, setEntered] = useState<ReadonlyMap<string, string>>(new Map())
   const percent = sampling.trim() === '' ? undefined : Number(sampling)
   const isSamplingValid = percent === undefined || (percent > 0 && percent <= 100)
@@ -69,16 +60,7 @@ export function SourceImport({ error, files, onClose, running, text }: SourceImp
           </label>
         ))}
         {(sampling !== '' || (read && 'kinds' in read && read.kinds.includes('traces'))) && (
-          <label className="import-choice">
-            Trace sampling rate (%)
-            <input
-              inputMode="decimal"
-              placeholder="100"
-              aria-invalid={!isSamplingValid}
-              value={sampling}
-              onChange={({ target }) => setSampling(target.value)}
-            />
-          </label>
+          <SamplingField value={sampling} isValid={isSamplingValid} onChange={setSampling} />
         )}
         {progress !== undefined && files.length > 0 && (
           <label className="import-choice">
@@ -87,13 +69,7 @@ export function SourceImport({ error, files, onClose, running, text }: SourceImp
         )}
       </fieldset>
       <ImportPreview outcome={failed === undefined ? outcome : { failed }} text={text}>
-        {built?.outline && (
-          <OutlineEditor
-            outline={built.outline}
-            choices={choices}
-            onChange={(next) => setChosen({ input, choices: next })}
-          />
-        )}
+        {built?.outline && <OutlineEditor outline={built.outline} choices={choices} onChange={setChoices} />}
         {system && settled && guessed.length > 0 && (
           <details>
             <summary>
@@ -110,5 +86,39 @@ export function SourceImport({ error, files, onClose, running, text }: SourceImp
         onClose={onClose}
       />
     </>
+  )
+}
+
+/** The user's choices. Chosen entry points replace all others, so they last only as long as the `input` stays the same. */
+function useChoices(input: object) {
+  const [chosen, setChosen] = useState<{ readonly input: object; readonly choices: ImportChoices }>({
+    input,
+    choices: {},
+  })
+  const choices = useMemo((): ImportChoices => {
+    const { calls = [], omitted = [] } = chosen.choices
+    return chosen.input === input ? chosen.choices : { calls, omitted }
+  }, [chosen, input])
+  return { choices, setChoices: (next: ImportChoices): void => setChosen({ input, choices: next }) }
+}
+
+interface SamplingFieldProps {
+  readonly value: string
+  readonly isValid: boolean
+  readonly onChange: (value: string) => void
+}
+
+function SamplingField({ isValid, onChange, value }: SamplingFieldProps) {
+  return (
+    <label className="import-choice">
+      Trace sampling rate (%)
+      <input
+        inputMode="decimal"
+        placeholder="100"
+        aria-invalid={!isValid}
+        value={value}
+        onChange={({ target }) => onChange(target.value)}
+      />
+    </label>
   )
 }

@@ -33,7 +33,7 @@ export default function SystemImportDialog({ lab, initialText = '', initialFiles
   const isConfiguration = useMemo(() => !describesServices(input) && input.text.trim() !== '', [input])
   return (
     <Dialog onClose={onClose} title="Import into the system" shape="wide" onFile={(_, all) => take(all)}>
-      <Source text={text} onText={edit} onFiles={take} />
+      <Source hasFiles={files.length > 0} text={text} onText={edit} onFiles={take} />
       {files.length > 0 && (
         <fieldset className="chips" aria-label="Files to import">
           {files.map((file) => (
@@ -88,12 +88,13 @@ async function addFiles(added: readonly File[]): Promise<(input: Input) => Input
 }
 
 interface SourceProps {
+  readonly hasFiles: boolean
   readonly text: string
   readonly onText: (text: string) => void
   readonly onFiles: (files: readonly File[]) => void
 }
 
-function Source({ text, onText, onFiles }: SourceProps) {
+function Source({ hasFiles, text, onText, onFiles }: SourceProps) {
   return (
     <>
       <p>
@@ -105,9 +106,9 @@ function Source({ text, onText, onFiles }: SourceProps) {
         aria-label="Text to import"
         className="import-text system-import-text"
         value={text}
-        placeholder={examples.flowchart}
+        placeholder={hasFiles ? 'Paste text to combine with the files.' : examples.flowchart}
         spellCheck={false}
-        rows={5}
+        rows={hasFiles ? 2 : 5}
         onChange={({ target }) => onText(target.value)}
       />
       <div className="dialog-buttons">

@@ -1,20 +1,22 @@
 import { useEffect, useState } from 'react'
+import { readSourceFiles } from '../../../../labs/system/importers/read-files.ts'
+import type { ReadRequest, ReadResponse, ReadResult } from '../../../../labs/system/importers/read-input.ts'
+import { startWorker } from '../../../../worker/client.ts'
 import { loadModule } from '../../../ui/module-loading.ts'
-import { type ReadRequest, type ReadResponse, type ReadResult, readInput } from './read-input.ts'
 import { NOT_LOADED, TYPING_PAUSE } from './use-import.ts'
 
 /** Reads files in a worker, because traces can be large. Returns a function that stops it. */
 function readInWorker(request: ReadRequest, onResponse: (response: ReadResponse) => void): () => void {
-  const worker = new Worker(new URL('./read-worker.ts', import.meta.url), { type: 'module' })
-  worker.onmessage = ({ data }: MessageEvent<ReadResponse>): void => {
-    if ('read' in data) worker.terminate()
-    onResponse(data)
+  const worker = startWorker()
+  worker.onmessage = ({ data }: MessageEvent<ReadResponse | { readonly failed: string }>): void => {
+    if (!('progress' in data)) worker.terminate()
+    onResponse('failed' in data ? { read: NOT_LOADED } : data)
   }
   worker.onerror = (event): void => {
     event.preventDefault()
     onResponse({ read: NOT_LOADED })
   }
-  worker.postMessage(request)
+  worker.postMessage({ sources: request })
   return () => worker.terminate()
 }
 
@@ -39,7 +41,7 @@ export function useSources({ files, samplingRate, text }: ReadRequest): {
     const timer = setTimeout(() => {
       if (files.length > 0) stop = readInWorker(request, receive)
       else
-        loadModule(() => readInput(request)).then(
+        loadModule(() => readSourceFiles([{ name: '', text }], { samplingRate })).then(
           (read) => receive({ read }),
           () => receive({ read: NOT_LOADED }),
         )
