@@ -1,5 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
+import { designOf } from '../../contract/design-slot.ts'
 import type { PressureParams, params } from './params/index.ts'
 import { mm1kOf } from './theory/formulas.ts'
 
@@ -13,13 +14,17 @@ export const usesWatermarks = ({ reaction }: Pick<PressureParams, 'reaction'>): 
 const hasLowWatermark = ({ hysteresis, rule }: PressureParams): boolean =>
   rule === 'bands' || (rule === 'watermarks' && hysteresis)
 
+/** A design has thresholds of its own, unless it names the watermarks. */
+const followsWatermarks = (values: PressureParams): boolean =>
+  usesWatermarks(values) && (designOf(values) === '' || /\b(?:high|low)[ _-]?(?:water ?)?mark/i.test(designOf(values)))
+
 const depthMarks: NonNullable<Chart<typeof params>['marks']> = [
   referenceLine('full', ({ bounded, capacity }) => (bounded ? capacity : undefined)),
   referenceLine('high', (values) =>
-    usesWatermarks(values) && values.high < 1 ? values.high * values.capacity : undefined,
+    followsWatermarks(values) && values.high < 1 ? values.high * values.capacity : undefined,
   ),
   referenceLine('low', (values) =>
-    usesWatermarks(values) && hasLowWatermark(values) ? values.low * values.capacity : undefined,
+    followsWatermarks(values) && hasLowWatermark(values) ? values.low * values.capacity : undefined,
   ),
 ]
 

@@ -28,26 +28,35 @@ await describeTasks(backpressure, {
     mistakes: {
       'no headroom': {
         answer: marks(98, 10),
-        says: /^Wait signals yellow, but items that are still arriving overflow/,
+        says: /^Too little headroom: green ended at a size of 98, and the first item was rejected at 100/,
       },
-      'no hysteresis': { answer: marks(40, 40, SHEDS), says: /switches the signal to \w+ too often/ },
+      'red is too close to yellow': {
+        answer: marks(70, 70, 'Wait : item [size >= 90] / red'),
+        says: /^Too little headroom: green ended at a size of 70, and the first item was rejected at (89|90)/,
+      },
+      'no hysteresis': { answer: marks(40, 40, SHEDS), says: /too close to the size that ends it/ },
       'nothing is rejected': { answer: marks(45, 10), says: /stopped only by red/ },
     },
   },
   '4.2': {
     correct: [bands(550, 700)],
     mistakes: {
-      'no yellow band': { answer: bands(800, 800), says: /^The path through “red” signals red/ },
-      'yellow comes too early': { answer: bands(200, 800), says: /held back needlessly/, at: [1000, 3500] },
+      'no yellow band': { answer: bands(800, 800), says: /^Too little headroom: green ended at a size of 801/ },
+      'yellow comes too early': {
+        answer: bands(200, 800),
+        says: /^Green ended at a size of \d+, during a burst/,
+        at: [1000, 3500],
+      },
       'red comes too late': { answer: bands(600, 990), says: /stopped only by red/ },
     },
   },
   '4.3': {
     correct: [{ high: 0.35 }],
     mistakes: {
-      'the buffers ignore backpressure': { answer: { obeys: false }, says: /never reached the queue/ },
-      'the producers ignore it': { answer: { reaction: 'ignore' }, says: /did not stop before it was full/ },
-      'the queue signals late': { answer: { high: 0.8 }, says: /p99 latency/ },
+      'the buffers ignore backpressure': { answer: { obeys: false, high: 0.7 }, says: /never reached the queue/ },
+      'the producers ignore it': { answer: { reaction: 'ignore' }, says: /producers ignore its signal/ },
+      'no headroom': { answer: { high: 1 }, says: /too little headroom/ },
+      'the queue signals late': { answer: { high: 0.7 }, says: /must stay below 2 s/ },
     },
   },
 })

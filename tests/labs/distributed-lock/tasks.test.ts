@@ -11,10 +11,13 @@ const EXTENDS = 'Taken --> Taken : extend [valid]'
 
 await describeTasks(distributedLock, {
   '3.1': {
-    correct: [{ acquireTimeout: 8000, backoff: 'fixed', backoffBase: 200 }],
+    correct: [
+      { acquireTimeout: 8000, backoff: 'fixed', backoffBase: 200 },
+      { acquireTimeout: 10_000, backoffBase: 10 },
+    ],
     mistakes: {
       'a short timeout': { answer: { acquireTimeout: 1000 }, says: /timed out/ },
-      'no backoff': { answer: { backoff: 'none' }, says: /ask again long before/ },
+      'no backoff': { answer: { acquireTimeout: 10_000, backoff: 'none' }, says: /ask again long before/ },
       'a long backoff': { answer: { backoff: 'fixed', backoffBase: 800 }, says: /still backing off/ },
     },
   },

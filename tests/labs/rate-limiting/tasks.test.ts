@@ -40,15 +40,19 @@ await describeTasks(rateLimiting, {
     mistakes: {
       'no refill': {
         answer: bucket(CAP),
-        says: /^The path through “Send 429” rejects requests that are within/,
+        says: /never regained a token/,
         at: [400, 2000],
       },
       'no cap': {
         answer: bucket(REFILL),
-        says: /^The path through “Forward” allows requests that exceed/,
+        says: /^One burst got \d+ requests through.*nothing capped them/,
         at: [30_000, 40_000],
       },
-      'the cap comes before the refill': { answer: bucket(CAP, REFILL), says: /allows requests that exceed/ },
+      'the cap comes before the refill': { answer: bucket(CAP, REFILL), says: /between the refill and the question/ },
+      'nothing is rejected': {
+        answer: { design: bucket(REFILL, CAP).design.replace(/^Empty -->\|Yes.*\n/m, '') },
+        says: /No path decides “reject”/,
+      },
     },
   },
   '2.3': {
@@ -57,6 +61,10 @@ await describeTasks(rateLimiting, {
       'no global limit': { answer: { globalRate: 200 }, says: /only the global limit/ },
       'a user may use the whole address quota': { answer: { userRate: 50 }, says: /other users were rejected/ },
       'no per-IP limit': { answer: { addressRate: 100 }, says: /only the per-IP limit/ },
+      'a per-IP limit near the global one': {
+        answer: { userRate: 5, addressRate: 50, globalRate: 55 },
+        says: /share one address.*yours is 50/,
+      },
       'everything is rejected': { answer: { userRate: 1, addressRate: 1, globalRate: 10 }, says: /capacity unused/ },
       'the user limit is too strict': { answer: { userRate: 2 }, says: /legitimate/ },
     },

@@ -1,4 +1,4 @@
-import { DesignDriver, incrementDesignCounter } from '../../../design/driver.ts'
+import { DesignDriver, getDesignCounter, incrementDesignCounter } from '../../../design/driver.ts'
 import { type Signal, signalOf } from '../../../engines/backpressure/queue.ts'
 import { type PressureContext, type PressureWorld, totalLost } from '../model/world.ts'
 import { type PressureParams, params } from '../params/index.ts'
@@ -50,6 +50,14 @@ export const designDriver = new DesignDriver<PressureWorld, PressureParams>(para
 export const currentSignal = ({ queue, designSlot }: PressureWorld): Signal =>
   designSlot ? ((designSlot.answer || 'green') as Signal) : signalOf(queue.state)
 
+/** Attributes a lost item to the user's design, and records the queue depth if the first one came despite a signal. */
+export function blameDesignForLoss(world: PressureWorld, ctx: PressureContext): void {
+  designDriver.blame(world, ctx, 'loses')
+  if (getDesignCounter(world, 'losses') === 0 && currentSignal(world) !== 'green')
+    incrementDesignCounter(world, 'lossDepth', world.queue.fifo.size)
+  incrementDesignCounter(world, 'losses')
+}
+
 /** Evaluates the user's design, compares it with the built-in queue, and returns whether its signal changed. */
 export function evaluateDesign(world: PressureWorld, ctx: PressureContext, item: number): boolean {
   const before = currentSignal(world)
@@ -58,6 +66,8 @@ export function evaluateDesign(world: PressureWorld, ctx: PressureContext, item:
   if (answer !== 'green' && world.queue.fifo.size === 0) designDriver.blame(world, ctx, 'starves')
   if (answer === before) return false
   incrementDesignCounter(world, 'signals')
+  if (before === 'green' && getDesignCounter(world, 'losses') === 0)
+    world.designSlot!.tally['signalDepth'] = world.queue.fifo.size
   designDriver.blame(world, ctx, 'flaps')
   return true
 }

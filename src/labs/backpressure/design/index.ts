@@ -121,7 +121,17 @@ export const designSlot: DesignSlotDeclaration<PressureWorld, PressureParams> = 
   replaces: 'machine',
   hides: [],
   unchecked: ['marks'],
-  probes: { signals: createDesignCounterProbe('signals', 'Signal changes') },
+  probes: {
+    signals: createDesignCounterProbe('signals', 'Signal changes'),
+    signalDepth: {
+      ...createDesignCounterProbe('signalDepth', 'Depth at which green last ended before a loss'),
+      kind: 'level',
+    },
+    lossDepth: {
+      ...createDesignCounterProbe('lossDepth', 'Depth at the first loss, if the signal was not green'),
+      kind: 'level',
+    },
+  },
   causes: {
     loses: { above: ['lost'], text: ({ state, decision }) => `${state} ${lossUnder[decision]}.` },
     starves: {

@@ -1,4 +1,9 @@
-import { type DiagramRequirement, requireDesignTask, type SettingsRequirement } from '../../../contract/course-task.ts'
+import {
+  type DiagramRequirement,
+  requireDesignTask,
+  type SettingsRequirement,
+  type TaskMiss,
+} from '../../../contract/course-task.ts'
 import { metric } from '../../../contract/declare.ts'
 import { VERSION_MARKER } from '../../../contract/design-slot.ts'
 import type { StepScreen } from '../../../contract/lesson-step.ts'
@@ -11,6 +16,16 @@ type P = typeof params
 
 const served = metric<P>('Served', 'served', 'items', { tone: 'fine' })
 const signalScreen: StepScreen<P> = { metrics: [served, 'lost', 'depth'], chart: 'depth' }
+
+/** For runs in which every producer obeys, so that only the signal's delay explains a loss after it was sent. */
+const tooLittleHeadroom: TaskMiss = {
+  when: [{ value: 'lossDepth', atLeast: 1 }],
+  text:
+    'Too little headroom: green ended at a size of {signalDepth}, and the first item was rejected at {lossDepth}. ' +
+    'The ' +
+    'producers keep sending for 200 ms after the signal changes, and the queue needs room for those items.',
+  showAt: { probe: 'lost', atLeast: 1 },
+}
 
 /** One producer ignores every signal, so only rejection can keep the mean depth below `depth`. */
 const withRogueProducer = (capacity: number, depth: number): DiagramRequirement => ({
@@ -63,9 +78,27 @@ export const tasks: readonly CourseTask<P>[] = [
       'items. Connect the states with conditions on the queue’s **size**.',
     starter: { design: stateDiagram(...states) },
     requirements: [
-      requireDesignTask(designSlot, 'early', { title: 'Lose no item, and keep serving', runs: 2 }),
+      requireDesignTask(designSlot, 'early', {
+        title: 'Lose no item, and keep serving',
+        runs: 2,
+        misses: [tooLittleHeadroom],
+      }),
       withRogueProducer(100, 90),
-      requireDesignTask(designSlot, 'calm', { title: 'Change the signal at most 50 times in 40 s', runs: 2 }),
+      requireDesignTask(designSlot, 'calm', {
+        title: 'Change the signal at most 50 times in 40 s',
+        runs: 2,
+        misses: [
+          tooLittleHeadroom,
+          {
+            when: [{ value: 'signals', above: 50 }],
+            text:
+              'The signal changed {signals} times. The size that starts a signal is too close to the size that ends ' +
+              'it, so ' +
+              'a few items are enough to switch it back.',
+            showAt: { probe: 'signals', atLeast: 51 },
+          },
+        ],
+      }),
     ],
     hints: [
       'You need an arrow each way between Accepting and Pressuring, and between Pressuring and Rejecting. For ' +
@@ -113,6 +146,7 @@ export const tasks: readonly CourseTask<P>[] = [
           { probe: 'served', atLeast: 1200 },
         ],
         runs: 2,
+        misses: [tooLittleHeadroom],
       },
       withRogueProducer(LARGE_QUEUE, 850),
       {
@@ -127,16 +161,18 @@ export const tasks: readonly CourseTask<P>[] = [
           {
             when: [],
             text:
-              'The signal left green for a burst that the queue has room for, so the producers were held back ' +
-              'needlessly.',
+              'Green ended at a size of {signalDepth}, during a burst that the queue has room for, so the producers ' +
+              'were ' +
+              'held back needlessly.',
             showAt: { probe: 'signals', atLeast: 1 },
           },
         ],
       },
     ],
     hints: [
-      'Three bands need two questions. Add a question about “size” between the start and green, then give it both a ' +
-        'Yes and a No arrow.',
+      'Three bands need two questions. Add a question about “size” between the start and green. Its Yes arrow then ' +
+      'leads ' +
+        'to green, and it still needs a No arrow.',
       'Green must cover the burst of 500. Yellow must start well before red, because items keep arriving for 200 ms.',
       'Ask whether the size is less than 600: Yes leads to green. No leads to a second question, whether it is less ' +
         'than 800: Yes is yellow, and No is red.',
@@ -183,21 +219,31 @@ export const tasks: readonly CourseTask<P>[] = [
         misses: [
           {
             when: [
-              { value: 'count.machine.presses', equals: 0 },
-              { value: 'count.machine.fillsUp', equals: 0 },
+              { value: 'obeys', equals: 0 },
               { value: 'lost', atLeast: 1 },
             ],
             text:
-              'The application rejected {lost} items, while the queue stayed short. Each layer kept forwarding into ' +
-              'a ' +
-              'full buffer, so the backpressure never reached the queue or the producers.',
+              'The application buffer signaled backpressure, but the consumer kept sending to it, so {lost} items ' +
+              'were ' +
+              'lost. The backpressure never reached the queue or the producers.',
+            showAt: { probe: 'lost', atLeast: 1 },
+          },
+          {
+            when: [
+              { value: 'count.flow.hearsFirst', equals: 0 },
+              { value: 'lost', atLeast: 1 },
+            ],
+            text:
+              'The backpressure reached the queue, but the producers ignore its signal, so it overflowed. Items ' +
+              'lost: {lost}.',
             showAt: { probe: 'lost', atLeast: 1 },
           },
           {
             when: [{ value: 'lost', atLeast: 1 }],
             text:
-              'The backpressure reached the queue, but the producers did not stop before it was full. Items lost: ' +
-              '{lost}.',
+              'A high watermark of {high} leaves too little headroom: the producers pause 200 ms after the signal, ' +
+              'and ' +
+              'the queue is full before that. Items lost: {lost}.',
             showAt: { probe: 'lost', atLeast: 1 },
           },
           { when: [], text: 'Only {served} items were served, so the network was often idle.' },
@@ -212,9 +258,9 @@ export const tasks: readonly CourseTask<P>[] = [
           {
             when: [],
             text:
-              'The p99 latency is {p99}. The queue fills to its high watermark of {high} before it signals, and ' +
-              'drains ' +
-              'at only 40 items per second.',
+              'The p99 latency reached {p99}, and must stay below 2 s. The queue fills to its high watermark of ' +
+              '{high} ' +
+              'before it signals, and drains at only 40 items per second.',
             showAt: { probe: 'p99', atLeast: 2000 },
           },
         ],
@@ -234,7 +280,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'watermark both signals sooner and keeps latency down.',
     screen: {
       picture: 'pipeline',
-      pictureHeight: 290,
+      pictureHeight: 340,
       diagram: 'outbound',
       metrics: [served, 'lost', 'p99'],
       chart: 'depth',

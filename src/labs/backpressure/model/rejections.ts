@@ -1,6 +1,6 @@
 import { recordConsumed } from '../../../engines/backpressure/credit.ts'
 import { add } from '../../../kits/flows/counter.ts'
-import { designDriver } from '../design/driver.ts'
+import { blameDesignForLoss } from '../design/driver.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { isCompliant } from './config.ts'
 import { type PressureContext, type PressureWorld, producerOf } from './world.ts'
@@ -25,7 +25,7 @@ export function recordLoss(world: PressureWorld, ctx: PressureContext, item: num
   spendCredit(world, ctx, item)
   const index = producerOf(world, item)
   world.lostAt = ctx.now
-  designDriver.blame(world, ctx, 'loses')
+  blameDesignForLoss(world, ctx)
   add(world.flows.dropped, index, 1, ctx.now)
   if (params.reaction !== 'aimd' || !isCompliant(params, index)) return
   ctx.after(params.feedbackDelay, { type: 'refuse', index })

@@ -1,5 +1,5 @@
 import type { DesignState, EvalContext } from '../../../design/design.ts'
-import { DesignDriver, incrementDesignCounter } from '../../../design/driver.ts'
+import { DesignDriver, getDesignCounter, incrementDesignCounter } from '../../../design/driver.ts'
 import {
   type Admission,
   admitCall,
@@ -38,6 +38,7 @@ function entered({ world, params: { backend }, now }: BreakerSight, state: Desig
   audit.probesInFlight = 0
   history.from = history.total
   if (audit.state === 'closed') recordRecovery(world, now)
+  if (audit.state === 'closed' && before !== 'closed' && backend !== 'up') incrementDesignCounter(world, 'earlyCloses')
   if (audit.state !== 'open' || before === 'open') return
   totals[before === 'closed' ? 'opens' : 'reopens'] += 1
   if (before === 'closed' && backend === 'up') totals.falseOpens += 1
@@ -93,6 +94,14 @@ export const designDriver: DesignDriver<BreakerWorld, BreakerParams> = new Desig
   },
 )
 
+/** Counts what tells a design's typical mistakes apart. */
+function countDecision(world: BreakerWorld, answer: string): void {
+  const { shape } = designDriver.getDesign(world).states[world.designSlot!.latest.state]!
+  if (shape === 'question') incrementDesignCounter(world, 'undecided')
+  if (answer === 'reject') incrementDesignCounter(world, 'rejections')
+  else if (getDesignCounter(world, 'rejections') > 0) incrementDesignCounter(world, 'resumedCalls')
+}
+
 /**
  * Lets the user's design admit or reject a call. The built-in breaker runs alongside until their decisions first
  * differ.
@@ -112,6 +121,7 @@ export function admitByDesign(world: BreakerWorld, ctx: BreakerContext, call: nu
     )
     recordTransitions(world, breaker, ctx)
   }
+  if (!override) countDecision(world, answer)
   if (answer === 'reject') {
     if (ctx.params.backend === 'up') {
       incrementDesignCounter(world, 'needless')
@@ -143,6 +153,8 @@ export function reportToDesign(world: BreakerWorld, ctx: BreakerContext, row: nu
   if (outcome === 'ignored' || manualOverride(world)) return
   appendResult(history, number[row]!, ctx.number, ctx.now, took[row]!, outcome === 'failure' ? FAILED : 0)
   designDriver.notify(world, ctx, outcome)
+  if (audit.state === 'halfOpen' && term[row] === audit.term)
+    incrementDesignCounter(world, outcome === 'failure' ? 'ignoredFailures' : 'ignoredSuccesses')
 }
 
 /** Applies a manual reset, force-open or disable to the user's design. */

@@ -1,7 +1,7 @@
 import type { Task } from '../../../contract/design-slot.ts'
 import type { PlannedAct } from '../../../contract/lesson.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
-import { getDesignCounter } from '../../../design/driver.ts'
+import { createDesignCounterProbe, getDesignCounter } from '../../../design/driver.ts'
 import type { BreakerWorld } from '../model/world.ts'
 import type { BreakerParams } from '../params/index.ts'
 import { designDriver } from './driver.ts'
@@ -159,6 +159,18 @@ export const designSlot: DesignSlotDeclaration<BreakerWorld, BreakerParams> = {
       unit: 'share',
       kind: 'level',
       read: (world) => getDesignCounter(world, 'needless') / Math.max(1, world.requests.served.offered),
+    },
+    undecided: createDesignCounterProbe('undecided', 'Calls that reached no decision'),
+    rejections: createDesignCounterProbe('rejections', 'Calls rejected by the design'),
+    resumedCalls: createDesignCounterProbe('resumedCalls', 'Calls allowed since the first rejection'),
+    earlyCloses: createDesignCounterProbe('earlyCloses', 'Closes while the backend was down'),
+    ignoredFailures: createDesignCounterProbe('ignoredFailures', 'Failed probes that changed no state'),
+    ignoredSuccesses: createDesignCounterProbe('ignoredSuccesses', 'Successful probes that changed no state'),
+    assignedVariables: {
+      label: 'Variables that are not zero',
+      unit: '',
+      kind: 'level',
+      read: ({ designSlot: running }) => running?.instances[0]?.variables.filter((value) => value !== 0).length ?? 0,
     },
   },
   causes: {

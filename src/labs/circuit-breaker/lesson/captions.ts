@@ -90,7 +90,9 @@ function unprotected({ now, params, world }: BreakerRunState): Caption {
 function warnOfFailures(summary: Caption, { last, now, world }: BreakerRunState): Caption {
   const sinceOverflow = now - last(partRegistry.parts.threads.overflows)
   const withOverflow = addFailureNotice(summary, sinceOverflow, 'Its lock queue is overflowing.')
-  return addFailureNotice(withOverflow, now - world.failedAt, 'A call just failed.')
+  const sinceLoss = now - last(partRegistry.parts.threads.loses)
+  const withLoss = addFailureNotice(withOverflow, sinceLoss, 'An update was just lost.')
+  return addFailureNotice(withLoss, now - world.failedAt, 'A call just failed.')
 }
 
 /** Returns the most recently taken of the given transitions. */

@@ -1,6 +1,6 @@
-import { requireDesignTask } from '../../../contract/course-task.ts'
+import { type DiagramRequirement, requireDesignTask, type TaskMiss } from '../../../contract/course-task.ts'
 import { VERSION_MARKER } from '../../../contract/design-slot.ts'
-import type { ScenarioRecipe, StepScreen } from '../../../contract/lesson-step.ts'
+import type { Claim, ScenarioRecipe, StepScreen } from '../../../contract/lesson-step.ts'
 import type { CourseTask } from '../../../contract/task-kinds.ts'
 import { stateDiagram } from '../../../design/design-slot.ts'
 import { designSlot } from '../design/index.ts'
@@ -16,12 +16,78 @@ const outcomes: StepScreen<P> = {
   chart: 'outcomes',
 }
 
-const stop = requireDesignTask(designSlot, 'stop', { title: 'Stop calling a backend that is down' })
-const resume = requireDesignTask(designSlot, 'return', { title: 'Resume calls soon after it recovers' })
-const probe = requireDesignTask(designSlot, 'probe', {
-  title: 'At 200 calls per second, test it with only a few calls',
-  runs: 2,
-})
+const requirements: readonly DiagramRequirement[] = [
+  requireDesignTask(designSlot, 'stop', { title: 'Stop calling a backend that is down' }),
+  requireDesignTask(designSlot, 'return', { title: 'Resume calls soon after it recovers' }),
+  requireDesignTask(designSlot, 'probe', {
+    title: 'At 200 calls per second, test it with only a few calls',
+    // In a shorter outage, probes that follow each other without a pause would stay within the goal.
+    draw: (between) => [
+      { at: between(3000, 6000), do: 'kill' },
+      { at: between(52_000, 56_000), set: { backend: 'up' } },
+    ],
+    runs: 2,
+  }),
+]
+
+/** Lists the mistakes to recognize, given the claims that a run sent, or rejected, too many calls. */
+type MissList = (wastes: Claim, rejects: Claim) => readonly TaskMiss[]
+
+function withMisses(requirement: DiagramRequirement, list: MissList): DiagramRequirement {
+  const exceeds = (value: string): Claim => ({
+    value,
+    above: requirement.goals.find(({ probe }) => probe === value)?.atMost ?? Infinity,
+  })
+  return { ...requirement, misses: list(exceeds('wastedShare'), exceeds('needlessShare')) }
+}
+
+const stateMisses: MissList = (wastes, rejects) => [
+  {
+    when: [wastes, { value: 'earlyCloses', atLeast: 2 }, { value: 'opens', atLeast: 1 }],
+    text:
+      'The breaker entered {state} {earlyCloses} times while the backend was still down, and that state allows every ' +
+      'call. Allow them all only after a single probe has succeeded.',
+    showAt: { probe: 'earlyCloses', atLeast: 1 },
+  },
+  {
+    when: [wastes, { value: 'ignoredFailures', atLeast: 10 }, { value: 'reopens', equals: 0 }],
+    text:
+      'The breaker stayed in {state} after {ignoredFailures} failed probes, so the next one followed without a wait. ' +
+      'No arrow took it back to a state that rejects every call.',
+    showAt: { probe: 'ignoredFailures', atLeast: 3 },
+  },
+  {
+    when: [rejects, { value: 'ignoredSuccesses', atLeast: 50 }],
+    text:
+      'The breaker stayed in {state} after {ignoredSuccesses} successful probes, and kept rejecting other calls. A ' +
+      'success must lead back to a state that allows every call.',
+    showAt: { probe: 'ignoredSuccesses', atLeast: 20 },
+  },
+]
+
+const flowMisses: MissList = (wastes, rejects) => [
+  {
+    when: [wastes, { value: 'undecided', atLeast: 20 }, { value: 'rejections', equals: 0 }],
+    text:
+      '{undecided} requests stopped at a question that has no arrow for their answer. A request that reaches no ' +
+      'decision is allowed, so the backend gets no rest.',
+    showAt: { probe: 'undecided', atLeast: 20 },
+  },
+  {
+    when: [wastes, { value: 'rejections', equals: 0 }, { value: 'assignedVariables', equals: 0 }],
+    text:
+      'No request recorded the time of a probe, so the next probe was always due and nothing was rejected. The path ' +
+      'of a probe must pass the step that sets lastProbe.',
+    showAt: { probe: 'wasted', atLeast: 40 },
+  },
+  {
+    when: [rejects, { value: 'resumedCalls', equals: 0 }],
+    text:
+      'After its first rejection, the flowchart never allowed another request. Without a probe it cannot notice that ' +
+      'the backend has recovered. Follow the path of a request that has waited long enough.',
+    showAt: { probe: 'needlessShare', atLeast: 0.02 },
+  },
+]
 
 const states = [VERSION_MARKER, '[*] --> Closed', 'Open : call / reject', 'HalfOpen : call [in flight >= 1] / reject']
 
@@ -55,7 +121,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'rejects them, and **HalfOpen** allows one at a time. Nothing connects them yet. Add an arrow for each transition, with ' +
       'its trigger and condition.',
     starter: { design: stateDiagram(...states) },
-    requirements: [stop, resume, probe],
+    requirements: requirements.map((each) => withMisses(each, stateMisses)),
     hints: [
       'You need four transitions: one out of Closed, one out of Open and two out of HalfOpen.',
       'Leave Closed after a few failures in a row. Open sends no calls, so it sees no results: only a timer can end it.',
@@ -85,7 +151,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'as a **probe**. The variable lastProbe holds the time of the latest probe.',
     starter: { design: flowchart() },
     // With keys of their own, so that a state machine that met them does not solve this task.
-    requirements: [stop, resume, probe].map((each) => ({ ...each, key: `flow-${each.key}` })),
+    requirements: requirements.map((each) => withMisses({ ...each, key: `flow-${each.key}` }, flowMisses)),
     hints: [
       'Each question needs a Yes arrow and a No arrow. A request that reaches no decision is allowed.',
       'When calls keep failing, ask next whether enough time has passed since the last probe.',

@@ -101,7 +101,7 @@ export const tasks: readonly CourseTask<P>[] = [
               'Each acquisition took {requestsEach} requests. Denied clients ask again long before the holder can ' +
               'have ' +
               'finished, which only loads the lock service.',
-            showAt: { part: 'client.denied', times: 10 },
+            showAt: { probe: 'requestsEach', atLeast: 6.1 },
           },
         ],
       },
@@ -130,9 +130,10 @@ export const tasks: readonly CourseTask<P>[] = [
     ],
     reference: { acquireTimeout: 12_000, backoff: 'fullJitter', backoffBase: 200 },
     explanation:
-      'The service only tests and sets a key, so waiting is the client’s job. A backoff close to the holding time ' +
-      'wastes neither requests nor lock time, and jitter keeps the clients from retrying together. Polling is not ' +
-      'fair, so the timeout must be far longer than the usual wait.',
+      'The service only tests and sets a key, so waiting is the client’s job. A backoff near the holding time wastes ' +
+      'neither requests nor lock time. Full jitter doubles its limit after each denial, so it gets there even from a ' +
+      'small base, and it keeps the clients from retrying together. Polling is not fair, so the timeout must be far ' +
+      'longer than the usual wait.',
     screen: {
       picture: false,
       diagram: 'acquisition',
@@ -244,6 +245,6 @@ export const tasks: readonly CourseTask<P>[] = [
       'rejects ' +
       'every older token, however late that write arrives. Safety no longer depends on timing, so the TTL can be ' +
       'short.',
-    screen: { pictureHeight: 260, metrics: [validWrites, 'conflictsSoFar', 'rejected'] },
+    screen: { pictureHeight: 260, metrics: [validWrites, 'conflictsSoFar', 'rejected'], chart: 'writes' },
   },
 ]

@@ -1,7 +1,8 @@
-import { metric } from '../../../contract/declare.ts'
-import type { Task } from '../../../contract/design-slot.ts'
+import { lines, metric, referenceLine, series } from '../../../contract/declare.ts'
+import { designOf, type Task } from '../../../contract/design-slot.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe } from '../../../design/driver.ts'
+import { charts } from '../charts.ts'
 import type { LimiterWorld } from '../model/world.ts'
 import type { LimiterParams } from '../params/index.ts'
 import { probes } from '../probes.ts'
@@ -114,6 +115,29 @@ const measured = (column: 'admitted' | 'refused' | 'peak', label: string) =>
 
 const charted = ['followedFirst', 'followedOthers', 'droppedFirst', 'droppedOthers'] as const
 
+const hidden = ['loss', 'share', 'sizes']
+
+/** Reads the design's variable `tokens` for user 1, or NaN if it has none. */
+function readTokens(world: LimiterWorld, params: unknown, now: number): number {
+  const instance = world.designSlot?.instances[0]
+  const tokens = instance && designDriver.getDesign(world).variables.find(({ name }) => name === 'tokens')
+  return tokens ? tokens.read({ instance, member: 0, world, params, now }) : NaN
+}
+
+const tokensChart = lines(
+  'designTokens',
+  'Your tokens',
+  'after the latest request',
+  'Your design has no tokens.',
+  [series('designTokens', 'tokens')],
+  {
+    stepped: true,
+    floor: 12,
+    shownWhen: (values) => /\btokens\b/.test(designOf(values)),
+    marks: [referenceLine('capacity', ({ capacity }) => Number(capacity))],
+  },
+)
+
 /** A textbook token bucket flowchart, offered as a template. */
 const exercise = `flowchart TD
     Start[Request Arrives]
@@ -144,16 +168,18 @@ export const designSlot: DesignSlotDeclaration<LimiterWorld, LimiterParams> = {
     'with the token bucket. Token and clock actions affect only the built-in limiters.',
   replaces: 'bucket',
   needs: { focus: 'tokenBucket', watched: 1, longestWait: 0 },
-  hides: ['loss', 'share', 'sizes'],
+  hides: hidden,
   unchecked: [],
   probes: {
     ...Object.fromEntries(charted.map((name) => [name, createDesignCounterProbe(name, probes[name].label, 'calls')])),
     admitted: measured('admitted', 'Allowed'),
     refused: measured('refused', 'Rejected'),
     most: measured('peak', 'Peak calls in any window'),
+    designTokens: { label: 'Tokens in your design', unit: 'tokens', kind: 'level', read: readTokens },
     kept: { ...probes.kept, read: (world) => designDriver.getDesign(world).variables.length },
   },
   changes: {
+    charts: [...charts.filter(({ key }) => !hidden.includes(key)), tokensChart],
     metrics: [
       metric('Allowed', 'admitted', 'calls', { tone: 'fine' }),
       metric('Rejected', 'refused', 'calls'),

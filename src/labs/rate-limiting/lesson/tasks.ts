@@ -49,8 +49,46 @@ export const tasks: readonly CourseTask<P>[] = [
       'limits both bursts and the sustained rate.',
     starter: { design: flowchart('Start[Request arrives] --> Check{tokens >= cost?}', TAKE) },
     requirements: [
-      requireDesignTask(designSlot, 'rate', { title: 'Allow two requests per second under a flood' }),
-      requireDesignTask(designSlot, 'burst', { title: 'After an idle period, allow a burst of exactly ten' }),
+      requireDesignTask(designSlot, 'rate', {
+        title: 'Allow two requests per second under a flood',
+        misses: [
+          {
+            when: [
+              { value: 'refused', equals: 0 },
+              { value: 'designTokens', below: 1 },
+            ],
+            text:
+              'All {admitted} requests were allowed, even with no token left. No path decides “reject” for them, and a ' +
+              'request that reaches no decision is allowed.',
+            showAt: { probe: 'admitted', atLeast: 20 },
+          },
+          {
+            when: [
+              { value: 'admitted', equals: 10 },
+              { value: 'designTokens', below: 1 },
+            ],
+            text:
+              'The first 10 requests emptied the bucket, and it never regained a token. A refill must run for every ' +
+              'request, before the question.',
+            showAt: { probe: 'refused', atLeast: 10 },
+          },
+        ],
+      }),
+      requireDesignTask(designSlot, 'burst', {
+        title: 'After an idle period, allow a burst of exactly ten',
+        misses: [
+          {
+            when: [
+              { value: 'most', above: 10 },
+              { value: 'designTokens', atLeast: 0 },
+            ],
+            text:
+              'One burst got {most} requests through. The idle bucket earned more than its capacity of 10 tokens, and ' +
+              'nothing capped them at 10 between the refill and the question.',
+            showAt: { probe: 'most', atLeast: 11 },
+          },
+        ],
+      }),
       requireDesignTask(designSlot, 'border', { title: 'Allow no second burst before the bucket has refilled' }),
     ],
     hints: [
@@ -75,8 +113,12 @@ export const tasks: readonly CourseTask<P>[] = [
       'rate limits sustained traffic. The cap comes after the refill, and limits the burst that an idle user can ' +
       'save up.',
     screen: {
-      metrics: [metric('Allowed', 'admitted', 'calls', { tone: 'fine' }), metric('Rejected', 'refused', 'calls')],
-      chart: 'outcomes',
+      metrics: [
+        metric('Allowed', 'admitted', 'calls', { tone: 'fine' }),
+        metric('Rejected', 'refused', 'calls'),
+        metric('Bucket', 'designTokens', 'tokens left', { none: 'no variable is named tokens' }),
+      ],
+      chart: 'designTokens',
     },
     speed: 5,
   },
@@ -153,9 +195,8 @@ export const tasks: readonly CourseTask<P>[] = [
           {
             when: [],
             text:
-              'One address got {count.gates.allows} calls in 20 s. Each account has its own per-user quota, so only ' +
-              'the ' +
-              'per-IP limit can hold them to 20 calls per second together.',
+              'All users here share one address, which got {count.gates.allows} calls in 20 s. Each has its own quota, ' +
+              'so only the per-IP limit can hold them to 20 per second, and yours is {addressRate}.',
             showAt: { part: 'gates.allows', times: 421 },
           },
         ],
@@ -187,7 +228,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'a quota that others share. The wider ones stop what no single user shows: many accounts on one address, or a ' +
       'rush from everywhere.',
     screen: {
-      pictureHeight: 150,
+      picture: false,
       diagram: 'gates',
       metrics: [
         metric('Allowed', 'followedOthers', 'calls from other users', { tone: 'fine' }),

@@ -17,6 +17,7 @@ import {
 import type { FlowchartParts, StateParts } from '../../../../src/contract/design-parts.ts'
 import { stateDiagram } from '../../../../src/design/design-slot.ts'
 import { circuitBreaker } from '../../../../src/labs/circuit-breaker/lab.ts'
+import { tasks } from '../../../../src/labs/circuit-breaker/lesson/tasks.ts'
 import { rateLimiting } from '../../../../src/labs/rate-limiting/lab.ts'
 import { toMermaid } from '../../../../src/machine/mermaid.ts'
 
@@ -107,6 +108,25 @@ test.each(['stateDiagram-v2\n[*] --> A\nLoose : call / reject', 'flowchart TD\nA
   '%j is drawn with its unconnected node',
   (text) => {
     expect(toMermaid(circuitBreaker.designSlot!.install(text).partRegistry.diagrams.design).text).toContain('Loose')
+  },
+)
+
+test.each(['012', '021', '102', '120', '201', '210'])(
+  'the arrows of task 1.2 can be added in the order %s',
+  (order) => {
+    const { review } = circuitBreaker.designSlot!
+    const edges = [
+      { from: 'Failing', to: 'Waited', label: 'Yes' },
+      { from: 'Waited', to: 'Probe', label: 'Yes' },
+      { from: 'Waited', to: 'Fallback', label: 'No' },
+    ]
+    let text = String(tasks[1]!.starter['design'])
+    for (const index of order) {
+      text = setEdge(text, review(text).parts as FlowchartParts, undefined, edges[Number(index)]!)
+      expect(review(text).diagnostics.filter(({ severity }) => severity === 'stops')).toEqual([])
+    }
+    expect(review(text).diagnostics.filter(({ severity }) => severity !== 'note')).toEqual([])
+    expect(review(text).parts?.arrows).toHaveLength(6)
   },
 )
 

@@ -44,9 +44,14 @@ export function NodeDialog({
     node
       ? relabelNode(text, parts, node, label)
       : addNode(text, parts, { kind, label }, position === '' ? undefined : parts.arrows[Number(position)])
-  const positions = parts.arrows.map(
-    ({ from, to }, index): Option => [String(index), `between “${nameNode(parts, from)}” and “${nameNode(parts, to)}”`],
-  )
+  const positions = parts.arrows.map(({ from, to }, index): Option => {
+    const before = `“${nameNode(parts, from)}”`
+    const after = `“${nameNode(parts, to)}”`
+    return [
+      String(index),
+      kind === 'question' ? `after ${before}, with Yes leading to ${after}` : `between ${before} and ${after}`,
+    ]
+  })
   return (
     <EditDialog
       {...context}
