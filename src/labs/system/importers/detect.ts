@@ -1,3 +1,4 @@
+import { isComposeFile } from '../../../formats/syntax/compose.ts'
 import { FLOWCHART_HEADER } from '../../../formats/syntax/flowchart-header.ts'
 
 /** Includes the kinds that are not imported, so that the error can name them. */
@@ -14,7 +15,7 @@ const ZIPKIN_START = /^\s*\[[\s[]*\{[^{]*"traceId"\s*:/
 
 const hasTraces = (text: string): boolean => /^\s*[[{]/.test(text) && (TRACE_KEY.test(text) || ZIPKIN_START.test(text))
 
-export type SourceKind = 'flowchart' | 'manifests' | 'traces'
+export type SourceKind = 'flowchart' | 'compose' | 'manifests' | 'traces'
 
 /** Returns the format of a text that describes several services, or undefined for any other text. */
 export function detectTopology(text: string): SourceKind | undefined {
@@ -22,5 +23,6 @@ export function detectTopology(text: string): SourceKind | undefined {
   const header = FLOWCHART_HEADER.exec(text)?.[0]
   // An indented flowchart among manifests belongs to a ConfigMap or an annotation.
   if (hasManifests(text) && (header === undefined || header.startsWith(' '))) return 'manifests'
+  if (isComposeFile(text)) return 'compose'
   return header === undefined ? undefined : 'flowchart'
 }

@@ -89,6 +89,8 @@ export interface ImportedGraph {
   readonly queues?: readonly ImportedQueue[]
   /** The services that the source shows to receive traffic. Those without an entry in `traffic` get a guessed rate. */
   readonly entryPoints: readonly string[]
+  /** Services that clients cannot reach, so that they are not assumed to be entry points. */
+  readonly internal?: readonly string[]
   readonly traffic?: readonly ImportedTraffic[]
   /** What the user must supply, apart from the guessed values. */
   readonly missing: readonly string[]

@@ -11,45 +11,34 @@ import { fieldOf, itemsOf, scalarText } from '../../../formats/syntax/source.ts'
 import { HELM_TEMPLATE } from '../../../formats/syntax/yaml.ts'
 import { serviceSection } from '../spec/fields.ts'
 import { MAX_SERVICES } from '../spec/limits.ts'
-import { type Address, isAt, isInNamespace, listAddresses, listBackends, namespaceOf, selects } from './addresses.ts'
+import { isInNamespace, namespaceOf, selects } from './addresses.ts'
 import { readAutoscaler } from './autoscaler.ts'
-import type { ImportedCall, ImportedGraph, ImportedService } from './graph.ts'
+import { ServiceNotices } from './dependencies.ts'
+import { listMentions } from './environment.ts'
+import type { ImportedGraph, ImportedService } from './graph.ts'
 import { findLine } from './locate.ts'
+import { roleNotices, roleOf } from './roles.ts'
 import { findReferencedWorkload, withTemplateOf } from './rollout.ts'
+import { ROUTE_KINDS, readRoute } from './routes.ts'
 import { createNamer, type Settings } from './topology.ts'
 import { SettingError, toSettings } from './values.ts'
+import { type Member, type ReadMember, Wiring } from './wiring.ts'
 import { mainContainerOf, readWorkload } from './workload.ts'
 
-const LOAD_GENERATOR = /^(?:load-?(?:gen|generator|test)|locust|k6)$/
-
 const WORKLOADS = ['Deployment', 'StatefulSet', 'Rollout']
-const ROUTES = ['Ingress', 'HTTPRoute', 'GRPCRoute']
-
-const isExposed = (service: Fields): boolean =>
-  /^(?:LoadBalancer|NodePort)$/.test(scalarText(fieldOf(service, 'spec', 'type')) ?? '')
 
 const kindAndName = (object: Fields): string =>
   `${scalarText(object['kind']) ?? 'Object'} ${getObjectName(object) ?? 'without a name'}`
-
-/** A workload with the Services in front of it. */
-interface Member {
-  readonly name: string
-  readonly object: Fields
-  readonly services: readonly Fields[]
-}
 
 /** Turns the objects of one import into a topology, and records what it leaves out. Throws `SettingError`. */
 class ClusterReader {
   readonly #text: string
   readonly #objects: readonly Fields[]
   readonly #used = new Set<Fields>()
-  /** The services to which each notice applies, so that a repeated one is shown once. */
-  readonly #notices = new Map<string, string[]>()
+  readonly #notices = new ServiceNotices()
   readonly #ignored: string[] = []
   readonly #members: readonly Member[]
   readonly #services: ImportedService[] = []
-  readonly #calls: ImportedCall[] = []
-  readonly #entryPoints: string[] = []
 
   constructor(text: string, objects: readonly Fields[]) {
     this.#text = text
@@ -58,25 +47,25 @@ class ClusterReader {
   }
 
   read(): ImportedGraph {
-    for (const backend of this.#ofKind(...ROUTES).flatMap(listBackends))
-      this.#entryPoints.push(...this.#resolve(backend).map(({ name }) => name))
-    for (const member of this.#members) this.#readMember(member)
-    const names = new Set(this.#services.map(({ name }) => name))
-    const routing = this.#ofKind('Service', 'ConfigMap', ...ROUTES)
+    const routes = this.#ofKind(...ROUTE_KINDS).map((route) => this.#locating(route, () => readRoute(route, this.#objects)))
+    const members = this.#members.map((member) => this.#readMember(member))
+    const wiring = new Wiring(members, routes, this.#notices).read()
+    const routing = this.#ofKind('Service', 'ConfigMap', 'Gateway', 'DestinationRule', ...ROUTE_KINDS)
+    const policies = this.#ofKind('DestinationRule').filter((rule) => JSON.stringify(rule).includes('"trafficPolicy"'))
     for (const object of routing) this.#used.add(object)
     const unused = this.#objects.filter((object) => !this.#used.has(object))
     const orphans = unused.filter(({ kind }) => kind === 'HorizontalPodAutoscaler').map(kindAndName)
     return {
       title: 'Imported manifests',
       services: this.#services,
-      calls: this.#calls.filter(({ to }) => names.has(to)),
-      entryPoints: this.#entryPoints.filter((name) => names.has(name)),
+      ...wiring,
       missing: noticeIf(
-        names.size > 1,
+        this.#services.length > 1,
         'Calls: manifests do not declare them. Add the missing ones, or merge a flowchart.',
       ),
       notices: [
-        ...[...this.#notices].map(([notice, subjects]) => `${subjects.join(', ')}: ${notice}`),
+        ...this.#notices.list(),
+        ...policies.map((rule) => `${kindAndName(rule)}: To use its trafficPolicy, select a call and import it there.`),
         ...orphans.map((hpa) => `${hpa} was ignored, because its workload is missing or has another HPA.`),
       ],
       ignored: [
@@ -90,37 +79,21 @@ class ClusterReader {
     }
   }
 
-  #resolve(address: Address): readonly Member[] {
-    return this.#members.filter(({ services }) => services.some((service) => isAt(service, address)))
-  }
-
-  #readMember(member: Member): void {
-    const { name, object } = member
-    const isLoad = LOAD_GENERATOR.test(name) && this.#members.length > 1
-    const { result: addresses, unread } = trackReads({ [kindAndName(object)]: object['spec'] }, () => {
-      if (!isLoad) this.#services.push(this.#readService(member))
-      return listAddresses(object, mainContainerOf(object), this.#ofKind('ConfigMap'))
-    })
-    if (isLoad) this.#note(name, 'A load generator is read as traffic, not as a service.')
-    else this.#ignored.push(...noticeTexts(unread).map((notice) => notice.replaceAll('template.spec.', '')))
-    if (member.services.some(isExposed)) this.#entryPoints.push(name)
-    for (const { variable, ...address } of addresses) {
-      const [callee, ...others] = this.#resolve(address)
-      if (!callee || callee === member || others.includes(member)) continue
-      if (others.length > 0)
-        this.#note(name, `The Service ${address.name} selects several workloads. Only ${callee.name} is called.`)
-      const call = { from: name, to: callee.name, origin: `${variable} of ${name}`, settings: {} }
-      if (isLoad) this.#entryPoints.push(callee.name)
-      else this.#calls.push({ ...call, comment: `assumed from ${variable}`, isAssumed: true })
+  #readMember(member: Member): ReadMember {
+    const { object, role } = member
+    const { result, unread } = trackReads({ [kindAndName(object)]: object['spec'] }, () =>
+      role === 'load' ? undefined : this.#readService(member),
+    )
+    if (result) {
+      this.#services.push(result)
+      this.#ignored.push(...noticeTexts(unread).map((notice) => notice.replaceAll('template.spec.', '')))
     }
+    const mentions = listMentions(object, mainContainerOf(object), this.#ofKind('ConfigMap'))
+    return { ...member, mentions, replicas: Number(result?.settings['replicas'] ?? 1) }
   }
 
   #ofKind(...kinds: readonly unknown[]): readonly Fields[] {
     return this.#objects.filter(({ kind }) => kinds.includes(kind))
-  }
-
-  #note(name: string, notice: string): void {
-    this.#notices.set(notice, [...new Set(this.#notices.get(notice)).add(name)])
   }
 
   /** Runs a reader, and adds the object and the line to its error. */
@@ -158,17 +131,22 @@ class ClusterReader {
       throw new SettingError(`${unsupported}There is no Deployment, StatefulSet or Rollout with replicas.`)
     }
     for (const object of stopped.slice(0, MAX_SERVICES))
-      this.#note(getObjectName(object) ?? '', 'Left out because replicas is 0.')
+      this.#notices.add(getObjectName(object) ?? '', 'Left out because replicas is 0.')
     const nameOf = createNamer()
     const services = this.#ofKind('Service')
-    return all
+    const members = all
       .filter((object) => fieldOf(object, 'spec', 'replicas') !== 0)
-      .map((object) => {
+      .map((object): Member => {
         const name = nameOf(getObjectName(object) ?? '')
-        if (name !== getObjectName(object)) this.#note(name, `This is the name given to ${kindAndName(object)}.`)
+        if (name !== getObjectName(object)) this.#notices.add(name, `This is the name given to ${kindAndName(object)}.`)
         this.#used.add(object)
-        return { name, object, services: services.filter((service) => selects(service, object)) }
+        const role = roleOf(name, fieldOf(mainContainerOf(object), 'image'))
+        return { name, object, role, services: services.filter((service) => selects(service, object)) }
       })
+    if (members.every(({ role }) => role === 'load' || role === 'support'))
+      return members.map((member) => ({ ...member, role: 'application' }))
+    for (const { name, role } of members) this.#notices.add(name, roleNotices[role])
+    return members.filter(({ role }) => role !== 'support')
   }
 
   #readService({ name, object, services }: Member): ImportedService {
@@ -200,7 +178,7 @@ class ClusterReader {
         autoscaler,
       }
     }
-    for (const notice of noticeTexts(notices)) this.#note(name, notice)
+    for (const notice of noticeTexts(notices)) this.#notices.add(name, notice)
     const original = getObjectName(object)
     return {
       name,

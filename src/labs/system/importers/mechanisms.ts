@@ -70,7 +70,8 @@ async function readHpa(text: string, wanted?: string): Promise<Mechanisms | Impo
 const jitters = { full: 'full', envoy: 'full', half: 'equal', grpc: 'none', fixed: 'none' } as const
 const budgets: Readonly<Record<string, number>> = { sre: 0.1, finagle: 0.2 }
 
-function mapPolicy(policy: CallPolicy): Mechanisms {
+/** Maps timeouts and retries to the settings of a call. Throws `SettingError`. */
+export function mapPolicy(policy: CallPolicy): Mechanisms {
   const { backoff, backoffKind, budget = 'none', perTryTimeout, retries, retryOn, totalTimeout } = policy
   const timeout = Math.min(perTryTimeout ?? Infinity, totalTimeout ?? Infinity)
   const retry =

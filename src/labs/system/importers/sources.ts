@@ -18,6 +18,13 @@ export const sources: Readonly<Record<SourceKind, Source>> = {
     },
   },
 
+  compose: {
+    load: async () => {
+      const { readCompose } = await import('./compose.ts')
+      return (files) => readCompose(files.map(({ text }) => text).join('\n---\n'))
+    },
+  },
+
   manifests: {
     load: async () => {
       const { readManifests } = await import('./manifests.ts')

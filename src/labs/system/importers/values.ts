@@ -5,6 +5,10 @@ import { type FieldValue, readValue } from '../spec/values.ts'
 import { toYamlValue } from '../spec/write.ts'
 import type { Settings } from './topology.ts'
 
+/** The lowest CPU limit that the format accepts. */
+export const MIN_CORES = 0.01
+export const LOW_CPU_NOTICE = `The CPU limit was raised to ${MIN_CORES} CPUs, the lowest that is simulated.`
+
 /** An imported value that the system format cannot hold. */
 export class SettingError extends Error {
   /** The keys that lead to the value in the input. Intermediate ones may be omitted. */

@@ -14,7 +14,7 @@ import { serviceSection } from '../spec/fields.ts'
 import type { Amount } from '../spec/types.ts'
 import type { Cpu } from './autoscaler.ts'
 import type { Settings } from './topology.ts'
-import { SettingError, toSettings } from './values.ts'
+import { LOW_CPU_NOTICE, MIN_CORES, SettingError, toSettings } from './values.ts'
 
 /** What a Deployment, StatefulSet or Rollout says about a service. */
 export interface Workload {
@@ -130,7 +130,8 @@ function readCpu(container: unknown, manifest: ManifestReader): Cpu {
     manifest.addNotice('A manifest does not say how much memory a request needs. To simulate the limit, add “memory”.')
   if (request && !limit)
     manifest.addNotice('There is no CPU limit, so the CPU is unlimited. The CPU request matters only to an HPA.')
-  return { cores: limit, request: request ?? limit }
+  if (limit && limit < MIN_CORES) manifest.addNotice(LOW_CPU_NOTICE)
+  return { cores: limit && Math.max(MIN_CORES, limit), request: request ?? limit }
 }
 
 /** Returns the duration of a preStop hook that sleeps. */
@@ -178,7 +179,7 @@ export function readWorkload(workload: Fields, servicePorts: readonly unknown[])
   const manifest = new ManifestReader()
   const spec = manifest.open(workload['spec'], 'spec')
   recordUsage(workload['spec'], 'selector', 'handled')
-  recordUsage(container, 'ports', 'handled')
+  for (const key of ['ports', 'env', 'envFrom', 'command', 'args']) recordUsage(container, key, 'handled')
   const containers = itemsOf(fieldOf(spec.take('template'), 'spec', 'containers'))
   for (const other of containers.filter((item) => item !== container))
     manifest.addNotice(

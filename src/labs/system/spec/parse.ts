@@ -1,4 +1,5 @@
 import type { SpecDiagnostic } from '../../../contract/lab.ts'
+import { isComposeFile } from '../../../formats/syntax/compose.ts'
 import { checkCalls, checkTotals } from './check-graph.ts'
 import { fillDerivedDefaults } from './derived-defaults.ts'
 import { systemSection, trafficSection } from './fields.ts'
@@ -17,6 +18,8 @@ export interface ParsedSystem {
   readonly spec?: SystemSpec
   readonly diagnostics: readonly SpecDiagnostic[]
 }
+
+const COMPOSE_FILE = 'This is a Compose file. Convert it with Import, or with --lab system --import.'
 
 /** The page reads the same few texts in many places, and a large one takes a tenth of a second to parse. */
 const MAX_REMEMBERED = 4
@@ -37,7 +40,9 @@ function parse(text: string): ParsedSystem {
     const root = reader.open(text)
     return root && readSystem(reader, root)
   })
-  return spec && !reader.failed ? { spec, diagnostics: [] } : { diagnostics: reader.diagnostics }
+  if (spec && !reader.failed) return { spec, diagnostics: [] }
+  const [first] = reader.diagnostics
+  return { diagnostics: first && isComposeFile(text) ? [{ ...first, message: COMPOSE_FILE }] : reader.diagnostics }
 }
 
 function readSystem(reader: SpecReader, root: Entry): SystemSpec | undefined {

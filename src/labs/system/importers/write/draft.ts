@@ -42,6 +42,8 @@ export const reach = (links: Links, starts: readonly string[]): ReadonlySet<stri
 export class Draft {
   readonly document: Document
   readonly notices: string[] = []
+  /** Services that a source shows to be out of the clients’ reach. */
+  readonly internal = new Set<string>()
 
   constructor(document: Document) {
     this.document = document

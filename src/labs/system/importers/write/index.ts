@@ -68,6 +68,7 @@ function adoptNames(draft: Draft, graph: ImportedGraph, aliases: Map<string, rea
       publishers: queue.publishers.map((publisher) => ({ ...publisher, from: rename(publisher.from) })),
     })),
     entryPoints: graph.entryPoints.map(rename),
+    internal: (graph.internal ?? []).map(rename),
     traffic: (graph.traffic ?? []).map((source) => ({ ...source, to: rename(source.to) })),
   }
 }
@@ -75,6 +76,7 @@ function adoptNames(draft: Draft, graph: ImportedGraph, aliases: Map<string, rea
 /** Merges one graph, and returns the calls that it offers. */
 function writeGraph(draft: Draft, graph: ImportedGraph): readonly ImportedCall[] {
   for (const service of graph.services) writeService(draft, service)
+  for (const name of graph.internal ?? []) draft.internal.add(name)
   const offers = writeCalls(draft, graph.calls, graph.entryPoints)
   writeQueues(draft, graph.queues ?? [])
   writeTraffic(draft, graph)

@@ -109,22 +109,38 @@ export function writeTraffic(draft: Draft, { entryPoints, traffic = [] }: Import
   )
 }
 
+/** Returns the services that another service calls, apart from the `ignored` callers. */
+const findCalled = (links: Links, ignored: ReadonlySet<string>): ReadonlySet<string> =>
+  new Set(
+    [...links].flatMap(([from, to]) =>
+      ignored.has(serviceOf(from)) ? [] : to.map(serviceOf).filter((name) => name !== serviceOf(from)),
+    ),
+  )
+
+/** Returns the services without a caller. Internal ones count, as targets and as callers, only if there is no other. */
+function assumeEntryPoints(draft: Draft, links: Links): readonly string[] {
+  const findRoots = (ignored: ReadonlySet<string>): readonly string[] => {
+    const called = findCalled(links, ignored)
+    return draft.names('services').filter((name) => !called.has(name) && !ignored.has(name))
+  }
+  const reachable = findRoots(draft.internal)
+  return reachable.length > 0 ? reachable : findRoots(new Set())
+}
+
 /** Sends traffic to the services that the user chose. Without a choice or any traffic, those without a caller get it. */
 export function settleTraffic(draft: Draft, chosen: readonly string[] | undefined): void {
   const names = draft.names('services')
   const links = draft.links()
-  const called = new Set(
-    [...links].flatMap(([from, to]) => to.map(serviceOf).filter((name) => name !== serviceOf(from))),
-  )
+  const called = findCalled(links, new Set())
   removeSources(draft, (source) =>
     chosen ? !chosen.includes(targetOf(source)) : isAssumed(draft, source) && called.has(targetOf(source)),
   )
   const direct = draft.sources().map(targetOf)
   const isAssuming =
     !chosen && direct.length === 0 && !draft.names('queues').some((name) => draft.at('queues', name, 'rate'))
-  const added = names.filter((name) =>
-    isAssuming ? !called.has(name) : chosen?.includes(name) && !direct.includes(name),
-  )
+  const added = isAssuming
+    ? assumeEntryPoints(draft, links)
+    : names.filter((name) => chosen?.includes(name) && !direct.includes(name))
   for (const to of added) writeSource(draft, { to }, isAssuming ? ASSUMED_ENTRY : undefined)
   if (draft.sources().length === 0) deletePair(draft.document.contents, 'traffic')
   const reached = servicesReached(links, draft.starts())

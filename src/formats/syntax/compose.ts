@@ -1,0 +1,10 @@
+const SERVICES = /^(?:services|\{?\s{0,4}"services"):/m
+/** A system file has `services` too, and these keys beside it. */
+const SYSTEM_KEY = /^(?:traffic|queues|faults|title):|"traffic":/m
+/** In a system file, `image` or `build` can only be the name of a service, whose value is a mapping. */
+const COMPOSE_KEY =
+  /[\s{,"](?:(?:image|build)"?: +["']?[\w.$/]|(?:depends_on|container_name|dockerfile|context|environment|ports)"?:)/
+
+/** Whether a text is a Docker Compose file. */
+export const isComposeFile = (text: string): boolean =>
+  SERVICES.test(text) && COMPOSE_KEY.test(text) && !SYSTEM_KEY.test(text)

@@ -1,0 +1,83 @@
+import type { ImportedCall } from './graph.ts'
+import type { Settings } from './topology.ts'
+
+/** One of the workloads that share the requests to an address. */
+export interface Share {
+  readonly to: string
+  readonly weight: number
+}
+
+/** An address that a service knows, and therefore probably calls. */
+export interface Dependency {
+  readonly from: string
+  /** At least one. */
+  readonly shares: readonly Share[]
+  /** The setting that has the address. */
+  readonly key: string
+  readonly settings: Settings
+  /** The address comes from a list that several services have. */
+  readonly isWeak: boolean
+  /** The caller is a proxy, which sends each request to only one of its backends. */
+  readonly isBackend: boolean
+}
+
+/** Collects notices, and shows a repeated one once with all the services to which it applies. */
+export class ServiceNotices {
+  readonly #subjects = new Map<string, Set<string>>()
+
+  add(name: string, notice: string | undefined): void {
+    if (notice !== undefined) this.#subjects.set(notice, (this.#subjects.get(notice) ?? new Set<string>()).add(name))
+  }
+
+  list(): readonly string[] {
+    return [...this.#subjects].map(([notice, names]) => `${[...names].join(', ')}: ${notice}`)
+  }
+}
+
+/** Groups items that have the same key, in the order of their first appearance. */
+export function groupBy<T>(items: readonly T[], keyOf: (item: T) => unknown): readonly (readonly T[])[] {
+  const groups = new Map<unknown, T[]>()
+  for (const item of items) {
+    const group = groups.get(keyOf(item))
+    if (group) group.push(item)
+    else groups.set(keyOf(item), [item])
+  }
+  return [...groups.values()]
+}
+
+const targetsOf = ({ shares }: Dependency): string => shares.map(({ to }) => to).join(', ')
+
+function callsOfService(all: readonly Dependency[], notices: ServiceNotices): readonly ImportedCall[] {
+  const strongFirst = all.toSorted((a, b) => Number(a.isWeak) - Number(b.isWeak))
+  const distinct = groupBy(strongFirst, targetsOf).map(([first]) => first!)
+  const certain = distinct.filter(({ isWeak }) => !isWeak)
+  const backends = certain.filter(({ isBackend }) => isBackend)
+  const isProxy = backends.length > 1
+  // A service has one route.
+  const routed = isProxy ? backends : certain.filter(({ shares }) => shares.length > 1).slice(0, 1)
+  return distinct.flatMap((dependency) => {
+    const { from, isWeak, key, settings, shares } = dependency
+    const total = shares.reduce((sum, { weight }) => sum + weight, 0)
+    const isRouted = routed.includes(dependency)
+    if (isRouted && isProxy) notices.add(from, 'A proxy sends each request to one backend. The shares are guessed.')
+    else if (isRouted) notices.add(from, `Each request calls one of ${targetsOf(dependency)}.`)
+    else if (shares.length > 1 && !isWeak)
+      notices.add(from, `${targetsOf(dependency)} are called with probabilities that give one call on average.`)
+    return shares.map(({ to, weight }): ImportedCall => {
+      const probability = `${Number(((100 * weight) / total).toFixed(2))}%`
+      return {
+        from,
+        to,
+        origin: `${key} of ${from}`,
+        comment: `assumed from ${key}`,
+        settings: isRouted || shares.length === 1 ? settings : { ...settings, probability },
+        ...(isRouted && { weight: isProxy ? 'guessed' : weight }),
+        ...(isWeak ? { isOffered: true } : { isAssumed: true }),
+      }
+    })
+  })
+}
+
+/** Turns dependencies into assumed calls, routes and offers. */
+export const toCalls = (dependencies: readonly Dependency[], notices: ServiceNotices): readonly ImportedCall[] =>
+  groupBy(dependencies, ({ from }) => from).flatMap((own) => callsOfService(own, notices))

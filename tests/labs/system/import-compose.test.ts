@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest'
+import { detectTopology } from '../../../src/labs/system/importers/detect.ts'
+import { importSystem } from '../../../src/labs/system/importers/system.ts'
+import { parseSystem } from '../../../src/labs/system/spec/parse.ts'
+import { imported, importTopology } from './imported.ts'
+import { start } from './run.ts'
+
+const compose = `services:
+  web: { image: registry.example/web, ports: ["80:80"], depends_on: [api] }
+  api: { image: registry.example/api, environment: { DB_HOST: db } }
+  db: { image: postgres }
+`
+const read = (text: string) => imported(importTopology(text))
+
+test('a published port gets the traffic, and dependencies and addresses become calls', async () => {
+  const { calls, text, traffic } = await read(compose)
+  expect({ calls, traffic }).toEqual({ calls: ['web>api', 'api>db'], traffic: ['web'] })
+  expect(start(text).until(5000).read('successRate')).toBe(1)
+})
+
+test('long forms, merge keys and defaults are read, and what serves no requests is left out', async () => {
+  const { calls, names, report, service, traffic } = await read(`x-base: &base
+  image: registry.example/app
+  deploy: { replicas: "\${COUNT:-3}", resources: { limits: { cpus: "0.5", memory: 1G } } }
+services:
+  web:
+    <<: *base
+    ports: [{ target: 80 }]
+    depends_on: { api: { condition: service_healthy }, migrate: { condition: service_completed_successfully } }
+  api: { <<: *base, ports: ["81:80"], environment: ["DB=Host=pg;Password=hunter2", THEME=web], depends_on: [jaeger] }
+  main: { image: "postgres:17", container_name: pg, ports: ["5432:5432"] }
+  migrate: { extends: api }
+  debug: { image: busybox, profiles: [debug] }
+  jaeger: { image: jaegertracing/jaeger, ports: ["16686:16686"] }
+`)
+  expect({ calls, names, traffic }).toEqual({ calls: ['web>api', 'api>main'], names: ['web', 'api', 'main'], traffic: ['web'] })
+  expect(service('api')).toMatchObject({ replicas: 3, cores: 0.5 })
+  for (const part of ['migrate: Left out', 'debug: Left out', 'jaeger: Left out', 'limits.memory']) expect(report).toContain(part)
+})
+
+test('an override file adds to its base', async () => {
+  const override = 'services:\n  api: { environment: [MODE=fast], scale: 2 }'
+  const files = [override, compose].map((text, index) => ({ name: `${index}.yaml`, text }))
+  const { calls, service } = await imported(importSystem(files))
+  expect([calls, service('api').replicas]).toEqual([['web>api', 'api>db'], 2])
+})
+
+test.each([
+  ['image: postgres', 'image: postgres, scale: many', 'The service db: “replicas” must be a number.'],
+  ['image: postgres', 'extends: db', 'The service db extends itself.'],
+  ['  db:', '\tdb:', 'Line 4 is not valid YAML'],
+])('rejects %j written as %j', async (from, to, message) => {
+  await expect(read(compose.replace(from, to))).rejects.toThrow(message)
+})
+
+test('a Compose file and a system file are told apart', () => {
+  expect(detectTopology('services:\n  image: { replicas: 2 }\n  build: {}')).toBeUndefined()
+  expect(parseSystem(compose).diagnostics).toMatchObject([{ message: expect.stringContaining('This is a Compose file.') }])
+})
