@@ -6,7 +6,9 @@ import { start } from './run.ts'
 const object = (kind: string, name: string, spec: object) => ({ kind, metadata: { name }, spec })
 const service = (name: string, type = 'ClusterIP') => object('Service', name, { type, selector: { app: name } })
 const configMap = (data: object) => ({ kind: 'ConfigMap', metadata: { name: 'settings' }, data })
-const env = (values: Record<string, string>) => ({ env: Object.entries(values).map(([name, value]) => ({ name, value })) })
+const env = (values: Record<string, string>) => ({
+  env: Object.entries(values).map(([name, value]) => ({ name, value })),
+})
 
 function deployment(name: string, container: object = {}, replicas = 1) {
   const [app, version] = name.split(/-(?=v\d)/)
@@ -59,14 +61,22 @@ test.each([
 })
 
 test('a reverse proxy routes each request to one backend', async () => {
-  const files = configMap({ conf: 'location /a { proxy_pass http://cart; }\nlocation /b { proxy_pass http://search; }' })
+  const files = configMap({
+    conf: 'location /a { proxy_pass http://cart; }\nlocation /b { proxy_pass http://search; }',
+  })
   const system = await read(web(mounted), app('cart'), app('search'), files)
   expect(system.service('web').calls.map(({ weight }) => weight)).toEqual([1, 1])
 })
 
 test('the versions behind a Service share its calls by replicas', async () => {
-  const system = await read(web(env({ CART_URL: 'http://cart', ADS_URL: 'http://ads' })), versions('cart'), versions('ads'))
-  expect(Object.fromEntries(system.service('web').calls.map((call) => [call.to, call.weight ?? call.probability]))).toEqual({
+  const system = await read(
+    web(env({ CART_URL: 'http://cart', ADS_URL: 'http://ads' })),
+    versions('cart'),
+    versions('ads'),
+  )
+  expect(
+    Object.fromEntries(system.service('web').calls.map((call) => [call.to, call.weight ?? call.probability])),
+  ).toEqual({
     'cart-v1': 3,
     'cart-v2': 1,
     'ads-v1': 0.75,
@@ -83,14 +93,20 @@ test('a shared list of addresses gives the entry point’s calls, and the others
 })
 
 test.each(['otel-collector', 'sink'])('telemetry to %s is not in the request path', async (name) => {
-  const { calls, report, traffic } = await read(web(env({ OTEL_EXPORTER_OTLP_ENDPOINT: `http://${name}:4317` })), app(name))
+  const { calls, report, traffic } = await read(
+    web(env({ OTEL_EXPORTER_OTLP_ENDPOINT: `http://${name}:4317` })),
+    app(name),
+  )
   expect({ calls, traffic }).toEqual({ calls: [], traffic: ['web'] })
   expect(report).toContain('telemetry')
 })
 
-test.each(['traffic-bot', 'poller'])('traffic goes neither to a database nor to %s, which has no Service', async (name) => {
-  expect((await read(app('web'), app('db'), deployment(name, env({ WEB_HOST: 'web:80' })))).traffic).toEqual(['web'])
-})
+test.each(['traffic-bot', 'poller'])(
+  'traffic goes neither to a database nor to %s, which has no Service',
+  async (name) => {
+    expect((await read(app('web'), app('db'), deployment(name, env({ WEB_HOST: 'web:80' })))).traffic).toEqual(['web'])
+  },
+)
 
 test.each([{ limits: { cpu: '5m' } }, { requests: { cpu: '1m' } }, { requests: { cpu: '10m' } }])(
   'the resources %j run healthy',
@@ -101,24 +117,34 @@ test.each([{ limits: { cpu: '5m' } }, { requests: { cpu: '1m' } }, { requests: {
   },
 )
 
-test.each(['cart', 'cart.default.svc.cluster.local'])('Istio gives the entry point and the policy for %s', async (host) => {
-  const system = await read(
-    app('web', callsCart),
-    app('cart'),
-    app('report'),
-    object('VirtualService', 'web', { hosts: ['*'], gateways: ['public'], http: [{ route: [{ destination: { host: 'web' } }] }] }),
-    object('VirtualService', 'cart', {
-      hosts: [host],
-      http: [{ route: [{ destination: { host } }], timeout: '2s', retries: { attempts: 2 } }],
-    }),
-  )
-  expect(system.traffic).toEqual(['web'])
-  expect(system.service('web').calls).toMatchObject([{ to: 'cart', timeout: 2000, retry: { attempts: 3 } }])
-  expect(system.ignored.join()).not.toContain('VirtualService')
-})
+test.each(['cart', 'cart.default.svc.cluster.local'])(
+  'Istio gives the entry point and the policy for %s',
+  async (host) => {
+    const system = await read(
+      app('web', callsCart),
+      app('cart'),
+      app('report'),
+      object('VirtualService', 'web', {
+        hosts: ['*'],
+        gateways: ['public'],
+        http: [{ route: [{ destination: { host: 'web' } }] }],
+      }),
+      object('VirtualService', 'cart', {
+        hosts: [host],
+        http: [{ route: [{ destination: { host } }], timeout: '2s', retries: { attempts: 2 } }],
+      }),
+    )
+    expect(system.traffic).toEqual(['web'])
+    expect(system.service('web').calls).toMatchObject([{ to: 'cart', timeout: 2000, retry: { attempts: 3 } }])
+    expect(system.ignored.join()).not.toContain('VirtualService')
+  },
+)
 
 test('Istio subsets divide calls by weight', async () => {
-  const route = Object.entries({ v1: 90, v2: 10 }).map(([subset, weight]) => ({ destination: { host: 'cart', subset }, weight }))
+  const route = Object.entries({ v1: 90, v2: 10 }).map(([subset, weight]) => ({
+    destination: { host: 'cart', subset },
+    weight,
+  }))
   const subsets = ['v1', 'v2'].map((name) => ({ name, labels: { version: name } }))
   const system = await read(
     web(callsCart),
@@ -131,8 +157,16 @@ test('Istio subsets divide calls by weight', async () => {
 
 test('an HTTPRoute configures traffic under a Gateway, and calls under a Service', async () => {
   const route = (name: string, kind: string, request: string) =>
-    object('HTTPRoute', name, { parentRefs: [{ kind, name }], rules: [{ backendRefs: [{ name }], timeouts: { request } }] })
-  const system = await read(app('web', callsCart), app('cart'), route('web', 'Gateway', '5s'), route('cart', 'Service', '1s'))
+    object('HTTPRoute', name, {
+      parentRefs: [{ kind, name }],
+      rules: [{ backendRefs: [{ name }], timeouts: { request } }],
+    })
+  const system = await read(
+    app('web', callsCart),
+    app('cart'),
+    route('web', 'Gateway', '5s'),
+    route('cart', 'Service', '1s'),
+  )
   expect(system.spec.traffic).toMatchObject([{ to: 'web', timeout: 5000 }])
   expect(system.service('web').calls).toMatchObject([{ to: 'cart', timeout: 1000 }])
 })

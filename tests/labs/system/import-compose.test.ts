@@ -33,9 +33,14 @@ services:
   debug: { image: busybox, profiles: [debug] }
   jaeger: { image: jaegertracing/jaeger, ports: ["16686:16686"] }
 `)
-  expect({ calls, names, traffic }).toEqual({ calls: ['web>api', 'api>main'], names: ['web', 'api', 'main'], traffic: ['web'] })
+  expect({ calls, names, traffic }).toEqual({
+    calls: ['web>api', 'api>main'],
+    names: ['web', 'api', 'main'],
+    traffic: ['web'],
+  })
   expect(service('api')).toMatchObject({ replicas: 3, cores: 0.5 })
-  for (const part of ['migrate: Left out', 'debug: Left out', 'jaeger: Left out', 'limits.memory']) expect(report).toContain(part)
+  for (const part of ['migrate: Left out', 'debug: Left out', 'jaeger: Left out', 'limits.memory'])
+    expect(report).toContain(part)
 })
 
 test('an override file adds to its base', async () => {
@@ -55,5 +60,13 @@ test.each([
 
 test('a Compose file and a system file are told apart', () => {
   expect(detectTopology('services:\n  image: { replicas: 2 }\n  build: {}')).toBeUndefined()
-  expect(parseSystem(compose).diagnostics).toMatchObject([{ message: expect.stringContaining('This is a Compose file.') }])
+  expect(parseSystem(compose).diagnostics).toMatchObject([
+    { message: expect.stringContaining('This is a Compose file.') },
+  ])
+})
+
+test('a gateway is the only entry point, although other services publish ports', async () => {
+  const { report, traffic } = await read(`${compose}  api-gateway: { image: registry.example/edge, ports: ["81:80"] }`)
+  expect(traffic).toEqual(['api-gateway'])
+  expect(report).toContain('web: It is assumed to be behind another service')
 })

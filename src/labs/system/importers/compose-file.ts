@@ -44,7 +44,8 @@ function extend(name: string, services: ReadonlyMap<string, Fields>, depth: numb
 }
 
 const countImages = ({ services }: Fields): number =>
-  Object.values(isFields(services) ? services : {}).filter((own) => isFields(own) && (own['image'] ?? own['build'])).length
+  Object.values(isFields(services) ? services : {}).filter((own) => isFields(own) && (own['image'] ?? own['build']))
+    .length
 
 /** Merges the services of Compose documents. The one with the most images is the base. Throws `SettingError`. */
 export function mergeServices(documents: readonly Fields[]): ReadonlyMap<string, Fields> {

@@ -37,8 +37,12 @@ interface Container {
 }
 
 function listHosts(key: string, fields: Fields): readonly string[] {
-  const aliases = Object.values(mappingOf(fields['networks'])).flatMap((network) => itemsOf(fieldOf(network, 'aliases')))
-  return [key, fields['container_name'], fields['hostname'], ...aliases].flatMap((host) => textOf(host).toLowerCase() || [])
+  const aliases = Object.values(mappingOf(fields['networks'])).flatMap((network) =>
+    itemsOf(fieldOf(network, 'aliases')),
+  )
+  return [key, fields['container_name'], fields['hostname'], ...aliases].flatMap(
+    (host) => textOf(host).toLowerCase() || [],
+  )
 }
 
 function listMentions(fields: Fields): Container['mentions'] {
@@ -56,7 +60,9 @@ function listMentions(fields: Fields): Container['mentions'] {
 function readNumber(name: string, key: string, value: unknown): number | undefined {
   if (value === undefined) return undefined
   if (/^(?:\d+(?:\.\d+)?|\.\d+)$/.test(textOf(value))) return Number(textOf(value))
-  throw new SettingError(`The service ${name}: “${key}” must be a number. \`docker compose config\` fills in variables.`)
+  throw new SettingError(
+    `The service ${name}: “${key}” must be a number. \`docker compose config\` fills in variables.`,
+  )
 }
 
 const replicasOf = (key: string, fields: Fields): number =>
@@ -88,26 +94,36 @@ function listContainers(services: ReadonlyMap<string, Fields>, notices: ServiceN
     ),
   )
   const hasDefaults = [...services.values()].some((fields) => itemsOf(fields['profiles']).length === 0)
-  const hasApplication = [...services].some(([key, { image }]) => !['load', 'support'].includes(roleOf(key, textOf(image))))
+  const hasApplication = [...services].some(
+    ([key, { image }]) => !['load', 'support'].includes(roleOf(key, textOf(image))),
+  )
   const nameOf = createNamer()
   return [...services].flatMap(([key, fields]) => {
     const name = nameOf(key)
     const role = hasApplication ? roleOf(key, textOf(fields['image'])) : 'application'
     const [reason] = [
       ...noticeIf(jobs.includes(key), 'Left out because it runs once, before other services start.'),
-      ...noticeIf(hasDefaults && itemsOf(fields['profiles']).length > 0, 'Left out because it starts only with a profile.'),
+      ...noticeIf(
+        hasDefaults && itemsOf(fields['profiles']).length > 0,
+        'Left out because it starts only with a profile.',
+      ),
       ...noticeIf(replicasOf(key, fields) === 0, 'Left out because replicas is 0.'),
     ]
     notices.add(name, reason ?? roleNotices[role])
     if (reason || role === 'support') return []
-    if (fields['env_file']) notices.add(name, 'Its env_file was not read. Import the output of `docker compose config`.')
+    if (fields['env_file'])
+      notices.add(name, 'Its env_file was not read. Import the output of `docker compose config`.')
     return { name, key, fields, role, hosts: listHosts(key, fields), mentions: listMentions(fields) }
   })
 }
 
 const isPublished = ({ fields, role }: Container): boolean => !holdsData(role) && itemsOf(fields['ports']).length > 0
 
-function findDependencies(caller: Container, all: readonly Container[], notices: ServiceNotices): readonly Dependency[] {
+function findDependencies(
+  caller: Container,
+  all: readonly Container[],
+  notices: ServiceNotices,
+): readonly Dependency[] {
   return caller.mentions.flatMap(({ host, key }) => {
     const callee = all.find(({ hosts, role }) => role !== 'load' && hosts.includes(host))
     if (!callee || callee === caller) return []
@@ -152,9 +168,11 @@ function toGraph(documents: readonly Fields[]): ImportedGraph {
   const called = calledBy(dependencies)
   const loaded = calledBy(find(all.filter(({ role }) => role === 'load')))
   const published = containers.filter((own) => isPublished(own) || (loaded.includes(own.name) && !holdsData(own.role)))
-  const entryPoints = published.map(({ name }) => name).filter((name) => !called.includes(name))
+  const uncalled = published.filter(({ name }) => !called.includes(name))
+  const proxies = uncalled.filter(({ role }) => role === 'proxy')
+  const entryPoints = (proxies.length > 0 ? proxies : uncalled).map(({ name }) => name)
   for (const { name } of published.filter((own) => !entryPoints.includes(own.name)))
-    notices.add(name, 'Another service calls it, so its published port gets no traffic. Make it an entry point if needed.')
+    notices.add(name, 'It is assumed to be behind another service, so its published port gets no traffic.')
   const isOnlyEntry = (name: string): boolean => entryPoints.length === 1 && entryPoints[0] === name
   const calls = toCalls(
     dependencies.map((own) => ({ ...own, isWeak: own.isWeak && !isOnlyEntry(own.from) })),

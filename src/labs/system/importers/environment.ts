@@ -51,7 +51,8 @@ function readVariables(container: unknown, findMap: FindMap): ReadonlyMap<string
   for (const source of listOf(container, 'envFrom'))
     for (const entry of entriesOf(findMap(fieldOf(source, 'configMapRef')))) {
       const key = textOf(fieldOf(source, 'prefix')) + entry.key
-      if (variables.size < MAX_ENTRIES) variables.set(key, { ...entry, key, text: entry.text.slice(0, MAX_VALUE_LENGTH) })
+      if (variables.size < MAX_ENTRIES)
+        variables.set(key, { ...entry, key, text: entry.text.slice(0, MAX_VALUE_LENGTH) })
     }
   for (const item of listOf(container, 'env')) {
     const key = textOf(fieldOf(item, 'name'))
@@ -89,7 +90,8 @@ export function listMentions(workload: Fields, container: unknown, configMaps: r
   const commands = ['command', 'args'].map(
     (key): Entry => ({ key, text: expand(listOf(container, key).map(textOf).join(' '), variables) }),
   )
-  const entries = [...variables.values(), ...commands, ...listMountedFiles(podSpecOf(workload), container, findMap)]
+  const ownFirst = [...variables.values()].sort((a, b) => Number(!!a.list) - Number(!!b.list))
+  const entries = [...ownFirst, ...commands, ...listMountedFiles(podSpecOf(workload), container, findMap)]
   return entries.flatMap(({ key, list, text }) => {
     const found = { key: key.slice(0, 80), list, isProxied: PROXY_CONFIGURATION.test(text) }
     return findHosts(key, text).flatMap((host) => {

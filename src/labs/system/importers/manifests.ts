@@ -47,7 +47,9 @@ class ClusterReader {
   }
 
   read(): ImportedGraph {
-    const routes = this.#ofKind(...ROUTE_KINDS).map((route) => this.#locating(route, () => readRoute(route, this.#objects)))
+    const routes = this.#ofKind(...ROUTE_KINDS).map((route) =>
+      this.#locating(route, () => readRoute(route, this.#objects)),
+    )
     const members = this.#members.map((member) => this.#readMember(member))
     const wiring = new Wiring(members, routes, this.#notices).read()
     const routing = this.#ofKind('Service', 'ConfigMap', 'Gateway', 'DestinationRule', ...ROUTE_KINDS)

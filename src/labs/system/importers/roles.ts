@@ -33,7 +33,8 @@ const patterns: readonly (readonly [Role, RegExp])[] = [
 
 /** Classifies a workload by its name and by its image, without the registry and the tag. */
 export function roleOf(name: string, image: unknown): Role {
-  const repository = typeof image === 'string' ? image.slice(0, 500).split('@')[0]!.split('/').at(-1)!.split(':')[0]! : ''
+  const repository =
+    typeof image === 'string' ? image.slice(0, 500).split('@')[0]!.split('/').at(-1)!.split(':')[0]! : ''
   const names = [name, repository].map((text) => text.toLowerCase().replace(/[_.]/g, '-'))
   return patterns.find(([, pattern]) => names.some((text) => pattern.test(text)))?.[0] ?? 'application'
 }
@@ -47,7 +48,8 @@ export const isSupportSetting = (key: string): boolean => /^OTEL_|OTLP|ZIPKIN|JA
 export const roleNotices: Readonly<Partial<Record<Role, string>>> = {
   load: 'A load generator is read as traffic, not as a service.',
   support: 'Left out, because telemetry, dashboards and service registries are not in the request path.',
-  broker: 'The file does not say who publishes and who consumes, so the broker is a service. Add a queue for its consumers.',
+  broker:
+    'The file does not say who publishes and who consumes, so the broker is a service. Add a queue for its consumers.',
 }
 
 export const SUPPORT_SETTING_NOTICE = 'The address for telemetry or service discovery is not read as a call.'

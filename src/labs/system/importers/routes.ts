@@ -143,7 +143,9 @@ function readVirtualService(service: Fields, objects: readonly Fields[]): Route 
     .flatMap((rule) => {
       const reference = referenceOf(fieldOf(rule, 'delegate'), service)
       const delegate = objects.find((object) => object['kind'] === 'VirtualService' && isAt(object, reference))
-      return (delegate ? listOf(delegate, 'http') : [rule]).map((own) => readIstioRule(delegate ?? service, own, objects))
+      return (delegate ? listOf(delegate, 'http') : [rule]).map((own) =>
+        readIstioRule(delegate ?? service, own, objects),
+      )
     })
   return {
     isPublic: gateways.some((gateway) => gateway !== 'mesh'),

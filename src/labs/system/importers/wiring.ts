@@ -60,7 +60,9 @@ export class Wiring {
   #share(backends: readonly Backend[]): readonly Share[] {
     const weights = new Map<string, number>()
     for (const backend of backends.filter(({ weight }) => weight > 0)) {
-      const members = this.#resolve(backend).filter(({ object }) => !backend.labels || hasLabels(object, backend.labels))
+      const members = this.#resolve(backend).filter(
+        ({ object }) => !backend.labels || hasLabels(object, backend.labels),
+      )
       const total = members.reduce((sum, { replicas }) => sum + replicas, 0)
       for (const { name, replicas } of members) {
         const weight = backends.length === 1 ? replicas : (backend.weight * replicas) / total
@@ -84,7 +86,10 @@ export class Wiring {
         for (const { to } of shares) {
           for (const notice of notices) this.#notices.add(to, notice)
           if (shares.length > 1)
-            this.#notices.add(to, 'A route divides its traffic, but each part gets the same guessed rate. Set the rates.')
+            this.#notices.add(
+              to,
+              'A route divides its traffic, but each part gets the same guessed rate. Set the rates.',
+            )
         }
         return shares.map(({ to }) => ({ to, settings }))
       })
@@ -94,7 +99,8 @@ export class Wiring {
       .flatMap(({ mentions }) => mentions.filter(({ key, list }) => !isSupportSetting(key) && !list))
       .flatMap((mention) => this.#resolve(mention))
     const direct = [...exposed, ...loaded].flatMap(({ name, role }) => {
-      if (holdsData(role)) this.#notices.add(name, 'It gets no traffic, because clients do not call a database or broker.')
+      if (holdsData(role))
+        this.#notices.add(name, 'It gets no traffic, because clients do not call a database or broker.')
       return holdsData(role) ? [] : { to: name }
     })
     return groupBy([...routed, ...direct], ({ to }) => to).map(([first]) => first!)
@@ -120,12 +126,18 @@ export class Wiring {
       .flatMap((route) => route.rules)
     const rule = rules.find(({ isConditional }) => !isConditional) ?? rules.at(-1)
     if (rules.some(({ isConditional }) => isConditional))
-      this.#notices.add(address.name, 'Matches are not simulated. Every call follows the default rule, or else the last one.')
+      this.#notices.add(
+        address.name,
+        'Matches are not simulated. Every call follows the default rule, or else the last one.',
+      )
     for (const notice of rule?.notices ?? []) this.#notices.add(address.name, notice)
     return rule
   }
 
-  #findDependencies({ mentions, name, role }: ReadMember, weakLists: ReadonlySet<Fields | undefined>): readonly Dependency[] {
+  #findDependencies(
+    { mentions, name, role }: ReadMember,
+    weakLists: ReadonlySet<Fields | undefined>,
+  ): readonly Dependency[] {
     return mentions.flatMap((mention) => {
       const selected = this.#resolve(mention)
       if (selected.some((member) => member.name === name)) return []
