@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { nodeStatuses, type PropagationFrame } from '../../../src/labs/gossip/view/data/propagation.ts'
 import { NodeLegend } from '../../../src/labs/gossip/view/Legend.tsx'
 
-const frame = { counts: nodeStatuses.map(() => 1), rumor: 1, suspected: 0, condemned: 0, slow: 0 }
+const frame = { counts: nodeStatuses.map(() => 1), flags: [], rumor: 1, suspected: 0, condemned: 0, slow: 0 }
 
 function listShapes(asPixels: boolean): readonly string[] {
   const html = renderToStaticMarkup(<NodeLegend frame={frame as unknown as PropagationFrame} asPixels={asPixels} />)
