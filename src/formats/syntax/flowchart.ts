@@ -1,6 +1,7 @@
 import type { ImportFailure } from '../../contract/lesson.ts'
 import { FLOWCHART_HEADER } from './flowchart-header.ts'
 import { lineAt } from './json-error.ts'
+import { findDiagram, toPlainLines } from './mermaid-text.ts'
 
 export interface FlowchartNode {
   readonly id: string
@@ -32,19 +33,17 @@ export interface Flowchart {
   readonly nextChartLine: number | undefined
 }
 
-/** Mermaid's own limits, `maxTextSize` and `maxEdges`. */
-const MAX_LENGTH = 50_000
+/** Mermaid's own limit, `maxEdges`. */
 const MAX_EDGES = 500
 const MAX_DEPTH = 20
 
-const CHART_END = /^[ \t]*(?:```|(?:~~~|:::|---)[ \t]*$|<\/(?:div|pre)>)/m
 const BLANK = /(?:[\s;]|%%\{[^%]*\}%%|%%.*)+/y
 const STYLE = new RegExp(
   String.raw`(?:classDef|class|style|linkStyle|click|direction)[ \t]+(?=\w)(?:"[^"\n]*"|[^\n;]|;(?= ?[\w-]+:[^:]))*` +
     String.raw`|accDescr\s*\{[^}]*\}|acc(?:Title|Descr) ?:.*`,
   'y',
 )
-const SUBGRAPH = /subgraph\b[ \t]*("[^"]*"|[^[\n;]*)(?:[ \t]*\[(?:"[^"]*"|[^\]\n]*)\])?(?::::[\w-]+)?/y
+const SUBGRAPH = /subgraph\b[ \t]*("[^"]*"|[^[\n;]*)(?:[ \t]*\[("[^"]*"|[^\]\n]*)\])?(?::::[\w-]+)?/y
 const END = /end(?=[ \t]*(?:[\n;]|%%|$))/y
 const ID = /[\p{L}\p{M}\p{N}\p{So}_]+(?:[-./][\p{L}\p{M}\p{N}_]+)*/uy
 const ATTRIBUTES = /@\{((?:"[^"]*"|[^}"])*)\}/y
@@ -73,34 +72,13 @@ const LINK_END = String.raw`(?<end>-{2,}(?:${HEAD}|-)|={2,}(?:${HEAD}|=)|-?\.+-$
 const LINK = new RegExp(LINK_START + LINK_END, 'y')
 const LABELLED_LINK = new RegExp(String.raw`${LINK_START}(?:--|==|-\.)(?<text> ?"[^"]*" ?|.{1,300}?)${LINK_END}`, 'y')
 
-const entities = new Map(Object.entries({ amp: '&', lt: '<', gt: '>', quot: '"', nbsp: ' ' }))
-
-function decodeEntity(entity: string, name: string): string {
-  if (!/^\d+$/.test(name)) return entities.get(name) ?? entity
-  return Number(name) <= 0x10ffff ? String.fromCodePoint(Number(name)) : entity
-}
-
-/** Removes quotes, Markdown, formatting tags and icons from a label, and splits it into lines. */
-const toPlainLines = (label: string): readonly string[] =>
-  label
-    .trim()
-    .replace(/^"`?|`?"$|\*\*|\bfa[bsr]?:fa-[\w-]+/g, '')
-    .split(/<\/?br ?\/?>|\\n|\n/i)
-    .map((line) =>
-      line
-        .replace(/<\/?(?:[biup]|em|strong|small|sub|sup|code|span|div|font|center|img|a)\b[^<>]*>/gi, '')
-        .replace(/(?:&#?|#)(\w{1,7});/g, decodeEntity)
-        .replace(/[\s\p{Cc}]+/gu, ' ')
-        .trim(),
-    )
-    .filter(Boolean)
-
 class FlowchartError extends Error {}
 
 /** Reads the statements after a flowchart's header. Throws `FlowchartError`. */
 class FlowchartParser {
   readonly nodes = new Map<string, FlowchartNode>()
   readonly edges: FlowchartEdge[] = []
+  readonly subgraphLabels = new Map<string, readonly string[]>()
   readonly #edgeIds = new Set<string>()
   readonly #open: { readonly id: string; readonly line: number }[] = []
   readonly #text: string
@@ -146,8 +124,10 @@ class FlowchartParser {
 
   #readSubgraph(): boolean {
     if (this.#take(END)) return this.#open.pop() ? true : this.#fail('This “end” has no subgraph to close.')
-    const id = this.#take(SUBGRAPH)?.[1]?.trim()
-    if (id === undefined) return false
+    const [, name, label = ''] = this.#take(SUBGRAPH) ?? []
+    if (name === undefined) return false
+    const id = name.trim()
+    this.subgraphLabels.set(id, toPlainLines(label))
     if (this.#open.push({ id, line: this.#line }) > MAX_DEPTH)
       this.#fail(`Subgraphs are nested more than ${MAX_DEPTH} levels deep.`)
     return true
@@ -212,30 +192,25 @@ class FlowchartParser {
 
 /** Parses the first Mermaid flowchart in a text, which may be Markdown. Errors give their line. Never throws. */
 export function parseFlowchart(input: string): Flowchart | ImportFailure {
-  const text = input.replace(/\r\n?/g, '\n').replace(/[\u00A0\uFEFF]/g, ' ')
-  const header = FLOWCHART_HEADER.exec(text)
-  if (!header) return { failed: 'A flowchart starts with a line such as “flowchart LR”.', unrecognized: true }
-  const start = header.index + header[0].length
-  const rest = text.slice(start)
-  const next = FLOWCHART_HEADER.exec(rest)?.index
-  const body = rest.slice(0, Math.min(CHART_END.exec(rest)?.index ?? Infinity, next ?? Infinity))
-  if (body.length > MAX_LENGTH) return { failed: 'The flowchart is longer than the limit of 50,000 characters.' }
-  const parser = new FlowchartParser(body, lineAt(text, start))
+  const found = findDiagram(input, FLOWCHART_HEADER, 'flowchart')
+  if (!found) return { failed: 'A flowchart starts with a line such as “flowchart LR”.', unrecognized: true }
+  if ('failed' in found) return found
+  const parser = new FlowchartParser(found.body, found.firstLine)
   try {
     parser.parse()
   } catch (error) {
     if (error instanceof FlowchartError) return { failed: error.message }
     throw error
   }
-  const frontMatter = /(?:^|\n)---\n((?:.+\n)+?)---\s*(?:%%.*\s*)?$/.exec(
-    text.slice(Math.max(0, header.index - 1000), header.index),
-  )
   const nodes = [...parser.nodes.values()]
   const filled = new Set(nodes.flatMap(({ id, subgraphs }) => subgraphs.filter((subgraph) => subgraph !== id)))
   return {
-    title: toPlainLines(/^title:(.*)/m.exec(frontMatter?.[1] ?? '')?.[1] ?? '')[0],
-    nodes: nodes.filter(({ id }) => !filled.has(id)),
+    title: found.title,
+    // An empty subgraph at the end of an edge is drawn like a node.
+    nodes: nodes
+      .filter(({ id }) => !filled.has(id))
+      .map((node) => (node.label.length > 0 ? node : { ...node, label: parser.subgraphLabels.get(node.id) ?? [] })),
     edges: parser.edges,
-    nextChartLine: next === undefined ? undefined : lineAt(text, start + next),
+    nextChartLine: found.nextLine,
   }
 }

@@ -10,11 +10,11 @@ interface Source {
 
 /** In ascending order of authority: where two sources give the same setting, the later one wins. */
 export const sources: Readonly<Record<SourceKind, Source>> = {
-  flowchart: {
+  diagram: {
     isSeparate: true,
     load: async () => {
-      const { readFlowchart } = await import('./flowchart.ts')
-      return ([file]) => readFlowchart(file!.text)
+      const { readDiagram } = await import('./diagrams/index.ts')
+      return ([file]) => readDiagram(file!.text)
     },
   },
 
