@@ -86,7 +86,11 @@ const toCall = (edge: DiagramEdge, name: (id: string) => string, isRouted: boole
   ...(isRouted && { weight: 'guessed' }),
 })
 
-function interpret(diagram: Diagram, edges: readonly DiagramEdge[], notices: readonly string[]): ImportedGraph | ImportFailure {
+function interpret(
+  diagram: Diagram,
+  edges: readonly DiagramEdge[],
+  notices: readonly string[],
+): ImportedGraph | ImportFailure {
   const { nodes, noun } = diagram
   const clients = findClients(nodes, edges)
   const inner = nodes.filter(({ id }) => !clients.has(id))
