@@ -102,7 +102,9 @@ function envoyOutliers(input: unknown): OutlierDetection {
 function istioEjection(fields: unknown): Ejection {
   const input = fieldOf(fields, 'outlierDetection')
   const source = new FieldReader(input, 'outlierDetection')
-  const server = source.integer('consecutive5xxErrors', 0) ?? source.fallback('consecutive5xxErrors', 5)
+  // `consecutiveErrors` is the deprecated name, for which 0 means unset.
+  const older = source.has('consecutive5xxErrors') ? undefined : source.integer('consecutiveErrors', 0) || undefined
+  const server = source.integer('consecutive5xxErrors', 0) ?? older ?? source.fallback('consecutive5xxErrors', 5)
   const gateway = source.integer('consecutiveGatewayErrors', 0) ?? source.fallback('consecutiveGatewayErrors', 0)
   const local = source.flagOr('splitExternalLocalOriginErrors', false)
     ? (source.integer('consecutiveLocalOriginFailures', 0) ?? source.fallback('consecutiveLocalOriginFailures', 5))
@@ -113,7 +115,11 @@ function istioEjection(fields: unknown): Ejection {
     failures: undefined,
     serverErrors: server > 0 || gateway > 0,
     ...ejection(source),
-    notices: [...noticeIf(gateway, GATEWAY_ERRORS), ...source.finish()],
+    notices: [
+      ...noticeIf(older, 'The deprecated consecutiveErrors was read as consecutive5xxErrors.'),
+      ...noticeIf(gateway, GATEWAY_ERRORS),
+      ...source.finish(),
+    ],
   }
   return { outliers: input === undefined ? undefined : outliers, panicThreshold, notices: [] }
 }

@@ -39,6 +39,15 @@ describe('valid input', () => {
     expect(params['a.calls.b.timeout'].scope).toBe('a.calls.b')
   })
 
+  test.each([
+    ['```yaml\ntraffic: { to: a }\nservices: { a: {} }\n```', 1, 1, 'Markdown code fence'],
+    ['traffic:\u00A0{ to: a }\nservices: { a: {} }', 1, 9, 'no-break space'],
+    ['traffic: { to: a }\nservices:\n\u00A0 a: {}', 3, 1, 'no-break space'],
+    ['traffic: { to: a }\nservices:\n  a: { queue: "2000" }', 3, 15, 'its quotes. Write 2000 without them.'],
+  ])('the error of %j names its cause', (text, line, column, cause) => {
+    expect(parseSystem(text).diagnostics).toContainEqual({ line, column, message: expect.stringContaining(cause) })
+  })
+
   test('JSON, aliases and empty values are accepted', () => {
     const { spec } = parseSystem(withService('{ workers: 2, calls: [b] }'))
     const json = { traffic: [{ to: 'a', rate: 10 }], services: { a: { workers: 2, calls: { b: null } }, b: null } }

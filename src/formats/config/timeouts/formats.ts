@@ -293,13 +293,15 @@ function readResilience4j(documents: readonly unknown[]): readonly CallPolicy[] 
       const limiter = new FieldReader(limited, 'timelimiter')
       const retry = new FieldReader(retried, 'retry')
       const limit = limiter.time('timeoutDuration', 1)
-      const retryCount = retried ? (retry.integer('maxAttempts', 1) ?? 3) - 1 : 0
+      // `maxRetryAttempts` is the older name, and also counts the first attempt.
+      const attemptsKey = retry.has('maxRetryAttempts') && !retry.has('maxAttempts') ? 'maxRetryAttempts' : 'maxAttempts'
+      const retryCount = retried ? (retry.integer(attemptsKey, 1) ?? 3) - 1 : 0
       const backoff = retried ? resilience4jBackoff(retry) : undefined
       return {
         name,
         totalTimeout: undefined,
         perTryTimeout: limited ? (limit ?? limiter.defaultFor('timeoutDuration', 1000)) : undefined,
-        retries: retry.defaultFor('maxAttempts', retryCount),
+        retries: retry.defaultFor(attemptsKey, retryCount),
         ...backoff,
         budget: 'none',
         cancels: limiter.flagOr('cancelRunningFuture', true),

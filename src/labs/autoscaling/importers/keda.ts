@@ -24,7 +24,7 @@ export type ParsedScaledObject =
 const DEFAULT_MAX_REPLICAS = 100
 
 /** The keys under which scalers take their target. */
-const TARGET_KEYS = ['threshold', 'targetValue', 'queryValue', 'value', 'lagThreshold', 'queueLength'] as const
+const TARGET_KEYS = ['threshold', 'targetValue', 'queryValue', 'value', 'lagThreshold', 'queueLength', 'targetMetricValue'] as const
 
 /** Parses a ScaledObject and applies KEDA's defaults. Unreadable numbers are NaN. Never throws. */
 export function parseScaledObject(object: Fields): ParsedScaledObject {
@@ -75,11 +75,14 @@ function parseTrigger(fields: unknown, path: string, manifest: ManifestReader): 
   const result = type === 'cron' ? parseCronWindow(metadata) : parseMetric(type, trigger, metadata)
   // Unlike an object's metadata, a trigger's holds settings, so its unconsumed keys are listed.
   for (const notice of result ? metadata.finish() : metadata.notices) manifest.addNotice(notice)
-  if (!result)
-    manifest.addNotice(
-      `${path} (${type}) ${type === 'cron' ? 'is not a fixed daily schedule' : 'has no valid target'} and was ignored.`,
-    )
+  if (!result) manifest.addNotice(`${path} (${type}) ${describeUnread(type, metadata)} and was ignored.`)
   return result
+}
+
+function describeUnread(type: string, metadata: FieldReader): string {
+  if (type === 'cron') return 'is not a fixed daily schedule'
+  const isKnown = type === 'cpu' || type === 'memory' || TARGET_KEYS.some((key) => metadata.has(key))
+  return isKnown ? 'has no valid target' : `is unsupported without one of the keys ${TARGET_KEYS.join(', ')},`
 }
 
 function parseMetric(type: string, trigger: FieldReader, metadata: FieldReader): MetricSpec | undefined {
@@ -99,10 +102,17 @@ function parseMetric(type: string, trigger: FieldReader, metadata: FieldReader):
     return { kind: 'resource', name: type, target }
   }
   const query = metadata.take('query') ?? metadata.take('metricName')
-  const seconds = type === 'azure-monitor' ? readAzureInterval(metadata) : undefined
+  const seconds =
+    type === 'azure-monitor' ? readAzureInterval(metadata) : type === 'aws-cloudwatch' ? readCloudWatchPeriod(metadata) : undefined
   const name = `${type}${typeof query === 'string' ? `: ${query.slice(0, 200)}` : ''}${seconds ? ` per ${seconds} s` : ''}`
   const kind = targetType === 'Value' ? 'value' : 'averageValue'
   return { kind: 'external', name, target: { kind, value: readMilliUnits(metadata, key) } }
+}
+
+/** Returns the seconds over which a CloudWatch metric is summed, if it is. KEDA's default is 5 minutes. */
+function readCloudWatchPeriod(metadata: FieldReader): number | undefined {
+  if (!/^(?:Sum|SampleCount)$/.test(scalarText(metadata.take('metricStat')) ?? '')) return undefined
+  return metadata.integer('metricStatPeriod', 1) ?? metadata.fallback('metricStatPeriod', 300)
 }
 
 /** Returns the seconds over which an Azure Monitor metric is summed, if it is. KEDA's default is 5 minutes. */

@@ -1,4 +1,5 @@
 import type { SpecDiagnostic } from '../../../contract/lab.ts'
+import { MAX_SPEC_LENGTH } from '../../../contract/param.ts'
 import { isComposeFile } from '../../../formats/syntax/compose.ts'
 import { checkCalls, checkTotals } from './check-graph.ts'
 import { fillDerivedDefaults } from './derived-defaults.ts'
@@ -10,6 +11,7 @@ import { readFault } from './parse-fault.ts'
 import { readGuesses } from './parse-guesses.ts'
 import { checkQueueUse, readQueue } from './parse-queue.ts'
 import { readService } from './parse-service.ts'
+import { findPasteProblem } from './paste-problem.ts'
 import { type Entry, SpecReader } from './reader.ts'
 import type { ServiceSpec, SystemSpec, TrafficSpec } from './types.ts'
 
@@ -41,6 +43,8 @@ function parse(text: string): ParsedSystem {
     return root && readSystem(reader, root)
   })
   if (spec && !reader.failed) return { spec, diagnostics: [] }
+  const cause = text.length <= MAX_SPEC_LENGTH && findPasteProblem(text)
+  if (cause) return { diagnostics: [cause] }
   const [first] = reader.diagnostics
   return { diagnostics: first && isComposeFile(text) ? [{ ...first, message: COMPOSE_FILE }] : reader.diagnostics }
 }

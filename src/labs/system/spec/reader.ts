@@ -33,6 +33,13 @@ class TooManyProblems extends Error {}
 const offsetOf = (node: unknown, fallback: number): number => (isNode(node) ? node.range?.[0] : undefined) ?? fallback
 const isEmpty = (node: unknown): boolean => node === null || (isScalar(node) && node.value === null)
 
+/** Names the quotes around a number or a switch if they are all that is wrong with it. */
+function describeQuotes(field: Section['fields'][string], node: unknown): string | undefined {
+  const text = isScalar(node) ? node.value : undefined
+  if (typeof text !== 'string' || !/^(?:true|false|(?:0|[1-9]\d*)(?:\.\d+)?)$/.test(text)) return undefined
+  return 'value' in readValue(field, JSON.parse(text)) ? `is text because of its quotes. Write ${text} without them.` : undefined
+}
+
 /**
  * Reads YAML nodes against the field table and collects diagnostics. It follows an alias only where the format expects
  * a value and never expands the document, so nested aliases cannot multiply the work.
@@ -200,7 +207,7 @@ export class SpecReader {
         ? readValue(field, node.value)
         : { problem: isEmpty(node) ? 'has no value.' : 'must be a single value, not a list or mapping.' }
     if ('value' in reading) return reading.value
-    this.report({ offset: offsetOf(node, entry.offset) }, `${quote(key)} ${reading.problem}`)
+    this.report({ offset: offsetOf(node, entry.offset) }, `${quote(key)} ${describeQuotes(field, node) ?? reading.problem}`)
     return field.default
   }
 }

@@ -5,13 +5,13 @@ const ROUTER =
 /** These gateways are adapters for another company's API. */
 const ADAPTER = /\b(?:payments?|sms|e?mail) gateway/
 /** What a gateway uses besides its backends. */
-const SUPPORT =
-  /\b(?:db|database|cache|redis|memcached|limiter|registry|discovery|eureka|consul|logs?|logging|metrics|prometheus|jaeger|zipkin)\b/
+const SUPPORT = /\b(?:db|database|cache|redis|memcached|limiter|registry|discovery|eureka|consul)\b/
+const TELEMETRY = /\b(?:logs?|logging|metrics|prometheus|jaeger|zipkin)\b/
 
 /** Returns the calls among which a load balancer or gateway picks one for each request. */
 export function findRoutes(nodes: readonly DiagramNode[], calls: readonly DiagramEdge[]): readonly DiagramEdge[] {
   const supporting = new Set(
-    nodes.filter((node) => node.role === 'database' || SUPPORT.test(wordsOf(node))).map(({ id }) => id),
+    nodes.filter((node) => node.role === 'database' || SUPPORT.test(wordsOf(node)) || TELEMETRY.test(wordsOf(node))).map(({ id }) => id),
   )
   return nodes
     .filter((node) => ROUTER.test(wordsOf(node)) && !ADAPTER.test(wordsOf(node)))
