@@ -294,7 +294,8 @@ function readResilience4j(documents: readonly unknown[]): readonly CallPolicy[] 
       const retry = new FieldReader(retried, 'retry')
       const limit = limiter.time('timeoutDuration', 1)
       // `maxRetryAttempts` is the older name, and also counts the first attempt.
-      const attemptsKey = retry.has('maxRetryAttempts') && !retry.has('maxAttempts') ? 'maxRetryAttempts' : 'maxAttempts'
+      const attemptsKey =
+        retry.has('maxRetryAttempts') && !retry.has('maxAttempts') ? 'maxRetryAttempts' : 'maxAttempts'
       const retryCount = retried ? (retry.integer(attemptsKey, 1) ?? 3) - 1 : 0
       const backoff = retried ? resilience4jBackoff(retry) : undefined
       return {

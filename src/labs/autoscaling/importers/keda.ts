@@ -24,7 +24,15 @@ export type ParsedScaledObject =
 const DEFAULT_MAX_REPLICAS = 100
 
 /** The keys under which scalers take their target. */
-const TARGET_KEYS = ['threshold', 'targetValue', 'queryValue', 'value', 'lagThreshold', 'queueLength', 'targetMetricValue'] as const
+const TARGET_KEYS = [
+  'threshold',
+  'targetValue',
+  'queryValue',
+  'value',
+  'lagThreshold',
+  'queueLength',
+  'targetMetricValue',
+] as const
 
 /** Parses a ScaledObject and applies KEDA's defaults. Unreadable numbers are NaN. Never throws. */
 export function parseScaledObject(object: Fields): ParsedScaledObject {
@@ -103,7 +111,11 @@ function parseMetric(type: string, trigger: FieldReader, metadata: FieldReader):
   }
   const query = metadata.take('query') ?? metadata.take('metricName')
   const seconds =
-    type === 'azure-monitor' ? readAzureInterval(metadata) : type === 'aws-cloudwatch' ? readCloudWatchPeriod(metadata) : undefined
+    type === 'azure-monitor'
+      ? readAzureInterval(metadata)
+      : type === 'aws-cloudwatch'
+        ? readCloudWatchPeriod(metadata)
+        : undefined
   const name = `${type}${typeof query === 'string' ? `: ${query.slice(0, 200)}` : ''}${seconds ? ` per ${seconds} s` : ''}`
   const kind = targetType === 'Value' ? 'value' : 'averageValue'
   return { kind: 'external', name, target: { kind, value: readMilliUnits(metadata, key) } }

@@ -37,7 +37,9 @@ const isEmpty = (node: unknown): boolean => node === null || (isScalar(node) && 
 function describeQuotes(field: Section['fields'][string], node: unknown): string | undefined {
   const text = isScalar(node) ? node.value : undefined
   if (typeof text !== 'string' || !/^(?:true|false|(?:0|[1-9]\d*)(?:\.\d+)?)$/.test(text)) return undefined
-  return 'value' in readValue(field, JSON.parse(text)) ? `is text because of its quotes. Write ${text} without them.` : undefined
+  return 'value' in readValue(field, JSON.parse(text))
+    ? `is text because of its quotes. Write ${text} without them.`
+    : undefined
 }
 
 /**
@@ -207,7 +209,10 @@ export class SpecReader {
         ? readValue(field, node.value)
         : { problem: isEmpty(node) ? 'has no value.' : 'must be a single value, not a list or mapping.' }
     if ('value' in reading) return reading.value
-    this.report({ offset: offsetOf(node, entry.offset) }, `${quote(key)} ${describeQuotes(field, node) ?? reading.problem}`)
+    this.report(
+      { offset: offsetOf(node, entry.offset) },
+      `${quote(key)} ${describeQuotes(field, node) ?? reading.problem}`,
+    )
     return field.default
   }
 }

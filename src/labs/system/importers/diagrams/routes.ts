@@ -11,7 +11,9 @@ const TELEMETRY = /\b(?:logs?|logging|metrics|prometheus|jaeger|zipkin)\b/
 /** Returns the calls among which a load balancer or gateway picks one for each request. */
 export function findRoutes(nodes: readonly DiagramNode[], calls: readonly DiagramEdge[]): readonly DiagramEdge[] {
   const supporting = new Set(
-    nodes.filter((node) => node.role === 'database' || SUPPORT.test(wordsOf(node)) || TELEMETRY.test(wordsOf(node))).map(({ id }) => id),
+    nodes
+      .filter((node) => node.role === 'database' || SUPPORT.test(wordsOf(node)) || TELEMETRY.test(wordsOf(node)))
+      .map(({ id }) => id),
   )
   return nodes
     .filter((node) => ROUTER.test(wordsOf(node)) && !ADAPTER.test(wordsOf(node)))
