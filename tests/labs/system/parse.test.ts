@@ -191,5 +191,5 @@ describe('invalid input', () => {
 
 test('durations may be spelled out, and rates may have another period', () => {
   const { spec } = parseSystem('traffic: { to: a, rate: 600/min }\nservices: { a: { serviceTime: 2 seconds } }')
-  expect([spec?.traffic[0]?.rate, spec?.services[0]?.serviceTime]).toEqual([10, 2000])
+  expect(spec).toMatchObject({ traffic: [{ rate: 10 }], services: [{ serviceTime: 2000 }] })
 })
