@@ -18,6 +18,7 @@ export function formatRunText(request: RunRequest, outcome: FinishedRun): string
   )
   const { lab } = request
   const guesses = describeGuesses(lab, request.shared.scenario.params)
+  const overdueLabel = lab.overdue?.label ?? 'Overdue requests'
   const state = (holds: boolean | null): string => (holds === null ? 'not checked' : holds ? 'holds' : 'broken')
   function formatProbe(name: string, value: number): string {
     const text = formatQuantity(value, lab.probes[name]?.unit ?? '')
@@ -29,7 +30,7 @@ export function formatRunText(request: RunRequest, outcome: FinishedRun): string
       `${formatCount(position.event, 'events')}, digest ${digest}`,
     `  ${caption}`,
     guesses ? `  ${guesses}` : '',
-    overdue > 0 ? `  Overdue requests: ${formatNumber(overdue)}. Goals and sweeps count them as failed.` : '',
+    overdue > 0 ? `  ${overdueLabel}: ${formatNumber(overdue)}. Goals and sweeps count them as failed.` : '',
     formatTable(Object.entries(probes).map(([name, value]) => [name, formatProbe(name, value ?? NaN)])),
     formatTable(Object.entries(parts).map(([name, times]) => [name, formatNumber(times)])),
     formatTable(Object.entries(invariants).map(([name, holds]) => [name, state(holds)])),

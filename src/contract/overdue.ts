@@ -18,6 +18,8 @@ export type WorstCase<P extends Params, World> = (value: number, run: OverdueRun
  */
 export interface Overdue<P extends Params, World> {
   readonly count: (world: World, params: Values<P>, now: Millis) => number
+  /** Names the count in reports, if it includes more than requests. */
+  readonly label?: string
   /** By probe. */
   readonly worstCases: Readonly<Record<string, WorstCase<P, World>>>
 }

@@ -50,7 +50,12 @@ function serviceCharts(system: System, node: ServiceNode): readonly Chart[] {
   const { planOf, spec } = system
   const key = (suffix: string): string => `${name}.${suffix}`
   const blocked = edges.length > 0 ? [series(key('blocked'), 'blocked on calls', 'caution')] : []
+  const ofMechanisms = (leads: boolean): readonly Chart[] =>
+    serviceMechanismsOf(spec, node)
+      .filter(({ leadsCharts }) => (leadsCharts?.(spec.services[index]!) ?? false) === leads)
+      .flatMap((mechanism) => mechanism.charts?.(system, node) ?? [])
   const charts: readonly Chart[] = [
+    ...ofMechanisms(true),
     ...compareOperations(system, node),
     bars(
       key('responses'),
@@ -88,7 +93,7 @@ function serviceCharts(system: System, node: ServiceNode): readonly Chart[] {
       ],
       { floor: 2, stepped: true },
     ),
-    ...serviceMechanismsOf(spec, node).flatMap((mechanism) => mechanism.charts?.(system, node) ?? []),
+    ...ofMechanisms(false),
   ]
   return charts.map((chart) => ({ ...chart, scope: name }))
 }

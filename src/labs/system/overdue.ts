@@ -60,6 +60,7 @@ export function createOverdue({
   ])
   return {
     count: (world, params, now) => countOverdue(world, planOf(params), now),
+    ...(queues.length > 0 && { label: 'Overdue requests and messages' }),
     worstCases: {
       failed: asFailures,
       ...(queues.length > 0 && {

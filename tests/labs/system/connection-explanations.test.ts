@@ -35,6 +35,17 @@ test('refused connections are traced to the idle pools of a rolling update', () 
   ])
 })
 
+test('the caption names terminating replicas, and says when their connections have closed', () => {
+  const text = incident('connection-exhaustion')
+  expect(caption(text, 25_000)).toContain('Its terminating replicas still hold 180.')
+  expect(caption(text, 35_000)).toContain('limit of 237, but some have closed since, and it now has 180 open.')
+})
+
+test('a service with a connection limit shows its connections first', () => {
+  const { charts } = compile(incident('connection-exhaustion'))
+  expect(charts.find(({ scope }) => scope === 'database')?.key).toBe('database.connections')
+})
+
 test('the failures of a service without a cache are traced to the crash of another’s cache server', () => {
   const text = incident('cache-server-failure')
   expect(caption(text, 15_000)).toContain('Lookups in redis fail, so 100% of the reads fall back to database.')

@@ -38,6 +38,11 @@ const standalone = `
 services: { worker: { replicas: 0, serviceTime: 1s, autoscaler: { metric: backlog, max: 1, min: 0 } } }
 queues: { jobs: { consumer: worker, rate: 1, arrivals: constant } }`
 
+const losing = '{ consumer: worker, rate: 1, arrivals: constant, visibilityTimeout: 1s, maxDeliveries: 1 }'
+const threeQueues = `
+services: { worker: { errorRate: 1 } }
+queues: { a: ${losing}, b: ${losing}, c: ${losing} }`
+
 test('a trace follows a request’s message through its deliveries', () => {
   const { failurePath, isComplete, spans } = open(failing, 10_000).trace(1)
   expect(spans.map(({ depth, end, outcome, start, title }) => `${depth} ${title} ${outcome} ${end - start}`)).toEqual([
@@ -71,6 +76,37 @@ test('the status is degraded while messages are overdue, although every request 
   for (const probe of ['failed', 'jobs.deadLettered'])
     expect(readWorstCase(run.lab, run.simulation, probe)).toBe(run.read('overdue'))
   expect(readWorstCase(run.lab, run.simulation, 'runP99')).toBe(run.read('runP99'))
+})
+
+test('the status does not return to healthy while redelivery feeds a backlog', () => {
+  const run = start(redeliveryBacklog.spec).until(60_000)
+  const recoveries = run.count('status.recovers')
+  expect(run.until(150_000).count('status.recovers')).toBe(recoveries)
+  expect(run.count('status.degrades')).toBe(recoveries + 1)
+})
+
+test('a long visibility timeout does not keep failed messages from becoming overdue', () => {
+  const text = shop('visibilityTimeout: 5m', '{ at: 0s, service: worker, errors: 100% }')
+  const run = start(text)
+  expect(run.until(180_000).read('overdue')).toBe(0)
+  expect([run.until(190_000).read('overdue') > 0, run.count('status.fails')]).toEqual([true, 1])
+  expect(caption(text, 190_000)).toMatch(/Failed deliveries hide \d+ messages until the visibility timeout expires/)
+})
+
+test('reports say that the overdue count includes messages', () => {
+  expect(compile(crashed).overdue?.label).toBe('Overdue requests and messages')
+})
+
+test.each([
+  ['calls: [jobs]', 'consumer: db', /“jobs” is a queue, not a service.*“publishes”/],
+  ['publishes: [db]', 'consumer: db', /“db” is a service, not a queue.*“calls”/],
+  ['', 'consumer: [web, db]', /“consumer” must name one service/],
+  ['route: { db: 90 }', 'consumer: db', /Write \{ weight: 90 \}/],
+  ['', 'consumer: db, maxReceiveCount: 3', /Did you mean “maxDeliveries”/],
+  ['pools: { db: { maximumPoolSize: 5 } }', 'consumer: db', /Did you mean “size”/],
+  ['autoscaler: { metric: backlog, target: 60%, max: 3 }', 'consumer: web', /number of messages per replica/],
+])('the error for { %s } and the queue { %s } says what to write', (web, queue, expected) => {
+  expect(() => compile(`services: { web: { ${web} }, db: {} }\nqueues: { jobs: { ${queue} } }`)).toThrow(expected)
 })
 
 test('the status of a system without clients recovers when its queue has drained', () => {
@@ -118,7 +154,13 @@ test.each([
   [failing, 20_000, /Queue jobs has dead-lettered 13 messages.*worker fails 100%/],
   [shop('capacity: 2', '{ at: 0s, service: worker, crash: 1 }'), 5000, /Queue jobs was full, so web could not publish/],
   [standalone, 10_000, /^\*\*Queue jobs has a backlog.*worker is scaled to zero[^.]*\.$/],
-  [redeliveryBacklog.spec, 120_000, /Queue invoices has a backlog.*deliveries outlast the visibility timeout/],
+  [
+    redeliveryBacklog.spec,
+    120_000,
+    /Queue invoices has a backlog.*Deliveries outlast the visibility timeout, and \d\d% are repeats/,
+  ],
+  [shop('', '{ at: 0s, service: worker, errors: 100% }'), 10_000, /Many deliveries of queue jobs fail\./],
+  [threeQueues, 10_000, /Queue a has dead-lettered.*Queue b has dead-lettered.*1 more queue does not keep up/],
 ])('a caption reports queued work (%#)', (text, until, expected) => {
   expect(caption(text, until)).toMatch(expected)
 })

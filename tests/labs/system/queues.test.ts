@@ -107,6 +107,17 @@ describe('delivery', () => {
     expect(read(run, 'processed', 'meanLatency', 'redelivered', 'duplicates')).toEqual([1, 25_000, 2, 2])
   })
 
+  test.each([
+    [1, 0],
+    [2, 1],
+  ])(
+    'the first success of a message that was dead-lettered after %i deliveries is no duplicate',
+    (maxDeliveries, duplicates) => {
+      const run = start(consume(fixed('12s'), { visibilityTimeout: '5s', maxDeliveries }, burst(1))).until(30_000)
+      expect(read(run, 'processed', 'deadLettered', 'duplicates')).toEqual([0, 1, duplicates])
+    },
+  )
+
   test('a late acknowledgement removes a message that is waiting again', () => {
     const run = start(consume({ workers: 1, ...fixed('15s') }, { visibilityTimeout: '10s' }, burst(1)))
     expect(read(run.until(12_000), 'backlog')).toEqual([1])

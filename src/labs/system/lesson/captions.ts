@@ -3,7 +3,12 @@ import type { Caption, RunState } from '../../../contract/lab.ts'
 import type { Params } from '../../../contract/param.ts'
 import { describeControlStep } from '../controllers/describe.ts'
 import { describeWaitingClients } from '../mechanisms/closed-loop/index.ts'
-import { describeQueue, describeQueueEvent, findTroubledQueue, summarizeQueues } from '../mechanisms/queue/describe.ts'
+import {
+  describeQueueEvent,
+  describeQueues,
+  listTroubledQueues,
+  summarizeQueues,
+} from '../mechanisms/queue/describe.ts'
 import { storedIn, sumQueues } from '../mechanisms/queue/state.ts'
 import type { SystemEvent, WaitEvent } from '../model/events.ts'
 import { MEASURE_INTERVAL } from '../model/measure.ts'
@@ -41,13 +46,14 @@ export function createCaption({ planOf }: System): (run: RunState<Params, System
     const { clients, health, overLimit, status } = world
     const overdue = findOverdue(world, run.plan, now).size
     const mechanism = clients.recent.failed > 0 ? findMechanism(run) : undefined
-    const queue = findTroubledQueue(world, run.plan, now)
+    const troubled = listTroubledQueues(world, run.plan, now)
+    const [queue] = troubled
     const problem = mechanism?.isRoot ? undefined : findProblem(run, mechanism?.service ?? queue?.consumer)
     const culprit = problem ?? mechanism
     const load = culprit && status !== 'healthy' ? describeLoad(run, culprit.service) : undefined
     const waiting = health.requestStatus !== 'healthy' && describeWaitingClients(run)
     const limit = mechanism && overLimit > 0 ? OVER_LIMIT : undefined
-    const backlog = queue && describeQueue(world, run.plan, queue, now)
+    const backlog = describeQueues(world, run.plan, troubled, now)
     const summary = run.plan.spec.traffic.length > 0 ? summarize(run, overdue) : !queue && summarizeQueues(world)
     const sentences = new Set([summary, mechanism?.text, backlog, problem?.text, load, waiting, limit])
     const { failed, succeeded } = now < MEASURE_INTERVAL ? clients.total : clients.recent

@@ -43,7 +43,10 @@ interface Mechanism<Spec, Node, Planned> {
   readonly sideEffects?: (plan: Plan, owner: Planned) => readonly SideEffect[]
 }
 
-export type ServiceMechanism = Mechanism<ServiceSpec, ServiceNode, ServicePlan>
+export interface ServiceMechanism extends Mechanism<ServiceSpec, ServiceNode, ServicePlan> {
+  /** Whether its charts precede those that every service has. */
+  readonly leadsCharts?: (service: ServiceSpec) => boolean
+}
 
 /** A mechanism of a call or traffic source. */
 export interface EdgeMechanism extends Mechanism<ClientSpec & Partial<CallSpec>, Edge, EdgePlan> {

@@ -29,6 +29,8 @@ export interface NumberField extends Common {
   readonly default?: number
   /** The value that imports and new systems get, where it differs from what an absent key means. */
   readonly recommended?: number
+  /** What an error message asks for, where the kind does not say enough. */
+  readonly expected?: string
   /** Words for the values that mean no limit. */
   readonly valueNames?: Readonly<Record<number, string>>
 }

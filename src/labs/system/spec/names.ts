@@ -23,9 +23,17 @@ export function readLabel(reader: SpecReader, entry: Entry | undefined): string 
   return (text && dropControlCharacters(text)) || undefined
 }
 
-/** Reports a reference to a service that is not declared. */
-export function checkReference(reader: SpecReader, entry: Entry, name: string, names: readonly string[]): void {
-  if (!names.includes(name)) reader.report(entry, `Unknown service ${quote(name)}. ${suggest(name, names)}`)
+/** Reports a reference to a service that is not declared. `ifQueue` is the advice for the name of a queue. */
+export function checkReference(
+  reader: SpecReader,
+  entry: Entry,
+  name: string,
+  names: readonly string[],
+  ifQueue = 'To send it messages, list it in a service’s “publishes” or give it a “rate”.',
+): void {
+  if (names.includes(name)) return
+  if (reader.queueNames.includes(name)) reader.report(entry, `${quote(name)} is a queue, not a service. ${ifQueue}`)
+  else reader.report(entry, `Unknown service ${quote(name)}. ${suggest(name, names)}`)
 }
 
 /** Reports an `operation` entry that names none of the service's. An unknown service has been reported already. */

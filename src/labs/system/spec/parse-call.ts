@@ -60,7 +60,11 @@ function readCall(
 ): ParsedCall {
   const name = entry.key
   const place = `the call from ${quote(caller)} to ${quote(name)}`
-  const mapping = reader.section(entry, list === 'route' ? routeSection : callSection, place)
+  const isBareWeight = list === 'route' && reader.isNumber(entry)
+  if (isBareWeight)
+    reader.report(entry, `The weight of ${quote(name)} needs its key. Write { weight: ${reader.text(entry)} }.`)
+  const settings = isBareWeight ? { ...entry, node: null } : entry
+  const mapping = reader.section(settings, list === 'route' ? routeSection : callSection, place)
   const { entries, values } = mapping
   const target = entries.get('to')
   const to = (target && reader.text(target)) ?? name

@@ -61,7 +61,7 @@ export function readFault(reader: SpecReader, item: Entry, system: Declared): Fa
   const service = target && reader.text(target)
   if (!target || service === undefined) return undefined
   const names = system.services.map(({ name }) => name)
-  checkReference(reader, target, service, names)
+  checkReference(reader, target, service, names, 'Name its consumer, or use “queue” with a “burst”.')
   const owner = system.services[names.indexOf(service)]
   checkOperation(reader, named, owner)
   const operation = named && reader.text(named)

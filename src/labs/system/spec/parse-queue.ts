@@ -18,9 +18,14 @@ export function readQueue(reader: SpecReader, entry: Entry, services: readonly S
   const { entries, values } = mapping
   readGuesses(reader, entry, queueSection, mapping)
   const target = entries.get('consumer')
-  const consumer = target && reader.text(target)
+  const consumer = target && !reader.isList(target) ? reader.text(target) : undefined
   if (!target)
     reader.report(entry, `Missing key “consumer” in queue ${quote(name)}. Name the service that processes it.`)
+  else if (reader.isList(target))
+    reader.report(
+      target,
+      '“consumer” must name one service. For several consumers, give each a queue and publish to all.',
+    )
   else if (consumer !== undefined) checkReference(reader, target, consumer, names)
   const named = entries.get('operation')
   checkOperation(reader, named, services[names.indexOf(consumer ?? '')])
@@ -44,7 +49,12 @@ export function checkQueueUse(
   for (const { entry, operations, spec } of services) {
     for (const item of operations.flatMap(({ publishes }) => publishes)) {
       if (names.includes(item.key)) continue
-      reader.report(item, `Unknown queue ${quote(item.key)}. ${suggest(item.key, names) || 'Declare it in “queues”.'}`)
+      reader.report(
+        item,
+        services.some((service) => service.spec.name === item.key)
+          ? `${quote(item.key)} is a service, not a queue. List it in “calls”, or publish to a queue that it consumes.`
+          : `Unknown queue ${quote(item.key)}. ${suggest(item.key, names) || 'Declare it in “queues”.'}`,
+      )
     }
     if (spec.autoscaler?.metric === 'backlog' && !queues.some(({ consumer }) => consumer === spec.name))
       reader.report(entry, `${quote(spec.name)} scales on a backlog, but it is not the “consumer” of any queue.`)

@@ -61,11 +61,12 @@ function readSystem(reader: SpecReader, root: Entry): SystemSpec | undefined {
     reader.report(declared ?? root, 'The system has no services. Add one, such as “services: { web: { workers: 8 } }”.')
   if (serviceEntries.length === 0 || exceeds(reader, serviceEntries, MAX_SERVICES, 'services')) return undefined
   const names = serviceEntries.map(({ key }) => key)
+  const declaredQueues = entries.get('queues')
+  const queueEntries = declaredQueues ? reader.entries(declaredQueues) : []
+  reader.queueNames = queueEntries.map(({ key }) => key)
   const parsed = serviceEntries.map((entry) => readService(reader, entry, names))
   checkTotals(reader, parsed)
   const services = parsed.map(({ spec }) => spec)
-  const declaredQueues = entries.get('queues')
-  const queueEntries = declaredQueues ? reader.entries(declaredQueues) : []
   if (exceeds(reader, queueEntries, MAX_QUEUES, 'queues')) return undefined
   const queues = queueEntries.map((entry) => readQueue(reader, entry, services))
   checkCalls(reader, parsed, queues)

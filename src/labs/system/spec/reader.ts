@@ -42,6 +42,14 @@ function describeQuotes(field: Section['fields'][string], node: unknown): string
     : undefined
 }
 
+/** Suggests the field that a real system calls `key`, or else a key with a similar spelling. */
+function suggestKey(key: string, section: Section): string {
+  const match = Object.entries(section.fields).find(
+    ([, { realKey }]) => realKey !== undefined && `.${realKey}`.toLowerCase().endsWith(`.${key.toLowerCase()}`),
+  )
+  return match ? `Did you mean ${quote(match[0])}?` : suggest(key, keysOf(section))
+}
+
 /**
  * Reads YAML nodes against the field table and collects diagnostics. It follows an alias only where the format expects
  * a value and never expands the document, so nested aliases cannot multiply the work.
@@ -50,6 +58,8 @@ export class SpecReader {
   readonly #found: SpecDiagnostic[] = []
   readonly #lines = new LineCounter()
   readonly #targets = new Map<unknown, unknown>()
+  /** The names of the declared queues, to explain a reference that takes one for a service. */
+  queueNames: readonly string[] = []
   #sections = 0
   #document: Document | undefined
 
@@ -115,6 +125,8 @@ export class SpecReader {
 
   isList = ({ node }: Entry): boolean => isSeq(node)
 
+  isNumber = ({ node }: Entry): boolean => isScalar(node) && typeof node.value === 'number'
+
   /** Returns the items of a list. An empty value is an empty list. */
   items(entry: Entry): readonly Entry[] {
     const { key, node, offset } = entry
@@ -176,7 +188,7 @@ export class SpecReader {
       else if (variant && keysOf(section === base ? variant.section : base).includes(child.key)) {
         const applies = section === base ? 'applies only' : 'does not apply'
         this.report(child, `${quote(child.key)} ${applies} with ${quote(conditionOf(variant))}.`)
-      } else this.report(child, `Unknown key ${quote(child.key)} in ${place}. ${suggest(child.key, known)}`)
+      } else this.report(child, `Unknown key ${quote(child.key)} in ${place}. ${suggestKey(child.key, section)}`)
     }
     // A misspelt key has already been reported, and is probably the missing one.
     const isWellFormed = this.#found.length === before

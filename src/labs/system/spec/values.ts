@@ -61,7 +61,7 @@ function readNumber(field: NumberField, raw: unknown): Reading {
     return { problem: `needs a unit. Write ${raw}Mi or ${raw}Gi.` }
   const exact = toNumber(kind, raw)
   if (!Number.isFinite(exact) || (kind === 'integer' && !Number.isInteger(exact)))
-    return { problem: `must be ${expectations[kind]}, not ${quote(String(raw))}.` }
+    return { problem: `must be ${field.expected ?? expectations[kind]}, not ${quote(String(raw))}.` }
   const value = round(exact)
   if (value < min || value > max) {
     const range =

@@ -1,7 +1,7 @@
 import { formatCount, formatDuration, formatNumber, formatPercent, type Millis } from '../../../base/units.ts'
 import type { Position } from '../../../sim/model.ts'
 import { oldestStored } from '../mechanisms/queue/broker.ts'
-import { expiredRatio, findObstacle } from '../mechanisms/queue/describe.ts'
+import { findObstacle, outlastsTimeout, repeatRatio } from '../mechanisms/queue/describe.ts'
 import type { Plan, QueuePlan } from '../model/plan.ts'
 import type { SystemWorld } from '../model/world.ts'
 import { type Explanation, explainOverload, type Lead, leadTo } from './overload.ts'
@@ -33,12 +33,15 @@ export function explainBacklog(world: SystemWorld, plan: Plan, queue: QueuePlan,
       )
     default: {
       const { delivered, published } = state.lastSecond
-      const expired = expiredRatio(state)
+      const repeats = outlastsTimeout(state) ? repeatRatio(state) : 0
       const texts = [
         `All workers of ${consumer.title} were busy. In the previous second, ${queue.title} received ` +
           `${formatCount(published, 'messages')} and delivered ${formatNumber(delivered)}.`,
-        ...(expired > 0
-          ? [`Redelivery added to the load: ${formatPercent(expired)} of deliveries outlasted the visibility timeout.`]
+        ...(repeats > 0
+          ? [
+              `Redelivery added to the load: deliveries outlasted the visibility timeout, ` +
+                `and ${formatPercent(repeats)} were repeats.`,
+            ]
           : []),
       ]
       const { hops, lead } = explainOverload(world, plan, queue.consumer, at)

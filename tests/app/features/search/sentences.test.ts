@@ -159,6 +159,11 @@ test.each([
     'system/connection-exhaustion',
   ],
   ['redis went down and took the database with it', 'system/cache-server-failure'],
+  [
+    'redis.exceptions.ConnectionError: Error 111 connecting to redis:6379. Connection refused.',
+    'system/cache-server-failure',
+  ],
+  ['io.lettuce.core.RedisConnectionException: Unable to connect to redis:6379', 'system/cache-server-failure'],
   ['keepAliveTimeout 502', 'system'],
   ['Error: timeout exceeded when trying to connect', 'system'],
 ])('“%s” finds the builder’s %s', (query, hit) => {

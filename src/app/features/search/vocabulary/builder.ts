@@ -63,7 +63,9 @@ export const builderTopics: readonly BuilderTopic[] = [
     title: 'A cache server failure takes down the database',
     note: 'Every read falls back to a database that was sized for the misses.',
     phrases: `redis|memcached|valkey down|outage|crash|crashed|restart|unreachable database|db, cache server,
-      cache|redis|memcached fallback|falls database|db, cache avalanche, cache down|outage database|db`,
+      cache|redis|memcached fallback|falls database|db, cache avalanche, cache down|outage database|db,
+      redis|memcached|valkey connection refused, redis ConnectionError, RedisConnectionException,
+      RedisConnectionFailureException, ECONNREFUSED 6379|11211`,
   },
   {
     title: 'Connection pools',

@@ -77,6 +77,7 @@ const backlogSection: SectionOf<Omit<AutoscalerSpec, 'metricDelay'> & BacklogSca
       unit: 'messages',
       default: 5,
       max: MAX_MESSAGES,
+      expected: 'a number of messages per replica, such as 50',
       realKey: 'queueLength',
     }),
     period: {

@@ -16,24 +16,45 @@ const connectionsOf = ({ services }: SystemWorld, server: number): ServerState =
 export function findLargestHolder(world: SystemWorld, { pools }: Plan, server: number) {
   const holders = pools
     .filter(({ to }) => to === server)
-    .map(({ from, index }) => ({ from, ...countPooled(world.pools[index]!) }))
-    .map(({ from, idle, inUse, running }) => ({ from, idle, running, open: idle + inUse }))
+    .map(({ from, index }) => ({ from, index, ...countPooled(world.pools[index]!) }))
+    .map(({ from, idle, index, inUse, running }) => ({ from, idle, index, running, open: idle + inUse }))
   return holders.toSorted((a, b) => b.open - a.open).find(({ open }) => open > 0)
 }
 
-/** Says that a service refuses connections, and who holds them. */
+/** Counts the connections of a pool that belong to terminating replicas. */
+function countTerminating({ pools, services }: SystemWorld, pool: number, from: number): number {
+  const { replicas } = services[from]!.pool
+  return pools[pool]!.processes.reduce(
+    (sum, { idleTo, inUse }, slot) => sum + (replicas[slot]!.phase === 'terminating' ? idleTo.length + inUse : 0),
+    0,
+  )
+}
+
+/** Says that a service refused connections, and who holds them unless it has room again. */
 export function describeLimit({ plan, world }: Observed, server: number): string {
-  const limit = formatNumber(plan.services[server]!.spec.maxConnections ?? 0)
+  const limit = plan.services[server]!.spec.maxConnections ?? 0
+  const refused = `Service ${serviceName(plan, server)} refused connections at its limit of ${formatNumber(limit)}`
   const holder = findLargestHolder(world, plan, server)
-  const held = holder
-    ? ` Service ${serviceName(plan, holder.from)} holds ${formatNumber(holder.open)} with ` +
-      `${formatCount(holder.running, 'replicas')}, ${formatNumber(holder.idle)} of them idle.`
-    : ''
-  return `Service ${serviceName(plan, server)} refused connections at its limit of ${limit}.${held}`
+  if (!holder) return `${refused}.`
+  const connections = connectionsOf(world, server)
+  const total = countOpen(connections)
+  if (connections.open.every((open) => open < limit))
+    return `${refused}, but some have closed since, and it now has ${formatNumber(total)} open.`
+  const { from, idle, index, open, running } = holder
+  const terminating = countTerminating(world, index, from)
+  const sentences = [
+    `${refused}.`,
+    `Service ${serviceName(plan, from)} holds ${formatNumber(open)} with ${formatCount(running, 'replicas')}, ` +
+      `${formatNumber(idle)} of them idle.`,
+    terminating > 0 && `Its terminating replicas still hold ${formatNumber(terminating)}.`,
+    total > open && `Other callers hold ${formatNumber(total - open)}.`,
+  ]
+  return sentences.filter(Boolean).join(' ')
 }
 
 /** The connections to a service that limits them or that a caller has a pool for. */
 export const connectionCount: ServiceMechanism = {
+  leadsCharts: (service) => service.maxConnections !== undefined,
   probes: ({ spec }, { index, title }) =>
     countsConnections(spec, index)
       ? { connections: gauge(`${title}: open connections`, '', (world) => countOpen(connectionsOf(world, index))) }

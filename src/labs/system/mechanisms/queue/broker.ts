@@ -21,6 +21,8 @@ const columns = {
   /** Number of the event that put it in its state. */
   changedBy: new Float64Array(),
   deliveries: new Int32Array(),
+  /** Its deliveries that have not ended, including expired ones. */
+  running: new Int32Array(),
   /** When the latest delivery began, and its row in the request table. */
   deliveredAt: new Float64Array(),
   deliveryRow: new Int32Array(),
@@ -65,6 +67,7 @@ export function addMessage(broker: Broker, request: number, now: Millis, event: 
   messages.publishedAt[row] = now
   messages.changedBy[row] = event
   messages.deliveries[row] = 0
+  messages.running[row] = 0
   append(broker.lists, FRESH, row)
   if (broker.uncounted === NONE) broker.uncounted = row
   return row
@@ -106,6 +109,7 @@ export function leaseMessage(broker: Broker, row: number, deliveryRow: number, n
   messages.state[row] = DELIVERED
   messages.changedBy[row] = event
   messages.deliveries[row]! += 1
+  messages.running[row]! += 1
   messages.deliveredAt[row] = now
   messages.deliveryRow[row] = deliveryRow
   append(broker.lists, LEASED, row)

@@ -17,7 +17,7 @@ import {
 } from './broker.ts'
 import { overdueAge } from './health.ts'
 import { requestPoll } from './publish.ts'
-import { isConsuming } from './state.ts'
+import { isConsuming, type QueueState } from './state.ts'
 
 // The consumers' side of a queue. A delivery is a row of the request table that nothing waits for except its message.
 
@@ -79,7 +79,10 @@ function deliver(world: SystemWorld, queue: QueuePlan, slot: number, ctx: System
   state.running += 1
   state.thisSecond.delivered += 1
   state.recent.delivered += 1
-  if (messages.deliveries[message]! > 1) state.redelivered += 1
+  if (messages.deliveries[message]! > 1) {
+    state.redelivered += 1
+    state.recent.repeated += 1
+  }
   ctx.recordStep(queue.parts.delivers, row, request, messages.number[message], messages.deliveries[message])
   armTimer(world, queue, ctx)
   ctx.kit.send(world, row, slot, Infinity, ctx)
@@ -97,6 +100,16 @@ export function poll(world: SystemWorld, service: ServicePlan, ctx: SystemContex
   world.messaging.isPaused = true
 }
 
+const messageKey = (row: number, generation: number): string => `${row}:${generation}`
+
+/** Ends a delivery whose message has left the queue. The first success of a dead-lettered message is not a duplicate. */
+function completeRemoved(state: QueueState, key: string, outcome: Outcome): void {
+  const running = state.unfinished[key]
+  if (running === undefined) state.duplicates += Number(outcome === OK)
+  else if (outcome === OK || running === 1) delete state.unfinished[key]
+  else state.unfinished[key] = running - 1
+}
+
 /** Ends a delivery. The first success acknowledges the message, even if its visibility timeout has expired. */
 export function completeDelivery(world: SystemWorld, row: number, outcome: Outcome, ctx: SystemContext): void {
   const { calls } = world.requests
@@ -108,9 +121,10 @@ export function completeDelivery(world: SystemWorld, row: number, outcome: Outco
   const request = calls.request[row]!
   state.running -= 1
   if (messages.generation[message] !== calls.messageGeneration[row]) {
-    if (outcome === OK) state.duplicates += 1
+    completeRemoved(state, messageKey(message, calls.messageGeneration[row]!), outcome)
     return
   }
+  messages.running[message]! -= 1
   const isDelivered = messages.state[message] === DELIVERED
   if (outcome === OK) {
     const age = ctx.now - messages.publishedAt[message]!
@@ -156,6 +170,8 @@ export function expireMessages(world: SystemWorld, queue: QueuePlan, ctx: System
     if (isLast) {
       state.deadLettered += 1
       state.recent.lost += 1
+      const running = messages.running[message]!
+      if (running > 0) state.unfinished[messageKey(message, messages.generation[message]!)] = running
       removeMessage(broker, message)
     } else returnMessage(broker, message, ctx.number)
   }

@@ -23,16 +23,19 @@ const waitOf = ({ broker }: QueueState, now: Millis): Millis =>
 const severityOf = (state: QueueState, now: Millis): number =>
   ['healthy', 'degraded', 'failing'].indexOf(state.status) * 2 + Number(waitOf(state, now) >= LONG_WAIT)
 
-/** Returns the queue in the worst state, unless all keep up. */
-export function findTroubledQueue({ messaging }: SystemWorld, { queues }: Plan, now: Millis): QueuePlan | undefined {
+/** Lists the queues that do not keep up, worst first. */
+export function listTroubledQueues({ messaging }: SystemWorld, { queues }: Plan, now: Millis): readonly QueuePlan[] {
   const severity = ({ index }: QueuePlan): number => severityOf(messaging.queues[index]!, now)
-  return queues.filter((queue) => severity(queue) > 0).toSorted((a, b) => severity(b) - severity(a))[0]
+  return queues.filter((queue) => severity(queue) > 0).toSorted((a, b) => severity(b) - severity(a))
 }
 
-/** The ratio of recent deliveries that outlasted the visibility timeout, if that is a large part of them, or 0. */
-export function expiredRatio({ recent: { delivered, expired } }: QueueState): number {
-  return expired >= 1 && expired >= MIN_EXPIRED_RATIO * delivered ? Math.min(1, expired / delivered) : 0
-}
+/** Whether the visibility timeout expired during a large part of the recent deliveries. */
+export const outlastsTimeout = ({ recent: { delivered, expired } }: QueueState): boolean =>
+  expired >= 1 && expired >= MIN_EXPIRED_RATIO * delivered
+
+/** The ratio of recent deliveries that were not their message's first, or 0 if there were hardly any. */
+export const repeatRatio = ({ recent: { delivered, repeated } }: QueueState): number =>
+  repeated >= 1 ? repeated / delivered : 0
 
 /** Why free capacity does not take a queue's messages, if something other than busy workers prevents it. */
 export function findObstacle(
@@ -45,8 +48,11 @@ export function findObstacle(
   return world.messaging.queues[queue.index]!.running >= (queue.spec.partitions ?? Infinity) ? 'partitions' : undefined
 }
 
+const describeInvisible = (count: number): string =>
+  `Failed deliveries hide ${formatCount(count, 'messages')} until the visibility timeout expires.`
+
 function describeState(state: QueueState, name: string, now: Millis): string {
-  const { broker, deadLettered, dropped, lastRejectedAt, overdue } = state
+  const { broker, deadLettered, dropped, lastRejectedAt, overdue, recent } = state
   if (losesMessages(state))
     return now - lastRejectedAt < LONG_WAIT && dropped > 0
       ? `**Queue ${name} is full** and has rejected ${formatCount(dropped, 'messages')}.`
@@ -56,22 +62,35 @@ function describeState(state: QueueState, name: string, now: Millis): string {
   if (wait >= LONG_WAIT)
     return `**Queue ${name} has a backlog of ${backlog}**, and the first has waited ${formatDuration(wait)}.`
   return failsDeliveries(state)
-    ? `**Many deliveries of queue ${name} are not acknowledged in time.**`
+    ? `**Many deliveries of queue ${name} ${recent.failed > recent.expired ? 'fail' : 'are not acknowledged in time'}.**`
     : `**Queue ${name} has ${formatCount(overdue, 'overdue messages')}.**`
 }
 
 /** Says what is wrong with a queue, and which of its own mechanisms contributes. */
-export function describeQueue(world: SystemWorld, plan: Plan, queue: QueuePlan, now: Millis): string {
+function describeQueue(world: SystemWorld, plan: Plan, queue: QueuePlan, now: Millis): string {
   const state = world.messaging.queues[queue.index]!
   const consumer = plainTitle(plan.services[queue.consumer]!)
   const obstacle = state.broker.waiting > 0 ? findObstacle(world, queue) : undefined
-  const expired = expiredRatio(state)
+  const repeats = repeatRatio(state)
   const sentences = [
     describeState(state, plainTitle(queue), now),
     obstacle === 'partitions' && `Its partitions allow only ${formatNumber(queue.spec.partitions!)} at a time.`,
     obstacle === 'scaledToZero' && `Service ${consumer} is scaled to zero until its autoscaler next looks.`,
-    expired > 0 &&
-      `${formatPercent(expired)} of deliveries outlast the visibility timeout, so their messages return to the queue.`,
+    state.overdue > 0 && state.broker.invisible > 0 && describeInvisible(state.broker.invisible),
+    outlastsTimeout(state) &&
+      `Deliveries outlast the visibility timeout${repeats > 0 ? `, and ${formatPercent(repeats)} are repeats` : ''}.`,
+  ]
+  return sentences.filter(Boolean).join(' ')
+}
+
+/** Describes the first of the troubled queues in full and the second briefly, and counts the others. */
+export function describeQueues(world: SystemWorld, plan: Plan, troubled: readonly QueuePlan[], now: Millis): string {
+  const [first, second, ...others] = troubled
+  const sentences = [
+    first && describeQueue(world, plan, first, now),
+    second && describeState(world.messaging.queues[second.index]!, plainTitle(second), now),
+    others.length > 0 &&
+      `${formatNumber(others.length)} more ${others.length === 1 ? 'queue does' : 'queues do'} not keep up.`,
   ]
   return sentences.filter(Boolean).join(' ')
 }
@@ -80,9 +99,11 @@ export function describeQueue(world: SystemWorld, plan: Plan, queue: QueuePlan, 
 export function summarizeQueues({ messaging }: SystemWorld): string {
   const processed = sumQueues(messaging, (queue) => queue.processed)
   const waiting = sumQueues(messaging, ({ broker }) => broker.waiting)
-  const inFlight = sumQueues(messaging, storedIn) - waiting
+  const invisible = sumQueues(messaging, ({ broker }) => broker.invisible)
+  const inFlight = sumQueues(messaging, storedIn) - waiting - invisible
   const stored = `${formatNumber(inFlight)} in flight and ${formatNumber(waiting)} waiting`
-  return `**${formatCount(processed, 'messages')} processed** so far, with ${stored}.`
+  const hidden = invisible > 0 ? ` ${describeInvisible(invisible)}` : ''
+  return `**${formatCount(processed, 'messages')} processed** so far, with ${stored}.${hidden}`
 }
 
 /** Describes an event for the log. `service` is the title of the event's service, if it has one. */

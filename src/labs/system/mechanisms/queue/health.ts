@@ -10,6 +10,8 @@ import { noActivity, type QueueState, storedIn } from './state.ts'
 const MIN_OVERDUE_AGE: Millis = 60_000
 /** A message that has been delivered gets this many more visibility timeouts before it is overdue. */
 const ALLOWED_TIMEOUTS = 3
+/** At most this multiple of the usual age is added, so that a long visibility timeout cannot hide failed deliveries. */
+const MAX_EXTENSION = 2
 /** The weight that the recent outcomes keep from one second to the next. */
 const FADING = 0.9
 /** One lost message counts for about seven seconds. Failed deliveries are repeated, so it takes several of them. */
@@ -23,7 +25,7 @@ export function overdueAge(plan: Plan, { consumer, operation, spec }: QueuePlan,
   const { autoscaler, startupTime } = plan.services[consumer]!.spec
   const coldStart = autoscaler?.min === 0 ? autoscaler.period + startupTime : 0
   const wait = Math.max(MIN_OVERDUE_AGE, operationLatency(plan, operation).slow) + coldStart
-  return wait + (wasDelivered ? ALLOWED_TIMEOUTS * spec.visibilityTimeout : 0)
+  return wait + (wasDelivered ? Math.min(ALLOWED_TIMEOUTS * spec.visibilityTimeout, MAX_EXTENSION * wait) : 0)
 }
 
 /** Whether a noticeable part of the recent messages was dead-lettered or rejected. */
@@ -50,7 +52,7 @@ export function measureQueue(world: SystemWorld, plan: Plan, queue: QueuePlan, n
   state.overdue =
     countLongWaits(broker, now - longestWait) + countOldDelivered(broker, now - overdueAge(plan, queue, true))
   state.status = classify(state, longestWait, now)
-  for (const key of ['processed', 'lost', 'delivered', 'failed', 'expired'] as const) recent[key] *= FADING
+  for (const key of ['processed', 'lost', 'delivered', 'repeated', 'failed', 'expired'] as const) recent[key] *= FADING
   const inFlight = storedIn(state) - broker.waiting - broker.invisible
   const isConserved = broker.published === state.processed + state.deadLettered + storedIn(state)
   if (!isConserved || inFlight < 0 || inFlight > state.running) world.violations.messages += 1

@@ -8,8 +8,9 @@ interface Outcomes {
   /** Messages that were processed, and those that were dead-lettered or came from outside and were rejected. */
   processed: number
   lost: number
-  /** Deliveries that began, and those that failed or outlasted the visibility timeout. */
+  /** Deliveries that began, and those that were repeats, failed, or were running when their message timed out. */
   delivered: number
+  repeated: number
   failed: number
   expired: number
 }
@@ -41,9 +42,11 @@ export interface QueueState {
   /** Sum of the ages at which messages were processed, and the number of those that were overdue by then. */
   latency: Millis
   late: number
-  /** Deliveries: those after a message's first, and those that succeeded when the message was already gone. */
+  /** Deliveries: those after a message's first, and those that succeeded after another had. */
   redelivered: number
   duplicates: number
+  /** The running deliveries of each dead-lettered message that none has completed yet, by its row and generation. */
+  readonly unfinished: Record<string, number>
   readonly recent: Outcomes
   thisSecond: Activity
   lastSecond: Activity
@@ -80,7 +83,8 @@ const createQueue = (now: Millis): QueueState => ({
   late: 0,
   redelivered: 0,
   duplicates: 0,
-  recent: { processed: 0, lost: 0, delivered: 0, failed: 0, expired: 0 },
+  unfinished: {},
+  recent: { processed: 0, lost: 0, delivered: 0, repeated: 0, failed: 0, expired: 0 },
   thisSecond: noActivity(),
   lastSecond: noActivity(),
   overdue: 0,
