@@ -171,8 +171,7 @@ export const tasks: readonly CourseTask<P>[] = [
     ],
     hints: [
       'Three bands need two questions. Add a question about “size” between the start and green. Its Yes arrow then ' +
-      'leads ' +
-        'to green, and it still needs a No arrow.',
+        'leads to green, and it still needs a No arrow.',
       'Green must cover the burst of 500. Yellow must start well before red, because items keep arriving for 200 ms.',
       'Ask whether the size is less than 600: Yes leads to green. No leads to a second question, whether it is less ' +
         'than 800: Yes is yellow, and No is red.',
