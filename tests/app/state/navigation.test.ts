@@ -118,9 +118,12 @@ test('undo history survives navigating away and back, including from the home pa
   history.back()
   await until(() => expect(here.run().lab).toBe('circuit-breaker'))
   expect(here.state().past.at(-1)?.change).toBe('Burst of calls')
+  // A slow machine sends frames while the run is still being restored, and only a restored run is saved.
+  await until(() => expect(here.getPendingOpenCommand()).toBeUndefined())
   follow('#/')
   await until(() => expect(here.kind()).toBe('home'))
   const { lab, link } = here.left()
+  expect(lab).toBe('circuit-breaker')
   here.resumeRun(lab, { run: link, playing: false, speed: 1 })
   await until(() => expect(here.kind()).toBe('lab'))
   await until(() => expect(here.run().acts).toContainEqual({ at: 4000, do: 'burst' }))
