@@ -38,8 +38,10 @@ for (const colorScheme of ['light', 'dark'] as const) {
       expect(await findViolations(page, '#learning-column')).toEqual([])
       await page.goBack()
       await page.getByRole('link', { name: 'Task 1.2' }).click()
-      await expect(page.getByRole('link', { name: 'Next task' })).toBeVisible()
-      expect(await findViolations(page, '#learning-column')).toEqual([])
+      await page.getByRole('button', { name: 'Check', exact: true }).click()
+      await expect(page.locator('.task-verdict')).toContainText('Not yet')
+      await expect(page.locator('.design-drawing .d-drawing')).toBeVisible()
+      expect(await findViolations(page)).toEqual([])
     })
 
     test('a lab and all of its side tabs have no violation', async ({ page }) => {

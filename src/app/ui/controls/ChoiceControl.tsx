@@ -39,7 +39,7 @@ function Menu({ param, value, onChange, labelledBy }: ChoiceControlProps & { rea
       className="menu"
       value={value}
       data-hint={param.options[value]?.help}
-      aria-labelledby={labelledBy}
+      aria-label={param.label}
       aria-describedby={`${labelledBy}-help`}
       onChange={(event) => onChange(event.target.value)}
     >
