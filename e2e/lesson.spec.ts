@@ -197,7 +197,7 @@ test(
     await goToStep(page, stepOf('tuning'))
     await showSolution(page)
     await page.getByRole('link', { name: 'Course', exact: true }).click()
-    await expect(page.getByRole('article').first()).toContainText(`At step ${steps.length}`)
+    await expect(page.getByRole('article').first()).toContainText(`Continue at step ${steps.length}`)
     await page.goto('./#/circuit-breaker?lesson=99')
     await expect(page.getByText('This lesson has no step “99”.')).toBeVisible()
   },
