@@ -25,7 +25,7 @@ const failingConsumers = `
 traffic: { to: web, rate: 6 }
 services:
   web: { serviceTime: 0ms, publishes: [jobs] }
-  worker: { replicas: 2, workers: 8, serviceTime: 400ms, distribution: constant }
+  worker: { replicas: 2, workers: 4, serviceTime: 400ms, distribution: constant }
 queues:
   jobs: { consumer: worker, visibilityTimeout: 3s, maxDeliveries: 3 }
 faults:
