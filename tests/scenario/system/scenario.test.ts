@@ -43,8 +43,10 @@ test('the system builder is in the catalog but not in the course', () => {
 })
 
 test('any derived lab resolves a specification to the same lab', () => {
-  expect(labOf(system, plain.params)).toBe(shop)
-  expect(labOf(derive(smallShopText), plain.params)).toBe(shop)
+  // The cache is shared with other tests, so it may have dropped a lab that was derived earlier.
+  const lab = derive(shopText)
+  expect(labOf(system, plain.params)).toBe(lab)
+  expect(labOf(derive(smallShopText), plain.params)).toBe(lab)
   expect(specOfLab(shop)).toBe(shopText)
 })
 
