@@ -133,3 +133,14 @@ test.each([
   )
   expect([targets.join(' '), spec.faults.map(({ kind }) => kind).join(' ')]).toEqual([calls, faults])
 })
+
+test('a service keeps its kind under another name, and an unknown kind is an error', () => {
+  const text = 'traffic: { to: db, rate: 1 }\nservices:\n  db: { kind: database }\n'
+  expect(parseSystem(renameService(text, 'db', 'stock')).spec?.services[0]).toMatchObject({
+    name: 'stock',
+    kind: 'database',
+  })
+  expect(parseSystem(text.replace('database', 'queue')).diagnostics).toMatchObject([
+    { line: 3, message: 'Unknown kind “queue”. Write “service”, “database” or “cache”.' },
+  ])
+})

@@ -137,6 +137,7 @@ export const serviceSection: Section = {
   help: 'A group of identical replicas, each with its own workers and queue.',
   otherKeys: {
     label: 'Text to display instead of the name.',
+    kind: 'How the graph draws it: `service`, `database` or `cache`. It has no effect on a run.',
     guessed: GUESSED_HELP,
     calls: 'The services that this one calls, each with its settings.',
     publishes: 'Queues to which a request sends one message each, after its calls have succeeded.',

@@ -25,6 +25,7 @@ export function readService(reader: SpecReader, entry: Entry, names: readonly st
   if (problem) reader.report(entry, problem)
   const mapping = reader.section(entry, serviceSection, `service ${quote(name)}`)
   const label = readLabel(reader, mapping.entries.get('label'))
+  const kind = readKind(reader, mapping.entries.get('kind'))
   const calls = readCalls(reader, entry, mapping, name, names)
   const publishes = readPublishes(reader, mapping)
   const named = readOperations(reader, name, mapping, names)
@@ -35,6 +36,7 @@ export function readService(reader: SpecReader, entry: Entry, names: readonly st
   const spec = {
     name,
     ...(label && { label }),
+    ...(kind && { kind }),
     ...mapping.values,
     ...(pools && { pools: readPools(reader, pools, name, names) }),
     calls: calls.map((call) => call.spec),
@@ -48,6 +50,16 @@ export function readService(reader: SpecReader, entry: Entry, names: readonly st
     )
   checkMechanisms(serviceFormats, reader, mapping, spec)
   return { spec, entry, operations: [{ key: name, entry, calls, publishes }, ...named] }
+}
+
+const kinds = ['service', 'database', 'cache'] as const
+
+function readKind(reader: SpecReader, entry: Entry | undefined): ServiceSpec['kind'] {
+  const text = entry && reader.text(entry)
+  const kind = kinds.find((known) => known === text)
+  if (entry && text !== undefined && !kind)
+    reader.report(entry, `Unknown kind ${quote(text)}. Write “service”, “database” or “cache”.`)
+  return kind
 }
 
 /** Fills in the defaults that depend on other fields. */

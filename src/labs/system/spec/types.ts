@@ -124,6 +124,8 @@ export interface ServiceSpec extends Guessable {
   readonly name: string
   /** Free text to display instead of the name. */
   readonly label?: string
+  /** How the graph draws it. It has no effect on a run. */
+  readonly kind?: 'service' | 'database' | 'cache'
   readonly replicas: number
   /** Per replica, like `queue`. `UNLIMITED` unless declared. */
   readonly workers: number
