@@ -1,15 +1,20 @@
+import type { Millis } from '../../../base/units.ts'
 import type { View } from '../../../contract/lab.ts'
-import type { Params } from '../../../contract/param.ts'
-import { countReplicas, isActive } from '../controllers/pool.ts'
+import type { Params, ParamValues } from '../../../contract/param.ts'
+import { countReplicas, isActive, isServing } from '../controllers/pool.ts'
 import type { Status } from '../diagrams/status-machine.ts'
 import { type BreakerCounts, countBreakers } from '../mechanisms/breaker/policy.ts'
 import { describeFrequency } from '../mechanisms/operations/label.ts'
 import { type ObservedData, readObserved } from '../mechanisms/operations/observed.ts'
 import { isRefusing } from '../mechanisms/pool/state.ts'
 import { storedIn } from '../mechanisms/queue/state.ts'
+import type { EdgePlan, Plan, ServicePlan } from '../model/plan.ts'
 import type { System } from '../model/system.ts'
 import type { QueueNode } from '../model/topology.ts'
 import type { Measured, ServiceState, SystemWorld } from '../model/world.ts'
+import { findGuesses } from '../spec/guesses.ts'
+import { inferKinds, type ServiceKind } from '../spec/kinds.ts'
+import { UNLIMITED } from '../spec/limits.ts'
 
 /** Requests during the last second. */
 export interface Flow {
@@ -18,17 +23,40 @@ export interface Flow {
   readonly errorRatio: number
 }
 
+/** The part that a node or call plays in the current failure. It changes at most once per second. */
+interface Role {
+  readonly kind: 'cause' | 'victim' | 'fine'
+  /** For a cause, its reason ("overloaded"). For a victim, what it suffers ("waiting for database"). Otherwise empty. */
+  readonly text: string
+}
+
 interface NodeData extends Flow {
   readonly scope: string
   readonly title: string
+  readonly kind: ServiceKind | 'queue' | 'clients'
+  readonly role: Role
+  /** The mean of the last second's successes, or NaN if there were none. */
+  readonly latency: Millis
+  /** Whether one of its values is a guess that the user has neither confirmed nor replaced. */
+  readonly isGuessed: boolean
 }
 
 export interface ServiceData extends NodeData {
   /** Totals over all replicas. */
   readonly queue: number
+  /** Infinity if there is no limit, as for `workers`. */
+  readonly queueLimit: number
   readonly workers: number
-  readonly ready: number
+  /** Busy workers: those that process a request, and those that wait for a call. The rest are idle. */
+  readonly working: number
+  readonly blocked: number
+  /** Of its workers or its CPU, whichever is higher. NaN if it has no limit on either. */
+  readonly utilisation: number
+  /** The replicas that are not ready, starting or crashed are running, but fail their readiness probe. */
   readonly replicas: number
+  readonly ready: number
+  readonly starting: number
+  readonly crashed: number
   /** A short description of the injected fault or of an exhausted limit, if there is one. */
   readonly fault: string | undefined
   /** Present if the node is a message queue. Its `queue` is then its backlog, and it has no replicas. */
@@ -46,6 +74,14 @@ export interface CallData extends Flow {
   readonly note?: string | undefined
   readonly breakers: BreakerCounts | undefined
   readonly isCut: boolean
+  /** Attempts per second: those of `rate` that were retries, and those that timed out. */
+  readonly retryRate: number
+  readonly timeoutRate: number
+  /** The ratio of the last second's reads that its cache served. Undefined without a cache or without reads. */
+  readonly hitRatio: number | undefined
+  /** A call is the cause if its link or its pool is, and a victim if it lies on the path to a cause. */
+  readonly role: Role
+  readonly isGuessed: boolean
   /** Whether it carries messages to or from a queue, so that its sender does not wait. */
   readonly isAsync?: true
 }
@@ -64,6 +100,18 @@ const flowOf = ({ recent: { failed, requests, succeeded } }: Measured): Flow => 
   errorRatio: failed > 0 ? failed / (succeeded + failed) : 0,
 })
 
+const FINE: Role = { kind: 'fine', text: '' }
+
+const latencyOf = ({ recent }: Measured): Millis => recent.latency / recent.succeeded
+
+/** What reading the graph needs. `guessed` holds the scopes that have a guessed value. */
+interface Reading {
+  readonly world: SystemWorld
+  readonly plan: Plan
+  readonly now: Millis
+  readonly guessed: ReadonlySet<string>
+}
+
 function describeFault({
   failingPods,
   injectedErrorRate,
@@ -77,8 +125,8 @@ function describeFault({
   return failingPods ? `${failingPods.length} failing` : 'errors injected'
 }
 
-function readQueue({ messaging }: SystemWorld, { index, name, title }: QueueNode): ServiceData {
-  const state = messaging.queues[index]!
+function readQueue({ guessed, plan, world }: Reading, { index, name, title }: QueueNode): ServiceData {
+  const state = world.messaging.queues[index]!
   const { broker, deadLettered, lastSecond, status } = state
   const messages = { inFlight: storedIn(state) - broker.waiting, deadLettered, status }
   return {
@@ -86,9 +134,19 @@ function readQueue({ messaging }: SystemWorld, { index, name, title }: QueueNode
     title,
     rate: lastSecond.published,
     errorRatio: 0,
+    kind: 'queue',
+    role: FINE,
+    latency: NaN,
+    isGuessed: guessed.has(name),
     queue: broker.waiting,
+    queueLimit: plan.queues[index]!.spec.capacity ?? Infinity,
     workers: 0,
+    working: 0,
+    blocked: 0,
+    utilisation: NaN,
     ready: 0,
+    starting: 0,
+    crashed: 0,
     replicas: 0,
     fault: undefined,
     messages,
@@ -110,6 +168,11 @@ function readQueueLinks({ messaging }: SystemWorld, { spec, topology }: System, 
     errorRatio: 0,
     breakers: undefined,
     isCut: false,
+    retryRate: 0,
+    timeoutRate: 0,
+    hitRatio: undefined,
+    role: FINE,
+    isGuessed: false,
     isAsync: true,
   })
   const producers = topology.services.filter(({ operations }) =>
@@ -124,52 +187,109 @@ function readQueueLinks({ messaging }: SystemWorld, { spec, topology }: System, 
   ]
 }
 
+/** By service, the ratio of the last second's attempts that failed as its callers saw them, so timeouts count. */
+function listErrorRatios({ plan, world }: Reading): readonly number[] {
+  const seen = plan.services.map(() => ({ failed: 0, succeeded: 0 }))
+  for (const { index, to } of plan.edges) {
+    const { failed, succeeded } = world.edges[index]!.recent
+    seen[to]!.failed += failed
+    seen[to]!.succeeded += succeeded
+  }
+  return seen.map(({ failed, succeeded }, index) =>
+    Math.max(flowOf(world.services[index]!).errorRatio, failed > 0 ? failed / (failed + succeeded) : 0),
+  )
+}
+
+function readService(reading: Reading, service: ServicePlan, kind: ServiceKind, errorRatio: number): ServiceData {
+  const { index, name, title } = service
+  const state = reading.world.services[index]!
+  const { calling, connections, cpu, pool, processing, queued, recent } = state
+  const serving = countReplicas(pool, isServing)
+  const total = (perReplica: number): number => (perReplica < UNLIMITED ? serving * perReplica : Infinity)
+  const workers = total(service.workers)
+  const busy = workers < Infinity ? (calling + processing) / workers : NaN
+  return {
+    scope: name,
+    title,
+    kind,
+    role: FINE,
+    rate: recent.requests,
+    errorRatio,
+    latency: latencyOf(state),
+    isGuessed: reading.guessed.has(name),
+    queue: queued,
+    queueLimit: total(service.queue),
+    workers,
+    working: processing,
+    blocked: calling,
+    utilisation: busy > cpu || Number.isNaN(cpu) ? busy : cpu,
+    replicas: countReplicas(pool, isActive),
+    ready: countReplicas(pool, ({ phase, ready }) => ready && phase === 'running'),
+    starting: countReplicas(pool, ({ phase }) => phase === 'starting'),
+    crashed: countReplicas(pool, ({ phase }) => phase === 'crashed'),
+    fault: describeFault(state) ?? (isRefusing(connections, reading.now) ? 'connections full' : undefined),
+  }
+}
+
+function readCall({ guessed, plan, world }: Reading, edge: EdgePlan): CallData {
+  const { from, index, key, scope, to } = edge
+  const state = world.edges[index]!
+  const { cacheHits, cacheMisses, retries, timeouts } = world.health.edges[index]!.recent
+  const caller = plan.services[from]
+  const origin = plan.operations[edge.fromOperation]?.title
+  const target = plan.operations[edge.operation]!.title
+  return {
+    key,
+    scope,
+    title: caller
+      ? `${edge.lookupFor === undefined ? 'Call' : 'Cache lookup'} from ${origin} to ${target}`
+      : `Traffic to ${target}`,
+    from: caller?.name,
+    to: plan.services[to]!.name,
+    note: describeFrequency(plan, edge),
+    ...flowOf(state),
+    breakers: edge.parts.breaker && countBreakers(world, edge),
+    isCut: state.cutBy > 0,
+    retryRate: retries,
+    timeoutRate: timeouts,
+    hitRatio: cacheHits + cacheMisses > 0 ? cacheHits / (cacheHits + cacheMisses) : undefined,
+    role: FINE,
+    isGuessed: guessed.has(scope),
+  }
+}
+
 /** Creates the views that show the graph: the Overview, the YAML editor beside it, and Traces where it is read-only. */
 export function createViews(system: System): readonly View<Params, SystemWorld>[] {
-  const { parts, planOf, spec, topology } = system
-  const read: View<Params, SystemWorld>['read'] = (world, params, now): GraphData => ({
-    ...(spec.traffic.some(({ observed }) => observed) && { observed: readObserved(world, system, now) }),
-    clients: { scope: 'traffic', title: spec.traffic.length > 0 ? 'Clients' : 'Producers', ...flowOf(world.clients) },
-    services: topology.services
-      .map(({ index, name, title }): ServiceData => {
-        const state = world.services[index]!
-        const ready = countReplicas(state.pool, (replica) => replica.ready && replica.phase === 'running')
-        return {
-          scope: name,
-          title,
-          ...flowOf(state),
-          queue: state.queued,
-          workers: ready * planOf(params).services[index]!.workers,
-          ready,
-          replicas: countReplicas(state.pool, isActive),
-          fault: describeFault(state) ?? (isRefusing(state.connections, now) ? 'connections full' : undefined),
-        }
-      })
-      .concat(topology.queues.map((queue) => readQueue(world, queue))),
-    calls: topology.edges
-      .map((edge): CallData => {
-        const { from, index, key, scope, to } = edge
-        const state = world.edges[index]!
-        const caller = topology.services[from]
-        const callee = topology.services[to]!
-        const origin = topology.operations[edge.fromOperation]?.title
-        const target = topology.operations[edge.operation]!.title
-        return {
-          key,
-          scope,
-          title: caller
-            ? `${edge.lookupFor === undefined ? 'Call' : 'Cache lookup'} from ${origin} to ${target}`
-            : `Traffic to ${target}`,
-          from: caller?.name,
-          to: callee.name,
-          note: describeFrequency(planOf(params), edge),
-          ...flowOf(state),
-          breakers: parts.edges[index]!.breaker && countBreakers(world, edge),
-          isCut: state.cutBy > 0,
-        }
-      })
-      .concat(topology.queues.flatMap((queue) => readQueueLinks(world, system, queue))),
-  })
+  const { planOf, spec } = system
+  const kinds = inferKinds(spec)
+  const guesses = new WeakMap<ParamValues, ReadonlySet<string>>()
+  const read: View<Params, SystemWorld>['read'] = (world, params, now): GraphData => {
+    const guessed = guesses.get(params) ?? new Set(findGuesses(spec, params).map(({ scope }) => scope))
+    guesses.set(params, guessed)
+    const plan = planOf(params)
+    const reading: Reading = { guessed, now, plan, world }
+    const errorRatios = listErrorRatios(reading)
+    return {
+      ...(spec.traffic.some(({ observed }) => observed) && { observed: readObserved(world, system, now) }),
+      clients: {
+        scope: 'traffic',
+        title: spec.traffic.length > 0 ? 'Clients' : 'Producers',
+        kind: 'clients',
+        role: FINE,
+        latency: latencyOf(world.clients),
+        isGuessed: guessed.has('traffic'),
+        ...flowOf(world.clients),
+      },
+      services: [
+        ...plan.services.map((service, index) => readService(reading, service, kinds[index]!, errorRatios[index]!)),
+        ...plan.queues.map((queue) => readQueue(reading, queue)),
+      ],
+      calls: [
+        ...plan.edges.map((edge) => readCall(reading, edge)),
+        ...plan.queues.flatMap((queue) => readQueueLinks(world, system, queue)),
+      ],
+    }
+  }
   return [
     { key: 'graph', tab: 'Overview', first: true, read },
     { key: 'yaml', tab: 'YAML', first: true, read },
