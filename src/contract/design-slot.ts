@@ -1,5 +1,6 @@
 import type { Millis, Unit } from '../base/units.ts'
 import type { Position } from '../sim/model.ts'
+import type { CodeSlot } from './code-slot.ts'
 import type { DesignParts } from './design-parts.ts'
 import type { Goal, PlannedAct } from './lesson.ts'
 import { type DesignParam, MAX_DESIGN_LENGTH, type Params, type ParamValues, type Setting } from './param.ts'
@@ -130,6 +131,8 @@ export interface DesignSlot<Lab> extends DesignExercises {
   /** The event for which the design must return a decision. */
   readonly question: string
   readonly words: readonly DesignTerm[]
+  /** Set if the slot also runs a TypeScript class. */
+  readonly code?: CodeSlot
   /** Returns all of the lab's design slots, including this one. */
   readonly all: () => readonly DesignSlot<Lab>[]
   /** Returns the slot selected by a directive such as `%% seat: client`, or the lab's first slot. */

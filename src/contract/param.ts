@@ -104,6 +104,15 @@ export interface DesignParam extends Common {
 
 /** Maximum length of a design's source, in characters. */
 export const MAX_DESIGN_LENGTH = 4000
+/** Maximum length of a design that is TypeScript, in characters. */
+export const MAX_CODE_LENGTH = 20_000
+
+/** Whether a design is TypeScript rather than Mermaid: it starts with a comment or a declaration. */
+export const isCode = (design: string): boolean =>
+  /^\s*(\/[/*]|(export|import|class|interface|type|const|let|function) [\w{*])/.test(design)
+
+/** Returns any source as a design that `isCode` accepts, with the same line numbers. */
+export const asCode = (source: string): string => (isCode(source) ? source : `/**/${source}`)
 
 /** The text from which a lab is derived (see `derive.ts`). It has no control. */
 export interface SpecParam extends Common {
