@@ -141,3 +141,36 @@ describe('after one of four replicas crashes, the others', () => {
     expect([run.at('api.oomKills', 80), run.successRate(50, 80)]).toEqual([0, 1])
   })
 })
+
+describe('when the load doubles, replicas that run out of memory', () => {
+  const incident = (rest = ''): string =>
+    yaml(
+      'replicas: 4, workers: 4, serviceTime: 200ms, distribution: constant, startupTime: 45s, ' +
+        'autoscaler: { min: 4, max: 8, metric: workers, target: 60% }, ' +
+        `memory: { limit: 512Mi, base: 192Mi, perRequest: 4Mi }, ${rest}`,
+      '',
+      'rate: 48, arrivals: constant',
+    )
+  const doubling = { at: 10_000, set: { 'traffic.rate': 100 } }
+
+  test('die faster than the autoscaler adds new ones', () => {
+    const run = observe(incident(), 400, { acts: [doubling] })
+    expect(run.at('api.replicas', 400)).toBe(5)
+    expect(run.successRate(200, 400)).toBeLessThan(0.2)
+    expect(run.increase('api.oomKills', 200, 400)).toBeGreaterThanOrEqual(5)
+  })
+
+  test('recover when traffic is blocked and let back in at a pace that the autoscaler can follow', () => {
+    const steps = [0, 25, 50, 75, 100].map((rate, step) => ({
+      at: step === 0 ? 200_000 : 260_000 + 20_000 * step,
+      set: { 'traffic.rate': rate },
+    }))
+    const run = observe(incident(), 400, { acts: [doubling, ...steps] })
+    expect([run.successRate(281, 400), run.at('api.replicas', 400)]).toEqual([1, 8])
+  })
+
+  test('survive until the new ones are ready if their queue fits', () => {
+    const run = observe(incident('queue: 30'), 100, { acts: [doubling] })
+    expect([run.at('api.oomKills', 100), run.successRate(80, 100)]).toEqual([0, 1])
+  })
+})
