@@ -70,7 +70,7 @@ test('a message from outside has a trace of its own, and is listed', () => {
 
 test('the status is degraded while messages are overdue, although every request succeeds', () => {
   const run = start(crashed)
-  expect(run.until(60_000).count('status.degrades') + run.count('status.fails')).toBe(0)
+  expect([run.until(60_000).count('status.fails'), run.read('overdue')]).toEqual([0, 0])
   expect([run.until(70_000).count('status.fails'), run.read('failed')]).toEqual([1, 0])
   expect(run.read('overdue')).toBe(run.read('jobs.overdue'))
   for (const probe of ['failed', 'jobs.deadLettered'])
@@ -85,13 +85,43 @@ test('the status does not return to healthy while redelivery feeds a backlog', (
   expect(run.count('status.degrades')).toBe(recoveries + 1)
 })
 
-test('a long visibility timeout does not keep failed messages from becoming overdue', () => {
-  const text = shop('visibilityTimeout: 5m', '{ at: 0s, service: worker, errors: 100% }')
-  const run = start(text)
-  expect(run.until(180_000).read('overdue')).toBe(0)
-  expect([run.until(190_000).read('overdue') > 0, run.count('status.fails')]).toEqual([true, 1])
-  expect(caption(text, 190_000)).toMatch(/Failed deliveries hide \d+ messages until the visibility timeout expires/)
+test.each([
+  ['every delivery fails', 'rate: 2', '100%', 5000],
+  ['every delivery of a rare message fails', 'rate: 0.05', '100%', 150_000],
+  ['most deliveries fail', 'rate: 2', '80%', 30_000],
+  ['a failed message has no delivery left', 'rate: 2, maxDeliveries: 1', '10%', 30_000],
+])('no goal about failures is met behind a long visibility timeout if %s', (_, queue, errors, until) => {
+  const text = `
+services: { ok: {}, bad: {} }
+queues:
+  events: { consumer: ok, rate: 10 }
+  payments: { consumer: bad, visibilityTimeout: 5m, ${queue} }
+faults: [{ at: 0s, service: bad, errors: ${errors} }]`
+  const run = start(text).until(until)
+  expect(run.read('overdue')).toBeGreaterThan(0)
+  expect(readWorstCase(run.lab, run.simulation, 'failed')).toBe(run.read('overdue'))
+  expect(caption(text, until)).toMatch(/Failed deliveries hide \d+ messages? until the visibility timeout expires/)
 })
+
+test('a message that failed in a brief fault is overdue only after three minutes', () => {
+  const run = start(shop('visibilityTimeout: 5m', '{ at: 0s, for: 5s, service: worker, errors: 100% }'))
+  expect([run.until(30_000).read('overdue'), run.until(180_000).read('overdue')]).toEqual([0, 0])
+  expect(run.until(190_000).read('overdue')).toBeGreaterThan(0)
+})
+
+test.each([
+  [300, 0],
+  [1200, 1],
+])(
+  'a burst of %i messages for a consumer of 10 per second degrades the status %i times before any is overdue',
+  (burst, count) => {
+    const run = start(`
+services: { worker: { workers: 1, serviceTime: 100ms, distribution: constant } }
+queues: { jobs: { consumer: worker } }
+faults: [{ at: 1s, queue: jobs, burst: ${burst} }]`).until(20_000)
+    expect([run.count('status.degrades'), run.read('overdue')]).toEqual([count, 0])
+  },
+)
 
 test('reports say that the overdue count includes messages', () => {
   expect(compile(crashed).overdue?.label).toBe('Overdue requests and messages')

@@ -21,7 +21,7 @@ import { describeLoad, findMechanism, findProblem, OVER_LIMIT } from './causes.t
 import type { Observed } from './observed.ts'
 
 /** Says what the clients saw in the last second, or since the start if no second has passed. */
-function summarize({ now, plan, world }: Observed, overdue: number): string {
+function summarize({ now, plan, world }: Observed, overdue: number, hasTroubledQueue: boolean): string {
   const isFirstSecond = now < MEASURE_INTERVAL
   const { failed, latency, succeeded } = isFirstSecond ? world.clients.total : world.clients.recent
   const period = isFirstSecond ? 'so far' : 'in the last second'
@@ -34,10 +34,15 @@ function summarize({ now, plan, world }: Observed, overdue: number): string {
       ? `${waiting}, and none completed ${period}.`
       : `No request ${isFirstSecond ? 'has ' : ''}completed ${period}.`
   if (overdue > 0) return `${waiting}. Those that succeeded ${period} took ${mean} on average.`
-  if (!isSlow(world)) return `**All requests succeeded** ${period}, in ${mean} on average.`
+  const good = hasTroubledQueue ? 'All requests succeeded' : '**All requests succeeded**'
+  if (!isSlow(world)) return `${good} ${period}, in ${mean} on average.`
   const usual = formatDuration(clientLatency(world, plan, 'usual'))
   return `**Requests are slow:** they took ${mean} on average ${period}, instead of about ${usual}.`
 }
+
+/** A caption has one bold span. */
+const keepFirstEmphasis = (text: string): string =>
+  text.split('**').reduce((joined, piece, index) => joined + (index <= 2 ? '**' : '') + piece)
 
 /** Summarises the last second for clients, and names what fails their requests, the most likely cause and any extra load. */
 export function createCaption({ planOf }: System): (run: RunState<Params, SystemWorld>) => Caption {
@@ -54,14 +59,15 @@ export function createCaption({ planOf }: System): (run: RunState<Params, System
     const waiting = health.requestStatus !== 'healthy' && describeWaitingClients(run)
     const limit = mechanism && overLimit > 0 ? OVER_LIMIT : undefined
     const backlog = describeQueues(world, run.plan, troubled, now)
-    const summary = run.plan.spec.traffic.length > 0 ? summarize(run, overdue) : !queue && summarizeQueues(world)
+    const summary =
+      run.plan.spec.traffic.length > 0 ? summarize(run, overdue, queue !== undefined) : !queue && summarizeQueues(world)
     const sentences = new Set([summary, mechanism?.text, backlog, problem?.text, load, waiting, limit])
     const { failed, succeeded } = now < MEASURE_INTERVAL ? clients.total : clients.recent
     const hasTrouble = status === 'degraded' || problem !== undefined || queue !== undefined || overdue > 0
     const calm = succeeded + failed + sumQueues(world.messaging, storedIn) === 0 ? 'idle' : 'fine'
     return {
       tone: status === 'failing' ? 'failed' : hasTrouble ? 'caution' : calm,
-      text: [...sentences].filter(Boolean).join(' '),
+      text: keepFirstEmphasis([...sentences].filter(Boolean).join(' ')),
     }
   }
 }

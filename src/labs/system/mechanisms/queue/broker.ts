@@ -76,6 +76,10 @@ export function addMessage(broker: Broker, request: number, now: Millis, event: 
 /** Returns the row of the oldest waiting message, or NONE. */
 export const oldestWaiting = ({ lists, returned }: Broker): number => returned.at(-1) ?? lists.first[FRESH]!
 
+/** How long the oldest waiting message has been stored, or 0. */
+export const longestWaitIn = (broker: Broker, now: Millis): Millis =>
+  oldestWaiting(broker) === NONE ? 0 : now - broker.messages.publishedAt[oldestWaiting(broker)]!
+
 /** Returns the row of the message whose visibility timeout expires next, or NONE. */
 export const nextToExpire = ({ lists }: Broker): number => lists.first[LEASED]!
 
@@ -164,11 +168,13 @@ export function countLongWaits(broker: Broker, time: Millis): number {
   )
 }
 
-/** Counts the stored messages that have been delivered and were published before `time`. */
-export function countOldDelivered(broker: Broker, time: Millis): number {
+/** Counts the delivered messages that were published before `time`, or are invisible after at least `deliveries`. */
+export function countStuckDelivered(broker: Broker, time: Millis, deliveries: number): number {
+  const { messages } = broker
   let count = 0
   forEachDelivered(broker, (row) => {
-    if (broker.messages.publishedAt[row]! < time) count += 1
+    const hasFailed = messages.state[row] === INVISIBLE && messages.deliveries[row]! >= deliveries
+    if (hasFailed || messages.publishedAt[row]! < time) count += 1
   })
   return count
 }

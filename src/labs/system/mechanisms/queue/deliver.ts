@@ -15,7 +15,7 @@ import {
   removeMessage,
   returnMessage,
 } from './broker.ts'
-import { overdueAge } from './health.ts'
+import { noteDelivery, overdueAge } from './health.ts'
 import { requestPoll } from './publish.ts'
 import { isConsuming, type QueueState } from './state.ts'
 
@@ -120,6 +120,7 @@ export function completeDelivery(world: SystemWorld, row: number, outcome: Outco
   const message = calls.message[row]!
   const request = calls.request[row]!
   state.running -= 1
+  noteDelivery(state, outcome === OK)
   if (messages.generation[message] !== calls.messageGeneration[row]) {
     completeRemoved(state, messageKey(message, calls.messageGeneration[row]!), outcome)
     return

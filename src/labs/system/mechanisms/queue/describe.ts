@@ -1,4 +1,3 @@
-import { NONE } from '../../../../base/linked-list.ts'
 import { formatCount, formatDuration, formatNumber, formatPercent, type Millis } from '../../../../base/units.ts'
 import { countReplicas } from '../../controllers/pool.ts'
 import type { QueueEvent } from '../../model/events.ts'
@@ -6,7 +5,7 @@ import type { Plan, QueuePlan } from '../../model/plan.ts'
 import type { QueueNode } from '../../model/topology.ts'
 import type { SystemWorld } from '../../model/world.ts'
 import { plainTitle } from '../../titles.ts'
-import { oldestWaiting } from './broker.ts'
+import { longestWaitIn } from './broker.ts'
 import { failsDeliveries, losesMessages } from './health.ts'
 import { isConsuming, type QueueState, storedIn, sumQueues } from './state.ts'
 
@@ -17,11 +16,8 @@ const LONG_WAIT: Millis = 5000
 /** Expired deliveries are worth mentioning from this ratio of the recent ones. */
 const MIN_EXPIRED_RATIO = 0.2
 
-const waitOf = ({ broker }: QueueState, now: Millis): Millis =>
-  oldestWaiting(broker) === NONE ? 0 : now - broker.messages.publishedAt[oldestWaiting(broker)]!
-
 const severityOf = (state: QueueState, now: Millis): number =>
-  ['healthy', 'degraded', 'failing'].indexOf(state.status) * 2 + Number(waitOf(state, now) >= LONG_WAIT)
+  ['healthy', 'degraded', 'failing'].indexOf(state.status) * 2 + Number(longestWaitIn(state.broker, now) >= LONG_WAIT)
 
 /** Lists the queues that do not keep up, worst first. */
 export function listTroubledQueues({ messaging }: SystemWorld, { queues }: Plan, now: Millis): readonly QueuePlan[] {
@@ -57,7 +53,7 @@ function describeState(state: QueueState, name: string, now: Millis): string {
     return now - lastRejectedAt < LONG_WAIT && dropped > 0
       ? `**Queue ${name} is full** and has rejected ${formatCount(dropped, 'messages')}.`
       : `**Queue ${name} has dead-lettered ${formatCount(deadLettered, 'messages')}.**`
-  const wait = waitOf(state, now)
+  const wait = longestWaitIn(state.broker, now)
   const backlog = formatCount(broker.waiting, 'messages')
   if (wait >= LONG_WAIT)
     return `**Queue ${name} has a backlog of ${backlog}**, and the first has waited ${formatDuration(wait)}.`

@@ -48,6 +48,8 @@ export interface QueueState {
   /** The running deliveries of each dead-lettered message that none has completed yet, by its row and generation. */
   readonly unfinished: Record<string, number>
   readonly recent: Outcomes
+  /** The latest deliveries that ended, and those that failed. They fade by count, so a rare message weighs the same. */
+  readonly latest: { ended: number; failed: number }
   thisSecond: Activity
   lastSecond: Activity
   /** Updated every second. */
@@ -85,6 +87,7 @@ const createQueue = (now: Millis): QueueState => ({
   duplicates: 0,
   unfinished: {},
   recent: { processed: 0, lost: 0, delivered: 0, repeated: 0, failed: 0, expired: 0 },
+  latest: { ended: 0, failed: 0 },
   thisSecond: noActivity(),
   lastSecond: noActivity(),
   overdue: 0,
