@@ -10,6 +10,7 @@ const BREAKER = '--lab circuit-breaker --preset outage'
 const workloads = {
   'Goal, 10 seeds of 1 min': `${BREAKER} --goal calls:atLeast:1 --until 1m`,
   'Goal, 200 seeds of 1 h': `${BREAKER} --goal calls:atLeast:1 --seeds 200 --until 1h`,
+  'Sweep, 200 runs of 5 min': `${BREAKER} --sweep openWait=1s..20s/20 --seeds 10 --until 5m`,
   'Sweep, 400 runs of 1 h': `${BREAKER} --sweep openWait=1s..20s/20 --seeds 20 --until 1h`,
   'Weak points of the example system': '--lab system --weak-points',
 }
