@@ -232,7 +232,7 @@ export const serviceSection: Section = {
     ...serverFields,
   },
   sections: sectionsOf(serviceFormats),
-} satisfies SectionOf<Omit<ServiceSpec, 'name' | 'label'>>
+} satisfies SectionOf<Omit<ServiceSpec, 'name' | 'label' | 'kind'>>
 
 export const faultSection: Section = {
   label: 'Fault',
