@@ -8,7 +8,7 @@ import { loadAllLabs, loadInput } from './input.ts'
 import { linkTo } from './link.ts'
 import type { Notation } from './notation.ts'
 import { runParameterSweep, toRecords } from './parameter-sweep.ts'
-import { listActiveWarnings, type RunRequest, resolveRequest } from './request.ts'
+import { listActiveWarnings, listGuessNotes, type RunRequest, resolveRequest } from './request.ts'
 import { optionSchemas, systemFiles, text as textSchema, validate } from './schemas.ts'
 import {
   describeExceededLimit,
@@ -71,7 +71,11 @@ export async function sweep(input: Input, options: SweepOptions): Promise<SweepR
   const axes = Object.entries(checked.vary).map(([name, values]) => ({ name, values }))
   const { table, analysis } = await runParameterSweep(request, { ...checked, axes }, execution)
   const best = analysis.best?.settings ?? null
-  return asJson<SweepResult>({ rows: toRecords(table), best, summary: analysis.messages })
+  return asJson<SweepResult>({
+    rows: toRecords(table),
+    best,
+    summary: [...analysis.messages, ...listGuessNotes(request)],
+  })
 }
 
 /** Converts the text of a configuration file or load trace to settings for the input's lab. */

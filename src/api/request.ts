@@ -20,7 +20,7 @@ import {
 import { defaultTrial, listUserSettingChanges, trialScenario } from '../scenario/trial.ts'
 import { LAST_EVENT, toExactParamValue } from '../scenario/valid-values.ts'
 import { validateScenario } from '../scenario/validate.ts'
-import { formatActiveWarnings } from '../scenario/warnings.ts'
+import { describeGuesses, formatActiveWarnings } from '../scenario/warnings.ts'
 import type { Budget } from '../sim/budget.ts'
 import { SetpointError } from './error.ts'
 import type { LoadedScenario } from './load.ts'
@@ -135,6 +135,14 @@ export function* resolveRequest(
 /** Returns the lab's warnings about settings that do not work together. */
 export const listActiveWarnings = ({ lab, shared }: RunRequest): readonly string[] =>
   formatActiveWarnings(lab, trialScenario(lab, shared.scenario, shared.trial).params)
+
+/** Says that the results of a request rest on guessed values, in either of its runs. Empty if they do not. */
+export function listGuessNotes({ lab, shared }: RunRequest): readonly string[] {
+  const { params } = trialScenario(lab, shared.scenario, shared.trial)
+  const other = lab.derive && shared.versus && { ...params, ...shared.versus }
+  const note = describeGuesses(lab, params) ?? (other && describeGuesses(labOf(lab, other), other))
+  return note ? [note] : []
+}
 
 /** Returns the second run's settings: the saved ones or those of another system, and then the overrides. */
 function resolveVersus(

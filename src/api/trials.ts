@@ -13,10 +13,12 @@ export const countPlannedRuns = ({ shared: { goals, versus, trial } }: RunReques
 
 /** Checks the goals on every seed of the trial. Returns undefined if there are none. The fields of `json` are public. */
 export async function checkGoals(request: RunRequest, execution: Execution) {
-  const { goals, scenario, trial } = request.shared
+  const { lab, shared } = request
+  const { goals, scenario, trial } = shared
   if (!goals) return undefined
-  const sweep = createTrialSweep(request.lab, scenario, trial, goals)
-  const results = await runBatch(request.lab, sweep, execution)
+  const sweep = createTrialSweep(lab, scenario, trial, goals)
+  const results = await runBatch(lab, sweep, execution)
+  const restsOnGuesses = lab.guesses?.(sweep.scenarios[0]!.params as never).length ? (true as const) : undefined
   const verdicts = sweep.goals.map((goal, i) => {
     const seeds = results.map(({ run, goals }) => ({
       seed: sweep.scenarios[run]!.seed,
@@ -29,6 +31,7 @@ export async function checkGoals(request: RunRequest, execution: Execution) {
     return {
       goal: serializeCondition(goal),
       passed: firstMiss < 0 && results.length === trial.seeds,
+      restsOnGuesses,
       seeds,
       link: firstMiss < 0 ? undefined : linkToRun(request, sweep, firstMiss),
     }

@@ -158,6 +158,8 @@ export interface GoalResult {
   readonly goal: string
   /** Whether every seed met the goal. */
   readonly passed: boolean
+  /** Present while the system has guessed values, so that `passed` may not hold for the real system. */
+  readonly restsOnGuesses?: true
   readonly seeds: readonly {
     readonly seed: number
     readonly value: number | null
@@ -202,7 +204,7 @@ export interface SweepResult {
   readonly rows: readonly Readonly<Record<string, number | null>>[]
   /** Null if no setting is eligible, or if the leading ones are within seed noise. */
   readonly best: Settings | null
-  /** Sentences that name the best setting or explain why there is none. */
+  /** Sentences that name the best setting or explain why there is none, and say whether values are guessed. */
   readonly summary: readonly string[]
 }
 

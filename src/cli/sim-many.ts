@@ -3,7 +3,7 @@ import type { Execution } from '../api/execution.ts'
 import { linkToRun } from '../api/link.ts'
 import { suggestionSuffix } from '../api/notation.ts'
 import { type AxisInput, runParameterSweep } from '../api/parameter-sweep.ts'
-import type { RunRequest } from '../api/request.ts'
+import { listGuessNotes, type RunRequest } from '../api/request.ts'
 import { checkGoals, compareRuns } from '../api/trials.ts'
 import { countRuns } from '../api/worker-protocol.ts'
 import { formatCount, formatDuration, formatTimestamp } from '../base/units.ts'
@@ -41,9 +41,10 @@ export async function reportGoals(request: RunRequest, execution: Execution): Pr
     shared: { goals = [], trial },
   } = request
   const { sweep, results, notices, json } = checked
+  const passed = json.goals[0]?.restsOnGuesses ? 'passed with guesses' : 'passed'
   const rows = results.map(({ run, goals }) => [
     String(sweep.scenarios[run]?.seed),
-    ...goals.map((goal) => `${formatMeasurement(lab, goal)} ${goal.passed ? 'passed' : 'MISSED'}`),
+    ...goals.map((goal) => `${formatMeasurement(lab, goal)} ${goal.passed ? passed : 'MISSED'}`),
   ])
   const missed = json.goals.flatMap(({ seeds, link }, i) => {
     const misses = seeds.filter(({ passed }) => !passed)
@@ -78,6 +79,7 @@ export async function reportComparison(request: RunRequest, execution: Execution
     `Medians of ${formatCount(trial.seeds, 'seeds')} after ${formatDuration(trial.until)}`,
     formatTable([['', 'A', 'B', 'A.p5', 'A.p95', 'B.p5', 'B.p95'], ...rows]),
     ...unfinished.map(({ probe, a, b }) => `${probe} was unfinished on ${formatCount(a, 'seeds')} of A and ${b} of B.`),
+    ...listGuessNotes(request),
   ]
   return [{ text: `${lines.join('\n')}\n`, json, stopped: describeShortfall(sweep, results) }]
 }
@@ -87,7 +89,11 @@ export async function reportSweep(request: RunRequest, args: CliArguments, execu
   const input = { ...args, axes: args.sweep.map(parseAxis) }
   const { sweep, results, analysis, table } = await runParameterSweep(request, input, execution)
   const { cells, messages } = analysis
-  const report = { text: formatRows(table, args.format), stopped: describeShortfall(sweep, results) }
+  const notes = args.format ? [] : listGuessNotes(request).map((note) => `${note}\n`)
+  const report = {
+    text: [formatRows(table, args.format), ...notes].join('\n'),
+    stopped: describeShortfall(sweep, results),
+  }
   if (sweep.goals.length === 0 || cells.some(({ passed, played }) => passed === played))
     return { ...report, notices: messages }
   const closest = cells.reduce((best, cell) => (cell.passed > best.passed ? cell : best))

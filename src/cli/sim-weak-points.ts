@@ -8,6 +8,7 @@ import { encodeShortLink } from '../scenario/codec.ts'
 import type { CsvField } from '../scenario/csv.ts'
 import { describeFailedRuns } from '../scenario/sweep-analysis.ts'
 import { trialScenario } from '../scenario/trial.ts'
+import { describeGuesses } from '../scenario/warnings.ts'
 import {
   createWeakPointSearch,
   DEFAULT_WEAK_POINT_TRIAL,
@@ -56,7 +57,7 @@ export async function reportWeakPoints(
   const report = rankWeakPoints(search, results)
   const skipped = trialScenario(lab, shared.scenario, { fromStart: true }).acts.length
   const notices = skipped > 0 ? [`Ignored ${formatCount(skipped, 'scheduled actions')}: each run has one fault.`] : []
-  const findings = { lab, trial, search, report }
+  const findings = { lab, trial, search, report, guessNote: describeGuesses(lab, shared.scenario.params) }
   return {
     text:
       args.format === 'json'
@@ -82,11 +83,16 @@ interface Findings {
   readonly trial: WeakPointTrial
   readonly search: WeakPointSearch
   readonly report: WeakPointReport
+  readonly guessNote: string | undefined
 }
+
+const summarize = ({ guessNote, report, search }: Findings): string =>
+  [summarizeWeakPoints(search, report), guessNote ?? []].flat().join(' ')
 
 const linkOf = (lab: AnyLab, { worst }: WeakPoint): string => `#${encodeShortLink(worst, lab)}`
 
-function toJson({ lab, trial: { seeds }, search, report }: Findings): string {
+function toJson(findings: Findings): string {
+  const { lab, trial, search, report } = findings
   const { at, duration, sweep, response } = search
   const { baseline, points } = report
   const weakPoints = points.map((point) => {
@@ -96,12 +102,12 @@ function toJson({ lab, trial: { seeds }, search, report }: Findings): string {
   const json = {
     lab: lab.id,
     semantics: lab.semantics,
-    seeds,
+    seeds: trial.seeds,
     until: sweep.until,
     at,
     duration,
     reactionTime: response.reactionTime,
-    summary: summarizeWeakPoints(search, report),
+    summary: summarize(findings),
     notTried: describeUntried(search),
     baseline: { ...baseline, unhealthy: isBaselineUnhealthy(baseline) },
     weakPoints,
@@ -138,7 +144,8 @@ const toRows = ({ lab, report }: Findings): readonly (readonly CsvField[])[] => 
   ]),
 ]
 
-function toText({ lab, trial, search, report }: Findings): string {
+function toText(findings: Findings): string {
+  const { lab, trial, search, report } = findings
   const table = formatTable([
     ['Fault', 'Additional failed', 'Additional hung', 'Additional latency (ms)', recoveryHeading(report), 'Worst seed'],
     ...report.points.map((point) => [
@@ -155,7 +162,7 @@ function toText({ lab, trial, search, report }: Findings): string {
     effects.length > 0 ? `  ${fault}: ${effects.join(' ')}` : [],
   )
   const paragraphs = [
-    summarizeWeakPoints(search, report),
+    summarize(findings),
     `${describeWeakPointSearch(search)} Values are means of ${formatCount(trial.seeds, 'seeds')}.`,
     table,
     ...(reactions.length > 0 ? [['How the system reacted, on the worst seed:', ...reactions].join('\n')] : []),

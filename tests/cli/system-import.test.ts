@@ -2,8 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { importSystem, run } from '../../src/api/index.ts'
+import { importSystem, run, sweep } from '../../src/api/index.ts'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
+import { labOf } from '../../src/contract/derive.ts'
 import { system } from '../../src/labs/system/lab.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'setpoint-import-'))
@@ -49,6 +50,28 @@ test('results say how many values are still guessed', async () => {
   for (const output of [stdout, stderr]) expect(output).toContain(`rest on ${guessed.length - 1} guessed values`)
   expect((await run(scenario, { until: 100 })).guessed).toEqual(guessed)
   expect(await run({ lab: 'system' }, { until: 100 })).not.toHaveProperty('guessed')
+})
+
+test('no verdict is an unqualified success while values are guessed', async () => {
+  const { scenario, system: spec } = await importSystem([chart])
+  const goals = ['stock.failed:atMost:0']
+  const result = await run(scenario, { until: 2000, goals, seeds: 1 })
+  expect(result.goals).toMatchObject([{ passed: true, restsOnGuesses: true }])
+  expect(result.caption).toMatch(/All requests succeeded.* rests on guessed values/)
+  const { summary } = await sweep(scenario, { until: 1000, seeds: 1, vary: { 'shop.workers': [8, 16] } })
+  expect(summary.at(-1)).toContain('guessed values')
+
+  const printed = async (...argv: readonly string[]) => (await importing('--seeds', '1', ...argv)).stdout
+  expect(await printed('--until', '1s', '--goal', goals[0]!)).toContain('passed with guesses')
+  expect(await printed('--until', '1s', '--sweep', 'shop.workers=8,16')).toContain('guessed values')
+  expect(await printed('--until', '1s', '--versus', 'shop.workers=8')).toMatch(/Medians.*guessed values/s)
+  expect(await printed('--weak-points', '--until', '12s', '--fault-duration', '1s')).toContain('guessed values')
+
+  const statusOf = (text: string) => labOf(system, { spec: text }).partRegistry.diagrams['status']
+  const confirmed = spec.replace(/^ *guessed:.*\n|, guessed: \{.*?\}/gm, '')
+  expect(statusOf(spec)).toMatchObject({ states: { healthy: { label: 'Healthy with guesses' } } })
+  expect(statusOf(confirmed)).toMatchObject({ states: { healthy: { label: 'Healthy' } } })
+  expect(JSON.stringify(await run({ system: confirmed }, { until: 2000, goals, seeds: 1 }))).not.toMatch(/guess/i)
 })
 
 test('files merge into --system, and one with a target configures that call', async () => {

@@ -116,7 +116,10 @@ function istioEjection(fields: unknown): Ejection {
     serverErrors: server > 0 || gateway > 0,
     ...ejection(source),
     notices: [
-      ...noticeIf(older, 'The deprecated consecutiveErrors was read as consecutive5xxErrors.'),
+      ...noticeIf(
+        older,
+        'The deprecated consecutiveErrors was read as consecutive5xxErrors. Istio counts only 502, 503 and 504 for it.',
+      ),
       ...noticeIf(gateway, GATEWAY_ERRORS),
       ...source.finish(),
     ],

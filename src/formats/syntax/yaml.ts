@@ -16,6 +16,9 @@ export const MAX_INPUT_LENGTH = 2_000_000
 const SHORT = 100_000
 /** Maximum nesting depth of lists and objects. */
 const MAX_DEPTH = 100
+/** Bounds the text that aliases stand for, so that a small Compose file may reuse its anchors more than 100 times. */
+const MAX_EXPANDED_LENGTH = 100_000_000
+const MAX_ALIAS_COUNT = 5000
 /** Matches a line whose indentation or block indicators imply excessive nesting. */
 const NESTING = new RegExp(`^[-?: \\t]{${4 * MAX_DEPTH}}`, 'm')
 
@@ -125,7 +128,10 @@ function documentIn(
       const failed = `Line ${line - 1 + lineAt(text, error?.pos[0] ?? twice[0] ?? 0)} is not valid YAML: ${reason}.`
       return { failed, code: 'invalidYaml' }
     }
-    const values = parsed.map((document) => document.toJS() as unknown).filter((value) => value !== null)
+    const maxAliasCount = Math.min(MAX_ALIAS_COUNT, Math.max(100, MAX_EXPANDED_LENGTH / text.length))
+    const values = parsed
+      .map((document) => document.toJS({ maxAliasCount }) as unknown)
+      .filter((value) => value !== null)
     return values.some((value) => deeper(value, MAX_DEPTH)) ? { failed: tooDeep.failed } : values
   } catch {
     return { failed: 'The text cannot be read: it has circular or excessive aliases, or is nested too deeply.' }

@@ -7,6 +7,7 @@ import { createDiagrams } from './diagrams/index.ts'
 import { createExporters } from './exporters/index.ts'
 import { describeFaultResponse } from './fault-response.ts'
 import { createCaption, describeEvent } from './lesson/captions.ts'
+import { withGuessNote } from './lesson/guessed-caption.ts'
 import { loadSetting } from './mechanisms/closed-loop/settings.ts'
 import type { SystemEvent } from './model/events.ts'
 import { createModel } from './model/index.ts'
@@ -54,7 +55,7 @@ export function compileSystem(spec: SystemSpec): CompiledLab {
     dials: [load, `${spec.services.at(-1)!.name}.errorRate`],
     firstSweep: { param: load, probe: source ? 'failed' : 'overdue' },
     sampleInterval: 500,
-    caption: createCaption(system),
+    caption: withGuessNote(spec, createCaption(system)),
     invariants: spec.queues ? [...invariants, messageInvariant] : invariants,
     tracer: new SystemTracer(system),
     exporters: createExporters(system),

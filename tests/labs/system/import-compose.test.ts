@@ -70,3 +70,22 @@ test('a gateway is the only entry point, although other services publish ports',
   expect(traffic).toEqual(['api-gateway'])
   expect(report).toContain('web: It is assumed to be behind another service')
 })
+
+test('log servers, broker consoles and setup jobs are left out, and simulated customers are traffic', async () => {
+  const { names, traffic } = await read(`services:
+  web: { image: app, depends_on: [tables, tables-init] }
+  tables: { image: amazon/dynamodb-local, ports: ["8000:8000"] }
+  tables-init: { image: app, depends_on: [tables] }
+  logs: { image: datalust/seq, ports: ["5341:80"] }
+  console: { image: cloudhut/kowl, ports: ["8080:8080"] }
+  virtual-customer: { image: app, environment: { SHOP_URL: "http://web" } }
+`)
+  expect({ names, traffic }).toEqual({ names: ['web', 'tables'], traffic: ['web'] })
+})
+
+test('many services may share nested anchors', async () => {
+  const services = Array.from({ length: 30 }, (_, index) => `  app${index}: { <<: *app, healthcheck: *check }\n`)
+  const anchors =
+    'x-check: &check { retries: 3 }\nx-app: &app { image: app, healthcheck: *check, labels: *check, x-a: *check }'
+  expect((await read(`${anchors}\nservices:\n${services.join('')}`)).names).toHaveLength(30)
+})

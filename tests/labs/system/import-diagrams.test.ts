@@ -124,6 +124,40 @@ describe('other diagrams', () => {
     expect(system).toMatchObject({ calls: ['api>db', 'api>files', 'api>search'], traffic: ['api'] })
   })
 
+  test.each([
+    ['API clients', 'apps[API Clients] --> web', ['web']],
+    [
+      'a user who is also notified',
+      'user --> web[Load balancer]\nweb --> app\nfeed[(Feed)] --> user',
+      ['web', 'app', 'feed'],
+    ],
+    ['stores without an edge', 'web --> app\nredis[Redis Cluster]\nfiles[(Files)]', ['web', 'app', 'redis', 'files']],
+  ])('traffic goes only to the entry point, beside %s', async (_, edges, names) => {
+    expect(await read(`graph LR\n${edges}`)).toMatchObject({ names, traffic: ['web'] })
+  })
+
+  test('an edge without an arrowhead leads to storage, also through a junction', async () => {
+    const system = await read(`architecture-beta
+      service volume(logos:aws-s3)[Storage]
+      service db(database)
+      service api(server)
+      service files(disk)
+      junction fork
+      db:L -- R:api
+      volume:T -- B:db
+      files:R -- L:fork
+      fork:R -- L:api`)
+    expect(system.calls.toSorted()).toEqual(['api>db', 'api>files', 'db>volume'])
+    expect(system.traffic).toEqual(['api'])
+  })
+
+  test.each(['web->>()db', 'web()->>db', 'web-|/db', 'web-\\\\db', 'web-//db', 'db/|-web', 'db\\\\-web', 'db//-web'])(
+    'the message %s is a call from web to db',
+    async (arrow) => {
+      expect(await read(`sequenceDiagram\n${arrow}: get()`)).toMatchObject({ calls: ['web>db'], traffic: ['web'] })
+    },
+  )
+
   test('a sequence diagram in Markdown', async () => {
     const system = await read(`# Checkout\n\`\`\`mermaid\nsequenceDiagram
       autonumber

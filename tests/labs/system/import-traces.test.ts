@@ -223,13 +223,32 @@ describe('imperfect traces', () => {
     expect(spec.traffic).toMatchObject([{ rate: 10 }])
   })
 
-  test('ids leave operation names, and rare operations are grouped', async () => {
-    const { service, text } = await traced(20, (index) => ({
-      ...web(10),
-      name: index < 10 ? `GET /v1/orders/${8800 + index}?token=secret` : `GET /users/alice${'x'.repeat(index)}`,
+  const tail = (index: number): string => `alice${'x'.repeat(index)}`
+  test.each<[string, number, (index: number) => string, readonly string[]]>([
+    ['digits', 10, (index) => `GET /v1/orders/${8800 + index}?token=secret`, ['GET /v1/orders/{id}']],
+    ['one trace', 1, () => 'GET /alice/settings', ['GET /{id}/settings']],
+    ['one busy user', 20, () => 'GET /users/alice/badges', ['GET /users/{id}/badges']],
+    ['a relative path', 2, () => 'GET shelf/Alice Secret', ['GET {id}/{id}']],
+    ['a frequent value among rare ones', 40, (index) => `GET /p/${tail(Math.max(0, index - 20))}`, ['GET /p/{id}']],
+    ['many frequent values', 125, (index) => `GET /p/${tail(index % 25)}`, ['GET /p/{id}']],
+    ['words', 20, (index) => `render ${tail(index)}`, ['render {id}']],
+    ['a known route', 9, (index) => (index ? 'GET /p/alice' : 'GET /p/:name'), ['GET /p/:name']],
+    [
+      'fixed paths',
+      20,
+      (index) => `GET /api/${index % 2 ? 'quote' : 'dispatch'}`,
+      ['GET /api/dispatch', 'GET /api/quote'],
+    ],
+    ['an RPC method', 1, () => 'shop.Carts/Empty', ['shop.Carts/Empty']],
+    ['rare operations', 200, (index) => (index < 6 ? `step${index}` : 'GET /cart'), ['GET /cart', 'other']],
+  ])('operation names keep no ids: %s', async (_, count, nameOf, expected) => {
+    const { service, report, text } = await traced(count, (index) => ({
+      ...web(10, call('api', 1, 2, { name: 'users/alice' })),
+      name: nameOf(index),
     }))
-    expect(service('web').operations?.map(({ label, name }) => label ?? name)).toEqual(['GET /v1/orders/{id}', 'other'])
-    expect(text).not.toMatch(/alice|secret|880/)
+    const operations = service('web').operations?.map(({ label, name }) => label ?? name)
+    expect(operations?.toSorted()).toEqual(expected)
+    expect(text + report).not.toMatch(/alice|secret|880/i)
   })
 
   test.each([1, 2])('no rate comes from %i trace(s) in progress at once', async (count) => {

@@ -1,7 +1,10 @@
 import { formatCount } from '../../../base/units.ts'
+import { challengeParams } from '../../../contract/challenge-params.ts'
+import { labOf } from '../../../contract/derive.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Challenge } from '../../../contract/lesson.ts'
 import type { ParamValues } from '../../../contract/param.ts'
+import { describeGuesses } from '../../../scenario/warnings.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import { selectLabProgress, useProgress } from '../../state/progress.ts'
 import { NextStepLink } from '../sequence/SequenceMenu.tsx'
@@ -21,17 +24,21 @@ interface VerdictProps {
 export function ChallengeVerdict({ lab, challenge, results, settings }: VerdictProps) {
   const passed = results.filter((result) => result.passed).length
   const isSolved = passed === results.length
-  const tone = isSolved ? 'fine' : 'failed'
+  const params = lab.derive && settings && challengeParams(lab, challenge, settings)
+  const guesses = params && describeGuesses(labOf(lab, params), params)
+  const tone = isSolved ? (guesses ? 'caution' : 'fine') : 'failed'
   const broken = results.find((result) => result.broken)?.broken
   const advice = !isSolved && settings && challenge.advise?.(averageResults(challenge, results), settings as never)
   return (
     <div className="challenge-verdict" data-tone={tone}>
       <strong>
         <ToneShape tone={tone} /> {isSolved ? 'Goal met' : 'Goal missed'}
+        {guesses && ' with guesses'}
       </strong>
       <span>
         Passed {passed} of {formatCount(results.length, 'runs')}
       </span>
+      {guesses && <p>{guesses}</p>}
       {broken && <p>Invariant violated: {broken}.</p>}
       {advice && <p>{advice}</p>}
       {isSolved && !lab.derive && <NextStepLink lab={lab.id} place={{ kind: 'challenge', key: challenge.key }} />}

@@ -65,7 +65,8 @@ function GoalCheck({ lab }: { readonly lab: AnyLab }) {
   const current = isSameSweep(sweeping.sweep, sweep)
   const [results = []] = current ? groupByCell(sweep, sweeping.results) : []
   const missed = results.find((result) => !meetsGoals(result))
-  const tone = missed ? 'failed' : lab.guesses?.(scenario.params as never).length ? 'caution' : 'fine'
+  const hasGuesses = (lab.guesses?.(scenario.params as never).length ?? 0) > 0
+  const tone = missed ? 'failed' : hasGuesses ? 'caution' : 'fine'
   const seedResults = (goal: number) =>
     results.map((result) => ({
       seed: getSweepRunScenario(sweep, result.run).seed,
@@ -91,6 +92,7 @@ function GoalCheck({ lab }: { readonly lab: AnyLab }) {
           <span className="badge" data-tone={tone}>
             <ToneShape tone={tone} />
             Met on {results.filter(meetsGoals).length} of {formatCount(results.length, 'seeds')}
+            {hasGuesses && ' with guesses'}
           </span>
         )}{' '}
         {missed?.failed} {shortRunWarnings(sweep).join(' ')}

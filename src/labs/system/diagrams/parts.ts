@@ -12,10 +12,11 @@ import { type PoolParts, poolMachine } from '../mechanisms/pool/machine.ts'
 import { listPools } from '../mechanisms/pool/plan.ts'
 import { messageMachine } from '../mechanisms/queue/machine.ts'
 import { type Edge, edgeSpec, type QueueNode, type ServiceNode, type Topology } from '../model/topology.ts'
+import { findGuesses } from '../spec/guesses.ts'
 import type { CallSpec, ServiceSpec, SystemSpec } from '../spec/types.ts'
 import { callMachine } from './call-machine.ts'
 import { requestMachine } from './request-machine.ts'
-import { queuedStatusMachine, statusMachine } from './status-machine.ts'
+import { queuedStatusMachine, statusMachine, withGuessedInputs } from './status-machine.ts'
 
 /**
  * Returns a copy of a shared diagram whose log messages name one service or call. Its labels are unchanged, so every
@@ -96,7 +97,10 @@ export function createSystemParts(spec: SystemSpec, { edges, queues, services }:
     ...services.map((node) => [node.name, serviceDiagrams(node, spec.services[node.index]!)] as const),
     ...edges.map((edge) => [edge.id, edgeDiagrams(edge, edgeSpec(spec, edge), spec.services[edge.from])] as const),
   ]
-  const diagrams: Record<string, Drawable> = { status: queues.length > 0 ? queuedStatusMachine : statusMachine }
+  const status = queues.length > 0 ? queuedStatusMachine : statusMachine
+  const diagrams: Record<string, Drawable> = {
+    status: findGuesses(spec).length > 0 ? withGuessedInputs(status) : status,
+  }
   for (const [owner, kinds] of owners)
     for (const [kind, diagram] of Object.entries(kinds)) if (diagram) diagrams[`${owner}-${kind}`] = diagram
   const pools = listPools(spec)

@@ -85,3 +85,16 @@ export const queuedStatusMachine: typeof statusMachine = {
     }
   },
 }
+
+/** Qualifies the healthy state for a system with guessed values. */
+export const withGuessedInputs = (machine: typeof statusMachine): typeof statusMachine => ({
+  ...machine,
+  states: {
+    ...machine.states,
+    healthy: {
+      ...machine.states['healthy']!,
+      label: 'Healthy with guesses',
+      description: `${machine.states['healthy']!.description} This rests on values that an import guessed.`,
+    },
+  },
+})

@@ -8,6 +8,7 @@ import { fieldOf, itemsOf } from '../../../formats/syntax/source.ts'
 import { readYaml } from '../../../formats/syntax/yaml.ts'
 import { serviceSection } from '../spec/fields.ts'
 import { MAX_SERVICES } from '../spec/limits.ts'
+import { findBrokers, type Setting } from './brokers.ts'
 import { mappingOf, mergeServices, textOf } from './compose-file.ts'
 import { type Dependency, ServiceNotices, toCalls } from './dependencies.ts'
 import type { ImportedGraph, ImportedService } from './graph.ts'
@@ -24,6 +25,8 @@ const READ_KEYS = new Set(
   deploy deploy.replicas deploy.resources`.split(/\s+/),
 )
 
+const JOB_NAME = /[-_](?:init|setup|seed|migrate|migrations?)$/
+
 interface Container {
   readonly name: string
   /** Its key in `services`. */
@@ -32,6 +35,7 @@ interface Container {
   readonly role: Role
   /** The names under which other containers reach it. */
   readonly hosts: readonly string[]
+  readonly configuration: readonly Setting[]
   /** The hosts that it refers to, each with the setting that does so. */
   readonly mentions: readonly { readonly key: string; readonly host: string }[]
 }
@@ -45,12 +49,14 @@ function listHosts(key: string, fields: Fields): readonly string[] {
   )
 }
 
-function listMentions(fields: Fields): Container['mentions'] {
-  const commands = ['entrypoint', 'command'].map((key) => [key, itemsOf(fields[key]).map(textOf).join(' ')] as const)
+const readConfiguration = (fields: Fields): readonly Setting[] => [
+  ...Object.entries(mappingOf(fields['environment'])).map(([key, value]) => ({ key, text: textOf(value) })),
+  ...['entrypoint', 'command'].map((key) => ({ key, text: itemsOf(fields[key]).map(textOf).join(' ') })),
+]
+
+function listMentions(fields: Fields, configuration: readonly Setting[]): Container['mentions'] {
   return [
-    ...[...Object.entries(mappingOf(fields['environment'])), ...commands].flatMap(([key, value]) =>
-      findHosts(key, textOf(value)).map((host) => ({ key: key.slice(0, 80), host })),
-    ),
+    ...configuration.flatMap(({ key, text }) => findHosts(key, text).map((host) => ({ key: key.slice(0, 80), host }))),
     ...['depends_on', 'links'].flatMap((key) =>
       Object.keys(mappingOf(fields[key])).map((link) => ({ key, host: link.split(':')[0]!.toLowerCase() })),
     ),
@@ -102,7 +108,10 @@ function listContainers(services: ReadonlyMap<string, Fields>, notices: ServiceN
     const name = nameOf(key)
     const role = hasApplication ? roleOf(key, textOf(fields['image'])) : 'application'
     const [reason] = [
-      ...noticeIf(jobs.includes(key), 'Left out because it runs once, before other services start.'),
+      ...noticeIf(
+        jobs.includes(key) || (JOB_NAME.test(key) && !fields['ports']),
+        'Left out because it runs once, before other services start.',
+      ),
       ...noticeIf(
         hasDefaults && itemsOf(fields['profiles']).length > 0,
         'Left out because it starts only with a profile.',
@@ -113,7 +122,9 @@ function listContainers(services: ReadonlyMap<string, Fields>, notices: ServiceN
     if (reason || role === 'support') return []
     if (fields['env_file'])
       notices.add(name, 'Its env_file was not read. Import the output of `docker compose config`.')
-    return { name, key, fields, role, hosts: listHosts(key, fields), mentions: listMentions(fields) }
+    const configuration = readConfiguration(fields)
+    const mentions = listMentions(fields, configuration)
+    return { name, key, fields, role, configuration, hosts: listHosts(key, fields), mentions }
   })
 }
 
@@ -182,6 +193,7 @@ function toGraph(documents: readonly Fields[]): ImportedGraph {
     title: 'Imported Compose file',
     services: containers.map((container) => toService(container, notices)),
     calls,
+    brokers: findBrokers(containers, calls),
     entryPoints,
     internal: containers.filter(({ role }) => holdsData(role)).map(({ name }) => name),
     missing: noticeIf(containers.length > 1, 'Calls: a Compose file only suggests them. Check them, or merge traces.'),

@@ -3,6 +3,7 @@ import { getObjectName } from '../../../formats/config/rollout/plan.ts'
 import { type Fields, isFields } from '../../../formats/syntax/fields.ts'
 import { fieldOf, itemsOf, scalarText } from '../../../formats/syntax/source.ts'
 import { type Address, isInNamespace, namespaceOf, toAddress } from './addresses.ts'
+import type { Setting } from './brokers.ts'
 import { findHosts } from './hosts.ts'
 
 /** Real containers have far fewer. The limits bound the time that matching takes. */
@@ -10,9 +11,7 @@ const MAX_ENTRIES = 1000
 const MAX_VALUE_LENGTH = 5000
 
 /** An environment variable, a command line or a mounted file. */
-interface Entry {
-  readonly key: string
-  readonly text: string
+interface Entry extends Setting {
   /** The ConfigMap that it comes from, if the container takes that as a whole. */
   readonly list?: Fields | undefined
 }
@@ -81,8 +80,12 @@ function listMountedFiles(pod: unknown, container: unknown, findMap: FindMap): r
   return files.slice(0, MAX_ENTRIES)
 }
 
-/** Finds what looks like the address of a Service in a container's environment, command line and mounted ConfigMaps. */
-export function listMentions(workload: Fields, container: unknown, configMaps: readonly Fields[]): readonly Mention[] {
+/** Reads a container's environment and command line, and finds addresses of Services there and in mounted ConfigMaps. */
+export function readEnvironment(
+  workload: Fields,
+  container: unknown,
+  configMaps: readonly Fields[],
+): { readonly configuration: readonly Setting[]; readonly mentions: readonly Mention[] } {
   const home = namespaceOf(workload)
   const visible = new Map(configMaps.filter((map) => isInNamespace(map, home)).map((map) => [getObjectName(map), map]))
   const findMap: FindMap = (reference) => visible.get(scalarText(fieldOf(reference, 'name')) ?? '')
@@ -91,12 +94,14 @@ export function listMentions(workload: Fields, container: unknown, configMaps: r
     (key): Entry => ({ key, text: expand(listOf(container, key).map(textOf).join(' '), variables) }),
   )
   const ownFirst = [...variables.values()].sort((a, b) => Number(!!a.list) - Number(!!b.list))
-  const entries = [...ownFirst, ...commands, ...listMountedFiles(podSpecOf(workload), container, findMap)]
-  return entries.flatMap(({ key, list, text }) => {
+  const configuration = [...ownFirst, ...commands]
+  const entries = [...configuration, ...listMountedFiles(podSpecOf(workload), container, findMap)]
+  const mentions = entries.flatMap(({ key, list, text }) => {
     const found = { key: key.slice(0, 80), list, isProxied: PROXY_CONFIGURATION.test(text) }
     return findHosts(key, text).flatMap((host) => {
       const address = toAddress(host, home)
       return address ? { ...address, ...found } : []
     })
   })
+  return { configuration, mentions }
 }

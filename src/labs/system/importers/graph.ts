@@ -61,6 +61,23 @@ export interface ImportedQueue {
   readonly settings: Settings
 }
 
+/** A service that connects to a message broker. If it neither publishes nor consumes, its direction is unknown. */
+export interface BrokerClient {
+  readonly name: string
+  readonly publishes: boolean
+  readonly consumes: boolean
+  /** The topics that it may publish to, if its settings name any. */
+  readonly outputs: readonly string[]
+  /** The topics that it may consume from, if its settings name any. */
+  readonly inputs: readonly string[]
+}
+
+export interface ImportedBroker {
+  /** The services that form it. At least one. */
+  readonly nodes: readonly string[]
+  readonly clients: readonly BrokerClient[]
+}
+
 /** What traces show of the requests to an entry operation. */
 export interface Observed {
   /** Requests per second, corrected for sampling. Absent if the traces are too few to give it. */
@@ -87,6 +104,8 @@ export interface ImportedGraph {
   /** In the order in which each caller makes them. They may contain cycles and duplicates. */
   readonly calls: readonly ImportedCall[]
   readonly queues?: readonly ImportedQueue[]
+  /** Services that become queues once the direction of their clients is known. */
+  readonly brokers?: readonly ImportedBroker[]
   /** The services that the source shows to receive traffic. Those without an entry in `traffic` get a guessed rate. */
   readonly entryPoints: readonly string[]
   /** Services that clients cannot reach, so that they are not assumed to be entry points. */

@@ -14,7 +14,7 @@ import { MAX_SERVICES } from '../spec/limits.ts'
 import { isInNamespace, namespaceOf, selects } from './addresses.ts'
 import { readAutoscaler } from './autoscaler.ts'
 import { ServiceNotices } from './dependencies.ts'
-import { listMentions } from './environment.ts'
+import { readEnvironment } from './environment.ts'
 import type { ImportedGraph, ImportedService } from './graph.ts'
 import { findLine } from './locate.ts'
 import { roleNotices, roleOf } from './roles.ts'
@@ -90,8 +90,8 @@ class ClusterReader {
       this.#services.push(result)
       this.#ignored.push(...noticeTexts(unread).map((notice) => notice.replaceAll('template.spec.', '')))
     }
-    const mentions = listMentions(object, mainContainerOf(object), this.#ofKind('ConfigMap'))
-    return { ...member, mentions, replicas: Number(result?.settings['replicas'] ?? 1) }
+    const environment = readEnvironment(object, mainContainerOf(object), this.#ofKind('ConfigMap'))
+    return { ...member, ...environment, replicas: Number(result?.settings['replicas'] ?? 1) }
   }
 
   #ofKind(...kinds: readonly unknown[]): readonly Fields[] {

@@ -9,7 +9,12 @@ const product = (...names: readonly string[]): RegExp =>
   )
 
 const patterns: readonly (readonly [Role, RegExp])[] = [
-  ['load', product('load-?(?:gen|generator|test|tester) traffic-?(?:gen|generator|bot) locust k6 ^load')],
+  [
+    'load',
+    product(
+      'load-?(?:gen|generator|test|tester) traffic-?(?:gen|generator|bot) locust k6 ^load virtual-(?:customer|user)s?',
+    ),
+  ],
   [
     'support',
     product(
@@ -18,14 +23,21 @@ const patterns: readonly (readonly [Role, RegExp])[] = [
       '(?:node|redis|postgres|mysqld?|mongodb|kafka|nginx|blackbox)-exporter',
       'eureka consul zookeeper discovery-server service-registry config-server admin-server hystrix-dashboard',
       'adminer pgadmin4? phpmyadmin mongo-express redis-commander redisinsight kafka-ui kafdrop portainer',
+      'kafka-gui kafka-manager kowl akhq ^seq',
     ),
   ],
-  ['broker', product('kafka rabbitmq nats activemq pulsar redpanda mosquitto')],
+  [
+    'broker',
+    product(
+      'kafka rabbitmq nats activemq pulsar redpanda mosquitto rabbit rocketmq artemis emqx hivemq nsqd nats-streaming',
+    ),
+  ],
   [
     'store',
     product(
       'db database postgres(?:ql)? postgis mysql mariadb mssql sqlserver mongo(?:db)? redis valkey memcached',
       'cassandra couchdb elasticsearch opensearch clickhouse cockroach(?:db)? neo4j influxdb etcd minio',
+      'documentdb dynamodb(?:-?local)? seaweedfs',
     ),
   ],
   ['proxy', product('nginx haproxy traefik envoy caddy kong ^gateway api-?gateway proxy')],
@@ -48,8 +60,6 @@ export const isSupportSetting = (key: string): boolean => /^OTEL_|OTLP|ZIPKIN|JA
 export const roleNotices: Readonly<Partial<Record<Role, string>>> = {
   load: 'A load generator is read as traffic, not as a service.',
   support: 'Left out, because telemetry, dashboards and service registries are not in the request path.',
-  broker:
-    'The file does not say who publishes and who consumes, so the broker is a service. Add a queue for its consumers.',
 }
 
 export const SUPPORT_SETTING_NOTICE = 'The address for telemetry or service discovery is not read as a call.'

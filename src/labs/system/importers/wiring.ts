@@ -1,6 +1,7 @@
 import type { Fields } from '../../../formats/syntax/fields.ts'
 import { fieldOf, scalarText } from '../../../formats/syntax/source.ts'
 import { type Address, hasLabels, isAt } from './addresses.ts'
+import { findBrokers, type Setting } from './brokers.ts'
 import { type Dependency, groupBy, type ServiceNotices, type Share, toCalls } from './dependencies.ts'
 import type { Mention } from './environment.ts'
 import type { ImportedGraph, ImportedTraffic } from './graph.ts'
@@ -18,6 +19,7 @@ export interface Member {
 /** A member whose settings have been read. */
 export interface ReadMember extends Member {
   readonly replicas: number
+  readonly configuration: readonly Setting[]
   readonly mentions: readonly Mention[]
 }
 
@@ -36,7 +38,7 @@ export class Wiring {
     this.#notices = notices
   }
 
-  read(): Pick<ImportedGraph, 'calls' | 'entryPoints' | 'traffic' | 'internal'> {
+  read(): Pick<ImportedGraph, 'calls' | 'brokers' | 'entryPoints' | 'traffic' | 'internal'> {
     const traffic = this.#findTraffic()
     const entryPoints = traffic.map(({ to }) => to)
     const lists = this.#findSharedLists()
@@ -47,7 +49,8 @@ export class Wiring {
     const internal = this.#members
       .filter(({ role, services }) => holdsData(role) || (hasServices && services.length === 0))
       .map(({ name }) => name)
-    return { calls: toCalls(dependencies, this.#notices), entryPoints, traffic, internal }
+    const calls = toCalls(dependencies, this.#notices)
+    return { calls, brokers: findBrokers(this.#members, calls), entryPoints, traffic, internal }
   }
 
   #resolve(address: Address): readonly ReadMember[] {

@@ -1,4 +1,5 @@
 import { Fragment, useState } from 'react'
+import { type BrokerUse, isSameUse } from '../../../../labs/system/importers/write/brokers.ts'
 import {
   type ImportChoices,
   isSamePair,
@@ -36,8 +37,48 @@ function Check({ checked, children, disabled = false, onChange }: CheckProps) {
 const toggle = (names: readonly string[], name: string, isIn: boolean): readonly string[] =>
   isIn ? [...names, name] : names.filter((other) => other !== name)
 
-/** Lets the user leave services out, choose the entry points and add calls. */
-export function OutlineEditor({ choices, onChange, outline: { offers, services } }: OutlineEditorProps) {
+interface BrokerTableProps {
+  readonly uses: readonly BrokerUse[]
+  readonly titleOf: (name: string) => string
+  readonly onChange: (use: BrokerUse) => void
+}
+
+function BrokerTable({ onChange, titleOf, uses }: BrokerTableProps) {
+  return (
+    <div className="table-scroll">
+      <table className="rows system-outline" aria-label="Clients of message brokers">
+        <thead>
+          <tr>
+            <th scope="col">Broker client</th>
+            <th scope="col">Broker</th>
+            <th scope="col">Publishes</th>
+            <th scope="col">Consumes</th>
+          </tr>
+        </thead>
+        <tbody>
+          {uses.map((use) => (
+            <tr key={`${use.broker} ${use.service}`}>
+              <th scope="row">{titleOf(use.service)}</th>
+              <td>{use.broker}</td>
+              {(['publishes', 'consumes'] as const).map((direction) => (
+                <td key={direction}>
+                  <Check checked={use[direction]} onChange={(isSet) => onChange({ ...use, [direction]: isSet })}>
+                    <span className="unseen">
+                      {titleOf(use.service)} {direction === 'publishes' ? 'publishes to' : 'consumes from'} {use.broker}
+                    </span>
+                  </Check>
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+}
+
+/** Lets the user leave services out, choose the entry points, add calls and say who uses a broker in which direction. */
+export function OutlineEditor({ choices, onChange, outline: { brokerUses, offers, services } }: OutlineEditorProps) {
   const { calls = [], omitted = [] } = choices
   const [caller, setCaller] = useState<string>()
   const entryPoints = services.filter(({ isEntry }) => isEntry).map(({ name }) => name)
@@ -45,6 +86,8 @@ export function OutlineEditor({ choices, onChange, outline: { offers, services }
   const isChosen = (pair: ServicePair): boolean => calls.some((call) => isSamePair(call, pair))
   const choose = (pair: ServicePair, isAdded: boolean): void =>
     onChange({ ...choices, calls: isAdded ? [...calls, pair] : calls.filter((call) => !isSamePair(call, pair)) })
+  const chooseUse = (use: BrokerUse): void =>
+    onChange({ ...choices, brokerUses: [...(choices.brokerUses ?? []).filter((old) => !isSameUse(old, use)), use] })
   const callees = (from: string, called: readonly string[]) =>
     services
       .filter(({ name }) => name !== from && !omitted.includes(name))
@@ -122,6 +165,7 @@ export function OutlineEditor({ choices, onChange, outline: { offers, services }
           </tbody>
         </table>
       </div>
+      {brokerUses.length > 0 && <BrokerTable uses={brokerUses} titleOf={titleOf} onChange={chooseUse} />}
       {offers.length > 0 && (
         <fieldset className="system-offers">
           <legend>Possible calls: select those that your services make</legend>

@@ -96,8 +96,8 @@ function useChoices(input: object) {
     choices: {},
   })
   const choices = useMemo((): ImportChoices => {
-    const { calls = [], omitted = [] } = chosen.choices
-    return chosen.input === input ? chosen.choices : { calls, omitted }
+    const { brokerUses = [], calls = [], omitted = [] } = chosen.choices
+    return chosen.input === input ? chosen.choices : { brokerUses, calls, omitted }
   }, [chosen, input])
   return { choices, setChoices: (next: ImportChoices): void => setChosen({ input, choices: next }) }
 }

@@ -14,8 +14,16 @@ import {
 const DECLARATION = /^(service|group|junction)\s+([\w-]+) ?(?:\(([^)]*)\)|"[^"]*")? ?(?:\[(.*)\])?(?:\s+in\s+[\w-]+)?$/
 const EDGE = /^([\w-]+)(?:\{group\})?\s*:\s*[LRTB]\s*(<)?-(?:\[(.*)\])?-(>)?\s*[LRTB]\s*:\s*([\w-]+)(?:\{group\})?$/
 
-/** Connects the services that meet at junctions. Arrowheads give the direction, or else the order of writing does. */
-function dissolveJunctions(edges: readonly DiagramEdge[], junctions: ReadonlySet<string>): readonly DiagramEdge[] {
+/** Servers call databases, and both use disks. */
+const tierOf = (text: string): number =>
+  /\b(?:disk|storage|bucket)\d*$/i.test(text) ? 2 : /\b(?:database|db)\d*$/i.test(text) ? 1 : 0
+
+/** Connects the services that meet at junctions. Arrowheads give the direction, or else storage or the order of writing. */
+function dissolveJunctions(
+  edges: readonly DiagramEdge[],
+  junctions: ReadonlySet<string>,
+  tiers: ReadonlyMap<string, number>,
+): readonly DiagramEdge[] {
   const between = edges.filter(({ from, to }) => junctions.has(from) && junctions.has(to))
   const links = [...between, ...between.map(({ from, to }) => ({ from: to, to: from }))]
   const outer = edges.filter((edge) => !between.includes(edge))
@@ -29,8 +37,9 @@ function dissolveJunctions(edges: readonly DiagramEdge[], junctions: ReadonlySet
     for (const id of joined) done.add(id)
     const arms = outer.filter(({ from, to }) => joined.includes(from) || joined.includes(to))
     const leaving = arms.filter(({ from }) => junctions.has(from))
+    const stores = arms.some(({ arrowheads }) => arrowheads > 0) ? [] : arms.filter((arm) => tiers.get(endOf(arm)))
     const targets =
-      [leaving.filter(({ arrowheads }) => arrowheads > 0), leaving].find(
+      [leaving.filter(({ arrowheads }) => arrowheads > 0), stores, leaving].find(
         ({ length }) => length > 0 && length < arms.length,
       ) ?? arms.slice(1)
     return arms
@@ -44,12 +53,14 @@ export function parseArchitecture(source: DiagramText): Diagram {
   const { statements, title } = readStatements(source)
   const nodes = new Map<string, DiagramNode>()
   const junctions = new Set<string>()
+  const tiers = new Map<string, number>()
   const edges: DiagramEdge[] = []
   for (const statement of statements) {
     const { line, text } = statement
     const [, keyword, id = '', icon = '', heading = ''] = DECLARATION.exec(text) ?? []
     if (keyword === 'junction') junctions.add(id)
     if (keyword === 'service') {
+      tiers.set(id, icon === 'server' ? 0 : tierOf(icon) || tierOf(heading) || tierOf(id))
       const role = /database|disk/.test(icon) ? 'database' : undefined
       nodes.set(id, { id, label: toPlainLines(heading), role, subgraphs: [] })
     }
@@ -71,7 +82,11 @@ export function parseArchitecture(source: DiagramText): Diagram {
     example: 'service api(server)[API]',
     title,
     nodes: [...nodes.values()],
-    edges: dissolveJunctions(edges, junctions),
+    edges: dissolveJunctions(edges, junctions, tiers).map((edge) =>
+      edge.arrowheads !== 1 && tiers.get(edge.from)! > tiers.get(edge.to)!
+        ? { ...edge, from: edge.to, to: edge.from }
+        : edge,
+    ),
     notices: [],
   }
 }

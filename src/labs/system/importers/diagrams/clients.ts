@@ -7,6 +7,8 @@ const DEVICE =
   /\b(?:browser|client|phone|device|internet|mobile|user)s?$|\b(?:mobile|ios|android|native|desktop|client) app(?:lication)?s?\b/
 const GENERATOR = /\bload ?(?:gen|generator|test|tester)s?\b|\b(?:locust|jmeter|gatling|internet)\b/
 const SERVER = /\b(?:service|svc|api|bff|db|database|server|backend|store|cache|queue|gateway|manager|table|data)s?\b/
+/** Only clients call these, so an edge that later leads to their caller is a response or a notification. */
+const FRONT_DOOR = /\b(?:load ?balancer|api gateway|cdn|ingress)s?\b/
 /** Their edges stand for scraping, deployment or configuration, not for requests. */
 const TOOL =
   /\b(?:prometheus|grafana|monitoring|metrics|ci|cd|jenkins|github|gitlab|argo|terraform|config|registry|vault|dns)\b/
@@ -14,6 +16,7 @@ const TOOL =
 function isNamedLikeClient(node: DiagramNode): boolean {
   if (node.role) return node.role === 'person'
   const words = wordsOf(node)
+  if (/\bapi (?:client|consumer|user)s$/.test(words)) return true
   return [PERSON, DEVICE, GENERATOR].some((pattern) => pattern.test(words)) && !SERVER.test(words)
 }
 
@@ -30,9 +33,12 @@ export function findClients(nodes: readonly DiagramNode[], edges: readonly Diagr
       const first = edges.findIndex(({ from }) => from === node.id)
       const downstream = findReachable(edges, [node.id])
       const isDevice = DEVICE.test(wordsOf(node))
+      const isOutside = nodes.some((other) => other.id === edges[first]?.to && FRONT_DOOR.test(wordsOf(other)))
       const isCalled = edges.some(
         ({ from, to }, index) =>
-          to === node.id && !(isDevice && clients.has(from)) && (index < first || !downstream.includes(from)),
+          to === node.id &&
+          !(isDevice && clients.has(from)) &&
+          (index < first || !(isOutside || downstream.includes(from))),
       )
       if (first < 0 || isCalled) clients.delete(node.id)
     }

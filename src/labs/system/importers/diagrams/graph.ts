@@ -3,6 +3,7 @@ import { noticeIf } from '../../../../formats/config/config.ts'
 import { MAX_EDGES, MAX_LABEL_LENGTH, MAX_SERVICES } from '../../spec/limits.ts'
 import { quote } from '../../spec/values.ts'
 import type { ImportedCall, ImportedGraph, ImportedService } from '../graph.ts'
+import { roleOf } from '../roles.ts'
 import { createNamer } from '../topology.ts'
 import { findClients, findSources, orientEdges } from './clients.ts'
 import { type Diagram, type DiagramEdge, type DiagramNode, textOf } from './diagram.ts'
@@ -77,6 +78,9 @@ function toService(node: DiagramNode, nameOf: (text: string) => string): Importe
   }
 }
 
+const isStore = (node: DiagramNode): boolean =>
+  node.role === 'database' || roleOf(textOf(node).replaceAll(' ', '-'), undefined) === 'store'
+
 const toCall = (edge: DiagramEdge, name: (id: string) => string, isRouted: boolean): ImportedCall => ({
   from: name(edge.from),
   to: name(edge.to),
@@ -124,6 +128,9 @@ function interpret(
     calls: calls.map((edge) => toCall(edge, name, routed.includes(edge))),
     queues: queues.queues,
     entryPoints: [...entries, ...sources].map(name),
+    internal: inner
+      .filter((node) => isStore(node) && !edges.some(({ from }) => from === node.id))
+      .map(({ id }) => name(id)),
     missing: [],
     notices: [
       ...noticeIf(list(clients), `Read as traffic, not as services: ${list(clients)}.`),

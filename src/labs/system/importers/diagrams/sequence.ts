@@ -14,7 +14,9 @@ import {
 import { isBroker } from './queues.ts'
 
 const PARTICIPANT = /^(?:create )?(participant|actor) +([^@]{1,200}?)(?:@\{(.*)\})?(?: +as +(.*))?$/i
-const MESSAGE = /^([^<>:,]{1,200}?) ?(<<)?(--?)(>>?|x(?![^:]*>)|\)) ?[+-]?([^<>:,]{1,200})(?::(.*))?$/
+const MESSAGE = /^([^<>:,]{1,200}?) ?(<<)?(--?)(>>?|x(?![^:]*>)|\)|\|[\\/]|\\\\|\/\/) ?[+-]?([^<>:,]{1,200})(?::(.*))?$/
+/** A half arrowhead at the start of the line points from the second participant to the first. */
+const REVERSED = /^([^<>:,]{1,200}?) ?(?:[\\/]\||\\\\|\/\/)(--?) ?[+-]?([^<>:,]{1,200})(?=:|$)/
 const BLOCK = /^(loop|alt|opt|par|par_over|break|critical|rect|box)(?:\s|$)(?![-<])/i
 const DRAWING =
   /^(?:autonumber|activate|deactivate|destroy|note|links?|properties|details|else|and|option)(?:\s|$)(?![-<])/i
@@ -38,7 +40,9 @@ function toParticipant([, keyword = '', id = '', attributes = '', alias]: RegExp
 }
 
 function toMessage(statement: Statement): Message {
-  const [, from, tail, stroke, head, to, label = ''] = MESSAGE.exec(statement.text) ?? []
+  // `()` beside an arrow only draws a circle on the lifeline.
+  const text = statement.text.replace(/^[^:]*/, (ends) => ends.replaceAll('()', '')).replace(REVERSED, '$3$2>>$1')
+  const [, from, tail, stroke, head, to, label = ''] = MESSAGE.exec(text) ?? []
   if (!from || !to?.trim()) throw unexpected(statement, 'a participant or a message such as API->>DB: INSERT')
   return {
     from: from.trim(),

@@ -7,7 +7,7 @@ const KEYS = {
   status: ['otel.status_code'],
   httpStatus: ['http.response.status_code', 'http.status_code'],
   method: ['http.request.method', 'http.method'],
-  route: ['http.route'],
+  route: ['http.route', 'url.template'],
   url: ['url.full', 'http.url'],
   peer: ['service.peer.name', 'peer.service'],
   host: ['server.address', 'net.peer.name', 'peer.hostname'],

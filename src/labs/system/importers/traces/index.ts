@@ -5,6 +5,7 @@ import type { GraphReader, ReadOptions, SourceFile } from '../reader.ts'
 import { createNamer } from '../topology.ts'
 import { readSpans } from './files.ts'
 import { groupRareOperations, resolveLostServers, splitCommands } from './operations.ts'
+import { generalisePaths } from './paths.ts'
 import { describeQueues, detachCalls } from './queues.ts'
 import { describeCalls, describeServices, findPlaces } from './services.ts'
 import { TraceError, UNKNOWN_SERVICE } from './span.ts'
@@ -61,8 +62,13 @@ function inferSystem(files: readonly SourceFile[], { onProgress, samplingRate }:
   const { published, visits } = findVisits(forest)
   if (visits.length === 0) throw new TraceError('The traces show no request that a service handles.')
   onProgress?.((1 + READING) / 2)
+  const generalised = generalisePaths(visits)
   resolveLostServers(visits)
   const notices = [...describeSpans(forest), ...describeUntraced(forest, visits)]
+  if (generalised.length > 0)
+    notices.push(
+      `Spans of ${generalised.join(', ')} have no http.route, so the parts of their names that may be ids became {id}.`,
+    )
   const grouped = new Map(groupRareOperations(visits))
   splitCommands(visits)
   for (const [service, count] of groupRareOperations(visits)) grouped.set(service, count + (grouped.get(service) ?? 0))

@@ -3,7 +3,7 @@ import type { Span } from './span.ts'
 // Names end up in the YAML and in links, so they must not contain the data of a request.
 
 const MAX_LENGTH = 60
-const ID = '{id}'
+export const ID = '{id}'
 const SQL = /^(?:[\w.-]+:)?\s*(select|insert|update|delete|merge|with|call|exec|begin|commit|rollback)(?:\s|$)/i
 const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi
 /** A version such as `v1` or `v2beta1`, or a word with one digit such as `oauth2`. */
@@ -39,8 +39,8 @@ export function createOperationNamer(): (span: Span) => string {
 }
 
 /** Names what a client asks of a service without spans: only the command or method, since the rest can be a query. */
-export function nameRequest({ attributes: { dbOperation, method }, name }: Span): string {
-  const command = dbOperation || method || SQL.exec(name)?.[1] || name
+export function nameRequest({ attributes: { dbOperation, method, rpcService }, name }: Span): string {
+  const command = dbOperation || method || SQL.exec(name)?.[1] || (rpcService ? name : name.split('/')[0]!)
   return /^[a-z][\w./-]{0,59}/i.exec(command)?.[0].replace(/[./-]?\w*\d\d.*/, '') || 'request'
 }
 

@@ -16,9 +16,6 @@ const MIN_TIME_RATIO = 0.05
 /** A command is split by its callers if their mean times differ by this factor. */
 const SPLIT_FACTOR = 1.5
 
-/** A path that is not a route's template may hold a name that no pattern recognises as an id. */
-const isRawPath = ({ operation, span }: Visit): boolean => !span.attributes['route'] && /(?:^| )\//.test(operation)
-
 const totalTime = (visits: readonly Visit[]): number => sum(visits.map(({ duration }) => duration || 0))
 
 /**
@@ -77,7 +74,7 @@ export function groupRareOperations(visits: readonly Visit[]): ReadonlyMap<strin
         group,
         weight: Math.max(
           group.length > 1 ? group.length / all.length / MIN_REQUEST_RATIO : 0,
-          group.length === 1 && isRawPath(group[0]!) ? 0 : totalTime(group) / time / MIN_TIME_RATIO,
+          totalTime(group) / time / MIN_TIME_RATIO,
         ),
       }))
       .sort((a, b) => b.weight - a.weight)

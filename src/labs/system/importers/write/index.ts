@@ -1,8 +1,9 @@
 import { noticeIf } from '../../../../formats/config/config.ts'
 import { deleteService, edit, listCallNodes, textOf } from '../../spec/edit.ts'
 import { deleteQueue } from '../../spec/edit-queues.ts'
-import type { ImportedCall, ImportedGraph } from '../graph.ts'
+import type { ImportedBroker, ImportedCall, ImportedGraph } from '../graph.ts'
 import { matchServices } from '../match.ts'
+import { type BrokerUse, writeBrokers } from './brokers.ts'
 import { describeCall, removeReplacedCalls, writeCalls, writeChosenCall } from './calls.ts'
 import { Draft, targetOf } from './draft.ts'
 import { feedQueues, writeQueues } from './queues.ts'
@@ -18,6 +19,8 @@ export interface ImportChoices {
   readonly entryPoints?: readonly string[]
   /** Further calls, including accepted offers. */
   readonly calls?: readonly ServicePair[]
+  /** Replaces the direction that the sources give for these clients of a broker. */
+  readonly brokerUses?: readonly BrokerUse[]
 }
 
 /** What the preview lets the user change. It includes the services that are left out. */
@@ -31,6 +34,8 @@ export interface Outline {
   }[]
   /** Calls for which there is only weak evidence. */
   readonly offers: readonly (ServicePair & Pick<ImportedCall, 'origin'>)[]
+  /** The clients of message brokers, unless another source gives their queues. */
+  readonly brokerUses: readonly BrokerUse[]
 }
 
 interface WrittenSystem {
@@ -67,6 +72,10 @@ function adoptNames(draft: Draft, graph: ImportedGraph, aliases: Map<string, rea
       consumer: rename(queue.consumer),
       publishers: queue.publishers.map((publisher) => ({ ...publisher, from: rename(publisher.from) })),
     })),
+    brokers: (graph.brokers ?? []).map(({ clients, nodes }) => ({
+      nodes: nodes.map(rename),
+      clients: clients.map((client) => ({ ...client, name: rename(client.name) })),
+    })),
     entryPoints: graph.entryPoints.map(rename),
     internal: (graph.internal ?? []).map(rename),
     traffic: (graph.traffic ?? []).map((source) => ({ ...source, to: rename(source.to) })),
@@ -93,16 +102,25 @@ function omitService(draft: Draft, name: string): void {
   deleteService(draft.document, name)
 }
 
+/** What the sources leave open. */
+interface Findings {
+  readonly offers: readonly ImportedCall[]
+  readonly brokers: readonly ImportedBroker[]
+}
+
 /** Applies the user's choices, and returns the outline of the result. */
 function applyChoices(
   draft: Draft,
-  found: readonly ImportedCall[],
+  { brokers, offers: found }: Findings,
   choices: ImportChoices,
-  ownQueues: readonly string[],
+  own: Readonly<Record<'services' | 'queues', readonly string[]>>,
 ): Outline {
   const titles = new Map(draft.names('services').map((name) => [name, draft.titles([name])]))
   for (const name of choices.omitted ?? []) if (titles.has(name)) omitService(draft, name)
+  const declaredQueues = draft.names('queues')
+  const brokerUses = writeBrokers(draft, brokers, choices.brokerUses ?? [], own.services)
   const names = draft.names('services')
+  for (const name of titles.keys()) if (!names.includes(name) && !choices.omitted?.includes(name)) titles.delete(name)
   const isKept = ({ from, to }: ServicePair): boolean => names.includes(from) && names.includes(to)
   const listPairs = () => listCallNodes(draft.document).map(({ service, to }) => ({ from: service, to }))
   const declared = listPairs()
@@ -121,9 +139,9 @@ function applyChoices(
   }
   feedQueues(
     draft,
-    draft.names('queues').filter((name) => !ownQueues.includes(name)),
+    draft.names('queues').filter((name) => !own.queues.includes(name)),
   )
-  settleTraffic(draft, choices.entryPoints)
+  settleTraffic(draft, choices.entryPoints, declaredQueues)
   const pairs = listPairs()
   const open = offers.filter((offer) => !pairs.some((pair) => isSamePair(pair, offer)))
   const weak = open.filter(({ isOffered }) => isOffered).map((offer) => describeCall(draft, offer))
@@ -141,6 +159,7 @@ function applyChoices(
       calls: [...new Set(pairs.flatMap(({ from, to }) => (from === name ? to : [])))],
     })),
     offers: offers.map(({ from, origin, to }) => ({ from, to, origin })),
+    brokerUses,
   }
 }
 
@@ -153,15 +172,22 @@ export function writeSystem(
   let written: Omit<WrittenSystem, 'text'> | undefined
   const text = edit(current ?? 'title: System\ntraffic: []\nservices: {}', (document) => {
     const draft = new Draft(document)
-    const ownQueues = draft.names('queues')
+    const own = { services: draft.names('services'), queues: draft.names('queues') }
     const aliases = new Map<string, readonly string[]>()
     const titles = graphs.map(({ title }) => title)
     const title =
-      titles.find((own) => !own.startsWith('Imported ')) ?? (titles.length > 1 ? 'Imported system' : titles[0])
+      titles.find((text) => !text.startsWith('Imported ')) ?? (titles.length > 1 ? 'Imported system' : titles[0])
     if (current === undefined) document.set('title', title)
     document.commentBefore &&= document.commentBefore.replace(OLD_HEADING, '')
-    const offers = graphs.flatMap((graph) => writeGraph(draft, adoptNames(draft, graph, aliases)))
-    written = { outline: applyChoices(draft, offers, choices, ownQueues), notices: draft.notices }
+    const brokers: ImportedBroker[] = []
+    const offers = graphs.flatMap((graph) => {
+      const adopted = adoptNames(draft, graph, aliases)
+      // Manifests and a Compose file may describe the same broker.
+      const others = brokers.filter(({ nodes }) => !adopted.brokers?.some((broker) => broker.nodes[0] === nodes[0]))
+      brokers.splice(0, brokers.length, ...others, ...(adopted.brokers ?? []))
+      return writeGraph(draft, adopted)
+    })
+    written = { outline: applyChoices(draft, { offers, brokers }, choices, own), notices: draft.notices }
     tidyServices(draft)
   })
   return { ...written!, text }

@@ -127,8 +127,15 @@ function assumeEntryPoints(draft: Draft, links: Links): readonly string[] {
   return reachable.length > 0 ? reachable : findRoots(new Set())
 }
 
-/** Sends traffic to the services that the user chose. Without a choice or any traffic, those without a caller get it. */
-export function settleTraffic(draft: Draft, chosen: readonly string[] | undefined): void {
+/**
+ * Sends traffic to the services that the user chose. Without a choice, any traffic or a rate on one of the
+ * `declaredQueues`, those without a caller get it.
+ */
+export function settleTraffic(
+  draft: Draft,
+  chosen: readonly string[] | undefined,
+  declaredQueues: readonly string[],
+): void {
   const names = draft.names('services')
   const links = draft.links()
   const called = findCalled(links, new Set())
@@ -136,8 +143,7 @@ export function settleTraffic(draft: Draft, chosen: readonly string[] | undefine
     chosen ? !chosen.includes(targetOf(source)) : isAssumed(draft, source) && called.has(targetOf(source)),
   )
   const direct = draft.sources().map(targetOf)
-  const isAssuming =
-    !chosen && direct.length === 0 && !draft.names('queues').some((name) => draft.at('queues', name, 'rate'))
+  const isAssuming = !chosen && direct.length === 0 && !declaredQueues.some((name) => draft.at('queues', name, 'rate'))
   const added = isAssuming
     ? assumeEntryPoints(draft, links)
     : names.filter((name) => chosen?.includes(name) && !direct.includes(name))

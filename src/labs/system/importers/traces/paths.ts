@@ -1,0 +1,102 @@
+import { ID } from './naming.ts'
+import { groupBy } from './statistics.ts'
+import type { Visit } from './visits.ts'
+
+// No pattern tells a user name or slug from a fixed part of a path, so a segment needs evidence that it is fixed.
+
+/** A segment in fewer traces than this is rare. */
+const MIN_TRACES = 5
+/** A position with more values than this holds ids if most of them are rare. */
+const MANY_VALUES = 10
+/** A position in a path with more values than this holds ids, however frequent they are. */
+const MAX_VALUES = 20
+
+/** Words that are usual in routes and identify nobody. */
+const ROUTE_WORD = new RegExp(
+  `^(?:v\\d+|(?:${`api rest graphql internal public static assets admin auth oauth2? token login logout register session
+  health healthz ready readyz live livez ping status metrics config home index search list all new create add edit update
+  delete remove cancel count export import upload download batch me settings user account profile customer order cart
+  checkout payment product catalog item inventory shipping review recommendation post comment message notification event
+  report file image job task`.replace(/\s+/g, '|')})s?)$`,
+  'i',
+)
+/** In a REST path, the segment after a collection selects one of its members. */
+const COLLECTION =
+  /(?:[^su]s|^(?:u|user|profile|account|customer|member|author|people|tenant|org|team|tag|blog|wiki|by-.*))$/i
+const PARAMETER = /^(?:\{.*\}|:\w+|<.*>|\[.*\]|\*+)$/
+const RPC_METHOD = /(?:^| )\/?(?:\w+\.)+(?!(?:com|org|net|io)\/)\w+\/\w+$/
+
+/** An operation's name, which the visits share. */
+interface Name {
+  readonly visits: readonly Visit[]
+  /** What precedes the path, such as the method. */
+  readonly head: string
+  /** The segments of a path, or the words of any other name. */
+  readonly parts: string[]
+  readonly separator: '/' | ' '
+}
+
+function toName(visits: readonly Visit[]): Name {
+  const { operation } = visits[0]!
+  const start = operation.search(/\S*\//)
+  if (start < 0) return { visits, head: '', parts: operation.split(' '), separator: ' ' }
+  return { visits, head: operation.slice(0, start), parts: operation.slice(start).split('/'), separator: '/' }
+}
+
+const isTemplate = ({ span }: Visit): boolean => !!span.attributes['route'] || /\/(?:\{\w|:[a-z])/i.test(span.name)
+
+const isRpc = ({ operation, span }: Visit): boolean => !!span.attributes['rpcService'] || RPC_METHOD.test(operation)
+
+const matches = (route: Name, { head, parts, separator }: Name): boolean =>
+  route.head === head &&
+  route.separator === separator &&
+  route.parts.length === parts.length &&
+  route.parts.every((part, index) => part === parts[index] || PARAMETER.test(part))
+
+function isRare(names: readonly Name[]): boolean {
+  const traces = new Set<string>()
+  for (const { visits } of names)
+    for (const { span } of visits) if (traces.add(span.trace).size >= MIN_TRACES) return false
+  return true
+}
+
+/** Replaces the ids at one position of names that agree before it, and continues with the next position. */
+function generalise(names: readonly Name[], index: number): void {
+  const values = groupBy(
+    names.filter(({ parts }) => index < parts.length),
+    ({ parts }) => parts[index]!,
+  )
+  const rare = new Set([...values].filter(([, own]) => isRare(own)).map(([value]) => value))
+  const hasLongTail = values.size > MANY_VALUES && rare.size > values.size / 2
+  const { parts, separator } = names[0]!
+  const isVariable = hasLongTail || values.size > MAX_VALUES || COLLECTION.test(parts[index - 1] ?? '')
+  const isId = (value: string): boolean =>
+    value !== '' &&
+    !ROUTE_WORD.test(value) &&
+    (separator === '/' ? isVariable || rare.has(value) : index > 0 && hasLongTail)
+  for (const [value, own] of values) if (isId(value)) for (const name of own) name.parts[index] = ID
+  for (const own of groupBy([...values.values()].flat(), (name) => name.parts[index]!).values())
+    generalise(own, index + 1)
+}
+
+/** Removes what may be an id from the names of operations that have no route. Returns the services that had such names. */
+export function generalisePaths(visits: readonly Visit[]): readonly string[] {
+  const handled = visits.filter((visit) => !visit.isInferred && visit.origin !== 'message')
+  const changed = new Set<string>()
+  for (const [service, all] of groupBy(handled, (visit) => visit.service)) {
+    const names = [...groupBy(all, ({ operation }) => operation).values()].map(toName)
+    const routes = new Set(names.filter((name) => name.visits.some(isTemplate)))
+    const raw = names.filter((name) => !routes.has(name) && !isRpc(name.visits[0]!))
+    const frequent = [...routes].sort((a, b) => b.visits.length - a.visits.length).slice(0, MAX_VALUES)
+    const routed = new Map(raw.map((name) => [name, frequent.find((route) => matches(route, name))]))
+    const unrouted = raw.filter((name) => !routed.get(name))
+    for (const own of groupBy(unrouted, ({ separator }) => separator).values()) generalise(own, 0)
+    for (const [name, route] of routed) {
+      const { head, parts, separator } = route ?? name
+      const operation = head + parts.join(separator)
+      if (!route && operation !== name.visits[0]!.operation) changed.add(service)
+      for (const visit of name.visits) visit.operation = operation
+    }
+  }
+  return [...changed]
+}
