@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { Millis } from '../../src/base/units.ts'
 import { labOf } from '../../src/contract/derive.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
-import type { Case, Counts } from './case.ts'
+import type { Case, Counts, Program } from './case.ts'
 import { Sandbox } from './sandbox.ts'
 import { simulate } from './simulate.ts'
 import { isBounded, isWithin, SEEDS, type Tolerance } from './tolerance.ts'
@@ -17,6 +17,11 @@ export interface Row {
   readonly measured: readonly number[]
   readonly lateness: Millis
   readonly verdict: 'agrees' | 'differs' | 'detected' | 'FAILS'
+}
+
+/** A comparison whose model comes from the real program, so that there is no scenario to replay. */
+export interface Experiment extends Omit<Program, 'cases'> {
+  readonly compare: () => Promise<Row[]>
 }
 
 const BATCH_TIMEOUT: Millis = 150_000

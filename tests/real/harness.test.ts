@@ -33,6 +33,10 @@ test.each([
   ['spread', [10, 16], [17, 16], false],
   ['system', [100, 200], [110, 180], true],
   ['system', [100, 200], [111, 200], false],
+  ['prediction', [11.4, 8.6], [10, 10], true],
+  ['prediction', [11.6], [10], false],
+  ['prediction', [8.4], [10], false],
+  ['prediction', [0], [0], false],
 ] as const)('%s tolerance: %j against %j is %s', (tolerance, predicted, measured, expected) => {
   expect(isWithin(tolerance, predicted, measured)).toBe(expected)
 })

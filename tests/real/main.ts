@@ -1,6 +1,6 @@
 import { constants, cpus, loadavg } from 'node:os'
 import type { Program } from './case.ts'
-import { compareCases, type Row } from './compare.ts'
+import { compareCases, type Experiment, type Row } from './compare.ts'
 import { cpu } from './programs/cpu.ts'
 import { etcd } from './programs/etcd.ts'
 import { grpc } from './programs/grpc.ts'
@@ -13,10 +13,12 @@ import { rabbitmq } from './programs/rabbitmq.ts'
 import { redis } from './programs/redis.ts'
 import { system } from './programs/system.ts'
 import { systemExports } from './programs/system-exports.ts'
+import { traces } from './programs/traces.ts'
 import { varnish } from './programs/varnish.ts'
 import { Sandbox } from './sandbox.ts'
+import { recordExample } from './traces/example.ts'
 
-const programs: readonly Program[] = [
+const programs: readonly (Program | Experiment)[] = [
   nginx,
   varnish,
   redis,
@@ -30,14 +32,17 @@ const programs: readonly Program[] = [
   rabbitmq,
   systemExports,
   kubernetes,
+  traces,
 ]
 /** Bounds the load, so that one driver process keeps to its schedule on a busy machine. */
 const CONCURRENT_CASES = 4
+const RECORD_EXAMPLE = '--record-example'
 
 const usage = `Usage: npm run verify:real [program]
   Runs exported configuration in real programs on loopback and compares the counts with the simulation.
   Programs: ${programs.map(({ name }) => name.toLowerCase()).join(', ')}. Missing programs are skipped.
-  Exits with status 1 if a comparison fails.`
+  Exits with status 1 if a comparison fails.
+  With \`-- ${RECORD_EXAMPLE}\`, it records the import dialog's example traces instead.`
 
 const totals = { agrees: 0, differs: 0, detected: 0, FAILS: 0, skipped: 0 }
 const columns = ['Case', 'Count', 'Simulated', 'Measured', 'Tolerance', 'Late, ms', 'Result']
@@ -56,7 +61,8 @@ function report({ bound, lateness, measured, metric, predicted, title, tolerance
   totals[verdict] += 1
 }
 
-async function verify({ cases, install, name, version }: Program): Promise<void> {
+async function verify(program: Program | Experiment): Promise<void> {
+  const { install, name, version } = program
   const installed = version()
   if (installed === undefined) {
     console.log(`\n### ${name}\n\nSkipped: not installed. Run \`${install}\`.`)
@@ -66,21 +72,30 @@ async function verify({ cases, install, name, version }: Program): Promise<void>
   console.log(`\n### ${name} ${installed}\n`)
   printCells(columns)
   printCells(columns.map(() => '---'))
+  if ('compare' in program) {
+    for (const row of await program.compare()) report(row)
+    return
+  }
+  const { cases } = program
   for (let first = 0; first < cases.length; first += CONCURRENT_CASES) {
     for (const row of await compareCases(cases.slice(first, first + CONCURRENT_CASES))) report(row)
   }
 }
 
+process.on('exit', () => Sandbox.closeAll())
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
+  process.on(signal, () => process.exit(128 + constants.signals[signal]))
+
 const requested = process.argv.slice(2).join(' ').toLowerCase()
 const selected = programs.filter(({ name }) => requested === '' || name.toLowerCase() === requested)
 if (requested === '--help') console.log(usage)
-else if (selected.length === 0) {
+else if (requested === RECORD_EXAMPLE) {
+  await recordExample()
+  process.exit(0)
+} else if (selected.length === 0) {
   console.error(`Unknown program “${requested}”.\n${usage}`)
   process.exitCode = 2
 } else {
-  process.on('exit', () => Sandbox.closeAll())
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
-    process.on(signal, () => process.exit(128 + constants.signals[signal]))
   for (const program of selected) {
     await verify(program).catch((error: unknown) => {
       console.error(`${program.name} failed:`, error)

@@ -125,8 +125,9 @@ export class Sandbox {
   replay<Event extends { readonly at: Millis }, Result>(
     events: readonly Event[],
     perform: (event: Event, index: number) => Result | Promise<Result>,
+    maxEvents = MAX_EVENTS,
   ): Promise<Result[]> {
-    if (events.length > MAX_EVENTS) throw new Error(`A run may replay ${MAX_EVENTS} events, not ${events.length}.`)
+    if (events.length > maxEvents) throw new Error(`A run may replay ${maxEvents} events, not ${events.length}.`)
     const start = performance.now()
     return Promise.all(
       events.map(async (event, index) => {

@@ -5,12 +5,14 @@
  * - `replay`: both see the same arrivals, so only timing noise separates them.
  * - `spread`: the real program also makes its own random choices, so the range over the seeds is allowed too.
  * - `system`: timing noise accumulates over several services, so 10% is allowed.
+ * - `prediction`: the model is estimated from a sample and shares no arrivals with the measurement, so 15% is allowed.
  */
-export type Tolerance = 'exact' | 'replay' | 'spread' | 'system'
+export type Tolerance = 'exact' | 'replay' | 'spread' | 'system' | 'prediction'
 
 export const SEEDS: readonly number[] = [1, 2, 3]
 const RELATIVE = 0.05
 const SYSTEM_RELATIVE = 0.1
+const PREDICTION_RELATIVE = 0.15
 /** Allows for requests that land on the other side of a fault or timer. */
 const ABSOLUTE = 3
 
@@ -20,6 +22,8 @@ export const isBounded = (bound: number, predicted: readonly number[], measured:
 
 /** Whether every seed's measurement is within the tolerance. A missing measurement never is. */
 export function isWithin(tolerance: Tolerance, predicted: readonly number[], measured: readonly number[]): boolean {
+  if (tolerance === 'prediction')
+    return predicted.every((value, index) => Math.abs(value / (measured[index] ?? NaN) - 1) <= PREDICTION_RELATIVE)
   const spread = tolerance === 'spread' ? Math.max(...predicted) - Math.min(...predicted) : 0
   const relative = tolerance === 'system' ? SYSTEM_RELATIVE : RELATIVE
   return predicted.every((value, index) => {
