@@ -7,11 +7,13 @@ import { MAX_IMPORT_LENGTH } from '../../../../labs/system/importers/index.ts'
 import { sizeLimitNotice } from '../../../../scenario/notice.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { pickFiles } from '../../../ui/file-text.ts'
+import { loadModule } from '../../../ui/module-loading.ts'
 import { readFiles } from '../files.ts'
 import { useSystemText } from '../system-text.ts'
 import { ConfigImport } from './ConfigImport.tsx'
-import { examples } from './examples.ts'
+import { examples, loadExampleTraces } from './examples.ts'
 import { SourceImport } from './SourceImport.tsx'
+import { NOT_LOADED } from './use-import.ts'
 
 interface SystemImportDialogProps {
   readonly lab: AnyLab
@@ -27,13 +29,18 @@ export default function SystemImportDialog({ lab, initialText = '', initialFiles
   const { error, files, text } = input
   const edit = (edited: string): void => setInput({ files, ...checkLength(edited) })
   const take = (taken: readonly File[]): void => void addFiles(taken).then(setInput)
+  const takeTraces = (): void =>
+    void loadModule(loadExampleTraces).then(
+      (file) => take([file]),
+      () => setInput((current) => ({ ...current, error: NOT_LOADED.failed })),
+    )
   useEffect(() => {
     if (initialFiles) void addFiles(initialFiles).then(setInput)
   }, [initialFiles])
   const isConfiguration = useMemo(() => !describesServices(input) && input.text.trim() !== '', [input])
   return (
     <Dialog onClose={onClose} title="Import into the system" shape="wide" onFile={(_, all) => take(all)}>
-      <Source hasFiles={files.length > 0} text={text} onText={edit} onFiles={take} />
+      <Source hasFiles={files.length > 0} text={text} onText={edit} onFiles={take} onExampleTraces={takeTraces} />
       {files.length > 0 && (
         <fieldset className="chips" aria-label="Files to import">
           {files.map((file) => (
@@ -92,9 +99,10 @@ interface SourceProps {
   readonly text: string
   readonly onText: (text: string) => void
   readonly onFiles: (files: readonly File[]) => void
+  readonly onExampleTraces: () => void
 }
 
-function Source({ hasFiles, text, onText, onFiles }: SourceProps) {
+function Source({ hasFiles, text, onText, onFiles, onExampleTraces }: SourceProps) {
   return (
     <>
       <p>
@@ -114,6 +122,9 @@ function Source({ hasFiles, text, onText, onFiles }: SourceProps) {
       <div className="dialog-buttons">
         <button type="button" className="button" onClick={() => pickFiles(onFiles)}>
           <FileUp size={16} strokeWidth={1.75} aria-hidden /> Choose files
+        </button>
+        <button type="button" className="button" onClick={onExampleTraces}>
+          Use example traces
         </button>
         {Object.entries(examples).map(([name, example]) => (
           <button key={name} type="button" className="button" onClick={() => onText(example)}>

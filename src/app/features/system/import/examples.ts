@@ -31,3 +31,9 @@ spec:
   maxReplicas: 8
 `,
 }
+
+/** Loads the traces of a small shop. `npm run verify:real -- --record-example` records them. */
+export async function loadExampleTraces(): Promise<File> {
+  const { default: text } = await import('./example-traces.jsonl?raw')
+  return new File([text], 'example-traces.jsonl')
+}
