@@ -65,6 +65,15 @@ test('the preview is editable, and results name guesses until they are confirmed
   await expect(button(page, 'Review guesses')).toBeHidden()
 })
 
+test('the example traces load on demand and become a system', async ({ page }) => {
+  await openAt(page, '/system/scratch', 1000)
+  await openImport(page)
+  await button(page, 'Use example traces').click()
+  await expect(page.getByRole('dialog')).toContainText('6 services, 6 calls, 1 queue and 2 traffic sources')
+  await button(page, 'Replace system').click()
+  await expect(page.getByText(/^These results rest on \d+ guessed values/)).toBeVisible()
+})
+
 for (const [screen, viewport] of screens) {
   test(`a dropped flowchart opens an accessible preview on the ${screen} screen`, extended, async ({ page }) => {
     await page.setViewportSize(viewport)

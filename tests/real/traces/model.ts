@@ -33,9 +33,9 @@ export async function buildModel(traces: string): Promise<string> {
 /** Simulates a total rate in the recorded mix of operations, and returns a reader for the final probe values. */
 export async function simulateLoad(model: string, rate: number, slowdown = 1): Promise<(probe: string) => number> {
   const { traffic } = parseSystem(model).spec!
-  const recorded = traffic.reduce((sum, source) => sum + source.rate, 0)
+  const recorded = traffic.reduce((sum, source) => sum + source.observed!.rate!, 0)
   const system = traffic.reduce(
-    (text, source, index) => setValue(text, ['traffic', index, 'rate'], (source.rate * rate) / recorded),
+    (text, source, index) => setValue(text, ['traffic', index, 'rate'], (source.observed!.rate! * rate) / recorded),
     model,
   )
   const faults = slowdown === 1 ? '' : `faults:\n  - { at: 0s, service: ${DATABASE}, slow: ${slowdown} }\n`
