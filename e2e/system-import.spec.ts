@@ -71,7 +71,7 @@ test('the example traces load on demand and become a system', async ({ page }) =
   await button(page, 'Use example traces').click()
   await expect(page.getByRole('dialog')).toContainText('6 services, 6 calls, 1 queue and 2 traffic sources')
   await button(page, 'Replace system').click()
-  await expect(page.getByText(/^These results rest on \d+ guessed values/)).toBeVisible()
+  await expect(page.getByRole('table', { name: 'Observed and simulated figures' })).toContainText('POST /checkout')
 })
 
 for (const [screen, viewport] of screens) {
