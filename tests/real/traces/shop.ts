@@ -55,7 +55,11 @@ async function execute(database: ClientConfig, statement: string): Promise<void>
   const { Client } = await import('pg')
   const client = new Client(database)
   await client.connect()
-  await client.query(statement).finally(() => client.end())
+  try {
+    await client.query(statement)
+  } finally {
+    await client.end()
+  }
 }
 
 /** Starts PostgreSQL, RabbitMQ, a receiver for spans and one process for each service, all on loopback. */
