@@ -96,6 +96,8 @@ const libraryImporters = {
   elkjs: '^src/app/diagram/prerender/',
   '@codemirror': '^src/app/(ui|features/design|features/system/yaml)/code-mirror[.]ts$',
   '@lezer': '^src/(app/features/code/syntax|formats/syntax/javascript)[.]ts$',
+  '@jitl': '^src/design/code/engine[.]ts$',
+  sucrase: '^src/design/code/transpile[.]ts$',
   'dot-properties': '^src/formats/syntax/properties[.]ts$',
   recharts: '^src/app/charts/',
   zustand: '^src/app/(state/|features/[^/]+/store[.]ts$)',

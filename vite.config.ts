@@ -6,11 +6,12 @@ import { lessonGoal } from './src/tooling/lesson-goal.mjs'
 import { licences } from './src/tooling/licences.mjs'
 import { markdown } from './src/tooling/markdown.mjs'
 import { offline } from './src/tooling/offline.mjs'
+import { quickJs } from './src/tooling/quickjs.mjs'
 import { site } from './src/tooling/site.mjs'
 import { shareWorkerChunks } from './src/tooling/worker-entry.mjs'
 
-/** Allows same-origin scripts only. Hosts can send the same directive as a header. */
-const scriptPolicy = "script-src 'self'"
+/** Allows same-origin scripts only, and the sandbox's WebAssembly. Hosts can send the same directive as a header. */
+const scriptPolicy = "script-src 'self' 'wasm-unsafe-eval'"
 
 /** Adds a Content Security Policy to the built page, so that text from a shared link can never run as code. */
 function contentSecurityPolicy(): Plugin {
@@ -95,6 +96,7 @@ export default defineConfig({
   base: './',
   plugins: [
     markdown(),
+    quickJs(),
     lessonGoal(),
     react(),
     drawings(),

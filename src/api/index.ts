@@ -1,3 +1,4 @@
+import { loadSandboxFor } from '../contract/code-slot.ts'
 import { ResourceLimitError } from '../experiment/limit-diagnosis.ts'
 import { serializeScenarioFile } from '../scenario/file.ts'
 import { withImpliedSettings } from '../scenario/implied-settings.ts'
@@ -164,7 +165,9 @@ async function prepare(
 ): Promise<RunRequest> {
   const { set = {}, versus = {}, onWarning, ...rest } = options
   const overrides = { ...rest, set: Object.entries(set), versus: Object.entries(versus), endsAtStart }
-  const request = await execution.drive(resolveRequest(await loadInput(input), overrides, notation, execution.budget))
+  const loaded = await loadInput(input)
+  await loadSandboxFor([loaded.lab], [loaded.shared, options])
+  const request = await execution.drive(resolveRequest(loaded, overrides, notation, execution.budget))
   for (const message of [...listActiveWarnings(request), ...request.notices]) onWarning?.(message)
   return request
 }

@@ -4,7 +4,14 @@ import { labOf, specDifferences } from '../contract/derive.ts'
 import { DESIGN, designOf, settableParamsOf } from '../contract/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
-import { MAX_DESIGN_LENGTH, type Params, type ParamValue, type ParamValues, type Setting } from '../contract/param.ts'
+import {
+  MAX_CODE_LENGTH,
+  MAX_DESIGN_LENGTH,
+  type Params,
+  type ParamValue,
+  type ParamValues,
+  type Setting,
+} from '../contract/param.ts'
 import { validRange } from '../contract/range.ts'
 import type { Resumable } from '../experiment/resumable.ts'
 import { withImpliedActSettings, withImpliedSettings } from '../scenario/implied-settings.ts'
@@ -237,7 +244,8 @@ export function readParamValue(name: string, param: Setting, input: unknown, not
 
 /** Describes the valid values of a parameter. */
 export function describeValidValues(param: Setting): string {
-  if (param.kind === 'design') return `a Mermaid diagram of at most ${MAX_DESIGN_LENGTH} characters`
+  if (param.kind === 'design')
+    return `a Mermaid diagram of at most ${MAX_DESIGN_LENGTH} characters, or TypeScript of at most ${MAX_CODE_LENGTH}`
   if (param.kind === 'spec') return 'a system as YAML'
   if (param.kind === 'switch') return 'true or false'
   if (param.kind === 'choice') return `one of ${Object.keys(param.options).join(', ')}`

@@ -1,4 +1,5 @@
 import workerpool from 'workerpool'
+import { loadSandboxFor } from '../contract/code-slot.ts'
 import { measureRun } from '../experiment/sweep.ts'
 import { loadLab } from '../labs/catalog.ts'
 import { claimRun, type RunOutcome, type SharedBatch } from './worker-protocol.ts'
@@ -9,6 +10,7 @@ import { claimRun, type RunOutcome, type SharedBatch } from './worker-protocol.t
 async function joinBatch(batch: SharedBatch): Promise<void> {
   const lab = await loadLab(batch.lab)
   if (!lab) throw new Error(`Unknown lab ${batch.lab}`)
+  await loadSandboxFor([lab], batch.sweep)
   for (let run = claimRun(batch); run !== undefined; run = claimRun(batch)) {
     let outcome: RunOutcome
     try {

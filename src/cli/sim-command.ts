@@ -14,7 +14,7 @@ import { readTextFile } from './sim-files.ts'
 import { type Imported, importSystem, splitImport } from './sim-import.ts'
 import { listLabKeys, listLabs } from './sim-list.ts'
 import { type CommandResult, errorResult, simulate } from './sim-run.ts'
-import { requestOf } from './sim-scenario.ts'
+import { loadSandboxForArguments, requestOf } from './sim-scenario.ts'
 
 const success = (stdout: string): CommandResult => ({ stdout, stderr: '', status: 0 })
 
@@ -38,6 +38,7 @@ export async function runSimCommand(
       return success(listLabKeys(args.system === undefined ? lab : { ...lab, presets: [] }))
     }
     const { settings, resourceName, importNotices: messages } = await importAll(args, labs)
+    if (args.shows) await loadSandboxForArguments(args, labs, settings)
     const request = requestOf(args.shows ? args : withoutEstimate, labs, settings)
     const { shared, notices } = request
     let ended: CommandResult

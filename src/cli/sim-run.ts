@@ -21,7 +21,7 @@ import type { Observer } from '../sim/model.ts'
 import { type CliArguments, parseArguments, UsageError, usage } from './sim-arguments.ts'
 import { reportComparison, reportGoals, reportSweep, reportSweepMap } from './sim-many.ts'
 import { type CliReport, formatRows, formatRunJson, formatRunText } from './sim-report.ts'
-import { resolveArguments } from './sim-scenario.ts'
+import { loadSandboxForArguments, resolveArguments } from './sim-scenario.ts'
 import { reportWeakPoints } from './sim-weak-points.ts'
 
 /** The output and exit status of a command. */
@@ -42,6 +42,7 @@ export async function simulate(
   try {
     const args = parseArguments(argv)
     if (args.help) return { stdout: usage, stderr: '', status: 0 }
+    await loadSandboxForArguments(args, labs, imported)
     const end = wall() + args.within
     const execution = new Execution({ jobs: args.jobs, onProgress }, () => wall() >= end)
     const request = await execution.drive(resolveArguments(args, labs, imported, execution.budget))
@@ -120,6 +121,9 @@ async function reportSeriesOrLog(
   })
   const formatted = new WeakMap<ParamValues, Record<string, string>>()
   const log = (run: AnyRun): Observer<unknown> => ({
+    onNote(note) {
+      if (note.kind === 'log') rows.push([run.now, run.number, 'console', note.text])
+    },
     onPart(part, ...numbers) {
       const text = lab.partRegistry.texts[part]!
       if (text.quiet) return

@@ -3,10 +3,11 @@ import { fromParsed, fromPreset, fromSystem, type LoadedScenario, requireLab } f
 import type { Notation } from '../api/notation.ts'
 import { type RunRequest, resolveRequest } from '../api/request.ts'
 import { parseWithUnit } from '../base/unit-text.ts'
+import { loadSandboxFor } from '../contract/code-slot.ts'
 import { SPEC } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
-import { MAX_DESIGN_LENGTH, type Params, type ParamValues } from '../contract/param.ts'
+import { asCode, MAX_CODE_LENGTH, MAX_DESIGN_LENGTH, type Params, type ParamValues } from '../contract/param.ts'
 import { type Resumable, runWithinBudget } from '../experiment/resumable.ts'
 import { parseActs } from '../scenario/act-text.ts'
 import { readLink } from '../scenario/codec.ts'
@@ -44,6 +45,16 @@ const notation: Notation = {
 export const requestOf = (args: CliArguments, labs: readonly AnyLab[], imported?: ParamValues): RunRequest =>
   runWithinBudget(resolveArguments(args, labs, imported))
 
+/** Loads the sandbox if the scenario has code. Call it first, because choosing an end time can already run that code. */
+export async function loadSandboxForArguments(
+  args: CliArguments,
+  labs: readonly AnyLab[],
+  imported: ParamValues,
+): Promise<void> {
+  const { lab, shared } = requestOf({ ...args, until: args.until ?? 0 }, labs, imported)
+  await loadSandboxFor([lab], shared)
+}
+
 /** Like `requestOf`, but it yields when the budget expires. */
 export function resolveArguments(
   args: CliArguments,
@@ -73,9 +84,11 @@ export function resolveArguments(
 }
 
 function readDesignFile(path: string): string {
-  const text = readTextFile(path, MAX_DESIGN_LENGTH)
-  if (text.trim() === '') throw new UsageError(`The design file ${path} is empty. Add a Mermaid diagram to it.`)
-  return text
+  const isScript = /\.m?[jt]s$/i.test(path)
+  const text = readTextFile(path, isScript ? MAX_CODE_LENGTH : MAX_DESIGN_LENGTH)
+  if (text.trim() === '')
+    throw new UsageError(`The design file ${path} is empty. Add ${isScript ? 'a class' : 'a Mermaid diagram'} to it.`)
+  return isScript ? asCode(text) : text
 }
 
 function loadScenario(args: CliArguments, labs: readonly AnyLab[]): LoadedScenario {

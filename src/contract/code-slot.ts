@@ -1,4 +1,5 @@
 import type { Millis } from '../base/units.ts'
+import { isCode } from './param.ts'
 
 /** Data that crosses the sandbox's boundary. It is always copied. */
 export type CodeValue =
@@ -82,4 +83,19 @@ export interface CodeSlot {
   readonly load: () => Promise<void>
   /** Runs the source's top level. `seed` is for `Math.random`. Throws `CodeError`. */
   readonly open: (source: string, seed?: number) => CodeProgram
+  /** Parses the source without running it or loading the sandbox. */
+  readonly findSyntaxError: (source: string) => Promise<CodeError | undefined>
+}
+
+const containsCode = (value: unknown): boolean =>
+  typeof value === 'string' ? isCode(value) : typeof value === 'object' && Object.values(value ?? {}).some(containsCode)
+
+interface LabWithSlots {
+  readonly designSlot?: { readonly all: () => readonly { readonly code?: CodeSlot }[] } | undefined
+}
+
+/** Loads the sandbox if one of the labs runs code and `input`, such as a scenario or a job, contains some. */
+export async function loadSandboxFor(labs: readonly LabWithSlots[], input: unknown): Promise<void> {
+  const slot = labs.flatMap(({ designSlot }) => designSlot?.all() ?? []).find(({ code }) => code)
+  if (slot && containsCode(input)) await slot.code?.load()
 }

@@ -111,6 +111,9 @@ export const MAX_CODE_LENGTH = 20_000
 export const isCode = (design: string): boolean =>
   /^\s*(\/[/*]|(export|import|class|interface|type|const|let|function) [\w{*])/.test(design)
 
+/** Returns the maximum length of a design of this kind. */
+export const maxLengthOf = (design: string): number => (isCode(design) ? MAX_CODE_LENGTH : MAX_DESIGN_LENGTH)
+
 /** Returns any source as a design that `isCode` accepts, with the same line numbers. */
 export const asCode = (source: string): string => (isCode(source) ? source : `/**/${source}`)
 
@@ -196,7 +199,8 @@ export function defaults<P extends Params>(params: P): Values<P> {
  * option or a malformed trace.
  */
 export function validValue(param: Setting, value: unknown): ParamValue | undefined {
-  if (param.kind === 'design') return typeof value === 'string' && value.length <= MAX_DESIGN_LENGTH ? value : undefined
+  if (param.kind === 'design')
+    return typeof value === 'string' && value.length <= maxLengthOf(value) ? value : undefined
   if (param.kind === 'spec') return typeof value === 'string' && value.length <= MAX_SPEC_LENGTH ? value : undefined
   if (param.kind === 'switch') return typeof value === 'boolean' ? value : undefined
   if (param.kind === 'choice') {

@@ -11,11 +11,14 @@ import {
   type Diagnostic,
 } from '../contract/design-slot.ts'
 import type { AnyLab, Caption, Highlight } from '../contract/lab.ts'
-import type { Params } from '../contract/param.ts'
+import { isCode, type Params } from '../contract/param.ts'
 import { formatTemplateValue } from '../contract/text.ts'
 import { createPartRegistry } from '../machine/part.ts'
 import type { SimContext } from '../sim/model.ts'
 import { type CauseDeclaration, findMainCause } from './causes.ts'
+import { createCodeSlot } from './code/loader.ts'
+import type { ProgramImage } from './code/program.ts'
+import { CODE_STREAM, restoreProgram, saveProgram } from './code/run.ts'
 import { DECISION_EVENT, DESIGN_LIMITS, type Design, type EvalContext, type NamedValue } from './design.ts'
 import { DiagnosticCollector } from './diagnostics.ts'
 import {
@@ -74,7 +77,9 @@ export function withDesignSlot<Lab extends AnyLab, World extends HasDesignSlot, 
   // Safe because a slot only receives the worlds and parameters of its own lab.
   const declared = declarations as unknown as readonly AnyDesignSlot[]
   const components = declared.map(({ driver }) => driver.adapter.component)
-  const indexFor = (text: string): number => Math.max(0, components.indexOf(findSlotDirective(text)?.text ?? ''))
+  const codeIndex = declared.findIndex(({ driver }) => driver.adapter.code)
+  const indexFor = (text: string): number =>
+    Math.max(0, isCode(text) ? codeIndex : components.indexOf(findSlotDirective(text)?.text ?? ''))
   const install = memoizeByText((text): AnyLab => {
     const index = indexFor(text)
     const { design } = declared[index]!.driver.read(text)
@@ -91,6 +96,7 @@ export function withDesignSlot<Lab extends AnyLab, World extends HasDesignSlot, 
       replaces,
       tasks,
       ...(exercise && { exercise }),
+      ...(driver.adapter.code && { code: createCodeSlot(driver.adapter.code.className) }),
       title: `Your ${driver.adapter.component}`,
       question: Object.keys(driver.adapter.events)[DECISION_EVENT]!,
       words: listTerms(driver),
@@ -145,9 +151,10 @@ function listTerms({ adapter: { answers, events, phrases, updates = {} }, scope 
 function suggestSlotDirective([first, ...others]: readonly AnyDesignSlot[], text: string): readonly Diagnostic[] {
   const countErrors = ({ driver }: AnyDesignSlot): number =>
     driver.read(text).diagnostics.filter(({ severity }) => severity !== 'note').length
-  const intended = findSlotDirective(text)
-    ? undefined
-    : others.find((other) => countErrors(other) < countErrors(first!))?.driver.adapter.component
+  const intended =
+    isCode(text) || findSlotDirective(text)
+      ? undefined
+      : others.find((other) => countErrors(other) < countErrors(first!))?.driver.adapter.component
   if (intended === undefined) return []
   const diagnostics = new DiagnosticCollector(text)
   const message = `This design uses the vocabulary of the ${intended}, but it runs as the ${first!.driver.adapter.component}.`
@@ -168,8 +175,16 @@ function wrapModel({ partRegistry, model }: AnyLab, declared: AnyDesignSlot, tex
   const wake = (world: HasDesignSlot, ctx: SimContext<unknown, unknown>, member: number): void => {
     if (driver.wake(world, ctx, member)) declared.moved?.(world, ctx, member)
   }
+  const binding = isCode(text) ? driver.adapter.code : undefined
   return {
-    streams: model.streams,
+    streams: binding ? [...model.streams, CODE_STREAM] : model.streams,
+    ...(binding && {
+      external: {
+        save: (world: HasDesignSlot) => saveProgram(world.designSlot!.code!),
+        restore: (world: HasDesignSlot, saved: unknown) =>
+          restoreProgram(world.designSlot!.code!, binding.className, saved as ProgramImage | undefined),
+      },
+    }),
     start(ctx) {
       const world: HasDesignSlot = model.start(ctx)
       driver.start(world, ctx, text, partRegistry.names.length)
@@ -214,7 +229,9 @@ function createPresenters({ adapter, scope }: AnyDriver, design: Design) {
       values: Object.fromEntries(valuesOf([...scope.values(), ...design.variables], world, params, now)),
     }),
     caption({ world, params, now }: Pick<EvalContext<HasDesignSlot>, 'world' | 'params' | 'now'>): Caption {
-      const { answer, hasLooped } = world.designSlot!
+      const { answer, code, hasLooped } = world.designSlot!
+      // Captions use asterisks for emphasis, and the message can quote the user's text.
+      if (code?.failure) return { tone: 'failed', text: code.failure.replaceAll('*', '∗') }
       const yours = `Your ${adapter.component}`
       if (hasLooped)
         return {
@@ -225,7 +242,7 @@ function createPresenters({ adapter, scope }: AnyDriver, design: Design) {
       const tone = getStateTone(state, adapter)
       const sentences = [
         design.flowchart
-          ? `${yours} runs as a **flowchart**.`
+          ? `${yours} runs as ${code ? '**your code**' : 'a **flowchart**'}.`
           : `${yours} has been in **${design.states[state.outer]!.label}** since ${formatTimestamp(instanceIn(world).since)}.`,
         ...(answer === '' ? [] : [`Its last decision was “${answer}”.`]),
         ...valuesOf(design.variables.slice(0, 2), world, params, now).map(([name, value]) => `${name} = ${value}.`),
@@ -252,11 +269,14 @@ const withoutControls = (params: Params, names: readonly string[]): Params => ({
   ...Object.fromEntries(names.map((name) => [name, { ...params[name]!, shownWhen: () => false }])),
 })
 
+const createExporter = (label: string, text: string, design: Design) =>
+  ({ key: DESIGN, label, language: 'mermaid', text: () => toPortableMermaid(text, design) }) as const
+
 /** Returns the lab with the design as its main diagram. The design's parts are numbered after the lab's. */
 function installDesign(lab: AnyLab, declared: AnyDesignSlot, design: Design, text: string): AnyLab {
   const { changes, driver, hides, probes, replaces, search, violation } = declared
   const diagram = design.flowchart
-    ? designToFlow(design, driver.adapter, driver.read(text).parts!.nodes)
+    ? designToFlow(design, driver.adapter, driver.read(text).parts?.nodes ?? [])
     : designToMachine(design, driver.adapter)
   const presenters = createPresenters(driver, design)
   const shown = ({ key }: { readonly key: string }): boolean => key !== replaces && !hides.includes(key)
@@ -298,10 +318,7 @@ function installDesign(lab: AnyLab, declared: AnyDesignSlot, design: Design, tex
       ...(lab.searches ?? []).map((item) => (violation ? { ...item, part: 'violation.caused' } : item)),
     ],
     warnings: [],
-    exporters: [
-      { key: DESIGN, label: diagram.title, language: 'mermaid', text: () => toPortableMermaid(text, design) },
-      ...lab.exporters,
-    ],
+    exporters: isCode(text) ? lab.exporters : [createExporter(diagram.title, text, design), ...lab.exporters],
     describeEvent: (event: object) => (isTimer(event) ? 'A timer in your design expired' : lab.describeEvent(event)),
     ...changes,
   }

@@ -54,7 +54,10 @@ function toEdge(design: Design, arrow: DesignRule, vocabulary: DesignVocabulary)
     from: stateKey(design, arrow.from),
     to: stateKey(design, arrow.to!),
     label: arrow.label,
-    description: `Line ${arrow.line} of your design${never ? ' never fires' : ''}.`,
+    description:
+      arrow.line === 0
+        ? 'Your code reports this step.'
+        : `Line ${arrow.line} of your design${never ? ' never fires' : ''}.`,
     message: oneLine(`${from.label} → ${to.label}${arrow.label && `: ${arrow.label}`}`),
     numbers: arrow.compared.map((named) => `${toPlaceholder(named)}:${named.unit ?? ''}`),
     ...(arrow.condition !== '' && { rule: arrow.condition }),

@@ -1,8 +1,11 @@
 import type { Millis, Unit } from '../base/units.ts'
 import type { Disagreement } from '../contract/design-slot.ts'
-import type { Params } from '../contract/param.ts'
+import { isCode, type Params } from '../contract/param.ts'
 import type { SimContext } from '../sim/model.ts'
 import type { Blame } from './causes.ts'
+import type { CodeBinding, EventDetail } from './code/binding.ts'
+import { readCode } from './code/diagram.ts'
+import { CODE_STREAM, CodeDispatch, type CodeRunState } from './code/run.ts'
 import {
   DECISION_EVENT,
   DESIGN_LIMITS,
@@ -42,6 +45,8 @@ export interface DesignRunState {
   readonly latest: { decision: string; state: number; arrow: number }
   readonly blamed: Blame[]
   difference?: Disagreement
+  /** Set if the design is TypeScript. */
+  code?: CodeRunState
 }
 
 /** A world that can run a design. `designSlot` is undefined while the built-in mechanism runs. */
@@ -67,6 +72,8 @@ export interface DesignAdapter<World, Values> extends DesignVocabulary<World, Va
   readonly drawn?: number
   /** Called when an instance enters a top-level state. `state` is the active state or substate. */
   entered?(context: EvalContext<World, Values>, state: DesignState): void
+  /** Set if a TypeScript class can take the place of a diagram. */
+  readonly code?: CodeBinding<World, Values>
 }
 
 /** Memoizes a function for the last 32 source texts, because a run looks up its design on every event. */
@@ -161,7 +168,9 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
   constructor(params: Params, adapter: DesignAdapter<World, Values>) {
     this.adapter = adapter
     this.scope = createScope(adapter, params)
-    this.read = memoizeByText((text) => parseDesign(text, adapter, this.scope))
+    this.read = memoizeByText((text) =>
+      isCode(text) ? readCode(text, adapter.code?.diagram, adapter) : parseDesign(text, adapter, this.scope),
+    )
     this.#events = Object.keys(adapter.events)
     this.#defaultDecision = Object.keys(adapter.answers)[0]!
   }
@@ -176,13 +185,18 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
   }
 
   /** Dispatches the decision event. Returns the default decision if no rule makes one. */
-  decide(world: World, ctx: AnyContext<Values>, member = 0): { readonly answer: string; readonly amount: number } {
+  decide(
+    world: World,
+    ctx: AnyContext<Values>,
+    member = 0,
+    detail?: EventDetail,
+  ): { readonly answer: string; readonly amount: number } {
     const {
       answer = this.#defaultDecision,
       amount,
       decidedIn,
       drawn,
-    } = this.#dispatch(world, ctx, DECISION_EVENT, member)
+    } = this.#dispatch(world, ctx, DECISION_EVENT, member, detail)
     world.designSlot!.latest.decision = answer
     world.designSlot!.latest.state = decidedIn
     if (drawn) world.designSlot!.answer = answer
@@ -190,8 +204,8 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
   }
 
   /** Dispatches an event that needs no decision. */
-  notify(world: World, ctx: AnyContext<Values>, event: string, member = 0): void {
-    this.#dispatch(world, ctx, this.#events.indexOf(event), member)
+  notify(world: World, ctx: AnyContext<Values>, event: string, member = 0, detail?: EventDetail): void {
+    this.#dispatch(world, ctx, this.#events.indexOf(event), member, detail)
   }
 
   /** Compares a decision with the reference implementation's and records the first mismatch. */
@@ -236,6 +250,10 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
       latest: { decision: this.#defaultDecision, state: this.read(text).design!.initial, arrow: -1 },
       blamed: [],
     }
+    if (isCode(text)) {
+      const seed = (ctx as SimContext<Values, unknown>).random[CODE_STREAM]!.bits() | 0
+      world.designSlot.code = { source: text, seed, configs: {}, memory: {}, failure: '' }
+    }
     for (let member = 0; member < (this.adapter.members?.(ctx.params) ?? 1); member += 1) {
       world.designSlot.instances.push(createInstance(this.getDesign(world), ctx.now))
       const execution = new LabExecution(this, world, ctx, member)
@@ -248,16 +266,31 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
   wake(world: World, ctx: AnyContext<Values>, member: number): boolean {
     const execution = new LabExecution(this, world, ctx, member)
     if (execution.instance.timer <= ctx.now) execution.instance.timer = Infinity
-    fireTimeouts(execution)
-    fireEventlessTransitions(execution)
+    const { code } = world.designSlot!
+    const binding = this.adapter.code
+    if (code && binding) new CodeDispatch(binding, code, execution, ctx).handle(binding.wake, execution.drawn)
+    else {
+      fireTimeouts(execution)
+      fireEventlessTransitions(execution)
+    }
     execution.finish()
     return execution.steps > 0
   }
 
-  #dispatch(world: World, ctx: AnyContext<Values>, event: number, member: number): LabExecution<World, Values> {
+  #dispatch(
+    world: World,
+    ctx: AnyContext<Values>,
+    event: number,
+    member: number,
+    detail?: EventDetail,
+  ): LabExecution<World, Values> {
     const execution = new LabExecution(this, world, ctx, member)
     if (execution.instance.timer <= ctx.now) this.wake(world, ctx, member)
-    dispatchDesignEvent(execution, event)
+    const { code } = world.designSlot!
+    const binding = this.adapter.code
+    if (code && binding)
+      new CodeDispatch(binding, code, execution, ctx, detail).handle(binding.on[this.#events[event]!])
+    else dispatchDesignEvent(execution, event)
     execution.finish()
     return execution
   }

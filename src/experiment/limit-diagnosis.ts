@@ -18,6 +18,7 @@ type AnyRun = Simulation<ParamValues, unknown, unknown>
 const PROBE_EVENTS = 5000
 
 const limitMessages: Readonly<Record<ExceededLimit, string>> = {
+  halted: 'Your code stopped the run.',
   waiting: `This run exceeds the limit of ${formatNumber(PENDING_EVENT_LIMIT)} pending events.`,
   memory: `This run exceeds the memory limit of ${formatNumber(MAX_MEMORY / (1 << 20))} MB.`,
   instant:
@@ -59,6 +60,7 @@ export function* explainExceededLimit(
 
 /** Runs `explainExceededLimit` to completion without yielding. */
 export function explainExceededLimitSync(lab: AnyLab, scenario: Scenario, run: AnyRun, excess: ExceededLimit): string {
+  if (run.halted) return run.halted.message
   const reason = explainExceededLimit(lab, { ...scenario, params: run.params }, excess, run.now, UNBOUNDED)
   for (;;) {
     const { done, value } = reason.next()

@@ -1,7 +1,7 @@
 import type { Millis } from '../base/units.ts'
 import { settableParamsOf } from '../contract/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import { MAX_DESIGN_LENGTH, type Params, type ParamValue, type Setting, validValue } from '../contract/param.ts'
+import { maxLengthOf, type Params, type ParamValue, type Setting, validValue } from '../contract/param.ts'
 import { describeLimit } from '../contract/range.ts'
 import { quoteUntrusted } from './notice.ts'
 
@@ -80,7 +80,7 @@ export function validOrFallback<V extends ParamValue | undefined>(
   if (exact !== undefined) return exact
   const valid = validValue(param, value)
   if (valid === undefined && param.kind === 'design' && typeof value === 'string')
-    report(`the design has ${value.length} characters, more than the limit of ${MAX_DESIGN_LENGTH}`, `,${IGNORED}`)
+    report(`the design has ${value.length} characters, more than the limit of ${maxLengthOf(value)}`, `,${IGNORED}`)
   else if (valid === undefined && param.kind === 'number' && typeof value === 'number' && !Number.isNaN(value)) {
     const outcome = fallback === undefined ? 'it was ignored' : `${quoteUntrusted(fallback)} was used instead`
     report(`${quoteUntrusted(name)} was ${value}, but ${describeLimit(param, value, String)}`, `, so ${outcome}`)

@@ -1,8 +1,8 @@
 import type { Millis } from '../base/units.ts'
 import { estimateBytes } from './memory-estimate.ts'
 
-/** The resource limit that stopped a run: pending events, state size, or events at one timestamp. */
-export type ExceededLimit = 'waiting' | 'memory' | 'instant'
+/** The resource limit that stopped a run: pending events, state size, events at one timestamp, or the model's own. */
+export type ExceededLimit = 'waiting' | 'memory' | 'instant' | 'halted'
 
 /** Maximum size of the simulation state in bytes. */
 export const MAX_MEMORY = 24 * 1024 * 1024

@@ -19,7 +19,28 @@ export interface SimContext<Params, Event, Stream extends string = string> {
   recordPart(part: number, a?: number, b?: number, c?: number, d?: number): void
   /** Marks an earlier event as an additional cause of the current one. */
   because(number: number): void
+  /** Ends the run after the current event. */
+  halt?(reason: HaltReason): void
+  /** Passes a note to the observer. It does not affect the run. */
+  note?(note: ModelNote): void
 }
+
+/** Why a model ended its run, with the line of the user's source if it is known. */
+export interface HaltReason {
+  readonly message: string
+  readonly line: number | undefined
+}
+
+/** A line that a user's code logged, or a call of one of its methods. */
+export type ModelNote =
+  | { readonly kind: 'log'; readonly text: string }
+  | {
+      readonly kind: 'call'
+      readonly instance: number
+      readonly method: string
+      readonly args: readonly unknown[]
+      readonly result: unknown
+    }
 
 /**
  * A discrete-event model. Its state, the world, is plain data that handlers mutate in place. Events must not share
@@ -31,6 +52,8 @@ export interface Model<Params, World, Event, Stream extends string = string> {
   handle(world: World, event: Event, ctx: SimContext<Params, Event, Stream>): void
   /** Called after a parameter change, so that the model can reschedule events that depend on the old values. */
   changed?(world: World, before: Params, ctx: SimContext<Params, Event, Stream>): void
+  /** Saves and restores state that is kept outside the world, such as an interpreter's memory. Saved data is immutable. */
+  readonly external?: { save(world: World): unknown; restore(world: World, saved: unknown): void }
 }
 
 /** An external change at a virtual time: new parameter values, an injected event, or both. */
@@ -55,6 +78,7 @@ export interface Observer<Event> {
   handling?(number: number, now: Millis, cause: number, event: Event | undefined): void
   onPart?(part: number, a: number, b: number, c: number, d: number): void
   because?(number: number): void
+  onNote?(note: ModelNote): void
   handled?(): void
   /** Called at each multiple of the sampling period, with the state as of `time`. */
   sampled?(time: Millis): void

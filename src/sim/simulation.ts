@@ -6,7 +6,7 @@ import { negativeDelayError, pastEventError, unknownPartError } from './errors.t
 import { EventQueue, type QueueSnapshot } from './event-queue.ts'
 import { SampleGrid } from './grid.ts'
 import { type ExceededLimit, LimitMonitor } from './limits.ts'
-import type { Intervention, Model, Observer, Position, SimContext } from './model.ts'
+import type { HaltReason, Intervention, Model, ModelNote, Observer, Position, SimContext } from './model.ts'
 import { namedStreams, type Random, seededStreams } from './random.ts'
 import { createTally, fillTally, TALLY_COLUMNS, type Tally } from './tally.ts'
 
@@ -23,6 +23,8 @@ export interface Snapshot<Params, World, Event> {
   readonly eventTimes: Int32Array
   readonly partOrder: Int32Array
   readonly acts: number
+  readonly external: unknown
+  readonly halted: HaltReason | undefined
 }
 
 /**
@@ -70,6 +72,8 @@ export class Simulation<Params, World, Event, Stream extends string = string>
   observer: Observer<Event> | undefined
   /** The resource limit that was exceeded. The run can then only continue from a snapshot. */
   excess: ExceededLimit | undefined
+  /** Set if the model ended the run. `excess` is then 'halted'. */
+  halted: HaltReason | undefined
 
   constructor(setup: SimulationSetup<Params, World, Event, Stream>) {
     this.#model = setup.model
@@ -158,6 +162,15 @@ export class Simulation<Params, World, Event, Stream extends string = string>
 
   because(number: number): void {
     this.observer?.because?.(number)
+  }
+
+  halt(reason: HaltReason): void {
+    this.halted = reason
+    this.#stopAtLimit('halted')
+  }
+
+  note(note: ModelNote): void {
+    this.observer?.onNote?.(note)
   }
 
   /** Runs until `to.event` events are handled or nothing more is due at or before `to.time`, whichever comes first. */
@@ -290,17 +303,21 @@ export class Simulation<Params, World, Event, Stream extends string = string>
       eventTimes: this.#eventTimes.state.slice(),
       partOrder: this.#partOrder.state.slice(),
       acts: this.#acted,
+      external: this.#model.external?.save(this.world),
+      halted: this.halted,
     }
   }
 
   /** Restores a snapshot taken from a run with the same setup. */
   restore(from: Snapshot<Params, World, Event>): void {
-    this.excess = undefined
+    this.halted = from.halted
+    this.excess = from.halted && 'halted'
     this.#stopping = false
     this.#clock[0] = from.position.time
     this.number = from.position.event
     this.params = from.params
     this.world = copyForSimulation(from.world)
+    this.#model.external?.restore(this.world, from.external)
     this.#queue.restore(from.queue)
     this.#streams.set(from.streams)
     this.#rows.set(from.tally)

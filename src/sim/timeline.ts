@@ -222,13 +222,14 @@ const ENTRY = 32
 
 /** Estimates a snapshot's size, excluding the events that it shares with the previous snapshot. */
 function ownBytes(
-  { world, queue, tally }: Snapshot<unknown, unknown, unknown>,
+  { external, world, queue, tally }: Snapshot<unknown, unknown, unknown>,
   before?: Snapshot<unknown, unknown, unknown>,
 ): number {
   const waiting = queue.events.length
   const newEvents = Math.min(waiting, queue.pushed - (before?.queue.pushed ?? 0))
   return (
     estimateBytes(world) +
+    (external === undefined ? 0 : estimateBytes(external)) +
     tally.byteLength +
     waiting * ENTRY +
     (waiting === 0 ? 0 : (estimateBytes(queue.events) * newEvents) / waiting)

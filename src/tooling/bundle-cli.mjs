@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { build } from 'vite'
 import { licences } from './licences.mjs'
 import { markdown } from './markdown.mjs'
+import { quickJs } from './quickjs.mjs'
 import { runTool } from './tool.mjs'
 
 /**
@@ -82,7 +83,7 @@ export async function bundleApi(outDir) {
  */
 function selfContained(worker) {
   return {
-    plugins: [markdown(), licences()],
+    plugins: [markdown(), quickJs(), licences()],
     ssr: { noExternal: true },
     define: { BUNDLED_WORKER: JSON.stringify(worker) },
   }

@@ -1,3 +1,4 @@
+import { loadSandboxFor } from '../contract/code-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { loadLab } from '../labs/catalog.ts'
 import type { ReadRequest } from '../labs/system/importers/read-input.ts'
@@ -36,10 +37,9 @@ let newest: Frame | undefined
 
 async function respond(request: Request): Promise<void> {
   try {
-    if (request.kind === 'open') {
-      await fetchLab(request.scenario.lab)
-      answer({ id: request.id, begun: true })
-    }
+    if (request.kind === 'open') await fetchLab(request.scenario.lab)
+    if (request.kind === 'open' || request.kind === 'act') await fetchSandbox(request)
+    if (request.kind === 'open') answer({ id: request.id, begun: true })
     const frame = session.handle(request)
     answer(omitUnchangedSettings(frame, newest))
     newest = frame
@@ -51,6 +51,7 @@ async function respond(request: Request): Promise<void> {
 async function handleJob(job: Job): Promise<void> {
   try {
     await fetchLab(job.lab)
+    await fetchSandbox(job)
     const tasks = 'task' in job ? await loadTasks(job.lab) : []
     for (const progress of executeJob(labs, job, tasks)) answer(progress satisfies JobProgress)
     answer({ finished: true })
@@ -63,6 +64,11 @@ async function readSources(request: ReadRequest): Promise<void> {
   const { readInput } = await import('../labs/system/importers/read-input.ts')
   await readInput(request, decodeText, answer)
 }
+
+const fetchSandbox = (input: Request | Job): Promise<void> =>
+  loadSandboxFor(labs, input).catch(() => {
+    throw new Error('The sandbox for your code could not be loaded.')
+  })
 
 async function fetchLab(id: string): Promise<void> {
   if (labs.some((lab) => lab.id === id)) return

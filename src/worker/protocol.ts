@@ -81,6 +81,7 @@ export type Request = Command & {
 export interface LogEntry {
   readonly time: Millis
   readonly event: number
+  /** Empty for a line that the user's code logged. */
   readonly part: string
   readonly tone: Tone
   readonly text: string
@@ -160,6 +161,8 @@ export interface StopReason {
   readonly by: 'breakpoint' | 'violation' | 'limit'
   /** The breakpoint's condition, the violated invariant's key, or a message that explains the limit. */
   readonly what: string
+  /** The line at which the user's code failed, if it is known. */
+  readonly line?: number | undefined
 }
 
 /** The progress of a command that spans several responses. */

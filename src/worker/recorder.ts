@@ -5,7 +5,7 @@ import { formatParams, markerLabel, partMessage, partTextFor } from '../contract
 import type { Flow } from '../machine/flow.ts'
 import { type Machine, topLevelState } from '../machine/machine.ts'
 import type { PartText } from '../machine/part.ts'
-import type { Observer, Position } from '../sim/model.ts'
+import type { ModelNote, Observer, Position } from '../sim/model.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { type BreakpointHit, Breakpoints } from './breakpoints.ts'
 import { FlowPaths } from './flow-paths.ts'
@@ -137,10 +137,21 @@ export class Recorder implements Observer<unknown> {
     if (this.#texts[part]?.quiet) return
     if (event <= this.#known) return
     const { now: time, params } = this.#simulation
-    this.#lines.push({ time, event, part, numbers: [a, b, c, d], params: params as object })
-    if (this.#lines.length > MAX_LINES) this.#lines = this.#lines.slice(MAX_LINES / 4)
+    this.#addLine({ time, event, part, numbers: [a, b, c, d], params: params as object })
     const state = this.outer[part]
     if (state !== undefined) this.#enter(this.#spans, state)
+  }
+
+  onNote(note: ModelNote): void {
+    const { now: time, number: event } = this.#simulation
+    if (note.kind !== 'log' || event <= this.#known) return
+    const entry: LogEntry = { time, event, part: '', tone: 'plain', text: `Console: ${note.text}` }
+    this.#addLine({ time, event, part: -1, numbers: [], params: {}, entry })
+  }
+
+  #addLine(line: Line): void {
+    this.#lines.push(line)
+    if (this.#lines.length > MAX_LINES) this.#lines = this.#lines.slice(MAX_LINES / 4)
   }
 
   #enter(spans: StateSpan[], state: string): void {

@@ -215,6 +215,8 @@ export class Session {
     const { hit, violation } = recorder
     recorder.hit = undefined
     recorder.violation = undefined
+    const { halted } = simulation
+    if (halted) return { digest: true, stop: { by: 'limit', what: halted.message, line: halted.line } }
     if (simulation.excess !== undefined) {
       const { excess, now, params } = simulation
       run.rollBackToSafeCheckpoint()

@@ -48,5 +48,5 @@ export interface CodeBinding<World, Values> {
   /** Handlers by event name. The first event's handler must call `decide`. Events without one are not forwarded. */
   readonly on: Readonly<Record<string, (event: CodeEvent<World, Values>) => void>>
   /** Called for each member at the start, after a setting changes and at the time given to `wakeAt`. */
-  wake?(event: CodeEvent<World, Values>): void
+  readonly wake?: (event: CodeEvent<World, Values>) => void
 }

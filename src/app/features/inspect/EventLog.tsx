@@ -108,9 +108,9 @@ function Rows({ entries, empty }: { readonly entries: readonly LogEntry[]; reado
         following.current = scrollTop + clientHeight > scrollHeight - 24
       }}
     >
-      {entries.map((entry) => (
-        <li key={`${entry.event} ${entry.part}`}>
-          <Row entry={entry} current={entry === newest} pinned={entry.part === pinned} />
+      {entries.map((entry, index) => (
+        <li key={`${entry.event} ${entry.part || index - entries.findIndex(({ event }) => event === entry.event)}`}>
+          <Row entry={entry} current={entry === newest} pinned={entry.part !== '' && entry.part === pinned} />
           {tracer?.isTraceable(entry.part) && <TraceLink entry={entry} />}
         </li>
       ))}
@@ -146,7 +146,7 @@ function Row({ entry: { time, event, part, tone, text }, current, pinned }: RowP
       data-pinned={pinned || undefined}
       onClick={() => {
         seekEvent(event)
-        explainTransition(part, event)
+        if (part !== '') explainTransition(part, event)
       }}
     >
       <span className="log-time">{formatTimestamp(time)}</span>

@@ -4,6 +4,7 @@ import { LIMITER_COUNT } from '../model/lanes.ts'
 import { createLimiterStats, recordAllowedUnits } from '../model/metrics.ts'
 import { keyOf, type LimiterContext, type LimiterWorld } from '../model/world.ts'
 import { type LimiterParams, params } from '../params/index.ts'
+import { code } from './code.ts'
 import { conventions } from './conventions.ts'
 
 /** Events, decisions and readings available to a user-designed limiter. One instance runs per key. */
@@ -37,6 +38,7 @@ export const designDriver = new DesignDriver<LimiterWorld, LimiterParams>(params
     'tokens = capacity': 'Fill the bucket',
   },
   conventions,
+  code,
   initialValues: { tokens: 'capacity' },
 })
 
