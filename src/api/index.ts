@@ -1,10 +1,14 @@
 import { loadSandboxFor } from '../contract/code-slot.ts'
 import { ResourceLimitError } from '../experiment/limit-diagnosis.ts'
 import { serializeScenarioFile } from '../scenario/file.ts'
+import type { FixReport } from '../scenario/fixes/report.ts'
 import { withImpliedSettings } from '../scenario/implied-settings.ts'
+import { describeFailedRuns } from '../scenario/sweep-analysis.ts'
+import { DEFAULT_WEAK_POINT_TRIAL } from '../scenario/weak-points.ts'
 import { fitImportedSettings, readConfig, readSystem, writeConfig } from './config.ts'
 import { SetpointError } from './error.ts'
 import { Execution } from './execution.ts'
+import { findFixes, toFixesJson } from './fixes.ts'
 import { loadAllLabs, loadInput } from './input.ts'
 import { linkTo } from './link.ts'
 import type { Notation } from './notation.ts'
@@ -22,6 +26,8 @@ import { checkGoals, compareRuns, countPlannedRuns } from './trials.ts'
 import type {
   ExportedConfig,
   ExportOptions,
+  FixOptions,
+  FixResult,
   ImportedConfig,
   ImportedSystem,
   ImportOptions,
@@ -34,7 +40,10 @@ import type {
   SweepOptions,
   SweepResult,
   SystemFile,
+  WeakPointOptions,
+  WeakPointResult,
 } from './types.ts'
+import { searchWeakPoints, toWeakPointsJson } from './weak-points.ts'
 
 // biome-ignore lint/performance/noBarrelFile: this is the package's entry point
 export { SetpointError, type SetpointErrorCode } from './error.ts'
@@ -77,6 +86,46 @@ export async function sweep(input: Input, options: SweepOptions): Promise<SweepR
     best,
     summary: [...analysis.messages, ...listGuessNotes(request)],
   })
+}
+
+/** Injects each single fault into a system and ranks the results, as `setpoint-sim --weak-points --json` does. */
+export async function findWeakPoints(input: Input, options: WeakPointOptions = {}): Promise<WeakPointResult> {
+  const checked = validate(optionSchemas.findWeakPoints, options, 'options') as WeakPointOptions
+  const execution = new Execution(checked)
+  const { lab, shared } = requireSystem(await prepare(input, checked, execution), 'findWeakPoints')
+  const trial = {
+    seeds: checked.seeds ?? DEFAULT_WEAK_POINT_TRIAL.seeds,
+    duration: checked.faultDuration,
+    until: checked.until,
+  }
+  const names = { search: 'findWeakPoints', until: 'options.until', duration: 'options.faultDuration' }
+  const findings = await searchWeakPoints(lab, shared.scenario, trial, names, execution)
+  for (const message of [...findings.notices, ...describeFailedRuns(findings.results)]) checked.onWarning?.(message)
+  return asJson<WeakPointResult>(toWeakPointsJson(findings))
+}
+
+/** Tries standard remedies against a system's faults and ranks those that help, as `setpoint-sim --suggest-fixes` does. */
+export async function suggestFixes(input: Input, options: FixOptions = {}): Promise<FixResult> {
+  const checked = validate(optionSchemas.suggestFixes, options, 'options') as FixOptions
+  const { onFixes, seeds, until } = checked
+  const execution = new Execution(checked)
+  const { lab, shared } = requireSystem(await prepare(input, checked, execution), 'suggestFixes')
+  if (until !== undefined && until < 1000)
+    throw new SetpointError('suggestFixes needs an options.until of at least 1s.')
+  let reported: FixReport['fixes'] | undefined
+  function onUpdate(report: FixReport): void {
+    if (report.fixes.length > 0 && report.fixes !== reported)
+      onFixes?.(asJson<FixResult>(toFixesJson(lab, report)).fixes)
+    reported = report.fixes
+  }
+  return asJson<FixResult>(
+    toFixesJson(lab, await findFixes(lab, shared.scenario, { seeds, until, onUpdate }, execution)),
+  )
+}
+
+function requireSystem(request: RunRequest, name: string): RunRequest {
+  if (request.lab.derive) return request
+  throw new SetpointError(`${name} needs a system, not the lab ${request.lab.id}. Pass a system’s text as { system }.`)
 }
 
 /** Converts the text of a configuration file or load trace to settings for the input's lab. */

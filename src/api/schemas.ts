@@ -100,6 +100,20 @@ export const optionSchemas = {
     vary: record(list(number)),
     ...optional({ ...trialOptions, ...executionOptions, probe: text, best: text }),
   }),
+  findWeakPoints: fields(
+    optional({
+      set: settings,
+      until: time,
+      onWarning: callback<string>(),
+      seed,
+      seeds,
+      faultDuration: time,
+      ...executionOptions,
+    }),
+  ),
+  suggestFixes: fields(
+    optional({ ...scenarioOptions, seed, seeds, onFixes: callback<unknown>(), ...executionOptions }),
+  ),
   importSystem: fields(optional({ system: text, samplingRate: number, omit: list(text) })),
   importConfig: fields(optional({ name: text })),
   exportConfig: fields(optional({ ...scenarioOptions, name: text })),

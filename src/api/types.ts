@@ -245,3 +245,114 @@ export interface LabInfo {
   readonly probes: readonly string[]
   readonly exportFormats: readonly string[]
 }
+
+export interface WeakPointOptions extends Omit<ScenarioOptions, 'acts'>, ExecutionOptions {
+  readonly seed?: number | undefined
+  /** The number of consecutive seeds for each fault. Default: 3. */
+  readonly seeds?: number | undefined
+  /** How long each fault lasts, in milliseconds. Default: long enough for the system's mechanisms to react. */
+  readonly faultDuration?: number | undefined
+}
+
+/** The effect of one fault, as means over the seeds. It is relative to a run without faults. */
+export interface WeakPoint {
+  /** The key of the act that injects the fault, and the service or call that it affects. */
+  readonly fault: string
+  readonly target: string
+  readonly label: string
+  readonly seeds: number
+  readonly additionalFailed: number | null
+  readonly additionalHung: number | null
+  readonly additionalLatency: number | null
+  /** The seeds on which the system had not recovered at the end, and those of them on which it was improving. */
+  readonly notRecovered: readonly number[]
+  readonly recovering: readonly number[]
+  /** Null unless the system recovered on every seed. */
+  readonly recoveryTime: number | null
+  readonly effects: readonly string[]
+  /** Why a run could not finish. */
+  readonly stopped?: string
+  readonly worstSeed: number
+  /** The worst run. `suggestFixes` and the other functions accept it as their input. */
+  readonly link: string
+}
+
+/** What `setpoint-sim --weak-points --json` prints. */
+export interface WeakPointResult {
+  readonly lab: string
+  readonly semantics: number
+  readonly seeds: number
+  readonly until: number
+  /** When each fault starts, and how long it lasts. */
+  readonly at: number
+  readonly duration: number
+  readonly reactionTime: number
+  readonly summary: string
+  readonly notTried: string
+  readonly baseline: {
+    readonly requests: number | null
+    readonly failed: number | null
+    readonly hung: number | null
+    readonly unhealthy: boolean
+  }
+  /** Worst first. */
+  readonly weakPoints: readonly WeakPoint[]
+}
+
+export interface FixOptions extends ScenarioOptions, ExecutionOptions {
+  /** The seed on which fixes are chosen. */
+  readonly seed?: number | undefined
+  /** The number of further seeds on which they are judged. Default: 3. */
+  readonly seeds?: number | undefined
+  /** Receives the fixes so far, whenever one is added or has been tested under other faults. */
+  readonly onFixes?: ((fixes: readonly Fix[]) => void) | undefined
+}
+
+/** How a system fares in an incident, as means over the seeds. Each message counts as a request. */
+export interface IncidentOutcome {
+  readonly requests: number
+  readonly failed: number
+  /** Requests that were overdue or still queued at the end, or that blocked clients never sent. */
+  readonly unfinished: number
+  readonly late: number
+  readonly meanLatency: number | null
+  /** Null unless the system recovered on every seed. */
+  readonly recoveryTime: number | null
+  readonly replicas: number | null
+}
+
+export interface Fix {
+  readonly label: string
+  readonly reason: string
+  /** The complete system as YAML, with the change, the input's settings and its faults. */
+  readonly spec: string
+  /** The change alone: values as they are written in the YAML, by parameter key. */
+  readonly set: Readonly<Record<string, unknown>>
+  readonly verdict: 'resolves' | 'improves'
+  readonly outcome: IncidentOutcome
+  readonly addedReplicas: number
+  /** What it makes worse, as sentences. */
+  readonly worse: readonly string[]
+  /** The number of single faults under which it has been compared with the unchanged system. */
+  readonly checkedFaults: number
+  readonly summary: string
+}
+
+/** What `setpoint-sim --suggest-fixes --json` prints. */
+export interface FixResult {
+  readonly lab: string
+  readonly semantics: number
+  /** False if the command's time limit ended the search. */
+  readonly complete: boolean
+  readonly summary: string
+  readonly until: number
+  readonly seed: number
+  readonly seeds: readonly number[]
+  /** The number of changes and pairs that were simulated. */
+  readonly tried: number
+  /** The unchanged system. */
+  readonly incident?: IncidentOutcome
+  /** Best first. Empty if nothing is wrong or nothing helps. */
+  readonly fixes: readonly Fix[]
+  readonly warnings: readonly string[]
+}

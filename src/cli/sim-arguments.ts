@@ -60,6 +60,8 @@ Multiple runs (times without a unit are milliseconds; ratios range from 0 to 1):
                     Defaults: --seeds 3 --within 10m, and an --until that leaves time to recover.
   --fault-duration time  How long --weak-points holds each fault. Default: long enough for the
                     system's timeouts, retries, probes, startup and autoscaler to react.
+  --suggest-fixes   Try standard remedies against a system's faults and rank those that help.
+                    Defaults: as for --weak-points. --json has the complete YAML of each fix.
   --jobs number     Maximum number of threads. Default: one per core. Results do not depend on it.
 
 Output:
@@ -87,8 +89,8 @@ Exit status: 0 all invariants held, 1 an invariant was violated, 2 invalid input
 
 /** The default for `--within`. */
 const DEFAULT_TIME_LIMIT: Millis = 60_000
-/** The default for `--within` with `--weak-points`, which can take hundreds of runs. */
-const WEAK_POINTS_TIME_LIMIT: Millis = 600_000
+/** The default for `--within` with `--weak-points` and `--suggest-fixes`, which can take hundreds of runs. */
+const SEARCH_TIME_LIMIT: Millis = 600_000
 
 /** Invalid command-line input. The message is shown to the user. */
 export class UsageError extends SetpointError {}
@@ -121,7 +123,7 @@ export interface CliArguments {
   readonly jobs?: number
   readonly site?: string
   /** The table to print instead of the run summary. */
-  readonly prints: 'sweep' | 'map' | 'series' | 'log' | 'weak-points' | undefined
+  readonly prints: 'sweep' | 'map' | 'series' | 'log' | 'weak-points' | 'suggest-fixes' | undefined
   /** Undefined for human-readable text. */
   readonly format: 'json' | 'csv' | 'jsonl' | undefined
   /** What to print instead of running the scenario. */
@@ -168,6 +170,7 @@ const options = {
   yaml: flag,
   link: flag,
   'weak-points': flag,
+  'suggest-fixes': flag,
   schema: flag,
   version: flag,
   help: { ...flag, short: 'h' },
@@ -193,7 +196,7 @@ export function parseArguments(argv: readonly string[]): CliArguments {
   const { until, within, jobs, 'fault-duration': faultDuration, ...values } = parsed.values as OptionValues
   if (faultDuration !== undefined && !input.has('--weak-points'))
     throw new UsageError('--fault-duration needs --weak-points.')
-  const timeLimit = input.has('--weak-points') ? WEAK_POINTS_TIME_LIMIT : DEFAULT_TIME_LIMIT
+  const timeLimit = input.has('--weak-points') || input.has('--suggest-fixes') ? SEARCH_TIME_LIMIT : DEFAULT_TIME_LIMIT
   return {
     import: [],
     set: [],
@@ -235,6 +238,7 @@ const inapplicableOptions = {
   series: ['--probe', '--best', '--versus', '--versus-system', '--goal', '--seeds'],
   log: ['--probe', '--best', '--versus', '--versus-system', '--goal', '--seeds'],
   'weak-points': ['--probe', '--best', '--versus', '--versus-system', '--goal', '--act'],
+  'suggest-fixes': ['--probe', '--best', '--versus', '--versus-system', '--goal', '--csv', '--jsonl'],
 }
 
 function outputOf(input: ReadonlySet<string>): Pick<CliArguments, 'prints' | 'shows' | 'format'> {
@@ -243,7 +247,7 @@ function outputOf(input: ReadonlySet<string>): Pick<CliArguments, 'prints' | 'sh
     if (second) throw new UsageError(`--${first} cannot be combined with --${second}.`)
     return first
   }
-  const prints = oneOf('sweep', 'map', 'series', 'log', 'weak-points')
+  const prints = oneOf('sweep', 'map', 'series', 'log', 'weak-points', 'suggest-fixes')
   const idle = inapplicableOptions[prints ?? 'figures'].find((option) => input.has(option))
   if (idle)
     throw new UsageError(`${idle} has no effect on ${prints ? `--${prints}` : 'a single run’s summary'}; see --help.`)

@@ -19,6 +19,7 @@ import { type AnyRun, readProbe } from '../experiment/condition.ts'
 import type { CsvField } from '../scenario/csv.ts'
 import type { Observer } from '../sim/model.ts'
 import { type CliArguments, parseArguments, UsageError, usage } from './sim-arguments.ts'
+import { reportFixes } from './sim-fixes.ts'
 import { reportComparison, reportGoals, reportSweep, reportSweepMap } from './sim-many.ts'
 import { type CliReport, formatRows, formatRunJson, formatRunText } from './sim-report.ts'
 import { loadSandboxForArguments, resolveArguments } from './sim-scenario.ts'
@@ -52,6 +53,7 @@ export async function simulate(
       series: reportSeriesOrLog,
       log: reportSeriesOrLog,
       'weak-points': reportWeakPoints,
+      'suggest-fixes': reportFixes,
       figures: reportRunSummary,
     }[args.prints ?? 'figures']
     const {

@@ -1,23 +1,10 @@
-import { runBatch } from '../api/batch.ts'
 import type { Execution } from '../api/execution.ts'
 import type { RunRequest } from '../api/request.ts'
-import { countRuns } from '../api/worker-protocol.ts'
-import { formatCount, formatDuration } from '../base/units.ts'
-import type { AnyLab } from '../contract/lab.ts'
-import { encodeShortLink } from '../scenario/codec.ts'
+import { type Findings, linkOf, searchWeakPoints, toWeakPointsJson } from '../api/weak-points.ts'
+import { formatCount } from '../base/units.ts'
 import type { CsvField } from '../scenario/csv.ts'
 import { describeFailedRuns } from '../scenario/sweep-analysis.ts'
-import { trialScenario } from '../scenario/trial.ts'
-import { describeGuesses } from '../scenario/warnings.ts'
-import {
-  createWeakPointSearch,
-  DEFAULT_WEAK_POINT_TRIAL,
-  rankWeakPoints,
-  type WeakPoint,
-  type WeakPointReport,
-  type WeakPointSearch,
-  type WeakPointTrial,
-} from '../scenario/weak-points.ts'
+import { DEFAULT_WEAK_POINT_TRIAL } from '../scenario/weak-points.ts'
 import {
   describeRecovery,
   describeUntried,
@@ -43,25 +30,13 @@ export async function reportWeakPoints(
     duration: args['fault-duration'],
     until: args.until,
   }
-  if (trial.until !== undefined && trial.until < 1000)
-    throw new UsageError('--weak-points needs an --until of at least 1s.')
-  const search = createWeakPointSearch(lab, shared.scenario, trial)
-  if (search.duration === 0) throw new UsageError('--fault-duration must be longer than 0.')
-  const end = search.at + search.duration
-  if (end >= search.sweep.until)
-    throw new UsageError(
-      `The faults end at ${formatDuration(end)}, which leaves no time to recover. Increase --until, or omit it.`,
-    )
-  execution.plan(countRuns(search.sweep))
-  const results = await runBatch(lab, search.sweep, execution)
-  const report = rankWeakPoints(search, results)
-  const skipped = trialScenario(lab, shared.scenario, { fromStart: true }).acts.length
-  const notices = skipped > 0 ? [`Ignored ${formatCount(skipped, 'scheduled actions')}: each run has one fault.`] : []
-  const findings = { lab, trial, search, report, guessNote: describeGuesses(lab, shared.scenario.params) }
+  const names = { search: '--weak-points', until: '--until', duration: '--fault-duration' }
+  const findings = await searchWeakPoints(lab, shared.scenario, trial, names, execution)
+  const { notices, report, results, search } = findings
   return {
     text:
       args.format === 'json'
-        ? toJson(findings)
+        ? `${JSON.stringify(toWeakPointsJson(findings), undefined, 2)}\n`
         : args.format
           ? formatRows(toRows(findings), args.format)
           : toText(findings),
@@ -76,43 +51,6 @@ export async function reportWeakPoints(
       : notices,
     stopped: [...describeFailedRuns(results), ...describeShortfall(search.sweep, results)],
   }
-}
-
-interface Findings {
-  readonly lab: AnyLab
-  readonly trial: WeakPointTrial
-  readonly search: WeakPointSearch
-  readonly report: WeakPointReport
-  readonly guessNote: string | undefined
-}
-
-const summarize = ({ guessNote, report, search }: Findings): string =>
-  [summarizeWeakPoints(search, report), guessNote ?? []].flat().join(' ')
-
-const linkOf = (lab: AnyLab, { worst }: WeakPoint): string => `#${encodeShortLink(worst, lab)}`
-
-function toJson(findings: Findings): string {
-  const { lab, trial, search, report } = findings
-  const { at, duration, sweep, response } = search
-  const { baseline, points } = report
-  const weakPoints = points.map((point) => {
-    const { worst, ...fields } = point
-    return { ...fields, worstSeed: worst.scenario.seed, link: linkOf(lab, point) }
-  })
-  const json = {
-    lab: lab.id,
-    semantics: lab.semantics,
-    seeds: trial.seeds,
-    until: sweep.until,
-    at,
-    duration,
-    reactionTime: response.reactionTime,
-    summary: summarize(findings),
-    notTried: describeUntried(search),
-    baseline: { ...baseline, unhealthy: isBaselineUnhealthy(baseline) },
-    weakPoints,
-  }
-  return `${JSON.stringify(json, undefined, 2)}\n`
 }
 
 const toRows = ({ lab, report }: Findings): readonly (readonly CsvField[])[] => [
@@ -144,8 +82,7 @@ const toRows = ({ lab, report }: Findings): readonly (readonly CsvField[])[] => 
   ]),
 ]
 
-function toText(findings: Findings): string {
-  const { lab, trial, search, report } = findings
+function toText({ lab, trial, search, report, summary }: Findings): string {
   const table = formatTable([
     ['Fault', 'Additional failed', 'Additional hung', 'Additional latency (ms)', recoveryHeading(report), 'Worst seed'],
     ...report.points.map((point) => [
@@ -162,7 +99,7 @@ function toText(findings: Findings): string {
     effects.length > 0 ? `  ${fault}: ${effects.join(' ')}` : [],
   )
   const paragraphs = [
-    summarize(findings),
+    summary,
     `${describeWeakPointSearch(search)} Values are means of ${formatCount(trial.seeds, 'seeds')}.`,
     table,
     ...(reactions.length > 0 ? [['How the system reacted, on the worst seed:', ...reactions].join('\n')] : []),

@@ -9,6 +9,7 @@ import type { Challenge, Exporter, Importer, Invariant, PlannedAct, Preset, Sear
 import type { OutcomeCurve, SweepMap } from './map.ts'
 import type { Overdue } from './overdue.ts'
 import type { Argument, Params, Scoped, Values } from './param.ts'
+import type { RemedyRules } from './remedies.ts'
 import type { Solution } from './solution.ts'
 import type { SpecImporter } from './spec-import.ts'
 import type { Theory } from './theory.ts'
@@ -240,6 +241,8 @@ export interface Lab<
   readonly plannedActs?: readonly PlannedAct[]
   /** Derived labs only: what a search for weak points needs to know about the system with these settings. */
   readonly faultResponse?: (params: Values<P>) => FaultResponse
+  /** Derived labs only: loads the rules for suggested fixes. */
+  readonly loadRemedies?: () => Promise<RemedyRules>
   readonly theory: readonly Theory[]
   readonly exporters: readonly Exporter<P>[]
   /** Short implementations of the mechanism. A lab that has any gets a Code tab. */

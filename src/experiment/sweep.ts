@@ -1,6 +1,6 @@
 import { formatDuration, formatNumber, type Millis } from '../base/units.ts'
 import { UNFINISHED } from '../contract/chart.ts'
-import { labOf } from '../contract/derive.ts'
+import { labOf, withSpecDefaults } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Params } from '../contract/param.ts'
 import { getSweepRunScenario, type Sweep, type SweepRunResult } from '../scenario/sweep.ts'
@@ -42,7 +42,8 @@ export function* measureRunResumably(
     goals: goals.map(({ probe }) => ({ probe, value: NaN, passed: false })),
     failed,
   })
-  const scenario = getSweepRunScenario(sweep, number)
+  const listed = getSweepRunScenario(sweep, number)
+  const scenario = { ...listed, params: withSpecDefaults(named, listed.params) }
   const lab = labOf(named, scenario.params)
   const run = startRun(lab, scenario)
   const moved = Object.keys(cells[number % cells.length] ?? {}).find(

@@ -12,7 +12,7 @@ export type CellSettings = Scenario['params']
  * seed, so early results cover all cells.
  */
 export interface Sweep {
-  /** One for each seed, or for each seed and fault in a search for weak points. */
+  /** One for each seed, or for each seed and fault in a search for weak points. A system may omit its text's own values. */
   readonly scenarios: readonly Scenario[]
   readonly cells: readonly CellSettings[]
   /** When each run ends, and probes and goals are read. */

@@ -1,5 +1,5 @@
 import type { Millis } from '../base/units.ts'
-import type { Curves } from '../contract/fault-response.ts'
+import type { Curves, FaultResponse } from '../contract/fault-response.ts'
 import type { Sweep, SweepRunResult } from './sweep.ts'
 
 /** The probes that `measureRecovery` reads, apart from the queues. */
@@ -23,7 +23,15 @@ export const readCurves =
   (probe) =>
     curves?.[sampled.indexOf(probe)] ?? Float64Array.of(NaN)
 
-const exceedsNoise = (more: number, fewer: number): boolean => more - fewer > NOISE * Math.sqrt(more + fewer)
+/** Counts each message as one more request. */
+export const withAddends =
+  (sampled: Curves, { addends }: Pick<FaultResponse, 'addends'>): Curves =>
+  (probe) => {
+    const addend = addends?.[probe]
+    return addend === undefined ? sampled(probe) : sampled(probe).map((value, at) => value + sampled(addend)[at]!)
+  }
+
+export const exceedsNoise = (more: number, fewer: number): boolean => more - fewer > NOISE * Math.sqrt(more + fewer)
 
 /** Compares a run with its baseline after the fault has ended. */
 export function measureRecovery(

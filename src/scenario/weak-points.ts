@@ -1,6 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import { labOf } from '../contract/derive.ts'
-import type { Curves, FaultResponse } from '../contract/fault-response.ts'
+import type { FaultResponse } from '../contract/fault-response.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
 import { describeAct } from '../contract/text.ts'
@@ -8,7 +8,7 @@ import type { Scenario, SharedScenario } from './scenario.ts'
 import type { Sweep, SweepRunResult } from './sweep.ts'
 import { createTrialSweep, trialScenario } from './trial.ts'
 import { LAST_EVENT, MAX_RUN_DURATION } from './valid-values.ts'
-import { measureRecovery, readCurves, recoveryProbes } from './weak-points-recovery.ts'
+import { measureRecovery, readCurves, recoveryProbes, withAddends } from './weak-points-recovery.ts'
 
 /** How many seeds each fault runs on, and for how long. Times that are absent are derived from the system. */
 export interface WeakPointTrial {
@@ -133,11 +133,7 @@ export function createWeakPointSearch(named: AnyLab, scenario: Scenario, trial: 
 }
 
 function readRun({ response, sweep }: WeakPointSearch, result: SweepRunResult) {
-  const sampled = readCurves(sweep, result)
-  const curves: Curves = (probe) => {
-    const addend = response.addends?.[probe]
-    return addend === undefined ? sampled(probe) : sampled(probe).map((value, at) => value + sampled(addend)[at]!)
-  }
+  const curves = withAddends(readCurves(sweep, result), response)
   const final = (probe: string): number => curves(probe).at(-1)!
   const hung = final('late') + final('overdue')
   return { curves, requests: final('requests'), failed: final('failed'), hung, latency: final('meanLatency') }

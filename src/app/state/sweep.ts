@@ -70,9 +70,12 @@ function play(
   lists: readonly (readonly number[])[],
   results: SweepRunResult[],
   signal: AbortSignal,
+  onRun?: () => void,
 ): Promise<unknown> {
   const handleProgress = ({ result }: JobProgress): void => {
-    if (result.kind === 'sweep') results.push(result.newest)
+    if (result.kind !== 'sweep') return
+    results.push(result.newest)
+    onRun?.()
   }
   const lab = sweep.scenarios[0]?.lab ?? ''
   return Promise.all(lists.map((runs) => runBackgroundJob({ kind: 'sweep', lab, sweep, runs }, handleProgress, signal)))
@@ -94,6 +97,14 @@ export async function runSweepInWorkers(sweep: Sweep, signal: AbortSignal): Prom
   await Promise.all(Array.from({ length: Math.floor(navigator.hardwareConcurrency / 2) || 1 }, playWaiting))
   signal.throwIfAborted()
   return results.sort((a, b) => a.run - b.run)
+}
+
+/** Runs a sweep with one worker per core, and calls `onRun` after each run. Rejects on cancellation or worker failure. */
+export async function runSweepOnAllCores(sweep: Sweep, onRun: () => void, signal: AbortSignal) {
+  signal.throwIfAborted()
+  const results: SweepRunResult[] = []
+  await play(sweep, distributeRuns(listRunIndexes(sweep)), results, signal, onRun)
+  return results
 }
 
 /** Distributes runs round-robin, rotating each round so that no worker always gets the same expensive cell. */

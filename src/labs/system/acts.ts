@@ -17,7 +17,7 @@ export type SystemAct = Act<Params, SystemEvent>
 type Acts = Readonly<Record<string, SystemAct>>
 
 /** The name of the argument that holds each fault's number. */
-const argumentNames: Partial<Record<FaultKind, string>> = {
+export const argumentNames: Partial<Record<FaultKind, string>> = {
   slow: 'factor',
   errors: 'rate',
   crash: 'replicas',

@@ -45,6 +45,7 @@ export function compileSystem(spec: SystemSpec): CompiledLab {
     probes: createProbes(system),
     overdue: createOverdue(system),
     faultResponse: (params) => describeFaultResponse(system.planOf(params)),
+    loadRemedies: async () => (await import('./fixes/index.ts')).remedyRules,
     charts: titled.list(createCharts(system)),
     metrics: createMetrics(system),
     layout: {

@@ -37,6 +37,15 @@ const write = (text: string, settings: readonly SpecSetting[], queues: readonly 
     settings.map(({ key, field, value }) => [pathOf(key, queues), toYamlValue(field, value)]),
   )
 
+/** Writes values by their keys into a valid specification, and declares the mechanisms that they belong to. */
+export function writeValues(text: string, values: Readonly<Record<string, Value>>): string {
+  const queues = queueNames(parseSystem(text).spec!)
+  return setValues(
+    text,
+    Object.entries(values).map(([key, value]) => [pathOf(key, queues), value]),
+  )
+}
+
 /**
  * Writes parameter values into a valid specification. `isUsed` tells whether a setting has an effect with these
  * values, because the format rejects one that has none.

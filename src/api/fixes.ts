@@ -1,0 +1,50 @@
+import type { AnyLab } from '../contract/lab.ts'
+import type { FixReport } from '../scenario/fixes/report.ts'
+import { type FixOptions, searchFixes } from '../scenario/fixes/search.ts'
+import { describeCosts, describeGain, summarizeFixes } from '../scenario/fixes/text.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import type { Sweep } from '../scenario/sweep.ts'
+import { runBatch } from './batch.ts'
+import type { Execution } from './execution.ts'
+import { countRuns } from './worker-protocol.ts'
+
+class OutOfTime extends Error {}
+
+/** Searches for fixes. At the time limit, it returns the report so far, whose stage is not `done`. */
+export async function findFixes(lab: AnyLab, scenario: Scenario, options: FixOptions, execution: Execution) {
+  let latest: FixReport | undefined
+  async function runSweep(sweep: Sweep, onRun: () => void) {
+    const results = await runBatch(lab, sweep, execution)
+    if (results.length < countRuns(sweep)) throw new OutOfTime()
+    for (const _ of results) onRun()
+    return results
+  }
+  function onUpdate(report: FixReport): void {
+    if (report.total !== latest?.total) execution.plan(report.total)
+    latest = report
+    options.onUpdate?.(report)
+  }
+  try {
+    return await searchFixes(lab, scenario, runSweep, { ...options, onUpdate, pause: () => execution.pause() })
+  } catch (error) {
+    if (error instanceof OutOfTime) return latest!
+    throw error
+  }
+}
+
+export const toFixesJson = ({ id, semantics }: AnyLab, report: FixReport) => ({
+  lab: id,
+  semantics,
+  complete: report.stage === 'done',
+  summary: summarizeFixes(report),
+  until: report.until,
+  seed: report.seed,
+  seeds: report.seeds,
+  tried: report.tried,
+  incident: report.incident,
+  fixes: report.fixes.map((fix) => ({
+    ...fix,
+    summary: [describeGain(fix, report.incident!), ...describeCosts(fix)].join(' '),
+  })),
+  warnings: report.notices,
+})

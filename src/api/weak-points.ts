@@ -1,0 +1,71 @@
+import { formatCount, formatDuration } from '../base/units.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import { encodeShortLink } from '../scenario/codec.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import { trialScenario } from '../scenario/trial.ts'
+import { describeGuesses } from '../scenario/warnings.ts'
+import { createWeakPointSearch, rankWeakPoints, type WeakPoint, type WeakPointTrial } from '../scenario/weak-points.ts'
+import { describeUntried, isBaselineUnhealthy, summarizeWeakPoints } from '../scenario/weak-points-text.ts'
+import { runBatch } from './batch.ts'
+import { SetpointError } from './error.ts'
+import type { Execution } from './execution.ts'
+import { countRuns } from './worker-protocol.ts'
+
+/** What messages call the search and its options. */
+interface SearchNotation {
+  readonly search: string
+  readonly until: string
+  readonly duration: string
+}
+
+/** Searches a system for weak points. Throws `SetpointError` if the times leave nothing to measure. */
+export async function searchWeakPoints(
+  lab: AnyLab,
+  scenario: Scenario,
+  trial: WeakPointTrial,
+  names: SearchNotation,
+  execution: Execution,
+) {
+  if (trial.until !== undefined && trial.until < 1000)
+    throw new SetpointError(`${names.search} needs an ${names.until} of at least 1s.`)
+  const search = createWeakPointSearch(lab, scenario, trial)
+  if (search.duration === 0) throw new SetpointError(`${names.duration} must be longer than 0.`)
+  const end = search.at + search.duration
+  if (end >= search.sweep.until)
+    throw new SetpointError(
+      `The faults end at ${formatDuration(end)}, which leaves no time to recover. Increase ${names.until}, or omit it.`,
+    )
+  execution.plan(countRuns(search.sweep))
+  const results = await runBatch(lab, search.sweep, execution)
+  const skipped = trialScenario(lab, scenario, { fromStart: true }).acts.length
+  const notices = skipped > 0 ? [`Ignored ${formatCount(skipped, 'scheduled actions')}: each run has one fault.`] : []
+  const report = rankWeakPoints(search, results)
+  const summary = [summarizeWeakPoints(search, report), describeGuesses(lab, scenario.params) ?? []].flat().join(' ')
+  return { lab, trial, search, results, notices, report, summary }
+}
+
+export type Findings = Awaited<ReturnType<typeof searchWeakPoints>>
+
+export const linkOf = (lab: AnyLab, { worst }: WeakPoint): string => `#${encodeShortLink(worst, lab)}`
+
+export function toWeakPointsJson({ lab, trial: { seeds }, search, report, summary }: Findings) {
+  const { at, duration, sweep, response } = search
+  const { baseline, points } = report
+  const weakPoints = points.map((point) => {
+    const { worst, ...fields } = point
+    return { ...fields, worstSeed: worst.scenario.seed, link: linkOf(lab, point) }
+  })
+  return {
+    lab: lab.id,
+    semantics: lab.semantics,
+    seeds,
+    until: sweep.until,
+    at,
+    duration,
+    reactionTime: response.reactionTime,
+    summary,
+    notTried: describeUntried(search),
+    baseline: { ...baseline, unhealthy: isBaselineUnhealthy(baseline) },
+    weakPoints,
+  }
+}

@@ -1,0 +1,53 @@
+import type { Execution } from '../api/execution.ts'
+import { findFixes, toFixesJson } from '../api/fixes.ts'
+import type { RunRequest } from '../api/request.ts'
+import type { WrittenValue } from '../contract/remedies.ts'
+import type { Fix, FixReport } from '../scenario/fixes/report.ts'
+import { describeCosts, describeFixMethod, describeGain, summarizeFixes } from '../scenario/fixes/text.ts'
+import { type CliArguments, UsageError } from './sim-arguments.ts'
+import type { CliReport } from './sim-report.ts'
+
+/** Runs `--suggest-fixes`. Throws `UsageError` unless the scenario is a system. */
+export async function reportFixes(
+  { lab, shared }: RunRequest,
+  args: CliArguments,
+  execution: Execution,
+): Promise<CliReport> {
+  if (!lab.derive) throw new UsageError(`--suggest-fixes needs a system, not the lab ${lab.id}: use --system file.`)
+  if (args.until !== undefined && args.until < 1000)
+    throw new UsageError('--suggest-fixes needs an --until of at least 1s.')
+  const options = { seeds: args.seeds === undefined ? undefined : shared.trial.seeds, until: args.until }
+  const report = await findFixes(lab, shared.scenario, options, execution)
+  return {
+    text: args.format ? `${JSON.stringify(toFixesJson(lab, report), undefined, 2)}\n` : toText(report),
+    notices: args.format ? report.notices : [],
+    stopped:
+      report.stage === 'done' ? [] : ['The search for fixes did not finish. Increase the time limit with --within.'],
+  }
+}
+
+function formatValue(value: WrittenValue): string {
+  if (typeof value !== 'object') return String(value)
+  const pairs = Object.entries(value).map(([key, inner]) => `${key}: ${formatValue(inner)}`)
+  return `{ ${pairs.join(', ')} }`
+}
+
+function describeFix(fix: Fix, index: number, { incident }: FixReport): string {
+  const details = [
+    describeGain(fix, incident!),
+    fix.reason,
+    ...describeCosts(fix),
+    ...Object.entries(fix.set).map(([key, value]) => `  ${key}: ${formatValue(value)}`),
+  ]
+  return [`${index + 1}. ${fix.label}${fix.verdict === 'improves' ? ' (partial fix)' : ''}`, ...details].join('\n   ')
+}
+
+function toText(report: FixReport): string {
+  const { fixes, notices, stage } = report
+  const paragraphs = [
+    [stage === 'done' ? summarizeFixes(report) : 'The search is incomplete.', ...notices].join(' '),
+    ...fixes.map((fix, index) => describeFix(fix, index, report)),
+    ...(fixes.length > 0 ? [`${describeFixMethod(report)} --json has the complete YAML of each fix.`] : []),
+  ]
+  return `${paragraphs.join('\n\n')}\n`
+}

@@ -1,0 +1,23 @@
+import { linkName } from '../names.ts'
+import type { Remedies } from '../remedy.ts'
+
+export const deadlineRemedies: Remedies = {
+  path({ edges, incident, plan }) {
+    const calls = edges.filter(({ lookupFor }) => lookupFor === undefined)
+    const expired = calls.filter(({ key }) => incident.total(`${key}.timeouts`) > 0)
+    // A call passes on the deadline of a caller that has one.
+    const carriers = new Set(expired)
+    for (const { to } of carriers) for (const call of calls) if (call.from === to) carriers.add(call)
+    const missing = [...carriers].filter(({ passesDeadline }) => !passesDeadline)
+    const where = missing.length === 1 ? linkName(plan, missing[0]!) : `along ${missing.length} calls`
+    return [
+      missing.length > 0 && {
+        id: 'deadlines',
+        label: `Propagate deadlines ${where}`,
+        reason:
+          'A service then drops requests whose callers have given up. Every service on the way must honour deadlines.',
+        set: Object.fromEntries(missing.map(({ key }) => [`${key}.propagateDeadline`, true])),
+      },
+    ]
+  },
+}

@@ -1,0 +1,21 @@
+import { linkName } from '../names.ts'
+import type { Remedies } from '../remedy.ts'
+
+export const outlierRemedies: Remedies = {
+  edge({ faultsOf, plan }, edge) {
+    const service = plan.services[edge.to]!
+    const isPartial = faultsOf(service).some(({ kind, replicas }) => replicas !== undefined || kind === 'crash')
+    const key = `${edge.key}.outlierDetection`
+    return [
+      isPartial &&
+        service.spec.replicas > 1 &&
+        edge.lookupFor === undefined && {
+          id: key,
+          label: `Eject failing replicas ${linkName(plan, edge)}`,
+          reason:
+            'Only some replicas fail. Outlier detection stops selecting up to half of them after consecutive errors.',
+          set: { [`${key}.consecutiveErrors`]: 3, [`${key}.maxEjectionPercent`]: '50%' },
+        },
+    ]
+  },
+}

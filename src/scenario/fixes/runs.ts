@@ -1,0 +1,48 @@
+import type { Millis } from '../../base/units.ts'
+import { SPEC } from '../../contract/derive.ts'
+import type { Curves } from '../../contract/fault-response.ts'
+import type { PlannedAct } from '../../contract/lesson.ts'
+import type { Sweep, SweepRunResult } from '../sweep.ts'
+import { readCurves, withAddends } from '../weak-points-recovery.ts'
+import type { Incident } from './incident.ts'
+import { listMeasuredProbes } from './measure.ts'
+
+/** The number of samples of each probe after time 0. */
+const POINTS = 90
+
+/** Executes every run of a sweep, and calls `onRun` after each. To cancel the search, it rejects. */
+export type SweepRunner = (sweep: Sweep, onRun: () => void) => Promise<readonly SweepRunResult[]>
+
+export interface RunPlan {
+  readonly spec: string
+  readonly seed: number
+  readonly acts: readonly PlannedAct[]
+}
+
+export interface RunOptions {
+  /** Probes to sample besides those that `measure` reads. */
+  readonly probes?: readonly string[]
+  readonly until?: Millis
+}
+
+/** Simulates variants of an incident's system, and returns their curves in the same order. */
+export type Simulate = (plans: readonly RunPlan[], options?: RunOptions) => Promise<readonly Curves[]>
+
+export const createSimulate =
+  (incident: Incident, runSweep: SweepRunner, onRun: () => void): Simulate =>
+  async (plans, { probes = [], until = incident.until } = {}) => {
+    const { id: lab, semantics } = incident.lab
+    const sweep: Sweep = {
+      // Only the thread that runs a variant compiles it.
+      scenarios: plans.map(({ acts, seed, spec }) => ({ lab, semantics, seed, params: { [SPEC]: spec }, acts })),
+      cells: [{}],
+      until,
+      probes: [],
+      goals: [],
+      sampled: [...new Set([...listMeasuredProbes(incident), ...probes])],
+      drawn: until,
+      points: POINTS,
+    }
+    const results = plans.length > 0 ? await runSweep(sweep, onRun) : []
+    return results.toSorted((a, b) => a.run - b.run).map((result) => withAddends(readCurves(sweep, result), incident))
+  }
