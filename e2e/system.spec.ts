@@ -20,11 +20,23 @@ const openYaml = (page: Page): Promise<void> => page.getByRole('tab', { name: 'Y
 /** Clicks a call on its label, because the centre of a curved arrow's box is not on the arrow. */
 const selectCall = (page: Page, name: string): Promise<void> => part(page, name).locator('.graph-label').click()
 
-async function submitForm(page: Page, opener: string, name: string, submit = opener): Promise<void> {
-  await button(page, opener).click()
-  const dialog = page.getByRole('dialog')
-  await dialog.getByLabel('Name', { exact: true }).fill(name)
-  await dialog.getByRole('button', { name: submit, exact: true }).click()
+async function rename(page: Page, name: string): Promise<void> {
+  await button(page, 'Rename service').click()
+  await page.getByLabel('Name', { exact: true }).fill(name)
+  await page.keyboard.press('Enter')
+}
+
+/** Accepts the arrow that the Connect dialog suggests. */
+async function connect(page: Page): Promise<void> {
+  await button(page, 'Connect').click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Connect' }).click()
+}
+
+async function addService(page: Page, name: string): Promise<void> {
+  await button(page, 'Add service').click()
+  await rename(page, name)
+  await connect(page)
+  await page.getByLabel('Selection', { exact: true }).selectOption(name)
 }
 
 async function setNumber(page: Page, name: RegExp, value: string): Promise<void> {
@@ -47,7 +59,7 @@ test('a user builds, breaks, fixes and shares a system without typing YAML', asy
   await button(page, 'Start from scratch').click()
   await expect(graph(page).getByRole('button', { name: /^Service/ })).toHaveCount(1)
 
-  await submitForm(page, 'Add service', 'reviews')
+  await addService(page, 'reviews')
   await button(page, 'Inject errors').click()
   await expect(page.locator('.caption-text')).toContainText('requests failed')
   await expect(part(page, 'Service web')).toHaveAttribute('data-tone', /caution|failed/)
@@ -77,7 +89,7 @@ test('a user builds, breaks, fixes and shares a system without typing YAML', asy
 test('Back returns to the edited system after starting from scratch', async ({ page }) => {
   const services = graph(page).getByRole('button', { name: /^Service/ })
   await openLab(page, '/system')
-  await submitForm(page, 'Add service', 'reviews')
+  await addService(page, 'reviews')
   await button(page, 'Back to the whole system').click()
   await button(page, 'Start from scratch').click()
   await expect(services).toHaveCount(1)
@@ -108,9 +120,9 @@ test('the YAML and the controls stay in sync, and a bad edit leaves the system r
   await expect(page.getByRole('slider', { name: 'Replicas' })).toHaveAttribute('aria-valuetext', '1 instance')
   await setNumber(page, /^Workers/, '9')
   await expect(editor(page)).toContainText('workers: 9 # per replica')
-  await submitForm(page, 'Rename service', 'two words', 'Rename')
+  await rename(page, 'two words')
   await expect(page.getByRole('alert')).toContainText('may contain only letters')
-  await page.getByRole('dialog').getByLabel('Name', { exact: true }).fill('edge')
+  await page.getByLabel('Name', { exact: true }).fill('edge')
   await page.keyboard.press('Enter')
   await expect(editor(page)).toContainText(/# Keep this comment.*to: edge.*workers: 9 # per replica/)
   await button(page, /^Undo/).click()
@@ -197,8 +209,7 @@ test('the builder explains unreached services and set-aside YAML, and suggests a
   await expect(button(page, 'Fix this incident')).toBeHidden()
 
   await editor(page).fill(`${text}unfinished`)
-  await button(page, 'Add call').click()
-  await page.getByRole('dialog').getByRole('button', { name: 'Add call' }).click()
+  await connect(page)
   await expect(page.getByText('No traffic reaches b.')).toBeHidden()
   await expect(page.getByText('Undo brings back your unfinished YAML edits.')).toBeVisible()
   await page.getByLabel('Selection', { exact: true }).press('Control+z')
@@ -223,10 +234,10 @@ test('the graph and the builder work by keyboard', async ({ page }) => {
   await button(page, 'Remove call').press('Enter')
   await expect(part(page, 'Call from web to orders')).toBeHidden()
   await expect(page.getByLabel('Selection', { exact: true })).toBeFocused()
-  await button(page, 'Add call').press('Enter')
+  await button(page, 'Connect').press('Enter')
   await expect(page.getByLabel('From', { exact: true })).toBeFocused()
   await page.keyboard.type('d\tw')
-  await page.getByRole('dialog').getByRole('button', { name: 'Add call' }).press('Enter')
+  await page.getByRole('dialog').getByRole('button', { name: 'Connect' }).press('Enter')
   await expect(page.getByRole('alert')).toContainText('The calls form a cycle')
 })
 

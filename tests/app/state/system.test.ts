@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, test } from 'vitest'
 import { runSystem } from '../../../src/app/features/system/run-system.ts'
+import { useEditReport } from '../../../src/app/features/system/store.ts'
 import {
   compareWith,
   promoteSecondRun,
@@ -72,6 +73,27 @@ test('an edit replays the run, keeps what still exists and names the rest', asyn
   expect(frame?.scenario.acts).toEqual([{ at: 3000, do: 'web.slow' }, ...(small.plannedActs ?? [])])
   expect(study.goals).toEqual(['failed:atMost:9'])
   expect(notices.map(({ lines }) => lines)).toEqual([['Actions: 目录.slow.', 'Goals: 目录.requests:atLeast:1.']])
+})
+
+test('an edit keeps the clock, and reports its replay with the failures before and after', async () => {
+  const text = 'traffic: { to: a, rate: 1, arrivals: constant }\nservices: { a: { errorRate: 100% } }\n'
+  void openSession({ lab: system, scenario: specScenario(derive(text)), play: false })
+  await settle()
+  void triggerAction('a.slow')
+  await settle()
+  seek(81_500)
+  await settle()
+  runSystem(text.replace('100%', '0'), 'the error rate')
+  await settle()
+  expect(state().frame?.position.time).toBe(81_500)
+  expect(useEditReport.getState().replay).toBe(
+    'Replayed the first 1 min 22 s with this change: 0 requests failed, against 81 before.',
+  )
+  undo()
+  expect(useEditReport.getState()).toMatchObject({ outcome: 'Undid the error rate.', replay: '' })
+  redo()
+  expect(useEditReport.getState().outcome).toBe('Redid the error rate.')
+  await settle()
 })
 
 test('invalid text leaves the last valid system running', async () => {

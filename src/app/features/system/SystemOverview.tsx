@@ -8,6 +8,7 @@ import { useComparison } from '../../state/compare.ts'
 import { DisplayedRunContext } from '../../state/displayed-run.ts'
 import { useSession } from '../../state/session.ts'
 import { useDrawnScope } from './graph/drawn-scope.ts'
+import { GraphEditBar } from './graph/editing/EditBar.tsx'
 import { SystemGraph } from './graph/SystemGraph.tsx'
 import { ImportedNotes } from './ImportedNotes.tsx'
 
@@ -26,6 +27,7 @@ export default function SystemOverview({ lab, view, natural, caption }: SystemOv
   const diagrams = scope === undefined || isReadOnly ? [] : lab.diagrams.filter((diagram) => diagram.scope === scope)
   return (
     <div className="overview system-overview">
+      <GraphEditBar />
       <div className="view-pane" data-kind="diagram">
         <SystemGraph view={view} natural={natural} />
       </div>

@@ -9,11 +9,12 @@ import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import { compareWith, useComparison } from '../../state/compare.ts'
 import { openSession, pushUndoStep } from '../../state/run.ts'
 import { showNotice, useSession } from '../../state/session.ts'
+import { readFailures, reportReplay } from './edit-report.ts'
 import { useOpenSystem } from './store.ts'
 import { type CurrentRun, getCurrentRun, toSystemText, withChanges } from './system-text.ts'
 
 /** An edited system is replayed up to this long after its last action, which bounds the wait. */
-const MAX_REPLAY_AFTER_ACT: Millis = 60_000
+const MAX_REPLAY_AFTER_ACT: Millis = 300_000
 
 /** Without an action, it is replayed this far, so that a paused graph still shows traffic. */
 const WARM_UP: Millis = 5000
@@ -52,10 +53,12 @@ export function runSystem(text: string, change: string, rename: KeyMap = (key) =
     Goals: (study.goals ?? []).filter((goal) => !parseGoal(lab, goal)),
     Breakpoints: breakpoints.filter((condition) => !parseCondition(lab, condition)),
   }).flatMap(([kind, keys]) => (keys.length > 0 ? [`${kind}: ${keys.join(', ')}.`] : []))
+  const failures = readFailures(useSession.getState())
   pushUndoStep(change, { separate: true })
   const preset = findMatchingPreset(lab, scenario)
   void openSession({ lab, scenario, position: { time, event: LAST_EVENT }, preset, breakpoints, play: playing, system })
   useSession.setState({ speed })
+  reportReplay(time, failures)
   if (lost.length > 0) showNotice('Removed what the edited system no longer supports.', lost)
   return undefined
 }

@@ -50,6 +50,15 @@ export const useSavedSystems = create<SavedSystems>()(() => ({ all: [], unstored
 
 export const useOpenSystem = create<OpenSystem>()(() => ({ id: '', name: '', text: '' }))
 
+/** What the last edit did, or why it was impossible, and what its replay showed. */
+interface EditReport {
+  readonly outcome: string
+  readonly replay: string
+  readonly isRejected: boolean
+}
+
+export const useEditReport = create<EditReport>()(() => ({ outcome: '', replay: '', isRejected: false }))
+
 /** Returns the name of the open system if it is in My systems. */
 export function useSavedName(): string | undefined {
   const openId = useOpenSystem(({ id }) => id)

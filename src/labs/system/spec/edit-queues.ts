@@ -5,11 +5,11 @@ import {
   edit,
   find,
   itemsOf,
-  keyOf,
   listOwners,
   mapAt,
   pairsOf,
   removeItems,
+  replaceName,
   setPair,
   textOf,
 } from './edit.ts'
@@ -48,7 +48,43 @@ export function setProducer(
   })
 }
 
-/** Removes a queue with its bursts and its entries in `publishes`. An autoscaler goes with the last backlog that it follows. */
+/** An autoscaler goes with the last backlog that it follows. */
+function removeIdleAutoscaler({ contents }: Document, consumer: string): void {
+  const service = find(contents, ['services', consumer])
+  const consumes = pairsOf(find(contents, ['queues'])).some(
+    ({ value }) => textOf(find(value, ['consumer'])) === consumer,
+  )
+  if (consumes || textOf(find(service, ['autoscaler', 'metric'])) !== 'backlog') return
+  deletePair(service, 'autoscaler')
+  if (textOf(find(service, ['replicas'])) === '0') deletePair(service, 'replicas')
+}
+
+/** Gives a queue another consumer. */
+export function setConsumer(text: string, queue: string, { operation, service }: OperationAddress): string {
+  return edit(text, (document) => {
+    const settings = mapAt(document, ['queues', queue])
+    const consumer = find(settings, ['consumer'])
+    const previous = textOf(consumer) ?? ''
+    replaceName([consumer], previous, service)
+    if (operation === undefined) deletePair(settings, 'operation')
+    else setPair(document, settings, 'operation', document.createNode(operation))
+    removeIdleAutoscaler(document, previous)
+  })
+}
+
+/** Renames a queue, and its bursts and entries in `publishes`. */
+export function renameQueue(text: string, from: string, to: string): string {
+  return edit(text, (document) => {
+    const references = [
+      ...pairsOf(find(document.contents, ['queues'])).map(({ key }) => key),
+      ...listOwners(document).flatMap(({ owner }) => itemsOf(find(owner, ['publishes']))),
+      ...itemsOf(find(document.contents, ['faults'])).map((fault) => find(fault, ['queue'])),
+    ]
+    replaceName(references, from, to)
+  })
+}
+
+/** Removes a queue with its bursts and its entries in `publishes`. */
 export function deleteQueue(document: Document, queue: string): void {
   const { contents } = document
   const queues = find(contents, ['queues'])
@@ -63,11 +99,7 @@ export function deleteQueue(document: Document, queue: string): void {
         publishesOf(owner).filter((name) => name !== queue),
       )
   removeItems(document, 'faults', (fault) => textOf(find(fault, ['queue'])) === queue)
-  const service = find(contents, ['services', consumer])
-  const consumesOther = pairsOf(queues).some((pair) => textOf(find(queues, [keyOf(pair), 'consumer'])) === consumer)
-  if (consumesOther || textOf(find(service, ['autoscaler', 'metric'])) !== 'backlog') return
-  deletePair(service, 'autoscaler')
-  if (textOf(find(service, ['replicas'])) === '0') deletePair(service, 'replicas')
+  removeIdleAutoscaler(document, consumer)
 }
 
 export const removeQueue = (text: string, queue: string): string =>

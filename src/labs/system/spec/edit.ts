@@ -243,6 +243,11 @@ const listQueueNodes = ({ contents }: Document): readonly unknown[] =>
 /** Keys of a traffic source or a scheduled fault whose value is the name of a service. */
 const referenceKeys = ['to', 'service', 'cut', 'flush']
 
+/** Changes those scalars that hold the name `from`. Their comments stay. */
+export function replaceName(nodes: readonly unknown[], from: string, to: string): void {
+  for (const node of nodes) if (isScalar(node) && textOf(node) === from) Object.assign(node, { value: to, source: to })
+}
+
 /** Renames a service, and every call, traffic source, queue and fault that refers to it. */
 export function renameService(text: string, from: string, to: string): string {
   return edit(text, (document) => {
@@ -256,8 +261,30 @@ export function renameService(text: string, from: string, to: string): string {
         .flatMap((list) => itemsOf(find(contents, [list])))
         .flatMap((item) => referenceKeys.map((key) => find(item, [key]))),
     ]
-    for (const node of references)
-      if (isScalar(node) && textOf(node) === from) Object.assign(node, { value: to, source: to })
+    replaceName(references, from, to)
+  })
+}
+
+/** Lists the mappings that can name one of a service's operations: calls, traffic sources and queues. */
+function listRequesters(document: Document, service: string): readonly unknown[] {
+  const naming = (key: string) => (node: unknown) => textOf(find(node, [key])) === service
+  return [
+    ...listCallNodes(document).flatMap(({ settings, to }) => (to === service ? [settings] : [])),
+    ...itemsOf(find(document.contents, ['traffic'])).filter(naming('to')),
+    ...listQueueNodes(document).filter(naming('consumer')),
+  ]
+}
+
+/** Renames an operation, and every call, traffic source, queue and fault that refers to it. */
+export function renameOperation(text: string, service: string, from: string, to: string): string {
+  return edit(text, (document) => {
+    const { contents } = document
+    const faults = itemsOf(find(contents, ['faults'])).filter((fault) => textOf(find(fault, ['service'])) === service)
+    const references = [
+      pairOf(find(contents, ['services', service, 'operations']), from)?.key,
+      ...[...listRequesters(document, service), ...faults].map((node) => find(node, ['operation'])),
+    ]
+    replaceName(references, from, to)
   })
 }
 
@@ -313,13 +340,8 @@ export function removeOperation(text: string, service: string, name: string): st
     const operations = find(contents, ['services', service, 'operations'])
     deletePair(operations, name)
     if (pairsOf(operations).length === 0) deletePair(find(contents, ['services', service]), 'operations')
-    const clients = [
-      ...listCallNodes(document),
-      ...itemsOf(find(contents, ['traffic'])).map((settings) => ({ settings, to: textOf(find(settings, ['to'])) })),
-      ...listQueueNodes(document).map((settings) => ({ settings, to: textOf(find(settings, ['consumer'])) })),
-    ]
-    for (const { settings, to } of clients)
-      if (to === service && textOf(find(settings, ['operation'])) === name) deletePair(settings, 'operation')
+    for (const settings of listRequesters(document, service))
+      if (textOf(find(settings, ['operation'])) === name) deletePair(settings, 'operation')
     removeStaleFaults(document)
   })
 }

@@ -10,12 +10,13 @@ const DATABASE = anyWord(
   '[a-z]*db database postgres(?:ql)? postgis mysql mssql sqlserver mongo cassandra elasticsearch opensearch clickhouse',
 )
 
-/** Infers each service's kind. A cache server is a cache, and a service that makes no calls is what its name says. */
+/** Returns each service's kind. If undeclared, a cache server is a cache, and one without calls is what its name says. */
 export function inferKinds({ services }: SystemSpec): readonly ServiceKind[] {
   const callsOf = (service: SystemSpec['services'][number]) =>
     [service, ...(service.operations ?? [])].flatMap(({ calls }) => calls)
   const servers = new Set(services.flatMap(callsOf).map(({ cache }) => cache?.server))
   return services.map((service) => {
+    if (service.kind) return service.kind
     if (servers.has(service.name)) return 'cache'
     if (callsOf(service).length > 0) return 'service'
     const names = `${service.name} ${service.label ?? ''}`

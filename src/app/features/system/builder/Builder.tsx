@@ -1,39 +1,39 @@
-import { removeQueue } from '../../../../labs/system/spec/edit-queues.ts'
-import { Producers } from './Producers.tsx'
 import '../system.css'
-import { ChevronLeft, Crosshair, Pencil, Plus, Trash2 } from 'lucide-react'
+import { Crosshair, Plus } from 'lucide-react'
 import { Fragment, useMemo, useState } from 'react'
 import { formatDuration } from '../../../../base/units.ts'
 import { labOf, specOfLab } from '../../../../contract/derive.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { formatKey, ownerOf, parseKey } from '../../../../labs/system/spec/address.ts'
-import { removeCall, removeOperation, removeService, removeTraffic } from '../../../../labs/system/spec/edit.ts'
+import { formatKey, parseKey } from '../../../../labs/system/spec/address.ts'
 import { operationsOf, queueNames } from '../../../../labs/system/spec/operations.ts'
 import { parseSystem } from '../../../../labs/system/spec/parse.ts'
 import type { SystemSpec } from '../../../../labs/system/spec/types.ts'
 import { useComparison } from '../../../state/compare.ts'
 import { openDialog } from '../../../state/dialogs.ts'
 import { selectScope, useSelectedScope } from '../../../state/scope.ts'
-import { showNotice } from '../../../state/session.ts'
-import { IconButton } from '../../../ui/IconButton.tsx'
 import { ActButtons } from '../../parameters/ActButtons.tsx'
 import { Controls } from '../../parameters/Controls.tsx'
-import { editSystem } from '../run-system.ts'
+import { editGraph, tryGraphEdit } from '../graph/editing/apply.ts'
+import { ConnectDialog } from '../graph/editing/ConnectDialog.tsx'
+import { EditBar } from '../graph/editing/EditBar.tsx'
+import { CLIENTS } from '../graph/editing/graph-edit.ts'
+import { planRemoval } from '../graph/editing/remove.ts'
 import { SaveStatus } from '../saved/SaveStatus.tsx'
 import { useSystemText, withChanges } from '../system-text.ts'
-import { BuilderDialog, type FormName } from './BuilderDialog.tsx'
+import { planOperation } from './edits.ts'
+import { Field, FormDialog } from './FormDialog.tsx'
 import { PartSettings } from './PartSettings.tsx'
+import { Producers } from './Producers.tsx'
 import {
   listCalls,
-  listEndpoints,
   listLoadKeys,
   listMechanisms,
   listOperations,
   listQueues,
   listServices,
   listSources,
-  type Part,
 } from './parts.ts'
+import { Selection } from './Selection.tsx'
 import { Warnings } from './Warnings.tsx'
 
 interface SystemProps {
@@ -41,131 +41,35 @@ interface SystemProps {
   readonly spec: SystemSpec
 }
 
-/** The left column of the system builder: buttons that change the topology, and the selection's faults and settings. */
+/** The left column of the system builder: the selection's faults and settings, and in a comparison the palette. */
 export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
   const overrides = useComparison((state) => (state.on && state.editing === 'second' ? state.overrides : undefined))
+  const comparing = useComparison((state) => state.on)
   const lab = labOf(first, overrides ?? {})
   // A derived lab exists only for a valid text.
   const spec = useMemo(() => parseSystem(specOfLab(lab)).spec!, [lab])
   const text = useSystemText(first)
   const scope = useSelectedScope()
-  const [form, setForm] = useState<FormName>()
   const parts = useMemo(
     () => [...listServices(spec), ...listOperations(spec), ...listCalls(spec), ...listQueues(spec)],
     [spec],
   )
   const part = parts.find(({ key }) => key === scope)
   const address = part && parseKey(part.key, queueNames(spec)).address
-  const kind = address?.kind
-  const service = address && ownerOf(address)
-  const add = (name: FormName) => (
-    <button
-      type="button"
-      className="button"
-      disabled={name === 'call' && listEndpoints(spec).length < 2}
-      onClick={() => setForm(name)}
-    >
-      <Plus size={14} aria-hidden /> Add {name}
-    </button>
-  )
   return (
     <section className="settings system-builder" aria-label="Builder" tabIndex={-1}>
       <SaveStatus lab={first} />
-      <div className="builder-tools">
-        {add('service')}
-        {add('call')}
-        {add('queue')}
-      </div>
-      <div className="builder-selection">
-        {scope !== undefined && (
-          <IconButton
-            label="Back to the whole system"
-            icon={ChevronLeft}
-            onClick={(event) => leave(event, () => selectScope(undefined))}
-          />
-        )}
-        <ScopeMenu spec={spec} scope={scope} />
-        {part && scope === service && (
-          <IconButton label="Rename service" icon={Pencil} onClick={() => setForm('rename')} />
-        )}
-        {part && (
-          <IconButton
-            label={`Remove ${kind}`}
-            icon={Trash2}
-            onClick={(event) => leave(event, () => remove(spec, part))}
-          />
-        )}
-      </div>
+      {comparing && <EditBar spec={parseSystem(specOfLab(first)).spec!} />}
+      <Selection spec={spec} scope={scope} part={part} />
       <Warnings text={overrides ? withChanges(lab, overrides) : text} />
       {scope === undefined ? <WholeSystem lab={lab} spec={spec} /> : <Faults lab={first} scope={scope} />}
-      {kind === 'service' && <Operations spec={spec} service={service} add={add('operation')} />}
+      {address?.kind === 'service' && <Operations spec={spec} service={address.service} />}
       {address?.kind === 'queue' && <Producers spec={spec} queue={address.queue} />}
       {part && <PartSettings key={part.key} lab={lab} spec={spec} part={part} title="Settings" />}
       {scope === 'traffic' && <Sources lab={lab} spec={spec} />}
-      {scope === 'traffic' && <div className="builder-tools">{add('traffic')}</div>}
+      {scope === 'traffic' && <AddTraffic spec={spec} />}
       {scope !== undefined && <Exports lab={first} scope={scope} />}
-      {form && (
-        <BuilderDialog
-          form={form}
-          spec={spec}
-          service={service}
-          operation={kind === 'operation' ? scope : undefined}
-          onClose={() => setForm(undefined)}
-        />
-      )}
     </section>
-  )
-}
-
-/** Runs the action of a button that is about to disappear, and keeps the focus beside it. */
-function leave({ currentTarget }: React.MouseEvent, action: () => void): void {
-  currentTarget.parentElement?.querySelector('select')?.focus()
-  action()
-}
-
-function remove(spec: SystemSpec, { key, title }: Part): void {
-  const { queues = [], traffic } = spec
-  const { address } = parseKey(key, queueNames(spec))
-  const service = ownerOf(address) ?? ''
-  const consumed = queues.find(({ consumer }) => consumer === service)
-  if (address.kind === 'queue') editSystem(`removing ${title}`, (text) => removeQueue(text, key))
-  else if (address.kind === 'call') editSystem(`removing ${title}`, (text) => removeCall(text, address))
-  else if (address.kind === 'operation')
-    editSystem(`removing ${title}`, (text) => removeOperation(text, service, address.operation))
-  else if (consumed)
-    showNotice(`“${title}” consumes the queue “${consumed.name}”.`, [
-      'Remove the queue first, or give it another consumer in the YAML.',
-    ])
-  else if (queues.length > 0 || traffic.some(({ to }) => to !== service))
-    editSystem(`removing ${title}`, (text) => removeService(text, service))
-  else
-    showNotice(`“${title}” receives all the traffic.`, [
-      'Select Clients and add traffic to another service before you remove it.',
-    ])
-}
-
-function ScopeMenu({ spec, scope }: { readonly spec: SystemSpec; readonly scope: string | undefined }) {
-  const operations = listOperations(spec)
-  const options = (parts: readonly Part[]) =>
-    parts.map(({ key, title }) => (
-      <option key={key} value={key}>
-        {title}
-      </option>
-    ))
-  return (
-    <select
-      className="menu"
-      aria-label="Selection"
-      value={scope ?? ''}
-      onChange={({ target }) => selectScope(target.value || undefined)}
-    >
-      <option value="">Whole system</option>
-      <option value="traffic">Clients</option>
-      <optgroup label="Services">{options(listServices(spec))}</optgroup>
-      {operations.length > 0 && <optgroup label="Operations">{options(operations)}</optgroup>}
-      <optgroup label="Calls">{options(listCalls(spec))}</optgroup>
-      {spec.queues && <optgroup label="Queues">{options(listQueues(spec))}</optgroup>}
-    </select>
   )
 }
 
@@ -246,15 +150,8 @@ function Faults({ lab, scope }: { readonly lab: AnyLab; readonly scope: string }
   )
 }
 
-interface OperationsProps {
-  readonly spec: SystemSpec
-  readonly service: string | undefined
-  /** The button that adds one. */
-  readonly add: React.ReactNode
-}
-
 /** A service's named operations, each of which leads to its settings. */
-function Operations({ spec, service, add }: OperationsProps) {
+function Operations({ spec, service }: { readonly spec: SystemSpec; readonly service: string }) {
   const own = spec.services.filter(({ name }) => name === service).flatMap((each) => operationsOf(each).slice(1))
   return (
     <>
@@ -268,13 +165,50 @@ function Operations({ spec, service, add }: OperationsProps) {
           ))}
         </section>
       )}
-      <div className="builder-tools">{add}</div>
+      <AddButton label="Add operation">
+        {(close) => (
+          <FormDialog
+            title={`Add an operation to ${service}`}
+            submit="Add operation"
+            onSubmit={(field) => tryGraphEdit((current) => planOperation(current, service, field('name')))}
+            onClose={close}
+          >
+            <Field name="name" label="Name" />
+          </FormDialog>
+        )}
+      </AddButton>
+    </>
+  )
+}
+
+const AddTraffic = ({ spec }: Pick<SystemProps, 'spec'>) => (
+  <AddButton label="Add traffic">
+    {(close) => <ConnectDialog spec={spec} initial={{ from: CLIENTS, to: undefined }} onClose={close} />}
+  </AddButton>
+)
+
+interface AddButtonProps {
+  readonly label: string
+  /** Renders the dialog that the button opens. */
+  readonly children: (close: () => void) => React.ReactNode
+}
+
+function AddButton({ label, children }: AddButtonProps) {
+  const [isOpen, setOpen] = useState(false)
+  return (
+    <>
+      <div className="builder-tools">
+        <button type="button" className="button" onClick={() => setOpen(true)}>
+          <Plus size={14} aria-hidden /> {label}
+        </button>
+      </div>
+      {isOpen && children(() => setOpen(false))}
     </>
   )
 }
 
 function Sources({ lab, spec }: SystemProps) {
-  return listSources(spec).map((part, index, all) => (
+  return listSources(spec).map((part, _, all) => (
     <Fragment key={part.key}>
       <PartSettings
         lab={lab}
@@ -282,7 +216,7 @@ function Sources({ lab, spec }: SystemProps) {
         part={part}
         title={part.title}
         onRemove={
-          all.length > 1 ? () => editSystem('removing traffic', (text) => removeTraffic(text, index)) : undefined
+          all.length > 1 || spec.queues ? () => editGraph((current) => planRemoval(current, part.key)) : undefined
         }
       />
       {all.length > 1 && (

@@ -49,23 +49,23 @@ interface FieldProps {
   readonly initial?: string | undefined
   /** Makes the field a menu. */
   readonly options?: readonly { readonly key: string; readonly title: string }[]
-  /** Label of an extra option with an empty value. */
-  readonly none?: string
+  /** The chosen option of a menu whose parent keeps it. */
+  readonly value?: string
+  readonly onChange?: (key: string) => void
 }
 
-export function Field({ name, label, initial, options, none }: FieldProps) {
+export function Field({ name, label, initial, options, value, onChange }: FieldProps) {
   const id = useId()
   return (
     <>
       <label htmlFor={id}>{label}</label>
       {options ? (
-        <select id={id} className="menu" name={name} defaultValue={initial}>
+        <select id={id} className="menu" name={name} value={value} onChange={({ target }) => onChange?.(target.value)}>
           {options.map(({ key, title }) => (
             <option key={key} value={key}>
               {title}
             </option>
           ))}
-          {none !== undefined && <option value="">{none}</option>}
         </select>
       ) : (
         <input

@@ -1,29 +1,15 @@
-import { sourceRate } from '../../../../labs/system/mechanisms/closed-loop/settings.ts'
-import { clusterTiming } from '../../../../labs/system/mechanisms/termination/settings.ts'
-import {
-  type CallList,
-  formatKey,
-  type OperationAddress,
-  ownerOf,
-  parseKey,
-  renameInKey,
-} from '../../../../labs/system/spec/address.ts'
-import { addService, addTraffic, removeValue, renameService, setValue } from '../../../../labs/system/spec/edit.ts'
-import { setProducer } from '../../../../labs/system/spec/edit-queues.ts'
+import { ownerOf, parseKey } from '../../../../labs/system/spec/address.ts'
+import { removeValue, setValue } from '../../../../labs/system/spec/edit.ts'
 import type { Field, Section } from '../../../../labs/system/spec/field.ts'
-import { findKeyProblem, findNameProblem } from '../../../../labs/system/spec/names.ts'
 import { type InheritedKey, operationSection } from '../../../../labs/system/spec/operation-fields.ts'
-import { indexOperations, isRouted, operationKey, queueNames } from '../../../../labs/system/spec/operations.ts'
+import { indexOperations, operationKey, queueNames } from '../../../../labs/system/spec/operations.ts'
 import { parseSystem } from '../../../../labs/system/spec/parse.ts'
 import type { ServiceSpec, SystemSpec } from '../../../../labs/system/spec/types.ts'
 import { pathOf, toYamlValue } from '../../../../labs/system/spec/write.ts'
-import { selectScope } from '../../../state/scope.ts'
-import { editMechanism, tryEdit } from '../run-system.ts'
-
-/** A new service has limits, so that it can be overloaded and autoscaled. */
-const NEW_SERVICE = { replicas: 1, workers: 16, queue: 100, serviceTime: '20ms', ...clusterTiming }
-
-const totalRate = ({ traffic }: SystemSpec): number => traffic.reduce((sum, source) => sum + sourceRate(source), 0)
+import type { PlannedEdit } from '../graph/editing/graph-edit.ts'
+import { findOperationNameProblem } from '../graph/editing/rename.ts'
+import { editMechanism } from '../run-system.ts'
+import { totalRate } from './parts.ts'
 
 /** Starting values for the fields that have no default, by their key and that of their mechanism. */
 const startingValues: Readonly<Record<string, (spec: SystemSpec, service: ServiceSpec | undefined) => number>> = {
@@ -113,108 +99,17 @@ export function chooseCacheServer(cache: string, name: string): void {
   editMechanism('the cache server', (text) => (name === '' ? removeValue(text, path) : setValue(text, path, name)))
 }
 
-function checkName(spec: SystemSpec, name: string): string | undefined {
-  if (queueNames(spec).includes(name)) return `There is already a queue named “${name}”. Choose another name.`
-  return spec.services.some((service) => service.name === name)
-    ? `There is already a service named “${name}”. Choose another name.`
-    : findNameProblem(name)
-}
-
-/** Selects `scope` if an edit succeeded, and passes its error on. */
-function selectAfter(scope: string, error: string | undefined): string | undefined {
-  if (error === undefined) selectScope(scope)
-  return error
-}
-
-/** Reads the key of a service or operation that a form's menu has chosen. */
-function readEndpoint(key: string): OperationAddress {
-  const { address } = parseKey(key)
-  return { service: ownerOf(address) ?? '', operation: address.kind === 'operation' ? address.operation : undefined }
-}
-
-const callKeyOf = (caller: string, list: CallList, name: string): string =>
-  formatKey({ kind: 'call', ...readEndpoint(caller), list, name })
-
-// The functions below apply a form. Each returns an error message if it changed nothing.
-
-/** Adds a service, and a call to it unless `caller` is empty. */
-export function submitService(spec: SystemSpec, name: string, caller: string): string | undefined {
-  const edit = (text: string): string => {
-    const added = addService(text, name, NEW_SERVICE)
-    return caller === '' ? added : setValue(added, pathOf(callKeyOf(caller, 'calls', name)), {})
-  }
-  return checkName(spec, name) ?? selectAfter(name, tryEdit(`adding ${name}`, edit))
-}
-
-export function submitOperation({ services }: SystemSpec, service: string, name: string): string | undefined {
-  const { operations = [], serviceTime } = services.find((other) => other.name === service)!
-  if (operations.some((operation) => operation.name === name))
-    return `“${service}” already has an operation named “${name}”. Choose another name.`
+/** Adds an operation that takes as long as its service's default one. */
+export function planOperation(spec: SystemSpec, service: string, name: string): PlannedEdit {
+  const problem = findOperationNameProblem(spec, service, name)
+  if (problem) return { rejected: problem }
+  const { serviceTime } = spec.services.find((other) => other.name === service)!
   const key = operationKey({ service, operation: name })
   const settings = { serviceTime: toYamlValue(operationSection.fields['serviceTime']!, serviceTime) }
-  return (
-    findKeyProblem(name) ??
-    selectAfter(
-      key,
-      tryEdit(`adding ${name}`, (text) => setValue(text, pathOf(key), settings)),
-    )
-  )
-}
-
-/** Adds a call or route entry between two services or operations. A second one to the same service gets a name. */
-export function submitCall(spec: SystemSpec, caller: string, callee: string, list: CallList): string | undefined {
-  const { operation, service: to } = readEndpoint(callee)
-  const siblings = indexOperations(spec)
-    .get(caller)!
-    .calls.filter((call) => isRouted(call) === (list === 'route'))
-  if (siblings.some((call) => call.to === to && call.operation === operation))
-    return `“${caller}” already calls “${callee}”.`
-  const name = siblings.some((call) => (call.name ?? call.to) === to) ? `${to}-${operation ?? 'default'}` : to
-  const key = callKeyOf(caller, list, name)
-  const settings = { ...(name !== to && { to }), ...(operation !== undefined && { operation }) }
-  return selectAfter(
-    key,
-    tryEdit('adding a call', (text) => setValue(text, pathOf(key), settings)),
-  )
-}
-
-/** Adds a queue. Without a producer, it gets a rate of its own. */
-export function submitQueue(spec: SystemSpec, name: string, producer: string, consumer: string): string | undefined {
-  const { operation, service } = readEndpoint(consumer)
-  const settings = {
-    consumer: service,
-    ...(operation !== undefined && { operation }),
-    ...(producer === '' && { rate: 10 }),
+  return {
+    change: `adding ${name}`,
+    outcome: `Added the operation ${name} to ${service}.`,
+    apply: (text) => setValue(text, pathOf(key), settings),
+    select: key,
   }
-  const edit = (text: string): string => {
-    const added = setValue(text, pathOf(name, [name]), settings)
-    return producer === '' ? added : setProducer(added, readEndpoint(producer), name, true)
-  }
-  return checkName(spec, name) ?? selectAfter(name, tryEdit(`adding ${name}`, edit))
-}
-
-export function submitTraffic(target: string, isClosedLoop: boolean): string | undefined {
-  const { operation, service: to } = readEndpoint(target)
-  return selectAfter(
-    'traffic',
-    tryEdit('adding traffic', (text) =>
-      addTraffic(text, {
-        to,
-        ...(operation !== undefined && { operation }),
-        ...(isClosedLoop ? { clients: 50, thinkTime: '1s' } : { rate: 50 }),
-      }),
-    ),
-  )
-}
-
-export function submitName(spec: SystemSpec, from: string, to: string): string | undefined {
-  if (to === from) return undefined
-  const rename = (key: string): string => renameInKey(key, from, to)
-  return (
-    checkName(spec, to) ??
-    selectAfter(
-      to,
-      tryEdit(`renaming ${from}`, (text) => renameService(text, from, to), rename),
-    )
-  )
 }

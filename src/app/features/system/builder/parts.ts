@@ -1,5 +1,4 @@
-import { searchBreadthFirst } from '../../../../base/graph.ts'
-import { loadSetting } from '../../../../labs/system/mechanisms/closed-loop/settings.ts'
+import { loadSetting, sourceRate } from '../../../../labs/system/mechanisms/closed-loop/settings.ts'
 import { queueSection } from '../../../../labs/system/mechanisms/queue/format.ts'
 import { formOf, type Section } from '../../../../labs/system/spec/field.ts'
 import { callSection, serviceSection, trafficSection } from '../../../../labs/system/spec/fields.ts'
@@ -54,7 +53,7 @@ export const listOperations = ({ services }: SystemSpec): readonly Part[] =>
   )
 
 /** What a call can come from or go to: each service, which stands for its default operation, and its named ones. */
-export const listEndpoints = ({ services }: SystemSpec): readonly Pick<Part, 'key' | 'title'>[] =>
+const listEndpoints = ({ services }: SystemSpec): readonly Pick<Part, 'key' | 'title'>[] =>
   services.flatMap(operationsOf).map((operation) => ({ key: operation.key, title: titleOf(operation) }))
 
 export function listCalls(spec: SystemSpec): readonly Part[] {
@@ -79,6 +78,16 @@ export function listSources(spec: SystemSpec): readonly Part[] {
 
 export const listQueues = ({ queues = [] }: SystemSpec): readonly Part[] =>
   queues.map((values) => ({ key: values.name, title: values.label ?? values.name, section: queueSection, values }))
+
+/** Everything that an arrow can connect: the clients, services, operations and queues. */
+export const listNodes = (spec: SystemSpec): readonly Pick<Part, 'key' | 'title'>[] => [
+  { key: 'traffic', title: 'Clients' },
+  ...listEndpoints(spec),
+  ...listQueues(spec),
+]
+
+export const nodeTitle = (spec: SystemSpec, node: string): string =>
+  listNodes(spec).find(({ key }) => key === node)?.title ?? node
 
 export const readValue = ({ values }: Part, name: string): unknown => (values as Record<string, unknown>)[name]
 
@@ -118,24 +127,9 @@ export function listCacheServers(spec: SystemSpec, cache: string): readonly Part
   return listServices(spec).filter(({ key }) => key !== call.to && key !== operation.service.name)
 }
 
-/** Suggests a call that is new and forms no cycle of services, from the preferred service or operation if it has one. */
-export function suggestCall(spec: SystemSpec, preferred: string): { from: string; to: string } | undefined {
-  const callees = new Map(spec.services.map((service) => [service.name, callsOf(service).map(({ call }) => call.to)]))
-  const reachable = spec.services.map(
-    ({ name }) => [name, searchBreadthFirst([name], (next) => callees.get(next) ?? [])] as const,
-  )
-  const possible = spec.services
-    .flatMap(operationsOf)
-    .filter(({ key, name }) => name === undefined || key === preferred)
-    .flatMap(({ calls, key, service }) =>
-      reachable
-        .filter(([name, reached]) => !calls.some(({ to }) => to === name) && !reached.has(service.name))
-        .map(([to]) => ({ from: key, to })),
-    )
-  return (
-    possible.findLast(({ from }) => from === preferred) ?? possible.find(({ to }) => to === preferred) ?? possible[0]
-  )
-}
+/** The requests per second of all traffic sources. */
+export const totalRate = ({ traffic }: SystemSpec): number =>
+  traffic.reduce((sum, source) => sum + sourceRate(source), 0)
 
 /** The parameters that set the load: those of the traffic sources, and of the queues that have a rate of their own. */
 export const listLoadKeys = ({ queues = [], traffic }: SystemSpec): readonly string[] => [

@@ -8,6 +8,7 @@ import { ToneShape } from '../../../../view/ToneShape.tsx'
 import { useSelectedScope } from '../../../state/scope.ts'
 import { pickFiles } from '../../../ui/file-text.ts'
 import { downloadSystem, interceptImport, openSystemFiles } from '../files.ts'
+import { GraphEditBar } from '../graph/editing/EditBar.tsx'
 import { SystemGraph } from '../graph/SystemGraph.tsx'
 import { useSystemText } from '../system-text.ts'
 import { createYamlEditor, type YamlEditor } from './code-mirror.ts'
@@ -44,6 +45,7 @@ export default function YamlPanel({ lab, view }: YamlPanelProps) {
         </div>
       </div>
       <div className="yaml-graph">
+        <GraphEditBar />
         <SystemGraph view={view} natural={false} />
       </div>
     </div>

@@ -1,0 +1,33 @@
+import { specOfLab } from '../../../../../contract/derive.ts'
+import { parseSystem } from '../../../../../labs/system/spec/parse.ts'
+import type { SystemSpec } from '../../../../../labs/system/spec/types.ts'
+import { selectScope } from '../../../../state/scope.ts'
+import { useSession } from '../../../../state/session.ts'
+import { reportEdit, reportRejection } from '../../edit-report.ts'
+import { tryEdit } from '../../run-system.ts'
+import { getCurrentRun, toSystemText } from '../../system-text.ts'
+import type { PlannedEdit } from './graph-edit.ts'
+
+/** Plans an edit of the running system, which it gets with the current values of its sliders. */
+export type Planner = (spec: SystemSpec, text: string) => PlannedEdit
+
+/** Applies an edit as one undo step and announces it. Returns the reason if it changed nothing. */
+export function tryGraphEdit(plan: Planner): string | undefined {
+  const session = useSession.getState()
+  if (!session.lab) return undefined
+  const text = toSystemText(session.lab, getCurrentRun(session))
+  const edit = plan(parseSystem(text).spec ?? parseSystem(specOfLab(session.lab)).spec!, text)
+  if ('rejected' in edit) return edit.rejected
+  const error = tryEdit(edit.change, edit.apply, edit.rename)
+  if (error !== undefined) return error
+  selectScope(edit.select)
+  reportEdit(edit.outcome)
+  return undefined
+}
+
+/** Applies an edit, or announces why it is impossible. Returns whether it was applied. */
+export function editGraph(plan: Planner): boolean {
+  const error = tryGraphEdit(plan)
+  if (error !== undefined) reportRejection(error)
+  return error === undefined
+}

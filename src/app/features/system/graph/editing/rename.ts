@@ -1,0 +1,50 @@
+import { renameInKey } from '../../../../../labs/system/spec/address.ts'
+import { renameOperation, renameService, setValue } from '../../../../../labs/system/spec/edit.ts'
+import { renameQueue } from '../../../../../labs/system/spec/edit-queues.ts'
+import { findKeyProblem, findNameProblem } from '../../../../../labs/system/spec/names.ts'
+import { indexOperations, operationKey, queueNames } from '../../../../../labs/system/spec/operations.ts'
+import type { SystemSpec } from '../../../../../labs/system/spec/types.ts'
+import { pathOf } from '../../../../../labs/system/spec/write.ts'
+import { kindOf, nodeNames, type PlannedEdit, readEndpoint } from './graph-edit.ts'
+
+/** Returns why a service cannot have an operation with this name, if it cannot. */
+export const findOperationNameProblem = (spec: SystemSpec, service: string, name: string): string | undefined =>
+  indexOperations(spec).has(operationKey({ service, operation: name }))
+    ? `“${service}” already has an operation named “${name}”. Choose another name.`
+    : findKeyProblem(name)
+
+const findNodeNameProblem = (spec: SystemSpec, name: string): string | undefined =>
+  nodeNames(spec).includes(name)
+    ? `There is already a ${kindOf(spec, name)} named “${name}”. Choose another name.`
+    : findNameProblem(name)
+
+/** Renames the service, operation or queue with this key. Every reference follows, and so do the run's faults. */
+export function planRenaming(spec: SystemSpec, key: string, name: string): PlannedEdit {
+  const { operation, service } = readEndpoint(key)
+  const old = operation ?? key
+  const problem =
+    operation === undefined ? findNodeNameProblem(spec, name) : findOperationNameProblem(spec, service, name)
+  if (problem) return { rejected: name === '' ? 'Enter a name.' : problem }
+  const select = operation === undefined ? name : operationKey({ service, operation: name })
+  const edit = {
+    change: `renaming ${old}`,
+    outcome: `Renamed ${old} to ${name}.`,
+    select,
+    rename: (other: string) => (other.startsWith(`${key}.`) ? select + other.slice(key.length) : other),
+  }
+  if (operation !== undefined) return { ...edit, apply: (text) => renameOperation(text, service, operation, name) }
+  if (kindOf(spec, key) === 'queue') return { ...edit, apply: (text) => renameQueue(text, key, name) }
+  return { ...edit, apply: (text) => renameService(text, key, name), rename: (other) => renameInKey(other, key, name) }
+}
+
+/** Changes the text that a node shows: its label if it has one, and otherwise its name. */
+export function planRetitling(spec: SystemSpec, key: string, title: string): PlannedEdit {
+  const { label } = [...spec.services, ...(spec.queues ?? [])].find(({ name }) => name === key)!
+  if (label === undefined || title === '') return planRenaming(spec, key, title)
+  return {
+    change: `renaming ${label}`,
+    outcome: `Changed the label of ${key} to ${title}.`,
+    apply: (text) => setValue(text, pathOf(`${key}.label`, queueNames(spec)), title),
+    select: key,
+  }
+}

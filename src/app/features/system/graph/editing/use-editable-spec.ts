@@ -1,0 +1,17 @@
+import { useContext, useMemo } from 'react'
+import { specOfLab } from '../../../../../contract/derive.ts'
+import { parseSystem } from '../../../../../labs/system/spec/parse.ts'
+import type { SystemSpec } from '../../../../../labs/system/spec/types.ts'
+import { ReadOnlyContext } from '../../../../diagram/LiveDiagram.tsx'
+import { DisplayedRunContext } from '../../../../state/displayed-run.ts'
+import { isEmbedded } from '../../../../state/embedded.ts'
+import { useSession } from '../../../../state/session.ts'
+
+/** Returns the running system, unless it is shown where it cannot be edited: in an embed, a slide or a second run. */
+export function useEditableSpec(): SystemSpec | undefined {
+  const lab = useSession((state) => state.lab)
+  const isReadOnly = useContext(ReadOnlyContext)
+  const isMainRun = useContext(DisplayedRunContext) === useSession
+  const isEditable = isMainRun && !isReadOnly && !isEmbedded
+  return useMemo(() => (isEditable && lab?.derive ? parseSystem(specOfLab(lab)).spec : undefined), [isEditable, lab])
+}
