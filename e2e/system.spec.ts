@@ -61,6 +61,7 @@ test('a user builds, breaks, fixes and shares a system without typing YAML', asy
 
   await addService(page, 'reviews')
   await button(page, 'Inject errors').click()
+  await expect(page.getByRole('region', { name: 'Charts' }).getByText('System', { exact: true })).toBeVisible()
   await expect(page.locator('.caption-text')).toContainText('requests failed')
   await expect(part(page, 'Service web')).toHaveAttribute('data-tone', /caution|failed/)
 
@@ -187,16 +188,20 @@ test('an incident’s challenge grades a mechanism that the user adds', extended
   await button(page, 'Open an incident').click()
   await page.getByRole('menuitem', { name: /^Autoscaling overloads/ }).click()
   await button(page, 'Fix this incident').click()
+  await expect(button(page, 'Check my settings')).toHaveCount(1)
   await button(page, 'Check my settings').click()
   await expect(page.getByText('Passed 0 of 3 runs')).toBeVisible({ timeout: 60_000 })
   await expect(page.getByText('Checked the challenge’s system without changes.')).toBeVisible()
   await expect(page.getByText('at least 90% from 1 min 30 s to 2 min 30 s')).toBeVisible()
   await part(page, 'Service database').click()
   await button(page, 'Add mechanism').click()
+  await expect(page.getByRole('menu', { name: 'Add mechanism' })).toBeInViewport({ ratio: 1 })
   await page.getByRole('menuitem', { name: /^Load shedding/ }).click()
   await button(page, 'Check again').click()
   await expect(page.getByText('Passed 3 of 3 runs')).toBeVisible({ timeout: 60_000 })
   await expect(page.getByText('Checked your changes: with load shedding on database.')).toBeVisible()
+  await expect(page.getByText('Goal met')).toBeInViewport({ ratio: 1 })
+  await expect(button(page, 'Check again')).toBeInViewport({ ratio: 1 })
 })
 
 test('the builder explains unreached services and set-aside YAML, and suggests a valid call', async ({ page }) => {

@@ -7,11 +7,11 @@ import { type ConnectionKind, listConnectionKinds, planConnection, suggestTarget
 import { CLIENTS } from './graph-edit.ts'
 
 const kindTitles: Readonly<Record<ConnectionKind, string>> = {
-  calls: 'Call: every request makes it',
-  route: 'Route entry: each request takes one entry',
-  cache: 'Cache: it stores the responses of a call',
-  open: 'Open loop: requests arrive at a rate',
-  closed: 'Closed loop: each client waits for its response',
+  calls: 'Call: by every request',
+  route: 'Route: one per request',
+  cache: 'Cache: stores responses',
+  open: 'Open loop: a fixed rate',
+  closed: 'Closed loop: clients wait',
 }
 
 /** The keys of the two ends of a new arrow. */
