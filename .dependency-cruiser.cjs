@@ -66,7 +66,7 @@ const appLayers = {
 const featureImports = {
   backup: ['notebook', 'present', 'system'],
   challenges: ['sequence', 'sweep'],
-  code: ['inspect'],
+  code: ['design', 'inspect', 'sequence'],
   compare: ['sweep'],
   course: ['catalog', 'learn', 'navigation', 'notebook', 'parameters', 'sequence'],
   design: ['sequence'],
@@ -94,7 +94,7 @@ const featureImports = {
 const libraryImporters = {
   mermaid: '^src/app/diagram/',
   elkjs: '^src/app/diagram/prerender/',
-  '@codemirror': '^src/app/(ui|features/design|features/system/yaml)/code-mirror[.]ts$',
+  '@codemirror': '^src/app/(ui|features/code|features/design|features/system/yaml)/code-mirror[.]ts$',
   '@lezer': '^src/(app/features/code/syntax|formats/syntax/javascript)[.]ts$',
   '@jitl': '^src/design/code/engine[.]ts$',
   sucrase: '^src/design/code/transpile[.]ts$',

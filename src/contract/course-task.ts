@@ -6,7 +6,7 @@ import type { Claim, ScenarioRecipe, StepControl, StepScreen } from './lesson-st
 import type { Params, ParamValues } from './param.ts'
 
 /**
- * The learner's work: a diagram's source under `design`, settings by parameter name, or table cells by key. Links and
+ * The learner's work: a diagram's or class's source under `design`, settings by parameter name, or table cells by key. Links and
  * saved progress contain these names, so they must not change.
  */
 export type TaskAnswer = ParamValues
@@ -86,6 +86,17 @@ export interface SettingsTask<P extends Params = Params> extends TaskBase<P> {
   readonly requirements: readonly SettingsRequirement<P>[]
 }
 
+/** A call into a learner's class, written as code. */
+export interface ShownCall {
+  /** One-based place among the run's calls. */
+  readonly number: number
+  readonly position: Position
+  readonly call: string
+  readonly result: string
+  /** Set for the call that broke a rule. */
+  readonly expected?: string
+}
+
 /** The verdict on one answer. `Run` is a scenario, which this layer cannot name. */
 export interface Verdict<Run> {
   readonly passed: boolean
@@ -95,6 +106,10 @@ export interface Verdict<Run> {
   readonly failed?: number
   /** The failing run at the moment that shows the cause, or a passing run at its end. `end` is when it was judged. */
   readonly run?: { readonly scenario: Run; readonly position: Position; readonly end?: Millis }
+  /** Coding tasks only: the latest calls into the learner's class, ending with the one that broke a rule. */
+  readonly calls?: readonly ShownCall[]
+  /** Coding tasks only: the one-based line at which the code was stopped. */
+  readonly line?: number
   /** Table tasks only: why each wrong cell is wrong, by its key. */
   readonly cells?: Readonly<Record<string, string>>
   /** Table tasks only: `cells` lists empty or unreadable entries. Nothing was judged, so this is not an attempt. */

@@ -17,6 +17,7 @@ import { buildScenario } from '../scenario/recipe.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { recipeWithAnswer, type TaskVerdict } from '../scenario/task-run.ts'
 import { LAST_EVENT } from '../scenario/valid-values.ts'
+import { checkCode } from './code-check.ts'
 import { type AnyRun, runToCondition, startRun } from './condition.ts'
 import { takeReadings } from './demonstration.ts'
 import { advanceOrThrow } from './limit-diagnosis.ts'
@@ -141,6 +142,8 @@ export function checkTask(lab: AnyLab, task: CourseTask, answer: TaskAnswer): Ta
   switch (task.kind) {
     case 'diagram':
       return checkDiagram(lab, task, answer)
+    case 'code':
+      return checkCode(lab, task, answer)
     case 'table':
       return checkTable(lab, task.table, answer)
     case 'settings':

@@ -2,8 +2,9 @@ import type { DiagramTask, SettingsRequirement, SettingsTask, TaskAnswer, Verdic
 import { designOf } from '../contract/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ScenarioRecipe } from '../contract/lesson-step.ts'
-import { defaults } from '../contract/param.ts'
-import type { Scenario } from './scenario.ts'
+import { asCode, defaults } from '../contract/param.ts'
+import { buildScenario } from './recipe.ts'
+import { type Scenario, withDesign } from './scenario.ts'
 import { recipeAfterMove } from './step-move.ts'
 
 /** The verdict on one answer to a task. */
@@ -24,3 +25,7 @@ export function diagramScenario(lab: AnyLab, { requirements: [first] }: DiagramT
   const acts = first?.draw((min, max) => Math.floor((min + max) / 2)) ?? []
   return { lab: lab.id, semantics: lab.semantics, seed: 1, params, acts }
 }
+
+/** Returns one of a coding task's scenarios with the learner's code installed. */
+export const codeScenario = (lab: AnyLab, recipe: ScenarioRecipe, answer: TaskAnswer): Scenario =>
+  withDesign(lab, buildScenario(lab, recipe), asCode(designOf(answer)))

@@ -40,6 +40,8 @@ export type ModelNote =
       readonly method: string
       readonly args: readonly unknown[]
       readonly result: unknown
+      /** Set if `method` names a property that was read. */
+      readonly isProperty?: boolean
     }
 
 /**

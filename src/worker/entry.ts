@@ -2,7 +2,7 @@ import { loadSandboxFor } from '../contract/code-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { loadLab } from '../labs/catalog.ts'
 import type { ReadRequest } from '../labs/system/importers/read-input.ts'
-import { loadTasks } from '../labs/task-catalog.ts'
+import { loadAllTasks } from '../labs/task-catalog.ts'
 import { decodeText } from '../scenario/encoding.ts'
 import { executeJob } from './job.ts'
 import type { Frame, Job, JobProgress, Request } from './protocol.ts'
@@ -52,7 +52,7 @@ async function handleJob(job: Job): Promise<void> {
   try {
     await fetchLab(job.lab)
     await fetchSandbox(job)
-    const tasks = 'task' in job ? await loadTasks(job.lab) : []
+    const tasks = 'task' in job ? await loadAllTasks(job.lab) : []
     for (const progress of executeJob(labs, job, tasks)) answer(progress satisfies JobProgress)
     answer({ finished: true })
   } catch (error) {

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, test } from 'vitest'
 import { restoreBackup, serializeBackup } from '../../src/app/features/backup/backup-file.ts'
-import { readOwnAnswer, saveAnswer, saveSolution } from '../../src/app/features/course/task/saved-work.ts'
+import { readOwnAnswer, saveAnswer, saveSolution } from '../../src/app/features/sequence/saved-work.ts'
 import { listSequence } from '../../src/app/features/sequence/sequence.ts'
 import { selectLabProgress, updateProgress, useProgress } from '../../src/app/state/progress.ts'
 import type { CourseTask } from '../../src/contract/task-kinds.ts'

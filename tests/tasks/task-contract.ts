@@ -23,9 +23,10 @@ export interface TestAnswers {
 const MAX_TEXT_LENGTH = 420
 const MAX_HINT_LENGTH = 240
 
-function* checkDeclaration(base: AnyLab, task: CourseTask): Iterable<string> {
+/** Lists what is wrong with a task's declaration. */
+export function* checkDeclaration(base: AnyLab, task: CourseTask): Iterable<string> {
   const { problem, explanation, hints, starter, reference, screen } = task
-  const lab = labOf(base, task.kind === 'diagram' ? reference : {})
+  const lab = labOf(base, task.kind === 'diagram' || task.kind === 'code' ? reference : {})
   if (Math.max(problem.length, explanation.length) > MAX_TEXT_LENGTH) yield 'the problem or explanation is too long'
   if (hints.length < 2 || hints.length > 4) yield 'there must be two to four hints'
   for (const hint of hints) if (hint.length > MAX_HINT_LENGTH) yield `this hint is too long: ${hint}`

@@ -3,8 +3,15 @@ import { parseCondition, parseGoal } from '../../contract/condition.ts'
 import { completeParams, labOf } from '../../contract/derive.ts'
 import { DESIGN, designOf } from '../../contract/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
+import { CODE } from '../../contract/layout.ts'
 import type { PlannedAct } from '../../contract/lesson.ts'
-import { applyDependentBounds, type ParamValue, type ParamValues, withImpliedChanges } from '../../contract/param.ts'
+import {
+  applyDependentBounds,
+  isCode,
+  type ParamValue,
+  type ParamValues,
+  withImpliedChanges,
+} from '../../contract/param.ts'
 import {
   type ExperimentConfig,
   findMatchingPreset,
@@ -72,7 +79,7 @@ export function openSession({
   // Discard the previous frame if the design changed, because its transitions no longer match.
   const preserved = before.lab === lab && { pinned: before.pinned, frame: before.frame, detail: before.detail }
   const breakpoints = wanted.filter((name) => parseCondition(lab, name))
-  if (design !== '' && design !== before.design) selectView(lab.id, DESIGN)
+  if (design !== '' && design !== before.design) selectView(lab.id, isCode(design) ? CODE : DESIGN)
   // Guided playback needs the lab's view, not an empty editor left open earlier.
   if (guided && design === '' && usePreferences.getState().diagram[lab.id] === DESIGN) selectView(lab.id, '')
   useSession.setState({

@@ -149,11 +149,12 @@ export class CodeDispatch<World, Values> implements CodeEvent<World, Values> {
     return {
       ...object,
       call: (method, args, expected) => this.#report(method, args, object.call(method, args, expected)),
+      read: (property, expected) => this.#report(property, [], object.read(property, expected), true),
     }
   }
 
-  #report<T>(method: string, args: readonly CodeValue[], result: T): T {
-    this.#ctx.note?.({ kind: 'call', instance: this.#instance, method, args, result })
+  #report<T>(method: string, args: readonly CodeValue[], result: T, isProperty = false): T {
+    this.#ctx.note?.({ kind: 'call', instance: this.#instance, method, args, result, isProperty })
     return result
   }
 }

@@ -1,15 +1,21 @@
 import './code.css'
-import { useContext, useId, useRef, useState } from 'react'
+import { useContext, useEffect, useId, useRef, useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { isCode } from '../../../contract/param.ts'
 import type { Solution } from '../../../contract/solution.ts'
+import { labIds } from '../../../labs/catalog.ts'
+import { loadCodingTask } from '../../../labs/task-catalog.ts'
 import { useWidth } from '../../../view/use-width.ts'
 import { LiveDiagram, ReadOnlyContext } from '../../diagram/LiveDiagram.tsx'
 import { DisplayedRunContext, useDisplayedRun } from '../../state/displayed-run.ts'
 import { openScenario } from '../../state/run.ts'
-import { type Session, useSession } from '../../state/session.ts'
+import { useSession } from '../../state/session.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
+import { hasCodingTask } from '../sequence/sequence.ts'
 import { findClosestSolution, listMismatches, toMatchingScenario } from './matching.ts'
 import { SourceFile, type SourceFileProps } from './SourceFile.tsx'
+import { updateCodeTab, useCodeTabs } from './store.ts'
+import type { YourCodeProps } from './YourCode.tsx'
 
 /** From this width in pixels, a legible diagram fits beside 80 columns of code. */
 const WIDE = 1080
@@ -30,7 +36,26 @@ const files = Object.fromEntries(
   ]),
 )
 
-/** The Code tab: a lab's solutions, following the run. */
+async function loadEditor(lab: string) {
+  const [{ YourCode }, task] = await Promise.all([import('./YourCode.tsx'), loadCodingTask(lab)])
+  return { default: (props: YourCodeProps) => task && <YourCode {...props} task={task} /> }
+}
+
+const editors = Object.fromEntries(
+  labIds.filter(hasCodingTask).map((id) => [id, lazyComponent<YourCodeProps>('The editor', () => loadEditor(id))]),
+)
+
+/** Returns whether the tab shows the learner's code. It does from the moment that code starts to run. */
+function useShowsOwn(lab: AnyLab): boolean {
+  const running = useSession(({ design }) => (isCode(design) ? design : undefined))
+  const showsOwn = useCodeTabs((labs) => labs[lab.id]?.showsOwn)
+  useEffect(() => {
+    if (running !== undefined) updateCodeTab(lab.id, { showsOwn: true })
+  }, [lab.id, running])
+  return showsOwn ?? running !== undefined
+}
+
+/** The Code tab: the learner's code, and a lab's solutions, which follow the run. */
 export default function CodePanel({ lab }: { readonly lab: AnyLab }) {
   const solutions = lab.solutions as readonly Solution[]
   const root = useRef<HTMLDivElement>(null)
@@ -39,23 +64,38 @@ export default function CodePanel({ lab }: { readonly lab: AnyLab }) {
   const closest = useDisplayedRun(({ frame }) => findClosestSolution(solutions, frame?.params ?? {}))
   // The user's choice lasts until the settings select another solution.
   const [choice, setChoice] = useState({ closest, solution: closest })
-  const mismatchesOf = (solution: Solution) => (state: Session) =>
-    state.frame && listMismatches(lab, solution, state.frame.params).join('; ')
-  const choiceMatches = useDisplayedRun(mismatchesOf(choice.solution)) === ''
+  const choiceMatches =
+    useDisplayedRun(({ frame }) => frame && listMismatches(lab, choice.solution, frame.params).length) === 0
   if (choice.closest !== closest) setChoice({ closest, solution: choiceMatches ? choice.solution : closest })
   const { solution } = choice
-  const mismatches = useDisplayedRun(mismatchesOf(solution))
+  const readOnly = useContext(ReadOnlyContext)
+  const Editor = readOnly || isRunB ? undefined : editors[lab.id]
+  const showsOwn = useShowsOwn(lab) && Editor !== undefined
+  return (
+    <div ref={root} className="code-panel">
+      {(solutions.length > 1 || Editor) && (
+        <SolutionPicker
+          solutions={solutions}
+          offersOwn={Editor !== undefined}
+          selected={showsOwn ? undefined : solution}
+          onSelect={(next) => {
+            updateCodeTab(lab.id, { showsOwn: !next })
+            if (next) setChoice({ closest, solution: next })
+          }}
+        />
+      )}
+      {showsOwn ? <Editor lab={lab} wide={wide} /> : <SolutionView lab={lab} solution={solution} wide={wide} />}
+    </div>
+  )
+}
+
+function SolutionView({ lab, solution, wide }: YourCodeProps & { readonly solution: Solution }) {
+  const isRunB = useContext(DisplayedRunContext) !== useSession
+  const mismatches = useDisplayedRun(({ frame }) => frame && listMismatches(lab, solution, frame.params).join('; '))
   const diagram = useDisplayedRun(({ frame }) => frame && solution.diagrams(frame.params as never)[0])
   const File = files[`../../../labs/${lab.id}/solution/${solution.key}.ts`]!
   return (
-    <div ref={root} className="code-panel">
-      {solutions.length > 1 && (
-        <SolutionPicker
-          solutions={solutions}
-          selected={solution}
-          onSelect={(next) => setChoice({ closest, solution: next })}
-        />
-      )}
+    <>
       {mismatches && <MismatchNotice lab={lab} solution={solution} mismatches={mismatches} isRunB={isRunB} />}
       <div className="code-columns">
         <File lab={lab} solution={solution} matches={mismatches === ''} />
@@ -65,24 +105,26 @@ export default function CodePanel({ lab }: { readonly lab: AnyLab }) {
           </div>
         )}
       </div>
-    </div>
+    </>
   )
 }
 
 interface SolutionPickerProps {
   readonly solutions: readonly Solution[]
-  readonly selected: Solution
-  readonly onSelect: (solution: Solution) => void
+  readonly offersOwn: boolean
+  /** Undefined stands for the learner's own code. */
+  readonly selected: Solution | undefined
+  readonly onSelect: (solution: Solution | undefined) => void
 }
 
-function SolutionPicker({ solutions, selected, onSelect }: SolutionPickerProps) {
+function SolutionPicker({ solutions, offersOwn, selected, onSelect }: SolutionPickerProps) {
   const name = useId()
   return (
     <div className="segments" role="radiogroup" aria-label="Solution">
-      {solutions.map((solution) => (
-        <label key={solution.key} className="segment">
+      {(offersOwn ? [undefined, ...solutions] : solutions).map((solution) => (
+        <label key={solution?.key ?? ''} className="segment">
           <input type="radio" name={name} checked={solution === selected} onChange={() => onSelect(solution)} />
-          <span>{solution.title}</span>
+          <span>{solution?.title ?? 'Your code'}</span>
         </label>
       ))}
     </div>

@@ -1,6 +1,6 @@
-import { DESIGN } from '../../../contract/design-slot.ts'
+import { DESIGN, designOf } from '../../../contract/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { applyDependentBounds, type ParamValue, type ParamValues } from '../../../contract/param.ts'
+import { applyDependentBounds, isCode, type ParamValue, type ParamValues } from '../../../contract/param.ts'
 import type { Solution } from '../../../contract/solution.ts'
 import { formatParamValue } from '../../../contract/text.ts'
 import { presetScenario, type Scenario, withDesign, withSettings } from '../../../scenario/scenario.ts'
@@ -20,7 +20,7 @@ export function listMismatches(lab: AnyLab, solution: Solution, params: ParamVal
   const settings = Object.keys(findRequiredChanges(solution, params)).map(
     (name) => `${lab.params[name].label} = ${formatParamValue(lab.params[name], params[name]!)}`,
   )
-  return lab.main === DESIGN ? ['Your design', ...settings] : settings
+  return lab.main === DESIGN ? [isCode(designOf(params)) ? 'Your code' : 'Your design', ...settings] : settings
 }
 
 /** Returns the first of the solutions that need the fewest changes. */

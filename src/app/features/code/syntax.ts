@@ -1,4 +1,4 @@
-import { classHighlighter, highlightCode } from '@lezer/highlight'
+import { classHighlighter, highlightCode, highlightTree } from '@lezer/highlight'
 import { parser } from '@lezer/javascript'
 
 export interface Token {
@@ -8,6 +8,10 @@ export interface Token {
 }
 
 const typescript = parser.configure({ dialect: 'ts' })
+
+/** Calls `visit` for each highlighted token of a TypeScript source, in order. */
+export const forEachToken = (source: string, visit: (from: number, to: number, classes: string) => void): void =>
+  highlightTree(typescript.parse(source), classHighlighter, visit)
 
 /** Splits TypeScript source into lines of highlighted tokens. */
 export function tokenizeLines(source: string): readonly (readonly Token[])[] {

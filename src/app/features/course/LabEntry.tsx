@@ -2,7 +2,7 @@ import { Check } from 'lucide-react'
 import { selectLabProgress, useProgress } from '../../state/progress.ts'
 import type { ListedLab } from '../catalog/lab-list.ts'
 import { SequenceBar } from '../sequence/SequenceMenu.tsx'
-import { isRequired, type SequenceItem } from '../sequence/sequence.ts'
+import { isRequired, type SequenceItem, WRITE_THE_CODE } from '../sequence/sequence.ts'
 import { AnswerBody } from './AnswerBody.tsx'
 import { answers } from './answers/index.ts'
 import { learningGoalOf } from './goals.ts'
@@ -73,10 +73,11 @@ function Sequence({ lab, status: { stage, items } }: { readonly lab: string; rea
   const next = stage === 'new' ? undefined : items.find(({ done }) => !done)
   const stateOf = (item: SequenceItem): TileProps['state'] => (item.done ? 'done' : item === next ? 'next' : undefined)
   const [lesson, ...tasks] = items.filter(isRequired)
-  const challenges = items.filter((item) => !isRequired(item))
+  const challenges = items.filter((item) => !isRequired(item) && item.kind !== 'code')
   const open = challenges.filter(({ done }) => !done)
   const challenge = open[0] ?? challenges[0]
-  const code = solutionLink(lab)
+  const coding = items.find(({ kind }) => kind === 'code')
+  const code = !coding && solutionLink(lab)
   if (!lesson) return null
   const position = lesson.done ? 'All steps visited' : step < 0 ? 'Start at step 1' : `Continue at step ${step + 1}`
   return (
@@ -101,6 +102,9 @@ function Sequence({ lab, status: { stage, items } }: { readonly lab: string; rea
           text={`${challenges.length - open.length} of ${challenges.length} solved`}
           state={stateOf(challenge)}
         />
+      )}
+      {coding && (
+        <Tile link={coding.link} item={lab} heading={WRITE_THE_CODE} text={coding.title} state={stateOf(coding)} />
       )}
       {code && <Tile link={code} item={lab} heading="Code" text="Solution in TypeScript" />}
     </ol>

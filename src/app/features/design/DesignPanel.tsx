@@ -1,6 +1,7 @@
 import { ChevronDown, Play } from 'lucide-react'
 import { DESIGN, type DesignSlot, VERSION_MARKER, withVersionMarker } from '../../../contract/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { isCode } from '../../../contract/param.ts'
 import { STACKED_LAYOUT_QUERY } from '../../state/panels.ts'
 import { setPreferences, usePreferences } from '../../state/preferences.ts'
 import { selectLabProgress, useProgress } from '../../state/progress.ts'
@@ -96,7 +97,7 @@ function TemplateMenu({ lab, designSlot, onChoose }: TemplateMenuProps) {
     'Blank flowchart': createBlankFlowchart(designSlot),
     'Reference design': designSlot.reference,
     'Starter diagram': designSlot.exercise && withVersionMarker(designSlot.exercise),
-    'Running design': running,
+    'Running design': isCode(running) ? undefined : running,
     'Your last draft': draft === running ? undefined : draft,
     ...Object.fromEntries(designSlot.tasks.map(({ key, title }) => [`Your solution to “${title}”`, designs[key]])),
   })

@@ -1,3 +1,4 @@
+import './design.css'
 import { useEffect } from 'react'
 import { formatTimestamp } from '../../../base/units.ts'
 import { DESIGN, type Disagreement } from '../../../contract/design-slot.ts'

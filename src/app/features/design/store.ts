@@ -1,5 +1,6 @@
 import { DESIGN, type DesignSlot, designOf, withVersionMarker } from '../../../contract/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { isCode } from '../../../contract/param.ts'
 import { type Scenario, withDesign, withSettings } from '../../../scenario/scenario.ts'
 import { selectLabProgress, updateProgress, useProgress } from '../../state/progress.ts'
 import { useReferenceRun } from '../../state/reference.ts'
@@ -39,7 +40,7 @@ export function useDesignDraft({ id, designSlot }: AnyLab): readonly [string, (t
   const running = useSession((state) => state.design)
   const text = useProgress((state) => {
     const { draft = withVersionMarker(designSlot?.empty ?? ''), draftOver } = selectLabProgress(state, id)
-    return running === '' || running === draftOver ? draft : running
+    return running === '' || isCode(running) || running === draftOver ? draft : running
   })
   return [text, (draft) => updateProgress(id, { draft, draftOver: useSession.getState().design })]
 }
@@ -49,7 +50,8 @@ export function runDesign(text: string): void {
   const { lab, preset } = useSession.getState()
   const scenario = currentScenario()
   if (!scenario || !lab) return
-  if (text !== '' && text !== designOf(scenario.params)) updateProgress(scenario.lab, { draft: text, draftOver: text })
+  if (text !== '' && !isCode(text) && text !== designOf(scenario.params))
+    updateProgress(scenario.lab, { draft: text, draftOver: text })
   openScenario(withDesign(lab, scenario, text), true, { preset })
 }
 

@@ -4,7 +4,7 @@ import recorded from './outline.json' with { type: 'json' }
 
 /** A task or challenge of a lab. The outline is recorded from the labs, so that listing it loads none of them. */
 export interface OutlineEntry {
-  /** `task`, `challenge` or `design`, which is a design challenge. */
+  /** `task`, `challenge`, `design` (a design challenge) or `code` (the coding task). */
   readonly kind: string
   readonly key: string
   readonly title: string
@@ -24,6 +24,11 @@ export interface SequenceItem extends OutlineEntry {
 
 const outline: Readonly<Record<string, readonly OutlineEntry[]>> = recorded
 
+export const WRITE_THE_CODE = 'Write the code'
+
+/** Whether a lab has a task in which the learner writes its mechanism. */
+export const hasCodingTask = (lab: string): boolean => outline[lab]?.some(({ kind }) => kind === 'code') ?? false
+
 /** Returns the URL fragment that opens a task or a design challenge with the learner's saved work. */
 export const taskLink = (lab: string, key: string): string => `#/${lab}?task=${key}`
 
@@ -34,7 +39,7 @@ function toItem(lab: string, { solved, designs, tasks }: LabProgress, entry: Out
   const wasPassed = entry.designs?.split(' ').every((each) => each in designs) ?? false
   return {
     ...entry,
-    label: kind === 'task' ? `Task ${key}: ${title}` : `Design challenge: ${title}`,
+    label: `${kind === 'task' ? `Task ${key}` : kind === 'code' ? WRITE_THE_CODE : 'Design challenge'}: ${title}`,
     link: taskLink(lab, key),
     done: wasPassed || tasks?.[key]?.solution !== undefined,
   }
@@ -49,7 +54,7 @@ export function listSequence(lab: string, progress: Progress): readonly Sequence
   ]
 }
 
-/** Whether a lab is finished only with this item. Challenges are optional. */
+/** Whether a lab is finished only with this item. Challenges and the coding task are optional. */
 export const isRequired = ({ kind }: SequenceItem): boolean => kind === 'lesson' || kind === 'task'
 
 /** Where the learner is in a sequence. */
@@ -69,6 +74,7 @@ export function findNextStep(
   const items = listSequence(lab, progress)
   const index = items.findIndex((item) => isAt(item, place))
   const open = [...items.slice(index + 1), ...items.slice(1, Math.max(0, index))].find(({ done }) => !done)
+  if (open?.kind === 'code') return { label: `Next: ${WRITE_THE_CODE}`, link: open.link }
   if (open) {
     const label = open.kind === 'task' ? `Next task: ${open.key}` : 'Next challenge:'
     return { label: `${label} ${open.title}`, link: open.link }

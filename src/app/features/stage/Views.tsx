@@ -1,7 +1,8 @@
 import { useContext, useRef } from 'react'
+import { DESIGN } from '../../../contract/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { isTabInactive, type ViewTab } from '../../../contract/layout.ts'
-import type { ParamValues } from '../../../contract/param.ts'
+import { isCode, type ParamValues } from '../../../contract/param.ts'
 import { presetScenario, withSettings } from '../../../scenario/scenario.ts'
 import { useWidth } from '../../../view/use-width.ts'
 import { LiveDiagram, ReadOnlyContext } from '../../diagram/LiveDiagram.tsx'
@@ -62,9 +63,13 @@ export function TabView(props: TabViewProps) {
 function PaneContent({ lab, tab: { key, kind }, natural = false, compact = false }: TabViewProps) {
   const readOnly = useContext(ReadOnlyContext)
   const isRunB = useContext(DisplayedRunContext) !== useSession
+  const runsCode = useSession(({ design }) => isCode(design))
   if (lab.derive && key === YAML_VIEW) return <YamlPanel lab={lab} view={key} />
   if (lab.tracer && key === TRACES_VIEW) return <TracesPanel />
   if (kind === 'custom') return <LabView lab={lab} view={key} maps={!compact} />
+  // Where the running code cannot be edited, its diagram takes the editor's place.
+  if (kind === 'code' && runsCode && (compact || readOnly))
+    return <LiveDiagram lab={lab} name={DESIGN} compact={compact} natural={natural} idle={isRunB} />
   if (kind === 'code') return <CodePanel key={lab.id} lab={lab} />
   if (kind === 'map') return <SweepMapView lab={lab} name={key} />
   if (kind === 'curve') return <OutcomeCurveView lab={lab} name={key} />

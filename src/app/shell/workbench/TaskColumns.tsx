@@ -21,6 +21,7 @@ import { StepDiagram, StepPictures } from '../../features/stage/StepStage.tsx'
 import { useSession } from '../../state/session.ts'
 import { useViewData } from '../../state/use-view-tab.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
+import { CodingEditor, CodingOutput } from './CodingWork.tsx'
 
 const WhyPanel = lazyComponent('The explanation', () => import('../../features/inspect/WhyPanel.tsx'))
 
@@ -56,7 +57,7 @@ export function TaskColumns({ attempt, item, running, stacked }: TaskColumnsProp
   const work = (
     <>
       <AnswerBanner attempt={attempt} />
-      <Work attempt={attempt} running={running} onSelect={setSelects} />
+      <Work attempt={attempt} running={running} stacked={stacked} onSelect={setSelects} />
     </>
   )
   if (stacked) {
@@ -66,6 +67,7 @@ export function TaskColumns({ attempt, item, running, stacked }: TaskColumnsProp
         {work}
         {hints}
         {check}
+        {task.kind === 'code' && <CodingOutput attempt={attempt} running={running} />}
         {run}
       </div>
     )
@@ -88,14 +90,22 @@ export function TaskColumns({ attempt, item, running, stacked }: TaskColumnsProp
   )
 }
 
-interface WorkProps extends Pick<TaskColumnsProps, 'attempt' | 'running'> {
+interface WorkProps extends Pick<TaskColumnsProps, 'attempt' | 'running' | 'stacked'> {
   readonly onSelect: (selects: CellAnswer['selects']) => void
 }
 
-/** The diagram or table that the learner completes. Settings are beside the run instead. */
-function Work({ attempt, running, onSelect }: WorkProps) {
+/** The diagram, table or code that the learner completes. Settings are beside the run instead. */
+function Work({ attempt, running, stacked, onSelect }: WorkProps) {
   const { lab, task, answer, source, showsReference, verdict, change, check, show } = attempt
   if (task.kind === 'settings') return null
+  if (task.kind === 'code') {
+    return (
+      <section className="task-work" aria-label="Your answer">
+        <CodingEditor attempt={attempt} task={task} />
+        {!stacked && <CodingOutput attempt={attempt} running={running} />}
+      </section>
+    )
+  }
   return (
     <section className="task-work" aria-label="Your answer">
       {task.kind === 'diagram' ? (
@@ -133,17 +143,18 @@ interface RunProps {
   readonly stacked: boolean
 }
 
-/** The task's run: what its screen declares. The editor already draws a learner's diagram. */
+/** The task's run: what its screen declares. A learner's diagram is already drawn beside the editor. */
 function Run({ lab, task, controls, stacked }: RunProps) {
   const { kind, screen } = task
-  const picture = kind === 'diagram' ? undefined : findStepPicture(lab, screen)
-  const tab = picture ?? findViewTab(lab, kind === 'diagram' ? DESIGN : screen.diagram || undefined)
+  const hasEditor = kind === 'diagram' || kind === 'code'
+  const picture = hasEditor ? undefined : findStepPicture(lab, screen)
+  const tab = picture ?? findViewTab(lab, hasEditor ? DESIGN : screen.diagram || undefined)
   const explaining = useSession((state) => state.pinned !== undefined)
   const hasResults = explaining || controls !== false || screen.metrics.length > 0 || screen.chart !== undefined
   useViewData(lab, tab)
   return (
     <div className="task-run">
-      {kind !== 'diagram' && (
+      {!hasEditor && (
         <section className="stage step-stage" aria-label="Simulation">
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
           <div id="view" className="stage-body" tabIndex={0}>
@@ -159,12 +170,7 @@ function Run({ lab, task, controls, stacked }: RunProps) {
         {explaining ? (
           <WhyPanel lab={lab} />
         ) : (
-          <StepResults
-            lab={lab}
-            step={task}
-            compared={false}
-            {...(kind === 'diagram' && { height: LOW_CHART_HEIGHT })}
-          />
+          <StepResults lab={lab} step={task} compared={false} {...(hasEditor && { height: LOW_CHART_HEIGHT })} />
         )}
       </section>
     </div>

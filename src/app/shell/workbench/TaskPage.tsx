@@ -30,11 +30,11 @@ export default function TaskPage({ id }: { readonly id: string }) {
   if (!lab || !opened) return <p className="starting">Loading…</p>
   // The page's error boundary offers to retry.
   if ('failure' in opened) throw opened.failure
-  const { task, shared } = opened
+  const { task, shared, checks } = opened
   const item = listSequence(id, useProgress.getState()).find(
     ({ kind, key }) => kind !== 'challenge' && key === task?.key,
   )
-  if (task && item) return <TaskScreen lab={lab} task={task} item={item} shared={shared} />
+  if (task && item) return <TaskScreen lab={lab} task={task} item={item} shared={shared} checks={checks} />
   return (
     <div className="page">
       <PageBar />
@@ -54,6 +54,7 @@ interface TaskScreenProps {
   readonly task: CourseTask
   readonly item: SequenceItem
   readonly shared: TaskAnswer | undefined
+  readonly checks: boolean
 }
 
 function openWorkbench(): void {
@@ -61,8 +62,8 @@ function openWorkbench(): void {
   if (link !== undefined) location.assign(`#${link}`)
 }
 
-function TaskScreen({ lab, task, item, shared }: TaskScreenProps) {
-  const attempt = useAttempt(lab, task, shared)
+function TaskScreen({ lab, task, item, shared, checks }: TaskScreenProps) {
+  const attempt = useAttempt(lab, task, shared, checks)
   const stacked = useMediaQuery(STACKED_LAYOUT_QUERY)
   const [sharing, setSharing] = useState(false)
   const running = useSession((state) => (attempt.hasRun ? state.lab : undefined))
@@ -78,9 +79,11 @@ function TaskScreen({ lab, task, item, shared }: TaskScreenProps) {
         : undefined,
     [attempt.hasRun],
   )
+  const startOver = (): void => attempt.view({ source: 'starter', answer: task.starter })
   const tools = [
     { key: 'share', label: 'Share', onSelect: () => setSharing(true) },
-    { key: 'restart', label: 'Start over', onSelect: () => attempt.view({ source: 'starter', answer: task.starter }) },
+    // The code editor has its own reset.
+    ...(task.kind === 'code' ? [] : [{ key: 'restart', label: 'Start over', onSelect: startOver }]),
     ...(running ? [{ key: 'workbench', label: 'Open in the workbench', onSelect: openWorkbench }] : []),
   ]
   return (

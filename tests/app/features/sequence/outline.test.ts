@@ -6,10 +6,10 @@ import { designOf } from '../../../../src/contract/design-slot.ts'
 import type { AnyLab } from '../../../../src/contract/lab.ts'
 import { checkTask } from '../../../../src/experiment/task-check.ts'
 import { loadLabs } from '../../../../src/labs/catalog.ts'
-import { loadTasks } from '../../../../src/labs/task-catalog.ts'
+import { loadAllTasks } from '../../../../src/labs/task-catalog.ts'
 
 const labs = await Promise.all(
-  (await loadLabs()).map(async (lab) => ({ lab, tasks: withDesignChallenges(lab, await loadTasks(lab.id)) })),
+  (await loadLabs()).map(async (lab) => ({ lab, tasks: withDesignChallenges(lab, await loadAllTasks(lab.id)) })),
 )
 
 const slotTasksOf = (lab: AnyLab) => (lab.designSlot?.all() ?? []).flatMap(({ tasks }) => tasks)
@@ -17,6 +17,7 @@ const slotTasksOf = (lab: AnyLab) => (lab.designSlot?.all() ?? []).flatMap(({ ta
 function outlineOf({ lab, tasks }: (typeof labs)[number]): readonly OutlineEntry[] {
   const entries = tasks.map((task): OutlineEntry => {
     const { key } = task
+    if (task.kind === 'code') return { kind: 'code', key, title: task.title }
     const numbered = titles.find(({ number }) => number === key)
     const { title = '' } = numbered ?? slotTasksOf(lab).find((each) => each.key === key) ?? {}
     const keys = task.kind === 'diagram' ? task.requirements.map((requirement) => requirement.key) : []
@@ -34,6 +35,7 @@ function outlineOf({ lab, tasks }: (typeof labs)[number]): readonly OutlineEntry
     ...entries.filter(({ kind }) => kind === 'task'),
     ...lab.challenges.map(({ key, title }) => ({ kind: 'challenge', key, title })),
     ...entries.filter(({ kind }) => kind === 'design'),
+    ...entries.filter(({ kind }) => kind === 'code'),
   ]
 }
 

@@ -2,6 +2,7 @@ import './task.css'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import { StepText } from '../../learn/StepText.tsx'
 import type { SequenceItem } from '../../sequence/sequence.ts'
+import { solutionLink } from '../solutions.ts'
 import { referenceRunLink, tasks } from '../tasks.ts'
 import type { Attempt } from './use-attempt.ts'
 
@@ -38,7 +39,7 @@ function Requirements({ attempt: { task, verdict } }: AttemptProps) {
   const toneOf = (index: number): keyof typeof outcomes =>
     verdict?.passed || index < (verdict?.failed ?? 0) ? 'fine' : index === verdict?.failed ? 'failed' : 'idle'
   return (
-    <ul className="task-requirements" aria-label="Requirements">
+    <ul className="task-requirements" aria-label={task.kind === 'code' ? 'Rules' : 'Requirements'}>
       {task.requirements.map(({ key, title }, index) => (
         <li key={key} data-tone={toneOf(index)}>
           <ToneShape tone={toneOf(index)} />
@@ -67,13 +68,14 @@ export function TaskHints({ attempt }: AttemptProps) {
   )
 }
 
-function Explanation({ attempt: { task } }: AttemptProps) {
+function Explanation({ attempt: { lab, task } }: AttemptProps) {
   const listed = tasks.find(({ number }) => number === task.key)
-  if (!listed) return null
+  const link = task.kind === 'code' ? solutionLink(lab.id) : listed && referenceRunLink(listed)
+  if (!link) return null
   return (
     <p ref={reveal}>
       <strong>How the reference solves it.</strong> <StepText text={task.explanation} />{' '}
-      <a href={referenceRunLink(listed)}>Watch the built-in mechanism</a>
+      <a href={link}>Watch the built-in mechanism</a>
     </p>
   )
 }

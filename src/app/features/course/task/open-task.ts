@@ -3,7 +3,7 @@ import type { TaskAnswer } from '../../../../contract/course-task.ts'
 import { withDesignChallenges } from '../../../../contract/design-challenge.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { CourseTask } from '../../../../contract/task-kinds.ts'
-import { loadTasks } from '../../../../labs/task-catalog.ts'
+import { loadAllTasks } from '../../../../labs/task-catalog.ts'
 import { decodeAnswer } from '../../../../scenario/task-link.ts'
 import { stopComparing } from '../../../state/compare.ts'
 import { clearExplanation } from '../../../state/inspection.ts'
@@ -18,6 +18,8 @@ export interface OpenedTask {
   readonly task: CourseTask | undefined
   /** The answer that came with the link. */
   readonly shared: TaskAnswer | undefined
+  /** Whether the link asks for the answer to be checked at once. */
+  readonly checks: boolean
 }
 
 /** Stops whatever the page ran before, and loads the task that a link's query names. */
@@ -27,14 +29,15 @@ export async function openTask(lab: AnyLab, query: URLSearchParams): Promise<Ope
   clearExplanation()
   useSession.setState({ playing: false, study: {} })
   updateProgress(lab.id, { opened: true })
-  const tasks = withDesignChallenges(lab, await loadModule(() => loadTasks(lab.id)))
+  const tasks = withDesignChallenges(lab, await loadModule(() => loadAllTasks(lab.id)))
   const task = tasks.find(({ key }) => key === query.get('task'))
+  const checks = query.has('check')
   const packed = query.get('answer')
-  if (!task || packed === null) return { task, shared: undefined }
+  if (!task || packed === null) return { task, shared: undefined, checks }
   const { answer, problems } = decodeAnswer(lab, task, packed)
   if (problems.length > 0) {
     const title = answer ? 'Part of the answer in this link was ignored.' : 'The answer in this link cannot be opened.'
     showNotice(title, summarizeProblems(problems))
   }
-  return { task, shared: answer }
+  return { task, shared: answer, checks }
 }

@@ -1,9 +1,10 @@
+import type { CodingTask } from '../../../../contract/coding-task.ts'
 import type { TaskAnswer } from '../../../../contract/course-task.ts'
 import { designOf } from '../../../../contract/design-slot.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { CourseTask } from '../../../../contract/task-kinds.ts'
 import { buildScenario } from '../../../../scenario/recipe.ts'
-import { diagramScenario, recipeWithAnswer, type TaskVerdict } from '../../../../scenario/task-run.ts'
+import { codeScenario, diagramScenario, recipeWithAnswer, type TaskVerdict } from '../../../../scenario/task-run.ts'
 import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
 import { pause, seekPosition, setSpeed } from '../../../state/playback.ts'
 import { openSession } from '../../../state/run.ts'
@@ -28,7 +29,7 @@ export function showRun(lab: AnyLab, task: CourseTask, { scenario, position, end
 /**
  * Opens a run of an answer that has not been checked. Settings play to the end of the first requirement. A diagram waits
  * for Play, so that nothing moves while it is edited. A table has no such run, because it would show the answers.
- * Returns whether a run was opened.
+ * Code runs only on request. Returns whether a run was opened.
  */
 export function previewAnswer(lab: AnyLab, task: CourseTask, answer: TaskAnswer): boolean {
   if (task.kind === 'diagram' && lab.designSlot?.review(designOf(answer)).runs) {
@@ -41,6 +42,12 @@ export function previewAnswer(lab: AnyLab, task: CourseTask, answer: TaskAnswer)
   setSpeed(task.speed ?? 1)
   useSession.setState({ pauseAt: { time: first.until, event: LAST_EVENT } })
   return true
+}
+
+/** Plays a coding task's traffic through the learner's code. */
+export function playCode(lab: AnyLab, task: CodingTask, answer: TaskAnswer): void {
+  void openSession({ lab, scenario: codeScenario(lab, task.scenario, answer), play: true })
+  setSpeed(task.speed ?? 1)
 }
 
 /** Pauses a preview at its end. Returns a function that stops watching. */

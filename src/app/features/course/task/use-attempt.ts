@@ -1,14 +1,16 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Millis } from '../../../../base/units.ts'
 import type { TaskAnswer } from '../../../../contract/course-task.ts'
+import { DESIGN, designOf } from '../../../../contract/design-slot.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { asCode } from '../../../../contract/param.ts'
 import type { CourseTask } from '../../../../contract/task-kinds.ts'
 import type { TaskVerdict } from '../../../../scenario/task-run.ts'
 import { useProgress } from '../../../state/progress.ts'
 import { type JobState, useBackgroundJob } from '../../../state/use-job.ts'
+import { readOwnAnswer, saveAnswer, saveSolution } from '../../sequence/saved-work.ts'
 import { taskLink } from '../../sequence/sequence.ts'
-import { readOwnAnswer, saveAnswer, saveSolution } from './saved-work.ts'
-import { pauseAtPreviewEnd, previewAnswer, showRun, type TaskRun } from './task-run.ts'
+import { pauseAtPreviewEnd, playCode, previewAnswer, showRun, type TaskRun } from './task-run.ts'
 
 /** The pause in editing after which the run restarts with the new answer. */
 const PREVIEW_DELAY: Millis = 300
@@ -36,6 +38,8 @@ export interface Attempt {
   readonly setHints: (count: number) => void
   readonly change: (answer: TaskAnswer) => void
   readonly check: () => void
+  /** Runs the answer of a coding task under its traffic. */
+  readonly play: () => void
   readonly show: (run: TaskRun) => void
   /** Shows another answer, or the learner's own again. */
   readonly view: (other: OtherAnswer | undefined) => void
@@ -46,6 +50,10 @@ export interface Attempt {
 }
 
 const NO_DESIGNS = {}
+
+/** Marks any text of a coding task as code, so that the worker loads the sandbox for it. */
+const toRunnable = (task: CourseTask, answer: TaskAnswer): TaskAnswer =>
+  task.kind === 'code' ? { [DESIGN]: asCode(designOf(answer)) } : answer
 
 function useOwnAnswer(lab: AnyLab, task: CourseTask): TaskAnswer {
   const tasks = useProgress(({ labs }) => labs[lab.id]?.tasks)
@@ -64,12 +72,28 @@ function usePreview(lab: AnyLab, task: CourseTask, answer: TaskAnswer, onOpen: (
     const preview = (): void => {
       // While a diagram cannot run, the previous run stays. At first there is none, so the starter's opens.
       if (!previewAnswer(lab, task, JSON.parse(text) as TaskAnswer) && isFirst) previewAnswer(lab, task, task.starter)
-      if (task.kind !== 'table') onOpen(true)
+      if (task.kind !== 'table' && task.kind !== 'code') onOpen(true)
     }
     timer.current = setTimeout(preview, isFirst ? 0 : PREVIEW_DELAY)
     return () => clearTimeout(timer.current)
   }, [lab, task, text, onOpen])
   return () => clearTimeout(timer.current)
+}
+
+function useTaskRun(lab: AnyLab, task: CourseTask, answer: TaskAnswer): Pick<Attempt, 'hasRun' | 'show' | 'play'> {
+  const [hasRun, setHasRun] = useState(false)
+  const cancelPreview = usePreview(lab, task, answer, setHasRun)
+  const show = (run: TaskRun): void => {
+    cancelPreview()
+    showRun(lab, task, run)
+    setHasRun(true)
+  }
+  const play = (): void => {
+    if (task.kind !== 'code') return
+    playCode(lab, task, answer)
+    setHasRun(true)
+  }
+  return { hasRun, show, play }
 }
 
 type Help = Pick<Attempt, 'hints' | 'setHints' | 'showsReference' | 'toggleReference'>
@@ -86,12 +110,17 @@ function useHelp(task: CourseTask, source: Attempt['source'], view: Attempt['vie
   return { hints, setHints, showsReference, toggleReference }
 }
 
-/** Holds the answer to a task, saves it, and checks it on request. `shared` is the answer from a link. */
-export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | undefined): Attempt {
+/** Calls a function once, after the first render, if it is set then. */
+function useOnOpen(action: (() => void) | undefined): void {
+  const first = useRef(action)
+  useEffect(() => first.current?.(), [])
+}
+
+/** Holds the answer to a task, saves it, and checks it on request or if `checks` is set. `shared` is the answer from a link. */
+export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | undefined, checks: boolean): Attempt {
   const own = useOwnAnswer(lab, task)
   const [other, setOther] = useState<OtherAnswer | undefined>(shared && { source: 'link', answer: shared })
   const [checked, setChecked] = useState<{ readonly identity: string; readonly verdict: TaskVerdict }>()
-  const [hasRun, setHasRun] = useState(false)
   const job = useBackgroundJob()
   const answer = other?.answer ?? own
   const source = other?.source ?? 'own'
@@ -99,15 +128,10 @@ export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | u
   const latest = useRef({ identity, source })
   latest.current = { identity, source }
   const verdict = checked?.identity === identity ? checked.verdict : undefined
-  const cancelPreview = usePreview(lab, task, answer, setHasRun)
-  const show = (run: TaskRun): void => {
-    cancelPreview()
-    showRun(lab, task, run)
-    setHasRun(true)
-  }
+  const { hasRun, show, play } = useTaskRun(lab, task, answer)
   const check = (): void => {
     setChecked(undefined)
-    job.start({ kind: 'check', lab: lab.id, task: task.key, answer }, (result) => {
+    job.start({ kind: 'check', lab: lab.id, task: task.key, answer: toRunnable(task, answer) }, (result) => {
       if (result.kind !== 'check') return
       const { verdict } = result
       const isCurrent = latest.current.identity === identity
@@ -128,6 +152,7 @@ export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | u
     if (other) setOther({ ...other, answer: next })
     else saveAnswer(lab.id, task, next)
   }
+  useOnOpen(checks ? check : undefined)
   const help = useHelp(task, source, view)
   const keep = (): void => {
     saveAnswer(lab.id, task, answer)
@@ -135,5 +160,5 @@ export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | u
     view(undefined)
     setChecked(checked)
   }
-  return { lab, task, answer, source, verdict, job, hasRun, change, check, show, view, keep, ...help }
+  return { lab, task, answer, source, verdict, job, hasRun, change, check, play, show, view, keep, ...help }
 }

@@ -1,8 +1,8 @@
-import type { TaskAnswer } from '../../../../contract/course-task.ts'
-import { DESIGN, designOf } from '../../../../contract/design-slot.ts'
-import type { AnyLab } from '../../../../contract/lab.ts'
-import type { CourseTask } from '../../../../contract/task-kinds.ts'
-import { validateAnswer } from '../../../../scenario/task-link.ts'
+import type { TaskAnswer } from '../../../contract/course-task.ts'
+import { DESIGN, designOf } from '../../../contract/design-slot.ts'
+import type { AnyLab } from '../../../contract/lab.ts'
+import type { CourseTask } from '../../../contract/task-kinds.ts'
+import { validateAnswer } from '../../../scenario/task-link.ts'
 import {
   isProgressSaved,
   type LabProgress,
@@ -11,8 +11,8 @@ import {
   type TaskWork,
   updateProgress,
   useProgress,
-} from '../../../state/progress.ts'
-import { showNotice } from '../../../state/session.ts'
+} from '../../state/progress.ts'
+import { showNotice } from '../../state/session.ts'
 
 /**
  * Returns the learner's answer to a task. Until they edit it, that is the latest design with which they passed one of its
@@ -24,6 +24,9 @@ export function readOwnAnswer(
   { tasks, designs }: Pick<LabProgress, 'tasks' | 'designs'>,
 ): TaskAnswer {
   const work = tasks?.[task.key]
+  const code = task.kind === 'code' && work?.version === TASK_WORK_VERSION ? work.answer[DESIGN] : undefined
+  // Code of any length stays in the editor, which says if it is too long to run.
+  if (typeof code === 'string') return { [DESIGN]: code }
   if (work?.version === TASK_WORK_VERSION) return validateAnswer(lab, task, work.answer).answer ?? task.starter
   const passed = task.kind === 'diagram' ? task.requirements.findLast(({ key }) => key in designs) : undefined
   return passed ? { ...task.starter, [DESIGN]: designs[passed.key] ?? '' } : task.starter

@@ -1,0 +1,48 @@
+import { formatTimestamp } from '../../../../base/units.ts'
+import type { TaskVerdict } from '../../../../scenario/task-run.ts'
+import { ToneShape } from '../../../../view/ToneShape.tsx'
+import { seekPosition } from '../../../state/playback.ts'
+
+const reveal = (row: HTMLElement | null): void => {
+  const list = row?.closest('.task-calls')
+  list?.scrollTo({ top: list.scrollHeight })
+}
+
+/** The calls into the learner's class that led to a broken rule. Each time opens its moment in the run. */
+export function CallTable({ calls }: { readonly calls: NonNullable<TaskVerdict['calls']> }) {
+  return (
+    <div className="task-calls">
+      <table className="rows" aria-label="Calls that led to the failure">
+        <thead>
+          <tr>
+            <th scope="col">Time</th>
+            <th scope="col">Call</th>
+            <th scope="col">Result</th>
+          </tr>
+        </thead>
+        <tbody>
+          {calls.map(({ number, position, call, result, expected }) => (
+            <tr key={number} {...(expected !== undefined && { ref: reveal, 'data-verdict': 'fails' })}>
+              <th scope="row">
+                <button type="button" className="task-moment" onClick={() => seekPosition(position)}>
+                  {formatTimestamp(position.time)}
+                </button>
+              </th>
+              <td>
+                <code>{call}</code>
+              </td>
+              <td>
+                <code>{result}</code>
+                {expected !== undefined && (
+                  <p>
+                    <ToneShape tone="failed" /> Expected {expected}
+                  </p>
+                )}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+}

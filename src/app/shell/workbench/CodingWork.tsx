@@ -1,0 +1,75 @@
+import { useState } from 'react'
+import type { CodingTask } from '../../../contract/coding-task.ts'
+import { DESIGN, designOf } from '../../../contract/design-slot.ts'
+import type { AnyLab } from '../../../contract/lab.ts'
+import { asCode } from '../../../contract/param.ts'
+import { LiveDiagram } from '../../diagram/LiveDiagram.tsx'
+import { CallTable } from '../../features/course/task/CallTable.tsx'
+import type { AttemptProps } from '../../features/course/task/TaskBrief.tsx'
+import { useSession } from '../../state/session.ts'
+import { lazyComponent } from '../../ui/lazy.tsx'
+import { Tabs } from '../../ui/Tabs.tsx'
+
+const CodeEditor = lazyComponent('The editor', () => import('../../features/code/CodeEditor.tsx'))
+const EventLog = lazyComponent('The log', () => import('../../features/inspect/EventLog.tsx'))
+
+const labels = { calls: 'Calls', diagram: 'Diagram', log: 'Log' } as const
+type Pane = keyof typeof labels
+
+/** The editor of a coding task. */
+export function CodingEditor({ attempt, task }: AttemptProps & { readonly task: CodingTask }) {
+  const { answer, source, verdict, hasRun, change, play } = attempt
+  const text = designOf(answer)
+  const isOutdated = useSession(({ design }) => hasRun && design !== asCode(text))
+  return (
+    <CodeEditor
+      key={source}
+      lab={attempt.lab}
+      text={text}
+      skeleton={designOf(task.starter)}
+      problem={verdict?.line === undefined ? undefined : { message: verdict.text, line: verdict.line }}
+      onChange={(next) => change({ [DESIGN]: next })}
+      onRun={play}
+    >
+      {isOutdated && <small>The run shows other code.</small>}
+    </CodeEditor>
+  )
+}
+
+/** What the code does: the calls behind a failed check, the diagram and the log. */
+export function CodingOutput({ attempt, running }: AttemptProps & { readonly running: AnyLab | undefined }) {
+  const calls = attempt.verdict?.calls
+  const [choice, setChoice] = useState<{ readonly pane: Pane; readonly calls: typeof calls }>()
+  if (!running) {
+    return (
+      <section className="task-output" aria-label="Output">
+        <p className="note">
+          <strong>Run</strong> sends traffic through your class, and <strong>Check</strong> tests each rule. The output
+          of <code>console.log</code> appears here, in the Log.
+        </p>
+      </section>
+    )
+  }
+  // A new failure opens its calls. Otherwise the learner's choice stays.
+  const chosen = calls && choice?.calls !== calls ? 'calls' : (choice?.pane ?? 'diagram')
+  const pane = chosen === 'calls' && !calls ? 'diagram' : chosen
+  const panes: readonly Pane[] = calls ? ['calls', 'diagram', 'log'] : ['diagram', 'log']
+  return (
+    <section className="task-output" aria-label="Output">
+      <header className="column-head">
+        <Tabs
+          label="Output"
+          panel="output"
+          tabs={panes.map((key) => ({ key, label: labels[key] }))}
+          selected={pane}
+          onSelect={(next) => setChoice({ pane: next, calls })}
+        />
+      </header>
+      <div id="output" className="view-pane" role="tabpanel" aria-label={labels[pane]}>
+        {pane === 'calls' && calls && <CallTable calls={calls} />}
+        {pane === 'diagram' && <LiveDiagram lab={running} name={DESIGN} compact />}
+        {pane === 'log' && <EventLog lab={running} />}
+      </div>
+    </section>
+  )
+}

@@ -1,0 +1,103 @@
+import { formatCount, formatNumber } from '../base/units.ts'
+import type { CodeCall, CodeRule, CodingTask, RuleViolation } from '../contract/coding-task.ts'
+import type { ShownCall, TaskAnswer } from '../contract/course-task.ts'
+import { designOf } from '../contract/design-slot.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import { asCode, MAX_CODE_LENGTH } from '../contract/param.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import { codeScenario, type TaskVerdict } from '../scenario/task-run.ts'
+import { LAST_EVENT } from '../scenario/valid-values.ts'
+import { formatCall, formatCodeValue } from './call-text.ts'
+import { type AnyRun, startRun } from './condition.ts'
+import { explainExceededLimitSync, ResourceLimitError } from './limit-diagnosis.ts'
+
+/** The number of calls that a verdict lists. */
+const MAX_SHOWN_CALLS = 40
+
+/** Runs a scenario until its end or until the code is stopped, and returns every call into the learner's class. */
+function recordCalls(lab: AnyLab, scenario: Scenario, until: number): { run: AnyRun; calls: readonly CodeCall[] } {
+  const run = startRun(lab, scenario)
+  const calls: CodeCall[] = []
+  run.observer = {
+    onNote(note) {
+      // The sandbox passes only plain data.
+      if (note.kind === 'call') calls.push({ ...note, ...run.position } as CodeCall)
+    },
+  }
+  run.advance({ time: until, event: Infinity })
+  if (run.excess !== undefined && !run.halted)
+    throw new ResourceLimitError(explainExceededLimitSync(lab, scenario, run, run.excess))
+  return { run, calls }
+}
+
+const positionOf = ({ time, event }: CodeCall) => ({ time, event })
+
+/** Lists the latest related calls up to a violation, or up to the end. */
+function listCalls(calls: readonly CodeCall[], violation?: RuleViolation): readonly ShownCall[] {
+  const {
+    call: wrong,
+    expected,
+    isRelated = ({ instance }: CodeCall) => instance === wrong?.instance,
+  } = violation ?? {}
+  return [...calls.entries()]
+    .slice(0, wrong && calls.indexOf(wrong) + 1)
+    .filter(([, call]) => !wrong || call === wrong || isRelated(call))
+    .slice(-MAX_SHOWN_CALLS)
+    .map(([index, call]) => ({
+      number: index + 1,
+      position: positionOf(call),
+      call: formatCall(call),
+      result: call.result === undefined && call !== wrong ? '' : formatCodeValue(call.result),
+      ...(call === wrong && expected !== undefined && { expected }),
+    }))
+}
+
+function checkRule(lab: AnyLab, rule: CodeRule, index: number, answer: TaskAnswer): TaskVerdict | undefined {
+  const scenario = codeScenario(lab, rule.scenario, answer)
+  const { run, calls } = recordCalls(lab, scenario, rule.until)
+  if (run.halted) {
+    const { line, message } = run.halted
+    return {
+      passed: false,
+      text: message,
+      // Code that fails before it has decided anything breaks no particular rule.
+      ...((index > 0 || calls.some(({ method }) => method !== 'constructor')) && {
+        failed: index,
+        calls: listCalls(calls),
+      }),
+      ...(line !== undefined && { line }),
+      run: { scenario, position: { time: run.now, event: LAST_EVENT } },
+    }
+  }
+  const violation = rule.findViolation(calls, scenario.params as never)
+  if (!violation) return undefined
+  const { call, expected, reason } = violation
+  const happened = `${formatCall(call)} ${call.isProperty ? 'was' : 'returned'} ${formatCodeValue(call.result)}`
+  return {
+    passed: false,
+    text: `${happened}. Expected ${expected}. ${reason}`,
+    failed: index,
+    calls: listCalls(calls, violation),
+    run: { scenario, position: positionOf(call), end: rule.until },
+  }
+}
+
+/** Runs each rule's scenario with the learner's code, up to the first that fails. The sandbox must be loaded. */
+export function checkCode(lab: AnyLab, { requirements }: CodingTask, answer: TaskAnswer): TaskVerdict {
+  if (asCode(designOf(answer)).length > MAX_CODE_LENGTH)
+    return { passed: false, text: `The code cannot run: it has more than ${formatNumber(MAX_CODE_LENGTH)} characters.` }
+  for (const [index, rule] of requirements.entries()) {
+    const failure = checkRule(lab, rule, index, answer)
+    if (failure) return failure
+  }
+  const last = requirements.at(-1)
+  const run = last && {
+    scenario: codeScenario(lab, last.scenario, answer),
+    position: { time: last.until, event: LAST_EVENT },
+  }
+  return {
+    passed: true,
+    text: `Your code follows all ${formatCount(requirements.length, 'rules')}.`,
+    ...(run && { run }),
+  }
+}

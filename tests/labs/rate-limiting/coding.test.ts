@@ -1,0 +1,55 @@
+import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
+import { describeCodingTask } from '../../tasks/coding-contract.ts'
+
+/** Refills in place on every request, unlike the solution. */
+const alternative = `export class TokenBucket {
+  tokens: Record<string, number> = {}
+  last: Record<string, number> = {}
+  constructor(private settings: { capacity: number; refillRate: number }) {}
+  allow(key: string, now: number, cost: number) {
+    const { capacity, refillRate } = this.settings
+    const earned = ((now - (this.last[key] ?? now)) / 1000) * refillRate
+    this.tokens[key] = Math.min(capacity, (this.tokens[key] ?? capacity) + earned)
+    this.last[key] = now
+    if (this.tokens[key] < cost) return false
+    this.tokens[key] -= cost
+    return true
+  }
+}`
+
+/** The generic cell rate algorithm, which counts no tokens. */
+const gcra = `export class TokenBucket {
+  #due = new Map()
+  constructor(config) { this.config = config }
+  allow(key, now, cost) {
+    const interval = 1000 / this.config.refillRate
+    const due = Math.max(now, this.#due.get(key) ?? now) + cost * interval
+    if (due - now > this.config.capacity * interval) return false
+    this.#due.set(key, due)
+    return true
+  }
+}`
+
+await describeCodingTask(rateLimiting, {
+  alternative,
+  others: [gcra],
+  bugs: {
+    'a new bucket is empty': { replace: ['?? capacity', '?? 0'], rule: 'burst' },
+    'the last token is never used': { replace: ['< cost', '<= cost'], rule: 'burst', says: /1 of 4 tokens/ },
+    'milliseconds are read as seconds': { replace: [' / 1000', ''], rule: 'refill' },
+    'the refill is rounded down': { replace: ['+ earned', '+ Math.floor(earned)'], rule: 'fractions' },
+    'a rejection is charged': {
+      replace: ['return false', '{ this.tokens[key] -= cost; return false }'],
+      rule: 'rejection',
+    },
+    'a rejection empties the bucket': {
+      replace: ['return false', '{ this.tokens[key] = 0; return false }'],
+      rule: 'rejection',
+      says: /^allow\(.*1200, 1\) returned false\. Expected true\. The bucket should hold 1\.2 of 4 tokens/,
+    },
+    'tokens are not capped': { replace: ['Math.min(capacity,', 'Math.min(Infinity,'], rule: 'cap' },
+    'all keys share a bucket': { replace: ['const { capacity', "key = ''; const { capacity"], rule: 'keys' },
+    'the cost is ignored': { replace: ['-= cost', '-= 1'], rule: 'cost' },
+    'the rate is a constant': { replace: ['* refillRate', '* 2'], rule: 'traffic' },
+  },
+})

@@ -1,0 +1,87 @@
+import { describe, expect, test } from 'vitest'
+import { DESIGN, designOf } from '../../src/contract/design-slot.ts'
+import type { AnyLab } from '../../src/contract/lab.ts'
+import { startRun } from '../../src/experiment/condition.ts'
+import { runDigest } from '../../src/experiment/run-digest.ts'
+import { checkTask } from '../../src/experiment/task-check.ts'
+import { loadCodingTask } from '../../src/labs/task-catalog.ts'
+import { codeScenario } from '../../src/scenario/task-run.ts'
+import { checkDeclaration } from './task-contract.ts'
+
+/** A typical bug: one replacement in the alternative implementation. */
+interface Bug {
+  readonly replace: readonly [correct: string, wrong: string]
+  /** The key of the rule that must fail first. */
+  readonly rule: string
+  readonly says?: RegExp
+}
+
+/** Code that only the tests know. */
+interface TestCode {
+  /** A correct implementation that is written differently from the solution. */
+  readonly alternative: string
+  /** More correct implementations. */
+  readonly others?: readonly string[]
+  /** By description. They must fail at least three different rules. */
+  readonly bugs: Readonly<Record<string, Bug>>
+}
+
+const MIN_FAILED_RULES = 3
+const MAX_SKELETON_LINES = 60
+/** How long the task's traffic runs in the test of rewinding, as a multiple of its speed. */
+const REPLAY_TIME = 20_000
+
+/** Proves a lab's coding task: the skeleton fails, correct code passes, each bug fails its rule, and runs replay. */
+export async function describeCodingTask(lab: AnyLab, { alternative, others = [], bugs }: TestCode): Promise<void> {
+  const task = await loadCodingTask(lab.id)
+  if (!task) throw new Error(`${lab.id} has no coding task.`)
+  await lab.designSlot?.selectedBy(alternative).code?.load()
+  const check = (source: string) => checkTask(lab, task, { [DESIGN]: source })
+
+  describe('the coding task', () => {
+    test('is complete', () => {
+      expect([...checkDeclaration(lab, task)]).toEqual([])
+      expect(designOf(task.starter).split('\n').length).toBeLessThanOrEqual(MAX_SKELETON_LINES)
+      expect(new Set(Object.values(bugs).map(({ rule }) => rule)).size).toBeGreaterThanOrEqual(MIN_FAILED_RULES)
+    })
+
+    test('runs the skeleton, which breaks a rule', () => {
+      const { passed, calls, text } = check(designOf(task.starter))
+      expect(passed).toBe(false)
+      expect(calls?.at(-1)?.expected, text).toBeDefined()
+    })
+
+    test.each([designOf(task.reference), alternative, ...others])('passes correct code (%#)', (source) => {
+      const { passed, text, failed = -1 } = check(source)
+      expect(passed, `${task.requirements[failed]?.key}: ${text}`).toBe(true)
+    })
+
+    test.each(Object.entries(bugs))(
+      'names the rule that a bug breaks: %s',
+      (_, { replace: [from, to], rule, says }) => {
+        expect(alternative).toContain(from)
+        const { text, failed = -1, calls, run } = check(alternative.replace(from, () => to))
+        expect(task.requirements[failed]?.key, text).toBe(rule)
+        expect(text).toMatch(says ?? /Expected/)
+        expect(text).not.toMatch(/NaN/)
+        expect(run?.position).toEqual(calls?.at(-1)?.position)
+      },
+    )
+
+    test('gives the same digest after rewinding and replaying', () => {
+      const scenario = codeScenario(lab, task.scenario, task.reference)
+      const end = { time: REPLAY_TIME * Math.max(1, task.speed ?? 1), event: Infinity }
+      const run = startRun(lab, scenario)
+      run.advance({ ...end, time: end.time / 2 })
+      const middle = run.snapshot()
+      run.advance(end)
+      expect(run.now).toBe(end.time)
+      const digest = runDigest(lab, run)
+      run.restore(middle)
+      run.advance(end)
+      const fresh = startRun(lab, scenario)
+      fresh.advance(end)
+      expect([runDigest(lab, run), runDigest(lab, fresh)]).toEqual([digest, digest])
+    })
+  })
+}
