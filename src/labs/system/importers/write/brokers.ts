@@ -48,7 +48,7 @@ function writeBroker(draft: Draft, broker: string, clients: readonly BrokerClien
   draft.notices.push(
     ...noticeIf(
       flows[0],
-      `${broker} is read as one queue for each consumer, which gets every message: ${flows.join('; ')}.`,
+      `Calls to ${broker} became one queue for each consumer, which gets every message: ${flows.join('; ')}.`,
     ),
     ...noticeIf(
       unknown[0],
