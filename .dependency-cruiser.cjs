@@ -93,8 +93,9 @@ const featureImports = {
 /** The only source files that may import each library. */
 const libraryImporters = {
   mermaid: '^src/app/diagram/',
-  elkjs: '^src/app/diagram/prerender/',
   '@codemirror': '^src/app/(ui|features/code|features/design|features/system/yaml)/code-mirror[.]ts$',
+  elkjs: '^src/app/(diagram/prerender|features/system/graph)/',
+  '@xyflow': '^src/app/features/system/graph/',
   '@lezer': '^src/(app/features/code/syntax|formats/syntax/javascript)[.]ts$',
   '@jitl': '^src/design/code/engine[.]ts$',
   sucrase: '^src/design/code/transpile[.]ts$',

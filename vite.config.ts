@@ -94,6 +94,8 @@ const labContracts = 'tests/labs/*/contract.test.ts'
 export default defineConfig({
   // Relative, so that the built site works from any folder of any file host.
   base: './',
+  // React Flow imports a shim for React 17 and 18. React 19 has that runtime built in.
+  resolve: { alias: { 'react-compiler-runtime': 'react/compiler-runtime' } },
   plugins: [
     markdown(),
     quickJs(),

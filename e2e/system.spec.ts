@@ -17,8 +17,8 @@ const part = (page: Page, name: string): Locator => graph(page).getByRole('butto
 const editor = (page: Page): Locator => page.getByRole('textbox', { name: 'System as YAML' })
 const openYaml = (page: Page): Promise<void> => page.getByRole('tab', { name: 'YAML' }).click()
 
-/** Clicks a call on its label, because the centre of a curved arrow's box is not on the arrow. */
-const selectCall = (page: Page, name: string): Promise<void> => part(page, name).locator('.graph-label').click()
+/** Clicks a call on its arrowhead, because the centre of a bent arrow's box is not on the arrow. */
+const selectCall = (page: Page, name: string): Promise<void> => part(page, name).locator('.graph-head').click()
 
 async function rename(page: Page, name: string): Promise<void> {
   await button(page, 'Rename service').click()
@@ -171,7 +171,7 @@ test('a comparison can add a mechanism to run B only, and survives a reload', ex
 
 test('the graph stays whole with a selection, and in a comparison with an open diagram', extended, async ({ page }) => {
   const expectWhole = (): Promise<void> =>
-    expect(graph(page).first().locator('.diagram-window')).not.toHaveAttribute('data-overflows')
+    expect(graph(page).first().locator('.graph-canvas')).not.toHaveAttribute('data-overflows')
   await page.setViewportSize({ width: 1366, height: 768 })
   await openAt(page, '/system/retry-amplification', 1000)
   await part(page, 'Service orders').click()
@@ -259,10 +259,10 @@ test(
     await openLab(page, '/circuit-breaker')
     await openFile(page, text)
     await expect(graph(page).getByRole('button', { name: /^Service/ })).toHaveCount(30)
-    const scale = await graph(page)
-      .locator('.d-drawing')
-      .evaluate((svg: SVGSVGElement) => svg.getScreenCTM()!.a)
-    expect(16 * scale).toBeGreaterThanOrEqual(11)
+    const size = await part(page, 'Service service-29')
+      .locator('.graph-title')
+      .evaluate((text: SVGTextElement) => parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM()!.a)
+    expect(size).toBeGreaterThanOrEqual(11)
     await part(page, 'Service service-29').click()
     await expect(page.getByLabel('Selection', { exact: true })).toHaveValue('service-29')
     await openFile(page, text.replace('to: service-0', 'to: nowhere'))

@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib'
 const MAX_INITIAL_SCRIPT_BYTES = 130_000
 /** Maximum size in bytes of a script without a source map, such as the bundler's runtime. */
 const MAX_UNMAPPED_BYTES = 4000
-const LAZY_LIBRARIES = ['mermaid', 'recharts', 'elkjs', 'd3']
+const LAZY_LIBRARIES = ['mermaid', 'recharts', 'elkjs', '@xyflow', 'd3']
 
 /**
  * Measures the gzipped bytes that must load before the first render, and lists violations of the size budget.

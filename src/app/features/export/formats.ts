@@ -9,6 +9,7 @@ import { getDiagramDefinition, type LabDiagram } from '../../diagram/source.ts'
 import { nodeInfo } from '../../diagram/topology.ts'
 import { sendCommand } from '../../state/simulation-connection.ts'
 import { graphToMermaid } from '../system/graph/mermaid.ts'
+import { readGraphAsSvg } from '../system/graph/snapshot.ts'
 import { frameToMarkdown, frameToMermaid, logToCsv } from './text-formats.ts'
 
 /** An export of the current frame that can be copied or downloaded. */
@@ -28,10 +29,12 @@ interface ExportedDiagram {
   readonly mermaid: () => string
 }
 
-const findVisibleSvg = (key: string): SVGSVGElement | undefined =>
-  [...document.querySelectorAll<SVGSVGElement>(`#view [data-diagram="${key}"] .d-drawing`)].find(
-    (svg) => svg.getClientRects().length > 0,
-  )
+const findVisibleDrawing = (key: string): SVGSVGElement | HTMLElement | undefined =>
+  [
+    ...document.querySelectorAll<SVGSVGElement | HTMLElement>(
+      `#view [data-diagram="${key}"] :is(.d-drawing, .graph-canvas)`,
+    ),
+  ].find((drawing) => drawing.getClientRects().length > 0)
 
 /** Lists the visible diagrams, or all of them if none is visible. A system always offers its graph. */
 export function listExportedDiagrams(lab: AnyLab, frame: Frame): readonly ExportedDiagram[] {
@@ -41,7 +44,7 @@ export function listExportedDiagrams(lab: AnyLab, frame: Frame): readonly Export
     legend: () => populationOf(lab, diagram, frame),
     mermaid: () => frameToMermaid(lab, diagram, frame),
   }))
-  const visible = all.filter(({ key }) => findVisibleSvg(key))
+  const visible = all.filter(({ key }) => findVisibleDrawing(key))
   if (!lab.derive) return visible.length > 0 ? visible : all
   const mermaid = (): string => graphToMermaid(required(frame.view, 'open the “Overview” view first').data)
   return [{ key: 'graph', tab: 'Overview', legend: () => [], mermaid }, ...visible]
@@ -68,8 +71,11 @@ export function listExportFormats(
   address: string | undefined,
 ): readonly ExportFormat[] {
   const name = `${lab.id}-${diagram.key}`
-  const svg = () =>
-    diagramToSvg(required(findVisibleSvg(diagram.key), `open the “${diagram.tab}” view first`), diagram.legend())
+  const svg = (): Promise<string> => {
+    const drawing = required(findVisibleDrawing(diagram.key), `open the “${diagram.tab}” view first`)
+    const write = (element: SVGSVGElement): Promise<string> => diagramToSvg(element, diagram.legend())
+    return drawing instanceof SVGSVGElement ? write(drawing) : readGraphAsSvg(drawing, write)
+  }
   const charts = (detail: FrameDetail) => chartsToCsv(lab, listVisibleCharts(lab, frame.params), detail, detail.window)
   return [
     {

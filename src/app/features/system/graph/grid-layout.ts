@@ -1,52 +1,82 @@
 import { searchBreadthFirst } from '../../../../base/graph.ts'
-import type { Box, GraphLayout, Topology } from './geometry.ts'
+import type { Size } from '../../../diagram/fit.ts'
+import {
+  type Box,
+  type GraphLayout,
+  LEGIBLE_ZOOM,
+  PADDING,
+  type Point,
+  TILE_HEIGHT,
+  type Topology,
+} from './geometry.ts'
 
-const LETTER_WIDTH = 9.6
-const NODE_HEIGHT = 44
-const GAP = { x: 22, y: 30 }
+const TILE_WIDTH = { min: 80, max: 150 }
+const MIN_GAP = { x: 6, y: 3 }
+const MAX_GAP = { x: 48, y: 30 }
+
+const centreOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 })
 
 /** Returns the point at which the line from a box's centre towards another's leaves it. */
-function exitOf(box: Box, towards: Box): { readonly x: number; readonly y: number } {
-  const dx = towards.x - box.x
-  const dy = towards.y - box.y
-  const scale = Math.min((box.width / 2 + 3) / Math.abs(dx), (box.height / 2 + 3) / Math.abs(dy))
-  return { x: Math.round(box.x + dx * scale), y: Math.round(box.y + dy * scale) }
+function exitOf(box: Box, towards: Box): Point {
+  const { x, y } = centreOf(box)
+  const dx = centreOf(towards).x - x
+  const dy = centreOf(towards).y - y
+  const scale = Math.min(box.width / 2 / Math.abs(dx), box.height / 2 / Math.abs(dy))
+  return { x: x + dx * scale, y: y + dy * scale }
 }
 
-/** Draws a call from a service to itself as a loop on its top edge. `count` is the number of loops before it. */
-export function loopOn({ x, y, width, height }: Box, count: number) {
-  const left = x - width / 2 + 8 + 26 * count
-  const top = y - height / 2
-  const path = `M${left} ${top}C${left - 4} ${top - 26} ${left + 22} ${top - 26} ${left + 18} ${top - 3}`
-  return { path, label: { x: left + 9, y: top - 40, width: 0, height: 0 } }
-}
+/** A call from a service to itself goes around its top right corner. */
+const loopOn = ({ x, y, width }: Box): readonly Point[] => [
+  { x: x + width, y: y + 10 },
+  { x: x + width + 5, y: y + 10 },
+  { x: x + width + 5, y: y - 5 },
+  { x: x + width - 14, y: y - 5 },
+  { x: x + width - 14, y },
+]
 
-/** Places services in rows, nearest to the clients first, with straight arrows. It takes linear time. */
-export function layOutGrid({ nodes, edges }: Topology, columns: number): GraphLayout {
-  const callees = nodes.map((): number[] => [])
-  for (const [, from, to] of edges) callees[from]!.push(to)
-  const order = [...new Set([...searchBreadthFirst([0], (node) => callees[node]!), ...nodes.keys()])]
-  const size = { width: 12 + LETTER_WIDTH * Math.max(9, ...nodes.map(([, length]) => length)), height: NODE_HEIGHT }
-  const boxes: Box[] = []
-  for (const [place, node] of order.entries()) {
-    const x = ((place % columns) + 0.5) * (size.width + GAP.x)
-    boxes[node] = { x, y: (Math.floor(place / columns) + 0.5) * (size.height + GAP.y), ...size }
+const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value))
+
+/**
+ * Places nodes in as many columns as fit, nearest to the clients first, with straight arrows. It takes linear time.
+ * The result is legible at the viewport's width, but can be taller than the viewport.
+ */
+export function layOutGrid({ nodes, edges }: Topology, viewport: Size): GraphLayout {
+  const callees = new Map(nodes.map(({ id }): [string, string[]] => [id, []]))
+  for (const { from, to } of edges) callees.get(from)!.push(to)
+  const order = [...new Set([...searchBreadthFirst([nodes[0]!.id], (id) => callees.get(id)!), ...callees.keys()])]
+  const room = {
+    width: Math.floor(viewport.width / LEGIBLE_ZOOM) - 2 * PADDING.side - 1,
+    height: Math.floor(viewport.height / LEGIBLE_ZOOM) - PADDING.side - PADDING.bottom - 1,
   }
-  const arrows = edges.map(([key, from, to]) => {
-    const start = exitOf(boxes[from]!, boxes[to]!)
-    const end = exitOf(boxes[to]!, boxes[from]!)
-    const label = { x: (start.x + end.x) / 2, y: (start.y + end.y) / 2, width: 0, height: 0 }
-    return [key, { path: `M${start.x} ${start.y}L${end.x} ${end.y}`, label }] as const
+  const width = clamp(Math.max(...nodes.map(({ titleWidth }) => titleWidth)) + 16, TILE_WIDTH.min, TILE_WIDTH.max)
+  const mostColumns = Math.max(1, Math.floor((room.width + MIN_GAP.x) / (width + MIN_GAP.x)))
+  const roomyRows = Math.floor(room.height / (TILE_HEIGHT + MAX_GAP.y))
+  const rows = Math.max(Math.ceil(order.length / mostColumns), Math.min(order.length, roomyRows))
+  const columns = Math.ceil(order.length / rows)
+  const gap = {
+    x: clamp((room.width - columns * width) / Math.max(1, columns - 1), MIN_GAP.x, MAX_GAP.x),
+    y: clamp((room.height - rows * TILE_HEIGHT) / Math.max(1, rows - 1), MIN_GAP.y, MAX_GAP.y),
+  }
+  const boxes = new Map(
+    order.map((id, place): [string, Box] => {
+      const x = PADDING.side + Math.floor(place / rows) * (width + gap.x)
+      return [id, { x, y: PADDING.side + (place % rows) * (TILE_HEIGHT + gap.y), width, height: TILE_HEIGHT }]
+    }),
+  )
+  const routes = edges.map(({ id, from, to }) => {
+    const source = boxes.get(from)!
+    const target = boxes.get(to)!
+    return [
+      id,
+      { from, to, points: from === to ? loopOn(source) : [exitOf(source, target), exitOf(target, source)] },
+    ] as const
   })
-  const width = columns * (size.width + GAP.x)
-  const height = Math.ceil(nodes.length / columns) * (size.height + GAP.y)
   return {
-    width,
-    height,
+    width: columns * (width + gap.x) - gap.x + 2 * PADDING.side,
+    height: rows * (TILE_HEIGHT + gap.y) - gap.y + PADDING.side + PADDING.bottom,
     density: 'compact',
-    isGrid: true,
-    viewBox: `0 0 ${width} ${height}`,
-    nodes: new Map(nodes.map(([scope], index) => [scope, boxes[index]!])),
-    edges: new Map(arrows),
+    direction: 'grid',
+    nodes: boxes,
+    routes: new Map(routes),
   }
 }

@@ -1,6 +1,6 @@
 import type { GraphData } from '../../../../labs/system/view/data.ts'
 import { escapeLabel } from '../../../../machine/mermaid-text.ts'
-import { describeCall, describeMessages, formatErrors, formatReplicas } from './status.ts'
+import { describeCall, describeMessages, describeRole, formatErrors, formatReplicas } from './status.ts'
 
 const label = (...lines: readonly string[]): string => `"${escapeLabel(lines.filter(Boolean).join('\n'))}"`
 
@@ -12,12 +12,19 @@ export function graphToMermaid(viewData: unknown): string {
     `n0([${label(clients.title)}])`,
     ...services.map((service) => {
       if (service.messages)
-        return `${idOf(service.scope)}[[${label(service.title, ...describeMessages(service.queue, service.messages))}]]`
-      const text = label(service.title, formatErrors(service), `queue ${service.queue}`, formatReplicas(service))
-      return `${idOf(service.scope)}[${text}]`
+        return `${idOf(service.scope)}[[${label(service.title, ...describeMessages(service.queue, service.messages), describeRole(service))}]]`
+      const text = label(
+        service.title,
+        formatErrors(service),
+        `queue ${service.queue}`,
+        formatReplicas(service),
+        describeRole(service),
+      )
+      return `${idOf(service.scope)}[${service.kind === 'database' ? `(${text})` : text}]`
     }),
     ...calls.map(
-      (call) => `${idOf(call.from)} ${call.isAsync ? '-.->' : '-->'}|${label(...describeCall(call))}| ${idOf(call.to)}`,
+      (call) =>
+        `${idOf(call.from)} ${call.isAsync ? '-.->' : '-->'}|${label(...describeCall(call), describeRole(call))}| ${idOf(call.to)}`,
     ),
   ]
   return `flowchart LR\n${lines.map((line) => `  ${line}\n`).join('')}`

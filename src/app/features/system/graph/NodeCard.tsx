@@ -1,0 +1,198 @@
+import { Box, Database, Inbox, Zap } from 'lucide-react'
+import { formatNumber } from '../../../../base/units.ts'
+import type { ServiceData } from '../../../../labs/system/view/data.ts'
+import { FONT_SIZE, LINE_HEIGHT } from './geometry.ts'
+import { describeMessages, describeRole, formatErrors, formatLatency, formatRate } from './status.ts'
+import { textWidth, truncate, wrap } from './text-width.ts'
+
+const INSET = 9
+const TITLE_SIZE = 13
+/** The vertical centre of each row. */
+const ROW = { title: 16, flow: 33, replicas: 48, workers: 63, queue: 77, status: 101 }
+const BAR = { left: 58, height: 9 }
+
+const icons = { service: Box, database: Database, cache: Zap, queue: Inbox, clients: Box }
+
+interface CardProps {
+  readonly service: ServiceData
+  readonly width: number
+}
+
+/** The state of a service or queue in full. */
+export function NodeCard({ service, width }: CardProps) {
+  const Icon = icons[service.kind]
+  const flow =
+    service.messages || service.errorRatio === 0 ? [formatRate(service)] : [formatRate(service), formatErrors(service)]
+  return (
+    <>
+      <Icon className="graph-icon" x={INSET} y={ROW.title - 7} size={14} strokeWidth={2} aria-hidden />
+      <text className="graph-title" x={INSET + 18} y={ROW.title} fontSize={TITLE_SIZE}>
+        {truncate(service.title, width - 2 * INSET - 16, TITLE_SIZE)}
+      </text>
+      <text className="graph-status" x={INSET} y={ROW.flow}>
+        {truncate(flow.join(' · '), width - INSET - 2)}
+      </text>
+      {service.messages ? <Backlog service={service} width={width} /> : <Capacity service={service} width={width} />}
+      <Status service={service} width={width} />
+    </>
+  )
+}
+
+function Capacity({ service, width }: CardProps) {
+  const { blocked, fault, queue, queueLimit, workers, working } = service
+  const faultText = fault && truncate(fault, width - 2 * INSET - 26)
+  const busy = working + blocked
+  // Without a limit, a bar is half full at ten requests, or at a queue as long as there are workers.
+  const workerScale = workers < Infinity ? Math.max(workers, busy) : busy + 10
+  const queueScale = queueLimit < Infinity ? Math.max(queueLimit, queue) : queue + (workers < Infinity ? workers : 10)
+  const count = queue > 0 ? formatNumber(queue) : ''
+  return (
+    <>
+      <Replicas service={service} width={width - 2 * INSET - (faultText ? textWidth(faultText) + 4 : 0)} />
+      {faultText && (
+        <text className="graph-fault" x={width - INSET} y={ROW.replicas}>
+          {faultText}
+        </text>
+      )}
+      <Bar label="workers" y={ROW.workers} right={width - INSET} scale={workerScale} parts={{ working, blocked }} />
+      <Bar
+        label="queue"
+        y={ROW.queue}
+        right={width - INSET - (count ? textWidth(count) + 3 : 0)}
+        scale={queueScale}
+        parts={{ queued: queue }}
+      />
+      <text className="graph-count" x={width - INSET} y={ROW.queue}>
+        {count}
+      </text>
+    </>
+  )
+}
+
+const SQUARE = { size: 10, pitch: 13 }
+
+/** One square per replica. Where they do not fit, a count stands for the ready ones. */
+function Replicas({ service: { crashed, ready, replicas, starting }, width }: CardProps) {
+  const unready = Math.max(0, replicas - ready - starting - crashed)
+  const counts = Object.entries({ ready, unready, starting, crashed }).filter(([, count]) => count > 0)
+  const total = counts.reduce((sum, [, count]) => sum + count, 0)
+  const top = ROW.replicas - SQUARE.size / 2
+  const square = (state: string, x: number) => (
+    <g key={x} className="graph-replica" data-state={state}>
+      <rect x={x} y={top} width={SQUARE.size} height={SQUARE.size} rx={2} />
+      {state === 'crashed' && <path d={`M${x + 2.5} ${top + 2.5}l5 5m0 -5l-5 5`} />}
+    </g>
+  )
+  if (total > 0 && total * SQUARE.pitch <= width + 3) {
+    const states = counts.flatMap(([state, count]) => Array.from({ length: count }, () => state))
+    return states.map((state, index) => square(state, INSET + index * SQUARE.pitch))
+  }
+  const labels = counts.map(([state, count]) => ({
+    state,
+    text: formatNumber(count),
+    width: SQUARE.pitch + textWidth(formatNumber(count)) + 4,
+  }))
+  return labels.map(({ state, text, width: own }, index) => {
+    const offset = labels.slice(0, index).reduce((sum, label) => sum + label.width, 0)
+    return (
+      (index === 0 || offset + own <= width + 4) && (
+        <g key={state}>
+          {square(state, INSET + offset)}
+          <text x={INSET + offset + SQUARE.pitch} y={ROW.replicas}>
+            {text}
+          </text>
+        </g>
+      )
+    )
+  })
+}
+
+interface BarProps {
+  readonly label: string
+  readonly y: number
+  readonly right: number
+  /** The amount that fills the bar. */
+  readonly scale: number
+  readonly parts: Readonly<Record<string, number>>
+}
+
+function Bar({ label, y, right, scale, parts }: BarProps) {
+  const length = right - BAR.left
+  const widths = Object.values(parts).map((amount) =>
+    amount > 0 ? Math.max(1, Math.round((length * amount) / scale)) : 0,
+  )
+  const top = y - BAR.height / 2
+  return (
+    <>
+      <text x={INSET} y={y}>
+        {label}
+      </text>
+      <rect className="graph-bar" x={BAR.left} y={top} width={length} height={BAR.height} />
+      {Object.keys(parts).map((part, index) => {
+        const x = widths.slice(0, index).reduce((sum, width) => sum + width, BAR.left)
+        return (
+          <rect
+            key={part}
+            className="graph-bar"
+            data-part={part}
+            x={x}
+            y={top}
+            width={widths[index]}
+            height={BAR.height}
+          />
+        )
+      })}
+    </>
+  )
+}
+
+/** Slots that fill from the consumer's end: by the share of the capacity, or without one by the logarithm of the backlog. */
+function Backlog({ service: { messages, queue, queueLimit }, width }: CardProps) {
+  const slots = 14
+  const share = queueLimit < Infinity ? queue / queueLimit : Math.log10(1 + queue) / 4
+  const pitch = (width - 2 * INSET + 2) / slots
+  const [backlog, ...rest] = messages ? describeMessages(queue, messages) : []
+  return (
+    <>
+      {Array.from({ length: slots }, (_, slot) => INSET + slot * pitch).map((x, slot) => (
+        <rect
+          key={x}
+          className="graph-bar"
+          data-part={slots - slot - 1 < share * slots ? 'queued' : undefined}
+          x={x}
+          y={ROW.replicas - 6}
+          width={pitch - 2}
+          height={12}
+        />
+      ))}
+      <text x={INSET} y={ROW.workers}>
+        {backlog}
+      </text>
+      <text x={INSET} y={ROW.queue}>
+        {truncate(rest.join(' · '), width - INSET - 4)}
+      </text>
+    </>
+  )
+}
+
+/** A badge for a cause or a victim. Other nodes show their latency there, and whether they have guessed values. */
+function Status({ service, width }: CardProps) {
+  const role = describeRole(service)
+  const plain = [formatLatency(service), service.isGuessed ? 'guessed values' : ''].filter(Boolean)
+  const lines = role ? wrap(role, width - 16, 2) : plain
+  const height = lines.length * LINE_HEIGHT + (lines.length === 1 ? FONT_SIZE / 2 : 1)
+  return (
+    <g className={role ? 'graph-badge' : undefined}>
+      {role && <rect x={6} y={ROW.status - height / 2} width={width - 12} height={height} rx={4} />}
+      {lines.map((line, index) => (
+        <text
+          key={index === 0 ? 'first' : 'second'}
+          x={role ? width / 2 : INSET}
+          y={ROW.status + (index - (lines.length - 1) / 2) * LINE_HEIGHT}
+        >
+          {line}
+        </text>
+      ))}
+    </g>
+  )
+}

@@ -1,0 +1,41 @@
+import type { ReactNode } from 'react'
+import type { CallData } from '../../../../labs/system/view/data.ts'
+import type { Selection } from './live-graph.ts'
+import type { NodeData, StatusTone } from './status.ts'
+
+interface SelectableProps {
+  readonly part: NodeData | CallData
+  readonly name: string
+  readonly status: string
+  readonly tone: StatusTone
+  readonly selection: Selection
+  readonly children: ReactNode
+}
+
+/** A toggle button in the drawing. Its name is stable, and the live figures are its description. */
+export function Selectable({ part, name, status, tone, selection, children }: SelectableProps) {
+  const { scope } = part
+  const { onSelect } = selection
+  const onKeyDown = (event: React.KeyboardEvent): void => {
+    if (event.key !== 'Enter' && event.key !== ' ') return
+    event.preventDefault()
+    onSelect?.(scope)
+  }
+  const behaviour = onSelect
+    ? {
+        role: 'button',
+        tabIndex: 'key' in part ? -1 : 0,
+        'aria-pressed': selection.scope === scope,
+        onClick: () => onSelect(scope),
+        onKeyDown,
+      }
+    : { role: 'img' }
+  const identity =
+    'key' in part ? { className: 'graph-call', 'data-call': part.key } : { className: 'graph-node', 'data-node': scope }
+  return (
+    <g data-tone={tone} data-role={part.role.kind} aria-label={name} {...identity} {...behaviour}>
+      <desc>{status}</desc>
+      {children}
+    </g>
+  )
+}

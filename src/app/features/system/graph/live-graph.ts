@@ -1,0 +1,30 @@
+import { createContext, useContext } from 'react'
+import type { CallData } from '../../../../labs/system/view/data.ts'
+import type { GraphLayout } from './geometry.ts'
+import type { NodeData } from './status.ts'
+
+/** How the parts of a graph are selected. A read-only graph has no `onSelect`. */
+export interface Selection {
+  readonly scope: string | undefined
+  readonly onSelect: ((scope: string) => void) | undefined
+}
+
+/** What nodes and edges draw. It bypasses React Flow's store, which therefore changes only with the layout. */
+export interface LiveGraph {
+  readonly nodes: ReadonlyMap<string, NodeData>
+  readonly calls: ReadonlyMap<string, CallData>
+  /** The highest rate of any call. */
+  readonly peakRate: number
+  readonly layout: GraphLayout
+  /** Drawing units per layout pixel. */
+  readonly resolution: number
+  readonly selection: Selection
+}
+
+export const LiveGraphContext = createContext<LiveGraph | undefined>(undefined)
+
+export function useLiveGraph(): LiveGraph {
+  const graph = useContext(LiveGraphContext)
+  if (!graph) throw new Error('A node or edge was rendered outside the system graph.')
+  return graph
+}
