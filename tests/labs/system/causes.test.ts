@@ -244,6 +244,6 @@ faults: [${faults}]`
       'a: { workers: 2, calls: [b], operations: { auth: {} } }, b: { calls: { a: { operation: auth } } }',
     )
     expect(why(text, 3000, 'traffic-a-call.timesOut').join(' ')).toContain('The calls a → b → a form a cycle')
-    expect(caption(text, 3000)).toContain('its workers wait for b')
+    expect(caption(text, 3000)).toContain('most of them wait for b')
   })
 })

@@ -25,7 +25,10 @@ services:
     livenessProbe: { period: 1s }
     rollingUpdate: { maxSurge: 1, maxUnavailable: 25% }
   search: {}
-  mail: {}
+  mail: { publishes: [outbox] }
+  sender: { workers: 2, errorRate: 20%, autoscaler: { metric: backlog, target: 5, max: 3, period: 1s } }
+queues:
+  outbox: { consumer: sender, visibilityTimeout: 1s, maxDeliveries: 2, capacity: 200 }
 `
 
 const lab = compile(EVERY_MECHANISM)

@@ -187,7 +187,7 @@ test.each([
   [
     redeliveryBacklog.spec,
     120_000,
-    /Queue invoices has a backlog.*Deliveries outlast the visibility timeout, and \d\d% are repeats/,
+    /Queue invoices has a backlog.*database is overloaded.*Redeliveries after the visibility timeout sustain/,
   ],
   [shop('', '{ at: 0s, service: worker, errors: 100% }'), 10_000, /Many deliveries of queue jobs fail\./],
   [threeQueues, 10_000, /Queue a has dead-lettered.*Queue b has dead-lettered.*1 more queue does not keep up/],

@@ -13,6 +13,7 @@ import { lazyComponent } from '../../ui/lazy.tsx'
 import { Tabs } from '../../ui/Tabs.tsx'
 
 const WhyPanel = lazyComponent('The explanation', () => import('../../features/inspect/WhyPanel.tsx'))
+const ServiceTable = lazyComponent('The services', () => import('../../features/system/ServiceTable.tsx'))
 const EventLog = lazyComponent('The log', () => import('../../features/inspect/EventLog.tsx'))
 
 /** The right column, with the Charts, Why, Log and Run details tabs. */
@@ -41,6 +42,7 @@ export function ResultsColumn({ lab }: { readonly lab: AnyLab }) {
         {tab === 'charts' && !comparing && (
           <>
             <Metrics lab={lab} />
+            {lab.derive && <ServiceTable />}
             {scope !== undefined && <h3 className="run-label">{formatScope(lab, scope)}</h3>}
             <ChartArea lab={lab} />
           </>

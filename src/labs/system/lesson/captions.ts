@@ -1,5 +1,5 @@
 import { formatCount, formatDuration, formatNumber, formatPercent, pluralize } from '../../../base/units.ts'
-import type { Caption, RunState } from '../../../contract/lab.ts'
+import { type Caption, MAX_CAPTION_LENGTH, type RunState } from '../../../contract/lab.ts'
 import type { Params } from '../../../contract/param.ts'
 import { describeControlStep } from '../controllers/describe.ts'
 import { describeWaitingClients } from '../mechanisms/closed-loop/index.ts'
@@ -17,7 +17,8 @@ import { clientLatency, isSlow } from '../model/status.ts'
 import type { System } from '../model/system.ts'
 import type { Topology } from '../model/topology.ts'
 import type { SystemWorld } from '../model/world.ts'
-import { describeLoad, findMechanism, findProblem, OVER_LIMIT } from './causes.ts'
+import { describeLoad, type Finding, findMechanism, findProblem, OVER_LIMIT } from './causes.ts'
+import { type Account, describeDiagnosis } from './diagnosis.ts'
 import type { Observed } from './observed.ts'
 
 /** Says what the clients saw in the last second, or since the start if no second has passed. */
@@ -44,7 +45,29 @@ function summarize({ now, plan, world }: Observed, overdue: number, hasTroubledQ
 const keepFirstEmphasis = (text: string): string =>
   text.split('**').reduce((joined, piece, index) => joined + (index <= 2 ? '**' : '') + piece)
 
-/** Summarises the last second for clients, and names what fails their requests, the most likely cause and any extra load. */
+/** Describes a fault that has done no harm, or whose harm has not been diagnosed yet. */
+function describeSuspicion(run: Observed, mechanism?: Finding, consumer?: number): Account {
+  const problem = mechanism?.isRoot ? undefined : findProblem(run, mechanism?.service ?? consumer)
+  const culprit = problem ?? mechanism
+  const load = culprit && run.world.status !== 'healthy' ? describeLoad(run, culprit.service) : undefined
+  return { cause: problem?.text, factors: [load] }
+}
+
+type Sentence = string | false | undefined
+
+/** Joins as many sentences as fit in a caption. They are chosen in the order of `ranked`, and shown in that of `ordered`. */
+function compose(ordered: readonly Sentence[], ranked: readonly Sentence[]): string {
+  const chosen = new Set<Sentence>()
+  let length = -1
+  for (const sentence of new Set([...ranked, ...ordered])) {
+    if (!sentence || (chosen.size > 0 && length + 1 + sentence.length > MAX_CAPTION_LENGTH)) continue
+    chosen.add(sentence)
+    length += 1 + sentence.length
+  }
+  return [...new Set(ordered)].filter((sentence) => chosen.has(sentence)).join(' ')
+}
+
+/** Summarises the last second for clients, and names what fails their requests, its cause and what sustains it. */
 export function createCaption({ planOf }: System): (run: RunState<Params, SystemWorld>) => Caption {
   return ({ last, now, params, world }) => {
     const run: Observed = { last, now, plan: planOf(params), world }
@@ -53,21 +76,39 @@ export function createCaption({ planOf }: System): (run: RunState<Params, System
     const mechanism = clients.recent.failed > 0 ? findMechanism(run) : undefined
     const troubled = listTroubledQueues(world, run.plan, now)
     const [queue] = troubled
-    const problem = mechanism?.isRoot ? undefined : findProblem(run, mechanism?.service ?? queue?.consumer)
-    const culprit = problem ?? mechanism
-    const load = culprit && status !== 'healthy' ? describeLoad(run, culprit.service) : undefined
+    const {
+      cause,
+      factors,
+      otherCauses = [],
+    } = describeDiagnosis(run, mechanism) ?? describeSuspicion(run, mechanism, queue?.consumer)
     const waiting = health.requestStatus !== 'healthy' && describeWaitingClients(run)
     const limit = mechanism && overLimit > 0 ? OVER_LIMIT : undefined
     const backlog = describeQueues(world, run.plan, troubled, now)
     const summary =
       run.plan.spec.traffic.length > 0 ? summarize(run, overdue, queue !== undefined) : !queue && summarizeQueues(world)
-    const sentences = new Set([summary, mechanism?.text, backlog, problem?.text, load, waiting, limit])
+    const headline = queue && health.requestStatus === 'healthy' ? backlog[0] : summary
+    const factor = factors.find((text) => text !== undefined && text !== cause)
+    const text = compose(
+      [summary, mechanism?.text, ...backlog, cause, ...otherCauses, ...factors, waiting, limit],
+      [
+        cause,
+        headline,
+        limit,
+        otherCauses[0],
+        factor,
+        ...backlog,
+        mechanism?.text,
+        ...otherCauses,
+        ...factors,
+        waiting,
+      ],
+    )
     const { failed, succeeded } = now < MEASURE_INTERVAL ? clients.total : clients.recent
-    const hasTrouble = status === 'degraded' || problem !== undefined || queue !== undefined || overdue > 0
+    const hasTrouble = status === 'degraded' || cause !== undefined || queue !== undefined || overdue > 0
     const calm = succeeded + failed + sumQueues(world.messaging, storedIn) === 0 ? 'idle' : 'fine'
     return {
       tone: status === 'failing' ? 'failed' : hasTrouble ? 'caution' : calm,
-      text: keepFirstEmphasis([...sentences].filter(Boolean).join(' ')),
+      text: keepFirstEmphasis(text),
     }
   }
 }

@@ -1,7 +1,7 @@
 import { formatCount, formatDuration, formatNumber, formatPercent, formatQuantity } from '../../../base/units.ts'
 import { currentRelease, isDefective, isRolling } from '../controllers/deployment.ts'
 import { countReplicas, isServing } from '../controllers/pool.ts'
-import { findFallback } from '../mechanisms/cache/server.ts'
+import { findFallback, findFlushedCache } from '../mechanisms/cache/server.ts'
 import { edgeMechanismsOf, serviceMechanismsOf } from '../mechanisms/index.ts'
 import { linkName, operationName, serviceName } from '../mechanisms/names.ts'
 import { MEASURE_INTERVAL } from '../model/measure.ts'
@@ -20,7 +20,7 @@ import { plainTitle } from '../titles.ts'
 import { isRecent, type Observed } from './observed.ts'
 
 /** A sentence about the service with this index, or about a call to it. */
-interface Finding {
+export interface Finding {
   readonly text: string
   readonly service: number
   /** Nothing further downstream contributes to it. */
@@ -139,7 +139,7 @@ export function findMechanism(run: Observed): Finding {
   return followFailures(run, mostFrequent(...sources.map((edge) => [failuresOn(run, edge.index), edge] as const)))
 }
 
-function describeErrors({ plan, world }: Observed, service: number, operation = service): string {
+export function describeErrors({ plan, world }: Observed, service: number, operation = service): string {
   const { injectedErrorRate, workload } = world.services[service]!
   const own = world.operations[operation]?.injectedErrorRate ?? 0
   const rate =
@@ -180,7 +180,7 @@ const findMechanismProblem = <Planned>(
   owner: Planned,
 ): string | undefined => mechanisms.map(({ problem }) => problem?.(run, owner)).find((text) => text !== undefined)
 
-function describeLink(run: Observed, edge: EdgePlan): string | undefined {
+export function describeLink(run: Observed, edge: EdgePlan): string | undefined {
   const link = linkOf(run, edge)
   if (run.world.edges[edge.index]!.cutBy > 0) return `The link ${link} is cut.`
   if (hasSlowNetwork(run.world, edge))
@@ -189,7 +189,7 @@ function describeLink(run: Observed, edge: EdgePlan): string | undefined {
 }
 
 /** Names an expensive operation that holds most of a service's workers, as a clause. */
-function explainCrowding({ plan, world }: Observed, service: number): string | undefined {
+export function explainCrowding({ plan, world }: Observed, service: number): string | undefined {
   const operation = findCrowdingOperation(world, plan, service)
   if (!operation) return undefined
   const { calling, processing } = world.services[service]!
@@ -222,7 +222,16 @@ function describeService(run: Observed, service: number): string | undefined {
   return `${subject} has ${formatCount(queued, 'requests')} queued${explainCrowding(run, service) ?? blocked}.`
 }
 
-/** Describes the most downstream problem, which is usually the cause of the others. The search starts at `first`. */
+export function describeServiceOrLink(run: Observed, service: number): string | undefined {
+  const links = run.plan.edges.filter(({ to }) => to === service).map((edge) => describeLink(run, edge))
+  const link = links.find((each) => each !== undefined)
+  const own = describeService(run, service)
+  // What callers do about a fault of some replicas explains why its effect is smaller or larger than their share.
+  const { failingPods, slowedPods } = run.world.services[service]!
+  return own && link && (failingPods ?? slowedPods) ? `${own} ${link}` : (own ?? link)
+}
+
+/** Describes the most downstream problem, for when there is no diagnosis. The search starts at `first`. */
 export function findProblem(run: Observed, first?: number): Finding | undefined {
   const { edges, services } = run.plan
   const visited = new Set<number>()
@@ -233,18 +242,32 @@ export function findProblem(run: Observed, first?: number): Finding | undefined 
       const found = visit(edges[edge]!.to)
       if (found) return found
     }
-    const links = edges.filter(({ to }) => to === service).map((edge) => describeLink(run, edge))
-    const link = links.find((each) => each !== undefined)
-    const own = describeService(run, service)
-    // What callers do about a fault of some replicas explains why its effect is smaller or larger than their share.
-    const { failingPods, slowedPods } = run.world.services[service]!
-    const text = own && link && (failingPods ?? slowedPods) ? `${own} ${link}` : (own ?? link)
+    const text = describeServiceOrLink(run, service)
     return text === undefined ? undefined : { text, service }
   }
   return [...(first === undefined ? [] : [first]), ...services.keys()].reduce<Finding | undefined>(
     (found, service) => found ?? visit(service),
     undefined,
   )
+}
+
+/** Describes a cache that sends most of its reads on to a service. */
+export function describeMisses(run: Observed, service: number): string | undefined {
+  const { plan, world } = run
+  const fallback = findFallback(world, plan, service)
+  if (fallback) {
+    const server = nameOf(run, fallback.edge.to)
+    const cause = fallback.kind === 'failing' ? `Lookups in ${server} fail` : `The cache in ${server} lost its entries`
+    return `${cause}, so ${fallback.missed} of the reads fall back to ${nameOf(run, service)}.`
+  }
+  const flushed = findFlushedCache(world, plan, service)
+  if (flushed)
+    return `The cache in ${nameOf(run, flushed.from)} lost its entries, so most reads go to ${nameOf(run, service)}.`
+  const cold = plan.edges.find(({ index, to }) => {
+    const { cacheHits, cacheMisses } = world.health.edges[index]!.recent
+    return to === service && cacheMisses > cacheHits
+  })
+  return cold && `Most reads miss the cache ${linkOf(run, cold)}.`
 }
 
 /** Describes what raises the load on a service: retries, a cold cache or a traffic spike. */
@@ -255,17 +278,8 @@ export function describeLoad(run: Observed, service: number): string | undefined
     const effect = retries.sustainsOverload ? 'sustain the overload: they are' : 'are'
     return `Retries ${effect} ${formatPercent(retries.ratio)} of the attempts ${linkOf(run, retries.edge)}.`
   }
-  const fallback = findFallback(world, plan, service)
-  if (fallback) {
-    const server = nameOf(run, fallback.edge.to)
-    const cause = fallback.kind === 'failing' ? `Lookups in ${server} fail` : `The cache in ${server} lost its entries`
-    return `${cause}, so ${fallback.missed} of the reads fall back to ${nameOf(run, service)}.`
-  }
-  const cold = plan.edges.find(({ index, to }) => {
-    const { cacheHits, cacheMisses } = world.health.edges[index]!.recent
-    return to === service && cacheMisses > cacheHits
-  })
-  if (cold) return `Most reads miss the cache ${linkOf(run, cold)}.`
+  const misses = describeMisses(run, service)
+  if (misses) return misses
   if (world.spike > 1) return `Traffic is ${formatNumber(world.spike)}× its usual rate.`
   const source = plan.edges.find(({ index }) => world.edges[index]!.spike > 1)
   const factor = source && formatNumber(world.spike * world.edges[source.index]!.spike)

@@ -1,5 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { countReplicas, isServing } from '../controllers/pool.ts'
+import { updateDiagnosis } from '../diagnosis/index.ts'
 import { areClientsAccountedFor } from '../mechanisms/closed-loop/policy.ts'
 import { areConnectionsAccountedFor } from '../mechanisms/pool/audit.ts'
 import { measureQueue } from '../mechanisms/queue/health.ts'
@@ -65,7 +66,7 @@ function areOperationsAccountedFor(world: SystemWorld, { index, operations }: Se
   return busy <= calling + processing && waiting <= queued
 }
 
-/** Updates the recent counts, CPU utilisation and system status, and audits the counts. */
+/** Updates the recent counts, CPU utilisation, system status and diagnosis, and audits the counts. */
 export function measure(world: SystemWorld, ctx: SystemContext): void {
   ctx.at(ctx.now + MEASURE_INTERVAL, { type: 'measure' })
   rollCounts(world.clients)
@@ -90,4 +91,5 @@ export function measure(world: SystemWorld, ctx: SystemContext): void {
   }
   world.messaging.isPaused = false
   updateStatus(world, ctx)
+  updateDiagnosis(world, ctx.plan, ctx.now)
 }

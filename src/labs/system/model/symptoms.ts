@@ -3,7 +3,7 @@ import type { OperationPlan } from './operation-plan.ts'
 import type { EdgePlan, Plan } from './plan.ts'
 import type { SystemWorld } from './world.ts'
 
-// Conditions that both captions and the Why panel report, judged by the last second.
+// Conditions that captions, the diagnosis and the Why panel report, judged by the last second.
 
 /** Retries are reported from this ratio of a call's attempts, and from this number per second. */
 const MIN_RETRY_RATIO = 0.25
@@ -18,14 +18,16 @@ export const isOutOfCpu = ({ services }: SystemWorld, plan: Plan, service: numbe
 export const hasSlowNetwork = ({ health }: SystemWorld, { index, latency, timeout }: EdgePlan): boolean =>
   2 * latency >= timeout || 2 * (latency - health.networkDelays[index]!) > health.expected[index]!.usual
 
+/** Counts the calls of an edge that have begun and not ended. */
+export const countPending = ({ edges }: SystemWorld, edge: number): number =>
+  edges[edge]!.inFlight + edges[edge]!.backingOff + edges[edge]!.suspended
+
 /** If most busy workers of a service are blocked, returns the call that most of them wait for. */
 export function findBlockingCall(world: SystemWorld, plan: Plan, service: number): EdgePlan | undefined {
   const { calling, processing } = world.services[service]!
   const { edges } = plan.services[service]!
   if (calling <= processing || edges.length === 0) return undefined
-  const waiting = (edge: number): number =>
-    world.edges[edge]!.inFlight + world.edges[edge]!.backingOff + world.edges[edge]!.suspended
-  return plan.edges[edges.reduce((most, next) => (waiting(next) > waiting(most) ? next : most))]
+  return plan.edges[edges.reduce((most, next) => (countPending(world, next) > countPending(world, most) ? next : most))]
 }
 
 /** An operation crowds out the others of its service from this ratio of the busy workers. */

@@ -8,6 +8,7 @@ import type { RetryBudget } from '../../../engines/retry-budget.ts'
 import { createRequests, type Requests } from '../../../kits/requests/calls.ts'
 import { createPool, type ReplicaPool } from '../controllers/pool.ts'
 import { createWorkload, type Workload } from '../controllers/workload.ts'
+import { createDiagnosisState, type DiagnosisState } from '../diagnosis/state.ts'
 import type { Status } from '../diagrams/status-machine.ts'
 import type { BreakerState } from '../mechanisms/breaker/state.ts'
 import { createOperationState, type OperationState } from '../mechanisms/operations/state.ts'
@@ -148,6 +149,7 @@ export interface SystemWorld {
   /** Factor on the rate of every traffic source. */
   spike: number
   readonly health: Health
+  readonly diagnosis: DiagnosisState
   status: Status
   statusSince: Millis
   /** Number of the event in which a client request last failed. */
@@ -243,6 +245,7 @@ export const createWorld = (plan: Plan, now: Millis): SystemWorld => ({
   cpuMeter: createMeter(plan.bySlot.length),
   spike: 1,
   health: createHealth(plan, now),
+  diagnosis: createDiagnosisState(plan.services.length, plan.edges.length),
   status: 'healthy',
   statusSince: now,
   lastFailure: 0,

@@ -2,6 +2,7 @@ import type { Millis } from '../../../base/units.ts'
 import type { View } from '../../../contract/lab.ts'
 import type { Params, ParamValues } from '../../../contract/param.ts'
 import { countReplicas, isActive, isServing } from '../controllers/pool.ts'
+import { assignRoles, FINE, type Role, type Roles } from '../diagnosis/roles.ts'
 import type { Status } from '../diagrams/status-machine.ts'
 import { type BreakerCounts, countBreakers } from '../mechanisms/breaker/policy.ts'
 import { describeFrequency } from '../mechanisms/operations/label.ts'
@@ -10,7 +11,7 @@ import { isRefusing } from '../mechanisms/pool/state.ts'
 import { storedIn } from '../mechanisms/queue/state.ts'
 import type { EdgePlan, Plan, ServicePlan } from '../model/plan.ts'
 import type { System } from '../model/system.ts'
-import type { QueueNode } from '../model/topology.ts'
+import { CLIENTS, type QueueNode } from '../model/topology.ts'
 import type { Measured, ServiceState, SystemWorld } from '../model/world.ts'
 import { findGuesses } from '../spec/guesses.ts'
 import { inferKinds, type ServiceKind } from '../spec/kinds.ts'
@@ -21,13 +22,6 @@ export interface Flow {
   readonly rate: number
   /** The ratio of completed requests that failed, were rejected or timed out. */
   readonly errorRatio: number
-}
-
-/** The part that a node or call plays in the current failure. It changes at most once per second. */
-interface Role {
-  readonly kind: 'cause' | 'victim' | 'fine'
-  /** For a cause, its reason ("overloaded"). For a victim, what it suffers ("waiting for database"). Otherwise empty. */
-  readonly text: string
 }
 
 interface NodeData extends Flow {
@@ -50,7 +44,7 @@ export interface ServiceData extends NodeData {
   /** Busy workers: those that process a request, and those that wait for a call. The rest are idle. */
   readonly working: number
   readonly blocked: number
-  /** Of its workers or its CPU, whichever is higher. NaN if it has no limit on either. */
+  /** Of its workers or its CPU, whichever is higher, over the last seconds. NaN if it has no limit on either. */
   readonly utilisation: number
   /** The replicas that are not ready, starting or crashed are running, but fail their readiness probe. */
   readonly replicas: number
@@ -100,8 +94,6 @@ const flowOf = ({ recent: { failed, requests, succeeded } }: Measured): Flow => 
   errorRatio: failed > 0 ? failed / (succeeded + failed) : 0,
 })
 
-const FINE: Role = { kind: 'fine', text: '' }
-
 const latencyOf = ({ recent }: Measured): Millis => recent.latency / recent.succeeded
 
 /** What reading the graph needs. `guessed` holds the scopes that have a guessed value. */
@@ -110,6 +102,7 @@ interface Reading {
   readonly plan: Plan
   readonly now: Millis
   readonly guessed: ReadonlySet<string>
+  readonly roles: Roles
 }
 
 function describeFault({
@@ -125,7 +118,7 @@ function describeFault({
   return failingPods ? `${failingPods.length} failing` : 'errors injected'
 }
 
-function readQueue({ guessed, plan, world }: Reading, { index, name, title }: QueueNode): ServiceData {
+function readQueue({ guessed, plan, roles, world }: Reading, { index, name, title }: QueueNode): ServiceData {
   const state = world.messaging.queues[index]!
   const { broker, deadLettered, lastSecond, status } = state
   const messages = { inFlight: storedIn(state) - broker.waiting, deadLettered, status }
@@ -135,7 +128,7 @@ function readQueue({ guessed, plan, world }: Reading, { index, name, title }: Qu
     rate: lastSecond.published,
     errorRatio: 0,
     kind: 'queue',
-    role: FINE,
+    role: roles.nodes.get(plan.services.length + index) ?? FINE,
     latency: NaN,
     isGuessed: guessed.has(name),
     queue: broker.waiting,
@@ -207,12 +200,13 @@ function readService(reading: Reading, service: ServicePlan, kind: ServiceKind, 
   const serving = countReplicas(pool, isServing)
   const total = (perReplica: number): number => (perReplica < UNLIMITED ? serving * perReplica : Infinity)
   const workers = total(service.workers)
-  const busy = workers < Infinity ? (calling + processing) / workers : NaN
+  const mean = reading.world.diagnosis.services[index]!
+  const busy = workers < Infinity && workers > 0 ? Math.min(1, (mean.calling + mean.processing) / workers) : NaN
   return {
     scope: name,
     title,
     kind,
-    role: FINE,
+    role: reading.roles.nodes.get(index) ?? FINE,
     rate: recent.requests,
     errorRatio,
     latency: latencyOf(state),
@@ -231,7 +225,7 @@ function readService(reading: Reading, service: ServicePlan, kind: ServiceKind, 
   }
 }
 
-function readCall({ guessed, plan, world }: Reading, edge: EdgePlan): CallData {
+function readCall({ guessed, plan, roles, world }: Reading, edge: EdgePlan): CallData {
   const { from, index, key, scope, to } = edge
   const state = world.edges[index]!
   const { cacheHits, cacheMisses, retries, timeouts } = world.health.edges[index]!.recent
@@ -253,7 +247,7 @@ function readCall({ guessed, plan, world }: Reading, edge: EdgePlan): CallData {
     retryRate: retries,
     timeoutRate: timeouts,
     hitRatio: cacheHits + cacheMisses > 0 ? cacheHits / (cacheHits + cacheMisses) : undefined,
-    role: FINE,
+    role: roles.calls.get(index) ?? FINE,
     isGuessed: guessed.has(scope),
   }
 }
@@ -267,7 +261,7 @@ export function createViews(system: System): readonly View<Params, SystemWorld>[
     const guessed = guesses.get(params) ?? new Set(findGuesses(spec, params).map(({ scope }) => scope))
     guesses.set(params, guessed)
     const plan = planOf(params)
-    const reading: Reading = { guessed, now, plan, world }
+    const reading: Reading = { guessed, now, plan, roles: assignRoles(world, plan), world }
     const errorRatios = listErrorRatios(reading)
     return {
       ...(spec.traffic.some(({ observed }) => observed) && { observed: readObserved(world, system, now) }),
@@ -275,7 +269,7 @@ export function createViews(system: System): readonly View<Params, SystemWorld>[
         scope: 'traffic',
         title: spec.traffic.length > 0 ? 'Clients' : 'Producers',
         kind: 'clients',
-        role: FINE,
+        role: reading.roles.nodes.get(CLIENTS) ?? FINE,
         latency: latencyOf(world.clients),
         isGuessed: guessed.has('traffic'),
         ...flowOf(world.clients),

@@ -30,3 +30,10 @@ export function findFallback(world: SystemWorld, { edges }: Plan, service: numbe
   }
   return undefined
 }
+
+/** Finds a call to a service whose cache has been flushed, and made most reads miss in the last second. */
+export const findFlushedCache = (world: SystemWorld, { edges }: Plan, service: number): EdgePlan | undefined =>
+  edges.find(({ index, to }) => {
+    const { cacheHits, cacheMisses } = world.health.edges[index]!.recent
+    return to === service && cacheMisses > cacheHits && world.edges[index]!.flushedBy > 0
+  })

@@ -63,7 +63,7 @@ function describeState(state: QueueState, name: string, now: Millis): string {
 }
 
 /** Says what is wrong with a queue, and which of its own mechanisms contributes. */
-function describeQueue(world: SystemWorld, plan: Plan, queue: QueuePlan, now: Millis): string {
+function describeQueue(world: SystemWorld, plan: Plan, queue: QueuePlan, now: Millis): readonly string[] {
   const state = world.messaging.queues[queue.index]!
   const consumer = plainTitle(plan.services[queue.consumer]!)
   const obstacle = state.broker.waiting > 0 ? findObstacle(world, queue) : undefined
@@ -76,19 +76,24 @@ function describeQueue(world: SystemWorld, plan: Plan, queue: QueuePlan, now: Mi
     outlastsTimeout(state) &&
       `Deliveries outlast the visibility timeout${repeats > 0 ? `, and ${formatPercent(repeats)} are repeats` : ''}.`,
   ]
-  return sentences.filter(Boolean).join(' ')
+  return sentences.filter((text) => text !== false)
 }
 
 /** Describes the first of the troubled queues in full and the second briefly, and counts the others. */
-export function describeQueues(world: SystemWorld, plan: Plan, troubled: readonly QueuePlan[], now: Millis): string {
+export function describeQueues(
+  world: SystemWorld,
+  plan: Plan,
+  troubled: readonly QueuePlan[],
+  now: Millis,
+): readonly string[] {
   const [first, second, ...others] = troubled
   const sentences = [
-    first && describeQueue(world, plan, first, now),
+    ...(first ? describeQueue(world, plan, first, now) : []),
     second && describeState(world.messaging.queues[second.index]!, plainTitle(second), now),
     others.length > 0 &&
       `${formatNumber(others.length)} more ${others.length === 1 ? 'queue does' : 'queues do'} not keep up.`,
   ]
-  return sentences.filter(Boolean).join(' ')
+  return sentences.filter((text) => typeof text === 'string')
 }
 
 /** Summarises a system that has no clients, while its queues keep up. */
