@@ -4,8 +4,10 @@ import { formatTimestamp } from '../src/base/units.ts'
 import { runDigest } from '../src/experiment/run-digest.ts'
 import { labIds, loadSystemLab } from '../src/labs/catalog.ts'
 import { encodeShortLink, readLink } from '../src/scenario/codec.ts'
+import { presetScenario, withDesign } from '../src/scenario/scenario.ts'
 import { installedEngine } from '../src/tooling/engines.mjs'
 import type { Frame } from '../src/worker/protocol.ts'
+import { recordedCodeRun, statefulLimiter } from '../tests/design/code/stateful-limiter.ts'
 import { recordedSystems, runRecorded } from '../tests/labs/system/recorded-systems.ts'
 import { type BrowserUser, createUser } from './browser-user.ts'
 import { catalog, extended } from './page.ts'
@@ -68,9 +70,12 @@ async function digestsOf([script, runs]: readonly [script: string, runsAsJson: s
 type Pair = readonly [string, string]
 type Evaluate = <Result>(callback: (values: Pair) => Promise<Result>, values: Pair) => Promise<Result>
 
+const findWorkerScript = (): string =>
+  `assets/${readdirSync(`${dist}/assets`).find((file) => /^entry-.*\.js$/.test(file))}`
+
 /** Compares a browser's digests with Node's. Each lab's last preset goes through the UI, the rest through the worker. */
 async function compareDigests(evaluate: Evaluate): Promise<void> {
-  const script = `assets/${readdirSync(`${dist}/assets`).find((file) => /^entry-.*\.js$/.test(file))}`
+  const script = findWorkerScript()
   const labs = [...catalog, await loadSystemLab()]
   for (const lab of labs) {
     const runs = golden.filter(([name]) => name.startsWith(`${lab.id}/`))
@@ -89,6 +94,18 @@ async function compareDigests(evaluate: Evaluate): Promise<void> {
     systems.map(({ lab, run }) => runDigest(lab, run)),
   )
 }
+
+async function compareCodeDigest(evaluate: Evaluate): Promise<void> {
+  const lab = catalog.find(({ id }) => id === 'rate-limiting')!
+  const { digest, time } = recordedCodeRun
+  const run = { scenario: withDesign(lab, presetScenario(lab), statefulLimiter), position: { time, event: 1e9 } }
+  expect(await evaluate(digestsOf, [findWorkerScript(), JSON.stringify([run])])).toEqual([digest])
+}
+
+test('a user’s code has the same digest in Chromium as in Node', extended, async ({ page }) => {
+  await page.goto('./#/about')
+  await compareCodeDigest((callback, values) => page.evaluate(callback, values))
+})
 
 test('every preset has the same digest in Chromium as in Node', extended, async ({ page }) => {
   test.setTimeout(600_000)
@@ -131,6 +148,11 @@ function journeys(name: string, start: () => Promise<WebDriverSession>): void {
     test.setTimeout(600_000)
     await user.open(`${baseURL}#/about`)
     await compareDigests(user.evaluate)
+  })
+
+  test(`a user’s code has the same digest in ${name} as in Node`, async ({ baseURL }) => {
+    await user.open(`${baseURL}#/about`)
+    await compareCodeDigest(user.evaluate)
   })
 
   test(`every lab plays and renders its Overview in ${name}`, async ({ baseURL }) => {

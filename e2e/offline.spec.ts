@@ -4,7 +4,9 @@ import { startPrivateServer } from './site.ts'
 
 test.use({ serviceWorkers: 'allow' })
 
-test('with the server stopped, the page reloads and an unvisited lab plays and draws its diagram', async ({ page }) => {
+test('with the server stopped, the page reloads and an unvisited lab plays, draws its diagram and runs code', async ({
+  page,
+}) => {
   // Precaching starts after a delay and is throttled.
   test.setTimeout(180_000)
   const host = await startPrivateServer()
@@ -25,5 +27,11 @@ test('with the server stopped, the page reloads and an unvisited lab plays and d
   await expect(page.locator('.overview-diagram .d-drawing')).toBeVisible()
   await openTab(page, 'Log')
   await expect(page.getByRole('searchbox', { name: 'Filter the log' })).toBeVisible()
+
+  const source = "export class TokenBucket { allow() { console.log('<b>offline</b>'); return true } }"
+  await page.goto(`${address}#/rate-limiting?at=3000&design=${encodeURIComponent(source)}`)
+  await expect(page.getByRole('button', { name: '2 · Rate limiting' })).toBeVisible()
+  await openTab(page, 'Log')
+  await expect(page.getByText('Console: <b>offline</b>').first()).toBeVisible()
   expect(errors).toEqual([])
 })

@@ -33,7 +33,7 @@ Single run:
                     a scenario, merge them into that system. file#web.calls.db configures one call.
   --sampling-rate ratio  The ratio of requests that imported traces hold: 0.1 or 10%. Default: 1.
   --omit service    Leave a service out of an imported system. Repeatable.
-  --design file     Replace the built-in mechanism with a Mermaid diagram.
+  --design file     Replace the built-in mechanism with a Mermaid diagram, or a class in a .ts file.
   --set name=value  Set a parameter, overriding any import: openWait=2s. Repeatable.
                     A value may have a unit: 2hours, 600/min, 25%, 100kB, 2MiB, 1Gbit/s.
   --act time:act    Schedule an action: 5s:burst(calls=50) or 5s:rate=3. Repeatable.

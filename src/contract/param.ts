@@ -107,9 +107,9 @@ export const MAX_DESIGN_LENGTH = 4000
 /** Maximum length of a design that is TypeScript, in characters. */
 export const MAX_CODE_LENGTH = 20_000
 
-/** Whether a design is TypeScript rather than Mermaid: it starts with a comment or a declaration. */
+/** Whether a design is TypeScript rather than Mermaid: it starts with a comment or a declaration, or exports a class. */
 export const isCode = (design: string): boolean =>
-  /^\s*(\/[/*]|(export|import|class|interface|type|const|let|function) [\w{*])/.test(design)
+  /^\s*(\/[/*]|(export|import|class|interface|type|const|let|function) [\w{*])|\nexport class /.test(design)
 
 /** Returns the maximum length of a design of this kind. */
 export const maxLengthOf = (design: string): number => (isCode(design) ? MAX_CODE_LENGTH : MAX_DESIGN_LENGTH)

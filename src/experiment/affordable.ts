@@ -21,5 +21,5 @@ export function* affordableDuration(
 ): Resumable<Millis | undefined> {
   const run = startRun(lab, scenario)
   while (run.advance({ time: wanted, event: SAMPLE_EVENTS }, budget) === 'behind') if (yield) return undefined
-  return Math.min(wanted, (run.now * maxEvents) / SAMPLE_EVENTS)
+  return run.halted ? wanted : Math.min(wanted, (run.now * maxEvents) / SAMPLE_EVENTS)
 }

@@ -252,7 +252,7 @@ export class Session {
     const made = simulation.acted - 1
     const retained = this.#acts.slice(made).filter((planned) => scenario.acts.includes(planned))
     this.#acts = [...this.#acts.slice(0, made), { ...act, at: simulation.now }, ...retained]
-    return { digest: true }
+    return simulation.halted ? this.#begin(this.#finish({ digest: true })) : { digest: true }
   }
 
   /**

@@ -36,7 +36,8 @@ export function* findNextTransition(
   while (copy.advance(last, budget) === 'behind') {
     yield Math.max((copy.now - from.time) / MAX_LOOKAHEAD_TIME, (copy.number - from.event) / MAX_LOOKAHEAD_EVENTS)
   }
-  return { found, position: copy.position }
+  // Stepping to a failure of the user's code reports it.
+  return { found: found || copy.halted !== undefined, position: copy.position }
 }
 
 /** Returns the position just after the latest event before the run's position that took one of `parts`, if any. */

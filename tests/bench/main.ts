@@ -13,6 +13,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
        npm run bench -- --against checkout [lab…]
        npm run bench -- --symptoms [symptom…]
        npm run bench -- --designs
+       npm run bench -- --code
        npm run bench -- --system
        npm run bench -- --jobs
        npm run bench -- --traces
@@ -25,6 +26,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --ends    the memory of the built page with each lab, or those named, at the ends of its sliders; with --quick one run each
   --symptoms the time to a verdict on the page of each symptom, or of those named
   --designs the time to read a design, hostile texts included
+  --code    the frame rate of the built page with a user's class against the built-in mechanism
   --imports the time and memory to import each format, or those named, at a usual size and at ten times that size
   --traces  the time and memory to import 10,000 and 100,000 spans in each format, against JSON.parse
   --system  the speed of a system of ten services, and its growth at ten times the services, traffic or backlog
@@ -67,6 +69,7 @@ const { values, positionals } = parseArgs({
     page: { type: 'boolean', default: false },
     sweep: { type: 'boolean', default: false },
     symptoms: { type: 'boolean', default: false },
+    code: { type: 'boolean', default: false },
     designs: { type: 'boolean', default: false },
     system: { type: 'boolean', default: false },
     traces: { type: 'boolean', default: false },
@@ -99,6 +102,7 @@ else if (values.system) {
 else if (values.traces) await (await import('./traces.ts')).reportTraces(Number(values.rounds ?? 5))
 else if (values.imports) await (await import('./imports.ts')).reportImports(Number(values.rounds ?? 5), positionals)
 else if (values.sweep) await (await import('./sweep.ts')).reportSweep()
+else if (values.code) await (await import('./page.ts')).reportCode(Number(values.rounds ?? 3))
 else if (values.page) await (await import('./page.ts')).reportPage()
 else {
   const { report } = await import('./report.ts')

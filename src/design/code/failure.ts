@@ -8,12 +8,18 @@ export const TOP_LEVEL = 'The top level of your code'
 /** Limits text from the guest in length. Anything but a string becomes empty. */
 export const shorten = (text: unknown): string => (typeof text === 'string' ? text.slice(0, CODE_LIMITS.logLength) : '')
 
-/** QuickJS attributes a loop's jump to the statement before the loop, so this moves on if a loop starts next. */
+/** QuickJS attributes a jump to the last earlier statement that has a position, so this moves on to the block's next loop. */
 function findLoop(source: string, line: number): number {
-  const [reported = '', ...following] = source.split('\n').slice(line - 1)
-  const next = following.findIndex((text) => !/^\s*(\/\/.*|\}\s*)?$/.test(text))
-  const isLoop = (text = ''): boolean => /^\s*(for|while|do)\b/.test(text)
-  return !isLoop(reported) && isLoop(following[next]) ? line + 1 + next : line
+  let depth = 0
+  for (const [offset, text] of source
+    .split('\n')
+    .slice(line - 1)
+    .entries()) {
+    if (/^\s*(for|while|do)\b/.test(text)) return line + offset
+    if (offset > 0) depth += text.split('{').length - text.split('}').length
+    if (depth < 0) break
+  }
+  return line
 }
 
 /** Explains why a request was stopped. `subject` names what ran, and `thrown` is the guest's description. */
@@ -31,7 +37,7 @@ export function toCodeError(
     return new CodeError(
       'work',
       `${subject} exceeded its work limit. Look for an endless or very long loop.`,
-      line && findLoop(source, line),
+      line && !details['isNative'] ? findLoop(source, line) : line,
     )
   if (stop === 'memory')
     return new CodeError('memory', `${subject} ran out of memory. Your code can keep about 10 MB.`, line)

@@ -117,6 +117,7 @@ const operations = `
 const describe = (error) => ({
   name: error instanceof Error ? String(error.name) : '',
   message: error instanceof Error ? String(error.message) : format(error),
+  isNative: /^.*\\(native\\)/.test(String(error?.stack)),
   stack: (String(error?.stack).match(/your-code.ts:\\d+/) ?? [''])[0],
 })
 const operations = {
@@ -137,7 +138,7 @@ const operations = {
     return typeof method === 'function' ? apply(method, object, args) : { $: 'missing' }
   },
   explain: (_id, _name, _args, error) => describe(error),
-  locate: () => describe(new Error('The interpreter stopped')),
+  locate: () => ({ ...describe(new Error('The interpreter stopped')), isNative: true }),
 }
 return (text, value) => {
   const [operation, time = now, id, name, args] = text.includes('{"$":') ? parse(text, revive) : parse(text)

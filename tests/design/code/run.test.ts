@@ -2,14 +2,14 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeAll, expect, onTestFinished, test } from 'vitest'
-import { run, toLink } from '../../../src/api/index.ts'
+import { run, sweep, toLink } from '../../../src/api/index.ts'
 import { runSimCommand } from '../../../src/cli/sim-command.ts'
 import type { ParamValues } from '../../../src/contract/param.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
 import { presetScenario, withDesign, withSettings } from '../../../src/scenario/scenario.ts'
 import type { Command, Frame } from '../../../src/worker/protocol.ts'
 import { Session } from '../../../src/worker/session.ts'
-import { statefulLimiter } from './stateful-limiter.ts'
+import { recordedCodeRun, statefulLimiter } from './stateful-limiter.ts'
 
 beforeAll(rateLimiting.designSlot!.code!.load)
 
@@ -86,6 +86,7 @@ test('a failure stops the run at its event, and the earlier run can still be rep
   expect(session.consoleLines()).toMatchObject([{ text: 'Console: late', time: position.time }])
   expect(session.go(1000).stop).toBeUndefined()
   expect(session.go(10_000)).toMatchObject({ position, stop })
+  expect(session.send({ kind: 'transition', budget: 1 })).toMatchObject({ position, stop })
 })
 
 test('an error in the source is reported at time 0', () => {
@@ -93,6 +94,15 @@ test('an error in the source is reported at time 0', () => {
     position: { time: 0 },
     stop: { line: 2 },
   })
+})
+
+test('code that fails meets no goal and wins no sweep', async () => {
+  const options = { set: { design: failing }, until: 10_000, seeds: 2, jobs: 1 }
+  const goals = ['admitted:atLeast:1']
+  await expect(run({ lab: 'rate-limiting' }, { ...options, goals })).rejects.toMatchObject({ code: 'LIMIT_EXCEEDED' })
+  const { best, summary } = await sweep({ lab: 'rate-limiting' }, { ...options, goals, vary: { capacity: [5, 10] } })
+  expect(best).toBeNull()
+  expect(summary.join()).toContain('Line 3: allow() threw')
 })
 
 test('the command and a link give the digest of the API, and both report a failure', async () => {
@@ -105,8 +115,9 @@ test('the command and a link give the digest of the API, and both report a failu
       [rateLimiting],
     )
   }
-  const options = { set: { design: statefulLimiter }, until: 20_000 }
+  const options = { set: { design: statefulLimiter }, until: recordedCodeRun.time }
   const { digest } = await run({ lab: 'rate-limiting' }, options)
+  expect(digest).toBe(recordedCodeRun.digest)
   expect((await command(statefulLimiter)).stdout).toContain(digest)
   expect((await run(await toLink({ lab: 'rate-limiting' }, options))).digest).toBe(digest)
   expect((await command(statefulLimiter, '--log')).stdout).toContain('console,call 1 user-1')

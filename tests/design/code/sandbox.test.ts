@@ -27,10 +27,16 @@ describe('a failure', () => {
   test.each([
     ['an endless loop', withBody('for (;;) Math.abs(1)'), 'work', 3],
     ['a loop that catches its interruption', withBody('for (;;) try { for (;;) Math.abs(1) } catch {}'), 'work', 3],
+    ['a loop without calls', withBody('let i = 0\nwhile (true) {\ni++\n}'), 'work', 4],
     ['a loop at the top level', 'let x = 0\nwhile (true) x = Math.abs(x)', 'work', 2],
     ['a loop in a returned getter', withBody('return { get a() { for (;;) Math.abs(1) } }'), 'work', 3],
     ['a backtracking regular expression', withBody('return /(a+)+$/.test("a".repeat(60) + "b")'), 'work', 3],
-    ['a long native call', withBody('return [].includes.call({ length: Number.MAX_SAFE_INTEGER }, 1)'), 'work', 3],
+    [
+      'a long native call',
+      withBody('return [].includes.call({ length: Number.MAX_SAFE_INTEGER }, 1)\nfor (;;);'),
+      'work',
+      3,
+    ],
     ['repeated large copies', withBody('const a = new Uint8Array(4e6); for (;;) a.copyWithin(1, 0)'), 'work', 3],
     ['endless recursion', withBody('return this.allow()'), 'recursion', 3],
     ['deeply nested JSON', withBody('return JSON.parse("[".repeat(100000))'), 'recursion', undefined],

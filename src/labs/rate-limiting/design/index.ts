@@ -1,5 +1,6 @@
 import { lines, metric, referenceLine, series } from '../../../contract/declare.ts'
 import { designOf, type Task } from '../../../contract/design-slot.ts'
+import { isCode } from '../../../contract/param.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe } from '../../../design/driver.ts'
 import { charts } from '../charts.ts'
@@ -133,7 +134,7 @@ const tokensChart = lines(
   {
     stepped: true,
     floor: 12,
-    shownWhen: (values) => /\btokens\b/.test(designOf(values)),
+    shownWhen: (values) => !isCode(designOf(values)) && /\btokens\b/.test(designOf(values)),
     marks: [referenceLine('capacity', ({ capacity }) => Number(capacity))],
   },
 )
@@ -176,7 +177,10 @@ export const designSlot: DesignSlotDeclaration<LimiterWorld, LimiterParams> = {
     refused: measured('refused', 'Rejected'),
     most: measured('peak', 'Peak calls in any window'),
     designTokens: { label: 'Tokens in your design', unit: 'tokens', kind: 'level', read: readTokens },
-    kept: { ...probes.kept, read: (world) => designDriver.getDesign(world).variables.length },
+    kept: {
+      ...probes.kept,
+      read: (world) => (world.designSlot?.code ? NaN : designDriver.getDesign(world).variables.length),
+    },
   },
   changes: {
     charts: [...charts.filter(({ key }) => !hidden.includes(key)), tokensChart],
