@@ -4,6 +4,7 @@ import { useEffect, useEffectEvent, useMemo } from 'react'
 import type { CallData } from '../../../../labs/system/view/data.ts'
 import type { Size } from '../../../diagram/fit.ts'
 import { midpointOf } from './arrow.ts'
+import { useGraphEditing } from './editing/use-graph-editing.tsx'
 import { GraphEdge } from './GraphEdge.tsx'
 import { GraphFooter } from './GraphFooter.tsx'
 import { GraphNode } from './GraphNode.tsx'
@@ -114,12 +115,14 @@ export function GraphCanvas({ data, layout, frame, selection: { scope, onSelect 
     const box = node === undefined ? boxOfCall(layout, call) : layout.nodes.get(node)
     if (box && target.matches(':focus-visible')) camera.show(box)
   }
+  const editing = useGraphEditing({ data, layout })
   const isOverflowing = overflows(camera.viewport, layout, frame)
   const { min, max } = zoomRange(layout)
   return (
     <LiveGraphContext value={live}>
       <ReactFlow
         {...fixedOptions}
+        {...editing.options}
         ref={removeRole}
         className="graph-canvas"
         data-bounds={`0 0 ${layout.width} ${layout.height}`}
@@ -128,7 +131,6 @@ export function GraphCanvas({ data, layout, frame, selection: { scope, onSelect 
         edges={edges}
         nodeTypes={nodeTypes}
         edgeTypes={edgeTypes}
-        nodesConnectable={false}
         viewport={camera.viewport}
         onViewportChange={camera.move}
         minZoom={min}
@@ -138,10 +140,12 @@ export function GraphCanvas({ data, layout, frame, selection: { scope, onSelect 
         panOnScroll={isOverflowing}
         preventScrolling={isOverflowing}
         onFocus={followFocus}
-        onKeyDown={(event) => moveFocusOnTab(event, data)}
+        onKeyDown={(event) => (event.key === 'Tab' ? moveFocusOnTab(event, data) : editing.onKeyDown(event))}
       >
         <GraphFooter data={data} density={layout.density} camera={camera} />
+        {editing.field}
       </ReactFlow>
+      {editing.dialog}
     </LiveGraphContext>
   )
 }

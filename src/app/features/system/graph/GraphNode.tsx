@@ -1,6 +1,7 @@
 import { Handle, type NodeProps, Position } from '@xyflow/react'
 import { Hourglass } from 'lucide-react'
 import type { Size } from '../../../diagram/fit.ts'
+import { ConnectionSource } from './editing/ConnectionSource.tsx'
 import { CARD, LINE_HEIGHT } from './geometry.ts'
 import { useLiveGraph } from './live-graph.ts'
 import { NodeCard } from './NodeCard.tsx'
@@ -35,25 +36,26 @@ export function GraphNode({ id, isConnectable }: NodeProps) {
   const isDown = layout.direction === 'down'
   return (
     <>
-      {/* biome-ignore lint/a11y/noSvgWithoutTitle: the group inside names it */}
-      <svg className="graph-picture" {...box} viewBox={`0 0 ${size.width} ${size.height}`} overflow="visible">
-        <Selectable
-          part={node}
-          name={nameOf(node)}
-          status={describeNode(node)}
-          tone={isService ? serviceTone(node) : flowTone(node)}
-          selection={selection}
-        >
-          <NodeFrame node={node} size={size} />
-          {isService && Math.round(size.height) >= CARD.height ? (
-            <NodeCard service={node} width={size.width} />
-          ) : (
-            <Summary node={node} size={size} />
-          )}
-        </Selectable>
-      </svg>
-      <Handle type="target" position={isDown ? Position.Top : Position.Left} isConnectable={isConnectable} />
-      <Handle type="source" position={isDown ? Position.Bottom : Position.Right} isConnectable={isConnectable} />
+      <ConnectionSource position={isDown ? Position.Bottom : Position.Right} isConnectable={isConnectable}>
+        {/* biome-ignore lint/a11y/noSvgWithoutTitle: the group inside names it */}
+        <svg className="graph-picture" {...box} viewBox={`0 0 ${size.width} ${size.height}`} overflow="visible">
+          <Selectable
+            part={node}
+            name={nameOf(node)}
+            status={describeNode(node)}
+            tone={isService ? serviceTone(node) : flowTone(node)}
+            selection={selection}
+          >
+            <NodeFrame node={node} size={size} />
+            {isService && Math.round(size.height) >= CARD.height ? (
+              <NodeCard service={node} width={size.width} />
+            ) : (
+              <Summary node={node} size={size} />
+            )}
+          </Selectable>
+        </svg>
+      </ConnectionSource>
+      <Handle type="target" position={isDown ? Position.Top : Position.Left} isConnectable={false} />
     </>
   )
 }

@@ -5,8 +5,8 @@ interface NameFieldProps {
   readonly initial: string
   /** Applies a changed name. Returns an error message to keep the field open. */
   readonly onRename: (name: string) => string | undefined
-  /** `byKey` is true after Enter or Escape, when the focus has nowhere to go. */
-  readonly onClose: (byKey: boolean) => void
+  /** Gets the final name. `byKey` is true after Enter or Escape, when the focus has nowhere to go. */
+  readonly onClose: (byKey: boolean, name: string) => void
 }
 
 /** Edits a name in place. Enter or leaving the field applies it, and Escape cancels. */
@@ -19,23 +19,23 @@ export function NameField({ initial, onRename, onClose }: NameFieldProps) {
     input.current?.focus()
     input.current?.select()
   }, [])
-  const close = (byKey: boolean): void => {
+  const close = (byKey: boolean, name: string): void => {
     isClosed.current = true
-    onClose(byKey)
+    onClose(byKey, name)
   }
   const submit = (value: string, byKey: boolean): void => {
     if (isClosed.current) return
     const name = value.trim()
     const failure = name === initial ? undefined : onRename(name)
     setError(failure)
-    if (failure === undefined) close(byKey)
+    if (failure === undefined) close(byKey, name)
   }
   const handleKey = (event: React.KeyboardEvent<HTMLInputElement>): void => {
     if (event.nativeEvent.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return
     event.preventDefault()
     event.stopPropagation()
     if (event.key === 'Enter') submit(event.currentTarget.value, true)
-    else close(true)
+    else close(true, initial)
   }
   return (
     <div className="name-field">

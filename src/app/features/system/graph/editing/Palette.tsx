@@ -1,9 +1,10 @@
 import { Box, Database, ListEnd, type LucideIcon, Users, Zap } from 'lucide-react'
 import { useRef, useState } from 'react'
+import type { Point } from '../geometry.ts'
 import { planAddition } from './add.ts'
 import { editGraph } from './apply.ts'
 import type { NodeKind } from './graph-edit.ts'
-import { findNodeAt, isOnCanvas, type Point } from './hit-test.ts'
+import { DRAG_THRESHOLD, findNodeAt, isOnCanvas } from './hit-test.ts'
 
 const items: readonly (readonly [kind: NodeKind, label: string, icon: LucideIcon])[] = [
   ['service', 'Service', Box],
@@ -12,9 +13,6 @@ const items: readonly (readonly [kind: NodeKind, label: string, icon: LucideIcon
   ['queue', 'Queue', ListEnd],
   ['clients', 'Clients', Users],
 ]
-
-/** A press that moves less than this many pixels is a click. */
-const DRAG_THRESHOLD = 6
 
 const add = (kind: NodeKind, onto?: string): void => void editGraph((_, text) => planAddition(text, kind, onto))
 

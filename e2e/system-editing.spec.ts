@@ -1,0 +1,56 @@
+import { expect, type Locator, type Page, test } from '@playwright/test'
+import { button, collectErrors, openAt } from './page.ts'
+
+const graph = (page: Page): Locator => page.getByRole('group', { name: 'System graph' })
+const part = (page: Page, name: string): Locator => graph(page).getByRole('button', { name, exact: true })
+const service = (page: Page, name: string): Locator => part(page, `Service ${name}`)
+const report = (page: Page): Locator => page.locator('.edit-report').getByRole('status')
+
+/** Drags once the graph has been laid out for its current size, so that neither end moves meanwhile. */
+async function drag(page: Page, from: Locator, to: Locator): Promise<void> {
+  await expect(graph(page)).not.toHaveAttribute('aria-busy')
+  await from.hover()
+  await page.mouse.down()
+  const { x, y, width, height } = (await to.boundingBox())!
+  await page.mouse.move(x + width / 2, y + height / 2, { steps: 2 })
+  await page.mouse.up()
+}
+
+async function typeName(page: Page, name: string): Promise<void> {
+  await expect(graph(page).getByLabel('Name', { exact: true })).toBeFocused()
+  await page.keyboard.type(`${name}\n`)
+}
+
+test('a user builds four services by dragging, and edits them by keyboard', async ({ page }) => {
+  const errors = collectErrors(page)
+  await openAt(page, '/system/new', 2000)
+  await drag(page, button(page, 'Add service'), service(page, 'web'))
+  await service(page, 'api').dblclick()
+  await typeName(page, 'orders')
+  await expect(service(page, 'orders')).toBeFocused()
+  await drag(page, button(page, 'Add service'), service(page, 'web'))
+  await expect(part(page, 'Call from web to api')).toBeAttached()
+  await drag(page, button(page, 'Add database'), service(page, 'orders'))
+  await expect(service(page, 'database')).toBeVisible()
+  await drag(page, service(page, 'database'), service(page, 'api'))
+  await expect(report(page)).toContainText('database is a database, which makes no calls.')
+  await drag(page, service(page, 'api'), service(page, 'database'))
+  await expect(report(page)).toHaveText('api now calls database. Replayed the first 2 s with this change.')
+  await expect(page.locator('.caption-text')).toContainText('All requests succeeded')
+
+  await part(page, 'Call from api to database').press('Delete')
+  await expect(part(page, 'Call from api to database')).not.toBeAttached()
+  await expect(service(page, 'api')).toBeFocused()
+  await page.keyboard.press('F2')
+  await typeName(page, 'catalog')
+  await expect(service(page, 'catalog')).toBeFocused()
+  await page.keyboard.press('c')
+  await page.getByRole('dialog').getByRole('button', { name: 'Connect' }).press('Enter')
+  await expect(report(page)).toContainText('catalog now calls database.')
+  await service(page, 'orders').press('Delete')
+  await expect(service(page, 'orders')).toBeHidden()
+  await page.keyboard.press('Control+z')
+  await expect(report(page)).toHaveText('Undid removing orders.')
+  await expect(graph(page).getByRole('button', { name: /^Service/ })).toHaveCount(4)
+  expect(errors).toEqual([])
+})
