@@ -6,9 +6,14 @@ const part = (page: Page, name: string): Locator => graph(page).getByRole('butto
 const service = (page: Page, name: string): Locator => part(page, `Service ${name}`)
 const report = (page: Page): Locator => page.locator('.edit-report').getByRole('status')
 
-/** Drags once the graph has been laid out for its current size, so that neither end moves meanwhile. */
+/** Waits until the graph is laid out for its current size, so that no node moves during a gesture. */
+async function settle(page: Page, node: Locator): Promise<void> {
+  await node.hover()
+  await expect(graph(page)).toHaveAttribute('aria-busy', 'false')
+}
+
 async function drag(page: Page, from: Locator, to: Locator): Promise<void> {
-  await expect(graph(page)).not.toHaveAttribute('aria-busy')
+  await settle(page, to)
   await from.hover()
   await page.mouse.down()
   const { x, y, width, height } = (await to.boundingBox())!
@@ -25,6 +30,9 @@ test('a user builds four services by dragging, and edits them by keyboard', asyn
   const errors = collectErrors(page)
   await openAt(page, '/system/new', 2000)
   await drag(page, button(page, 'Add service'), service(page, 'web'))
+  // Without the selection's diagram, the graph keeps one height.
+  await page.locator('.system-mechanisms').getByRole('button', { name: 'Requests' }).click()
+  await settle(page, service(page, 'api'))
   await service(page, 'api').dblclick()
   await typeName(page, 'orders')
   await expect(service(page, 'orders')).toBeFocused()

@@ -24,7 +24,7 @@ export function SystemGraph({ view, natural }: SystemGraphProps) {
   const container = useRef<HTMLDivElement>(null)
   const data = useGraphData(view)
   const [width, available] = useSize(container)
-  const drawing = useGraphLayout(data, { width, height: natural ? NATURAL_HEIGHT.max : available })
+  const { drawing, isPending } = useGraphLayout(data, { width, height: natural ? NATURAL_HEIGHT.max : available })
   const fitting = drawing && Math.ceil(drawing.layout.height * Math.min(1, width / drawing.layout.width))
   const height = natural ? Math.min(NATURAL_HEIGHT.max, fitting ?? NATURAL_HEIGHT.loading) : available
   const playing = useDisplayedRun((state) => state.playing)
@@ -40,6 +40,7 @@ export function SystemGraph({ view, natural }: SystemGraphProps) {
       data-playing={playing || undefined}
       role="group"
       aria-label="System graph"
+      aria-busy={isPending}
     >
       {drawing && <GraphCanvas {...drawing} frame={{ width, height }} selection={{ scope, onSelect }} />}
     </div>

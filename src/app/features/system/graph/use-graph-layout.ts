@@ -12,14 +12,21 @@ export interface Drawing {
 }
 
 /** Lays out the graph for a viewport. The previous drawing stays until the layout of a new topology is ready. */
-export function useGraphLayout(data: GraphData | undefined, { width, height }: Size): Drawing | undefined {
+export function useGraphLayout(
+  data: GraphData | undefined,
+  { width, height }: Size,
+): { drawing: Drawing | undefined; isPending: boolean } {
   const topology = data && JSON.stringify(toTopology(data))
-  const [loaded, setLoaded] = useState<{ readonly topology: string; readonly layout: GraphLayout }>()
+  const [loaded, setLoaded] = useState<{
+    readonly topology: string
+    readonly size: Size
+    readonly layout: GraphLayout
+  }>()
   useEffect(() => {
     if (topology === undefined || width === 0 || height === 0) return undefined
     let isCancelled = false
     layOutGraph(JSON.parse(topology) as Topology, { width, height }, runElk).then(
-      (layout) => isCancelled || setLoaded({ topology, layout }),
+      (layout) => isCancelled || setLoaded({ topology, size: { width, height }, layout }),
       // Throwing from an updater passes the error to the nearest error boundary.
       (error: unknown) =>
         isCancelled ||
@@ -34,5 +41,7 @@ export function useGraphLayout(data: GraphData | undefined, { width, height }: S
   const [drawing, setDrawing] = useState<Drawing>()
   if (data && loaded && loaded.topology === topology && (drawing?.data !== data || drawing.layout !== loaded.layout))
     setDrawing({ data, layout: loaded.layout })
-  return drawing
+  const isCurrent =
+    loaded && loaded.topology === topology && loaded.size.width === width && loaded.size.height === height
+  return { drawing, isPending: !isCurrent }
 }

@@ -1,6 +1,7 @@
 import './editing.css'
-import { type OnConnectEnd, type ReactFlowProps } from '@xyflow/react'
+import type { OnConnectEnd, ReactFlowProps } from '@xyflow/react'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
+import type { SystemSpec } from '../../../../../labs/system/spec/types.ts'
 import { selectScope } from '../../../../state/scope.ts'
 import { useMediaQuery } from '../../../../ui/use-media.ts'
 import { nodeTitle } from '../../builder/parts.ts'
@@ -12,7 +13,6 @@ import { planConnection } from './connect.ts'
 import { CLIENTS, nodeNames } from './graph-edit.ts'
 import { DRAG_THRESHOLD, findNodeAt, nodeOf } from './hit-test.ts'
 import { NodeName } from './NodeName.tsx'
-import type { SystemSpec } from '../../../../../labs/system/spec/types.ts'
 import { planArrowRemoval, planNodeRemoval } from './remove.ts'
 import { useEditableSpec } from './use-editable-spec.ts'
 
@@ -127,7 +127,12 @@ export function useGraphEditing(drawing: Drawing): GraphEditing {
   }
 
   return {
-    options: { ...connectionOptions, nodesConnectable: hasMouse, onConnectEnd: createConnectHandler(spec, setEnds), onClickCapture },
+    options: {
+      ...connectionOptions,
+      nodesConnectable: hasMouse,
+      onConnectEnd: createConnectHandler(spec, setEnds),
+      onClickCapture,
+    },
     onKeyDown,
     field: exists(renamed) && <NodeName node={renamed} title={nodeTitle(spec, renamed)} onClose={closeField} />,
     dialog: ends && <ConnectDialog spec={spec} initial={ends} onClose={() => setEnds(undefined)} />,
