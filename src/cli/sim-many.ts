@@ -13,16 +13,19 @@ import { type AnySweepMap, createMapSweep, mapCellsToTable, summarizeMapCells } 
 import { quoteUntrusted } from '../scenario/notice.ts'
 import { DEFAULT_AXIS_VALUES } from '../scenario/question.ts'
 import { getSweepRunScenario, type Sweep, type SweepRunResult } from '../scenario/sweep.ts'
-import { createCellLabeler } from '../scenario/sweep-analysis.ts'
+import { createCellLabeler, describeFailedRuns } from '../scenario/sweep-analysis.ts'
 import { trialScenario } from '../scenario/trial.ts'
 import { type CliArguments, splitAssignment, UsageError } from './sim-arguments.ts'
 import { type CliReport, formatRows, formatTable } from './sim-report.ts'
 
-/** Explains that the time limit cut a batch short. Empty if all runs finished. */
-export const describeShortfall = (sweep: Sweep, results: readonly SweepRunResult[]): readonly string[] =>
-  results.length < countRuns(sweep)
-    ? [`Only ${results.length} of ${countRuns(sweep)} runs finished. Increase the time limit with --within.`]
-    : []
+/** Explains that the time limit cut a batch short, or that the user's code failed. Empty if neither happened. */
+export function describeShortfall(sweep: Sweep, results: readonly SweepRunResult[]): readonly string[] {
+  const total = countRuns(sweep)
+  if (results.length < total)
+    return [`Only ${results.length} of ${total} runs finished. Increase the time limit with --within.`]
+  const failures = results.filter(({ isCodeFailure }) => isCodeFailure).length
+  return failures > 0 ? [`Your code failed in ${failures} of ${formatCount(total, 'runs')}.`] : []
+}
 
 const linkLine = (run: string, link: string | undefined): string =>
   link === undefined
@@ -74,7 +77,7 @@ export async function reportComparison(request: RunRequest, execution: Execution
   const { decision, effect, medians, ranges, unfinished } = json.comparison
   const rows = medians.map(({ probe, a, b }, i) => [probe, a, b, ...ranges[i]!.a, ...ranges[i]!.b])
   const lines = [
-    ...(decision ? differenceLines('First different decision', decision) : ['No different decision was ']),
+    ...(decision ? differenceLines('First different decision', decision) : ['No different decision was found.']),
     ...(effect ? differenceLines('First different outcome', effect) : []),
     `Medians of ${formatCount(trial.seeds, 'seeds')} after ${formatDuration(trial.until)}`,
     formatTable([['', 'A', 'B', 'A.p5', 'A.p95', 'B.p5', 'B.p95'], ...rows]),
@@ -116,6 +119,7 @@ export async function reportSweepMap(
   const results = await runBatch(lab, sweep, execution)
   return {
     text: formatRows(mapCellsToTable(map, summarizeMapCells(map, sweep, results)), format),
+    notices: describeFailedRuns(results.filter(({ isCodeFailure }) => isCodeFailure)),
     stopped: describeShortfall(sweep, results),
   }
 }

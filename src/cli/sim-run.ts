@@ -16,6 +16,7 @@ import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import { formatParams, partMessage, partTextFor } from '../contract/text.ts'
 import { type AnyRun, readProbe } from '../experiment/condition.ts'
+import { ResourceLimitError } from '../experiment/limit-diagnosis.ts'
 import type { CsvField } from '../scenario/csv.ts'
 import type { Observer } from '../sim/model.ts'
 import { type CliArguments, parseArguments, UsageError, usage } from './sim-arguments.ts'
@@ -74,9 +75,10 @@ export async function simulate(
   }
 }
 
-/** Maps an error to exit status 2 for invalid input, or 3 for an internal lab error. */
+/** Maps an error to exit status 2 for invalid input, 4 for a run that was stopped, or 3 for an internal lab error. */
 export function errorResult(error: unknown): CommandResult {
   if (error instanceof SetpointError) return { stdout: '', stderr: lines([error.message]), status: 2 }
+  if (error instanceof ResourceLimitError) return { stdout: '', stderr: lines([error.message]), status: 4 }
   return {
     stdout: '',
     stderr: lines([`The lab failed: ${error instanceof Error ? error.message : error}.`]),

@@ -62,6 +62,7 @@ export function* measureRunResumably(
   const hasCurve = drawn !== undefined && (points !== undefined || number < cells.length)
   const curves = hasCurve && (yield* curvesOf(lab, run, sweep.sampled ?? [probes[0] ?? ''], drawn, points, budget))
   if (!(yield* advanceResumably(run, until, budget))) return failure(OUT_OF_TIME)
+  if (run.halted) return { ...failure(run.halted.message), isCodeFailure: true }
   if (run.excess !== undefined) return failure(explainExceededLimitSync(lab, scenario, run, run.excess))
   const values = probes.map((probe) =>
     isProbeUnfinished(lab, run, probe) ? UNFINISHED : readWorstCase(lab, run, probe),

@@ -44,6 +44,8 @@ export interface SweepRunResult {
   readonly curves?: readonly Float64Array[]
   /** Why the run did not finish. A failed run has no values and meets no goals. */
   readonly failed?: string
+  /** Set if the user's code caused that failure. */
+  readonly isCodeFailure?: boolean
 }
 
 /** Returns the indexes of all runs in a sweep. */

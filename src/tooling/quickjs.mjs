@@ -46,8 +46,6 @@ export function quickJsModule(path) {
 export const quickJs = () => ({
   name: 'setpoint:quickjs',
   enforce: 'pre',
-  // Otherwise Vitest would leave the import to Node.
-  config: () => ({ test: { server: { deps: { inline: [/\.metered\.js$/] } } } }),
   // The path names the package, so that its licence is listed.
   resolveId: (id) => (id === SPECIFIER ? `${createRequire(import.meta.url).resolve(id)}${SUFFIX}` : undefined),
   load: (id) =>

@@ -121,7 +121,11 @@ test('the command and a link give the digest of the API, and both report a failu
   expect((await command(statefulLimiter)).stdout).toContain(digest)
   expect((await run(await toLink({ lab: 'rate-limiting' }, options))).digest).toBe(digest)
   expect((await command(statefulLimiter, '--log')).stdout).toContain('console,call 1 user-1')
-  expect(await command(failing)).toMatchObject({ status: 4, stderr: expect.stringContaining('Line 3: allow() threw') })
+  for (const more of [[], ['--versus', 'design='], ['--sweep', 'capacity=5,10', '--probe', 'admitted', '--seeds', '1']])
+    expect(await command(failing, ...more)).toMatchObject({
+      status: 4,
+      stderr: expect.stringContaining('Line 3: allow() threw'),
+    })
   expect((await command('42')).stderr).toContain('export class TokenBucket')
   await expect(run({ lab: 'rate-limiting' }, { set: { design: failing } })).rejects.toThrow('Line 3: allow() threw')
 })
