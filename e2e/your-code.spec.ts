@@ -1,0 +1,52 @@
+import { expect, type Locator, type Page, test } from '@playwright/test'
+import { button, clockOf, collectErrors, openAt } from './page.ts'
+
+const editor = (page: Page): Locator => page.getByRole('textbox', { name: 'Your code in TypeScript' })
+const verdict = (page: Page): Locator => page.locator('.task-verdict')
+
+async function write(page: Page, text: string): Promise<void> {
+  await editor(page).press('ControlOrMeta+a')
+  await page.keyboard.insertText(text)
+}
+
+const limiter = (body: string): string => `export class TokenBucket {\n  allow(key, now) {\n    ${body}\n  }\n}`
+
+test('a coding task names the broken rule and its calls, and a link keeps the saved code', async ({ page }) => {
+  const errors = collectErrors(page)
+  await page.goto('./#/rate-limiting?task=code')
+  await button(page, 'Check').click()
+  await expect(verdict(page)).toContainText('returned true. Expected false.')
+  await expect(page.getByRole('table').getByRole('row').last()).toContainText('Expected false')
+  await expect.poll(() => clockOf(page)).toBe(100)
+  await write(page, limiter('return false // mine'))
+  await expect(verdict(page)).toHaveCount(0)
+  await button(page, 'Reset to skeleton').click()
+  await expect(editor(page)).toContainText('refillRate')
+  await button(page, 'Undo reset').click()
+
+  await button(page, 'Show reference').click()
+  await button(page, 'Check').click()
+  await expect(verdict(page)).toContainText('This answer passes')
+  await button(page, 'Share').click()
+  await page.goto(await page.getByRole('dialog').getByLabel('Link').inputValue())
+  await expect(page.getByText('This answer came with the link.')).toBeVisible()
+  await write(page, '// theirs')
+  await button(page, 'Back to my answer').click()
+  await expect(editor(page)).toContainText('// mine')
+  expect(errors).toEqual([])
+})
+
+test('the Code tab runs the learner’s code, reports an endless loop, and keeps the text', async ({ page }) => {
+  await openAt(page, '/rate-limiting/token-bucket?picture=code', 1000)
+  await page.getByRole('radio', { name: 'Your code' }).check()
+  await write(page, limiter('while (true) {} // mine'))
+  await page.keyboard.press('ControlOrMeta+Enter')
+  await button(page, 'Go to line 3').click()
+  await expect(editor(page)).toBeFocused()
+  await page.keyboard.press('Tab')
+  await expect(editor(page)).not.toBeFocused()
+  await expect(page.locator('.listing')).toHaveCount(0)
+  await button(page, 'Check').click()
+  await expect(verdict(page)).toContainText('Line 3')
+  await expect(editor(page)).toContainText('// mine')
+})
