@@ -57,7 +57,9 @@ test('"Start here" and the course continue at the first unfinished lesson or tas
   await expect(taskHeading(page, '1.2')).toBeFocused()
   await page.getByRole('link', { name: 'Course', exact: true }).click()
   await expect(link(page, /^Task 1\.2/)).toBeFocused()
-  await link(page, 'Solution in TypeScript').first().click()
+  await link(page, 'Write the code Token bucket').click()
+  await button(page, 'Show reference').click()
+  await link(page, 'Watch the built-in mechanism').click()
   await expect(page.getByRole('tabpanel', { name: 'Code' }).locator('.listing')).toBeVisible()
 })
 

@@ -161,6 +161,8 @@ export interface StopReason {
   readonly by: 'breakpoint' | 'violation' | 'limit'
   /** The breakpoint's condition, the violated invariant's key, or a message that explains the limit. */
   readonly what: string
+  /** Set if the user's code failed. The caption then has the same message. */
+  readonly isCodeFailure?: true
   /** The line at which the user's code failed, if it is known. */
   readonly line?: number | undefined
 }

@@ -216,7 +216,8 @@ export class Session {
     recorder.hit = undefined
     recorder.violation = undefined
     const { halted } = simulation
-    if (halted) return { digest: true, stop: { by: 'limit', what: halted.message, line: halted.line } }
+    if (halted)
+      return { digest: true, stop: { by: 'limit', what: halted.message, isCodeFailure: true, line: halted.line } }
     if (simulation.excess !== undefined) {
       const { excess, now, params } = simulation
       run.rollBackToSafeCheckpoint()

@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, test } from 'vitest'
 import { restoreBackup, serializeBackup } from '../../src/app/features/backup/backup-file.ts'
+import { getLabStatus } from '../../src/app/features/course/progress.ts'
 import { readOwnAnswer, saveAnswer, saveSolution } from '../../src/app/features/sequence/saved-work.ts'
 import { listSequence } from '../../src/app/features/sequence/sequence.ts'
 import { selectLabProgress, updateProgress, useProgress } from '../../src/app/state/progress.ts'
@@ -8,7 +9,8 @@ import type { CourseTask } from '../../src/contract/task-kinds.ts'
 import { autoscaling } from '../../src/labs/autoscaling/lab.ts'
 import { labIds } from '../../src/labs/catalog.ts'
 import { circuitBreaker as lab } from '../../src/labs/circuit-breaker/lab.ts'
-import { loadTasks } from '../../src/labs/task-catalog.ts'
+import { rateLimiting } from '../../src/labs/rate-limiting/lab.ts'
+import { loadCodingTask, loadTasks } from '../../src/labs/task-catalog.ts'
 import names3 from './releases/91b75473/names.json' with { type: 'json' }
 import storage3 from './releases/91b75473/storage.json' with { type: 'json' }
 import names2 from './releases/3913a87/names.json' with { type: 'json' }
@@ -79,4 +81,24 @@ test('a backup restores answers and solutions, and never replaces an answer', ()
 test('work in an unknown format is not read as an answer', () => {
   updateProgress(lab.id, { tasks: { '1.1': { version: 2, answer: { design: 'newer' } } } })
   expect(own(machine)).toEqual(machine.starter)
+})
+
+test('an exercise stays finished without its coding task, which comes last', () => {
+  const passed = { version: 1, answer: {}, solution: {} }
+  updateProgress(rateLimiting.id, { tourDone: true, tasks: { '2.1': passed, '2.2': passed, '2.3': passed } })
+  const { stage, items } = getLabStatus(rateLimiting.id, useProgress.getState(), [])
+  expect(stage).toBe('finished')
+  expect(items.at(-1)).toMatchObject({ label: 'Write the code: Token bucket', done: false })
+})
+
+test('a backup restores code, even if it is too long to run', async () => {
+  const task = (await loadCodingTask(rateLimiting.id))!
+  const answer = { design: '// long\n'.repeat(20_000) }
+  saveSolution(rateLimiting, task, task.reference)
+  saveAnswer(rateLimiting.id, task, answer)
+  const backup = serializeBackup()
+  clear()
+  restoreBackup(backup)
+  expect(readOwnAnswer(rateLimiting, task, selectLabProgress(useProgress.getState(), rateLimiting.id))).toEqual(answer)
+  expect(doneIn(rateLimiting.id)).toEqual(['code code'])
 })

@@ -115,7 +115,7 @@ function handleFrame(frame: Frame): void {
     ...(frame.why && { why: frame.why }),
     ...(frame.stop && { stop: frame.stop, playing: false }),
   })
-  if (frame.stop?.by === 'limit') showTextNotice(frame.stop.what)
+  if (frame.stop?.by === 'limit' && !frame.stop.isCodeFailure) showTextNotice(frame.stop.what)
 }
 
 function viewAt({ position, end, underway, params }: Frame, before: Session): Session['view'] {

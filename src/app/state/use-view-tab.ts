@@ -1,4 +1,5 @@
 import { useEffect } from 'react'
+import { DESIGN } from '../../contract/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { findViewTab, type ViewTab } from '../../contract/layout.ts'
 import { usePreferences } from './preferences.ts'
@@ -12,8 +13,10 @@ export function useSelectedTab(lab: AnyLab): ViewTab {
 
 /** Asks the worker to include the data of the tab's custom view in every frame. */
 export function useViewData(lab: AnyLab, tab: ViewTab): void {
-  const key =
+  const own =
     tab.kind === 'design' || tab.kind === 'code' ? tab.key : lab.views?.find((view) => view.key === tab.key)?.key
+  // While a design runs, the Code tab highlights no solution, and reports on the design instead.
+  const key = tab.kind === 'code' && lab.main === DESIGN ? DESIGN : own
   useEffect(() => {
     useSession.setState({ labView: key })
     if (key !== undefined) refreshFrameDetail()

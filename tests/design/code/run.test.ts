@@ -80,6 +80,7 @@ test('a failure stops the run at its event, and the earlier run can still be rep
   const { position, stop } = session.go(10_000)
   expect(stop).toEqual({
     by: 'limit',
+    isCodeFailure: true,
     what: 'Your code stopped the run. Line 3: allow() threw Error: too late.',
     line: 3,
   })

@@ -3,7 +3,6 @@ import { useContext, useEffect, useId, useRef, useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { isCode } from '../../../contract/param.ts'
 import type { Solution } from '../../../contract/solution.ts'
-import { labIds } from '../../../labs/catalog.ts'
 import { loadCodingTask } from '../../../labs/task-catalog.ts'
 import { useWidth } from '../../../view/use-width.ts'
 import { LiveDiagram, ReadOnlyContext } from '../../diagram/LiveDiagram.tsx'
@@ -11,7 +10,7 @@ import { DisplayedRunContext, useDisplayedRun } from '../../state/displayed-run.
 import { openScenario } from '../../state/run.ts'
 import { useSession } from '../../state/session.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
-import { hasCodingTask } from '../sequence/sequence.ts'
+import { codingTasks } from '../sequence/sequence.ts'
 import { findClosestSolution, listMismatches, toMatchingScenario } from './matching.ts'
 import { SourceFile, type SourceFileProps } from './SourceFile.tsx'
 import { updateCodeTab, useCodeTabs } from './store.ts'
@@ -42,7 +41,7 @@ async function loadEditor(lab: string) {
 }
 
 const editors = Object.fromEntries(
-  labIds.filter(hasCodingTask).map((id) => [id, lazyComponent<YourCodeProps>('The editor', () => loadEditor(id))]),
+  codingTasks.map(({ lab }) => [lab, lazyComponent<YourCodeProps>('The editor', () => loadEditor(lab))]),
 )
 
 /** Returns whether the tab shows the learner's code. It does from the moment that code starts to run. */

@@ -36,7 +36,7 @@ function useSyntaxError(lab: AnyLab, text: string): CodeProblem | undefined {
 /** Returns what is known to be wrong with a source: its length, its syntax, or the reason why its run was stopped. */
 export function useCodeProblem(lab: AnyLab, text: string): CodeProblem | undefined {
   const syntax = useSyntaxError(lab, text)
-  const stop = useSession(({ design, stop }) => (stop?.by === 'limit' && design === asCode(text) ? stop : undefined))
+  const stop = useSession(({ design, stop }) => (stop?.isCodeFailure && design === asCode(text) ? stop : undefined))
   if (!isTooLong(text)) return syntax ?? (stop && { message: stop.what, line: stop.line })
   const length = formatNumber(asCode(text).length)
   return { message: `The code has ${length} characters. Shorten it to at most ${formatNumber(MAX_CODE_LENGTH)}.` }

@@ -6,7 +6,7 @@ import { symptomKeys, symptomTitles } from '../../state/symptom-routes.ts'
 import type { ListedLab } from '../catalog/lab-list.ts'
 import { tasks } from '../course/tasks.ts'
 import { glossaryTerms } from '../glossary/glossary-terms.ts'
-import { taskLink } from '../sequence/sequence.ts'
+import { codingTasks, taskLink, WRITE_THE_CODE } from '../sequence/sequence.ts'
 import { builderTopics } from './vocabulary/builder.ts'
 import { builderKeywords, labKeywords, symptomKeywords } from './vocabulary/keywords.ts'
 import { keysFor } from './vocabulary/systems.ts'
@@ -144,6 +144,14 @@ const courseEntries: readonly SearchEntry[] = [
       note: task.design,
       words: `task ${task.number}, exercise ${task.number}, ${task.number}`,
       target: taskLink(task.lab, task.number),
+    }),
+  ),
+  ...codingTasks.map(
+    ({ lab, key, title }): SearchEntry => ({
+      kind: 'Task',
+      title: `${WRITE_THE_CODE}: ${title}`,
+      words: 'implement, TypeScript, coding task',
+      target: taskLink(lab, key),
     }),
   ),
 ]

@@ -26,8 +26,10 @@ const outline: Readonly<Record<string, readonly OutlineEntry[]>> = recorded
 
 export const WRITE_THE_CODE = 'Write the code'
 
-/** Whether a lab has a task in which the learner writes its mechanism. */
-export const hasCodingTask = (lab: string): boolean => outline[lab]?.some(({ kind }) => kind === 'code') ?? false
+/** The tasks in which the learner writes a mechanism, with their labs. */
+export const codingTasks: readonly (OutlineEntry & { readonly lab: string })[] = Object.entries(outline).flatMap(
+  ([lab, entries]) => entries.filter(({ kind }) => kind === 'code').map((entry) => ({ ...entry, lab })),
+)
 
 /** Returns the URL fragment that opens a task or a design challenge with the learner's saved work. */
 export const taskLink = (lab: string, key: string): string => `#/${lab}?task=${key}`

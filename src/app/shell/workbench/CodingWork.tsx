@@ -6,6 +6,7 @@ import { asCode } from '../../../contract/param.ts'
 import { LiveDiagram } from '../../diagram/LiveDiagram.tsx'
 import { CallTable } from '../../features/course/task/CallTable.tsx'
 import type { AttemptProps } from '../../features/course/task/TaskBrief.tsx'
+import { pause } from '../../state/playback.ts'
 import { useSession } from '../../state/session.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { Tabs } from '../../ui/Tabs.tsx'
@@ -38,8 +39,17 @@ export function CodingEditor({ attempt, task }: AttemptProps & { readonly task: 
 
 /** What the code does: the calls behind a failed check, the diagram and the log. */
 export function CodingOutput({ attempt, running }: AttemptProps & { readonly running: AnyLab | undefined }) {
-  const calls = attempt.verdict?.calls
+  const { calls, run } = attempt.verdict ?? {}
   const [choice, setChoice] = useState<{ readonly pane: Pane; readonly calls: typeof calls }>()
+  const playing = useSession((state) => state.playing)
+  // A new failure opens its calls, and playback leaves them. Otherwise the learner's choice stays.
+  const chosen = calls && choice?.calls !== calls ? 'calls' : (choice?.pane ?? 'diagram')
+  const pane = chosen === 'calls' && (!calls || playing) ? 'diagram' : chosen
+  if (playing && pane !== chosen && calls) setChoice({ pane, calls })
+  const select = (next: Pane): void => {
+    if (next === 'calls') pause()
+    setChoice({ pane: next, calls })
+  }
   if (!running) {
     return (
       <section className="task-output" aria-label="Output">
@@ -50,9 +60,6 @@ export function CodingOutput({ attempt, running }: AttemptProps & { readonly run
       </section>
     )
   }
-  // A new failure opens its calls. Otherwise the learner's choice stays.
-  const chosen = calls && choice?.calls !== calls ? 'calls' : (choice?.pane ?? 'diagram')
-  const pane = chosen === 'calls' && !calls ? 'diagram' : chosen
   const panes: readonly Pane[] = calls ? ['calls', 'diagram', 'log'] : ['diagram', 'log']
   return (
     <section className="task-output" aria-label="Output">
@@ -62,11 +69,13 @@ export function CodingOutput({ attempt, running }: AttemptProps & { readonly run
           panel="output"
           tabs={panes.map((key) => ({ key, label: labels[key] }))}
           selected={pane}
-          onSelect={(next) => setChoice({ pane: next, calls })}
+          onSelect={select}
         />
       </header>
       <div id="output" className="view-pane" role="tabpanel" aria-label={labels[pane]}>
-        {pane === 'calls' && calls && <CallTable calls={calls} />}
+        {pane === 'calls' && calls && run && (
+          <CallTable calls={calls} onOpen={(position) => attempt.show({ ...run, position })} />
+        )}
         {pane === 'diagram' && <LiveDiagram lab={running} name={DESIGN} compact />}
         {pane === 'log' && <EventLog lab={running} />}
       </div>

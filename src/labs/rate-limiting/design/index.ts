@@ -1,6 +1,6 @@
 import { lines, metric, referenceLine, series } from '../../../contract/declare.ts'
 import { designOf, type Task } from '../../../contract/design-slot.ts'
-import { isCode } from '../../../contract/param.ts'
+import { isCode, type ParamValues } from '../../../contract/param.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe } from '../../../design/driver.ts'
 import { charts } from '../charts.ts'
@@ -125,6 +125,12 @@ function readTokens(world: LimiterWorld, params: unknown, now: number): number {
   return tokens ? tokens.read({ instance, member: 0, world, params, now }) : NaN
 }
 
+/** The variables of a class are not visible from outside it. */
+const isDiagram = (values: ParamValues): boolean => !isCode(designOf(values))
+
+/** These charts follow the built-in bucket, which also sees every call. */
+const builtInCharts = ['tokens', 'userTokens']
+
 const tokensChart = lines(
   'designTokens',
   'Your tokens',
@@ -134,7 +140,7 @@ const tokensChart = lines(
   {
     stepped: true,
     floor: 12,
-    shownWhen: (values) => !isCode(designOf(values)) && /\btokens\b/.test(designOf(values)),
+    shownWhen: (values) => isDiagram(values) && /\btokens\b/.test(designOf(values)),
     marks: [referenceLine('capacity', ({ capacity }) => Number(capacity))],
   },
 )
@@ -183,12 +189,17 @@ export const designSlot: DesignSlotDeclaration<LimiterWorld, LimiterParams> = {
     },
   },
   changes: {
-    charts: [...charts.filter(({ key }) => !hidden.includes(key)), tokensChart],
+    charts: [
+      ...charts
+        .filter(({ key }) => !hidden.includes(key))
+        .map((chart) => (builtInCharts.includes(chart.key) ? { ...chart, title: 'Reference tokens' } : chart)),
+      tokensChart,
+    ],
     metrics: [
       metric('Allowed', 'admitted', 'calls', { tone: 'fine' }),
       metric('Rejected', 'refused', 'calls'),
       metric('Peak', 'most', 'calls within {window}'),
-      metric('Memory', 'kept', 'variables per user'),
+      metric('Memory', 'kept', 'variables per user', { shownWhen: isDiagram }),
     ],
   },
   causes: {

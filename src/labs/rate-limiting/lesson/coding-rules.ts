@@ -80,7 +80,7 @@ export const rules: readonly CodeRule<typeof params>[] = [
     acts: [burst(100, 3), burst(700, 1)],
     note: 'A request takes its whole cost or nothing.',
   }),
-  rule('traffic', 'The limit holds with other settings and random traffic', {
+  rule('traffic', 'The limit holds under random traffic', {
     set: { capacity: 7, refill: 1.5, background: 6, users: 3 },
     acts: [burst(10_000, 10)],
     until: 30_000,

@@ -1,15 +1,19 @@
 import { formatTimestamp } from '../../../../base/units.ts'
-import type { TaskVerdict } from '../../../../scenario/task-run.ts'
+import type { ShownCall } from '../../../../contract/course-task.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
-import { seekPosition } from '../../../state/playback.ts'
 
 const reveal = (row: HTMLElement | null): void => {
   const list = row?.closest('.task-calls')
   list?.scrollTo({ top: list.scrollHeight })
 }
 
+interface CallTableProps {
+  readonly calls: readonly ShownCall[]
+  readonly onOpen: (position: ShownCall['position']) => void
+}
+
 /** The calls into the learner's class that led to a broken rule. Each time opens its moment in the run. */
-export function CallTable({ calls }: { readonly calls: NonNullable<TaskVerdict['calls']> }) {
+export function CallTable({ calls, onOpen }: CallTableProps) {
   return (
     <div className="task-calls">
       <table className="rows" aria-label="Calls that led to the failure">
@@ -24,7 +28,7 @@ export function CallTable({ calls }: { readonly calls: NonNullable<TaskVerdict['
           {calls.map(({ number, position, call, result, expected }) => (
             <tr key={number} {...(expected !== undefined && { ref: reveal, 'data-verdict': 'fails' })}>
               <th scope="row">
-                <button type="button" className="task-moment" onClick={() => seekPosition(position)}>
+                <button type="button" className="task-moment" onClick={() => onOpen(position)}>
                   {formatTimestamp(position.time)}
                 </button>
               </th>
