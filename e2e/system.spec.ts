@@ -301,6 +301,21 @@ test('the CSV of a system’s charts has values for services that are not select
   }).toPass({ timeout: 15_000 })
 })
 
+test('the graph marks the cause, keeps it at a distance, and exports whole as SVG', extended, async ({ page }) => {
+  await openAt(page, '/system/retry-amplification', 25_000)
+  const database = part(page, 'Service database')
+  await expect(database.locator('.graph-badge')).toContainText('Cause:')
+  await button(page, 'Zoom graph out').click()
+  await expect(database.locator('.graph-summary')).toContainText('Cause')
+  await button(page, 'Fit graph').click()
+  await button(page, 'Zoom graph in').click()
+  await openTool(page, 'Export')
+  const download = page.waitForEvent('download')
+  await button(page, 'Diagram as SVG: Download').click()
+  const svg = await readFile(await (await download).path(), 'utf8')
+  for (const text of ['>Clients<', '>gateway<', '>database<', '>Cause:', '% retries<']) expect(svg).toContain(text)
+})
+
 test('a warning leads to its setting, and the graph counts open breakers', extended, async ({ page }) => {
   await openAt(page, '/system/scratch', 4350)
   await openYaml(page)

@@ -9,7 +9,7 @@ import { holdJsSimulator } from './peer-js-simulator.ts'
 import { holdSimjs } from './peer-simjs.ts'
 import { sections } from './sections.ts'
 
-const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds number] [--page] [--sweep] [--ends [lab…]]
+const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds number] [--page] [--graph] [--sweep] [--ends [lab…]]
        npm run bench -- --against checkout [lab…]
        npm run bench -- --symptoms [symptom…]
        npm run bench -- --designs
@@ -22,6 +22,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --only    one section: ${sections.join(', ')}
   --rounds  how often each system runs each workload (5); the median counts
   --page    the built page in a browser instead: start, frames, tasks, seeks, memory
+  --graph   only the frame rate of a system with 30 services, against the breaker lab
   --sweep   400 runs of the breaker lab on the built page, also cancelled and continued
   --ends    the memory of the built page with each lab, or those named, at the ends of its sliders; with --quick one run each
   --symptoms the time to a verdict on the page of each symptom, or of those named
@@ -67,6 +68,7 @@ const { values, positionals } = parseArgs({
     rounds: { type: 'string' },
     only: { type: 'string' },
     page: { type: 'boolean', default: false },
+    graph: { type: 'boolean', default: false },
     sweep: { type: 'boolean', default: false },
     symptoms: { type: 'boolean', default: false },
     code: { type: 'boolean', default: false },
@@ -104,6 +106,7 @@ else if (values.imports) await (await import('./imports.ts')).reportImports(Numb
 else if (values.sweep) await (await import('./sweep.ts')).reportSweep()
 else if (values.code) await (await import('./page.ts')).reportCode(Number(values.rounds ?? 3))
 else if (values.page) await (await import('./page.ts')).reportPage()
+else if (values.graph) await (await import('./page.ts')).reportGraph()
 else {
   const { report } = await import('./report.ts')
   const effort = { share: values.quick ? 0.2 : 1, rounds: Number(values.rounds ?? (values.quick ? 3 : 5)) }

@@ -33,6 +33,7 @@ const HOUR = 3_600_000
 const SEEKS = 30
 const COLD = 3
 const WARM = 9
+const GRAPH_ROUNDS = 3
 /** Time to let the browser settle after it opens a tab. */
 const SETTLE_TIME = 2000
 
@@ -45,6 +46,7 @@ export async function reportPage(): Promise<void> {
     await measureLesson(browser, site)
     await measureCluster(browser, site)
     await measureSystem(browser, site)
+    await measureGraph(browser, site)
   })
 }
 
@@ -79,6 +81,9 @@ export async function reportCode(rounds: number): Promise<void> {
   })
   printTable('Rate limiting with a user’s code', rows)
 }
+
+/** Runs only the comparison of the system graph with the breaker lab. */
+export const reportGraph = (): Promise<void> => onSite(measureGraph)
 
 async function measure(browser: Browser, address: string): Promise<void> {
   const cold: number[] = []
@@ -181,6 +186,31 @@ async function measureSystem(browser: Browser, address: string): Promise<void> {
     ['what', 'measured', 'goal'],
     ...frameRows(playing, 'at 1×'),
     ['memory after ten minutes of virtual time, MB', plain(memory / 1e6), '300'],
+  ])
+}
+
+/** Plays the breaker lab and a system of 30 services in turn, so that both see the same load on the machine. */
+async function measureGraph(browser: Browser, site: string): Promise<void> {
+  const spec = encodeURIComponent(treeSpec(100, policies, 30))
+  const context = await createContext(browser, 'block')
+  const rateOf = async (fragment: string, drawn: string): Promise<number> => {
+    const page = await context.newPage()
+    await page.goto(`${site}${fragment}`)
+    await page.locator(drawn).first().waitFor()
+    await page.getByRole('button', { name: 'Pause', exact: true }).waitFor()
+    const { rate } = await play(page, '1')
+    await page.close()
+    return rate
+  }
+  const rounds: (readonly [lab: number, system: number])[] = []
+  for (let round = 0; round < GRAPH_ROUNDS; round += 1)
+    rounds.push([await rateOf(LAB, '.d-drawing'), await rateOf(`#/system?spec=${spec}`, '.graph-node')])
+  await context.close()
+  printTable(`A system of 30 services at 100 requests/s, at 1×, median of ${GRAPH_ROUNDS}`, [
+    ['what', 'measured', 'goal'],
+    ['frames per second of the breaker lab', plain(median(rounds.map(([lab]) => lab))), '60'],
+    ['frames per second of the system', plain(median(rounds.map(([, system]) => system))), '60'],
+    ['ratio', median(rounds.map(([lab, system]) => system / lab)).toFixed(2), '0.9'],
   ])
 }
 
