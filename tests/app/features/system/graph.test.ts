@@ -101,7 +101,7 @@ test('descriptions and the Mermaid export name the cause and what its victim wai
     expect.stringMatching(/^waiting for database/),
     expect.stringMatching(/^Cause: /),
   ])
-  expect(graphToMermaid(data)).toMatch(/n2\[\("database.*Cause: /)
+  expect(graphToMermaid(data)).toMatch(/n2\[\("database.*Cause. slow/)
 })
 
 test('truncated names keep their distinguishing ends', () => {

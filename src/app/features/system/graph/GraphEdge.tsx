@@ -35,7 +35,9 @@ export function GraphEdge({ id }: EdgeProps) {
         <path className="graph-line" d={line} strokeWidth={firstAttempts} data-dashed={isBlocked || call.isAsync} />
         <path className="graph-head" d={head} />
       </g>
-      {label && call.rate > 0 && !isBlocked && !call.isAsync && <path className="graph-requests" d={line} />}
+      {label && call.rate > 0 && !isBlocked && !call.isAsync && (
+        <path className="graph-requests" d={line} strokeWidth={firstAttempts + 3} />
+      )}
       {label && <Label call={call} box={label} isAbove={layout.direction === 'right'} />}
       {!label && (isBlocked || call.role.kind === 'cause') && <Stop at={midpointOf(route.points)} />}
     </Selectable>
@@ -45,7 +47,7 @@ export function GraphEdge({ id }: EdgeProps) {
 interface LabelProps {
   readonly call: CallData
   readonly box: Box
-  /** Whether the box is above the line instead of to its left. The text keeps to the line's side. */
+  /** Whether the box is above the line instead of to its right. The text keeps to the line's side. */
   readonly isAbove: boolean
 }
 
@@ -56,11 +58,11 @@ function Label({ call, box, isAbove }: LabelProps) {
   const isCause = call.role.kind === 'cause'
   const isCentred = isAbove || isCause
   return (
-    <g className={isCause ? 'graph-label graph-badge' : 'graph-label'} textAnchor={isCentred ? 'middle' : 'end'}>
+    <g className={isCause ? 'graph-label graph-badge' : 'graph-label'} textAnchor={isCentred ? 'middle' : 'start'}>
       <rect x={box.x - 2} y={top - 1} width={box.width + 4} height={height + 2} rx={4} />
       {lines.map((line, row) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a line keeps its element while its text changes
-        <text key={row} x={box.x + box.width / (isCentred ? 2 : 1)} y={top + (row + 0.5) * LINE_HEIGHT}>
+        <text key={row} x={box.x + (isCentred ? box.width / 2 : 2)} y={top + (row + 0.5) * LINE_HEIGHT}>
           {line}
         </text>
       ))}

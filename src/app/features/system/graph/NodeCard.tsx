@@ -9,6 +9,7 @@ const INSET = 9
 const TITLE_SIZE = 13
 /** The vertical centre of each row. */
 const ROW = { title: 16, flow: 33, replicas: 48, workers: 63, queue: 77, status: 101 }
+const SQUARE = { size: 10, pitch: 13 }
 const BAR = { left: 58, height: 9 }
 
 const icons = { service: Box, database: Database, cache: Zap, queue: Inbox, clients: Box }
@@ -40,7 +41,7 @@ export function NodeCard({ service, width }: CardProps) {
 
 function Capacity({ service, width }: CardProps) {
   const { blocked, fault, queue, queueLimit, workers, working } = service
-  const faultText = fault && truncate(fault, width - 2 * INSET - 26)
+  const faultText = fault && truncate(fault, width - 2 * INSET - SQUARE.pitch)
   const busy = working + blocked
   // Without a limit, a bar is half full at ten requests, or at a queue as long as there are workers.
   const workerScale = workers < Infinity ? Math.max(workers, busy) : busy + 10
@@ -68,8 +69,6 @@ function Capacity({ service, width }: CardProps) {
     </>
   )
 }
-
-const SQUARE = { size: 10, pitch: 13 }
 
 /** One square per replica. Where they do not fit, a count stands for the ready ones. */
 function Replicas({ service: { crashed, ready, replicas, starting }, width }: CardProps) {
@@ -99,7 +98,7 @@ function Replicas({ service: { crashed, ready, replicas, starting }, width }: Ca
         <g key={state}>
           {square(state, INSET + offset)}
           <text x={INSET + offset + SQUARE.pitch} y={ROW.replicas}>
-            {text}
+            {own <= width + 4 && text}
           </text>
         </g>
       )
@@ -179,7 +178,7 @@ function Backlog({ service: { messages, queue, queueLimit }, width }: CardProps)
 function Status({ service, width }: CardProps) {
   const role = describeRole(service)
   const plain = [formatLatency(service), service.isGuessed ? 'guessed values' : ''].filter(Boolean)
-  const lines = role ? wrap(role, width - 16, 2) : plain
+  const lines = role ? wrap(role, width - 14, 2) : plain
   const height = lines.length * LINE_HEIGHT + (lines.length === 1 ? FONT_SIZE / 2 : 1)
   return (
     <g className={role ? 'graph-badge' : undefined}>
