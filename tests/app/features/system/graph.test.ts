@@ -19,7 +19,7 @@ import { compile, Run } from '../../../labs/system/run.ts'
 const elk = new ELK()
 /** The graph's area in a window of 1366 × 768 and on a phone. */
 const laptop = { width: 724, height: 495 }
-const phone = { width: 390, height: 640 }
+const phone = { width: 390, height: 520 }
 
 function graphOf(spec: string, time = 0): GraphData {
   const { lab, simulation } = new Run(compile(spec)).until(time)

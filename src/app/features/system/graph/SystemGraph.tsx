@@ -9,8 +9,8 @@ import { GraphCanvas } from './GraphCanvas.tsx'
 import { useGraphData } from './use-graph-data.ts'
 import { useGraphLayout } from './use-graph-layout.ts'
 
-/** On a page that scrolls, a graph taller than `max` pans in its own area. */
-const NATURAL_HEIGHT = { loading: 320, max: 640 }
+/** On a page that scrolls, a graph is at most as tall as the free part of a phone’s screen. */
+const NATURAL_HEIGHT = { loading: 320, max: 520 }
 
 interface SystemGraphProps {
   /** Key of the lab view that provides the data. */

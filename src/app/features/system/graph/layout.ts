@@ -52,7 +52,17 @@ function listStyles({ nodes, edges }: Topology, viewport: Size): readonly Layere
 }
 
 const MAX_CACHED = 48
-const cache = new Map<string, GraphLayout>()
+const cache = new Map<string, Promise<GraphLayout>>()
+
+/** Caches layouts, including those in progress, because resizing asks for the same ones many times. */
+function layOutOnce(topology: Topology, style: LayeredStyle, engine: LayoutEngine): Promise<GraphLayout> {
+  const key = JSON.stringify([topology, style])
+  const layout = cache.get(key) ?? layOutLayers(topology, style, engine)
+  cache.set(key, layout)
+  layout.catch(() => cache.delete(key))
+  for (const oldest of [...cache.keys()].slice(0, -MAX_CACHED)) cache.delete(oldest)
+  return layout
+}
 
 /**
  * Returns the most detailed layout that is legible in the viewport, or else a grid. The first one that fits wins, even if
@@ -60,10 +70,7 @@ const cache = new Map<string, GraphLayout>()
  */
 export async function layOutGraph(topology: Topology, viewport: Size, engine: LayoutEngine): Promise<GraphLayout> {
   for (const style of listStyles(topology, viewport)) {
-    const key = JSON.stringify([topology, style])
-    const layout = cache.get(key) ?? (await layOutLayers(topology, style, engine))
-    cache.set(key, layout)
-    for (const oldest of [...cache.keys()].slice(0, -MAX_CACHED)) cache.delete(oldest)
+    const layout = await layOutOnce(topology, style, engine)
     if (isLegibleIn(layout, viewport)) return layout
   }
   return layOutGrid(topology, viewport)
