@@ -11,6 +11,7 @@ import { appendResult, countRecentResults, FAILED } from '../model/history.ts'
 import { recordRecovery, recordTransitions } from '../model/transitions.ts'
 import { type BreakerContext, type BreakerWorld, drawJitter } from '../model/world.ts'
 import { type BreakerParams, params } from '../params/index.ts'
+import { code } from './code.ts'
 import { conventions } from './conventions.ts'
 
 type BreakerSight = EvalContext<BreakerWorld, BreakerParams>
@@ -90,6 +91,7 @@ export const designDriver: DesignDriver<BreakerWorld, BreakerParams> = new Desig
       'wait = min(2 * wait, 16 s)': 'Double the wait, up to a limit',
     },
     conventions,
+    code,
     entered,
   },
 )
@@ -109,7 +111,11 @@ function countDecision(world: BreakerWorld, answer: string): void {
 export function admitByDesign(world: BreakerWorld, ctx: BreakerContext, call: number): Admission {
   const { audit, breaker, config } = world
   const override = manualOverride(world)
-  const answer = override ? (override === 'disabled' ? 'allow' : 'reject') : designDriver.decide(world, ctx).answer
+  const answer = override
+    ? override === 'disabled'
+      ? 'allow'
+      : 'reject'
+    : designDriver.decide(world, ctx, 0, { call }).answer
   if (!world.designSlot?.difference) {
     advanceInterval(breaker, config, ctx.now)
     designDriver.compare(
@@ -138,7 +144,7 @@ export function admitByDesign(world: BreakerWorld, ctx: BreakerContext, call: nu
   return 'probe'
 }
 
-/** Reports a result to the user's design, unless the call was admitted in an earlier state. */
+/** Reports a result to the user's design, unless it is a diagram and the call was admitted in an earlier state. */
 export function reportToDesign(world: BreakerWorld, ctx: BreakerContext, row: number, outcome: BreakerOutcome): void {
   const { audit, breaker, config, history } = world
   const { admitted, number, term, took } = world.requests.calls
@@ -148,8 +154,13 @@ export function reportToDesign(world: BreakerWorld, ctx: BreakerContext, row: nu
     recordTransitions(world, breaker, ctx)
   }
   audit.inFlight -= 1
+  if (term[row] === audit.term) audit.probesInFlight -= 1
+  if (world.designSlot?.code) {
+    const detail = { call: number[row]!, isIgnored: Number(outcome === 'ignored') }
+    designDriver.notify(world, ctx, outcome === 'success' ? outcome : 'failure', 0, detail)
+    return
+  }
   if (term[row] !== audit.term) return
-  audit.probesInFlight -= 1
   if (outcome === 'ignored' || manualOverride(world)) return
   appendResult(history, number[row]!, ctx.number, ctx.now, took[row]!, outcome === 'failure' ? FAILED : 0)
   designDriver.notify(world, ctx, outcome)

@@ -67,7 +67,7 @@ export class CircuitBreaker {
   private recordCall(outcome: Outcome, now: number): void {
     const { windowSize, minimumCalls, failureThreshold } = this.config
     this.window.push(outcome)
-    if (this.window.length > windowSize) this.window.shift()
+    while (this.window.length > windowSize) this.window.shift()
     const failures = this.window.filter((o) => o === 'failure').length
     if (this.window.length >= minimumCalls && failures >= failureThreshold) {
       this.enter('open', now) // Trip.

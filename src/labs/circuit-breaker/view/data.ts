@@ -62,7 +62,10 @@ export function readSystem(world: BreakerWorld, params: BreakerParams, now: Mill
 type BreakerStatus = Pick<SystemViewData, 'waits' | 'results'>
 
 function describeStatus(world: BreakerWorld, now: Millis, end: Millis): BreakerStatus {
-  if (world.designSlot) return { waits: `your design is in ${designDriver.getState(world).label}`, results: [] }
+  if (world.designSlot) {
+    const author = world.designSlot.code ? 'your code' : 'your design'
+    return { waits: `${author} is in ${designDriver.getState(world).label}`, results: [] }
+  }
   switch (world.audit.state) {
     case 'closed':
       return counting(world, now)
