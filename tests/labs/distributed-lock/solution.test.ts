@@ -15,7 +15,7 @@ function compareService({ Lock }: typeof solution, { params, random, same, reach
   const record = lockOf(service, 0)
   const tokens = new Map<string, number>()
   let grants: solution.Lease[] = []
-  const lock = new Lock(ttl, (lease) => grants.push(lease))
+  const lock = new Lock({ ttl }, (lease) => grants.push(lease))
   let now = 0
   for (let step = 0; step < STEPS; step += 1) {
     now += pick(random, [0, 0, 1, ttl / 2, ttl - 1])

@@ -3,10 +3,11 @@ import { DesignDriver, getDesignCounter } from '../../../design/driver.ts'
 import { createService } from '../../../engines/lock/service.ts'
 import { acquire, extend, release } from '../../../engines/lock/service-operations.ts'
 import type { Message } from '../model/message.ts'
-import { ACQUIRE, EXTEND, RELEASE, RETRY } from '../model/message-kinds.ts'
+import { ACQUIRE, CHECK, EXTEND, RELEASE, RETRY } from '../model/message-kinds.ts'
 import { FIRST_TOKEN, type LockContext, type LockWorld } from '../model/world.ts'
 import { type LockParams, params } from '../params/index.ts'
 import { isDesignedClient } from './client-driver.ts'
+import { code } from './code.ts'
 import { conventions } from './conventions.ts'
 
 /** The events, responses and variables available to a user-designed lock. */
@@ -50,6 +51,7 @@ export const designDriver = new DesignDriver<LockWorld, LockParams>(params, {
     '[else]': ['At once', 'Auto-Release'],
   },
   conventions,
+  code,
 })
 
 /** Whether the user's design replaces the lock rather than a client. */
@@ -69,9 +71,13 @@ export function dispatchToDesign(world: LockWorld, event: Message, ctx: LockCont
   world.reference ??= createService(1, FIRST_TOKEN)
   if (kind === EXTEND) extend(world.reference, config, 0, event, token, ttl, now)
   if (kind === RELEASE) release(world.reference, config, 0, event, now)
-  if (kind === EXTEND || kind === RELEASE) designDriver.notify(world, ctx, kind === EXTEND ? 'extend' : 'release')
+  const detail = { client, owner, token, isCheck: Number(kind === CHECK) }
+  // A diagram leaves checks to the lab, but code answers them.
+  if (kind === EXTEND || (kind === CHECK && world.designSlot!.code))
+    designDriver.notify(world, ctx, 'extend', 0, detail)
+  if (kind === RELEASE) designDriver.notify(world, ctx, 'release', 0, detail)
   if (kind !== ACQUIRE && kind !== RETRY) return false
-  const { answer } = designDriver.decide(world, ctx)
+  const { answer } = designDriver.decide(world, ctx, 0, detail)
   designDriver.compare(
     world,
     ctx,

@@ -10,6 +10,7 @@ import {
   startAcquisition,
   startAllAcquisitions,
 } from './acquisition.ts'
+import { receiveAtCodedNode } from './coded-node.ts'
 import { hasTokenRegistration } from './config.ts'
 import {
   completeApiRequest,
@@ -112,6 +113,7 @@ function deliver(world: LockWorld, event: Message, ctx: LockContext): void {
   else if (receiver === 'client') {
     if (!deferIfPaused(world, event, ctx)) receiveAtClient(world, event, ctx)
   } else if (ctx.params.service === 'election') receiveAtApiServer(world, event, ctx)
+  else if (world.designSlot?.code) receiveAtCodedNode(world, event, ctx)
   else if (world.nodes.length > 0) receiveAtNode(world, event, ctx)
   else receiveAtLeaseStore(world, event, ctx)
 }

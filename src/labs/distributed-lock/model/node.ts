@@ -102,11 +102,11 @@ const remainingTtl = (world: LockWorld, ctx: LockContext, { server, resource }: 
   lockOf(nodeOf(world, server), resource).deadline - localTime(world, ctx, serverNode(world, server))
 
 /** Converts a remaining TTL to an expiry time on the node's wall clock. */
-const wallDeadline = (world: LockWorld, ctx: LockContext, server: number, left: Millis): Millis =>
+export const wallDeadline = (world: LockWorld, ctx: LockContext, server: number, left: Millis): Millis =>
   wallTime(world.clocks, serverNode(world, server), ctx.now) + left
 
 /** Sends a grant with the lock's current token and remaining TTL. */
-function sendGrant(world: LockWorld, ctx: LockContext, event: Message, kind: number): void {
+export function sendGrant(world: LockWorld, ctx: LockContext, event: Message, kind: number): void {
   const { token } = lockOf(nodeOf(world, event.server), event.resource)
   const ttl = remainingTtl(world, ctx, event)
   publishAndGrant(
@@ -117,7 +117,7 @@ function sendGrant(world: LockWorld, ctx: LockContext, event: Message, kind: num
 }
 
 /** After a lock operation, records transitions, updates the ground truth and timers, and notifies waiters. */
-function afterOperation(
+export function afterOperation(
   world: LockWorld,
   ctx: LockContext,
   server: number,

@@ -10,6 +10,11 @@ export interface Lease {
   readonly expiresAt: number
 }
 
+export interface Config {
+  /** How long a lease lasts unless it is extended. */
+  ttl: number
+}
+
 /** The service keeps one Lock per resource. */
 export class Lock {
   private readonly ttl: number
@@ -20,11 +25,8 @@ export class Lock {
   /** The deadline of each waiting owner, in order of arrival. */
   private readonly waiters = new Map<string, number>()
 
-  /**
-   * `ttl` is how long a lease lasts unless it is extended.
-   * `notify` tells a waiting client that it now holds the lock.
-   */
-  constructor(ttl: number, notify: (lease: Lease) => void) {
+  /** `notify` tells a waiting client that it now holds the lock. */
+  constructor({ ttl }: Config, notify = (_lease: Lease) => {}) {
     this.ttl = ttl
     this.notify = notify
   }

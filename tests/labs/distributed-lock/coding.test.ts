@@ -1,0 +1,110 @@
+import { expect, test } from 'vitest'
+import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import { startRun } from '../../../src/experiment/condition.ts'
+import { distributedLock } from '../../../src/labs/distributed-lock/lab.ts'
+import type { LockWorld } from '../../../src/labs/distributed-lock/model/world.ts'
+import { codeScenario } from '../../../src/scenario/task-run.ts'
+import { describeCodingTask } from '../../tasks/coding-contract.ts'
+
+/** Never clears an expired lease, and keeps it valid at the exact time of its expiry. */
+const alternative = `export class Lock {
+  owner = ''
+  token = 0
+  until = -1
+  constructor(private config) {}
+  acquire(owner, now) {
+    if (now <= this.until) return undefined
+    this.owner = owner
+    this.until = now + this.config.ttl
+    return { token: ++this.token }
+  }
+  isHolder(owner, token, now) {
+    return owner === this.owner && now <= this.until
+  }
+  extend(owner, token, now) {
+    if (!this.isHolder(owner, token, now)) return false
+    this.until = this.config.ttl + now
+    return true
+  }
+  release(owner) {
+    if (owner === this.owner) this.until = -1
+  }
+}`
+
+/** Sweeps a map before every operation, and takes its tokens from the clock. */
+const sweeping = `export class Lock {
+  #seen = new Map()
+  constructor({ ttl }) { this.ttl = ttl }
+  #live(now) {
+    for (const [owner, at] of this.#seen) if (now - at >= this.ttl) this.#seen.delete(owner)
+    return this.#seen
+  }
+  acquire(owner, now) {
+    if (this.#live(now).size > 0) return
+    this.#seen.set(owner, now)
+    return { token: 1e12 + Math.ceil(now * 1000) }
+  }
+  isHolder(owner, _, now) { return this.#live(now).has(owner) }
+  extend(owner, _, now) { return this.#live(now).has(owner) && Boolean(this.#seen.set(owner, now)) }
+  release(owner) { return this.#seen.delete(owner) }
+}`
+
+const neverReleases = ['if (owner === this.owner) this.until = -1', ''] as const
+
+await describeCodingTask(distributedLock, {
+  alternative,
+  others: [sweeping],
+  bugs: {
+    'every request is granted': { replace: ['if (now <= this.until) return undefined', ''], rule: 'exclusive' },
+    'every request is denied': { replace: ['if (now <= this.until) return', 'return'], rule: 'exclusive' },
+    'a release does nothing': { replace: neverReleases, rule: 'release', says: /has released the lock/ },
+    'a lease never expires': { replace: ['now + this.config.ttl', 'Infinity'], rule: 'expiry', says: /has expired/ },
+    'a denied request extends the lease': {
+      replace: ['return undefined', 'return void (this.until = now + this.config.ttl)'],
+      rule: 'expiry',
+    },
+    'the token is constant': { replace: ['++this.token', '1'], rule: 'tokens', says: /Expected a token above 1\./ },
+    'a release resets the token': {
+      replace: [') this.until = -1', ') { this.until = -1; this.token = 0 }'],
+      rule: 'tokens',
+    },
+    'a heartbeat extends nothing': { replace: ['this.until = this.config.ttl + now', ''], rule: 'extend' },
+    'heartbeats add up': { replace: ['= this.config.ttl + now', '+= this.config.ttl'], rule: 'extend' },
+    'a heartbeat revives a lease': {
+      replace: ['!this.isHolder(owner, token, now)', 'owner !== this.owner'],
+      rule: 'stale',
+    },
+    'anybody can extend': { replace: ['!this.isHolder(owner, token, now)', 'now > this.until'], rule: 'stale' },
+    'anybody can release': { replace: ['if (owner === this.owner) this', 'this'], rule: 'owner', says: /still valid/ },
+    'the TTL is a constant': { replace: ['now + this.config.ttl', 'now + 1000'], rule: 'traffic' },
+  },
+})
+
+function runClients(design: string, time: number, acts: readonly PlannedAct[] = []): LockWorld {
+  const recipe = { preset: 'pause', set: { heartbeat: 500, fencing: 'published', guard: 'service' }, acts }
+  const run = startRun(distributedLock, codeScenario(distributedLock, recipe, { design }))
+  run.advance({ time, event: Infinity })
+  expect(run.halted).toBeUndefined()
+  return run.world as LockWorld
+}
+
+test('correct code decides like the built-in service, and the clients use its tokens', () => {
+  const { designSlot, groundTruth, totals } = runClients(sweeping, 20_000, [
+    { at: 3000, do: 'pause' },
+    { at: 8000, do: 'crash' },
+    { at: 13_000, do: 'restart' },
+  ])
+  expect(designSlot?.difference).toBeUndefined()
+  expect(groundTruth.issued[0]).toBeGreaterThan(1e12)
+  expect(groundTruth.maxOrphanTime).toBeGreaterThan(900)
+  expect(groundTruth.maxOrphanTime).toBeLessThan(1550)
+  expect(totals.accepted).toBeGreaterThan(10)
+  expect(totals.conflicts).toBe(0)
+})
+
+test('the lock stays held if the code ignores a release', () => {
+  const stuck = alternative.replace(...neverReleases).replaceAll('this.config.ttl', 'Infinity')
+  const { groundTruth, totals } = runClients(stuck, 10_000)
+  expect([totals.acquired, totals.released]).toEqual([1, 0])
+  expect(groundTruth.holder[0]).toBeGreaterThan(0)
+})
