@@ -74,11 +74,11 @@ function recordLoss(queue: BoundedQueue, item: number): void {
 
 /**
  * Dequeues the oldest item, or returns −1 if empty. Afterwards `waited` holds its wait time, `dropped` any CoDel
- * drops, and `admitted` the blocked items that took the freed slots.
+ * drops, and `admitted` the blocked items that took the freed slots. Except with CoDel, `index` can select a newer item.
  */
-export function take(queue: BoundedQueue, config: QueueConfig, now: Millis): number {
+export function take(queue: BoundedQueue, config: QueueConfig, now: Millis, index = 0): number {
   beginOperation(queue)
-  const item = config.overflow === 'codel' ? takeWithCodel(queue, config, now) : takeOldest(queue, now)
+  const item = config.overflow === 'codel' ? takeWithCodel(queue, config, now) : takeAt(queue, index, now)
   if (item < 0) return -1
   queue.served += 1
   admitBlocked(queue, config, now)
@@ -86,11 +86,12 @@ export function take(queue: BoundedQueue, config: QueueConfig, now: Millis): num
   return item
 }
 
-function takeOldest(queue: BoundedQueue, now: Millis): number {
-  const item = itemAt(queue.fifo, 0)
+function takeAt(queue: BoundedQueue, index: number, now: Millis): number {
+  const item = itemAt(queue.fifo, index)
   if (item < 0) return -1
-  queue.waited = now - arrivalTimeAt(queue.fifo, 0)
-  removeOldest(queue.fifo)
+  queue.waited = now - arrivalTimeAt(queue.fifo, index)
+  if (index === 0) removeOldest(queue.fifo)
+  else removeItemAt(queue.fifo, index)
   return item
 }
 
@@ -105,7 +106,7 @@ function takeWithCodel(queue: BoundedQueue, config: QueueConfig, now: Millis): n
     () => dropHead(queue, now),
     now,
   )
-  const item = takeOldest(queue, now)
+  const item = takeAt(queue, 0, now)
   recordDequeue(codel, config, dropping, queue.dropped.count, queue.waited, fifo.size)
   return item
 }

@@ -47,12 +47,15 @@ export function removeItemAt(line: TimedQueue, index: number): void {
   removeAt(line.arrivals, index)
 }
 
+/** Returns the position of `item`, or −1 if it is not queued. */
+export function indexOfItem(line: TimedQueue, item: number): number {
+  for (let index = 0; index < line.size; index += 1) if (valueAt(line, index) === item) return index
+  return -1
+}
+
 /** Removes `item` from any position. Returns false if it is not queued. */
 export function removeItem(line: TimedQueue, item: number): boolean {
-  for (let index = 0; index < line.size; index += 1) {
-    if (valueAt(line, index) !== item) continue
-    removeItemAt(line, index)
-    return true
-  }
-  return false
+  const index = indexOfItem(line, item)
+  if (index >= 0) removeItemAt(line, index)
+  return index >= 0
 }

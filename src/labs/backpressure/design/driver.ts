@@ -2,6 +2,7 @@ import { DesignDriver, getDesignCounter, incrementDesignCounter } from '../../..
 import { type Signal, signalOf } from '../../../engines/backpressure/queue.ts'
 import { type PressureContext, type PressureWorld, totalLost } from '../model/world.ts'
 import { type PressureParams, params } from '../params/index.ts'
+import { code } from './code.ts'
 import { conventions } from './conventions.ts'
 
 /** The events, outputs and readings available to a user-designed queue. */
@@ -44,6 +45,7 @@ export const designDriver = new DesignDriver<PressureWorld, PressureParams>(para
     'item / red': ['Red signal'],
   },
   conventions,
+  code,
 })
 
 /** Returns the signal from the user's design if there is one, otherwise from the built-in queue. */

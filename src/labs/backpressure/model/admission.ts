@@ -1,12 +1,12 @@
 import { bufferedCount } from '../../../engines/backpressure/chain/chain.ts'
-import { abandon, ackDelay, offer, reconfigure, reject } from '../../../engines/backpressure/operations.ts'
-import { rejectThreshold } from '../../../engines/backpressure/watermarks.ts'
+import { abandon, ackDelay } from '../../../engines/backpressure/operations.ts'
 import { currentSignal } from '../design/driver.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { accumulateAverages } from './averages.ts'
 import { leaveBuffers } from './buffer-chain.ts'
 import { dispatchToConsumers, recordDrops, unblockAdmitted } from './consumers.ts'
 import { ACCEPTED, BLOCKED, REJECTED, REPLACED_OLDEST, recordArrival } from './history.ts'
+import { offerToQueue, reconfigureQueue } from './operations.ts'
 import { recordLoss } from './rejections.ts'
 import { recordTransitions } from './transitions.ts'
 import { type PressureContext, type PressureWorld, producerOf, totalLost } from './world.ts'
@@ -21,9 +21,7 @@ export function offerItem(world: PressureWorld, ctx: PressureContext, item: numb
   const depth = queue.fifo.size
   accumulateAverages(world.averages, depth, ctx.now)
   ctx.recordPart(flow.checks, item, depth)
-  // Only a user design can signal red while the queue has space.
-  const answer =
-    before === 'red' && depth < rejectThreshold(config) ? reject(queue) : offer(queue, config, item, ctx.now)
+  const answer = offerToQueue(world, ctx, item)
   const evicted = queue.dropped.count > 0
   const level = answer === 'accepted' && !evicted ? (before === 'green' ? flow.green : flow.yellow) : flow.red
   ctx.recordPart(level, item, depth)
@@ -90,7 +88,7 @@ export function drainInbound(world: PressureWorld, ctx: PressureContext): void {
 /** Applies changed queue settings and accounts for the resulting drops and admissions. */
 export function applyQueueConfig(world: PressureWorld, ctx: PressureContext): void {
   accumulateAverages(world.averages, world.queue.fifo.size, ctx.now)
-  reconfigure(world.queue, world.config, ctx.now)
+  reconfigureQueue(world, ctx)
   recordTransitions(world, ctx, world.newest)
   recordDrops(world, ctx)
   unblockAdmitted(world, ctx)

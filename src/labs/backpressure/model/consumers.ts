@@ -1,6 +1,6 @@
 import { areClientsBlocked, bufferedCount, totalBuffered } from '../../../engines/backpressure/chain/chain.ts'
 import { acquirePermit, currentLimit, releasePermit } from '../../../engines/backpressure/limit/limiter.ts'
-import { finish, take } from '../../../engines/backpressure/operations.ts'
+import { finish } from '../../../engines/backpressure/operations.ts'
 import { add } from '../../../kits/flows/counter.ts'
 import { transmit } from '../../../kits/flows/kit.ts'
 import { recordLatency } from '../../../kits/latencies.ts'
@@ -9,6 +9,7 @@ import { partRegistry } from '../diagrams/parts.ts'
 import { accumulateAverages } from './averages.ts'
 import { enterBuffers, leaveBuffers } from './buffer-chain.ts'
 import type { WorkItem } from './events.ts'
+import { takeFromQueue } from './operations.ts'
 import { recordLoss, spendCredit } from './rejections.ts'
 import { recordTransitions } from './transitions.ts'
 import { type PressureContext, type PressureWorld, producerOf } from './world.ts'
@@ -29,10 +30,10 @@ export function dispatchToConsumers(world: PressureWorld, ctx: PressureContext):
 }
 
 function takeOne(world: PressureWorld, ctx: PressureContext): void {
-  const { audit, config, limiter, limit, queue } = world
+  const { audit, limiter, limit, queue } = world
   const { now } = ctx
   accumulateAverages(world.averages, queue.fifo.size, now)
-  const item = take(queue, config, now)
+  const item = takeFromQueue(world, ctx)
   const { waited } = queue
   recordTransitions(world, ctx, item)
   recordDrops(world, ctx)

@@ -9,7 +9,8 @@ export const invariants: readonly Invariant<typeof params, PressureWorld>[] = [
   {
     key: 'depth',
     label: 'Queue depth never exceeds capacity',
-    holds: ({ config, queue }) => queue.fifo.size <= config.capacity,
+    holds: ({ config, designSlot, queue }) => (designSlot?.code ? undefined : queue.fifo.size <= config.capacity),
+    unchecked: 'your code decides how many items the queue holds',
   },
   {
     key: 'offered',

@@ -22,14 +22,14 @@ export interface Signal {
 }
 
 export class BoundedQueue<T> {
+  state: State = 'accepting'
   private readonly config: Config
   private readonly broadcast: (signal: Signal) => void
   private readonly items: T[] = []
-  private state: State = 'accepting'
   private version = 0
 
   /** `broadcast` sends a signal to every producer. */
-  constructor(config: Config, broadcast: (signal: Signal) => void) {
+  constructor(config: Config, broadcast = (_signal: Signal) => {}) {
     this.config = config
     this.broadcast = broadcast
   }

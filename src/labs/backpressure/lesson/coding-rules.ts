@@ -1,0 +1,75 @@
+import type { Millis } from '../../../base/units.ts'
+import type { CodeRule } from '../../../contract/coding-task.ts'
+import type { PlannedAct } from '../../../contract/lesson.ts'
+import { queueConfigOf } from '../model/config.ts'
+import type { PressureParams, params } from '../params/index.ts'
+import { findWrongResult, type Zone } from './coding-judge.ts'
+
+/** A small queue whose consumer starts stopped. In the first second, only bursts arrive. */
+const scripted: Partial<PressureParams> = {
+  capacity: 10,
+  high: 0.7,
+  low: 0.3,
+  producers: 1,
+  offered: 1,
+  arrivals: 'even',
+  serviceDistribution: 'constant',
+  serviceTime: 20,
+  consumerState: 'stopped',
+  feedbackDelay: 50,
+}
+
+const fill = (at: Millis, items: number): PlannedAct => ({ at, do: 'burst', with: { items } })
+const drain: PlannedAct = { at: 200, do: 'heal' }
+
+const allZones: readonly Zone[] = ['low', 'rising', 'high', 'full', 'falling']
+
+interface Case {
+  readonly acts: readonly PlannedAct[]
+  /** Where the rule judges the state. */
+  readonly zones?: readonly Zone[]
+  readonly set?: Partial<PressureParams>
+  readonly until?: Millis
+}
+
+const rule = (key: string, title: string, { acts, zones = [], set, until = 900 }: Case): CodeRule<typeof params> => ({
+  key,
+  title,
+  scenario: { preset: 'slow-consumer', set: { ...scripted, ...set }, acts },
+  until,
+  findViolation: (calls, values) => findWrongResult(calls, queueConfigOf(values), zones),
+})
+
+export const rules: readonly CodeRule<typeof params>[] = [
+  rule('order', 'Items leave in the order of arrival', { acts: [fill(100, 3), drain] }),
+  rule('bound', 'Only a full queue rejects items', {
+    set: { reaction: 'ignore' },
+    acts: [fill(100, 12), drain, fill(230, 4)],
+  }),
+  rule('high', 'Backpressure starts above the high watermark', {
+    acts: [fill(100, 9)],
+    zones: ['low', 'rising', 'high'],
+  }),
+  rule('low', 'Backpressure ends below the low watermark', { acts: [fill(100, 9), drain], zones: ['low'] }),
+  rule('hysteresis', 'Between the watermarks, the state stays', {
+    acts: [fill(100, 9), drain, fill(600, 6)],
+    zones: ['rising', 'falling'],
+  }),
+  rule('full', 'The state is “rejecting” only while full', { acts: [fill(100, 11), drain], zones: allZones }),
+  rule('traffic', 'It works with other settings and random traffic', {
+    set: {
+      capacity: 25,
+      high: 0.9,
+      low: 0.5,
+      producers: 3,
+      offered: 90,
+      arrivals: 'poisson',
+      serviceDistribution: 'exponential',
+      consumerState: 'up',
+      feedbackDelay: 200,
+    },
+    acts: [],
+    zones: allZones,
+    until: 8000,
+  }),
+]

@@ -1,0 +1,102 @@
+import { expect, test } from 'vitest'
+import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import { itemAt } from '../../../src/engines/backpressure/timed-queue.ts'
+import { startRun } from '../../../src/experiment/condition.ts'
+import { backpressure } from '../../../src/labs/backpressure/lab.ts'
+import { codingTask } from '../../../src/labs/backpressure/lesson/coding.ts'
+import { type PressureWorld, totalLost } from '../../../src/labs/backpressure/model/world.ts'
+import { codeScenario } from '../../../src/scenario/task-run.ts'
+import { describeCodingTask } from '../../tasks/coding-contract.ts'
+
+/** Keeps a flag and two counters, and switches exactly at the watermarks. */
+const alternative = `export class BoundedQueue {
+  slots = {}
+  head = 0
+  tail = 0
+  paused = false
+  constructor(private c) {}
+  get size() { return this.tail - this.head }
+  get state() {
+    if (this.size === this.c.capacity) return 'rejecting'
+    return this.paused ? 'pressuring' : 'accepting'
+  }
+  offer(item) {
+    if (this.size >= this.c.capacity) return false
+    this.slots[this.tail++] = item
+    if (this.size >= this.c.highWatermark) this.paused = true
+    return true
+  }
+  take() {
+    const item = this.slots[this.head++]
+    if (this.size <= this.c.lowWatermark) this.paused = false
+    return item
+  }
+}`
+
+/** Keeps its items in a set, and updates its state only when it is read. */
+const lazy = `export class BoundedQueue {
+  #items = new Set()
+  #isOn = false
+  constructor(config) { this.config = config }
+  offer(item) { return this.#items.size < this.config.capacity && Boolean(this.#items.add(item)) }
+  take() { const [item] = this.#items; this.#items.delete(item); return item }
+  get state() {
+    const { size } = this.#items
+    this.#isOn = this.#isOn ? size >= this.config.lowWatermark : size > this.config.highWatermark
+    return size >= this.config.capacity ? 'rejecting' : this.#isOn ? 'pressuring' : 'accepting'
+  }
+}`
+
+const newestFirst = ['this.head++', '--this.tail'] as const
+
+await describeCodingTask(backpressure, {
+  alternative,
+  others: [lazy],
+  bugs: {
+    'it is a stack': { replace: newestFirst, rule: 'order' },
+    'every item is rejected': { replace: ['if (this.size >= this.c.capacity) ', ''], rule: 'order' },
+    'it holds one item too many': { replace: ['>= this.c.capacity', '> this.c.capacity'], rule: 'bound' },
+    'it rejects during backpressure': { replace: ['this.size >= this.c.capacity', 'this.paused'], rule: 'bound' },
+    'backpressure never starts': { replace: ['paused = true', 'paused = false'], rule: 'high' },
+    'it starts at the low watermark': { replace: ['>= this.c.highWatermark', '> this.c.lowWatermark'], rule: 'high' },
+    'it never ends': { replace: ['<= this.c.lowWatermark', '< 0'], rule: 'low' },
+    'it has one threshold': {
+      replace: ['<= this.c.lowWatermark', '< this.c.highWatermark'],
+      rule: 'hysteresis',
+      says: /The queue holds 6 items, between the watermarks 3 and 7, and backpressure was on/,
+    },
+    'a full queue is not reported': { replace: ["return 'rejecting'", "return 'pressuring'"], rule: 'full' },
+    'a watermark is a constant': { replace: ['this.c.lowWatermark', '3'], rule: 'traffic' },
+  },
+})
+
+function runQueue(design: string, time: number, acts: readonly PlannedAct[]): PressureWorld {
+  const run = startRun(backpressure, codeScenario(backpressure, { preset: 'slow-consumer', acts }, { design }))
+  run.advance({ time, event: Infinity })
+  expect(run.halted).toBeUndefined()
+  return run.world as PressureWorld
+}
+
+const slow = { at: 0, do: 'slow' }
+
+test('correct code signals like the built-in queue', () => {
+  const { designSlot } = runQueue(lazy, 10_000, [slow, { at: 5000, do: 'defy' }])
+  expect(designSlot?.tally['signals']).toBeGreaterThan(2)
+  expect(designSlot?.difference).toBeUndefined()
+})
+
+test('a queue without a bound grows past its capacity, also after a setting changes', () => {
+  const { queue, totals } = runQueue(String(codingTask.starter['design']), 10_000, [slow, { at: 9900, do: 'heal' }])
+  expect(queue.fifo.size).toBeGreaterThan(200)
+  expect(totalLost(totals)).toBe(0)
+})
+
+test('the consumer gets the item that the code chooses', () => {
+  const acts = [
+    { at: 0, do: 'stop' },
+    { at: 500, do: 'heal' },
+  ]
+  const oldestAt = (design: string, time: number) => itemAt(runQueue(design, time, acts).queue.fifo, 0)
+  expect(oldestAt(alternative.replace(...newestFirst), 600)).toBe(oldestAt(alternative, 499))
+  expect(oldestAt(alternative, 600)).toBeGreaterThan(oldestAt(alternative, 499))
+})
