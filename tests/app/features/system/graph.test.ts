@@ -73,8 +73,9 @@ test('a graph that is too tall for a phone fits its width, and pans to any node'
 })
 
 test.each([laptop, { width: 200, height: 80 }])('a call from a service to itself has a route in %j', async (frame) => {
-  const spec =
-    'traffic: { to: a, operation: x, rate: 5 }\nservices:\n  a: { operations: { x: { calls: { y: { to: a, operation: y } } }, y: {} } }'
+  const spec = `traffic: { to: a, operation: x, rate: 5 }
+services:
+  a: { operations: { x: { calls: { y: { to: a, operation: y } } }, y: {} } }`
   const loop = [...(await layOut(spec, frame)).routes.values()].find(({ from, to }) => from === to)
   expect(loop?.points.length).toBeGreaterThan(2)
 })

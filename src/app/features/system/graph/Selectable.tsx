@@ -31,7 +31,9 @@ export function Selectable({ part, name, status, tone, selection, children }: Se
       }
     : { role: 'img' }
   const identity =
-    'key' in part ? { className: 'graph-call', 'data-call': part.key } : { className: 'graph-node', 'data-node': scope }
+    'key' in part
+      ? { className: 'graph-call', 'data-call': part.key }
+      : { className: 'graph-node', 'data-node': scope, 'data-object': scope }
   return (
     <g data-tone={tone} data-role={part.role.kind} aria-label={name} {...identity} {...behaviour}>
       <desc>{status}</desc>

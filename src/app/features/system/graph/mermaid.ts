@@ -11,21 +11,18 @@ export function graphToMermaid(viewData: unknown): string {
   const lines = [
     `n0([${label(clients.title)}])`,
     ...services.map((service) => {
-      if (service.messages)
-        return `${idOf(service.scope)}[[${label(service.title, ...describeMessages(service.queue, service.messages), describeRole(service))}]]`
-      const text = label(
-        service.title,
-        formatErrors(service),
-        `queue ${service.queue}`,
-        formatReplicas(service),
-        describeRole(service),
-      )
+      const { messages, queue, title } = service
+      const figures = messages
+        ? describeMessages(queue, messages)
+        : [formatErrors(service), `queue ${queue}`, formatReplicas(service)]
+      const text = label(title, ...figures, describeRole(service))
+      if (messages) return `${idOf(service.scope)}[[${text}]]`
       return `${idOf(service.scope)}[${service.kind === 'database' ? `(${text})` : text}]`
     }),
-    ...calls.map(
-      (call) =>
-        `${idOf(call.from)} ${call.isAsync ? '-.->' : '-->'}|${label(...describeCall(call), describeRole(call))}| ${idOf(call.to)}`,
-    ),
+    ...calls.map((call) => {
+      const text = label(...describeCall(call), describeRole(call))
+      return `${idOf(call.from)} ${call.isAsync ? '-.->' : '-->'}|${text}| ${idOf(call.to)}`
+    }),
   ]
   return `flowchart LR\n${lines.map((line) => `  ${line}\n`).join('')}`
 }
