@@ -210,7 +210,8 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
 
   /** Compares a decision with the reference implementation's and records the first mismatch. */
   compare({ designSlot }: World, ctx: AnyContext<Values>, subject: number, yours: string, reference: string): void {
-    if (yours === reference || !designSlot || designSlot.difference) return
+    // The default decision that follows a failure is not the code's.
+    if (yours === reference || !designSlot || designSlot.difference || designSlot.code?.failure) return
     designSlot.difference = {
       time: ctx.now,
       event: ctx.number,

@@ -35,7 +35,8 @@ function open(design: string, settings: ParamValues = { background: 100 }) {
 test('the solution decides like the built-in token bucket', async () => {
   const { parts, probes } = await run({ lab: 'rate-limiting' }, { set: { design: solution }, until: 60_000 })
   expect(parts['beside.differs']).toBe(0)
-  expect([probes['admitted'], probes['refused']]).toEqual([parts['bucket.allows'], parts['bucket.refuses']])
+  const { parts: builtIn } = await run({ lab: 'rate-limiting' }, { until: 60_000 })
+  expect([probes['admitted'], probes['refused']]).toEqual([builtIn['bucket.allows'], builtIn['bucket.refuses']])
   expect([parts['design.arrow2'], parts['design.arrow3']]).toEqual([probes['admitted'], probes['refused']])
 })
 
@@ -85,6 +86,7 @@ test('a failure stops the run at its event, and the earlier run can still be rep
     line: 3,
   })
   expect(session.consoleLines()).toMatchObject([{ text: 'Console: late', time: position.time }])
+  expect(session.send({ kind: 'inspect', log: true }).log!.at(-1)?.text).toBe('Console: late')
   expect(session.go(1000).stop).toBeUndefined()
   expect(session.go(10_000)).toMatchObject({ position, stop })
   expect(session.send({ kind: 'transition', budget: 1 })).toMatchObject({ position, stop })

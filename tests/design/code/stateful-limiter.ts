@@ -17,4 +17,4 @@ export class TokenBucket {
 }`
 
 /** Its digest in Node.js on the lab's first preset. Each browser must give the same. */
-export const recordedCodeRun = { time: 20_000, digest: '22e03dbe2e75afc8' } as const
+export const recordedCodeRun = { time: 20_000, digest: 'b178a0ca1ac1324b' } as const

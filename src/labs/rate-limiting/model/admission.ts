@@ -49,7 +49,8 @@ function decideSingles(
 ): void {
   const { params, now } = ctx
   const clock = now + world.offset
-  const followed = index >= 0 ? flowchartLimiter(params.code) : -1
+  // While a user's code runs, the built-in bucket's log lines would read as that code's decisions.
+  const followed = index >= 0 && !world.designSlot?.code ? flowchartLimiter(params.code) : -1
   for (const { lane, config } of world.configs.single) {
     const store = world.limiters.stores[lane] as KeyedStore<LimiterState<LimiterConfig>>
     if (lane === followed) traceBucket(store, config as TokenBucketConfig, ctx, call, key, clock)
