@@ -106,6 +106,7 @@ test.each<[Step, string]>([
   [remove('worker'), 'worker consumes jobs.'],
   [remove('traffic'), 'Clients cannot be removed.'],
   [cut('jobs>worker', 'jobs', 'worker'), 'A queue needs a consumer.'],
+  [cut('web.calls.database', 'web', 'database'), 'removed already'],
   [rename('api', 'jobs'), 'There is already a queue named “jobs”.'],
   [rename('api', ''), 'Enter a name.'],
 ])('impossible edit %# says why', (step, reason) => {

@@ -53,7 +53,7 @@ function Report() {
       </span>
       {outcome + replay === '' && (
         <span className="edit-hint">
-          Drag from one node to another to connect them. Double-click a node to rename it.
+          Drag from one node to another to connect them. Double-click renames a node, and Delete removes it.
         </span>
       )}
     </p>

@@ -1,4 +1,3 @@
-import { specOfLab } from '../../../../../contract/derive.ts'
 import { parseSystem } from '../../../../../labs/system/spec/parse.ts'
 import type { SystemSpec } from '../../../../../labs/system/spec/types.ts'
 import { selectScope } from '../../../../state/scope.ts'
@@ -16,7 +15,9 @@ export function tryGraphEdit(plan: Planner): string | undefined {
   const session = useSession.getState()
   if (!session.lab) return undefined
   const text = toSystemText(session.lab, getCurrentRun(session))
-  const edit = plan(parseSystem(text).spec ?? parseSystem(specOfLab(session.lab)).spec!, text)
+  const { diagnostics, spec } = parseSystem(text)
+  if (!spec) return diagnostics[0]!.message
+  const edit = plan(spec, text)
   if ('rejected' in edit) return edit.rejected
   const error = tryEdit(edit.change, edit.apply, edit.rename)
   if (error !== undefined) return error

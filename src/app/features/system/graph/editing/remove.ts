@@ -19,6 +19,9 @@ const removal = (title: string, apply: GraphEdit['apply']): GraphEdit => ({
   apply,
 })
 
+/** The graph shows a removed arrow until the edited system has started. */
+const GONE: PlannedEdit = { rejected: 'This arrow has been removed already.' }
+
 /** A cache server takes its caches with it. */
 function planServiceRemoval(spec: SystemSpec, name: string): PlannedEdit {
   const { queues = [], services, traffic } = spec
@@ -44,9 +47,11 @@ export function planRemoval(spec: SystemSpec, key: string): PlannedEdit {
   const { address, rest } = parseKey(key, queueNames(spec))
   switch (address.kind) {
     case 'traffic': {
+      const source = spec.traffic[address.index]
+      if (!source) return GONE
       if (spec.traffic.length < 2 && !spec.queues)
         return { rejected: 'A system needs traffic. Connect Clients to another service before you remove this source.' }
-      const target = nodeTitle(spec, targetKey(spec.traffic[address.index]!))
+      const target = nodeTitle(spec, targetKey(source))
       return { ...removal(`the traffic to ${target}`, (text) => removeTraffic(text, address.index)), select: CLIENTS }
     }
     case 'queue':
@@ -54,7 +59,8 @@ export function planRemoval(spec: SystemSpec, key: string): PlannedEdit {
     case 'operation':
       return removal(nodeTitle(spec, key), (text) => removeOperation(text, address.service, address.operation))
     case 'call': {
-      const { title } = listCalls(spec).find((call) => call.key === key || `${call.key}.cache` === key)!
+      const title = listCalls(spec).find((call) => call.key === key || `${call.key}.cache` === key)?.title
+      if (title === undefined) return GONE
       return rest.length > 0
         ? removal(`the cache of ${title}`, (text) => removeValue(text, pathOf(key)))
         : removal(`the call ${title}`, (text) => removeCall(text, address))
