@@ -71,7 +71,10 @@ await describeCodingTask(backpressure, {
 })
 
 function runQueue(design: string, time: number, acts: readonly PlannedAct[]): PressureWorld {
-  const run = startRun(backpressure, codeScenario(backpressure, { preset: 'slow-consumer', acts }, { design }))
+  const run = startRun(
+    backpressure,
+    codeScenario(backpressure, { preset: 'slow-consumer', keepActs: false, acts }, { design }),
+  )
   run.advance({ time, event: Infinity })
   expect(run.halted).toBeUndefined()
   return run.world as PressureWorld

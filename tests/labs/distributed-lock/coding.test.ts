@@ -81,7 +81,12 @@ await describeCodingTask(distributedLock, {
 })
 
 function runClients(design: string, time: number, acts: readonly PlannedAct[] = []): LockWorld {
-  const recipe = { preset: 'pause', set: { heartbeat: 500, fencing: 'published', guard: 'service' }, acts }
+  const recipe = {
+    preset: 'pause',
+    keepActs: false,
+    set: { heartbeat: 500, fencing: 'published', guard: 'service' },
+    acts,
+  }
   const run = startRun(distributedLock, codeScenario(distributedLock, recipe, { design }))
   run.advance({ time, event: Infinity })
   expect(run.halted).toBeUndefined()

@@ -35,14 +35,14 @@ interface Case {
 const rule = (key: string, title: string, { acts, zones = [], set, until = 900 }: Case): CodeRule<typeof params> => ({
   key,
   title,
-  scenario: { preset: 'slow-consumer', set: { ...scripted, ...set }, acts },
+  scenario: { preset: 'slow-consumer', keepActs: false, set: { ...scripted, ...set }, acts },
   until,
   findViolation: (calls, values) => findWrongResult(calls, queueConfigOf(values), zones),
 })
 
 export const rules: readonly CodeRule<typeof params>[] = [
   rule('order', 'Items leave in the order of arrival', { acts: [fill(100, 3), drain] }),
-  rule('bound', 'Only a full queue rejects items', {
+  rule('bound', 'It rejects items exactly when it is full', {
     set: { reaction: 'ignore' },
     acts: [fill(100, 12), drain, fill(230, 4)],
   }),
@@ -51,12 +51,12 @@ export const rules: readonly CodeRule<typeof params>[] = [
     zones: ['low', 'rising', 'high'],
   }),
   rule('low', 'Backpressure ends below the low watermark', { acts: [fill(100, 9), drain], zones: ['low'] }),
-  rule('hysteresis', 'Between the watermarks, the state stays', {
+  rule('hysteresis', 'Hysteresis holds between the watermarks', {
     acts: [fill(100, 9), drain, fill(600, 6)],
     zones: ['rising', 'falling'],
   }),
-  rule('full', 'The state is “rejecting” only while full', { acts: [fill(100, 11), drain], zones: allZones }),
-  rule('traffic', 'It works with other settings and random traffic', {
+  rule('full', 'The state is “rejecting” while it is full', { acts: [fill(100, 11), drain], zones: allZones }),
+  rule('traffic', 'It works in traffic with other settings', {
     set: {
       capacity: 25,
       high: 0.9,

@@ -40,7 +40,7 @@ interface Case {
 const rule = (key: string, title: string, { acts, set, until }: Case): CodeRule<typeof params> => ({
   key,
   title,
-  scenario: { preset: 'outage', set: { ...scripted, ...set }, acts },
+  scenario: { preset: 'outage', keepActs: false, set: { ...scripted, ...set }, acts },
   until,
   findViolation: findWrongStep,
 })

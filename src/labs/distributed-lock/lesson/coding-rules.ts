@@ -34,7 +34,12 @@ const rule = (
 ): CodeRule<typeof params> => ({
   key,
   title,
-  scenario: { preset: 'pause', set: { ...scripted, ...set }, acts: [{ at: 100, do: 'everybody' }, ...acts] },
+  scenario: {
+    preset: 'pause',
+    keepActs: false,
+    set: { ...scripted, ...set },
+    acts: [{ at: 100, do: 'everybody' }, ...acts],
+  },
   until,
   findViolation: (calls, { ttl }) => findWrongResponse(calls, ttl, checksTokens),
 })
@@ -65,7 +70,7 @@ export const rules: readonly CodeRule<typeof params>[] = [
     acts: [pause(200, 1400)],
     until: 2500,
   }),
-  rule('traffic', 'It works with another TTL and random faults', {
+  rule('traffic', 'It works in traffic with another TTL', {
     set: {
       clients: 4,
       thinkTime: 600,

@@ -55,6 +55,7 @@ export const codingTask: CodingTask<typeof params> = {
   starter: { design: skeleton },
   scenario: {
     preset: 'pause',
+    keepActs: false,
     set: { heartbeat: 500, fencing: 'maxSeen' },
     acts: [
       { at: 4000, do: 'pause', with: { time: 4500 } },
