@@ -5,7 +5,9 @@ import type { Params } from './param.ts'
 function listExtraPaths(lab: AnyLab, other: AnyLab): readonly string[] {
   const pathsOf = (key: string): string[] => key.split('.').map((_, i, parts) => parts.slice(0, i + 1).join('.'))
   const known = new Set(Object.keys(other.params).flatMap(pathsOf))
-  return [...new Set(Object.keys(lab.params).flatMap((key) => pathsOf(key).find((path) => !known.has(path)) ?? []))]
+  // Callers get this setting with the rate limit of the service that they call, so it is no change of its own.
+  const keys = Object.keys(lab.params).filter((key) => !key.endsWith('.rateLimitResponse'))
+  return [...new Set(keys.flatMap((key) => pathsOf(key).find((path) => !known.has(path)) ?? []))]
 }
 
 /** Names a service, call, mechanism or setting as the builder does: "circuit breaker on web → orders". */

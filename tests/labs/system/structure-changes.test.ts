@@ -11,6 +11,8 @@ test('changes to a system are named as in the builder, not by their keys', () =>
     'with circuit breaker on a → b',
     'without readiness probe on b',
   ])
+  const limited = compile(pair({ retry: {} }, { readinessProbe: {}, rateLimit: { rate: 5 } }))
+  expect(listStructureChanges(before, limited)).toEqual(['with rate limit on b'])
   const alone = compile({ traffic: { to: 'a', rate: 1 }, services: { a: {} } })
   expect(listStructureChanges(alone, before)).toEqual(['with call a → b', 'with service b'])
 })
