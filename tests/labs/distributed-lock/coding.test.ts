@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest'
 import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import type { ScenarioRecipe } from '../../../src/contract/lesson-step.ts'
 import { startRun } from '../../../src/experiment/condition.ts'
 import { distributedLock } from '../../../src/labs/distributed-lock/lab.ts'
 import type { LockWorld } from '../../../src/labs/distributed-lock/model/world.ts'
+import type { params } from '../../../src/labs/distributed-lock/params/index.ts'
 import { codeScenario } from '../../../src/scenario/task-run.ts'
 import { describeCodingTask } from '../../tasks/coding-contract.ts'
 
@@ -81,7 +83,7 @@ await describeCodingTask(distributedLock, {
 })
 
 function runClients(design: string, time: number, acts: readonly PlannedAct[] = []): LockWorld {
-  const recipe = {
+  const recipe: ScenarioRecipe<typeof params> = {
     preset: 'pause',
     keepActs: false,
     set: { heartbeat: 500, fencing: 'published', guard: 'service' },
