@@ -53,9 +53,10 @@ async function captureLesson(page: Page, selection: string, screen: string): Pro
   }
 }
 
-const selections = positionals.length > 0 ? positionals : labIds
-const unknown = selections.find((selection) => !labIds.includes(selection.split(':')[0] ?? ''))
-if (unknown !== undefined) throw new Error(`“${unknown}” is not a lab. The labs are: ${labIds.join(', ')}`)
+const lessonIds = [...labIds, 'system']
+const selections = positionals.length > 0 ? positionals : lessonIds
+const unknown = selections.find((selection) => !lessonIds.includes(selection.split(':')[0] ?? ''))
+if (unknown !== undefined) throw new Error(`“${unknown}” is not a lab. The labs are: ${lessonIds.join(', ')}`)
 if (!isBuilt() && !(await build())) throw new Error('The site build failed. See the error above.')
 const server = await startPrivateServer()
 const executablePath = await ensureBrowser()

@@ -157,6 +157,8 @@ export interface Turn<P extends Params = Params> {
   /** An instruction with a measurable outcome, in at most 140 characters. */
   readonly goal: string
   readonly faults?: readonly StepFault[]
+  /** In the system builder: the learner edits the graph, and a move sets `spec` alone. */
+  readonly editsSystem?: true
   /** Which way to go and why, without the answer, in at most 160 characters. */
   readonly hint: string
   /** The move that "Show me" makes. */

@@ -1,4 +1,5 @@
 import type { Millis } from '../base/units.ts'
+import { SPEC } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { DemonstrationRun, LessonStep, ScenarioRecipe, StepControl, StepMove } from '../contract/lesson-step.ts'
 import {
@@ -33,6 +34,7 @@ export function recipeAfterMove(
   step: Pick<LessonStep, 'scenario' | 'controls' | 'turn'>,
   { set = {}, faults = [] }: StepMove,
 ): ScenarioRecipe {
+  if (step.turn?.editsSystem && SPEC in set) return { ...step.scenario, set: { [SPEC]: set[SPEC] } as never }
   let values: ParamValues = buildScenario(lab, step.scenario).params
   for (const { param: name } of listStepControls(step)) {
     const value = set[name]
@@ -66,7 +68,8 @@ export const isSameScenario = (a: Scenario, b: Scenario): boolean =>
 /** Returns the move that turns a step's scenario into this one, or undefined if the step's controls cannot. */
 export function findMove(lab: AnyLab, step: LessonStep, scenario: Scenario): StepMove | undefined {
   const initial = buildScenario(lab, step.scenario).params
-  const changed = listStepControls(step).filter(({ param }) => scenario.params[param] !== initial[param])
+  const offered = step.turn?.editsSystem ? [{ param: SPEC }] : listStepControls(step)
+  const changed = offered.filter(({ param }) => scenario.params[param] !== initial[param])
   const added = (step.turn?.faults ?? []).filter(({ acts }) =>
     acts.every((act) => scenario.acts.some((other) => isSameAct(act, other))),
   )

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { loadLabs } from '../../src/labs/catalog.ts'
+import { loadLabs, loadSystemLab } from '../../src/labs/catalog.ts'
 import { loadLesson } from './load.ts'
 import { checkOutline, checkStep } from './step-rules.ts'
 
-for (const lab of await loadLabs()) {
+for (const lab of [...(await loadLabs()), await loadSystemLab()]) {
   const lesson = await loadLesson(lab.id)
   describe(lab.id, () => {
     test('the lesson has a valid outline', () => {

@@ -15,7 +15,7 @@ import { labIds, loadLab } from '../../src/labs/catalog.ts'
 import { buildScenario } from '../../src/scenario/recipe.ts'
 import { checkSetup } from './demonstration-rules.ts'
 import { loadLesson } from './load.ts'
-import { checkOutline, checkStep, getPlaybackTime, runStep } from './step-rules.ts'
+import { checkOutline, checkStep, getPlaybackTime, labOfStep, runStep } from './step-rules.ts'
 import { judgeMove, listTrialMoves } from './turn-rules.ts'
 
 function* describeStep(lab: AnyLab, step: LessonStep, result: DemonstrationResult): Iterable<string> {
@@ -89,8 +89,9 @@ report(checkOutline(lab, lesson))
 for (const [index, step] of lesson.steps.entries()) {
   if (only !== undefined && step.key !== only) continue
   console.log(`\n${index + 1}. ${step.title} (${step.key})`)
-  const result = [...checkSetup(lab, step)].length === 0 ? runStep(lab, step) : undefined
-  const lines = result ? [...describeStep(lab, step, result), ...(flags.values ? describeValues(result) : [])] : []
+  const own = labOfStep(lab, step)
+  const result = [...checkSetup(own, step)].length === 0 ? runStep(own, step) : undefined
+  const lines = result ? [...describeStep(own, step, result), ...(flags.values ? describeValues(result) : [])] : []
   for (const line of lines) console.log(`   ${line}`)
   report(checkStep(lab, step))
 }

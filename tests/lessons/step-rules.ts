@@ -5,6 +5,7 @@ import {
   findCorrectOptions,
   formatSettings,
 } from '../../src/contract/claim.ts'
+import { labOf } from '../../src/contract/derive.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { Lesson, LessonStep, Prediction } from '../../src/contract/lesson-step.ts'
 import { fillTemplate } from '../../src/contract/text.ts'
@@ -19,6 +20,10 @@ import { checkTurn } from './turn-rules.ts'
 /** Wall-clock time from the start of a step to its pause point: long enough to see, short enough to wait for. */
 const MIN_PLAYBACK: Millis = 2000
 const MAX_PLAYBACK: Millis = 20_000
+
+/** Returns the lab that a step runs, which for the system builder depends on the step. */
+export const labOfStep = (lab: AnyLab, { scenario }: LessonStep): AnyLab =>
+  lab.derive ? labOf(lab, buildScenario(lab, scenario).params) : lab
 
 /** Runs a step for the maximum playback time. */
 export const runStep = (lab: AnyLab, step: LessonStep): DemonstrationResult | undefined =>
@@ -62,7 +67,8 @@ function* checkPrediction(lab: AnyLab, prediction: Prediction, result: Demonstra
 }
 
 /** Plays a step and lists what is wrong with it. */
-export function* checkStep(lab: AnyLab, step: LessonStep): Iterable<string> {
+export function* checkStep(named: AnyLab, step: LessonStep): Iterable<string> {
+  const lab = labOfStep(named, step)
   const setupErrors = [...checkSetup(lab, step)]
   if (setupErrors.length > 0) return yield* setupErrors
   const result = runStep(lab, step)

@@ -1,5 +1,6 @@
 import { sliderStops } from '../../src/app/ui/controls/slider-stops.ts'
 import type { DemonstrationResult } from '../../src/contract/claim.ts'
+import { labOf, SPEC } from '../../src/contract/derive.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { LessonStep, StepControl, StepMove, Turn } from '../../src/contract/lesson-step.ts'
 import type { ParamValue } from '../../src/contract/param.ts'
@@ -10,6 +11,9 @@ import { findMove, listStepControls, narrowParam, recipeAfterMove, runAfterMove 
 import { checkClaimNames, checkPlaceholders, checkSetup } from './demonstration-rules.ts'
 import { checkLength } from './text-limits.ts'
 
+const labOfMove = (lab: AnyLab, step: LessonStep, move: StepMove): AnyLab =>
+  lab.derive ? labOf(lab, buildScenario(lab, recipeAfterMove(lab, step, move)).params) : lab
+
 /** Runs a step after a move, as the page does, and returns its verdict. */
 export function judgeMove(
   lab: AnyLab,
@@ -19,7 +23,7 @@ export function judgeMove(
   const at = 'at' in step.pauseAt ? step.pauseAt.at : 0
   const result = runDemonstration(lab, runAfterMove(lab, step, move, at), at)
   if (!result) throw new Error(`the run stops before its pause point after ${JSON.stringify(move)}`)
-  return { result, report: reportStep(lab, step, move, result) as StepReport }
+  return { result, report: reportStep(labOfMove(lab, step, move), step, move, result) as StepReport }
 }
 
 /** Lists every option of a control, or both ends of its slider and two positions in between. */
@@ -50,6 +54,7 @@ export function listTrialMoves(lab: AnyLab, step: LessonStep): readonly StepMove
 function* checkMove(lab: AnyLab, step: LessonStep, move: StepMove): Iterable<string> {
   const controls = listStepControls(step)
   for (const [name, value] of Object.entries(move.set ?? {})) {
+    if (name === SPEC && step.turn?.editsSystem) continue
     const control = controls.find(({ param }) => param === name)
     const param = control && narrowParam(lab.params[name], control)
     const isOutside = param?.kind === 'number' && (Number(value) < param.min || Number(value) > param.max)
@@ -59,7 +64,7 @@ function* checkMove(lab: AnyLab, step: LessonStep, move: StepMove): Iterable<str
   for (const key of move.faults ?? [])
     if (!step.turn?.faults?.some((fault) => fault.key === key)) yield `the step does not offer the fault ${key}`
   const scenario = recipeAfterMove(lab, step, move)
-  yield* checkSetup(lab, { ...step, scenario })
+  yield* checkSetup(labOfMove(lab, step, move), { ...step, scenario })
   if (!findMove(lab, step, buildScenario(lab, scenario))) yield `${JSON.stringify(move)} cannot be restored from a link`
 }
 

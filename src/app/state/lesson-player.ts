@@ -1,3 +1,4 @@
+import { labOf } from '../../contract/derive.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Lesson, StepMove } from '../../contract/lesson-step.ts'
 import { hasMoved } from '../../contract/step-text.ts'
@@ -34,7 +35,7 @@ export function fetchLesson(id: string): Promise<Lesson | undefined> {
 function labOfStep({ scenario }: ActiveStep): AnyLab {
   const lab = getLoadedLab(scenario.lab)
   if (!lab) throw new Error(`The lab ${scenario.lab} is not loaded`)
-  return lab
+  return lab.derive ? labOf(lab, scenario.params) : lab
 }
 
 function updateStep(change: Partial<ActiveStep>): void {
@@ -82,7 +83,7 @@ function openRun(active: ActiveStep, position?: Position, restored?: RestoredRun
     lab,
     scenario: active.scenario,
     ...restored?.shared,
-    preset: step.scenario.preset ?? lab.presets[0]?.key,
+    preset: step.scenario.preset ?? (lab.derive ? undefined : lab.presets[0]?.key),
     position: position ?? { time: step.from ?? 0, event: LAST_EVENT },
     play: false,
   })

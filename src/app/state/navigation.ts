@@ -101,8 +101,10 @@ export async function showCurrentRoute(): Promise<void> {
   const saved = name === undefined ? undefined : getSavedRun(entryId)
   const namesLesson = saved
     ? saved.lessonStep !== undefined
-    : link === `#/${name}` || /[?&](lesson|challenge)=/.test(link)
-  const wantsLesson = namesLesson && !isEmbedded && name !== SYSTEM
+    : name === SYSTEM
+      ? /[?&]lesson=/.test(link)
+      : link === `#/${name}` || /[?&](lesson|challenge)=/.test(link)
+  const wantsLesson = namesLesson && !isEmbedded
   let openLesson: LessonOpener | undefined
   try {
     if (name !== undefined) {

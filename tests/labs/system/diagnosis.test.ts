@@ -224,6 +224,11 @@ describe('the graph’s data', () => {
     expect(sortByBottleneck(services).map(({ scope }) => scope)).toEqual(['db', 'orders', 'a'])
   })
 
+  test('counts calls that find no replica as errors of the called service', () => {
+    const run = start(yaml('rate: 50', 'a: { calls: [b] }, b: {}', '{ at: 1s, service: b, crash: 1 }')).until(4000)
+    expect(graphOf(run).services[1]).toMatchObject({ crashed: 1, errorRatio: 1 })
+  })
+
   test('puts the busiest service of a healthy system first', () => {
     const text = yaml('rate: 50', 'a: { workers: 50, calls: [b, c] }, b: {}, c: { workers: 1 }')
     expect(sortByBottleneck(graphOf(start(text).until(5000)).services)[0]!.scope).toBe('c')

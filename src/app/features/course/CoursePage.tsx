@@ -2,11 +2,14 @@ import './course.css'
 import { ArrowRight } from 'lucide-react'
 import { useEffect } from 'react'
 import { getHashQuery } from '../../state/navigation.ts'
-import { useProgress } from '../../state/progress.ts'
+import { selectLabProgress, useProgress } from '../../state/progress.ts'
 import { useSession } from '../../state/session.ts'
+import { SYSTEM } from '../../state/system.ts'
 import { type ListedLab, labGroups, listLabs } from '../catalog/lab-list.ts'
 import { PageBar } from '../navigation/PageBar.tsx'
 import { useNotes } from '../notebook/store.ts'
+import { lessonLink } from '../sequence/sequence.ts'
+import { learningGoalOf } from './goals.ts'
 import { LabEntry } from './LabEntry.tsx'
 import { elementIdOf, revealCourseItem } from './position.ts'
 import { getLabStatus, type LabStatus } from './progress.ts'
@@ -60,17 +63,22 @@ export default function CoursePage() {
 }
 
 function Capstone() {
+  const progress = useProgress()
+  const { tourDone, tourStep } = selectLabProgress(progress, SYSTEM)
   return (
     <section id={elementIdOf('system')} className="course-chapter" aria-label="Capstone">
       <h2 tabIndex={-1}>Capstone: build a system</h2>
       <p>
-        Real outages come from mechanisms that interact. Work through the example incidents, then model an architecture
-        of your own, break it and fix it.
+        Real outages come from mechanisms that interact. {learningGoalOf(SYSTEM)} Then work through the example
+        incidents, and model an architecture of your own.
       </p>
       <div className="course-overview">
-        <a className="button primary large" href="#/system">
-          Open the system builder
+        <a className="button primary large" href={tourDone ? '#/system?lesson=1' : lessonLink(SYSTEM, progress)}>
+          {tourDone ? 'Repeat' : tourStep >= 0 ? 'Resume' : 'Start'} the capstone lesson
           <ArrowRight size={16} strokeWidth={1.75} aria-hidden />
+        </a>
+        <a className="button large" href="#/system">
+          Open the system builder
         </a>
       </div>
     </section>

@@ -1,4 +1,5 @@
 import './lesson-step.css'
+import { labOf } from '../../../contract/derive.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Lesson as LessonContent } from '../../../contract/lesson-step.ts'
 import { useLesson } from '../../state/lesson.ts'
@@ -36,7 +37,11 @@ export function Lesson({ lab }: { readonly lab: AnyLab }) {
   return (
     <>
       {active ? (
-        <StepCard lab={lab} active={active} tool={readMore} />
+        <StepCard
+          lab={lab.derive ? labOf(lab, active.scenario.params) : lab}
+          active={active}
+          tool={!lab.derive && readMore}
+        />
       ) : (
         <div className="lesson-summary">
           <ScenarioSummary lab={lab} />

@@ -1,12 +1,13 @@
 import { ChevronLeft, RotateCcw } from 'lucide-react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { reportStep } from '../../../contract/step-text.ts'
-import { labIds } from '../../../labs/catalog.ts'
 import { type ActiveStep, isAwaitingAnswer, NO_MOVE } from '../../state/lesson.ts'
+import { openFullWorkbench } from '../../state/lesson-layout.ts'
 import { answerPrediction, openStep, replayStep, resumeStep, skipToResult } from '../../state/lesson-player.ts'
+import { usePreferences } from '../../state/preferences.ts'
 import { useProgress } from '../../state/progress.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
-import { findNextStep, LESSON } from '../sequence/sequence.ts'
+import { findNextLab, findNextStep, LESSON } from '../sequence/sequence.ts'
 import { focusStepTitle } from './focus.ts'
 
 export interface StepProps {
@@ -20,14 +21,18 @@ export function goToStep({ lab, active }: StepProps, index: number): void {
   focusStepTitle()
 }
 
-/** Returns the action that follows the lesson: the first open task or challenge. */
-function getFollowUp(lab: AnyLab): { label: string; run: () => void } {
+/** Returns the action that follows the lesson: the first open task or challenge, or the builder's own tools. */
+function getFollowUp(lab: AnyLab, isFullWorkbench: boolean): { label: string; run: () => void } {
+  if (lab.derive && !isFullWorkbench) return { label: 'Open the full workbench', run: openFullWorkbench }
   const { label, link } = findNextStep(lab.id, useProgress.getState(), LESSON)
   return { label, run: () => location.assign(link) }
 }
 
 /** Returns the action that continues the lesson. One button performs all of them, so it keeps focus. */
-function getMainAction(props: StepProps): { label: string; run: () => void; primary?: boolean | undefined } {
+function getMainAction(
+  props: StepProps,
+  isFullWorkbench: boolean,
+): { label: string; run: () => void; primary?: boolean | undefined } {
   const { lab, active } = props
   if (active.phase === 'changed') return { label: 'Resume lesson', run: resumeStep, primary: true }
   if (active.error !== undefined) return { label: 'Retry', run: replayStep, primary: true }
@@ -36,7 +41,7 @@ function getMainAction(props: StepProps): { label: string; run: () => void; prim
   if (!reached && !step.turn && move === NO_MOVE) return { label: 'Skip to result', run: () => void skipToResult() }
   // An open goal does not block the lesson, but the button stands out only once it is met.
   const primary = !step.turn || (reached && result && reportStep(lab, step, move, result)?.solved)
-  if (isLastStep(active)) return { ...getFollowUp(lab), primary }
+  if (isLastStep(active)) return { ...getFollowUp(lab, isFullWorkbench), primary }
   return { label: 'Next', run: () => goToStep(props, active.index + 1), primary }
 }
 
@@ -45,7 +50,11 @@ const isLastStep = ({ index, lesson }: ActiveStep): boolean => index === lesson.
 /** The buttons that continue, go back or replay. */
 export function StepButtons(props: StepProps) {
   const { lab, active } = props
-  const { label, run, primary } = getMainAction(props)
+  const { label, run, primary } = getMainAction(
+    props,
+    usePreferences((state) => state.fullWorkbench === true),
+  )
+  const nextLab = findNextLab(lab.id)
   return (
     <footer>
       <button type="button" className={primary ? 'button primary step-action' : 'button step-action'} onClick={run}>
@@ -60,22 +69,16 @@ export function StepButtons(props: StepProps) {
       <IconButton label="Replay step" icon={RotateCcw} onClick={replayStep} />
       {isLastStep(active) && (active.reached || active.step.turn) && (
         <nav aria-label="Course">
-          {label !== 'Next lab' && <NextLabLink lab={lab} />}
+          {label !== nextLab.label && (
+            <a className="button" href={nextLab.link}>
+              {nextLab.label}
+            </a>
+          )}
           <a className="button plain" href="#/course">
             Course overview
           </a>
         </nav>
       )}
     </footer>
-  )
-}
-
-/** Links to the next lab in the catalog, or to the reflection page after the last. */
-function NextLabLink({ lab }: { readonly lab: AnyLab }) {
-  const next = labIds[labIds.indexOf(lab.id) + 1]
-  return (
-    <a className="button" href={`#/${next ?? 'reflection'}`}>
-      {next ? 'Next lab' : 'Next: Reflection'}
-    </a>
   )
 }

@@ -1,5 +1,6 @@
 import { labIds } from '../../../labs/catalog.ts'
 import { type LabProgress, type Progress, selectLabProgress } from '../../state/progress.ts'
+import { SYSTEM } from '../../state/system.ts'
 import recorded from './outline.json' with { type: 'json' }
 
 /** A task or challenge of a lab. The outline is recorded from the labs, so that listing it loads none of them. */
@@ -34,6 +35,10 @@ export const codingTasks: readonly (OutlineEntry & { readonly lab: string })[] =
 /** Returns the URL fragment that opens a task or a design challenge with the learner's saved work. */
 export const taskLink = (lab: string, key: string): string => `#/${lab}?task=${key}`
 
+/** Returns the URL fragment that opens a lesson at the saved step. The builder's own address opens no lesson. */
+export const lessonLink = (lab: string, progress: Progress): string =>
+  lab === SYSTEM ? `#/${lab}?lesson=${Math.max(0, selectLabProgress(progress, lab).tourStep) + 1}` : `#/${lab}`
+
 function toItem(lab: string, { solved, designs, tasks }: LabProgress, entry: OutlineEntry): SequenceItem {
   const { kind, key, title } = entry
   if (kind === 'challenge')
@@ -51,7 +56,7 @@ function toItem(lab: string, { solved, designs, tasks }: LabProgress, entry: Out
 export function listSequence(lab: string, progress: Progress): readonly SequenceItem[] {
   const own = selectLabProgress(progress, lab)
   return [
-    { ...LESSON, title: 'Lesson', label: 'Lesson', link: `#/${lab}`, done: own.tourDone },
+    { ...LESSON, title: 'Lesson', label: 'Lesson', link: lessonLink(lab, progress), done: own.tourDone },
     ...(outline[lab] ?? []).map((entry) => toItem(lab, own, entry)),
   ]
 }
@@ -81,6 +86,12 @@ export function findNextStep(
     const label = open.kind === 'task' ? `Next task: ${open.key}` : 'Next challenge:'
     return { label: `${label} ${open.title}`, link: open.link }
   }
+  return findNextLab(lab)
+}
+
+/** Returns the next lab, or the reflection page after the last. The builder's lesson leads to its first incident. */
+export function findNextLab(lab: string): Pick<SequenceItem, 'label' | 'link'> {
+  if (lab === SYSTEM) return { label: 'Next: An incident', link: '#/system/autoscaling-overload' }
   const next = labIds[labIds.indexOf(lab) + 1]
   return { label: next ? 'Next lab' : 'Next: Reflection', link: `#/${next ?? 'reflection'}` }
 }

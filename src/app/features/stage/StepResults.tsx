@@ -9,6 +9,7 @@ import { overlayChart, overlaySamples } from '../../charts/overlay.ts'
 import { useBaselineRun } from '../../state/baseline-run.ts'
 import { DisplayedRunContext } from '../../state/displayed-run.ts'
 import { useSession } from '../../state/session.ts'
+import { useWatchedScope } from '../../state/watched-scopes.ts'
 import { LiveCharts } from './ChartArea.tsx'
 import { Metrics } from './Metrics.tsx'
 import { useStepHeading } from './use-step-heading.ts'
@@ -31,6 +32,7 @@ export function StepResults({ lab, step: { screen, baseline }, compared, height 
   const area = useRef<HTMLElement>(null)
   const width = useWidth(area)
   const withMetrics = useMemo(() => ({ ...lab, metrics: listStepMetrics(lab, screen) }), [lab, screen])
+  useWatchedScope(...withMetrics.metrics.map(({ probe }) => lab.probes[probe]?.scope))
   const chart = useMemo(() => findStepChart(lab, screen), [lab, screen])
   const titles = { own: useStepHeading(lab, screen) ?? 'This run', other: baseline?.title ?? '' }
   // The state strip belongs to the diagram, so it is left out with it.

@@ -11,10 +11,13 @@ import { useBaselineRun } from '../../state/baseline-run.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../state/displayed-run.ts'
 import { useLesson } from '../../state/lesson.ts'
 import { useSession } from '../../state/session.ts'
+import { lazyComponent } from '../../ui/lazy.tsx'
 import { LabView } from './LabView.tsx'
 import { DEFAULT_SYSTEM_HEIGHT } from './Overview.tsx'
 import { useStepHeading } from './use-step-heading.ts'
 import { PHONE_WIDTH, TabView } from './Views.tsx'
+
+const StepGraph = lazyComponent('The graph', () => import('../system/StepGraph.tsx'))
 
 /** The height of a picture other than the system view, in pixels. */
 const DEFAULT_VIEW_HEIGHT = 380
@@ -68,7 +71,9 @@ function Picture({ lab, tab, title }: Pick<StepPicturesProps, 'lab' | 'tab'> & {
       {title && <figcaption>{title}</figcaption>}
       {/* The baseline's picture has no controls or landmarks of its own, so its caption describes it. */}
       {caption && <p className="unseen">{caption.replaceAll('**', '')}</p>}
-      {tab.kind === 'overview' || tab.kind === 'custom' ? (
+      {lab.derive ? (
+        <StepGraph view={tab.key} />
+      ) : tab.kind === 'overview' || tab.kind === 'custom' ? (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
         <div className="view-pane" tabIndex={0} inert={isBaseline}>
           <LabView lab={lab} view={tab.key} maps compact paired={title !== undefined} />

@@ -4,6 +4,7 @@ import { EditedRunSelector } from '../../features/compare/Comparison.tsx'
 import { useTaskControls } from '../../features/course/store.ts'
 import { Lesson } from '../../features/learn/Lesson.tsx'
 import { Settings } from '../../features/parameters/Settings.tsx'
+import { useLesson } from '../../state/lesson.ts'
 import { selectLearningTab, showLearningTab, usePanels } from '../../state/panels.ts'
 import { usePreferences } from '../../state/preferences.ts'
 import { selectLabProgress, useProgress } from '../../state/progress.ts'
@@ -23,6 +24,7 @@ export function LearningColumn({ lab }: { readonly lab: AnyLab }) {
   const challenge = useSelectedChallenge(lab)
   const item = usePanels((state) => state.course)
   const taskControls = useTaskControls((state) => state.featured)
+  const inLesson = useLesson((state) => state.active !== undefined)
   const featured = {
     learn: item ? taskControls : undefined,
     challenges: challenge && { title: 'For this challenge', params: Object.keys(challenge.solution), acts: [] },
@@ -47,7 +49,7 @@ export function LearningColumn({ lab }: { readonly lab: AnyLab }) {
           role="tabpanel"
           aria-labelledby={`learning-${tab}`}
         >
-          {tab === 'learn' && lab.derive && <Introduction lab={lab} />}
+          {tab === 'learn' && lab.derive && (inLesson ? <Lesson lab={lab} /> : <Introduction lab={lab} />)}
           {tab === 'learn' && !lab.derive && (item ? <CourseCard lab={lab} item={item} /> : <Lesson lab={lab} />)}
           {tab === 'challenges' && <Challenges lab={lab} />}
           {tab === 'notes' && <Notes lab={lab} />}

@@ -64,7 +64,7 @@ export function StepTopBar({ lab, compact, place = LESSON, tools = lessonTools }
         </a>
         <span aria-hidden>›</span>
         <strong>
-          {lab.number} · {lab.title}
+          {lab.derive ? 'Capstone' : lab.number} · {lab.title}
         </strong>
       </p>
       <SequenceMenu lab={lab.id} place={place} />

@@ -180,12 +180,13 @@ function readQueueLinks({ messaging }: SystemWorld, { spec, topology }: System, 
   ]
 }
 
-/** By service, the ratio of the last second's attempts that failed as its callers saw them, so timeouts count. */
+/** By service, the ratio of attempts that failed as its callers saw them: also by a timeout or for lack of a replica. */
 function listErrorRatios({ plan, world }: Reading): readonly number[] {
   const seen = plan.services.map(() => ({ failed: 0, succeeded: 0 }))
   for (const { index, to } of plan.edges) {
     const { failed, succeeded } = world.edges[index]!.recent
-    seen[to]!.failed += failed
+    const isDown = world.services[to]!.pool.readySlots.length === 0
+    seen[to]!.failed += failed + (isDown ? world.health.edges[index]!.recent.rejected : 0)
     seen[to]!.succeeded += succeeded
   }
   return seen.map(({ failed, succeeded }, index) =>

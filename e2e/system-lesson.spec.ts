@@ -1,0 +1,33 @@
+import { expect, test } from '@playwright/test'
+import { lesson } from '../src/labs/system/lesson/steps.ts'
+import { card, skipToResult } from './lesson-page.ts'
+
+test('the capstone judges a database that the learner adds on the graph, and keeps the progress', async ({ page }) => {
+  await page.goto('./#/system?lesson=2')
+  const verdict = card(page).locator('.turn-verdict')
+  await skipToResult(page, lesson.steps[1]!)
+  await expect(verdict).toContainText('no service named “database”')
+  await page.getByRole('button', { name: 'Add database' }).click()
+  await verdict.filter({ hasNotText: 'no service' }).waitFor()
+  await expect(verdict).toContainText('orders sends it no queries')
+  await page.getByRole('button', { name: 'Connect', exact: true }).click()
+  await page.getByLabel('From', { exact: true }).selectOption('orders')
+  await page.getByRole('dialog').getByRole('button', { name: 'Connect' }).click()
+  await verdict.filter({ hasNotText: 'no queries' }).waitFor()
+  await expect(verdict).toContainText('Goal met')
+  await page.getByRole('link', { name: 'Course', exact: true }).click()
+  await expect(page.getByRole('link', { name: 'Resume the capstone lesson' })).toHaveAttribute(
+    'href',
+    '#/system?lesson=2',
+  )
+})
+
+test('the last step leads to the workbench, whose table lists the cause first and selects it', async ({ page }) => {
+  await page.goto('./#/system?lesson=7')
+  await skipToResult(page, lesson.steps[6]!)
+  await card(page).getByRole('button', { name: 'Open the full workbench' }).click()
+  const first = page.getByRole('table', { name: 'Services, bottleneck first' }).getByRole('button').first()
+  await expect(first).toHaveText('database (cause)')
+  await first.click()
+  await expect(page.getByLabel('Selection', { exact: true })).toHaveValue('database')
+})
