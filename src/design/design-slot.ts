@@ -41,6 +41,8 @@ export interface DesignSlotDeclaration<World extends HasDesignSlot, Values> exte
   readonly driver: DesignDriver<World, Values>
   readonly about: string
   readonly replaces: string
+  /** True if the replaced mechanism keeps running beside a design. Its log entries then say whose they are. */
+  readonly keepsReference?: boolean
   readonly actTargets?: DesignSlot<AnyLab>['actTargets']
   readonly needs?: Partial<Values>
   /** Keys of other diagrams, views and charts that show engine internals. They are hidden while a design runs. */
@@ -269,6 +271,17 @@ const withoutControls = (params: Params, names: readonly string[]): Params => ({
   ...Object.fromEntries(names.map((name) => [name, { ...params[name]!, shownWhen: () => false }])),
 })
 
+function labelReference(
+  { keepsReference, replaces }: AnyDesignSlot,
+  registry: AnyLab['partRegistry'],
+): AnyLab['partRegistry'] {
+  if (!keepsReference) return registry
+  const texts = registry.texts.map((part, index) =>
+    registry.names[index]!.startsWith(`${replaces}.`) ? { ...part, message: `Reference: ${part.message}` } : part,
+  )
+  return { ...registry, texts }
+}
+
 const createExporter = (label: string, text: string, design: Design) =>
   ({ key: DESIGN, label, language: 'mermaid', text: () => toPortableMermaid(text, design) }) as const
 
@@ -296,12 +309,15 @@ function installDesign(lab: AnyLab, declared: AnyDesignSlot, design: Design, tex
   return {
     ...lab,
     model: wrapModel(lab, declared, text),
-    partRegistry: createPartRegistry({
-      ...lab.partRegistry.diagrams,
-      beside: referenceComparison,
-      [DESIGN]: diagram,
-      ...(violation && { violation: createViolationMachine(violation) }),
-    }),
+    partRegistry: labelReference(
+      declared,
+      createPartRegistry({
+        ...lab.partRegistry.diagrams,
+        beside: referenceComparison,
+        [DESIGN]: diagram,
+        ...(violation && { violation: createViolationMachine(violation) }),
+      }),
+    ),
     params: withoutControls(lab.params, Object.keys(declared.needs ?? {})),
     main: DESIGN,
     diagrams: [{ key: DESIGN, tab: diagram.title, highlight: presenters.highlight }, ...lab.diagrams.filter(shown)],

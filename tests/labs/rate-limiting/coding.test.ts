@@ -1,3 +1,5 @@
+import { expect, test } from 'vitest'
+import { labOf } from '../../../src/contract/derive.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
 import { describeCodingTask } from '../../tasks/coding-contract.ts'
 
@@ -52,4 +54,9 @@ await describeCodingTask(rateLimiting, {
     'the cost is ignored': { replace: ['-= cost', '-= 1'], rule: 'cost' },
     'the rate is a constant': { replace: ['* refillRate', '* 2'], rule: 'traffic' },
   },
+})
+
+test('the log tells the built-in bucket’s rejections from those of the code', () => {
+  const { names, texts } = labOf(rateLimiting, { design: alternative }).partRegistry
+  expect(texts[names.indexOf('bucket.refuses')]?.message).toMatch(/^Reference: Request/)
 })

@@ -2,6 +2,7 @@ import { ChevronDown, Play } from 'lucide-react'
 import { DESIGN, type DesignSlot, VERSION_MARKER, withVersionMarker } from '../../../contract/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { isCode } from '../../../contract/param.ts'
+import { LiveDiagram } from '../../diagram/LiveDiagram.tsx'
 import { STACKED_LAYOUT_QUERY } from '../../state/panels.ts'
 import { setPreferences, usePreferences } from '../../state/preferences.ts'
 import { selectLabProgress, useProgress } from '../../state/progress.ts'
@@ -13,8 +14,24 @@ import { DesignWorkspace } from './DesignWorkspace.tsx'
 import { ReferenceComparison } from './ReferenceComparison.tsx'
 import { chooseDesignSlot, runDesign, useDesignDraft } from './store.ts'
 
-/** The workbench's design view: the editor, its templates and the comparison with the reference. */
-export default function DesignPanel({ lab }: { readonly lab: AnyLab }) {
+/** The workbench's design view: the editor, its templates and the comparison with the reference, or the diagram of running code. */
+export default function DesignPanel({ lab, natural }: { readonly lab: AnyLab; readonly natural: boolean }) {
+  const runsCode = useSession(({ design }) => isCode(design))
+  if (!runsCode) return <DiagramEditor lab={lab} />
+  return (
+    <>
+      <p className="inactive-notice">
+        Your code is running, and this diagram follows what it reports.
+        <button type="button" className="button small" onClick={() => runDesign('')}>
+          Draw a diagram instead
+        </button>
+      </p>
+      <LiveDiagram lab={lab} name={DESIGN} natural={natural} />
+    </>
+  )
+}
+
+function DiagramEditor({ lab }: { readonly lab: AnyLab }) {
   const [text, setText] = useDesignDraft(lab)
   const designSlot = lab.designSlot!.selectedBy(text)
   const isRunning = useSession((state) => state.design === text)
@@ -97,7 +114,7 @@ function TemplateMenu({ lab, designSlot, onChoose }: TemplateMenuProps) {
     'Blank flowchart': createBlankFlowchart(designSlot),
     'Reference design': designSlot.reference,
     'Starter diagram': designSlot.exercise && withVersionMarker(designSlot.exercise),
-    'Running design': isCode(running) ? undefined : running,
+    'Running design': running,
     'Your last draft': draft === running ? undefined : draft,
     ...Object.fromEntries(designSlot.tasks.map(({ key, title }) => [`Your solution to “${title}”`, designs[key]])),
   })

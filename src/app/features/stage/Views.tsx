@@ -73,7 +73,7 @@ function PaneContent({ lab, tab: { key, kind }, natural = false, compact = false
   if (kind === 'code') return <CodePanel key={lab.id} lab={lab} />
   if (kind === 'map') return <SweepMapView lab={lab} name={key} />
   if (kind === 'curve') return <OutcomeCurveView lab={lab} name={key} />
-  if (kind === 'design' && !compact && !readOnly) return <DesignPanel lab={lab} />
+  if (kind === 'design' && !compact && !readOnly) return <DesignPanel lab={lab} natural={natural} />
   return (
     <>
       <DiagramChooser lab={lab} diagram={key} />
