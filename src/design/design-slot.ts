@@ -277,7 +277,9 @@ function labelReference(
 ): AnyLab['partRegistry'] {
   if (!keepsReference) return registry
   const texts = registry.texts.map((part, index) =>
-    registry.names[index]!.startsWith(`${replaces}.`) ? { ...part, message: `Reference: ${part.message}` } : part,
+    part.message && registry.names[index]!.startsWith(`${replaces}.`)
+      ? { ...part, message: `Reference: ${part.message}` }
+      : part,
   )
   return { ...registry, texts }
 }

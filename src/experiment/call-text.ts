@@ -2,7 +2,7 @@ import type { CodeValue } from '../contract/code-slot.ts'
 import type { CodeCall } from '../contract/coding-task.ts'
 
 /** Longer values are cut off, because the learner's code chooses its results. */
-const MAX_VALUE_LENGTH = 120
+const MAX_VALUE_LENGTH = 240
 
 function write(value: CodeValue): string {
   if (typeof value === 'number') return String(Number(value.toFixed(3)))

@@ -1,4 +1,4 @@
-import { formatCount, formatNumber } from '../base/units.ts'
+import { formatCount, formatNumber, type Millis } from '../base/units.ts'
 import type { CodeCall, CodeRule, CodingTask, RuleViolation } from '../contract/coding-task.ts'
 import type { ShownCall, TaskAnswer } from '../contract/course-task.ts'
 import { designOf } from '../contract/design-slot.ts'
@@ -13,9 +13,11 @@ import { explainExceededLimitSync, ResourceLimitError } from './limit-diagnosis.
 
 /** The number of calls that a verdict lists. */
 const MAX_SHOWN_CALLS = 40
+/** A pass opens the task's traffic at the moment that playback reaches after this long. */
+const PASS_PLAYBACK: Millis = 10_000
 
 /** Runs a scenario until its end or until the code is stopped, and returns every call into the learner's class. */
-function recordCalls(lab: AnyLab, scenario: Scenario, until: number): { run: AnyRun; calls: readonly CodeCall[] } {
+function recordCalls(lab: AnyLab, scenario: Scenario, until: Millis): { run: AnyRun; calls: readonly CodeCall[] } {
   const run = startRun(lab, scenario)
   const calls: CodeCall[] = []
   run.observer = {
@@ -53,7 +55,9 @@ function listCalls(calls: readonly CodeCall[], violation?: RuleViolation): reado
 }
 
 function checkRule(lab: AnyLab, rule: CodeRule, index: number, answer: TaskAnswer): TaskVerdict | undefined {
-  const scenario = codeScenario(lab, rule.scenario, answer)
+  const whole = codeScenario(lab, rule.scenario, answer)
+  // The later acts of a preset would only clutter the timeline.
+  const scenario = { ...whole, acts: whole.acts.filter(({ at }) => at <= rule.until) }
   const { run, calls } = recordCalls(lab, scenario, rule.until)
   if (run.halted) {
     const { line, message } = run.halted
@@ -83,21 +87,20 @@ function checkRule(lab: AnyLab, rule: CodeRule, index: number, answer: TaskAnswe
 }
 
 /** Runs each rule's scenario with the learner's code, up to the first that fails. The sandbox must be loaded. */
-export function checkCode(lab: AnyLab, { requirements }: CodingTask, answer: TaskAnswer): TaskVerdict {
+export function checkCode(lab: AnyLab, task: CodingTask, answer: TaskAnswer): TaskVerdict {
+  const { requirements, scenario, speed = 1 } = task
   if (asCode(designOf(answer)).length > MAX_CODE_LENGTH)
     return { passed: false, text: `The code cannot run: it has more than ${formatNumber(MAX_CODE_LENGTH)} characters.` }
   for (const [index, rule] of requirements.entries()) {
     const failure = checkRule(lab, rule, index, answer)
     if (failure) return failure
   }
-  const last = requirements.at(-1)
-  const run = last && {
-    scenario: codeScenario(lab, last.scenario, answer),
-    position: { time: last.until, event: LAST_EVENT },
-  }
   return {
     passed: true,
     text: `Your code follows all ${formatCount(requirements.length, 'rules')}.`,
-    ...(run && { run }),
+    run: {
+      scenario: codeScenario(lab, scenario, answer),
+      position: { time: PASS_PLAYBACK * speed, event: LAST_EVENT },
+    },
   }
 }

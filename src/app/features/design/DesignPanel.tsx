@@ -14,7 +14,7 @@ import { DesignWorkspace } from './DesignWorkspace.tsx'
 import { ReferenceComparison } from './ReferenceComparison.tsx'
 import { chooseDesignSlot, runDesign, useDesignDraft } from './store.ts'
 
-/** The workbench's design view: the editor, its templates and the comparison with the reference, or the diagram of running code. */
+/** The workbench's design view: the editor with its templates and comparison, or the diagram of running code. */
 export default function DesignPanel({ lab, natural }: { readonly lab: AnyLab; readonly natural: boolean }) {
   const runsCode = useSession(({ design }) => isCode(design))
   if (!runsCode) return <DiagramEditor lab={lab} />
