@@ -1,12 +1,13 @@
 import ELK, { type ElkNode } from 'elkjs/lib/elk-api.js'
 import workerUrl from 'elkjs/lib/elk-worker.min.js?url'
+import { startLibraryWorker } from '../../../../worker/client.ts'
 
 type Engine = (graph: ElkNode) => Promise<ElkNode>
 
 let engine: Engine | undefined
 
 function startEngine(): Engine {
-  const worker = new Worker(workerUrl)
+  const worker = startLibraryWorker(workerUrl)
   const elk = new ELK({ workerFactory: () => worker, algorithms: ['layered'] })
   const failure = new Promise<never>((_, reject) => {
     worker.addEventListener('error', () => {

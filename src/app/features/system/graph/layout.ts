@@ -29,9 +29,28 @@ const MAX_ROUTED_EDGES = 130
 /** The nodes of a layered graph cover at most this share of its area. Styles that cannot fit are not computed. */
 const MAX_COVERAGE = 0.6
 
+/** Rules out a style by the area of its nodes, or by the length of a path from the clients. */
+function mightFit(
+  { nodes, edges }: Topology,
+  { density, direction, wrapRatio }: LayeredStyle,
+  viewport: Size,
+): boolean {
+  const sizes = new Map(nodes.map(({ id, titleWidth }, index) => [id, nodeSize(titleWidth, index, density)]))
+  const area = [...sizes.values()].reduce((sum, { width, height }) => sum + width * height, 0)
+  if (area * LEGIBLE_ZOOM * LEGIBLE_ZOOM > MAX_COVERAGE * viewport.width * viewport.height) return false
+  if (wrapRatio) return true
+  const axis = direction === 'right' ? 'width' : 'height'
+  const reach = new Map([[nodes[0]!.id, sizes.get(nodes[0]!.id)![axis]]])
+  // A Map's iterator also visits the nodes that are added on the way.
+  for (const [id, length] of reach)
+    for (const { to, label } of edges.filter(({ from }) => from === id))
+      if (!reach.has(to)) reach.set(to, length + (density === 'labelled' ? label[axis] : 0) + sizes.get(to)![axis])
+  return (Math.max(...reach.values()) + (axis === 'height' ? PADDING.bottom : 0)) * LEGIBLE_ZOOM <= viewport[axis]
+}
+
 /** The styles that might fit, from the most to the least detailed. */
-function listStyles({ nodes, edges }: Topology, viewport: Size): readonly LayeredStyle[] {
-  if (edges.length > MAX_ROUTED_EDGES) return []
+function listStyles(topology: Topology, viewport: Size): readonly LayeredStyle[] {
+  if (topology.edges.length > MAX_ROUTED_EDGES) return []
   const rows = Math.floor((viewport.height / LEGIBLE_ZOOM - PADDING.bottom) / (TILE_HEIGHT + 12))
   const styles: readonly LayeredStyle[] = [
     { density: 'labelled', direction: 'right' },
@@ -44,11 +63,7 @@ function listStyles({ nodes, edges }: Topology, viewport: Size): readonly Layere
       layerLimit > 2 ? ({ density: 'compact', direction: 'right', layerLimit } as const) : [],
     ),
   ]
-  const room = (MAX_COVERAGE * viewport.width * viewport.height) / (LEGIBLE_ZOOM * LEGIBLE_ZOOM)
-  return styles.filter(({ density }) => {
-    const sizes = nodes.map(({ titleWidth }, index) => nodeSize(titleWidth, index, density))
-    return sizes.reduce((area, { width, height }) => area + width * height, 0) <= room
-  })
+  return styles.filter((style) => mightFit(topology, style, viewport))
 }
 
 const MAX_CACHED = 48
