@@ -60,6 +60,8 @@ export async function reportCode(rounds: number): Promise<void> {
       const page = await context.newPage()
       await page.goto(`${site}#/rate-limiting?at=1000${query}`)
       await page.waitForFunction(() => window.timings.firstEventAt > 0)
+      // A link with code opens the editor, which costs less to draw.
+      await page.getByRole('tab', { name: 'Overview' }).click()
       await page.getByRole('button', { name: 'Play', exact: true }).click()
       const { rate } = await play(page, speed)
       await context.close()
