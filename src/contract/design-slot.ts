@@ -161,7 +161,7 @@ const design: DesignParam = {
   kind: 'design',
   group: 'mechanism',
   label: 'Design',
-  help: `A Mermaid diagram of at most ${MAX_DESIGN_LENGTH} characters, or a TypeScript class, that runs in place of the mechanism.`,
+  help: `A Mermaid diagram of at most ${MAX_DESIGN_LENGTH} characters, or a TypeScript class, that replaces the mechanism.`,
   default: '',
   restarts: true,
 }
