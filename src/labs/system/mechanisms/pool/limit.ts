@@ -2,24 +2,15 @@ import { formatCount, formatNumber } from '../../../../base/units.ts'
 import { bars, counter, gauge, lines, series } from '../../../../contract/declare.ts'
 import { countReplicas, isServing } from '../../controllers/pool.ts'
 import type { Observed } from '../../lesson/observed.ts'
-import type { Plan } from '../../model/plan.ts'
 import type { SystemWorld } from '../../model/world.ts'
 import { last } from '../curves.ts'
 import type { ServiceMechanism } from '../mechanism.ts'
 import { serviceName } from '../names.ts'
+import { findLargestHolder } from './holder.ts'
 import { countsConnections } from './plan.ts'
-import { countOpen, countPooled, isRefusing, type ServerState } from './state.ts'
+import { countOpen, isRefusing, type ServerState } from './state.ts'
 
 const connectionsOf = ({ services }: SystemWorld, server: number): ServerState => services[server]!.connections!
-
-/** Returns the pool that holds most connections to a service, with their number and that of the calling replicas. */
-export function findLargestHolder(world: SystemWorld, { pools }: Plan, server: number) {
-  const holders = pools
-    .filter(({ to }) => to === server)
-    .map(({ from, index }) => ({ from, index, ...countPooled(world.pools[index]!) }))
-    .map(({ from, idle, index, inUse, running }) => ({ from, idle, index, running, open: idle + inUse }))
-  return holders.toSorted((a, b) => b.open - a.open).find(({ open }) => open > 0)
-}
 
 /** Counts the connections of a pool that belong to terminating replicas. */
 function countTerminating({ pools, services }: SystemWorld, pool: number, from: number): number {

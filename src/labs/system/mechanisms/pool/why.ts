@@ -1,7 +1,7 @@
 import { formatCount, formatNumber } from '../../../../base/units.ts'
 import type { Plan } from '../../model/plan.ts'
 import type { SystemWorld } from '../../model/world.ts'
-import { findLargestHolder } from './limit.ts'
+import { findLargestHolder } from './holder.ts'
 import type { PoolPlan } from './plan.ts'
 
 // Statements about connections for the Why panel.
