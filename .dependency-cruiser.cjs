@@ -87,7 +87,7 @@ const featureImports = {
   traces: ['inspect'],
   symptoms: ['navigation'],
   'weak-points': ['sweep'],
-  system: ['import', 'parameters', 'summary'],
+  system: ['challenges', 'import', 'parameters', 'summary'],
 }
 
 /** The only source files that may import each library. */
@@ -104,7 +104,7 @@ const libraryImporters = {
   zustand: '^src/app/(state/|features/[^/]+/store[.]ts$)',
   'qrcode.react': '^src/app/features/present/',
   minisearch: '^src/app/features/search/',
-  diff: '^src/app/features/symptoms/',
+  diff: '^src/app/ui/diff-lines[.]ts$',
   fflate: '^src/(scenario/packing[.]ts|tooling/site[.]mjs)$',
   'react-resizable-panels': '^src/app/shell/workbench/',
   'lucide-react': '^src/app/',

@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { button, collectErrors, openAt } from './page.ts'
+import { button, collectErrors, expectAccessible, openAt, openTool } from './page.ts'
 
 const graph = (page: Page): Locator => page.getByRole('group', { name: 'System graph' })
 const part = (page: Page, name: string): Locator => graph(page).getByRole('button', { name, exact: true })
@@ -26,7 +26,10 @@ async function typeName(page: Page, name: string): Promise<void> {
   await page.keyboard.type(`${name}\n`)
 }
 
-test('a user builds four services by dragging, and edits them by keyboard', async ({ page }) => {
+test('a user builds four services by dragging and by keyboard, breaks them, applies a fix and shares it', async ({
+  page,
+  context,
+}) => {
   const errors = collectErrors(page)
   await openAt(page, '/system/new', 2000)
   await drag(page, button(page, 'Add service'), service(page, 'web'))
@@ -60,5 +63,29 @@ test('a user builds four services by dragging, and edits them by keyboard', asyn
   await page.keyboard.press('Control+z')
   await expect(report(page)).toHaveText('Undid removing orders.')
   await expect(graph(page).getByRole('button', { name: /^Service/ })).toHaveCount(4)
+
+  await service(page, 'database').click()
+  await button(page, /^Slow/).first().click()
+  await button(page, 'Play').click()
+  await expect(service(page, 'database')).toContainText('Cause', { timeout: 60_000 })
+  await button(page, 'Suggest fixes').click()
+  const suggestions = page.getByRole('region', { name: 'Suggested fixes' })
+  await expect(suggestions.getByRole('status')).toContainText('Without a change', { timeout: 120_000 })
+  const best = suggestions.getByRole('article').first()
+  await expect(best).toContainText('Resolves the incident')
+  await best.getByText('YAML diff').click()
+  const added = (await best.locator('ins').first().textContent())!.trim()
+  await expectAccessible(page)
+  await best.getByRole('button', { name: 'Apply' }).click()
+  await expect(report(page)).toContainText('Applied')
+  await expect(suggestions.getByRole('article')).toHaveCount(0)
+
+  await openTool(page, 'Share')
+  const link = await page.getByRole('dialog').getByLabel('Link', { exact: true }).inputValue()
+  const recipient = await context.newPage()
+  await recipient.goto(link)
+  await expect(graph(recipient).getByRole('button', { name: /^Service/ })).toHaveCount(4)
+  await recipient.getByRole('tab', { name: 'YAML' }).click()
+  await expect(recipient.locator('.cm-content')).toContainText(added)
   expect(errors).toEqual([])
 })

@@ -3,6 +3,7 @@ import { useMemo, useState } from 'react'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import { showNotice } from '../../state/session.ts'
 import { copyText } from '../../ui/clipboard.ts'
+import { Diff } from '../../ui/Diff.tsx'
 import { buildLabLink, type Diagnosis, describeCapacityNeed, describeEffect } from './diagnosis.ts'
 import { type FixOption, listFixes } from './fixes.ts'
 
@@ -71,23 +72,13 @@ export function FixPanel({ diagnosis, selectedKey, onSelect }: FixPanelProps) {
   )
 }
 
-const diffTags = { unchanged: 'span', gap: 'span', removed: 'del', added: 'ins' } as const
-
 function Configuration({ fix: { label, file, diff, note } }: { readonly fix: FixOption }) {
   if (!file) return null
   if (diff.length === 0) return <p>Your configuration already has these settings.</p>
-  const lines = diff.map(({ kind, text }, index) => ({ Tag: diffTags[kind], text, index }))
   return (
     <>
       {note && <p>{note}</p>}
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable text must be reachable by keyboard */}
-      <section className="code" tabIndex={0} aria-label={`Changed lines for ${label}`}>
-        <code>
-          {lines.map(({ Tag, text, index }) => (
-            <Tag key={index}>{text}</Tag>
-          ))}
-        </code>
-      </section>
+      <Diff lines={diff} label={label} />
       <small>{file.evidence}</small>
       <div>
         <CopyButton label="Copy the whole file" text={file.text} />

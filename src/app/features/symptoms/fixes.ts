@@ -1,15 +1,7 @@
-import { diffArrays } from 'diff'
 import { type RenderedExport, renderExport } from '../../../scenario/export.ts'
+import { type DiffLine, diffLines } from '../../ui/diff-lines.ts'
 import { buildScenario, type SymptomCase } from './scenarios.ts'
 import type { SymptomFix } from './symptom.ts'
-
-const CONTEXT_LINES = 2
-
-/** A `gap` stands for omitted unchanged lines. */
-interface DiffLine {
-  readonly kind: 'unchanged' | 'removed' | 'added' | 'gap'
-  readonly text: string
-}
 
 /** A fix that the user can select, with its configuration file if it has one. */
 export interface FixOption extends SymptomFix {
@@ -34,21 +26,4 @@ export function listFixes(symptomCase: SymptomCase): Readonly<Record<'offered' |
   })
   const unsupported = options.filter(({ file }) => file && file.limitations.length > 0)
   return { offered: options.filter((option) => !unsupported.includes(option)), unsupported }
-}
-
-/** Added comments are shown because they can hold warnings and required steps. Other comments are omitted. */
-function diffLines(before: string, after: string): readonly DiffLine[] {
-  const split = (file: string): string[] => file.split('\n').filter((line) => line.trim() !== '')
-  const lines = diffArrays(split(before), split(after))
-    .flatMap(({ added, removed, value }) =>
-      value.map((text): DiffLine => ({ kind: added ? 'added' : removed ? 'removed' : 'unchanged', text })),
-    )
-    .filter(({ kind, text }) => kind === 'added' || !/^\s*(#|\/\/)/.test(text))
-  const shown = lines.map((_, i) =>
-    lines.slice(Math.max(0, i - CONTEXT_LINES), i + CONTEXT_LINES + 1).some(({ kind }) => kind !== 'unchanged'),
-  )
-  const indent = Math.min(...lines.filter((_, i) => shown[i]).map(({ text }) => text.search(/\S/)))
-  return lines.flatMap(({ kind, text }, i): DiffLine[] =>
-    shown[i] ? [{ kind, text: text.slice(indent) }] : shown[i - 1] ? [{ kind: 'gap', text: '…' }] : [],
-  )
 }

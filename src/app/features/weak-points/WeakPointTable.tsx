@@ -7,6 +7,7 @@ import { ToneShape } from '../../../view/ToneShape.tsx'
 interface WeakPointTableProps {
   readonly report: WeakPointReport
   readonly onOpen: (point: WeakPoint) => void
+  readonly onSuggest: (point: WeakPoint) => void
 }
 
 /** Formats a difference from the baseline, which is negative if the run with the fault happened to do better. */
@@ -22,7 +23,7 @@ function recoveryTone(point: WeakPoint): Tone {
 }
 
 /** Lists the faults, worst first. Each row opens the run of its worst seed. */
-export function WeakPointTable({ report, onOpen }: WeakPointTableProps) {
+export function WeakPointTable({ report, onOpen, onSuggest }: WeakPointTableProps) {
   return (
     <div className="table-scroll">
       <table className="rows weak-points">
@@ -61,6 +62,14 @@ export function WeakPointTable({ report, onOpen }: WeakPointTableProps) {
                   onClick={() => onOpen(point)}
                 >
                   Open run
+                </button>{' '}
+                <button
+                  type="button"
+                  className="button small"
+                  aria-label={`Suggest fixes: ${point.label}`}
+                  onClick={() => onSuggest(point)}
+                >
+                  Suggest fixes
                 </button>
               </td>
             </tr>

@@ -15,6 +15,7 @@ import {
   listTimingWarnings,
   summarizeWeakPoints,
 } from '../../../scenario/weak-points-text.ts'
+import { useFixSearch } from '../../state/fix-search.ts'
 import { pause } from '../../state/playback.ts'
 import { openScenario } from '../../state/run.ts'
 import { useExperimentConfig } from '../../state/study.ts'
@@ -98,6 +99,10 @@ export default function WeakPointsDialog({ lab, onClose }: { readonly lab: AnyLa
     openScenario(worst.scenario, false, { position: worst.position })
     onClose()
   }
+  const suggest = (point: WeakPoint): void => {
+    open(point)
+    useFixSearch.getState().start(lab, point.worst.scenario, { until: search.sweep.until })
+  }
   return (
     <Dialog onClose={onClose} title="Find weak points" shape="wide">
       <p>{describeWeakPointSearch(search)}</p>
@@ -121,7 +126,7 @@ export default function WeakPointsDialog({ lab, onClose }: { readonly lab: AnyLa
           {isCurrent && <SweepProgress sweeping={runs} done={report ? summarizeWeakPoints(search, report) : ''} />}
         </div>
         <GuessNote lab={lab} />
-        {report && report.points.length > 0 && <WeakPointTable report={report} onOpen={open} />}
+        {report && report.points.length > 0 && <WeakPointTable report={report} onOpen={open} onSuggest={suggest} />}
         <p className="note">{describeUntried(search)}</p>
       </div>
     </Dialog>

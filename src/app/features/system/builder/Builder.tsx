@@ -13,6 +13,7 @@ import { openDialog } from '../../../state/dialogs.ts'
 import { selectScope, useSelectedScope } from '../../../state/scope.ts'
 import { ActButtons } from '../../parameters/ActButtons.tsx'
 import { Controls } from '../../parameters/Controls.tsx'
+import { SuggestedFixes } from '../fixes/SuggestedFixes.tsx'
 import { editGraph, tryGraphEdit } from '../graph/editing/apply.ts'
 import { ConnectDialog } from '../graph/editing/ConnectDialog.tsx'
 import { EditBar } from '../graph/editing/EditBar.tsx'
@@ -63,6 +64,8 @@ export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
       <Selection spec={spec} scope={scope} part={part} />
       <Warnings text={overrides ? withChanges(lab, overrides) : text} />
       {scope === undefined ? <WholeSystem lab={lab} spec={spec} /> : <Faults lab={first} scope={scope} />}
+      <SuggestedFixes lab={first} />
+      {scope === undefined && <MechanismsInUse spec={spec} />}
       {address?.kind === 'service' && <Operations spec={spec} service={address.service} />}
       {address?.kind === 'queue' && <Producers spec={spec} queue={address.queue} />}
       {part && <PartSettings key={part.key} lab={lab} spec={spec} part={part} title="Settings" />}
@@ -73,11 +76,7 @@ export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
   )
 }
 
-/** The load, and a list of the mechanisms in use that leads to their settings. */
 function WholeSystem({ lab, spec }: SystemProps) {
-  const parts = [...listSources(spec), ...listServices(spec), ...listOperations(spec), ...listCalls(spec)].filter(
-    (part) => listMechanisms(spec, part).length > 0,
-  )
   return (
     <>
       <p className="control-group note">
@@ -98,24 +97,32 @@ function WholeSystem({ lab, spec }: SystemProps) {
           <Crosshair size={14} aria-hidden /> Find weak points
         </button>
       </div>
-      {parts.length > 0 && (
-        <section className="control-group mechanism-list" aria-label="Mechanisms in use">
-          <h3>Mechanisms in use</h3>
-          {parts.map((part) => (
-            <button
-              key={part.key}
-              type="button"
-              onClick={() => selectScope(parseKey(part.key).address.kind === 'traffic' ? 'traffic' : part.key)}
-            >
-              <b>{part.title}</b>{' '}
-              {listMechanisms(spec, part)
-                .map(({ title }) => title)
-                .join(', ')}
-            </button>
-          ))}
-        </section>
-      )}
     </>
+  )
+}
+
+/** A list of the mechanisms in use that leads to their settings. */
+function MechanismsInUse({ spec }: Pick<SystemProps, 'spec'>) {
+  const parts = [...listSources(spec), ...listServices(spec), ...listOperations(spec), ...listCalls(spec)].filter(
+    (part) => listMechanisms(spec, part).length > 0,
+  )
+  if (parts.length === 0) return null
+  return (
+    <section className="control-group mechanism-list" aria-label="Mechanisms in use">
+      <h3>Mechanisms in use</h3>
+      {parts.map((part) => (
+        <button
+          key={part.key}
+          type="button"
+          onClick={() => selectScope(parseKey(part.key).address.kind === 'traffic' ? 'traffic' : part.key)}
+        >
+          <b>{part.title}</b>{' '}
+          {listMechanisms(spec, part)
+            .map(({ title }) => title)
+            .join(', ')}
+        </button>
+      ))}
+    </section>
   )
 }
 
