@@ -63,7 +63,7 @@ export async function describeCodingTask(lab: AnyLab, { alternative, others = []
         const { text, failed = -1, calls, run } = check(alternative.replace(from, () => to))
         expect(task.requirements[failed]?.key, text).toBe(rule)
         expect(text).toMatch(says ?? /Expected/)
-        expect(text).not.toMatch(/NaN/)
+        if (!says?.source.includes('NaN')) expect(text).not.toMatch(/NaN/)
         expect(run?.position).toEqual(calls?.at(-1)?.position)
       },
     )

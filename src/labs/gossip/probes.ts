@@ -43,9 +43,14 @@ function expected(
   return prediction.before + (after - prediction.before) * share
 }
 
-/** Counts the members in `state` in the observer's view. NaN if failure detection is off. */
-const countInState = ({ detector, stats }: GossipWorld, state: number): number =>
-  detector === 'off' ? NaN : (stats.stateCounts[state] as number)
+/**
+ * Counts the members in `state` in the observer's view, or as the user's class last reported them. NaN if failure
+ * detection is off.
+ */
+function countInState({ designed = {}, designSlot, detector, stats }: GossipWorld, state: number): number {
+  if (designSlot?.code) return Object.values(designed).filter(({ answer }) => answer === state).length
+  return detector === 'off' ? NaN : (stats.stateCounts[state] as number)
+}
 
 const countMembershipMessages = ({ heartbeats, swim }: GossipWorld): number => {
   let sum = heartbeats?.sent ?? 0

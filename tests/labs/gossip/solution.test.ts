@@ -1,9 +1,19 @@
 import { expect } from 'vitest'
 import { createHeartbeats, evaluateHeartbeats, recordHeartbeat } from '../../../src/engines/gossip/heartbeat.ts'
-import { encodeBelief, memberStates, UNKNOWN } from '../../../src/engines/gossip/member.ts'
+import {
+  ALIVE,
+  DEAD,
+  encodeBelief,
+  incarnationOf,
+  memberStates,
+  SUSPECT,
+  stateOf,
+  UNKNOWN,
+} from '../../../src/engines/gossip/member.ts'
 import { getSwimEdges } from '../../../src/engines/gossip/member-machine.ts'
 import { mergeTables } from '../../../src/engines/gossip/merge.ts'
-import { clearOutbox } from '../../../src/engines/gossip/outbox.ts'
+import { clearOutbox, SUSPICION_TIMER } from '../../../src/engines/gossip/outbox.ts'
+import { handleTimer } from '../../../src/engines/gossip/protocol.ts'
 import {
   createRumor,
   isInfective,
@@ -20,6 +30,7 @@ import type { GossipParams } from '../../../src/labs/gossip/params/index.ts'
 import type * as detector from '../../../src/labs/gossip/solution/failure-detector.ts'
 import type * as membership from '../../../src/labs/gossip/solution/membership.ts'
 import type * as rumor from '../../../src/labs/gossip/solution/rumor.ts'
+import type * as suspicion from '../../../src/labs/gossip/solution/suspicion.ts'
 import { exp, log } from '../../../src/sim/exact.ts'
 import { namedStreams, seededStreams } from '../../../src/sim/random.ts'
 import { pick, STEPS, type Trial, testAgainstEngine } from '../differential.ts'
@@ -137,6 +148,50 @@ testAgainstEngine(gossip, 'membership', {
     ['update.incarnation < known', 'update.incarnation <= known'],
     ['update.incarnation + 1', 'update.incarnation'],
     ['? remoteDead', "? 'dead'"],
+  ],
+})
+
+function compareSuspicion(
+  { SwimDetector }: typeof suspicion,
+  { params, random, same, reach }: Trial<GossipParams>,
+): void {
+  const swim = createSwim(MEMBERS, MEMBERS, params, { log, exp }, random)
+  const suspicionTimeout = swim.timeouts[0]!
+  const observer = new SwimDetector({ suspicionTimeout })
+  const timers: { due: number; about: number; generation: number }[] = []
+  let now = 0
+  for (let step = 0; step < STEPS; step += 1) {
+    now += pick(random, [0, 0, 1, suspicionTimeout - 1, suspicionTimeout])
+    while (timers[0] && timers[0].due <= now) {
+      const { about, due, generation } = timers.shift()!
+      handleTimer(swim, params, SUSPICION_TIMER, 0, about, generation, due, random)
+    }
+    const member = 1 + random.below(2)
+    const before = viewOf(swim, 0, member)
+    same('status before', observer.status(`${member}`, now), memberStates[stateOf(before)])
+    const state = pick(random, [ALIVE, SUSPECT, SUSPECT, DEAD])
+    const report = memberStates[state] as suspicion.Status
+    const { out } = swim
+    clearOutbox(out)
+    mergeUpdate(swim, params, 0, member, encodeBelief(state, incarnationOf(before) + Number(state === ALIVE)), 3, now)
+    for (let i = 0; i < out.timers; i += 1)
+      if (out.kind[i] === SUSPICION_TIMER)
+        timers.push({ due: out.due[i]!, about: out.about[i]!, generation: out.generation[i]! })
+    observer[report](`${member}`, now)
+    same('status after', observer.status(`${member}`, now), memberStates[stateOf(viewOf(swim, 0, member))])
+    reach(`${report} while ${memberStates[stateOf(before)]}`)
+  }
+}
+
+const statuses = ['alive', 'suspect', 'dead']
+
+testAgainstEngine(gossip, 'suspicion', {
+  compare: compareSuspicion,
+  branches: statuses.flatMap((report) => statuses.map((status) => `${report} while ${status}`)),
+  bugs: [
+    ['now >= deadline', 'now > deadline'],
+    ['if (this.deadlines.has(member)) return', ''],
+    ['this.deadlines.delete(member)', ''],
   ],
 })
 

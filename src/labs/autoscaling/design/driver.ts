@@ -12,6 +12,7 @@ import { instanceLimits } from '../model/config.ts'
 import type { ScalingContext, ScalingWorld } from '../model/world.ts'
 import { params, type ScalingParams } from '../params/index.ts'
 import { listCauses } from './causes.ts'
+import { code } from './code.ts'
 import { conventions } from './conventions.ts'
 
 const starting = ({ fleet }: ScalingWorld): number => countByPhase(fleet).starting + countByPhase(fleet).warming
@@ -78,6 +79,7 @@ export const designDriver = new DesignDriver<ScalingWorld, ScalingParams>(params
     'mean = 55%': 'Reset the moving average',
   },
   conventions,
+  code,
 })
 
 const toText = (change: number): string => (change === 0 ? 'hold' : change > 0 ? `add ${change}` : `remove ${-change}`)

@@ -2,7 +2,16 @@
 // the thresholds, and a cooldown after every action.
 // Times are in milliseconds on a monotonic clock.
 
-export interface Config {
+export interface Thresholds {
+  /** Add `addStep` instances above this CPU utilization, such as 0.8. */
+  upper: number
+  /** Remove `removeStep` instances below this one, such as 0.3. */
+  lower: number
+  addStep: number
+  removeStep: number
+}
+
+export interface Config extends Thresholds {
   minInstances: number
   maxInstances: number
   /** Wait after scaling up. It should exceed an instance's startup time. */
@@ -28,7 +37,7 @@ export class Autoscaler {
   private lastAction = 0
   private cooldown = 0
 
-  constructor(config: Config, policy: Policy) {
+  constructor(config: Config, policy: Policy = thresholdPolicy(config)) {
     this.config = config
     this.policy = policy
   }
@@ -59,13 +68,8 @@ export class Autoscaler {
   }
 }
 
-/** Scales on CPU alone: for example, up above 0.8 and down below 0.3. */
-export function thresholdPolicy(rule: {
-  upper: number
-  lower: number
-  addStep: number
-  removeStep: number
-}): Policy {
+/** Scales on CPU alone. */
+export function thresholdPolicy(rule: Thresholds): Policy {
   return ({ cpu }) => {
     if (cpu > rule.upper) return rule.addStep
     if (cpu < rule.lower) return -rule.removeStep

@@ -6,6 +6,7 @@ import { isRunning } from '../../../kits/replicas/nodes.ts'
 import { log } from '../../../sim/exact.ts'
 import { type GossipContext, type GossipWorld, MAX_JOINS } from '../model/world.ts'
 import { type GossipParams, params } from '../params/index.ts'
+import { code } from './code.ts'
 import { conventions } from './conventions.ts'
 
 /** The node that runs the user's failure detector. */
@@ -67,6 +68,7 @@ export const designDriver = new DesignDriver<GossipWorld, GossipParams>(params, 
   sliders: ['probeInterval', 'suspicionMultiplier'],
   phrases: { silent: ['Probe fails'], 'alive anew': ['Refuted'], 'after suspicion timeout': ['Timer expires'] },
   conventions,
+  code,
 })
 
 /** Adds to a counter, and attributes the harm to the design's latest decision under the same key. */

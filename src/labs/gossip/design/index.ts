@@ -1,6 +1,7 @@
 import type { Task } from '../../../contract/design-slot.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe } from '../../../design/driver.ts'
+import { charts } from '../charts.ts'
 import { applyDesignDecision } from '../model/membership.ts'
 import { type GossipWorld, MAX_JOINS } from '../model/world.ts'
 import type { GossipParams } from '../params/index.ts'
@@ -130,6 +131,8 @@ export const designSlot: DesignSlotDeclaration<GossipWorld, GossipParams> = {
   needs: { nodes: NODES, watch: 'swim', suspicion: true, forgetAfter: 0, observer: USER_DETECTOR_NODE, rumors: false },
   actTargets: Object.fromEntries(['crash', 'restart', 'leave', 'slow', 'recover'].map((act) => [act, { node: 1 }])),
   hides: ['rumor'],
+  // The chart of members has the same key as the diagram that a design replaces, but it still applies.
+  changes: { charts },
   unchecked: [],
   probes: {
     buriedAlive: createDesignCounterProbe('buriedAlive', 'Running nodes declared dead'),

@@ -7,6 +7,9 @@ const store = 'this.members.set(name, update)'
 const alive: readonly Anchor[] = [store, ["case 'alive':", 'return']]
 const gone: readonly Anchor[] = [store, ["case 'dead':", 'return']]
 const suspect: Anchor = ["case 'suspect':", 'return']
+const accuse: readonly Anchor[] = [['suspect(member: string', 'this.deadlines.set']]
+const clear: readonly Anchor[] = [['alive(member: string', 'this.deadlines.delete']]
+const declare: readonly Anchor[] = [['dead(member: string', 'this.deadlines.set']]
 
 export const solutions: readonly Solution<typeof params>[] = [
   {
@@ -49,6 +52,25 @@ export const solutions: readonly Solution<typeof params>[] = [
       'members.drops': gone,
       'members.leaves': gone,
       'members.joins': ['const known =', store],
+    }),
+  },
+  {
+    key: 'suspicion',
+    title: 'Suspicion timers',
+    limits: 'It omits SWIM’s probes, incarnation numbers and the confirmations that shorten a timeout.',
+    requires: { watch: ['swim'], suspicion: [true], suspicionStretch: [1], forgetAfter: [0] },
+    preset: 'death',
+    diagrams: () => ['members'],
+    anchors: () => ({
+      'members.suspects': accuse,
+      'members.refutes': clear,
+      'members.renews': clear,
+      'members.rejoins': clear,
+      'members.joins': clear,
+      'members.confirms': ['now >= deadline'],
+      'members.condemns': declare,
+      'members.drops': declare,
+      'members.leaves': declare,
     }),
   },
   {

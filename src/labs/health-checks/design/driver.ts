@@ -3,6 +3,7 @@ import { isAvailable, isHealthy } from '../model/rotation.ts'
 import { getServiceIndex, hostName, SERVICE_COUNT } from '../model/topology.ts'
 import { type HealthContext, type HealthWorld, hasBooted, NOT_FAULTY } from '../model/world.ts'
 import { type HealthParams, params } from '../params/index.ts'
+import { code } from './code.ts'
 import { conventions } from './conventions.ts'
 
 /** Events, decisions and readings available to a user-designed health check. One instance runs per replica. */
@@ -39,6 +40,7 @@ export const designDriver = new DesignDriver<HealthWorld, HealthParams>(params, 
   sliderAliases: { lbFall: 'Failures to take out', lbRise: 'Successes to let in' },
   phrases: { pass: ['Check passes'], fail: ['Check fails'], timeout: ['Exceeds limit'] },
   conventions,
+  code,
 })
 
 /** Returns the key of the harm that a decision about a replica does, if any. */

@@ -39,15 +39,17 @@ export class Check {
   complete(id: number, passed: boolean, now: number): void {
     if (this.running?.id !== id) return
     const inTime = now < this.running.deadline
-    this.record(passed && inTime)
+    this.record(!inTime ? 'timeout' : passed ? 'pass' : 'fail')
   }
 
   /** Call from a timer, because a hung dependency never responds. */
   checkTimeout(now: number): void {
-    if (this.running && now >= this.running.deadline) this.record(false)
+    if (this.running && now >= this.running.deadline) this.record('timeout')
   }
 
-  private record(passed: boolean): void {
+  /** Counts a run's result. Call it directly if the caller times the runs. */
+  record(result: 'pass' | 'fail' | 'timeout'): void {
+    const passed = result === 'pass'
     this.running = undefined
     this.successes = passed ? this.successes + 1 : 0
     this.failures = passed ? 0 : this.failures + 1

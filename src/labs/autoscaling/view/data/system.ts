@@ -39,7 +39,7 @@ export interface ScalingSystemData {
   readonly actions: number
   /** Remaining cooldown, or NaN if none is active. */
   readonly cooldownLeft: Millis
-  /** The cooldown after scaling up, or NaN if the policy has no such setting. */
+  /** The cooldown after scaling up, or NaN if the policy has no such setting or is the user's. */
   readonly cooldown: Millis
 }
 
@@ -78,6 +78,12 @@ function countQueuedBefore({ traffic: { queue } }: ScalingWorld, before: Millis)
   return count
 }
 
+/** A user's design does not say which metric it used, so the CPU reading that it was given stands for it. */
+function describeReading({ designSlot }: ScalingWorld, record: DecisionRecord | undefined): string {
+  if (record && record.measure !== 'nothing') return describeMetric(record.measure, record.measured)
+  return designSlot && record && !Number.isNaN(record.cpu) ? describeMetric('cpu', record.cpu) : 'no metric'
+}
+
 export function readSystem(world: ScalingWorld, params: ScalingParams, now: Millis): ScalingSystemData {
   const { autoscaler, fleet, decisionLog, traffic } = world
   const { scaler } = autoscaler
@@ -104,11 +110,10 @@ export function readSystem(world: ScalingWorld, params: ScalingParams, now: Mill
     canScale: canScale(params),
     isFlapping: isFlapping(world, now),
     change: reported ? reported.desired - reported.current : 0,
-    reading:
-      reported && reported.measure !== 'nothing' ? describeMetric(reported.measure, reported.measured) : 'no metric',
+    reading: describeReading(world, reported),
     history: [decisions[0]?.current ?? fleet.desired, ...decisions.map(({ desired }) => desired)],
     actions: decisionLog.actions,
     cooldownLeft: scaler.state === 'cooldown.waiting' ? scaler.since + scaler.cooldown - now : NaN,
-    cooldown: hasSharedCooldown(params) ? params.cooldownUp : NaN,
+    cooldown: hasSharedCooldown(params) && !world.designSlot ? params.cooldownUp : NaN,
   }
 }

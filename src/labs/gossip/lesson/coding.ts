@@ -1,0 +1,78 @@
+import type { CodingTask } from '../../../contract/coding-task.ts'
+import { metric } from '../../../contract/declare.ts'
+import type { params } from '../params/index.ts'
+import solution from '../solution/suspicion.ts?raw'
+import { rules, stall } from './coding-rules.ts'
+
+const skeleton = `export interface Config {
+  /** A member that stays suspect for this many ms is dead. */
+  suspicionTimeout: number
+}
+
+type Status = 'alive' | 'suspect' | 'dead'
+
+/** member is a name such as 'n1'. now is the time in ms. */
+export class SwimDetector {
+  constructor(private readonly config: Config) {}
+
+  /**
+   * Your probe failed, or another node suspects the member.
+   * An alive member becomes suspect, and its timeout starts.
+   * Nothing changes for one that is already suspect or dead.
+   */
+  suspect(member: string, now: number): void {}
+
+  /** The member refuted a report or rejoined: it is alive. */
+  alive(member: string, now: number): void {}
+
+  /** Another node declared it dead, or it left: it is dead. */
+  dead(member: string, now: number): void {}
+
+  /**
+   * Called after each report, and periodically. A member without
+   * reports is alive. 'suspect' and 'dead' are gossiped.
+   */
+  status(member: string, now: number): Status {
+    return 'alive'
+  }
+}
+`
+
+export const codingTask: CodingTask<typeof params> = {
+  kind: 'code',
+  key: 'code',
+  title: 'SWIM failure detector',
+  problem:
+    'Write node 0’s **failure detector**. Your class gets reports about the other members, and decides which are alive, ' +
+    'suspect or dead. So far it suspects none. The diagram follows n1, which stalls and later crashes.',
+  starter: { design: skeleton },
+  scenario: {
+    preset: 'death',
+    keepActs: false,
+    set: { suspicionMultiplier: 5, suspicionStretch: 1, localHealth: false },
+    acts: [
+      ...stall(3000),
+      { at: 14_000, do: 'crash', with: { node: 1 } },
+      { at: 30_000, do: 'restart', with: { node: 1 } },
+    ],
+  },
+  requirements: rules,
+  hints: [
+    'Keep a Map by member. A member without an entry is alive, so alive() only has to delete one.',
+    'You need no timer. Store when the suspicion began, and let status() compare that with now.',
+    'In suspect(), keep an entry that already exists. Otherwise every failed probe postpones the verdict.',
+  ],
+  reference: { design: solution },
+  explanation:
+    'One number per member is enough: the time from which it is dead. The first suspicion sets it one timeout ahead, ' +
+    'another node’s verdict sets it to now, and a refutation deletes it. Later suspicions leave it alone, so a crashed ' +
+    'member is declared dead however often its probes fail.',
+  screen: {
+    metrics: [
+      metric('Crash unnoticed', 'trustedDead', 'while marked alive'),
+      metric('False positives', 'buriedAlive', 'running nodes declared dead', { tone: 'failed' }),
+    ],
+    chart: 'members',
+  },
+  speed: 2,
+}

@@ -1,0 +1,77 @@
+import { expect, test } from 'vitest'
+import { startRun } from '../../../src/experiment/condition.ts'
+import { gossip } from '../../../src/labs/gossip/lab.ts'
+import { codingTask } from '../../../src/labs/gossip/lesson/coding.ts'
+import { codeScenario } from '../../../src/scenario/task-run.ts'
+import { describeCodingTask } from '../../tasks/coding-contract.ts'
+
+/** Stores each status, expires all suspects when it is asked, and includes the timeout's last instant. */
+const alternative = `export class SwimDetector {
+  states = {}
+  since = {}
+  constructor(private config) {}
+  suspect(member, now) {
+    if ((this.states[member] ?? 'alive') !== 'alive') return
+    this.states[member] = 'suspect'
+    this.since[member] = now
+  }
+  alive(member) { this.states[member] = 'alive'; delete this.since[member] }
+  dead(member) { this.states[member] = 'dead' }
+  status(member, now) {
+    for (const name in this.since) if (now - this.since[name] > this.config.suspicionTimeout) this.states[name] = 'dead'
+    return this.states[member] ?? 'alive'
+  }
+}`
+
+/** Keeps the reports since a member was last alive, and derives its status from them. */
+const withReports = `export class SwimDetector {
+  reports = []
+  constructor({ suspicionTimeout }) { this.seconds = suspicionTimeout / 1000 }
+  suspect(member, now) { this.reports.push({ member, now }) }
+  dead(member) { this.reports.push({ member, now: -Infinity }) }
+  alive(member) { this.reports = this.reports.filter((report) => report.member !== member) }
+  status(member, now) {
+    const ages = this.reports.filter((report) => report.member === member).map((report) => (now - report.now) / 1000)
+    return ages.some((age) => age >= this.seconds) ? 'dead' : ages.length > 0 ? 'suspect' : 'alive'
+  }
+}`
+
+await describeCodingTask(gossip, {
+  alternative,
+  others: [withReports],
+  bugs: {
+    'one failed probe is fatal': { replace: ["= 'suspect'", "= 'dead'"], rule: 'suspect' },
+    'all members share a status': {
+      replace: ['return this.states[member]', 'return Object.values(this.states)[0]'],
+      rule: 'suspect',
+      says: /no report about this member/,
+    },
+    'a suspicion never expires': {
+      replace: ['this.config.suspicionTimeout', 'Infinity'],
+      rule: 'timeout',
+      says: /1.5 s/,
+    },
+    'the timeout is a constant': { replace: ['this.config.suspicionTimeout', '5000'], rule: 'timeout' },
+    'each report restarts the timeout': { replace: ["!== 'alive') return", "=== 'dead') return"], rule: 'repeat' },
+    'refutations are ignored': { replace: ['alive(member) {', 'alive(member) { return;'], rule: 'refute' },
+    'a refutation leaves the timer running': { replace: ['delete this.since[member]', ''], rule: 'refute' },
+    'a second suspicion counts from the first': {
+      replace: ['this.since[member] = now', 'this.since[member] = this[member] ??= now'],
+      rule: 'again',
+    },
+    'other nodes’ verdicts are ignored': { replace: ["{ this.states[member] = 'dead' }", '{}'], rule: 'dead' },
+    'death is final': {
+      replace: ['alive(member) {', "alive(member) { if (this.states[member] === 'dead') return;"],
+      rule: 'rejoin',
+    },
+  },
+})
+
+test('the chart counts what the class reports, although node 0 hears of the crash either way', () => {
+  const deadWith = (answer: typeof codingTask.starter): number => {
+    const run = startRun(gossip, codeScenario(gossip, codingTask.scenario, answer))
+    run.advance({ time: 28_000, event: Infinity })
+    return gossip.probes['dead']!.read(run.world as never, run.params as never, run.now)
+  }
+  expect([deadWith(codingTask.starter), deadWith(codingTask.reference)]).toEqual([0, 1])
+})

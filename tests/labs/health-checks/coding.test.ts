@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest'
+import { startRun } from '../../../src/experiment/condition.ts'
+import { healthChecks } from '../../../src/labs/health-checks/lab.ts'
+import { codingTask } from '../../../src/labs/health-checks/lesson/coding.ts'
+import { codeScenario } from '../../../src/scenario/task-run.ts'
+import { describeCodingTask } from '../../tasks/coding-contract.ts'
+
+/** Keeps one signed streak instead of two counters. */
+const alternative = `export class Check {
+  status = 'unknown'
+  streak = 0
+  constructor(private config) {}
+  record(result) {
+    if (result !== 'pass') this.streak = Math.min(0, this.streak) - 1
+    else this.streak = Math.max(0, this.streak) + 1
+    if (this.streak === this.config.rise) this.status = 'pass'
+    if (this.streak === -this.config.fall) this.status = 'fail'
+  }
+}`
+
+/** Stores all results, and derives the status from them when it is read. */
+const lazy = `export class Check {
+  #results = ''
+  constructor({ rise, fall }) { this.passes = '+'.repeat(rise); this.failures = '-'.repeat(fall) }
+  record(result) { this.#results += result === 'pass' ? '+' : '-' }
+  get status() {
+    const lead = this.#results.lastIndexOf(this.passes) - this.#results.lastIndexOf(this.failures)
+    return lead === 0 ? 'unknown' : lead > 0 ? 'pass' : 'fail'
+  }
+}`
+
+await describeCodingTask(healthChecks, {
+  alternative,
+  others: [lazy],
+  bugs: {
+    'it is always healthy': {
+      replace: ["status = 'unknown'", "get status() { return 'pass' }; set status(_) {}"],
+      rule: 'rise',
+    },
+    'it never removes': {
+      replace: ["this.status = 'fail'", 'return'],
+      rule: 'fall',
+      says: /auth-1 has failed 3 probes/,
+    },
+    'one failure removes': { replace: ['=== -this.config.fall', '< 0'], rule: 'fall', says: /must not change yet/ },
+    'timeouts are ignored': {
+      replace: ['record(result) {', "record(result) { if (result === 'timeout') return"],
+      rule: 'timeout',
+    },
+    'a timeout counts as a pass': { replace: ["result !== 'pass'", "result === 'fail'"], rule: 'timeout' },
+    'a pass cancels only one failure': { replace: ['Math.max(0, this.streak)', 'this.streak'], rule: 'forgive' },
+    'it never readmits': {
+      replace: ['=== this.config.rise', "=== this.config.rise && this.status !== 'fail'"],
+      rule: 'readmit',
+    },
+    'failures keep the passes of a removed replica': {
+      replace: ['Math.min(0, this.streak) - 1', "this.status === 'fail' ? this.streak : Math.min(0, this.streak) - 1"],
+      rule: 'relapse',
+    },
+    'a threshold is a constant': { replace: ['this.config.fall', '3'], rule: 'traffic' },
+  },
+})
+
+test('only the class takes a hung replica out of rotation', () => {
+  const availableWith = (answer: typeof codingTask.starter): number => {
+    const run = startRun(healthChecks, codeScenario(healthChecks, codingTask.scenario, answer))
+    run.advance({ time: 20_000, event: Infinity })
+    return healthChecks.probes['auth']!.read(run.world as never, run.params as never, run.now)
+  }
+  expect([availableWith(codingTask.starter), availableWith(codingTask.reference)]).toEqual([3, 2])
+})
