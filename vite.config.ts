@@ -120,7 +120,8 @@ export default defineConfig({
       output: {
         codeSplitting: {
           groups: [
-            { name: 'react', test: /node_modules[\\/](react|react-dom|scheduler)[\\/]/ },
+            // Only React Flow needs the compiler's runtime.
+            { name: 'react', test: /node_modules[\\/](react|react-dom|scheduler)[\\/](?!.*compiler-runtime)/ },
             // Each page that loads on demand uses other stores, which would split them into many chunks that compress badly.
             {
               name: 'state',
