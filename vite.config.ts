@@ -73,7 +73,7 @@ const slow = [
   'tests/labs/*/design.test.ts',
   'tests/labs/production-values.test.ts',
   'tests/labs/system/{incidents,random-controllers,random-systems,theory}.test.ts',
-  'tests/scenario/system/weak-point-timing.test.ts',
+  'tests/scenario/system/{fix-incidents,weak-point-timing}.test.ts',
   'tests/theory/*.test.ts',
 ]
 

@@ -1,4 +1,4 @@
-import { formatDuration, formatNumber, type Millis } from '../base/units.ts'
+import { formatDuration, formatNumber } from '../base/units.ts'
 import { UNFINISHED } from '../contract/chart.ts'
 import { labOf, withSpecDefaults } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
@@ -6,20 +6,12 @@ import type { Params } from '../contract/param.ts'
 import { getSweepRunScenario, type Sweep, type SweepRunResult } from '../scenario/sweep.ts'
 import type { Budget } from '../sim/budget.ts'
 import { affordableDuration } from './affordable.ts'
-import {
-  type AnyRun,
-  countOverdue,
-  isProbeUnfinished,
-  readProbe,
-  readWorstCase,
-  startRun,
-  watchGoals,
-} from './condition.ts'
+import { countOverdue, isProbeUnfinished, readWorstCase, startRun, watchGoals } from './condition.ts'
+import { recordCurves } from './curves.ts'
 import { explainExceededLimitSync } from './limit-diagnosis.ts'
 import { advanceResumably, type Resumable, runWithinBudget } from './resumable.ts'
 
-/** Default number of points per curve, excluding time 0. */
-const POINTS = 60
+const NO_CURVES = { curves: undefined, isSettled: false }
 const OUT_OF_TIME = 'The time limit was reached.'
 
 /**
@@ -60,8 +52,8 @@ export function* measureRunResumably(
     )
   const measured = watchGoals(lab, run, goals)
   const hasCurve = drawn !== undefined && (points !== undefined || number < cells.length)
-  const curves = hasCurve && (yield* curvesOf(lab, run, sweep.sampled ?? [probes[0] ?? ''], drawn, points, budget))
-  if (!(yield* advanceResumably(run, until, budget))) return failure(OUT_OF_TIME)
+  const { curves, isSettled } = hasCurve ? yield* recordCurves(lab, run, scenario, sweep, budget) : NO_CURVES
+  if (!isSettled && !(yield* advanceResumably(run, until, budget))) return failure(OUT_OF_TIME)
   if (run.halted) return { ...failure(run.halted.message), isCodeFailure: true }
   if (run.excess !== undefined) return failure(explainExceededLimitSync(lab, scenario, run, run.excess))
   const values = probes.map((probe) =>
@@ -78,20 +70,4 @@ export function* measureRunResumably(
     goals: measured(),
     ...(curves && (sweep.sampled ? { curves } : { curve: curves[0]! })),
   }
-}
-
-function* curvesOf(
-  lab: AnyLab,
-  run: AnyRun,
-  probes: readonly string[],
-  until: Millis,
-  points = POINTS,
-  budget?: Budget,
-): Resumable<readonly Float64Array[]> {
-  const curves = probes.map(() => new Float64Array(points + 1))
-  for (let point = 0; point <= points; point += 1) {
-    yield* advanceResumably(run, (point * until) / points, budget)
-    for (const [i, probe] of probes.entries()) curves[i]![point] = readProbe(lab, run, probe)
-  }
-  return curves
 }

@@ -129,7 +129,8 @@ export function createWeakPointSearch(named: AnyLab, scenario: Scenario, trial: 
     ...response.sideEffects.flatMap(({ probes }) => probes),
   ]
   const sampled = [...new Set([...recoveryProbes, 'failed', 'late', 'overdue', 'meanLatency', ...watched])]
-  return { faults, at, duration, response, sweep: { ...seeded, scenarios, sampled, drawn: until, points: POINTS } }
+  const sweep = { ...seeded, scenarios, sampled, drawn: until, points: POINTS, sharedUntil: at - 1 }
+  return { faults, at, duration, response, sweep }
 }
 
 function readRun({ response, sweep }: WeakPointSearch, result: SweepRunResult) {

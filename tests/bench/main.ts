@@ -16,6 +16,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
        npm run bench -- --code
        npm run bench -- --system
        npm run bench -- --jobs
+       npm run bench -- --fixes [incident…]
        npm run bench -- --traces
        npm run bench -- --imports [format…]
   --quick   a fifth of the events and three rounds: for a first look
@@ -31,6 +32,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --imports the time and memory to import each format, or those named, at a usual size and at ten times that size
   --traces  the time and memory to import 10,000 and 100,000 spans in each format, against JSON.parse
   --system  the speed of a system of ten services, and its growth at ten times the services, traffic or backlog
+  --fixes   weak points and suggested fixes of the example incidents, or those named, with and without their shortcuts
   --jobs    the packaged CLI with one job against one per core: goals, a sweep and weak points
   --against the labs, or those named, against another checkout of this repository: a ratio for each`
 
@@ -75,6 +77,7 @@ const { values, positionals } = parseArgs({
     designs: { type: 'boolean', default: false },
     system: { type: 'boolean', default: false },
     traces: { type: 'boolean', default: false },
+    fixes: { type: 'boolean', default: false },
     jobs: { type: 'boolean', default: false },
     imports: { type: 'boolean', default: false },
     ends: { type: 'boolean', default: false },
@@ -101,6 +104,7 @@ else if (values.system) {
   const { reportSystemScale } = await import('./system-scale.ts')
   for (const report of [reportSystem, reportSystemScale]) report(Number(values.rounds ?? 5))
 } else if (values.jobs) await (await import('./jobs.ts')).reportJobs(Number(values.rounds ?? 5))
+else if (values.fixes) await (await import('./fixes.ts')).reportFixes(Number(values.rounds ?? 3), positionals)
 else if (values.traces) await (await import('./traces.ts')).reportTraces(Number(values.rounds ?? 5))
 else if (values.imports) await (await import('./imports.ts')).reportImports(Number(values.rounds ?? 5), positionals)
 else if (values.sweep) await (await import('./sweep.ts')).reportSweep()

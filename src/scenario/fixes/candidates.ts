@@ -66,7 +66,8 @@ async function tryRemedies(screening: Screening, remedies: readonly Remedy[], li
     if (spec !== undefined && !edits.has(spec)) edits.set(spec, remedy)
     await screening.pause?.()
   }
-  const runs = await simulate([...edits.keys()].map((spec) => ({ spec, seed, acts: incident.acts })))
+  const plans = [...edits.keys()].map((spec) => ({ spec, seed, acts: incident.acts }))
+  const runs = await simulate(plans, { settles: true })
   const before = measure(incident, observed, healthy)
   return [...edits].map(([spec, own], i): Candidate => {
     const remedy = base ? combine(base.remedy, own) : own

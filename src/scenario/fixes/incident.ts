@@ -21,6 +21,7 @@ export interface Incident extends Yardstick {
   readonly spec: string
   readonly acts: readonly PlannedAct[]
   readonly inspection: Inspection
+  readonly reactionTime: Millis
   readonly notices: readonly string[]
 }
 
@@ -55,6 +56,7 @@ export async function describeIncident(
     workloads: inspection.workloads,
     replicas: inspection.replicas,
     retries: inspection.retries,
+    reactionTime: response.reactionTime,
     queues: response.queues,
     ...(response.addends && { addends: response.addends }),
     faultEnd: Math.min(lastAct, until),

@@ -1,4 +1,4 @@
-import { formatDuration, formatNumber, type Millis } from '../../base/units.ts'
+import { formatNumber, type Millis } from '../../base/units.ts'
 import type { Remedy, Workload } from '../../contract/remedies.ts'
 import { exceedsNoise } from '../weak-points-recovery.ts'
 import { lossOf, type Measured } from './measure.ts'
@@ -12,12 +12,17 @@ const ENDS_OUTAGE = 0.8
 /** Fewer lost requests, or a smaller ratio of all requests, are no incident. */
 const MIN_LOSS = 3
 const MIN_LOSS_RATIO = 0.001
+/** A workload is affected if this ratio of it fails. */
+const AFFECTED_FROM = 0.01
 
 // Costs, as parts of the incident's loss that a change must save to be worth them.
-const CAPACITY_COST = 0.2
+/** Capacity is paid for every day, and a larger fault exhausts it again. */
+const CAPACITY_COST = 0.3
 const DOUBLING_COST = 0.15
 /** For one retry per request: a system that survives a retry storm still has one. */
 const RETRY_COST = 0.1
+/** For failures in every workload rather than in one: the blast radius. */
+const SPREAD_COST = 0.1
 const SETTING_COST = 0.005
 const SLOW_RECOVERY_COST = 0.15
 const NO_RECOVERY_COST = 0.3
@@ -47,7 +52,13 @@ function remainingLoss(run: Measured, before: Measured): number {
   return weigh(run) / weigh(before)
 }
 
-/** Lower is better. It weighs the remaining loss, the time to recover, added capacity, retries and the size of the change. */
+/** The part of the workloads, beyond the first, in which more than a trace of the work fails. */
+function spreadOf({ failures, succeeded }: Measured): number {
+  const affected = failures.filter((count, i) => count >= Math.max(MIN_LOSS, AFFECTED_FROM * (count + succeeded[i]!)))
+  return affected.length > 1 ? (affected.length - 1) / (failures.length - 1) : 0
+}
+
+/** Lower is better. It weighs the remaining loss, its spread, the recovery, capacity, retries and the size of the change. */
 export function scoreOf({ growth, set }: Remedy, run: Measured, before: Measured): number {
   const recovery = hasRecovered(run)
     ? SLOW_RECOVERY_COST * Math.min(1, run.recoveryTime / SLOW_RECOVERY)
@@ -55,7 +66,14 @@ export function scoreOf({ growth, set }: Remedy, run: Measured, before: Measured
   const scaling = Math.max(growth ?? 1, run.replicas / before.replicas || 1)
   const capacity = (growth === undefined ? 0 : CAPACITY_COST) + DOUBLING_COST * Math.log2(scaling)
   const load = RETRY_COST * Math.min(1, run.retries / run.requests)
-  return remainingLoss(run, before) + recovery + capacity + load + SETTING_COST * Object.keys(set).length
+  return (
+    remainingLoss(run, before) +
+    SPREAD_COST * spreadOf(run) +
+    recovery +
+    capacity +
+    load +
+    SETTING_COST * Object.keys(set).length
+  )
 }
 
 /** Returns undefined if a change does not help. Failing sooner loses as much work, so it never does. */
@@ -80,9 +98,7 @@ export function describeHarm(run: Outcome, before: Outcome): string | undefined 
   if (hasRecovered(before) && !hasRecovered(run)) return 'the system no longer recovers'
   const isSlower = run.meanLatency > Math.max(SLOWER.factor * before.meanLatency, before.meanLatency + SLOWER.by)
   // Requests that used to fail quickly may well take longer to succeed.
-  if (!isSlower || losesMore(before, run)) return undefined
-  const latency = ({ meanLatency }: Outcome): string => formatDuration(Number(meanLatency.toPrecision(2)))
-  return `the mean latency is ${latency(run)} instead of ${latency(before)}`
+  return isSlower && !losesMore(before, run) ? 'the mean latency rises by more than half' : undefined
 }
 
 /** Names the workloads that pay for a fix in the incident itself. */

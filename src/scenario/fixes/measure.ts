@@ -49,21 +49,24 @@ const mean = (values: readonly number[]): number => sum(values) / values.length
 /** The work that a run lost, in requests. */
 export const lossOf = ({ failed, late, unfinished }: Outcome): number => failed + unfinished + LATE_WEIGHT * late
 
-/** The same traffic, with every request served at once. */
-const idealOf =
-  (curves: Curves): Curves =>
-  (probe) =>
-    probe === 'inFlight' ? curves(probe).map(() => 0) : curves('requests')
-
-function readBaseline(healthy: Curves): Curves {
-  const final = (probe: string): number => healthy(probe).at(-1)!
-  const unserved = final('failed') + Math.max(final('overdue'), final('inFlight') - 2 * healthy('inFlight')[1]!)
-  return unserved >= UNHEALTHY_FROM * final('requests') ? idealOf(healthy) : healthy
+/**
+ * What a run should look like once it has recovered: its own requests, served as well as without a fault. Comparing with
+ * the healthy run's requests would mistake a chance difference in arrivals for an outage.
+ */
+function createTarget(run: Curves, healthy: Curves): Curves {
+  const usual = (probe: string): number => healthy(probe).at(-1)!
+  const unserved = usual('failed') + Math.max(usual('overdue'), usual('inFlight') - 2 * healthy('inFlight')[1]!)
+  const isHealthy = unserved < UNHEALTHY_FROM * usual('requests')
+  const successRate = isHealthy ? 1 - usual('failed') / usual('requests') : 1
+  return (probe) => {
+    if (probe === 'succeeded') return run('requests').map((requests) => requests * successRate)
+    return probe === 'inFlight' && !isHealthy ? healthy(probe).map(() => 0) : healthy(probe)
+  }
 }
 
 /** Measures a run against the unchanged system without a fault. A run that could not finish loses everything. */
 export function measure(yardstick: Yardstick, run: Curves, healthy: Curves): Measured {
-  const baseline = readBaseline(healthy)
+  const baseline = createTarget(run, healthy)
   const final = (probe: string): number => run(probe).at(-1)!
   const usual = (probe: string): number => baseline(probe).at(-1)!
   const excess = (more: number, fewer: number): number => (exceedsNoise(more, fewer) ? more - fewer : 0)

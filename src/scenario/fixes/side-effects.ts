@@ -11,7 +11,7 @@ const MAX_NAMED = 3
 /** Runs a system under each fault of a search for weak points that has one seed. */
 async function runFaults({ sweep }: WeakPointSearch, simulate: Simulate, spec: string, from: number) {
   const plans = sweep.scenarios.slice(from).map(({ acts, seed }) => ({ spec, seed, acts }))
-  return await simulate(plans, { until: sweep.until })
+  return await simulate(plans, { until: sweep.until, settles: true })
 }
 
 /** Runs the unchanged system under each single fault. The result lists those that another text makes worse. */

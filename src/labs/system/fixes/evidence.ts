@@ -1,7 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import type { Curves } from '../../../contract/fault-response.ts'
 import type { Observations } from '../../../contract/remedies.ts'
-import { increases, last } from '../mechanisms/curves.ts'
+import { last } from '../mechanisms/curves.ts'
 import type { Evidence, Readings } from '../mechanisms/remedy.ts'
 import type { EdgePlan, Plan, ServicePlan } from '../model/plan.ts'
 import { CLIENTS } from '../model/topology.ts'
@@ -9,13 +9,15 @@ import type { FaultSpec } from '../spec/types.ts'
 
 const serviceProbes = ['requests', 'succeeded', 'failed', 'rejected', 'queue', 'busy', 'blocked', 'cpu', 'replicas']
 const mechanismProbes = ['restarts', 'probeFailures', 'oomKills', 'refusedConnections']
-const edgeProbes = ['requests', 'succeeded', 'failed', 'timeouts', 'retries', 'responseTime']
+const edgeProbes = ['requests', 'succeeded', 'failed', 'rejected', 'timeouts', 'retries', 'responseTime']
 const queueProbes = ['published', 'backlog', 'redelivered', 'duplicates', 'deadLettered', 'rejected']
 
 /** Fewer queued requests or messages are ordinary variation. */
 const MIN_QUEUE = 5
 /** A replica's CPU is the bottleneck above this utilisation. */
 const FULL_CPU = 0.95
+/** A peak rate is averaged over at least this time, so that it is more than a chance cluster of arrivals. */
+const PEAK_WINDOW: Millis = 5000
 
 /** The probes that remedies may read. One that a system lacks reads as 0. */
 export const listEvidenceProbes = ({ edges, operations, pools, queues, services }: Plan): readonly string[] => [
@@ -29,10 +31,17 @@ export const listEvidenceProbes = ({ edges, operations, pools, queues, services 
 function createReadings(curves: Curves, until: Millis): Readings {
   const known = (probe: string): readonly number[] => [...curves(probe).subarray(1)].filter(Number.isFinite)
   const total = (probe: string): number => last(curves(probe)) || 0
+  function peakRate(probe: string): number {
+    const curve = curves(probe)
+    const interval = until / (curve.length - 1)
+    const span = Math.ceil(PEAK_WINDOW / interval)
+    const increases = [...curve.subarray(span)].map((count, i) => count - curve[i]!)
+    return (1000 * Math.max(0, ...increases)) / (span * interval) || 0
+  }
   return {
     total,
     rate: (probe) => (1000 * total(probe)) / until,
-    peakRate: (probe) => (Math.max(0, ...increases(curves(probe))) * 1000 * (curves(probe).length - 1)) / until || 0,
+    peakRate,
     mean: (probe) => known(probe).reduce((sum, value) => sum + value, 0) / known(probe).length || 0,
     peak: (probe) => Math.max(0, ...known(probe)),
   }
@@ -58,7 +67,7 @@ function tracePath(plan: Plan, faulty: readonly number[], troubled: readonly num
   }
   const victims = withCallers(troubled.flatMap(callersOf))
   return [
-    ...new Set([...withCallers([...troubled.filter((service) => !victims.has(service)), ...faulty]), ...troubled]),
+    ...new Set([...withCallers([...faulty, ...troubled.filter((service) => !victims.has(service))]), ...troubled]),
   ]
 }
 
@@ -72,20 +81,26 @@ export function gatherEvidence(plan: Plan, observations: Observations): Evidence
     (cores > 0 && incident.peak(`${name}.cpu`) >= FULL_CPU) ||
     consumes.some((queue) => incident.peak(`${plan.queues[queue]!.name}.backlog`) >= MIN_QUEUE)
   const isFailing = ({ key }: EdgePlan): boolean =>
-    incident.total(`${key}.failed`) + incident.total(`${key}.retries`) > 0
+    ['failed', 'rejected', 'retries'].some((probe) => incident.total(`${key}.${probe}`) > 0)
   const isTroubled = (service: ServicePlan): boolean =>
     isSaturated(service) ||
     ['failed', ...mechanismProbes].some((probe) => incident.total(`${service.name}.${probe}`) > 0) ||
     plan.edges.some((edge) => edge.to === service.index && isFailing(edge))
+  const severity = ({ name }: ServicePlan): number =>
+    incident.total(`${name}.failed`) - healthy.total(`${name}.failed`) + incident.peak(`${name}.queue`)
+  const load = ({ key }: EdgePlan): number => incident.total(`${key}.requests`)
   const faulty = plan.spec.faults.flatMap((fault) => findFaulty(plan, fault))
-  const troubled = plan.services.filter(isTroubled).map(({ index }) => index)
+  const troubled = plan.services
+    .filter(isTroubled)
+    .toSorted((a, b) => severity(b) - severity(a))
+    .map(({ index }) => index)
   const path = tracePath(plan, faulty, troubled)
   return {
     plan,
     healthy,
     incident,
     services: path.map((index) => plan.services[index]!),
-    edges: path.flatMap((index) => plan.edges.filter(({ to }) => to === index)),
+    edges: path.flatMap((index) => plan.edges.filter(({ to }) => to === index).toSorted((a, b) => load(b) - load(a))),
     isSaturated,
     faultsOf: ({ index }) => plan.spec.faults.filter((fault) => findFaulty(plan, fault).includes(index)),
   }

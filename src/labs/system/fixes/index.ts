@@ -19,7 +19,7 @@ const listWorkloads = (plan: Plan): readonly Workload[] => [
     .map(({ key, operation }) => ({
       name: `requests to ${operationName(plan, operation)}`,
       succeeded: [`${key}.succeeded`],
-      failed: [`${key}.failed`],
+      failed: [`${key}.failed`, `${key}.rejected`],
     })),
   ...plan.queues.map((queue) => ({
     name: `messages of ${plainTitle(queue)}`,

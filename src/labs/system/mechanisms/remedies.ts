@@ -40,12 +40,12 @@ const all: readonly Remedies[] = [
 /** Lists the remedies for the whole path, and then those of each service and its callers, from the cause outwards. */
 export function listRemedies(evidence: Evidence): readonly Remedy[] {
   const { edges, plan, services } = evidence
-  const local = services.flatMap((node) =>
-    all.flatMap(({ edge, queue, service }) => [
-      ...(service?.(evidence, node) ?? []),
-      ...node.consumes.flatMap((index) => queue?.(evidence, plan.queues[index]!) ?? []),
-      ...edges.filter(({ to }) => to === node.index).flatMap((inbound) => edge?.(evidence, inbound) ?? []),
-    ]),
-  )
+  const local = services.flatMap((node) => [
+    ...all.flatMap(({ service }) => service?.(evidence, node) ?? []),
+    ...node.consumes.flatMap((index) => all.flatMap(({ queue }) => queue?.(evidence, plan.queues[index]!) ?? [])),
+    ...edges
+      .filter(({ to }) => to === node.index)
+      .flatMap((inbound) => all.flatMap(({ edge }) => edge?.(evidence, inbound) ?? [])),
+  ])
   return [...all.flatMap(({ path }) => path?.(evidence) ?? []), ...local].filter((remedy) => remedy !== false)
 }

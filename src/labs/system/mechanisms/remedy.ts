@@ -45,6 +45,8 @@ const MAX_QUEUEING = 3
 /** A timeout is this multiple of the mean latency. Fewer than 1 in 400 exponential service times are longer. */
 const TIMEOUT_FACTOR = 6
 const MIN_TIMEOUT: Millis = 20
+/** A queue absorbs a burst, so its consumer only has to clear the backlog in this time. */
+const DRAIN_TIME: Millis = 45_000
 
 /** Rounds to two significant digits, as a person would choose a setting. */
 export const tidy = (value: number): number => Number(value.toPrecision(2))
@@ -87,10 +89,14 @@ export function replicaCapacity(evidence: Evidence, service: ServicePlan): numbe
 }
 
 /** The most work per second that a service was offered in the incident, without retries. */
-export function peakDemand({ incident, plan }: Evidence, service: ServicePlan): number {
+export function peakDemand({ healthy, incident, plan }: Evidence, service: ServicePlan): number {
   const firstAttempts = ({ key }: EdgePlan): number =>
     incident.peakRate(`${key}.requests`) - incident.peakRate(`${key}.retries`)
-  const messages = service.consumes.map((queue) => incident.peakRate(`${plan.queues[queue]!.name}.published`))
+  const messages = service.consumes.map((queue) => {
+    const { name } = plan.queues[queue]!
+    const draining = healthy.rate(`${name}.published`) + (1000 * incident.peak(`${name}.backlog`)) / DRAIN_TIME
+    return Math.min(incident.peakRate(`${name}.published`), draining)
+  })
   return [...edgesTo(plan, service).map(firstAttempts), ...messages].reduce((sum, rate) => sum + rate, 0)
 }
 

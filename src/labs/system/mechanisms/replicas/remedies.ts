@@ -21,17 +21,24 @@ const MAX_GROWTH = 10
 const slowdownOf = ({ faultsOf }: Evidence, service: ServicePlan): number =>
   Math.max(1, ...faultsOf(service).map(({ kind, replicas, value }) => (kind === 'slow' && !replicas ? value : 1)))
 
-function addReplicas(service: ServicePlan, replicas: number, reason: string): Remedy {
+function addReplicas({ plan }: Evidence, service: ServicePlan, replicas: number, reason: string): Remedy {
   const { name, spec } = service
   const bounds = spec.autoscaler && {
     [`${name}.autoscaler.min`]: replicas,
     [`${name}.autoscaler.max`]: Math.max(replicas, spec.autoscaler.max),
   }
+  // Workers beyond the number of partitions would stay idle.
+  const workers = hasWorkerLimit(service) ? replicas * service.workers : 0
+  const partitioned = service.consumes
+    .map((index) => plan.queues[index]!)
+    .filter((queue) => (queue.spec.partitions ?? Infinity) < workers)
+  const partitions = Object.fromEntries(partitioned.map((queue) => [`${queue.name}.partitions`, workers]))
+  const suffix = partitioned.length > 0 ? ` with ${formatNumber(workers)} partitions` : ''
   return {
     id: `${name} replicas`,
-    label: `Run ${bounds ? 'at least ' : ''}${replicas} replicas of ${plainTitle(service)}`,
+    label: `Run ${bounds ? 'at least ' : ''}${replicas} replicas of ${plainTitle(service)}${suffix}`,
     reason,
-    set: { [`${name}.replicas`]: replicas, ...bounds },
+    set: { [`${name}.replicas`]: replicas, ...bounds, ...partitions },
     growth: replicas / Math.max(1, spec.replicas),
   }
 }
@@ -74,8 +81,9 @@ export const capacityRemedies: Remedies = {
       Math.max(present + 1, Math.max(1, Math.ceil(load / UTILISATION)) + lost),
     )
     return [
-      addReplicas(service, needed, 'This is sized for the load at the peak of the incident.'),
-      needed > 2 * present && addReplicas(service, 2 * present, 'Twice the capacity clears a backlog sooner.'),
+      addReplicas(evidence, service, needed, 'This is sized for the load at the peak of the incident.'),
+      needed > 2 * present &&
+        addReplicas(evidence, service, 2 * present, 'Twice the capacity clears a backlog sooner.'),
     ]
   },
 }

@@ -53,7 +53,7 @@ function proposeRetries(evidence: Evidence, edge: EdgePlan): Proposals {
   const backoff = tidy(Math.max(MIN_BACKOFF, 2 * usualLatency(evidence, edge)))
   const patient = Math.max(LONGER * backoff, 2 * (retry?.backoff ?? 0))
   const hasRetried = incident.total(`${key}.retries`) > 0
-  const hasFailed = incident.total(`${key}.failed`) > 0 && !edge.optional
+  const hasFailed = incident.total(`${key}.failed`) + incident.total(`${key}.rejected`) > 0 && !edge.optional
   return [
     hasRetried &&
       (retry?.budget ?? 1) > 0.1 && {

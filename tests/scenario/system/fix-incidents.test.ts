@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest'
+import { findFirstFix, listMissedGoals } from './first-fix.ts'
+import { system } from './shop.ts'
+
+/** Only an optional call can meet this goal, and a fix never makes a required call optional. */
+const outOfReach: Readonly<Record<string, readonly string[]>> = { 'hpa-scale-down': ['meanLatency'] }
+
+test.each(system.challenges.map((challenge) => [challenge.key, challenge] as const))(
+  'the first suggestion for %s meets the goals of its challenge',
+  async (key, { acts, fixed, goals, until }) => {
+    // Shorter runs and one seed lower the cost.
+    const fix = await findFirstFix(String(fixed['spec']), {
+      seeds: 1,
+      until: Math.max(until, acts.at(-1)!.at + 50_000),
+    })
+    expect(fix?.verdict).toBe('resolves')
+    expect(Object.keys(fix!.set).filter((setting) => setting in fixed)).toEqual([])
+    expect(listMissedGoals(fix!.spec, goals, until, [7])).toEqual(outOfReach[key] ?? [])
+  },
+)
