@@ -326,7 +326,7 @@ export interface Fix {
   readonly reason: string
   /** The complete system as YAML, with the change, the input's settings and its faults. */
   readonly spec: string
-  /** The change alone: values as they are written in the YAML, by parameter key. */
+  /** The change alone: values as they are written in the YAML, by parameter key. Null removes a mechanism. */
   readonly set: Readonly<Record<string, unknown>>
   readonly verdict: 'resolves' | 'improves'
   readonly outcome: IncidentOutcome

@@ -37,7 +37,7 @@ function describeFix(fix: Fix, index: number, { incident }: FixReport): string {
     describeGain(fix, incident!),
     fix.reason,
     ...describeCosts(fix),
-    ...Object.entries(fix.set).map(([key, value]) => `  ${key}: ${formatValue(value)}`),
+    ...Object.entries(fix.set).map(([key, value]) => `  ${key}: ${value === null ? '(removed)' : formatValue(value)}`),
   ]
   return [`${index + 1}. ${fix.label}${fix.verdict === 'improves' ? ' (partial fix)' : ''}`, ...details].join('\n   ')
 }

@@ -14,8 +14,8 @@ export interface Remedy {
   readonly label: string
   /** Why it may help, and where its values come from. */
   readonly reason: string
-  /** The values to write, by parameter key. */
-  readonly set: Readonly<Record<string, WrittenValue>>
+  /** The values to write, by parameter key. Null removes a mechanism. */
+  readonly set: Readonly<Record<string, WrittenValue | null>>
   /** Present if it adds capacity: the factor by which that grows. It is 1 for workers that need no more hardware. */
   readonly growth?: number
 }

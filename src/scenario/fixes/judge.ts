@@ -18,7 +18,8 @@ const AFFECTED_FROM = 0.01
 // Costs, as parts of the incident's loss that a change must save to be worth them.
 /** Capacity is paid for every day, and a larger fault exhausts it again. */
 const CAPACITY_COST = 0.3
-const DOUBLING_COST = 0.15
+/** For four times the capacity. The cost rises with the square root of the factor. */
+const GROWTH_COST = 0.35
 /** For one retry per request: a system that survives a retry storm still has one. */
 const RETRY_COST = 0.1
 /** For failures in every workload rather than in one: the blast radius. */
@@ -64,7 +65,7 @@ export function scoreOf({ growth, set }: Remedy, run: Measured, before: Measured
     ? SLOW_RECOVERY_COST * Math.min(1, run.recoveryTime / SLOW_RECOVERY)
     : NO_RECOVERY_COST
   const scaling = Math.max(growth ?? 1, run.replicas / before.replicas || 1)
-  const capacity = (growth === undefined ? 0 : CAPACITY_COST) + DOUBLING_COST * Math.log2(scaling)
+  const capacity = (growth === undefined ? 0 : CAPACITY_COST) + GROWTH_COST * (Math.sqrt(scaling) - 1)
   const load = RETRY_COST * Math.min(1, run.retries / run.requests)
   return (
     remainingLoss(run, before) +

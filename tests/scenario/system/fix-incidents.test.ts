@@ -1,9 +1,14 @@
 import { expect, test } from 'vitest'
+import { parseSystem } from '../../../src/labs/system/spec/parse.ts'
+import { listWarnings } from '../../../src/labs/system/spec/warnings/index.ts'
 import { findFirstFix, listMissedGoals } from './first-fix.ts'
 import { system } from './shop.ts'
 
 /** Only an optional call can meet this goal, and a fix never makes a required call optional. */
 const outOfReach: Readonly<Record<string, readonly string[]>> = { 'hpa-scale-down': ['meanLatency'] }
+
+const warningsOf = (text: string): readonly string[] =>
+  listWarnings(text, parseSystem(text).spec!).map(({ message }) => message)
 
 test.each(system.challenges.map((challenge) => [challenge.key, challenge] as const))(
   'the first suggestion for %s meets the goals of its challenge',
@@ -15,6 +20,7 @@ test.each(system.challenges.map((challenge) => [challenge.key, challenge] as con
     })
     expect(fix?.verdict).toBe('resolves')
     expect(Object.keys(fix!.set).filter((setting) => setting in fixed)).toEqual([])
+    expect(warningsOf(fix!.spec)).toEqual(warningsOf(String(fixed['spec'])))
     expect(listMissedGoals(fix!.spec, goals, until, [7])).toEqual(outOfReach[key] ?? [])
   },
 )

@@ -37,13 +37,15 @@ const write = (text: string, settings: readonly SpecSetting[], queues: readonly 
     settings.map(({ key, field, value }) => [pathOf(key, queues), toYamlValue(field, value)]),
   )
 
-/** Writes values by their keys into a valid specification, and declares the mechanisms that they belong to. */
-export function writeValues(text: string, values: Readonly<Record<string, Value>>): string {
+/** Writes values by their keys into a valid specification, and declares their mechanisms. Null removes a key. */
+export function writeValues(text: string, values: Readonly<Record<string, Value | null>>): string {
   const queues = queueNames(parseSystem(text).spec!)
-  return setValues(
+  const changes = Object.entries(values).map(([key, value]) => [pathOf(key, queues), value] as const)
+  const written = setValues(
     text,
-    Object.entries(values).map(([key, value]) => [pathOf(key, queues), value]),
+    changes.flatMap(([path, value]) => (value === null ? [] : [[path, value] as const])),
   )
+  return changes.reduce((edited, [path, value]) => (value === null ? removeValue(edited, path) : edited), written)
 }
 
 /**

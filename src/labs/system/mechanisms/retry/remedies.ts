@@ -22,7 +22,7 @@ const LONGER = 4
 const listRetrying = ({ edges, incident }: Evidence): readonly EdgePlan[] =>
   edges.filter(({ key }) => incident.total(`${key}.retries`) > 0)
 
-const setAll = (edges: readonly EdgePlan[], key: string, value: string | number) =>
+const setAll = (edges: readonly EdgePlan[], key: string, value: string | null) =>
   Object.fromEntries(edges.map((edge) => [`${edge.key}.${key}`, value]))
 
 function proposeForLayers(evidence: Evidence): Proposals {
@@ -34,7 +34,7 @@ function proposeForLayers(evidence: Evidence): Proposals {
       id: 'one retry layer',
       label: `Retry only ${linkName(evidence.plan, nearest)}`,
       reason: 'Retries in several layers multiply. The layer nearest to the cause is enough to hide occasional errors.',
-      set: setAll(others, 'retry.attempts', 1),
+      set: setAll(others, 'retry', null),
     },
     {
       id: 'retry budgets',
