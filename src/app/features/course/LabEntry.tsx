@@ -8,7 +8,6 @@ import { answers } from './answers/index.ts'
 import { learningGoalOf } from './goals.ts'
 import { elementIdOf, rememberCourseItem } from './position.ts'
 import { type LabStatus, reflectionPrompts } from './progress.ts'
-import { solutionLink } from './solutions.ts'
 
 /** One lab of the course: its number, goal and progress, followed by its sequence and questions. */
 export function LabEntry({ lab, status }: { readonly lab: ListedLab; readonly status: LabStatus }) {
@@ -77,7 +76,6 @@ function Sequence({ lab, status: { stage, items } }: { readonly lab: string; rea
   const open = challenges.filter(({ done }) => !done)
   const challenge = open[0] ?? challenges[0]
   const coding = items.find(({ kind }) => kind === 'code')
-  const code = !coding && solutionLink(lab)
   if (!lesson) return null
   const position = lesson.done ? 'All steps visited' : step < 0 ? 'Start at step 1' : `Continue at step ${step + 1}`
   return (
@@ -106,7 +104,6 @@ function Sequence({ lab, status: { stage, items } }: { readonly lab: string; rea
       {coding && (
         <Tile link={coding.link} item={lab} heading={WRITE_THE_CODE} text={coding.title} state={stateOf(coding)} />
       )}
-      {code && <Tile link={code} item={lab} heading="Code" text="Solution in TypeScript" />}
     </ol>
   )
 }
