@@ -5,6 +5,7 @@ import { DESIGN, designOf, settableParamsOf } from '../contract/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
 import {
+  isCode,
   MAX_CODE_LENGTH,
   MAX_DESIGN_LENGTH,
   type Params,
@@ -89,7 +90,7 @@ export function* resolveRequest(
   const design = written === undefined ? {} : { ...named.designSlot?.selectedBy(written).needs, [DESIGN]: written }
   const settings = { ...imported, ...readSettings(overrides.set, named, { ...scenario.params, ...imported }, notation) }
   const params = { ...scenario.params, ...design, ...settings }
-  const lab = labOf(named, params)
+  const lab = resolveLab(named, params, settings)
   const position = overrides.until === undefined ? shared.position : { time: overrides.until, event: LAST_EVENT }
   const retained = withoutTuning(lab, shared, settings)
   const checked = validateScenario(
@@ -259,4 +260,17 @@ function readAct(act: PlannedAct, lab: AnyLab, params: ParamValues): PlannedAct 
   if (act.do !== undefined && !names.includes(act.do))
     throw new SetpointError(`${lab.id} has no act ${quoteUntrusted(act.do)}${suggestionSuffix(act.do, names)}`)
   return withImpliedActSettings(lab, act, params)
+}
+
+/** Returns the lab that runs `params`. Refuses a setting that the run would replace because a user's class needs another. */
+function resolveLab(named: AnyLab, params: ParamValues, settings: ParamValues): AnyLab {
+  const lab = labOf(named, params)
+  const needs = isCode(designOf(params)) ? lab.designSlot?.needs : undefined
+  for (const [name, needed] of Object.entries(needs ?? {})) {
+    if (!(name in settings) || settings[name] === needed) continue
+    throw new SetpointError(
+      `Invalid options for ${lab.id}: code runs only with ${name}=${needed}, not ${settings[name]}. Remove that setting.`,
+    )
+  }
+  return lab
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { run as runLab } from '../../../src/api/index.ts'
 import { startRun } from '../../../src/experiment/condition.ts'
 import { gossip } from '../../../src/labs/gossip/lab.ts'
 import { codingTask } from '../../../src/labs/gossip/lesson/coding.ts'
@@ -74,4 +75,9 @@ test('the chart counts what the class reports, although node 0 hears of the cras
     return gossip.probes['dead']!.read(run.world as never, run.params as never, run.now)
   }
   expect([deadWith(codingTask.starter), deadWith(codingTask.reference)]).toEqual([0, 1])
+})
+
+test('a cluster that is too large for code is refused', async () => {
+  const large = runLab({ lab: 'gossip' }, { set: { design: alternative, nodes: 5000 } })
+  await expect(large).rejects.toThrow('code runs only with nodes=8, not 5000')
 })

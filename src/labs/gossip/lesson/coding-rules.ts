@@ -85,7 +85,7 @@ export const rules: readonly CodeRule<typeof params>[] = [
   rule('suspect', 'A report makes only that member suspect', 6000, { suspicionMultiplier: 10 }, [toNode1(0, 'crash')]),
   rule('timeout', 'A suspect is dead after the timeout', 11_000, { suspicionMultiplier: 1.5 }, [isolate]),
   rule('repeat', 'Another report does not restart the timeout', 20_000, { suspicionMultiplier: 10 }, [isolate]),
-  rule('refute', 'A refutation ends a suspicion and its timeout', 12_000, { suspicionMultiplier: 6 }, stall(0)),
+  rule('refute', 'A refutation cancels the timeout', 12_000, { suspicionMultiplier: 6 }, stall(0)),
   rule('again', 'A new suspicion gets a full timeout', 18_000, { suspicionMultiplier: 6 }, [
     ...stall(0),
     toNode1(7000, 'crash'),

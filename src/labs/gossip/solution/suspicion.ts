@@ -1,10 +1,10 @@
-// SWIM's suspicion mechanism on one node. A member that fails a probe may
-// only be slow, so it gets time to refute the suspicion before it is
-// declared dead. The caller discards reports with an old incarnation number.
+// SWIM's suspicion mechanism on one node. A member that fails a probe
+// may only be slow, so it gets time to refute that before it is dead.
+// The caller discards reports with an old incarnation number.
 // Times are in milliseconds on a monotonic clock.
 
 export interface Config {
-  /** Time to refute a suspicion. It should grow with the cluster size. */
+  /** Time to refute a suspicion. It grows with the cluster size. */
   suspicionTimeout: number
 }
 
@@ -12,7 +12,7 @@ export type Status = 'alive' | 'suspect' | 'dead'
 
 export class SwimDetector {
   private readonly config: Config
-  /** The time from which a member is dead. Alive members have no entry. */
+  /** When each member is dead. Alive members have no entry. */
   private readonly deadlines = new Map<string, number>()
 
   constructor(config: Config) {
@@ -21,12 +21,12 @@ export class SwimDetector {
 
   /** This node's probe failed, or another node suspects the member. */
   suspect(member: string, now: number): void {
-    // Probes of a crashed member keep failing, so only the first one counts.
+    // Probes of a crashed member keep failing. Only the first counts.
     if (this.deadlines.has(member)) return
     this.deadlines.set(member, now + this.config.suspicionTimeout)
   }
 
-  /** The member joined, or refuted a report with a higher incarnation. */
+  /** The member joined, or refuted a report about itself. */
   alive(member: string): void {
     this.deadlines.delete(member)
   }

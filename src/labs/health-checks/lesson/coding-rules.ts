@@ -87,7 +87,7 @@ export const rules: readonly CodeRule<typeof params>[] = [
   scripted('relapse', 'A failure resets the count of passes', 'FFFPFPTPPF'),
   {
     key: 'traffic',
-    title: 'Both thresholds hold under random probe loss',
+    title: 'Both thresholds hold under probe loss',
     scenario: {
       preset: 'cache-down',
       keepActs: false,
