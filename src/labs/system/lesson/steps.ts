@@ -254,7 +254,7 @@ const suggestions: LessonStep<ShopParams> = {
   speed: 10,
   screen,
   result:
-    '{failed} requests have failed. Open the full workbench and use **Suggested fixes** to see what each remedy ' +
+    '{failed} requests have failed. Open the full workbench and press **Suggest fixes** to see what each remedy ' +
     'gains and ' +
     'what it makes worse. Then build or import a system of your own.',
   claims: [isFailing],
