@@ -130,6 +130,13 @@ export default defineConfig({
               minShareCount: 2,
               includeDependenciesRecursively: false,
             },
+            // The same holds for the small modules that the page and the worker both start with.
+            {
+              name: 'contract',
+              test: /src[\\/](contract[\\/](trace|range|param|design-slot|derive|similar-names)|base[\\/](units|remember))[.]ts/,
+              tags: ['$initial'],
+              includeDependenciesRecursively: false,
+            },
           ],
         },
       },
