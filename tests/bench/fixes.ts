@@ -62,7 +62,9 @@ async function reportNewIncidents(): Promise<void> {
 
 /** Measures the CPU time of both searches on one thread. */
 export async function reportFixes(rounds: number, names: readonly string[]): Promise<void> {
+  if (names.length === 0 || names.includes('new')) await reportNewIncidents()
   const keys = system.challenges.map(({ key }) => key).filter((key) => names.length === 0 || names.includes(key))
+  if (keys.length === 0) return
   const rows: string[][] = []
   for (const key of keys) {
     const scenario = presetScenario(system, key)
@@ -77,5 +79,4 @@ export async function reportFixes(rounds: number, names: readonly string[]): Pro
     ['Incident', 'Weak points (s)', 'Speed-up', 'Fixes (s)', 'Speed-up', 'Fixes ÷ weak points', 'Same results'],
     ...rows,
   ])
-  if (names.length === 0) await reportNewIncidents()
 }

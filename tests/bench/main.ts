@@ -32,7 +32,8 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --imports the time and memory to import each format, or those named, at a usual size and at ten times that size
   --traces  the time and memory to import 10,000 and 100,000 spans in each format, against JSON.parse
   --system  the speed of a system of ten services, and its growth at ten times the services, traffic or backlog
-  --fixes   weak points and suggested fixes of the example incidents, or those named, with and without their shortcuts
+  --fixes   weak points and suggested fixes of the example incidents, or those named, with and without their shortcuts;
+            "new" checks the first suggestion for ten other incidents
   --jobs    the packaged CLI with one job against one per core: goals, a sweep and weak points
   --against the labs, or those named, against another checkout of this repository: a ratio for each`
 

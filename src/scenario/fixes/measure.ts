@@ -72,7 +72,9 @@ export function measure(yardstick: Yardstick, run: Curves, healthy: Curves): Mea
   const excess = (more: number, fewer: number): number => (exceedsNoise(more, fewer) ? more - fewer : 0)
   const isStopped = Number.isNaN(final('requests'))
   const recovery = isStopped ? NaN : Number(measureRecovery(run, baseline, yardstick.queues, yardstick))
-  const stuck = Math.max(final('overdue'), excess(final('inFlight'), usual('inFlight')))
+  // A system that has recovered has no backlog, even if a lasting slowdown keeps more requests in progress.
+  const backlog = Number.isNaN(recovery) ? excess(final('inFlight'), usual('inFlight')) : 0
+  const stuck = Math.max(final('overdue'), backlog)
   return {
     requests: isStopped ? usual('requests') : final('requests'),
     failed: final('failed') || 0,

@@ -137,6 +137,16 @@ test('a system that is overloaded without any fault gets capacity, unless that i
   })
 })
 
+test('a larger database resolves a lasting slowdown, although more requests are then in progress', async () => {
+  const fix = await findFirstFix(
+    `traffic: { to: web, rate: 60, timeout: 3s }
+services: { web: { calls: [db] }, db: { kind: database, workers: 8, serviceTime: 30ms } }
+faults: [{ at: 2s, service: db, slow: 10 }]`,
+    { seeds: 1, until: 20_000 },
+  )
+  expect(fix).toMatchObject({ verdict: 'resolves', set: { 'db.workers': 24 }, outcome: { unfinished: 0 } })
+})
+
 test('a pair is suggested when no single change is enough', async () => {
   const fix = await findFirstFix(`services: { mailer: { workers: 4 } }
 queues: { emails: { consumer: mailer, rate: 4, visibilityTimeout: 2s, maxDeliveries: 2 } }

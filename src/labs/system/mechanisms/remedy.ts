@@ -90,8 +90,10 @@ export function replicaCapacity(evidence: Evidence, service: ServicePlan): numbe
 
 /** The most work per second that a service was offered in the incident, without retries. */
 export function peakDemand({ healthy, incident, plan }: Evidence, service: ServicePlan): number {
+  // While no replica is ready, attempts are not sent at all.
   const firstAttempts = ({ key }: EdgePlan): number =>
-    incident.peakRate(`${key}.requests`) - incident.peakRate(`${key}.retries`)
+    Math.max(incident.peakRate(`${key}.requests`), incident.peakRate(`${key}.rejected`)) -
+    incident.peakRate(`${key}.retries`)
   const messages = service.consumes.map((queue) => {
     const { name } = plan.queues[queue]!
     const draining = healthy.rate(`${name}.published`) + (1000 * incident.peak(`${name}.backlog`)) / DRAIN_TIME

@@ -1,4 +1,4 @@
-import { formatNumber } from '../../../../base/units.ts'
+import { formatCount, formatNumber } from '../../../../base/units.ts'
 import type { Remedy } from '../../../../contract/remedies.ts'
 import type { ServicePlan } from '../../model/plan.ts'
 import { plainTitle } from '../../titles.ts'
@@ -43,6 +43,24 @@ function addReplicas({ plan }: Evidence, service: ServicePlan, replicas: number,
   }
 }
 
+/** A database's writes go to one primary, so it grows by a larger instance instead of by replicas. */
+function enlarge(service: ServicePlan, growth: number, reason: string): Remedy {
+  const { cores, name, workers } = service
+  const larger = Math.ceil(growth * workers)
+  const sizes = [
+    ...(hasWorkerLimit(service) ? [['workers', larger] as const] : []),
+    ...(cores > 0 ? [['cores', tidy(growth * cores)] as const] : []),
+  ]
+  const described = sizes.map(([key, size]) => formatCount(size, key)).join(' and ')
+  return {
+    id: `${name} size`,
+    label: `Move ${plainTitle(service)} to a larger instance with ${described}`,
+    reason: `${reason} The instance needs ${tidy(growth)} times the hardware.`,
+    set: Object.fromEntries(sizes.map(([key, size]) => [`${name}.${key}`, size])),
+    growth,
+  }
+}
+
 /** The workers that the peak demand holds while the services that it calls are as slow as in the incident. */
 function neededWorkers(evidence: Evidence, service: ServicePlan): number {
   const { healthy, incident, plan } = evidence
@@ -80,10 +98,13 @@ export const capacityRemedies: Remedies = {
       MAX_GROWTH * present,
       Math.max(present + 1, Math.max(1, Math.ceil(load / UTILISATION)) + lost),
     )
+    const grow = (replicas: number, reason: string): Remedy =>
+      spec.kind === 'database' && lost === 0
+        ? enlarge(service, replicas / present, reason)
+        : addReplicas(evidence, service, replicas, reason)
     return [
-      addReplicas(evidence, service, needed, 'This is sized for the load at the peak of the incident.'),
-      needed > 2 * present &&
-        addReplicas(evidence, service, 2 * present, 'Twice the capacity clears a backlog sooner.'),
+      grow(needed, 'This is sized for the load at the peak of the incident.'),
+      needed > 2 * present && grow(2 * present, 'Twice the capacity clears a backlog sooner.'),
     ]
   },
 }
