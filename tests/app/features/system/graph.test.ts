@@ -23,7 +23,7 @@ const phone = { width: 390, height: 520 }
 
 function graphOf(spec: string, time = 0): GraphData {
   const { lab, simulation } = new Run(compile(spec)).until(time)
-  return lab.views[0]!.read(simulation.world, simulation.params, simulation.now) as GraphData
+  return lab.views![0]!.read(simulation.world, simulation.params, simulation.now) as GraphData
 }
 
 function tree(count: number, branching = 3): string {
