@@ -60,6 +60,26 @@ test.each([
   },
 )
 
+test.each([
+  [13, false],
+  [100, true],
+])('on a phone, no arrow among %i services passes behind a node', async (count, isGrid) => {
+  const layout = await layOut(tree(count, count < 20 ? 2 : 3), phone)
+  expect(layout.direction === 'grid').toBe(isGrid)
+  const segments = [...layout.routes.values()].flatMap(({ points }) =>
+    points.slice(1).map(({ x, y }, i): Box => {
+      const from = points[i]!
+      return {
+        x: Math.min(x, from.x),
+        y: Math.min(y, from.y),
+        width: Math.abs(x - from.x),
+        height: Math.abs(y - from.y),
+      }
+    }),
+  )
+  expect(segments.filter((segment) => [...layout.nodes.values()].some((box) => overlap(segment, box)))).toEqual([])
+})
+
 test('a graph that is too tall for a phone fits its width, and pans to any node', async () => {
   const layout = await layOut(tree(100), phone)
   const fitted = fitViewport(layout, phone)

@@ -142,7 +142,7 @@ export function GraphCanvas({ data, layout, frame, selection: { scope, onSelect 
         onFocus={followFocus}
         onKeyDown={(event) => (event.key === 'Tab' ? moveFocusOnTab(event, data) : editing.onKeyDown(event))}
       >
-        <GraphFooter data={data} density={layout.density} camera={camera} />
+        <GraphFooter data={data} layout={layout} camera={camera} />
         {editing.field}
       </ReactFlow>
       {editing.dialog}

@@ -26,11 +26,11 @@ export function GraphEdge({ id }: EdgeProps) {
   const label = resolution >= 1 ? route.label : undefined
   const status = [describeRole(call), ...describeCall(call)].filter(Boolean).join(', ')
   const isNearSelection = selection.scope !== undefined && [call.from, call.to, call.scope].includes(selection.scope)
-  const isFaint = layout.direction === 'grid' && call.role.kind === 'fine' && !isBlocked && !isNearSelection
+  const isHidden = layout.direction === 'grid' && call.role.kind === 'fine' && !isBlocked && !isNearSelection
   return (
     <Selectable part={call} name={call.title} status={status} tone={callTone(call)} selection={selection}>
-      <path className="graph-hit" d={line} strokeWidth={isCompact ? 10 : 18} />
-      <g opacity={isFaint ? 0.3 : undefined}>
+      <path className="graph-hit" d={line} strokeWidth={isHidden ? 0 : isCompact ? 10 : 18} />
+      <g opacity={isHidden ? 0 : undefined} pointerEvents={isHidden ? 'none' : undefined}>
         {firstAttempts < width && <path className="graph-retries" d={line} strokeWidth={width} />}
         <path className="graph-line" d={line} strokeWidth={firstAttempts} data-dashed={isBlocked || call.isAsync} />
         <path className="graph-head" d={head} />

@@ -1,17 +1,18 @@
 import { Panel } from '@xyflow/react'
 import { Maximize, Minus, Plus } from 'lucide-react'
 import type { GraphData } from '../../../../labs/system/view/data.ts'
-import type { Density } from './geometry.ts'
+import type { GraphLayout } from './geometry.ts'
 import type { GraphViewport } from './use-viewport.ts'
 
 interface GraphFooterProps {
   readonly data: GraphData
-  readonly density: Density
+  readonly layout: GraphLayout
   readonly camera: GraphViewport
 }
 
 /** The zoom buttons and the legend. The reason of a cause that is not drawn as a card takes the legend's place. */
-export function GraphFooter({ data: { clients, services, calls }, density, camera }: GraphFooterProps) {
+export function GraphFooter({ data: { clients, services, calls }, layout, camera }: GraphFooterProps) {
+  const { density, direction } = layout
   const buttons = [
     ['Zoom graph out', Minus, camera.zoomOut],
     ['Zoom graph in', Plus, camera.zoomIn],
@@ -30,6 +31,8 @@ export function GraphFooter({ data: { clients, services, calls }, density, camer
       ))}
       {causes.length > 0 ? (
         <b>Cause: {causes.join(', ')}</b>
+      ) : direction === 'grid' ? (
+        <p className="graph-legend">Select a node to see its calls.</p>
       ) : (
         <p className="graph-legend" aria-hidden>
           {(density === 'compact' ? ['retries'] : ['replica', 'working', 'blocked', 'retries']).map((key) => (

@@ -6,6 +6,7 @@ import { useDisplayedRun } from '../../../state/displayed-run.ts'
 import { toggleScope } from '../../../state/scope.ts'
 import { useDrawnScope } from './drawn-scope.ts'
 import { GraphCanvas } from './GraphCanvas.tsx'
+import { LEGIBLE_ZOOM } from './geometry.ts'
 import { useGraphData } from './use-graph-data.ts'
 import { useGraphLayout } from './use-graph-layout.ts'
 
@@ -25,7 +26,8 @@ export function SystemGraph({ view, natural }: SystemGraphProps) {
   const data = useGraphData(view)
   const [width, available] = useSize(container)
   const { drawing, isPending } = useGraphLayout(data, { width, height: natural ? NATURAL_HEIGHT.max : available })
-  const fitting = drawing && Math.ceil(drawing.layout.height * Math.min(1, width / drawing.layout.width))
+  const zoom = drawing ? Math.max(LEGIBLE_ZOOM, Math.min(1, width / drawing.layout.width)) : 1
+  const fitting = drawing && Math.ceil(drawing.layout.height * zoom)
   const height = natural ? Math.min(NATURAL_HEIGHT.max, fitting ?? NATURAL_HEIGHT.loading) : available
   const playing = useDisplayedRun((state) => state.playing)
   const scope = useDrawnScope()

@@ -22,7 +22,7 @@ export interface Route {
 /** The geometry of a graph, in pixels at a zoom of 1. Nodes are keyed by scope, and routes by the key of their call. */
 export interface GraphLayout extends Size {
   readonly density: Density
-  /** In a grid, arrows run straight, behind the nodes in their way. */
+  /** In a grid, arrows share the gaps between the nodes, so only a few can be shown at once. */
   readonly direction: 'right' | 'down' | 'grid'
   readonly nodes: ReadonlyMap<string, Box>
   readonly routes: ReadonlyMap<string, Route>

@@ -11,18 +11,24 @@ import {
 } from './geometry.ts'
 
 const TILE_WIDTH = { min: 80, max: 150 }
-const MIN_GAP = { x: 6, y: 3 }
+const MIN_GAP = { x: 10, y: 3 }
 const MAX_GAP = { x: 48, y: 30 }
+/** The longest last segment of an arrow. Beside the last column, it must fit in the padding. */
+const MAX_INSET = 6
 
-const centreOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 })
-
-/** Returns the point at which the line from a box's centre towards another's leaves it. */
-function exitOf(box: Box, towards: Box): Point {
-  const { x, y } = centreOf(box)
-  const dx = centreOf(towards).x - x
-  const dy = centreOf(towards).y - y
-  const scale = Math.min(box.width / 2 / Math.abs(dx), box.height / 2 / Math.abs(dy))
-  return { x: x + dx * scale, y: y + dy * scale }
+/** Routes an arrow through the gaps of the grid. One that passed behind a node would read as a call from that node. */
+function routeBetween(source: Box, target: Box, gap: Point): readonly Point[] {
+  const leavesRight = target.x >= source.x
+  const entersRight = target.x <= source.x
+  const start = { x: source.x + (leavesRight ? source.width : 0), y: source.y + (2 * source.height) / 3 }
+  const end = { x: target.x + (entersRight ? target.width : 0), y: target.y + target.height / 3 }
+  const inset = Math.min(gap.x / 2 + 1, MAX_INSET)
+  const last = end.x + (entersRight ? inset : -inset)
+  const approach = [{ x: last, y: end.y }, end]
+  if (Math.abs(target.x - source.x) < 2 * source.width + gap.x) return [start, { x: last, y: start.y }, ...approach]
+  const first = start.x + (leavesRight ? gap.x : -gap.x) / 3
+  const between = target.y - gap.y / 2
+  return [start, { x: first, y: start.y }, { x: first, y: between }, { x: last, y: between }, ...approach]
 }
 
 /** A call from a service to itself goes around its top right corner. */
@@ -37,7 +43,7 @@ const loopOn = ({ x, y, width }: Box): readonly Point[] => [
 const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value))
 
 /**
- * Places nodes in as many columns as fit, nearest to the clients first, with straight arrows. It takes linear time.
+ * Places nodes in as many columns as fit, nearest to the clients first. It takes linear time.
  * The result is legible at the viewport's width, but can be taller than the viewport.
  */
 export function layOutGrid({ nodes, edges }: Topology, viewport: Size): GraphLayout {
@@ -66,10 +72,7 @@ export function layOutGrid({ nodes, edges }: Topology, viewport: Size): GraphLay
   const routes = edges.map(({ id, from, to }) => {
     const source = boxes.get(from)!
     const target = boxes.get(to)!
-    return [
-      id,
-      { from, to, points: from === to ? loopOn(source) : [exitOf(source, target), exitOf(target, source)] },
-    ] as const
+    return [id, { from, to, points: from === to ? loopOn(source) : routeBetween(source, target, gap) }] as const
   })
   return {
     width: columns * (width + gap.x) - gap.x + 2 * PADDING.side,

@@ -1,6 +1,14 @@
 import type { GraphData } from '../../../../labs/system/view/data.ts'
 import type { Size } from '../../../diagram/fit.ts'
-import { type GraphLayout, isLegibleIn, LEGIBLE_ZOOM, PADDING, TILE_HEIGHT, type Topology } from './geometry.ts'
+import {
+  type GraphLayout,
+  isLegibleIn,
+  LEGIBLE_ZOOM,
+  PADDING,
+  TILE_HEIGHT,
+  type Topology,
+  zoomToContain,
+} from './geometry.ts'
 import { layOutGrid } from './grid-layout.ts'
 import { type LayeredStyle, type LayoutEngine, layOutLayers, nodeSize } from './layered-layout.ts'
 import { labelSize } from './status.ts'
@@ -66,6 +74,9 @@ function listStyles(topology: Topology, viewport: Size): readonly LayeredStyle[]
   return styles.filter((style) => mightFit(topology, style, viewport))
 }
 
+/** Layers show every call, so they are worth panning up to this multiple of the viewport. */
+const MAX_OVERFLOW = 1.6
+
 const MAX_CACHED = 48
 const cache = new Map<string, Promise<GraphLayout>>()
 
@@ -80,13 +91,20 @@ function layOutOnce(topology: Topology, style: LayeredStyle, engine: LayoutEngin
 }
 
 /**
- * Returns the most detailed layout that is legible in the viewport, or else a grid. The first one that fits wins, even if
- * another is larger, so that resizing rarely rearranges the graph.
+ * Returns the most detailed layout that is legible in the viewport, or else layers that need a little panning, or else a
+ * grid. The first one that fits wins, even if another is larger, so that resizing rarely rearranges the graph.
  */
 export async function layOutGraph(topology: Topology, viewport: Size, engine: LayoutEngine): Promise<GraphLayout> {
   for (const style of listStyles(topology, viewport)) {
     const layout = await layOutOnce(topology, style, engine)
     if (isLegibleIn(layout, viewport)) return layout
   }
-  return layOutGrid(topology, viewport)
+  const scrolled = { width: viewport.width * MAX_OVERFLOW, height: viewport.height * MAX_OVERFLOW }
+  const layouts: GraphLayout[] = []
+  for (const style of listStyles(topology, scrolled).filter((each) => each.density === 'compact' && !each.layerLimit))
+    layouts.push(await layOutOnce(topology, style, engine))
+  const [best] = layouts
+    .filter((layout) => isLegibleIn(layout, scrolled))
+    .toSorted((a, b) => zoomToContain(b, viewport) - zoomToContain(a, viewport))
+  return best ?? layOutGrid(topology, viewport)
 }
