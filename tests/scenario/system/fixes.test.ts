@@ -140,7 +140,7 @@ test('a system that is overloaded without any fault gets capacity, unless that i
 test('a larger database resolves a lasting slowdown, although more requests are then in progress', async () => {
   const fix = await findFirstFix(
     `traffic: { to: web, rate: 60, timeout: 3s }
-services: { web: { calls: [db] }, db: { kind: database, workers: 8, serviceTime: 30ms } }
+services: { web: { workers: 32, calls: [db] }, db: { kind: database, workers: 4, serviceTime: 30ms } }
 faults: [{ at: 2s, service: db, slow: 10 }]`,
     { seeds: 1, until: 20_000 },
   )

@@ -99,7 +99,12 @@ export function peakDemand({ healthy, incident, plan }: Evidence, service: Servi
     const draining = healthy.rate(`${name}.published`) + (1000 * incident.peak(`${name}.backlog`)) / DRAIN_TIME
     return Math.min(incident.peakRate(`${name}.published`), draining)
   })
-  return [...edgesTo(plan, service).map(firstAttempts), ...messages].reduce((sum, rate) => sum + rate, 0)
+  const seen = [...edgesTo(plan, service).map(firstAttempts), ...messages].reduce((sum, rate) => sum + rate, 0)
+  // Blocked callers send less than their clients ask for.
+  const spikes = plan.spec.faults.flatMap(({ kind, targets, value }) =>
+    kind === 'spike' && targets.length === 0 ? value : [],
+  )
+  return Math.max(seen, Math.max(1, ...spikes) * healthy.rate(`${service.name}.requests`))
 }
 
 /** Whether a service's workers mostly waited for other services, so that more of them would cost little. */
