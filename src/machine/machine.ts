@@ -9,6 +9,8 @@ export interface InnerState {
 /** A top-level state. With `inner` it is composite, and entering it enters its `initial` nested state. */
 export interface OuterState {
   readonly label: string
+  /** Replaces a qualified `label` in the title of a transition. */
+  readonly plainLabel?: string
   readonly description: string
   readonly tone: Tone
   readonly initial?: string

@@ -164,6 +164,14 @@ function isData({ names, rows }: Table, separator: string): boolean {
 /** Extracts request time series from a table. An error names the line of the header or of the first row. */
 export function extractSeries(table: Table, separator: string): RecordedSeries | ImportFailure {
   const read = seriesIn(table, separator)
+  const { names, rows } = table
+  if (
+    !('failed' in read) &&
+    rows.length === 1 &&
+    names[0] &&
+    names.every((name) => inferQuantity(name).kind === 'unknown')
+  )
+    return { failed: 'The table has one row, and no column is named as a time or a request rate.', unrecognized: true }
   if (!isData(table, separator)) return 'failed' in read ? { ...read, unrecognized: true } : { ...read, doubtful: true }
   const line = separator === '' ? undefined : (table.header ?? table.rows[0]?.location)
   return 'failed' in read && line ? { failed: `${line.replace('line', 'Line')}: ${read.failed}` } : read

@@ -10,22 +10,35 @@ export function lineAt(text: string, offset: number): number {
   return line
 }
 
-/**
- * Describes the first syntax error in JSON or JSON Lines, or returns undefined if there is none. The messages of
- * `JSON.parse` differ between browsers, and Safari's have no position.
- */
-export function describeJsonError(text: string): string | undefined {
+interface JsonError {
+  readonly message: string
+  /** The text is valid until it ends inside an object or array. */
+  readonly isCutOff: boolean
+}
+
+/** What can remain of a number, literal or escape sequence at the end of a text. */
+const UNFINISHED = /[\w.+-]{0,4}\s*$/y
+
+/** Describes the first syntax error in JSON or JSON Lines, or returns undefined if there is none. */
+export const describeJsonError = (text: string): string | undefined => findJsonError(text)?.message
+
+/** Finds the first syntax error. The messages of `JSON.parse` differ between browsers, and Safari's have no position. */
+export function findJsonError(text: string): JsonError | undefined {
   const closers: string[] = []
   let expected = 'value' as 'value' | 'key' | 'colon' | 'comma'
   let previous = ''
   let end = 0
-  const error = (offset: number, cause: string): string => `Line ${lineAt(text, offset)} is not valid JSON: ${cause}.`
+  const error = (offset: number, cause: string, reached = offset): JsonError => {
+    UNFINISHED.lastIndex = reached
+    const message = `Line ${lineAt(text, offset)} is not valid JSON: ${cause}.`
+    return { message, isCutOff: closers.length > 0 && UNFINISHED.test(text) }
+  }
   for (;;) {
     TOKEN.lastIndex = end
     const token = TOKEN.exec(text)?.[1] ?? ''
     const at = TOKEN.lastIndex - token.length
     const closer = closers.at(-1)
-    if (at === text.length) return closer && error(end, `the text ends before the closing ${closer}`)
+    if (at === text.length) return closer ? error(end, `the text ends before the closing ${closer}`) : undefined
     if (token === '') return error(at, /[/#]/.test(text.charAt(at)) ? 'comments are not allowed' : unexpected(text, at))
     if (token === closer && previous === ',') return error(end, `remove the comma before ${closer}`)
     end = TOKEN.lastIndex
@@ -34,7 +47,12 @@ export function describeJsonError(text: string): string | undefined {
       let stop = ''
       do stop = IN_STRING.exec(text)?.[0] ?? ''
       while (stop.length > 1)
-      if (stop !== '"') return error(at, stop === '\\' ? 'a backslash must be doubled' : 'a closing quote is missing')
+      if (stop !== '"')
+        return error(
+          at,
+          stop === '\\' ? 'a backslash must be doubled' : 'a closing quote is missing',
+          IN_STRING.lastIndex,
+        )
       end = IN_STRING.lastIndex
     }
     if (token === closer && (expected === 'comma' || /[{[]/.test(previous))) {

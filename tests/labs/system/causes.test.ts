@@ -203,6 +203,8 @@ describe('the status', () => {
     ])
     expect(getPartLabels(system, 'status.degrades', 'failing')?.title).toBe('Failing → Degraded')
     expect(getPartLabels(system, 'status.degrades')?.title).toBe('Healthy or Failing → Degraded')
+    const { lab } = start('traffic: { to: web, rate: 5 }\nservices: { web: { workers: 4, guessed: { workers: 4 } } }')
+    expect(getPartLabels(lab, 'status.degrades')?.title).toBe('Healthy or Failing → Degraded')
   })
 })
 

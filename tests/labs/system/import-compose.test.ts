@@ -4,6 +4,7 @@ import { importSystem } from '../../../src/labs/system/importers/system.ts'
 import { parseSystem } from '../../../src/labs/system/spec/parse.ts'
 import { imported, importTopology } from './imported.ts'
 import { start } from './run.ts'
+import { record, span, toOtlp } from './trace-files.ts'
 
 const compose = `services:
   web: { image: registry.example/web, ports: ["80:80"], depends_on: [api] }
@@ -88,4 +89,46 @@ test('many services may share nested anchors', async () => {
   const anchors =
     'x-check: &check { retries: 3 }\nx-app: &app { image: app, healthcheck: *check, labels: *check, x-a: *check }'
   expect((await read(`${anchors}\nservices:\n${services.join('')}`)).names).toHaveLength(30)
+})
+
+test('a default replaces a guess but no entered value, and a replaced value is reported with both', async () => {
+  const current = `traffic: { to: web, rate: 5 }
+services: { web: { replicas: 6 }, api: { replicas: 4 }, db: { replicas: 2, guessed: { replicas: 2 } } }`
+  const { report, spec } = await imported(
+    importTopology(compose.replace('environment:', 'scale: 3, environment:'), current),
+  )
+  expect(spec.services.map(({ replicas }) => replicas)).toEqual([6, 3, 1])
+  expect(report).toContain('Kept in web, because the file gives no value: replicas (6).')
+  expect(report).toContain('Replaced in api: replicas (was 4, now 3).')
+})
+
+test.each(['"postgres -c max_connections=50"', '[--max-connections=50]'])(
+  '%s limits the connections',
+  async (command) => {
+    const { service } = await read(compose.replace('image: postgres', `image: postgres, command: ${command}`))
+    expect(service('db').maxConnections).toBe(50)
+  },
+)
+
+test('what traces measure is not reported as assumed, together or in a later merge', async () => {
+  const text = `services:
+  gateway: { image: shop/gateway, ports: ["80:80"], depends_on: [a, b] }
+  a: { image: shop/a, depends_on: [db] }
+  b: { image: shop/b }
+  db: { image: postgres }`
+  const call = (from: string, to: string, at: number) =>
+    span('client', `${from} GET`, at, 5, { tags: { 'peer.service': to } })
+  const a = span('server', 'a item', 1, 10, { children: [call('a', 'db', 2)] })
+  const traces = toOtlp(
+    record(30, () => span('server', 'gateway home', 0, 30, { children: [a, call('gateway', 'b', 15)] })),
+  )
+  const together = await imported(importSystem([text, traces].map((own) => ({ name: '', text: own }))))
+  const later = await imported(importTopology(text, (await read(traces)).text))
+  for (const system of [together, later]) {
+    expect(system.text + system.report).not.toMatch(/assumed from|A proxy sends|Removed the traffic/)
+    expect(system.missing.filter((item) => item.startsWith('Connection pools'))).toHaveLength(1)
+  }
+  const alone = await read(text)
+  expect(alone.report).toMatch(/Calls assumed from.*gateway: A proxy sends/s)
+  expect((await imported(importTopology(traces, alone.text))).report).toContain('Removed the traffic')
 })

@@ -157,7 +157,7 @@ test('a merge reports the settings that it replaces and the calls that it does n
     'traffic: { to: web, rate: 5 }\nservices: { web: { replicas: 7, serviceTime: 4ms, calls: [cache] }, cache: {} }'
   const { calls, report, service } = await read(manifests, current)
   expect([calls, service('web').serviceTime]).toEqual([['web>cache'], 4])
-  expect(report).toContain('Replaced in web: replicas.')
+  expect(report).toContain('Replaced in web: replicas (was 7, now 3).')
   expect(report).toContain('DATABASE_URL of web suggests a call to db.')
 })
 
@@ -201,3 +201,9 @@ test.each(['{ sleep: { seconds: 7 } }', '{ exec: { command: [sh, -c, sleep 7] } 
     expect(report).not.toMatch(/startupProbe|lifecycle|terminationGrace/)
   },
 )
+
+test('the defaults of a manifest replace no entered value', async () => {
+  const current = 'traffic: { to: cache, rate: 5 }\nservices: { cache: { replicas: 6, terminationGracePeriod: 5s } }'
+  const { service } = await imported(importTopology(manifests, current))
+  expect(service('cache')).toMatchObject({ replicas: 6, terminationGracePeriod: 5000 })
+})

@@ -1,6 +1,9 @@
 import { describe, expect, test } from 'vitest'
+import { readLoad } from '../../../src/formats/load/load.ts'
 import { importSystem } from '../../../src/labs/system/importers/system.ts'
+import type { GraphData } from '../../../src/labs/system/view/data.ts'
 import { imported, importTopology } from './imported.ts'
+import { start } from './run.ts'
 import { checkout, record, type Sketch, span, toJaeger, toOtlp, toOtlpLines, toZipkin } from './trace-files.ts'
 
 async function read(text: string) {
@@ -84,6 +87,10 @@ describe('formats', () => {
 
   test.each([
     [`${toOtlp(shop)}\n{"resourceSpans":[{`, /Line 2 is not valid JSON/],
+    [toOtlp(shop).slice(0, 200), /^The file seems to be cut off/],
+    ['{"resourceSpans":[{"a":tr', /^The file seems to be cut off/],
+    ['{"resourceSpans":[{"a":"b\n}]}', /^Line 1 is not valid JSON/],
+    ['a,b\n1,2', /^This is a CSV table/],
     ['{"resourceSpans":[]}', /no spans/],
     ['{"resourceSpans":[{"scopeSpans":[{"spans":[{"name":"a"}]}]}]}', /no “traceId”/],
     ['[{"traceId":"a","id":"b","binaryAnnotations":[]}]', /Zipkin v1/],
@@ -100,9 +107,22 @@ describe('times and calls', () => {
     expect(only('web')).toMatchObject({ serviceTime: 20, parallel: true })
   })
 
-  test('a mix of serial and parallel calls is reported', async () => {
-    const { report } = await traced(1, () => web(50, call('a', 0, 20), call('b', 0, 20), call('c', 20, 20)))
-    expect(report).toContain('only some of its calls at once')
+  test('a call that some requests make after parallel ones is a later stage, and the run has the observed p95', async () => {
+    const first = [call('a', 0, 10), call('b', 0, 20)]
+    const { only, report, spec, text } = await traced(20, (index) =>
+      index % 4 === 0 ? web(62, ...first, call('c', 20, 40)) : web(22, ...first),
+    )
+    expect(only('web')).toMatchObject({ parallel: true, calls: [{ stage: 1 }, { stage: 1 }, { to: 'c', stage: 2 }] })
+    expect(report).not.toContain('only some of its calls')
+    expect(spec.traffic[0]?.observed?.p95).toBe(62)
+    expect(start(text).until(20_000).read('web.operations.home.runP95') / 62).toBeCloseTo(1, 1)
+  })
+
+  test('an order that stages cannot express is reported with its error', async () => {
+    const { report } = await traced(1, () => web(50, call('a', 0, 40), call('b', 0, 10), call('b', 10, 35)))
+    expect(report).toContain(
+      'web (home) makes only some of its calls at once. The model makes them all at once, which takes 11% less',
+    )
   })
 
   test('a varying number of calls keeps its mean', async () => {
@@ -274,4 +294,21 @@ describe('imperfect traces', () => {
     expect(names).toEqual(['web'])
     expect(report).toContain('form a cycle: 2.')
   })
+})
+
+test.each([
+  [2000, '72ms', { requests: 100, verdict: 'tooFew', mismatches: [] }],
+  [6000, '72ms', { verdict: 'mismatch', mismatches: ['p95'], differences: { p95: expect.closeTo(-0.31, 1) } }],
+  [6000, '55ms', { verdict: 'close', mismatches: [] }],
+])('after %i ms, a p95 of 50 ms is judged against an observed %s', (time, p95, expected) => {
+  const { lab, simulation } = start({
+    traffic: { to: 'web', rate: 50, arrivals: 'constant', observed: { rate: 50, median: '50ms', p95 } },
+    services: { web: { workers: 8, serviceTime: '50ms', distribution: 'constant' } },
+  }).until(time + 1)
+  const { observed } = lab.views![0]!.read(simulation.world, simulation.params, simulation.now) as GraphData
+  expect(observed).toMatchObject([expected])
+})
+
+test('one row of unknown columns is not taken for a recorded load', () => {
+  expect(readLoad('a,b\n1,2')).toMatchObject({ unrecognized: true })
 })

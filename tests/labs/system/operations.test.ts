@@ -99,6 +99,18 @@ describe('a call', () => {
     expect(callsOf({ ...web, parallel: true }).read('meanLatency')).toBe(111)
   })
 
+  it('waits for the lower stages of parallel calls, in whatever order they are listed', () => {
+    const latencyOf = (calls: object, errorRate = 0) => {
+      const services = { a: fixed('10ms', { errorRate }), b: fixed('20ms'), c: fixed('40ms') }
+      const run = runOne({ web: fixed('0ms', { parallel: true, calls }), ...services })
+      return errorRate > 0 ? run.read('c.requests') : run.read('meanLatency')
+    }
+    expect(latencyOf({ a: {}, b: {}, c: {} })).toBe(40)
+    expect(latencyOf({ c: { stage: 2 }, a: {}, b: { stage: 1 } })).toBe(60)
+    expect(latencyOf({ a: {}, b: { stage: 2, probability: 0 }, c: { stage: 3 } })).toBe(50)
+    expect(latencyOf({ a: {}, b: {}, c: { stage: 2 } }, 1)).toBe(0)
+  })
+
   it('stops repeating, and skips the route, after a required failure', () => {
     const services = (optional: boolean) => ({
       web: { calls: { a: { repeat: 3, optional } }, route: ['b'] },

@@ -29,7 +29,7 @@ const plain = (label: string): string => label.replace(/<br\s*\/?>|\n/g, ' ')
 function stateEnd(machine: Machine, name: string): PartEndpoint {
   const state = machine.states[topLevelState(name)]
   const inner = state?.inner?.[name.slice(topLevelState(name).length + 1)]
-  return { label: plain(inner?.label ?? state?.label ?? name), tone: state?.tone ?? 'plain' }
+  return { label: plain(inner?.label ?? state?.plainLabel ?? state?.label ?? name), tone: state?.tone ?? 'plain' }
 }
 
 /** Returns the states in which a machine's transition can start, or none for other parts. */

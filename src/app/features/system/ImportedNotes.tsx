@@ -1,5 +1,4 @@
 import { useContext, useMemo, useState } from 'react'
-import { formatQuantity, type Unit } from '../../../base/units.ts'
 import { specOfLab } from '../../../contract/derive.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { settleGuesses } from '../../../labs/system/spec/guesses.ts'
@@ -8,12 +7,11 @@ import { describeGuesses } from '../../../scenario/warnings.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import { ReadOnlyContext } from '../../diagram/LiveDiagram.tsx'
 import { DisplayedRunContext, useDisplayedRun } from '../../state/displayed-run.ts'
-import { selectScope } from '../../state/scope.ts'
 import { useSession } from '../../state/session.ts'
 import { Dialog } from '../../ui/Dialog.tsx'
-import { useGraphData } from './graph/use-graph-data.ts'
 import { GuessTable } from './import/GuessTable.tsx'
 import { ImportButtons } from './import/ImportButtons.tsx'
+import { ObservedTable } from './import/ObservedTable.tsx'
 import { editSystem } from './run-system.ts'
 import { useSystemText } from './system-text.ts'
 
@@ -65,55 +63,5 @@ function GuessDialog({ lab, onClose }: { readonly lab: AnyLab; readonly onClose:
         onClose={onClose}
       />
     </Dialog>
-  )
-}
-
-const figures = [
-  ['rate', 'Rate', '/s'],
-  ['median', 'Median', 'ms'],
-  ['p95', 'p95', 'ms'],
-] as const
-
-const format = (value: number | undefined, unit: Unit): string =>
-  value === undefined || Number.isNaN(value) ? 'unknown' : formatQuantity(Number(value.toPrecision(3)), unit)
-
-function ObservedTable({ view }: { readonly view: string }) {
-  const rows = useGraphData(view)?.observed ?? []
-  return (
-    <details className="system-observed" open>
-      <summary>Observed and simulated, over the whole run</summary>
-      <div className="table-scroll">
-        <table className="rows" aria-label="Observed and simulated figures">
-          <thead>
-            <tr>
-              <th scope="col">Entry operation</th>
-              {figures.flatMap(([key, label]) =>
-                ['observed', 'simulated'].map((kind) => (
-                  <th key={key + kind} scope="col">
-                    {label}, {kind}
-                  </th>
-                )),
-              )}
-            </tr>
-          </thead>
-          <tbody>
-            {rows.map((row) => (
-              <tr key={row.key}>
-                <th scope="row">
-                  <button type="button" onClick={() => selectScope('traffic')}>
-                    {row.title}
-                  </button>
-                </th>
-                {figures.flatMap(([key, , unit]) =>
-                  (['observed', 'simulated'] as const).map((kind) => (
-                    <td key={key + kind}>{format(row[kind][key], unit)}</td>
-                  )),
-                )}
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
-    </details>
   )
 }

@@ -94,6 +94,7 @@ export const withGuessedInputs = (machine: typeof statusMachine): typeof statusM
     healthy: {
       ...machine.states['healthy']!,
       label: 'Healthy with guesses',
+      plainLabel: 'Healthy',
       description: `${machine.states['healthy']!.description} This rests on values that an import guessed.`,
     },
   },

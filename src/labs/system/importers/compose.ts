@@ -15,7 +15,7 @@ import type { ImportedGraph, ImportedService } from './graph.ts'
 import { findHosts } from './hosts.ts'
 import { holdsData, isSupportSetting, type Role, roleNotices, roleOf, SUPPORT_SETTING_NOTICE } from './roles.ts'
 import { createNamer } from './topology.ts'
-import { LOW_CPU_NOTICE, MIN_CORES, SettingError, toSettings } from './values.ts'
+import { LOW_CPU_NOTICE, MIN_CORES, readMaxConnections, SettingError, toSettings } from './values.ts'
 
 /** The user can leave services out in the preview, so a file may have more than a system. */
 const MAX_CONTAINERS = 3 * MAX_SERVICES
@@ -71,20 +71,29 @@ function readNumber(name: string, key: string, value: unknown): number | undefin
   )
 }
 
-const replicasOf = (key: string, fields: Fields): number =>
-  readNumber(key, 'replicas', fieldOf(fields, 'deploy', 'replicas') ?? fields['scale']) ?? 1
+const replicasOf = (key: string, fields: Fields): number | undefined =>
+  readNumber(key, 'replicas', fieldOf(fields, 'deploy', 'replicas') ?? fields['scale'])
 
-function toService({ fields, hosts, key, name }: Container, notices: ServiceNotices): ImportedService {
+function toService(
+  { configuration, fields, hosts, key, name, role }: Container,
+  notices: ServiceNotices,
+): ImportedService {
   // 0 means no limit.
   const limit = readNumber(key, 'cpus', fieldOf(fields, 'deploy', 'resources', 'limits', 'cpus') ?? fields['cpus'])
   if (limit && limit < MIN_CORES) notices.add(name, LOW_CPU_NOTICE)
-  const values = { replicas: replicasOf(key, fields), cores: limit ? Math.max(MIN_CORES, limit) : undefined }
+  const replicas = replicasOf(key, fields)
+  const values = {
+    replicas: replicas ?? 1,
+    cores: limit ? Math.max(MIN_CORES, limit) : undefined,
+    maxConnections: holdsData(role) ? readMaxConnections(configuration.map(({ text }) => text).join(' ')) : undefined,
+  }
   try {
     return {
       name,
       ...(name !== key && { label: key.slice(0, 80) }),
       aliases: hosts,
       settings: toSettings(serviceSection, values),
+      defaulted: replicas === undefined ? ['replicas'] : [],
       placeholders: ['workers', 'queue', 'serviceTime', ...(limit ? (['cpuTime'] as const) : []), 'startupTime'],
     }
   } catch (error) {

@@ -59,9 +59,8 @@ function callsOfService(all: readonly Dependency[], notices: ServiceNotices): re
     const { from, isWeak, key, settings, shares } = dependency
     const total = shares.reduce((sum, { weight }) => sum + weight, 0)
     const isRouted = routed.includes(dependency)
-    if (isRouted && isProxy) notices.add(from, 'A proxy sends each request to one backend. The shares are guessed.')
-    else if (isRouted) notices.add(from, `Each request calls one of ${targetsOf(dependency)}.`)
-    else if (shares.length > 1 && !isWeak)
+    if (isRouted && !isProxy) notices.add(from, `Each request calls one of ${targetsOf(dependency)}.`)
+    else if (!isRouted && shares.length > 1 && !isWeak)
       notices.add(from, `${targetsOf(dependency)} are called with probabilities that give one call on average.`)
     return shares.map(({ to, weight }): ImportedCall => {
       const probability = `${Number(((100 * weight) / total).toFixed(2))}%`

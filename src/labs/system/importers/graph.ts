@@ -21,6 +21,8 @@ export interface ImportedService {
   readonly aliases: readonly string[]
   /** What the source states or measures. */
   readonly settings: Settings
+  /** The keys of `settings` that the source leaves at a default. They replace only a guess. */
+  readonly defaulted?: readonly string[]
   /** What the source does not give. A key that is also in `settings` is not guessed. */
   readonly placeholders: readonly GuessKey[]
   readonly operations?: readonly ImportedOperation[]
@@ -45,6 +47,8 @@ export interface ImportedCall extends Caller {
   readonly weight?: number | 'guessed'
   /** Likely, but not declared. It is added unless a better source gives the caller's calls, and is offered otherwise. */
   readonly isAssumed?: true
+  /** Traces show it, with how often it is made. */
+  readonly isMeasured?: true
   /** Weak evidence. The preview offers it, and it is added only if the user accepts it. */
   readonly isOffered?: true
 }

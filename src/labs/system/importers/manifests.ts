@@ -187,6 +187,8 @@ class ClusterReader {
       ...(original !== undefined && original !== name && { label: original }),
       aliases: services.flatMap((service) => getObjectName(service) ?? []),
       settings,
+      // An HPA states the range of the replicas.
+      defaulted: workload.defaulted.filter((key) => !(autoscaler && key === 'replicas')),
       placeholders: [
         'replicas',
         'workers',

@@ -7,6 +7,7 @@ import type { SystemSpec } from '../spec/types.ts'
 import type { ImportedGraph } from './graph.ts'
 import { readSourceFiles } from './read-files.ts'
 import type { ReadOptions, SourceFile } from './reader.ts'
+import { MISSING_POOLS } from './topology.ts'
 import { fitGuesses } from './write/fit.ts'
 import { type ImportChoices, type Outline, writeSystem } from './write/index.ts'
 
@@ -61,6 +62,8 @@ export function buildSystem(graphs: readonly ImportedGraph[], { choices = {}, cu
     const hasOtherCalls = hadCalls || graphs.some((other) => other !== graph && declaresCalls(other))
     return graph.missing.filter((item) => !(hasOtherCalls && item.startsWith('Calls:')))
   })
+  const lacksPools = spec.traffic.some(({ observed }) => observed) && !spec.services.some(({ pools }) => pools)
+  if (lacksPools && !missing.includes(MISSING_POOLS)) missing.push(MISSING_POOLS)
   const isUnbounded =
     graphs.some(({ calls }) => calls.length > 0) &&
     spec.services.flatMap(callsOf).some(({ call }) => call.timeout === 0)

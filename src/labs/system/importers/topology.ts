@@ -5,6 +5,8 @@ import { MAX_NAME_LENGTH } from '../spec/limits.ts'
 /** Settings as they are written in the text, with their units. */
 export type Settings = Readonly<Record<string, Value>>
 
+export const MISSING_POOLS = 'Connection pools: traces do not show their sizes, so a call has none.'
+
 /** Returns a function that turns any text into a valid service name that it has not returned before. */
 export function createNamer(taken: Iterable<string> = []): (text: string) => string {
   const used = new Set(['traffic', ...taken])

@@ -37,6 +37,7 @@ const known: readonly (readonly [pattern: RegExp, what: string, advice: string])
   [/^kind: *Kustomization\b/m, 'a Kustomize file', 'Import the output of `kubectl kustomize` instead.'],
   [/^(?:appVersion|replicaCount):/m, 'a Helm chart or its values', 'Import the output of `helm template` instead.'],
   [/^traffic:/m, 'a system file', 'Open it with Import › Open a file, or pass it to --system.'],
+  [/^[\w"][^\n:;{}=,]*,[^\n;{}=]*\n[^\n;{}=,]*,/, 'a CSV table, which describes no services or calls', SUPPORTED],
   [/^ *"lab": *"/m, 'a scenario file', 'Open it instead of importing it.'],
 ]
 

@@ -9,6 +9,12 @@ import type { Settings } from './topology.ts'
 export const MIN_CORES = 0.01
 export const LOW_CPU_NOTICE = `The CPU limit was raised to ${MIN_CORES} CPUs, the lowest that is simulated.`
 
+/** Reads the connection limit from the command line of PostgreSQL, MySQL or MariaDB. */
+export function readMaxConnections(command: string): number | undefined {
+  const [, digits] = /(?:-c ?|--)["']?max[_-]connections[= ](\d+)/.exec(command) ?? []
+  return digits === undefined ? undefined : Number(digits)
+}
+
 /** An imported value that the system format cannot hold. */
 export class SettingError extends Error {
   /** The keys that lead to the value in the input. Intermediate ones may be omitted. */

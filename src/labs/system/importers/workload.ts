@@ -14,11 +14,13 @@ import { serviceSection } from '../spec/fields.ts'
 import type { Amount } from '../spec/types.ts'
 import type { Cpu } from './autoscaler.ts'
 import type { Settings } from './topology.ts'
-import { LOW_CPU_NOTICE, MIN_CORES, SettingError, toSettings } from './values.ts'
+import { LOW_CPU_NOTICE, MIN_CORES, readMaxConnections, SettingError, toSettings } from './values.ts'
 
 /** What a Deployment, StatefulSet or Rollout says about a service. */
 export interface Workload {
   readonly settings: Settings
+  /** The keys of `settings` that the manifest does not state. */
+  readonly defaulted: readonly string[]
   readonly cpu: Cpu
   readonly notices: readonly Notice[]
 }
@@ -195,11 +197,20 @@ export function readWorkload(workload: Fields, servicePorts: readonly unknown[])
   if (!startupProbe && sections.livenessProbe)
     manifest.addNotice('There is no startupProbe, so the liveness probe runs during startup. Check “startupTime”.')
   const replicas = spec.integer('replicas', 1) ?? spec.defaultFor('replicas', 1)
+  const command = ['command', 'args'].flatMap((key) => itemsOf(fieldOf(container, key)).map(scalarText)).join(' ')
   const settings = {
-    ...toSettings(serviceSection, { replicas, cores: cpu.cores }),
+    ...toSettings(serviceSection, { replicas, cores: cpu.cores, maxConnections: readMaxConnections(command) }),
     ...readTermination(workload, container, manifest),
     startupProbe,
     ...(Object.fromEntries(Object.entries(sections).filter(([, section]) => section)) as Settings),
   }
-  return { settings, cpu, notices: manifest.notices }
+  const stated = {
+    replicas: fieldOf(workload, 'spec', 'replicas'),
+    rollingUpdate: fieldOf(workload, 'spec', 'strategy') ?? fieldOf(workload, 'spec', 'updateStrategy'),
+    terminationGracePeriod: fieldOf(podSpecOf(workload), 'terminationGracePeriodSeconds'),
+    startupProbe: fieldOf(container, 'startupProbe'),
+    endpointDelay: undefined,
+  }
+  const defaulted = Object.entries(stated).flatMap(([key, value]) => (value === undefined ? key : []))
+  return { settings, defaulted, cpu, notices: manifest.notices }
 }

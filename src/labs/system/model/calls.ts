@@ -79,7 +79,7 @@ export function continueRequest(world: SystemWorld, caller: number, ctx: SystemC
   for (let next = first; next < end; next += 1) startCall(world, caller, ctx.plan.edges[edges[next]!]!, ctx)
 }
 
-/** Continues a request whose calls have probabilities, repeats or a route. */
+/** Continues a request whose calls have probabilities, repeats, stages or a route. */
 function continueVaried(world: SystemWorld, caller: number, operation: OperationPlan, ctx: SystemContext): void {
   const { calls } = world.requests
   do {

@@ -55,7 +55,10 @@ const sum = (a: Millis, b: Millis): Millis => a + b
 const NONE: ExpectedLatency = { usual: 0, slow: 0, longest: 0, retrying: 0 }
 
 /** Adds up an operation's calls. The limits allow for a request that makes every call and takes the slowest route. */
-function combineCalls({ calls, listed, parallel }: OperationPlan, each: readonly ExpectedLatency[]): ExpectedLatency {
+function combineCalls(
+  { calls, listed, parallel, stages }: OperationPlan,
+  each: readonly ExpectedLatency[],
+): ExpectedLatency {
   const made = each.map(({ longest, retrying, slow, usual }, position): ExpectedLatency => {
     const call = calls[position]!
     const share = callsPerRequest(call, calls) / call.repeat
@@ -67,7 +70,9 @@ function combineCalls({ calls, listed, parallel }: OperationPlan, each: readonly
     ...entries.reduce((all, entry) => combine(all, entry, Math.max), NONE),
     usual: entries.reduce((total, { usual }) => total + usual, 0),
   }
-  const before = made.slice(0, listed).reduce((all, call) => combine(all, call, parallel ? Math.max : sum), NONE)
+  const before = stages
+    .map((stage) => stage.reduce((all, position) => combine(all, made[position]!, Math.max), NONE))
+    .reduce((all, stage) => combine(all, stage, sum), NONE)
   return combine(before, route, sum)
 }
 

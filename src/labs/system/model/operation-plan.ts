@@ -1,6 +1,6 @@
 import type { TokenBucketConfig } from '../../../engines/rate-limit/token-bucket.ts'
 import type { ServiceTime } from '../../../kits/service-time.ts'
-import { isRouted, listCheckedCalls, type Operation, operationsOf } from '../spec/operations.ts'
+import { isRouted, listCheckedCalls, listStages, type Operation, operationsOf } from '../spec/operations.ts'
 import type { CallSpec, SystemSpec } from '../spec/types.ts'
 import type { OperationNode, Topology } from './topology.ts'
 
@@ -21,8 +21,12 @@ export interface OperationPlan extends OperationNode {
   readonly calls: readonly CallSpec[]
   /** How many of `edges` are listed in `calls`. The others are the route's entries. */
   readonly listed: number
+  /** The positions of the listed calls, in the groups that a request makes one after another. */
+  readonly stages: readonly (readonly number[])[]
+  /** The same positions in one list. */
+  readonly order: readonly number[]
   readonly totalWeight: number
-  /** Whether a request makes anything other than exactly one call on each edge. */
+  /** Whether a request makes anything other than exactly one call on each edge, or makes its calls in stages. */
   readonly varies: boolean
 }
 
@@ -32,6 +36,7 @@ const WEIGHT_STEPS = 0x10000
 function planOperation(node: OperationNode, spec: Operation): OperationPlan {
   const { calls, cpuTime, rateLimit, serviceTime } = spec
   const cpuRatio = cpuTime === undefined || cpuTime >= serviceTime ? 1 : cpuTime / serviceTime
+  const stages = listStages(spec)
   return {
     index: node.index,
     service: node.service,
@@ -50,8 +55,10 @@ function planOperation(node: OperationNode, spec: Operation): OperationPlan {
     limiter: rateLimit && { kind: 'tokenBucket', rate: rateLimit.rate / 1000, capacity: rateLimit.burst },
     calls,
     listed: calls.filter((call) => !isRouted(call)).length,
+    stages,
+    order: stages.flat(),
     totalWeight: calls.reduce((sum, { weight = 0 }) => sum + weight, 0),
-    varies: calls.some((call) => isRouted(call) || call.probability < 1 || call.repeat > 1),
+    varies: calls.some((call) => isRouted(call) || call.probability < 1 || call.repeat > 1 || (call.stage ?? 1) > 1),
   }
 }
 
@@ -73,7 +80,7 @@ export function planOperations(spec: SystemSpec, { edges, operations, services }
         publishes: [],
         edges: checked.map(({ key }) => edgeByKey.get(key)!),
       },
-      { ...plans[index]!.spec, calls: checked.map(({ call }) => ({ ...call, probability: 1, repeat: 1 })) },
+      { ...plans[index]!.spec, calls: checked.map(({ call }) => ({ ...call, probability: 1, repeat: 1, stage: 1 })) },
     )
   })
   return [...plans, ...probes]

@@ -3,7 +3,7 @@ import { callFormats, sectionsOf, serviceFormats, trafficFormats } from '../mech
 import { terminationFields } from '../mechanisms/termination/format.ts'
 import { decimal, duration, flag, integer, oneOf, rate, ratio, type Section, type SectionOf } from './field.ts'
 import { GUESSED_HELP } from './import-fields.ts'
-import { MAX_REPEAT, MAX_REPLICAS, UNLIMITED } from './limits.ts'
+import { MAX_EDGES, MAX_REPEAT, MAX_REPLICAS, UNLIMITED } from './limits.ts'
 import { serverFields } from './pool-fields.ts'
 import type { CallSpec, ServiceSpec } from './types.ts'
 
@@ -127,6 +127,11 @@ export const callSection: Section = {
         default: 1,
         max: MAX_REPEAT,
       },
+    ),
+    stage: integer(
+      'Stage',
+      'With `parallel`, the call starts once all calls of lower stages have ended. A call without a stage is in stage 1.',
+      { max: MAX_EDGES, advanced: true, restarts: true },
     ),
   },
   sections: sectionsOf(callFormats),

@@ -81,6 +81,19 @@ export const callsOfOperation = (operation: Operation): readonly LocatedCall[] =
 /** Lists the calls of all of a service's operations. */
 export const callsOf = (service: ServiceSpec): readonly LocatedCall[] => operationsOf(service).flatMap(callsOfOperation)
 
+/**
+ * Returns the positions of an operation's `calls`, without its route, in the groups that a request makes one after another.
+ * Without `parallel`, each call is a group.
+ */
+export function listStages({ calls, parallel }: Pick<Operation, 'calls' | 'parallel'>): readonly (readonly number[])[] {
+  const stages = new Map<number, number[]>()
+  for (const [position, call] of calls.entries()) {
+    const stage = parallel ? (call.stage ?? 1) : position
+    if (!isRouted(call)) stages.set(stage, [...(stages.get(stage) ?? []), position])
+  }
+  return [...stages].sort(([a], [b]) => a - b).map(([, positions]) => positions)
+}
+
 /** Returns the call with which a call looks up its cache server, if it has one. It is made as often as the call itself. */
 export function lookupOf({ cache, probability, repeat, weight }: CallSpec): CallSpec | undefined {
   if (cache?.server === undefined) return undefined

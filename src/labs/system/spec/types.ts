@@ -70,6 +70,8 @@ export interface CallSpec extends ClientSpec {
   /** The ratio of requests that make the call, and how often each of those makes it. */
   readonly probability: number
   readonly repeat: number
+  /** Orders the parallel calls of an operation. Absent means 1. */
+  readonly stage?: number
   readonly optional: boolean
   readonly breaker?: BreakerSpec
   readonly cache?: CacheSpec

@@ -45,7 +45,7 @@ export function GuessTable({ entered, onChange, settled, text }: GuessTableProps
         <table className="rows system-guesses" aria-label="Guessed values">
           <thead>
             <tr>
-              {['Part', ...columns, 'Confirmed'].map((column) => (
+              {['Part', 'Confirmed', ...columns].map((column) => (
                 <th key={column} scope="col">
                   {column}
                 </th>
@@ -58,9 +58,6 @@ export function GuessTable({ entered, onChange, settled, text }: GuessTableProps
               return (
                 <tr key={owner}>
                   <th scope="row">{owner}</th>
-                  {columns.map((column) => (
-                    <td key={column}>{cell(row.find(({ field }) => field.label === column))}</td>
-                  ))}
                   <td>
                     <label className="system-check">
                       <input
@@ -71,6 +68,9 @@ export function GuessTable({ entered, onChange, settled, text }: GuessTableProps
                       />
                     </label>
                   </td>
+                  {columns.map((column) => (
+                    <td key={column}>{cell(row.find(({ field }) => field.label === column))}</td>
+                  ))}
                 </tr>
               )
             })}

@@ -3,7 +3,6 @@ import { formatNumber } from '../../../../base/units.ts'
 import { MAX_REPEAT } from '../../spec/limits.ts'
 import type { Settings } from '../topology.ts'
 import { durationText, groupBy, mean, ratioText } from './statistics.ts'
-import type { Timing } from './timing.ts'
 import type { Call, Visit } from './visits.ts'
 
 /** The calls from one operation to another. */
@@ -16,8 +15,6 @@ export interface MeasuredCall {
 
 /** The most that rounding a repeat count may change the load. */
 const REPEAT_TOLERANCE = 0.05
-/** The most that `parallel` may misstate the time spent in calls, without a notice. */
-const OVERLAP_TOLERANCE = 0.2
 
 /** A failure that only the client saw, such as a 404, is not one that the model passes on. */
 export const hasFailed = ({ target }: Call): boolean => target.span.isError
@@ -74,18 +71,4 @@ export function measureCalls(visits: readonly Visit[], keyOf: (target: Visit) =>
     }
   })
   return measured.sort((a, b) => a.offset - b.offset)
-}
-
-/** Chooses between calls in order and all at once. `isMixed` says that neither describes the traces well. */
-export function measureOverlap(timings: readonly Timing[]): {
-  readonly isParallel: boolean
-  readonly isMixed: boolean
-} {
-  const observed = sum(timings.map(({ waiting }) => waiting))
-  const serialError = sum(timings.map(({ serial }) => serial)) - observed
-  const parallelError = observed - sum(timings.map(({ parallel }) => parallel))
-  return {
-    isParallel: parallelError < serialError - 0.001,
-    isMixed: Math.min(parallelError, serialError) > OVERLAP_TOLERANCE * observed,
-  }
 }

@@ -1,5 +1,5 @@
 import { formatNumber } from '../../../../base/units.ts'
-import { describeJsonError } from '../../../../formats/syntax/json-error.ts'
+import { findJsonError } from '../../../../formats/syntax/json-error.ts'
 import type { SourceFile } from '../reader.ts'
 import { readJaeger } from './jaeger.ts'
 import { findResources, readOtlp } from './otlp.ts'
@@ -57,8 +57,10 @@ function readText(text: string, add: (span: Span) => void, onOffset: (offset: nu
     offset += line.length + 1
     if (line.trim() === '') continue
     const document = parse(line)
-    if (document === undefined)
-      throw new TraceError(describeJsonError(text) ?? `Line ${index + 1} must hold exactly one JSON document.`)
+    if (document === undefined) {
+      const { isCutOff, message = `Line ${index + 1} must hold exactly one JSON document.` } = findJsonError(text) ?? {}
+      throw new TraceError(isCutOff ? `The file seems to be cut off. ${message} Export or copy it again.` : message)
+    }
     onOffset(offset)
     locate(`Line ${index + 1}`, () => readDocument(document, add))
   }

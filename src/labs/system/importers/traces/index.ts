@@ -2,7 +2,7 @@ import { formatCount, formatNumber } from '../../../../base/units.ts'
 import { MAX_SERVICES } from '../../spec/limits.ts'
 import type { ImportedGraph } from '../graph.ts'
 import type { GraphReader, ReadOptions, SourceFile } from '../reader.ts'
-import { createNamer } from '../topology.ts'
+import { createNamer, MISSING_POOLS } from '../topology.ts'
 import { readSpans } from './files.ts'
 import { groupRareOperations, resolveLostServers, splitCommands } from './operations.ts'
 import { generalisePaths } from './paths.ts'
@@ -96,7 +96,7 @@ function inferSystem(files: readonly SourceFile[], { onProgress, samplingRate }:
     queues: describeQueues([...published, ...detached], { places, rateOf, nameQueue, notices }),
     entryPoints: [...new Set(traffic.map(({ to }) => to))],
     traffic,
-    missing: ['Connection pools: traces do not show their sizes, so a call has none.'],
+    missing: [MISSING_POOLS],
     notices,
     ignored: [],
   }

@@ -1,9 +1,11 @@
+import { formatPercent } from '../../../../base/units.ts'
 import { MAX_LABEL_LENGTH } from '../../spec/limits.ts'
 import type { GuessKey, ImportedCall, ImportedOperation, ImportedService } from '../graph.ts'
 import { createNamer, type Settings } from '../topology.ts'
-import { hasFailed, measureCalls, measureOverlap } from './calls.ts'
+import { hasFailed, measureCalls } from './calls.ts'
+import { measureOverlap, type Overlap, targetKey } from './overlap.ts'
 import { groupBy, ratioText } from './statistics.ts'
-import { fitServiceTime, timeVisit } from './timing.ts'
+import { fitServiceTime, type Timing, timeVisit } from './timing.ts'
 import type { Visit } from './visits.ts'
 
 /** An operation under its names in the YAML, with its visits. */
@@ -16,12 +18,18 @@ export interface Place {
   /** For notices. */
   readonly title: string
   readonly visits: readonly Visit[]
+  /** Those of the visits that measure it. */
+  readonly timings: readonly Timing[]
+  readonly overlap: Overlap
 }
 
 export interface Places {
   readonly all: readonly Place[]
   readonly of: (visit: Visit) => Place
 }
+
+/** The most that the order of calls may misstate the time spent in them, without a notice. */
+const OVERLAP_TOLERANCE = 0.05
 
 const GUESSED: readonly GuessKey[] = ['replicas', 'workers', 'queue', 'serviceTime']
 
@@ -41,7 +49,13 @@ export function findPlaces(visits: readonly Visit[], nameService: (text: string)
     const places = groups.map(([label, group]): [string, Place] => {
       const isEntry = group.some(({ origin }) => origin === 'root' || origin === 'orphan')
       const operation = groups.length > 1 || isEntry ? nameOperation(label) : undefined
-      return [label, { service, operation, label, title: operation ? `${service} (${label})` : service, visits: group }]
+      const title = operation ? `${service} (${label})` : service
+      const measured = selectMeasured(group)
+      const timings = measured.map(timeVisit)
+      return [
+        label,
+        { service, operation, label, title, visits: group, timings, overlap: measureOverlap(measured, timings) },
+      ]
     })
     index.set(source, new Map(places))
   }
@@ -57,15 +71,15 @@ function selectMeasured(visits: readonly Visit[]): readonly Visit[] {
   return traced.length > 0 ? traced : visits
 }
 
-function measureOperation({ title, visits }: Place, notices: string[]): Settings {
-  const timings = selectMeasured(visits).map(timeVisit)
+function measureOperation({ overlap, timings, title, visits }: Place, notices: string[]): Settings {
   const time = fitServiceTime(timings)
-  const { isMixed, isParallel } = measureOverlap(timings)
+  const { error, isParallel, stages } = overlap
+  const order = stages.size > 0 ? 'in stages' : isParallel ? 'all at once' : 'in order'
   if (!('serviceTime' in time)) notices.push(`No span of ${title} has a duration, so its service time is not measured.`)
-  if (isMixed)
+  if (Math.abs(error) > OVERLAP_TOLERANCE)
     notices.push(
-      `${title} makes only some of its calls at once. The model makes them ` +
-        `${isParallel ? 'all at once, which is faster' : 'in order, which is slower'}.`,
+      `${title} makes only some of its calls at once. The model makes them ${order}, which takes ` +
+        `${formatPercent(Math.abs(error))} ${error < 0 ? 'less' : 'more'} time than observed.`,
     )
   // The model passes on the failures of calls by itself.
   const unaffected = visits.filter(({ calls, span }) => !span.isError || !calls.some(hasFailed))
@@ -90,7 +104,7 @@ export function describeServices({ all }: Places, notices: string[]): readonly I
         settings: measureOperation(place, notices),
       }),
     )
-    const { serviceTime } = fitServiceTime(places.flatMap(({ visits }) => selectMeasured(visits).map(timeVisit)))
+    const { serviceTime } = fitServiceTime(places.flatMap(({ timings }) => timings))
     return { ...service, settings: serviceTime === undefined ? {} : { serviceTime }, operations }
   })
 }
@@ -99,6 +113,7 @@ export function describeCalls(places: Places, notices: string[]): readonly Impor
   return places.all.flatMap((from) =>
     measureCalls(selectMeasured(from.visits), places.of).map(({ notice, settings, target }) => {
       const to = places.of(target)
+      const stage = from.overlap.stages.get(targetKey(target))
       if (notice) notices.push(`The call from ${from.title} to ${to.title} ${notice}`)
       return {
         from: from.service,
@@ -106,8 +121,9 @@ export function describeCalls(places: Places, notices: string[]): readonly Impor
         to: to.service,
         ...(to.operation && { operation: to.operation }),
         origin: 'Traces',
-        settings,
+        settings: { ...(stage !== undefined && { stage }), ...settings },
         comment: '',
+        isMeasured: true,
       }
     }),
   )

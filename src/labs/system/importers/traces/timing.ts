@@ -14,6 +14,11 @@ export interface Timing {
   readonly parallel: Millis
 }
 
+export interface Period {
+  readonly from: Millis
+  readonly to: Millis
+}
+
 /** The format's range. Below half of its minimum, service times count as constant. */
 const MIN_VARIATION = 0.1
 const MAX_VARIATION = 10
@@ -25,7 +30,7 @@ export const isDetached = (caller: Visit, { span }: Call): boolean =>
   span.start + span.duration / 2 > caller.start + caller.duration + 0.001
 
 /** Returns when a call began and ended, from the start of its visit. Another host's span is moved inside, against clock skew. */
-function placeCall(visit: Visit, { span }: Call): { readonly from: Millis; readonly to: Millis } {
+export function placeCall(visit: Visit, { span }: Call): Period {
   const offset = span.start - visit.start || 0
   const duration = span.duration || 0
   const from = span.service === visit.span.service ? offset : Math.max(0, Math.min(offset, visit.duration - duration))

@@ -17,7 +17,7 @@ import { createNamer, findReachable, type Settings } from '../topology.ts'
 import { callerKey, type Draft, link, ownerPath, reach, requestedKey, serviceOf } from './draft.ts'
 
 /** The keys of a call that say what is called and how often, as opposed to how the caller protects itself. */
-const SHAPE = ['to', 'operation', 'probability', 'repeat', 'weight', 'guessed']
+const SHAPE = ['to', 'operation', 'probability', 'repeat', 'stage', 'weight', 'guessed']
 
 const withoutShape = (settings: Settings): Settings =>
   Object.fromEntries(Object.entries(settings).filter(([key]) => !SHAPE.includes(key)))
@@ -60,18 +60,31 @@ function addCall(draft: Draft, call: ImportedCall, inherited: Settings): CallNod
   const map = draft.node({ ...target, ...inherited, ...settings }, comment && ` ${oneLine(comment)}`) as YAMLMap
   const list = weight === undefined ? 'calls' : 'route'
   putWeight(draft, map, call)
+  if (call.isAssumed) draft.assumed.add(map)
   setPair(draft.document, draft.block(...ownerPath(call), list), name, map)
   return { service: from, operation: fromOperation, list, name, owner, key: undefined, settings: map, to }
 }
 
-/** Gives a call that is already there the imported settings. A route takes it over if it was only assumed. */
+/**
+ * Gives a call that is already there the imported settings.
+ * A route takes over an assumed call, and a measured call a guessed route entry.
+ */
 function updateCall(draft: Draft, node: CallNode, call: ImportedCall, isSame: boolean): CallNode {
   const isAssumed = isMap(node.settings) && !!node.settings.comment?.startsWith(' assumed')
-  if (isSame && node.list === 'calls' && (typeof call.weight === 'number' || (call.weight && isAssumed))) {
+  const changesList =
+    node.list === 'calls'
+      ? typeof call.weight === 'number' || (call.weight && isAssumed)
+      : call.isMeasured && draft.isGuessed(node.settings, 'weight')
+  if (isSame && changesList) {
     deleteCall(node)
     return addCall(draft, call, withoutShape(settingsOf(node)))
   }
-  const settings = isSame ? call.settings : withoutShape(call.settings)
+  if (call.isMeasured && isAssumed) {
+    mapOf(draft, node).comment = null
+    draft.assumed.delete(node.settings)
+  }
+  // A route's weights already say how often its entries are called.
+  const settings = isSame && !(call.isMeasured && node.list === 'route') ? call.settings : withoutShape(call.settings)
   const replaced = Object.keys(settings).length > 0 ? draft.put(mapOf(draft, node), settings) : []
   if (replaced.length > 0) draft.notices.push(`Replaced in ${describeCall(draft, call)}: ${replaced.join(', ')}.`)
   if (isSame && node.list === 'route') putWeight(draft, mapOf(draft, node), call)
@@ -100,7 +113,6 @@ export function writeCalls(
   const declaring = new Set(nodes.map(({ service }) => service))
   const links = draft.links()
   const offers: ImportedCall[] = []
-  const assumed: string[] = []
   for (const call of sortByDistance(calls, [...entryPoints, ...draft.starts().map(serviceOf)])) {
     const { from, fromOperation, isAssumed, isOffered, operation, origin, to } = call
     const between = nodes.filter((node) => node.service === from && node.to === to)
@@ -118,11 +130,21 @@ export function writeCalls(
       const general = between.find((node) => !isDetailed(node))
       nodes.push(addCall(draft, call, general ? withoutShape(settingsOf(general)) : {}))
       link(links, callerKey(call), calleeKey(call))
-      if (isAssumed) assumed.push(describeCall(draft, call))
     }
   }
-  draft.notices.push(...noticeIf(assumed[0], `Calls assumed from addresses and dependencies: ${assumed.join(', ')}.`))
   return offers
+}
+
+/** Reports the assumed calls and routes that are still there after every source has been merged. */
+export function reportAssumedCalls(draft: Draft): void {
+  const nodes = listCallNodes(draft.document).filter(({ settings }) => draft.assumed.has(settings))
+  const calls = nodes.map(({ service, to }) => describeCall(draft, { from: service, to }))
+  const routed = nodes.filter(({ settings }) => draft.isGuessed(settings, 'weight'))
+  const proxies = draft.titles([...new Set(routed.map(({ service }) => service))])
+  draft.notices.push(
+    ...noticeIf(calls[0], `Calls assumed from addresses and dependencies: ${calls.join(', ')}.`),
+    ...noticeIf(routed[0], `${proxies}: A proxy sends each request to one backend. The shares are guessed.`),
+  )
 }
 
 /** Removes the calls between two services that measured calls between their operations have replaced. */

@@ -38,15 +38,24 @@ export const link = (links: Links, from: string, to: string): void =>
 export const reach = (links: Links, starts: readonly string[]): ReadonlySet<string> =>
   new Set(searchBreadthFirst(starts, (key) => links.get(key) ?? []))
 
+/** Writes a value, or its YAML node, on one line. */
+export const describeValue = (value: unknown): string =>
+  JSON.stringify(value, null, 1).replaceAll('"', '').replace(/\s+/g, ' ')
+
 /** The YAML document of a system while sources are merged into it. It need not be valid until they all have been. */
 export class Draft {
   readonly document: Document
   readonly notices: string[] = []
   /** Services that a source shows to be out of the clients’ reach. */
   readonly internal = new Set<string>()
+  /** The settings of the calls that this import assumed, and that no better source has confirmed. */
+  readonly assumed = new Set<unknown>()
+  /** The traffic sources from before this import. */
+  readonly earlierSources: readonly YAMLMap[]
 
   constructor(document: Document) {
     this.document = document
+    this.earlierSources = [...this.sources()]
   }
 
   at(...path: Path): unknown {
@@ -72,14 +81,14 @@ export class Draft {
     return Object.assign(this.document.createNode(value, { flow: true }), { comment })
   }
 
-  /** Writes known values. Returns the keys whose different known value it replaced. */
+  /** Writes known values. Describes each different known value that it replaced. */
   put(map: YAMLMap, settings: Settings): readonly string[] {
     return Object.entries(settings).flatMap(([key, value]) => {
       const old = find(map, [key])
       const isReplaced = old && !this.isGuessed(map, key) && JSON.stringify(old) !== JSON.stringify(value)
       forgetGuess(map, key)
       setPair(this.document, map, key, this.node(value))
-      return isReplaced ? key : []
+      return isReplaced ? `${key} (was ${describeValue(old)}, now ${describeValue(value)})` : []
     })
   }
 

@@ -4,7 +4,7 @@ import { deleteQueue } from '../../spec/edit-queues.ts'
 import type { ImportedBroker, ImportedCall, ImportedGraph } from '../graph.ts'
 import { matchServices } from '../match.ts'
 import { type BrokerUse, writeBrokers } from './brokers.ts'
-import { describeCall, removeReplacedCalls, writeCalls, writeChosenCall } from './calls.ts'
+import { describeCall, removeReplacedCalls, reportAssumedCalls, writeCalls, writeChosenCall } from './calls.ts'
 import { Draft, targetOf } from './draft.ts'
 import { feedQueues, writeQueues } from './queues.ts'
 import { tidyServices, writeService } from './services.ts'
@@ -137,6 +137,7 @@ function applyChoices(
       ...(weight !== undefined && { weight }),
     })
   }
+  reportAssumedCalls(draft)
   feedQueues(
     draft,
     draft.names('queues').filter((name) => !own.queues.includes(name)),

@@ -2,7 +2,7 @@ import type { YAMLMap } from 'yaml'
 import { clusterTiming } from '../../mechanisms/termination/settings.ts'
 import { deletePair, find, forgetGuess, keyOf, pairsOf, type Value } from '../../spec/edit.ts'
 import type { GuessKey, ImportedService } from '../graph.ts'
-import { type Draft, reach } from './draft.ts'
+import { type Draft, describeValue, reach } from './draft.ts'
 
 /** `fitGuesses` adapts the workers and the CPU time to the load. Until then, the CPU time fits any service time. */
 const guesses: Readonly<Record<GuessKey, Value>> = {
@@ -15,10 +15,10 @@ const guesses: Readonly<Record<GuessKey, Value>> = {
   startupTime: '10s',
 }
 
-/** Adds a service, or gives an existing one the imported settings. A guess never replaces a value. */
+/** Adds a service, or gives an existing one the imported settings. A guess or a default never replaces a value. */
 export function writeService(
   draft: Draft,
-  { label, name, operations = [], placeholders, settings }: ImportedService,
+  { defaulted = [], label, name, operations = [], placeholders, settings }: ImportedService,
 ): void {
   const isNew = !draft.names('services').includes(name)
   const map = draft.block('services', name)
@@ -29,11 +29,19 @@ export function writeService(
     const isNeeded = isImported || key === 'cores' || key === 'cpuTime'
     if (isNeeded && !map.has(key) && !(key in settings)) draft.guess(map, key, guesses[key])
   }
-  const replaced = [...draft.put(map, isNew ? { ...clusterTiming, ...settings } : settings)]
+  const kept = defaulted.filter((key) => key in settings && map.has(key) && !draft.isGuessed(map, key))
+  const stated = Object.fromEntries(Object.entries(settings).filter(([key]) => !kept.includes(key)))
+  const differing = kept.flatMap((key) => {
+    const own = describeValue(find(map, [key]))
+    return own === describeValue(settings[key]) ? [] : `${key} (${own})`
+  })
+  if (differing.length > 0)
+    draft.notices.push(`Kept in ${draft.titles([name])}, because the file gives no value: ${differing.join(', ')}.`)
+  const replaced = [...draft.put(map, isNew ? { ...clusterTiming, ...stated } : stated)]
   for (const operation of operations) {
     const own = draft.block('services', name, 'operations', operation.name)
     if (operation.label !== undefined && !own.has('label')) draft.put(own, { label: operation.label })
-    replaced.push(...draft.put(own, operation.settings).map((key) => `${key} of ${operation.name}`))
+    replaced.push(...draft.put(own, operation.settings).map((change) => `${operation.name}.${change}`))
   }
   if (replaced.length > 0) draft.notices.push(`Replaced in ${draft.titles([name])}: ${replaced.join(', ')}.`)
 }

@@ -34,14 +34,13 @@ function setSources(draft: Draft, items: readonly YAMLMap[]): void {
   setPair(draft.document, mapAt(draft.document, []), 'traffic', Object.assign(list, { items: [...items], flow: false }))
 }
 
-function removeSources(draft: Draft, matches: (source: YAMLMap) => boolean): readonly string[] {
+function removeSources(draft: Draft, matches: (source: YAMLMap) => boolean): void {
   const removed = draft.sources().filter(matches)
   if (removed.length > 0)
     setSources(
       draft,
       draft.sources().filter((source) => !removed.includes(source)),
     )
-  return [...new Set(removed.map(targetOf))]
 }
 
 /** Adds a source, or updates the one with the same destination. */
@@ -84,7 +83,9 @@ export function writeTraffic(draft: Draft, { entryPoints, traffic = [] }: Import
         keyOfSource(source),
         measured.map(({ to }) => to),
       ))
-  const removed = removeSources(draft, isOutdated)
+  const outdated = draft.earlierSources.filter((source) => draft.sources().includes(source) && isOutdated(source))
+  const removed = [...new Set(outdated.map(targetOf))]
+  removeSources(draft, isOutdated)
   const kept = draft
     .sources()
     .filter((source) => !isWritten(source) && measured.some(({ to }) => to === targetOf(source)))

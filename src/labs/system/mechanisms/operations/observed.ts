@@ -10,6 +10,34 @@ export interface ObservedData {
   readonly title: string
   readonly observed: ObservedSpec
   readonly simulated: Required<ObservedSpec>
+  /** The simulated requests so far, without retries. */
+  readonly requests: number
+  /** By which ratio each simulated figure exceeds the observed one. NaN if either is missing. */
+  readonly differences: Required<ObservedSpec>
+  readonly mismatches: readonly Figure[]
+  /** `incomplete` means that the run lacks an observed figure, and that the others are close. */
+  readonly verdict: 'tooFew' | 'mismatch' | 'incomplete' | 'close'
+}
+
+type Figure = keyof ObservedSpec
+
+const FIGURES: readonly Figure[] = ['rate', 'median', 'p95']
+
+/** With this many requests, two standard errors of the median and p95 of exponential times are about `MAX_DIFFERENCE`. */
+export const MIN_REQUESTS = 200
+export const MAX_DIFFERENCE = 0.2
+
+function compare(
+  observed: ObservedSpec,
+  simulated: Required<ObservedSpec>,
+  requests: number,
+): Pick<ObservedData, 'differences' | 'mismatches' | 'verdict'> {
+  const differenceOf = (figure: Figure): number => simulated[figure] / (observed[figure] || NaN) - 1
+  const differences = { rate: differenceOf('rate'), median: differenceOf('median'), p95: differenceOf('p95') }
+  if (requests < MIN_REQUESTS) return { differences, mismatches: [], verdict: 'tooFew' }
+  const mismatches = FIGURES.filter((figure) => Math.abs(differences[figure]) > MAX_DIFFERENCE)
+  const isIncomplete = FIGURES.some((figure) => observed[figure] !== undefined && Number.isNaN(differences[figure]))
+  return { differences, mismatches, verdict: mismatches[0] ? 'mismatch' : isIncomplete ? 'incomplete' : 'close' }
 }
 
 export function readObserved(world: SystemWorld, { spec, topology }: System, now: Millis): readonly ObservedData[] {
@@ -21,7 +49,9 @@ export function readObserved(world: SystemWorld, { spec, topology }: System, now
     const latencies =
       world.operations[operation]?.latencies ?? (spec.traffic.length === 1 ? world.health.latencies : undefined)
     const quantile = (fraction: number): Millis => (latencies ? logQuantile(latencies, fraction) : NaN)
-    const simulated = { rate: (1000 * (total.requests - retries)) / now, median: quantile(0.5), p95: quantile(0.95) }
-    return { key, title: topology.operations[operation]!.title, observed, simulated }
+    const requests = total.requests - retries
+    const simulated = { rate: (1000 * requests) / now, median: quantile(0.5), p95: quantile(0.95) }
+    const { title } = topology.operations[operation]!
+    return { key, title, observed, simulated, requests, ...compare(observed, simulated, requests) }
   })
 }

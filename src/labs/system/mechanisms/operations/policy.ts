@@ -2,7 +2,7 @@ import type { SystemContext } from '../../model/context.ts'
 import type { OperationPlan } from '../../model/operation-plan.ts'
 import type { SystemWorld } from '../../model/world.ts'
 
-// Decides which calls a request makes when its operation has probabilities, repeats or a route.
+// Decides which calls a request makes when its operation has probabilities, repeats, stages or a route.
 // A call's `arrivals` stream decides which requests make it. That of a route's first entry also chooses the entry.
 
 /** Returns the position of the route entry that a request takes, or −1 if every weight is 0. */
@@ -17,13 +17,16 @@ function chooseRoute({ calls, edges, listed, totalWeight }: OperationPlan, ctx: 
   return chosen
 }
 
+const beginsStage = ({ calls, order }: OperationPlan, step: number): boolean =>
+  (calls[order[step]!]!.stage ?? 1) !== (calls[order[step - 1]!]!.stage ?? 1)
+
 /**
  * Returns the edges on which a request calls next, all at once, and notes its progress. An empty list means that the
  * request is complete, or has failed.
  */
 export function drawNextCalls(world: SystemWorld, row: number, operation: OperationPlan, ctx: SystemContext): number[] {
   const { calls } = world.requests
-  const { edges, listed, parallel } = operation
+  const { edges, listed, order, parallel } = operation
   if (calls.failedBy[row]! > 0) return []
   if (calls.repeatsLeft[row]! > 0) {
     calls.repeatsLeft[row]! -= 1
@@ -33,9 +36,9 @@ export function drawNextCalls(world: SystemWorld, row: number, operation: Operat
   // The route is one step, after all of the listed calls have ended.
   const steps = Math.min(edges.length, listed + 1)
   for (let step = calls.callsStarted[row]!; step < steps; step += 1) {
-    if (next.length > 0 && (!parallel || step === listed)) break
+    if (next.length > 0 && (!parallel || step === listed || beginsStage(operation, step))) break
     calls.callsStarted[row] = step + 1
-    const position = step < listed ? step : chooseRoute(operation, ctx)
+    const position = step < listed ? order[step]! : chooseRoute(operation, ctx)
     if (position < 0) {
       calls.failedBy[row] = ctx.number
       break

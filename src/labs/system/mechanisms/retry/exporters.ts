@@ -54,9 +54,9 @@ function summarise(plan: Plan, edge: Edge): readonly string[] {
     ...plan.edges.filter(({ operation }) => operation === edge.fromOperation).map(({ timeout }) => timeout),
   )
   if (!caller || allowed === Infinity || worst >= allowed) return [`${call}${describeFit(false, allowed)}`]
-  const { calls, listed, parallel, timing } = plan.operations[edge.fromOperation]!
+  const { calls, listed, parallel, stages, timing } = plan.operations[edge.fromOperation]!
   const durations = calls.map((each) => worstDuration(each) * (parallel ? 1 : each.repeat))
-  const beforeRoute = durations.slice(0, listed).reduce((a, b) => (parallel ? Math.max(a, b) : a + b), 0)
+  const beforeRoute = stages.reduce((sum, stage) => sum + Math.max(...stage.map((position) => durations[position]!)), 0)
   const total = timing.serviceTime + beforeRoute + Math.max(0, ...durations.slice(listed))
   if (total < allowed) return [`${call}${describeFit(true, allowed)}`]
   const request = total < Infinity ? `takes up to ${formatDuration(total)}` : 'has no time limit'

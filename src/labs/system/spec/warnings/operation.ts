@@ -32,7 +32,9 @@ export function checkOperation(operation: Operation): Finding[] {
   ]
 }
 
-export const checkFrequency = ({ probability, weight }: CallSpec, { calls }: Operation): Finding[] => [
+export const checkFrequency = ({ probability, stage, weight }: CallSpec, { calls, parallel }: Operation): Finding[] => [
+  stage !== undefined &&
+    (!parallel || weight !== undefined) && ['stage', '“stage” has no effect: it orders only “calls” with “parallel”.'],
   probability === 0 && ['probability', 'No request makes this call: “probability” is 0.'],
   weight !== undefined &&
     weight !== 0 &&

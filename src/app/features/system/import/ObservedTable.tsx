@@ -1,0 +1,93 @@
+import { formatCount, formatPercent, formatQuantity, type Unit } from '../../../../base/units.ts'
+import {
+  MAX_DIFFERENCE,
+  MIN_REQUESTS,
+  type ObservedData,
+} from '../../../../labs/system/mechanisms/operations/observed.ts'
+import { ToneShape } from '../../../../view/ToneShape.tsx'
+import { selectScope } from '../../../state/scope.ts'
+import { useGraphData } from '../graph/use-graph-data.ts'
+
+const figures = [
+  ['rate', 'Rate', '/s'],
+  ['median', 'Median', 'ms'],
+  ['p95', 'p95', 'ms'],
+] as const
+
+const verdicts: Readonly<Record<ObservedData['verdict'], string>> = {
+  tooFew: `too few to judge (needs ${MIN_REQUESTS})`,
+  mismatch: `differs by over ${formatPercent(MAX_DIFFERENCE)}`,
+  incomplete: 'some figures are unknown',
+  close: `within ${formatPercent(MAX_DIFFERENCE)}`,
+}
+
+const format = (value: number | undefined, unit: Unit): string =>
+  value === undefined || Number.isNaN(value) ? 'unknown' : formatQuantity(Number(value.toPrecision(3)), unit)
+
+function formatDifference(ratio: number): string {
+  const percent = Math.round(100 * ratio)
+  return `${percent > 0 ? '+' : percent < 0 ? '−' : ''}${Math.abs(percent)}%`
+}
+
+/** Compares what the real system measured for each entry operation with the run so far. */
+export function ObservedTable({ view }: { readonly view: string }) {
+  const rows = useGraphData(view)?.observed ?? []
+  const differing = rows.filter(({ verdict }) => verdict === 'mismatch').length
+  return (
+    <details className="system-observed" open>
+      <summary>
+        Observed → simulated, over the whole run
+        {differing > 0 && (
+          <strong>
+            {' '}
+            <ToneShape tone="caution" /> {differing} of {rows.length} {differing === 1 ? 'differs' : 'differ'}
+          </strong>
+        )}
+      </summary>
+      <div className="table-scroll">
+        <table className="rows" aria-label="Observed and simulated figures">
+          <thead>
+            <tr>
+              {['Entry operation', ...figures.map(([, label]) => label)].map((label) => (
+                <th key={label} scope="col">
+                  {label}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map((row) => (
+              <ObservedRow key={row.key} row={row} />
+            ))}
+          </tbody>
+        </table>
+      </div>
+    </details>
+  )
+}
+
+function ObservedRow({ row }: { readonly row: ObservedData }) {
+  const { differences, mismatches, observed, requests, simulated, title, verdict } = row
+  return (
+    <tr>
+      <th scope="row">
+        <button type="button" onClick={() => selectScope('traffic')}>
+          {title}
+        </button>{' '}
+        <small data-mismatch={verdict === 'mismatch'}>
+          {formatCount(requests, 'requests')}: {verdicts[verdict]}
+        </small>
+      </th>
+      {figures.map(([key, , unit]) => (
+        <td key={key} data-mismatch={mismatches.includes(key)}>
+          <span>{format(observed[key], unit)}</span> <span>→ {format(simulated[key], unit)}</span>{' '}
+          {Number.isFinite(differences[key]) && (
+            <small>
+              {mismatches.includes(key) && <ToneShape tone="caution" />} {formatDifference(differences[key])}
+            </small>
+          )}
+        </td>
+      ))}
+    </tr>
+  )
+}
