@@ -8,7 +8,7 @@ import { type PressureWorld, totalLost } from '../../../src/labs/backpressure/mo
 import { codeScenario } from '../../../src/scenario/task-run.ts'
 import { describeCodingTask } from '../../tasks/coding-contract.ts'
 
-/** Keeps a flag and two counters, and switches exactly at the watermarks. */
+/** Keeps a flag and two counters. */
 const alternative = `export class BoundedQueue {
   slots = {}
   head = 0
@@ -23,12 +23,12 @@ const alternative = `export class BoundedQueue {
   offer(item) {
     if (this.size >= this.c.capacity) return false
     this.slots[this.tail++] = item
-    if (this.size >= this.c.highWatermark) this.paused = true
+    if (this.size > this.c.highWatermark) this.paused = true
     return true
   }
   take() {
     const item = this.slots[this.head++]
-    if (this.size <= this.c.lowWatermark) this.paused = false
+    if (this.size < this.c.lowWatermark || !this.size) this.paused = false
     return item
   }
 }`
@@ -42,7 +42,7 @@ const lazy = `export class BoundedQueue {
   take() { const [item] = this.#items; this.#items.delete(item); return item }
   get state() {
     const { size } = this.#items
-    this.#isOn = this.#isOn ? size >= this.config.lowWatermark : size > this.config.highWatermark
+    this.#isOn = this.#isOn ? size >= Math.max(1, this.config.lowWatermark) : size > this.config.highWatermark
     return size >= this.config.capacity ? 'rejecting' : this.#isOn ? 'pressuring' : 'accepting'
   }
 }`
@@ -58,10 +58,25 @@ await describeCodingTask(backpressure, {
     'it holds one item too many': { replace: ['>= this.c.capacity', '> this.c.capacity'], rule: 'bound' },
     'it rejects during backpressure': { replace: ['this.size >= this.c.capacity', 'this.paused'], rule: 'bound' },
     'backpressure never starts': { replace: ['paused = true', 'paused = false'], rule: 'high' },
-    'it starts at the low watermark': { replace: ['>= this.c.highWatermark', '> this.c.lowWatermark'], rule: 'high' },
-    'it never ends': { replace: ['<= this.c.lowWatermark', '< 0'], rule: 'low' },
+    'it starts at the low watermark': { replace: ['this.c.highWatermark', 'this.c.lowWatermark'], rule: 'high' },
+    'it starts exactly at the high watermark': {
+      replace: ['> this.c.highWatermark', '>= this.c.highWatermark'],
+      rule: 'high',
+      says: /holds 7 items, which is the high watermark/,
+    },
+    'it ends only when the queue is empty': { replace: ['this.c.lowWatermark', '0'], rule: 'low' },
+    'it ends exactly at the low watermark': {
+      replace: ['< this.c.lowWatermark', '<= this.c.lowWatermark'],
+      rule: 'low',
+      says: /holds 3 items, which is the low watermark/,
+    },
+    'it never ends if the low watermark is 0': {
+      replace: [' || !this.size', ''],
+      rule: 'empty',
+      says: /holds 0 items/,
+    },
     'it has one threshold': {
-      replace: ['<= this.c.lowWatermark', '< this.c.highWatermark'],
+      replace: ['this.c.lowWatermark', 'this.c.highWatermark'],
       rule: 'hysteresis',
       says: /The queue holds 6 items, between the watermarks 3 and 7, and backpressure was on/,
     },

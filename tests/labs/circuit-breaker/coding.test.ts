@@ -34,6 +34,7 @@ const alternative = `export class CircuitBreaker {
     } else if (outcome === 'failure') this.restart(now)
     else if (this.history.length >= this.c.successThreshold) this.restart(null)
   }
+  override() { this.restart(null) }
   restart(openedAt) {
     this.openedAt = openedAt
     this.history = ''
@@ -94,6 +95,12 @@ await describeCodingTask(circuitBreaker, {
       replace: ['if (!this.pending.delete(permit)) return', 'this.pending.delete(permit)'],
       rule: 'late',
       says: /allowed before the state changed/,
+    },
+    'Reset does nothing': { replace: ['{ this.restart(null) }', '{}'], rule: 'reset', says: /Reset called override/ },
+    'Reset keeps the window of a closed breaker': {
+      replace: ['override() {', "override() { if (this.state !== 'closed')"],
+      rule: 'reset',
+      says: /holds 1 failure in 1 result/,
     },
     'ignored errors count': { replace: ["if (outcome === 'ignored') return", ''], rule: 'traffic' },
   },

@@ -55,7 +55,7 @@ const neverReleases = ['if (owner === this.owner) this.until = -1', ''] as const
 
 await describeCodingTask(distributedLock, {
   alternative,
-  others: [sweeping],
+  others: [sweeping, alternative.replace('return owner === this.owner', 'return token === this.token')],
   bugs: {
     'every request is granted': { replace: ['if (now <= this.until) return undefined', ''], rule: 'exclusive' },
     'every request is denied': { replace: ['if (now <= this.until) return', 'return'], rule: 'exclusive' },
@@ -77,7 +77,16 @@ await describeCodingTask(distributedLock, {
       rule: 'stale',
     },
     'anybody can extend': { replace: ['!this.isHolder(owner, token, now)', 'now > this.until'], rule: 'stale' },
+    'neither the owner nor the token is compared': { replace: ['owner === this.owner && ', ''], rule: 'stale' },
     'anybody can release': { replace: ['if (owner === this.owner) this', 'this'], rule: 'owner', says: /still valid/ },
+    'a rejected heartbeat extends the successor’s lease': {
+      replace: ['return false', '{ if (now <= this.until) this.until = now + this.config.ttl; return false }'],
+      rule: 'rejected',
+    },
+    'a rejected heartbeat blocks a free lock': {
+      replace: ['return false', '{ if (owner === this.owner) this.until = now + this.config.ttl; return false }'],
+      rule: 'rejected',
+    },
     'the TTL is a constant': { replace: ['now + this.config.ttl', 'now + 1000'], rule: 'traffic' },
   },
 })

@@ -54,6 +54,14 @@ await describeCodingTask(gossip, {
     },
     'the timeout is a constant': { replace: ['this.config.suspicionTimeout', '5000'], rule: 'timeout' },
     'each report restarts the timeout': { replace: ["!== 'alive') return", "=== 'dead') return"], rule: 'repeat' },
+    'a report after the timeout starts a new suspicion': {
+      replace: [
+        "!== 'alive') return",
+        "!== 'alive' && now - this.since[member] < this.config.suspicionTimeout) return",
+      ],
+      rule: 'expired',
+      says: /returned "suspect"\. Expected "dead"/,
+    },
     'refutations are ignored': { replace: ['alive(member) {', 'alive(member) { return;'], rule: 'refute' },
     'a refutation leaves the timer running': { replace: ['delete this.since[member]', ''], rule: 'refute' },
     'a second suspicion counts from the first': {

@@ -9,6 +9,10 @@ const percent = (share: number): string => `${formatNumber(Math.round(share * 10
 function recommend(cpu: number, current: number, values: ScalingParams): { count: number; reason: string } {
   const { addStep, lower, maxInstances, minInstances, removeStep, upper } = values
   if (Number.isNaN(cpu)) return { count: current, reason: 'The CPU reading is missing, so the count must stay.' }
+  if (cpu === upper || cpu === lower) {
+    const side = cpu === upper ? 'added only above' : 'removed only below'
+    return { count: current, reason: `CPU is exactly ${percent(cpu)}, and instances are ${side} that threshold.` }
+  }
   if (cpu <= upper && cpu >= lower)
     return { count: current, reason: `CPU is between the thresholds of ${percent(lower)} and ${percent(upper)}.` }
   const isHigh = cpu > upper
@@ -90,6 +94,14 @@ export const rules: readonly CodeRule<typeof params>[] = [
     { rate: 550, startInstances: 4, upper: 0.65, lower: 0.45 },
     [rateAt(10_000, 620), rateAt(20_000, 480), rateAt(30_000, 700), rateAt(40_000, 500)],
   ),
+  // Four instances serve 1,000 requests per second, and these fractions of that have no rounding error.
+  rule(
+    'boundary',
+    'Exactly at a threshold, the count stays',
+    45_000,
+    { rate: 750, startInstances: 4, upper: 0.75, lower: 0.5 },
+    [rateAt(20_000, 500)],
+  ),
   rule(
     'limits',
     'A step stops at the minimum or maximum',
@@ -101,6 +113,7 @@ export const rules: readonly CodeRule<typeof params>[] = [
     { at: 15_000, do: 'blind' },
     { at: 35_000, do: 'heal' },
   ]),
+  rule('zero', '0% CPU is a reading like any other', 25_000, { rate: 0, startInstances: 4 }),
   rule(
     'cooldown',
     'Nothing changes during a cooldown',

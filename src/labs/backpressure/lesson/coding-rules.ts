@@ -22,7 +22,7 @@ const scripted: Partial<PressureParams> = {
 const fill = (at: Millis, items: number): PlannedAct => ({ at, do: 'burst', with: { items } })
 const drain: PlannedAct = { at: 200, do: 'heal' }
 
-const allZones: readonly Zone[] = ['low', 'rising', 'high', 'full', 'falling']
+const allZones: readonly Zone[] = ['empty', 'low', 'rising', 'atHigh', 'high', 'full', 'falling', 'atLow']
 
 interface Case {
   readonly acts: readonly PlannedAct[]
@@ -48,12 +48,17 @@ export const rules: readonly CodeRule<typeof params>[] = [
   }),
   rule('high', 'Backpressure starts above the high watermark', {
     acts: [fill(100, 9)],
-    zones: ['low', 'rising', 'high'],
+    zones: ['low', 'rising', 'atHigh', 'high'],
   }),
-  rule('low', 'Backpressure ends below the low watermark', { acts: [fill(100, 9), drain], zones: ['low'] }),
+  rule('low', 'Backpressure ends below the low watermark', { acts: [fill(100, 9), drain], zones: ['atLow', 'low'] }),
   rule('hysteresis', 'Hysteresis holds between the watermarks', {
     acts: [fill(100, 9), drain, fill(600, 6)],
     zones: ['rising', 'falling'],
+  }),
+  rule('empty', 'An empty queue ends backpressure', {
+    set: { low: 0 },
+    acts: [fill(100, 9), drain],
+    zones: ['empty'],
   }),
   rule('full', 'The state is “rejecting” while it is full', { acts: [fill(100, 11), drain], zones: allZones }),
   rule('traffic', 'It works in traffic with other settings', {

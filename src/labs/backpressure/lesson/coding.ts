@@ -9,7 +9,7 @@ const skeleton = `export interface Config {
   capacity: number
   /** Backpressure starts above this depth. */
   highWatermark: number
-  /** It continues until the depth is below this one, or 0. */
+  /** It ends below this depth, or when the queue is empty. */
   lowWatermark: number
 }
 

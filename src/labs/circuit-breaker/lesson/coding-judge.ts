@@ -57,6 +57,11 @@ class ExpectedBreaker {
     else this.#countProbe(outcome === 'failure', now)
   }
 
+  reset(now: Millis): void {
+    this.reason = 'Reset called override(), which must close the breaker and clear its counts.'
+    this.#enter('closed', now)
+  }
+
   #countCall(isFailure: boolean, now: Millis): void {
     const { failuresToOpen, minimumCalls, windowCalls } = this.#params
     const results = [...this.period.results, isFailure].slice(-windowCalls)
@@ -103,11 +108,8 @@ export function findWrongStep(calls: readonly CodeCall[], params: BreakerParams)
     } else if (method === 'record') {
       const index = inFlight.findIndex(({ permit }) => permit === args[0])
       breaker.record(inFlight.splice(index, 1)[0]?.period, args[1], time)
-    } else if (
-      method === 'state' &&
-      result !== breaker.period.state &&
-      !(result === 'half-open' && breaker.isDue(time))
-    )
+    } else if (method === 'override') breaker.reset(time)
+    else if (method === 'state' && result !== breaker.period.state && !(result === 'half-open' && breaker.isDue(time)))
       return { call, expected: `"${breaker.period.state}"`, reason: breaker.reason, isRelated }
   }
   return undefined

@@ -100,6 +100,11 @@ export const rules: readonly CodeRule<typeof params>[] = [
     ],
     until: 6500,
   }),
+  // The first reset finds the breaker open, and the second finds it closed with one failure.
+  rule('reset', 'override() closes and clears it, if defined', {
+    acts: [...trip, { at: 400, do: 'reset' }, ...send(500, 'F'), { at: 600, do: 'reset' }, ...send(700, 'FF')],
+    until: 1000,
+  }),
   rule('traffic', 'It works in traffic with ignored errors', {
     set: {
       arrivalRate: 30,

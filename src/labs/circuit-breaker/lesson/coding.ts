@@ -43,7 +43,10 @@ export class CircuitBreaker {
    */
   record(permit: number, outcome: Outcome, now: number): void {}
 
-  /** Optional: the Reset action calls this to close the breaker. */
+  /**
+   * The Reset action: closes the breaker and clears all counts.
+   * To leave Reset out, delete this method.
+   */
   override(state: 'closed', now: number): void {}
 }
 `

@@ -70,6 +70,18 @@ export const rules: readonly CodeRule<typeof params>[] = [
     acts: [pause(200, 1400)],
     until: 2500,
   }),
+  // A stale heartbeat arrives after the successor has crashed. Another arrives while the lock is free, just before a request.
+  rule('rejected', 'A rejected heartbeat changes nothing', {
+    set: { heartbeat: 400, workTime: 1000, guard: 'service' },
+    acts: [
+      pause(200, 2000),
+      { at: 1900, do: 'crash', with: { client: 2 } },
+      { at: 4000, do: 'everybody' },
+      pause(4900, 1500),
+      { at: 7000, do: 'everybody' },
+    ],
+    until: 7500,
+  }),
   rule('traffic', 'It works in traffic with another TTL', {
     set: {
       clients: 4,

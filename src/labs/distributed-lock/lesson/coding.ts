@@ -15,11 +15,16 @@ export interface Lease {
 }
 
 // owner: unique for each acquisition, such as "client-2#7".
+// token: the one granted to that owner. Either identifies the
+// lease, so you may compare the owner, the token or both.
 // now: the time in milliseconds.
 export class Lock {
   constructor(private readonly config: Config) {}
 
-  /** Grants a lease, or returns undefined while one is valid. */
+  /**
+   * Grants a lease, or returns undefined while one is valid.
+   * If its own holder asks again, either result passes.
+   */
   acquire(owner: string, now: number): Lease | undefined {
     return { token: 1 }
   }

@@ -84,7 +84,15 @@ const rule = (
 export const rules: readonly CodeRule<typeof params>[] = [
   rule('suspect', 'A report makes only that member suspect', 6000, { suspicionMultiplier: 10 }, [toNode1(0, 'crash')]),
   rule('timeout', 'A suspect is dead after the timeout', 11_000, { suspicionMultiplier: 1.5 }, [isolate]),
-  rule('repeat', 'Another report does not restart the timeout', 20_000, { suspicionMultiplier: 10 }, [isolate]),
+  rule('repeat', 'Another report does not restart the timeout', 16_000, { suspicionMultiplier: 10.5 }, [isolate]),
+  // The lab's own timer is stretched, so the second failed probe is the first call after the timeout.
+  rule(
+    'expired',
+    'A late report leaves a dead member dead',
+    14_000,
+    { suspicionMultiplier: 6.5, suspicionStretch: 2 },
+    [isolate],
+  ),
   rule('refute', 'A refutation cancels the timeout', 12_000, { suspicionMultiplier: 6 }, stall(0)),
   rule('again', 'A new suspicion gets a full timeout', 18_000, { suspicionMultiplier: 6 }, [
     ...stall(0),

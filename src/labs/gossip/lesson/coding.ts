@@ -18,7 +18,8 @@ export class SwimDetector {
   /**
    * Your probe failed, or another node suspects the member.
    * An alive member becomes suspect, and its timeout starts.
-   * Nothing changes for one that is already suspect or dead.
+   * Nothing changes if it is already suspect, or has timed out.
+   * For a member that dead() reported, either choice passes.
    */
   suspect(member: string, now: number): void {}
 

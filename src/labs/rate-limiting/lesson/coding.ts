@@ -5,9 +5,9 @@ import solution from '../solution/token-bucket.ts?raw'
 import { rules } from './coding-rules.ts'
 
 const skeleton = `export interface Config {
-  /** Maximum number of tokens in a bucket. */
+  /** Maximum number of tokens. A new bucket is full. */
   capacity: number
-  /** Tokens added to a bucket per second. */
+  /** Tokens added per second, continuously: fractions add up. */
   refillRate: number
 }
 
@@ -22,7 +22,7 @@ export class TokenBucket {
    * Returns true to allow a request, or false to reject it.
    * key: the user who sent it. Each has its own bucket.
    * now: the time in milliseconds.
-   * cost: the number of tokens that the request needs.
+   * cost: the tokens that it takes. A rejected one takes none.
    */
   allow(key: string, now: number, cost: number): boolean {
     return true
