@@ -8,8 +8,8 @@ export function ClearStorage() {
     <>
       <h3>Data stored in this browser</h3>
       <p>
-        Your preferences, progress, systems, designs, notes, sequences, last run and symptom inputs are stored locally.
-        Nothing is sent to a server. You can save a backup on the About page.
+        Your preferences, progress, systems, designs, code, notes, sequences, last run and symptom inputs are stored
+        locally. Nothing is sent to a server. You can save a backup on the About page.
       </p>
       <div className="dialog-buttons">
         <button type="button" className="button" onClick={() => setConfirming(!isConfirming)}>

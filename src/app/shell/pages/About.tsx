@@ -12,7 +12,9 @@ const libraries = [
   { name: 'dagre', what: 'diagram layout in the browser, as part of Mermaid' },
   { name: 'React Flow', what: 'the system builder’s graph' },
   { name: 'elkjs', what: 'graph layout; unmodified, under the EPL 2.0, with its source at github.com/kieler/elkjs' },
-  { name: 'CodeMirror', what: 'design editor' },
+  { name: 'CodeMirror', what: 'design, YAML and code editors' },
+  { name: 'QuickJS', what: 'the sandbox that runs your code' },
+  { name: 'Sucrase', what: 'removal of TypeScript types from your code' },
   { name: 'Recharts', what: 'charts' },
   { name: 'MiniSearch', what: 'search' },
   { name: 'jsdiff', what: 'configuration diffs' },
@@ -34,7 +36,7 @@ export default function About() {
         <p>
           Setpoint is a playground for the mechanisms that keep distributed systems stable. Each lab runs a simulation
           in your browser and shows it in a live diagram. You can rewind the run and inspect the cause of any
-          transition.
+          transition. You can also write a mechanism in TypeScript, or combine several in the system builder.
         </p>
         <p>
           This is version {SITE.version}. <a href={SITE.source}>Its source</a> is open.
