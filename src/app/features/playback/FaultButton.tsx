@@ -4,14 +4,29 @@ import type { Params, ParamValues } from '../../../contract/param.ts'
 import { qualifiedLabel } from '../../../contract/text.ts'
 import type { Frame } from '../../../worker/protocol.ts'
 import { triggerAction } from '../../state/run.ts'
+import { useSelectedScope } from '../../state/scope.ts'
 import { useSession } from '../../state/session.ts'
 import { getActionIcon } from '../../ui/controls/icons.ts'
 import { ACTION_DRAG_TYPE } from '../plan/PlanTimeline.tsx'
 
+/** Returns the same action for the selected service of a system, if it has one. */
+function forSelection(lab: AnyLab, name: string, selection: string | undefined): string {
+  const scope = lab.acts[name]?.scope
+  const selected = scope !== undefined && selection !== undefined ? name.replace(scope, () => selection) : name
+  return Object.hasOwn(lab.acts, selected) ? selected : name
+}
+
 /** Returns the preset's main fault action, or the action that reverts it while the fault is active. */
-function currentFaultAction(lab: AnyLab, preset: string | undefined, frame: Frame | undefined): string | undefined {
+function currentFaultAction(
+  lab: AnyLab,
+  preset: string | undefined,
+  frame: Frame | undefined,
+  selection: string | undefined,
+): string | undefined {
   const presets: readonly Preset<Params>[] = lab.presets
-  const [inject, revert] = presets.find(({ key }) => key === preset)?.fault ?? presets[0]?.fault ?? []
+  const fault: readonly (string | undefined)[] =
+    presets.find(({ key }) => key === preset)?.fault ?? presets[0]?.fault ?? []
+  const [inject, revert] = fault.map((name) => name && forSelection(lab, name, selection))
   const sets = Object.entries(inject === undefined ? {} : ((lab.acts[inject]?.sets ?? {}) as ParamValues))
   // A fault that sets no parameter, such as a partition, is active from its injection until it is reverted.
   const last = frame?.scenario.acts.findLast(
@@ -26,8 +41,9 @@ function currentFaultAction(lab: AnyLab, preset: string | undefined, frame: Fram
 
 /** Injects or reverts the scenario's main fault. Renders nothing if that action is listed in `except`. */
 export function FaultButton({ lab, except }: { readonly lab: AnyLab; readonly except?: readonly string[] }) {
+  const selection = useSelectedScope()
   const name = useSession(
-    ({ preset, frame }) => frame?.highlight[lab.main ?? '']?.act ?? currentFaultAction(lab, preset, frame),
+    ({ preset, frame }) => frame?.highlight[lab.main ?? '']?.act ?? currentFaultAction(lab, preset, frame, selection),
   )
   const declared = name === undefined ? undefined : (lab.acts[name] as Act<Params, unknown> | undefined)
   if (name === undefined || !declared || except?.includes(name)) return null
