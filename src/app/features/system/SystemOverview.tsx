@@ -38,6 +38,9 @@ export default function SystemOverview({ lab, view, natural, caption }: SystemOv
   )
 }
 
+/** A diagram above this height, in pixels, has to scroll on a laptop however small the graph is. */
+const TALL_DIAGRAM = 340
+
 interface MechanismsProps extends Pick<SystemOverviewProps, 'lab' | 'natural'> {
   readonly diagrams: AnyLab['diagrams']
 }
@@ -56,7 +59,11 @@ function Mechanisms({ lab, diagrams, natural }: MechanismsProps) {
     choose(tab)
   }
   return (
-    <div className="system-mechanisms" data-open={isOpen}>
+    <div
+      className="system-mechanisms"
+      data-open={isOpen}
+      data-tall={shown !== undefined && (heights?.min ?? 0) > TALL_DIAGRAM}
+    >
       <fieldset className="chips">
         <legend className="unseen">Live diagram</legend>
         <b>{diagrams[0]?.scopeTitle}</b>
