@@ -44,10 +44,13 @@ export function describeGain({ addedReplicas, outcome }: Fix, before: Outcome): 
 /** States what a fix makes worse, or how far that has been checked. */
 export function describeCosts({ checkedFaults, worse }: Fix): readonly string[] {
   if (checkedFaults === 0)
-    return [...(worse.length > 0 ? worse : ['No cost without a fault.']), 'Not yet tested under other faults.']
+    return [
+      ...(worse.length > 0 ? worse : ['Makes nothing worse without a fault.']),
+      'Not yet tested under other faults.',
+    ]
   return worse.length > 0
     ? worse
-    : [`No cost without a fault, or under ${formatCount(checkedFaults, 'single faults')}.`]
+    : [`Makes nothing worse without a fault, or under ${formatCount(checkedFaults, 'single faults')}.`]
 }
 
 const activities = {

@@ -64,7 +64,7 @@ export function FixCard({ fix, report, text, onApplied }: FixCardProps) {
         <p className="note">{fix.reason}</p>
       </details>
       <div className="builder-tools">
-        <button type="button" className="button" onClick={() => compareFix(fix, report.until)}>
+        <button type="button" className="button" onClick={() => compareFix(fix, report)}>
           Compare
         </button>
         <button type="button" className={fix === report.fixes[0] ? 'button primary' : 'button'} onClick={apply}>

@@ -1,10 +1,9 @@
-import type { Millis } from '../../../../base/units.ts'
 import { writeValues } from '../../../../labs/system/spec/write.ts'
-import type { Fix } from '../../../../scenario/fixes/report.ts'
+import type { Fix, FixReport } from '../../../../scenario/fixes/report.ts'
 import { specScenario } from '../../../../scenario/scenario.ts'
 import { compareWith, stopComparing } from '../../../state/compare.ts'
 import { seek } from '../../../state/playback.ts'
-import { showNotice, useSession } from '../../../state/session.ts'
+import { showNotice, updateExperimentConfig, useSession } from '../../../state/session.ts'
 import { reportEdit } from '../edit-report.ts'
 import { runSystem, tryEdit } from '../run-system.ts'
 import { getCurrentRun, toSystemText } from '../system-text.ts'
@@ -17,8 +16,8 @@ export function applyFix({ label, set }: Fix): void {
   else showNotice('The system was not changed.', [error])
 }
 
-/** Shows the run without and with a fix, at `until`. */
-export function compareFix({ set }: Fix, until: Millis): void {
+/** Shows the run without and with a fix, at the end of the search's runs. */
+export function compareFix({ set }: Fix, { seeds, until }: FixReport): void {
   const session = useSession.getState()
   const run = getCurrentRun(session)
   if (!session.lab?.derive || !run) return
@@ -32,6 +31,8 @@ export function compareFix({ set }: Fix, until: Millis): void {
   if (run.scenario.acts.some((act) => act.do === undefined && act.at <= run.time)) runSystem(text, 'comparing a fix')
   const { params } = getCurrentRun(useSession.getState())!.scenario
   const differences = Object.entries(specScenario(lab).params).filter(([key, value]) => params[key] !== value)
+  // The comparison's table then covers the same time as the suggestion's figures.
+  updateExperimentConfig({ trial: { seeds: seeds.length, until, fromStart: true } })
   compareWith(Object.fromEntries(differences), 'first')
   seek(until)
 }
