@@ -15,6 +15,8 @@ export interface CodeCall extends Position {
   readonly result: CodeValue
   /** Set if `method` names a property that was read. */
   readonly isProperty?: boolean
+  /** Set if the lab acts on the method's result, even if that is undefined. */
+  readonly isDecision?: boolean
 }
 
 /** The first call at which a class broke a rule. */

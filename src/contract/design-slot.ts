@@ -61,12 +61,20 @@ export interface DesignCheck {
   readonly lines: Readonly<Record<string, number>>
 }
 
+/** A change of a mechanism setting during a run. */
+export interface SettingChange {
+  readonly label: string
+  readonly time: Millis
+}
+
 /** The first decision on which a design and the reference engine disagree. */
 export interface Disagreement extends Position {
   /** The subject of the decision: "call 88". */
   readonly subject: string
   readonly yours: string
   readonly reference: string
+  /** For code: the latest change before this decision, which a correct implementation may apply in another way. */
+  readonly after?: SettingChange
 }
 
 /** The live state of a design: the data of the `DESIGN` view. */

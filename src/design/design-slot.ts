@@ -11,7 +11,7 @@ import {
   type Diagnostic,
 } from '../contract/design-slot.ts'
 import type { AnyLab, Caption, Highlight } from '../contract/lab.ts'
-import { isCode, type Params } from '../contract/param.ts'
+import { isCode, type Params, type ParamValues } from '../contract/param.ts'
 import { formatTemplateValue } from '../contract/text.ts'
 import { createPartRegistry } from '../machine/part.ts'
 import type { SimContext } from '../sim/model.ts'
@@ -172,7 +172,11 @@ function review(driver: AnyDriver, text: string, before: readonly Diagnostic[]):
 
 const isTimer = (event: { readonly type?: string }): event is DesignTimer => event.type === 'designTimer'
 
-function wrapModel({ partRegistry, model }: AnyLab, declared: AnyDesignSlot, text: string): AnyLab['model'] {
+/** Returns the label of the first mechanism setting that has another value in `after`. */
+const findChangedSetting = (params: Params, before: ParamValues, after: ParamValues): string | undefined =>
+  Object.entries(params).find(([name, { group }]) => group === 'mechanism' && before[name] !== after[name])?.[1].label
+
+function wrapModel({ partRegistry, model, params }: AnyLab, declared: AnyDesignSlot, text: string): AnyLab['model'] {
   const { driver } = declared
   const wake = (world: HasDesignSlot, ctx: SimContext<unknown, unknown>, member: number): void => {
     if (driver.wake(world, ctx, member)) declared.moved?.(world, ctx, member)
@@ -197,6 +201,9 @@ function wrapModel({ partRegistry, model }: AnyLab, declared: AnyDesignSlot, tex
       else model.handle(world, event, ctx)
     },
     changed(world: HasDesignSlot, before, ctx) {
+      const { code } = world.designSlot!
+      const label = findChangedSetting(params, before, ctx.params)
+      if (code && label !== undefined) code.change = { label, time: ctx.now }
       model.changed?.(world, before, ctx)
       for (const member of world.designSlot!.instances.keys()) wake(world, ctx, member)
     },
@@ -204,7 +211,8 @@ function wrapModel({ partRegistry, model }: AnyLab, declared: AnyDesignSlot, tex
 }
 
 /** Creates the highlight, report and caption functions for the displayed instance. */
-function createPresenters({ adapter, scope }: AnyDriver, design: Design) {
+function createPresenters(driver: AnyDriver, design: Design) {
+  const { adapter, scope } = driver
   const member = adapter.drawn ?? 0
   const reached = findReachableStates(design)
   const unreachable = [...design.states.keys()]
@@ -246,7 +254,7 @@ function createPresenters({ adapter, scope }: AnyDriver, design: Design) {
         design.flowchart
           ? `${yours} runs as ${code ? '**your code**' : 'a **flowchart**'}.`
           : `${yours} has been in **${design.states[state.outer]!.label}** since ${formatTimestamp(instanceIn(world).since)}.`,
-        ...(answer === '' ? [] : [`Its last decision was “${answer}”.`]),
+        ...(answer === '' ? [] : [`Its last decision was “${driver.nameAnswer(world.designSlot!, answer)}”.`]),
         ...valuesOf(design.variables.slice(0, 2), world, params, now).map(([name, value]) => `${name} = ${value}.`),
       ]
       return { tone: tone === 'refused' || tone === 'plain' ? 'idle' : tone, text: sentences.join(' ') }

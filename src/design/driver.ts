@@ -216,10 +216,16 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
       time: ctx.now,
       event: ctx.number,
       subject: this.adapter.subject(subject),
-      yours,
-      reference,
+      yours: this.nameAnswer(designSlot, yours),
+      reference: this.nameAnswer(designSlot, reference),
+      ...(designSlot.code?.change && { after: { ...designSlot.code.change } }),
     }
     ctx.recordPart(designSlot.firstPart)
+  }
+
+  /** Returns a decision in the words of the running diagram or class. */
+  nameAnswer({ code }: DesignRunState, answer: string): string {
+    return (code && this.adapter.code?.answerNames?.[answer]) ?? answer
   }
 
   /** Attributes harm to the latest decision, under a key of the slot's `causes`. Does nothing if no design is running. */

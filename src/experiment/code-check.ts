@@ -49,7 +49,7 @@ function listCalls(calls: readonly CodeCall[], violation?: RuleViolation): reado
       number: index + 1,
       position: positionOf(call),
       call: formatCall(call),
-      result: call.result === undefined && call !== wrong ? '' : formatCodeValue(call.result),
+      result: call.result === undefined && !call.isDecision && call !== wrong ? '' : formatCodeValue(call.result),
       ...(call === wrong && expected !== undefined && { expected }),
     }))
 }

@@ -42,6 +42,8 @@ export type ModelNote =
       readonly result: unknown
       /** Set if `method` names a property that was read. */
       readonly isProperty?: boolean
+      /** Set if the model acts on the method's result, even if that is undefined. */
+      readonly isDecision?: boolean
     }
 
 /**

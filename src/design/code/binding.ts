@@ -45,6 +45,8 @@ export interface CodeBinding<World, Values> {
   /** True if one instance serves all members, as a limiter serves all keys. By default each member has its own. */
   readonly isShared?: boolean
   readonly diagram: CodeDiagram
+  /** The class's own words for the slot's `answers`, where they differ. */
+  readonly answerNames?: Readonly<Record<string, string>>
   /** Handlers by event name. The first event's handler must call `decide`. Events without one are not forwarded. */
   readonly on: Readonly<Record<string, (event: CodeEvent<World, Values>) => void>>
   /** Called for each member at the start, after a setting changes and at the time given to `wakeAt`. */

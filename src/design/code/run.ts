@@ -1,5 +1,6 @@
 import type { Millis } from '../../base/units.ts'
-import { type CodeConfig, CodeError, type CodeObject, type CodeValue } from '../../contract/code-slot.ts'
+import { type CodeConfig, CodeError, type CodeObject, type CodeValue, returns } from '../../contract/code-slot.ts'
+import type { SettingChange } from '../../contract/design-slot.ts'
 import type { SimContext } from '../../sim/model.ts'
 import type { Execution } from '../interpreter.ts'
 import type { CodeBinding, CodeEvent, EventDetail } from './binding.ts'
@@ -19,7 +20,11 @@ export interface CodeRunState {
   readonly memory: Record<string, number>
   /** Why the code was stopped. Empty while it runs. */
   failure: string
+  /** The latest change of a mechanism setting. */
+  change?: SettingChange
 }
+
+const DEFAULT_NOTE = ' Any remaining decisions of this event are the lab’s defaults, not your code’s.'
 
 const programs = new WeakMap<CodeRunState, Program>()
 
@@ -80,7 +85,8 @@ export class CodeDispatch<World, Values> implements CodeEvent<World, Values> {
       handler?.(this)
     } catch (error) {
       if (!(error instanceof CodeError)) throw error
-      this.#run.failure = `Your code stopped the run. ${error.message}`
+      const hasStarted = Object.keys(this.#run.configs).length > 0
+      this.#run.failure = `Your code stopped the run. ${error.message}${hasStarted ? DEFAULT_NOTE : ''}`
       this.#ctx.halt?.({ message: this.#run.failure, line: error.line })
     }
     for (const text of programs.get(this.#run)?.takeLog() ?? []) this.#ctx.note?.({ kind: 'log', text })
@@ -148,13 +154,19 @@ export class CodeDispatch<World, Values> implements CodeEvent<World, Values> {
     }
     return {
       ...object,
-      call: (method, args, expected) => this.#report(method, args, object.call(method, args, expected)),
-      read: (property, expected) => this.#report(property, [], object.read(property, expected), true),
+      call: (method, args, expected) =>
+        this.#report(method, args, object.call(method, args, expected), { isDecision: expected !== returns.anything }),
+      read: (property, expected) => this.#report(property, [], object.read(property, expected), { isProperty: true }),
     }
   }
 
-  #report<T>(method: string, args: readonly CodeValue[], result: T, isProperty = false): T {
-    this.#ctx.note?.({ kind: 'call', instance: this.#instance, method, args, result, isProperty })
+  #report<T>(
+    method: string,
+    args: readonly CodeValue[],
+    result: T,
+    { isProperty = false, isDecision = false } = {},
+  ): T {
+    this.#ctx.note?.({ kind: 'call', instance: this.#instance, method, args, result, isProperty, isDecision })
     return result
   }
 }

@@ -18,7 +18,7 @@ const user = {
 export const acts = {
   burst: {
     label: 'Burst of calls',
-    help: 'User 1 sends 25 calls simultaneously.',
+    help: 'User 1 sends 25 calls simultaneously, on top of the traffic pattern.',
     group: 'load',
     icon: 'zap',
     key: '1',

@@ -9,6 +9,7 @@ import { promoteSecondRun, selectEditedRun, stopComparing, useComparison, useSec
 import { DisplayedRunContext } from '../../state/displayed-run.ts'
 import { useSession } from '../../state/session.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
+import { labelFirstRun } from './run-label.ts'
 
 const ComparisonResults = lazyComponent('The comparison', () => import('./ComparisonResults.tsx'))
 
@@ -47,6 +48,8 @@ interface ComparedRunsProps {
 /** Runs A and B side by side, with the same traffic and clock. */
 export function ComparedRuns({ lab, children }: ComparedRunsProps) {
   const editing = useComparison((state) => state.editing)
+  const overrides = useComparison((state) => state.overrides)
+  const design = useSession((state) => state.design)
   const second = useSecondRun((state) => state.lab) ?? lab
   return (
     <>
@@ -55,7 +58,7 @@ export function ComparedRuns({ lab, children }: ComparedRunsProps) {
         <section className="run" aria-label="Run A">
           <header className="run-head">
             <h2>A</h2>
-            <p>Baseline</p>
+            <p>{labelFirstRun(design, overrides)}</p>
             {editing === 'first' && <span className="editing-badge">Editing</span>}
           </header>
           {children(lab)}

@@ -1,7 +1,6 @@
 import './design.css'
 import { useEffect } from 'react'
-import { formatTimestamp } from '../../../base/units.ts'
-import { DESIGN, type Disagreement } from '../../../contract/design-slot.ts'
+import { DESIGN } from '../../../contract/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { compareWith } from '../../state/compare.ts'
 import { seekEvent } from '../../state/playback.ts'
@@ -10,17 +9,12 @@ import { openScenario } from '../../state/run.ts'
 import { showTextNotice, useSession } from '../../state/session.ts'
 import { useBackgroundJob } from '../../state/use-job.ts'
 import { LoadError } from '../../ui/LoadError.tsx'
+import { describeDifference } from './difference-text.ts'
 import { referenceSettings, runDesign, startReferenceRun } from './store.ts'
-
-const describeDifference = (found: Disagreement | undefined): string =>
-  found
-    ? `Differs at ${formatTimestamp(found.time)}: for ${found.subject} your design decides “${found.yours}”, the ` +
-      `reference “${found.reference}”.`
-    : 'No decision has differed from the reference in this run yet.'
 
 /** Shows the first decision on which the design and the reference differ, with tools to investigate it. It is no verdict. */
 export function ReferenceComparison({ lab }: { readonly lab: AnyLab }) {
-  const summary = useSession((state) => describeDifference(selectDesignReport(state)?.difference))
+  const summary = useSession((state) => describeDifference(selectDesignReport(state)?.difference, state.design))
   const event = useSession((state) => selectDesignReport(state)?.difference?.event)
   const known = useSession((state) => selectDesignReport(state) !== undefined)
   useEffect(startReferenceRun, [])

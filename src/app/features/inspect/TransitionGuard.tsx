@@ -24,8 +24,8 @@ export function TransitionGuard({ diagram }: { readonly diagram: string | undefi
       <button type="button" disabled={readOnly} onClick={explain}>
         {transition.title}
       </button>
-      {(visible?.key ?? diagram) === undefined && transition.tab !== undefined && ` (${transition.tab} tab)`}:{' '}
-      {transition.reason}
+      {(visible?.key ?? diagram) === undefined && transition.tab !== undefined && ` (${transition.tab} tab)`}
+      {transition.reason !== '' && `: ${transition.reason}`}
     </p>
   )
 }

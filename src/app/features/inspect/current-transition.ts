@@ -9,7 +9,7 @@ interface CurrentTransition {
   readonly part: string
   /** Source and target, such as "Closed → Open". */
   readonly title: string
-  /** The guard and its actual values, or the log message if the transition has no guard. */
+  /** The guard and its actual values, or the log message if the transition has no guard. It can be empty. */
   readonly reason: string
   /** The tab that shows the transition. */
   readonly tab: string | undefined
@@ -38,9 +38,10 @@ export function findCurrentTransition(
   const guard = formatGuard(lab, labels.text, values, frame.params)
   // A guard that consists only of values and operators also needs its operand names.
   const prefix = guard?.names && !/[a-z]{4}/i.test(guard.numbers) ? `${guard.names}: ` : ''
-  const reason = guard
-    ? prefix + guard.numbers
-    : partMessage(labels.text, values, formatParams(lab.params, frame.params))
+  const message = partMessage(labels.text, values, formatParams(lab.params, frame.params))
+  // The log message of a user's design starts with the title.
+  const detail = `${message}: `.startsWith(`${labels.title}: `) ? message.slice(labels.title.length + 2) : message
+  const reason = guard ? prefix + guard.numbers : detail
   const tab = listViewTabs(lab).find(({ key }) => part.startsWith(`${key}.`))?.label
   return { part, title: labels.title, reason, tab }
 }

@@ -20,6 +20,7 @@ const queuedItem = ({ queue }: PressureWorld): Returns<number> => ({
 export const code: CodeBinding<PressureWorld, PressureParams> = {
   className: 'BoundedQueue',
   config: (_, { config: { capacity, high, low } }) => ({ capacity, highWatermark: high, lowWatermark: low }),
+  answerNames: Object.fromEntries(Object.entries(signals).map(([state, signal]) => [signal, state])),
   diagram: {
     states: {
       accepting: { label: 'Accepting', answers: ['green'] },

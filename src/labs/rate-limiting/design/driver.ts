@@ -55,6 +55,8 @@ export function decideByDesign(
 ): void {
   const { answer } = designDriver.decide(world, ctx, Math.max(0, keyOf(ctx.params, user) - 1))
   designDriver.compare(world, ctx, world.lastCallNumber, answer, allowed ? 'allow' : 'reject')
+  // The default that follows a failure of the user's code is not counted as its decision.
+  if (world.designSlot?.code?.failure) return
   const admitted = answer === 'allow'
   if (admitted !== allowed) designDriver.blame(world, ctx, admitted ? 'excess' : 'needless')
   incrementDesignCounter(world, `${admitted ? 'followed' : 'dropped'}${user === 1 ? 'First' : 'Others'}`)

@@ -197,8 +197,8 @@ export const designSlot: DesignSlotDeclaration<LimiterWorld, LimiterParams> = {
       tokensChart,
     ],
     metrics: [
-      metric('Allowed', 'admitted', 'calls', { tone: 'fine' }),
-      metric('Rejected', 'refused', 'calls'),
+      metric('Allowed', 'admitted', 'calls with these limits', { tone: 'fine' }),
+      metric('Rejected', 'refused', 'calls with these limits'),
       metric('Peak', 'most', 'calls within {window}'),
       metric('Memory', 'kept', 'variables per user', { shownWhen: isDiagram }),
     ],

@@ -35,8 +35,9 @@ export const trafficParams = group('load', {
   patternCalls: numberParam(
     11,
     'calls',
-    'Calls per burst',
-    'Burst size. The straddling pattern sends this many calls on each side of the boundary.',
+    'Recurring burst size',
+    'Calls in each burst of the traffic pattern. The straddling pattern sends this many on each side of the boundary. ' +
+      'The action “Burst of calls” has its own size.',
     { min: 1, max: 1000, scale: 'log', shownWhen: is('bursts', 'straddler') },
   ),
   patternSpread: numberParam(
