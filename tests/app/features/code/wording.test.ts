@@ -3,7 +3,7 @@ import { labelFirstRun } from '../../../../src/app/features/compare/run-label.ts
 import { describeDifference } from '../../../../src/app/features/design/difference-text.ts'
 import { findCurrentTransition } from '../../../../src/app/features/inspect/current-transition.ts'
 import { labOf } from '../../../../src/contract/derive.ts'
-import { DESIGN, designOf } from '../../../../src/contract/design-slot.ts'
+import { designOf } from '../../../../src/contract/design-slot.ts'
 import type { AnyLab } from '../../../../src/contract/lab.ts'
 import type { PlannedAct } from '../../../../src/contract/lesson.ts'
 import { formatMetrics } from '../../../../src/contract/text.ts'
@@ -72,19 +72,16 @@ test('a queue’s difference uses the states of its class', () => {
 })
 
 test('the caption of a transition does not repeat its states', () => {
-  const scenario = codeScenario(circuitBreaker, breakerTask.scenario, breakerTask.reference)
+  const design = "export class CircuitBreaker { state = 'open'; allow() {} }"
+  const scenario = codeScenario(circuitBreaker, breakerTask.scenario, { design })
   const lab = labOf(circuitBreaker, scenario.params)
   const session = new Session([circuitBreaker], () => 0)
+  const go = (time: number, event: number) =>
+    session.handle({ id: 0, kind: 'go', to: { time, event }, budget: 1, jump: true })
   session.handle({ id: 0, kind: 'open', scenario })
-  const { lastEvent } = session.handle({
-    id: 1,
-    kind: 'go',
-    to: { time: 20_000, event: Infinity },
-    budget: 1,
-    jump: true,
-  })
-  const event = lastEvent[lab.partRegistry.names.indexOf(`${DESIGN}.arrow0`)]!
-  const frame = session.handle({ id: 2, kind: 'go', to: { time: 20_000, event }, budget: 1, jump: true })
+  const event = go(1000, Infinity).lastEvent[lab.partRegistry.texts.findIndex(({ label }) => label === 'Trips')]!
+  expect(event).toBeGreaterThan(0)
+  const frame = go(Infinity, event)
   expect(findCurrentTransition(lab, frame, undefined)).toMatchObject({ title: 'Closed → Open', reason: 'Trips' })
 })
 
