@@ -205,6 +205,21 @@ describe('the cause', () => {
   })
 })
 
+describe('a victim with several paths to the cause', () => {
+  test.each([
+    ['time', 'slow: 40', 'near: { calls: { db: { probability: 0.4 } } }', 'waiting for far'],
+    ['requests', 'errors: 50%', 'near: { calls: { db: { probability: 0.3 } } }', 'errors from far'],
+  ])('names the call on which it loses the most %s', (_, fault, near, text) => {
+    const services = `a: { calls: [near, far] }, ${near}, far: { calls: [mid] }, mid: { calls: [db] }, db: { serviceTime: 50ms }`
+    const run = start(yaml('rate: 100', services, `{ at: 1s, service: db, ${fault} }`))
+    for (const time of [6000, 7000, 8000]) {
+      const [a, other] = graphOf(run.until(time)).services
+      expect(a!.role.text).toBe(text)
+      expect(other!.role.kind).toBe('victim')
+    }
+  })
+})
+
 describe('the graph’s data', () => {
   const blocked = yaml(
     'rate: 100, timeout: 1s',
@@ -227,6 +242,25 @@ describe('the graph’s data', () => {
   test('counts calls that find no replica as errors of the called service', () => {
     const run = start(yaml('rate: 50', 'a: { calls: [b] }, b: {}', '{ at: 1s, service: b, crash: 1 }')).until(4000)
     expect(graphOf(run).services[1]).toMatchObject({ crashed: 1, errorRatio: 1 })
+  })
+
+  test.each([
+    ['crashed', 'service: b, crash: 1'],
+    ['behind a cut link', 'service: a, cut: b'],
+  ])('shows the rate of attempts towards a service that is %s', (_, fault) => {
+    const services = 'a: { calls: { b: { timeout: 200ms } } }, b: {}'
+    const run = start(yaml('rate: 50, arrivals: constant', services, `{ at: 1s, ${fault} }`)).until(4000)
+    const { errorRatio, rate } = graphOf(run).services[1]!
+    expect(errorRatio).toBe(1)
+    expect(Math.abs(rate - 50)).toBeLessThanOrEqual(3)
+  })
+
+  test.each([
+    [1, '1 of 2 crashed'],
+    [2, 'crashed'],
+  ])('describes a crash of %i of two replicas as "%s"', (count, fault) => {
+    const run = start(yaml('rate: 10', 'a: { replicas: 2 }', `{ at: 1s, service: a, crash: ${count} }`)).until(2000)
+    expect(graphOf(run).services[0]!.fault).toBe(fault)
   })
 
   test('puts the busiest service of a healthy system first', () => {

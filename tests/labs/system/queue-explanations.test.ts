@@ -180,7 +180,11 @@ test.each([
 })
 
 test.each([
-  [crashed, 30_000, /All requests succeeded.*Queue jobs has a backlog of 25 messages.*worker has no ready replica/],
+  [
+    crashed,
+    30_000,
+    /All requests succeeded.*Queue jobs has a growing backlog of 25 messages.*worker has no ready replica/,
+  ],
   [failing, 20_000, /Queue jobs has dead-lettered 13 messages.*worker fails 100%/],
   [shop('capacity: 2', '{ at: 0s, service: worker, crash: 1 }'), 5000, /Queue jobs was full, so web could not publish/],
   [standalone, 10_000, /^\*\*Queue jobs has a backlog.*worker is scaled to zero[^.]*\.$/],
@@ -193,6 +197,12 @@ test.each([
   [threeQueues, 10_000, /Queue a has dead-lettered.*Queue b has dead-lettered.*1 more queue does not keep up/],
 ])('a caption reports queued work (%#)', (text, until, expected) => {
   expect(caption(text, until)).toMatch(expected)
+})
+
+test('a caption says that the backlog grows while the consumer has no replica, until the queue is full', () => {
+  expect(caption(crashed, 4000)).not.toContain('growing')
+  expect(caption(crashed, 7500)).toMatch(/worker has no ready replica.*The backlog of jobs is growing\./)
+  expect(caption(shop('capacity: 2', '{ at: 0s, service: worker, crash: 1 }'), 5000)).not.toContain('growing')
 })
 
 test('the Mermaid export draws a queue with dotted arrows', () => {

@@ -25,6 +25,12 @@ export const ratioOf = (call: CallEvidence, count: number): number => (count < F
 export const timeOf = (call: CallEvidence): Millis =>
   Math.max(call.latency / call.succeeded || 0, (call.pending - CHANCE) / Math.max(1, countAttempts(call)))
 
+/** The time that a call's attempts took in total, beyond their usual latency. */
+export function timeLostIn({ diagnosis, health }: SystemWorld, edge: number): Millis {
+  const call = diagnosis.calls[edge]!
+  return (timeOf(call) - health.expected[edge]!.usual) * Math.max(1, countAttempts(call))
+}
+
 function sampleCall(world: SystemWorld, edge: number): void {
   const call = world.diagnosis.calls[edge]!
   const { failed, latency, succeeded } = world.edges[edge]!.recent

@@ -1,6 +1,7 @@
 import type { Plan } from '../model/plan.ts'
 import { findCrowdingOperation } from '../model/symptoms.ts'
 import type { SystemWorld } from '../model/world.ts'
+import { listWorstSteps } from './harm.ts'
 import { listCauses } from './index.ts'
 import type { Cause, CauseKind, Step } from './state.ts'
 
@@ -65,12 +66,11 @@ export function assignRoles(world: SystemWorld, plan: Plan): Roles {
   const calls = new Map<number, Role>()
   const causes = listCauses(world)
   const steps = causes.flatMap((cause) => cause.steps)
-  const isOptional = ({ edge = -1 }: Step): number => Number(plan.edges[edge]?.optional ?? false)
-  for (const { edge, effect, from, to } of steps.toSorted((a, b) => isOptional(a) - isOptional(b))) {
+  for (const { effect, from, to } of listWorstSteps(world, plan, steps)) {
     const { title } = plan.services[to] ?? plan.queues[to - plan.services.length]!
-    if (!nodes.has(from)) nodes.set(from, { kind: 'victim', text: sufferings[effect](title) })
-    if (edge !== undefined) calls.set(edge, { kind: 'victim', text: '' })
+    nodes.set(from, { kind: 'victim', text: sufferings[effect](title) })
   }
+  for (const { edge } of steps) if (edge !== undefined) calls.set(edge, { kind: 'victim', text: '' })
   for (const cause of causes) {
     const role: Role = { kind: 'cause', text: describeReason(world, plan, cause) }
     if (cause.edge === undefined) nodes.set(cause.node, role)

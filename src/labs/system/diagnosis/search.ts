@@ -9,7 +9,7 @@ import { operationLatency } from '../model/expected.ts'
 import type { EdgePlan, Plan, QueuePlan } from '../model/plan.ts'
 import { hasSlowNetwork } from '../model/symptoms.ts'
 import type { SystemWorld } from '../model/world.ts'
-import { countAttempts, countFailures, FADED, ratioOf, timeOf } from './evidence.ts'
+import { countAttempts, countFailures, FADED, ratioOf, timeLostIn, timeOf } from './evidence.ts'
 import {
   type Complaint,
   findOwnErrors,
@@ -216,11 +216,7 @@ export class CauseSearch {
     const calls = services[service]!.edges.map((index) => edges[index]!).filter(
       ({ fromOperation }) => isShort || isStarved || fromOperation === operation,
     )
-    const lostIn = (edge: EdgePlan): Millis => {
-      const call = world.diagnosis.calls[edge.index]!
-      const late = (timeOf(call) - world.health.expected[edge.index]!.usual) * Math.max(1, countAttempts(call))
-      return this.#isLate(edge) ? Math.max(1, late) : 0
-    }
+    const lostIn = (edge: EdgePlan): Millis => (this.#isLate(edge) ? Math.max(1, timeLostIn(world, edge.index)) : 0)
     const most = Math.max(1, ...calls.map(lostIn))
     const found = calls.filter((edge) => lostIn(edge) >= MIN_SHARE * most && this.followCall(edge))
     // A replica that is out of rotation makes no calls, and is overwhelmed again as soon as it does.

@@ -4,6 +4,7 @@ import type { Params } from '../../../contract/param.ts'
 import { describeControlStep } from '../controllers/describe.ts'
 import { describeWaitingClients } from '../mechanisms/closed-loop/index.ts'
 import {
+  describeGrowth,
   describeQueueEvent,
   describeQueues,
   listTroubledQueues,
@@ -84,19 +85,20 @@ export function createCaption({ planOf }: System): (run: RunState<Params, System
     const waiting = health.requestStatus !== 'healthy' && describeWaitingClients(run)
     const limit = mechanism && overLimit > 0 ? OVER_LIMIT : undefined
     const backlog = describeQueues(world, run.plan, troubled, now)
+    const growth = describeGrowth(world, run.plan, now)
     const summary =
       run.plan.spec.traffic.length > 0 ? summarize(run, overdue, queue !== undefined) : !queue && summarizeQueues(world)
     const headline = queue && health.requestStatus === 'healthy' ? backlog[0] : summary
     const factor = factors.find((text) => text !== undefined && text !== cause)
     const text = compose(
-      [summary, mechanism?.text, ...backlog, cause, ...otherCauses, ...factors, waiting, limit],
+      [summary, mechanism?.text, ...backlog, cause, ...otherCauses, growth, ...factors, waiting, limit],
       [
         cause,
         headline,
         limit,
         otherCauses[0],
         factor,
-        ...backlog,
+        ...(queue ? backlog : [growth]),
         mechanism?.text,
         ...otherCauses,
         ...factors,

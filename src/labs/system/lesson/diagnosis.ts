@@ -1,4 +1,5 @@
 import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
+import { listWorstSteps } from '../diagnosis/harm.ts'
 import { listCauses } from '../diagnosis/index.ts'
 import type { Cause } from '../diagnosis/state.ts'
 import { linkName, serviceName } from '../mechanisms/names.ts'
@@ -73,7 +74,7 @@ function describeConfiguredErrors(run: Observed, { node }: Cause): string | unde
 /** Names the nearest caller whose own workers have run out, because they wait for a cause that has workers to spare. */
 function describeBlocked({ plan, world }: Observed, { node, steps }: Cause): string | undefined {
   if ((world.services[node]?.queued ?? 0) > 0) return undefined
-  const step = steps.find(
+  const step = listWorstSteps(world, plan, steps).find(
     ({ effect, from }) =>
       effect === 'waits' &&
       (world.services[from]?.queued ?? 0) > 0 &&

@@ -112,7 +112,9 @@ function describeFault({
   slowdown,
   slowedPods,
 }: ServiceState): string | undefined {
-  if (pool.replicas.some(({ phase }) => phase === 'crashed')) return 'crashed'
+  const crashed = countReplicas(pool, ({ phase }) => phase === 'crashed')
+  const replicas = countReplicas(pool, isActive)
+  if (crashed > 0) return crashed < replicas ? `${crashed} of ${replicas} crashed` : 'crashed'
   if (slowdown > 1) return slowedPods ? `${slowedPods.length} slow` : `${slowdown}× slower`
   if (injectedErrorRate === 0) return undefined
   return failingPods ? `${failingPods.length} failing` : 'errors injected'
@@ -180,24 +182,33 @@ function readQueueLinks({ messaging }: SystemWorld, { spec, topology }: System, 
   ]
 }
 
-/** By service, the ratio of attempts that failed as its callers saw them: also by a timeout or for lack of a replica. */
-function listErrorRatios({ plan, world }: Reading): readonly number[] {
-  const seen = plan.services.map(() => ({ failed: 0, succeeded: 0 }))
+/**
+ * By service, its traffic as its callers saw it. Attempts also fail by a timeout or for lack of a replica, and then count
+ * towards the rate even if they never arrived.
+ */
+function listFlows({ plan, world }: Reading): readonly Flow[] {
+  const seen = plan.services.map(() => ({ attempts: 0, failed: 0, succeeded: 0 }))
   for (const { index, to } of plan.edges) {
-    const { failed, succeeded } = world.edges[index]!.recent
+    const { failed, requests, succeeded } = world.edges[index]!.recent
     const isDown = world.services[to]!.pool.readySlots.length === 0
-    seen[to]!.failed += failed + (isDown ? world.health.edges[index]!.recent.rejected : 0)
+    const unsent = isDown ? world.health.edges[index]!.recent.rejected : 0
+    seen[to]!.attempts += requests + unsent
+    seen[to]!.failed += failed + unsent
     seen[to]!.succeeded += succeeded
   }
-  return seen.map(({ failed, succeeded }, index) =>
-    Math.max(flowOf(world.services[index]!).errorRatio, failed > 0 ? failed / (failed + succeeded) : 0),
-  )
+  return seen.map(({ attempts, failed, succeeded }, index) => {
+    const own = flowOf(world.services[index]!)
+    if (failed === 0) return own
+    // Earlier attempts can still time out in a second in which none is made.
+    const rate = Math.max(own.rate, attempts) || failed
+    return { rate, errorRatio: Math.max(own.errorRatio, failed / (failed + succeeded)) }
+  })
 }
 
-function readService(reading: Reading, service: ServicePlan, kind: ServiceKind, errorRatio: number): ServiceData {
+function readService(reading: Reading, service: ServicePlan, kind: ServiceKind, flow: Flow): ServiceData {
   const { index, name, title } = service
   const state = reading.world.services[index]!
-  const { calling, connections, cpu, pool, processing, queued, recent } = state
+  const { calling, connections, cpu, pool, processing, queued } = state
   const serving = countReplicas(pool, isServing)
   const total = (perReplica: number): number => (perReplica < UNLIMITED ? serving * perReplica : Infinity)
   const workers = total(service.workers)
@@ -208,8 +219,7 @@ function readService(reading: Reading, service: ServicePlan, kind: ServiceKind, 
     title,
     kind,
     role: reading.roles.nodes.get(index) ?? FINE,
-    rate: recent.requests,
-    errorRatio,
+    ...flow,
     latency: latencyOf(state),
     isGuessed: reading.guessed.has(name),
     queue: queued,
@@ -263,7 +273,7 @@ export function createViews(system: System): readonly View<Params, SystemWorld>[
     guesses.set(params, guessed)
     const plan = planOf(params)
     const reading: Reading = { guessed, now, plan, roles: assignRoles(world, plan), world }
-    const errorRatios = listErrorRatios(reading)
+    const flows = listFlows(reading)
     return {
       ...(spec.traffic.some(({ observed }) => observed) && { observed: readObserved(world, system, now) }),
       clients: {
@@ -276,7 +286,7 @@ export function createViews(system: System): readonly View<Params, SystemWorld>[
         ...flowOf(world.clients),
       },
       services: [
-        ...plan.services.map((service, index) => readService(reading, service, kinds[index]!, errorRatios[index]!)),
+        ...plan.services.map((service, index) => readService(reading, service, kinds[index]!, flows[index]!)),
         ...plan.queues.map((queue) => readQueue(reading, queue)),
       ],
       calls: [

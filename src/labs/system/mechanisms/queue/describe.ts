@@ -47,16 +47,24 @@ export function findObstacle(
 const describeInvisible = (count: number): string =>
   `Failed deliveries hide ${formatCount(count, 'messages')} until the visibility timeout expires.`
 
-function describeState(state: QueueState, name: string, now: Millis): string {
+/** Whether a queue still accepts messages while its consumer has no replica. */
+function isGrowing(world: SystemWorld, queue: QueuePlan): boolean {
+  const state = world.messaging.queues[queue.index]!
+  const isFilling = state.lastSecond.published > 0 && storedIn(state) < (queue.spec.capacity ?? Infinity)
+  return isFilling && state.broker.waiting > 0 && findObstacle(world, queue) === 'noReplica'
+}
+
+function describeState(world: SystemWorld, queue: QueuePlan, now: Millis): string {
+  const state = world.messaging.queues[queue.index]!
+  const name = plainTitle(queue)
   const { broker, deadLettered, dropped, lastRejectedAt, overdue, recent } = state
   if (losesMessages(state))
     return now - lastRejectedAt < LONG_WAIT && dropped > 0
       ? `**Queue ${name} is full** and has rejected ${formatCount(dropped, 'messages')}.`
       : `**Queue ${name} has dead-lettered ${formatCount(deadLettered, 'messages')}.**`
   const wait = longestWaitIn(state.broker, now)
-  const backlog = formatCount(broker.waiting, 'messages')
-  if (wait >= LONG_WAIT)
-    return `**Queue ${name} has a backlog of ${backlog}**, and the first has waited ${formatDuration(wait)}.`
+  const backlog = `${isGrowing(world, queue) ? 'growing ' : ''}backlog of ${formatCount(broker.waiting, 'messages')}`
+  if (wait >= LONG_WAIT) return `**Queue ${name} has a ${backlog}**, and the first has waited ${formatDuration(wait)}.`
   return failsDeliveries(state)
     ? `**Many deliveries of queue ${name} ${recent.failed > recent.expired ? 'fail' : 'are not acknowledged in time'}.**`
     : `**Queue ${name} has ${formatCount(overdue, 'overdue messages')}.**`
@@ -69,7 +77,7 @@ function describeQueue(world: SystemWorld, plan: Plan, queue: QueuePlan, now: Mi
   const obstacle = state.broker.waiting > 0 ? findObstacle(world, queue) : undefined
   const repeats = repeatRatio(state)
   const sentences = [
-    describeState(state, plainTitle(queue), now),
+    describeState(world, queue, now),
     obstacle === 'partitions' && `Its partitions allow only ${formatNumber(queue.spec.partitions!)} at a time.`,
     obstacle === 'scaledToZero' && `Service ${consumer} is scaled to zero until its autoscaler next looks.`,
     state.overdue > 0 && state.broker.invisible > 0 && describeInvisible(state.broker.invisible),
@@ -89,11 +97,19 @@ export function describeQueues(
   const [first, second, ...others] = troubled
   const sentences = [
     ...(first ? describeQueue(world, plan, first, now) : []),
-    second && describeState(world.messaging.queues[second.index]!, plainTitle(second), now),
+    second && describeState(world, second, now),
     others.length > 0 &&
       `${formatNumber(others.length)} more ${others.length === 1 ? 'queue does' : 'queues do'} not keep up.`,
   ]
   return sentences.filter((text) => typeof text === 'string')
+}
+
+/** Names a growing backlog that is too recent for `describeQueues` to report. */
+export function describeGrowth(world: SystemWorld, { queues }: Plan, now: Millis): string | undefined {
+  const growing = queues.find(
+    (queue) => isGrowing(world, queue) && longestWaitIn(world.messaging.queues[queue.index]!.broker, now) < LONG_WAIT,
+  )
+  return growing && `The backlog of ${plainTitle(growing)} is growing.`
 }
 
 /** Summarises a system that has no clients, while its queues keep up. */
