@@ -26,6 +26,7 @@ test('the last step leads to the workbench, whose table lists the cause first an
   await page.goto('./#/system?lesson=7')
   await skipToResult(page, lesson.steps[6]!)
   await card(page).getByRole('button', { name: 'Open the full workbench' }).click()
+  await expect(page.getByRole('button', { name: 'Suggest fixes', exact: true })).toBeVisible()
   const first = page.getByRole('table', { name: 'Services, bottleneck first' }).getByRole('button').first()
   await expect(first).toHaveText('database (cause)')
   await first.click()

@@ -78,7 +78,7 @@ function openRun(active: ActiveStep, position?: Position, restored?: RestoredRun
   // Undo can restore a run that the user has changed. Unchanged steps are reached with Back instead.
   if (!useLesson.getState().active || useLesson.getState().active?.phase === 'changed')
     pushUndoStep('lesson step', { lab })
-  useLesson.setState({ active: { ...active, phase: 'before', error: undefined } })
+  useLesson.setState({ active: { ...active, phase: 'before', error: undefined, movePending: false } })
   const opened = openSession({
     lab,
     scenario: active.scenario,
@@ -126,7 +126,7 @@ function withMove(active: ActiveStep, wanted: StepMove): ActiveStep {
   return { ...active, move: hasMoved(move) ? move : NO_MOVE, scenario, result: undefined, reached: false }
 }
 
-/** True while the run of a move is being opened and measured. Later moves then only replace the wanted one. */
+/** True while the run of a move is being measured. Later moves then only replace the wanted one. */
 let applyingMove = false
 
 /** Reruns the active step with the learner's settings and faults. It shows the outcome at once, unless it is `played`. */
@@ -134,8 +134,9 @@ export function makeMove(move: StepMove, { played = false } = {}): void {
   const { active } = useLesson.getState()
   if (!active) return
   pushUndoStep('your move')
-  const next = { ...withMove(active, move), phase: 'before' } as const
+  const next = { ...withMove(active, move), phase: 'before', movePending: true } as const
   useLesson.setState({ active: next })
+  if (useSession.getState().playing) pause()
   if (played) void openRun(next)
   else if (!applyingMove) void showOutcome()
 }
@@ -148,8 +149,8 @@ async function showOutcome(): Promise<void> {
   const result = await measureStep(labOfStep(active), active.step, active.move).catch(() => undefined)
   const latest = useLesson.getState().active
   applyingMove = false
-  if (latest?.step !== active.step) followRun()
-  else if (latest.scenario === active.scenario) void openRun({ ...latest, result }, result?.position)
+  if (!latest?.movePending) return
+  if (latest.scenario === active.scenario) void openRun({ ...latest, result }, result?.position)
   else void showOutcome()
 }
 
@@ -204,7 +205,7 @@ function followRun(): void {
   const { active } = useLesson.getState()
   const { frame, pauseAt, playing } = useSession.getState()
   // While a run is being opened, frames still belong to the previous one.
-  if (!active || !frame || applyingMove || getPendingOpenCommand()) return
+  if (!active || !frame || active.movePending || getPendingOpenCommand()) return
   const target = active.result?.position
   const phase = getPhase(frame, active, target)
   if (phase === 'changed' && adoptMove(active, frame)) return
@@ -221,6 +222,11 @@ function followRun(): void {
 function handleSessionChange(session: Session, before: Session): void {
   const { active } = useLesson.getState()
   if (!active) return
+  // Playing the previous run would present it as the result of the move.
+  if (active.movePending) {
+    if (session.playing) pause()
+    return
+  }
   if (session.playing && !before.playing && active.phase !== 'changed' && isAwaitingAnswer(active))
     updateStep({ answer: 'skipped' })
   if (session.frame === before.frame) return

@@ -23,6 +23,8 @@ export interface ActiveStep {
   readonly phase: StepPhase
   /** Measured in the background while the step plays. */
   readonly result?: DemonstrationResult | undefined
+  /** True from a move until its run opens. The screen still shows the previous run, which stays paused. */
+  readonly movePending?: boolean
   /** Why the result could not be measured. */
   readonly error?: string | undefined
   /** Whether playback has reached the pause point, so that the result may be shown. */

@@ -18,12 +18,12 @@ interface StepOutcomeProps {
 
 /** The result of a step without a goal, or its status until then. Screen readers announce changes. */
 export function StepOutcome(props: StepOutcomeProps) {
-  const { reached, result, step, answer, move } = props.active
+  const { reached, result, step, answer, move, movePending } = props.active
   const chosen = typeof answer === 'number' ? step.prediction?.options[answer] : undefined
   const waiting = chosen && `Your prediction: ${props.fill(chosen.label)}`
   return (
     <div className="step-outcome" aria-live="polite">
-      {move !== NO_MOVE ? (
+      {move !== NO_MOVE && !movePending ? (
         <p className="step-result">
           The picture and metrics now show the run with your settings.{' '}
           <button type="button" className="step-link" onClick={() => makeMove(NO_MOVE)}>
@@ -47,6 +47,7 @@ export function StepStatus({
   readonly active: ActiveStep
   readonly otherwise: React.ReactNode
 }) {
+  if (active.movePending) return <p className="step-note">Simulating your change. The previous run is still shown.</p>
   if (active.error !== undefined) return <p className="step-note">The result could not be measured. {active.error}</p>
   if (active.phase === 'changed')
     return <p className="step-note">You changed more than this step’s controls, so it will not pause.</p>
