@@ -23,10 +23,11 @@ test('the capstone judges a database that the learner adds on the graph, and kee
 })
 
 test('the last step leads to the workbench, whose table lists the cause first and selects it', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 })
   await page.goto('./#/system?lesson=7')
   await skipToResult(page, lesson.steps[6]!)
   await card(page).getByRole('button', { name: 'Open the full workbench' }).click()
-  await expect(page.getByRole('button', { name: 'Suggest fixes', exact: true })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Suggest fixes', exact: true })).toBeInViewport()
   const first = page.getByRole('table', { name: 'Services, bottleneck first' }).getByRole('button').first()
   await expect(first).toHaveText('database (cause)')
   await first.click()

@@ -8,6 +8,7 @@ import type { FixReport } from '../../../../scenario/fixes/report.ts'
 import { describeFixMethod, summarizeFixes } from '../../../../scenario/fixes/text.ts'
 import { isSameScenario } from '../../../../scenario/step-move.ts'
 import { useFixSearch } from '../../../state/fix-search.ts'
+import { useLesson } from '../../../state/lesson.ts'
 import { selectLearningTab } from '../../../state/panels.ts'
 import { pause } from '../../../state/playback.ts'
 import { usePreferences } from '../../../state/preferences.ts'
@@ -44,6 +45,12 @@ export function SuggestedFixes({ lab }: { readonly lab: AnyLab }) {
   useEffect(() => {
     if (!isCurrent) useFixSearch.getState().cancel()
   }, [isCurrent])
+  // The lesson's last step sends the user to this button, which the step's card pushes out of view.
+  useEffect(() => {
+    const { active } = useLesson.getState()
+    if (active?.reached && active.step === active.lesson.steps.at(-1))
+      section.current?.scrollIntoView({ block: 'nearest' })
+  }, [])
   const hasFixes = (report?.fixes.length ?? 0) > 0
   useEffect(() => {
     if (isRunning) section.current?.scrollIntoView({ block: hasFixes ? 'start' : 'nearest' })
