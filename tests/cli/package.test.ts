@@ -50,12 +50,19 @@ test('the package contains one script and has no dependencies', () => {
   expect(
     readFileSync(join(installed, 'licences.txt'), 'utf8').match(/(?<=npmjs\.com\/package\/)(@[^/]+\/)?[^/]+/g),
   ).toEqual([
+    '@jitl/quickjs-wasmfile-release-sync',
+    '@jridgewell/gen-mapping',
+    '@jridgewell/sourcemap-codec',
+    '@jridgewell/trace-mapping',
     '@lezer/common',
     '@lezer/highlight',
     '@lezer/javascript',
     '@lezer/lr',
     'dot-properties',
     'fflate',
+    'lines-and-columns',
+    'sucrase',
+    'ts-interface-checker',
     'workerpool',
     'yaml',
   ])
