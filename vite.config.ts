@@ -52,6 +52,22 @@ function uncompressedPreview(): Plugin {
   }
 }
 
+/** Leaves out Mermaid's own copy of ELK (1.5 MB). The page lays out diagrams with dagre, and never requests it. */
+function withoutMermaidElk(): Plugin {
+  const stub = '\0mermaid-elk'
+  return {
+    name: 'setpoint:without-mermaid-elk',
+    apply: 'build',
+    enforce: 'pre',
+    resolveId: (id, importer = '') =>
+      id.startsWith('elkjs/') && /node_modules[\\/]mermaid[\\/]/.test(importer) ? stub : undefined,
+    load: (id) =>
+      id === stub
+        ? `export default class { constructor() { throw new Error('This build has no ELK for Mermaid.') } }`
+        : undefined,
+  }
+}
+
 /** Tests that use stores, a document or other globals: each file runs in its own process. */
 const withGlobals = [
   'tests/app/**/*.test.ts',
@@ -102,6 +118,7 @@ export default defineConfig({
     lessonGoal(),
     react(),
     drawings(),
+    withoutMermaidElk(),
     shareWorkerChunks(),
     contentSecurityPolicy(),
     licences(),
