@@ -63,7 +63,6 @@ export async function describeIncident(
     until,
     notices: [
       ...[describeGuesses(lab, values) ?? []].flat(),
-      ...(response.addends ? ['Each message counts as a request, and is unfinished while it is queued.'] : []),
       ...(hasMoved ? ['Settings that were changed during the run apply from its start.'] : []),
       ...(lastAct >= until ? ['The runs end before the faults do, so they cannot show recovery.'] : []),
       ...notices,

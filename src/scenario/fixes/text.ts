@@ -79,4 +79,4 @@ export function summarizeFixes({ fixes, hasProblem, incident, stage, tried, unti
 /** Explains how the fixes were chosen and judged. */
 export const describeFixMethod = ({ seed, seeds, tried }: FixReport): string =>
   `Chosen from ${formatCount(tried, 'changes')} on seed ${seed}, and tested on ${formatCount(seeds.length, 'other seeds')} ` +
-  'against this incident. The runs without a fault and under other faults use one seed.'
+  'against this incident. The runs without a fault and under other faults use one seed. Messages count as requests.'
