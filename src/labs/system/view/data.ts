@@ -17,6 +17,8 @@ import { findGuesses } from '../spec/guesses.ts'
 import { inferKinds, type ServiceKind } from '../spec/kinds.ts'
 import { UNLIMITED } from '../spec/limits.ts'
 
+export type { ObservedData }
+
 /** Requests during the last second. */
 export interface Flow {
   readonly rate: number

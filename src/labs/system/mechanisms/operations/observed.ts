@@ -2,6 +2,7 @@ import type { Millis } from '../../../../base/units.ts'
 import { logQuantile } from '../../../../kits/log-histogram.ts'
 import type { System } from '../../model/system.ts'
 import type { SystemWorld } from '../../model/world.ts'
+import { MAX_DIFFERENCE, MIN_REQUESTS } from '../../spec/observed-limits.ts'
 import type { ObservedSpec } from '../../spec/types.ts'
 
 /** A traffic source's figures in the real system and in the run so far. NaN means that the run does not have one. */
@@ -22,10 +23,6 @@ export interface ObservedData {
 type Figure = keyof ObservedSpec
 
 const FIGURES: readonly Figure[] = ['rate', 'median', 'p95']
-
-/** With this many requests, two standard errors of the median and p95 of exponential times are about `MAX_DIFFERENCE`. */
-export const MIN_REQUESTS = 200
-export const MAX_DIFFERENCE = 0.2
 
 function compare(
   observed: ObservedSpec,
