@@ -1,40 +1,35 @@
-import { formatTimestamp, type Millis } from '../base/units.ts'
+import type { Millis } from '../base/units.ts'
 import type { Probe } from '../contract/chart.ts'
 import {
   DESIGN,
   type DesignCheck,
   type DesignExercises,
-  type DesignReport,
   type DesignSlot,
   type DesignTerm,
   DIFFERS,
   type Diagnostic,
 } from '../contract/design-slot.ts'
-import type { AnyLab, Caption, Highlight } from '../contract/lab.ts'
+import type { AnyLab } from '../contract/lab.ts'
 import { isCode, type Params, type ParamValues } from '../contract/param.ts'
-import { formatTemplateValue } from '../contract/text.ts'
 import { createPartRegistry } from '../machine/part.ts'
 import type { SimContext } from '../sim/model.ts'
 import { type CauseDeclaration, findMainCause } from './causes.ts'
 import { createCodeSlot } from './code/loader.ts'
 import type { ProgramImage } from './code/program.ts'
 import { CODE_STREAM, restoreProgram, saveProgram } from './code/run.ts'
-import { DECISION_EVENT, DESIGN_LIMITS, type Design, type EvalContext, type NamedValue } from './design.ts'
+import { DECISION_EVENT, type Design } from './design.ts'
 import { DiagnosticCollector } from './diagnostics.ts'
 import {
   arrowKey,
   createViolationMachine,
-  describeDecisions,
   designToFlow,
   designToMachine,
-  getStateTone,
   referenceComparison,
-  stateKey,
   toPortableMermaid,
 } from './drawing.ts'
 import { type DesignDriver, type DesignTimer, type HasDesignSlot, memoizeByText } from './driver.ts'
-import { findReachableStates } from './lint.ts'
 import { findSlotDirective, splitSourceLines } from './outline.ts'
+import { createPresenters } from './presenters.ts'
 
 /** Declares a design slot: a built-in mechanism that the user can replace with a diagram. */
 export interface DesignSlotDeclaration<World extends HasDesignSlot, Values> extends DesignExercises {
@@ -210,58 +205,6 @@ function wrapModel({ partRegistry, model, params }: AnyLab, declared: AnyDesignS
   }
 }
 
-/** Creates the highlight, report and caption functions for the displayed instance. */
-function createPresenters(driver: AnyDriver, design: Design) {
-  const { adapter, scope } = driver
-  const member = adapter.drawn ?? 0
-  const reached = findReachableStates(design)
-  const unreachable = [...design.states.keys()]
-    .filter((state) => !reached.has(state))
-    .map((state) => stateKey(design, state))
-  const notes = Object.fromEntries(
-    design.states.flatMap((state, index) =>
-      state.outer !== index ? [] : [[stateKey(design, index), describeDecisions(state)]],
-    ),
-  )
-  const instanceIn = (world: HasDesignSlot) => world.designSlot!.instances[member]!
-  const valuesOf = (names: readonly NamedValue[], world: HasDesignSlot, params: unknown, now: Millis) => {
-    const context: EvalContext = { instance: instanceIn(world), member, world, params, now }
-    return names.map(({ name, read, unit = '' }) => [name, formatTemplateValue(read(context), unit)] as const)
-  }
-  return {
-    highlight(world: HasDesignSlot): Highlight {
-      if (design.flowchart) return { current: [], unreachable }
-      const { since, state } = instanceIn(world)
-      return { current: [stateKey(design, state)], since, unreachable, notes }
-    },
-    read: (world: HasDesignSlot, params: unknown, now: Millis): DesignReport => ({
-      difference: world.designSlot?.difference && { ...world.designSlot.difference },
-      values: Object.fromEntries(valuesOf([...scope.values(), ...design.variables], world, params, now)),
-    }),
-    caption({ world, params, now }: Pick<EvalContext<HasDesignSlot>, 'world' | 'params' | 'now'>): Caption {
-      const { answer, code, hasLooped } = world.designSlot!
-      // Captions use asterisks for emphasis, and the message can quote the user's text.
-      if (code?.failure) return { tone: 'failed', text: code.failure.replaceAll('*', '∗') }
-      const yours = `Your ${adapter.component}`
-      if (hasLooped)
-        return {
-          tone: 'failed',
-          text: `${yours} has an **infinite loop**: it was stopped after ${DESIGN_LIMITS.steps} transitions in one event.`,
-        }
-      const state = design.states[instanceIn(world).state]!
-      const tone = getStateTone(state, adapter)
-      const sentences = [
-        design.flowchart
-          ? `${yours} runs as ${code ? '**your code**' : 'a **flowchart**'}.`
-          : `${yours} has been in **${design.states[state.outer]!.label}** since ${formatTimestamp(instanceIn(world).since)}.`,
-        ...(answer === '' ? [] : [`Its last decision was “${driver.nameAnswer(world.designSlot!, answer)}”.`]),
-        ...valuesOf(design.variables.slice(0, 2), world, params, now).map(([name, value]) => `${name} = ${value}.`),
-      ]
-      return { tone: tone === 'refused' || tone === 'plain' ? 'idle' : tone, text: sentences.join(' ') }
-    },
-  }
-}
-
 function invariantsOf({ invariants }: AnyLab, { unchecked }: AnyDesignSlot): AnyLab['invariants'] {
   const off = { holds: () => undefined, unchecked: 'your design replaces the built-in mechanism' }
   return [
@@ -301,7 +244,7 @@ function installDesign(lab: AnyLab, declared: AnyDesignSlot, design: Design, tex
   const diagram = design.flowchart
     ? designToFlow(design, driver.adapter, driver.read(text).parts?.nodes ?? [])
     : designToMachine(design, driver.adapter)
-  const presenters = createPresenters(driver, design)
+  const presenters = createPresenters(driver, design, isCode(text))
   const shown = ({ key }: { readonly key: string }): boolean => key !== replaces && !hides.includes(key)
   const isOwn = (part: number): boolean => part < lab.partRegistry.names.length
   const difference = {

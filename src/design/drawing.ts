@@ -116,10 +116,14 @@ export function designToFlow(design: Design, vocabulary: DesignVocabulary, writt
   const groups = design.states.flatMap(({ group }) =>
     group ? [[`group${group.line}`, { label: oneLine(group.label) }]] : [],
   )
+  const [usual] = Object.keys(vocabulary.answers)
   const edges = design.arrows.map((arrow): [string, FlowEdge<string>] => {
     const { numbers = [], ...edge } = toEdge(design, arrow, vocabulary)
     const tone = arrow.trigger === NEVER ? 'idle' : toneIn(design.states[arrow.to!]!)
-    return [arrowKey(arrow), { ...edge, numbers: ['decision', ...numbers], quiet: true, tone }]
+    // The Log has the decisions of code that differ from the default, such as rejections. Code's arrows have no line.
+    const [decision = usual] = design.states[arrow.to!]!.answers
+    const quiet = arrow.line > 0 || decision === usual
+    return [arrowKey(arrow), { ...edge, numbers: ['decision', ...numbers], quiet, tone }]
   })
   const flow = defineFlow<string, string, string>({
     title: `Your ${vocabulary.component}`,

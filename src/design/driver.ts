@@ -68,8 +68,8 @@ export interface DesignAdapter<World, Values> extends DesignVocabulary<World, Va
   subject(number: number): string
   /** Number of instances to run. Defaults to 1. */
   members?(params: Values): number
-  /** Index of the instance shown in the diagram. Defaults to 0. */
-  readonly drawn?: number
+  /** The instance that the diagram and the caption follow, if there are several. */
+  readonly drawn?: { readonly member: number; readonly name: string }
   /** Called when an instance enters a top-level state. `state` is the active state or substate. */
   entered?(context: EvalContext<World, Values>, state: DesignState): void
   /** Set if a TypeScript class can take the place of a diagram. */
@@ -124,7 +124,7 @@ class LabExecution<World extends HasDesignSlot, Values> implements Execution {
     this.world = world
     this.params = ctx.params
     this.now = ctx.now
-    this.drawn = member === (driver.adapter.drawn ?? 0)
+    this.drawn = member === (driver.adapter.drawn?.member ?? 0)
     this.#adapter = driver.adapter
     this.#ctx = ctx
   }

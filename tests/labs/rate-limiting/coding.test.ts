@@ -60,3 +60,9 @@ test('the log tells the built-in bucket’s rejections from those of the code', 
   const { names, texts } = labOf(rateLimiting, { design: alternative }).partRegistry
   expect(texts[names.indexOf('bucket.refuses')]?.message).toMatch(/^Reference: Request/)
 })
+
+test('the log has the rejections of the code, but not each request that it allows', () => {
+  const { names, texts } = labOf(rateLimiting, { design: alternative }).partRegistry
+  const logged = texts.filter(({ quiet }, part) => names[part]!.startsWith('design.') && !quiet)
+  expect(logged.map(({ message }) => message)).toEqual(['allow(key, now, cost) → Reject with 429: false'])
+})

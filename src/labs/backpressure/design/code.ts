@@ -27,14 +27,14 @@ export const code: CodeBinding<PressureWorld, PressureParams> = {
       pressuring: { label: 'Pressuring', answers: ['yellow'] },
       rejecting: { label: 'Rejecting', answers: ['red'] },
     },
-    // The labels name no cause, because only the code knows why its state changed.
+    // The labels say what the code reports, because only it knows why its state changed.
     arrows: [
-      ['accepting', 'pressuring', 'Yellow'],
-      ['pressuring', 'rejecting', 'Red'],
-      ['rejecting', 'pressuring', 'Yellow'],
-      ['pressuring', 'accepting', 'Green'],
-      ['accepting', 'rejecting', 'Red'],
-      ['rejecting', 'accepting', 'Green'],
+      ['accepting', 'pressuring', 'Pressure on'],
+      ['pressuring', 'rejecting', 'Full'],
+      ['rejecting', 'pressuring', 'Has space'],
+      ['pressuring', 'accepting', 'Pressure off'],
+      ['accepting', 'rejecting', 'Full'],
+      ['rejecting', 'accepting', 'Pressure off'],
     ],
   },
   on: {

@@ -33,7 +33,7 @@ export const designDriver = new DesignDriver<GossipWorld, GossipParams>(params, 
   component: 'detector',
   subject: (member) => `node ${member}`,
   members: ({ nodes }) => nodes + MAX_JOINS,
-  drawn: 1,
+  drawn: { member: 1, name: 'n1' },
   events: {
     asked: {
       description: 'Requests the member’s state. Fires after every event and timeout, and once per probe interval.',

@@ -10,6 +10,7 @@ import { conventions } from './conventions.ts'
 export const designDriver = new DesignDriver<HealthWorld, HealthParams>(params, {
   component: 'check',
   subject: hostName,
+  drawn: { member: 0, name: hostName(0) },
   members: ({ replicas }) => replicas * SERVICE_COUNT,
   events: {
     asked: { description: 'Fires after every probe result to ask whether the replica should receive traffic.' },

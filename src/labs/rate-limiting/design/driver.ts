@@ -12,6 +12,7 @@ export const designDriver = new DesignDriver<LimiterWorld, LimiterParams>(params
   component: 'limiter',
   subject: (call) => `call ${call}`,
   members: ({ users }) => users,
+  drawn: { member: 0, name: 'user 1' },
   events: { request: { description: 'A request arrives.', count: 'requests' } },
   answers: {
     allow: { description: 'Allow the request.', tone: 'fine' },

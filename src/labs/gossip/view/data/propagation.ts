@@ -102,9 +102,10 @@ function flagsOf(world: GossipWorld, node: number): number {
   return observed === SUSPECT ? mark | SUSPECTED_FLAG : observed === DEAD ? mark | DECLARED_DEAD_FLAG : mark
 }
 
-/** Returns a node's state in the observer's membership list. */
-function observedState({ heartbeats, swim, stats }: GossipWorld, node: number): number {
+/** Returns a node's state in the observer's membership list, or as the user's class last reported it. */
+function observedState({ designed, designSlot, heartbeats, swim, stats }: GossipWorld, node: number): number {
   if (node === stats.observer) return ALIVE
+  if (designSlot?.code) return designed?.[node]?.answer ?? ALIVE
   if (swim) return stateOf(viewOf(swim, stats.observer, node))
   return heartbeats ? stateOf(heartbeats.views[stats.observer * heartbeats.members + node] as number) : ALIVE
 }

@@ -1,0 +1,79 @@
+import { formatTimestamp, type Millis } from '../base/units.ts'
+import type { DesignReport } from '../contract/design-slot.ts'
+import type { Caption, Highlight } from '../contract/lab.ts'
+import { formatTemplateValue } from '../contract/text.ts'
+import { DESIGN_LIMITS, type Design, type DesignState, type EvalContext, type NamedValue } from './design.ts'
+import { describeDecisions, getStateTone, stateKey } from './drawing.ts'
+import type { DesignDriver, HasDesignSlot } from './driver.ts'
+import { findReachableStates } from './lint.ts'
+
+type AnyDriver = DesignDriver<HasDesignSlot, unknown>
+
+/** Whether a state that code reports already names the decision, as Dead does. */
+const namesDecision = ({ adapter }: AnyDriver, { label }: DesignState, decision: string): boolean =>
+  label.toLowerCase() === (adapter.code?.answerNames?.[decision] ?? decision)
+
+/** Returns the text under each top-level state, which says what it decides. */
+const listNotes = (driver: AnyDriver, design: Design, isCode: boolean): Readonly<Record<string, string>> =>
+  Object.fromEntries(
+    design.states.flatMap((state, index) => {
+      const note = describeDecisions(state)
+      return state.outer !== index || (isCode && namesDecision(driver, state, note))
+        ? []
+        : [[stateKey(design, index), note]]
+    }),
+  )
+
+/** Creates the highlight, report and caption functions for the displayed instance. */
+export function createPresenters(driver: AnyDriver, design: Design, isCode: boolean) {
+  const { adapter, scope } = driver
+  const member = adapter.drawn?.member ?? 0
+  const reached = findReachableStates(design)
+  const unreachable = [...design.states.keys()]
+    .filter((state) => !reached.has(state))
+    .map((state) => stateKey(design, state))
+  const notes = listNotes(driver, design, isCode)
+  const instanceIn = (world: HasDesignSlot) => world.designSlot!.instances[member]!
+  const valuesOf = (names: readonly NamedValue[], world: HasDesignSlot, params: unknown, now: Millis) => {
+    const context: EvalContext = { instance: instanceIn(world), member, world, params, now }
+    return names.map(({ name, read, unit = '' }) => [name, formatTemplateValue(read(context), unit)] as const)
+  }
+  return {
+    highlight(world: HasDesignSlot): Highlight {
+      if (design.flowchart) return { current: [], unreachable }
+      const { since, state } = instanceIn(world)
+      return { current: [stateKey(design, state)], since, unreachable, notes }
+    },
+    read: (world: HasDesignSlot, params: unknown, now: Millis): DesignReport => ({
+      difference: world.designSlot?.difference && { ...world.designSlot.difference },
+      values: Object.fromEntries(valuesOf([...scope.values(), ...design.variables], world, params, now)),
+    }),
+    caption({ world, params, now }: Pick<EvalContext<HasDesignSlot>, 'world' | 'params' | 'now'>): Caption {
+      const { answer, code, hasLooped } = world.designSlot!
+      // Captions use asterisks for emphasis, and the message can quote the user's text.
+      if (code?.failure) return { tone: 'failed', text: code.failure.replaceAll('*', '∗') }
+      const yours = `Your ${adapter.component}`
+      if (hasLooped)
+        return {
+          tone: 'failed',
+          text: `${yours} has an **infinite loop**: it was stopped after ${DESIGN_LIMITS.steps} transitions in one event.`,
+        }
+      const state = design.states[instanceIn(world).state]!
+      const tone = getStateTone(state, adapter)
+      const subject = adapter.drawn ? ` for ${adapter.drawn.name}` : ''
+      const since = formatTimestamp(instanceIn(world).since)
+      const sentences = [
+        design.flowchart
+          ? `${yours} runs as ${code ? '**your code**' : 'a **flowchart**'}.`
+          : `${yours}${subject} has been in **${design.states[state.outer]!.label}** since ${since}.`,
+        ...(answer === '' || (isCode && namesDecision(driver, state, answer))
+          ? []
+          : [
+              `Its last decision${design.flowchart ? subject : ''} was “${driver.nameAnswer(world.designSlot!, answer)}”.`,
+            ]),
+        ...valuesOf(design.variables.slice(0, 2), world, params, now).map(([name, value]) => `${name} = ${value}.`),
+      ]
+      return { tone: tone === 'refused' || tone === 'plain' ? 'idle' : tone, text: sentences.join(' ') }
+    },
+  }
+}
