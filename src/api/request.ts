@@ -5,7 +5,6 @@ import { DESIGN, designOf, settableParamsOf } from '../contract/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
 import {
-  isCode,
   MAX_CODE_LENGTH,
   MAX_DESIGN_LENGTH,
   type Params,
@@ -17,6 +16,7 @@ import { validRange } from '../contract/range.ts'
 import type { Resumable } from '../experiment/resumable.ts'
 import { withImpliedActSettings, withImpliedSettings } from '../scenario/implied-settings.ts'
 import { quoteUntrusted } from '../scenario/notice.ts'
+import { listReplacedSettings } from '../scenario/replaced-settings.ts'
 import {
   findMatchingPreset,
   type Scenario,
@@ -265,11 +265,11 @@ function readAct(act: PlannedAct, lab: AnyLab, params: ParamValues): PlannedAct 
 /** Returns the lab that runs `params`. Refuses a setting that the run would replace because a user's class needs another. */
 function resolveLab(named: AnyLab, params: ParamValues, settings: ParamValues): AnyLab {
   const lab = labOf(named, params)
-  const needs = isCode(designOf(params)) ? lab.designSlot?.needs : undefined
-  for (const [name, needed] of Object.entries(needs ?? {})) {
-    if (!(name in settings) || settings[name] === needed) continue
+  const [replaced] = listReplacedSettings(named, settings, designOf(params))
+  if (replaced) {
+    const { name, from, to } = replaced
     throw new SetpointError(
-      `Invalid options for ${lab.id}: code runs only with ${name}=${needed}, not ${settings[name]}. Remove that setting.`,
+      `Invalid options for ${lab.id}: code runs only with ${name}=${to}, not ${from}. Remove that setting.`,
     )
   }
   return lab

@@ -11,6 +11,7 @@ import { applyDependentLimits } from './dependent-limits.ts'
 import { withImpliedActSettings, withImpliedSettings } from './implied-settings.ts'
 import { FORMAT_VERSION, type RawScenario } from './migration.ts'
 import { quoteUntrusted } from './notice.ts'
+import { listReplacedSettings } from './replaced-settings.ts'
 import {
   type ExperimentConfig,
   presetScenario,
@@ -36,7 +37,7 @@ import {
 /** A valid scenario and the repairs that were needed to make it valid. */
 export interface ValidationResult extends ScenarioErrors {
   readonly shared: SharedScenario
-  /** Values that were valid on their own but had to be clamped to fit other parameters, as sentences. */
+  /** Values that were valid on their own but had to change to fit other parameters or code, as sentences. */
   readonly adjustments: readonly string[]
   /** A notice about values that earlier releases clamped, unless the scenario is known to be newer. */
   readonly formerlyClamped: readonly string[]
@@ -81,7 +82,12 @@ export function validateScenario(raw: RawScenario, named: AnyLab): ValidationRes
     shared,
     errors,
     problems,
-    adjustments,
+    adjustments: [
+      ...adjustments,
+      ...listReplacedSettings(lab, params).map(
+        ({ name, from, to }) => `Changed ${name} from ${from} to ${to}, which code needs.`,
+      ),
+    ],
     formerlyClamped: raw.semantics === lab.semantics || lab.derive ? [] : formerlyClamped(lab, explicit),
     corrections: correctionsSince(savedSemantics(raw.semantics, lab, report), lab, shared),
     newer: isNewer(raw.format, report),

@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest'
 import { run as runLab } from '../../../src/api/index.ts'
+import { labOf } from '../../../src/contract/derive.ts'
 import { startRun } from '../../../src/experiment/condition.ts'
 import { gossip } from '../../../src/labs/gossip/lab.ts'
 import { codingTask } from '../../../src/labs/gossip/lesson/coding.ts'
+import { readLink } from '../../../src/scenario/codec.ts'
 import { codeScenario } from '../../../src/scenario/task-run.ts'
+import { createRunState } from '../../../src/worker/explain.ts'
 import { describeCodingTask } from '../../tasks/coding-contract.ts'
 
 /** Stores each status, expires all suspects when it is asked, and includes the timeout's last instant. */
@@ -76,13 +79,32 @@ await describeCodingTask(gossip, {
   },
 })
 
-test('the chart counts what the class reports, although node 0 hears of the crash either way', () => {
-  const deadWith = (answer: typeof codingTask.starter): number => {
-    const run = startRun(gossip, codeScenario(gossip, codingTask.scenario, answer))
-    run.advance({ time: 28_000, event: Infinity })
-    return gossip.probes['dead']!.read(run.world as never, run.params as never, run.now)
+function runPastCrash(answer: typeof codingTask.starter) {
+  const run = startRun(gossip, codeScenario(gossip, codingTask.scenario, answer))
+  run.advance({ time: 28_000, event: Infinity })
+  return run
+}
+
+test('the chart and the picture show what the class reports, although node 0 hears of the crash either way', () => {
+  const picture = gossip.views!.find(({ key }) => key === 'propagation')!
+  const deadWith = (answer: typeof codingTask.starter) => {
+    const { world, params, now } = runPastCrash(answer) as never as { world: never; params: never; now: number }
+    const { condemned } = picture.read(world, params, now) as { condemned: number }
+    return [gossip.probes['dead']!.read(world, params, now), condemned]
   }
-  expect([deadWith(codingTask.starter), deadWith(codingTask.reference)]).toEqual([0, 1])
+  expect(deadWith(codingTask.starter)).toEqual([0, 0])
+  expect(deadWith(codingTask.reference)).toEqual([1, 1])
+})
+
+test('the caption names the member that it follows, and gives its status once', () => {
+  const lab = labOf(gossip, codingTask.reference)
+  const { text } = lab.caption(createRunState(lab, runPastCrash(codingTask.reference)) as never)
+  expect(text).toMatch(/^Your detector for n1 has been in \*\*Dead\*\* since [\d:.]+$/)
+})
+
+test('a link says which of its settings the code replaces', () => {
+  const read = readLink(`/gossip/rumor?nodes=5000&design=${encodeURIComponent(alternative)}`, [gossip])
+  expect(JSON.stringify(read)).toContain('Changed nodes from 5000 to 8, which code needs.')
 })
 
 test('a cluster that is too large for code is refused', async () => {

@@ -4,6 +4,7 @@ import { isCode } from '../../../contract/param.ts'
 import { type Scenario, withDesign, withSettings } from '../../../scenario/scenario.ts'
 import { selectLabProgress, updateProgress, useProgress } from '../../state/progress.ts'
 import { useReferenceRun } from '../../state/reference.ts'
+import { reportReplacedSettings } from '../../state/replaced-settings.ts'
 import { openScenario } from '../../state/run.ts'
 import { SecondaryRun } from '../../state/secondary-run.ts'
 import { showNotice, useSession } from '../../state/session.ts'
@@ -52,6 +53,7 @@ export function runDesign(text: string): void {
   if (!scenario || !lab) return
   if (text !== '' && !isCode(text) && text !== designOf(scenario.params))
     updateProgress(scenario.lab, { draft: text, draftOver: text })
+  reportReplacedSettings(lab, scenario.params, text)
   openScenario(withDesign(lab, scenario, text), true, { preset })
 }
 
