@@ -50,3 +50,13 @@ test('the Code tab runs the learner’s code, reports an endless loop, and keeps
   await expect(verdict(page)).toContainText('Line 3')
   await expect(editor(page)).toContainText('// mine')
 })
+
+test('on a phone, Run shows the output, and a failure shows its explanation', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 600 })
+  await page.goto('./#/rate-limiting?task=code')
+  await button(page, 'Run').click()
+  await expect(page.getByRole('tabpanel', { name: 'Diagram' })).toBeInViewport({ ratio: 0.9 })
+  await write(page, limiter('return 7'))
+  await button(page, 'Run').click()
+  await expect(page.locator('.code-problem')).toBeInViewport({ ratio: 0.9 })
+})

@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import type { CodingTask } from '../../../contract/coding-task.ts'
 import { DESIGN, designOf } from '../../../contract/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
@@ -17,11 +17,22 @@ const EventLog = lazyComponent('The log', () => import('../../features/inspect/E
 const labels = { calls: 'Calls', diagram: 'Diagram', log: 'Log' } as const
 type Pane = keyof typeof labels
 
-/** The editor of a coding task. */
+const reveal = (selector: string, block: ScrollLogicalPosition): void =>
+  void requestAnimationFrame(() => document.querySelector(selector)?.scrollIntoView({ block }))
+
+/** The editor of a coding task. On a phone, Run scrolls to the output, and a failure scrolls back to its explanation. */
 export function CodingEditor({ attempt, task }: AttemptProps & { readonly task: CodingTask }) {
   const { answer, source, verdict, hasRun, change, play } = attempt
   const text = designOf(answer)
   const isOutdated = useSession(({ design }) => hasRun && design !== asCode(text))
+  const hasFailed = useSession(({ stop }) => stop?.isCodeFailure === true)
+  useEffect(() => {
+    if (hasFailed) reveal('.task-stack .code-problem', 'center')
+  }, [hasFailed])
+  const run = (): void => {
+    play()
+    reveal('.task-stack > .task-output', 'start')
+  }
   return (
     <CodeEditor
       key={source}
@@ -30,7 +41,7 @@ export function CodingEditor({ attempt, task }: AttemptProps & { readonly task: 
       skeleton={designOf(task.starter)}
       problem={verdict?.line === undefined ? undefined : { message: verdict.text, line: verdict.line }}
       onChange={(next) => change({ [DESIGN]: next })}
-      onRun={play}
+      onRun={run}
     >
       {isOutdated && <small>The run shows other code.</small>}
     </CodeEditor>
