@@ -1,12 +1,16 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { loadSandboxFor } from '../src/contract/code-slot.ts'
+import type { CodingTask } from '../src/contract/coding-task.ts'
 import type { AnyLab } from '../src/contract/lab.ts'
 import type { Preset } from '../src/contract/lesson.ts'
 import type { Params } from '../src/contract/param.ts'
 import { loadLabs, loadSystemLab } from '../src/labs/catalog.ts'
+import { loadCodingTask } from '../src/labs/task-catalog.ts'
 import { encodeLink, encodeShortLink, readLink } from '../src/scenario/codec.ts'
 import { simulationSetup, toInterventions } from '../src/scenario/run.ts'
-import { presetScenario, type SharedScenario, withDesign } from '../src/scenario/scenario.ts'
+import { presetScenario, type Scenario, type SharedScenario, withDesign } from '../src/scenario/scenario.ts'
+import { codeScenario } from '../src/scenario/task-run.ts'
 import { Simulation } from '../src/sim/simulation.ts'
 import { toyLab } from './contract/toy-lab.ts'
 import { type Fingerprint, fingerprint } from './fingerprint.ts'
@@ -22,20 +26,36 @@ type Golden = Readonly<Record<string, Fingerprint & { readonly link: string }>>
 const FILE = 'tests/golden.json'
 const labs: readonly AnyLab[] = [toyLab, ...catalog, await loadSystemLab()]
 
-/** A preset's scenario, positioned at the last event by its `shows.by` time. */
-function shared(lab: AnyLab, { key, shows }: Preset<Params>, design = ''): SharedScenario {
-  const scenario = withDesign(lab, presetScenario(lab, key), design)
+/** How many seconds of a coding task's playback are recorded. */
+const CODE_SECONDS = 40
+
+/** A scenario, positioned at its last event by a time. */
+function sharedAt(lab: AnyLab, scenario: Scenario, time: number): SharedScenario {
   const simulation = new Simulation(simulationSetup(lab, scenario))
   simulation.plan(toInterventions(lab, scenario))
-  simulation.advance({ time: shows.by, event: Infinity })
+  simulation.advance({ time, event: Infinity })
   return { scenario, position: simulation.position, breakpoints: [] }
 }
 
+const shared = (lab: AnyLab, { key, shows }: Preset<Params>, design = ''): SharedScenario =>
+  sharedAt(lab, withDesign(lab, presetScenario(lab, key), design), shows.by)
+
+const codingTasks = await Promise.all(labs.map(({ id }) => loadCodingTask(id)))
+await loadSandboxFor(labs, codingTasks)
+
+/** The solution of a coding task under the task's traffic. */
+const solutionRun = (lab: AnyLab, { scenario, reference, speed = 1 }: CodingTask): SharedScenario =>
+  sharedAt(lab, codeScenario(lab, scenario, reference), CODE_SECONDS * 1000 * speed)
+
 /** A preset's link takes a run to compute, so it is computed only on request. */
-const presets = labs.flatMap((lab) => [
+const presets = labs.flatMap((lab, at) => [
   ...(lab.presets as readonly Preset<Params>[]).map((preset) => ({
     name: `${lab.id}/${preset.key}`,
     computeLink: () => encodeLink(shared(lab, preset)),
+  })),
+  ...[codingTasks[at] ?? []].flat().map((task) => ({
+    name: `${lab.id}/your-code`,
+    computeLink: () => encodeLink(solutionRun(lab, task)),
   })),
   ...(lab.designSlot?.all() ?? []).map(({ tasks }, index) => ({
     name: `${lab.id}/your-design${index === 0 ? '' : `-${index + 1}`}`,
@@ -56,7 +76,7 @@ const update = process.env['UPDATE_GOLDEN']
 /** Short links omit preset values, so a recorded preset may change only with its lab's semantics. */
 function checkShortLinks(name: string, link: string): void {
   const [before, now] = [recorded[name]?.link ?? link, link].map((text) => new URLSearchParams(text.split('?')[1]))
-  if (name.includes('/your-design') || before!.get('s') !== now!.get('s')) return
+  if (name.includes('/your-') || before!.get('s') !== now!.get('s')) return
   const changed = [...before!.keys(), 'acts'].find((key) => key !== 'at' && before!.get(key) !== now!.get(key))
   if (changed)
     throw new Error(
@@ -92,7 +112,7 @@ test.each(presets)('the short link of $name opens what its long one opens', ({ n
   if (read.kind !== 'lab') throw new Error(`${link} is not legal`)
   const short = encodeShortLink(read.shared, labs.find(({ id }) => id === read.shared.scenario.lab)!)
   expect(readLink(short, labs)).toEqual(read)
-  if (!name.includes('/your-design')) expect(short).toMatch(/^[\w/-]+\?s=\d+&at=[\d.~]+&end$/)
+  if (!name.includes('/your-')) expect(short).toMatch(/^[\w/-]+\?s=\d+&at=[\d.~]+&end$/)
 })
 
 test('every recorded preset still exists', () => {

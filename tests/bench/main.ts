@@ -13,7 +13,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
        npm run bench -- --against checkout [lab…]
        npm run bench -- --symptoms [symptom…]
        npm run bench -- --designs
-       npm run bench -- --code
+       npm run bench -- --code [lab…]
        npm run bench -- --system
        npm run bench -- --jobs
        npm run bench -- --fixes [incident…]
@@ -28,7 +28,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --ends    the memory of the built page with each lab, or those named, at the ends of its sliders; with --quick one run each
   --symptoms the time to a verdict on the page of each symptom, or of those named
   --designs the time to read a design, hostile texts included
-  --code    the frame rate of the built page with a user's class against the built-in mechanism
+  --code    the frame rate of the built page with each coding task's solution against the built-in mechanism
   --imports the time and memory to import each format, or those named, at a usual size and at ten times that size
   --traces  the time and memory to import 10,000 and 100,000 spans in each format, against JSON.parse
   --system  the speed of a system of ten services, and its growth at ten times the services, traffic or backlog
@@ -109,7 +109,7 @@ else if (values.fixes) await (await import('./fixes.ts')).reportFixes(Number(val
 else if (values.traces) await (await import('./traces.ts')).reportTraces(Number(values.rounds ?? 5))
 else if (values.imports) await (await import('./imports.ts')).reportImports(Number(values.rounds ?? 5), positionals)
 else if (values.sweep) await (await import('./sweep.ts')).reportSweep()
-else if (values.code) await (await import('./page.ts')).reportCode(Number(values.rounds ?? 3))
+else if (values.code) await (await import('./code.ts')).reportCode(Number(values.rounds ?? 3), positionals)
 else if (values.page) await (await import('./page.ts')).reportPage()
 else if (values.graph) await (await import('./page.ts')).reportGraph()
 else {

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import type { Browser, BrowserContext, Page } from '@playwright/test'
 import { skipPausePoints } from '../../e2e/page.ts'
 import { measureInitialLoad } from '../../src/tooling/size.mjs'
@@ -48,40 +47,6 @@ export async function reportPage(): Promise<void> {
     await measureSystem(browser, site)
     await measureGraph(browser, site)
   })
-}
-
-/** Plays the rate limiting lab with the built-in token bucket and with its solution as code, in turn. */
-export async function reportCode(rounds: number): Promise<void> {
-  const source = readFileSync('src/labs/rate-limiting/solution/token-bucket.ts', 'utf8')
-  const rows = [['speed', 'built-in, frames per second', 'code, frames per second', 'ratio', 'goal']]
-  await onSite(async (browser, site) => {
-    const rateWith = async (query: string, speed: string): Promise<number> => {
-      const context = await createContext(browser, 'block')
-      const page = await context.newPage()
-      await page.goto(`${site}#/rate-limiting?at=1000${query}`)
-      await page.waitForFunction(() => window.timings.firstEventAt > 0)
-      // A link with code opens the editor, which costs less to draw.
-      await page.getByRole('tab', { name: 'Overview' }).click()
-      await page.getByRole('button', { name: 'Play', exact: true }).click()
-      const { rate } = await play(page, speed)
-      await context.close()
-      return rate
-    }
-    for (const speed of ['1', '100']) {
-      const builtIn: number[] = []
-      const code: number[] = []
-      for (let round = 0; round < rounds; round += 1) {
-        builtIn.push(await rateWith('', speed))
-        code.push(await rateWith(`&design=${encodeURIComponent(source)}`, speed))
-      }
-      rows.push([
-        `${speed}×`,
-        ...[median(builtIn), median(code), median(code) / median(builtIn)].map((value) => plain(value)),
-        '0.9',
-      ])
-    }
-  })
-  printTable('Rate limiting with a user’s code', rows)
 }
 
 /** Runs only the comparison of the system graph with the breaker lab. */
@@ -289,7 +254,10 @@ function instrumentPage(): void {
 }
 
 /** Creates an instrumented browser context with an empty cache. */
-async function createContext(browser: Browser, serviceWorkers: 'allow' | 'block' = 'allow'): Promise<BrowserContext> {
+export async function createContext(
+  browser: Browser,
+  serviceWorkers: 'allow' | 'block' = 'allow',
+): Promise<BrowserContext> {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, serviceWorkers })
   // tsx wraps inner functions in a __name() call, which the page does not define.
   await context.addInitScript('globalThis.__name = (named) => named')
@@ -309,7 +277,7 @@ async function timeToFirstEvent(context: BrowserContext, address: string): Promi
   return firstEventAt
 }
 
-async function play(page: Page, speed: string): Promise<FrameStats> {
+export async function play(page: Page, speed: string): Promise<FrameStats> {
   await page.getByLabel('Speed').selectOption(speed)
   return countFrames(page)
 }
