@@ -42,8 +42,11 @@ export function stepEvents(count: number): void {
   const { frame } = useSession.getState()
   if (!frame) return
   hold()
-  const event = Math.max(0, frame.position.event + count)
-  void sendCommand({ kind: 'go', to: { time: Infinity, event }, budget: JUMP_BUDGET })
+  // A step back replays from a checkpoint. Until it arrives, the run is far behind the event that the user sees as current.
+  const target = frame.underway?.to
+  const event = Math.max(0, (target?.time === Infinity ? target : frame.position).event + count)
+  const jump = count < 0 || target !== undefined
+  void sendCommand({ kind: 'go', to: { time: Infinity, event }, jump, budget: JUMP_BUDGET })
 }
 
 function stepTransition(back: boolean): void {

@@ -25,9 +25,15 @@ const calls: ((wall: number) => void)[] = []
 let wall = 0
 let failing = false
 let silent = false
+/** Added to the worker's clock at each reading, so that every budget expires. */
+let slowdown = 0
 
 function connect(): SimulationClient {
-  const session = new Session([lab, other], () => performance.now())
+  let lost = 0
+  const session = new Session([lab, other], () => {
+    lost += slowdown
+    return performance.now() + lost
+  })
   let id = 0
   return {
     send: (command: Command, detail): Promise<Frame> => {
@@ -100,6 +106,23 @@ test('stepping back undoes a step', async () => {
   stepEvents(-1)
   await advanceFrames(5)
   expect(state().frame?.position.event).toBe(before)
+})
+
+test('steps that follow a step back in progress start from its target', async () => {
+  setParam('rate', 100)
+  seek(20_000)
+  await advanceFrames(20)
+  const before = state().frame!.position.event
+  slowdown = 100
+  stepEvents(-1)
+  await advanceFrames(1)
+  const replaying = state().frame!
+  stepEvents(-1)
+  await advanceFrames(1)
+  slowdown = 0
+  await advanceFrames(20)
+  expect(replaying.position.event).toBeLessThan(before - 1)
+  expect(state().frame?.position.event).toBe(before - 2)
 })
 
 test('a slider drag produces one action and one undo step', async () => {
