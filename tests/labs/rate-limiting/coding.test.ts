@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { run } from '../../../src/api/index.ts'
 import { labOf } from '../../../src/contract/derive.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
 import { describeCodingTask } from '../../tasks/coding-contract.ts'
@@ -65,4 +66,10 @@ test('the log has the rejections of the code, but not each request that it allow
   const { names, texts } = labOf(rateLimiting, { design: alternative }).partRegistry
   const logged = texts.filter(({ quiet }, part) => names[part]!.startsWith('design.') && !quiet)
   expect(logged.map(({ message }) => message)).toEqual(['allow(key, now, cost) → Reject with 429: false'])
+})
+
+test('the built-in bucket’s bound is not reported for code', async () => {
+  const design = 'export class TokenBucket { allow() { return true } }'
+  const { invariants } = await run({ lab: 'rate-limiting' }, { set: { design }, until: 10_000 })
+  expect(invariants).toMatchObject({ bucketBound: null, tokensInRange: null, everyCall: true })
 })

@@ -50,7 +50,7 @@ export function CaptionBar({ tab, withSummary = false, children }: CaptionBarPro
 }
 
 /** Names the breakpoint or violated invariant that paused the run. */
-function StopNote() {
+export function StopNote() {
   const lab = useSession((state) => state.lab)
   const stop = useSession((state) => state.stop)
   if (!lab || !stop || stop.by === 'limit') return null

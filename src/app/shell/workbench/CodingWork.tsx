@@ -6,6 +6,7 @@ import { asCode } from '../../../contract/param.ts'
 import { LiveDiagram } from '../../diagram/LiveDiagram.tsx'
 import { CallTable } from '../../features/course/task/CallTable.tsx'
 import type { AttemptProps } from '../../features/course/task/TaskBrief.tsx'
+import { StopNote } from '../../features/stage/CaptionBar.tsx'
 import { pause } from '../../state/playback.ts'
 import { useSession } from '../../state/session.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
@@ -83,6 +84,7 @@ export function CodingOutput({ attempt, running }: AttemptProps & { readonly run
           onSelect={select}
         />
       </header>
+      <StopNote />
       <div id="output" className="view-pane" role="tabpanel" aria-label={labels[pane]}>
         {pane === 'calls' && calls && run && (
           <CallTable calls={calls} onOpen={(position) => attempt.show({ ...run, position })} />

@@ -10,8 +10,11 @@ export interface CodeGrant {
   owner: number
   client: number
   token: number
-  /** When the lease is due to expire. */
+  /** When the lease was granted or last extended, and when it is due to expire. */
+  since: Millis
   due: Millis
+  /** How many grants were made while another owner's lease was valid. */
+  overlaps: number
   /** 1 if the code accepted the latest heartbeat or check. */
   isValid: number
 }
@@ -37,7 +40,9 @@ export const readGrant = (memory: Readonly<Record<string, number>>): CodeGrant =
   owner: 0,
   client: 0,
   token: 0,
+  since: 0,
   due: 0,
+  overlaps: 0,
   isValid: 0,
   ...memory,
 })
@@ -49,8 +54,15 @@ const isHolder = ({ now, object }: LockCodeEvent, claim: Claim): boolean =>
   object.call('isHolder', [nameOf(claim), claim.token, now], returns.boolean)
 
 function hold(event: LockCodeEvent, { client, owner, token }: Claim, state: string): void {
-  Object.assign(event.memory, { client, owner, token, due: event.now + event.params.ttl })
+  Object.assign(event.memory, { client, owner, token, since: event.now, due: event.now + event.params.ttl })
   event.enter(state)
+}
+
+/** Counts a grant to `owner` if another lease is valid, under both the TTL that it began with and the current one. */
+function countOverlap({ memory, now, params }: LockCodeEvent, { owner }: Claim): void {
+  const grant = readGrant(memory)
+  const isValid = now + EXPIRY_DELAY < Math.min(grant.due, grant.since + params.ttl)
+  if (isValid && ![0, owner].includes(grant.owner)) memory['overlaps'] = grant.overlaps + 1
 }
 
 /** Asks whether the latest grant still stands, so that the diagram and the timeline show what the code thinks. */
@@ -92,6 +104,7 @@ export const code: CodeBinding<LockWorld, LockParams> = {
       const claim = readGrant(event.detail)
       const lease = event.object.call('acquire', [nameOf(claim), event.now], leaseOrDenial)
       if (lease) {
+        countOverlap(event, claim)
         event.enter('free')
         hold(event, { ...claim, token: lease.token }, 'held')
         event.wakeAt(event.now + event.params.ttl + EXPIRY_DELAY)

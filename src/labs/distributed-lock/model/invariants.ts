@@ -1,4 +1,5 @@
 import type { Invariant } from '../../../contract/lesson.ts'
+import { readGrant } from '../design/code.ts'
 import type { params } from '../params/index.ts'
 import { hasTokenRegistration, hasTokens } from './config.ts'
 import { countGrantViolations } from './storage.ts'
@@ -6,8 +7,9 @@ import type { LockWorld } from './world.ts'
 
 const noTokens = 'Redlock issues no tokens'
 
-/** Whether every lock has zero or one active grant on each node. */
-function hasAtMostOneHolder({ groundTruth: { live } }: LockWorld): boolean {
+/** Whether every lock has zero or one active grant on each node. The nodes mirror only the latest grant of a user's class. */
+function hasAtMostOneHolder({ designSlot, groundTruth: { live } }: LockWorld): boolean {
+  if (designSlot?.code && readGrant(designSlot.code.memory).overlaps > 0) return false
   for (const holders of live) if (holders < 0 || holders > 1) return false
   return true
 }

@@ -4,6 +4,8 @@ import { nominalLimit } from './bounds.ts'
 import { FIRST_NAIVE_LIMITER, limiterIndex } from './lanes.ts'
 import type { LimiterWorld } from './world.ts'
 
+const KEPT_BY_CODE = 'your code keeps the tokens'
+
 const within = (world: LimiterWorld, settings: LimiterParams, lane: number): boolean =>
   (world.stats.peak[lane] as number) <= nominalLimit(settings, lane)
 
@@ -20,12 +22,14 @@ export const invariants: readonly Invariant<typeof params, LimiterWorld>[] = [
   {
     key: 'bucketBound',
     label: 'Token bucket allows ≤ capacity + rate · T in any interval T, even if retuned',
-    holds: ({ audit }) => audit.tokenBucket.overruns === 0,
+    holds: ({ audit, designSlot }) => (designSlot?.code ? undefined : audit.tokenBucket.overruns === 0),
+    unchecked: KEPT_BY_CODE,
   },
   {
     key: 'tokensInRange',
     label: 'Tokens stay between 0 (minus reservations) and the capacity',
-    holds: ({ audit }) => audit.rangeViolations === 0,
+    holds: ({ audit, designSlot }) => (designSlot?.code ? undefined : audit.rangeViolations === 0),
+    unchecked: KEPT_BY_CODE,
   },
   {
     key: 'logBound',
