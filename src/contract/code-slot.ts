@@ -62,8 +62,8 @@ export interface CodeObject {
   read<T extends CodeValue>(property: string, expected: Returns<T>): T
   /** Whether the instance has this method or property, for optional parts of an interface. */
   has(name: string): boolean
-  /** Applies new settings and keeps the instance's state. */
-  configure(config: CodeConfig): void
+  /** Applies new settings. Returns false if that required a new instance, which has lost the state. */
+  configure(config: CodeConfig): boolean
 }
 
 /** A loaded source with its own module-level state. It needs no disposal. After a `CodeError`, open it again. */

@@ -49,6 +49,8 @@ export interface CodeBinding<World, Values> {
   readonly answerNames?: Readonly<Record<string, string>>
   /** Handlers by event name. The first event's handler must call `decide`. Events without one are not forwarded. */
   readonly on: Readonly<Record<string, (event: CodeEvent<World, Values>) => void>>
+  /** Called when a changed setting required a new instance. It may update `memory`, but not use `object` yet. */
+  readonly onStateLost?: (event: Omit<CodeEvent<World, Values>, 'object'>) => void
   /** Called for each member at the start, after a setting changes and at the time given to `wakeAt`. */
   readonly wake?: (event: CodeEvent<World, Values>) => void
 }

@@ -96,7 +96,10 @@ function configure(id, next) {
   const { object, config, settings, readKeys } = instances.get(id)
   const previous = { ...settings }
   Object.assign(settings, next)
-  if (typeof object.configure === 'function') return void object.configure(config)
+  if (typeof object.configure === 'function') {
+    object.configure(config)
+    return true
+  }
   const changed = Object.keys(next).filter((key) => next[key] !== previous[key])
   const copied = changed.filter((key) => readKeys.has(key))
   const changes = []
@@ -107,10 +110,12 @@ function configure(id, next) {
     if (!isUpdated || (changes.length === 0 && !Object.values(object).includes(config))) {
       log('Your class was constructed again to apply ' + copied.join(', ') + '. ' +
         'To keep its state, add a configure(config) method.')
-      return void instances.set(id, build(next))
+      instances.set(id, build(next))
+      return false
     }
   }
   updateCopies(object, [...changes, ...changed.map((key) => [key, previous[key], next[key]])])
+  return true
 }`
 
 const operations = `

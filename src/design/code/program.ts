@@ -123,9 +123,7 @@ export class Program implements CodeProgram {
       read: (property, expected) =>
         this.#validate(`“${property}”`, this.#request(`“${property}”`, 'read', id, property, []), expected),
       has: (name) => this.#request(`“${name}”`, 'has', id, name, []) === true,
-      configure: (config) => {
-        this.#request('Applying a setting', 'configure', id, '', [config])
-      },
+      configure: (config) => this.#request('Applying a setting', 'configure', id, '', [config]) === true,
     }
   }
 

@@ -24,7 +24,7 @@ export interface CodeRunState {
   change?: SettingChange
 }
 
-const DEFAULT_NOTE = ' Any remaining decisions of this event are the lab’s defaults, not your code’s.'
+const DEFAULT_NOTE = ' The lab finished this event with its default decision.'
 
 const programs = new WeakMap<CodeRunState, Program>()
 
@@ -148,7 +148,7 @@ export class CodeDispatch<World, Values> implements CodeEvent<World, Values> {
     const applied = configs[this.#instance]
     const object = applied ? program.getObject(this.#instance) : program.construct(config, this.#instance)
     if (!applied || Object.keys(config).some((key) => !Object.is(config[key], applied[key]))) {
-      if (applied) object.configure(config)
+      if (applied && !object.configure(config)) this.#binding.onStateLost?.(this)
       configs[this.#instance] = { ...config }
       this.#report(applied ? 'configure' : 'constructor', [config], undefined)
     }

@@ -118,3 +118,33 @@ test('the consumer gets the item that the code chooses', () => {
   expect(oldestAt(alternative.replace(...newestFirst), 600)).toBe(oldestAt(alternative, 499))
   expect(oldestAt(alternative, 600)).toBeGreaterThan(oldestAt(alternative, 499))
 })
+
+const ringBuffer = `export class BoundedQueue {
+  head = 0
+  size = 0
+  constructor(config) { this.slots = new Array(config.capacity) }
+  get state() { return this.size === this.slots.length ? 'rejecting' : 'accepting' }
+  offer(item) {
+    if (this.size === this.slots.length) return false
+    this.slots[(this.head + this.size++) % this.slots.length] = item
+    return true
+  }
+  take() {
+    if (this.size === 0) return undefined
+    this.size -= 1
+    return this.slots[this.head++ % this.slots.length]
+  }
+}`
+
+test.each([150, 20])('a ring buffer keeps its items in order when the capacity changes to %i', (capacity) => {
+  const acts = [slow, { at: 5000, set: { capacity } }]
+  const itemsAt = (time: number) => {
+    const { fifo } = runQueue(ringBuffer, time, acts).queue
+    return Array.from({ length: fifo.size }, (_, index) => itemAt(fifo, index))
+  }
+  const before = itemsAt(4999)
+  const after = itemsAt(5500)
+  expect(before.length).toBeGreaterThan(60)
+  expect(after.slice(0, 20)).toEqual(before.slice(before.indexOf(after[0]!)).slice(0, 20))
+  expect(itemsAt(12_000).length).toBeLessThanOrEqual(capacity)
+})

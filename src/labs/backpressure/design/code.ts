@@ -1,6 +1,6 @@
 import { type Returns, returns } from '../../../contract/code-slot.ts'
-import type { CodeBinding } from '../../../design/code/binding.ts'
-import { indexOfItem } from '../../../engines/backpressure/timed-queue.ts'
+import type { CodeBinding, CodeEvent } from '../../../design/code/binding.ts'
+import { indexOfItem, itemAt } from '../../../engines/backpressure/timed-queue.ts'
 import type { PressureWorld } from '../model/world.ts'
 import type { PressureParams } from '../params/index.ts'
 
@@ -12,6 +12,14 @@ const queuedItem = ({ queue }: PressureWorld): Returns<number> => ({
   description: 'an item that offer() has accepted and that is still queued',
   accepts: (value): value is number => typeof value === 'number' && indexOfItem(queue.fifo, value) >= 0,
 })
+
+/** Offers a new instance the queued items that it lacks, oldest first. Those that do not fit wait for space. */
+function refill({ memory, object, world: { queue } }: CodeEvent<PressureWorld, PressureParams>): void {
+  for (let missing = memory['missing'] ?? 0; missing > 0; missing -= 1) {
+    if (!object.call('offer', [itemAt(queue.fifo, queue.fifo.size - missing)], returns.boolean)) return
+    memory['missing'] = missing - 1
+  }
+}
 
 /**
  * Runs a user's `BoundedQueue`. The slot has one event, so its detail selects the operation: `offered` holds an arriving
@@ -37,10 +45,14 @@ export const code: CodeBinding<PressureWorld, PressureParams> = {
       ['rejecting', 'accepting', 'Pressure off'],
     ],
   },
+  onStateLost({ memory, world }) {
+    memory['missing'] = world.queue.fifo.size
+  },
   on: {
     item(event) {
       const { detail, memory, object, world } = event
       const { isTake, offered } = detail
+      refill(event)
       if (offered !== undefined) memory['result'] = Number(object.call('offer', [offered], returns.boolean))
       else if (isTake) memory['result'] = indexOfItem(world.queue.fifo, object.call('take', [], queuedItem(world)))
       else {

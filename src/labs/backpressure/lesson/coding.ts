@@ -31,7 +31,7 @@ export class BoundedQueue<T> {
     return true
   }
 
-  /** Removes the oldest item, and gives it to a consumer. */
+  /** Removes the oldest item. Never called on an empty queue. */
   take(): T | undefined {
     return this.items.shift()
   }
