@@ -64,7 +64,9 @@ export function createPresenters(driver: AnyDriver, design: Design, isCode: bool
       const since = formatTimestamp(instanceIn(world).since)
       const sentences = [
         design.flowchart
-          ? `${yours} runs as ${code ? '**your code**' : 'a **flowchart**'}.`
+          ? code
+            ? `**Your code** is the ${adapter.component}.`
+            : `${yours} runs as a **flowchart**.`
           : `${yours}${subject} has been in **${design.states[state.outer]!.label}** since ${since}.`,
         ...(answer === '' || (isCode && namesDecision(driver, state, answer))
           ? []

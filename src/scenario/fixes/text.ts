@@ -50,7 +50,7 @@ export function describeCosts({ checkedFaults, worse }: Fix): readonly string[] 
     ]
   return worse.length > 0
     ? worse
-    : [`Makes nothing worse without a fault, or under ${formatCount(checkedFaults, 'single faults')}.`]
+    : [`Makes nothing worse without a fault, or with any of ${formatCount(checkedFaults, 'single faults')}.`]
 }
 
 const activities = {

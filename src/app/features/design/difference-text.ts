@@ -9,8 +9,12 @@ export function describeDifference(found: Disagreement | undefined, design: stri
   const difference =
     `Differs at ${formatTimestamp(time)}: for ${subject} your ${isCode(design) ? 'code' : 'design'} decides ` +
     `“${yours}”, the reference “${reference}”.`
-  return after
-    ? `${difference} “${after.label}” changed at ${formatTimestamp(after.time)}. Implementations may apply a ` +
-        'change differently, so this is not by itself a bug.'
+  if (after)
+    return (
+      `${difference} “${after.label}” changed at ${formatTimestamp(after.time)}. Implementations may apply a ` +
+      'change differently, so this is not by itself a bug.'
+    )
+  return isCode(design)
+    ? `${difference} Both can be correct, as at the instant when a wait ends. Check tests the rules.`
     : difference
 }

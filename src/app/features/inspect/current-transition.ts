@@ -1,5 +1,7 @@
+import { designOf } from '../../../contract/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { listViewTabs } from '../../../contract/layout.ts'
+import { isCode } from '../../../contract/param.ts'
 import { formatGuard, formatParams, partMessage } from '../../../contract/text.ts'
 import { listVisibleParts, type VisibleDiagram } from '../../../contract/visible-parts.ts'
 import type { Frame } from '../../../worker/protocol.ts'
@@ -42,6 +44,8 @@ export function findCurrentTransition(
   // The log message of a user's design starts with the title.
   const detail = `${message}: `.startsWith(`${labels.title}: `) ? message.slice(labels.title.length + 2) : message
   const reason = guard ? prefix + guard.numbers : detail
-  const tab = listViewTabs(lab).find(({ key }) => part.startsWith(`${key}.`))?.label
+  const home = listViewTabs(lab).find(({ key }) => part.startsWith(`${key}.`))
+  // The design tab has the Mermaid editor, so the diagram of code is on the Overview.
+  const tab = home?.kind === 'design' && isCode(designOf(frame.params)) ? 'Overview' : home?.label
   return { part, title: labels.title, reason, tab }
 }

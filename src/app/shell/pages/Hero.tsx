@@ -26,7 +26,7 @@ export function Hero({ listed }: { readonly listed: readonly ListedLab[] }) {
         <h1>See how distributed systems behave</h1>
         <p>
           Take a backend down, raise the load, and watch circuit breakers, locks and autoscalers respond in live
-          diagrams.
+          diagrams. Then write your own in TypeScript.
         </p>
         <search>
           <SearchBox />

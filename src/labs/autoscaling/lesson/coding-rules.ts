@@ -116,7 +116,7 @@ export const rules: readonly CodeRule<typeof params>[] = [
   rule('zero', '0% CPU is a reading like any other', 25_000, { rate: 0, startInstances: 4 }),
   rule(
     'cooldown',
-    'Nothing changes during a cooldown',
+    'The first change starts a cooldown that blocks any other',
     55_000,
     { rate: BUSY, startInstances: 4, cooldownUp: 65_000, cooldownDown: 65_000 },
     [rateAt(30_000, IDLE)],

@@ -58,7 +58,13 @@ export function findWrongResponse(
       grant && grant.status !== 'released' && time < grant.since + ttl ? grant : undefined
     const expected =
       findExpected(call, holderAt(call.time - TOLERANCE)) && findExpected(call, holderAt(call.time + TOLERANCE))
-    if (expected) return { call, expected, reason: describeGrant(grant, call.time, ttl), isRelated }
+    if (expected) {
+      const isReplaced = call.method !== 'acquire' && grant && grant.owner !== call.args[0]
+      const reason = isReplaced
+        ? `${call.args[0]} lost the lock before it was granted to ${grant?.owner}.`
+        : describeGrant(grant, call.time, ttl)
+      return { call, expected, reason, isRelated }
+    }
     const next = applyCall(call, grant)
     if (checksTokens && grant && next && next.owner !== grant.owner && next.token <= grant.token) {
       const reason = `${grant.owner} had token ${grant.token}, so the storage could not reject its late writes.`

@@ -43,14 +43,14 @@ test('a difference names a mechanism setting that changed before it, and no othe
     { at: 10, set: { background: 3 } },
     { at: 9999, set: { refill: 3 } },
   ])
-    expect(textAfter(act)).toMatch(/^Differs .* the reference “reject”\.$/)
+    expect(textAfter(act)).toMatch(/^Differs .* the reference “reject”\. Both can be correct[^“]*$/)
 })
 
 test('the default decisions after a failure are not credited to the code', () => {
   const { run } = runLimiter("throw new Error('no')", { at: 0, do: 'burst' })
-  expect(run.halted?.message).toContain('the lab’s defaults, not your code’s')
+  expect(run.halted?.message).toContain('its default decision')
   expect(readProbe(rateLimiting, run, 'admitted')).toBe(0)
-  expect(runLimiter('return )').run.halted?.message).not.toContain('defaults')
+  expect(runLimiter('return )').run.halted?.message).not.toContain('default')
 })
 
 test('the calls of a verdict show undefined only where it is a decision', () => {
