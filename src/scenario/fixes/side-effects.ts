@@ -8,10 +8,10 @@ import type { Simulate } from './runs.ts'
 /** A fix names this many of the faults that it makes worse. */
 const MAX_NAMED = 3
 
-/** Runs a system under each fault of a search for weak points that has one seed. */
+/** Runs a system under each fault of a search for weak points that has one seed. Harm can come late, so no run ends early. */
 async function runFaults({ sweep }: WeakPointSearch, simulate: Simulate, spec: string, from: number) {
   const plans = sweep.scenarios.slice(from).map(({ acts, seed }) => ({ spec, seed, acts }))
-  return await simulate(plans, { until: sweep.until, settles: true })
+  return await simulate(plans, { until: sweep.until })
 }
 
 /** Runs the unchanged system under each single fault. The result lists those that another text makes worse. */

@@ -74,6 +74,17 @@ test('checkpoints and settling leave the suggestions unchanged', async () => {
   expect(await search(retryStorm, {}, inFull)).toEqual(storm)
 })
 
+test('the runs that check a fix under other faults continue to the end', async () => {
+  const lengths: (number | undefined)[] = []
+  await search(retryStorm, {}, (sweep) => {
+    const results = runSweep(sweep)
+    if (sweep.scenarios.some(({ acts }) => acts[0]?.do === 'api.crash'))
+      lengths.push(...results.map(({ curves }) => curves?.[0]?.length))
+    return results
+  })
+  expect(new Set(lengths)).toEqual(new Set([91]))
+})
+
 test('runs that resume from a checkpoint equal those that start at 0', () => {
   const { sharedUntil, ...sweep } = createWeakPointSearch(system, scenarioOf(retryStorm), { seeds: 2 }).sweep
   expect(sharedUntil).toBe(29_999)
