@@ -53,6 +53,8 @@ const DETAIL_INTERVAL = 125
  * worker computes while the page renders.
  */
 export class FrameScheduler {
+  /** The latest `go` command that was queued, until it has arrived or was dropped. */
+  pendingSeek: Extract<Command, { kind: 'go' }> | undefined
   readonly #host: SchedulerHost
   #client: SimulationClient | undefined
   #queue: QueuedCommand[] = []
@@ -79,7 +81,12 @@ export class FrameScheduler {
    * command is sent immediately if idle, so that the worker starts while the page is still rendering.
    */
   enqueue(command: Command): Promise<Frame> {
-    return new Promise((done) => {
+    if (command.kind === 'go') this.pendingSeek = command
+    return new Promise((resolve) => {
+      const done = (frame: Frame): void => {
+        if (this.pendingSeek === command) this.pendingSeek = undefined
+        resolve(frame)
+      }
       const last = this.#queue.at(-1)
       const merged = last && merge(last.command, command)
       if (last && merged) {
@@ -192,6 +199,7 @@ export class FrameScheduler {
     this.#underway = false
     this.#awaited = []
     this.#queue = []
+    this.pendingSeek = undefined
     this.#host.onDisconnect(failure)
     this.wake()
   }

@@ -2,7 +2,7 @@ import type { Millis } from '../../base/units.ts'
 import type { Speed } from '../../contract/lesson.ts'
 import type { Frame } from '../../worker/protocol.ts'
 import { useSession } from './session.ts'
-import { refreshFrameDetail, sendCommand, wakeScheduler } from './simulation-connection.ts'
+import { getPendingSeek, refreshFrameDetail, sendCommand, wakeScheduler } from './simulation-connection.ts'
 import type { TimeRange } from './time-range.ts'
 import { useVisibleDiagram } from './visible-diagram.ts'
 
@@ -37,15 +37,15 @@ function hold(): void {
   useSession.setState({ playing: false, stop: undefined })
 }
 
-/** Steps forward by `count` events, or backward if it is negative. */
+/** Steps forward by `count` events, or backward if it is negative. Steps in quick succession add up. */
 export function stepEvents(count: number): void {
   const { frame } = useSession.getState()
   if (!frame) return
   hold()
-  // A step back replays from a checkpoint. Until it arrives, the run is far behind the event that the user sees as current.
-  const target = frame.underway?.to
-  const event = Math.max(0, (target?.time === Infinity ? target : frame.position).event + count)
-  const jump = count < 0 || target !== undefined
+  // A step back replays from a checkpoint, so until it arrives the run can be far behind its target.
+  const pending = getPendingSeek()
+  const event = Math.max(0, (pending?.to.time === Infinity ? pending.to : frame.position).event + count)
+  const jump = count < 0 || pending?.jump === true
   void sendCommand({ kind: 'go', to: { time: Infinity, event }, jump, budget: JUMP_BUDGET })
 }
 

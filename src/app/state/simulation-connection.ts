@@ -63,6 +63,9 @@ export function sendCommand(command: Command): Promise<Frame> {
   return scheduler.enqueue(command)
 }
 
+/** Returns the latest step or seek, until it has arrived. */
+export const getPendingSeek = (): FrameScheduler['pendingSeek'] => scheduler?.pendingSeek
+
 /** Runs a background job. Rejects if it is cancelled or fails. */
 export function runBackgroundJob(
   job: Job,

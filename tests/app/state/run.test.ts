@@ -108,6 +108,15 @@ test('stepping back undoes a step', async () => {
   expect(state().frame?.position.event).toBe(before)
 })
 
+test('steps within one frame add up', async () => {
+  seek(2000)
+  await advanceFrames(5)
+  const before = state().frame!.position.event
+  for (const count of [-1, -1, -1, 1]) stepEvents(count)
+  await advanceFrames(10)
+  expect(state().frame?.position.event).toBe(before - 2)
+})
+
 test('steps that follow a step back in progress start from its target', async () => {
   setParam('rate', 100)
   seek(20_000)
