@@ -74,9 +74,14 @@ function build(settings) {
   isConstructing = false
   return { object, config, settings, readKeys }
 }
+function sizeOf(value) {
+  if (Array.isArray(value)) return value.length
+  if (ArrayBuffer.isView(value) || value instanceof ArrayBuffer) return value.byteLength
+  return value instanceof Map || value instanceof Set ? value.size : 0
+}
 function updateDerived(live, before, after, changes, depth) {
   if (!isObject(live) || configs.has(before) || depth > 3) return true
-  if (Array.isArray(before) && before.length !== after.length) return false
+  if (sizeOf(before) !== sizeOf(after)) return false
   return Object.keys(before).every((key) => {
     if (isObject(before[key]) && isObject(after[key]))
       return updateDerived(live[key], before[key], after[key], changes, depth + 1)

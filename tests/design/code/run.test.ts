@@ -82,7 +82,9 @@ test('a failure stops the run at its event, and the earlier run can still be rep
   expect(stop).toEqual({
     by: 'limit',
     isCodeFailure: true,
-    what: 'Your code stopped the run. Line 3: allow() threw Error: too late. The lab finished this event with its default decision.',
+    what:
+      'Your code stopped the run. Line 3: allow() threw Error: too late. ' +
+      'The lab finished this event with its default decision.',
     line: 3,
   })
   expect(session.consoleLines()).toMatchObject([{ text: 'Console: late', time: position.time }])

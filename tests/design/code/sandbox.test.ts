@@ -144,6 +144,17 @@ describe('a changed setting', () => {
     expect(object.call('allow', [], returns.anything)).toEqual([30, 2])
   })
 
+  test.each([
+    'new Array(c.capacity).length',
+    'new Uint8Array(c.capacity).length',
+    'new Set(Array(c.capacity).keys()).size',
+  ])('constructs a class again whose buffer has the size %s', (size) => {
+    const [, buffer, property] = /(.*)\.(\w+)$/.exec(size)!
+    const object = construct(counting(`constructor(private c) { this.slots = ${buffer} }`, `this.slots.${property}`))
+    expect(object.configure({ capacity: 30, refillRate: 2 })).toBe(false)
+    expect(object.call('allow', [], returns.anything)).toEqual([30, 1])
+  })
+
   test('constructs a class again that keeps it in a closure, and says so', () => {
     const program = code.open(counting('constructor({ capacity }) { this.max = () => capacity }', 'this.max()'))
     const object = program.construct({ capacity: 10 })
