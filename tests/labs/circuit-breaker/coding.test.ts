@@ -3,6 +3,7 @@ import type { PlannedAct } from '../../../src/contract/lesson.ts'
 import { startRun } from '../../../src/experiment/condition.ts'
 import { circuitBreaker } from '../../../src/labs/circuit-breaker/lab.ts'
 import type { BreakerWorld } from '../../../src/labs/circuit-breaker/model/world.ts'
+import { readSystem } from '../../../src/labs/circuit-breaker/view/data.ts'
 import { codeScenario } from '../../../src/scenario/task-run.ts'
 import { describeCodingTask } from '../../tasks/coding-contract.ts'
 
@@ -133,4 +134,16 @@ test('Reset calls override() if the class has it', () => {
     'open',
     'closed',
   ])
+})
+
+test('the picture shows an open breaker that allows calls, and never shows that for a correct one', () => {
+  const leaksWith = (design: string): boolean => {
+    const run = startRun(circuitBreaker, codeScenario(circuitBreaker, { preset: 'outage' }, { design }))
+    return Array.from({ length: 400 }, (_, step) => 100 * step).some((time) => {
+      run.advance({ time, event: Infinity })
+      return readSystem(run.world as BreakerWorld, run.params as never, run.now).leaks
+    })
+  }
+  const leaking = "export class CircuitBreaker { state = 'open'; allow() { return 1 } record() {} }"
+  expect([leaking, alternative].map(leaksWith)).toEqual([true, false])
 })

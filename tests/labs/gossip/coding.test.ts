@@ -5,6 +5,7 @@ import { startRun } from '../../../src/experiment/condition.ts'
 import { gossip } from '../../../src/labs/gossip/lab.ts'
 import { codingTask } from '../../../src/labs/gossip/lesson/coding.ts'
 import { readLink } from '../../../src/scenario/codec.ts'
+import { presetScenario, withDesign } from '../../../src/scenario/scenario.ts'
 import { codeScenario } from '../../../src/scenario/task-run.ts'
 import { createRunState } from '../../../src/worker/explain.ts'
 import { describeCodingTask } from '../../tasks/coding-contract.ts'
@@ -110,4 +111,13 @@ test('a link says which of its settings the code replaces', () => {
 test('a cluster that is too large for code is refused', async () => {
   const large = runLab({ lab: 'gossip' }, { set: { design: alternative, nodes: 5000 } })
   await expect(large).rejects.toThrow('code runs only with nodes=8, not 5000')
+})
+
+test('the headline metrics are the class’s, and a diagram keeps the cluster’s', () => {
+  const probesWith = (design: string) => {
+    const { params } = withDesign(gossip, presetScenario(gossip), design)
+    return labOf(gossip, params).metrics.flatMap(({ probe, shownWhen }) => (shownWhen?.(params) ? probe : []))
+  }
+  expect(probesWith(alternative)).toEqual(['trustedDead', 'buriedAlive'])
+  expect(probesWith(gossip.designSlot!.reference)).toContain('allKnew')
 })

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest'
 import { run } from '../../../src/api/index.ts'
 import { labOf } from '../../../src/contract/derive.ts'
+import { startRun } from '../../../src/experiment/condition.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
+import { readSystem } from '../../../src/labs/rate-limiting/view/data.ts'
+import { presetScenario, withDesign } from '../../../src/scenario/scenario.ts'
 import { describeCodingTask } from '../../tasks/coding-contract.ts'
 
 /** Refills in place on every request, unlike the solution. */
@@ -72,4 +75,14 @@ test('the built-in bucket’s bound is not reported for code', async () => {
   const design = 'export class TokenBucket { allow() { return true } }'
   const { invariants } = await run({ lab: 'rate-limiting' }, { set: { design }, until: 10_000 })
   expect(invariants).toMatchObject({ bucketBound: null, tokensInRange: null, everyCall: true })
+})
+
+test('the picture of a user’s limiter has no gauge of the built-in bucket', () => {
+  const started = startRun(
+    rateLimiting,
+    withDesign(rateLimiting, presetScenario(rateLimiting, 'token-bucket'), alternative),
+  )
+  started.advance({ time: 1000, event: Infinity })
+  const { rows } = readSystem(started.world as never, started.params as never, started.now)
+  expect(rows.map(({ name }) => name)).toEqual(['Your limiter'])
 })

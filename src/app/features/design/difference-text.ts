@@ -11,10 +11,8 @@ export function describeDifference(found: Disagreement | undefined, design: stri
     `“${yours}”, the reference “${reference}”.`
   if (after)
     return (
-      `${difference} “${after.label}” changed at ${formatTimestamp(after.time)}. Implementations may apply a ` +
-      'change differently, so this is not by itself a bug.'
+      `${difference} Settings had changed, most recently “${after.label}” at ${formatTimestamp(after.time)}. ` +
+      'Implementations may apply a change differently, so this is not by itself a bug.'
     )
-  return isCode(design)
-    ? `${difference} Both can be correct, as at the instant when a wait ends. Check tests the rules.`
-    : difference
+  return isCode(design) ? `${difference} Use Check to see whether that breaks a rule.` : difference
 }

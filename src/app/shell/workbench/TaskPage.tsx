@@ -12,7 +12,7 @@ import { createRunLink } from '../../state/bookmark.ts'
 import { getLoadedLab } from '../../state/loaded-labs.ts'
 import { getHashQuery } from '../../state/navigation.ts'
 import { STACKED_LAYOUT_QUERY } from '../../state/panels.ts'
-import { nextTransition, previousTransition, togglePlayback } from '../../state/playback.ts'
+import { nextTransition, pauseAndWait, previousTransition, togglePlayback } from '../../state/playback.ts'
 import { useProgress } from '../../state/progress.ts'
 import { useSession } from '../../state/session.ts'
 import { setPageShortcuts } from '../../state/shortcuts.ts'
@@ -57,7 +57,9 @@ interface TaskScreenProps {
   readonly checks: boolean
 }
 
-function openWorkbench(): void {
+async function openWorkbench(): Promise<void> {
+  // A run that has only just been opened has no position yet.
+  await pauseAndWait()
   const link = createRunLink(useSession.getState())
   if (link !== undefined) location.assign(`#${link}`)
 }
@@ -84,7 +86,7 @@ function TaskScreen({ lab, task, item, shared, checks }: TaskScreenProps) {
     { key: 'share', label: 'Share', onSelect: () => setSharing(true) },
     // The code editor has its own reset.
     ...(task.kind === 'code' ? [] : [{ key: 'restart', label: 'Start over', onSelect: startOver }]),
-    ...(running ? [{ key: 'workbench', label: 'Open in the workbench', onSelect: openWorkbench }] : []),
+    ...(running ? [{ key: 'workbench', label: 'Open in the workbench', onSelect: () => void openWorkbench() }] : []),
   ]
   return (
     <div className={stacked ? 'workbench stacked' : 'workbench'} data-step-screen>

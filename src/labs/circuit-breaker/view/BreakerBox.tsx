@@ -13,15 +13,15 @@ export const breakerStates: Readonly<Record<SystemViewData['state'], readonly [w
 }
 
 /** Draws the breaker as a switch, above what its next transition depends on: recent results or the recovery timer. */
-export function BreakerBox({ system: { results, state, waited, waits } }: { readonly system: SystemViewData }) {
+export function BreakerBox({ system: { leaks, results, state, waited, waits } }: { readonly system: SystemViewData }) {
   const [word, tone] = breakerStates[state]
   return (
     <MechanismBox title={`Breaker: ${word}`} tone={tone} note={waits} object="breaker">
-      <div className="breaker-switch" data-state={state} aria-hidden>
+      <div className="breaker-switch" data-state={leaks ? 'closed' : state} aria-hidden>
         <i />
       </div>
       <div className="breaker-evidence" aria-hidden>
-        {tone === 'failed' && <b>fails fast</b>}
+        {tone === 'failed' && <b>{leaks ? 'still allows calls' : 'fails fast'}</b>}
         {waited >= 0 && (
           <i className="breaker-wait">
             <i style={{ inlineSize: `${waited * 100}%` }} />

@@ -19,6 +19,8 @@ export interface SystemViewData extends WastedWork {
   readonly results: readonly ('fine' | 'failed' | 'idle')[]
   /** Elapsed fraction of the recovery timeout; NaN unless the breaker is open. */
   readonly waited: number
+  /** Whether a user's class reports that it is open, but allowed the latest call in that state. */
+  readonly leaks: boolean
   readonly fallback: boolean
   /** Arrival rate in calls per second. */
   readonly rate: number
@@ -46,6 +48,7 @@ export function readSystem(world: BreakerWorld, params: BreakerParams, now: Mill
     state,
     ...describeStatus(world, now, end),
     waited: opened ? Math.min(1, (now - breaker.since) / Math.max(1, end - breaker.since)) : NaN,
+    leaks: state === 'open' && hasAllowedInState(world),
     fallback: params.fallback,
     rate: rateAt(params, now),
     backend: params.backend,
@@ -58,6 +61,11 @@ export function readSystem(world: BreakerWorld, params: BreakerParams, now: Mill
     traffic: measureTraffic(world, now),
   }
 }
+
+const hasAllowedInState = ({ designSlot }: BreakerWorld): boolean =>
+  designSlot?.code !== undefined &&
+  designSlot.latest.decision === 'allow' &&
+  designSlot.latest.state === designSlot.instances[0]!.state
 
 type BreakerStatus = Pick<SystemViewData, 'waits' | 'results'>
 

@@ -95,8 +95,8 @@ export const code: CodeBinding<LockWorld, LockParams> = {
     arrows: [
       ['free', 'held', 'acquire()'],
       ['held', 'extended', 'extend()'],
-      ['held', 'free', 'Lease ends'],
-      ['extended', 'free', 'Lease ends'],
+      ['held', 'free', 'Ended or replaced'],
+      ['extended', 'free', 'Ended or replaced'],
     ],
   },
   on: {

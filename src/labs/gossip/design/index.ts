@@ -1,11 +1,14 @@
-import type { Task } from '../../../contract/design-slot.ts'
+import { designOf, type Task } from '../../../contract/design-slot.ts'
+import { isCode, type ParamValues } from '../../../contract/param.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe } from '../../../design/driver.ts'
-import { charts } from '../charts.ts'
+import { charts, codeMetrics, metrics } from '../charts.ts'
 import { applyDesignDecision } from '../model/membership.ts'
 import { type GossipWorld, MAX_JOINS } from '../model/world.ts'
 import type { GossipParams } from '../params/index.ts'
 import { designDriver, USER_DETECTOR_NODE } from './driver.ts'
+
+const runsCode = (values: ParamValues): boolean => isCode(designOf(values))
 
 const NODES = 8
 /** Other nodes use a long suspicion timeout, so that a design cannot rely on them to detect failures. */
@@ -132,7 +135,16 @@ export const designSlot: DesignSlotDeclaration<GossipWorld, GossipParams> = {
   actTargets: Object.fromEntries(['crash', 'restart', 'leave', 'slow', 'recover'].map((act) => [act, { node: 1 }])),
   hides: ['rumor'],
   // The chart of members has the same key as the diagram that a design replaces, but it still applies.
-  changes: { charts },
+  changes: {
+    charts,
+    metrics: [
+      ...codeMetrics.map((item) => ({ ...item, shownWhen: runsCode })),
+      ...metrics.map((item) => ({
+        ...item,
+        shownWhen: (values: GossipParams) => !runsCode(values) && item.shownWhen?.(values) !== false,
+      })),
+    ],
+  },
   unchecked: [],
   probes: {
     buriedAlive: createDesignCounterProbe('buriedAlive', 'Running nodes declared dead'),

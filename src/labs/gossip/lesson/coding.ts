@@ -1,5 +1,5 @@
 import type { CodingTask } from '../../../contract/coding-task.ts'
-import { metric } from '../../../contract/declare.ts'
+import { codeMetrics } from '../charts.ts'
 import type { params } from '../params/index.ts'
 import solution from '../solution/suspicion.ts?raw'
 import { rules, stall } from './coding-rules.ts'
@@ -68,12 +68,6 @@ export const codingTask: CodingTask<typeof params> = {
     'One number per member is enough: the time from which it is dead. The first suspicion sets it one timeout ahead, ' +
     'another node’s verdict sets it to now, and a refutation deletes it. Later suspicions leave it alone, so a crashed ' +
     'member is declared dead however often its probes fail.',
-  screen: {
-    metrics: [
-      metric('Crash unnoticed', 'trustedDead', 'while marked alive'),
-      metric('False positives', 'buriedAlive', 'running nodes declared dead', { tone: 'failed' }),
-    ],
-    chart: 'members',
-  },
+  screen: { metrics: codeMetrics, chart: 'members' },
   speed: 2,
 }

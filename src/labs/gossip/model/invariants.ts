@@ -61,8 +61,7 @@ export const invariants: readonly Invariant<typeof params, GossipWorld>[] = [
     label: 'Membership views converge in a stable, connected cluster',
     holds: (world, values, now) => (isQuiescent(world, values, now) ? hasConverged(world, values) : undefined),
     unchecked:
-      'Not checked after recent changes, with a partition or slow node, without push/pull syncs, or after ' +
-      'members were reaped.',
+      'the cluster has changed recently, has a partition or a slow node, has no push/pull syncs, or has reaped members',
   },
   {
     key: 'told',

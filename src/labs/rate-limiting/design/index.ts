@@ -191,10 +191,11 @@ export const designSlot: DesignSlotDeclaration<LimiterWorld, LimiterParams> = {
   },
   changes: {
     charts: [
-      ...charts
-        .filter(({ key }) => !hidden.includes(key))
-        .map((chart) => (builtInCharts.includes(chart.key) ? { ...chart, title: 'Reference tokens' } : chart)),
       tokensChart,
+      ...charts.filter(({ key }) => !hidden.includes(key) && !builtInCharts.includes(key)),
+      ...charts
+        .filter(({ key }) => builtInCharts.includes(key))
+        .map((chart) => ({ ...chart, title: 'Reference tokens' })),
     ],
     metrics: [
       metric('Allowed', 'admitted', 'calls with these limits', { tone: 'fine' }),

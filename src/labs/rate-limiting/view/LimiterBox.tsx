@@ -62,6 +62,7 @@ function Level({ gauge, isNamed }: { readonly gauge: Gauge; readonly isNamed: bo
         {isNamed && <b>{name.includes(':') ? `${name}, ` : `${name}: `}</b>}
         {slots > 0 && `${formatLevel(level)} of ${formatNumber(top)}`}
         {slots > 0 && <span> {levelLabel}</span>}
+        {levelLabel === '' && 'decides every call'}
       </span>
       <span className="limiter-slots" data-wraps={slots > MAX_SLOTS} aria-hidden>
         {Array.from({ length: slots }, (_, slot) => slot).map((slot) => (

@@ -208,7 +208,9 @@ export function readSystem(world: LimiterWorld, params: LimiterParams, now: Mill
   const drawn = params.focus === 'gates' ? charted : flowchartLimiter(params.code)
   const others = visibleLimiters(params).filter((lane) => lane !== charted && lane !== drawn)
   const shown = [...new Set([charted, drawn, ...others])].slice(0, SYSTEM_ROWS)
-  const rows = [...designRow(world, []), ...shown.map((lane) => rowOf(world, params, lane, [], now, now))]
+  const builtIn = shown.map((lane) => rowOf(world, params, lane, [], now, now))
+  // A built-in limiter's gauge inside the box of a user's limiter would be read as that limiter's.
+  const rows = world.designStats ? designRow(world, []) : builtIn
   const isCustom = params.tierLimits === 'custom'
   const hasTiers = params.focus === 'gates' && !world.designStats
   const limits = (hasTiers ? getTierStatuses(world, params, now) : []).map((tier) => ({

@@ -37,13 +37,13 @@ const runLimiter = (body: string, ...acts: readonly PlannedAct[]) =>
 test('a difference names a mechanism setting that changed before it, and no other', () => {
   const textAfter = (act: PlannedAct): string => runLimiter('return true', act).text
   expect(textAfter({ at: 10, set: { refill: 3 } })).toMatch(
-    /your code .* “Refill rate” changed at 00:00.010\..*not by itself a bug/,
+    /your code .* “Refill rate” at 00:00.010\..*not by itself a bug/,
   )
   for (const act of [
     { at: 10, set: { background: 3 } },
     { at: 9999, set: { refill: 3 } },
   ])
-    expect(textAfter(act)).toMatch(/^Differs .* the reference “reject”\. Both can be correct[^“]*$/)
+    expect(textAfter(act)).toMatch(/^Differs .* the reference “reject”\. Use Check[^“]*$/)
 })
 
 test('the default decisions after a failure are not credited to the code', () => {
