@@ -3,7 +3,6 @@ import type { PlannedAct } from '../../../src/contract/lesson.ts'
 import type { ScenarioRecipe } from '../../../src/contract/lesson-step.ts'
 import { startRun } from '../../../src/experiment/condition.ts'
 import { distributedLock } from '../../../src/labs/distributed-lock/lab.ts'
-import { codingTask } from '../../../src/labs/distributed-lock/lesson/coding.ts'
 import type { LockWorld } from '../../../src/labs/distributed-lock/model/world.ts'
 import type { params } from '../../../src/labs/distributed-lock/params/index.ts'
 import { codeScenario } from '../../../src/scenario/task-run.ts'
@@ -126,8 +125,17 @@ test('the lock stays held if the code ignores a release', () => {
   expect(groundTruth.holder[0]).toBeGreaterThan(0)
 })
 
+/** Its tokens rise, so granting a lock that is held is its only violation. */
+const grantsAll = `export class Lock {
+  token = 0
+  acquire() { return { token: ++this.token } }
+  isHolder(owner, token) { return token === this.token }
+  extend(owner, token) { return token === this.token }
+  release() {}
+}`
+
 test('a grant during another lease violates mutual exclusion, and a grant after it does not', () => {
   const { holds } = distributedLock.invariants.find(({ key }) => key === 'oneHolder')!
   const holdsWith = (design: string) => holds(runClients(design, 10_000, [{ at: 3000, do: 'crash' }]), {} as never)
-  expect([String(codingTask.starter['design']), alternative, sweeping].map(holdsWith)).toEqual([false, true, true])
+  expect([grantsAll, alternative, sweeping].map(holdsWith)).toEqual([false, true, true])
 })
