@@ -39,6 +39,12 @@ export async function skipToResult(page: Page, step: LessonStep): Promise<void> 
 /** Presses "Show me" and waits for the verdict on that run. */
 export async function showSolution(page: Page): Promise<void> {
   await cardButton(page, 'Show me').click()
+  await waitForSuccess(page)
+}
+
+/** Waits until the goal is met. A fault plays from the start of the step, which is skipped. */
+export async function waitForSuccess(page: Page): Promise<void> {
+  await page.locator('.step-skip').evaluateAll((buttons) => buttons.map((button) => (button as HTMLElement).click()))
   await page.locator('.turn-verdict[data-solved="true"]').waitFor({ timeout: 120_000 })
   await waitForResult(page)
 }

@@ -1,11 +1,12 @@
-// Writes a screenshot of each lesson step's result: npm run lesson:screenshots -- [lab[:step,step] ...] [--dark] [--only phone]
+// Writes a screenshot of each lesson step's result: npm run lesson:screenshots -- [lab[:step,step] ...] [--dark] [--centre] [--only phone]
 import { parseArgs } from 'node:util'
 import { chromium, type Page } from '@playwright/test'
 import { labIds } from '../src/labs/catalog.ts'
 import { ensureBrowser } from '../src/tooling/browser.mjs'
 import { build, isBuilt } from '../src/tooling/build.mjs'
 import { loadLesson } from '../tests/lessons/load.ts'
-import { findLayoutFaults, goToStep, showSolution, skipToResult } from './lesson-page.ts'
+import { findLayoutFaults, goToStep, skipToResult } from './lesson-page.ts'
+import { solveGoal } from './picture-moves.ts'
 import { startPrivateServer } from './site.ts'
 
 const FOLDER = 'screenshots'
@@ -13,19 +14,19 @@ const screens = { laptop: { width: 1366, height: 768 }, phone: { width: 390, hei
 
 const { values: flags, positionals } = parseArgs({
   allowPositionals: true,
-  options: { dark: { type: 'boolean' }, only: { type: 'string' } },
+  options: { centre: { type: 'boolean' }, dark: { type: 'boolean' }, only: { type: 'string' } },
 })
 
-/** Saves the window, and on a laptop also the centre column without its caption. Reports layout faults. */
+/** Saves the window, and with `--centre` also the centre column without its caption. Reports layout faults. */
 async function capture(page: Page, name: string, screen: string): Promise<void> {
   const suffix = flags.dark ? '-dark.png' : '.png'
   await page.mouse.move(0, 0)
   // A heat map fills in as its runs finish.
   await page.locator('#view').getByRole('button', { name: 'Cancel' }).waitFor({ state: 'hidden' })
-  // Charts redraw when the page is idle.
+  // Let the layout settle.
   await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve, { timeout: 1000 })))
   await page.screenshot({ path: `${FOLDER}/${name}-${screen}${suffix}` })
-  const clip = screen === 'laptop' ? await page.locator('#view').boundingBox() : null
+  const clip = flags.centre && screen === 'laptop' ? await page.locator('#view').boundingBox() : null
   if (clip) await page.screenshot({ path: `${FOLDER}/${name}-centre${suffix}`, clip })
   for (const fault of await findLayoutFaults(page)) {
     console.log(`${name}, ${screen}: ${fault}`)
@@ -48,7 +49,7 @@ async function captureLesson(page: Page, selection: string, screen: string): Pro
     await skipToResult(page, step)
     await capture(page, name, screen)
     if (!step.turn) continue
-    await showSolution(page)
+    if (!(await solveGoal(page, step.turn))) console.log(`${name}, ${screen}: this goal needs the side controls`)
     await capture(page, `${name}-solved`, screen)
   }
 }
@@ -67,6 +68,7 @@ try {
       viewport,
       baseURL: server.resolvedUrls?.local[0] ?? '',
       colorScheme: flags.dark ? 'dark' : 'light',
+      reducedMotion: 'reduce',
       serviceWorkers: 'block',
     })
     page.setDefaultTimeout(120_000)

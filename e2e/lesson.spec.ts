@@ -133,7 +133,7 @@ test('a new user follows a whole lesson by keyboard and opens the first task', e
       await expect(card(page).locator('.step-action')).toBeFocused()
     }
     if (step.stepThrough) {
-      await pressWithKeyboard(page, button(page, 'Take the next transition'))
+      await pressWithKeyboard(page, button(page, 'Next transition'))
       await expect(page.locator('.transition-guard')).toContainText('Half-open')
       await page.keyboard.press('Enter')
     } else if (step.turn) await pressWithKeyboard(page, button(page, 'Show me'))

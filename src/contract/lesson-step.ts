@@ -98,7 +98,7 @@ export interface Prediction {
 export interface StepScreen<P extends Params = Params> {
   /** Key of a custom view, map or curve, or false for none. Defaults to the lab's system view. */
   readonly picture?: string | false
-  /** The height that one picture needs, in pixels. Defaults to the lab's `systemHeight`. */
+  /** The least height of one picture in pixels, and its height on a phone. Defaults to the lab's `systemHeight`. */
   readonly pictureHeight?: number
   /**
    * A heading for this run, such as "With the breaker". If set, the baseline's picture is drawn above this run's.
@@ -107,6 +107,8 @@ export interface StepScreen<P extends Params = Params> {
   readonly compare?: string
   /** Key of a diagram, or false for none. With the system view it defaults to the Overview's, and otherwise to none. */
   readonly diagram?: string | false
+  /** Draws the diagram large, as `stepThrough` also does. Otherwise it is compact, and the picture gets the space. */
+  readonly aboutDiagram?: boolean
   /** Draws the diagram's nested states too. */
   readonly nested?: boolean
   /** Up to three metrics. The key of a probe stands for the lab's headline metric, or else for the probe's label. */
@@ -131,6 +133,8 @@ export interface StepFault {
   readonly key: string
   /** A verb phrase: "Slow the backend for 5 s". */
   readonly label: string
+  /** The object in the picture that also adds the fault when pressed, and its short label there: "Slow down". */
+  readonly on?: { readonly object: string; readonly label: string }
   /** Their times are fixed, so that the fault always has time to act before the verdict. */
   readonly acts: readonly PlannedAct[]
 }
@@ -201,7 +205,7 @@ export interface LessonStep<P extends Params = Params> extends Demonstration<P> 
 }
 
 /** The fields of a step or task that determine what is on screen. */
-export type StepDisplay = Pick<LessonStep, 'screen' | 'baseline'>
+export type StepDisplay = Pick<LessonStep, 'screen' | 'baseline' | 'stepThrough'>
 
 /** A lab's lesson. Export it as `lesson` from `lesson/steps.ts`; the page finds that file by name. */
 export interface Lesson<P extends Params = Params> {

@@ -50,9 +50,15 @@ export function valuesByName(part: PartText, numbers: ArrayLike<number>, at: num
 export const PLACEHOLDER = /\{([\p{L}\p{M}\p{N}_.-]+)\}/gu
 
 const COUNTED_NOUNS =
-  'agent|attempt|call|error|failure|instance|item|node|pod|probe|replica|request|restart|thread|time|token|vote|worker'
+  'action|agent|alarm|attempt|call|change|client|error|failure|instance|item|job|message|node|packet|pod|positive|' +
+  'probe|replica|request|restart|round|thread|ticket|time|token|trip|update|user|vote|worker|write'
+/** Words that may stand between a count and its noun: "3 false trips". */
+const MODIFIERS = '[a-z]+ed|false|healthy|lost|more|scaling|stale|successful'
 /** Matches a placeholder with the plural noun that it counts, unless a plural verb follows in the same clause. */
-const COUNTED = new RegExp(String.raw`\{([^{}]+)\} (?:${COUNTED_NOUNS})s\b(?![^.,]* (?:are|were)\b)`, 'g')
+const COUNTED = new RegExp(
+  String.raw`\{([^{}]+)\} (?:\*\*)?(?:(?:${MODIFIERS}) )?(?:${COUNTED_NOUNS})s\b(?![^.,]* (?:are|were)\b)`,
+  'g',
+)
 
 /**
  * Replaces `{name}` placeholders, and makes "{count} calls" singular for a count of 1. Unknown names are left unchanged

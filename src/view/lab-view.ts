@@ -14,7 +14,7 @@ export interface LabViewProps {
   readonly params: Readonly<Record<string, Setting>>
   /** Virtual milliseconds per wall-clock millisecond. Used to keep animation durations constant at any speed. */
   readonly speed: number
-  /** True in a lesson, where the view has about 630 × 150 px, or 366 × 130 px on a phone. Omit legends and pickers. */
+  /** True in a lesson, where the view has about 670 px of width, or 390 px on a phone. Omit legends and pickers. */
   readonly compact?: boolean | undefined
   /** False while playback is paused. */
   readonly playing?: boolean

@@ -88,7 +88,7 @@ function Rewound({ from, to, width, bottom, flags }: RewoundProps) {
       />
       {right - left > REWOUND_LABEL_WIDTH && free && (
         <text className="chart-rewound" x={right - 6} y={FLAG_LANE_HEIGHT - 8} textAnchor="end">
-          rewound
+          later
         </text>
       )}
     </>

@@ -18,6 +18,10 @@ export class RedrawQueue {
     else this.#hidden.add(key)
   }
 
+  isVisible(key: string): boolean {
+    return !this.#hidden.has(key)
+  }
+
   unregister(key: string): void {
     this.#waiting.delete(key)
     this.#drawn.delete(key)

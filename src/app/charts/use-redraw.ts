@@ -1,4 +1,4 @@
-import { type RefObject, useEffect, useState } from 'react'
+import { type RefObject, useEffect, useLayoutEffect, useState } from 'react'
 import { RedrawQueue } from './redraw-scheduler.ts'
 
 interface Row {
@@ -38,6 +38,10 @@ export class RedrawScheduler {
     for (const { redraw } of this.#rows.values()) redraw()
   }
 
+  redrawVisible(): void {
+    for (const [key, { redraw }] of this.#rows) if (this.#turns.isVisible(key)) redraw()
+  }
+
   #wake(): void {
     if (this.#frame === 0 && this.#turns.pending) this.#frame = requestAnimationFrame(this.#tick)
   }
@@ -53,10 +57,14 @@ export class RedrawScheduler {
 /** Wall-clock milliseconds without new data after which a paused run is considered idle. */
 const IDLE_DELAY_MS = 400
 
-/** Updates off-screen charts once the run is idle, because screen readers can still reach their legends. */
+/**
+ * Keeps a paused run's charts at the same moment as the text beside them. Off-screen charts follow once the run is idle,
+ * because screen readers can still reach their legends.
+ */
 export function useRedrawWhenIdle(scheduler: RedrawScheduler, playing: boolean, samples: unknown): void {
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (playing || !samples) return
+    scheduler.redrawVisible()
     const rested = setTimeout(() => scheduler.redrawAll(), IDLE_DELAY_MS)
     return () => clearTimeout(rested)
   }, [scheduler, playing, samples])

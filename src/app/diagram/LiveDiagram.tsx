@@ -27,6 +27,7 @@ interface LiveDiagramProps {
   readonly compact?: boolean
   /** If true, the diagram derives its height from its width instead of filling its parent. */
   readonly natural?: boolean | undefined
+  readonly steady?: boolean
   /** Receives the diagram's minimum and preferred heights for its current width. */
   readonly onHeights?: ((heights: DiagramHeights) => void) | undefined
   /** Disables inspection, breakpoints and counts. */

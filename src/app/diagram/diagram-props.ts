@@ -19,6 +19,8 @@ export interface DiagramProps {
   readonly compact?: boolean
   /** If true, the diagram derives its height from its width instead of filling its parent. */
   readonly natural?: boolean | undefined
+  /** Uses the shortest legible layout at any height, so that nodes keep their places when the height changes. */
+  readonly steady?: boolean
   /** Receives the diagram's minimum and preferred heights for its current width. */
   readonly onHeights?: ((heights: DiagramHeights) => void) | undefined
   /** Keys of the transitions to hide. */

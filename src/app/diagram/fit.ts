@@ -52,3 +52,7 @@ export const requiredHeights = (layouts: readonly Size[], width: number): Diagra
   min: heightFor(layouts, width, MIN_SCALE),
   preferred: heightFor(layouts, width, PREFERRED_SCALE),
 })
+
+/** The layout that needs the least height for legible text at this width. */
+export const chooseShortestLayout = <L extends Size>(layouts: readonly L[], width: number): L =>
+  chooseLayout(layouts, { width, height: heightFor(layouts, width, MIN_SCALE) })

@@ -1,7 +1,7 @@
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react'
 import { useSize } from '../../view/use-width.ts'
 import type { DiagramProps } from './diagram-props.ts'
-import { chooseLayout, type DiagramHeights, requiredHeights } from './fit.ts'
+import { chooseLayout, chooseShortestLayout, type DiagramHeights, requiredHeights } from './fit.ts'
 import { type DiagramLayout, loadLayouts } from './layouts.ts'
 import { formatNodeNotes } from './notes.ts'
 import { getDiagramDefinition } from './source.ts'
@@ -16,8 +16,12 @@ export function useDiagramLayout(
   props: DiagramProps,
   container: RefObject<HTMLElement | null>,
 ): { layout: LoadedLayout | undefined; heights: DiagramHeights | undefined } {
-  const layouts = useLoadedLayouts(props)
+  const loaded = useLoadedLayouts(props)
   const [width, height] = useSize(container)
+  const layouts = useMemo(
+    () => (loaded && props.steady ? [chooseShortestLayout(loaded, width)] : loaded),
+    [loaded, props.steady, width],
+  )
   const heights = useMemo(() => (layouts && width > 0 ? requiredHeights(layouts, width) : undefined), [layouts, width])
   const onHeights = useRef(props.onHeights)
   onHeights.current = props.onHeights

@@ -151,8 +151,22 @@ async function showOutcome(): Promise<void> {
   const latest = useLesson.getState().active
   applyingMove = false
   if (!latest?.movePending) return
-  if (latest.scenario === active.scenario) void openRun({ ...latest, result }, result?.position)
-  else void showOutcome()
+  if (latest.scenario === active.scenario) {
+    void openRun({ ...latest, result }, result?.position)
+    return
+  }
+  // During a drag, the picture follows each value that has been measured. The verdict waits for the last one.
+  if (result && latest.step === active.step) {
+    const { preset } = useSession.getState()
+    void openSession({
+      lab: labOfStep(active),
+      scenario: active.scenario,
+      preset,
+      position: result.position,
+      play: false,
+    })
+  }
+  void showOutcome()
 }
 
 /** Records the user's prediction and plays the step. */

@@ -14,6 +14,9 @@ const BUDGET = 8
 /** Minimum wall-clock interval between requests for chart data, in milliseconds. */
 const DETAIL_INTERVAL = 125
 
+/** How far the run may trail during playback before it says so, in wall-clock milliseconds. */
+const TOLERATED_LAG = 400
+
 const atTime = ({ position }: Pick<Frame, 'position'>) => ({ time: position.time, event: Number.MAX_SAFE_INTEGER })
 
 const goTo = (to: Pick<Frame, 'position'>): Command => ({ kind: 'go', to: atTime(to), jump: true, budget: BUDGET })
@@ -51,6 +54,8 @@ export class SecondaryRun {
   readonly #unsubscribe = useSession.subscribe((first) => this.#follow(first))
   #busy = false
   #closed = false
+  /** The scenario of the displayed frame. */
+  #displayed: Scenario | undefined
   /** The scenario that the worker currently has. */
   #shown: Scenario | undefined
   #detailed = Number.NEGATIVE_INFINITY
@@ -84,8 +89,28 @@ export class SecondaryRun {
       this.#end()
       return
     }
-    this.#store.setState({ lab, preset, playing, speed, view, zoomed, labView, cursor, study })
+    this.#store.setState({
+      lab,
+      preset,
+      playing,
+      speed,
+      view,
+      zoomed,
+      labView,
+      cursor,
+      study,
+      catchingUp: this.#isBehind(),
+    })
     this.#pump()
+  }
+
+  #isBehind(second = this.#store.getState().frame): boolean {
+    const { frame: first, playing, speed } = useSession.getState()
+    if (!first || !second || !this.#displayed) return true
+    const lag = first.position.time - second.position.time
+    if (second.stop?.by === 'limit' && lag >= 0) return false
+    if (playing) return Math.abs(lag) > TOLERATED_LAG * speed
+    return lag !== 0 || !isScenarioPrefix(this.#displayed, this.#options.vary(first.scenario))
   }
 
   /** Returns the next command needed to catch up with the primary run, or undefined if in sync. */
@@ -146,8 +171,10 @@ export class SecondaryRun {
     const { caption, lab: named } = this.#store.getState()
     const lab = named && labOf(named, frame.scenario.params)
     if (frame.stop?.by === 'limit') showTextNotice(`${this.#options.name} stopped. ${frame.stop.what}`)
+    this.#displayed = this.#shown
     this.#store.setState({
       frame,
+      catchingUp: this.#isBehind(frame),
       lab,
       ...(frame.detail && { detail: frame.detail }),
       caption: updateCaption(caption, readCaption(lab, frame), performance.now(), this.#store.getState().playing),

@@ -41,6 +41,8 @@ export interface Session {
   /** A custom message from a shared link, which replaces the preset's description. */
   readonly sentence: string | undefined
   readonly playing: boolean
+  /** True while a run that follows the main one shows another time or scenario. */
+  readonly catchingUp: boolean
   /** The actual playback speed, if it is below the selected speed. */
   readonly actualSpeed: number | undefined
   /** Wall-clock start time of a slow operation in progress. */
@@ -93,6 +95,7 @@ export const initialRunState = {
   caption: undefined,
   sentence: undefined,
   playing: false,
+  catchingUp: false,
   actualSpeed: undefined,
   since: undefined,
   pauseAt: undefined,

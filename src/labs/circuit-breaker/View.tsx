@@ -1,10 +1,13 @@
 import { formatCount, formatNumber } from '../../base/units.ts'
 import type { LabViewProps } from '../../view/lab-view.ts'
 import { ServiceBox, SystemLayout } from '../../view/system/Boxes.tsx'
+import { Crowd } from '../../view/system/Crowd.tsx'
 import { Lane } from '../../view/system/Lane.tsx'
 import { RequestSign } from '../../view/system/LaneMarkers.tsx'
 import { computeStreamPhase, type LaneTraffic, mixMarkers } from '../../view/system/lane-animation.ts'
 import { useReducedMotion } from '../../view/system/use-reduced-motion.ts'
+import { usePictureControls } from '../../view/touch/controls.ts'
+import { Gauge } from '../../view/touch/Gauge.tsx'
 import { Backend, describeBackend } from './view/Backend.tsx'
 import { BreakerBox, breakerStates } from './view/BreakerBox.tsx'
 import type { SystemViewData } from './view/data.ts'
@@ -12,6 +15,9 @@ import './view/view.css'
 
 /** Markers that represent the users' own call rate, which leaves room on a lane for twice as many retries. */
 const MARKERS_AT_USER_RATE = 4
+
+/** The number of waiting callers that fills the Users box. */
+const FULL_CROWD = 200
 
 type Responses = readonly (LaneTraffic & { readonly label: string })[]
 
@@ -35,6 +41,7 @@ export default function View({ data, speed }: LabViewProps) {
     { rate: traffic.rejected, tone: 'refused', label: 'rejected' },
   ]
   const commonest = toUsers.reduce((most, next) => (next.rate > most.rate ? next : most))
+  const isRateOnGauge = usePictureControls().number('arrivalRate')?.value === rate
   const hasBreaker = state !== 'disabled'
   const summary =
     `Users make ${formatCount(rate, 'calls')} per second. ` +
@@ -44,14 +51,18 @@ export default function View({ data, speed }: LabViewProps) {
   return (
     <SystemLayout className={hasBreaker ? 'breaker' : 'breaker breaker-absent'} summary={summary} dense>
       <ServiceBox title="Users" note={`${formatNumber(callers)} waiting`} object="users">
-        <span>
-          <RequestSign /> {formatNumber(rate)} calls/s
-        </span>
+        <Gauge param="arrivalRate" label="Load" />
+        {!isRateOnGauge && (
+          <span>
+            <RequestSign /> {formatNumber(rate)} calls/s
+          </span>
+        )}
         {traffic.retried > 0 && (
           <span>
             <RequestSign retry /> {formatNumber(Math.round(traffic.retried))} retries/s
           </span>
         )}
+        <Crowd count={callers} capacity={FULL_CROWD} tone={traffic.timedOut > 0 ? 'failed' : undefined} />
       </ServiceBox>
       <div className="breaker-lanes">
         <Lane markers={calls(attempts)} idle={attempts === 0} object="calls">

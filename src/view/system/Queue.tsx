@@ -20,6 +20,8 @@ interface QueueProps {
   /** Leaves the tail end open. */
   readonly unbounded?: boolean
   readonly object?: string
+  /** Handles for the thresholds. `place` gives the position of a queue length. */
+  readonly grips?: (place: (length: number) => number) => ReactNode
 }
 
 interface QueueKeyProps {
@@ -44,7 +46,16 @@ export function QueueKey({ children, count, look }: QueueKeyProps) {
 const GAP = 2
 
 /** Draws a queue as a box of cells. It fills the size that its parent gives it. */
-export function Queue({ capacity, groups, label, marks = [], object = 'queue', tone, unbounded = false }: QueueProps) {
+export function Queue({
+  capacity,
+  grips,
+  groups,
+  label,
+  marks = [],
+  object = 'queue',
+  tone,
+  unbounded = false,
+}: QueueProps) {
   const box = useRef<HTMLDivElement>(null)
   const [width, height] = useSize(box)
   const [columns, rows] = fitQueueGrid(capacity, width, height)
@@ -64,17 +75,23 @@ export function Queue({ capacity, groups, label, marks = [], object = 'queue', t
   return (
     <div className="work-queue" data-tone={tone} data-unbounded={unbounded || undefined} data-object={object}>
       <b>{label}</b>
-      <div ref={box} aria-hidden>
+      <div ref={box}>
         <svg width={width} height={height} aria-hidden="true">
           {[...paths].map(([look, path]) => (
             <path key={look} data-look={look} d={path} />
           ))}
         </svg>
         {marks.map(([length, name]) => (
-          <span key={name} style={{ right: `calc(3px + (100% - 6px) * ${Math.min(1, length / full)})` }}>
+          <span
+            key={name}
+            className="queue-mark"
+            aria-hidden
+            style={{ right: `calc(3px + (100% - 6px) * ${Math.min(1, length / full)})` }}
+          >
             <small>{name}</small>
           </span>
         ))}
+        {grips?.((length) => 1 - length / full)}
       </div>
     </div>
   )

@@ -29,7 +29,7 @@ export function Workers(props: WorkersProps) {
     if (worker < wasted + blocked) return 'blocked'
     return worker < wasted + blocked + working ? 'works' : 'idle'
   }
-  const style = { gridTemplateColumns: `repeat(${columns}, minmax(0, var(--tile)))` }
+  const style = { gridTemplateColumns: `repeat(var(--worker-columns, ${columns}), minmax(0, var(--tile)))` }
   return (
     <div className="tiles worker-pool" style={style} data-object={object} aria-hidden>
       {Array.from({ length: shown }, (_, tile) => tile).map((tile) => (

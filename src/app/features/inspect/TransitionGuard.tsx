@@ -1,6 +1,8 @@
 import { useContext } from 'react'
 import { ReadOnlyContext } from '../../diagram/LiveDiagram.tsx'
 import { explainTransition } from '../../state/inspection.ts'
+import { useLesson } from '../../state/lesson.ts'
+import { useIsStepScreen } from '../../state/lesson-layout.ts'
 import { showResultsTab } from '../../state/panels.ts'
 import { useSession } from '../../state/session.ts'
 import { useVisibleDiagram } from '../../state/visible-diagram.ts'
@@ -12,9 +14,14 @@ export function TransitionGuard({ diagram }: { readonly diagram: string | undefi
   const lab = useSession((state) => state.lab)
   const frame = useSession((state) => (state.playing ? undefined : state.frame))
   const readOnly = useContext(ReadOnlyContext)
+  const step = useLesson((state) => state.active?.step)
+  const isStepScreen = useIsStepScreen()
+  // A lesson names transitions only while the learner steps through them, and leaves the guard to Why.
+  if (isStepScreen && step?.stepThrough === undefined) return null
   if (!lab || !frame?.lastTime.includes(frame.position.time)) return null
   const transition = findCurrentTransition(lab, frame, visible)
   if (!transition) return null
+  const reason = isStepScreen ? transition.message : transition.reason
   const explain = (): void => {
     showResultsTab('why')
     explainTransition(transition.part)
@@ -25,7 +32,7 @@ export function TransitionGuard({ diagram }: { readonly diagram: string | undefi
         {transition.title}
       </button>
       {(visible?.key ?? diagram) === undefined && transition.tab !== undefined && ` (${transition.tab} tab)`}
-      {transition.reason !== '' && `: ${transition.reason}`}
+      {reason !== '' && `: ${reason}`}
     </p>
   )
 }

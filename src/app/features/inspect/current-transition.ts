@@ -9,10 +9,12 @@ import { getPartLabels } from './part-labels.ts'
 
 interface CurrentTransition {
   readonly part: string
-  /** Source and target, such as "Closed → Open". */
+  /** Source and target, such as "Closed → Open". A loop names its state once. */
   readonly title: string
   /** The guard and its actual values, or the log message if the transition has no guard. It can be empty. */
   readonly reason: string
+  /** The log message, which says the same in words. */
+  readonly message: string
   /** The tab that shows the transition. */
   readonly tab: string | undefined
 }
@@ -47,5 +49,6 @@ export function findCurrentTransition(
   const home = listViewTabs(lab).find(({ key }) => part.startsWith(`${key}.`))
   // The design tab has the Mermaid editor, so the diagram of code is on the Overview.
   const tab = home?.kind === 'design' && isCode(designOf(frame.params)) ? 'Overview' : home?.label
-  return { part, title: labels.title, reason, tab }
+  const title = labels.from.label === labels.to.label ? labels.from.label : labels.title
+  return { part, title, reason, message: detail, tab }
 }

@@ -2,7 +2,8 @@ import './lesson-step.css'
 import { labOf } from '../../../contract/derive.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Lesson as LessonContent } from '../../../contract/lesson-step.ts'
-import { useLesson } from '../../state/lesson.ts'
+import { useBaselineRun } from '../../state/baseline-run.ts'
+import { type ActiveStep, useLesson } from '../../state/lesson.ts'
 import { fetchLesson, startLesson } from '../../state/lesson-player.ts'
 import { usePanels } from '../../state/panels.ts'
 import { selectLabProgress, useProgress } from '../../state/progress.ts'
@@ -21,7 +22,11 @@ const ReadMore = lazyComponent('The lesson', () => import('./ReadMore.tsx'))
 
 /** The Lesson tab: the current step or the scenario's summary, and further reading. */
 export function Lesson({ lab }: { readonly lab: AnyLab }) {
-  const active = useLesson((state) => state.active)
+  const current = useLesson((state) => state.active)
+  const isBehind = useBaselineRun((state) => state.catchingUp)
+  // The result also describes the baseline, so it waits for that run.
+  const active: ActiveStep | undefined =
+    isBehind && current?.phase === 'at' ? { ...current, phase: 'before', reached: false } : current
   const expanded = usePanels((state) => state.readMore === lab.id)
   const done = useProgress((state) => selectLabProgress(state, lab.id).tourDone)
   const readMore = (

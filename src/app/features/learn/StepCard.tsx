@@ -1,12 +1,14 @@
-import { ChevronDown, SkipForward } from 'lucide-react'
+import { ChevronDown, SkipBack, SkipForward } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { formatSettings } from '../../../contract/claim.ts'
 import { fillTemplate } from '../../../contract/text.ts'
-import { type ActiveStep, isAwaitingAnswer } from '../../state/lesson.ts'
+import { type ActiveStep, isAwaitingAnswer, NO_MOVE } from '../../state/lesson.ts'
 import { answerPrediction } from '../../state/lesson-player.ts'
-import { nextTransition } from '../../state/playback.ts'
+import { nextTransition, previousTransition } from '../../state/playback.ts'
 import { selectLabProgress, useProgress } from '../../state/progress.ts'
+import { IconButton } from '../../ui/IconButton.tsx'
 import { Menu } from '../../ui/Menu.tsx'
+import { afterRelease } from './after-release.ts'
 import { focusAfterRender } from './focus.ts'
 import { goToStep, StepButtons, type StepProps } from './StepButtons.tsx'
 import { StepControls } from './StepControls.tsx'
@@ -21,11 +23,13 @@ export function StepCard({ tool, ...props }: StepProps & { readonly tool: ReactN
   const body = useRef<HTMLDivElement>(null)
   const fill = (text: string): string => fillTemplate(text, formatSettings(lab, active.initial))
   const position = `Step ${index + 1} of ${lesson.steps.length}`
+  const hasMoved = active.move !== NO_MOVE
   useEffect(() => {
     // A result that the learner asked for is brought into view. One that arrives by itself must not move the text.
-    if (reached && body.current?.parentElement?.matches(':has(:is(button, select):focus)'))
-      body.current.querySelector('.step-outcome')?.scrollIntoView({ block: 'nearest' })
-  }, [reached])
+    if (reached && (hasMoved || body.current?.parentElement?.matches(':has(:is(button, select):focus)')))
+      return afterRelease(() => body.current?.querySelector('.step-outcome')?.scrollIntoView({ block: 'nearest' }))
+    return undefined
+  }, [reached, hasMoved])
   return (
     <section className="lesson-step" aria-label="Lesson step" data-step={step.key} data-phase={phase}>
       <header>
@@ -113,9 +117,12 @@ function StepThrough({ text }: { readonly text: string }) {
       <p className="step-goal">
         <StepText text={text} />
       </p>
-      <button type="button" className="button step-forward" onClick={nextTransition}>
-        <SkipForward size={16} strokeWidth={1.75} aria-hidden /> Take the next transition
-      </button>
+      <div className="step-transitions">
+        <button type="button" className="button step-forward" onClick={nextTransition}>
+          <SkipForward size={16} strokeWidth={1.75} aria-hidden /> Next transition
+        </button>
+        <IconButton label="Previous transition" icon={SkipBack} onClick={previousTransition} />
+      </div>
     </div>
   )
 }

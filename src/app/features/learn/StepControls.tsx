@@ -5,7 +5,7 @@ import type { StepControl, StepFault } from '../../../contract/lesson-step.ts'
 import { type Param, type ParamValue, type ParamValues, withDependentBounds } from '../../../contract/param.ts'
 import { listStepControls, narrowParam } from '../../../scenario/step-move.ts'
 import type { ActiveStep } from '../../state/lesson.ts'
-import { makeMove } from '../../state/lesson-player.ts'
+import { changeStepSetting, hasFault, toggleStepFault } from '../../state/step-controls.ts'
 import { ChoiceControl } from '../../ui/controls/ChoiceControl.tsx'
 import { NumberControl } from '../../ui/controls/NumberControl.tsx'
 import { SwitchControl } from '../../ui/controls/SwitchControl.tsx'
@@ -39,7 +39,7 @@ function Setting({ lab, active, control }: StepControlsProps & { readonly contro
   const name = control.param
   const param = useMemo(() => narrowParam(lab.params[name] as Param, control), [lab, name, control])
   const { move, scenario, initial } = active
-  const onChange = (next: ParamValue): void => makeMove({ ...move, set: { ...move.set, [name]: next } })
+  const onChange = (next: ParamValue): void => changeStepSetting(move, name, next)
   return <OfferedSetting name={name} param={param} params={scenario.params} initial={initial} onChange={onChange} />
 }
 
@@ -83,15 +83,14 @@ export function OfferedSetting({ name, param, params, initial, onChange }: Offer
 }
 
 function FaultToggle({ active: { move }, fault }: { readonly active: ActiveStep; readonly fault: StepFault }) {
-  const others = (move.faults ?? []).filter((key) => key !== fault.key)
-  const added = others.length < (move.faults?.length ?? 0)
+  const added = hasFault(move, fault.key)
   const Icon = added ? Check : Zap
   return (
     <button
       type="button"
       className="button step-fault"
       aria-pressed={added}
-      onClick={() => makeMove({ ...move, faults: added ? others : [...others, fault.key] }, { played: !added })}
+      onClick={() => toggleStepFault(move, fault.key)}
     >
       <Icon size={16} strokeWidth={1.75} aria-hidden />
       {fault.label}

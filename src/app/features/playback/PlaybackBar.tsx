@@ -21,14 +21,14 @@ interface PlaybackBarProps {
 /** The bar at the bottom of a lab. */
 export function PlaybackBar({ lab, compact, simple = false }: PlaybackBarProps) {
   const hasDiagram = useVisibleDiagram((state) => state.diagram !== undefined)
-  // On a phone, a second row would push the step's slider out of view.
-  const needsRoom = useLesson(({ active }) => compact && active?.step.turn !== undefined)
+  // A lesson step about transitions has these buttons beside its instruction.
+  const inLesson = useLesson(({ active }) => active !== undefined)
   return (
     <section className="playback" data-simple={simple || undefined} aria-label="Playback">
       <RunProgress />
       <div className="playback-buttons">
         <PlayButton />
-        {(!simple || (hasDiagram && !needsRoom)) && <StepButtons simple={simple} />}
+        {(!simple || (hasDiagram && !inLesson)) && <StepButtons simple={simple} />}
         {!simple &&
           (compact ? (
             <FaultButton lab={lab} />

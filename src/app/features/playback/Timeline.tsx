@@ -59,7 +59,7 @@ function Strip({ lab, compact, editable, width }: TimelineProps & { readonly wid
       total={total}
       view={view}
       {...(stopped && { breakpoints: [position.time] })}
-      {...(rewound && !stopped && { notes: ['rewound: a change starts a new branch', 'rewound'] })}
+      {...(rewound && !stopped && { notes: ['already played: a change replaces this part', 'already played'] })}
       width={width}
       phone={compact}
       onSeek={seek}

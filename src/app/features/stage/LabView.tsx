@@ -1,13 +1,16 @@
-import { type ComponentType, useContext } from 'react'
+import { type ComponentType, useContext, useMemo } from 'react'
+import { useShallow } from 'zustand/react/shallow'
 import type { XYPlot } from '../../../contract/chart.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
+import { NO_CONTROLS, type PictureControls, PictureControlsContext } from '../../../view/touch/controls.ts'
 import { ReadOnlyContext } from '../../diagram/LiveDiagram.tsx'
 import { useBaselineRun } from '../../state/baseline-run.ts'
 import { setSecondRunParam, useSecondRun } from '../../state/compare.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../state/displayed-run.ts'
 import { explainTransitionAt, followNode } from '../../state/inspection.ts'
 import { showResultsTab } from '../../state/panels.ts'
+import { createPictureControls } from '../../state/picture-controls.ts'
 import { setParam, triggerAction } from '../../state/run.ts'
 import { useSession } from '../../state/session.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
@@ -34,6 +37,8 @@ interface Props {
   readonly compact?: boolean
   /** Whether a lesson step draws the run and its baseline together. */
   readonly paired?: boolean
+  /** Replaces the workbench's controls, which change the run at its current time. */
+  readonly controls?: PictureControls
 }
 
 function explain(part: string, event: number): void {
@@ -41,8 +46,10 @@ function explain(part: string, event: number): void {
   explainTransitionAt(part, event)
 }
 
+const onAct: LabViewProps['onAct'] = (name, numbers) => void triggerAction(name, numbers)
+
 /** Renders a custom view with the lab's `View.tsx`. */
-export function LabView({ lab, view, maps, compact = false, paired = false }: Props) {
+export function LabView({ lab, view, maps, compact = false, paired = false, controls }: Props) {
   const frame = useDisplayedRun((state) => state.frame)
   const speed = useDisplayedRun((state) => state.speed)
   const playing = useDisplayedRun((state) => state.playing)
@@ -53,25 +60,30 @@ export function LabView({ lab, view, maps, compact = false, paired = false }: Pr
   const mainView = useSession((state) => (run === useBaselineRun ? state.frame?.view : undefined))
   const other = paired ? (baselineView ?? mainView) : undefined
   const readOnly = useContext(ReadOnlyContext)
+  const onSet = run === useSecondRun ? setSecondRunParam : setParam
+  const values = useDisplayedRun(useShallow((state) => (controls ? undefined : state.frame?.params)))
+  const live = useMemo(() => values && createPictureControls(lab, { values, onSet, onAct }), [lab, values, onSet])
   const Component = components[lab.id]
   if (frame?.view?.key !== view) return waiting
   if (lab.views?.find(({ key }) => key === view)?.plane) return <PlanePlot plane={frame.view.data as XYPlot} />
   if (!Component) return waiting
   return (
-    <Component
-      view={view}
-      data={frame.view.data}
-      compared={other?.key === view ? other.data : undefined}
-      params={frame.params}
-      compact={compact}
-      speed={speed}
-      playing={playing}
-      followed={followed}
-      onFollow={followNode}
-      onSet={run === useSecondRun ? setSecondRunParam : setParam}
-      onAct={(name, numbers) => void triggerAction(name, numbers)}
-      onWhy={first && maps && !readOnly ? explain : undefined}
-      map={(name) => maps && <SweepMapView lab={lab} name={name} />}
-    />
+    <PictureControlsContext value={controls ?? live ?? NO_CONTROLS}>
+      <Component
+        view={view}
+        data={frame.view.data}
+        compared={other?.key === view ? other.data : undefined}
+        params={frame.params}
+        compact={compact}
+        speed={speed}
+        playing={playing}
+        followed={followed}
+        onFollow={followNode}
+        onSet={onSet}
+        onAct={onAct}
+        onWhy={first && maps && !readOnly ? explain : undefined}
+        map={(name) => maps && <SweepMapView lab={lab} name={name} />}
+      />
+    </PictureControlsContext>
   )
 }

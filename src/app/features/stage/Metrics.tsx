@@ -32,6 +32,8 @@ function useReadings(useRun: typeof useDisplayedRun): Readings {
 interface BaselineReadings {
   readonly title: string
   readonly readings: Readings
+  /** The run has not reached the current time, so its values are withheld. */
+  readonly isBehind?: boolean
 }
 
 /**
@@ -47,9 +49,10 @@ function useBaseline(): BaselineReadings | undefined {
   const measured = useLesson((state) => selectStepResult(state)?.against?.probes)
   const live = useReadings(useBaselineRun)
   const isLive = useBaselineRun((state) => state.detail !== undefined)
+  const isBehind = useBaselineRun((state) => state.catchingUp)
   const stepReadings = measured ?? (isLive ? live : undefined)
   if (designing) return { title: 'with the reference design', readings: reference }
-  if (stepTitle !== undefined && stepReadings) return { title: stepTitle, readings: stepReadings }
+  if (stepTitle !== undefined && stepReadings) return { title: stepTitle, readings: stepReadings, isBehind }
   const { preset, result } = playback
   const against = preset?.baseline
   return hasArrived && against && result?.against ? { title: against.title, readings: result.against } : undefined
@@ -75,14 +78,14 @@ export function Metrics({ lab }: { readonly lab: AnyLab }) {
         .map(({ label, tone, probe, optional, value, note }) => (
           <div key={label} className="metric">
             <dt>
-              {tone && <ToneShape tone={tone} />}
+              {tone && readings[probe] !== 0 && <ToneShape tone={tone} />}
               {label}
             </dt>
             <dd>
               <strong>{value}</strong> <span>{note}</span>
               {baseline && hasValue(baseline.readings[probe], optional) && (
                 <small>
-                  <b>{baselineTexts[probe]}</b> {baseline.title}
+                  <b>{baseline.isBehind ? '…' : baselineTexts[probe]}</b> {baseline.title}
                 </small>
               )}
             </dd>

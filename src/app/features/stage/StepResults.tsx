@@ -93,9 +93,10 @@ function useRunSamples(useRun: typeof useSession): ComparedRun | undefined {
 function Pair({ own, other, ...rest }: ComparedProps) {
   const first = useRunSamples(useSession)
   const baseline = useRunSamples(useBaselineRun)
+  const isBehind = useBaselineRun((state) => state.catchingUp)
   return (
     <>
-      <div className="step-chart">
+      <div className="step-chart" aria-busy={isBehind}>
         <h3>{other}</h3>
         <DisplayedRunContext value={useBaselineRun}>
           <StepChart {...rest} hasStrip={false} beside={first} height={PAIRED_CHART_HEIGHT} />

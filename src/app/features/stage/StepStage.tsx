@@ -5,6 +5,7 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import type { ViewTab } from '../../../contract/layout.ts'
 import type { StepDisplay } from '../../../contract/lesson-step.ts'
 import { findStepDiagram } from '../../../contract/step-screen.ts'
+import { NO_CONTROLS, type PictureControls } from '../../../view/touch/controls.ts'
 import { useWidth } from '../../../view/use-width.ts'
 import { LiveDiagram } from '../../diagram/LiveDiagram.tsx'
 import { useBaselineRun } from '../../state/baseline-run.ts'
@@ -22,6 +23,9 @@ const StepGraph = lazyComponent('The graph', () => import('../system/StepGraph.t
 /** The height of a picture other than the system view, in pixels. */
 const DEFAULT_VIEW_HEIGHT = 380
 
+/** The height that a compact diagram gets beyond its least, in pixels. */
+const DIAGRAM_PADDING = 12
+
 interface StepPicturesProps {
   readonly lab: AnyLab
   readonly step: StepDisplay
@@ -30,6 +34,8 @@ interface StepPicturesProps {
   readonly compared: boolean
   /** Shows one of two compared pictures. */
   readonly only?: 'run' | 'baseline'
+  /** What the learner can do on this run's picture. Defaults to nothing. */
+  readonly controls?: PictureControls | undefined
 }
 
 /** Returns the height of one picture of a step, without its heading. */
@@ -39,7 +45,7 @@ export function getPictureHeight(lab: AnyLab, { screen }: StepDisplay, tab: View
 }
 
 /** A lesson step's picture, below that of its baseline if the step compares them. */
-export function StepPictures({ lab, step, tab, compared, only }: StepPicturesProps) {
+export function StepPictures({ lab, step, tab, compared, only, controls }: StepPicturesProps) {
   const root = useRef<HTMLDivElement>(null)
   const width = useWidth(root)
   const { screen, baseline } = step
@@ -57,18 +63,28 @@ export function StepPictures({ lab, step, tab, compared, only }: StepPicturesPro
           <Picture lab={lab} tab={tab} title={other} />
         </DisplayedRunContext>
       )}
-      {only !== 'baseline' && <Picture lab={lab} tab={tab} title={other && heading} />}
+      {only !== 'baseline' && <Picture lab={lab} tab={tab} title={other && heading} controls={controls} />}
     </div>
   )
 }
 
-function Picture({ lab, tab, title }: Pick<StepPicturesProps, 'lab' | 'tab'> & { readonly title: string | undefined }) {
+interface PictureProps extends Pick<StepPicturesProps, 'lab' | 'tab' | 'controls'> {
+  readonly title: string | undefined
+}
+
+function Picture({ lab, tab, title, controls = NO_CONTROLS }: PictureProps) {
   const pausedAt = useDisplayedRun(({ frame, playing }) => (playing ? undefined : frame?.position.time))
   const isBaseline = useContext(DisplayedRunContext) !== useSession
   const caption = useDisplayedRun((state) => (isBaseline ? state.caption?.text : undefined))
+  const isBehind = useDisplayedRun((state) => state.catchingUp)
   return (
-    <figure className="step-picture" data-time={pausedAt === undefined ? undefined : formatTimestamp(pausedAt)}>
+    <figure
+      className="step-picture"
+      aria-busy={isBehind}
+      data-time={pausedAt === undefined ? undefined : formatTimestamp(pausedAt)}
+    >
       {title && <figcaption>{title}</figcaption>}
+      {isBehind && <p className="catching-up">Catching up…</p>}
       {/* The baseline's picture has no controls or landmarks of its own, so its caption describes it. */}
       {caption && <p className="unseen">{caption.replaceAll('**', '')}</p>}
       {lab.derive ? (
@@ -76,7 +92,7 @@ function Picture({ lab, tab, title }: Pick<StepPicturesProps, 'lab' | 'tab'> & {
       ) : tab.kind === 'overview' || tab.kind === 'custom' ? (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
         <div className="view-pane" tabIndex={0} inert={isBaseline}>
-          <LabView lab={lab} view={tab.key} maps compact paired={title !== undefined} />
+          <LabView lab={lab} view={tab.key} maps compact paired={title !== undefined} controls={controls} />
         </div>
       ) : (
         <TabView lab={lab} tab={tab} />
@@ -93,16 +109,24 @@ interface StepDiagramProps {
 }
 
 /** A lesson step's live diagram, if it has one. */
-export function StepDiagram({ lab, step: { screen }, natural }: StepDiagramProps) {
+export function StepDiagram({ lab, step: { screen, stepThrough }, natural }: StepDiagramProps) {
   const name = useSession(({ frame }) => frame && findStepDiagram(lab, screen, frame.params))
   const [needed, setNeeded] = useState({ min: 0, preferred: 0 })
   if (name === undefined) return null
   const isAlone = screen.picture === false
+  const isSubject = screen.aboutDiagram ?? stepThrough !== undefined
   return (
     <div
       className="tab-view step-diagram"
       data-natural={natural}
-      style={natural || isAlone ? {} : { minHeight: needed.min, flexBasis: needed.preferred }}
+      style={
+        natural || isAlone
+          ? {}
+          : {
+              minHeight: needed.min,
+              flex: isSubject ? `1 1 ${needed.preferred}px` : `0 1 ${needed.min + DIAGRAM_PADDING}px`,
+            }
+      }
     >
       <div className="view-pane" data-kind="diagram">
         <LiveDiagram
@@ -111,6 +135,7 @@ export function StepDiagram({ lab, step: { screen }, natural }: StepDiagramProps
           name={name}
           compact={!screen.nested}
           natural={natural}
+          steady={!isAlone}
           onHeights={setNeeded}
         />
       </div>

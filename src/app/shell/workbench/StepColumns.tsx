@@ -1,5 +1,5 @@
 import './step-columns.css'
-import { useEffect } from 'react'
+import { useEffect, useMemo } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { findViewTab } from '../../../contract/layout.ts'
 import { findStepPicture } from '../../../contract/step-screen.ts'
@@ -11,6 +11,7 @@ import { SharedCaption } from '../../features/summary/Headline.tsx'
 import { startBaselineRun } from '../../state/baseline-run.ts'
 import { type ActiveStep, isAwaitingAnswer, useLesson } from '../../state/lesson.ts'
 import { useSession } from '../../state/session.ts'
+import { createStepControls } from '../../state/step-controls.ts'
 import { useViewData } from '../../state/use-view-tab.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { StepStack } from './StepStack.tsx'
@@ -33,6 +34,7 @@ function Columns({ lab, stacked, active }: StepColumnsProps & { readonly active:
   const picture = findStepPicture(lab, step.screen)
   const tab = picture ?? findViewTab(lab, step.screen.diagram || undefined)
   const hasBaseline = step.baseline !== undefined && active.phase !== 'changed'
+  const controls = useMemo(() => createStepControls(lab, active), [lab, active])
   useViewData(lab, tab)
   useEffect(() => (hasBaseline ? startBaselineRun() : undefined), [hasBaseline])
   // A caption could give away the answer to an open question.
@@ -52,7 +54,7 @@ function Columns({ lab, stacked, active }: StepColumnsProps & { readonly active:
           <SharedCaption />
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
           <div id="view" className="stage-body" tabIndex={0}>
-            {picture && <StepPictures lab={lab} step={step} tab={picture} compared={hasBaseline} />}
+            {picture && <StepPictures lab={lab} step={step} tab={picture} compared={hasBaseline} controls={controls} />}
             <StepDiagram lab={lab} step={step} natural={false} />
           </div>
           {caption}
@@ -63,7 +65,15 @@ function Columns({ lab, stacked, active }: StepColumnsProps & { readonly active:
     )
   }
   return (
-    <StepStack lab={lab} step={step} tab={picture} compared={hasBaseline} text={text} caption={caption}>
+    <StepStack
+      lab={lab}
+      step={step}
+      tab={picture}
+      compared={hasBaseline}
+      controls={controls}
+      text={text}
+      caption={caption}
+    >
       {results}
       <PointedOutline />
     </StepStack>

@@ -2,6 +2,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { ViewTab } from '../../../contract/layout.ts'
 import type { LessonStep } from '../../../contract/lesson-step.ts'
+import type { PictureControls } from '../../../view/touch/controls.ts'
 import { useSize } from '../../../view/use-width.ts'
 import { getPictureHeight, StepDiagram, StepPictures } from '../../features/stage/StepStage.tsx'
 import { SharedCaption } from '../../features/summary/Headline.tsx'
@@ -9,6 +10,8 @@ import { Tabs } from '../../ui/Tabs.tsx'
 
 /** The largest part of the window's height that a figure may cover while the step's text scrolls below it. */
 const MAX_PINNED_SHARE = 0.48
+/** The part that two pictures may cover when a control and a verdict must fit below them. */
+const MAX_GOAL_SHARE = 0.4
 /** The heights of a compared picture's heading and of the tabs, in pixels. */
 const HEADING_HEIGHT = 24
 const TABS_HEIGHT = 44
@@ -25,21 +28,22 @@ interface StepStackProps {
   readonly tab: ViewTab | undefined
   /** Whether the baseline is running. */
   readonly compared: boolean
+  readonly controls: PictureControls
   readonly text: ReactNode
   readonly caption: ReactNode
   readonly children: ReactNode
 }
 
 /** A lesson step on a phone: one figure stays in view above the text, and everything else follows the text. */
-export function StepStack({ lab, step, tab, compared, text, caption, children }: StepStackProps) {
+export function StepStack({ lab, step, tab, compared, controls, text, caption, children }: StepStackProps) {
   const [diagramStep, setDiagramStep] = useState<string>()
   // A learner who steps through transitions can bring the diagram next to the button.
   const hasChoice = tab !== undefined && step.stepThrough !== undefined
   const figure = !tab || (hasChoice && diagramStep === step.key) ? 'diagram' : 'picture'
   const isPair = tab !== undefined && compared && step.screen.compare !== undefined
-  const room = innerHeight * MAX_PINNED_SHARE - (hasChoice ? TABS_HEIGHT : 0)
+  const room = innerHeight * (step.turn ? MAX_GOAL_SHARE : MAX_PINNED_SHARE) - (hasChoice ? TABS_HEIGHT : 0)
   const isSplit = isPair && 2 * (getPictureHeight(lab, step, tab) + HEADING_HEIGHT) > room
-  const shared = tab && { lab, step, tab, compared }
+  const shared = tab && { lab, step, tab, compared, controls }
   const picture = shared && <StepPictures {...shared} {...(isSplit && { only: 'run' })} />
   const diagram = <StepDiagram lab={lab} step={step} natural />
   return (

@@ -92,7 +92,7 @@ function warnOfFailures(summary: Caption, { last, now, world }: BreakerRunState)
   const withOverflow = addFailureNotice(summary, sinceOverflow, 'Its lock queue is overflowing.')
   const sinceLoss = now - last(partRegistry.parts.threads.loses)
   const withLoss = addFailureNotice(withOverflow, sinceLoss, 'An update was just lost.')
-  return addFailureNotice(withLoss, now - world.failedAt, 'A call just failed.')
+  return addFailureNotice(withLoss, now - world.failedAt, 'Some calls are failing.')
 }
 
 /** Returns the most recently taken of the given transitions. */
@@ -141,7 +141,8 @@ function closed(state: BreakerRunState): Caption {
   }
   const sentence = 'The breaker is **closed** and allows every call'
   if (seen.calls === 0) return { tone: 'fine', text: `${sentence}. No result currently counts toward the threshold.` }
-  return { tone: 'fine', text: `${sentence}: ${formatNumber(seen.failures)} ${describeWindow(world, seen)}.` }
+  const reason = seen.failures > 0 ? ', since failures are below its threshold' : ''
+  return { tone: 'fine', text: `${sentence}${reason}.` }
 }
 
 const describeSample = (some: number, among: number): string =>
@@ -185,14 +186,6 @@ function describeThreshold(config: BreakerConfig, limit: number | string, reache
     `the breaker opens ${share && config.operator === 'above' ? 'above' : 'at'} ` +
     `${share ? limit : formatNumber(limit)}`
   )
-}
-
-/** Describes the set of calls in which the trip rule counts failures. */
-function describeWindow({ config }: BreakerWorld, { calls: seen, failures: bad }: TripProgress): string {
-  const counts = pluralize(bad, 'counts', 'count')
-  if (config.trip === 'consecutive') return 'failed in a row'
-  if (config.trip === 'total') return `of ${formatNumber(seen)} ${counts} as failed since it last closed`
-  return `of the last ${formatNumber(seen)} ${counts} as failed`
 }
 
 /** Returns the opening clause of the caption: why and when the breaker opened. */

@@ -12,6 +12,7 @@ const queued = { label: 'Queued at the backend', probe: 'waiting', note: 'calls'
 /** The backend's queue, before the breaker has been introduced. */
 const backendOnly: StepScreen<P> = {
   diagram: false,
+  pictureHeight: 220,
   metrics: [queued, 'failed'],
   chart: 'backend',
   series: ['waiting'],
@@ -38,12 +39,11 @@ export const lesson: Lesson<P> = {
         'within the {callTimeout} **timeout**.',
       scenario: { preset: 'overload', keepActs: false, acts: [disable] },
       pauseAt: { at: 6000 },
-      screen: { diagram: false, metrics: ['answered', queued], chart: 'backend' },
+      screen: { diagram: false, pictureHeight: 220, metrics: ['answered', queued], chart: 'backend' },
       controls: [{ param: 'arrivalRate', min: 10, max: 400, step: 10 }],
       result:
         '**{answered} calls succeeded** and none failed. A typical call takes {p50}, so some workers are idle and ' +
-        'the ' +
-        'queue stays empty.',
+        'the queue stays empty. Drag the [load](users) to see how much the backend can take.',
       claims: [
         { value: 'failed', equals: 0 },
         { value: 'waiting', equals: 0 },
@@ -102,11 +102,12 @@ export const lesson: Lesson<P> = {
       screen: backendOnly,
       controls: [{ param: 'arrivalRate', min: 10, max: 120, step: 10 }],
       turn: {
-        goal: 'Slow the backend, then find a load at which over 200 calls are still [queued](queue) at 25 s.',
+        goal: 'Press the [backend](backend) to slow it. Then drag the [load](users) up until over 200 calls are still queued at 25 s.',
         faults: [
           {
             key: 'slowdown',
             label: 'Slow the backend from 5 s to 10 s',
+            on: { object: 'backend', label: 'Slow down' },
             acts: [
               { at: 5000, set: { backend: 'slow' } },
               { at: 10_000, set: { backend: 'up' } },
@@ -168,10 +169,10 @@ export const lesson: Lesson<P> = {
       speed: 2,
       pauseAt: { at: 9500 },
       baseline: withoutBreaker,
-      screen: bothBackends,
+      screen: { ...bothBackends, pictureHeight: 180 },
       controls: [{ param: 'failuresToOpen', min: 5, max: 100, step: 5 }],
       turn: {
-        goal: 'Change the threshold so that fewer than 20 calls are queued at 9.5 s.',
+        goal: 'Drag the [breaker’s](breaker) threshold until fewer than 20 calls are queued at 9.5 s.',
         hint:
           'The slow backend clears only about 30 calls a second. The sooner the breaker opens, the fewer it has to ' +
           'clear.',
@@ -203,8 +204,7 @@ export const lesson: Lesson<P> = {
       title: 'Half-open: test for recovery',
       text:
         'An [open](machine.open) breaker cannot see the backend. After the {openWait} **recovery timeout** it ' +
-        'becomes ' +
-        '[Half-open](machine.halfOpen) and allows one trial call at a time, called a **probe**. A failed probe ' +
+        'becomes [Half-open](machine.halfOpen) and allows one trial call at a time, called a **probe**. A failed probe ' +
         'reopens it, and {probesToClose} successful probes close it.',
       scenario: { preset: 'overload' },
       from: 9500,
@@ -319,6 +319,7 @@ export const lesson: Lesson<P> = {
       speed: 10,
       pauseAt: { at: 45_000 },
       screen: {
+        pictureHeight: 260,
         metrics: [
           { label: 'False trips', probe: 'falseOpens', note: '' },
           { label: 'Wasted on the outage', probe: 'wasted', note: 'calls' },
@@ -368,8 +369,7 @@ export const lesson: Lesson<P> = {
       },
       result:
         'No false trips, {wasted} wasted calls, and closed after {timeToRecover}. **A shorter recovery timeout ' +
-        'closes ' +
-        'sooner but wastes more probes.**',
+        'closes sooner but wastes more probes.**',
       claims: [
         { value: 'falseOpens', equals: 0 },
         { value: 'wasted', atMost: 34 },

@@ -3,6 +3,7 @@ import type { Tone } from '../../../machine/part.ts'
 import { ServiceBox } from '../../../view/system/Boxes.tsx'
 import { Queue } from '../../../view/system/Queue.tsx'
 import { Workers } from '../../../view/system/Workers.tsx'
+import { Press } from '../../../view/touch/Press.tsx'
 import type { SystemViewData } from './data.ts'
 
 /** Returns the backend's status. A backend that runs at full speed is still overloaded while its queue holds expired calls. */
@@ -39,6 +40,11 @@ export function Backend({ system }: { readonly system: SystemViewData }) {
       />
       <ServiceBox title="Backend" state={describeBackend(system)} note={describeWork(system)} object="backend">
         <Workers total={workers} working={busy - wasted} wasted={wasted} down={backend === 'down'} />
+        <Press
+          object="backend"
+          name="Backend"
+          {...(backend === 'up' ? { act: 'kill', label: 'Take down' } : { act: 'heal', label: 'Restore' })}
+        />
       </ServiceBox>
     </>
   )

@@ -1,6 +1,7 @@
 import type { Tone } from '../../../machine/part.ts'
 import { MechanismBox } from '../../../view/system/Boxes.tsx'
 import { ToneShape } from '../../../view/ToneShape.tsx'
+import { Gauge } from '../../../view/touch/Gauge.tsx'
 import type { SystemViewData } from './data.ts'
 
 /** The name and tone of each breaker state. */
@@ -13,7 +14,8 @@ export const breakerStates: Readonly<Record<SystemViewData['state'], readonly [w
 }
 
 /** Draws the breaker as a switch, above what its next transition depends on: recent results or the recovery timer. */
-export function BreakerBox({ system: { leaks, results, state, waited, waits } }: { readonly system: SystemViewData }) {
+export function BreakerBox({ system }: { readonly system: SystemViewData }) {
+  const { failures, isDesigned, leaks, results, state, waited, waits } = system
   const [word, tone] = breakerStates[state]
   return (
     <MechanismBox title={`Breaker: ${word}`} tone={tone} note={waits} object="breaker">
@@ -31,6 +33,12 @@ export function BreakerBox({ system: { leaks, results, state, waited, waits } }:
           <ToneShape key={place} tone={result} />
         ))}
       </div>
+      {!isDesigned && (
+        <div className="breaker-settings">
+          <Gauge param="failuresToOpen" label="Opens at" level={failures} />
+          <Gauge param="openWait" label="Stays open" />
+        </div>
+      )}
     </MechanismBox>
   )
 }

@@ -17,6 +17,10 @@ export interface SystemViewData extends WastedWork {
   readonly waits: string
   /** Recent call or probe results, oldest first. Pending probes are `idle`. */
   readonly results: readonly ('fine' | 'failed' | 'idle')[]
+  /** The failures that count toward opening. Absent unless the built-in breaker is closed. */
+  readonly failures?: number
+  /** Whether the user's diagram or code replaces the built-in breaker. */
+  readonly isDesigned: boolean
   /** Elapsed fraction of the recovery timeout; NaN unless the breaker is open. */
   readonly waited: number
   /** Whether a user's class reports that it is open, but allowed the latest call in that state. */
@@ -49,6 +53,7 @@ export function readSystem(world: BreakerWorld, params: BreakerParams, now: Mill
     ...describeStatus(world, now, end),
     waited: opened ? Math.min(1, (now - breaker.since) / Math.max(1, end - breaker.since)) : NaN,
     leaks: state === 'open' && hasAllowedInState(world),
+    isDesigned: Boolean(world.designSlot),
     fallback: params.fallback,
     rate: rateAt(params, now),
     backend: params.backend,
@@ -67,7 +72,7 @@ const hasAllowedInState = ({ designSlot }: BreakerWorld): boolean =>
   designSlot.latest.decision === 'allow' &&
   designSlot.latest.state === designSlot.instances[0]!.state
 
-type BreakerStatus = Pick<SystemViewData, 'waits' | 'results'>
+type BreakerStatus = Pick<SystemViewData, 'waits' | 'results' | 'failures'>
 
 function describeStatus(world: BreakerWorld, now: Millis, end: Millis): BreakerStatus {
   if (world.designSlot) {
@@ -95,6 +100,7 @@ function counting({ breaker, config, history }: BreakerWorld, now: Millis): Brea
   const { failures, limit } = measureTripProgress(breaker, config, now)
   const max = config.trip === 'rate' || config.window === 'time' ? MAX : Math.min(MAX, config.windowCalls)
   return {
+    failures,
     waits: `${formatNumber(failures)} failed, opens at ${formatNumber(limit)}`,
     results: recentResultSlots(history, max, false)
       .filter((_, i) => i < history.total - history.from)

@@ -1,0 +1,41 @@
+import type { Locator, Page } from '@playwright/test'
+import type { Turn } from '../src/contract/lesson-step.ts'
+import { showSolution, waitForSuccess } from './lesson-page.ts'
+
+/** Finds the picture's control for each part of a goal's solution. A handle comes with the value to drag it to. */
+export function listPictureMoves(page: Page, { faults = [], solution }: Turn): { control: Locator; value?: number }[] {
+  const find = (selector: string): Locator => page.locator(`.step-picture ${selector}:visible`).first()
+  const presses = faults
+    .filter(({ key }) => solution.faults?.includes(key))
+    .map(({ on }) => ({ control: find(`[data-press="${on?.object}"]`) }))
+  const settings = Object.entries(solution.set ?? {}).map(([name, value]) =>
+    typeof value === 'number'
+      ? { control: find(`.grip[data-changes="${name}"]`), value }
+      : { control: find(`.press[data-changes="${name}"][value="${value}"]`) },
+  )
+  return [...presses, ...settings]
+}
+
+export const readHandle = async (handle: Locator): Promise<number> => Number(await handle.getAttribute('aria-valuenow'))
+
+/** Moves a handle with the keyboard, to the first stop at or above `value`. */
+export async function stepHandleTo(handle: Locator, value: number): Promise<void> {
+  const max = Number(await handle.getAttribute('aria-valuemax'))
+  const min = Number(await handle.getAttribute('aria-valuemin'))
+  while ((await readHandle(handle)) < Math.min(value, max)) await handle.press('PageUp')
+  while ((await readHandle(handle)) > Math.max(value, min)) await handle.press('PageDown')
+  while ((await readHandle(handle)) < Math.min(value, max)) await handle.press('ArrowUp')
+}
+
+/** Meets a goal on the picture if all of its moves are there, or else with "Show me". Returns whether they were. */
+export async function solveGoal(page: Page, turn: Turn): Promise<boolean> {
+  const moves = turn.editsSystem ? [] : listPictureMoves(page, turn)
+  const counts = await Promise.all(moves.map(({ control }) => control.count()))
+  if (moves.length === 0 || counts.includes(0)) {
+    await showSolution(page)
+    return false
+  }
+  for (const { control, value } of moves) await (value === undefined ? control.click() : stepHandleTo(control, value))
+  await waitForSuccess(page)
+  return true
+}

@@ -1,0 +1,30 @@
+import { usePictureControls } from './controls.ts'
+import { Grip } from './Grip.tsx'
+
+interface GaugeProps {
+  readonly param: string
+  /** One or two words before the value: "Opens at". */
+  readonly label: string
+  /** The live quantity that the setting limits, in the same unit. The bar fills up to it, or else up to the handle. */
+  readonly level?: number | undefined
+}
+
+/** A bar with a handle, for a setting that has no scale in the picture. Empty if the screen does not offer it. */
+export function Gauge({ label, level, param }: GaugeProps) {
+  const setting = usePictureControls().number(param)
+  if (!setting) return null
+  const { stops, text, value } = setting
+  // The bar starts one stop early, so that a level below the lowest value can be told from one that reaches it.
+  const place = (at: number): number => (at < stops.valueAt(0) ? 0 : (stops.indexOf(at) + 1) / (stops.last + 1))
+  return (
+    <div className="picture-gauge" data-level={level === undefined ? undefined : true}>
+      <span aria-hidden>
+        {label} <b>{text}</b>
+      </span>
+      <div>
+        <i style={{ width: `${place(level ?? value) * 100}%` }} />
+        <Grip param={param} label={label} place={place} />
+      </div>
+    </div>
+  )
+}

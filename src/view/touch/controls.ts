@@ -1,0 +1,44 @@
+import { createContext, useContext } from 'react'
+import type { ParamValue } from '../../contract/param.ts'
+
+/** A number setting that can be dragged. */
+export interface PictureNumber {
+  /** The value that the user asked for, which the picture may not show yet. */
+  readonly value: number
+  /** The value with its unit. */
+  readonly text: string
+  /** The values of the setting's slider, in ascending order. */
+  readonly stops: { readonly last: number; valueAt(index: number): number; indexOf(value: number): number }
+  readonly set: (value: number) => void
+}
+
+/** What pressing an object asks for: one of the lab's acts, or a value for a setting. */
+export type PressRequest = {
+  /** The name by which a lesson's fault refers to the object. */
+  readonly object?: string | undefined
+  /** A verb phrase of one to three words: "Take down". */
+  readonly label: string
+} & (
+  | { readonly act?: string | undefined; readonly args?: Readonly<Record<string, number>> | undefined }
+  | { readonly param: string; readonly value: ParamValue }
+)
+
+/** What pressing an object does on the current screen. */
+export interface PictureAction {
+  readonly label: string
+  /** Defined for a lesson's fault, which a second press removes. */
+  readonly pressed?: boolean
+  readonly run: () => void
+}
+
+/** Decides which objects of a picture are controls. The workbench offers all, and a lesson step only its own moves. */
+export interface PictureControls {
+  number(param: string): PictureNumber | undefined
+  action(request: PressRequest): PictureAction | undefined
+}
+
+export const NO_CONTROLS: PictureControls = { number: () => undefined, action: () => undefined }
+
+export const PictureControlsContext = createContext(NO_CONTROLS)
+
+export const usePictureControls = (): PictureControls => useContext(PictureControlsContext)
