@@ -231,6 +231,16 @@ const closedLoop: Concept = fc
       traffic[0] = { ...Object.fromEntries(Object.entries(traffic[0]!).filter(([key]) => key !== 'rate')), ...clients }
   })
 
+const connectionUse: Concept = perService(
+  optional({ transaction: fc.constantFrom('begin', 'commit'), balancePer: fc.constant('connection') }),
+).map((values) => ({ services }) => {
+  for (const [i, { calls }] of Object.values(services).entries())
+    for (const [j, [name, settings]] of Object.entries(calls).entries()) {
+      Object.assign(settings, values[(i + j) % MAX_SERVICES])
+      if (settings['transaction'] === 'begin') calls[`end-${name}`] = { to: name, ...settings, transaction: 'commit' }
+    }
+})
+
 /** Applied in this order. */
 const concepts: readonly Concept[] = [
   // One line per concept.
@@ -243,6 +253,7 @@ const concepts: readonly Concept[] = [
   memory,
   queues,
   closedLoop,
+  connectionUse,
 ]
 
 export const conceptSystems: fc.Arbitrary<Draft> = fc.tuple(drafts, fc.tuple(...concepts)).map(([base, additions]) => {

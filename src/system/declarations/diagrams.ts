@@ -70,6 +70,7 @@ function listUnusedSteps({ edges, operations, spec }: Plan, index: number): read
     ...unless(spec.services[plan.to]!.maxConnections, 'refused'),
     ...unless(plan.pool && spec.services[plan.to]!.idleTimeout, 'reset'),
     ...unless(plan.cache?.coalesce, 'joins', 'shares', 'sharesFailure'),
+    'aborted',
     'takesOver',
     'noReplica',
     'overLimit',

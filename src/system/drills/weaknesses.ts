@@ -36,7 +36,7 @@ export type WeaknessSeries = readonly Candidate[]
 const FACTS = new Set(
   (
     'serviceTime distribution variation cpuTime errorRate parallel stage probability repeat weight latency rate arrivals ' +
-    'startupTime endpointDelay cache.keys cache.skew cache.warm cache.latency memory.base memory.perRequest'
+    'transaction startupTime endpointDelay cache.keys cache.skew cache.warm cache.latency memory.base memory.perRequest'
   ).split(' '),
 )
 

@@ -1,6 +1,7 @@
 import { closedLoopFields } from '../mechanisms/closed-loop/format.ts'
 import { callFormats, sectionsOf, serviceFormats, trafficFormats } from '../mechanisms/formats.ts'
 import { terminationFields } from '../mechanisms/termination/format.ts'
+import { transactionField } from '../mechanisms/transaction/format.ts'
 import { decimal, duration, flag, integer, oneOf, rate, ratio, type Section, type SectionOf } from './field.ts'
 import { GUESSED_HELP } from './import-fields.ts'
 import { MAX_EDGES, MAX_REPEAT, MAX_REPLICAS, UNLIMITED } from './limits.ts'
@@ -132,6 +133,20 @@ export const callSection: Section = {
       'Stage',
       'With `parallel`, the call starts once all calls of lower stages have ended. A call without a stage is in stage 1.',
       { max: MAX_EDGES, advanced: true, restarts: true },
+    ),
+    transaction: transactionField,
+    balancePer: oneOf(
+      'Balancing unit',
+      'When the load balancer selects a replica.',
+      {
+        request: ['Request', 'For each attempt, as an HTTP proxy, a service mesh or a client-side balancer does.'],
+        connection: [
+          'Connection',
+          'Only for a new connection, as a Kubernetes Service or a TCP proxy does. ' +
+            'Without a pool, each calling replica has a single connection, as in gRPC.',
+        ],
+      },
+      { advanced: true, realKey: 'mode tcp' },
     ),
   },
   sections: sectionsOf(callFormats),

@@ -106,6 +106,8 @@ export function lookupOf({ cache, probability, repeat, weight }: CallSpec): Call
     rateLimitResponse: 'failure',
     propagateDeadline: false,
     optional: true,
+    transaction: 'none',
+    balancePer: 'request',
     probability,
     repeat,
     ...(weight !== undefined && { weight }),

@@ -75,6 +75,9 @@ export interface CallSpec extends ClientSpec {
   /** Orders the parallel calls of an operation. Absent means 1. */
   readonly stage?: number
   readonly optional: boolean
+  /** Whether the request keeps the call's connection for its later calls, or returns the one that it has kept. */
+  readonly transaction: 'none' | 'begin' | 'commit'
+  readonly balancePer: 'request' | 'connection'
   readonly breaker?: BreakerSpec
   readonly cache?: CacheSpec
 }

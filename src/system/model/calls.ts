@@ -4,7 +4,8 @@ import { recordRequest } from '../../engines/retry-budget.ts'
 import { CONNECTION_ERROR, OK, type Outcome, REFUSED, SERVER_ERROR, TIMEOUT } from '../../kits/faults.ts'
 import { MAX_CALLS } from '../../kits/requests/call-kit.ts'
 import { FINISHED } from '../../kits/requests/calls.ts'
-import { isLoadAware, pickReplica, releaseReplica } from '../mechanisms/balancer/policy.ts'
+import { openChannel, reuseConnection } from '../mechanisms/balancer/connections.ts'
+import { isLoadAware, keepReplica, pickReplica, releaseReplica } from '../mechanisms/balancer/policy.ts'
 import { breakerAllows, reportToBreaker } from '../mechanisms/breaker/policy.ts'
 import { joinLeader } from '../mechanisms/cache/coalesce.ts'
 import { drawKey, readCache, storeResponse } from '../mechanisms/cache/policy.ts'
@@ -14,14 +15,16 @@ import { listSelectable, reportToOutliers } from '../mechanisms/outlier-detectio
 import { acquirePermit, connect, filterConnectable, leavePoolQueue, releasePermit } from '../mechanisms/pool/borrow.ts'
 import { publishAll } from '../mechanisms/queue/publish.ts'
 import { NO_RETRY, planRetry } from '../mechanisms/retry/policy.ts'
+import { commitTransaction, findTransaction, isAborted } from '../mechanisms/transaction/policy.ts'
 import { clientOf } from './clients.ts'
 import type { SystemContext } from './context.ts'
+import { createRow } from './create-row.ts'
 import type { RetryEvent, WaitEvent } from './events.ts'
 import { transmit } from './links.ts'
 import type { OperationPlan } from './operation-plan.ts'
 import type { EdgePlan } from './plan.ts'
 import { releaseAttempt, releaseCall } from './release.ts'
-import { ATTEMPT, CLIENT_REQUEST, NO_EDGE, type RowKind } from './rows.ts'
+import { ATTEMPT, CLIENT_REQUEST } from './rows.ts'
 import { isStillSuspended, unsuspendCall } from './suspension.ts'
 import type { ClientState, SystemWorld } from './world.ts'
 
@@ -29,32 +32,6 @@ import type { ClientState, SystemWorld } from './world.ts'
 // timeout, load balancer.
 // `caller` is the row of the request that makes the call, `call` is the call's row in `logicalCalls`, and `row` is
 // the row of one attempt.
-
-/** Creates a row in the request kit's table. */
-export function createRow(
-  world: SystemWorld,
-  kind: RowKind,
-  caller: number,
-  request: number,
-  attempt: number,
-  ctx: SystemContext,
-): number {
-  const row = ctx.kit.call(world, caller, attempt, ctx)
-  const { calls } = world.requests
-  calls.request[row] = request
-  calls.kind[row] = kind
-  calls.edge[row] = NO_EDGE
-  calls.deadline[row] = Infinity
-  calls.hasDeadline[row] = 0
-  calls.runQueueIndex[row] = -1
-  calls.stalled[row] = 0
-  calls.admittedAt[row] = -1
-  calls.callsStarted[row] = 0
-  calls.callsPending[row] = 0
-  calls.repeatsLeft[row] = 0
-  calls.failedBy[row] = 0
-  return row
-}
 
 /**
  * Starts a request's next call, or all of them if they are parallel. Once no call is left or pending, the request gets
@@ -178,17 +155,66 @@ function startAttempt(world: SystemWorld, call: number, edge: EdgePlan, ctx: Sys
     endCall(world, call, edge, REFUSED, ctx)
   } else {
     world.logicalCalls.breakerGeneration[call] = client.breaker?.generation ?? 0
-    if (!edge.pool || acquirePermit(world, call, edge, limit, ctx)) sendAttempt(world, call, edge, client, limit, ctx)
+    const transaction = findTransaction(world, caller, edge)
+    if (transaction && isAborted(world, transaction)) failUnsent(world, call, edge, parts.aborted, 0, ctx)
+    else if (transaction) sendAttempt(world, call, edge, keepReplica(client, edge, transaction.target, ctx), true, ctx)
+    else if (!edge.pool || acquirePermit(world, call, edge, limit, ctx)) connectAttempt(world, call, edge, client, ctx)
   }
 }
 
-/** Sends an attempt that the breaker and the pool have allowed. `limit` is the inherited deadline. */
-function sendAttempt(
+/** Asks the load balancer for a replica. If there is none, the attempt fails. */
+function selectReplica(
   world: SystemWorld,
   call: number,
   edge: EdgePlan,
   client: ClientState,
-  limit: Millis,
+  ctx: SystemContext,
+): number | undefined {
+  const endpoints = listSelectable(world, client, edge, ctx)
+  if (endpoints.length === 0) {
+    const { lostReplicaBy, pool } = world.services[edge.to]!
+    ctx.because(pool.routed.length > 0 ? client.outliers!.ejectedBy : lostReplicaBy)
+    failUnsent(world, call, edge, edge.parts.call.noReplica, 0, ctx)
+    return undefined
+  }
+  const targets = edge.countsConnections ? filterConnectable(world, call, edge, endpoints, ctx) : endpoints
+  if (targets.length === 0) {
+    failUnsent(world, call, edge, edge.parts.call.refused, 0, ctx)
+    return undefined
+  }
+  return pickReplica(client, edge, targets, ctx)
+}
+
+/** Finds a replica and a connection for an attempt that the breaker and the pool have allowed, and sends it. */
+function connectAttempt(
+  world: SystemWorld,
+  call: number,
+  edge: EdgePlan,
+  client: ClientState,
+  ctx: SystemContext,
+): void {
+  const reused = edge.balancesConnections ? reuseConnection(world, edge, client.slot) : undefined
+  const target =
+    reused === undefined ? selectReplica(world, call, edge, client, ctx) : keepReplica(client, edge, reused, ctx)
+  if (target === undefined) return
+  const usesChannel = edge.balancesConnections && !edge.pool
+  if (usesChannel && reused === undefined) openChannel(world, edge, client.slot, target)
+  if (!usesChannel && edge.countsConnections && !connect(world, call, edge, target, ctx)) {
+    if (isLoadAware(edge)) releaseReplica(client, edge, target, 0, ctx.now)
+    if (edge.outliers) reportToOutliers(world, client, edge, target, true, ctx)
+    failUnsent(world, call, edge, edge.parts.call.reset, 0, ctx)
+    return
+  }
+  sendAttempt(world, call, edge, target, usesChannel, ctx)
+}
+
+/** Sends an attempt to the replica in slot `target`. */
+function sendAttempt(
+  world: SystemWorld,
+  call: number,
+  edge: EdgePlan,
+  target: number,
+  sharesConnection: boolean,
   ctx: SystemContext,
 ): void {
   const { calls } = world.requests
@@ -196,33 +222,16 @@ function sendAttempt(
   const caller = world.logicalCalls.caller[call]!
   const attempt = world.logicalCalls.attempt[call]!
   const request = calls.request[caller]!
-  const endpoints = listSelectable(world, client, edge, ctx)
-  if (endpoints.length === 0) {
-    const { lostReplicaBy, pool } = world.services[edge.to]!
-    ctx.because(pool.routed.length > 0 ? client.outliers!.ejectedBy : lostReplicaBy)
-    failUnsent(world, call, edge, edge.parts.call.noReplica, 0, ctx)
-    return
-  }
-  const targets = edge.countsConnections ? filterConnectable(world, call, edge, endpoints, ctx) : endpoints
-  if (targets.length === 0) {
-    failUnsent(world, call, edge, edge.parts.call.refused, 0, ctx)
-    return
-  }
-  const target = pickReplica(client, edge, targets, ctx)
-  if (edge.countsConnections && !connect(world, call, edge, target, ctx)) {
-    if (isLoadAware(edge)) releaseReplica(client, edge, target, 0, ctx.now)
-    if (edge.outliers) reportToOutliers(world, client, edge, target, true, ctx)
-    failUnsent(world, call, edge, edge.parts.call.reset, 0, ctx)
-    return
-  }
   const row = createRow(world, ATTEMPT, caller, request, attempt, ctx)
   calls.edge[row] = edge.index
   calls.operation[row] = edge.operation
   calls.call[row] = call
   calls.service[row] = ctx.plan.services[edge.to]!.firstSlot + target
   calls.isBalanced[row] = isLoadAware(edge) ? 1 : 0
-  calls.deadline[row] = Math.min(ctx.now + edge.timeout, limit)
+  calls.deadline[row] = Math.min(ctx.now + edge.timeout, inheritedDeadline(world, edge, caller))
   calls.hasDeadline[row] = edge.sendsDeadline ? 1 : 0
+  calls.sharesConnection[row] = sharesConnection ? 1 : 0
+  if (sharesConnection) state.sharing += 1
   state.total.requests += 1
   state.inFlight += 1
   if (attempt > 1) state.retries += 1
@@ -263,7 +272,7 @@ export function endPoolWait(world: SystemWorld, event: WaitEvent, ctx: SystemCon
     return
   }
   ctx.recordStep(edge.parts.call.acquires, caller, event.request, event.attempt, took)
-  sendAttempt(world, call, edge, clientOf(world, edge, caller, ctx), inheritedDeadline(world, edge, caller), ctx)
+  connectAttempt(world, call, edge, clientOf(world, edge, caller, ctx), ctx)
 }
 
 /** Handles an attempt's response or timeout. */
@@ -278,7 +287,7 @@ export function completeAttempt(world: SystemWorld, row: number, outcome: Outcom
   const call = calls.call[row]!
   const admitted = world.logicalCalls.breakerGeneration[call]!
   const client = clientOf(world, edge, caller, ctx)
-  const took = releaseAttempt(world, row, edge, client, outcome !== TIMEOUT && outcome !== CONNECTION_ERROR, ctx)
+  const took = releaseAttempt(world, row, edge, client, outcome, ctx)
   // Only the rate limit rejects a request before it is admitted.
   const isLimited = outcome === REFUSED && calls.admittedAt[row]! < 0
   if (edge.outliers) {
@@ -364,6 +373,7 @@ function returnToCaller(
     ctx.kit.end(world, caller, outcome, ctx)
     return
   }
+  if (edge.transaction === 'commit') commitTransaction(world, caller, edge, ctx)
   if (outcome !== OK && !edge.optional && calls.failedBy[caller] === 0) calls.failedBy[caller] = ctx.number
   calls.callsPending[caller]! -= 1
   if (calls.callsPending[caller] === 0) continueRequest(world, caller, ctx)

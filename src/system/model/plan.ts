@@ -61,6 +61,10 @@ export interface EdgePlan extends Edge {
   readonly pool: PoolPlan | undefined
   /** Whether its attempts take a connection that is counted, from a pool or of their own. */
   readonly countsConnections: boolean
+  readonly transaction: CallSpec['transaction']
+  readonly balancesConnections: boolean
+  /** Index of the caller's first call to the same service, whose state holds the channels of all of them. */
+  readonly channelOwner: number
   readonly cache: CachePlan | undefined
 }
 
@@ -136,7 +140,7 @@ function createShare(): Share {
 
 function planEdge(
   edge: Edge,
-  { pools, services }: Pick<Plan, 'pools' | 'services'>,
+  { edges, pools, services }: Pick<Plan, 'pools' | 'services'> & Pick<Topology, 'edges'>,
   spec: ClientSpec & Partial<CallSpec>,
   parts: EdgeParts,
   share: Share,
@@ -179,6 +183,9 @@ function planEdge(
     breaker: breaker && share(planBreaker(breaker)),
     pool: pools.find(({ from, to }) => from === edge.from && to === edge.to),
     countsConnections: services[edge.to]!.countsConnections,
+    transaction: spec.transaction ?? 'none',
+    balancesConnections: spec.balancePer === 'connection',
+    channelOwner: services[edge.from]?.edges.find((other) => edges[other]!.to === edge.to) ?? edge.index,
     cache: cache && planCache(cache),
   }
 }
@@ -195,7 +202,7 @@ export function createPlan(spec: SystemSpec, topology: Topology, parts: SystemPa
     services,
     operations,
     edges: topology.edges.map((edge, i) =>
-      planEdge(edge, { pools, services }, edgeSpec(spec, edge), parts.edges[i]!, share),
+      planEdge(edge, { edges: topology.edges, pools, services }, edgeSpec(spec, edge), parts.edges[i]!, share),
     ),
     pools,
     queues: topology.queues.map((node, i) => ({ ...node, spec: spec.queues![i]!, parts: parts.queues[i]! })),

@@ -1,10 +1,12 @@
 import { removeRow } from '../../base/table.ts'
 import type { Millis } from '../../base/units.ts'
+import { CONNECTION_ERROR, OK, type Outcome, TIMEOUT } from '../../kits/faults.ts'
 import { releaseReplica } from '../mechanisms/balancer/policy.ts'
 import { reportToBreaker } from '../mechanisms/breaker/policy.ts'
 import { wakeFollowers } from '../mechanisms/cache/coalesce.ts'
 import { finishRefresh } from '../mechanisms/cache/policy.ts'
 import { disconnect, leavePoolQueue, releasePermit } from '../mechanisms/pool/borrow.ts'
+import { abortTransaction, beginTransaction, endTransactions } from '../mechanisms/transaction/policy.ts'
 import { clientOf } from './clients.ts'
 import type { SystemContext } from './context.ts'
 import type { WaitEvent } from './events.ts'
@@ -21,7 +23,7 @@ export function releaseAttempt(
   row: number,
   edge: EdgePlan,
   client: ClientState,
-  hasResponse: boolean,
+  outcome: Outcome,
   ctx: SystemContext,
 ): Millis {
   const { calls } = world.requests
@@ -30,7 +32,14 @@ export function releaseAttempt(
   state.inFlight -= 1
   if (calls.isBalanced[row] === 1)
     releaseReplica(client, edge, calls.service[row]! - ctx.plan.services[edge.to]!.firstSlot, took, ctx.now)
-  if (edge.countsConnections) disconnect(world, row, edge, hasResponse, ctx)
+  const hasResponse = outcome !== TIMEOUT && outcome !== CONNECTION_ERROR
+  if (calls.sharesConnection[row] === 1) {
+    state.sharing -= 1
+    if (!hasResponse) abortTransaction(world, calls.caller[row]!, edge, ctx)
+  } else if (edge.countsConnections) {
+    const isKept = edge.transaction === 'begin' && outcome === OK && beginTransaction(world, row, edge, ctx)
+    if (!isKept) disconnect(world, row, edge, hasResponse, ctx)
+  }
   return took
 }
 
@@ -57,7 +66,7 @@ export function releaseCall(
 
 /**
  * Releases the calls of a request that crashed or was cancelled. They get no response. A call in backoff is released
- * when its timer fires.
+ * when its timer fires. Any request that leaves its replica also ends its transactions here.
  */
 export function abandonCalls(world: SystemWorld, caller: number, ctx: SystemContext): void {
   const { calls } = world.requests
@@ -67,10 +76,11 @@ export function abandonCalls(world: SystemWorld, caller: number, ctx: SystemCont
     const call = calls.call[row]!
     world.edges[edge.index]!.abandoned += 1
     const client = clientOf(world, edge, caller, ctx)
-    const took = releaseAttempt(world, row, edge, client, false, ctx)
+    const took = releaseAttempt(world, row, edge, client, CONNECTION_ERROR, ctx)
     reportToBreaker(client, edge, world.logicalCalls.breakerGeneration[call]!, 'ignored', took, ctx)
     releaseCall(world, call, edge, 'leaderLost', ctx)
   }
+  endTransactions(world, caller, ctx)
 }
 
 function abandonSuspended(world: SystemWorld, call: number, ctx: SystemContext): void {

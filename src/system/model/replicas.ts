@@ -1,5 +1,6 @@
 import { CONNECTION_ERROR } from '../../kits/faults.ts'
 import { AWAITING_DOWNSTREAM, HELD_BY_SERVICE, HOLDING_WORKER, PROCESSING } from '../../kits/requests/calls.ts'
+import { closeChannel } from '../mechanisms/balancer/connections.ts'
 import { loseEntries } from '../mechanisms/cache/policy.ts'
 import { closeConnections } from '../mechanisms/pool/idle.ts'
 import { resetClients } from './clients.ts'
@@ -27,5 +28,6 @@ export function dropRequests(world: SystemWorld, service: ServicePlan, slot: num
     if (phase === PROCESSING || phase === HOLDING_WORKER || phase === AWAITING_DOWNSTREAM)
       ctx.kit.respond(world, row, CONNECTION_ERROR, ctx)
   }
+  for (const edge of service.edges) closeChannel(world, ctx.plan.edges[edge]!, slot)
   resetClients(world, service, slot)
 }

@@ -66,6 +66,10 @@ export const rowColumns = {
   failedBy: new Float64Array(),
   /** 1 + the row in `logicalCalls` of its newest suspended call, or 0. See `suspension.ts`. */
   newestSuspended: new Int32Array(),
+  /** 1 if the request has an entry in `transactions`. */
+  hasTransactions: new Uint8Array(),
+  /** 1 if the attempt uses the connection of a transaction, or a channel, instead of one of its own. */
+  sharesConnection: new Uint8Array(),
   /** For a health probe: its index in `healthProbes`, its pod's id and its run number. */
   probe: new Uint8Array(),
   probePod: new Int32Array(),

@@ -9,8 +9,15 @@ import { createRequests, type Requests } from '../../kits/requests/calls.ts'
 import type { BreakerState } from '../mechanisms/breaker/state.ts'
 import { createOperationState, type OperationState } from '../mechanisms/operations/state.ts'
 import type { Outliers } from '../mechanisms/outlier-detection/state.ts'
-import { createPoolState, createServerState, type PoolState, type ServerState } from '../mechanisms/pool/state.ts'
+import {
+  type Connection,
+  createPoolState,
+  createServerState,
+  type PoolState,
+  type ServerState,
+} from '../mechanisms/pool/state.ts'
 import { createMessaging, type Messaging } from '../mechanisms/queue/state.ts'
+import type { Transaction } from '../mechanisms/transaction/state.ts'
 import { createPool, type ReplicaPool } from './controllers/pool.ts'
 import { createWorkload, type Workload } from './controllers/workload.ts'
 import { createDiagnosisState, type DiagnosisState } from './diagnosis-state.ts'
@@ -117,6 +124,11 @@ export interface EdgeState extends Measured {
   /** Factor on the rate of this traffic source alone. */
   spike: number
   inFlight: number
+  /** Attempts in flight without a connection of their own, and connections that this call's transactions hold. */
+  sharing: number
+  held: number
+  /** By calling slot. See `balancer/connections.ts`. */
+  readonly channels: Record<number, Connection>
   backingOff: number
   /** Calls that wait for a connection or for a leader, and those of them that wait for a leader. */
   suspended: number
@@ -143,6 +155,8 @@ export interface SystemWorld {
   readonly operations: readonly (OperationState | undefined)[]
   readonly edges: readonly EdgeState[]
   readonly pools: readonly PoolState[]
+  /** By the row of their request. */
+  readonly transactions: Record<number, readonly Transaction[]>
   readonly clients: Measured
   readonly messaging: Messaging
   /** Sum of the latencies of all completed client requests, including failed ones. */
@@ -223,6 +237,9 @@ const createEdge = ({ cache, lookups }: EdgePlan): EdgeState => ({
   generation: 0,
   spike: 1,
   inFlight: 0,
+  sharing: 0,
+  held: 0,
+  channels: {},
   backingOff: 0,
   suspended: 0,
   following: 0,
@@ -244,6 +261,7 @@ export const createWorld = (plan: Plan, now: Millis): SystemWorld => ({
   operations: plan.operations.map((operation) => createOperationState(operation, now)),
   edges: plan.edges.map(createEdge),
   pools: plan.pools.map(({ from }) => createPoolState(plan.services[from]!.slots)),
+  transactions: {},
   clients: createMeasured(),
   messaging: createMessaging(plan.queues.length, plan.services.length, now),
   totalLatency: 0,

@@ -155,6 +155,10 @@ const places: Readonly<Record<string, Place>> = {
     build: (own) => calling({ parallel: true, calls: { api: own, other: {} } }),
     bases: [{ timeout: '500ms' }, { timeout: '500ms', retry: {} }],
   },
+  transaction: {
+    section: { ...callSection, fields: { transaction: callSection.fields['transaction']! }, sections: {} },
+    build: (own) => calling({ calls: { other: own, api: {} }, pools: { other: { size: 1 } } }),
+  },
   'route entry': {
     section: { ...routeSection, fields: { weight: routeSection.fields['weight']! }, sections: {} },
     build: (own) => calling({ route: { api: own, other: {} } }),
@@ -171,8 +175,8 @@ const places: Readonly<Record<string, Place>> = {
   },
 }
 
-/** A server's idle timeout needs a pool, which has its own place. The model's tests cover these kinds of fault. */
-const SKIPPED = ['service.idleTimeout', 'fault.burst', 'fault.badRelease', 'fault.deploy']
+/** The first two need a pool, and have places of their own. The model's tests cover these kinds of fault. */
+const SKIPPED = ['service.idleTimeout', 'call.transaction', 'fault.burst', 'fault.badRelease', 'fault.deploy']
 
 const ladders = {
   integer: [3, 1, 30],

@@ -17,7 +17,7 @@ const facts = new Set(
   [
     'serviceTime distribution variation cpuTime errorRate parallel startupTime warmup endpointDelay',
     'rate arrivals clients thinkTime thinkDistribution thinkJitter latency optional probability repeat stage weight',
-    'cache.keys cache.skew cache.warm cache.latency memory.perRequest memory.base',
+    'cache.keys cache.skew cache.warm cache.latency memory.perRequest memory.base transaction',
   ].flatMap((line) => line.split(' ')),
 )
 
@@ -91,8 +91,14 @@ const conditions: Readonly<Record<Address['kind'], Conditions>> = {
   operation: { rateLimit: [saw('limited'), either(saturated, callsSaturated)] },
   // The clients' timeout defines what a failure is.
   traffic: { ...clientConditions, timeout: [never] },
-  // The remedy for timeouts derives a shorter one from the usual latency.
-  call: { ...clientConditions, timeout: [saw('timeouts'), never], breaker: [failed], 'cache.ttl': [always, never] },
+  // The remedy for timeouts derives a shorter one from the usual latency. `balancePer` has a remedy too.
+  call: {
+    ...clientConditions,
+    timeout: [saw('timeouts'), never],
+    balancePer: [never],
+    breaker: [failed],
+    'cache.ttl': [always, never],
+  },
   pool: {
     size: [saw('waiting', 'timeouts'), either(saturated, serviceSaw('refusedConnections'))],
     timeout: [saw('timeouts'), never],

@@ -60,6 +60,8 @@ function explainCall(topology: Topology, span: SpanRecord, now: Millis): Explana
           keys: [`${topology.services[span.edge.to]!.name}.idleTimeout`, span.edge.pool!.key],
         },
       }
+    case 'aborted':
+      return prepend(hop('was not sent: its transaction had lost its connection'), explainAbort(topology, span, now))
     case 'overLimit':
       return unsent('the simulation held too many calls')
     case 'expired':
@@ -76,6 +78,14 @@ function explainCall(topology: Topology, span: SpanRecord, now: Millis): Explana
     default:
       return prepend(hop(`had no response after ${took}`), explainDelay(topology, span, end))
   }
+}
+
+/** Follows the attempt that broke a transaction's connection, or else the end of the server's process. */
+function explainAbort(topology: Topology, span: SpanRecord, now: Millis): Explanation {
+  const broken = span.parent!.children.findLast(
+    ({ edge, result }) => edge.to === span.edge.to && (result?.step === 'timesOut' || result?.step === 'fails'),
+  )
+  return broken ? explainCall(topology, broken, now) : { hops: [], lead: span.result!.lead }
 }
 
 /** Explains why a message was rejected, is late or was dead-lettered: by its first wait, or by its last bad delivery. */

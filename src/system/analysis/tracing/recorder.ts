@@ -235,7 +235,7 @@ export class SpanRecorder implements Observer<SystemEvent> {
     )
     const span = this.#add('local', caller, edge, unsentFailures.has(step) ? attempt : (previous?.attempt ?? 1))
     caller.lastFailed = span
-    let lead = step === 'noReplica' ? leadTo(world.services[edge.to]!.lostReplicaBy) : undefined
+    let lead = step === 'noReplica' || step === 'aborted' ? leadTo(world.services[edge.to]!.lostReplicaBy) : undefined
     if (step === 'open') {
       const { openedBy } = world.edges[edge.index]!.clients[callerSlot(world, edge, row)]!
       lead = { kind: 'event', event: openedBy, edge: edge.index }

@@ -17,6 +17,7 @@ const results: Outcomes<'result'> = {
   acquires: ['Connection free', 'idle'],
   poolTimeout: ['Pool timeout', 'failed'],
   refused: ['Too many connections', 'refused'],
+  aborted: ['Transaction aborted', 'failed'],
   reset: ['Connection reset', 'failed'],
   shares: ['Shared response', 'fine'],
   sharesFailure: ['Shared error', 'failed'],

@@ -30,7 +30,13 @@ export const finalFailures: ReadonlySet<string> = new Set<CallStep>([
 ])
 
 /** The steps with which an attempt fails before it is sent. It may be retried. */
-export const unsentFailures: ReadonlySet<string> = new Set<CallStep>(['noReplica', 'poolTimeout', 'refused', 'reset'])
+export const unsentFailures: ReadonlySet<string> = new Set<CallStep>([
+  'noReplica',
+  'poolTimeout',
+  'refused',
+  'reset',
+  'aborted',
+])
 
 /** The steps that end a wait for a connection or for another call. */
 export const waitEnds: ReadonlySet<string> = new Set<CallStep>([

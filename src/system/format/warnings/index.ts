@@ -4,6 +4,7 @@ import { checkClosedLoop } from '../../mechanisms/closed-loop/format.ts'
 import { sourceRate } from '../../mechanisms/closed-loop/settings.ts'
 import { callFormats, trafficFormats, warnAboutMechanisms } from '../../mechanisms/formats.ts'
 import { checkQueue } from '../../mechanisms/queue/format.ts'
+import { checkTransaction } from '../../mechanisms/transaction/format.ts'
 import type { Path } from '../address.ts'
 import { visitAliases } from '../aliases.ts'
 import {
@@ -15,7 +16,7 @@ import {
   targetKey,
 } from '../operations.ts'
 import { trafficKey } from '../settings.ts'
-import type { ClientSpec, FaultSpec, SystemSpec } from '../types.ts'
+import type { ClientSpec, FaultSpec, ServiceSpec, SystemSpec } from '../types.ts'
 import { pathOf } from '../write.ts'
 import { checkClient } from './call.ts'
 import { checkConnections } from './connections.ts'
@@ -66,6 +67,9 @@ function findInQueuesAndFaults(spec: SystemSpec): Unlocated[] {
   return [...queues, ...faults]
 }
 
+const checksDependencies = ({ livenessProbe, readinessProbe, startupProbe }: ServiceSpec): boolean =>
+  [startupProbe || undefined, readinessProbe, livenessProbe].some((probe) => probe?.checkDependencies)
+
 function findIneffective(spec: SystemSpec): Unlocated[] {
   const inboundOf = createInbound(spec)
   const operations = indexOperations(spec)
@@ -90,9 +94,7 @@ function findIneffective(spec: SystemSpec): Unlocated[] {
     const unreached = (key: string, message: string): Unlocated => ({ path: pathOf(key), scope: key, message })
     if (!inbound.isReached) return unreached(name, `No traffic reaches ${name}. Add a call or a traffic source to it.`)
     // A probe that checks dependencies makes the same calls, and no client cancels it.
-    const probesCall = [service.startupProbe || undefined, service.readinessProbe, service.livenessProbe].some(
-      (probe) => probe?.checkDependencies,
-    )
+    const probesCall = checksDependencies(service)
     const ofOperation = (operation: Operation): Unlocated[] => {
       const { key } = operation
       const received = inboundOf(key)
@@ -111,6 +113,7 @@ function findIneffective(spec: SystemSpec): Unlocated[] {
         return within(located.key, located.key, [
           ...checkFrequency(call, operation),
           ...checkClient(call, around),
+          checkTransaction(call, operation, around.callee),
           ...warnAboutMechanisms(callFormats, call, around),
         ])
       })

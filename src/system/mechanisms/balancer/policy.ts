@@ -29,6 +29,10 @@ export function pickReplica(client: ClientState, edge: EdgePlan, endpoints: numb
   return pickBackend(candidates, edge.balancer, ctx.now, random, maths).index
 }
 
+/** Returns the slot that an open connection dictates. A load-aware balancer still counts the attempt. */
+export const keepReplica = (client: ClientState, edge: EdgePlan, target: number, ctx: SystemContext): number =>
+  isLoadAware(edge) ? pickReplica(client, edge, [target], ctx) : target
+
 /** Tells a load-aware balancer that an attempt has ended. */
 export function releaseReplica({ peers }: ClientState, edge: EdgePlan, slot: number, took: Millis, now: Millis): void {
   releaseBackend(peers[slot]!, edge.balancer, took, now, maths)

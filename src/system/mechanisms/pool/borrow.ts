@@ -7,6 +7,7 @@ import { scheduleWaitEnd, suspendCall } from '../../model/suspension.ts'
 import type { SystemWorld } from '../../model/world.ts'
 import { closeIdle, countRefusal, fillPool, hasRoom, keepUp, openIdle, processOf, scheduleUpkeep } from './idle.ts'
 import type { PoolPlan } from './plan.ts'
+import type { Connection } from './state.ts'
 
 // The connection of an attempt. A pooled attempt first takes one of the pool's `size` permits, and then a connection to
 // the replica that its load balancer selects. Any other attempt has a connection of its own. `call` is a row of
@@ -127,7 +128,18 @@ export function connect(world: SystemWorld, call: number, edge: EdgePlan, target
   return true
 }
 
-/** Returns the connection of the attempt in `row` to its pool, or closes it. One that got no response cannot be reused. */
+/** Returns the connection of the attempt in `row`. */
+export function connectionOf(world: SystemWorld, row: number, { to }: EdgePlan, { plan }: SystemContext): Connection {
+  const { calls } = world.requests
+  const target = calls.service[row]! - plan.services[to]!.firstSlot
+  return { server: to, target, generation: world.logicalCalls.serverGeneration[calls.call[row]!]! }
+}
+
+/** Whether the process at the far end of a connection still exists. */
+export const isAlive = ({ services }: SystemWorld, { generation, server, target }: Connection): boolean =>
+  services[server]!.pool.replicas[target]!.generation === generation
+
+/** Gives up the connection of the attempt in `row`. One that got no response cannot be reused. */
 export function disconnect(
   world: SystemWorld,
   row: number,
@@ -135,31 +147,43 @@ export function disconnect(
   hasResponse: boolean,
   ctx: SystemContext,
 ): void {
-  const { calls } = world.requests
-  const call = calls.call[row]!
+  const call = world.requests.calls.call[row]!
+  world.logicalCalls.hasPermit[call] = 0
+  returnConnection(world, edge, slotOf(world, call, edge), connectionOf(world, row, edge, ctx), hasResponse, ctx)
+}
+
+/** Returns a connection and its permit to the pool of the replica in `slot`, or closes it. */
+export function returnConnection(
+  world: SystemWorld,
+  edge: EdgePlan,
+  slot: number,
+  connection: Connection,
+  isReusable: boolean,
+  ctx: SystemContext,
+): void {
   const server = world.services[edge.to]!
-  const target = calls.service[row]! - ctx.plan.services[edge.to]!.firstSlot
-  const isAlive = server.pool.replicas[target]!.generation === world.logicalCalls.serverGeneration[call]
+  const { target } = connection
+  const isOpen = isAlive(world, connection)
   const { pool } = edge
   if (!pool) {
-    if (isAlive) server.connections!.open[target]! -= 1
+    if (isOpen) server.connections!.open[target]! -= 1
     return
   }
-  const slot = slotOf(world, call, edge)
   const process = processOf(world, pool, slot)
   process.inUse -= 1
-  if (isAlive && hasResponse && process.isOpen) {
+  if (isOpen && isReusable && process.isOpen) {
     process.idleTo.push(target)
     process.idleSince.push(ctx.now)
     ctx.recordPart(pool.parts.returned, slot + 1)
     if (process.idleTo.length + process.inUse > pool.size) closeIdle(world, pool, slot, 0, pool.parts.closes, ctx)
   } else {
-    if (isAlive) server.connections!.open[target]! -= 1
+    if (isOpen) server.connections!.open[target]! -= 1
     ctx.recordPart(pool.parts.breaks, slot + 1)
     fillPool(world, pool, slot, ctx)
   }
   scheduleUpkeep(world, pool, slot, ctx)
-  releasePermit(world, call, edge, ctx)
+  process.permits -= 1
+  grantPermits(world, pool, slot, ctx)
 }
 
 /** Applies changed sizes and idle timeouts. Calls that already wait keep their timeouts. */

@@ -26,10 +26,11 @@ export function countRefusal(world: SystemWorld, server: number, now: Millis): v
 }
 
 export function openIdle(world: SystemWorld, pool: PoolPlan, slot: number, target: number, ctx: SystemContext): void {
-  const { idleSince, idleTo } = processOf(world, pool, slot)
+  const process = processOf(world, pool, slot)
   world.services[pool.to]!.connections!.open[target]! += 1
-  idleTo.push(target)
-  idleSince.push(ctx.now)
+  process.opened += 1
+  process.idleTo.push(target)
+  process.idleSince.push(ctx.now)
   ctx.recordPart(pool.parts.opens, slot + 1)
 }
 
@@ -79,7 +80,7 @@ export function fillPool(world: SystemWorld, pool: PoolPlan, slot: number, ctx: 
       ctx.recordPart(pool.parts.refused, slot + 1)
       return
     }
-    const turn = slot * pool.size + process.idleTo.length + process.inUse
+    const turn = slot * pool.size + (pool.balancesConnections ? process.opened : process.idleTo.length + process.inUse)
     openIdle(world, pool, slot, targets[turn % targets.length]!, ctx)
   }
 }

@@ -1,4 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
+import { callsOf } from '../../format/operations.ts'
 import { poolKey } from '../../format/settings.ts'
 import type { SystemSpec } from '../../format/types.ts'
 import type { PoolParts } from './machine.ts'
@@ -21,6 +22,8 @@ export interface PoolPlan extends PoolNode {
   /** This and `idleTimeout` are Infinity if there is none. */
   readonly timeout: Millis
   readonly idleTimeout: Millis
+  /** Whether one of its calls is balanced per connection. */
+  readonly balancesConnections: boolean
 }
 
 /** Numbers the pools of a system in declaration order. */
@@ -42,13 +45,16 @@ export function listPools({ services }: SystemSpec): readonly PoolNode[] {
 export function planPools(spec: SystemSpec, parts: readonly PoolParts[]): readonly PoolPlan[] {
   const declared = spec.services.flatMap(({ pools = [] }) => pools)
   return listPools(spec).map((node) => {
-    const { idleTimeout, size, timeout } = declared[node.index]!
+    const { idleTimeout, size, timeout, to } = declared[node.index]!
     return {
       ...node,
       parts: parts[node.index]!,
       size,
       timeout: timeout || Infinity,
       idleTimeout: idleTimeout || Infinity,
+      balancesConnections: callsOf(spec.services[node.from]!).some(
+        ({ call }) => call.to === to && call.balancePer === 'connection',
+      ),
     }
   })
 }

@@ -1,13 +1,22 @@
 import { createLinkedLists, type LinkedLists } from '../../../base/linked-list.ts'
 import type { Millis } from '../../../base/units.ts'
 
+/** The far end of a connection: a service, the slot of its replica and the generation of that replica's process. */
+export interface Connection {
+  readonly server: number
+  readonly target: number
+  readonly generation: number
+}
+
 /** One replica's instance of a pool. */
 export interface ProcessPool {
   /** Whether the replica's process exists. */
   isOpen: boolean
-  /** Calls that hold a connection or have been promised one. */
+  /** Calls and transactions that hold a connection or have been promised one. */
   permits: number
   inUse: number
+  /** How many connections it has ever opened. */
+  opened: number
   /** For each idle connection, least recently used first: the server's slot, and when it became idle. */
   readonly idleTo: number[]
   readonly idleSince: Millis[]
@@ -39,6 +48,7 @@ export const createPoolState = (slots: number): PoolState => ({
     isOpen: false,
     permits: 0,
     inUse: 0,
+    opened: 0,
     idleTo: [],
     idleSince: [],
     timerAt: Infinity,

@@ -172,6 +172,15 @@ export const callMachine = defineMachine({
       message: 'Attempt {attempt} for request {request} reused a connection that the server was closing',
       tone: 'failed',
     },
+    aborted: {
+      from: 'sending',
+      to: 'attemptFailed',
+      label: 'transaction aborted',
+      description: 'The request’s transaction has lost its connection, and cannot continue on another one.',
+      numbers: attempt,
+      message: 'Attempt {attempt} for request {request} failed because its transaction had lost its connection',
+      tone: 'failed',
+    },
     open: {
       from: 'sending',
       to: 'failed',
