@@ -5,6 +5,7 @@ import { defineConfig } from 'vitest/config'
 import { chunks } from './src/tooling/chunks.mjs'
 import { drawings } from './src/tooling/drawings.mjs'
 import { listFiles } from './src/tooling/fingerprint.mjs'
+import { firstFiles } from './src/tooling/first-files.mjs'
 import { lessonGoal } from './src/tooling/lesson-goal.mjs'
 import { licences } from './src/tooling/licences.mjs'
 import { markdown } from './src/tooling/markdown.mjs'
@@ -134,6 +135,7 @@ export default defineConfig({
     withoutMermaidElk(),
     shareWorkerChunks(),
     chunks(),
+    firstFiles(),
     contentSecurityPolicy(),
     licences(),
     site(process.env),
@@ -145,7 +147,7 @@ export default defineConfig({
   build: {
     target: 'es2023',
     sourcemap: true,
-    // Mermaid is large and lazy-loaded; `src/tooling/size.mjs` enforces the initial load budget.
+    // Mermaid is large and lazy-loaded; `src/tooling/size.mjs` enforces the budget of the first picture.
     chunkSizeWarningLimit: 2500,
   },
   test: {

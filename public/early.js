@@ -9,19 +9,33 @@ try {
 const dark = theme === 'dark' || (theme !== 'light' && matchMedia('(prefers-color-scheme: dark)').matches)
 document.documentElement.dataset.theme = dark ? 'dark' : 'light'
 
-// A cached page may refer to scripts that no longer exist. Show an error instead of a blank page.
+// Request everything that this address needs for its first picture at once. The build writes the list.
+const { files = [], pages = {} } = JSON.parse(document.getElementById('first-files')?.textContent ?? '{}')
+const [, lab, rest] = /^#?\/?([^/?]*)(.*)/.exec(location.hash)
+if (Object.hasOwn(pages, lab)) {
+  for (const href of pages[lab].map((index) => files[index])) {
+    const kind = href.endsWith('.css') ? { rel: 'preload', as: 'style' } : { rel: 'modulepreload' }
+    document.head.append(Object.assign(document.createElement('link'), kind, { href, crossOrigin: '' }))
+  }
+  if (lab) document.documentElement.dataset.frame = 'columns'
+  // Other downloads wait for the picture of a lesson or the home page, unless they come from the offline cache.
+  if ((rest === '' || /[?&]lesson=/.test(rest)) && !navigator.serviceWorker?.controller)
+    document.documentElement.dataset.pictureFirst = ''
+}
+
+// A cached page may refer to scripts that no longer exist. Show an error instead of waiting forever.
 addEventListener(
   'error',
   ({ target }) => {
-    const root = document.getElementById('root')
-    if (!(target instanceof HTMLScriptElement) || !root || root.hasChildNodes()) return
+    const waiting = document.querySelector('.loading-page main:not([role])')
+    if (!(target instanceof HTMLScriptElement) || !waiting) return
     const reload = Object.assign(document.createElement('button'), { className: 'button', textContent: 'Reload' })
     reload.addEventListener('click', () => location.reload())
     const message = Object.assign(document.createElement('p'), { textContent: 'This page could not be loaded.' })
     const main = Object.assign(document.createElement('main'), { className: 'text-page' })
     main.setAttribute('role', 'alert')
     main.append(message, reload)
-    root.append(main)
+    waiting.replaceWith(main)
   },
   true,
 )

@@ -3,12 +3,15 @@ import { createRoot } from 'react-dom/client'
 import { createWorkerClient } from '../worker/client.ts'
 import { App } from './shell/App.tsx'
 import { handleDroppedFiles } from './shell/file-drop.ts'
+import { watchFirstPicture } from './shell/startup.ts'
+import { FullColumns } from './shell/workbench/lazy-columns.tsx'
 import { isEmbedded } from './state/embedded.ts'
 import { startRouter } from './state/navigation.ts'
 import { persistPreferences } from './state/preferences.ts'
 import { persistProgress } from './state/progress.ts'
 import { connectSimulation } from './state/simulation-connection.ts'
 import { listenForDataClear } from './state/storage.ts'
+import { afterFirstPicture } from './ui/first-picture.ts'
 import { isAssetLoadError, loadModule } from './ui/module-loading.ts'
 import { whenIdle } from './ui/when-idle.ts'
 
@@ -22,15 +25,16 @@ function start(): void {
   if (!root) throw new Error('the page has no root')
   createRoot(root, { onCaughtError: logCaughtError }).render(<App />)
   connectSimulation(createWorkerClient, (call) => requestAnimationFrame(call))
-  preloadModule(() => import('./diagram/Diagram.tsx'))
+  watchFirstPicture()
+  preloadModule(() => afterFirstPicture(() => import('./diagram/Diagram.tsx')))
   startRouter()
   if (isEmbedded) return
   preloadModule(() => import('./shell/workbench/Workbench.tsx'))
-  preloadModule(() => import('./shell/pages/Showcase.tsx'))
+  preloadModule(() => afterFirstPicture(FullColumns.preload))
   listenForDataClear()
   handleDroppedFiles()
   whenIdle(() => idlePreloads.forEach(preloadModule))
-  if (import.meta.env.PROD) setTimeout(() => whenIdle(() => void registerServiceWorker()), SERVICE_WORKER_DELAY_MS)
+  if (import.meta.env.PROD) whenIdle(() => setTimeout(() => void registerServiceWorker(), SERVICE_WORKER_DELAY_MS))
 }
 
 /** Logs an error caught by React. Asset load failures are skipped because the page already reports them. */

@@ -1,21 +1,44 @@
 /** @typedef {{ getModuleInfo: (id: string) => import('vite').Rolldown.ModuleInfo | null }} Graph */
 
+/** @typedef {{ name: string, roots: RegExp }} Tier */
+
 /**
- * Modules that load together, in the order in which a visit needs them. A tier takes the modules that at least
- * `minRoots` of its roots import statically, and that no earlier tier has taken.
+ * What every lesson needs for its first picture. A tier takes the modules that its roots import statically, and that
+ * no earlier tier has taken.
  *
- * @type {readonly { name: string, roots: RegExp, minRoots?: number }[]}
+ * @type {readonly Tier[]}
  */
-const TIERS = [
+const FIRST_TIERS = [
   { name: 'shell', roots: /\/src\/app\/main\.tsx$/ },
-  { name: 'workbench', roots: /\/src\/app\/(shell\/workbench\/Workbench|diagram\/Diagram)\.tsx$/ },
-  { name: 'kits', roots: /\/src\/labs\/[^/]+\/lab\.ts$/, minRoots: 6 },
-  { name: 'views', roots: /\/src\/labs\/[^/]+\/View\.tsx$/, minRoots: 3 },
+  {
+    name: 'stage',
+    roots: /\/src\/(app\/shell\/workbench\/Workbench\.tsx|app\/state\/lesson-route\.ts|worker\/entry\.ts)$/,
+  },
+]
+
+/**
+ * What follows the labs, in the order in which a visit needs it.
+ *
+ * @type {readonly Tier[]}
+ */
+const LATER_TIERS = [
+  { name: 'showcase', roots: /\/src\/app\/shell\/pages\/Showcase\.tsx$/ },
+  { name: 'diagram', roots: /\/src\/app\/diagram\/Diagram\.tsx$/ },
+  { name: 'jobs', roots: /\/src\/(worker\/job|labs\/task-catalog)\.ts$/ },
   { name: 'charts', roots: /\/src\/app\/charts\/Charts\.tsx$/ },
+  { name: 'workbench', roots: /\/src\/app\/shell\/workbench\/FullColumns\.tsx$/ },
   // `main.tsx` preloads these when the page is idle.
   { name: 'panels', roots: /\/(CommandPalette|HelpDialog|ShareDialog|WhyPanel|EventLog|Challenges)\.tsx$/ },
 ]
 
+/** The modules that a lab's lesson starts from. The group is the lab's ID. */
+export const LAB_ROOT = /\/src\/labs\/([^/]+)\/(?:lab\.ts|View\.tsx|lesson\/steps\.ts)$/
+/** A module that this many labs use is loaded with every lab. */
+const MIN_KIT_LABS = 10
+/** Below this many characters of source, a request costs more than loading the code with every lab. */
+const MIN_CHUNK_LENGTH = 1500
+/** Its index imports every kind of chart, so only the bundler can tell which of its modules a tier uses. */
+const UNGROUPED = /node_modules[\\/]recharts[\\/]/
 const WORKER_ENTRY = /\/src\/worker\/entry\.ts$/
 
 /**
@@ -51,15 +74,55 @@ function assignChunks(graph, ids) {
   const inWorker = reachable(graph, matching(WORKER_ENTRY), true)
   /** @type {Map<string, string>} */
   const names = new Map()
-  for (const { name, roots, minRoots = 1 } of TIERS) {
-    /** @type {Map<string, number>} */
-    const counts = new Map()
-    for (const root of matching(roots))
-      for (const id of reachable(graph, [root], false)) counts.set(id, (counts.get(id) ?? 0) + 1)
-    for (const [id, count] of counts)
-      if (count >= minRoots && !names.has(id)) names.set(id, inWorker.has(id) ? `${name}-shared` : name)
+  const assign = (/** @type {string} */ id, /** @type {string} */ name) =>
+    names.has(id) || names.set(id, inWorker.has(id) ? `${name}-shared` : name)
+  const assignTier = (/** @type {Tier} */ { name, roots }) => {
+    for (const id of reachable(graph, matching(roots), false)) assign(id, name)
   }
+  FIRST_TIERS.forEach(assignTier)
+  for (const [id, name] of groupByLabs(graph, matching(LAB_ROOT), new Set(names.keys())))
+    assign(id, inWorker.has(id) ? name : name.replace(/^lab-/, 'View-'))
+  LATER_TIERS.forEach(assignTier)
+  // The entry installs the worker's message handler, so the page must never import it.
+  for (const id of matching(WORKER_ENTRY)) names.delete(id)
   return names
+}
+
+/**
+ * Names a chunk for each module of the labs. Modules share a chunk if the same labs use them, so a lab loads little
+ * that it does not need. Whatever a module imports has at least the same users, so these chunks form no cycle.
+ *
+ * @param {Graph} graph
+ * @param {readonly string[]} roots
+ * @param {ReadonlySet<string>} taken
+ */
+function groupByLabs(graph, roots, taken) {
+  /** @type {Map<string, Set<string>>} */
+  const users = new Map()
+  for (const root of roots.toSorted()) {
+    const [, lab = ''] = LAB_ROOT.exec(root.replaceAll('\\', '/')) ?? []
+    for (const id of reachable(graph, [root], false))
+      if (!taken.has(id)) users.set(id, (users.get(id) ?? new Set()).add(lab))
+  }
+  const labsOf = (/** @type {string} */ id) => [...(users.get(id) ?? [])]
+  /** @type {Map<string, number>} */
+  const lengths = new Map()
+  for (const id of users.keys()) {
+    const key = labsOf(id).join()
+    lengths.set(key, (lengths.get(key) ?? 0) + (graph.getModuleInfo(id)?.code?.length ?? 0))
+  }
+  const suitsEveryLab = (/** @type {string} */ id) => {
+    const labs = labsOf(id)
+    const isSmall = labs.length > 1 && (lengths.get(labs.join()) ?? 0) < MIN_CHUNK_LENGTH
+    return taken.has(id) || labs.length >= MIN_KIT_LABS || isSmall
+  }
+  const nameOf = (/** @type {string} */ id) => {
+    const labs = labsOf(id)
+    if ([...reachable(graph, [id], false)].every(suitsEveryLab)) return 'kits'
+    if (labs.length === 1 && /[\\/]src[\\/]labs[\\/]/.test(id)) return `lab-${labs[0]}`
+    return `kit-${[...lengths.keys()].indexOf(labs.join())}`
+  }
+  return new Map([...users.keys()].map((id) => [id, nameOf(id)]))
 }
 
 /**
@@ -71,7 +134,8 @@ function reachable(graph, roots, followsDynamic) {
   const found = new Set(roots)
   for (const id of found) {
     const { importedIds = [], dynamicallyImportedIds = [] } = graph.getModuleInfo(id) ?? {}
-    for (const next of followsDynamic ? [...importedIds, ...dynamicallyImportedIds] : importedIds) found.add(next)
+    for (const next of followsDynamic ? [...importedIds, ...dynamicallyImportedIds] : importedIds)
+      if (!UNGROUPED.test(next)) found.add(next)
   }
   return found
 }

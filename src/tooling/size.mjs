@@ -1,39 +1,30 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
+import { readFirstFiles } from './first-files.mjs'
 
-const MAX_INITIAL_SCRIPT_BYTES = 130_000
-/** Maximum size in bytes of a script without a source map, such as the bundler's runtime. */
-const MAX_UNMAPPED_BYTES = 4000
-const LAZY_LIBRARIES = ['mermaid', 'recharts', 'elkjs', '@xyflow', 'd3']
+/** The budget of a first picture. At 1.6 Mbit/s and 150 ms, the bytes take 1.75 s, and the requests 1 s on six connections. */
+const MAX_FILES = 40
+const MAX_BYTES = 350_000
 
 /**
- * Measures the gzipped bytes that must load before the first render, and lists violations of the size budget.
+ * Lists what the home page and each lab's lesson request before their first picture, with its gzipped size.
+ * `e2e/loading.spec.ts` checks that a browser requests nothing else.
  *
  * @param {string} dist the folder of the built site
  */
-export function measureInitialLoad(dist) {
-  const page = readFileSync(join(dist, 'index.html'), 'utf8')
-  const linked = [...page.matchAll(/<(?:script|link)\b[^>]*?\b(?:src|href)="\.?\/?([^"]+\.(?:js|css))"/g)]
-  const files = [...new Set(linked.map(([, file = '']) => file))]
-  const scripts = files.filter((file) => file.endsWith('.js'))
-  const script = gzippedSize(dist, scripts)
-  const eager = scripts.flatMap((file) => LAZY_LIBRARIES.filter((library) => contains(join(dist, file), library)))
-  const violations = [
-    ...(scripts.length === 0 ? ['The page loads no script.'] : []),
-    ...(script >= MAX_INITIAL_SCRIPT_BYTES
-      ? [`Initial JavaScript must stay under ${kilobytes(MAX_INITIAL_SCRIPT_BYTES)}.`]
-      : []),
-    ...eager.map((library) => `${library} must be lazy-loaded but is in the initial JavaScript.`),
-  ]
-  return {
-    script,
-    style: gzippedSize(
-      dist,
-      files.filter((file) => file.endsWith('.css')),
-    ),
-    violations,
-  }
+export function measureFirstPictures(dist) {
+  const html = readFileSync(join(dist, 'index.html'), 'utf8')
+  const linked = [...html.matchAll(/<(?:script|link)\b[^>]*?\b(?:src|href)="\.\/([^"]+)"/g)].map(
+    ([, file = '']) => file,
+  )
+  const shell = ['index.html', ...linked]
+  const first = readFirstFiles(html)
+  const sizes = new Map([...shell, ...first.files].map((file) => [file, gzippedSize(dist, file)]))
+  return Object.entries(first.pages).map(([lab, indexes]) => {
+    const files = [...shell, ...first.files.filter((_, index) => indexes.includes(index))]
+    return { route: `#/${lab}`, files, bytes: files.reduce((sum, file) => sum + (sizes.get(file) ?? 0), 0) }
+  })
 }
 
 /**
@@ -43,40 +34,31 @@ export function measureInitialLoad(dist) {
  * @returns {readonly string[]}
  */
 export function reportSize(dist) {
-  const { script, style, violations } = measureInitialLoad(dist)
-  const all = readdirSync(join(dist, 'assets')).filter((file) => file.endsWith('.js'))
-  const total = gzippedSize(join(dist, 'assets'), all)
-  console.log(
-    `Initial JavaScript ${kilobytes(script)} of at most ${kilobytes(MAX_INITIAL_SCRIPT_BYTES)}, initial CSS ${kilobytes(style)},`,
+  const pages = measureFirstPictures(dist)
+  const budget = formatSize(MAX_FILES, MAX_BYTES)
+  const most = formatSize(
+    Math.max(...pages.map(({ files }) => files.length)),
+    Math.max(...pages.map(({ bytes }) => bytes)),
   )
-  console.log(`all JavaScript ${kilobytes(total)} in ${all.length} files, mostly lazy-loaded (gzipped sizes).`)
+  console.log(`A first picture needs at most ${most} gzipped. The budget is ${budget}.`)
+  const violations = pages
+    .filter(({ files, bytes }) => files.length > MAX_FILES || bytes > MAX_BYTES)
+    .map(
+      ({ route, files, bytes }) =>
+        `${route} needs ${formatSize(files.length, bytes)}, which is over the budget. Load on demand what its first picture does not use.`,
+    )
   for (const violation of violations) console.error(violation)
   return violations
 }
 
 /**
- * @param {string} folder
- * @param {readonly string[]} files
+ * @param {string} dist
+ * @param {string} file
  */
-function gzippedSize(folder, files) {
-  return files.reduce((sum, file) => sum + gzipSync(readFileSync(join(folder, file)), { level: 9 }).length, 0)
-}
+export const gzippedSize = (dist, file) => gzipSync(readFileSync(join(dist, file)), { level: 9 }).length
 
 /**
- * @param {string} script
- * @param {string} library
+ * @param {number} files
+ * @param {number} bytes
  */
-function contains(script, library) {
-  if (!existsSync(`${script}.map`)) {
-    if (readFileSync(script).length <= MAX_UNMAPPED_BYTES) return false
-    throw new Error(`${script} has no source map, so its contents cannot be checked.`)
-  }
-  /** @type {{ sources: string[] }} */
-  const { sources } = JSON.parse(readFileSync(`${script}.map`, 'utf8'))
-  return sources.some((source) => new RegExp(`node_modules/${library}(/|-)`).test(source))
-}
-
-/** @param {number} bytes */
-function kilobytes(bytes) {
-  return `${(bytes / 1000).toFixed(1)} kB`
-}
+const formatSize = (files, bytes) => `${files} files and ${(bytes / 1000).toFixed(1)} kB`

@@ -1,10 +1,8 @@
 import { loadSandboxFor, SandboxBlockedError } from '../contract/code-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { loadLab } from '../labs/catalog.ts'
-import { loadAllTasks } from '../labs/task-catalog.ts'
 import { decodeText } from '../scenario/encoding.ts'
 import type { ReadRequest } from '../system/import/read-input.ts'
-import { executeJob } from './job.ts'
 import type { Frame, Job, JobProgress, Request } from './protocol.ts'
 import { Session } from './session.ts'
 import { omitUnchangedSettings } from './sharing.ts'
@@ -50,7 +48,7 @@ async function respond(request: Request): Promise<void> {
 
 async function handleJob(job: Job): Promise<void> {
   try {
-    await fetchLab(job.lab)
+    const [[{ executeJob }, { loadAllTasks }]] = await Promise.all([fetchJobCode(), fetchLab(job.lab)])
     await fetchSandbox(job)
     const tasks = 'task' in job ? await loadAllTasks(job.lab) : []
     for (const progress of executeJob(labs, job, tasks)) answer(progress satisfies JobProgress)
@@ -64,6 +62,11 @@ async function readSources(request: ReadRequest): Promise<void> {
   const { readInput } = await import('../system/import/read-input.ts')
   await readInput(request, decodeText, answer)
 }
+
+const fetchJobCode = () =>
+  Promise.all([import('./job.ts'), import('../labs/task-catalog.ts')]).catch(() => {
+    throw new Error('The worker script could not be loaded.')
+  })
 
 const fetchSandbox = (input: Request | Job): Promise<void> =>
   loadSandboxFor(labs, input).catch((error: unknown) => {

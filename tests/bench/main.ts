@@ -13,6 +13,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
        npm run bench -- --against checkout [lab…]
        npm run bench -- --release checkout [visits] [start] [jobs]
        npm run bench -- --symptoms [symptom…]
+       npm run bench -- --loading [route…]
        npm run bench -- --designs
        npm run bench -- --answers [jobs…]
        npm run bench -- --mutants [--mutant-seed number] [task…]
@@ -28,6 +29,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --only    one section: ${sections.join(', ')}
   --rounds  how often each system runs each workload (5); the median counts
   --page    the built page in a browser instead: start, frames, tasks, seeks, memory
+  --loading files, bytes and time until the first picture on a slow connection; a route is written as gossip?lesson=2
   --graph   only the frame rate of a system with 30 services, against the breaker lab
   --sweep   400 runs of the breaker lab on the built page, also cancelled and continued
   --ends    the memory of the built page with each lab, or those named, at the ends of its sliders; with --quick one run each
@@ -82,6 +84,7 @@ const { values, positionals } = parseArgs({
     rounds: { type: 'string' },
     only: { type: 'string' },
     page: { type: 'boolean', default: false },
+    loading: { type: 'boolean', default: false },
     graph: { type: 'boolean', default: false },
     sweep: { type: 'boolean', default: false },
     symptoms: { type: 'boolean', default: false },
@@ -135,6 +138,7 @@ else if (values.imports) await (await import('./imports.ts')).reportImports(Numb
 else if (values.sweep) await (await import('./sweep.ts')).reportSweep()
 else if (values.code) await (await import('./code.ts')).reportCode(Number(values.rounds ?? 3), positionals)
 else if (values.page) await (await import('./page.ts')).reportPage()
+else if (values.loading) await (await import('./loading.ts')).reportLoading(Number(values.rounds ?? 3), positionals)
 else if (values.graph) await (await import('./page.ts')).reportGraph()
 else {
   const { report } = await import('./report.ts')

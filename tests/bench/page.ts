@@ -1,6 +1,5 @@
 import type { Browser, BrowserContext, Page } from '@playwright/test'
 import { skipPausePoints } from '../../e2e/page.ts'
-import { measureInitialLoad } from '../../src/tooling/size.mjs'
 import { clockOf, memoryOf, onSite } from './site.ts'
 import { policies, treeSpec } from './system.ts'
 import { median, plain, printTable, quantile } from './table.ts'
@@ -78,7 +77,6 @@ async function measure(browser: Browser, address: string): Promise<void> {
   await context.close()
   printTable(`The built page in ${browser.browserType().name()} ${browser.version()}`, [
     ['what', 'measured', 'goal'],
-    ['first JavaScript, kB after gzip', plain(measureInitialLoad('dist').script / 1000), '130'],
     [`first event in an open tab, empty cache, ms, median of ${COLD}`, plain(median(cold)), '2,500'],
     [`… warm cache, ms, median of ${WARM}`, plain(median(warm.slice(1))), '1,000'],
     [`… slowest of ${WARM}`, plain(Math.max(...warm.slice(1))), '–'],

@@ -1,52 +1,36 @@
 import { randomBytes } from 'node:crypto'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
-import { measureInitialLoad } from '../../src/tooling/size.mjs'
+import { expect, onTestFinished, test } from 'vitest'
+import { measureFirstPictures, reportSize } from '../../src/tooling/size.mjs'
 
-let dist = ''
-
-beforeEach(() => {
-  dist = mkdtempSync(join(tmpdir(), 'setpoint-size-'))
-  mkdirSync(join(dist, 'assets'))
-  const links = [
-    '<script type="module" crossorigin src="./assets/index.js"></script>',
-    '<link rel="modulepreload" crossorigin href="./assets/react.js">',
-    '<link rel="stylesheet" crossorigin href="./assets/index.css">',
-  ]
-  writeFileSync(join(dist, 'index.html'), `<head>${links.join('')}</head>`)
-  writeFileSync(join(dist, 'assets/index.css'), 'body { margin: 0 }')
-  script('index', 'run()', ['../../src/app/main.tsx'])
-  script('react', 'react()', ['../../node_modules/react/index.js'])
-})
-
-afterEach(() => rmSync(dist, { recursive: true }))
-
-test('initial JavaScript includes preloaded modules', () => {
-  const baseline = measureInitialLoad(dist)
-  expect(baseline.violations).toEqual([])
-  script('react', randomBytes(1000).toString('latin1'), [])
-  expect(measureInitialLoad(dist).script - baseline.script).toBeGreaterThan(900)
-})
-
-test('reports initial JavaScript of 130 kB or more', () => {
-  script('index', randomBytes(130_000).toString('base64'), [])
-  expect(measureInitialLoad(dist).violations).toEqual(['Initial JavaScript must stay under 130.0 kB.'])
-})
-
-test('reports a large library that is not lazy-loaded', () => {
-  script('index', 'run()', ['../../node_modules/mermaid/dist/mermaid.core.mjs'])
-  expect(measureInitialLoad(dist).violations).toEqual(['mermaid must be lazy-loaded but is in the initial JavaScript.'])
-})
-
-test('rejects a large script without a source map', () => {
-  script('react', 'x'.repeat(5000), [])
-  rmSync(join(dist, 'assets/react.js.map'))
-  expect(() => measureInitialLoad(dist)).toThrow('source map')
-})
-
-function script(name: string, code: string, sources: readonly string[]): void {
-  writeFileSync(join(dist, `assets/${name}.js`), code)
-  writeFileSync(join(dist, `assets/${name}.js.map`), JSON.stringify({ sources }))
+/** Writes a site with a shell of 100 kB, and a lab whose incompressible files have the given sizes. */
+function writeSite(sizes: readonly number[]): string {
+  const dist = mkdtempSync(join(tmpdir(), 'setpoint-size-'))
+  onTestFinished(() => rmSync(dist, { recursive: true }))
+  const list = { files: sizes.map((_, index) => `${index}.js`), pages: { '': [], gossip: [...sizes.keys()] } }
+  const html = `<script type="application/json" id="first-files">${JSON.stringify(list)}</script>
+    <script type="module" src="./shell.js"></script><link rel="stylesheet" href="./shell.css">`
+  writeFileSync(join(dist, 'index.html'), html)
+  for (const name of ['shell.js', 'shell.css']) writeFileSync(join(dist, name), randomBytes(50_000))
+  for (const [index, size] of sizes.entries()) writeFileSync(join(dist, `${index}.js`), randomBytes(size))
+  return dist
 }
+
+test('a first picture counts the page, its shell and the files of its own lab', () => {
+  expect(measureFirstPictures(writeSite([10]))).toMatchObject([
+    { route: '#/', files: ['index.html', 'shell.js', 'shell.css'] },
+    { route: '#/gossip', files: ['index.html', 'shell.js', 'shell.css', '0.js'] },
+  ])
+})
+
+test('reports a page of more than 350 kB', () => {
+  expect(reportSize(writeSite([249_000]))).toEqual([])
+  expect(reportSize(writeSite([250_000]))).toEqual([expect.stringContaining('#/gossip needs 4 files and 350.')])
+})
+
+test('reports a page of more than 40 files', () => {
+  expect(reportSize(writeSite(Array(37).fill(1)))).toEqual([])
+  expect(reportSize(writeSite(Array(38).fill(1)))).toEqual([expect.stringContaining('#/gossip needs 41 files')])
+})

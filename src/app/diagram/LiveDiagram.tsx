@@ -10,13 +10,16 @@ import { createFrameSubscriber, useSession } from '../state/session.ts'
 import { stateAt } from '../state/spans.ts'
 import { useVisibleDiagram } from '../state/visible-diagram.ts'
 import { useWatchedScope } from '../state/watched-scopes.ts'
+import { afterFirstPicture } from '../ui/first-picture.ts'
 import { lazyComponent } from '../ui/lazy.tsx'
 import type { DiagramProps } from './diagram-props.ts'
 import type { DiagramHeights } from './fit.ts'
 import { listHiddenEdgesAt } from './source.ts'
 
 const waiting = <div className="diagram-wait" />
-const Diagram = lazyComponent('This diagram', () => import('./Diagram.tsx'), { fallback: waiting })
+const Diagram = lazyComponent('This diagram', () => afterFirstPicture(() => import('./Diagram.tsx')), {
+  fallback: waiting,
+})
 
 /** True in presentations and embeds, where diagrams cannot be inspected and designs cannot be edited. */
 export const ReadOnlyContext = createContext(false)

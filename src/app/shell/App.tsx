@@ -9,6 +9,7 @@ import { useSession } from '../state/session.ts'
 import { symptomTitles } from '../state/symptom-routes.ts'
 import { Dialog } from '../ui/Dialog.tsx'
 import { ErrorBoundary } from '../ui/ErrorBoundary.tsx'
+import { isPicturePending } from '../ui/first-picture.ts'
 import { LoadError } from '../ui/LoadError.tsx'
 import { lazyComponent } from '../ui/lazy.tsx'
 import { Tooltip } from '../ui/Tooltip.tsx'
@@ -16,6 +17,8 @@ import { listenForKeys } from './keyboard.ts'
 import { Notices } from './Notices.tsx'
 import { Home } from './pages/Home.tsx'
 import { LabNotFound } from './pages/LabNotFound.tsx'
+import { LoadingPage } from './pages/LoadingPage.tsx'
+import { FullColumns } from './workbench/lazy-columns.tsx'
 
 /** Wraps an error that replaces the whole page. */
 const errorPage = (failure: ReactNode): ReactNode => (
@@ -27,8 +30,14 @@ const errorPage = (failure: ReactNode): ReactNode => (
   </div>
 )
 
-const page = { fallback: <p className="starting">Loading…</p>, frame: errorPage }
-const Workbench = lazyComponent('This lab', () => import('./workbench/Workbench.tsx'), page)
+/** Loads the lab page. Unless a lesson is starting, its columns load with it, so that it appears whole. */
+async function loadWorkbench() {
+  const [module] = await Promise.all([import('./workbench/Workbench.tsx'), isPicturePending() || FullColumns.preload()])
+  return module
+}
+
+const page = { fallback: <LoadingPage />, frame: errorPage }
+const Workbench = lazyComponent('This lab', loadWorkbench, page)
 const TaskPage = lazyComponent('This task', () => import('./workbench/TaskPage.tsx'), page)
 const Glossary = lazyComponent('The glossary', () => import('../features/glossary/Glossary.tsx'), page)
 const Course = lazyComponent('The course', () => import('../features/course/CoursePage.tsx'), page)
@@ -93,7 +102,7 @@ function CurrentPage({ page }: { readonly page: Page }) {
   if (isEmbedded) return <Embed page={page} />
   switch (page.kind) {
     case 'starting':
-      return location.hash.length > 2 ? null : <Home />
+      return location.hash.length > 2 ? <LoadingPage /> : <Home />
     case 'home':
       return <Home />
     case 'lab':

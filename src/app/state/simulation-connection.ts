@@ -4,6 +4,7 @@ import { designOf } from '../../contract/design-slot.ts'
 import { neededRunLength } from '../../scenario/run-length.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import type { Command, Frame, Job, JobProgress } from '../../worker/protocol.ts'
+import { afterFirstPicture, isPicturePending } from '../ui/first-picture.ts'
 import { readCaption, updateCaption } from './displayed-caption.ts'
 import { FrameScheduler, type SimulationClient } from './frame-scheduler.ts'
 import { createRetryActions } from './history.ts'
@@ -73,7 +74,11 @@ export function runBackgroundJob(
   signal: AbortSignal,
 ): Promise<JobProgress> {
   if (!scheduler) throw new Error('the simulation is not connected yet')
-  return scheduler.run(job, onProgress, signal)
+  if (!isPicturePending()) return scheduler.run(job, onProgress, signal)
+  return afterFirstPicture(() => {
+    signal.throwIfAborted()
+    return runBackgroundJob(job, onProgress, signal)
+  })
 }
 
 /** Starts loading a lab in the worker, in parallel with the page. */

@@ -26,7 +26,7 @@ function LazyContent<Props extends object>({ file, fallback, props }: LazyConten
   const [Loaded, setLoaded] = useState(() => file.component)
   const [failure, setFailure] = useState<{ readonly reason: unknown }>()
   useEffect(() => {
-    if (file.component) return undefined
+    if (Loaded) return undefined
     let current = true
     // Rendered synchronously, because React could defer the update indefinitely during playback on a busy machine.
     const show = (change: () => void): void => {
@@ -42,24 +42,28 @@ function LazyContent<Props extends object>({ file, fallback, props }: LazyConten
     return () => {
       current = false
     }
-  }, [file])
+  }, [file, Loaded])
   if (failure) throw failure.reason
   return Loaded ? <Loaded {...props} /> : fallback
 }
 
 /**
  * Creates a component that loads on first render, inside its own error boundary. `what` is the subject of its error
- * message.
+ * message. After `preload`, it renders without its fallback.
  */
 export function lazyComponent<Props extends object>(
   what: string,
   load: LazyModule<Props>['load'],
   { fallback, frame }: LazyOptions = {},
-): ComponentType<Props> {
+): ComponentType<Props> & { readonly preload: () => Promise<void> } {
   const file: LazyModule<Props> = { load }
-  return (props) => (
+  const preload = async (): Promise<void> => {
+    file.component = (await load()).default
+  }
+  const render = (props: Props): ReactNode => (
     <ErrorBoundary what={what} frame={frame}>
       {() => <LazyContent file={file} fallback={fallback} props={props} />}
     </ErrorBoundary>
   )
+  return Object.assign(render, { preload })
 }

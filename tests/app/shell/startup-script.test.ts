@@ -6,7 +6,7 @@ import { beforeEach, expect, test, vi } from 'vitest'
 const early = new Function(readFileSync('public/early.js', 'utf8'))
 
 beforeEach(() => {
-  document.body.innerHTML = '<div id="root"></div>'
+  document.body.innerHTML = '<div id="root"><div class="loading-page"><main>Loading…</main></div></div>'
   localStorage.clear()
 })
 

@@ -11,10 +11,13 @@ import { seek, zoomTo } from '../../state/playback.ts'
 import { useSelectedScope } from '../../state/scope.ts'
 import { useTimelineMarkers } from '../../state/timeline-markers.ts'
 import { useWatchedScope } from '../../state/watched-scopes.ts'
+import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { useComparedRun, useReferenceStateHistory } from './use-compared-run.ts'
 
-const Charts = lazyComponent('The charts', () => import('../../charts/Charts.tsx'))
+const Charts = lazyComponent('The charts', () => afterFirstPicture(() => import('../../charts/Charts.tsx')), {
+  fallback: <div className="diagram-wait" />,
+})
 
 interface ChartAreaProps {
   readonly lab: AnyLab

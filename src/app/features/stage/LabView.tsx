@@ -19,7 +19,7 @@ import { SweepMapView } from './MapView.tsx'
 type Module = { readonly default: ComponentType<LabViewProps> }
 
 const modules = import.meta.glob<Module>('../../../labs/*/View.tsx')
-const waiting = <div className="diagram-wait" />
+const waiting = <div className="diagram-wait picture-wait" />
 const PlanePlot = lazyComponent('This view', () => import('../../../view/PlanePlot.tsx'), { fallback: waiting })
 const components = Object.fromEntries(
   Object.entries(modules).map(([path, load]) => [

@@ -8,11 +8,16 @@ import { useProgress } from '../../state/progress.ts'
 import { openPreset } from '../../state/run.ts'
 import { useSession } from '../../state/session.ts'
 import { SYSTEM } from '../../state/system.ts'
+import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 
-const SearchBox = lazyComponent('The search', () => import('../../features/search/SearchBox.tsx'), {
-  fallback: <div className="filter" />,
-})
+const SearchBox = lazyComponent(
+  'The search',
+  () => afterFirstPicture(() => import('../../features/search/SearchBox.tsx')),
+  {
+    fallback: <div className="filter" />,
+  },
+)
 const Showcase = lazyComponent('This run', () => import('./Showcase.tsx'))
 
 /** The top of the home page: tagline, search and a running lab. */

@@ -1,9 +1,12 @@
 import type { ListedLab } from '../../features/catalog/lab-list.ts'
 import { selectLabProgress, useProgress } from '../../state/progress.ts'
+import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 
 // A thumbnail is decoration, so one that fails to load is left empty.
-const LabThumbnail = lazyComponent('The thumbnail', () => import('./lab-thumbnails.tsx'), { frame: () => null })
+const LabThumbnail = lazyComponent('The thumbnail', () => afterFirstPicture(() => import('./lab-thumbnails.tsx')), {
+  frame: () => null,
+})
 
 /** A link to a lab, with its thumbnail, number, question and, once opened, the number of solved challenges. */
 export function LabCard({ listed: { id, number, title, question, lab } }: { readonly listed: ListedLab }) {

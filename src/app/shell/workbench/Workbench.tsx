@@ -1,6 +1,5 @@
 import { useEffect } from 'react'
 import { PlaybackBar } from '../../features/playback/PlaybackBar.tsx'
-import { Stage } from '../../features/stage/Stage.tsx'
 import { useIsStepScreen } from '../../state/lesson-layout.ts'
 import { usePage } from '../../state/navigation.ts'
 import { STACKED_LAYOUT_QUERY } from '../../state/panels.ts'
@@ -9,9 +8,7 @@ import { useSession } from '../../state/session.ts'
 import { useSettingFocus } from '../../state/setting-focus.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { useMediaQuery } from '../../ui/use-media.ts'
-import { Columns } from './Columns.tsx'
-import { LearningColumn } from './LearningColumn.tsx'
-import { ResultsColumn } from './ResultsColumn.tsx'
+import { FullColumns } from './lazy-columns.tsx'
 import { StepColumns } from './StepColumns.tsx'
 import { StepTopBar } from './StepTopBar.tsx'
 import { TopBar } from './TopBar.tsx'
@@ -29,9 +26,6 @@ export default function Workbench({ presented }: { readonly presented: boolean }
   useSettingFocus()
   if (!lab) return null
   if (presented) return <Slide onLeave={stopPresenting} />
-  const left = <LearningColumn lab={lab} />
-  const centre = <Stage lab={lab} stacked={stacked} />
-  const right = <ResultsColumn lab={lab} />
   return (
     <div
       key={lab.id}
@@ -41,17 +35,7 @@ export default function Workbench({ presented }: { readonly presented: boolean }
       {isStepScreen ? <StepTopBar lab={lab} compact={stacked} /> : <TopBar lab={lab} compact={stacked} />}
       <main aria-label={lab.title}>
         <h1 className="unseen">{lab.title}</h1>
-        {isStepScreen ? (
-          <StepColumns lab={lab} stacked={stacked} />
-        ) : stacked ? (
-          <div className="column-stack">
-            {centre}
-            {left}
-            {right}
-          </div>
-        ) : (
-          <Columns left={left} centre={centre} right={right} />
-        )}
+        {isStepScreen ? <StepColumns lab={lab} stacked={stacked} /> : <FullColumns lab={lab} stacked={stacked} />}
       </main>
       <div className="workbench-footer">
         <PlaybackBar lab={lab} compact={stacked} simple={isStepScreen} />
