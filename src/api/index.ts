@@ -159,7 +159,7 @@ export async function importConfig(input: Input, text: string, options: ImportOp
   }
 }
 
-/** Builds a system from traces, Kubernetes manifests, Compose files and Mermaid diagrams, in any order. */
+/** Builds a system from traces, Kubernetes manifests, Compose files and Mermaid diagrams. */
 export async function importSystem(
   files: readonly SystemFile[],
   options: ImportSystemOptions = {},

@@ -29,7 +29,7 @@ Single run:
   --import file     Import settings from a configuration file or load trace. Repeatable.
                     Use file#name to select one breaker, limit, route or autoscaler.
                     With --lab system: build a system from traces, Kubernetes manifests, Compose
-                    files and Mermaid diagrams, as in --import a.json b.yaml. With --system or
+                    files, Mermaid diagrams or folders: --import a.json k8s/. With --system or
                     a scenario, merge them into that system. file#web.calls.db configures one call.
   --sampling-rate ratio  The ratio of requests that imported traces hold: 0.1 or 10%. Default: 1.
   --omit service    Leave a service out of an imported system. Repeatable.

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
@@ -97,4 +97,20 @@ test.each([
   [[save('main.tf', 'resource "aws_lb" "web" {}').name], 'main.tf: This is a Terraform configuration.'],
 ])('rejects an import with %j', async (argv, message) => {
   expect(await importing(...argv)).toMatchObject({ status: 2, stdout: '', stderr: expect.stringContaining(message) })
+})
+
+test('a folder gives what Compose would read in it, and a Compose file brings its .env', async () => {
+  mkdirSync(join(folder, 'project/empty'), { recursive: true })
+  const base = save('project/compose.yaml', 'services:\n  web: { build: ., ports: ["80"], scale: $COUNT }')
+  save('project/compose.override.yaml', 'services:\n  web: { cpus: 2 }')
+  save('project/compose.test.yaml', 'services:\n  web: { scale: 9 }')
+  save('project/.env', 'COUNT=3')
+  save('project/.env.example', 'COUNT=7')
+  save('project/package.json', '{}')
+  const read = (path: string) => sim('--lab', 'system', '--import', path, '--yaml')
+  const { stderr, stdout } = await read(join(folder, 'project'))
+  expect(stdout).toMatch(/replicas: 3\s+cores: 2/)
+  expect(stderr).toMatch(/not read: \S+package.json.*left out: \S+compose.test.yaml/s)
+  expect((await read(base.name)).stdout).toContain('replicas: 3')
+  expect((await read(join(folder, 'project/empty'))).stderr).toContain('has no readable YAML')
 })

@@ -3,6 +3,7 @@ import { createRetryActions } from '../state/history.ts'
 import { openFile, usePage } from '../state/navigation.ts'
 import { showNotice, useSession } from '../state/session.ts'
 import { readFileText } from '../ui/file-text.ts'
+import { listDroppedFiles } from '../ui/folders.ts'
 import { isAssetLoadError, loadModule } from '../ui/module-loading.ts'
 
 /** Opens a scenario, sequence, system or configuration file dropped on the page. Open dialogs handle their own drops. */
@@ -11,11 +12,12 @@ export function handleDroppedFiles(): void {
     if (event.dataTransfer?.types.includes('Files')) event.preventDefault()
   })
   addEventListener('drop', (event) => {
-    const [file, ...others] = event.dataTransfer?.files ?? []
+    const [file] = event.dataTransfer?.files ?? []
     if (!file || event.defaultPrevented) return
     // Stops the browser from navigating to the file.
     event.preventDefault()
-    if (useDialogs.getState().shown === 'none') void openDroppedFile(file, others)
+    if (useDialogs.getState().shown !== 'none') return
+    void listDroppedFiles(event.dataTransfer!).then((all) => openDroppedFile(file, all))
   })
 }
 
@@ -23,20 +25,21 @@ export function handleDroppedFiles(): void {
 const looksLikeSystem = (text: string): boolean =>
   /^(services| *"services"):/m.test(text) && /^(traffic|queues| *"(traffic|queues)"):/m.test(text)
 
-/** Opens a file of any supported kind, and reports a failure as a notice. Only the system builder reads `others`. */
-export async function openDroppedFile(file: File, others: readonly File[] = []): Promise<void> {
+/** Opens a file of any supported kind, and reports a failure as a notice. Only the system builder reads `all` files. */
+export async function openDroppedFile(file: File, all: readonly File[] = [file]): Promise<void> {
   const error = await openFile(file)
   if (error === undefined) return
   try {
     const { presentSequenceFile } = await loadModule(() => import('../features/present/actions.ts'))
     if (await presentSequenceFile(file)) return
-    const text = await readFileText(file)
+    // A folder is not among its files, and has no text.
+    const text = all.includes(file) ? await readFileText(file) : ''
     if (looksLikeSystem(text))
       return await (await loadModule(() => import('../features/system/files.ts'))).openSystem(text)
     const isBuilding = usePage.getState().page.kind === 'lab' && useSession.getState().lab?.derive
     // A damaged scenario file keeps its own error.
     if (isBuilding && !text.includes('"lab":'))
-      return (await loadModule(() => import('../features/system/files.ts'))).importFiles([file, ...others])
+      return (await loadModule(() => import('../features/system/files.ts'))).importFiles(all)
     const { importFile } = await loadModule(() => import('../features/import/find-importers.ts'))
     const importError = await importFile(file, error)
     if (importError) showNotice(importError)

@@ -1,5 +1,6 @@
 import { X } from 'lucide-react'
 import { useEffect, useId, useRef } from 'react'
+import { listDroppedFiles } from './folders.ts'
 
 interface DialogProps {
   readonly onClose: () => void
@@ -36,7 +37,7 @@ export function Dialog({ onClose, title, shape = 'normal', hideTitle = false, on
         const [file] = event.dataTransfer.files
         if (!file || !onFile) return
         event.preventDefault()
-        onFile(file, [...event.dataTransfer.files])
+        void listDroppedFiles(event.dataTransfer).then((all) => onFile(file, all))
       }}
     >
       <div className="dialog-body">

@@ -60,9 +60,10 @@ export const HELM_TEMPLATE =
 
 /**
  * Parses JSON or YAML 1.2 (core schema, with merge keys). An invalid document does not affect the others. For speed,
- * only documents that match `mention` are parsed. Never throws.
+ * only documents that match `mention` are parsed. A value with one of the `tags` is read as `{ [tag]: value }`.
+ * Never throws.
  */
-export async function readYaml(text: string, mention = /\S/): Promise<YamlResult> {
+export async function readYaml(text: string, mention = /\S/, tags: readonly string[] = []): Promise<YamlResult> {
   const whole = cleanPastedText(text)
   if (whole.trim() === '') return unreadable('There is nothing to read: the text is empty.')
   if (whole.length > MAX_INPUT_LENGTH) return unreadable('The text is longer than 2 million characters.')
@@ -74,7 +75,7 @@ export async function readYaml(text: string, mention = /\S/): Promise<YamlResult
   const parts = documentsOf(whole)
   const mentioned = parts.filter((part) => mention.test(part.text))
   if (mentioned.length === 0 && whole.length > SHORT) return { documents: [], errors: [] }
-  const read = (mentioned.length > 0 ? mentioned : parts).map((part) => documentIn(yaml, part.text, part.line))
+  const read = (mentioned.length > 0 ? mentioned : parts).map((part) => documentIn(yaml, part.text, part.line, tags))
   const documents = read.flatMap((item) => ('failed' in item ? [] : item))
   const errors = read.filter((item) => 'failed' in item)
   if (documents.length > 0) return { documents, errors }
@@ -93,9 +94,10 @@ function parsedJson(text: string): unknown {
 
 /** Returns a document's value as a list of at most one element, or an error. */
 function documentIn(
-  { isScalar, parseAllDocuments, visit }: typeof Yaml,
+  { isNode, isScalar, parseAllDocuments, visit, YAMLMap }: typeof Yaml,
   text: string,
   line: number,
+  tags: readonly string[],
 ): unknown[] | ImportFailure {
   if (HELM_TEMPLATE.test(text))
     return { failed: 'This is a Helm template. Paste the output of `helm template` instead.', code: 'helmTemplate' }
@@ -113,6 +115,13 @@ function documentIn(
     const twice: number[] = []
     for (const document of parsed) {
       visit(document, {
+        Pair: (_, pair) => {
+          const { value } = pair
+          if (!isNode(value) || !tags.includes(value.tag ?? '')) return
+          const wrapper = Object.assign(new YAMLMap(), { anchor: 'anchor' in value ? value.anchor : undefined })
+          wrapper.set(value.tag, Object.assign(value, { tag: undefined, anchor: undefined }))
+          pair.value = wrapper
+        },
         Map: (_, map) => {
           const keys = new Set<unknown>()
           for (const { key } of map.items) {

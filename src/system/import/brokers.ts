@@ -56,7 +56,7 @@ function describeClients(workloads: readonly Workload[], calls: readonly Importe
     toClient(
       workload,
       workload.configuration.filter((setting) => isEvidence(setting) && !isShared(setting)),
-      calls.some(({ to }) => to === workload.name),
+      calls.some(({ isOffered, to }) => !isOffered && to === workload.name),
     ),
   )
   const unknown = clients.filter(({ consumes, publishes }) => !consumes && !publishes)

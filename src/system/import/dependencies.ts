@@ -1,4 +1,5 @@
 import type { ImportedCall } from './graph.ts'
+import { holdsData, type Role } from './roles.ts'
 import type { Settings } from './topology.ts'
 
 /** One of the workloads that share the requests to an address. */
@@ -20,6 +21,21 @@ export interface Dependency {
   /** The caller is a proxy, which sends each request to only one of its backends. */
   readonly isBackend: boolean
 }
+
+interface Party {
+  readonly name: string
+  readonly role: Role
+}
+
+/** Creates a dependency on one service. */
+export const toDependency = (caller: Party, callee: Party, key: string, isWeak: boolean): Dependency => ({
+  from: caller.name,
+  shares: [{ to: callee.name, weight: 1 }],
+  key,
+  settings: {},
+  isWeak,
+  isBackend: caller.role === 'proxy' && !holdsData(callee.role),
+})
 
 /** Collects notices, and shows a repeated one once with all the services to which it applies. */
 export class ServiceNotices {
@@ -56,7 +72,7 @@ function callsOfService(all: readonly Dependency[], notices: ServiceNotices): re
   // A service has one route.
   const routed = isProxy ? backends : certain.filter(({ shares }) => shares.length > 1).slice(0, 1)
   return distinct.flatMap((dependency) => {
-    const { from, isWeak, key, settings, shares } = dependency
+    const { from, isBackend, isWeak, key, settings, shares } = dependency
     const total = shares.reduce((sum, { weight }) => sum + weight, 0)
     const isRouted = routed.includes(dependency)
     if (isRouted && !isProxy) notices.add(from, `Each request calls one of ${targetsOf(dependency)}.`)
@@ -71,6 +87,7 @@ function callsOfService(all: readonly Dependency[], notices: ServiceNotices): re
         comment: `assumed from ${key}`,
         settings: isRouted || shares.length === 1 ? settings : { ...settings, probability },
         ...(isRouted && { weight: isProxy ? 'guessed' : weight }),
+        ...(isWeak && isBackend && shares.length === 1 && backends.length !== 1 && { weight: 'guessed' }),
         ...(isWeak ? { isOffered: true } : { isAssumed: true }),
       }
     })

@@ -24,6 +24,19 @@ export interface Mention extends Address, Omit<Entry, 'text'> {
 
 const PROXY_CONFIGURATION = /\b(?:proxy_pass|grpc_pass|reverse_proxy|use_backend|ProxyPass)\s/
 
+/** A namespace that a script or the downward API fills in: `tax.<NS>`, `tax.$(POD_NAMESPACE).svc`. */
+const NAMESPACE_PLACEHOLDER =
+  /\.(?:<|\$[({]?|\{\{ ?|__|%)(?:[\w.-]{0,40}?(?:namespace|(?<![a-z])ns)(?![a-z])[\w-]{0,20}|[\w-]{1,40}(?=[>)}%]\.svc))(?: ?\}\}|[>)}%])?(?:\.svc[a-z.]*)?/gi
+
+export interface Environment {
+  readonly configuration: readonly Setting[]
+  readonly mentions: readonly Mention[]
+  /** The ConfigMaps that are not among the manifests, and the Secrets that give a whole environment. */
+  readonly unread: readonly string[]
+  /** The settings whose address has a placeholder as its namespace, which is read as the workload's own. */
+  readonly assumed: readonly string[]
+}
+
 type FindMap = (reference: unknown) => Fields | undefined
 
 const textOf = (value: unknown): string => (typeof value === 'string' || typeof value === 'number' ? String(value) : '')
@@ -81,21 +94,31 @@ function listMountedFiles(pod: unknown, container: unknown, findMap: FindMap): r
 }
 
 /** Reads a container's environment and command line, and finds addresses of Services there and in mounted ConfigMaps. */
-export function readEnvironment(
-  workload: Fields,
-  container: unknown,
-  configMaps: readonly Fields[],
-): { readonly configuration: readonly Setting[]; readonly mentions: readonly Mention[] } {
+export function readEnvironment(workload: Fields, container: unknown, configMaps: readonly Fields[]): Environment {
   const home = namespaceOf(workload)
   const visible = new Map(configMaps.filter((map) => isInNamespace(map, home)).map((map) => [getObjectName(map), map]))
-  const findMap: FindMap = (reference) => visible.get(scalarText(fieldOf(reference, 'name')) ?? '')
+  const secrets = listOf(container, 'envFrom').flatMap(
+    (source) => scalarText(fieldOf(source, 'secretRef', 'name')) ?? [],
+  )
+  const unread = new Set(secrets.map((name) => `Secret ${name}`))
+  const findMap: FindMap = (reference) => {
+    const name = scalarText(fieldOf(reference, 'name'))
+    if (name !== undefined && !visible.has(name)) unread.add(`ConfigMap ${name}`)
+    return visible.get(name ?? '')
+  }
+  const assumed: string[] = []
+  const inOwnNamespace = (entry: Entry): Entry => {
+    const text = entry.text.replace(NAMESPACE_PLACEHOLDER, '')
+    if (text !== entry.text) assumed.push(entry.key)
+    return { ...entry, text }
+  }
   const variables = readVariables(container, findMap)
   const commands = ['command', 'args'].map(
     (key): Entry => ({ key, text: expand(listOf(container, key).map(textOf).join(' '), variables) }),
   )
   const ownFirst = [...variables.values()].sort((a, b) => Number(!!a.list) - Number(!!b.list))
-  const configuration = [...ownFirst, ...commands]
-  const entries = [...configuration, ...listMountedFiles(podSpecOf(workload), container, findMap)]
+  const configuration = [...ownFirst, ...commands].map(inOwnNamespace)
+  const entries = [...configuration, ...listMountedFiles(podSpecOf(workload), container, findMap).map(inOwnNamespace)]
   const mentions = entries.flatMap(({ key, list, text }) => {
     const found = { key: key.slice(0, 80), list, isProxied: PROXY_CONFIGURATION.test(text) }
     return findHosts(key, text).flatMap((host) => {
@@ -103,5 +126,5 @@ export function readEnvironment(
       return address ? { ...address, ...found } : []
     })
   })
-  return { configuration, mentions }
+  return { configuration, mentions, unread: [...unread], assumed }
 }

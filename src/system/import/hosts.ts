@@ -1,7 +1,8 @@
 /** A setting with such a name holds an address, even if its value is a bare word. */
 const ADDRESS_KEY = /(?:HOST(?:NAME)?|ADDR(?:ESS)?|UR[LI]|ENDPOINT|SERVER|SERVICE|BROKER|UPSTREAM|BACKEND)S?$|^h$/i
 /** A setting with such a name may hold an address, but not one that is called. */
-const OTHER_KEY = /NO_?PROXY|CORS|ALLOWED|ORIGINS?$|REDIRECT|ADVERTISE|IMAGE$|PASSWORD$|^DD_SERVICE$/i
+const OTHER_KEY =
+  /NO_?PROXY|CORS|ALLOWED|ORIGINS?$|REDIRECT|ADVERTISE|IMAGE$|PASSWORD$|^DD_SERVICE$|^(?:VIRTUAL|LETSENCRYPT)_HOST$/i
 /** `[scheme://][user@]host[:port][/path]`. The port may be a variable. */
 const ADDRESS = /^(?<scheme>[\w:+]+:\/{2,3}|tcp:)?(?:[^@/]*@)?(?<host>[a-z][\w.-]*)(?<port>:(?:\d+|\$\w*))?(?:[/?]|$)/i
 /** `key=value`, `--key=value` or `-Dkey=value`. */
@@ -12,6 +13,10 @@ const LABEL = /^(?:-+(\w[\w.-]*)|(\w[\w.-]*):)$/
 /** Real settings are far shorter. The limits bound the time that matching takes. */
 const MAX_TEXT_LENGTH = 50_000
 const MAX_WORD_LENGTH = 500
+
+/** Whether the name of a setting says that it holds an address to call. */
+export const isAddressKey = (key: string): boolean =>
+  (ADDRESS_KEY.test(key) || /DSN$|CONNECTION_?STRING/i.test(key)) && !OTHER_KEY.test(key)
 
 function findInWord(key: string, word: string): readonly string[] {
   let name = key

@@ -84,12 +84,12 @@ function configure(input: string, current: string, target: string): Promise<Impo
 }
 
 /** The importer of the CLI and the API: it merges the files without a target, and then applies the others. */
-export const importFiles: SpecImporter = async (files, { current, omit = [], samplingRate }) => {
+export const importFiles: SpecImporter = async (files, { current, omit = [], readFile, samplingRate }) => {
   const described = files.filter(({ target }) => target === undefined)
   const notices: string[] = []
   let text = current
   if (described.length > 0 || omit.length > 0 || text === undefined) {
-    const outcome = await importSystem(described, { current, samplingRate, choices: { omitted: omit } })
+    const outcome = await importSystem(described, { current, readFile, samplingRate, choices: { omitted: omit } })
     const names = outcome.outline?.services.map(({ name }) => name)
     const unknown = names && omit.find((name) => !names.includes(name))
     if (names && unknown !== undefined)

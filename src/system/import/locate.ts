@@ -12,7 +12,7 @@ export function findLine(input: string, object: Fields, keys: readonly string[])
     visit(document, {
       Map(_, map) {
         if (map.get('kind') !== object['kind'] || map.getIn(['metadata', 'name']) !== name) return undefined
-        offset ??= findOffset(map, keys)
+        offset = findOffset(map, keys)
         return visit.BREAK
       },
     })

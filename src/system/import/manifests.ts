@@ -11,24 +11,23 @@ import { fieldOf, itemsOf, scalarText } from '../../formats/syntax/source.ts'
 import { HELM_TEMPLATE } from '../../formats/syntax/yaml.ts'
 import { serviceSection } from '../format/fields.ts'
 import { MAX_SERVICES } from '../format/limits.ts'
-import { isInNamespace, namespaceOf, selects } from './addresses.ts'
+import { isAt, isInNamespace, namespaceOf, selects } from './addresses.ts'
 import { readAutoscaler } from './autoscaler.ts'
 import { ServiceNotices } from './dependencies.ts'
 import { readEnvironment } from './environment.ts'
 import type { ImportedGraph, ImportedService } from './graph.ts'
 import { findLine } from './locate.ts'
-import { roleNotices, roleOf } from './roles.ts'
+import type { SourceFile } from './reader.ts'
+import { findReplaced, kindAndName } from './repeated-objects.ts'
+import { isSupportSetting, roleNotices, roleOf } from './roles.ts'
 import { findReferencedWorkload, withTemplateOf } from './rollout.ts'
 import { ROUTE_KINDS, readRoute } from './routes.ts'
-import { createNamer, type Settings } from './topology.ts'
+import { createNamer, listNames, type Settings } from './topology.ts'
 import { SettingError, toSettings } from './values.ts'
 import { type Member, type ReadMember, Wiring } from './wiring.ts'
 import { mainContainerOf, readWorkload } from './workload.ts'
 
 const WORKLOADS = ['Deployment', 'StatefulSet', 'Rollout']
-
-const kindAndName = (object: Fields): string =>
-  `${scalarText(object['kind']) ?? 'Object'} ${getObjectName(object) ?? 'without a name'}`
 
 /** Turns the objects of one import into a topology, and records what it leaves out. Throws `SettingError`. */
 class ClusterReader {
@@ -61,10 +60,13 @@ class ClusterReader {
       title: 'Imported manifests',
       services: this.#services,
       ...wiring,
-      missing: noticeIf(
-        this.#services.length > 1,
-        'Calls: manifests do not declare them. Add the missing ones, or merge a flowchart.',
-      ),
+      missing: [
+        ...wiring.missing,
+        ...noticeIf(
+          this.#services.length > 1,
+          'Calls: manifests do not declare them. Add the missing ones, or merge a flowchart.',
+        ),
+      ],
       notices: [
         ...this.#notices.list(),
         ...policies.map((rule) => `${kindAndName(rule)}: To use its trafficPolicy, select a call and import it there.`),
@@ -91,6 +93,11 @@ class ClusterReader {
       this.#ignored.push(...noticeTexts(unread).map((notice) => notice.replaceAll('template.spec.', '')))
     }
     const environment = readEnvironment(object, mainContainerOf(object), this.#ofKind('ConfigMap'))
+    if (environment.assumed[0])
+      this.#notices.add(
+        member.name,
+        `The placeholder in ${listNames(environment.assumed)} was read as its own namespace.`,
+      )
     return { ...member, ...environment, replicas: Number(result?.settings['replicas'] ?? 1) }
   }
 
@@ -136,14 +143,18 @@ class ClusterReader {
       this.#notices.add(getObjectName(object) ?? '', 'Left out because replicas is 0.')
     const nameOf = createNamer()
     const services = this.#ofKind('Service')
+    const mentions = all
+      .flatMap((object) => readEnvironment(object, mainContainerOf(object), this.#ofKind('ConfigMap')).mentions)
+      .filter(({ key }) => !isSupportSetting(key))
     const members = all
       .filter((object) => fieldOf(object, 'spec', 'replicas') !== 0)
       .map((object): Member => {
         const name = nameOf(getObjectName(object) ?? '')
         if (name !== getObjectName(object)) this.#notices.add(name, `This is the name given to ${kindAndName(object)}.`)
         this.#used.add(object)
-        const role = roleOf(name, fieldOf(mainContainerOf(object), 'image'))
-        return { name, object, role, services: services.filter((service) => selects(service, object)) }
+        const own = services.filter((service) => selects(service, object))
+        const isUsed = own.some((service) => mentions.some((mention) => isAt(service, mention)))
+        return { name, object, role: roleOf(name, fieldOf(mainContainerOf(object), 'image'), isUsed), services: own }
       })
     if (members.every(({ role }) => role === 'load' || role === 'support'))
       return members.map((member) => ({ ...member, role: 'application' }))
@@ -203,18 +214,29 @@ class ClusterReader {
 }
 
 /** Adds the line of a Helm template's first action to its error. Syntax errors have their line already. */
-function locateError(text: string, { code, failed }: ImportFailure): ImportFailure {
+function locateError({ name, text }: SourceFile, { code, failed }: ImportFailure): ImportFailure {
   const template = code === 'helmTemplate' && HELM_TEMPLATE.exec(text)
-  return { failed: template ? `Line ${lineAt(text, template.index)}: ${failed}` : failed }
+  return { failed: `${name && `${name}: `}${template ? `Line ${lineAt(text, template.index)}: ` : ''}${failed}` }
 }
 
 /** Reads the Deployments, StatefulSets and Argo Rollouts in Kubernetes manifests, with their autoscalers. Never throws. */
-export async function readManifests(text: string): Promise<ImportedGraph | ImportFailure> {
-  const read = await readObjects(text, /\S/)
-  if ('failed' in read) return locateError(text, read)
-  if (read.errors[0]) return locateError(text, read.errors[0])
+export async function readManifests(files: readonly SourceFile[]): Promise<ImportedGraph | ImportFailure> {
+  const parsed: { readonly position: number; readonly objects: readonly Fields[] }[] = []
+  for (const file of files) {
+    // A file may be commented out as a whole.
+    if (!/^[ \t]*[^#\s-]|^- /m.test(file.text)) continue
+    const read = await readObjects(file.text, /\S/)
+    if ('failed' in read) return locateError(file, read)
+    if (read.errors[0]) return locateError(file, read.errors[0])
+    parsed.push({ position: file.position ?? 0, objects: read.objects })
+  }
+  const { notices, replaced } = findReplaced(
+    parsed.toSorted((a, b) => a.position - b.position).flatMap(({ objects }) => objects),
+  )
+  const applied = parsed.flatMap(({ objects }) => objects).filter((object) => !replaced.has(object))
   try {
-    return new ClusterReader(text, read.objects).read()
+    const graph = new ClusterReader(files.map(({ text }) => text).join('\n---\n'), applied).read()
+    return { ...graph, notices: [...notices, ...graph.notices] }
   } catch (failure) {
     if (failure instanceof SettingError) return { failed: failure.message }
     throw failure

@@ -1,11 +1,14 @@
 import { formatNumber } from '../../base/units.ts'
 import type { ImportFailure } from '../../contract/lesson.ts'
-import { MAX_SOURCE_LENGTH } from '../../contract/spec-import.ts'
-import { MAX_INPUT_LENGTH } from '../../formats/syntax/yaml.ts'
+import { isEnvFile, MAX_SOURCE_LENGTH } from '../../contract/spec-import.ts'
+import { HELM_TEMPLATE, MAX_INPUT_LENGTH } from '../../formats/syntax/yaml.ts'
+import { hasServices } from './compose/files.ts'
 import { detectTopology, type SourceKind } from './detect.ts'
+import { baseNameOf } from './file-names.ts'
 import type { ImportedGraph } from './graph.ts'
 import type { ReadOptions, SourceFile } from './reader.ts'
 import { sources } from './sources.ts'
+import { listNames } from './topology.ts'
 import { describeUnsupported, nameUnsupported } from './unsupported.ts'
 
 /** The graphs of some files, in ascending order of authority. */
@@ -40,20 +43,54 @@ function locate(files: readonly SourceFile[], message: string): string {
   return message
 }
 
-/** Reads files of any supported kinds. The result does not depend on their order. Never throws. */
+/** Whether a file belongs to one of the Compose files: as an override, as variables, or because one names it. */
+const isComposePart = (file: SourceFile, composeFiles: readonly SourceFile[]): boolean =>
+  composeFiles.some(
+    ({ text }) =>
+      isEnvFile(file.name) ||
+      (hasServices(file) &&
+        !nameUnsupported(file.text) &&
+        (!file.isInFolder || /compose/.test(baseNameOf(file.name)))) ||
+      (file.name !== '' && text.includes(baseNameOf(file.name))),
+  )
+
+/** Whether a manifest must be rendered by Helm or Kustomize first. */
+const isUnrendered = ({ name, text }: SourceFile): boolean =>
+  (/templates[\\/]/.test(name) && HELM_TEMPLATE.test(text)) || /kustomization\.ya?ml$/.test(name)
+
+function describeSkipped(files: readonly SourceFile[]): string {
+  const advice = files.some(isUnrendered) ? ' Render Helm charts and Kustomize overlays first.' : ''
+  return `Files in the folder that were not read: ${listNames(files.map(({ name }) => name))}.${advice}`
+}
+
+/** Reads files of any supported kinds. Their order matters only where one overrides another. Never throws. */
 export async function readSourceFiles(
   input: readonly SourceFile[],
   options: ReadOptions,
 ): Promise<ReadFiles | ImportFailure> {
   if (totalLength(input) > MAX_SOURCE_LENGTH) return { failed: describeTooLong(MAX_SOURCE_LENGTH) }
   if (input.length === 0) return { failed: 'There is no file to import.' }
-  const files = input.toSorted((a, b) => compare(a.name, b.name) || compare(a.text, b.text))
-  const detected = files.map(({ text }) => detectTopology(text))
+  const files = input
+    .map((file, position) => ({ ...file, position }))
+    .sort((a, b) => compare(a.name, b.name) || compare(a.text, b.text))
+  const detected = files.map((file) => (file.isInFolder && isUnrendered(file) ? undefined : detectTopology(file.text)))
+  const composeFiles = files.filter((_, index) => detected[index] === 'compose')
+  const skipped: SourceFile[] = []
   const byKind = new Map<string, SourceFile[]>()
   for (const [index, file] of files.entries()) {
     const isObject = (): boolean =>
-      KUBERNETES_OBJECT.test(file.text) && (detected.includes('manifests') || !nameUnsupported(file.text))
-    const kind: string | undefined = detected[index] ?? (isObject() ? 'manifests' : undefined)
+      KUBERNETES_OBJECT.test(file.text) &&
+      (file.isInFolder
+        ? detected.includes('manifests') && !isUnrendered(file)
+        : detected.includes('manifests') || !nameUnsupported(file.text))
+    const kind: string | undefined =
+      detected[index] ?? (isObject() ? 'manifests' : isComposePart(file, composeFiles) ? 'compose' : undefined)
+    if (kind === undefined && file.isInFolder) {
+      skipped.push(file)
+      continue
+    }
+    if (kind === undefined && isEnvFile(file.name))
+      return { failed: inFile(file, 'This file has only variables. Import it together with its Compose file.') }
     if (kind !== 'traces' && file.text.length > MAX_INPUT_LENGTH)
       return { failed: inFile(file, nameUnsupported(file.text) ?? describeTooLong(MAX_INPUT_LENGTH)) }
     if (kind === undefined) return { failed: inFile(file, await describeUnsupported(file.text)), unrecognized: true }
@@ -72,5 +109,8 @@ export async function readSourceFiles(
       graphs.push({ ...graph, notices: graph.notices.map(name), ignored: graph.ignored.map(name) })
     }
   }
+  const [first] = graphs
+  if (!first) return { failed: `No file describes services. ${describeSkipped(skipped)}` }
+  if (skipped.length > 0) graphs[0] = { ...first, notices: [describeSkipped(skipped), ...first.notices] }
   return { graphs, kinds: [...byKind.keys()] }
 }

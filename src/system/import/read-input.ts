@@ -27,7 +27,7 @@ export async function readInput(
   for (const file of files) {
     const bytes = await file.arrayBuffer().catch(() => undefined)
     if (!bytes) return respond({ read: { failed: `${file.name} could not be read.` } })
-    sources.push({ name: file.name, text: decode(new Uint8Array(bytes)) })
+    sources.push({ name: file.name, isInFolder: file.name.includes('/'), text: decode(new Uint8Array(bytes)) })
   }
   respond({ read: await readSourceFiles(sources, { samplingRate, onProgress: (progress) => respond({ progress }) }) })
 }

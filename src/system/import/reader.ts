@@ -1,13 +1,16 @@
 import type { ImportFailure } from '../../contract/lesson.ts'
+import type { SpecFile, SpecImportOptions } from '../../contract/spec-import.ts'
 import type { ImportedGraph } from './graph.ts'
 
-export interface SourceFile {
+export interface SourceFile extends Pick<SpecFile, 'isInFolder'> {
   /** Empty for pasted text. */
   readonly name: string
   readonly text: string
+  /** Its place in the order that the user gave. Readers get files sorted by name. */
+  readonly position?: number
 }
 
-export interface ReadOptions {
+export interface ReadOptions extends Pick<SpecImportOptions, 'readFile'> {
   /** The ratio of requests that were traced. Absent means that the user has not given it. */
   readonly samplingRate?: number | undefined
   /** Receives the ratio of the input that has been read. */

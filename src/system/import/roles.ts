@@ -21,9 +21,12 @@ const patterns: readonly (readonly [Role, RegExp])[] = [
       'otel-?col(?:lector)? opentelemetry-collector jaeger(?:-collector)? all-in-one zipkin ^tempo loki prometheus grafana',
       'kibana alertmanager fluentd fluent-bit logstash promtail statsd datadog kiali cadvisor tracing-server aspire-dashboard',
       '(?:node|redis|postgres|mysqld?|mongodb|kafka|nginx|blackbox)-exporter',
-      'eureka consul zookeeper discovery-server service-registry config-server admin-server hystrix-dashboard',
+      'eureka consul zookeeper discovery-server service-registry config-server hystrix-dashboard',
       'adminer pgadmin4? phpmyadmin mongo-express redis-commander redisinsight kafka-ui kafdrop portainer',
-      'kafka-gui kafka-manager kowl akhq ^seq',
+      'kafka-gui kafka-manager kowl akhq',
+      'telegraf (?:file|metric)beat netdata dozzle uptime-kuma pyroscope mailhog mailpit maildev mailcatcher',
+      'watchdog watchtower autoheal ofelia certbot acme-companion docker-gen socket-proxy',
+      'daprd? dapr-(?:placement|scheduler|dashboard) sidecar cloudflared tailscale gluetun ngrok',
     ),
   ],
   [
@@ -37,29 +40,62 @@ const patterns: readonly (readonly [Role, RegExp])[] = [
     product(
       'db database postgres(?:ql)? postgis mysql mariadb mssql sqlserver mongo(?:db)? redis valkey memcached',
       'cassandra couchdb elasticsearch opensearch clickhouse cockroach(?:db)? neo4j influxdb etcd minio',
-      'documentdb dynamodb(?:-?local)? seaweedfs',
+      'documentdb dynamodb(?:-?local)? seaweedfs pgvector timescaledb keydb meilisearch solr qdrant',
     ),
   ],
   ['proxy', product('nginx haproxy traefik envoy caddy kong ^gateway api-?gateway proxy')],
 ]
 
-/** Classifies a workload by its name and by its image, without the registry and the tag. */
-export function roleOf(name: string, image: unknown): Role {
+/** Names of tools that an application's own service may also have. */
+const GENERIC_SUPPORT = product(
+  'admin-server exporter backups? healthchecks? ^seq ^alloy ^vector ^flower celery-flower',
+)
+
+const JOB_NAME =
+  /(?:^|-)(?:init|initializer|setup|bootstrap|seed(?:er)?|migrat(?:e|or|ions?)|flyway|liquibase)(?:-(?:job|runner|db))?$|^(?:init|setup|migrate)-|^create-?(?:buckets?|topics?|db)$|^mc$/
+const JOB_COMMAND =
+  /(?:^|[ /:])(?:migrat(?:e|ions?)|seed|collectstatic|db:\w+|(?:alembic|db) upgrade)(?:\.\w+)?(?:[ :"']|$)/
+const BACKGROUND_NAME =
+  /(?:worker|consumer|subscriber|scheduler|sidekiq|celery|(?:^|-)(?:cron|beat|celerybeat))s?(?:$|-(?!service|svc|api))/
+const BACKGROUND_COMMAND =
+  /(?:^|[ /:]|\w-)(?:consumer?|(?:rq)?worker|scheduler|sidekiq|celery|crond?|queue:work|horizon)(?:\.\w+)?(?:[ "']|$)/
+
+/** Returns a workload's name and its image, without the registry and the tag. */
+function namesOf(name: string, image: unknown): readonly string[] {
   const repository =
     typeof image === 'string' ? image.slice(0, 500).split('@')[0]!.split('/').at(-1)!.split(':')[0]! : ''
-  const names = [name, repository].map((text) => text.toLowerCase().replace(/[_.]/g, '-'))
-  return patterns.find(([, pattern]) => names.some((text) => pattern.test(text)))?.[0] ?? 'application'
+  return [name, repository].map((text) => text.toLowerCase().replace(/[_.]/g, '-'))
 }
+
+/** Classifies a workload by its name and image. Evidence that it takes requests, `isUsed`, outweighs a generic name. */
+export function roleOf(name: string, image: unknown, isUsed = false): Role {
+  const matches = (pattern: RegExp): boolean => namesOf(name, image).some((text) => pattern.test(text))
+  if (!isUsed && matches(GENERIC_SUPPORT)) return 'support'
+  return patterns.find(([, pattern]) => matches(pattern))?.[0] ?? 'application'
+}
+
+/** The last step of a script is the one that keeps a container running: `migrate && serve` is a server. */
+const lastStepOf = (command: string): string => command.split(/[&;\n]| -- /).findLast((step) => /\w/.test(step)) ?? ''
+
+/** Whether a container runs once, as a migration does. */
+export const isJob = (name: string, image: unknown, command: string): boolean =>
+  namesOf(name, image).some((text) => JOB_NAME.test(text)) || JOB_COMMAND.test(lastStepOf(command))
+
+/** Whether a container works on messages or on a schedule. */
+export const isBackground = (name: string, command: string): boolean =>
+  BACKGROUND_NAME.test(namesOf(name, '')[0]!) || BACKGROUND_COMMAND.test(lastStepOf(command))
 
 /** Whether it is a database, cache or message broker. Clients do not call these, and they call no application. */
 export const holdsData = (role: Role): boolean => role === 'store' || role === 'broker'
 
 /** Whether a setting holds the address to which telemetry is sent, or at which a service registers. */
-export const isSupportSetting = (key: string): boolean => /^OTEL_|OTLP|ZIPKIN|JAEGER|STATSD|EUREKA|^DD_/i.test(key)
+export const isSupportSetting = (key: string): boolean =>
+  /^OTEL_|OTLP|ZIPKIN|JAEGER|STATSD|EUREKA|BOOT.ADMIN|SENTRY_DSN|^DD_/i.test(key)
 
 export const roleNotices: Readonly<Partial<Record<Role, string>>> = {
   load: 'A load generator is read as traffic, not as a service.',
-  support: 'Left out, because telemetry, dashboards and service registries are not in the request path.',
+  support:
+    'Left out, because telemetry, dashboards, sidecars, maintenance tools and service registries are not in the request path.',
 }
 
 export const SUPPORT_SETTING_NOTICE = 'The address for telemetry or service discovery is not read as a call.'

@@ -18,19 +18,9 @@ export const sources: Readonly<Record<SourceKind, Source>> = {
     },
   },
 
-  compose: {
-    load: async () => {
-      const { readCompose } = await import('./compose.ts')
-      return (files) => readCompose(files.map(({ text }) => text).join('\n---\n'))
-    },
-  },
+  compose: { load: async () => (await import('./compose/index.ts')).readCompose },
 
-  manifests: {
-    load: async () => {
-      const { readManifests } = await import('./manifests.ts')
-      return (files) => readManifests(files.map(({ text }) => text).join('\n---\n'))
-    },
-  },
+  manifests: { load: async () => (await import('./manifests.ts')).readManifests },
 
   traces: { load: async () => (await import('./traces/index.ts')).readTraces },
 }

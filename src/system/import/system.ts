@@ -4,6 +4,7 @@ import { capNotices, type NoticeLimit } from '../../formats/syntax/notice.ts'
 import { callsOf } from '../format/operations.ts'
 import { parseSystem } from '../format/parse.ts'
 import type { SystemSpec } from '../format/types.ts'
+import { describeLowCoverage } from './coverage.ts'
 import type { ImportedGraph } from './graph.ts'
 import { readSourceFiles } from './read-files.ts'
 import type { ReadOptions, SourceFile } from './reader.ts'
@@ -69,7 +70,7 @@ export function buildSystem(graphs: readonly ImportedGraph[], { choices = {}, cu
     spec.services.flatMap(callsOf).some(({ call }) => call.timeout === 0)
   return {
     text: fitGuesses(text, spec),
-    summary: summarize(spec),
+    summary: [...describeLowCoverage(spec), summarize(spec)].join(' '),
     outline,
     missing: [...missing, ...noticeIf(isUnbounded, 'Timeouts and retries: a call has none unless a file gave them.')],
     notices: [
@@ -86,7 +87,7 @@ export function buildSystem(graphs: readonly ImportedGraph[], { choices = {}, cu
   }
 }
 
-/** Imports traces, manifests, Compose files and diagrams, in any order, as one system. Never throws. */
+/** Imports traces, manifests, Compose files and diagrams as one system. Never throws. */
 export async function importSystem(
   files: readonly SourceFile[],
   options: BuildOptions & ReadOptions = {},

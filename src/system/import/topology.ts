@@ -31,3 +31,14 @@ export function findReachable(
 ): readonly string[] {
   return [...searchBreadthFirst(starts, (node) => edges.flatMap(({ from, to }) => (from === node ? [to] : [])))]
 }
+
+const MAX_LISTED = 12
+
+/** Lists names from the input in a notice, and counts those that would make it too long. */
+export function listNames(names: readonly string[]): string {
+  const listed = names
+    .slice(0, MAX_LISTED)
+    .map((name) => name.slice(-120))
+    .join(', ')
+  return names.length > MAX_LISTED ? `${listed} and ${names.length - MAX_LISTED} more` : listed
+}

@@ -9,10 +9,33 @@ import type { Settings } from './topology.ts'
 export const MIN_CORES = 0.01
 export const LOW_CPU_NOTICE = `The CPU limit was raised to ${MIN_CORES} CPUs, the lowest that is simulated.`
 
-/** Reads the connection limit from the command line of PostgreSQL, MySQL or MariaDB. */
-export function readMaxConnections(command: string): number | undefined {
-  const [, digits] = /(?:-c ?|--)["']?max[_-]connections[= ](\d+)/.exec(command) ?? []
-  return digits === undefined ? undefined : Number(digits)
+/** The default of PostgreSQL's `superuser_reserved_connections`. */
+const SUPERUSER_CONNECTIONS = 3
+
+/** Reads the connections that an ordinary user gets from the command line of PostgreSQL, MySQL or MariaDB. */
+export function readMaxConnections(
+  command: string,
+  image: unknown,
+  notify: (notice: string) => void,
+): number | undefined {
+  const read = (key: string): number | undefined => {
+    const option = new RegExp(String.raw`(?:-c ?|--)["']?${key.replaceAll('_', '[_-]')}[= ]["']?(\d+)`, 'g')
+    const digits = [...command.matchAll(option)].at(-1)?.[1]
+    return digits === undefined ? undefined : Number(digits)
+  }
+  const limit = read('max_connections')
+  const isPostgres = /postg|timescale|pgvector|-c ?["']?max_conn/.test(
+    `${typeof image === 'string' ? image : ''} ${command}`,
+  )
+  if (limit === undefined || !isPostgres) return limit
+  const reserved =
+    (read('superuser_reserved_connections') ?? SUPERUSER_CONNECTIONS) + (read('reserved_connections') ?? 0)
+  const usable = Math.max(1, limit - reserved)
+  if (reserved > 0)
+    notify(
+      `PostgreSQL reserves ${reserved} of its ${limit} connections, so maxConnections is ${usable}. A superuser can use all.`,
+    )
+  return usable
 }
 
 /** An imported value that the system format cannot hold. */

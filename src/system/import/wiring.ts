@@ -1,12 +1,14 @@
 import type { Fields } from '../../formats/syntax/fields.ts'
 import { fieldOf, scalarText } from '../../formats/syntax/source.ts'
-import { type Address, hasLabels, isAt } from './addresses.ts'
-import { findBrokers, type Setting } from './brokers.ts'
+import { type Address, hasLabels, isAt, namespaceOf, toAddress } from './addresses.ts'
+import { findBrokers } from './brokers.ts'
 import { type Dependency, groupBy, type ServiceNotices, type Share, toCalls } from './dependencies.ts'
-import type { Mention } from './environment.ts'
+import type { Environment } from './environment.ts'
+import { describeUnresolved, listUnresolved, suggestDependencies } from './evidence.ts'
 import type { ImportedGraph, ImportedTraffic } from './graph.ts'
 import { holdsData, isSupportSetting, type Role, SUPPORT_SETTING_NOTICE } from './roles.ts'
 import type { Backend, Route, Rule } from './routes.ts'
+import { listNames } from './topology.ts'
 
 /** A workload with the Services in front of it. */
 export interface Member {
@@ -17,10 +19,8 @@ export interface Member {
 }
 
 /** A member whose settings have been read. */
-export interface ReadMember extends Member {
+export interface ReadMember extends Member, Environment {
   readonly replicas: number
-  readonly configuration: readonly Setting[]
-  readonly mentions: readonly Mention[]
 }
 
 const isExposed = (service: Fields): boolean =>
@@ -38,7 +38,7 @@ export class Wiring {
     this.#notices = notices
   }
 
-  read(): Pick<ImportedGraph, 'calls' | 'brokers' | 'entryPoints' | 'traffic' | 'internal'> {
+  read(): Pick<ImportedGraph, 'calls' | 'brokers' | 'entryPoints' | 'traffic' | 'internal' | 'missing'> {
     const traffic = this.#findTraffic()
     const entryPoints = traffic.map(({ to }) => to)
     const lists = this.#findSharedLists()
@@ -49,8 +49,26 @@ export class Wiring {
     const internal = this.#members
       .filter(({ role, services }) => holdsData(role) || (hasServices && services.length === 0))
       .map(({ name }) => name)
-    const calls = toCalls(dependencies, this.#notices)
-    return { calls, brokers: findBrokers(this.#members, calls), entryPoints, traffic, internal }
+    const members = this.#members.map((member) => ({
+      ...member,
+      isBackground: hasServices && member.services.length === 0,
+      unresolved: listUnresolved(member, (host) => {
+        const address = toAddress(host, namespaceOf(member.object))
+        return !!address && (this.#resolve(address).length > 0 || !!this.#findRule(address))
+      }),
+    }))
+    const calls = toCalls([...dependencies, ...suggestDependencies(members, dependencies)], this.#notices)
+    const missing = [...this.#describeUnread(), ...describeUnresolved(members)]
+    return { calls, brokers: findBrokers(this.#members, calls), entryPoints, traffic, internal, missing }
+  }
+
+  #describeUnread(): readonly string[] {
+    const callers = this.#members.filter(({ role, unread }) => !holdsData(role) && unread[0])
+    return groupBy(callers, ({ unread }) => unread.join()).map(
+      (group) =>
+        `Calls: ${listNames(group.map(({ name }) => name))} may have addresses in ${listNames(group[0]!.unread)}. ` +
+        'The import reads only the ConfigMaps that it is given, and no Secrets.',
+    )
   }
 
   #resolve(address: Address): readonly ReadMember[] {

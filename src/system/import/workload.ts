@@ -198,8 +198,11 @@ export function readWorkload(workload: Fields, servicePorts: readonly unknown[])
     manifest.addNotice('There is no startupProbe, so the liveness probe runs during startup. Check “startupTime”.')
   const replicas = spec.integer('replicas', 1) ?? spec.defaultFor('replicas', 1)
   const command = ['command', 'args'].flatMap((key) => itemsOf(fieldOf(container, key)).map(scalarText)).join(' ')
+  const maxConnections = readMaxConnections(command, fieldOf(container, 'image'), (notice) =>
+    manifest.addNotice(notice),
+  )
   const settings = {
-    ...toSettings(serviceSection, { replicas, cores: cpu.cores, maxConnections: readMaxConnections(command) }),
+    ...toSettings(serviceSection, { replicas, cores: cpu.cores, maxConnections }),
     ...readTermination(workload, container, manifest),
     startupProbe,
     ...(Object.fromEntries(Object.entries(sections).filter(([, section]) => section)) as Settings),

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { stringify } from 'yaml'
+import { importSystem } from '../../../src/system/import/system.ts'
 import { start } from '../run.ts'
 import { imported, importTopology } from './imported.ts'
 
@@ -184,4 +185,47 @@ test('the stable and canary Services of a Rollout are one service', async () => 
     }),
   )
   expect(system.calls).toEqual(['web>cart'])
+})
+
+test('a repeated object is one, and its last definition applies', async () => {
+  const { names, report, service } = await read(app('tax'), app('tax'), deployment('tax', {}, 4))
+  expect([names, service('tax').replicas]).toEqual([['tax'], 4])
+  expect(report).toContain('kubectl apply: Deployment tax, Service tax')
+  const files = [3, 2].map((replicas) => ({
+    name: `${replicas}.yaml`,
+    text: stringify(deployment('tax', {}, replicas)),
+  }))
+  expect((await imported(importSystem(files))).service('tax').replicas).toBe(2)
+})
+
+test('the same name in another namespace is another object, and a patch replaces none', async () => {
+  const tax = deployment('tax', {}, 2)
+  expect((await read(tax, { ...tax, metadata: { name: 'tax', namespace: 'eu' } })).names).toHaveLength(2)
+  const { report, service } = await read({ ...tax, spec: { ...tax.spec, selector: {} } }, deployment('tax', {}, 9))
+  expect([service('tax').replicas, report]).toEqual([2, expect.stringContaining('Patches were not applied')])
+})
+
+test.each([
+  'tax.<NS>:80',
+  'tax.$(POD_NAMESPACE).svc.cluster.local',
+  'http://tax.__NAMESPACE__/v1',
+  'tax.$(ENV).svc:80',
+])('the placeholder in %s is read as the caller’s namespace', async (address) => {
+  const { calls, report } = await read(web(env({ TAX_ADDR: address })), app('tax'))
+  expect([calls, report]).toEqual([['web>tax'], expect.stringContaining('placeholder in TAX_ADDR')])
+})
+
+test('an absent ConfigMap and an address in a Secret are named', async () => {
+  const secret = { name: 'TAX_URL', valueFrom: { secretKeyRef: { name: 'urls', key: 'tax' } } }
+  const { missing, outline } = await read(
+    web({ envFrom: [{ configMapRef: { name: 'links' } }], env: [secret] }),
+    app('tax'),
+  )
+  expect(missing.join()).toMatch(/ConfigMap links.*TAX_URL/)
+  expect(outline!.offers).toMatchObject([{ from: 'web', to: 'tax' }])
+})
+
+test('an address outweighs a generic name', async () => {
+  const { names } = await read(web(env({ PDF_URL: 'http://pdf-exporter' })), app('pdf-exporter'), app('jmx-exporter'))
+  expect(names).toEqual(['web', 'pdf-exporter'])
 })

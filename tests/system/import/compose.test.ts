@@ -46,7 +46,7 @@ services:
 
 test('an override file adds to its base', async () => {
   const override = 'services:\n  api: { environment: [MODE=fast], scale: 2 }'
-  const files = [override, compose].map((text, index) => ({ name: `${index}.yaml`, text }))
+  const files = [compose, override].map((text, index) => ({ name: `${index}.yaml`, text }))
   const { calls, service } = await imported(importSystem(files))
   expect([calls, service('api').replicas]).toEqual([['web>api', 'api>db'], 2])
 })
@@ -102,13 +102,14 @@ services: { web: { replicas: 6 }, api: { replicas: 4 }, db: { replicas: 2, guess
   expect(report).toContain('Replaced in api: replicas (was 4, now 3).')
 })
 
-test.each(['"postgres -c max_connections=50"', '[--max-connections=50]'])(
-  '%s limits the connections',
-  async (command) => {
-    const { service } = await read(compose.replace('image: postgres', `image: postgres, command: ${command}`))
-    expect(service('db').maxConnections).toBe(50)
-  },
-)
+test.each([
+  ['postgres', '"postgres -c max_connections=15"', 12],
+  ['postgres', '[--max-connections=50, -c, superuser_reserved_connections=5, -c, reserved_connections=2]', 43],
+  ['mysql', '[--max-connections=50]', 50],
+])('%s with %s gives an ordinary user %i connections', async (image, command, limit) => {
+  const { service } = await read(compose.replace('image: postgres', `image: ${image}, command: ${command}`))
+  expect(service('db').maxConnections).toBe(limit)
+})
 
 test('what traces measure is not reported as assumed, together or in a later merge', async () => {
   const text = `services:
@@ -131,4 +132,81 @@ test('what traces measure is not reported as assumed, together or in a later mer
   const alone = await read(text)
   expect(alone.report).toMatch(/Calls assumed from.*gateway: A proxy sends/s)
   expect((await imported(importTopology(traces, alone.text))).report).toContain('Removed the traffic')
+})
+
+test.each([
+  'watchdog: { image: example/watchdog, depends_on: [web, db] }',
+  'sentinel: { image: example/sentinel, depends_on: [web, db] }',
+  'agent: { image: grafana/alloy, ports: ["12345"], depends_on: [web] }',
+  'runtime: { image: daprio/daprd, depends_on: [web] }',
+  'mesh: { image: envoyproxy/envoy, network_mode: "service:web", depends_on: [web] }',
+  'jobs: { image: app, command: celery worker, ports: ["9100"], depends_on: [web] }',
+])('the published port keeps its traffic beside %s', async (other) => {
+  expect((await read(`${compose}  ${other}`)).traffic).toEqual(['web'])
+})
+
+test('waiting for a worker is no call to it, and a migration publishes nothing', async () => {
+  const { calls, names, service } = await read(`services:
+  site: { image: example/site, ports: ["80:80"], depends_on: [worker] }
+  worker: { image: example/site, command: celery worker, depends_on: [rabbitmq] }
+  rabbitmq: { image: rabbitmq }
+  migrator: { image: example/site, command: ./migrate, depends_on: [rabbitmq] }`)
+  expect([calls, names, service('site').publishes]).toEqual([[], ['site', 'worker'], ['worker-queue']])
+})
+
+test.each([
+  ['python manage.py migrate', ['web>db']],
+  ['sh -c "python manage.py migrate && gunicorn --workers 4 app"', ['web>api', 'api>db']],
+])('the last step of %s decides whether it is a job', async (command, calls) => {
+  expect((await read(compose.replace('environment:', `command: '${command}', environment:`))).calls).toEqual(calls)
+})
+
+test('a built service that another depends on outweighs its generic name', async () => {
+  const text = compose.replace('image: registry.example/api', 'build: .').replaceAll('api', 'tenant-admin-server')
+  expect((await read(text)).calls).toEqual(['web>tenant-admin-server', 'tenant-admin-server>db'])
+})
+
+test('labels give a proxy its backends, and addresses without a value are named and offered', async () => {
+  const text = `services:
+  edge: { image: traefik, ports: ["80:80"] }
+  site:
+    image: example/site
+    depends_on: [edge]
+    labels: ["traefik.http.routers.site.rule=PathPrefix(\`/\`)"]
+    environment: ["DB_URL=postgres://\${DB_HOST}:5432/a", TAX_URL]
+  db: { image: postgres }
+  tax: { image: example/tax }`
+  const { calls, missing, report, summary, traffic } = await read(text)
+  expect([traffic, calls]).toEqual([['edge'], ['edge>site']])
+  expect(summary).toMatch(/^Traffic reaches only 2 of 4 services/)
+  expect(missing.join()).toMatch(/DB_HOST.*DB_URL, TAX_URL/)
+  expect(report).toContain('not added: site → db, site → tax')
+  const complete = await imported(
+    importSystem([
+      { name: '', text },
+      { name: '.env', text: 'DB_HOST=db\nTAX_URL=http://tax' },
+    ]),
+  )
+  expect(complete.calls).toEqual(['edge>site', 'site>db', 'site>tax'])
+  expect(complete.summary + complete.missing.join()).not.toMatch(/reaches only|_URL|_HOST/)
+})
+
+test('a lone gateway is offered its likely backends as a route, and a service the database named after it', async () => {
+  const text = `services:
+  gateway: { build: ., ports: ["80"] }
+  rooms: { build: . }
+  guests: { build: . }
+  rooms-mongo: { image: mongo }`
+  const { offers } = (await read(text)).outline!
+  expect(offers.map(({ from, to }) => `${from}>${to}`)).toEqual([
+    'gateway>rooms',
+    'gateway>guests',
+    'rooms>rooms-mongo',
+  ])
+  for (const count of [1, 2]) {
+    const { service } = await imported(
+      importSystem([{ name: '', text }], { choices: { calls: offers.slice(0, count) } }),
+    )
+    expect(service('gateway').calls.filter(({ weight }) => weight)).toHaveLength(count)
+  }
 })

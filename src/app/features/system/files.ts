@@ -13,6 +13,7 @@ import { showNotice, useSession } from '../../state/session.ts'
 import { SYSTEM } from '../../state/system.ts'
 import { downloadText } from '../../ui/clipboard.ts'
 import { readFileText } from '../../ui/file-text.ts'
+import { listDroppedFiles } from '../../ui/folders.ts'
 import { nameOf, setEntrySystem } from './saved/autosave.ts'
 import { addSystem, createSystemId, hasSameContent, loadSystems } from './store.ts'
 
@@ -53,7 +54,8 @@ export const importFiles = (files: readonly File[]): void => openDialog({ shown:
 
 /** Runs a system file. Files that describe services open in the import dialog instead. */
 export function openSystemFiles(files: readonly File[]): void {
-  readFiles(files).then((text) => (detectTopology(text) ? importFiles(files) : openSystem(text)), reportUnreadable)
+  if (files.some(({ name }) => name.includes('/'))) importFiles(files)
+  else readFiles(files).then((text) => (detectTopology(text) ? importFiles(files) : openSystem(text)), reportUnreadable)
 }
 
 /** Takes over a paste that describes services, and a drop of files, before the YAML editor inserts them as text. */
@@ -61,7 +63,7 @@ export function interceptImport(event: React.ClipboardEvent | React.DragEvent): 
   const text = 'clipboardData' in event ? event.clipboardData.getData('text/plain') : ''
   if (detectTopology(text)) openDialog({ shown: 'system-import', text })
   else if ('dataTransfer' in event && event.dataTransfer.files.length > 0)
-    openSystemFiles([...event.dataTransfer.files])
+    void listDroppedFiles(event.dataTransfer).then(openSystemFiles)
   else return
   event.preventDefault()
   event.stopPropagation()

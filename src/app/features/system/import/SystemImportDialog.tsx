@@ -1,3 +1,4 @@
+import { isEnvFile } from '../../../../contract/spec-import.ts'
 import './import.css'
 import { FileUp, X } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
@@ -97,7 +98,10 @@ async function addFiles(added: readonly File[]): Promise<(input: Input) => Input
   const isLarge = added.reduce((sum, { size }) => sum + size, 0) > MAX_IMPORT_LENGTH
   const texts = isLarge ? [] : await Promise.all(added.map((file) => readFiles([file]))).catch(() => undefined)
   if (!texts) return (input) => ({ ...input, error: 'A file could not be read.' })
-  const hasServices = isLarge || texts.some((text) => detectTopology(text) !== undefined)
+  const hasServices =
+    isLarge ||
+    added.some(({ name }) => isEnvFile(name) || name.includes('/')) ||
+    texts.some((text) => detectTopology(text) !== undefined)
   return (input) => {
     if (!hasServices && input.files.length === 0) return { files: input.files, text: texts.join('\n---\n') }
     const files = new Map([...input.files, ...added].map((file) => [identify(file), file]))

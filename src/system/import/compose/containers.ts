@@ -1,0 +1,142 @@
+import { noticeIf } from '../../../formats/config/config.ts'
+import type { Fields } from '../../../formats/syntax/fields.ts'
+import { fieldOf, itemsOf } from '../../../formats/syntax/source.ts'
+import type { Setting } from '../brokers.ts'
+import { findHosts } from '../hosts.ts'
+import { holdsData, isBackground, isJob, isSupportSetting, type Role, roleNotices, roleOf } from '../roles.ts'
+import { createNamer } from '../topology.ts'
+import { SettingError } from '../values.ts'
+import type { ProjectFiles } from './files.ts'
+import { mappingOf, textOf } from './merge.ts'
+import type { Project } from './project.ts'
+
+/** A service as its file declares it. */
+interface Declared {
+  /** Its key in `services`. */
+  readonly key: string
+  readonly fields: Fields
+  /** The names under which other containers reach it. */
+  readonly hosts: readonly string[]
+  readonly configuration: readonly Setting[]
+  /** The hosts that it refers to, each with the setting that does so. */
+  readonly mentions: readonly { readonly key: string; readonly host: string }[]
+  /** The configuration files that a proxy mounts, but that the import does not have. */
+  readonly unread: readonly string[]
+}
+
+export interface Container extends Declared {
+  readonly name: string
+  readonly role: Role
+  readonly hasPorts: boolean
+  /** It runs once, before other services start. */
+  readonly isJob: boolean
+  /** It works on messages or on a schedule, and serves no requests. */
+  readonly isBackground: boolean
+  /** Why it is left out, if it is. */
+  readonly omission: string | undefined
+}
+
+export const START_ORDER = 'depends_on'
+
+const PROXY_CONFIGURATION = /(?:\.(?:conf|cfg|toml|ya?ml|template)|Caddyfile|conf\.d|templates|sites-enabled)\/?$/
+
+export function readNumber(name: string, key: string, value: unknown): number | undefined {
+  if (value === undefined || value === null) return undefined
+  if (/^(?:\d+(?:\.\d+)?|\.\d+)$/.test(textOf(value))) return Number(textOf(value))
+  throw new SettingError(`The service ${name}: “${key}” must be a number. If it is a variable, add the .env file.`)
+}
+
+export const replicasOf = ({ fields, key }: Declared): number | undefined =>
+  readNumber(key, 'replicas', fieldOf(fields, 'deploy', 'replicas') ?? fields['scale'])
+
+const wordsOf = (value: unknown): string => itemsOf(value).map(textOf).join(' ')
+
+function declare(key: string, fields: Fields, files: ProjectFiles): Declared {
+  const aliases = Object.values(mappingOf(fields['networks'])).flatMap((network) =>
+    itemsOf(fieldOf(network, 'aliases')),
+  )
+  const configuration = [
+    ...Object.entries(mappingOf(fields['environment'])).map(([name, value]) => ({ key: name, text: textOf(value) })),
+    ...['entrypoint', 'command'].map((name) => ({ key: name, text: wordsOf(fields[name]) })),
+  ]
+  const volumes = roleOf(key, fields['image']) === 'proxy' ? itemsOf(fields['volumes']) : []
+  // A later file replaces the mount at the same target.
+  const mounts = new Map(volumes.map((own) => [textOf(fieldOf(own, 'target')), textOf(fieldOf(own, 'source'))]))
+  const paths = [...mounts].flatMap(([target, source]) => (source && PROXY_CONFIGURATION.test(target) ? source : []))
+  const mounted = paths.map((path) => ({ key: path.split('/').at(-1)!, text: files.find(path)?.text ?? '' }))
+  const mentions = [
+    ...[...configuration, ...mounted].flatMap((setting) =>
+      findHosts(setting.key, setting.text).map((host) => ({ key: setting.key.slice(0, 80), host })),
+    ),
+    ...[START_ORDER, 'links'].flatMap((name) =>
+      Object.keys(mappingOf(fields[name])).map((link) => ({ key: name, host: link.split(':')[0]!.toLowerCase() })),
+    ),
+  ]
+  const hosts = [key, fields['container_name'], fields['hostname'], ...aliases].flatMap(
+    (host) => textOf(host).toLowerCase() || [],
+  )
+  return { key, fields, configuration, hosts, mentions, unread: paths.filter((path) => !files.find(path)) }
+}
+
+const publishesPorts = ({ fields }: Declared): boolean => itemsOf(fields['ports']).length > 0
+
+/** Decides what a service does. A generic name counts only if nothing shows that the service takes requests. */
+function classify(own: Declared, all: readonly Declared[]): Omit<Container, 'name'> {
+  const { fields, hosts, key } = own
+  const namedRole = (other: Declared): Role => roleOf(other.key, other.fields['image'])
+  const references = all
+    .filter((other) => other !== own && namedRole(other) !== 'support')
+    .flatMap(({ mentions }) =>
+      mentions.filter((mention) => hosts.includes(mention.host) && !isSupportSetting(mention.key)),
+    )
+  const isAddressed = references.some((mention) => ![START_ORDER, 'links'].includes(mention.key))
+  const isUsed = isAddressed || (!!fields['build'] && (references.length > 0 || publishesPorts(own)))
+  const command = `${wordsOf(fields['entrypoint'])} ${wordsOf(fields['command'])}`.slice(-1000)
+  const role = roleOf(key, fields['image'], isUsed)
+  const owner = all.find((other) => fields['network_mode'] === `service:${other.key}`)
+  const isSidecar = owner && namedRole(owner) === 'application' && !holdsData(role) && !fields['build']
+  const hasPorts = publishesPorts(owner && namedRole(owner) === 'support' ? owner : own)
+  const runsOnce =
+    all.some(
+      (other) => fieldOf(mappingOf(other.fields[START_ORDER])[key], 'condition') === 'service_completed_successfully',
+    ) ||
+    (!hasPorts && !isAddressed && isJob(key, fields['image'], command))
+  const [omission] = [
+    ...noticeIf(runsOnce, 'Left out because it runs once, before other services start.'),
+    ...noticeIf(isSidecar, 'Left out because it is a sidecar. Calls that pass through it are not found.'),
+  ]
+  return {
+    ...own,
+    role,
+    hasPorts,
+    isJob: runsOnce,
+    isBackground: role === 'application' && !isAddressed && isBackground(hasPorts ? '' : key, command),
+    omission,
+  }
+}
+
+/** Lists every service of a project with its role, including those that are left out. */
+export function listContainers({ profiles, services }: Project, files: ProjectFiles): readonly Container[] {
+  const declared = [...services].map(([key, fields]) => declare(key, fields, files))
+  const active = declared.filter(({ fields }) => {
+    const own = itemsOf(fields['profiles']).map(textOf)
+    return own.length === 0 || profiles.includes('*') || own.some((name) => name === '' || profiles.includes(name))
+  })
+  const running = active.length > 0 ? active : declared
+  const all = declared.map((own) => classify(own, running))
+  const hasApplication = all.some(({ role }) => role !== 'load' && role !== 'support')
+  const nameOf = createNamer()
+  return all.map((own, index) => {
+    const role = hasApplication ? own.role : 'application'
+    const [omission = own.omission] = [
+      ...noticeIf(!running.includes(declared[index]!), 'Left out because it starts only with a profile.'),
+      ...noticeIf(replicasOf(own) === 0, 'Left out because replicas is 0.'),
+    ]
+    return {
+      ...own,
+      name: nameOf(own.key),
+      role,
+      omission: omission ?? (role === 'support' ? roleNotices.support : undefined),
+    }
+  })
+}

@@ -1,0 +1,157 @@
+import { fieldOf } from '../../../formats/syntax/source.ts'
+import { findBrokers } from '../brokers.ts'
+import { type Dependency, type ServiceNotices, toCalls, toDependency } from '../dependencies.ts'
+import { describeUnresolved, listUnresolved, suggestDependencies } from '../evidence.ts'
+import type { ImportedGraph } from '../graph.ts'
+import { holdsData, isSupportSetting, SUPPORT_SETTING_NOTICE } from '../roles.ts'
+import { findReachable, listNames } from '../topology.ts'
+import { type Container, START_ORDER } from './containers.ts'
+import { mappingOf, textOf } from './merge.ts'
+
+/** Proxies that discover their backends, each with the label or variable by which a backend registers. */
+const discoveries: readonly (readonly [proxy: RegExp, setting: RegExp])[] = [
+  [/traefik/, /^traefik\.(?:enable$|(?:http|tcp)\.(?:routers|services)\.|(?:[\w-]+\.)?frontend\.rule)/],
+  [/caddy/, /^caddy(?:_\d+)?\..*reverse_proxy/],
+  [/nginx/, /^VIRTUAL_HOST$/],
+]
+
+/** Returns the kind of proxy that a container registers with. */
+function findRegistration({ fields }: Container): RegExp | undefined {
+  const settings = {
+    ...mappingOf(fields['environment']),
+    ...mappingOf(fields['labels']),
+    ...mappingOf(fieldOf(fields, 'deploy', 'labels')),
+  }
+  if (textOf(settings['traefik.enable']) === 'false') return undefined
+  return discoveries.find(([, setting]) => Object.keys(settings).some((key) => setting.test(key)))?.[0]
+}
+
+const toEdges = (dependencies: readonly Dependency[]): readonly { from: string; to: string }[] =>
+  dependencies.flatMap(({ from, isWeak, shares }) => (isWeak ? [] : { from, to: shares[0]!.to }))
+
+/** Finds the entry points of a Compose project and the calls between its containers. */
+export class Wiring {
+  readonly #all: readonly Container[]
+  /** The containers that become services. */
+  readonly #kept: readonly Container[]
+  readonly #notices: ServiceNotices
+
+  constructor(all: readonly Container[], kept: readonly Container[], notices: ServiceNotices) {
+    this.#all = all
+    this.#kept = kept
+    this.#notices = notices
+  }
+
+  read(): Pick<ImportedGraph, 'calls' | 'brokers' | 'entryPoints' | 'internal' | 'missing'> {
+    const callers = this.#kept.filter(({ role }) => !holdsData(role))
+    const find = (onlyEntry?: string): readonly Dependency[] =>
+      callers.flatMap((caller) => this.#findDependencies(caller, caller.name === onlyEntry))
+    const entryPoints = this.#findEntryPoints(find())
+    const dependencies = find(entryPoints.length === 1 ? entryPoints[0] : undefined)
+    const members = this.#kept.map((own) => ({
+      ...own,
+      unresolved: listUnresolved(own, (host) => !!this.#resolve(host)),
+    }))
+    const calls = toCalls([...dependencies, ...suggestDependencies(members, dependencies)], this.#notices)
+    return {
+      calls,
+      brokers: findBrokers(this.#kept, calls),
+      entryPoints,
+      internal: this.#kept.filter((own) => holdsData(own.role) || own.isBackground).map(({ name }) => name),
+      missing: [
+        ...describeUnresolved(members),
+        ...callers.flatMap(({ name, unread }) =>
+          unread[0]
+            ? `Calls: the routes of ${name} may be in ${listNames(unread)}, which the import did not read.`
+            : [],
+        ),
+      ],
+    }
+  }
+
+  /** A key or an alias takes precedence over the same name on a container that is left out. */
+  #resolve(host: string): Container | undefined {
+    const matches = ({ hosts }: Container): boolean => hosts.includes(host)
+    return this.#kept.find(matches) ?? this.#all.find(matches)
+  }
+
+  /** Whether `depends_on` between two containers more likely orders their start than stands for a call. */
+  #onlyOrdersStart(caller: Container, callee: Container): boolean {
+    if (holdsData(callee.role)) return false
+    const isInFront = callee.role === 'proxy' && callee.hasPorts && caller.role !== 'proxy'
+    return (
+      caller.isBackground || callee.isBackground || (isInFront && !(caller.hasPorts && /gateway/i.test(callee.key)))
+    )
+  }
+
+  /** Waiting for a migration shows a use of its database, and waiting for a worker a use of its broker. */
+  #findIndirect({ isBackground, isJob, mentions }: Container): readonly Container[] {
+    return this.#kept.filter(
+      ({ hosts, role }) =>
+        (isJob ? holdsData(role) : isBackground && role === 'broker') &&
+        mentions.some(({ host }) => hosts.includes(host)),
+    )
+  }
+
+  #findDependencies(caller: Container, isOnlyEntry: boolean): readonly Dependency[] {
+    // A service in front of another may wait for a migration without using the database itself.
+    const hasBackend = caller.mentions.some(({ host }) => {
+      const other = this.#resolve(host)
+      return other !== caller && other?.role === 'application' && !other.omission && !other.isBackground
+    })
+    const mentioned = caller.mentions.flatMap(({ host, key }) => {
+      const callee = this.#resolve(host)
+      if (!callee || callee === caller) return []
+      const indirect = key === START_ORDER && caller.role === 'application' ? this.#findIndirect(callee) : []
+      const found = indirect.map((other) => toDependency(caller, other, key, callee.isJob && hasBackend))
+      if (!this.#kept.includes(callee)) return found
+      if (isSupportSetting(key)) {
+        this.#notices.add(caller.name, SUPPORT_SETTING_NOTICE)
+        return []
+      }
+      const hasSame = (other: Container): boolean =>
+        other !== caller && other.mentions.some((own) => own.key === key && own.host === host)
+      // A service that is given its own address has it from a list that all of them share.
+      const isShared = holdsData(callee.role)
+        ? caller.role === 'proxy' && !/gateway/i.test(caller.key) && this.#kept.some(hasSame)
+        : !isOnlyEntry && hasSame(callee)
+      const isWeak = key === START_ORDER ? this.#onlyOrdersStart(caller, callee) : isShared
+      return [...found, toDependency(caller, callee, key, isWeak)]
+    })
+    const product = `${caller.key} ${textOf(caller.fields['image'])}`
+    const registered = this.#kept.filter(
+      (callee) =>
+        caller.role === 'proxy' &&
+        callee !== caller &&
+        !holdsData(callee.role) &&
+        findRegistration(callee)?.test(product),
+    )
+    return [...registered.map((callee) => toDependency(caller, callee, 'Docker discovery', false)), ...mentioned]
+  }
+
+  /** A published port gets traffic, unless a proxy is in front or another published service leads to it. */
+  #findEntryPoints(dependencies: readonly Dependency[]): readonly string[] {
+    const generators = this.#all.filter(({ omission, role }) => role === 'load' && !omission)
+    const loaded = generators.flatMap(({ mentions }) =>
+      mentions.flatMap(({ host, key }) => (isSupportSetting(key) ? [] : (this.#resolve(host) ?? []))),
+    )
+    const published = this.#kept
+      .filter((own) => !holdsData(own.role) && !own.isBackground)
+      .filter(
+        (own) => own.hasPorts || own.fields['network_mode'] === 'host' || findRegistration(own) || loaded.includes(own),
+      )
+      .sort((a, b) => Number(b.role === 'proxy') - Number(a.role === 'proxy'))
+    const edges = toEdges(dependencies)
+    const reach = published.map(({ name }) => findReachable(edges, [name]))
+    // Of services that lead to each other, the first is in front.
+    const roots = published.filter(
+      ({ name }, own) =>
+        !published.some((other, at) => reach[at]!.includes(name) && (at < own || !reach[own]!.includes(other.name))),
+    )
+    const proxies = roots.filter(({ role }) => role === 'proxy')
+    const entries = proxies.length > 0 ? proxies : roots
+    for (const { name } of published.filter((own) => own.hasPorts && !entries.includes(own)))
+      this.#notices.add(name, 'It is assumed to be behind another service, so its published port gets no traffic.')
+    return entries.map(({ name }) => name)
+  }
+}

@@ -1,0 +1,75 @@
+import type { Setting } from './brokers.ts'
+import { type Dependency, groupBy, toDependency } from './dependencies.ts'
+import { findHosts, isAddressKey } from './hosts.ts'
+import { holdsData, isSupportSetting, type Role } from './roles.ts'
+import { listNames } from './topology.ts'
+
+/** A service of a Compose file or of manifests. */
+interface Member {
+  readonly name: string
+  readonly role: Role
+  readonly isBackground?: boolean
+  /** The settings that should hold an address, but lead to no service. */
+  readonly unresolved: readonly string[]
+}
+
+/** An address to listen on, a path or a switch. */
+const NOT_REMOTE = /^(?:\w+:\/\/)?(?:0\.0\.0\.0|\[?::|[*+]|:\d+$)|^(?:\.?\/|sqlite|file:|unix:)|^(?:true|false|\d+)$/i
+
+/** Lists the address settings that are empty, or whose host is not known. Their values may be secret, and are not returned. */
+export function listUnresolved(
+  { configuration, role }: { readonly configuration: readonly Setting[]; readonly role: Role },
+  isKnown: (host: string) => boolean,
+): readonly string[] {
+  if (holdsData(role) || role === 'load') return []
+  return configuration
+    .filter(({ key, text }) => isAddressKey(key) && !isSupportSetting(key) && !NOT_REMOTE.test(text))
+    .filter(({ key, text }) => !findHosts(key, text).some(isKnown))
+    .map(({ key }) => key)
+}
+
+export const describeUnresolved = (members: readonly Member[]): readonly string[] =>
+  groupBy(
+    members.filter(({ unresolved }) => unresolved[0]),
+    ({ unresolved }) => unresolved.join(),
+  ).map(
+    (group) =>
+      `Calls: in ${listNames(group.map(({ name }) => name))}, these addresses have no value or lead to no imported service: ` +
+      `${listNames(group[0]!.unresolved)}.`,
+  )
+
+const wordsOf = (name: string): readonly string[] =>
+  name
+    .toLowerCase()
+    .split(/[^a-z\d]+/)
+    .map((word) => word.replace(/(?:service|svc|s)$/, ''))
+    .filter(Boolean)
+
+/** Whether `rooms-mongo` or `ROOMS_URL` is named after `rooms-api`. */
+function isNamedAfter(text: string, name: string): boolean {
+  const words = wordsOf(name).filter((word, index) => index === 0 || !/^(?:api|app|server)$/.test(word))
+  return words.length > 0 && words.every((word) => wordsOf(text).includes(word))
+}
+
+/** Finds calls that only names and roles suggest. The preview offers them. */
+export function suggestDependencies(members: readonly Member[], found: readonly Dependency[]): readonly Dependency[] {
+  const certain = found.filter(({ isWeak }) => !isWeak)
+  const called = new Set(certain.flatMap(({ shares }) => shares.map(({ to }) => to)))
+  const callees = members.filter(({ isBackground, role }) => !isBackground && role !== 'load' && role !== 'broker')
+  return members.flatMap((caller) => {
+    const lacksBackends =
+      caller.role === 'proxy' && !certain.some(({ from, isBackend }) => from === caller.name && isBackend)
+    const findReason = ({ name, role }: Member): string | undefined => {
+      const key = caller.unresolved.find((own) => isNamedAfter(own, name))
+      if (key || called.has(name)) return key?.slice(0, 80)
+      if (lacksBackends && role === 'application') return 'The role'
+      return caller.role === 'application' && role === 'store' && isNamedAfter(name, caller.name)
+        ? 'The name'
+        : undefined
+    }
+    return callees.flatMap((callee) => {
+      const reason = callee !== caller && findReason(callee)
+      return reason ? toDependency(caller, callee, reason, true) : []
+    })
+  })
+}
