@@ -16,7 +16,7 @@ test('a user watches the breaker trip, rewinds to it, reads why, and shares a li
     .first()
     .click()
   await expect.poll(() => clockOf(page)).toBeLessThan(10_000)
-  await expect(page.getByText('rewound')).toBeVisible()
+  await expect(page.getByText('already played')).toBeVisible()
 
   await page.getByRole('tab', { name: 'Why' }).click()
   const why = page.getByRole('tabpanel', { name: 'Why' })

@@ -12,6 +12,15 @@ import { runAfterMove } from '../src/scenario/step-move.ts'
 import { loadLesson } from '../tests/lessons/load.ts'
 import { card, findLayoutFaults, goToStep, showSolution, skipToResult, waitForResult } from './lesson-page.ts'
 import { button, catalog, collectErrors, eventOf, expectAccessible, extended, openTab } from './page.ts'
+import {
+  dragHandleTo,
+  fingerOf,
+  listPictureMoves,
+  mouseOf,
+  solveGoal,
+  solveWithPointer,
+  stepHandleTo,
+} from './picture-moves.ts'
 
 const steps: readonly LessonStep[] = breakerLesson.steps
 const stepOf = (name: string): LessonStep => steps.find(({ key }) => key === name) as LessonStep
@@ -40,10 +49,10 @@ async function expectResult(page: Page, lab: AnyLab, step: LessonStep, move?: St
   await expect(announced).toContainText(findCorrectOptions(step.prediction, result)[0] === 0 ? 'Correct' : 'Not quite')
 }
 
-async function tabTo(page: Page, target: Locator): Promise<void> {
-  for (let presses = 0; presses < 20; presses += 1) {
+async function tabTo(page: Page, target: Locator, key = 'Tab'): Promise<void> {
+  for (let presses = 0; presses < 30; presses += 1) {
     if (await target.evaluate((element) => element === document.activeElement)) break
-    await page.keyboard.press('Tab')
+    await page.keyboard.press(key)
   }
   await expect(target).toBeFocused()
 }
@@ -93,6 +102,43 @@ test('a learner causes a failure and fixes it with the mouse, and the link keeps
   expect(errors).toEqual([])
 })
 
+test(
+  'the mouse finishes a lesson on the picture, which follows a handle while it is held',
+  extended,
+  async ({ page }) => {
+    await page.goto(addressOf('parts'))
+    const mouse = mouseOf(page)
+    await dragHandleTo(mouse, page.getByRole('slider', { name: 'Load' }), 400)
+    await expect(page.locator('[data-object="backend"]')).toContainText('overloaded')
+    await mouse.up()
+    await expect(page.getByRole('textbox', { name: 'Arrival rate' })).toHaveValue('400')
+    for (const step of steps.slice(1)) {
+      await button(page, 'Next').click()
+      await expect(card(page)).toHaveAttribute('data-step', step.key)
+      await (step.turn ? solveWithPointer(page, mouse, step.turn) : skipToResult(page, step))
+      if (step.turn) await expect(verdict(page)).toContainText('Goal met')
+    }
+  },
+)
+
+test('on a slow device, a result appears only with the pictures that it describes', extended, async ({ page }) => {
+  await page.goto(addressOf('open'))
+  await button(page, 'Skip to result').waitFor()
+  const session = await page.context().newCDPSession(page)
+  await session.send('Emulation.setCPUThrottlingRate', { rate: 6 })
+  const seen = await button(page, 'Skip to result').evaluate(
+    (skip: HTMLElement) =>
+      new Promise((resolve) => {
+        new MutationObserver(() => {
+          if (document.querySelector('.step-result'))
+            resolve([...document.querySelectorAll<HTMLElement>('.step-picture')].map(({ dataset }) => dataset.time))
+        }).observe(document.body, { subtree: true, childList: true })
+        skip.click()
+      }),
+  )
+  expect(seen).toEqual(['00:09.500', '00:09.500'])
+})
+
 test('the full workbench keeps the run, is remembered and can be left', async ({ page }) => {
   const step = stepOf('threshold')
   await page.goto(addressOf(step.key))
@@ -136,7 +182,14 @@ test('a new user follows a whole lesson by keyboard and opens the first task', e
       await pressWithKeyboard(page, button(page, 'Next transition'))
       await expect(page.locator('.transition-guard')).toContainText('Half-open')
       await page.keyboard.press('Enter')
-    } else if (step.turn) await pressWithKeyboard(page, button(page, 'Show me'))
+    } else if (step.turn) {
+      for (const { control, value } of listPictureMoves(page, step.turn)) {
+        await title(page).focus()
+        await tabTo(page, control)
+        await (value === undefined ? page.keyboard.press('Enter') : stepHandleTo(control, value))
+      }
+      await tabTo(page, next(page, step), 'Shift+Tab')
+    }
     // Unlike "Skip to result", faster playback exercises the automatic pause.
     else for (const key of ']]]') await page.keyboard.press(key)
     await expectResult(page, circuitBreaker, step, step.turn?.solution)
@@ -152,7 +205,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 
   test(
-    'every step’s picture stays in view with its result, and the last leads to the next lab',
+    'a finger meets every goal on the picture, which stays in view with the verdict and Next',
     extended,
     async ({ page }) => {
       const errors = collectErrors(page)
@@ -160,16 +213,20 @@ test.describe('on a phone', () => {
       for (const step of steps) {
         await expect(title(page)).toContainText(step.title)
         await expect(title(page)).toBeInViewport({ ratio: 1 })
-        if (step.turn) await expect(card(page).getByRole('slider').first()).toBeInViewport({ ratio: 0.5 })
         if (step.stepThrough) {
           await page.getByRole('tab', { name: 'Diagram' }).tap()
           await expect(page.locator('#view .step-diagram')).toBeInViewport()
           await page.getByRole('tab', { name: 'Picture' }).tap()
         }
-        if (step.turn) await button(page, 'Show me').tap()
+        if (step.turn) await solveWithPointer(page, await fingerOf(page), step.turn)
         else await skipToResult(page, step)
         await expectResult(page, circuitBreaker, step, step.turn?.solution)
-        await page.locator('.step-outcome').scrollIntoViewIfNeeded()
+        if (step.turn) {
+          const footer = (await card(page).locator('footer').boundingBox())!
+          const { y, height } = (await verdict(page).boundingBox())!
+          expect(y + height).toBeLessThanOrEqual(footer.y)
+        }
+        await expect(next(page, step)).toBeInViewport({ ratio: 1 })
         await expect(page.locator('#view')).toBeInViewport({ ratio: 0.99 })
         expect(await findLayoutFaults(page)).toEqual([])
         if (step !== steps.at(-1)) await next(page, step).tap()
@@ -233,9 +290,12 @@ for (const lab of catalog) {
     const lesson = await loadLesson(lab.id)
     await page.setViewportSize({ width: 1366, height: 768 })
     await page.goto(`./#/${lab.id}`)
+    let wasTouched = false
     for (const step of lesson.steps) {
       await expect(card(page)).toHaveAttribute('data-step', step.key)
-      await (step.turn ? showSolution(page) : skipToResult(page, step))
+      if (!step.turn || !wasTouched) await skipToResult(page, step)
+      if (step.turn && wasTouched) await showSolution(page)
+      else if (step.turn) wasTouched = await solveGoal(page, step.turn)
       await expectResult(page, lab, step, step.turn?.solution)
       await expect
         .configure({ soft: true })
@@ -243,6 +303,7 @@ for (const lab of catalog) {
         .toEqual([])
       if (step !== lesson.steps.at(-1)) await button(page, 'Next').click()
     }
+    expect(wasTouched, 'a goal can be met on the picture').toBe(true)
     expect(errors).toEqual([])
   })
 }

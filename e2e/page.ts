@@ -124,6 +124,10 @@ export async function playPast(page: Page, time: number, speed = '10'): Promise<
  * needs no second page, and describing only violations halves the cost of a scan.
  */
 export async function findViolations(page: Page, within?: string): Promise<readonly string[]> {
+  // A colour that is still fading in has neither its old contrast nor its new one.
+  await page.evaluate(() => {
+    for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish()
+  })
   // Sending axe's source to the page costs as much as a small scan, so a page that has it keeps it.
   const hasAxe = page.frames().length === 1 && (await page.evaluate(() => 'axe' in window))
   const axe = new AxeBuilder({ page, ...(hasAxe && { axeSource: ';' }) })

@@ -39,3 +39,53 @@ export async function solveGoal(page: Page, turn: Turn): Promise<boolean> {
   await waitForSuccess(page)
   return true
 }
+
+/** A mouse or a finger. */
+export interface Pointer {
+  press(control: Locator): Promise<void>
+  down(x: number, y: number): Promise<unknown>
+  move(x: number, y: number): Promise<unknown>
+  up(): Promise<unknown>
+}
+
+export const mouseOf = ({ mouse }: Page): Pointer => ({
+  press: (control) => control.click(),
+  down: (x, y) => mouse.move(x, y).then(() => mouse.down()),
+  move: (x, y) => mouse.move(x, y),
+  up: () => mouse.up(),
+})
+
+export async function fingerOf(page: Page): Promise<Pointer> {
+  const session = await page.context().newCDPSession(page)
+  const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', ...touchPoints: { x: number; y: number }[]) =>
+    session.send('Input.dispatchTouchEvent', { type, touchPoints })
+  return {
+    press: (control) => control.tap(),
+    down: (x, y) => touch('touchStart', { x, y }),
+    move: (x, y) => touch('touchMove', { x, y }),
+    up: () => touch('touchEnd'),
+  }
+}
+
+/** Drags a horizontal handle until it has `value`, and keeps holding it. */
+export async function dragHandleTo(pointer: Pointer, handle: Locator, value: number): Promise<void> {
+  await handle.hover({ trial: true })
+  const box = (await handle.boundingBox())!
+  const y = box.y + box.height / 2
+  let x = box.x + box.width / 2
+  await pointer.down(x, y)
+  for (let stride = 64; stride >= 1 && (await readHandle(handle)) !== value; stride /= 2) {
+    x += Math.sign(value - (await readHandle(handle))) * stride
+    await pointer.move(x, y)
+    // Pointer moves are delivered with the next frame.
+    await handle.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
+  }
+}
+
+/** Makes the moves of a goal's solution on the picture. */
+export async function solveWithPointer(page: Page, pointer: Pointer, turn: Turn): Promise<void> {
+  for (const { control, value } of listPictureMoves(page, turn)) {
+    if (value === undefined) await pointer.press(control)
+    else await dragHandleTo(pointer, control, value).then(pointer.up)
+  }
+}

@@ -151,5 +151,5 @@ const Note = memo(function Note({ chart, data }: { chart: Chart; data: ChartRowD
 
 /** Returns the message for a chart without data. The lab's custom message is used once sampling has started. */
 function emptyText(chart: CurvesProps['chart'], { known }: ChartRowData): string {
-  return known > 0 ? chart.empty : 'Drawn as the run plays'
+  return known > 0 ? chart.empty : 'Drawn as the run plays.'
 }

@@ -125,7 +125,7 @@ test('buttons zoom in, zoom out and reset', () => {
 
 test('axes are drawn before any data arrives', () => {
   charts({ detail: undefined })
-  expect(summaries()).toContain('Calls per second at 00:00.450: No samples yet.')
+  expect(summaries()).toContain('Calls per second at 00:00.450: Drawn as the run plays.')
   expect(page.querySelectorAll('.chart-tick').length).toBe(9)
 })
 

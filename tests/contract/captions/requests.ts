@@ -29,7 +29,6 @@ const countedCalls = (run: RunRecorder): number => {
 }
 
 export const breakerClaims: readonly CaptionClaim[] = [
-  [/(\S+) of the last (\S+) counts? as failed/, (run) => [failureCount(run), countedCalls(run)]],
   [
     /(\S+) of the last (\S+) calls failed: the breaker opens at (\S+)\.$/,
     (run) => [run.probe('failures'), countedCalls(run), run.setting('failuresToOpen')],
@@ -39,27 +38,19 @@ export const breakerClaims: readonly CaptionClaim[] = [
     (run) => [failureCount(run), countedCalls(run), run.setting('minimumCalls') - countedCalls(run)],
   ],
   [
-    /(\S+) of (?:the last )?(\S+) calls? failed.*the threshold was (\d+)/,
-    (run) => ['failures', 'seen', 'limit'].map((name) => run.number('machine.opens', name)),
+    /(\S+) of (?:the last )?(\S+) calls? failed.*so the breaker opened/,
+    (run) => ['failures', 'seen'].map((name) => run.number('machine.opens', name)),
   ],
   [
-    /(\S+) of the last (\S+) calls? (?:was|were) slow, and the threshold was (\d+)/,
-    (run) => ['slow', 'seen', 'limit'].map((name) => run.number('machine.opensSlow', name)),
+    /(\S+) of the last (\S+) calls? (?:was|were) slow, so the breaker opened/,
+    (run) => ['slow', 'seen'].map((name) => run.number('machine.opensSlow', name)),
   ],
-  [/opened at (\S+) and/, (run) => [run.at(opened(run))]],
-  [
-    /has rejected (\S+) calls? since/,
-    (run) => [
-      run.times(['flow.standsIn', 'flow.turnsAway'], run.last(opened(run))) -
-        run.times('threads.overflows', run.last(opened(run))),
-    ],
-  ],
-  [/It allows a probe from ([\d:.]+\d)/, (run) => [formatEventTime(run.last(opened(run)) + wait(run))]],
+  [/it allows a probe at ([\d:.]+\d)/, (run) => [formatEventTime(run.last(opened(run)) + wait(run))]],
   [
     /permitted probes \((\d+)\) and minimum calls \((\d+)\)/,
     (run) => [run.setting('probes'), Math.max(1, run.setting('minimumCalls'))],
   ],
-  [/Half-open timed out after (.*?):/, (run) => [formatDuration(run.setting('halfOpenLongest'))]],
+  [/Half-open timed out after (.*?)[:,]/, (run) => [formatDuration(run.setting('halfOpenLongest'))]],
   [/closed at ([\d:.]+\d)/, (run) => [run.at(run.latest(['machine.closes', 'machine.presumes']))]],
   [
     /(\S+) of (\S+) probes? succeeded/,

@@ -81,11 +81,11 @@ describe('the caption of an open breaker says when it probes', () => {
   const opens = 'f'.repeat(10)
 
   test('before the timeout, after it, and with a timer', () => {
-    expect(called(opens, {})).toMatch(
-      /has rejected 0 calls since, using the fallback\. It allows a probe from 00:06\.0\.$/,
-    )
+    expect(called(opens, {})).toMatch(/Calls get the fallback at once until it allows a probe at 00:06\.0\.$/)
     expect(called(opens, {}, 9000)).toMatch(/The recovery timeout has expired, so the next call is a probe\.$/)
-    expect(called(opens, { recovery: 'timer' })).toMatch(/Its timer allows probes at 00:06\.0\.$/)
+    expect(called(opens, { recovery: 'timer', fallback: false })).toMatch(
+      /Calls fail fast until it allows a probe at 00:06\.0\.$/,
+    )
   })
 })
 
@@ -107,9 +107,11 @@ describe('the half-open caption reports probe progress', () => {
 
   test('the reason for reopening', () => {
     const library = { profile: 'resilience4j', probes: 4, slowAfter: 1000 } as const
-    expect(probing(library, 4, 3)).toContain('4 of 4 probes failed, reaching the threshold of 2: the breaker reopened')
+    expect(probing(library, 4, 3)).toContain(
+      '4 of 4 probes failed, reaching the threshold of 2, so the breaker reopened',
+    )
     expect(probing({ ...library, slowAfter: 10 }, 4)).toContain('4 of 4 probes were slow, reaching the threshold of 2')
-    expect(probing({}, 1, 3)).toContain('A probe failed: the breaker reopened')
-    expect(probing({ slow: true, slowAfter: 10 }, 1)).toContain('A probe was slow: the breaker reopened')
+    expect(probing({}, 1, 3)).toContain('A probe failed, so the breaker reopened')
+    expect(probing({ slow: true, slowAfter: 10 }, 1)).toContain('A probe was slow, so the breaker reopened')
   })
 })

@@ -50,7 +50,7 @@ export function caption(state: BreakerRunState): Caption {
       if (early) return { tone: 'failed', text: `${opened(state)}. ${early}.` }
       return {
         tone: 'failed',
-        text: `${opened(state)} and has rejected ${refused} since${instead}. ${probesNext(state)}`,
+        text: `${opened(state)}. ${probesNext(state)}`,
       }
     }
     case 'halfOpen':
@@ -122,7 +122,7 @@ function justClosed(state: BreakerRunState): Caption | undefined {
     }
   }
   const verdict = `${formatOptional(numbers['successes'])} of ${formatCount(numbers['seen'] ?? NaN, 'probes')} succeeded`
-  const text = `${verdict}: the breaker **closed** at ${time}.`
+  const text = `${verdict}, so the breaker **closed** and allows calls again.`
   return { tone: 'fine', text: world.milestones.recovery === NEVER ? text : `${text} ${recovered(world)}` }
 }
 
@@ -188,26 +188,22 @@ function describeThreshold(config: BreakerConfig, limit: number | string, reache
   )
 }
 
-/** Returns the opening clause of the caption: why and when the breaker opened. */
+/** Returns the opening clause of the caption: why the breaker opened. */
 function opened(state: BreakerRunState): string {
   const part = latest(state, [machine.opens, machine.opensSlow, machine.reopens, machine.givesUp])
   if (part === undefined) return 'The breaker is **open**'
   const numbers = state.numbers(part)
   const { seen = NaN, slow = NaN } = numbers
-  const time = at(state, part)
-  const threshold = `and the threshold was ${formatOptional(numbers['limit'])}: the breaker **opened** at ${time}`
+  const effect = 'so the breaker **opened**'
   switch (part) {
     case machine.opens:
-      return `${failedCalls(state, numbers['failures'] ?? NaN, seen)}, ${threshold}`
+      return `${failedCalls(state, numbers['failures'] ?? NaN, seen)}, ${effect}`
     case machine.opensSlow:
-      return `${formatOptional(slow)} of the last ${calls(seen)} ${pluralize(slow, 'was', 'were')} slow, ${threshold}`
+      return `${formatOptional(slow)} of the last ${calls(seen)} ${pluralize(slow, 'was', 'were')} slow, ${effect}`
     case machine.reopens:
-      return `${badProbes(state, numbers['seen'] ?? 0, numbers['limit'] ?? 0)}: the breaker **reopened** at ${time}`
+      return `${badProbes(state, numbers['seen'] ?? 0, numbers['limit'] ?? 0)}, so the breaker **reopened**`
     default:
-      return (
-        `Half-open timed out after ${formatDuration(numbers['stayed'] ?? NaN)}: the breaker **reopened** at ` +
-        `${time}`
-      )
+      return `Half-open timed out after ${formatDuration(numbers['stayed'] ?? NaN)}, so the breaker **reopened**`
   }
 }
 
@@ -240,12 +236,11 @@ function badProbes({ world }: BreakerRunState, seen: number, limit: number): str
 }
 
 /** Describes when the open breaker will next probe the backend. */
-function probesNext({ now, world: { breaker, config } }: BreakerRunState): string {
+function probesNext({ now, params, world: { breaker, config } }: BreakerRunState): string {
   const end = openUntil(breaker, config)
-  if (config.recovery === 'timer') return `Its timer allows probes at ${formatEventTime(end)}.`
-  return now < end
-    ? `It allows a probe from ${formatEventTime(end)}.`
-    : 'The recovery timeout has expired, so the next call is a probe.'
+  if (now >= end && config.recovery !== 'timer') return 'The recovery timeout has expired, so the next call is a probe.'
+  const effect = params.fallback ? 'Calls get the fallback at once' : 'Calls fail fast'
+  return `${effect} until it allows a probe at ${formatEventTime(end)}.`
 }
 
 /** Describes the probe results so far and what the half-open breaker is waiting for. */
