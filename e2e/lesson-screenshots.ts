@@ -22,7 +22,7 @@ async function capture(page: Page, name: string, screen: string): Promise<void> 
   const suffix = flags.dark ? '-dark.png' : '.png'
   await page.mouse.move(0, 0)
   // A heat map fills in as its runs finish.
-  await page.locator('#view').getByRole('button', { name: 'Cancel' }).waitFor({ state: 'hidden' })
+  await page.locator('#view').getByRole('button', { name: 'Cancel', exact: true }).waitFor({ state: 'hidden' })
   // Let the layout settle.
   await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve, { timeout: 1000 })))
   await page.screenshot({ path: `${FOLDER}/${name}-${screen}${suffix}` })
