@@ -35,7 +35,7 @@ export async function runSimCommand(
     if (args.checks ?? args.task) return await (await import('./sim-check.ts')).checkAnswerFiles(args, onProgress)
     if (args.shows === 'version') return success(`${manifest.version}\n`)
     const labs = given ?? (await loadLabsOfCommand(args))
-    if (args.drill !== undefined) return await simulate(argv, labs)
+    if (args.drill !== undefined) return await simulate(argv, labs, undefined, {}, onProgress)
     if (args.shows === 'schema') return success(`${JSON.stringify(scenarioSchema(labs))}\n`)
     // An end time spares the trial run that would choose one.
     const withoutEstimate = { ...args, until: args.until ?? 0 }

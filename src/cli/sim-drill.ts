@@ -1,17 +1,15 @@
-import { runBatch } from '../api/batch.ts'
 import type { Execution } from '../api/execution.ts'
 import { linkTo } from '../api/link.ts'
 import { requireLab } from '../api/load.ts'
 import { resolveSite } from '../api/site.ts'
-import { countRuns } from '../api/worker-protocol.ts'
 import { formatDuration, formatPercent } from '../base/units.ts'
 import { specOfLab } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { specScenario } from '../scenario/scenario.ts'
-import type { Sweep } from '../scenario/sweep.ts'
 import type { Drill } from '../system/drills/index.ts'
 import { type CliArguments, UsageError } from './sim-arguments.ts'
 import { readSystemFile } from './sim-files.ts'
+import type { ProgressListener } from './sim-progress.ts'
 import type { CliReport } from './sim-report.ts'
 import { notation, parseSeed } from './sim-scenario.ts'
 
@@ -22,19 +20,19 @@ export async function reportDrill(
   labs: readonly AnyLab[],
   args: CliArguments,
   execution: Execution,
+  listener?: ProgressListener,
 ): Promise<CliReport> {
   const seed = parseSeed('--drill', args.drill!)
   const site = args.site === undefined ? '' : resolveSite(args.site, notation)
   const lab = requireLab('system', labs)
   const own = args.system === undefined ? undefined : readSystemFile(args.system, lab)
-  async function runSweep(sweep: Sweep) {
-    const results = await runBatch(lab, sweep, execution)
-    if (results.length < countRuns(sweep)) throw new OutOfTime()
-    return results
+  function onProgress(used: number): void {
+    if (execution.isOverdue()) throw new OutOfTime()
+    listener?.({ completed: used, total: 1 })
   }
   const { createDrill } = await import('../system/drills/index.ts')
   try {
-    const result = await createDrill(lab, seed, runSweep, own && specOfLab(own))
+    const result = await createDrill(lab, seed, { base: own && specOfLab(own), onProgress })
     if (!result.drill) throw new UsageError(`No drill can be made. ${result.reason}`)
     const { drill } = result
     const system = lab.derive!(drill.spec).lab!

@@ -10,7 +10,6 @@ import {
   listSkippedActWarnings,
 } from '../api/single-run.ts'
 import { countPlannedRuns } from '../api/trials.ts'
-import type { Progress } from '../api/types.ts'
 import { formatDuration, formatTimestamp, type Millis } from '../base/units.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
@@ -23,6 +22,7 @@ import { type CliArguments, parseArguments, UsageError, usage } from './sim-argu
 import { reportDrill } from './sim-drill.ts'
 import { reportFixes } from './sim-fixes.ts'
 import { reportComparison, reportGoals, reportSweep, reportSweepMap } from './sim-many.ts'
+import type { ProgressListener } from './sim-progress.ts'
 import { type CliReport, formatRows, formatRunJson, formatRunText } from './sim-report.ts'
 import { loadSandboxForArguments, resolveArguments } from './sim-scenario.ts'
 import { reportWeakPoints } from './sim-weak-points.ts'
@@ -40,15 +40,19 @@ export async function simulate(
   labs: readonly AnyLab[],
   wall = () => performance.now(),
   imported: ParamValues = {},
-  onProgress?: (progress: Progress) => void,
+  listener?: ProgressListener,
 ): Promise<CommandResult> {
   try {
     const args = parseArguments(argv)
     if (args.help) return { stdout: usage, stderr: '', status: 0 }
     if (args.drill === undefined) await loadSandboxForArguments(args, labs, imported)
     const end = wall() + args.within
+    const isSearch = args.drill !== undefined || args.prints === 'weak-points' || args.prints === 'suggest-fixes'
+    const onProgress: ProgressListener | undefined = isSearch
+      ? (progress) => listener?.(progress, 'Searching', 'runs', true)
+      : listener
     const execution = new Execution({ jobs: args.jobs, onProgress }, () => wall() >= end)
-    if (args.drill !== undefined) return toResult(await reportDrill(labs, args, execution))
+    if (args.drill !== undefined) return toResult(await reportDrill(labs, args, execution, onProgress))
     const request = await execution.drive(resolveArguments(args, labs, imported, execution.budget))
     const print = {
       sweep: reportSweep,

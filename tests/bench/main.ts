@@ -21,7 +21,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
        npm run bench -- --system
        npm run bench -- --jobs
        npm run bench -- --fixes [incident…]
-       npm run bench -- --planted seeds [diagnosis] [weak-points] [fix] [--keep folder]
+       npm run bench -- --planted seeds [diagnosis] [current-cause] [weak-points] [fix] [--keep folder]
        npm run bench -- --weak-points checkout
        npm run bench -- --traces
        npm run bench -- --imports [format…]
@@ -44,7 +44,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --fixes   weak points and suggested fixes of the example incidents, or those named, with and without their shortcuts;
             "new" checks the first suggestion for ten other incidents
   --planted the diagnosis, weak points and first fix of a planted incident for each seed: 1..40 or 3,7
-  --keep    stores the planted incidents in a folder, and reuses those that are already there
+  --keep    stores each planted incident and score in a folder, and continues with those that are missing
   --weak-points a screened search on 10 and 25 services, against the full search of another checkout
   --jobs    the packaged CLI with one job against one per core: goals, a sweep and weak points
   --release this checkout against another: a visit among 100 services, the packaged CLI's start-up, and two jobs

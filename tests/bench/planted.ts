@@ -2,9 +2,10 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { cpus } from 'node:os'
 import { join } from 'node:path'
 import { formatPercent } from '../../src/base/units.ts'
-import type { Drill } from '../../src/system/drills/index.ts'
+import { createDrill, type DrillResult } from '../../src/system/drills/index.ts'
 import { parseSystem } from '../../src/system/format/parse.ts'
-import { plantIncident, scorers } from '../system/drills/scores.ts'
+import { system } from '../../src/system/lab.ts'
+import { type Score, scorers } from '../system/drills/scores.ts'
 import { plain, printTable } from './table.ts'
 
 type Scored = keyof typeof scorers
@@ -24,52 +25,64 @@ function parseSeeds(text: string): readonly number[] {
   })
 }
 
-/** Incidents change with the model and the generator. A folder keeps them the same for a comparison, and saves time. */
-async function loadIncident(seed: number, folder: string | undefined): Promise<Drill> {
-  if (folder === undefined) return plantIncident(seed)
-  const file = join(folder, `${seed}.json`)
-  if (existsSync(file)) return JSON.parse(readFileSync(file, 'utf8')) as Drill
-  const drill = await plantIncident(seed)
-  mkdirSync(folder, { recursive: true })
-  writeFileSync(file, JSON.stringify(drill, undefined, 2))
-  return drill
+/** Computes a step, or reads it from the folder of an earlier run. */
+async function keep<Result>(folder: string | undefined, name: string, work: () => Result | Promise<Result>) {
+  const file = folder && join(folder, `${name}.json`)
+  if (file && existsSync(file)) return JSON.parse(readFileSync(file, 'utf8')) as { result: Result; seconds: number }
+  const start = process.cpuUsage()
+  const result = await work()
+  const used = process.cpuUsage(start)
+  const step = { result, seconds: (used.system + used.user) / 1e6 }
+  if (file) writeFileSync(file, JSON.stringify(step, undefined, 2))
+  return step
 }
 
-/** Plants an incident for each seed and scores the builder's verdicts on it: all three, or those named. */
+/** Plants an incident for each seed and scores the builder's verdicts on it: all, or those named. */
 export async function reportPlanted(seeds: string, named: readonly string[], folder?: string): Promise<void> {
   const all = Object.keys(scorers) as Scored[]
   const unknown = named.find((name) => !all.includes(name as Scored))
   if (unknown) throw new Error(`Unknown score “${unknown}”. Use one of: ${all.join(', ')}.`)
   const scored = all.filter((name) => named.length === 0 || named.includes(name))
-  const seconds = new Map<string, number>()
-  async function time<Result>(step: string, work: () => Result | Promise<Result>): Promise<Result> {
-    const start = process.cpuUsage()
-    const result = await work()
-    const { system, user } = process.cpuUsage(start)
-    seconds.set(step, (seconds.get(step) ?? 0) + (system + user) / 1e6)
+  if (folder) mkdirSync(folder, { recursive: true })
+  const times = new Map<string, readonly number[]>()
+  async function take<Result>(seed: number, step: string, work: () => Result | Promise<Result>): Promise<Result> {
+    const { result, seconds } = await keep(folder, `${seed}.${step}`, work)
+    times.set(step, [...(times.get(step) ?? []), seconds])
     return result
   }
 
   const cases: Case[] = []
+  const countRight = (name: Scored, some: readonly Case[]): number =>
+    some.filter(({ right }) => right.includes(name)).length
+  const without: number[] = []
   for (const seed of parseSeeds(seeds)) {
-    const drill = await time('planting', () => loadIncident(seed, folder))
+    const planted = await take<DrillResult>(seed, 'planting', () => createDrill(system, seed))
+    if (!planted.drill) {
+      console.log(`Seed ${seed} has no drill. ${planted.reason}`)
+      without.push(seed)
+      continue
+    }
+    const { drill } = planted
     const { shape, spec, trigger, weakness } = drill
     const size = parseSystem(spec).spec!.services.length
     console.log(`Seed ${seed}, ${shape}, ${size} services: ${trigger.description} ${weakness.description}`)
     const right: Scored[] = []
     for (const name of scored) {
-      const { isRight, note } = await time(name, () => scorers[name](drill))
+      const { isRight, note } = await take<Score>(seed, name, () => scorers[name](drill))
       if (isRight) right.push(name)
       console.log(`  ${isRight ? 'ok  ' : 'MISS'} ${name}: ${note}`)
     }
     cases.push({ shape: shape!, right })
+    console.log(
+      `  Right so far, of ${cases.length}: ${scored.map((name) => `${name} ${countRight(name, cases)}`).join(', ')}`,
+    )
   }
 
   const toRow = (title: string, some: readonly Case[]): readonly string[] => [
     title,
     String(some.length),
     ...scored.map((name) => {
-      const count = some.filter(({ right }) => right.includes(name)).length
+      const count = countRight(name, some)
       return `${count} (${formatPercent(count / some.length)})`
     }),
   ]
@@ -83,6 +96,10 @@ export async function reportPlanted(seeds: string, named: readonly string[], fol
     ),
     toRow('all', cases),
   ])
-  const costs = [...seconds].map(([step, total]) => `${step} ${plain(total / cases.length)}`)
+  if (without.length > 0) console.log(`\nSeeds without a drill: ${without.join(', ')}`)
+  const costs = [...times].map(
+    ([step, each]) =>
+      `${step} ${plain(each.reduce((sum, time) => sum + time) / each.length)} (at most ${plain(Math.max(...each))})`,
+  )
   console.log(`\nCPU seconds per incident on ${cpus()[0]?.model}, Node ${process.version}: ${costs.join(', ')}`)
 }

@@ -87,3 +87,12 @@ test.each([
   progress.clear()
   expect(written).toEqual(expected)
 })
+
+test('a long search writes its progress and the time left to a pipe too', () => {
+  const written: string[] = []
+  let now = 0
+  const progress = createProgressLine({ write: (text) => written.push(text) }, () => now)
+  for (; now <= 15_000; now += 5000) progress.update({ completed: now / 1000, total: 40 }, 'Searching', 'runs', true)
+  progress.clear()
+  expect(written).toEqual(['Searching: 25% (10 of 40 runs), about 30 s left\n'])
+})

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
+import { formatTimeRemaining } from '../../base/time-remaining.ts'
 import type { Job, JobProgress, JobResult } from '../../worker/protocol.ts'
-import { formatTimeRemaining } from '../ui/time-remaining.ts'
 import { runBackgroundJob } from './simulation-connection.ts'
 
 /** A background job's progress, partial result and controls. */

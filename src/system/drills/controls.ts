@@ -1,13 +1,12 @@
 import type { Millis } from '../../base/units.ts'
+import { specOfLab } from '../../contract/derive.ts'
 import type { FaultResponse } from '../../contract/fault-response.ts'
-import { HARMED_FROM, type Harm, harmProbes, MIN_OUTCOMES, readHarm } from '../../contract/harm.ts'
+import { HARMED_FROM, type Harm, MIN_OUTCOMES, readHarm } from '../../contract/harm.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { defaults, type ParamValues } from '../../contract/param.ts'
+import { simulationSetup, toInterventions } from '../../scenario/run.ts'
 import { specScenario } from '../../scenario/scenario.ts'
-import type { Sweep, SweepRunResult } from '../../scenario/sweep.ts'
-
-/** Executes every run of a sweep. To cancel the search for a drill, it rejects. */
-export type SweepRunner = (sweep: Sweep) => Promise<readonly SweepRunResult[]>
+import { Simulation } from '../../sim/simulation.ts'
 
 /** A control run must be clearly on one side of the threshold of harm, so that other seeds are likely to agree. */
 const WELL_UP_TO = HARMED_FROM / 4
@@ -18,7 +17,7 @@ export const CONTROL_SEEDS = [1, 2]
 
 export const isWell = ({ unobserved, worst }: Harm): boolean => worst <= WELL_UP_TO && unobserved.length === 0
 
-export const isHarmed = ({ worst }: Harm): boolean => worst > WELL_UP_TO
+const isHarmed = ({ worst }: Harm): boolean => worst > WELL_UP_TO
 
 export const suffers = ({ stalledReplicas, workloads }: Harm): boolean =>
   stalledReplicas > 0 || workloads.some(({ lost, share }) => share >= SUFFERS_FROM && lost >= MIN_OUTCOMES)
@@ -37,16 +36,57 @@ export interface ControlRun {
   readonly params?: ParamValues | undefined
   readonly seed: number
   readonly until: Millis
+  /** The run ends at this time if it has done no harm yet. Most weaknesses have no effect, which shows early. */
+  readonly harmBy?: Millis
 }
 
-/** Returns the harm in one run, or undefined if the run exceeds a limit of the simulation. */
-export async function runControl(run: ControlRun, runSweep: SweepRunner): Promise<Harm | undefined> {
-  const { isCalm, params, seed, system, until } = run
-  const { workloads } = responseOf(system)
-  const probes = harmProbes(workloads)
-  const declared = specScenario(system)
-  const scenario = { ...declared, seed, params: { ...declared.params, ...params }, ...(isCalm && { acts: [] }) }
-  const [result] = await runSweep({ scenarios: [scenario], cells: [{}], until, probes, goals: [] })
-  const { failed, values } = result!
-  return failed === undefined ? readHarm(workloads, (probe) => values[probes.indexOf(probe)]!) : undefined
+/** Receives the share of the budget that is used, and is awaited. To cancel the search for a drill, it throws. */
+export type DrillListener = (used: number) => void | Promise<void>
+
+/** The work for each service, in events that take as long: compiling it, starting a run, and measuring one second. */
+const COSTS = { compile: 600, start: 300, second: 2 }
+const EVENTS_PER_REPORT = 10_000
+/** One run may use this share of the budget, so that a retry storm cannot exhaust it. */
+const RUN_SHARE = 0.1
+
+/** Executes control runs within a budget. It counts events and not time, so every machine finds the same drill. */
+export class Controls {
+  readonly #budget: number
+  readonly #listener: DrillListener | undefined
+  readonly #compiled = new Set<string>()
+  #spent = 0
+
+  constructor(budget: number, listener?: DrillListener) {
+    this.#budget = budget
+    this.#listener = listener
+  }
+
+  /** The share of the budget that is used. */
+  get used(): number {
+    return Math.min(1, this.#spent / this.#budget)
+  }
+
+  /** Returns the harm in one run, or undefined if the run exceeds its budget or a limit of the simulation. */
+  async run({ harmBy, isCalm, params, seed, system, until }: ControlRun): Promise<Harm | undefined> {
+    const { queues, workloads } = responseOf(system)
+    const declared = specScenario(system)
+    const scenario = { ...declared, seed, params: { ...declared.params, ...params }, ...(isCalm && { acts: [] }) }
+    const run = new Simulation(simulationSetup(system, scenario))
+    run.plan(toInterventions(system, scenario))
+    const read = (): Harm =>
+      readHarm(workloads, (key) => system.probes[key]!.read(run.world, run.params as never, run.now))
+    const text = specOfLab(system)
+    const before = this.#spent + queues.length * (COSTS.start + (this.#compiled.has(text) ? 0 : COSTS.compile))
+    this.#compiled.add(text)
+    for (let time = harmBy ?? until; ; ) {
+      const ending = run.advance({ time, event: Infinity }, { events: EVENTS_PER_REPORT })
+      const work = run.number + (queues.length * COSTS.second * run.now) / 1000
+      this.#spent = before + work
+      await this.#listener?.(this.used)
+      if (ending === 'outgrown' || work > RUN_SHARE * this.#budget) return undefined
+      if (ending !== 'arrived') continue
+      if (time === until || !isHarmed(read())) return read()
+      time = until
+    }
+  }
 }

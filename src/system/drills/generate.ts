@@ -2,6 +2,7 @@ import type { Millis } from '../../base/units.ts'
 import type { Value } from '../format/edit.ts'
 import type { Dice } from './dice.ts'
 import { type Domain, domains } from './domains.ts'
+import { type Parts, sliceParts } from './slice.ts'
 import { createTopology, type Link, type Node, type Shape, type Topology } from './topology.ts'
 import { type Entry, roundUp, writeInline, writeTime } from './values.ts'
 
@@ -118,10 +119,12 @@ function writeLimits(draft: Draft, node: Node, workers: number): Entry {
   // Autoscalers and releases add replicas, each with a pool of its own.
   const connections = callers.reduce((sum, caller) => sum + (2 * replicas.get(caller)! + 1) * (pools.get(node) ?? 0), 0)
   const cpuTime = Math.ceil(node.serviceTime / 2)
+  // A smaller share of a core would make every request much slower than the timeouts assume.
+  const cores = Math.max(0.5, roundUp((HEADROOM * rate * cpuTime) / count / 100) / 10)
   const usesCpu = node.role === 'service' && dice.chance(0.45)
   return {
     ...(dice.chance(0.6) && { queue }),
-    ...(usesCpu && { cpuTime: writeTime(cpuTime), cores: roundUp((HEADROOM * rate * cpuTime) / count / 100) / 10 }),
+    ...(usesCpu && { cpuTime: writeTime(cpuTime), cores }),
     ...(usesCpu && dice.chance(0.6) && { autoscaler: { max: 2 * count, target: '50%', scaleDownWindow: '30s' } }),
     ...(connections > 0 && dice.chance(0.6) && { maxConnections: roundUp(connections) }),
     ...(dice.chance(0.25) && { rateLimit: { rate: roundUp(HEADROOM * rate) } }),
@@ -156,7 +159,7 @@ function writeService(draft: Draft, node: Node): Entry {
     workers,
     serviceTime: writeTime(node.serviceTime),
     distribution: 'lognormal',
-    variation: dice.pick([0.2, 0.3, 0.5]),
+    variation: isConsumer ? 0.2 : dice.pick([0.2, 0.3, 0.5]),
     ...(isConsumer ? dice.chance(0.4) && { autoscaler: backlogScaler } : writeLimits(draft, node, workers)),
     ...((role === 'service' || isConsumer) && writeDeployment(draft, node, load)),
     ...(pooled.length > 0 && { pools: Object.fromEntries(pooled.map((link) => [link.to.name, poolOf(link)])) }),
@@ -206,8 +209,14 @@ function writeBlock(entry: Entry, indent: string, depth: number): string {
   return lines.join('')
 }
 
-/** Generates the YAML of a system with `size` services that is meant to be healthy. Only a run can confirm that. */
-export function generateSystem(dice: Dice, shape: Shape, size: number): string {
+export interface GeneratedSystem {
+  readonly text: string
+  /** The YAML of only the paths from the clients to a service or queue. */
+  readonly slice: (focus: string) => string
+}
+
+/** Generates a system with `size` services that is meant to be healthy. Only a run can confirm that. */
+export function generateSystem(dice: Dice, shape: Shape, size: number): GeneratedSystem {
   const domain = dice.pick(domains)
   const topology = createTopology(dice, domain, shape, size)
   const { nodes, queue } = topology
@@ -228,5 +237,9 @@ export function generateSystem(dice: Dice, shape: Shape, size: number): string {
     services: Object.fromEntries(nodes.map((node) => [node.name, writeService(draft, node)])),
     ...(queue && { queues: { [queue.name]: writeQueue(draft, queue) } }),
   }
-  return `title: ${domain.title}\ntraffic:\n${traffic.join('')}${writeBlock(parts, '', 2)}`
+  const write = (some: Parts): string =>
+    `title: ${domain.title}\ntraffic:\n${traffic.join('')}${writeBlock({ ...some }, '', 2)}`
+  const timeOf = ({ cache, probability, to }: Link): Millis =>
+    probability * (cache ? CACHE_MISSES : 1) * loads.get(to)!.latency
+  return { text: write(parts), slice: (focus) => write(sliceParts(parts, topology, focus, timeOf)) }
 }

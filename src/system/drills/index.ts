@@ -9,26 +9,19 @@ import { writeValues } from '../format/write.ts'
 import {
   CONTROL_SEEDS,
   type ControlRun,
-  isHarmed,
+  Controls,
+  type DrillListener,
   isWell,
   responseOf,
-  runControl,
-  type SweepRunner,
   suffers,
 } from './controls.ts'
 import { Dice } from './dice.ts'
-import { generateSystem } from './generate.ts'
+import { type GeneratedSystem, generateSystem } from './generate.ts'
+import { STUB } from './slice.ts'
 import { MAX_SERVICES, MIN_SERVICES, type Shape, shapes } from './topology.ts'
 import { listTriggers, suitsShape, type Timing, type Trigger, type TriggerSeries, withTrigger } from './triggers.ts'
 import { roundUp } from './values.ts'
-import {
-  ANY_WEAKNESS,
-  type Choice,
-  chooseWeaknesses,
-  listWeaknesses,
-  type Weakness,
-  type WeaknessSeries,
-} from './weaknesses.ts'
+import { ANY_WEAKNESS, type Choice, chooseWeaknesses, listWeaknesses, type Weakness } from './weaknesses.ts'
 
 /** An incident whose cause and a sufficient fix are known. The field names appear in the CLI's JSON. */
 export interface Drill {
@@ -46,18 +39,16 @@ export interface Drill {
 
 export type DrillResult = { readonly drill: Drill } | { readonly drill?: undefined; readonly reason: string }
 
-/** How much is tried for one base: triggers, and weaknesses for each trigger that the base survives. */
-interface Effort {
-  readonly triggers: number
-  readonly weaknesses: number
-}
-
-/** A generated system is cheap to replace, but a user's is the only one. */
-const GENERATED: Effort = { triggers: 4, weaknesses: 12 }
-const OWN: Effort = { triggers: 40, weaknesses: 40 }
-const MAX_SYSTEMS = 40
-/** After this many systems, any weakness is accepted, which bounds the cost of a seed. */
-const SELECTIVE_SYSTEMS = 3
+/** Budgets in events. A user's system cannot be replaced or sliced, and its traffic is usually far higher. */
+const BUDGETS = { generated: 900_000, own: 20_000_000 }
+/** From these shares of the budget, any weakness is accepted, and then the smallest system. */
+const RELAXED_FROM = { weakness: 0.25, size: 0.6 }
+/** The most systems of a seed, triggers of a generated system, and weaknesses of a trigger. */
+const TRIED = { systems: 40, triggers: 3, weaknesses: 10 }
+/** A system with headroom absorbs these with nearly any weakness, so they get only a few tries. */
+const MILD = { kinds: ['flush', 'burst'], weaknesses: 3 }
+/** The most triggers of a user's system, and weaknesses of each. */
+const TRIED_IN_OWN = 40
 
 /** The trigger starts after the first, lasts for the second, and the run lasts for the third number of paces. */
 const PACES = { at: 10, duration: 30, until: 80 }
@@ -65,9 +56,8 @@ const PACES = { at: 10, duration: 30, until: 80 }
 interface Search {
   /** Any lab of the builder. */
   readonly lab: AnyLab
-  readonly runSweep: SweepRunner
+  readonly controls: Controls
   readonly dice: Dice
-  readonly choice: Choice
 }
 
 /** A system with a trigger that it survives. */
@@ -76,14 +66,11 @@ interface Survived {
   readonly system: AnyLab
   readonly trigger: Trigger
   readonly until: Millis
-  /** Most weaknesses have no effect, which a run to this time already shows. */
-  readonly screenUntil: Millis
-  readonly harm: Harm
+  readonly harmBy: Millis
 }
 
-/** A pace is a second, or longer in a system with long jobs, slow starts or little traffic. */
-function choosePace({ services }: SystemSpec, system: AnyLab): Millis {
-  const rate = responseOf(system).workloads.reduce((sum, workload) => sum + workload.rate, 0)
+/** A pace is a second, or longer in a system with long jobs, slow starts or a low `rate` of work per second. */
+function choosePace({ services }: SystemSpec, rate = Infinity): Millis {
   const times = services.flatMap((service) => [
     service.startupTime / 20,
     ...operationsOf(service).map(({ serviceTime }) => serviceTime / 10),
@@ -91,9 +78,16 @@ function choosePace({ services }: SystemSpec, system: AnyLab): Millis {
   return 1000 * roundUp(Math.min(3600, Math.max(0.5 / rate, ...times.map((time) => time / 1000))))
 }
 
+const timingOf = (pace: Millis): Timing => ({ at: PACES.at * pace, duration: PACES.duration * pace })
+
+const lengthOf = (system: AnyLab, pace: Millis): Millis =>
+  Math.max(PACES.until * pace, PACES.at * pace + responseOf(system).observationTime)
+
+const kindOf = ({ strengths }: TriggerSeries): string => strengths[0]!.kind
+
 /** Returns the harm in a run if it passes the check. */
-async function expect({ runSweep }: Search, check: (harm: Harm) => boolean, run: ControlRun) {
-  const harm = await runControl(run, runSweep)
+async function expect({ controls }: Search, check: (harm: Harm) => boolean, run: ControlRun) {
+  const harm = await controls.run(run)
   return harm && check(harm) ? harm : undefined
 }
 
@@ -103,85 +97,91 @@ async function findSurvived(search: Search, base: string, pace: Millis, { streng
     const solution = withTrigger(base, trigger)
     const system = search.lab.derive!(solution).lab
     if (!system) continue
-    const until = Math.max(PACES.until * pace, PACES.at * pace + responseOf(system).observationTime)
-    const harm = await expect(search, isWell, { system, seed: CONTROL_SEEDS[0]!, until })
-    const screenUntil = trigger.kind === 'deploy' ? until : (PACES.at + PACES.duration) * pace
-    if (harm) return { solution, system, trigger, until, screenUntil, harm } satisfies Survived
+    const until = lengthOf(system, pace)
+    const harmBy = trigger.kind === 'deploy' ? until : (PACES.at + PACES.duration) * pace
+    if (await expect(search, isWell, { system, seed: CONTROL_SEEDS[0]!, until }))
+      return { solution, system, trigger, until, harmBy } satisfies Survived
   }
   return undefined
 }
 
-/** Returns the control runs' harm on the first seed, if they agree on every seed. */
-async function confirm(search: Search, survived: Survived, system: AnyLab): Promise<Drill['controls'] | undefined> {
+/** Tries up to `limit` weaknesses on one seed. Yields the strongest form of each that harms only with the trigger. */
+async function* screenWeaknesses(search: Search, survived: Survived, choice: Choice, limit: number) {
+  const { controls, dice, lab } = search
+  const { harmBy, solution, trigger, until } = survived
+  const possible = listWeaknesses(parseSystem(solution).spec!, trigger, choice)
+  for (const series of dice.interleave(possible, ([first]) => first!.kind).slice(0, limit))
+    for (const { loosens: _, params, ...weakness } of series) {
+      if (controls.used === 1) return
+      const system = params ? survived.system : lab.derive!(writeValues(solution, weakness.set)).lab
+      if (!system) continue
+      const run = { system, params, seed: CONTROL_SEEDS[0]!, until }
+      // If this form does no harm, a milder one does none either.
+      if (!(await expect(search, suffers, { ...run, harmBy }))) break
+      if (!(await expect(search, isWell, { ...run, isCalm: true }))) continue
+      yield weakness
+      break
+    }
+}
+
+/** Returns the drill if the three control runs of the whole system agree on every seed. */
+async function confirm(search: Search, base: string, pace: Millis, trigger: Trigger, weakness: Weakness) {
+  const solution = withTrigger(base, trigger)
+  const [solved, system] = [solution, writeValues(solution, weakness.set)].map((text) => search.lab.derive!(text).lab)
+  if (!(solved && system)) return undefined
+  const until = lengthOf(solved, pace)
   let controls: Drill['controls'] | undefined
-  for (const seed of CONTROL_SEEDS) {
-    const run = { system, seed, until: survived.until }
+  // Screening has used the first seed, so the others are more likely to disagree.
+  for (const seed of CONTROL_SEEDS.toReversed()) {
+    const run = { system, seed, until }
     const both = await expect(search, suffers, run)
     const weak = both && (await expect(search, isWell, { ...run, isCalm: true }))
-    const triggered =
-      weak && (controls ? await expect(search, isWell, { ...run, system: survived.system }) : survived.harm)
+    const triggered = weak && (await expect(search, isWell, { ...run, system: solved }))
     if (!(both && weak && triggered)) return undefined
-    controls ??= { weaknessAlone: weak.worst, triggerAlone: triggered.worst, both: both.worst }
+    controls = { weaknessAlone: weak.worst, triggerAlone: triggered.worst, both: both.worst }
   }
-  return controls
-}
-
-/** Plants the strongest form of a weakness for which the control runs agree. */
-async function plantWeakness(search: Search, survived: Survived, series: WeaknessSeries): Promise<Drill | undefined> {
-  const { screenUntil, solution, trigger, until } = survived
-  for (const { params, ...weakness } of series) {
-    const compile = () => search.lab.derive!(writeValues(solution, weakness.set)).lab
-    const screened = params ? survived.system : compile()
-    if (!screened) continue
-    const run = { system: screened, params, seed: CONTROL_SEEDS[0]!, until: screenUntil }
-    // If this form does no harm, a milder one does none either.
-    if (!(await expect(search, isHarmed, run))) return undefined
-    if (await expect(search, isHarmed, { ...run, isCalm: true })) continue
-    const system = params ? compile() : screened
-    const controls = system && (await confirm(search, survived, system))
-    return controls && { spec: specOfLab(system), solution, trigger, weakness, until, controls }
-  }
-  return undefined
+  return { spec: specOfLab(system), solution, trigger, weakness, until, controls: controls! } satisfies Drill
 }
 
 function describeUnfit(harm: Harm | undefined, until: Millis): string {
   const time = formatDuration(until)
-  if (!harm) return `A run of ${time} exceeds the limits of the simulation. Lower the traffic.`
+  if (!harm) return `A run of ${time} is too large for a search. Lower the traffic.`
   if (harm.unobserved.length > 0)
     return `There are too few ${harm.unobserved[0]} in ${time} to tell whether an incident harms them. Raise their rate.`
   const { name, share } = harm.workloads.reduce((worst, next) => (next.share > worst.share ? next : worst))
   return `Without any fault, the system already loses ${formatPercent(share)} of the ${name}. Make it healthy first.`
 }
 
-/** Looks for a trigger and a weakness in a valid system without faults. */
-async function plant(search: Search, base: string, effort: Effort, shape?: Shape): Promise<DrillResult> {
-  const { dice, lab, runSweep } = search
+/** Looks for a trigger and a weakness in a user's valid system without faults. */
+async function plantInOwn(search: Search, base: string): Promise<DrillResult> {
+  const { controls, dice, lab } = search
   const { diagnostics, lab: system } = lab.derive!(base)
   if (!system) throw new Error(`The base of a drill is invalid: ${diagnostics.map(describeDiagnostic).join(' ')}`)
   const spec = parseSystem(base).spec!
-  const { observationTime, workloads } = responseOf(system)
-  if (workloads.every(({ rate }) => rate === 0))
+  const rate = responseOf(system).workloads.reduce((sum, workload) => sum + workload.rate, 0)
+  if (rate === 0)
     return { reason: 'The system has no requests or messages that an incident could harm. Give it a rate above 0.' }
-  const pace = choosePace(spec, system)
-  const until = Math.max(PACES.until * pace, observationTime)
-  const healthy = await runControl({ system, seed: CONTROL_SEEDS[0]!, until }, runSweep)
+  const pace = choosePace(spec, rate)
+  const until = lengthOf(system, pace)
+  const healthy = await controls.run({ system, seed: CONTROL_SEEDS[0]!, until })
   if (!(healthy && isWell(healthy))) return { reason: describeUnfit(healthy, until) }
 
-  const timing: Timing = { at: PACES.at * pace, duration: PACES.duration * pace }
-  const suitable = listTriggers(spec, timing).filter((series) => !shape || suitsShape(spec, shape, series))
-  const triggers = dice.interleave(suitable, ({ strengths }) => strengths[0]!.kind).slice(0, effort.triggers)
+  const triggers = dice.interleave(listTriggers(spec, timingOf(pace)), kindOf).slice(0, TRIED_IN_OWN)
   let survivals = 0
   for (const series of triggers) {
+    if (controls.used === 1) break
     const survived = await findSurvived(search, base, pace, series)
     if (!survived) continue
     survivals += 1
-    const possible = listWeaknesses(spec, survived.trigger, search.choice)
-    const weaknesses = dice.interleave(possible, ([first]) => first!.kind)
-    for (const candidate of weaknesses.slice(0, effort.weaknesses)) {
-      const drill = await plantWeakness(search, survived, candidate)
-      if (drill) return { drill: { ...(shape && { shape }), ...drill } }
+    for await (const weakness of screenWeaknesses(search, survived, ANY_WEAKNESS, TRIED_IN_OWN)) {
+      const drill = await confirm(search, base, pace, survived.trigger, weakness)
+      if (drill) return { drill }
     }
   }
+  if (controls.used === 1)
+    return {
+      reason: `The search reached its limit of ${formatCount(BUDGETS.own, 'events')}. Lower the traffic, or try another seed.`,
+    }
   const tried = formatCount(triggers.length, 'faults')
   return {
     reason:
@@ -192,26 +192,63 @@ async function plant(search: Search, base: string, effort: Effort, shape?: Shape
   }
 }
 
-/**
- * Plants an incident in the valid system `base`, whose own faults are left out, or else in a generated system. The
- * result depends only on the seed and the base.
- */
+/** The service or queue whose slice a trigger is tried on. A spike reaches many, so it gets one of those. */
+function chooseFocus(dice: Dice, { services }: SystemSpec, { callee, fault, kind, target }: Trigger): string {
+  if (kind !== 'spike') return callee ?? target
+  const operation = fault['operation'] && operationsOf(services[0]!).find(({ name }) => name === fault['operation'])
+  return operation ? dice.pick(operation.calls).to : dice.pick(services).name
+}
+
+/** Looks for a trigger and a weakness in slices of a generated system, and confirms them in the whole. */
+async function plantInGenerated(search: Search, { slice, text }: GeneratedSystem, shape: Shape, preferred: Choice) {
+  const { controls, dice } = search
+  const spec = parseSystem(text).spec!
+  const pace = choosePace(spec)
+  const suitable = listTriggers(spec, timingOf(pace)).filter((series) => suitsShape(spec, shape, series))
+  for (const series of dice.interleave(suitable, kindOf).slice(0, TRIED.triggers)) {
+    if (controls.used === 1) break
+    const survived = await findSurvived(search, slice(chooseFocus(dice, spec, series.strengths[0]!)), pace, series)
+    if (!survived) continue
+    const choice = {
+      ...(controls.used < RELAXED_FROM.weakness ? preferred : ANY_WEAKNESS),
+      spared: STUB,
+      isLikely: true,
+    }
+    const { weaknesses } = MILD.kinds.includes(kindOf(series)) ? MILD : TRIED
+    for await (const weakness of screenWeaknesses(search, survived, choice, weaknesses)) {
+      const drill = await confirm(search, text, pace, survived.trigger, weakness)
+      if (drill) return { shape, ...drill }
+      // The slice may differ from the whole, or the trigger may be too strong for other seeds.
+      break
+    }
+  }
+  return undefined
+}
+
+export interface DrillOptions {
+  /** A valid system to plant the incident in, instead of a generated one. Its own faults are left out. */
+  readonly base?: string | undefined
+  readonly onProgress?: DrillListener
+}
+
+/** Plants an incident. The result depends only on the seed and the base. */
 export async function createDrill(
   lab: AnyLab,
   seed: number,
-  runSweep: SweepRunner,
-  base?: string,
+  { base, onProgress }: DrillOptions = {},
 ): Promise<DrillResult> {
   const dice = new Dice(seed, 'drill')
-  if (base !== undefined) return plant({ lab, runSweep, dice, choice: ANY_WEAKNESS }, withTrigger(base), OWN)
+  const controls = new Controls(base === undefined ? BUDGETS.generated : BUDGETS.own, onProgress)
+  const search = { lab, controls, dice }
+  if (base !== undefined) return plantInOwn(search, withTrigger(base))
   // The seed alone decides these, so that the incidents that are easy to plant do not crowd out the others.
   const shape = dice.pick(['ordinary', ...shapes] as const)
   const size = dice.between(MIN_SERVICES, shape === 'longJobs' ? 6 : dice.pick([7, 12, MAX_SERVICES]))
   const preferred = chooseWeaknesses(dice)
-  for (let attempt = 0; attempt < MAX_SYSTEMS; attempt += 1) {
-    const search = { lab, runSweep, dice, choice: attempt < SELECTIVE_SYSTEMS ? preferred : ANY_WEAKNESS }
-    const result = await plant(search, generateSystem(dice, shape, size), GENERATED, shape)
-    if (result.drill) return result
+  for (let attempt = 0; attempt < TRIED.systems && controls.used < 1; attempt += 1) {
+    const system = generateSystem(dice, shape, controls.used < RELAXED_FROM.size ? size : MIN_SERVICES)
+    const drill = await plantInGenerated(search, system, shape, preferred)
+    if (drill) return { drill }
   }
-  return { reason: `The control runs agreed for none of ${MAX_SYSTEMS} generated systems. Try another seed.` }
+  return { reason: 'The control runs agreed for none of the generated systems. Try another seed.' }
 }

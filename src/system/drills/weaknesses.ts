@@ -6,7 +6,7 @@ import type { Field, NumberField } from '../format/field.ts'
 import { UNLIMITED } from '../format/limits.ts'
 import { callsOf, outgoingOf, queueNames } from '../format/operations.ts'
 import { listSettings, type SpecSetting } from '../format/settings.ts'
-import type { SystemSpec } from '../format/types.ts'
+import type { FaultKind, SystemSpec } from '../format/types.ts'
 import type { FieldValue } from '../format/values.ts'
 import { toYamlValue } from '../format/write.ts'
 import type { Dice } from './dice.ts'
@@ -27,10 +27,12 @@ export interface Weakness {
 export interface Candidate extends Weakness {
   /** The same change as a parameter value, if it is one. A run with it needs no other text to be compiled. */
   readonly params?: ParamValues
+  /** Whether it raises or removes a number or mechanism. */
+  readonly loosens?: boolean
 }
 
 /** The same change at several strengths, strongest first. */
-export type WeaknessSeries = readonly Candidate[]
+type WeaknessSeries = readonly Candidate[]
 
 /** These describe the work or the hardware, which an operator cannot configure. Every other setting can be a weakness. */
 const FACTS = new Set(
@@ -49,6 +51,24 @@ const FACT_SECTIONS = ['warmup']
 const CAPACITIES = /^(replicas|cores|maxConnections|capacity|partitions|autoscaler\.max|rateLimit|memory)/
 const ONLY_IN_RELEASES = /^(rollingUpdate|preStop|terminationGracePeriod|earlyLivenessProbe)/
 const NOT_IN_RELEASES = /^(autoscaler|breaker|cache|layeredRetries|loadShedding|outlierDetection|rateLimit)/
+
+// These seldom matter, so they are skipped where another system is cheap to generate.
+const UNDER_LOAD =
+  /^(retry|breaker|outlier|eager|balancer|maxDeliveries|\w+ssProbe|autoscaler|cache\.|loadShedding\.[^t])/
+const SELDOM: Partial<Record<FaultKind, RegExp>> = {
+  slow: UNDER_LOAD,
+  spike: UNDER_LOAD,
+  burst: UNDER_LOAD,
+  flush: UNDER_LOAD,
+  errors:
+    /^(workers|queue|cores|memory|pools|timeout|loadShed|rateLimit|maxConn|autoscaler|\w+ssProbe|cache|layered|retry\.(ji|maxB))/,
+  crash: /^(queue|memory|pools|loadShed|maxConn|autoscaler|\w+ssProbe|breaker|outlier|balancer|layered|retry\.)/,
+  cut: /^(cores|pools|rateLimit|maxConn|autoscaler|\w+ssProbe|outlier|balancer|eager|retry|breaker\.)/,
+  deploy: /^(workers|queue|cores|memory|pools|timeout|retry|balancer|eager|deepProbe|optional|\w+ssProbe\.)/,
+}
+/** Raising or removing these limits matters only in an overload, which a well-run system does not reach. */
+const LIMITS =
+  /^(workers|queue|pools|loadShedding|maxDeliveries|retry\.(attempts|budget)|preStop|terminationGracePeriod)/
 
 const FACTORS = [20, 8, 3]
 
@@ -108,6 +128,7 @@ function changeSetting(setting: SpecSetting, kind: string): readonly WeaknessSer
         scopes: [scope],
         description: `${key} is ${formatValue(field, other)} instead of ${before}.`,
         set: { [key]: toYamlValue(field, other) },
+        loosens: other > value || (other === 0 && field.kind === 'duration'),
         ...(typeof other !== 'object' && !field.structural && { params: { [key]: other } }),
       })),
   )
@@ -117,7 +138,7 @@ function changeSetting(setting: SpecSetting, kind: string): readonly WeaknessSer
 function listFieldWeaknesses(spec: SystemSpec, path: ReadonlySet<string>): readonly WeaknessSeries[] {
   const queues = queueNames(spec)
   const callees = new Map(spec.services.flatMap(callsOf).map(({ call, key }) => [key, call.to]))
-  const removals = new Map<string, Weakness>()
+  const removals = new Map<string, Candidate>()
   const changes = listSettings(spec).flatMap((setting) => {
     const { key, scope } = setting
     const { address, rest } = parseKey(key, queues)
@@ -137,6 +158,7 @@ function listFieldWeaknesses(spec: SystemSpec, path: ReadonlySet<string>): reado
         scopes: [scope],
         description: `${mechanism} is missing.`,
         set: { [mechanism]: null },
+        loosens: true,
       })
     return changeSetting(setting, kind)
   })
@@ -205,12 +227,16 @@ export interface Choice {
   readonly distance: number
   readonly skipped: readonly string[]
   readonly withKnown: boolean
+  /** A service that gets no weakness, nor do the calls to it. */
+  readonly spared?: string
+  /** Skips those that seldom matter under the trigger. */
+  readonly isLikely?: boolean
 }
 
 export const ANY_WEAKNESS: Choice = { distance: Infinity, skipped: [], withKnown: true }
 
 /** These, and the known combinations, work so often that they would make up most drills if each could have them. */
-const EASY_KINDS = ['replicas', 'optional', 'maxDeliveries']
+const EASY_KINDS = ['replicas', 'cores', 'optional', 'maxDeliveries']
 
 export const chooseWeaknesses = (dice: Dice): Choice => ({
   distance: dice.pick([1, 2, Infinity]),
@@ -222,14 +248,15 @@ export const chooseWeaknesses = (dice: Dice): Choice => ({
 export function listWeaknesses(
   spec: SystemSpec,
   trigger: Trigger,
-  { distance, skipped, withKnown }: Choice,
+  { distance, isLikely, skipped, spared, withKnown }: Choice,
 ): WeaknessSeries[] {
-  const path = findPath(spec, trigger, distance)
+  const path = new Set([...findPath(spec, trigger, distance)].filter((name) => name !== spared))
+  const isSeldom = ({ kind, loosens }: Candidate) => SELDOM[trigger.kind]?.test(kind) || (loosens && LIMITS.test(kind))
   const idle = trigger.kind === 'deploy' ? NOT_IN_RELEASES : ONLY_IN_RELEASES
   const crashes = Number(trigger.fault['crash'] ?? 0)
   const leavesEnoughToCrash = ({ set }: Weakness): boolean =>
     Number(set[`${trigger.target}.replicas`] ?? crashes) >= crashes
   return [...listFieldWeaknesses(spec, path), ...(withKnown ? listKnownWeaknesses(spec, path) : [])]
     .map((series) => series.filter((weakness) => leavesEnoughToCrash(weakness) && !idle.test(weakness.kind)))
-    .filter(([first]) => first && !skipped.includes(first.kind))
+    .filter(([first]) => first && !skipped.includes(first.kind) && !(isLikely && isSeldom(first)))
 }

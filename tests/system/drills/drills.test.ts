@@ -9,7 +9,7 @@ import { parseSystem } from '../../../src/system/format/parse.ts'
 import { writeValues } from '../../../src/system/format/write.ts'
 import { system } from '../../../src/system/lab.ts'
 import { compile, start } from '../run.ts'
-import { listExcessCapacity, plantIncident, runOnThisThread, scoreDiagnosis, scorers } from './scores.ts'
+import { listExcessCapacity, plantIncident, scoreDiagnosis, scorers } from './scores.ts'
 
 const own = `# Reviews are optional.
 traffic: { to: web, rate: 4, timeout: 2s }
@@ -20,15 +20,33 @@ services:
 
 test.each(shapes)('a generated %s system is valid and has the requested number of services', (shape) => {
   for (const size of [MIN_SERVICES, 9, MAX_SERVICES]) {
-    const { diagnostics, spec } = parseSystem(generateSystem(new Dice(size, shape), shape, size))
+    const { diagnostics, spec } = parseSystem(generateSystem(new Dice(size, shape), shape, size).text)
     expect(diagnostics).toEqual([])
     expect(spec!.services).toHaveLength(size)
   }
 })
 
 test.each(shapes)('every setting of a generated %s system has an effect', (shape) => {
-  const lab = compile(generateSystem(new Dice(1, shape), shape, 8))
+  const lab = compile(generateSystem(new Dice(1, shape), shape, 8).text)
   expect(lab.specWarnings!(defaults(lab.params) as never)).toEqual([])
+})
+
+test.each(shapes)('a slice of a generated %s system is smaller, and gives its focus the same load', (shape) => {
+  const { slice, text } = generateSystem(new Dice(1, shape), shape, 12)
+  const names = parseSystem(text).spec!.services.map(({ name }) => name)
+  for (const name of names) expect(parseSystem(slice(name)).diagnostics).toEqual([])
+  const focus = names[2]!
+  const load = (spec: string): number => start(spec).until(40_000).read(`${focus}.requests`)
+  expect(slice(focus).length).toBeLessThan(text.length / 2)
+  expect(load(slice(focus)) / load(text)).toBeCloseTo(1, 1)
+})
+
+test('a large system gets its drill within the budget, and reports its progress', async () => {
+  const shares: number[] = []
+  const { drill } = await createDrill(system, 4242, { onProgress: (used) => void shares.push(used) })
+  expect(parseSystem(drill!.spec).spec!.services.length).toBeGreaterThan(15)
+  expect(shares).toEqual(shares.toSorted((a, b) => a - b))
+  expect(shares.at(-1)).toBeLessThan(1)
 })
 
 test('only the weakness and the trigger together fail requests, also on a seed that no control run had', async () => {
@@ -64,7 +82,7 @@ test.each([
   ['traffic: { to: web, rate: 0 }\nservices: { web: {} }', /no requests or messages/],
   ['traffic: { to: web, rate: 1 }\nservices: { web: {} }', /survives \d+ of the \d+ faults .* Declare its limits/],
 ])('a system that allows no drill gets the reason: %#', async (base, reason) => {
-  expect(await createDrill(system, 1, runOnThisThread, base)).toEqual({ reason: expect.stringMatching(reason) })
+  expect(await createDrill(system, 1, { base })).toEqual({ reason: expect.stringMatching(reason) })
 })
 
 test('a diagnosis that marks neither the trigger nor the weakness is a miss', async () => {

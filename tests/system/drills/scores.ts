@@ -2,10 +2,10 @@ import { formatPercent } from '../../../src/base/units.ts'
 import { HARMED_FROM } from '../../../src/contract/harm.ts'
 import { measureRun } from '../../../src/experiment/sweep.ts'
 import { specScenario } from '../../../src/scenario/scenario.ts'
-import type { Sweep } from '../../../src/scenario/sweep.ts'
+import { listCauses } from '../../../src/system/analysis/diagnosis/index.ts'
 import { rankWeakPoints } from '../../../src/system/analysis/weak-points/report.ts'
 import { createWeakPointSearch } from '../../../src/system/analysis/weak-points/search.ts'
-import { runControl } from '../../../src/system/drills/controls.ts'
+import { Controls } from '../../../src/system/drills/controls.ts'
 import { createDrill, type Drill } from '../../../src/system/drills/index.ts'
 import { ownerOf, parseKey } from '../../../src/system/format/address.ts'
 import { UNLIMITED } from '../../../src/system/format/limits.ts'
@@ -13,8 +13,9 @@ import { outgoingOf } from '../../../src/system/format/operations.ts'
 import { parseSystem } from '../../../src/system/format/parse.ts'
 import type { ServiceSpec } from '../../../src/system/format/types.ts'
 import { system } from '../../../src/system/lab.ts'
+import type { SystemWorld } from '../../../src/system/model/world.ts'
 import type { GraphData } from '../../../src/system/view-data.ts'
-import { findFirstFix, runSweep } from '../analysis/first-fix.ts'
+import { findFirstFix } from '../analysis/first-fix.ts'
 import { compile, start } from '../run.ts'
 
 // Compares the builder's verdicts with the known answer of a planted incident.
@@ -25,10 +26,8 @@ export interface Score {
   readonly note: string
 }
 
-export const runOnThisThread = (sweep: Sweep) => Promise.resolve(runSweep(sweep))
-
 export async function plantIncident(seed: number, base?: string): Promise<Drill> {
-  const result = await createDrill(system, seed, runOnThisThread, base)
+  const result = await createDrill(system, seed, { base })
   if (!result.drill) throw new Error(`Seed ${seed}: ${result.reason}`)
   return result.drill
 }
@@ -50,8 +49,11 @@ function listRightPlaces({ trigger, weakness }: Drill, { calls }: GraphData): re
   ]
 }
 
-/** The graph must mark the trigger or the weakness as a cause, and in no second mark only other places. */
-export function scoreDiagnosis(drill: Drill): Score {
+/**
+ * The graph must mark the trigger or the weakness as a cause, and in no second mark only other places. With
+ * `isCurrentOnly`, the mark that remains where the trouble started does not count.
+ */
+export function scoreDiagnosis(drill: Drill, isCurrentOnly = false): Score {
   const run = start(drill.spec)
   const read = (): GraphData => {
     const { now, params, world } = run.simulation
@@ -62,8 +64,11 @@ export function scoreDiagnosis(drill: Drill): Score {
   const wrong = new Map<string, number>()
   for (let time = 1000; time <= drill.until; time += 1000) {
     run.until(time)
+    if (listCauses(run.simulation.world as SystemWorld).length === 0) continue
     const { calls, clients, services } = read()
-    const causes = [clients, ...services, ...calls].filter(({ role }) => role.kind === 'cause')
+    const causes = [clients, ...services, ...calls].filter(
+      ({ role }) => role.kind === 'cause' && !(isCurrentOnly && role.text === 'started here'),
+    )
     const marks = causes.map(({ role, scope }) => `${scope} (${role.text})`).join(' and ')
     if (causes.some(({ scope }) => places.includes(scope))) right += 1
     else if (marks !== '') wrong.set(marks, (wrong.get(marks) ?? 0) + 1)
@@ -143,7 +148,7 @@ export async function scoreFix(drill: Drill): Promise<Score> {
   async function harmOf(text: string): Promise<number> {
     let sum = 0
     for (const seed of JUDGING_SEEDS)
-      sum += (await runControl({ system: compile(text), seed, until: drill.until }, runOnThisThread))?.score ?? 1
+      sum += (await new Controls(Infinity).run({ system: compile(text), seed, until: drill.until }))?.score ?? 1
     return sum
   }
   const before = await harmOf(drill.spec)
@@ -156,4 +161,9 @@ export async function scoreFix(drill: Drill): Promise<Score> {
   }
 }
 
-export const scorers = { diagnosis: scoreDiagnosis, 'weak-points': scoreWeakPoints, fix: scoreFix }
+export const scorers = {
+  diagnosis: (drill: Drill) => scoreDiagnosis(drill),
+  'current-cause': (drill: Drill) => scoreDiagnosis(drill, true),
+  'weak-points': scoreWeakPoints,
+  fix: scoreFix,
+}

@@ -1,6 +1,6 @@
+import { formatTimeRemaining } from '../../../base/time-remaining.ts'
 import { pause } from '../../state/playback.ts'
 import { useSession } from '../../state/session.ts'
-import { formatTimeRemaining } from '../../ui/time-remaining.ts'
 
 /** Progress of a slow seek or replay, with the estimated time remaining and a stop button. */
 export function RunProgress() {

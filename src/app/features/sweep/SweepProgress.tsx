@@ -1,11 +1,11 @@
 import { useState } from 'react'
+import { formatTimeRemaining } from '../../../base/time-remaining.ts'
 import { formatCount, formatNumber } from '../../../base/units.ts'
 import { listRunIndexes } from '../../../scenario/sweep.ts'
 import { describeFailedRuns } from '../../../scenario/sweep-analysis.ts'
 import type { SweepState } from '../../state/sweep.ts'
 import { copyText } from '../../ui/clipboard.ts'
 import { LoadError } from '../../ui/LoadError.tsx'
-import { formatTimeRemaining } from '../../ui/time-remaining.ts'
 
 /**
  * Shows a sweep's progress with a Cancel or Continue button. On completion it reports failed runs, followed by `done`.

@@ -1,4 +1,4 @@
-import { formatDuration, type Millis } from '../../base/units.ts'
+import { formatDuration, type Millis } from './units.ts'
 
 const MINUTE: Millis = 60_000
 
