@@ -106,6 +106,7 @@ export function summarizeRun(
   const broken = new Set(violations.map(({ invariant }) => invariant.key))
   const guessed = lab.guesses?.(scenario.params as never) ?? []
   const { counts } = simulation.tally
+  const status = lab.status?.(world)
   return {
     lab: lab.id,
     semantics: lab.semantics,
@@ -113,6 +114,7 @@ export function summarizeRun(
     position: simulation.position,
     digest: runDigest(lab, simulation),
     caption: readCaption(lab, simulation).text.replaceAll('**', ''),
+    ...(status && { status: status.key }),
     probes: Object.fromEntries(probes.map(([name, probe]) => [name, finite(probe.read(world, params as never, now))])),
     unfinished: Object.keys(lab.probes).filter(
       (name) => isProbeUnfinished(lab, simulation, name) || omitsOverdue(name),

@@ -134,6 +134,8 @@ export interface RunResult {
   readonly digest: string
   /** The caption that the playground shows at this position. */
   readonly caption: string
+  /** For a system, its status at this position: `healthy`, `degraded`, `failing`, or `unknown` for too little data. */
+  readonly status?: string
   /** Null for a probe that has no value. */
   readonly probes: Readonly<Record<string, number | null>>
   /**
@@ -342,6 +344,8 @@ export interface IncidentOutcome {
   readonly hung: number
   /** Replicas that a stalled rollout has not replaced at the end. */
   readonly stalledReplicas: number
+  /** Container restarts, over all services. */
+  readonly restarts: number
   /** Whether a traffic source or queue still loses work at the end, on any seed, even if the throughput has recovered. */
   readonly harmedAtEnd: boolean
 }

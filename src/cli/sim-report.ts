@@ -17,6 +17,7 @@ export function formatRunText(request: RunRequest, outcome: FinishedRun): string
     outcome,
   )
   const { lab } = request
+  const status = lab.status?.(outcome.simulation.world)
   const guesses = describeGuesses(lab, request.shared.scenario.params)
   const overdueLabel = lab.overdue?.label ?? 'Overdue requests'
   const state = (holds: boolean | null): string => (holds === null ? 'not checked' : holds ? 'holds' : 'broken')
@@ -28,7 +29,7 @@ export function formatRunText(request: RunRequest, outcome: FinishedRun): string
   return [
     `${lab.title}, seed ${seed}: ${formatTimestamp(position.time)} and ` +
       `${formatCount(position.event, 'events')}, digest ${digest}`,
-    `  ${caption}`,
+    `  ${status ? `Status: ${status.label}. ` : ''}${caption}`,
     guesses ? `  ${guesses}` : '',
     overdue > 0 ? `  ${overdueLabel}: ${formatNumber(overdue)}. Goals and sweeps count them as failed.` : '',
     formatTable(Object.entries(probes).map(([name, value]) => [name, formatProbe(name, value ?? NaN)])),

@@ -226,6 +226,8 @@ export interface Lab<
   readonly specWarnings?: (params: Values<P>) => readonly SpecDiagnostic[]
   /** For a derived lab: the parameters that still have the value that an import guessed. */
   readonly guesses?: (params: Values<P>) => readonly string[]
+  /** The overall health, which the CLI and the API report. */
+  status?(world: World): { readonly key: string; readonly label: string }
   /** For a derived lab: builds its specification from files. */
   readonly importSpec?: SpecImporter
   readonly importers?: readonly Importer<NoInfer<P>>[]

@@ -44,6 +44,8 @@ export interface Edit {
   readonly addsMechanism: boolean
   /** Whether it ends a warning by changing a setting that the warning names. */
   readonly followsWarning: boolean
+  /** How it conflicts with other settings, as sentences. */
+  readonly risks: readonly string[]
 }
 
 /** A fault that takes a service or call away completely. */
@@ -60,9 +62,10 @@ export interface Inspection {
   readonly outages: readonly Outage[]
   /** The keys of the traffic sources that send at a given rate. */
   readonly openSources: readonly string[]
-  /** The probes that count replicas, the outdated ones among them, and retries. */
+  /** The probes that count replicas, the outdated ones among them, restarts and retries. */
   readonly replicas: readonly string[]
   readonly outdated: readonly string[]
+  readonly restarts: readonly string[]
   readonly retries: readonly string[]
   /** The probes that `propose` reads. */
   readonly evidence: readonly string[]

@@ -20,8 +20,11 @@ import { listWarnings } from './format/warnings/index.ts'
 import { loadSetting } from './mechanisms/closed-loop/settings.ts'
 import type { SystemEvent } from './model/events.ts'
 import { invariants, messageInvariant } from './model/invariants.ts'
+import { statusMachine } from './model/machines/status.ts'
+import { shownStatus } from './model/status.ts'
 import { createSystem } from './model/system.ts'
 import { createScopeTitler } from './model/titles.ts'
+import type { SystemWorld } from './model/world.ts'
 import { createModel } from './simulation.ts'
 import { createViews } from './view-data.ts'
 
@@ -42,6 +45,10 @@ export function compileSystem(spec: SystemSpec): CompiledLab {
     diagrams: titled.list(createDiagrams(system)),
     views: createViews(system),
     main: 'status',
+    status(world: SystemWorld) {
+      const key = shownStatus(world)
+      return { key, label: statusMachine.states[key]!.label }
+    },
     probes: createProbes(system),
     overdue: createOverdue(system),
     faultResponse: (params) => describeFaultResponse(system.planOf(params)),

@@ -43,6 +43,11 @@ test('--drill prints the answer key as text, with a link to the site', async () 
   expect(stdout).toContain('Link: https://example.com/#')
 })
 
+test('a run of a system prints its status', async () => {
+  expect((await run('--system', own, '--until', '5s')).stdout).toContain('Status: Failing.')
+  expect(JSON.parse((await run('--system', own, '--until', '5s', '--json')).stdout).status).toBe('failing')
+})
+
 test.each([
   [['--drill', 'x'], 2, '--drill takes a whole number'],
   [['--drill', '1', '--until', '5s'], 2, '--until has no effect on --drill'],

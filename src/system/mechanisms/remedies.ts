@@ -3,11 +3,13 @@ import { autoscalerRemedies } from './autoscaler/remedies.ts'
 import { balancerRemedies } from './balancer/remedies.ts'
 import { breakerRemedies } from './breaker/remedies.ts'
 import { cacheRemedies } from './cache/remedies.ts'
+import { closedLoopRemedies } from './closed-loop/remedies.ts'
 import { deadlineRemedies } from './deadline/remedies.ts'
 import { probeRemedies } from './health-probes/remedies.ts'
 import { memoryRemedies } from './memory/remedies.ts'
 import { outlierRemedies } from './outlier-detection/remedies.ts'
 import { poolRemedies } from './pool/remedies.ts'
+import { queueRemedies } from './queue/remedies.ts'
 import { rateLimitRemedies } from './rate-limit/remedies.ts'
 import type { Evidence, Remedies } from './remedy.ts'
 import { capacityRemedies } from './replicas/remedies.ts'
@@ -20,6 +22,8 @@ import { terminationRemedies } from './termination/remedies.ts'
 const protections: readonly Remedies[] = [
   probeRemedies,
   terminationRemedies,
+  queueRemedies,
+  closedLoopRemedies,
   memoryRemedies,
   retryRemedies,
   sheddingRemedies,

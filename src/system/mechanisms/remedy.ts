@@ -1,5 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { Remedy } from '../../contract/remedies.ts'
+import { clientTimeout } from '../format/client-timeout.ts'
 import { UNLIMITED } from '../format/limits.ts'
 import type { FaultSpec } from '../format/types.ts'
 import { expectedLatencies, operationLatency } from '../model/expected.ts'
@@ -45,6 +46,8 @@ const MAX_QUEUEING = 3
 /** A timeout is this multiple of the mean latency. Fewer than 1 in 400 exponential service times are longer. */
 const TIMEOUT_FACTOR = 6
 const MIN_TIMEOUT: Millis = 20
+/** It takes at most this part of the clients' timeout, so that it expires while they still wait. */
+const CLIENT_SHARE = 0.9
 /** A queue absorbs a burst, so its consumer only has to clear the backlog in this time. */
 const DRAIN_TIME: Millis = 45_000
 
@@ -83,7 +86,9 @@ export function usualLatency({ healthy, plan }: Evidence, { index, key }: EdgePl
 /** A timeout that healthy attempts almost never reach. A cache makes the mean too short, so it allows for a miss. */
 export function safeTimeout(evidence: Evidence, edge: EdgePlan): Millis {
   const usual = Math.max(usualLatency(evidence, edge), expectedLatencies(evidence.plan)[edge.index]!.usual)
-  return tidy(Math.max(MIN_TIMEOUT, TIMEOUT_FACTOR * usual))
+  const caller = evidence.plan.operations[edge.fromOperation]
+  const longest = caller ? CLIENT_SHARE * clientTimeout(evidence.plan.spec, caller.key) : Infinity
+  return tidy(Math.min(longest, Math.max(MIN_TIMEOUT, TIMEOUT_FACTOR * usual)))
 }
 
 /** How long a request holds a worker in the healthy run, by Little's law. */

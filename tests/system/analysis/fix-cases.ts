@@ -69,3 +69,25 @@ services:
   web: { workers: 64, queue: 100, calls: [db] }
   db: { workers: 64, queue: 100 }
 faults: [{ at: 30s, for: 30s, service: web, cut: db }]`
+
+export const reconnectHerd = `traffic: { to: api, clients: 100, thinkTime: 10s, thinkDistribution: constant }
+services:
+  api: { calls: [auth] }
+  auth: { workers: 2, queue: 8, serviceTime: 50ms }
+faults: [{ at: 10s, for: 10s, service: api, cut: auth }]`
+
+export const scaledPools = `traffic: { to: api, rate: 20, timeout: 2s }
+services:
+  api: { replicas: 2, cores: 1, autoscaler: { min: 2, max: 8 }, pools: { db: { size: 40 } }, calls: [db] }
+  db: { workers: 4, serviceTime: 50ms, maxConnections: 30 }
+faults: [{ at: 5s, for: 3s, service: db, slow: 30 }]`
+
+export const slowCall = `traffic: { to: web, rate: 5, timeout: 2s }
+services:
+  web: { workers: 16, calls: { ads: { optional: true } } }
+  ads: { serviceTime: 800ms, distribution: constant }
+faults: [{ at: 5s, for: 20s, service: web, cut: ads }]`
+
+export const hiddenJobs = `services: { w: { workers: 16, serviceTime: 2m, distribution: constant } }
+queues: { q: { consumer: w, rate: 4/min, visibilityTimeout: 6h } }
+faults: [{ at: 2m, for: 5m, service: w, errors: 50% }]`

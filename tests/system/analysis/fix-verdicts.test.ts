@@ -108,3 +108,45 @@ services: { web: { calls: [a, b] }, a: { errorRate: 20% }, b: { errorRate: 20% }
   expect(Object.keys(fixes[0]!.set).toSorted()).toEqual(['web.calls.a.retry', 'web.calls.b.retry'])
   expect(fixes[0]!.reason.match(/idempotent/g)).toHaveLength(1)
 })
+
+test('a liveness probe that only causes restarts is removed, even if as much work is lost', async () => {
+  const report = await search(cases.deepLiveness.replace('rate: 10', 'rate: 3'), 150)
+  expect(report.fixes[0]).toMatchObject({ verdict: 'improves', set: { 'api.livenessProbe': null } })
+  expect(describeGain(report.fixes[0]!, report)).toMatch(/Avoids \d+ restarts/)
+})
+
+test('a stall within a long client timeout is not resolved, and is not nothing to fix', async () => {
+  const report = await search(cases.deepLiveness.replace('2m', '50s').replace('rate: 10', 'rate: 3, timeout: 60s'), 100)
+  const fix = report.fixes[0]!
+  expect(fix).toMatchObject({ verdict: 'improves', outcome: { lostWork: 0 } })
+  expect(describeGain(fix, report)).toMatch(/1\d\d requests stall/)
+  expect(summarizeFixes(await search(fix.spec))).toMatch(/^1\d\d requests stall/)
+})
+
+test('a run that ends during the fault does not claim that the system never recovers', async () => {
+  expect(summarizeFixes(await search(cases.totalCrash, 20))).toContain('has not recovered when the run ends')
+})
+
+test('clients that reconnect together get jitter', async () => {
+  expect((await search(cases.reconnectHerd, 90)).fixes[0]!.set).toEqual({ 'traffic.thinkJitter': '10s' })
+})
+
+test('pools fit the connection limit at the autoscaler’s maximum, or the fix says that they do not', async () => {
+  expect((await search(cases.scaledPools, 30)).fixes[0]).toMatchObject({ set: { 'api.pools.db.size': 2 }, worse: [] })
+  expect(remedyRules.apply(cases.scaledPools, { 'api.pools.db.size': 6 })!.risks).toEqual([
+    expect.stringContaining('can open 48 connections, but it accepts 30'),
+  ])
+})
+
+test('a timeout expires while the clients still wait, or the fix says that it does not', async () => {
+  const { fixes } = await search(cases.slowCall, 40)
+  expect(fixes.map(({ set }) => set)).toContainEqual({ 'web.calls.ads.timeout': '1.8s' })
+  expect(remedyRules.apply(cases.slowCall, { 'web.calls.ads.timeout': '5s' })!.risks).toEqual([
+    'The timeout from web to ads is 5 s, but the clients wait only 2 s.',
+  ])
+})
+
+test('long jobs that stay hidden for hours get a visibility timeout that still outlasts them', async () => {
+  const [first] = (await search(cases.hiddenJobs)).fixes
+  expect(first).toMatchObject({ verdict: 'resolves', set: { 'q.visibilityTimeout': '480s' } })
+})

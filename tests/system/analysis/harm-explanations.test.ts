@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
 import type { GraphData } from '../../../src/system/view-data.ts'
 import { readCaption } from '../../../src/worker/caption.ts'
-import { duplicatedJobs, killedJobs, longJobs, smallSourceDown, stalledRollout } from '../harm-cases.ts'
+import { duplicatedJobs, killedJobs, longJobs, scaledInJobs, smallSourceDown, stalledRollout } from '../harm-cases.ts'
 import { type Run, start } from '../run.ts'
 import { caption, why } from './explained.ts'
+import { reconnectHerd } from './fix-cases.ts'
 
 function causesOf({ lab, simulation: { now, params, world } }: Run): string {
   const { calls, services } = lab.views![0]!.read(world, params, now) as GraphData
@@ -58,6 +59,7 @@ test.each([
   ],
   ['long jobs', longJobs(), 1800, 3600, 'encoder: overloaded', /backlog of \d+ messages.*encoder is overloaded/],
   ['killed jobs', killedJobs(), 240, 3000, 'w: jobs killed', /2 messages that will be overdue.*killed 2 jobs/],
+  ['jobs killed by scale-in', scaledInJobs, 780, 1500, 'w: jobs killed', /killed 2 jobs/],
   ['duplicates', duplicatedJobs(), 600, 1800, 'q: visibility timeout', /56 duplicates\*\* among \d+ messages.*outlast/],
   [
     'hidden messages',
@@ -105,6 +107,20 @@ traffic: { to: api, rate: 10 }
 services: { api: { calls: [db] }, db: {} }
 faults: [{ at: 10s, for: 20s, service: api, cut: db }]`
   expect(caption(spec, 31_000)).toMatch(/\d+ of \d+ requests succeeded too late.*after more than 5 s/)
+})
+
+test('a caption names a reconnect herd during and between its waves, but not clients that are spread out', () => {
+  for (const time of [31_000, 35_000]) expect(caption(reconnectHerd, time)).toContain('thundering herd')
+  const spread = reconnectHerd.replace('service: api, cut: auth', 'service: auth, errors: 100%')
+  expect(caption(spread, 15_000)).not.toContain('herd')
+})
+
+test('timeouts that a slowdown caused are not blamed on the timeout once it has ended', () => {
+  const run = start(`traffic: { to: web, rate: 5 }
+services: { web: { calls: { db: { timeout: 400ms } } }, db: { serviceTime: 100ms, distribution: constant } }
+faults: [{ at: 5s, for: 10s, service: db, slow: 10 }]`)
+  const seen = Array.from({ length: 20 }, (_, second) => causesOf(run.until(10_000 + 1000 * second)))
+  expect([...new Set(seen)]).toEqual(['db: slow', ''])
 })
 
 test('a caption says what the run has not seen yet', () => {

@@ -1,5 +1,6 @@
 import { formatDuration, formatNumber, formatPercent, formatQuantity } from '../../../base/units.ts'
 import { findFallback, findFlushedCache } from '../../mechanisms/cache/server.ts'
+import { describeHerd } from '../../mechanisms/closed-loop/herd.ts'
 import { edgeMechanismsOf, serviceMechanismsOf } from '../../mechanisms/index.ts'
 import { linkName, operationName, serviceName } from '../../mechanisms/names.ts'
 import { isRecent, type Observed } from '../../mechanisms/observed.ts'
@@ -175,8 +176,8 @@ export function describeLoad(run: Observed, service: number): string | undefined
     const effect = retries.sustainsOverload ? 'sustain the overload: they are' : 'are'
     return `Retries ${effect} ${formatPercent(retries.ratio)} of the attempts ${linkOf(run, retries.edge)}.`
   }
-  const misses = describeMisses(run, service)
-  if (misses) return misses
+  const surge = describeMisses(run, service) ?? describeHerd(run)
+  if (surge) return surge
   if (world.spike > 1) return `Traffic is ${formatNumber(world.spike)}× its usual rate.`
   const source = plan.edges.find(({ index }) => world.edges[index]!.spike > 1)
   const factor = source && formatNumber(world.spike * world.edges[source.index]!.spike)

@@ -46,6 +46,15 @@ function lookBehindBreaker(cause: Cause, suspects: readonly Suspect[], now: Mill
   )
 }
 
+/** Timeouts are remembered for a few seconds after their cause has ended, which does not make the timeout too short. */
+function lookBehindTimeout(cause: Cause, suspects: readonly Suspect[], now: Millis): Suspect | undefined {
+  if (cause.kind !== 'shortTimeout') return undefined
+  return suspects.find(
+    ({ cause: { kind, steps }, foundAt }) =>
+      kind !== 'shortTimeout' && now - foundAt <= STEP_MEMORY && steps.some(({ edge }) => edge === cause.edge),
+  )
+}
+
 /** Keeps the earlier steps that were found lately, in their order, so that the victims of a cause do not flicker. */
 function mergeSteps(earlier: readonly Step[], found: readonly Step[], now: Millis): readonly Step[] {
   const keyOf = ({ edge, from, to }: Step): string => `${from} ${to} ${edge}`
@@ -60,7 +69,7 @@ function mergeSteps(earlier: readonly Step[], found: readonly Step[], now: Milli
 
 /** Counts one more second for a cause. Its kind changes once another has been found twice in a row. */
 function support(suspects: Suspect[], cause: Cause, now: Millis): Suspect {
-  const hidden = lookBehindBreaker(cause, suspects, now)
+  const hidden = lookBehindBreaker(cause, suspects, now) ?? lookBehindTimeout(cause, suspects, now)
   if (hidden) return hidden
   const known = suspects.find((suspect) => isSamePlace(suspect.cause, cause))
   const suspect = known ?? { cause, isConfirmed: false, score: 0, lastKind: cause.kind, foundAt: now }

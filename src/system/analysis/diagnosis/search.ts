@@ -5,6 +5,7 @@ import { hasEjections } from '../../mechanisms/outlier-detection/index.ts'
 import { findLargestHolder } from '../../mechanisms/pool/holder.ts'
 import { isRefusing } from '../../mechanisms/pool/state.ts'
 import { findObstacle, hidesTooLong, outlastsTimeout, waitsLong } from '../../mechanisms/queue/describe.ts'
+import { killsJobs } from '../../mechanisms/queue/health.ts'
 import { currentRelease, isDefective } from '../../model/controllers/deployment.ts'
 import type { Cause, CauseKind, Origin, Step } from '../../model/diagnosis-state.ts'
 import { operationLatency } from '../../model/expected.ts'
@@ -92,7 +93,10 @@ export class CauseSearch {
       const state = this.#world.messaging.queues[queue.index]!
       const errors = state.recent.failed < 1 ? 0 : state.recent.failed / Math.max(1, state.recent.delivered)
       // Hidden messages are not the fault of a short, ordinary backlog.
-      const isWaiting = hidesTooLong(state) ? waitsLong(state, this.#plan, queue, this.#now) : state.broker.waiting > 0
+      const isWaiting =
+        hidesTooLong(state) || killsJobs(state)
+          ? waitsLong(state, this.#plan, queue, this.#now)
+          : state.broker.waiting > 0
       const isPartitioned = isWaiting && findObstacle(this.#world, queue) === 'partitions'
       const expires = outlastsTimeout(state)
       if (expires && queue.spec.visibilityTimeout < LATE * operationLatency(this.#plan, queue.operation).usual)
@@ -111,7 +115,7 @@ export class CauseSearch {
       )
         return this.#record({ from: node, to: queue.consumer, effect: isLate ? 'waits' : 'errors' })
       if (isPartitioned) return this.#blame({ kind: 'partitions', node })
-      const isKilling = state.recent.killed >= FADED || (hidesTooLong(state) && state.wasLastKilled)
+      const isKilling = state.recent.killed >= FADED || killsJobs(state) || (hidesTooLong(state) && state.wasLastKilled)
       if (isKilling && !expires) {
         this.#record({ from: node, to: queue.consumer, effect: 'errors' })
         return this.#blame({ kind: 'killedWork', node: queue.consumer })

@@ -52,7 +52,7 @@ async function createJudge({ healthy, incident, seed }: Observation, seeds: read
         ({ factor, resource }) => `${formatNumber(Number(factor.toPrecision(2)))}× the ${resource}`,
       ),
       protects: listProtected(comparison),
-      worse: [...(harm ? [`Without a fault, ${harm}.`] : []), ...describeSacrifices(comparison)],
+      worse: [...(harm ? [`Without a fault, ${harm}.`] : []), ...describeSacrifices(comparison), ...edit.risks],
       checkedFaults: 0,
     }
     return { fix, score: rankOf(scoreOf(remedy, edit, comparison), fix.verdict) }

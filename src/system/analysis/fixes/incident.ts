@@ -60,6 +60,7 @@ export async function describeIncident(
     openSources: inspection.openSources,
     replicas: inspection.replicas,
     outdated: inspection.outdated,
+    restarts: inspection.restarts,
     retries: inspection.retries,
     longerUntil: needed > until ? needed : undefined,
     queues: response.queues,

@@ -15,6 +15,8 @@ const ENDS_OUTAGE = 0.5
 const MIN_LOSS_RATIO = 0.001
 /** A request that hangs is lost, and also holds its client and a worker. This is the part that it counts in addition. */
 const HANG_WEIGHT = 0.25
+/** A change that avoids this many restarts helps, even if as much work is lost. */
+const MIN_RESTARTS = 2
 
 // Costs, as parts of the incident's harm that a change must save to be worth them.
 /** Capacity is paid for every day, and a larger fault exhausts it again. Each doubling adds to that. */
@@ -24,6 +26,8 @@ const DOUBLING_COST = 0.05
 const SPREAD_COST = 0.05
 /** For one retry per request: a system that survives a retry storm still has one. */
 const RETRY_COST = 0.1
+/** For a conflict with another setting. */
+const RISK_COST = 0.1
 /** For each changed setting, and for a large move. A new mechanism adds two, and following a warning saves four. */
 const SETTING_COST = 0.005
 
@@ -63,7 +67,7 @@ export const remainingHarm = (comparison: Comparison): number =>
 /** Lower is better: the remaining harm and its spread, plus the price of capacity, of retries and of the size of the change. */
 export function scoreOf(
   { set }: Remedy,
-  { addsMechanism, distance, followsWarning, growth }: Edit,
+  { addsMechanism, distance, followsWarning, growth, risks }: Edit,
   comparison: Comparison,
 ): number {
   const { before, run } = comparison
@@ -73,6 +77,7 @@ export function scoreOf(
   return (
     remainingHarm(comparison) +
     fixed +
+    RISK_COST * Math.sign(risks.length) +
     DOUBLING_COST * doublings +
     (SPREAD_COST * Math.max(0, countAffected(run) - 1)) / Math.max(1, run.harm.workloads.length - 1) +
     RETRY_COST * Math.min(1, run.retries / (run.requests || 1)) +
@@ -80,14 +85,20 @@ export function scoreOf(
   )
 }
 
-/** Returns undefined if a change does not help. One that only ends hangs or recovers sooner can help, but resolves nothing. */
+const endsRestarts = (run: Outcome, before: Outcome): boolean =>
+  before.restarts >= MIN_RESTARTS && run.restarts === 0 && hasRecovered(run) && !losesMore(run, before)
+
+/** Returns undefined if a change does not help. One that only ends hangs or restarts can help, but resolves nothing. */
 export function judge(comparison: Comparison): Fix['verdict'] | undefined {
   const { before, run } = comparison
   const remaining = (scaleOf(comparison) * run.harm.score) / before.harm.score
   const endsHangs = before.hung >= before.lostWork / 2 && before.hung >= MIN_LOSS && run.hung <= RESOLVES * before.hung
   const isEnough = remaining <= (hasRecovered(before) ? RESOLVES : ENDS_OUTAGE)
   const hangsMore = run.hung > before.hung && (before.hung >= MIN_LOSS || run.hung >= MIN_LOSS)
-  if (isEnough && hasRecovered(run) && run.unfinished < MIN_LOSS && !hangsMore) return 'resolves'
+  // A stall within a long client timeout loses no work, but no user would call the incident over.
+  const stalls = run.late >= MIN_LOSS && run.late > RESOLVES * Math.max(before.lostWork, before.late)
+  if (isEnough && hasRecovered(run) && run.unfinished < MIN_LOSS && !hangsMore && !stalls) return 'resolves'
+  if (endsRestarts(run, before)) return 'improves'
   return remaining <= HELPS || (endsHangs && remaining <= 1 + HANG_WEIGHT) ? 'improves' : undefined
 }
 
@@ -105,7 +116,7 @@ export function describeHarm(run: Outcome, before: Outcome): string | undefined 
     return run.failed > before.failed
       ? `${whole(run.failed)} requests fail instead of ${whole(before.failed)}`
       : `${whole(run.lostWork)} requests fail or hang instead of ${whole(before.lostWork)}`
-  if (hasRecovered(before) && !hasRecovered(run)) return 'the system no longer recovers'
+  if (hasRecovered(before) && !hasRecovered(run)) return 'the system no longer recovers before the run ends'
   const isSlower = run.meanLatency > Math.max(SLOWER.factor * before.meanLatency, before.meanLatency + SLOWER.by)
   // Requests that used to fail quickly may well take longer to succeed.
   return isSlower && !losesMore(before, run) ? 'the mean latency rises by more than half' : undefined

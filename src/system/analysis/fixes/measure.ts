@@ -12,7 +12,7 @@ export const MIN_LOSS = 3
 
 /** What is needed to read the runs of one system and its variants. */
 export interface Yardstick
-  extends Pick<Inspection, 'openSources' | 'replicas' | 'outdated' | 'retries'>,
+  extends Pick<Inspection, 'openSources' | 'replicas' | 'outdated' | 'restarts' | 'retries'>,
     Pick<FaultResponse, 'workloads' | 'queues' | 'addends'> {
   readonly faultEnd: Millis
   readonly until: Millis
@@ -31,6 +31,7 @@ export const listMeasuredProbes = ({
   outdated,
   queues,
   replicas,
+  restarts,
   retries,
   workloads,
 }: Yardstick): readonly string[] => [
@@ -43,6 +44,7 @@ export const listMeasuredProbes = ({
   ...queues,
   ...replicas,
   ...outdated,
+  ...restarts,
   ...retries,
   ...harmProbes(workloads),
   ...openSources.flatMap((key) => [`${key}.failed`, `${key}.rejected`]),
@@ -124,6 +126,7 @@ export function measure(yardstick: Yardstick, run: Curves, healthy: Curves): Mea
     hung: isStopped ? harm.lost : sum(openSources.map((key) => Math.max(0, final(`${key}.lostWork`) - failedOf(key)))),
     stalledReplicas: harm.stalledReplicas,
     harmedAtEnd: isStopped || isStillHarmed(yardstick, run, healthy),
+    restarts: sum(yardstick.restarts.map(final)) || 0,
     retries: sum(yardstick.retries.map(final)) || 0,
     harm,
   }
@@ -152,6 +155,7 @@ export function average(runs: readonly Measured[]): Measured {
     hung: of(({ hung }) => hung),
     stalledReplicas,
     harmedAtEnd: runs.some(({ harmedAtEnd }) => harmedAtEnd),
+    restarts: of(({ restarts }) => restarts),
     retries: of(({ retries }) => retries),
     harm: readHarm(workloads, (probe) => work.get(probe) ?? stalledReplicas),
   }

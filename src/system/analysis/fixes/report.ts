@@ -24,6 +24,8 @@ export interface Outcome {
   readonly hung: number
   /** Replicas that a stalled rollout has not replaced at the end. */
   readonly stalledReplicas: number
+  /** Container restarts, over all services. */
+  readonly restarts: number
   /** Whether a traffic source or queue still loses work at the end, on any seed, even if the throughput has recovered. */
   readonly harmedAtEnd: boolean
 }

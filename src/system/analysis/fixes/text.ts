@@ -6,6 +6,7 @@ import {
   formatPercent,
   type Millis,
 } from '../../../base/units.ts'
+import { MIN_LOSS } from './measure.ts'
 import type { Fix, FixReport, Outcome } from './report.ts'
 
 const whole = (count: number): string => formatNumber(Math.round(count))
@@ -23,9 +24,13 @@ const describeLoss = ({ lostWork, usefulWork }: Outcome, { until, work }: FixRep
   `${whole(lostWork)} of ${whole(lostWork + usefulWork)} ${words[work].noun} ${words[work].lost} in ${formatDuration(until)}`
 
 function describeRecovery({ harmedAtEnd, recoveryTime }: Outcome): string {
-  if (harmedAtEnd || Number.isNaN(recoveryTime)) return 'does not recover'
+  if (harmedAtEnd || Number.isNaN(recoveryTime)) return 'has not recovered when the run ends'
   return recoveryTime > 0 ? `recovers in ${seconds(recoveryTime)}` : 'recovers at once'
 }
+
+/** Mentions the successes that are far slower than usual, but within their clients' timeout and so not lost. */
+const describeStall = ({ late, lostWork }: Outcome): string | false =>
+  late - lostWork >= MIN_LOSS && `${whole(late)} requests stall before they succeed.`
 
 function describeSaving({ lostWork }: Outcome, before: Outcome, noun: string): string | false {
   const saved = 1 - lostWork / before.lostWork
@@ -44,11 +49,13 @@ export function describeGain({ addedReplicas, needs, outcome, protects }: Fix, {
   return [
     before.stalledReplicas > 0 && outcome.stalledReplicas === 0 && 'The rollout no longer stalls.',
     `${capitalize(describeRecovery(outcome))}${isSooner ? ` instead of in ${seconds(before.recoveryTime)}` : ''}.`,
+    before.restarts >= 1 && outcome.restarts === 0 && `Avoids ${formatCount(Math.round(before.restarts), 'restarts')}.`,
     protects.length > 0 && `Protects ${list(protects)}.`,
     describeSaving(outcome, before, words[work].noun),
     outcome.lostWork >= 0.5 &&
       whole(outcome.hung) !== whole(before.hung) &&
       `Requests that hang: ${whole(outcome.hung)} instead of ${whole(before.hung)}.`,
+    describeStall(outcome),
     needs.length > 0 && `Needs ${list(needs)}.`,
     needs.length === 0 &&
       replicas >= 0.5 &&
@@ -90,6 +97,9 @@ export function summarizeFixes(report: FixReport): string {
     return `${tooLittle || `In ${formatDuration(until)}, the search saw too little to judge the system.`} ${advice}`
   if (incident.requests === 0 && !hasProblem) return 'The system received no requests, so there is nothing to fix.'
   const loss = describeLoss(incident, report)
+  const stall = describeStall(incident)
+  if (!hasProblem && stall)
+    return `${stall} That is within the clients’ timeout, so the search does not count them as lost. Lower that timeout to what users accept.`
   if (!hasProblem) return `There is nothing to fix: ${loss}. Inject a fault, or look for weak points.`
   const ending = incident.stalledReplicas > 0 ? 'a rollout cannot finish' : `the system ${describeRecovery(incident)}`
   const attempt =

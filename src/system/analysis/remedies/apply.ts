@@ -7,6 +7,7 @@ import { listSettings } from '../../format/settings.ts'
 import type { SystemSpec } from '../../format/types.ts'
 import { listWarnings } from '../../format/warnings/index.ts'
 import { writeValues } from '../../format/write.ts'
+import { listRisks } from './risks.ts'
 
 /** The settings that are capacity, by the kind of their owner and their key, with their price relative to a replica. */
 const resources: Readonly<Record<string, readonly [noun: string, weight: number]>> = {
@@ -95,6 +96,7 @@ export function applyRemedy(text: string, set: Remedy['set']): Edit | undefined 
     growth: [...listGrowth(spec, values), ...listNewAutoscalers(spec, values)],
     distance: measureDistance(spec, values, Object.keys(set)),
     addsMechanism: listSettings(spec).some(({ key }) => !values.has(key)),
+    risks: listRisks(spec, Object.keys(set)),
     followsWarning: removed.some(({ kind }) =>
       Object.keys(set).some((key) => kind.includes(`“${key.split('.').at(-1)}”`)),
     ),

@@ -45,6 +45,7 @@ function inspect(text: string): Inspection {
     ),
     replicas: plan.services.map(({ name }) => `${name}.replicas`),
     outdated: plan.services.map(({ name }) => `${name}.outdated`),
+    restarts: plan.services.map(({ name }) => `${name}.restarts`),
     retries: plan.edges.map(({ key }) => `${key}.retries`),
     evidence: listEvidenceProbes(plan),
     propose: (observations) => propose(plan, observations),

@@ -72,7 +72,7 @@ function describeWeaknesses(points: readonly WeakPoint[]): readonly string[] {
   const hanging = points.filter(({ additionalHung }) => additionalHung >= 1)
   const longest = Math.max(0, ...slow.map(({ recoveryTime }) => recoveryTime))
   return [
-    ...(lasting.length > 0 ? [`The system did not recover from ${ofAll(lasting)}.`] : []),
+    ...(lasting.length > 0 ? [`The system did not recover from ${ofAll(lasting)} before the run ended.`] : []),
     ...(underway.length > 0 ? [`After ${ofAll(underway)}, it was still recovering when the run ended.`] : []),
     ...(slow.length > 0 ? [`After ${ofAll(slow)}, recovery was slow and took up to ${seconds(longest)}.`] : []),
     ...(hanging.length > 0 ? [`Requests hung during ${ofAll(hanging)}.`] : []),

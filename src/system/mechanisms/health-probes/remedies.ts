@@ -1,4 +1,5 @@
 import { formatDuration } from '../../../base/units.ts'
+import { UNLIMITED } from '../../format/limits.ts'
 import { plainTitle } from '../../model/titles.ts'
 import type { Remedies } from '../remedy.ts'
 
@@ -26,6 +27,15 @@ export const probeRemedies: Remedies = {
           'A failing dependency affects all replicas alike, so removing or restarting them only adds to the outage.',
         set: shallow,
       },
+      // Without its dependency check, such a probe could never fail, which is a warning.
+      hasRestarted &&
+        spec.livenessProbe?.checkDependencies === true &&
+        spec.workers === UNLIMITED &&
+        spec.cores === undefined && {
+          label: `Remove the liveness probe of ${title}, which checks dependencies`,
+          reason: 'A restart cannot repair a dependency. A probe that checks only the process itself would do as well.',
+          set: { [`${name}.livenessProbe`]: null },
+        },
       queued.length > 0 && {
         label: `Serve the probes of ${title} on a separate port${deep.length > 0 ? ', without checking dependencies' : ''}`,
         reason:

@@ -23,19 +23,22 @@ const SERVER_SHARE = 0.75
 const HEADROOM = 3
 /** Pools may take this part of a connection limit. */
 const LIMIT_SHARE = 0.9
+/** A release with the default surge runs this multiple of an autoscaler's maximum. */
+const SURGE = 1.25
 
 /** Shrinks all pools for a server that refused connections. A release can double the replicas of a caller. */
 function fitConnectionLimit({ incident, plan }: Evidence, server: ServicePlan): Proposals {
   const { maxConnections, replicas } = server.spec
   if (maxConnections === undefined || incident.total(`${server.name}.refusedConnections`) === 0) return []
   const callers = plan.services.filter(({ edges }) => edges.some((edge) => plan.edges[edge]!.to === server.index))
-  const peak = ({ name, spec }: ServicePlan): number => Math.max(2 * spec.replicas, incident.peak(`${name}.replicas`))
+  const peak = ({ name, spec }: ServicePlan): number =>
+    Math.max(2 * spec.replicas, Math.ceil(SURGE * (spec.autoscaler?.max ?? 0)), incident.peak(`${name}.replicas`))
   const processes = callers.reduce((sum, caller) => sum + peak(caller), 0)
   const size = Math.max(1, Math.floor((LIMIT_SHARE * maxConnections * replicas) / processes))
   return [
     callers.length > 0 && {
       label: `Limit the pools for ${plainTitle(server)} to ${formatCount(size, 'connections')}`,
-      reason: `The pools of ${processes} calling replicas, as during a release, then fit within its limit of ${maxConnections}.`,
+      reason: `The pools of ${processes} calling replicas, as during a release at full scale, then fit within its limit of ${maxConnections}.`,
       set: Object.fromEntries(callers.map(({ name }) => [`${poolKey(name, server.name)}.size`, size])),
     },
   ]

@@ -47,6 +47,12 @@ export function overdueAge(plan: Plan, queue: QueuePlan, wasDelivered: boolean):
 export const losesMessages = ({ recent: { lost, processed } }: QueueState): boolean =>
   lost >= MIN_LOST && lost >= DEGRADED_FROM * (lost + processed)
 
+/** Whether a noticeable part of the recent jobs was killed. A killed job counts until it is delivered again. */
+export function killsJobs({ broker, killed, recent, wasLastKilled }: QueueState): boolean {
+  const count = Math.max(recent.killed, wasLastKilled ? Math.min(killed, broker.invisible) : 0)
+  return count >= MIN_LOST && count >= DEGRADED_FROM * (count + recent.processed)
+}
+
 /** Whether many of the recent deliveries failed or outlasted the visibility timeout. */
 export const failsDeliveries = ({ recent: { delivered, expired, failed } }: QueueState): boolean =>
   failed + expired >= MIN_FAILED && failed + expired >= MIN_FAILED_RATIO * delivered
@@ -81,7 +87,7 @@ function classify(state: QueueState, plan: Plan, queue: QueuePlan, now: Millis):
   const hasTrouble = state.overdue > 0 || losesMessages(state)
   if (hasTrouble && now - state.lastProcessedAt > overdueAge(plan, queue, false)) return 'failing'
   const isBehind = state.stranded > 0 || fallsBehind(state, plan, queue, now)
-  return hasTrouble || isBehind || failsDeliveries(state) ? 'degraded' : 'healthy'
+  return hasTrouble || isBehind || failsDeliveries(state) || killsJobs(state) ? 'degraded' : 'healthy'
 }
 
 /** Updates a queue's rates, overdue messages and status at the end of a second, and audits its counts. */

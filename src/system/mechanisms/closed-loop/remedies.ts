@@ -1,0 +1,19 @@
+import { formatDuration } from '../../../base/units.ts'
+import { linkName } from '../names.ts'
+import { duration, type Remedies } from '../remedy.ts'
+import { canSynchronize } from './herd.ts'
+
+export const closedLoopRemedies: Remedies = {
+  path: ({ edges, plan }) =>
+    edges.map((edge) => {
+      const source = plan.spec.traffic[edge.index]
+      return (
+        source !== undefined &&
+        canSynchronize(source) && {
+          label: `Add a jitter of ±${formatDuration(source.thinkTime)} to the delay between requests ${linkName(plan, edge)}`,
+          reason: 'Clients that failed together then return at different times. Their mean delay stays the same.',
+          set: { [`${edge.key}.thinkJitter`]: duration(source.thinkTime) },
+        }
+      )
+    }),
+}
