@@ -47,11 +47,14 @@ function lookBehindBreaker(cause: Cause, suspects: readonly Suspect[], now: Mill
 }
 
 /** Timeouts are remembered for a few seconds after their cause has ended, which does not make the timeout too short. */
-function lookBehindTimeout(cause: Cause, suspects: readonly Suspect[], now: Millis): Suspect | undefined {
+function lookBehindTimeout({ diagnosis, health }: SystemWorld, cause: Cause, now: Millis): Suspect | undefined {
   if (cause.kind !== 'shortTimeout') return undefined
-  return suspects.find(
+  const hasEnded = health.edges[cause.edge!]!.recent.timeouts === 0
+  return diagnosis.suspects.find(
     ({ cause: { kind, steps }, foundAt }) =>
-      kind !== 'shortTimeout' && now - foundAt <= STEP_MEMORY && steps.some(({ edge }) => edge === cause.edge),
+      kind !== 'shortTimeout' &&
+      (hasEnded || now - foundAt <= STEP_MEMORY) &&
+      steps.some(({ edge }) => edge === cause.edge),
   )
 }
 
@@ -68,8 +71,9 @@ function mergeSteps(earlier: readonly Step[], found: readonly Step[], now: Milli
 }
 
 /** Counts one more second for a cause. Its kind changes once another has been found twice in a row. */
-function support(suspects: Suspect[], cause: Cause, now: Millis): Suspect {
-  const hidden = lookBehindBreaker(cause, suspects, now) ?? lookBehindTimeout(cause, suspects, now)
+function support(world: SystemWorld, cause: Cause, now: Millis): Suspect {
+  const { suspects } = world.diagnosis
+  const hidden = lookBehindBreaker(cause, suspects, now) ?? lookBehindTimeout(world, cause, now)
   if (hidden) return hidden
   const known = suspects.find((suspect) => isSamePlace(suspect.cause, cause))
   const suspect = known ?? { cause, isConfirmed: false, score: 0, lastKind: cause.kind, foundAt: now }
@@ -81,9 +85,10 @@ function support(suspects: Suspect[], cause: Cause, now: Millis): Suspect {
   return suspect
 }
 
-function weigh({ diagnosis, status }: SystemWorld, causes: readonly Cause[], now: Millis): void {
+function weigh(world: SystemWorld, causes: readonly Cause[], now: Millis): void {
+  const { diagnosis, status } = world
   const { suspects } = diagnosis
-  const found = new Set(causes.map((cause) => support(suspects, cause, now)))
+  const found = new Set(causes.map((cause) => support(world, cause, now)))
   const isUrgent = status === 'failing' && !suspects.some(({ isConfirmed }) => isConfirmed)
   let hasNews = false
   for (const suspect of suspects) {
