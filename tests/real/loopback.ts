@@ -1,12 +1,13 @@
 export const LOOPBACK = '127.0.0.1'
 
-/** Each pattern captures a host in a position where NGINX, Varnish, Redis, etcd or gRPC would bind or connect. */
+/** Each pattern captures a host in a position where NGINX, HAProxy, Varnish, Redis, etcd or gRPC would bind or connect. */
 const hostPatterns: readonly RegExp[] = [
   /\b(\d+\.\d+\.\d+\.\d+)\b/g,
   /(\[[\da-f]*:[\da-f]*:[\da-f:.]*\])/gi,
   /\b([\w.-]*example\.(?:com|net|org))\b/g,
   /\w:\/\/(?:[^\s/@]*@)?([^\s/:;,"']+)/g,
   /(?:^|[;{])\s*(?:server|listen|bind|resolver)\s+([^\s:;{]+)/gm,
+  /^ *server +[\w.:-]+ +([\w.-]+):\d/gm,
   /\.host\s*=\s*"([^"]*)"/g,
 ]
 

@@ -4,6 +4,7 @@ import { compareCases, type Experiment, type Row } from './compare.ts'
 import { cpu } from './programs/cpu.ts'
 import { etcd } from './programs/etcd.ts'
 import { grpc } from './programs/grpc.ts'
+import { haproxy } from './programs/haproxy.ts'
 import { kubernetes } from './programs/kubernetes.ts'
 import { nginx } from './programs/nginx.ts'
 import { opossum } from './programs/opossum.ts'
@@ -29,6 +30,7 @@ const programs: readonly (Program | Experiment)[] = [
   system,
   cpu,
   postgresql,
+  haproxy,
   rabbitmq,
   systemExports,
   kubernetes,

@@ -1,6 +1,8 @@
-import type { Pool } from 'pg'
+import { setTimeout as delay } from 'node:timers/promises'
+import type { Pool, PoolClient } from 'pg'
 import type { Millis } from '../../../src/base/units.ts'
 import { parseSystem } from '../../../src/system/format/parse.ts'
+import type { CallSpec } from '../../../src/system/format/types.ts'
 import { type Case, countOf, type Program, replaceRequired } from '../case.ts'
 import { aptInstall, packageVersion } from '../installed.ts'
 import { faultAt } from '../services.ts'
@@ -24,15 +26,48 @@ faults:
   - { at: 8s, for: 14s, service: db, slow: 6 }
 `
 
+const transactions = `
+traffic: { to: api, rate: 8 }
+services:
+  api:
+    serviceTime: 0ms
+    pools: { db: { size: 5, timeout: 1s } }
+    calls: { begin: { to: db, transaction: begin }, pay: {}, commit: { to: db, transaction: commit } }
+  db: { maxConnections: 20, serviceTime: 20ms, distribution: constant }
+  pay: { serviceTime: 400ms, distribution: constant }
+faults:
+  - { at: 8s, for: 14s, service: pay, slow: 4 }
+`
+
 const TOO_MANY_CONNECTIONS = '53300'
 
-/** Runs a query that sleeps, and returns its latency or how it failed. node-postgres gives its timeout no code. */
-async function query(pool: Pool, duration: () => Millis): Promise<number | 'refused' | 'timeout'> {
+/** Makes a request's calls in order. A query sleeps in the server, and a call to another service sleeps here. */
+async function makeCalls(pool: Pool, calls: readonly CallSpec[], duration: (service: string) => Millis): Promise<void> {
+  let held: PoolClient | undefined
+  for (const { to, transaction } of calls) {
+    if (to !== 'db') {
+      await delay(duration(to))
+      continue
+    }
+    const client = held ?? (await pool.connect())
+    if (transaction === 'begin') {
+      held = client
+      await client.query('begin')
+    }
+    await client.query('select pg_sleep($1)', [duration(to) / 1000])
+    if (transaction === 'commit') {
+      await client.query('commit')
+      held = undefined
+    }
+    if (!held) client.release()
+  }
+}
+
+/** Runs a request, and returns its latency or how it failed. node-postgres gives its timeout no code. */
+async function measure(request: () => Promise<void>): Promise<number | 'refused' | 'timeout'> {
   const sentAt = performance.now()
   try {
-    const client = await pool.connect()
-    await client.query('select pg_sleep($1)', [duration() / 1000])
-    client.release()
+    await request()
     return performance.now() - sentAt
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
@@ -45,8 +80,8 @@ async function query(pool: Pool, duration: () => Millis): Promise<number | 'refu
 const start: Case['start'] = async (run, sandbox) => {
   const { Pool } = await import('pg')
   const spec = parseSystem(run.text).spec!
-  const { pools: declared, replicas } = spec.services[0]!
-  const { maxConnections, name, serviceTime } = spec.services[1]!
+  const { calls, pools: declared, replicas } = spec.services[0]!
+  const { maxConnections } = spec.services[1]!
   const { idleTimeout, size, timeout } = declared![0]!
   const server = await startPostgres(sandbox, maxConnections!)
   const options = { ...server, max: size, connectionTimeoutMillis: timeout, idleTimeoutMillis: idleTimeout }
@@ -57,8 +92,12 @@ const start: Case['start'] = async (run, sandbox) => {
   return async () => {
     const startedAt = performance.now()
     // A fault applies to the queries that begin while it lasts, so the time is chosen once a connection is free.
-    const duration = (): Millis => serviceTime * (faultAt(spec, name, 'slow', performance.now() - startedAt) ?? 1)
-    const results = await sandbox.replay(run.arrivals, (_, index) => query(pools[index % replicas]!, duration))
+    const duration = (name: string): Millis =>
+      spec.services.find((service) => service.name === name)!.serviceTime *
+      (faultAt(spec, name, 'slow', performance.now() - startedAt) ?? 1)
+    const results = await sandbox.replay(run.arrivals, (_, index) =>
+      measure(() => makeCalls(pools[index % replicas]!, calls, duration)),
+    )
     const latencies = results.filter((result) => typeof result === 'number')
     return {
       succeeded: latencies.length,
@@ -100,6 +139,13 @@ export const postgresql: Program = {
         title: 'a limit for each pool',
         edit: (text) => replaceRequired(text, 'maxConnections: 9', 'maxConnections: 27'),
       },
+    },
+    {
+      ...pooled,
+      title: 'Transactions wait for a slow service',
+      set: { spec: transactions },
+      compare: { 'api.pools.db.timeouts': 'system', succeeded: 'system', meanSuccessLatency: 'system' },
+      control: { title: 'no transaction', edit: (text) => replaceRequired(text, /, transaction: \w+/g, '') },
     },
   ],
 }
