@@ -86,6 +86,8 @@ export interface ChoiceParam<Key extends string = string> extends Common {
 export interface SwitchParam extends Common {
   readonly kind: 'switch'
   readonly default: boolean
+  /** Settings that change whenever this one is set to false, even if it was false already. */
+  readonly impliedWhenOff?: ParamValues
   /** Timeline markers for a switch whose label reads badly before “on” or “off”. */
   readonly markers?: { readonly on: string; readonly off: string }
 }
@@ -177,6 +179,7 @@ export function withImpliedChanges(
   others?: ParamValues,
 ): ParamValues {
   const param = params[name]
+  if (param?.kind === 'switch' && value === false) return { [name]: value, ...param.impliedWhenOff }
   return { [name]: value, ...(param?.kind === 'number' && param.impliedParams?.(Number(value), before, others)) }
 }
 

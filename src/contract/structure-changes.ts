@@ -5,8 +5,8 @@ import type { Params } from './param.ts'
 function listExtraPaths(lab: AnyLab, other: AnyLab): readonly string[] {
   const pathsOf = (key: string): string[] => key.split('.').map((_, i, parts) => parts.slice(0, i + 1).join('.'))
   const known = new Set(Object.keys(other.params).flatMap(pathsOf))
-  // Callers get this setting with the rate limit of the service that they call, so it is no change of its own.
-  const keys = Object.keys(lab.params).filter((key) => !key.endsWith('.rateLimitResponse'))
+  // Callers get these settings from the service that they call, so they are no changes of their own.
+  const keys = Object.keys(lab.params).filter((key) => !/\.(rateLimitResponse|impliedDeadline)$/.test(key))
   return [...new Set(keys.flatMap((key) => pathsOf(key).find((path) => !known.has(path)) ?? []))]
 }
 

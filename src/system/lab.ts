@@ -26,11 +26,13 @@ export const system = defineDerivedLab({
     'All requests of a service hold the same memory, and none leaks. Outlier detection counts only consecutive errors.',
     'Networks have a fixed latency and no bandwidth limit or packet loss.',
     'Opening a connection takes no time, and one whose attempt timed out stops counting towards the server’s limit at once.',
+    'A replica starts even if its pool gets no connection. Connections have no maximum age, and transactions take no locks.',
     'Cached data never changes, so there are no stale cache entries and no invalidation. Entries are never evicted.',
     'Storing an entry in a cache server is not a call, and lookups are not retried.',
     'A warm-up ends abruptly after a fixed time, whatever the traffic. Load balancers have no slow start.',
     'All callers learn of an endpoint change at the same time, and a replica that has gone refuses connections at once.',
     'A broker never fails and adds no latency. It has no prefetch, batching, retention limit, heartbeats or order within a key.',
+    'A full message queue rejects new messages. It never drops the oldest, as RabbitMQ does by default.',
     'There are no zones or replicated data.',
   ],
 })

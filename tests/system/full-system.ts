@@ -7,9 +7,10 @@ services:
   web:
     workers: 8
     rateLimit: { rate: 100 }
+    pools: { api: {} }
     calls:
-      api: { timeout: 500ms, retry: { backoff: 10ms, budget: 20% }, breaker: {}, cache: { ttl: 1s } }
-      search: { breaker: { profile: resilience4j } }
+      api: { transaction: begin, timeout: 500ms, retry: { backoff: 10ms, budget: 20% }, breaker: {}, cache: { ttl: 1s } }
+      search: { balancePer: connection, breaker: { profile: resilience4j } }
       mail: { breaker: { profile: gobreaker } }
   api:
     replicas: 2

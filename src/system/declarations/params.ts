@@ -1,5 +1,5 @@
 import { choice } from '../../contract/declare.ts'
-import type { Group, NumberParam, Param, Params, ParamValues } from '../../contract/param.ts'
+import type { Group, NumberParam, Param, Params, ParamValues, SwitchParam } from '../../contract/param.ts'
 import { ownerOf, parseKey } from '../format/address.ts'
 import { listDerivedDefaults } from '../format/derived-defaults.ts'
 import type { NumberField } from '../format/field.ts'
@@ -7,6 +7,7 @@ import { MAX_REPLICAS } from '../format/limits.ts'
 import { isRateLimited, operationsOf } from '../format/operations.ts'
 import { listSettings, type SpecSetting } from '../format/settings.ts'
 import type { Amount } from '../format/types.ts'
+import { impliedKey, listUndecided } from '../mechanisms/deadline/format.ts'
 import type { DerivedDefault } from '../mechanisms/format.ts'
 import type { System } from '../model/system.ts'
 
@@ -125,6 +126,13 @@ function isUnused({ spec, topology }: System, { key, scope }: SpecSetting): bool
   return key === `${scope}.loadShedding.target` && policy === 'deadline'
 }
 
+const impliedDeadline = {
+  label: 'Implied deadline',
+  help: 'Sends the timeout if the called service uses deadlines. Setting propagateDeadline to false turns this off.',
+  default: true,
+  advanced: true,
+}
+
 /** Creates one parameter for every value of the specification. Its key is the value's YAML path. */
 export function createParams(system: System): Params {
   const settings = listSettings(system.spec).filter(
@@ -134,5 +142,10 @@ export function createParams(system: System): Params {
   for (const derived of listDerivedDefaults(system.spec))
     for (const source of derived.sources)
       params[source] = { ...(params[source] as NumberParam), impliedParams: follow(derived, source) }
+  for (const client of listUndecided(system.spec)) {
+    const explicit = params[`${client}.propagateDeadline`] as SwitchParam
+    params[`${client}.propagateDeadline`] = { ...explicit, impliedWhenOff: { [impliedKey(client)]: false } }
+    params[impliedKey(client)] = { ...explicit, ...impliedDeadline }
+  }
   return params
 }

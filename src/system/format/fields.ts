@@ -150,7 +150,7 @@ export const callSection: Section = {
     ),
   },
   sections: sectionsOf(callFormats),
-} satisfies SectionOf<Omit<CallSpec, 'to' | 'sendsTimeout' | 'operation' | 'name' | 'weight'>>
+} satisfies SectionOf<Omit<CallSpec, 'to' | 'sendsTimeout' | 'withholdsTimeout' | 'operation' | 'name' | 'weight'>>
 
 export const serviceSection: Section = {
   label: 'Service',

@@ -1,4 +1,5 @@
 import { formatNumber } from '../../base/units.ts'
+import { noteWithheldTimeout } from '../mechanisms/deadline/format.ts'
 import { callFormats, checkMechanisms } from '../mechanisms/formats.ts'
 import type { CallList } from './address.ts'
 import { fillDerivedDefaults } from './derived-defaults.ts'
@@ -76,6 +77,7 @@ function readCall(
     if (problem) reader.report(entry, problem)
   }
   fillDerivedDefaults(mapping)
+  noteWithheldTimeout(mapping)
   if (list === 'route') readGuesses(reader, entry, routeSection, mapping)
   const operationEntry = entries.get('operation')
   const operation = operationEntry && reader.text(operationEntry)

@@ -1,7 +1,7 @@
 import type { SpecDiagnostic } from '../../contract/lab.ts'
 import { MAX_SPEC_LENGTH } from '../../contract/param.ts'
 import { isComposeFile } from '../../formats/syntax/compose.ts'
-import { implyDeadline } from '../mechanisms/shedding/format.ts'
+import { implyDeadlines, noteWithheldTimeout } from '../mechanisms/deadline/format.ts'
 import { checkCalls, checkTotals } from './check-graph.ts'
 import { fillDerivedDefaults } from './derived-defaults.ts'
 import { systemSection, trafficSection } from './fields.ts'
@@ -43,7 +43,7 @@ function parse(text: string): ParsedSystem {
     const root = reader.open(text)
     return root && readSystem(reader, root)
   })
-  if (spec && !reader.failed) return { spec, diagnostics: [] }
+  if (spec && !reader.failed) return { spec: implyDeadlines(spec), diagnostics: [] }
   const cause = text.length <= MAX_SPEC_LENGTH && findPasteProblem(text)
   if (cause) return { diagnostics: [cause] }
   const [first] = reader.diagnostics
@@ -68,8 +68,6 @@ function readSystem(reader: SpecReader, root: Entry): SystemSpec | undefined {
   const parsed = serviceEntries.map((entry) => readService(reader, entry, names))
   checkTotals(reader, parsed)
   const services = parsed.map(({ spec }) => spec)
-  for (const { operations } of parsed)
-    for (const { mapping, spec } of operations.flatMap(({ calls }) => calls)) implyDeadline(spec, mapping, services)
   if (exceeds(reader, queueEntries, MAX_QUEUES, 'queues')) return undefined
   const queues = queueEntries.map((entry) => readQueue(reader, entry, services))
   checkCalls(reader, parsed, queues)
@@ -105,6 +103,7 @@ function readSource(reader: SpecReader, source: Entry, services: readonly Servic
   const mapping = reader.section(source, trafficSection, 'the traffic source')
   const { entries, values } = mapping
   fillDerivedDefaults(mapping)
+  noteWithheldTimeout(mapping)
   readGuesses(reader, source, trafficSection, mapping)
   const observed = entries.get('observed')
   if (observed)
@@ -115,7 +114,5 @@ function readSource(reader: SpecReader, source: Entry, services: readonly Servic
   else if (to !== undefined) checkReference(reader, target, to, names)
   const named = entries.get('operation')
   checkOperation(reader, named, services[names.indexOf(to ?? '')])
-  const spec = { to, ...(named && { operation: reader.text(named) }), ...values } as unknown as TrafficSpec
-  implyDeadline(spec, mapping, services)
-  return spec
+  return { to, ...(named && { operation: reader.text(named) }), ...values } as unknown as TrafficSpec
 }

@@ -1,4 +1,5 @@
 import type { ParamValues } from '../../contract/param.ts'
+import { implyDeadlines } from '../mechanisms/deadline/format.ts'
 import { queueSection } from '../mechanisms/queue/format.ts'
 import { formatKey, type OperationAddress } from './address.ts'
 import { type Field, formOf, type Section } from './field.ts'
@@ -85,9 +86,11 @@ export function listSettings(spec: SystemSpec): readonly SpecSetting[] {
 }
 
 /** Returns the specification with the current parameter values in place of its own. */
-export const applyParams = (spec: SystemSpec, params: ParamValues): SystemSpec =>
-  mapSettings(spec, ({ field, key, value }) => {
+export function applyParams(spec: SystemSpec, params: ParamValues): SystemSpec {
+  const applied = mapSettings(spec, ({ field, key, value }) => {
     const current = params[key]
     if (current === undefined) return value
     return field.kind === 'amount' ? { ...(value as Amount), value: Number(current) } : current
   })
+  return implyDeadlines(applied, spec, params)
+}

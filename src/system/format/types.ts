@@ -34,8 +34,10 @@ export interface ClientSpec extends Guessable {
   readonly cancelOnTimeout: boolean
   readonly rateLimitResponse: 'failure' | 'client-error'
   readonly propagateDeadline: boolean
-  /** The called service sheds load by deadline and `propagateDeadline` is not declared, so `timeout` is sent anyway. */
+  /** The called operation uses deadlines and `propagateDeadline` is not declared, so `timeout` is sent anyway. */
   readonly sendsTimeout?: true
+  /** `propagateDeadline` is explicitly false. */
+  readonly withholdsTimeout?: true
   readonly retry?: RetrySpec
   readonly outlierDetection?: OutlierDetectionSpec
   /** The keys, such as `retry.maxBackoff`, that are not declared and follow other settings. */

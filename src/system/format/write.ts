@@ -1,4 +1,5 @@
 import type { ParamValues } from '../../contract/param.ts'
+import { impliedKey, listUndecided } from '../mechanisms/deadline/format.ts'
 import { type Path, parseKey, toYamlPath } from './address.ts'
 import { listDerivedDefaults } from './derived-defaults.ts'
 import { removeValue, setValues, type Value } from './edit.ts'
@@ -57,7 +58,14 @@ export function writeParams(text: string, params: ParamValues, isUsed: (key: str
   if (!spec) return text
   const settings = listSettings(applyParams(spec, params))
   const wanted = settings.filter(({ key }) => isUsed(key))
-  const changed = findDifferences(spec, wanted)
+  // Only an explicit false switches an implied deadline off, although that is the key's default.
+  const withheld = listUndecided(spec).flatMap((key) =>
+    params[impliedKey(key)] === false ? `${key}.propagateDeadline` : [],
+  )
+  const changed = [
+    ...findDifferences(spec, wanted),
+    ...wanted.filter(({ key, value }) => !value && withheld.includes(key)),
+  ]
   if (changed.length === 0) return text
   const queues = queueNames(spec)
   const derived = listDerivedDefaults(spec).map(({ key }) => key)

@@ -17,6 +17,7 @@ import { retryRemedies } from './retry/remedies.ts'
 import { rollingUpdateRemedies } from './rolling-update/remedies.ts'
 import { sheddingRemedies } from './shedding/remedies.ts'
 import { terminationRemedies } from './termination/remedies.ts'
+import { transactionRemedies } from './transaction/remedies.ts'
 
 // They load on demand, so they are listed apart from the mechanisms. Of two equally good remedies, the earlier one wins.
 const protections: readonly Remedies[] = [
@@ -28,6 +29,7 @@ const protections: readonly Remedies[] = [
   retryRemedies,
   sheddingRemedies,
   poolRemedies,
+  transactionRemedies,
   rateLimitRemedies,
   deadlineRemedies,
   rollingUpdateRemedies,

@@ -230,6 +230,7 @@ function sendAttempt(
   calls.isBalanced[row] = isLoadAware(edge) ? 1 : 0
   calls.deadline[row] = Math.min(ctx.now + edge.timeout, inheritedDeadline(world, edge, caller))
   calls.hasDeadline[row] = edge.sendsDeadline ? 1 : 0
+  calls.expires[row] = edge.passesDeadline ? 1 : 0
   calls.sharesConnection[row] = sharesConnection ? 1 : 0
   if (sharesConnection) state.sharing += 1
   state.total.requests += 1

@@ -52,8 +52,13 @@ export const corrections: readonly Correction<Params>[] = [
   {
     semantics: 3,
     description:
-      'Callers now send their timeout to a service that sheds load by deadline, unless they declare otherwise.',
-    affects: (run) => declares(run, /\bdeadline\b/),
+      'Callers now send their timeout to a service that sheds load by deadline or propagates it, unless they declare otherwise.',
+    affects: (run) => declares(run, /\bdeadline\b/) || uses(run, /\.propagateDeadline$/, false),
+  },
+  {
+    semantics: 3,
+    description: 'Calls now wait for the connections of a pool that the server’s limit keeps below its size.',
+    affects: (run) => uses(run, /\.maxConnections$/) && uses(run, /\.pools\./),
   },
   {
     semantics: 3,

@@ -2,7 +2,7 @@ import type { Millis } from '../../base/units.ts'
 
 // A node is the index of a service, or the number of services plus the index of a queue. The clients are `CLIENTS`.
 
-/** Why a node is a cause, or for the last six, why a call is. */
+/** Why a node is a cause, or for the last seven, why a call is. */
 export type CauseKind =
   | 'slow'
   | 'errors'
@@ -21,6 +21,7 @@ export type CauseKind =
   | 'emptyRoute'
   | 'coldCache'
   | 'poolExhausted'
+  | 'idleInTransaction'
   | 'holdsConnections'
   | 'connectionLimit'
   | 'partitions'
@@ -31,6 +32,7 @@ export type CauseKind =
   | 'ejected'
   | 'shortTimeout'
   | 'resets'
+  | 'unevenConnections'
 
 /** One link in the chain from a symptom to its cause: the node `from` suffers because of the node `to`. */
 export interface Step {

@@ -41,6 +41,8 @@ export const rowColumns = {
   source: new Uint8Array(),
   /** 1 if the deadline was sent with the attempt, so that the called service knows it. */
   hasDeadline: new Uint8Array(),
+  /** With a deadline: 1 if `propagateDeadline` sent it, so that any service drops the attempt once it has expired. */
+  expires: new Uint8Array(),
   /** 1 if a load-aware balancer counts the attempt as in flight. */
   isBalanced: new Uint8Array(),
   /** 1 while the attempt waits for a cut link to be restored. */

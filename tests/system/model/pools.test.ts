@@ -124,6 +124,22 @@ describe('rules', () => {
     expect([run.read('db.connections'), run.read('db.refusedConnections')]).toEqual([10, 0])
   })
 
+  test('calls wait in a pool that the server keeps below its size, unless it connects on demand', () => {
+    const db = { ...constant('500ms'), maxConnections: 12 }
+    const failed = (pool: object): number =>
+      start(system({ size: 30, ...pool }, db, {}, {}, { rate: 20, arrivals: 'poisson' }))
+        .until(60_000)
+        .read('failed')
+    expect([failed({}), failed({ timeout: '2s' })]).toEqual([0, 0])
+    expect(failed({ idleTimeout: '10s' })).toBeGreaterThan(100)
+  })
+
+  test('those calls are served as soon as the pool can grow', () => {
+    const acts = [{ at: 1500, set: { 'db.maxConnections': 30 } }]
+    const run = start(system({ size: 30 }, { ...constant('10s'), maxConnections: 2 }), { acts })
+    expect([1450, 2050].map((time) => run.until(time).read('web.pools.db.waiting'))).toEqual([12, 0])
+  })
+
   test('a larger size serves the waiting calls at once, and a smaller one closes connections', () => {
     const acts = [
       { at: 1010, set: { 'web.pools.db.size': 30 } },
@@ -153,6 +169,16 @@ describe('incidents', () => {
     expect(small.read('db.cpu')).toBeLessThan(0.1)
     const large = run(20)
     expect([large.read('failed'), large.read('web.probeFailures')]).toEqual([0, 0])
+  })
+
+  test('a replica without any connection fails requests, unless a startup probe keeps it out of the rollout', () => {
+    const run = (web: object) =>
+      start(system({ size: 5 }, { maxConnections: 5 }, {}, { preStop: '20s', ...web }), {
+        acts: [{ at: 1000, do: 'web.deploy' }],
+      }).until(15_000)
+    expect(run({}).read('failed')).toBeGreaterThan(100)
+    const probed = run({ startupProbe: { period: '1s', checkDependencies: true } })
+    expect([probed.read('failed'), probed.read('web.outdated')]).toEqual([0, 1])
   })
 
   test('a surge of 100% needs 360 of 237 connections with pools of 18, and fits with pools of 8', () => {

@@ -1,8 +1,11 @@
 import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
+import { describeImbalance, findImbalance } from '../../mechanisms/balancer/why.ts'
 import { describeLimit } from '../../mechanisms/connection-limit/index.ts'
 import { linkName, serviceName } from '../../mechanisms/names.ts'
 import type { Observed } from '../../mechanisms/observed.ts'
+import { isRefusing } from '../../mechanisms/pool/state.ts'
 import { outlastsTimeout } from '../../mechanisms/queue/describe.ts'
+import { describeIdleTransactions, findIdleTransactions } from '../../mechanisms/transaction/why.ts'
 import type { Cause, CauseKind } from '../../model/diagnosis-state.ts'
 import { operationLatency } from '../../model/expected.ts'
 import { countStalled } from '../../model/harm.ts'
@@ -50,6 +53,10 @@ const findDownstream = ({ node, steps }: Cause): number | undefined =>
 function describeCall(run: Observed, call: EdgePlan, kind: CauseKind): string | undefined {
   const { plan } = run
   if (kind === 'resets') return explainUnsent(run, call)
+  if (kind === 'unevenConnections') {
+    const imbalance = findImbalance(run.world, plan, call.to)
+    return imbalance && describeImbalance(plan, imbalance, 'stay')
+  }
   if (kind !== 'shortTimeout') return describeLink(run, call)
   const usual = formatDuration(operationLatency(plan, call.operation).usual)
   return `The timeout ${linkName(plan, call)} is ${formatDuration(call.timeout)}, and a response takes ${usual} on average.`
@@ -61,6 +68,16 @@ function describePool(run: Observed, service: number): string | undefined {
     ({ from, index, pool }) => from === service && pool && world.health.edges[index]!.recent.rejected > 0,
   )
   return rejecting ? explainUnsent(run, rejecting) : describeMechanisms(run, service)
+}
+
+/** Names the transactions that use up connections, if a cause runs them or keeps them waiting. */
+function describeTransactions({ now, plan, world }: Observed, { node, steps }: Cause): string | undefined {
+  const isShort = ({ pool, to }: EdgePlan): boolean =>
+    (world.pools[pool?.index ?? -1]?.waiting ?? 0) > 0 || isRefusing(world.services[to]!.connections, now)
+  const idle = plan.edges
+    .flatMap((edge) => (edge.transaction === 'begin' && isShort(edge) && findIdleTransactions(world, plan, edge)) || [])
+    .find(({ awaited }) => awaited.from === node || steps.some(({ edge }) => edge === awaited.index))
+  return idle && describeIdleTransactions(plan, idle, 'hold')
 }
 
 function describeDraining({ plan, world }: Observed, service: number): string {
@@ -115,6 +132,8 @@ function describeCause(run: Observed, cause: Cause): string | undefined {
       return describeRateLimit(run, node)
     case 'poolExhausted':
       return describePool(run, node)
+    case 'idleInTransaction':
+      return describeTransactions(run, cause) ?? describePool(run, node)
     case 'draining':
       return describeDraining(run, node)
     case 'killedWork':
@@ -233,6 +252,7 @@ export function describeDiagnosis(run: Observed): Account | undefined {
     factors: [
       first.kind === 'stalledRollout' ? describeMechanisms(run, first.node) : undefined,
       first.kind === 'badRelease' ? describeStall(run, first.node) : undefined,
+      first.kind === 'idleInTransaction' ? undefined : describeTransactions(run, first),
       describeRefill(run, first),
       describeRedeliveries(run, first),
       describeExtraLoad(run, first),

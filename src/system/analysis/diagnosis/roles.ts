@@ -32,6 +32,7 @@ const reasons: Readonly<Record<CauseKind, string>> = {
   emptyRoute: 'empty route',
   coldCache: 'cold cache',
   poolExhausted: 'pool exhausted',
+  idleInTransaction: 'long transactions',
   holdsConnections: 'idle connections',
   connectionLimit: 'connection limit',
   partitions: 'too few partitions',
@@ -41,6 +42,7 @@ const reasons: Readonly<Record<CauseKind, string>> = {
   openBreaker: 'breaker open',
   ejected: 'replicas ejected',
   shortTimeout: 'timeout too short',
+  unevenConnections: 'uneven connections',
   resets: 'connection resets',
 }
 

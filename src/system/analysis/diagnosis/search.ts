@@ -1,4 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
+import { findImbalance } from '../../mechanisms/balancer/why.ts'
 import { countBreakers } from '../../mechanisms/breaker/policy.ts'
 import { findFallback, findFlushedCache } from '../../mechanisms/cache/server.ts'
 import { hasEjections } from '../../mechanisms/outlier-detection/index.ts'
@@ -6,6 +7,7 @@ import { findLargestHolder } from '../../mechanisms/pool/holder.ts'
 import { isRefusing } from '../../mechanisms/pool/state.ts'
 import { findObstacle, hidesTooLong, outlastsTimeout, waitsLong } from '../../mechanisms/queue/describe.ts'
 import { killsJobs } from '../../mechanisms/queue/health.ts'
+import { findIdleTransactions } from '../../mechanisms/transaction/why.ts'
 import { currentRelease, isDefective } from '../../model/controllers/deployment.ts'
 import type { Cause, CauseKind, Origin, Step } from '../../model/diagnosis-state.ts'
 import { operationLatency } from '../../model/expected.ts'
@@ -33,6 +35,8 @@ const RECENT: Millis = 2000
 type Link = Omit<Step, 'foundAt'>
 
 const loadKinds: readonly CauseKind[] = ['overloaded', 'outOfCpu', 'rateLimit']
+/** What uneven connections do to the replicas that have most. */
+const unevenKinds: readonly CauseKind[] = ['overloaded', 'outOfCpu', 'failedProbes']
 
 /**
  * Follows failures and delays downstream, as Why does for one request, but along every call that contributes. Each
@@ -184,15 +188,37 @@ export class CauseSearch {
   }
 
   /** Blames a caller whose idle connections fill the called service's limit, or else what keeps them in use. */
-  #followConnections({ index, to }: EdgePlan, complaint: Complaint): boolean {
+  #followConnections(edge: EdgePlan, complaint: Complaint): boolean {
+    const { index, to } = edge
     const world = this.#world
     const isAffected = complaint.isLate || world.diagnosis.calls[index]!.rejected >= 1
     if (!isAffected || !isRefusing(world.services[to]!.connections, this.#now)) return false
     const holder = findLargestHolder(world, this.#plan, to)
     if (!holder || 2 * holder.idle < holder.open)
-      return this.#followService(complaint) || this.#blame({ kind: 'connectionLimit', node: to })
+      return (
+        this.#followService(complaint) ||
+        this.#followTransactions(edge, true) ||
+        this.#blame({ kind: 'connectionLimit', node: to })
+      )
     this.#record({ from: to, to: holder.from, effect: 'connections' })
     return this.#blame({ kind: 'holdsConnections', node: holder.from })
+  }
+
+  /** Blames a late call for which transactions keep their connections, or else the service that runs them. */
+  #followTransactions(edge: EdgePlan, isRefused: boolean): boolean {
+    const awaited = findIdleTransactions(this.#world, this.#plan, edge)?.awaited
+    if (!awaited) return false
+    if (isRefused) this.#record({ from: edge.to, to: awaited.from, effect: 'connections' })
+    return (
+      (this.#isLate(awaited) && this.followCall(awaited)) ||
+      this.#blame({ kind: 'idleInTransaction', node: awaited.from })
+    )
+  }
+
+  /** Blames a call whose connections overload some of a service's replicas. */
+  #blameImbalance(service: number): boolean {
+    const call = findImbalance(this.#world, this.#plan, service)?.call
+    return call !== undefined && this.#blameCall(call, 'unevenConnections')
   }
 
   /** Looks at the caller's side of a call, when nothing is wrong with the called service. */
@@ -204,8 +230,9 @@ export class CauseSearch {
     const breakers = edge.breaker && countBreakers(world, edge)
     if (breakers && isRejected && breakers.open + breakers.halfOpen > 0) return this.#blameCall(edge, 'openBreaker')
     if (edge.outliers && isRejected && hasEjections(world, edge)) return this.#blameCall(edge, 'ejected')
+    if (this.#isLate(edge) && this.#blameImbalance(edge.to)) return true
     if (pool && (pool.waiting > 0 || (isRejected && pool.timeouts > pool.resets)))
-      return this.#blame({ kind: 'poolExhausted', node: edge.from })
+      return this.#followTransactions(edge, false) || this.#blame({ kind: 'poolExhausted', node: edge.from })
     if (pool && isRejected && pool.resets > 0) return this.#blameCall(edge, 'resets')
     if (this.#isLate(edge) && hasSlowerSettings(world, this.#plan, edge.operation))
       return this.#record(this.#stepOf(edge)) && this.#blame({ kind: 'slow', node: edge.to })
@@ -230,6 +257,7 @@ export class CauseSearch {
     if (kind === undefined || (kind === loss && isHeldUp)) return isHeldUp || passesOn
     if (kind === 'failedProbes' && isDown && listDraining(world, service).length > 0)
       return this.#blame({ kind: 'draining', node: service })
+    if (unevenKinds.includes(kind) && this.#blameImbalance(service)) return true
     return (loadKinds.includes(kind) && this.#followMisses(service)) || this.#blame({ kind, node: service })
   }
 

@@ -1,8 +1,10 @@
 import { formatCount, formatDuration, formatNumber, formatPercent } from '../../../base/units.ts'
 import type { Position } from '../../../sim/model.ts'
 import { trafficKey } from '../../format/settings.ts'
+import { describeImbalance, findImbalance } from '../../mechanisms/balancer/why.ts'
 import { findFallback } from '../../mechanisms/cache/server.ts'
 import { describeExhaustedPool, describeHolder } from '../../mechanisms/pool/why.ts'
+import { describeIdleTransactions, findIdleTransactions } from '../../mechanisms/transaction/why.ts'
 import { blameWarmup, describeWarmup } from '../../mechanisms/warmup/why.ts'
 import { listPods } from '../../model/controllers/workload.ts'
 import { describeExtent } from '../../model/partial-faults.ts'
@@ -151,6 +153,8 @@ function explainOwnLoad(world: SystemWorld, plan: Plan, service: number, at: Pos
   const because = explainer(at)
   const slowness = explainSlowness(world, plan, service, at)
   if (slowness) return slowness
+  const imbalance = findImbalance(world, plan, service)
+  if (imbalance) return because([describeImbalance(plan, imbalance, 'stayed')], leadTo(lostReplicaBy))
   const ready = state.pool.readySlots.length
   const { desired } = state.workload
   if (ready < desired && lostReplicaBy > 0)
@@ -185,6 +189,23 @@ function explainOwnLoad(world: SystemWorld, plan: Plan, service: number, at: Pos
   return because(texts, { kind: 'trigger', event: at.event, since, keys })
 }
 
+/** Explains what keeps a call's connections in use: the called service, or another that transactions wait for. */
+function explainUse(
+  world: SystemWorld,
+  plan: Plan,
+  edge: EdgePlan,
+  at: Position,
+  callers: readonly number[],
+): Explanation {
+  const idle = findIdleTransactions(world, plan, edge)
+  if (!idle) return explainOverload(world, plan, edge.to, at, callers)
+  const held = { ...at, text: describeIdleTransactions(plan, idle, 'held') }
+  const { cutBy } = world.edges[idle.awaited.index]!
+  if (cutBy > 0 || callers.includes(idle.awaited.to)) return { hops: [held], lead: leadTo(cutBy) }
+  const { hops, lead } = explainOverload(world, plan, idle.awaited.to, at, callers)
+  return { hops: [held, ...hops], lead }
+}
+
 /** Explains why the pool of a call has no free connection now. */
 export function explainPoolWait(
   world: SystemWorld,
@@ -196,7 +217,7 @@ export function explainPoolWait(
   const exhausted = { ...at, text: describeExhaustedPool(world, plan, edge.pool!) }
   const { cutBy } = world.edges[edge.index]!
   if (cutBy > 0) return { hops: [exhausted], lead: leadTo(cutBy) }
-  const { hops, lead } = explainOverload(world, plan, edge.to, at, callers)
+  const { hops, lead } = explainUse(world, plan, edge, at, callers)
   return { hops: [exhausted, ...hops], lead }
 }
 
@@ -208,6 +229,6 @@ export function explainRefusal(world: SystemWorld, plan: Plan, edge: EdgePlan, a
     const surge = `A rolling update of ${plan.services[holder!]!.title} was running old and new replicas side by side.`
     return { hops: [text, surge].map((each) => ({ ...at, text: each })), lead: leadTo(state.releasedBy) }
   }
-  const { hops, lead } = explainOverload(world, plan, edge.to, at)
+  const { hops, lead } = explainUse(world, plan, edge, at, [])
   return { hops: [{ ...at, text }, ...hops], lead }
 }

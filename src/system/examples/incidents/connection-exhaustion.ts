@@ -32,7 +32,8 @@ export const connectionExhaustion: Incident = {
     watch: 'Select the database, and watch its open connections reach the limit when the release starts at 10 s.',
     description:
       'A healthy release doubles the replicas, and each opens a full pool. The database refuses connections, so most ' +
-      'new replicas get none and fail their requests until the old ones exit.',
+      'new replicas get none and fail their requests until the old ones exit. An application that must connect at ' +
+      'startup would crash instead.',
     speed: 5,
     fault: ['api.deploy'],
     pauseAt: { at: 45_000 },

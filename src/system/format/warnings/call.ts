@@ -23,7 +23,7 @@ function checkTimeout(client: ClientSpec, caller: Inbound): Finding[] {
       ],
     assumesDeadline(client) && [
       'timeout',
-      `${client.to} sheds load by deadline, so the model sends it this timeout. The real caller must send it too. ` +
+      `${client.to} uses its callers’ deadlines, so the model sends it this timeout. The real caller must send it too. ` +
         'Add “propagateDeadline: true” if it does, or “propagateDeadline: false” if it does not.',
     ],
     // A timeout that is sent still reaches the called service as its deadline.

@@ -34,7 +34,7 @@ export const inboundOfClients = (rate: number): Inbound => ({
 export const canTimeOut = ({ propagateDeadline, timeout }: ClientSpec, caller: Inbound): boolean =>
   timeout > 0 || (propagateDeadline && caller.getsDeadline)
 
-/** Whether a timeout is sent as a deadline only because the called service sheds load by it. */
+/** Whether a timeout is sent as a deadline only because the called service sheds load by it or passes it on. */
 export const assumesDeadline = ({ propagateDeadline, sendsTimeout, timeout }: ClientSpec): boolean =>
   sendsTimeout === true && !propagateDeadline && timeout > 0
 

@@ -1,8 +1,20 @@
 import { edgeSpec } from '../../model/topology.ts'
-import { linkName } from '../names.ts'
+import { linkName, serviceName } from '../names.ts'
 import type { Remedies } from '../remedy.ts'
 
 export const balancerRemedies: Remedies = {
+  service({ incident, plan }, { index, name }) {
+    const calls = plan.edges.filter(({ balancesConnections, to }) => balancesConnections && to === index)
+    return [
+      calls.length > 0 &&
+        incident.peak(`${name}.replicas`) > 1 && {
+          label: `Balance each request to ${serviceName(plan, index)}`,
+          reason:
+            'Every ready replica then gets its share. This needs an HTTP proxy, a service mesh or client-side balancing.',
+          set: Object.fromEntries(calls.map(({ key }) => [`${key}.balancePer`, 'request'])),
+        },
+    ]
+  },
   edge({ faultsOf, plan }, edge) {
     const isUneven = faultsOf(plan.services[edge.to]!).some(({ kind, replicas }) => kind === 'slow' && replicas)
     return [

@@ -8,6 +8,9 @@ export const deadlineRemedies: Remedies = {
     // A call passes on the deadline of a caller that has one.
     const carriers = new Set(expired)
     for (const { to } of carriers) for (const call of calls) if (call.from === to) carriers.add(call)
+    // The callers' own timeouts would otherwise be implied, and the remedy should name everything that must change.
+    for (const { from } of carriers)
+      for (const call of calls) if (call.to === from && call.timeout < Infinity) carriers.add(call)
     const missing = [...carriers].filter(({ passesDeadline }) => !passesDeadline)
     const where = missing.length === 1 ? linkName(plan, missing[0]!) : `along ${missing.length} calls`
     return [

@@ -3,7 +3,7 @@ import { callsPerRequest } from '../../format/operations.ts'
 import type { Plan } from '../../model/plan.ts'
 import type { Edge } from '../../model/topology.ts'
 
-/** Labels an arrow with its operations, its share of the requests and its repeats: "browse: scan 20% ×3". */
+/** Labels an arrow with its operations, share of the requests, repeats and use of connections: "browse: scan 20% ×3". */
 export function describeFrequency(
   { operations }: Plan,
   { fromOperation, operation, position }: Edge,
@@ -13,5 +13,9 @@ export function describeFrequency(
   const share = call ? callsPerRequest(call, caller.calls) / call.repeat : 1
   const names = [caller?.name, operations[operation]!.name].filter((name) => name !== undefined).join(': ')
   const parts = [names, share < 1 && formatPercent(share), call && call.repeat > 1 && `×${call.repeat}`]
-  return parts.filter(Boolean).join(' ') || undefined
+  const connection = [
+    call?.transaction !== 'none' && call?.transaction.toUpperCase(),
+    call?.balancePer === 'connection' && 'per connection',
+  ]
+  return [...parts, ...connection].filter(Boolean).join(' ') || undefined
 }

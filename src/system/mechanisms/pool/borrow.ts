@@ -7,7 +7,7 @@ import { scheduleWaitEnd, suspendCall } from '../../model/suspension.ts'
 import type { SystemWorld } from '../../model/world.ts'
 import { closeIdle, countRefusal, fillPool, hasRoom, keepUp, openIdle, processOf, scheduleUpkeep } from './idle.ts'
 import type { PoolPlan } from './plan.ts'
-import type { Connection } from './state.ts'
+import type { Connection, ProcessPool } from './state.ts'
 
 // The connection of an attempt. A pooled attempt first takes one of the pool's `size` permits, and then a connection to
 // the replica that its load balancer selects. Any other attempt has a connection of its own. `call` is a row of
@@ -18,6 +18,10 @@ const MIN_CLOSING_TIME: Millis = 1
 
 const slotOf = (world: SystemWorld, call: number, edge: EdgePlan): number =>
   callerSlot(world, edge, world.logicalCalls.caller[call]!)
+
+/** As in HikariCP, callers wait for the connections of a pool that cannot grow. If it has none, each tries to connect. */
+const hasFreePermit = ({ idleTo, inUse, isCapped, permits }: ProcessPool, { size }: PoolPlan): boolean =>
+  permits < ((isCapped && idleTo.length + inUse) || size)
 
 /** Takes a permit and returns true, or queues the call until one is free or the wait ends, at `deadline` at the latest. */
 export function acquirePermit(
@@ -31,7 +35,7 @@ export function acquirePermit(
   const slot = slotOf(world, call, edge)
   const state = world.pools[pool.index]!
   const process = state.processes[slot]!
-  if (process.permits < pool.size) {
+  if (hasFreePermit(process, pool)) {
     process.permits += 1
     world.logicalCalls.hasPermit[call] = 1
     return true
@@ -55,7 +59,7 @@ export function leavePoolQueue(world: SystemWorld, call: number, pool: PoolPlan)
 function grantPermits(world: SystemWorld, pool: PoolPlan, slot: number, ctx: SystemContext): void {
   const { first } = world.pools[pool.index]!.waiters
   const process = processOf(world, pool, slot)
-  while (process.isOpen && process.permits < pool.size && first[slot] !== NONE) {
+  while (process.isOpen && hasFreePermit(process, pool) && first[slot] !== NONE) {
     const call = first[slot]!
     leavePoolQueue(world, call, pool)
     process.permits += 1
@@ -183,6 +187,14 @@ export function returnConnection(
   }
   scheduleUpkeep(world, pool, slot, ctx)
   process.permits -= 1
+  grantPermits(world, pool, slot, ctx)
+}
+
+export function runPoolTimer(world: SystemWorld, pool: PoolPlan, slot: number, ctx: SystemContext): void {
+  const process = processOf(world, pool, slot)
+  if (process.timerAt !== ctx.now) return
+  process.timerAt = Infinity
+  keepUp(world, pool, slot, ctx)
   grantPermits(world, pool, slot, ctx)
 }
 

@@ -73,9 +73,11 @@ export function fillPool(world: SystemWorld, pool: PoolPlan, slot: number, ctx: 
   const server = ctx.plan.services[pool.to]!
   const { readySlots, replicas } = world.services[pool.to]!.pool
   const ready = readySlots.filter((target) => isServing(replicas[target]!))
+  process.isCapped = false
   while (process.isOpen && ready.length > 0 && isShort(process, pool)) {
     const targets = ready.filter((target) => hasRoom(world, server, target))
     if (targets.length === 0) {
+      process.isCapped = true
       countRefusal(world, pool.to, ctx.now)
       ctx.recordPart(pool.parts.refused, slot + 1)
       return
@@ -96,13 +98,6 @@ export function keepUp(world: SystemWorld, pool: PoolPlan, slot: number, ctx: Sy
     closeIdle(world, pool, slot, 0, pool.parts.closes, ctx)
   fillPool(world, pool, slot, ctx)
   scheduleUpkeep(world, pool, slot, ctx)
-}
-
-export function runPoolTimer(world: SystemWorld, pool: PoolPlan, slot: number, ctx: SystemContext): void {
-  const process = processOf(world, pool, slot)
-  if (process.timerAt !== ctx.now) return
-  process.timerAt = Infinity
-  keepUp(world, pool, slot, ctx)
 }
 
 /** Creates the pools of a process that is starting. They connect before the replica is ready. */

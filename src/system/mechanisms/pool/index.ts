@@ -7,6 +7,7 @@ import type { Plan } from '../../model/plan.ts'
 import type { System } from '../../model/system.ts'
 import type { ServiceNode } from '../../model/topology.ts'
 import type { SystemWorld } from '../../model/world.ts'
+import { closeChannel } from '../balancer/connections.ts'
 import { describeLimit } from '../connection-limit/index.ts'
 import { CYCLES, last } from '../curves.ts'
 import type { EdgeMechanism, ServiceMechanism } from '../mechanism.ts'
@@ -111,11 +112,18 @@ export const connectionPools: ServiceMechanism = {
 
 /** The connection that each attempt of a call needs. */
 export const callConnection: EdgeMechanism = {
+  reconfigure(world, before, edge) {
+    if (!before.balancesConnections || edge.balancesConnections) return
+    for (const slot of Object.keys(world.edges[edge.channelOwner]!.channels)) closeChannel(world, edge, Number(slot))
+  },
   rejection(run, { countsConnections, parts, pool, to }) {
     if (!countsConnections) return [NaN, '']
     const { plan } = run
     const server = serviceName(plan, to)
-    const causes: (readonly [at: number, text: string])[] = [[run.last(parts.call.refused), describeLimit(run, to)]]
+    const causes: (readonly [at: number, text: string])[] = [
+      [run.last(parts.call.refused), describeLimit(run, to)],
+      [run.last(parts.call.aborted), `Transactions lost their connections to ${server}.`],
+    ]
     if (pool) {
       const idleTimeout = formatDuration(plan.services[to]!.spec.idleTimeout ?? 0)
       causes.push(

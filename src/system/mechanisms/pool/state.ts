@@ -15,6 +15,8 @@ export interface ProcessPool {
   /** Calls and transactions that hold a connection or have been promised one. */
   permits: number
   inUse: number
+  /** Whether the server refused its last try to reach its size. */
+  isCapped: boolean
   /** How many connections it has ever opened. */
   opened: number
   /** For each idle connection, least recently used first: the server's slot, and when it became idle. */
@@ -48,6 +50,7 @@ export const createPoolState = (slots: number): PoolState => ({
     isOpen: false,
     permits: 0,
     inUse: 0,
+    isCapped: false,
     opened: 0,
     idleTo: [],
     idleSince: [],

@@ -14,6 +14,8 @@ export function describeExhaustedPool(
 ): string {
   const { queued, slowdown } = world.services[to]!
   const pool = `The pool from ${services[from]!.title} to ${services[to]!.title} (${formatNumber(size)} per replica)`
+  if (world.pools[index]!.processes.some(({ isCapped, isOpen }) => isCapped && isOpen))
+    return `${pool} could not reach its size, because ${services[to]!.title} was at its connection limit.`
   const spare = queued === 0 && slowdown === 1 ? `, although ${services[to]!.title} had no queue` : ''
   return `${pool} was exhausted, with ${formatCount(world.pools[index]!.waiting, 'calls')} waiting${spare}.`
 }

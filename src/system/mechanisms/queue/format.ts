@@ -40,11 +40,15 @@ export const queueSection: Section = {
         realKey: 'maxReceiveCount',
       },
     ),
-    capacity: integer('Capacity', 'Publishing fails while this many messages are waiting. Defaults to no limit.', {
-      unit: 'messages',
-      max: MAX_MESSAGES,
-      realKey: 'x-max-length',
-    }),
+    capacity: integer(
+      'Capacity',
+      'Publishing fails while this many messages are waiting, as with `x-overflow: reject-publish`. Defaults to no limit.',
+      {
+        unit: 'messages',
+        max: MAX_MESSAGES,
+        realKey: 'x-max-length',
+      },
+    ),
     partitions: integer(
       'Partitions',
       'The most deliveries that run at once, however many workers are free. Defaults to no limit.',

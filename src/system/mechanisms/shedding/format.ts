@@ -1,7 +1,6 @@
 import { duration, oneOf, type SectionOf } from '../../format/field.ts'
 import { UNLIMITED } from '../../format/limits.ts'
-import type { Mapping } from '../../format/reader.ts'
-import type { ClientSpec, LoadSheddingSpec, ServiceSpec } from '../../format/types.ts'
+import type { LoadSheddingSpec } from '../../format/types.ts'
 import { NEVER_QUEUED } from '../../format/warnings/finding.ts'
 import type { ServiceFormat } from '../format.ts'
 
@@ -29,13 +28,6 @@ const section: SectionOf<LoadSheddingSpec> = {
       min: 1,
     }),
   },
-}
-
-/** Makes a call or traffic source send its timeout to a service that sheds by deadline, unless its mapping decides that. */
-export function implyDeadline(client: ClientSpec, { entries }: Mapping, services: readonly ServiceSpec[]): void {
-  if (entries.has('propagateDeadline')) return
-  if (services.some(({ loadShedding, name }) => name === client.to && loadShedding?.policy === 'deadline'))
-    Object.assign(client, { sendsTimeout: true })
 }
 
 export const sheddingFormat: ServiceFormat<LoadSheddingSpec> = {

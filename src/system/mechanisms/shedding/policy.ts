@@ -16,6 +16,7 @@ function isTooLate(world: SystemWorld, { shedding }: ServicePlan, row: number, c
   const deadline = receivedDeadline(world, row)
   if (deadline === Infinity) return false
   const check = shedding?.policy === 'deadline' ? 'canFinish' : 'notOver'
+  if (check === 'notOver' && calls.expires[row] === 0) return false
   const { timing } = ctx.plan.operations[calls.operation[row]!]!
   return !passesDeadlineCheck(check, deadline, timing.serviceTime, now)
 }

@@ -75,6 +75,17 @@ export const builderTopics: readonly BuilderTopic[] = [
       health check same connection pool, pgbouncer, pgpool, proxysql, rds proxy, connection pooler, default_pool_size`,
   },
   {
+    title: 'Transactions that hold a connection',
+    note: 'A request keeps its database connection while it waits for another service, which exhausts the pool.',
+    phrases:
+      'idle in transaction, transaction holds|holding connection, open-in-view, http|remote call inside transaction',
+  },
+  {
+    title: 'Balancing per connection',
+    note: 'Keep-alive and gRPC clients stay on their replicas, so new replicas get no requests.',
+    phrases: 'balancePer, pick_first, headless service, haproxy mode tcp',
+  },
+  {
     title: 'Idle timeouts of reused connections',
     note: 'A server whose idle timeout is shorter than its caller’s closes connections as they are reused.',
     phrases: `keepAliveTimeout, keepalive|keep-alive|idle timeout 502, keepalive|keep-alive race|ECONNRESET|502,
