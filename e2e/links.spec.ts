@@ -45,7 +45,7 @@ test('the home page searches, offers symptoms when nothing matches, and opens a 
   await expect(page).toHaveURL(/at=/)
   await page.goBack()
   await expect(page.getByText('You were in')).toBeVisible()
-  await expect(page.getByRole('link', { name: /^1 Circuit breaker .* 0\/\d challenges solved/ })).toBeVisible()
+  await expect(page.getByRole('link', { name: /^1 Circuit breaker .* 0 of \d+ done/ })).toBeVisible()
   await search.fill('windup')
   await page.getByRole('option', { name: /^windup Term/ }).click()
   await expect(page.getByRole('term')).toHaveText(['windup'])

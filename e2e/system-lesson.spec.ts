@@ -16,7 +16,7 @@ test('the capstone judges a database that the learner adds on the graph, and kee
   await verdict.filter({ hasNotText: 'no queries' }).waitFor()
   await expect(verdict).toContainText('Goal met')
   await page.getByRole('link', { name: 'Course', exact: true }).click()
-  await expect(page.getByRole('link', { name: 'Resume the capstone lesson' })).toHaveAttribute(
+  await expect(page.getByRole('region', { name: 'Capstone' }).getByRole('link', { name: /^Lesson/ })).toHaveAttribute(
     'href',
     '#/system?lesson=2',
   )

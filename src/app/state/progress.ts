@@ -29,6 +29,10 @@ export interface LabProgress {
   readonly tourDone: boolean
   /** The visited steps, by key. If it is absent, the steps up to `tourStep` count as visited. */
   readonly visited?: Readonly<Record<string, boolean>>
+  /** The steps whose goal the user has met, by key. */
+  readonly goalsMet?: Readonly<Record<string, boolean>>
+  /** Index of the first step whose goal is unmet, or -1. It is absent from the progress of releases that recorded no goals. */
+  readonly openGoal?: number
   /** Presets whose guided playback the user has finished. They no longer pause automatically. */
   readonly seen: Readonly<Record<string, boolean>>
   /** The design that passed a task, by its key. */
@@ -68,6 +72,9 @@ export const selectLabProgress = (state: Progress, lab: string): LabProgress => 
   ...state.labs[lab],
 })
 
+/** Whether every step of the lesson has been visited, and every goal met. */
+export const isLessonDone = ({ tourDone, openGoal = -1 }: LabProgress): boolean => tourDone && openGoal < 0
+
 /** Updates only the given fields, so that progress from other tabs is not overwritten. */
 export function updateProgress(lab: string, change: Partial<LabProgress>): void {
   useProgress.setState(({ labs }) => ({ labs: { ...labs, [lab]: { ...labs[lab], ...change } } }))
@@ -104,6 +111,8 @@ export const progressSchema = optionalFields<Progress>({
       tourStep: v.number(),
       tourDone: v.boolean(),
       visited: dictionary(v.boolean()),
+      goalsMet: dictionary(v.boolean()),
+      openGoal: v.number(),
       seen: dictionary(v.boolean()),
       designs: dictionary(v.string()),
       tasks: taskWorkSchema,

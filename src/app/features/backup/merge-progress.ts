@@ -4,6 +4,7 @@ import { isSameAnswer } from '../../../scenario/same-answer.ts'
 import type { TaskWork } from '../../../scenario/task-work.ts'
 import { mergeVersions } from '../../state/earlier-versions.ts'
 import {
+  isLessonDone,
   type LabProgress,
   type Progress,
   recordLastRun,
@@ -76,6 +77,18 @@ function listRivalDesigns(mine: LabProgress, theirs: LabProgress): readonly Task
   return pairs.flatMap(([own, text]) => (own && text && own !== text ? [{ [DESIGN]: text }] : []))
 }
 
+function mergeLesson(mine: LabProgress, theirs: LabProgress): Partial<LabProgress> {
+  const openGoals = [mine.openGoal, theirs.openGoal].filter((index) => index !== undefined)
+  const hasMetAll = openGoals.includes(-1) || isLessonDone(mine) || isLessonDone(theirs)
+  return {
+    tourStep: Math.max(mine.tourStep, theirs.tourStep),
+    tourDone: mine.tourDone || theirs.tourDone,
+    ...((mine.visited ?? theirs.visited) && { visited: { ...theirs.visited, ...mine.visited } }),
+    ...((mine.goalsMet ?? theirs.goalsMet) && { goalsMet: { ...theirs.goalsMet, ...mine.goalsMet } }),
+    ...(openGoals.length > 0 && { openGoal: hasMetAll ? -1 : Math.max(...openGoals) }),
+  }
+}
+
 /** Merges progress from a backup. A lesson continues at the later step; in other conflicts, this browser wins. */
 export function mergeProgress(other: Progress, starters: Starters): ProgressCounts {
   const counts: ProgressCounts = { lessons: 0, solved: 0, designs: 0, answers: 0, versions: 0, rivals: 0, lastRuns: 0 }
@@ -83,7 +96,7 @@ export function mergeProgress(other: Progress, starters: Starters): ProgressCoun
     const mine = selectLabProgress(useProgress.getState(), lab)
     const theirs = selectLabProgress(other, lab)
     const takesDraft = !mine.draft && theirs.draft !== undefined
-    if (theirs.tourStep > mine.tourStep || (theirs.tourDone && !mine.tourDone)) counts.lessons += 1
+    if (theirs.tourStep > mine.tourStep || (isLessonDone(theirs) && !isLessonDone(mine))) counts.lessons += 1
     counts.solved += countNew(mine.solved, theirs.solved)
     counts.designs += countNew(mine.designs, theirs.designs) + countNew(mine.drafts, theirs.drafts)
     if (takesDraft && theirs.draft) counts.designs += 1
@@ -97,9 +110,7 @@ export function mergeProgress(other: Progress, starters: Starters): ProgressCoun
       ...(theirs.referenceShown && { referenceShown: { ...theirs.referenceShown, ...mine.referenceShown } }),
       seen: { ...theirs.seen, ...mine.seen },
       opened: mine.opened || theirs.opened,
-      tourStep: Math.max(mine.tourStep, theirs.tourStep),
-      tourDone: mine.tourDone || theirs.tourDone,
-      ...((mine.visited ?? theirs.visited) && { visited: { ...theirs.visited, ...mine.visited } }),
+      ...mergeLesson(mine, theirs),
     })
     for (const [editor, versions] of Object.entries(theirs.earlier ?? {}))
       counts.versions += mergeVersions(lab, editor, versions)

@@ -2,15 +2,14 @@ import './course.css'
 import { ArrowRight } from 'lucide-react'
 import { useEffect } from 'react'
 import { getHashQuery } from '../../state/navigation.ts'
-import { selectLabProgress, useProgress } from '../../state/progress.ts'
+import { useProgress } from '../../state/progress.ts'
 import { useSession } from '../../state/session.ts'
 import { SYSTEM } from '../../state/system.ts'
 import { type ListedLab, labGroups, listLabs } from '../catalog/lab-list.ts'
 import { PageBar } from '../navigation/PageBar.tsx'
 import { useNotes } from '../notebook/store.ts'
-import { lessonLink } from '../sequence/sequence.ts'
 import { learningGoalOf } from './goals.ts'
-import { LabEntry } from './LabEntry.tsx'
+import { LabEntry, Sequence, Status } from './LabEntry.tsx'
 import { elementIdOf, revealCourseItem } from './position.ts'
 import { getLabStatus, type LabStatus } from './progress.ts'
 
@@ -56,15 +55,13 @@ export default function CoursePage() {
               ))}
           </section>
         ))}
-        <Capstone />
+        <Capstone status={getLabStatus(SYSTEM, progress, notebook)} />
       </main>
     </div>
   )
 }
 
-function Capstone() {
-  const progress = useProgress()
-  const { tourDone, tourStep } = selectLabProgress(progress, SYSTEM)
+function Capstone({ status }: { readonly status: LabStatus }) {
   return (
     <section id={elementIdOf('system')} className="course-chapter" aria-label="Capstone">
       <h2 tabIndex={-1}>Capstone: build a system</h2>
@@ -72,14 +69,14 @@ function Capstone() {
         Real outages come from mechanisms that interact. {learningGoalOf(SYSTEM)} Then work through the example
         incidents, and model an architecture of your own.
       </p>
-      <div className="course-overview">
-        <a className="button primary large" href={tourDone ? '#/system?lesson=1' : lessonLink(SYSTEM, progress)}>
-          {tourDone ? 'Repeat' : tourStep >= 0 ? 'Resume' : 'Start'} the capstone lesson
-          <ArrowRight size={16} strokeWidth={1.75} aria-hidden />
-        </a>
-        <a className="button large" href="#/system">
-          Open the system builder
-        </a>
+      <div className="course-lab" data-stage={status.stage}>
+        <header>
+          <h3>
+            <a href="#/system">Open the system builder</a>
+          </h3>
+          <Status {...status} />
+        </header>
+        <Sequence lab={SYSTEM} status={status} />
       </div>
     </section>
   )

@@ -1,8 +1,7 @@
 import { Check } from 'lucide-react'
-import { selectLabProgress, useProgress } from '../../state/progress.ts'
 import type { ListedLab } from '../catalog/lab-list.ts'
 import { SequenceBar } from '../sequence/SequenceMenu.tsx'
-import { isRequired, type SequenceItem, WRITE_THE_CODE } from '../sequence/sequence.ts'
+import { describeItem } from '../sequence/sequence.ts'
 import { AnswerBody } from './AnswerBody.tsx'
 import { answers } from './answers/index.ts'
 import { learningGoalOf } from './goals.ts'
@@ -32,7 +31,7 @@ export function LabEntry({ lab, status }: { readonly lab: ListedLab; readonly st
   )
 }
 
-function Status({ stage, label, items }: LabStatus) {
+export function Status({ stage, label, items }: LabStatus) {
   return (
     <p className="course-status">
       {stage === 'finished' && <Check size={16} aria-hidden />}
@@ -42,68 +41,28 @@ function Status({ stage, label, items }: LabStatus) {
   )
 }
 
-interface TileProps {
-  readonly link: string
-  /** The item of the course page that Back returns to. */
-  readonly item: string
-  readonly heading: string
-  readonly text: string
-  readonly state?: 'done' | 'next' | undefined
-  readonly id?: string | undefined
-}
-
-function Tile({ link, item, heading, text, state, id }: TileProps) {
-  return (
-    <li id={id} data-state={state}>
-      <a href={link} onClick={() => rememberCourseItem(item)}>
-        <b>
-          {heading}
-          {state && <span className="course-state">{state === 'done' ? ' Done' : ' Next'}</span>}
-        </b>{' '}
-        {text}
-      </a>
-    </li>
-  )
-}
-
 /** A lab's lesson, tasks and challenges in order. Once it is started, the first open one is marked. */
-function Sequence({ lab, status: { stage, items } }: { readonly lab: string; readonly status: LabStatus }) {
-  const step = useProgress((state) => selectLabProgress(state, lab).tourStep)
+export function Sequence({ lab, status: { stage, items } }: { readonly lab: string; readonly status: LabStatus }) {
   const next = stage === 'new' ? undefined : items.find(({ done }) => !done)
-  const stateOf = (item: SequenceItem): TileProps['state'] => (item.done ? 'done' : item === next ? 'next' : undefined)
-  const [lesson, ...tasks] = items.filter(isRequired)
-  const challenges = items.filter((item) => !isRequired(item) && item.kind !== 'code')
-  const open = challenges.filter(({ done }) => !done)
-  const challenge = open[0] ?? challenges[0]
-  const coding = items.find(({ kind }) => kind === 'code')
-  if (!lesson) return null
-  const position = lesson.done ? 'All steps visited' : step < 0 ? 'Start at step 1' : `Continue at step ${step + 1}`
+  if (items.length === 0) return null
   return (
     <ol className="course-links course-sequence">
-      <Tile link={lesson.link} item={lab} heading="Lesson" text={position} state={stateOf(lesson)} />
-      {tasks.map((task) => (
-        <Tile
-          key={task.key}
-          id={elementIdOf(task.key)}
-          link={task.link}
-          item={task.key}
-          heading={`Task ${task.key}`}
-          text={task.title}
-          state={stateOf(task)}
-        />
-      ))}
-      {challenge && (
-        <Tile
-          link={challenge.link}
-          item={lab}
-          heading="Challenges"
-          text={`${challenges.length - open.length} of ${challenges.length} solved`}
-          state={stateOf(challenge)}
-        />
-      )}
-      {coding && (
-        <Tile link={coding.link} item={lab} heading={WRITE_THE_CODE} text={coding.title} state={stateOf(coding)} />
-      )}
+      {items.map((item) => {
+        const { kind, key, link, heading, title, done } = item
+        const note = describeItem(item) ?? (item === next && 'Next')
+        const state = done ? 'done' : item === next ? 'next' : undefined
+        return (
+          <li key={link} id={kind === 'task' ? elementIdOf(key) : undefined} data-state={state}>
+            <a href={link} onClick={() => rememberCourseItem(kind === 'task' ? key : lab)}>
+              <b>
+                {heading}
+                {note && <span className="course-state"> {note}</span>}
+              </b>{' '}
+              {title}
+            </a>
+          </li>
+        )
+      })}
     </ol>
   )
 }

@@ -5,7 +5,7 @@ import { fillTemplate } from '../../../contract/text.ts'
 import { type ActiveStep, isAwaitingAnswer, NO_MOVE } from '../../state/lesson.ts'
 import { answerPrediction } from '../../state/lesson-player.ts'
 import { nextTransition, previousTransition } from '../../state/playback.ts'
-import { selectLabProgress, useProgress } from '../../state/progress.ts'
+import { isLessonDone, selectLabProgress, useProgress } from '../../state/progress.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
 import { Menu } from '../../ui/Menu.tsx'
 import { afterRelease } from './after-release.ts'
@@ -24,6 +24,7 @@ export function StepCard({ tool, ...props }: StepProps & { readonly tool: ReactN
   const fill = (text: string): string => fillTemplate(text, formatSettings(lab, active.initial))
   const position = `Step ${index + 1} of ${lesson.steps.length}`
   const hasMoved = active.move !== NO_MOVE
+  const goals = useGoals(props)
   useEffect(() => {
     // A result that the learner asked for is brought into view. One that arrives by itself must not move the text.
     if (reached && (hasMoved || body.current?.parentElement?.matches(':has(:is(button, select):focus)')))
@@ -45,6 +46,7 @@ export function StepCard({ tool, ...props }: StepProps & { readonly tool: ReactN
           items={lesson.steps.map(({ key, title }, to) => ({
             key,
             label: `${to + 1}. ${title}`,
+            ...(goals[to] && { note: goalNotes[goals[to]] }),
             checked: to === index,
             onSelect: () => goToStep(props, to),
           }))}
@@ -81,13 +83,30 @@ export function StepCard({ tool, ...props }: StepProps & { readonly tool: ReactN
   )
 }
 
-/** One segment for each step, filled once it has been visited. The step menu has the same information as text. */
+const goalNotes = { met: 'Goal met', open: 'Goal not met' } as const
+
+/** Returns the state of each step's goal, once the step has been visited. */
+function useGoals({ lab, active }: StepProps): readonly (keyof typeof goalNotes | undefined)[] {
+  const progress = selectLabProgress(useProgress(), lab.id)
+  return active.lesson.steps.map(({ key, turn }) => {
+    if (progress.goalsMet?.[key]) return 'met'
+    return turn && progress.visited?.[key] && !isLessonDone(progress) ? 'open' : undefined
+  })
+}
+
+/** One segment for each step, filled once it has been visited and its goal met. The step menu has the goals as text. */
 function Progress({ lab, active }: StepProps) {
   const visited = useProgress((state) => selectLabProgress(state, lab.id).visited)
+  const goals = useGoals({ lab, active })
   return (
     <span className="step-progress" aria-hidden>
-      {active.lesson.steps.map(({ key }) => (
-        <span key={key} data-visited={visited?.[key]} data-current={key === active.step.key || undefined} />
+      {active.lesson.steps.map(({ key }, index) => (
+        <span
+          key={key}
+          data-visited={visited?.[key]}
+          data-goal={goals[index]}
+          data-current={key === active.step.key || undefined}
+        />
       ))}
     </span>
   )

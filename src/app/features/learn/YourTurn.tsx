@@ -1,10 +1,11 @@
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Turn } from '../../../contract/lesson-step.ts'
 import { reportStep } from '../../../contract/step-text.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import type { ActiveStep } from '../../state/lesson.ts'
 import { makeMove, skipToResult } from '../../state/lesson-player.ts'
+import { recordGoalMet } from '../../state/lesson-progress.ts'
 import { StepControls } from './StepControls.tsx'
 import { ResultTime, StepStatus, WhyButton } from './StepOutcome.tsx'
 import { StepText } from './StepText.tsx'
@@ -22,6 +23,10 @@ export function YourTurn({ lab, active, turn, fill }: YourTurnProps) {
   const [hinted, setHinted] = useState(false)
   const { step, move, result, reached, phase } = active
   const report = reached && result && phase !== 'changed' ? reportStep(lab, step, move, result) : undefined
+  const isMet = report?.solved === true
+  useEffect(() => {
+    if (isMet) recordGoalMet(lab.id, active.lesson, step.key)
+  }, [isMet, lab.id, active.lesson, step.key])
   const waiting = (
     <>
       The verdict appears when the run pauses.{' '}

@@ -4,6 +4,7 @@ import { ToneShape } from '../../../view/ToneShape.tsx'
 import { useProgress } from '../../state/progress.ts'
 import { Menu } from '../../ui/Menu.tsx'
 import {
+  describeItem,
   describeSequence,
   findNextStep,
   isAt,
@@ -17,7 +18,7 @@ interface SequenceProps {
   readonly place: SequencePlace
 }
 
-/** One segment for each item of a sequence, filled once it is done. */
+/** One segment for each item of a sequence, half filled once it is started and filled once it is done. */
 export function SequenceBar({
   items,
   place,
@@ -28,7 +29,11 @@ export function SequenceBar({
   return (
     <span className="sequence-bar" aria-hidden>
       {items.map((item) => (
-        <span key={item.link} data-done={item.done} data-current={(place && isAt(item, place)) || undefined} />
+        <span
+          key={item.link}
+          data-state={describeItem(item)}
+          data-current={(place && isAt(item, place)) || undefined}
+        />
       ))}
     </span>
   )
@@ -45,17 +50,16 @@ export function SequenceMenu({ lab, place }: SequenceProps) {
       align="end"
       button={
         <>
-          <SequenceBar items={items} place={place} />
+          {/* A lesson has its own strip of steps. */}
+          {place.kind !== 'lesson' && <SequenceBar items={items} place={place} />}
           {status}
           <ChevronDown size={14} strokeWidth={1.75} aria-hidden />
         </>
       }
-      items={items.map((item) => ({
-        key: item.link,
-        label: item.label,
-        ...((item.done || isAt(item, place)) && { note: item.done ? 'Done' : 'You are here' }),
-        onSelect: () => location.assign(item.link),
-      }))}
+      items={items.map((item) => {
+        const note = [isAt(item, place) && 'You are here', describeItem(item)].filter(Boolean).join(' · ')
+        return { key: item.link, label: item.label, ...(note && { note }), onSelect: () => location.assign(item.link) }
+      })}
     />
   )
 }

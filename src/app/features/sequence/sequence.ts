@@ -1,5 +1,5 @@
 import { labIds } from '../../../labs/catalog.ts'
-import { type LabProgress, type Progress, selectLabProgress } from '../../state/progress.ts'
+import { isLessonDone, type LabProgress, type Progress, selectLabProgress } from '../../state/progress.ts'
 import { SYSTEM } from '../../state/system.ts'
 import recorded from './outline.json' with { type: 'json' }
 
@@ -19,8 +19,12 @@ export interface OutlineEntry {
 export interface SequenceItem extends OutlineEntry {
   /** "Task 1.1: Circuit breaker state machine". */
   readonly label: string
+  /** "Task 1.1". */
+  readonly heading: string
   readonly link: string
   readonly done: boolean
+  /** Whether the learner has worked on it. */
+  readonly started: boolean
 }
 
 const outline: Readonly<Record<string, readonly OutlineEntry[]>> = recorded
@@ -35,31 +39,54 @@ export const codingTasks: readonly (OutlineEntry & { readonly lab: string })[] =
 /** Returns the URL fragment that opens a task or a design challenge with the learner's saved work. */
 export const taskLink = (lab: string, key: string): string => `#/${lab}?task=${key}`
 
-/** Returns the URL fragment that opens a lesson at the saved step. The builder's own address opens no lesson. */
-export const lessonLink = (lab: string, progress: Progress): string =>
-  lab === SYSTEM ? `#/${lab}?lesson=${Math.max(0, selectLabProgress(progress, lab).tourStep) + 1}` : `#/${lab}`
+/** A lesson opens at its saved step, or at an unmet goal once all steps are visited. The builder's own address opens no lesson. */
+function toLessonItem(lab: string, progress: LabProgress): SequenceItem {
+  const { tourStep, tourDone, openGoal = -1 } = progress
+  const done = isLessonDone(progress)
+  const hasOpenGoal = tourDone && !done
+  const step = Math.max(0, hasOpenGoal ? openGoal : tourStep) + 1
+  const action = hasOpenGoal ? 'Meet the goal of' : tourStep < 0 ? 'Start at' : 'Continue at'
+  return {
+    ...LESSON,
+    heading: 'Lesson',
+    title: done ? 'All steps completed' : `${action} step ${step}`,
+    label: 'Lesson',
+    link: hasOpenGoal || lab === SYSTEM ? `#/${lab}?lesson=${step}` : `#/${lab}`,
+    done,
+    started: tourStep >= 0,
+  }
+}
+
+const headings: Readonly<Record<string, string>> = {
+  challenge: 'Challenge',
+  design: 'Design challenge',
+  code: WRITE_THE_CODE,
+}
 
 function toItem(lab: string, { solved, designs, tasks }: LabProgress, entry: OutlineEntry): SequenceItem {
   const { kind, key, title } = entry
-  if (kind === 'challenge')
-    return { ...entry, label: `Challenge: ${title}`, link: `#/${lab}?challenge=${key}`, done: key in solved }
+  const heading = headings[kind] ?? `Task ${key}`
+  const named = { ...entry, heading, label: `${heading}: ${title}` }
+  if (kind === 'challenge') return { ...named, link: `#/${lab}?challenge=${key}`, done: key in solved, started: false }
   const wasPassed = entry.designs?.split(' ').every((each) => each in designs) ?? false
+  const work = tasks?.[key]
   return {
-    ...entry,
-    label: `${kind === 'task' ? `Task ${key}` : kind === 'code' ? WRITE_THE_CODE : 'Design challenge'}: ${title}`,
+    ...named,
     link: taskLink(lab, key),
-    done: wasPassed || tasks?.[key]?.solution !== undefined,
+    done: wasPassed || work?.solution !== undefined,
+    started: work !== undefined,
   }
 }
 
 /** Lists a lab's lesson, tasks and challenges in order. */
 export function listSequence(lab: string, progress: Progress): readonly SequenceItem[] {
   const own = selectLabProgress(progress, lab)
-  return [
-    { ...LESSON, title: 'Lesson', label: 'Lesson', link: lessonLink(lab, progress), done: own.tourDone },
-    ...(outline[lab] ?? []).map((entry) => toItem(lab, own, entry)),
-  ]
+  return [toLessonItem(lab, own), ...(outline[lab] ?? []).map((entry) => toItem(lab, own, entry))]
 }
+
+/** Names an item's state, unless the learner has not touched it. */
+export const describeItem = ({ done, started }: SequenceItem): 'Done' | 'Started' | undefined =>
+  done ? 'Done' : started ? 'Started' : undefined
 
 /** Whether a lab is finished only with this item. Challenges and the coding task are optional. */
 export const isRequired = ({ kind }: SequenceItem): boolean => kind === 'lesson' || kind === 'task'
@@ -72,7 +99,7 @@ export const LESSON: SequencePlace = { kind: 'lesson', key: '' }
 export const isAt = (item: SequencePlace, { kind, key }: SequencePlace): boolean =>
   item.kind === kind && item.key === key
 
-/** Returns the next unsolved task or challenge, then a skipped one, and finally the next lab. */
+/** Returns the next unsolved task or challenge, then a skipped one, an unfinished lesson, and finally the next lab. */
 export function findNextStep(
   lab: string,
   progress: Progress,
@@ -86,6 +113,8 @@ export function findNextStep(
     const label = open.kind === 'task' ? `Next task: ${open.key}` : 'Next challenge:'
     return { label: `${label} ${open.title}`, link: open.link }
   }
+  const [lesson] = items
+  if (index > 0 && lesson?.started && !lesson.done) return { label: 'Next: Finish the lesson', link: lesson.link }
   return findNextLab(lab)
 }
 

@@ -7,11 +7,13 @@ import { lazyComponent } from '../../ui/lazy.tsx'
 const LabThumbnail = lazyComponent('The thumbnail', () => afterFirstPicture(() => import('./lab-thumbnails.tsx')), {
   frame: () => null,
 })
+const LabCount = lazyComponent('The progress', () => import('../../features/sequence/LabCount.tsx'), {
+  frame: () => null,
+})
 
-/** A link to a lab, with its thumbnail, number, question and, once opened, the number of solved challenges. */
-export function LabCard({ listed: { id, number, title, question, lab } }: { readonly listed: ListedLab }) {
+/** A link to a lab, with its thumbnail, number, question and, once opened, its progress. */
+export function LabCard({ listed: { id, number, title, question } }: { readonly listed: ListedLab }) {
   const opened = useProgress((state) => selectLabProgress(state, id).opened)
-  const solved = useProgress((state) => Object.keys(selectLabProgress(state, id).solved).length)
   return (
     <a className="lab-card" href={`#/${id}`}>
       <span className="card-thumbnail">
@@ -23,10 +25,9 @@ export function LabCard({ listed: { id, number, title, question, lab } }: { read
         </span>{' '}
         <span className="lab-card-question">{question}</span>
       </span>
-      {opened && lab && (
+      {opened && (
         <span className="standing">
-          {solved}/{lab.challenges.length}
-          <span className="unseen"> challenges solved</span>
+          <LabCount lab={id} />
         </span>
       )}
     </a>

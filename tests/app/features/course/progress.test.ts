@@ -3,7 +3,8 @@ import { learningGoalOf } from '../../../../src/app/features/course/goals.ts'
 import { getLabStatus } from '../../../../src/app/features/course/progress.ts'
 import { createBlankEntry } from '../../../../src/app/features/notebook/notebook.ts'
 import { findNextStep, listSequence } from '../../../../src/app/features/sequence/sequence.ts'
-import type { LabProgress, Progress } from '../../../../src/app/state/progress.ts'
+import { recordGoalMet, recordStepVisit } from '../../../../src/app/state/lesson-progress.ts'
+import { type LabProgress, type Progress, useProgress } from '../../../../src/app/state/progress.ts'
 import { labIds } from '../../../../src/labs/catalog.ts'
 import { loadLesson } from '../../../lessons/load.ts'
 
@@ -28,6 +29,30 @@ test.each([
     stage,
     label: expect.stringMatching(label),
   })
+})
+
+async function visitAllSteps(stored: Partial<LabProgress>) {
+  const lesson = (await loadLesson('circuit-breaker'))!
+  useProgress.setState(progressOf(stored))
+  for (const index of lesson.steps.keys()) recordStepVisit('circuit-breaker', lesson, index)
+  return lesson
+}
+
+const lessonItem = () => listSequence('circuit-breaker', useProgress.getState())[0]
+
+test('a visited lesson leads to each unmet goal, and is done once they are met', async () => {
+  const lesson = await visitAllSteps({})
+  for (const step of lesson.steps.filter(({ turn }) => turn)) {
+    const link = `#/circuit-breaker?lesson=${lesson.steps.indexOf(step) + 1}`
+    expect(lessonItem()).toMatchObject({ started: true, done: false, link })
+    recordGoalMet('circuit-breaker', lesson, step.key)
+  }
+  expect(lessonItem()?.done).toBe(true)
+})
+
+test('a lesson that was finished before goals were recorded stays done', async () => {
+  await visitAllSteps({ tourDone: true })
+  expect(lessonItem()?.done).toBe(true)
 })
 
 test('a lab without tasks is finished with its lesson', () => {
