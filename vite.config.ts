@@ -89,7 +89,7 @@ const withGlobals = [
 /** Simulation-heavy tests, which `npm run test:extended` runs instead of `npm test`. */
 const slow = [
   'tests/{contract,wide-ranges}.test.ts',
-  'tests/app/features/{challenges/solution,course/answers}.test.ts',
+  'tests/app/features/course/answers.test.ts',
   'tests/app/features/symptoms/{advice,symptoms,wide-inputs}.test.ts',
   'tests/cli/{jobs,package,public-reports,sim,sim-many,system,upgrade}.test.ts',
   'tests/design/{exercises,language}.test.ts',

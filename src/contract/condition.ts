@@ -19,6 +19,16 @@ export const formatMeasurement = (lab: AnyLab, { probe, value, unfinished, overd
   (unfinished ? 'unfinished' : formatQuantity(value, lab.probes[probe]?.unit ?? '')) +
   (overdue ? ` (${formatNumber(overdue)} overdue)` : '')
 
+/** Formats a result. One that misses a limit but rounds to it is qualified, or it would appear to pass. */
+export function formatResult(lab: AnyLab, { atLeast, atMost }: Goal, measurement: Measurement): string {
+  const text = formatMeasurement(lab, measurement)
+  if (measurement.unfinished) return text
+  const roundsTo = (limit: number): boolean => formatMeasurement(lab, { ...measurement, value: limit }) === text
+  if (atMost !== undefined && measurement.value > atMost && roundsTo(atMost)) return `just over ${text}`
+  if (atLeast !== undefined && measurement.value < atLeast && roundsTo(atLeast)) return `just under ${text}`
+  return text
+}
+
 const AMOUNT = String.raw`\d+(?:\.\d+)?(?:e-?\d+)?`
 const TIME = new RegExp(`^at:(${AMOUNT})$`)
 const PART = /^([^:]+)(?::([1-9]\d{0,14}))?$/

@@ -128,6 +128,10 @@ export interface Verdict<Run> {
   readonly text: string
   /** Index of the requirement that failed. The earlier ones passed, and the later ones were not checked. */
   readonly failed?: number
+  /** Challenges only: whether each requirement was met in all runs. */
+  readonly met?: readonly boolean[]
+  /** Challenges only: the value that missed its goal, and the run that it comes from. */
+  readonly evidence?: string
   /** The failing run at the moment that shows the cause, or a passing run at its end. `end` is when it was judged. */
   readonly run?: { readonly scenario: Run; readonly position: Position; readonly end?: Millis }
   /** Diagram and settings tasks only: index of the requirement that `run` tests. */

@@ -76,25 +76,6 @@ export interface Goal {
   readonly for?: Millis
 }
 
-/** A tuning exercise whose goals must be met on several seeds. */
-export interface Challenge<P extends Params> {
-  readonly key: string
-  readonly title: string
-  readonly text: string
-  /** Parameters that the user cannot change in this challenge. */
-  readonly fixed: Partial<Values<P>>
-  readonly acts: readonly PlannedAct[]
-  readonly seeds: readonly number[]
-  readonly until: Millis
-  readonly goals: readonly Goal[]
-  /** Further probes that the check reports, each with a sentence on how to interpret it. They are not graded. */
-  readonly readings?: readonly { readonly probe: string; readonly note: string }[]
-  /** Says what to change after a failed check. `averages` has the mean over all seeds of each goal's and reading's probe. */
-  advise?(averages: Readonly<Record<string, number>>, settings: Values<P>): string
-  readonly hint: string
-  readonly solution: Partial<Values<P>>
-}
-
 /**
  * A randomised search for a safety violation. Each run draws a seed, faults and settings. A violating run is shrunk to
  * a minimal scenario that the user can open.

@@ -17,6 +17,7 @@ import { buildScenario } from '../scenario/recipe.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { recipeWithAnswer, type TaskVerdict, toRunnableDiagram } from '../scenario/task-run.ts'
 import { LAST_EVENT } from '../scenario/valid-values.ts'
+import { checkChallenge } from './challenge-check.ts'
 import { checkCode } from './code-check.ts'
 import { type AnyRun, readProbe, runToCondition, startRun } from './condition.ts'
 import { takeReadings } from './demonstration.ts'
@@ -184,6 +185,8 @@ export function checkTask(lab: AnyLab, task: CourseTask, answer: TaskAnswer): Ta
   switch (task.kind) {
     case 'diagram':
       return checkDiagram(lab, task, answer)
+    case 'challenge':
+      return checkChallenge(lab, task, answer)
     case 'code':
       return checkCode(lab, task, answer)
     case 'table':

@@ -2,12 +2,15 @@ import type { TaskAnswer } from '../contract/course-task.ts'
 import { DESIGN } from '../contract/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { CourseTask } from '../contract/task-kinds.ts'
+import { toChallengeAnswer } from './challenge-answer.ts'
 import { type ReadAnswer, validateAnswer } from './task-link.ts'
 import { TASK_WORK_VERSION, type TaskWork } from './task-work.ts'
 
 /** The part of a lab's progress that holds answers. */
 export interface SavedAnswers {
   readonly tasks?: Readonly<Record<string, TaskWork>> | undefined
+  /** The settings that solved a challenge, by its key. */
+  readonly solved?: Readonly<Record<string, TaskAnswer>> | undefined
   /** The designs that passed a design slot's tasks, by key. */
   readonly designs?: Readonly<Record<string, string>> | undefined
 }
@@ -20,11 +23,27 @@ export function readSavedValues(lab: AnyLab, task: CourseTask, values: TaskAnswe
 
 /**
  * Returns the learner's answer to a task. Until they edit it, that is the latest design with which they passed one of its
- * requirements, or else the starter.
+ * requirements, the settings with which they solved a challenge, or else the starter.
  */
-export function readOwnAnswer(lab: AnyLab, task: CourseTask, { tasks, designs = {} }: SavedAnswers): TaskAnswer {
+export function readOwnAnswer(
+  lab: AnyLab,
+  task: CourseTask,
+  { tasks, solved, designs = {} }: SavedAnswers,
+): TaskAnswer {
   const work = tasks?.[task.key]
   if (work?.version === TASK_WORK_VERSION) return readSavedValues(lab, task, work.answer).answer ?? task.starter
+  if (task.kind === 'challenge') return toChallengeAnswer(lab, task, solved?.[task.challenge.key] ?? {})
   const passed = task.kind === 'diagram' ? task.requirements.findLast(({ key }) => key in designs) : undefined
   return passed ? { ...task.starter, [DESIGN]: designs[passed.key] ?? '' } : task.starter
+}
+
+/** Returns the answer that solved a task, if it is solved. */
+export function readPassingAnswer(
+  lab: AnyLab,
+  task: CourseTask,
+  { tasks, solved }: SavedAnswers,
+): TaskAnswer | undefined {
+  if (task.kind !== 'challenge') return tasks?.[task.key]?.solution
+  const settings = solved?.[task.challenge.key]
+  return settings && toChallengeAnswer(lab, task, settings)
 }

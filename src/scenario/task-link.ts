@@ -1,9 +1,11 @@
+import { toTaskQuery } from '../contract/challenge-key.ts'
 import type { TaskAnswer } from '../contract/course-task.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { StepControl } from '../contract/lesson-step.ts'
 import { MAX_DESIGN_LENGTH, type Param, validValue } from '../contract/param.ts'
 import { validRange } from '../contract/range.ts'
 import type { CourseTask } from '../contract/task-kinds.ts'
+import { acceptsValue } from './challenge-answer.ts'
 import { compressText, decompressText } from './packing.ts'
 import { narrowParam } from './step-move.ts'
 
@@ -31,16 +33,22 @@ export function getTaskParam(lab: AnyLab, control: StepControl): Param {
   return { ...param, limits: { min, max, step: validRange(param).step, reason: 'the task sets that limit' } }
 }
 
+function fitsTask(lab: AnyLab, task: CourseTask, name: string, value: unknown): boolean {
+  const control = listTaskControls(task).find(({ param }) => param === name)
+  const hasType = Object.hasOwn(task.starter, name) && typeof value === typeof task.starter[name]
+  return (
+    hasType &&
+    String(value).length <= MAX_TEXT_LENGTH &&
+    (!control || validValue(getTaskParam(lab, control), value) !== undefined)
+  )
+}
+
 /** Returns the values that the task accepts. The starter supplies the others. */
 export function validateAnswer(lab: AnyLab, task: CourseTask, raw: object): ReadAnswer {
   const problems: string[] = []
   const accepted = Object.entries(raw).filter(([name, value]) => {
-    const control = listTaskControls(task).find(({ param }) => param === name)
-    const hasType = Object.hasOwn(task.starter, name) && typeof value === typeof task.starter[name]
     const fits =
-      hasType &&
-      String(value).length <= MAX_TEXT_LENGTH &&
-      (!control || validValue(getTaskParam(lab, control), value) !== undefined)
+      task.kind === 'challenge' ? acceptsValue(lab, task, raw as TaskAnswer, name) : fitsTask(lab, task, name, value)
     if (!fits) problems.push(`This task does not accept the value of “${name.slice(0, 40)}”.`)
     return fits
   })
@@ -50,7 +58,7 @@ export function validateAnswer(lab: AnyLab, task: CourseTask, raw: object): Read
 /** Returns the link to a task that carries an answer, and whether the reference was shown before it, if that is known. */
 export function encodeAnswerLink(lab: string, task: string, answer: TaskAnswer, afterReference?: boolean): string {
   const reference = afterReference === undefined ? '' : `&reference=${Number(afterReference)}`
-  return `/${lab}?task=${task}${reference}&answer=${ANSWER_VERSION}.${compressText(JSON.stringify(answer))}&end`
+  return `/${lab}?${toTaskQuery(task)}${reference}&answer=${ANSWER_VERSION}.${compressText(JSON.stringify(answer))}&end`
 }
 
 /** Reads from a task link's query whether the reference was shown before its answer. */

@@ -1,11 +1,12 @@
 import type { Millis } from '../base/units.ts'
-import type { AnyLab, Evidence, RunState } from '../contract/lab.ts'
+import type { AnyLab, Evidence } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
 import { formatGuard, formatParams, markerLabel, partMessage, partTextFor, valuesByName } from '../contract/text.ts'
+import { createRunState } from '../experiment/run-state.ts'
 import type { PartText, Tone } from '../machine/part.ts'
 import type { Budget } from '../sim/budget.ts'
 import type { Observer } from '../sim/model.ts'
-import { type Simulation, VALUES_PER_PART } from '../sim/simulation.ts'
+import type { Simulation } from '../sim/simulation.ts'
 import type { Timeline } from '../sim/timeline.ts'
 import type { CausalChainEntry, WhyExplanation } from './protocol.ts'
 
@@ -79,21 +80,7 @@ function ancestors(from: JournalEntry, journal: Journal, actEvents: readonly num
   return found
 }
 
-/** Creates the read-only run state that captions and evidence use. */
-export function createRunState(
-  lab: AnyLab,
-  simulation: Simulation<unknown, unknown, unknown>,
-): RunState<never, unknown> {
-  const { tally } = simulation
-  return {
-    world: simulation.world,
-    params: simulation.params as never,
-    now: simulation.now,
-    count: (part) => tally.counts[part] ?? 0,
-    last: (part) => tally.lastTime[part] ?? NaN,
-    numbers: (part) => valuesByName(lab.partRegistry.texts[part] as PartText, tally.numbers, part * VALUES_PER_PART),
-  }
-}
+export { createRunState }
 
 type Run = Timeline<unknown, unknown, unknown>
 

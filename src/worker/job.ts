@@ -1,10 +1,10 @@
+import { findChallengeTask } from '../contract/challenge-task.ts'
 import { labOf } from '../contract/derive.ts'
 import { withDesignChallenges } from '../contract/design-challenge.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { Challenge, Warning } from '../contract/lesson.ts'
+import type { Warning } from '../contract/lesson.ts'
 import type { Params } from '../contract/param.ts'
 import type { CourseTask } from '../contract/task-kinds.ts'
-import { runChallenge } from '../experiment/challenge.ts'
 import { runDemonstration } from '../experiment/demonstration.ts'
 import { findDifferences, minimizeRunPair } from '../experiment/difference.ts'
 import { runPreset } from '../experiment/preset-result.ts'
@@ -28,19 +28,11 @@ export function* executeJob(
   const lab = labs.find((candidate) => candidate.id === job.lab)
   if (!lab) throw new Error(`Unknown lab ${job.lab}`)
   switch (job.kind) {
-    case 'challenge': {
-      const challenge = findByKey(lab, 'challenge', lab.challenges as readonly Challenge<never>[], job.challenge)
-      return yield* runSteps(
-        challenge.seeds,
-        (seed) => runChallenge(lab, challenge, job.params, seed),
-        (seeds) => ({ kind: 'challenge', seeds }),
-      )
+    case 'check': {
+      const task =
+        findChallengeTask(lab, job.task) ?? findByKey(lab, 'task', withDesignChallenges(lab, tasks), job.task)
+      return yield completed({ kind: 'check', verdict: checkTask(lab, task, job.answer) })
     }
-    case 'check':
-      return yield completed({
-        kind: 'check',
-        verdict: checkTask(lab, findByKey(lab, 'task', withDesignChallenges(lab, tasks), job.task), job.answer),
-      })
     case 'table': {
       const tables = tasks.filter((task) => task.kind === 'table')
       return yield completed({ kind: 'table', table: solveTable(lab, findByKey(lab, 'table', tables, job.task).table) })

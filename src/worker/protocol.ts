@@ -7,7 +7,6 @@ import type { ParamValues } from '../contract/param.ts'
 import type { SolvedTable } from '../contract/table-task.ts'
 import type { CausalChainEntry, RecentRequests, TracedCause, TraceQuery, TraceResult } from '../contract/tracing.ts'
 import type { VisibleDiagram } from '../contract/visible-parts.ts'
-import type { ChallengeResult } from '../experiment/challenge.ts'
 import type { RunDifferences, RunPair } from '../experiment/difference.ts'
 import type { PresetResult } from '../experiment/preset-result.ts'
 import type { WarningDemonstration } from '../experiment/proof.ts'
@@ -237,14 +236,7 @@ export interface Frame {
 
 /** A cancellable batch of runs for a background worker, which reports progress and partial results. */
 export type Job =
-  /** Runs a challenge with the user's parameters on all of its seeds. */
-  | {
-      readonly kind: 'challenge'
-      readonly lab: string
-      readonly challenge: string
-      readonly params: ParamValues
-    }
-  /** Judges an answer to a task of the course. */
+  /** Judges an answer to a task or challenge. */
   | { readonly kind: 'check'; readonly lab: string; readonly task: string; readonly answer: ParamValues }
   /** Reads the cells of a table task from its run. */
   | { readonly kind: 'table'; readonly lab: string; readonly task: string }
@@ -278,7 +270,6 @@ export type Job =
     }
 
 export type JobResult =
-  | { readonly kind: 'challenge'; readonly seeds: readonly ChallengeResult[] }
   | { readonly kind: 'check'; readonly verdict: TaskVerdict }
   | { readonly kind: 'table'; readonly table: SolvedTable }
   | { readonly kind: 'theory'; readonly points: readonly TheoryPoint[] }

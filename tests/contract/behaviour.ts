@@ -1,6 +1,7 @@
+import type { Challenge } from '../../src/contract/challenge.ts'
 import type { Probe } from '../../src/contract/chart.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
-import type { Challenge, Invariant, Preset } from '../../src/contract/lesson.ts'
+import type { Invariant, Preset } from '../../src/contract/lesson.ts'
 import type { Params } from '../../src/contract/param.ts'
 import { runChallenge } from '../../src/experiment/challenge.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
@@ -100,9 +101,7 @@ export const behaviourRules: readonly ContractRule[] = [
         if (idle.length * 2 > challenge.seeds.length)
           yield `${challenge.key} is solved by doing nothing under ${idle.length} seeds`
         for (const seed of challenge.seeds) {
-          const { passed, goals, readings = [] } = runChallenge(lab, challenge, challenge.solution, seed)
-          if (readings.filter(Number.isFinite).length !== (challenge.readings?.length ?? 0))
-            yield `${challenge.key} lacks a finite reading under seed ${seed}`
+          const { passed, goals } = runChallenge(lab, challenge, challenge.solution, seed)
           const values = goals.map(({ probe, value }) => `${probe} ${value}`).join(', ')
           if (!passed) yield `${challenge.key} is not solved under seed ${seed}: ${values}`
         }

@@ -1,5 +1,6 @@
+import type { Challenge } from '../../src/contract/challenge.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
-import type { Challenge, PlannedAct, Preset } from '../../src/contract/lesson.ts'
+import type { PlannedAct, Preset } from '../../src/contract/lesson.ts'
 import type { Params } from '../../src/contract/param.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { labIdInLink, readLink } from '../../src/scenario/codec.ts'

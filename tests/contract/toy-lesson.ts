@@ -1,4 +1,5 @@
-import type { Challenge, Importer, Preset, Search, Warning } from '../../src/contract/lesson.ts'
+import type { Challenge } from '../../src/contract/challenge.ts'
+import type { Importer, Preset, Search, Warning } from '../../src/contract/lesson.ts'
 import type { SweepMap } from '../../src/contract/map.ts'
 import type { params } from './toy-diagrams.ts'
 

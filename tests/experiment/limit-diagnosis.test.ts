@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Challenge } from '../../src/contract/lesson.ts'
+import type { Challenge } from '../../src/contract/challenge.ts'
 import { runChallenge } from '../../src/experiment/challenge.ts'
 import { findFirstOccurrence } from '../../src/experiment/search.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'

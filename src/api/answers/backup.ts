@@ -1,5 +1,6 @@
 import * as v from 'valibot'
 import { dictionary, salvage, summarizeProblems } from '../../base/salvage.ts'
+import { isChallengeTaskKey } from '../../contract/challenge-key.ts'
 import { isSameAnswer } from '../../scenario/same-answer.ts'
 import { readOwnAnswer, readSavedValues, type SavedAnswers } from '../../scenario/saved-answer.ts'
 import { BACKUP_VERSION, TASK_WORK_VERSION, taskWorkSchema } from '../../scenario/task-work.ts'
@@ -56,7 +57,7 @@ export function readBackup(course: Course, { name: source, text }: AnswerFile): 
   const labs = value?.progress?.labs ?? {}
   const unknown = Object.entries(labs).flatMap(([id, { tasks = {} }]) =>
     Object.keys(tasks)
-      .filter((key) => !course.some(({ lab, task }) => lab.id === id && task.key === key))
+      .filter((key) => !isChallengeTaskKey(key) && !course.some(({ lab, task }) => lab.id === id && task.key === key))
       .map((key) => describeUnknownTask(id, key)),
   )
   const skipped = summarizeProblems([...problems, ...unknown]).join(' ')

@@ -24,6 +24,8 @@ export function readLink(course: Course, origin: Origin, link: string): Submissi
   const [, id = '', rest] = TASK_LINK.exec(unwrap(link.trim())) ?? []
   const query = new URLSearchParams(rest)
   const key = query.get('task')
+  if (query.has('challenge'))
+    return unreadable(origin, 'This is a link to a challenge. Open it in a browser to check it.')
   if (key === null)
     return unreadable(origin, 'This is not a link to a task. Ask for the link from Share on the task’s page.')
   const about = course.find(({ lab, task }) => lab.id === id && task.key === key)

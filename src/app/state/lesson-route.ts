@@ -1,8 +1,6 @@
-import type { AnyLab } from '../../contract/lab.ts'
 import { parseDisplayOptions } from '../../scenario/bookmark.ts'
 import type { LinkTarget } from '../../scenario/codec.ts'
 import type { FileReadResult } from '../../scenario/file.ts'
-import { openChallenge } from './challenge-scenario.ts'
 import { getUndoHistory, type SavedRun } from './history.ts'
 import { fetchLesson, startLesson } from './lesson-player.ts'
 import { fetchLab } from './loaded-labs.ts'
@@ -21,7 +19,7 @@ interface LessonRoute {
 export type LessonOpener = (route: LessonRoute) => Promise<unknown>
 
 /** Matches `#/gossip` and `#/gossip?lesson=3`, which describe no run. */
-const STEP_ADDRESS = /^#\/[^/?]+(\?(lesson|challenge)=[^&]*(&end)?)?$/
+const STEP_ADDRESS = /^#\/[^/?]+(\?lesson=[^&]*(&end)?)?$/
 
 /** Returns the index of the step that a link names. An unknown step is reported, and the saved step opens instead. */
 function readStepIndex(link: string, count: number): number | undefined {
@@ -32,22 +30,11 @@ function readStepIndex(link: string, count: number): number | undefined {
   return undefined
 }
 
-/** Opens the challenge that a link names. An unknown challenge is reported, and the lesson opens instead. */
-function openLinkedChallenge(lab: AnyLab, link: string): Promise<unknown> | undefined {
-  const key = new URLSearchParams(link.split('?')[1]).get('challenge')
-  const challenge = lab.challenges.find((candidate) => candidate.key === key)
-  if (challenge) return openChallenge(lab, challenge as never)
-  if (key !== null) showNotice(`This lab has no challenge “${key.slice(0, 20)}”.`)
-  return undefined
-}
-
 /** Loads a lab and its lesson. Resolves to undefined for an unknown lab. */
 export async function loadLessonOpener(id: string): Promise<LessonOpener | undefined> {
   const [lab, lesson] = await Promise.all([fetchLab(id), fetchLesson(id)])
   if (!lab || !lesson) return undefined
   return ({ link, saved, opened }) => {
-    const challenge = saved ? undefined : openLinkedChallenge(lab, link)
-    if (challenge) return challenge
     const index = saved?.lessonStep ?? readStepIndex(link, lesson.steps.length)
     if (opened.kind !== 'lab' || (!saved && STEP_ADDRESS.test(link))) return startLesson(lab, lesson, index)
     const frame = startLesson(lab, lesson, index, { shared: opened.shared, playing: saved?.playing })

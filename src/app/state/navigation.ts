@@ -103,7 +103,7 @@ export async function showCurrentRoute(): Promise<void> {
     ? saved.lessonStep !== undefined
     : name === SYSTEM
       ? /[?&]lesson=/.test(link)
-      : link === `#/${name}` || /[?&](lesson|challenge)=/.test(link)
+      : link === `#/${name}` || /[?&]lesson=/.test(link)
   const wantsLesson = namesLesson && !isEmbedded
   let openLesson: LessonOpener | undefined
   try {
@@ -124,7 +124,7 @@ export async function showCurrentRoute(): Promise<void> {
   if (openLesson) {
     usePage.setState({ page: { kind: 'lab' } })
     void openLesson({ link, saved, opened }).then(activate)
-  } else if (opened.kind === 'lab' && !isEmbedded && /[?&]task=/.test(link)) {
+  } else if (opened.kind === 'lab' && !isEmbedded && /[?&](task|challenge)=/.test(link)) {
     usePage.setState({ page: { kind: 'task', lab: opened.shared.scenario.lab } })
   } else if (opened.kind === 'lab') {
     void showLab(opened, saved?.playing).then(activate)

@@ -7,7 +7,7 @@ export type LearningTab = 'learn' | 'challenges' | 'notes'
 interface PanelState {
   /** The lab whose "Read more" section is expanded. */
   readonly readMore?: string | undefined
-  /** Key of the expanded challenge. */
+  /** Key of the challenge that the Challenges tab checks. */
   readonly challenge?: string
   /** The task or answer of the course that replaces the lesson. It is part of the URL. */
   readonly course?: string | undefined

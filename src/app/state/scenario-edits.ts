@@ -53,7 +53,7 @@ export function findChangedParams(params: Scenario['params'], first: Scenario['p
 export function getUserSettings(lab: AnyLab, params: Scenario['params']): Scenario['params'] {
   const acts: readonly Act<Params, unknown>[] = Object.values(lab.acts)
   const injected = new Set(acts.flatMap(({ sets }) => Object.keys(sets ?? {})))
-  const tuned = new Set(lab.challenges.flatMap(({ solution }) => Object.keys(solution)))
+  const tuned = new Set(lab.challenges.flatMap(({ controls, solution }) => controls ?? Object.keys(solution)))
   return Object.fromEntries(Object.entries(params).filter(([name]) => tuned.has(name) || !injected.has(name)))
 }
 

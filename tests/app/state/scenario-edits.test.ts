@@ -1,6 +1,5 @@
 import { assert, double, integer, property } from 'fast-check'
 import { expect, test } from 'vitest'
-import { challengeScenario } from '../../../src/app/state/challenge-scenario.ts'
 import {
   createRestartScenario,
   findChangedParams,
@@ -8,6 +7,7 @@ import {
   pickDifferentSeed,
 } from '../../../src/app/state/scenario-edits.ts'
 import { circuitBreaker as lab } from '../../../src/labs/circuit-breaker/lab.ts'
+import { challengeScenario } from '../../../src/scenario/challenge-answer.ts'
 import { findMatchingPreset, presetScenario, withSettings } from '../../../src/scenario/scenario.ts'
 
 const outage = presetScenario(lab, 'outage')

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Challenge } from '../../../src/contract/lesson.ts'
+import type { Challenge } from '../../../src/contract/challenge.ts'
 import { defaults } from '../../../src/contract/param.ts'
 import { runChallenge } from '../../../src/experiment/challenge.ts'
 import { readProbe, startRun } from '../../../src/experiment/condition.ts'

@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest'
-import { averageResults } from '../../../src/app/features/challenges/averages.ts'
-import { runChallenge } from '../../../src/experiment/challenge.ts'
+import { findChallengeTask } from '../../../src/contract/challenge-task.ts'
+import { checkTask } from '../../../src/experiment/task-check.ts'
 import { oscillation } from '../../../src/labs/oscillation/lab.ts'
 
-const challenge = oscillation.challenges.find(({ key }) => key === 'quick')
-const defaults = Object.fromEntries(Object.entries(oscillation.params).map(([name, param]) => [name, param.default]))
+const task = findChallengeTask(oscillation, 'challenge-quick')
 
 /** Makes the change that the advice asks for, by a modest amount. */
 function follow(advice, { gain, integralTime, derivativeTime }) {
@@ -22,16 +21,12 @@ test.each([
   { rule: 'trend', gain: 0.1, integralTime: 200, derivativeTime: 1 },
   { rule: 'trend', gain: 0.2, integralTime: 80, derivativeTime: 4 },
 ])('following the advice solves the first challenge from %o', (start) => {
-  let settings = { ...defaults, ...start }
-  const check = () => challenge.seeds.map((seed) => runChallenge(oscillation, challenge, settings, seed))
-  let results = check()
-  expect(results.some(({ passed }) => !passed)).toBe(true)
-  for (let attempt = 0; attempt < 12 && results.some(({ passed }) => !passed); attempt += 1) {
-    settings = { ...settings, ...follow(challenge.advise(averageResults(challenge, results), settings), settings) }
-    results = check()
+  let settings = { ...task.starter, ...start }
+  let verdict = checkTask(oscillation, task, settings)
+  expect(verdict.passed).toBe(false)
+  for (let attempt = 0; attempt < 12 && !verdict.passed; attempt += 1) {
+    settings = { ...settings, ...follow(verdict.text, settings) }
+    verdict = checkTask(oscillation, task, settings)
   }
-  expect(
-    results.filter(({ passed }) => !passed),
-    JSON.stringify(settings),
-  ).toEqual([])
+  expect(verdict.passed, JSON.stringify(settings)).toBe(true)
 })

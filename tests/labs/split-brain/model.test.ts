@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { nodeLetter } from '../../../src/base/units.ts'
-import type { Challenge, PlannedAct } from '../../../src/contract/lesson.ts'
+import type { Challenge } from '../../../src/contract/challenge.ts'
+import type { PlannedAct } from '../../../src/contract/lesson.ts'
 import { hasSafeQuorums } from '../../../src/engines/raft/quorums.ts'
 import { runChallenge } from '../../../src/experiment/challenge.ts'
 import { readProbe } from '../../../src/experiment/condition.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
+import type { Challenge } from '../../../src/contract/challenge.ts'
 import type { XYPlot } from '../../../src/contract/chart.ts'
-import type { Challenge } from '../../../src/contract/lesson.ts'
 import { runChallenge } from '../../../src/experiment/challenge.ts'
 import { withoutConsensus as lab } from '../../../src/labs/without-consensus/lab.ts'
 import {

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
+import type { Challenge } from '../../../src/contract/challenge.ts'
 import { labOf, specOf } from '../../../src/contract/derive.ts'
-import type { Challenge, Preset } from '../../../src/contract/lesson.ts'
+import type { Preset } from '../../../src/contract/lesson.ts'
 import type { Params, ParamValues } from '../../../src/contract/param.ts'
 import { PLACEHOLDER } from '../../../src/contract/text.ts'
 import { runChallenge } from '../../../src/experiment/challenge.ts'

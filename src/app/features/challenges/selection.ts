@@ -3,10 +3,12 @@ import { canGrade } from '../../../contract/challenge-params.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { usePanels } from '../../state/panels.ts'
 
-/** Returns the expanded challenge. Defaults to the first that applies to the running system. */
-export function useSelectedChallenge(lab: AnyLab): AnyLab['challenges'][number] | undefined {
-  const first = useMemo(() => lab.challenges.find((candidate) => canGrade(lab, candidate)) ?? lab.challenges[0], [lab])
-  return usePanels(({ challenge }) => lab.challenges.find(({ key }) => key === challenge) ?? first)
-}
+/** Returns the challenges that can judge the running lab or system. */
+export const useGradingChallenges = (lab: AnyLab): AnyLab['challenges'] =>
+  useMemo(() => lab.challenges.filter((challenge) => canGrade(lab, challenge)), [lab])
 
-export const selectChallenge = (challenge: string): void => usePanels.setState({ challenge })
+/** Returns the challenge that the Challenges tab checks. Defaults to the first that applies. */
+export function useSelectedChallenge(lab: AnyLab): AnyLab['challenges'][number] | undefined {
+  const challenges = useGradingChallenges(lab)
+  return usePanels(({ challenge }) => challenges.find(({ key }) => key === challenge) ?? challenges[0])
+}

@@ -6,7 +6,7 @@ import { AllSettings } from './AllSettings.tsx'
 import { SettingsGroup } from './SettingsGroup.tsx'
 import { useSettings } from './use-settings.ts'
 
-/** Controls that a task or challenge needs, by key. They are listed first. */
+/** Controls that a task needs, by key. They are listed first. */
 export interface FeaturedControls {
   readonly title: string
   readonly params: readonly string[]

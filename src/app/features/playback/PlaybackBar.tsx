@@ -1,7 +1,6 @@
 import { FlagTriangleRight, RotateCcw } from 'lucide-react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { openDialog } from '../../state/dialogs.ts'
-import { useLesson } from '../../state/lesson.ts'
 import { restartRun } from '../../state/run.ts'
 import { useVisibleDiagram } from '../../state/visible-diagram.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
@@ -14,21 +13,21 @@ interface PlaybackBarProps {
   readonly lab: AnyLab
   /** For small windows. The bar includes the fault button, because the settings scroll away. */
   readonly compact: boolean
-  /** For lessons: only Play, the clock and the timeline, and the transition buttons if a diagram is shown. */
+  /** For lessons: only Play, the clock and the timeline. */
   readonly simple?: boolean
+  /** Adds the transition buttons to a simple bar, if a diagram is shown. */
+  readonly steps?: boolean
 }
 
 /** The bar at the bottom of a lab. */
-export function PlaybackBar({ lab, compact, simple = false }: PlaybackBarProps) {
+export function PlaybackBar({ lab, compact, simple = false, steps = false }: PlaybackBarProps) {
   const hasDiagram = useVisibleDiagram((state) => state.diagram !== undefined)
-  // A lesson step about transitions has these buttons beside its instruction.
-  const inLesson = useLesson(({ active }) => active !== undefined)
   return (
     <section className="playback" data-simple={simple || undefined} aria-label="Playback">
       <RunProgress />
       <div className="playback-buttons">
         <PlayButton />
-        {(!simple || (hasDiagram && !inLesson)) && <StepButtons simple={simple} />}
+        {(!simple || (hasDiagram && steps)) && <StepButtons simple={simple} />}
         {!simple &&
           (compact ? (
             <FaultButton lab={lab} />

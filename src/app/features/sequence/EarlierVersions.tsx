@@ -1,6 +1,7 @@
 import './earlier-versions.css'
 import { createPortal } from 'react-dom'
 import type { TaskAnswer } from '../../../contract/course-task.ts'
+import { SPEC, specOf } from '../../../contract/derive.ts'
 import { DESIGN, designOf } from '../../../contract/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { MAX_CODE_LENGTH, type Params } from '../../../contract/param.ts'
@@ -22,10 +23,10 @@ interface EarlierVersionsProps {
 function toText(lab: AnyLab, answer: TaskAnswer): string {
   const values = Object.entries(answer).flatMap(([name, value]) => {
     const param = (lab.params as Params)[name]
-    if (name === DESIGN) return []
+    if (name === DESIGN || name === SPEC) return []
     return param ? `${param.label}: ${formatParamValue(param, value)}` : `${name}: ${value}`
   })
-  return [designOf(answer).slice(0, MAX_CODE_LENGTH), ...values].join('\n')
+  return [(designOf(answer) || specOf(answer)).slice(0, MAX_CODE_LENGTH), ...values].join('\n')
 }
 
 /** Lists the versions that an editor can return to, each with the lines that it would change. */

@@ -74,15 +74,18 @@ export function NextStepLink({ lab, place }: SequenceProps) {
   )
 }
 
-/** Links to the tasks and challenges in which a design is checked. */
-export function DesignLinks({ lab }: { readonly lab: string }) {
-  const items = listSequence(lab, useProgress()).filter(({ slot }) => slot !== undefined)
+/** A lab's sequence as links, with its count. */
+export function SequenceLinks({ lab }: { readonly lab: string }) {
+  const items = listSequence(lab, useProgress())
   return (
-    <nav className="sequence-links" aria-label="Tasks and design challenges">
-      {items.map(({ link, label, done }) => (
-        <a key={link} href={link}>
-          <ToneShape tone={done ? 'fine' : 'idle'} /> {label}
-          {done && <span className="unseen">, done</span>}
+    <nav className="card sequence-links" aria-label="Lesson, tasks and challenges">
+      <h3>Lab: {describeSequence(items)}</h3>
+      {items.map((item) => (
+        <a key={item.link} href={item.link}>
+          {item.label}{' '}
+          <small>
+            {item.done && <ToneShape tone="fine" />} {describeItem(item)}
+          </small>
         </a>
       ))}
     </nav>

@@ -9,6 +9,7 @@ import { saveReplaced } from '../../state/earlier-versions.ts'
 import {
   isProgressSaved,
   type LabProgress,
+  recordSolvedChallenge,
   selectLabProgress,
   updateProgress,
   useProgress,
@@ -63,6 +64,7 @@ export function saveSolution(lab: AnyLab, task: CourseTask, solution: TaskAnswer
     solution,
     solutionAfterReference: afterReference,
   }))
+  if (task.kind === 'challenge') recordSolvedChallenge(lab.id, task.challenge.key, solution)
   // Numbered tasks can share requirements, so recording those would solve one task with the answer to another.
   if (!lab.designSlot?.all().some(({ tasks }) => tasks.some(({ key }) => key === task.key))) return
   const { designs } = selectLabProgress(useProgress.getState(), lab.id)

@@ -1,3 +1,4 @@
+import { challengeTaskKey, toTaskQuery } from '../../../contract/challenge-key.ts'
 import { labIds } from '../../../labs/catalog.ts'
 import { isLessonDone, type LabProgress, type Progress, selectLabProgress } from '../../state/progress.ts'
 import { SYSTEM } from '../../state/system.ts'
@@ -36,8 +37,8 @@ export const codingTasks: readonly (OutlineEntry & { readonly lab: string })[] =
   ([lab, entries]) => entries.filter(({ kind }) => kind === 'code').map((entry) => ({ ...entry, lab })),
 )
 
-/** Returns the URL fragment that opens a task or a design challenge with the learner's saved work. */
-export const taskLink = (lab: string, key: string): string => `#/${lab}?task=${key}`
+/** Returns the URL fragment that opens a task or a challenge with the learner's saved work. */
+export const taskLink = (lab: string, key: string): string => `#/${lab}?${toTaskQuery(key)}`
 
 /** A lesson opens at its saved step, or at an unmet goal once all steps are visited. The builder's own address opens no lesson. */
 function toLessonItem(lab: string, progress: LabProgress): SequenceItem {
@@ -67,7 +68,13 @@ function toItem(lab: string, { solved, designs, tasks }: LabProgress, entry: Out
   const { kind, key, title } = entry
   const heading = headings[kind] ?? `Task ${key}`
   const named = { ...entry, heading, label: `${heading}: ${title}` }
-  if (kind === 'challenge') return { ...named, link: `#/${lab}?challenge=${key}`, done: key in solved, started: false }
+  if (kind === 'challenge')
+    return {
+      ...named,
+      link: taskLink(lab, challengeTaskKey(key)),
+      done: key in solved,
+      started: tasks?.[challengeTaskKey(key)] !== undefined,
+    }
   const wasPassed = entry.designs?.split(' ').every((each) => each in designs) ?? false
   const work = tasks?.[key]
   return {
@@ -118,9 +125,9 @@ export function findNextStep(
   return findNextLab(lab)
 }
 
-/** Returns the next lab, or the reflection page after the last. The builder's lesson leads to its first incident. */
+/** Returns the next lab, or the reflection page after the last. The capstone leads to the builder. */
 export function findNextLab(lab: string): Pick<SequenceItem, 'label' | 'link'> {
-  if (lab === SYSTEM) return { label: 'Next: An incident', link: '#/system/autoscaling-overload' }
+  if (lab === SYSTEM) return { label: 'Next: Your own system', link: '#/system/new' }
   const next = labIds[labIds.indexOf(lab) + 1]
   return { label: next ? 'Next lab' : 'Next: Reflection', link: `#/${next ?? 'reflection'}` }
 }

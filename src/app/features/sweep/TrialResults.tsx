@@ -1,12 +1,15 @@
 import type { Probe } from '../../../contract/chart.ts'
-import { describeBounds, formatMeasurement } from '../../../contract/condition.ts'
+import { describeBounds, formatResult, type Measurement } from '../../../contract/condition.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Goal } from '../../../contract/lesson.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
-import type { JobResult } from '../../../worker/protocol.ts'
 
-/** The result of a challenge on one seed. */
-export type SeedResult = Extract<JobResult, { readonly kind: 'challenge' }>['seeds'][number]
+/** The result of a run's goals on one seed. */
+export interface SeedResult {
+  readonly seed: number
+  readonly passed: boolean
+  readonly goals: readonly Measurement[]
+}
 
 interface TrialResultsProps {
   readonly lab: AnyLab
@@ -52,16 +55,6 @@ export function TrialResults({ lab, goal, seedResults, showLabel }: TrialResults
       })}
     </div>
   )
-}
-
-/** Formats a result. One that misses a limit but rounds to it is qualified, or it would appear to pass. */
-export function formatResult(lab: AnyLab, { atLeast, atMost }: Goal, measurement: SeedResult['goals'][number]): string {
-  const text = formatMeasurement(lab, measurement)
-  if (measurement.unfinished) return text
-  const roundsTo = (limit: number): boolean => formatMeasurement(lab, { ...measurement, value: limit }) === text
-  if (atMost !== undefined && measurement.value > atMost && roundsTo(atMost)) return `just over ${text}`
-  if (atLeast !== undefined && measurement.value < atLeast && roundsTo(atLeast)) return `just under ${text}`
-  return text
 }
 
 const finite = (value: number | undefined): number => (value !== undefined && Number.isFinite(value) ? value : 0)

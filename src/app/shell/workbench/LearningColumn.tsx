@@ -1,5 +1,4 @@
 import type { AnyLab } from '../../../contract/lab.ts'
-import { useSelectedChallenge } from '../../features/challenges/selection.ts'
 import { EditedRunSelector } from '../../features/compare/Comparison.tsx'
 import { useTaskControls } from '../../features/course/store.ts'
 import { Lesson } from '../../features/learn/Lesson.tsx'
@@ -7,7 +6,6 @@ import { Settings } from '../../features/parameters/Settings.tsx'
 import { useLesson } from '../../state/lesson.ts'
 import { selectLearningTab, showLearningTab, usePanels } from '../../state/panels.ts'
 import { usePreferences } from '../../state/preferences.ts'
-import { selectLabProgress, useProgress } from '../../state/progress.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { Tabs } from '../../ui/Tabs.tsx'
 
@@ -20,19 +18,12 @@ const Builder = lazyComponent('The builder', () => import('../../features/system
 /** The left column: the lesson, challenges or notes, followed by the settings or the system builder. */
 export function LearningColumn({ lab }: { readonly lab: AnyLab }) {
   const tab = usePreferences(selectLearningTab)
-  const solved = useProgress((state) => Object.keys(selectLabProgress(state, lab.id).solved).length)
-  const challenge = useSelectedChallenge(lab)
   const item = usePanels((state) => state.course)
   const taskControls = useTaskControls((state) => state.featured)
   const inLesson = useLesson((state) => state.active !== undefined)
-  const featured = {
-    learn: item ? taskControls : undefined,
-    challenges: challenge && { title: 'For this challenge', params: Object.keys(challenge.solution), acts: [] },
-    notes: undefined,
-  }
   const tabs = [
     { key: 'learn', label: lab.derive ? 'Build' : item ? 'Course' : 'Lesson' },
-    { key: 'challenges', label: 'Challenges', note: solved > 0 ? `${solved}/${lab.challenges.length}` : undefined },
+    { key: 'challenges', label: 'Challenges' },
     { key: 'notes', label: 'Notes' },
   ] as const
   return (
@@ -64,7 +55,11 @@ export function LearningColumn({ lab }: { readonly lab: AnyLab }) {
                 : 'Action buttons apply to both runs.'
           }
         />
-        {lab.derive ? <Builder lab={lab} /> : <Settings lab={lab} featured={featured[tab]} />}
+        {lab.derive ? (
+          <Builder lab={lab} />
+        ) : (
+          <Settings lab={lab} featured={tab === 'learn' && item ? taskControls : undefined} />
+        )}
       </div>
     </section>
   )

@@ -74,7 +74,7 @@ export function StepStack({ lab, step, tab, compared, controls, text, caption, c
 }
 
 /** The figure above a step's text. It stays in view while the learner uses the step's controls. */
-function PinnedFigure({ step, children }: { readonly step: string; readonly children: ReactNode }) {
+export function PinnedFigure({ step, children }: { readonly step: string; readonly children: ReactNode }) {
   const root = useRef<HTMLElement>(null)
   const [, height] = useSize(root)
   const pinned = height <= innerHeight * MAX_PINNED_SHARE

@@ -32,9 +32,25 @@ interface StepTopBarProps {
   readonly tools?: readonly MenuItem[]
 }
 
+function MoreMenu({ items }: { readonly items: readonly MenuItem[] }) {
+  return (
+    <Menu
+      label="More"
+      className="icon-button"
+      align="end"
+      multiple
+      button={<Ellipsis size={20} aria-hidden />}
+      items={items}
+    />
+  )
+}
+
 /** The top bar during a lesson step or task: the place in the course, and the way to everything that is hidden. */
 export function StepTopBar({ lab, compact, place = LESSON, tools = lessonTools }: StepTopBarProps) {
   const course = `#/course?item=${place.kind === 'task' ? place.key : lab.id}`
+  // A task has more tools than fit beside its lab's title.
+  const buttons = tools.filter(({ key }) => lessonTools.some((tool) => tool.key === key))
+  const others = tools.filter((tool) => !buttons.includes(tool))
   if (compact) {
     return (
       <header className="top-bar">
@@ -44,14 +60,7 @@ export function StepTopBar({ lab, compact, place = LESSON, tools = lessonTools }
         <strong className="step-place">{lab.title}</strong>
         <SequenceMenu lab={lab.id} place={place} />
         <ThemeButton />
-        <Menu
-          label="More"
-          className="icon-button"
-          align="end"
-          multiple
-          button={<Ellipsis size={20} aria-hidden />}
-          items={tools}
-        />
+        <MoreMenu items={tools} />
       </header>
     )
   }
@@ -68,7 +77,7 @@ export function StepTopBar({ lab, compact, place = LESSON, tools = lessonTools }
         </strong>
       </p>
       <SequenceMenu lab={lab.id} place={place} />
-      {tools.map(({ key, label, onSelect }) => (
+      {buttons.map(({ key, label, onSelect }) => (
         <button
           key={key}
           type="button"
@@ -78,6 +87,7 @@ export function StepTopBar({ lab, compact, place = LESSON, tools = lessonTools }
           {label}
         </button>
       ))}
+      {others.length > 0 && <MoreMenu items={others} />}
       <span className="bar-line" />
       <ThemeButton />
     </header>

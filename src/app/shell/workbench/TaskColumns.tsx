@@ -11,8 +11,8 @@ import { listTaskControls } from '../../../scenario/task-link.ts'
 import { InitialSelection } from '../../../view/selection.ts'
 import { TaskTable } from '../../features/course/TaskTable.tsx'
 import { type AttemptProps, TaskBrief, TaskHints } from '../../features/course/task/TaskBrief.tsx'
-import { AnswerBanner, revealRun, TaskCheck } from '../../features/course/task/TaskCheck.tsx'
-import { TaskControls } from '../../features/course/task/TaskControls.tsx'
+import { AnswerBanner, revealRun, TaskCheck, TaskStatus } from '../../features/course/task/TaskCheck.tsx'
+import { createTaskControls, TaskControls } from '../../features/course/task/TaskControls.tsx'
 import { DesignWorkspace } from '../../features/design/DesignWorkspace.tsx'
 import type { SequenceItem } from '../../features/sequence/sequence.ts'
 import { CaptionBar } from '../../features/stage/CaptionBar.tsx'
@@ -22,6 +22,7 @@ import { useSession } from '../../state/session.ts'
 import { useViewData } from '../../state/use-view-tab.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { CodingEditor, CodingOutput } from './CodingWork.tsx'
+import { PinnedFigure } from './StepStack.tsx'
 
 const WhyPanel = lazyComponent('The explanation', () => import('../../features/inspect/WhyPanel.tsx'))
 
@@ -35,26 +36,39 @@ interface TaskColumnsProps extends AttemptProps {
   readonly stacked: boolean
 }
 
-/** A task's problem and verdict beside the thing to complete and its run. On a phone, the verdict follows the work. */
+/** A task's problem and verdict beside the thing to complete and its run. On a phone, the verdict stays at the bottom. */
 export function TaskColumns({ attempt, item, running, stacked }: TaskColumnsProps) {
   const { task } = attempt
   const [selects, setSelects] = useState<CellAnswer['selects']>()
-  const controls = listTaskControls(task).length > 0 && <TaskControls attempt={attempt} />
-  // Below the problem, a verdict would cover the settings that it asks the learner to change.
-  const isBesideRun = task.kind === 'settings' && !stacked
   const brief = (
     <TaskBrief attempt={attempt} item={item}>
-      {!isBesideRun && controls}
+      {listTaskControls(task).length > 0 && <TaskControls attempt={attempt} />}
     </TaskBrief>
   )
   const hints = <TaskHints attempt={attempt} />
-  const check = <TaskCheck attempt={attempt} item={item} />
+  const isTuned = task.kind === 'settings' || task.kind === 'challenge'
+  // Below the problem, a verdict would cover the settings that it asks the learner to change.
+  const isBelowRun = isTuned && !stacked
+  const status = <TaskStatus attempt={attempt} />
+  const check = (
+    <TaskCheck attempt={attempt} item={item}>
+      {!isBelowRun && status}
+    </TaskCheck>
+  )
+  const picture = running && <Picture lab={running} attempt={attempt} />
   const run = running && (
     <InitialSelection key={JSON.stringify(selects)} value={selects}>
-      <Run lab={running} task={task} stacked={stacked} controls={isBesideRun && controls} />
+      <Run lab={running} task={task} stacked={stacked} picture={!(isTuned && stacked) && picture}>
+        {isBelowRun && status}
+      </Run>
     </InitialSelection>
   )
-  const picture = task.kind === 'diagram' && <SystemPicture lab={running} task={task} />
+  // Its place is kept while the run opens, so that the diagram does not move.
+  const system = task.kind === 'diagram' && (
+    <section className="stage task-picture" aria-label="Simulation">
+      {picture}
+    </section>
+  )
   const work = (
     <>
       <AnswerBanner attempt={attempt} />
@@ -63,14 +77,17 @@ export function TaskColumns({ attempt, item, running, stacked }: TaskColumnsProp
   )
   if (stacked) {
     return (
-      <div id="main" className="task-stack step-stack" data-kind={task.kind} tabIndex={-1}>
-        {brief}
-        {picture}
-        {work}
-        {hints}
-        {check}
+      <div id={isTuned ? undefined : 'main'} className="task-stack step-stack" data-kind={task.kind} tabIndex={-1}>
+        <div>
+          {isTuned && <PinnedFigure step={task.key}>{picture}</PinnedFigure>}
+          {brief}
+          {system}
+          {work}
+          {hints}
+        </div>
         {task.kind === 'code' && <CodingOutput attempt={attempt} running={running} />}
         {run}
+        {check}
       </div>
     )
   }
@@ -85,7 +102,7 @@ export function TaskColumns({ attempt, item, running, stacked }: TaskColumnsProp
         {check}
       </section>
       <div id="main" className="task-main" tabIndex={-1}>
-        {picture}
+        {system}
         {task.kind === 'diagram' && run}
         {work}
         {task.kind !== 'diagram' && run}
@@ -98,10 +115,10 @@ interface WorkProps extends Pick<TaskColumnsProps, 'attempt' | 'running' | 'stac
   readonly onSelect: (selects: CellAnswer['selects']) => void
 }
 
-/** The diagram, table or code that the learner completes. Settings are beside the run instead. */
+/** The diagram, table or code that the learner completes. Settings are below the problem instead. */
 function Work({ attempt, running, stacked, onSelect }: WorkProps) {
   const { lab, task, answer, source, showsReference, verdict, change, check, show } = attempt
-  if (task.kind === 'settings') return null
+  if (task.kind === 'settings' || task.kind === 'challenge') return null
   if (task.kind === 'code') {
     return (
       <section className="task-work" aria-label="Your answer">
@@ -139,48 +156,48 @@ function Work({ attempt, running, stacked, onSelect }: WorkProps) {
   )
 }
 
-/** The system that a diagram controls. Its place is kept while the run opens, so that the diagram does not move. */
-function SystemPicture({ lab, task }: { readonly lab: AnyLab | undefined; readonly task: CourseTask }) {
-  const picture = lab && findStepPicture(lab, task.screen)
+function Picture({ lab, attempt }: AttemptProps & { readonly lab: AnyLab }) {
+  const tab = findStepPicture(lab, attempt.task.screen)
   return (
-    <section className="stage task-picture" aria-label="Simulation">
-      {lab && picture && <StepPictures lab={lab} step={task} tab={picture} compared={false} />}
-    </section>
+    tab && (
+      <StepPictures lab={lab} step={attempt.task} tab={tab} compared={false} controls={createTaskControls(attempt)} />
+    )
   )
 }
 
 interface RunProps {
   readonly lab: AnyLab
   readonly task: CourseTask
-  /** Settings to show above the results. */
-  readonly controls: React.ReactNode
+  readonly picture: React.ReactNode
+  /** Shown below the caption. */
+  readonly children: React.ReactNode
   readonly stacked: boolean
 }
 
 /** The task's run: what its screen declares. With an editor, the diagram and any picture are shown elsewhere. */
-function Run({ lab, task, controls, stacked }: RunProps) {
+function Run({ lab, task, picture, stacked, children }: RunProps) {
   const { kind, screen } = task
   const hasEditor = kind === 'diagram' || kind === 'code'
-  const picture = kind === 'code' ? undefined : findStepPicture(lab, screen)
-  const tab = picture ?? findViewTab(lab, hasEditor ? DESIGN : screen.diagram || undefined)
+  const pictureTab = kind === 'code' ? undefined : findStepPicture(lab, screen)
+  const tab = pictureTab ?? findViewTab(lab, hasEditor ? DESIGN : screen.diagram || undefined)
   const explaining = useSession((state) => state.pinned !== undefined)
-  const hasResults = explaining || controls !== false || screen.metrics.length > 0 || screen.chart !== undefined
+  const hasResults = explaining || screen.metrics.length > 0 || screen.chart !== undefined
   useViewData(lab, tab)
   return (
     <div className="task-run">
       {!hasEditor && (
-        <section className="stage step-stage" aria-label="Simulation">
+        <section className="stage step-stage" aria-label={picture ? 'Simulation' : 'Details'}>
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
           <div id="view" className="stage-body" tabIndex={0}>
-            {picture && <StepPictures lab={lab} step={task} tab={picture} compared={false} />}
+            {picture}
             <StepDiagram lab={lab} step={task} natural={stacked} />
           </div>
           <CaptionBar tab={tab} />
+          {children}
         </section>
       )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
       <section id="results-column" className="step-results" aria-label="Run results" tabIndex={0} hidden={!hasResults}>
-        {controls}
         {explaining ? (
           <WhyPanel lab={lab} />
         ) : (

@@ -7,12 +7,12 @@ import { TaskShare } from '../../features/course/task/TaskShare.tsx'
 import { useAttempt } from '../../features/course/task/use-attempt.ts'
 import { PageBar } from '../../features/navigation/PageBar.tsx'
 import { PlaybackBar } from '../../features/playback/PlaybackBar.tsx'
-import { listSequence, type SequenceItem } from '../../features/sequence/sequence.ts'
+import { listSequence, type SequenceItem, taskLink } from '../../features/sequence/sequence.ts'
 import { useEarlierVersions } from '../../features/sequence/use-earlier-versions.tsx'
 import { createRunLink } from '../../state/bookmark.ts'
 import { getLoadedLab } from '../../state/loaded-labs.ts'
 import { getHashQuery } from '../../state/navigation.ts'
-import { STACKED_LAYOUT_QUERY } from '../../state/panels.ts'
+import { STACKED_LAYOUT_QUERY, showLearningTab, usePanels } from '../../state/panels.ts'
 import { nextTransition, pauseAndWait, previousTransition, togglePlayback } from '../../state/playback.ts'
 import { useProgress } from '../../state/progress.ts'
 import { useSession } from '../../state/session.ts'
@@ -21,7 +21,7 @@ import { useMediaQuery } from '../../ui/use-media.ts'
 import { StepTopBar } from './StepTopBar.tsx'
 import { TaskColumns } from './TaskColumns.tsx'
 
-/** The page of a task or design challenge. */
+/** The page of a task or challenge. */
 export default function TaskPage({ id }: { readonly id: string }) {
   const lab = getLoadedLab(id)
   const [opened, setOpened] = useState<OpenedTask | { readonly failure: unknown }>()
@@ -32,9 +32,7 @@ export default function TaskPage({ id }: { readonly id: string }) {
   // The page's error boundary offers to retry.
   if ('failure' in opened) throw opened.failure
   const { task, shared, checks } = opened
-  const item = listSequence(id, useProgress.getState()).find(
-    ({ kind, key }) => kind !== 'challenge' && key === task?.key,
-  )
+  const item = listSequence(id, useProgress.getState()).find(({ link }) => task && link === taskLink(id, task.key))
   if (task && item) return <TaskScreen lab={lab} task={task} item={item} shared={shared} checks={checks} />
   return (
     <div className="page">
@@ -42,7 +40,7 @@ export default function TaskPage({ id }: { readonly id: string }) {
       <main id="main" className="text-page" tabIndex={-1}>
         <h1>Unknown task</h1>
         <p>
-          This link names a task that the lab “{lab.title}” does not have.{' '}
+          This link names a task or challenge that the lab “{lab.title}” does not have.{' '}
           <a href={`#/course?item=${id}`}>See its tasks in the course</a>.
         </p>
       </main>
@@ -58,10 +56,14 @@ interface TaskScreenProps {
   readonly checks: boolean
 }
 
-async function openWorkbench(): Promise<void> {
+async function openWorkbench(task: CourseTask): Promise<void> {
   // A run that has only just been opened has no position yet.
   await pauseAndWait()
   const link = createRunLink(useSession.getState())
+  if (task.kind === 'challenge') {
+    usePanels.setState({ challenge: task.challenge.key })
+    showLearningTab('challenges')
+  }
   if (link !== undefined) location.assign(`#${link}`)
 }
 
@@ -89,7 +91,9 @@ function TaskScreen({ lab, task, item, shared, checks }: TaskScreenProps) {
     // The code editor has its own reset.
     ...(task.kind === 'code' ? [] : [{ key: 'restart', label: 'Start over', onSelect: startOver }]),
     ...versions.commands,
-    ...(running ? [{ key: 'workbench', label: 'Open in the workbench', onSelect: () => void openWorkbench() }] : []),
+    ...(running
+      ? [{ key: 'workbench', label: 'Open the full workbench', onSelect: () => void openWorkbench(task) }]
+      : []),
   ]
   return (
     <div className={stacked ? 'workbench stacked' : 'workbench'} data-step-screen>
@@ -98,7 +102,11 @@ function TaskScreen({ lab, task, item, shared, checks }: TaskScreenProps) {
         <h1 className="unseen">{lab.title}</h1>
         <TaskColumns attempt={attempt} item={item} running={running} stacked={stacked} />
       </main>
-      <div className="workbench-footer">{running && <PlaybackBar lab={running} compact={stacked} simple />}</div>
+      <div className="workbench-footer">
+        {running && (
+          <PlaybackBar lab={running} compact={stacked} simple steps={!stacked && task.kind !== 'challenge'} />
+        )}
+      </div>
       {versions.dialog}
       {sharing && <TaskShare attempt={attempt} onClose={() => setSharing(false)} />}
     </div>

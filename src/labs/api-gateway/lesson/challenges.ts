@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../contract/lesson.ts'
+import type { Challenge } from '../../../contract/challenge.ts'
 import type { params } from '../params/index.ts'
 
 const seeds = [1, 2, 3]
@@ -32,6 +32,28 @@ export const challenges: readonly Challenge<typeof params>[] = [
     seeds,
     until: 45_000,
     goals: goals(0.001),
+    controls: ['balance', 'guard', 'tries', 'tryTimeout'],
+    screen: { chart: 'hurt', diagram: 'tries' },
+    explain(missed, { tries, tryTimeout, balance }) {
+      if (missed === 'hurtShare' && tries === 1)
+        return (
+          'With a single attempt, every request that meets a faulty backend or a failed connection reaches its user ' +
+          'as an error.'
+        )
+      if (missed === 'hurtShare' && tryTimeout < 200)
+        return 'A per-try timeout of {tryTimeout} also cancels attempts that a healthy backend would have completed.'
+      if (missed === 'hurtShare')
+        return (
+          'Requests reached faulty backends, and up to {tries} attempts did not rescue them all. A retry can meet ' +
+          'another faulty backend, and a POST is repeated only if it was never sent.'
+        )
+      if (balance !== 'peakEwma' && balance !== 'latency')
+        return (
+          'This load balancer ignores response times, so it keeps choosing the backend that is slow but does not ' +
+          'fail.'
+        )
+      return 'Too many requests waited at a slow, hung or busy backend. An attempt can wait there for {tryTimeout}.'
+    },
     hint:
       'A breaker detects only failures. Which load balancing algorithm avoids a backend that is slow but still ' +
       'responds? With several faulty backends, a single retry can also fail.',
@@ -51,6 +73,20 @@ export const challenges: readonly Challenge<typeof params>[] = [
     seeds,
     until: 58_000,
     goals: goals(0.002),
+    controls: ['retryOn', 'tries', 'balance'],
+    screen: { chart: 'usable', diagram: 'tries' },
+    explain(missed, { tries, retryOn }) {
+      if (missed === 'hurtShare' && tries === 1)
+        return 'With a single attempt, every failed connection reaches its user as an error.'
+      if (tries > 1 && retryOn !== 'connect')
+        return 'A poison request crashes its backend. This retry rule sends it on to another backend, which crashes too.'
+      if (missed === 'hurtShare')
+        return (
+          'Each poison request crashes only one backend, but the requests in flight there fail with it, as do those ' +
+          'whose {tries} attempts all fail to connect.'
+        )
+      return 'While backends were down, requests queued at the remaining ones. The load balancer decides how evenly.'
+    },
     hint: 'Which type of failure cannot have been caused by the request itself? Retry only that type.',
     solution: { retryOn: 'connect', tries: 3, balance: 'leastConnections' },
   },
@@ -68,6 +104,25 @@ export const challenges: readonly Challenge<typeof params>[] = [
     seeds,
     until: 40_000,
     goals: goals(0.01),
+    controls: ['gateOrder', 'addressRate', 'addressBurst', 'userRate', 'balance'],
+    screen: { chart: 'answers', diagram: 'gates' },
+    explain(missed, { addressRate, userRate, gateOrder }) {
+      if (addressRate === 0 && userRate === 0)
+        return 'Without a limit, both floods reach the backends and crowd out legitimate requests.'
+      if (addressRate === 0 && userRate >= 10)
+        return (
+          'Each of the attacker’s 40 accounts gets its own user limit. Nothing limits their shared IP address, so ' +
+          'together they overload the backends.'
+        )
+      if (missed === 'hurtShare' && addressRate > 0 && addressRate <= 150 && gateOrder === 'twoWalls')
+        return (
+          'The IP limit is charged first, so the flooding user spends the quota of the 15 others at that address, ' +
+          'even with requests that the user limit then rejects.'
+        )
+      if (missed === 'slowShare')
+        return 'The limits let enough of the floods through for legitimate requests to queue at the backends.'
+      return undefined
+    },
     hint: 'You need two limits. Does a request rejected by the second limit still consume quota from the first?',
     solution: { gateOrder: 'together', addressRate: 100, addressBurst: 100, userRate: 15, balance: 'leastConnections' },
   },

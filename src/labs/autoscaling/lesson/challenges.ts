@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../contract/lesson.ts'
+import type { Challenge } from '../../../contract/challenge.ts'
 import type { params } from '../params/index.ts'
 
 /** Tuning challenges, each scored across several seeds. */
@@ -25,6 +25,21 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'fastShare', atLeast: 0.99 },
       { probe: 'instanceHours', atMost: 46 },
     ],
+    controls: ['policy', 'upper', 'lower', 'perInstance', 'lead', 'cooldownUp', 'cooldownDown'],
+    screen: { chart: 'load' },
+    explain(missed, { policy }) {
+      if (missed === 'fastShare' && policy === 'predictive')
+        return (
+          'Capacity fell behind the load, so requests queued. You plan {perInstance} for an instance that serves ' +
+          '250/s, and look {lead} ahead for one that takes 90 s to start.'
+        )
+      if (missed === 'fastShare')
+        return 'Capacity fell behind the load, so requests queued. A new instance takes 90 s to start.'
+      return (
+        'Requests were fast enough, but too much capacity was idle. In the chart, you pay for the gap between ' +
+        'capacity and load.'
+      )
+    },
     hint:
       'Idle capacity drives the cost, but higher utilization leaves less time to react. Try the Predictive ' +
       'policy, and compare “Load per instance” with the 250/s that an instance can serve.',
@@ -53,7 +68,27 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'fastShare', atLeast: 0.97 },
       { probe: 'instanceHours', atMost: 4 },
     ],
-    hint: 'A single reading is unreliable. Try the advanced settings Metric aggregation and Aggregation window.',
+    controls: ['smoothing', 'metricWindow', 'upper', 'lower'],
+    screen: { chart: 'cpu' },
+    explain(missed, { smoothing }) {
+      if (missed === 'flaps' && smoothing === 'last')
+        return (
+          'The autoscaler acts on single readings. They crossed both thresholds, so it reversed direction although ' +
+          'the load never changed.'
+        )
+      if (missed === 'flaps')
+        return (
+          'Even aggregated over {metricWindow}, the observed CPU crossed both {upper} and {lower}, so the ' +
+          'autoscaler reversed direction.'
+        )
+      if (missed === 'fastShare')
+        return (
+          'The first four instances have no spare capacity. The autoscaler added more too late or not at all, so ' +
+          'requests queued.'
+        )
+      return 'The observed CPU kept exceeding {upper}, so the autoscaler added more instances than this load needs.'
+    },
+    hint: 'A single reading is unreliable. Try “Metric aggregation” and “Aggregation window”.',
     solution: { smoothing: 'mean', metricWindow: 300_000 },
   },
   {
@@ -81,6 +116,19 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'servedShare', atLeast: 0.9 },
       { probe: 'instanceHours', atMost: 1.6 },
     ],
+    controls: ['addStep', 'removeStep', 'cooldownUp', 'cooldownDown'],
+    screen: { chart: 'load' },
+    explain(missed) {
+      if (missed === 'servedShare')
+        return (
+          'The spike needs eight instances. With steps of {addStep} and a scale-up cooldown of {cooldownUp}, ' +
+          'capacity was below the load for too long, so requests failed.'
+        )
+      return (
+        'Too many instances ran for too long. They are added {addStep} at a time, and removed {removeStep} at a ' +
+        'time with a cooldown of {cooldownDown}.'
+      )
+    },
     hint: 'A three-minute cooldown lasts for most of the spike. Use larger steps and shorter cooldowns.',
     solution: { addStep: 10, removeStep: 5, cooldownUp: 30_000, cooldownDown: 15_000 },
   },

@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../contract/lesson.ts'
+import type { Challenge } from '../../../contract/challenge.ts'
 import type { params } from '../params/index.ts'
 
 export const challenges: readonly Challenge<typeof params>[] = [
@@ -16,6 +16,18 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'lost', atMost: 0 },
       { probe: 'utilisation', atLeast: 0.85 },
     ],
+    controls: ['reaction', 'high', 'prefetch'],
+    screen: { chart: 'depth' },
+    explain(missed, { reaction }) {
+      if (missed === 'lost' && reaction === 'credit')
+        return (
+          'With {prefetch} credits each, the producers together may send more than the 200 items that the queue ' +
+          'holds.'
+        )
+      if (missed === 'lost')
+        return 'All 300 items were sent before a signal could slow the producers, and the queue holds only 200.'
+      return 'The producers were held back while the queue was empty, so the consumer sat idle.'
+    },
     hint:
       'A signal cannot stop a burst that has already been sent. Choose a “Producer strategy” that makes ' +
       'the burst wait at the producers. Give them enough credit to keep the consumer busy, but no more than the ' +
@@ -37,6 +49,24 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'fairness', atLeast: 0.98 },
       { probe: 'utilisation', atLeast: 0.85 },
     ],
+    controls: ['reaction', 'increase', 'decrease', 'prefetch'],
+    screen: { chart: 'rates' },
+    explain(missed, { reaction }) {
+      if (missed === 'fairness' && reaction === 'aimd')
+        return (
+          'The rates have not converged. Only a decrease narrows the gap between producers, and each one multiplies ' +
+          'it by {decrease}.'
+        )
+      if (missed === 'fairness')
+        return (
+          'With this strategy, a producer that offers more also gets more of the consumer’s time. Nothing moves the ' +
+          'shares towards each other.'
+        )
+      return (
+        'The shares are fair, but the producers were held back while the queue was empty, so the consumer sat ' +
+        'idle.'
+      )
+    },
     hint:
       'Pausing and resuming preserves each producer’s share. Additive increase with multiplicative decrease ' +
       'makes the rates converge (Chiu and Jain, 1989).',
@@ -56,6 +86,18 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'p99', atMost: 200 },
       { probe: 'utilisation', atLeast: 0.93 },
     ],
+    controls: ['capacity', 'overflow'],
+    screen: { chart: 'sojourn' },
+    explain(missed, { overflow }) {
+      if (missed === 'p99' && overflow === 'block')
+        return 'Blocking sheds nothing. The excess items wait outside the queue instead, for longer and longer.'
+      if (missed === 'p99')
+        return (
+          'Overload keeps filling the queue, which holds up to {param.capacity} items. Each item ahead adds 10 ms ' +
+          'on average, and sometimes much more.'
+        )
+      return 'With a capacity of {param.capacity}, the queue ran empty between arrivals, so the consumer sat idle.'
+    },
     hint:
       'The excess load must be shed, and a longer queue only adds delay. How deep can the queue be if each ' +
       'item adds 10 ms?',

@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../contract/lesson.ts'
+import type { Challenge } from '../../../contract/challenge.ts'
 import type { params } from '../params/index.ts'
 import { createOutageActions, hedgingParams, retryStormParams } from '../presets.ts'
 
@@ -16,6 +16,21 @@ export const challenges: readonly Challenge<typeof params>[] = [
     seeds,
     until: 120_000,
     goals: [{ probe: 'goodRate', atLeast: 2.25 }],
+    controls: ['begins', 'cancels', 'passesDeadline', 'queueRoom'],
+    screen: { chart: 'work' },
+    explain(_missed, { queueRoom }, { wasted = 0 }) {
+      if (wasted > 0.1)
+        return (
+          'C spent {wasted} of its work on calls that nobody waited for. A call takes 4 s and times out after 5 s, ' +
+          'so one that has queued for over 1 s cannot succeed.'
+        )
+      if (queueRoom < 5)
+        return (
+          'With so little queue, C rejects calls while it is busy, and then has idle workers until the next ones ' +
+          'arrive.'
+        )
+      return undefined
+    },
     hint: 'C is always busy. Which of the calls that it starts can still meet their deadline?',
     solution: { begins: 'canFinish' },
   },
@@ -33,6 +48,21 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'failedBefore', atMost: 0.005 },
       { probe: 'recovery', atMost: 20_000 },
     ],
+    controls: ['budget', 'breaker'],
+    screen: { chart: 'load' },
+    explain(missed, { budget }) {
+      if (missed === 'failedBefore')
+        return 'Too few of the occasional errors were retried in time, so they reached users even before the outage.'
+      if (budget === 'none')
+        return (
+          'Calls that timed out were retried without a budget. The retries kept C overloaded after the outage, ' +
+          'which caused more timeouts.'
+        )
+      return (
+        'C has little spare capacity, and this budget still allows enough retries to keep its backlog from ' +
+        'draining in time.'
+      )
+    },
     hint: 'Retries hide occasional errors but amplify overload. Use a retry budget that only successes refill.',
     solution: { budget: 'grpc' },
   },
@@ -48,6 +78,18 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'slowUsers', atMost: 0.01 },
       { probe: 'extraCalls', atMost: 0.08 },
     ],
+    controls: ['hedgeAfter', 'cancels'],
+    screen: { chart: 'times' },
+    explain(_missed, { hedgeAfter }, { extraCalls = 0 }) {
+      if (hedgeAfter === 0)
+        return 'Without hedging, a request that meets a slow call waits for all of it, and 3% of calls are slow.'
+      if (extraCalls > 0.08)
+        return (
+          'After {hedgeAfter}, many normal calls are still running, so they are hedged too. That added {extraCalls} ' +
+          'to the calls at C.'
+        )
+      return 'The second attempt starts only after {hedgeAfter}. Too often, neither attempt finished within 230 ms.'
+    },
     hint: 'A hedged request does not wait for an error. What should happen to the slower attempt?',
     solution: { hedgeAfter: 150, cancels: true },
   },

@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../contract/lesson.ts'
+import type { Challenge } from '../../../contract/challenge.ts'
 import type { params } from '../params/index.ts'
 
 /** Tuning challenges, each evaluated over several seeds. */
@@ -20,6 +20,20 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'wastedShare', atMost: 0.02 },
       { probe: 'timeToRecover', atMost: 5000 },
     ],
+    controls: ['failuresToOpen', 'openWait', 'probesToClose'],
+    screen: { chart: 'outcomes' },
+    explain(missed, _settings, { opens = 0 }) {
+      if (opens === 0) return 'The breaker never opened, so every call during the outage waited for its timeout.'
+      if (missed === 'wastedShare')
+        return (
+          '{wasted} calls went to the unresponsive backend. Failed probes account for {reopens}, and the rest were ' +
+          'sent before the failure count reached {failuresToOpen}.'
+        )
+      return (
+        'The breaker kept rejecting calls after the backend had recovered. It probes only after {openWait}, and ' +
+        'closes only when its successful probes reach {probesToClose}.'
+      )
+    },
     hint:
       'Probing less often wastes fewer calls but detects recovery later. Opening the breaker sooner saves ' +
       'calls without that cost.',
@@ -42,9 +56,25 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'falseOpens', atMost: 0 },
       { probe: 'opens', atLeast: 1 },
     ],
-    hint:
-      'A 4xx response shows that the backend is working. Check which errors count as failures in the advanced ' +
-      'settings.',
+    controls: ['failuresToOpen', 'countsClientErrors', 'countsServerErrors', 'countsConnectionErrors'],
+    screen: { chart: 'outcomes' },
+    explain(missed, { countsClientErrors }) {
+      if (missed === 'opens')
+        return (
+          'The breaker stayed closed during the outage, because the errors that it counts never reached ' +
+          '{failuresToOpen}.'
+        )
+      if (countsClientErrors)
+        return (
+          'The breaker counts 4xx responses as failures, so invalid requests opened it while the backend was ' +
+          'healthy.'
+        )
+      return (
+        'Even a healthy backend fails occasionally. With a threshold of {failuresToOpen}, that was enough to open ' +
+        'the breaker.'
+      )
+    },
+    hint: 'A 4xx response shows that the backend is working. Check which errors count as failures.',
     solution: { countsClientErrors: false },
   },
   {
@@ -64,6 +94,21 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'reopens', atMost: 7 },
       { probe: 'timeToRecover', atMost: 15_000 },
     ],
+    controls: ['openWait', 'openWaitGrowth', 'openWaitLongest'],
+    screen: { chart: 'outcomes' },
+    explain(missed, { openWaitGrowth }) {
+      if (missed === 'reopens' && openWaitGrowth === 1)
+        return 'The breaker probed every {openWait} throughout the outage, and each failed probe reopened it.'
+      if (missed === 'reopens')
+        return (
+          'The recovery timeout starts at {openWait} and is limited to {openWaitLongest}. It stayed short enough ' +
+          'for {reopens} probes to fail.'
+        )
+      return (
+        'The backend recovered while the breaker was waiting out a long recovery timeout, so no probe noticed in ' +
+        'time.'
+      )
+    },
     hint: 'Use exponential backoff for the recovery timeout, and set a maximum.',
     solution: { openWaitGrowth: 2, openWaitLongest: 14_000 },
   },

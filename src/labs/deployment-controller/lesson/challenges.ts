@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../contract/lesson.ts'
+import type { Challenge } from '../../../contract/challenge.ts'
 import { defaults } from '../../../contract/param.ts'
 import { endpointParams, environmentParams } from '../params/environment.ts'
 import type { params } from '../params/index.ts'
@@ -21,6 +21,23 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'right', atLeast: 1 },
       { probe: 'hurt', atMost: 60 },
     ],
+    controls: ['judge', 'limit', 'goodErrors', 'failureLimit', 'pause'],
+    screen: { chart: 'errors' },
+    explain(missed, _settings, { rolledBack = 0, promoted = 0 }) {
+      if (missed === 'hurt')
+        return 'The faulty release kept its traffic for too long before the analysis rolled it back.'
+      if (rolledBack === 1)
+        return (
+          'This release is as good as version 1, but the analysis took its ordinary 3% of errors for a fault and ' +
+          'rolled it back.'
+        )
+      if (promoted === 1)
+        return (
+          'This release is faulty, but it was promoted. With pauses of {pause}, the analysis ended before it had ' +
+          'detected the fault.'
+        )
+      return 'With pauses of {pause}, the rollout had reached no verdict after 12 min.'
+    },
     hint:
       'Use a judge that accumulates evidence, and give it the error rates of a good and a bad version. The three ' +
       'pauses together must outlast the delayed fault and still end within 12 min.',
@@ -41,6 +58,23 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'untilDone', atMost: 120_000 },
       { probe: 'mostPods', atMost: 13 },
     ],
+    controls: ['surge', 'unavailable'],
+    screen: { chart: 'pods' },
+    explain(missed, { unavailable }) {
+      if (missed === 'refused' && unavailable >= 0.1)
+        return (
+          'The load needs all ten pods, but the rollout may take {unavailable} of them away before their ' +
+          'replacements are ready.'
+        )
+      if (missed === 'refused')
+        return (
+          'The load needs all ten pods. With a surge of {surge}, too few new pods were on their way to cover the ' +
+          'two that crashed.'
+        )
+      if (missed === 'untilDone')
+        return 'With a surge of {surge}, the rollout replaces too few pods at a time to finish.'
+      return 'A surge of {surge} starts more pods beside the old ones than the cluster fits.'
+    },
     hint: 'By default, two old pods are removed before any new pod is ready.',
     solution: { surge: 0.3, unavailable: 0 },
   },

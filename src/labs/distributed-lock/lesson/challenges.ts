@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../contract/lesson.ts'
+import type { Challenge } from '../../../contract/challenge.ts'
 import type { params } from '../params/index.ts'
 
 /** Tuning challenges. Each is evaluated over several random seeds. */
@@ -25,6 +25,24 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'conflictsSoFar', atMost: 0 },
       { probe: 'acceptedSoFar', atLeast: 120 },
     ],
+    controls: ['ttl', 'guard', 'fencing'],
+    screen: { chart: 'conflicts', diagram: 'storage' },
+    explain(missed, { fencing }) {
+      if (missed === 'acceptedSoFar')
+        return (
+          'No stale write was accepted, but too few writes were. With a TTL of {ttl}, a lock must outlast its work ' +
+          'without blocking the others for long.'
+        )
+      if (fencing === 'none')
+        return (
+          'A client’s lock expired before its write arrived. The storage checks no fencing token, so it accepted ' +
+          'the write.'
+        )
+      return (
+        'A former holder’s write arrived before the storage had learned the next token, so its old token still ' +
+        'passed the check.'
+      )
+    },
     hint:
       'A pause can outlast any TTL, so look at “Fencing token check”. The storage must learn each new token ' +
       'before its holder starts working.',
@@ -60,6 +78,18 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'falseExpiryShare', atMost: 0.001 },
       { probe: 'orphanTime', atMost: 4500 },
     ],
+    controls: ['ttl', 'heartbeat'],
+    screen: { chart: 'locks' },
+    explain(missed, { heartbeat, ttl }) {
+      if (missed === 'orphanTime')
+        return 'A crashed client cannot release its lock, so the others had to wait for its TTL of {ttl} to run out.'
+      if (heartbeat === 0 || heartbeat >= ttl)
+        return 'No heartbeat renews the lock within its TTL of {ttl}, so it expired while its holder was still working.'
+      return (
+        'With a heartbeat every {heartbeat}, late or lost messages let the TTL of {ttl} run out while the holder ' +
+        'was still working.'
+      )
+    },
     hint:
       'A crash blocks the lock for up to one TTL. Fit several heartbeats into each TTL so that a late or lost ' +
       'one is harmless. Shorten the heartbeat interval before raising the TTL.',
@@ -85,6 +115,15 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'requestsEach', atMost: 3 },
       { probe: 'gaveUpShare', atMost: 0 },
     ],
+    controls: ['waiting', 'backoff', 'backoffBase'],
+    screen: { chart: 'clients' },
+    explain(missed, { waiting }) {
+      if (waiting === 'herd')
+        return 'Each release wakes all waiting clients. They all send a request, and only one gets the lock.'
+      if (missed === 'requestsEach')
+        return 'Clients poll for the lock, and every request that arrives while it is held is wasted.'
+      return 'Clients that poll are served in no order, so some kept missing the free lock until their 5 s were up.'
+    },
     hint: 'Polling wastes requests. Use a wait queue so that the service notifies the next client.',
     solution: { waiting: 'line' },
   },

@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../contract/lesson.ts'
+import type { Challenge } from '../../../contract/challenge.ts'
 import type { params } from '../params.ts'
 import { pauseAction } from '../presets.ts'
 
@@ -17,6 +17,23 @@ export const challenges: readonly Challenge<typeof params>[] = [
     seeds,
     until: 120_000,
     goals: [{ probe: 'lately', atLeast: 0.98 }],
+    controls: ['late', 'tries', 'tryAfter', 'budget'],
+    screen: { chart: 'calls', diagram: 'condition' },
+    explain(_missed, { late, tries, budget }, { work = 0, lately = 0 }) {
+      if (late !== 'again' || tries === 0)
+        return 'Clients do not retry, so the 5% of attempts that fail at random all reach users.'
+      if (work > 1000)
+        return (
+          'The queue never drained after the pause. Requests time out in it, and their retries keep the load too ' +
+          'high.'
+        )
+      if (lately > 0.93 && budget > 0 && budget <= 0.05)
+        return (
+          'The service recovered, but a budget of {budget} is too small to retry all the attempts that fail at ' +
+          'random.'
+        )
+      return 'Retries added load while the queue was draining, so requests were still failing after 60 s.'
+    },
     hint: 'Without retries, the success rate is 95% at best. How large a retry budget covers the other 5%?',
     solution: { budget: 0.1 },
   },
@@ -34,6 +51,21 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'lately', atLeast: 0.9 },
       { probe: 'most', atMost: 440 },
     ],
+    controls: ['waiting', 'strength'],
+    screen: { chart: 'capacity', diagram: 'condition' },
+    explain(_missed, { waiting }, { most = 0 }) {
+      if (waiting !== 'added')
+        return 'Nothing adds capacity, so the load stays above it and requests time out in the queue.'
+      if (most > 440)
+        return (
+          'With a gain of {strength}, the controller reacts strongly to a queue that it sees 5 s late, so capacity ' +
+          'overshot to {most}.'
+        )
+      return (
+        'With a gain of {strength}, enough capacity is added only while the queue is so long that requests time ' +
+        'out.'
+      )
+    },
     hint: 'A high gain overshoots because of the delay. A low gain leaves the queue too long.',
     solution: { waiting: 'added', strength: 0.3 },
   },

@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../contract/lesson.ts'
+import type { Challenge } from '../../../contract/challenge.ts'
 import type { params } from '../params/index.ts'
 
 export const challenges: readonly Challenge<typeof params>[] = [
@@ -16,6 +16,31 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'informed', atLeast: 0.999 },
       { probe: 'messagesPerNode', atMost: 8 },
     ],
+    controls: ['interest', 'k', 'response', 'antiEntropy'],
+    screen: { chart: 'tellings' },
+    explain(missed, { antiEntropy, interest, response }) {
+      if (missed === 'informed' && antiEntropy === 0)
+        return (
+          'Every informed node stopped spreading the rumor before it had reached the rest, and no anti-entropy ' +
+          'repairs that.'
+        )
+      if (missed === 'informed')
+        return (
+          'The rumor died out early, and anti-entropy every {antiEntropy} did not reach the remaining nodes in ' +
+          'time.'
+        )
+      if (interest === 'kept')
+        return 'Without a stop rule, nodes keep sending the rumor long after all of them know it.'
+      if (response === 'feedback')
+        return (
+          'Most messages went to nodes that already knew the rumor, and their feedback replies count as messages ' +
+          'too.'
+        )
+      return (
+        'Most messages went to nodes that already knew the rumor. A higher k sends more of them, and so does each ' +
+        'round of anti-entropy.'
+      )
+    },
     hint:
       'Without a “Stop rule”, traffic never ends. Feedback replies and anti-entropy comparisons also count as ' +
       'messages. Stop early, and use a long “Anti-entropy interval” to reach the remaining nodes.',
@@ -47,6 +72,19 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'allKnew', atMost: 5000 },
       { probe: 'falseDeaths', atMost: 0 },
     ],
+    controls: ['probeInterval', 'probeTimeout', 'indirectProbes', 'suspicionStretch'],
+    screen: { chart: 'members' },
+    explain(missed) {
+      if (missed === 'allKnew')
+        return (
+          'A crashed node must first miss a probe, and then stay suspect for several probe intervals. At ' +
+          '{probeInterval} per interval, that took too long.'
+        )
+      return (
+        'Lost or late probe replies made running nodes suspect, and a suspicion expired before its refutation ' +
+        'arrived.'
+      )
+    },
     hint:
       'Probe more often, but leave a suspect enough time to refute. More indirect probes stop packet loss from ' +
       'causing suspicions.',

@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../contract/lesson.ts'
+import type { Challenge } from '../../../contract/challenge.ts'
 import type { params } from '../params/index.ts'
 
 export const challenges: readonly Challenge<typeof params>[] = [
@@ -21,6 +21,21 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'falseRemovals', atMost: 0 },
       { probe: 'falseRestarts', atMost: 0 },
     ],
+    controls: ['readyPeriod', 'readyFall', 'readyTimeout'],
+    screen: { chart: 'rotation' },
+    explain(missed) {
+      if (missed === 'detection')
+        return (
+          'A hung replica keeps its traffic until its failed probes reach {readyFall}. They are {readyPeriod} ' +
+          'apart, and each waits {readyTimeout} for a response.'
+        )
+      if (missed === 'falseRemovals')
+        return (
+          'A lost or late probe counts as a failure. With a threshold of {readyFall}, that was enough to remove a ' +
+          'healthy replica.'
+        )
+      return undefined
+    },
     hint:
       'Worst-case detection time is about period × failure threshold + timeout. Four consecutive losses are ' +
       'rare, so shorten the period instead of lowering the threshold.',
@@ -44,6 +59,21 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'needlessShare', atMost: 0.01 },
       { probe: 'detection', atMost: 30_000 },
     ],
+    controls: ['readyReads', 'panicThreshold', 'readyPeriod', 'readyFall'],
+    screen: { chart: 'requests' },
+    explain(missed, { readyReads, panicThreshold }, { removals = 0 }) {
+      if (readyReads === 'none')
+        return 'Without a readiness probe, the hung replica keeps its traffic until it is restarted.'
+      if (missed === 'needlessShare' && readyReads !== 'own' && panicThreshold === 0 && removals > 3)
+        return (
+          'Readiness includes the shared database, so its outage took the replicas out of rotation together. Even ' +
+          'requests that the cache could serve were rejected.'
+        )
+      return (
+        'The hung replica kept receiving requests for too long. Its probes are {readyPeriod} apart, and its ' +
+        'failures must reach {readyFall}.'
+      )
+    },
     hint:
       'A database outage affects all replicas equally. Either exclude the database from readiness, or set a ' +
       'panic threshold.',
@@ -63,6 +93,18 @@ export const challenges: readonly Challenge<typeof params>[] = [
     seeds: [1, 2, 3, 4, 5],
     until: 180_000,
     goals: [{ probe: 'needlessShare', atMost: 0.02 }],
+    controls: ['outliers', 'outlierErrors', 'outlierShare', 'outlierEjection'],
+    screen: { chart: 'requests' },
+    explain(_missed, { outliers, outlierShare }) {
+      if (!outliers)
+        return 'The faulty replicas pass every probe, and nothing watches real requests, so they stay in rotation.'
+      if (outlierShare < 2 / 3)
+        return 'Two of three replicas are faulty, but only {outlierShare} of them may be ejected at once.'
+      return (
+        'The faulty replicas were in rotation for too long. An ejection needs {outlierErrors} errors in a row, ' +
+        'and the first one lasts {outlierEjection}.'
+      )
+    },
     hint: 'Only real traffic reveals the fault. Enable outlier ejection, and check the maximum ejection percentage.',
     solution: { outliers: true, outlierShare: 0.7 },
   },

@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../contract/lesson.ts'
+import type { Challenge } from '../../../contract/challenge.ts'
 import type { BudgetParams, params } from '../params.ts'
 import { initialHotspotMove } from '../presets.ts'
 
@@ -28,6 +28,22 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'messages', atMost: 5 },
       { probe: 'over', atMost: 0 },
     ],
+    controls: ['alone', 'reportEvery', 'lease'],
+    screen: { chart: 'leasedLoad' },
+    explain(missed, { alone }) {
+      if (missed === 'messages') return 'The cells exchange eight messages with the parent every {reportEvery}.'
+      if (missed === 'over')
+        return (
+          'A disconnected cell kept using quota that the parent had given to other cells, so together they exceeded ' +
+          'the budget.'
+        )
+      if (alone === 'stop')
+        return 'A disconnected cell rejects everything once its lease expires, even while budget is unused.'
+      return (
+        'The busy cell rejected requests while quota lay unused elsewhere. The hotspot moves every 10 s, and ' +
+        'cells report every {reportEvery}.'
+      )
+    },
     hint:
       'Which fallback lets the parent reserve capacity for a disconnected cell? The four cells exchange eight ' +
       'messages with the parent per report interval.',
@@ -42,6 +58,19 @@ export const challenges: readonly Challenge<typeof params>[] = [
     seeds,
     until: 120_000,
     goals: [{ probe: 'served', atLeast: 0.89 }],
+    controls: ['extra'],
+    screen: { chart: 'limits' },
+    explain(_missed, { extra }) {
+      if (extra < 0.1)
+        return (
+          'A cell cannot use more than its quota, so its usage hides its demand. With {extra} of headroom, the busy ' +
+          'cell’s quota does not grow fast enough.'
+        )
+      return (
+        'With {extra} of headroom, quiet cells hold quota that they do not use, while the busy cell rejects ' +
+        'requests.'
+      )
+    },
     hint: 'Too little headroom hides demand, and too much wastes budget.',
     solution: { extra: 0.1 },
   },

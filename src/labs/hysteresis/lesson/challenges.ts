@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../contract/lesson.ts'
+import type { Challenge } from '../../../contract/challenge.ts'
 import type { params } from '../params.ts'
 import { utilizationSteps } from '../presets.ts'
 
@@ -45,6 +45,19 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'changes', atMost: 16 },
       { probe: 'cost', atMost: 190 },
     ],
+    controls: ['averaged', 'inARow', 'hold'],
+    screen: { picture: 'readings', pictureHeight: 200, diagram: 'own', chart: 'changes' },
+    explain(missed) {
+      if (missed === 'changes')
+        return (
+          'Enough noise gets through to cross both thresholds, so the switch also changes state while the load ' +
+          'stays the same.'
+        )
+      return (
+        'The switch is stable, but it follows real changes too late. It spent {wrong} of the run in the wrong ' +
+        'state.'
+      )
+    },
     hint:
       'Large changes add the most error while they go undetected. Which technique reduces the noise, but still ' +
       'responds quickly to a large change?',
@@ -64,6 +77,19 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'changes', atMost: 12 },
       { probe: 'cost', atMost: 180 },
     ],
+    controls: ['averaged', 'band', 'inARow'],
+    screen: { picture: 'readings', pictureHeight: 200, diagram: 'own', chart: 'cost' },
+    explain(missed) {
+      if (missed === 'changes')
+        return (
+          'Enough noise gets through to cross both thresholds, so the switch changed state {changes} times for ' +
+          'eight real changes.'
+        )
+      return (
+        'The switch follows real changes late or not at all, because they reach only 4 points beyond the center. ' +
+        'It spent {wrong} of the run in the wrong state.'
+      )
+    },
     hint:
       'Average the readings until the noise is smaller than the change. Then size the hysteresis for the ' +
       'remaining noise.',

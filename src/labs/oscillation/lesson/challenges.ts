@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../contract/lesson.ts'
+import type { Challenge } from '../../../contract/challenge.ts'
 import type { params } from '../params.ts'
 
 const seeds = [1, 2, 3, 4, 5]
@@ -22,16 +22,14 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'off', atMost: 340 },
       { probe: 'moved', atMost: 220 },
     ],
-    readings: [
-      { probe: 'missing', note: 'If only this part of the error is high, the controller is too slow.' },
-      { probe: 'idle', note: 'If this part grows too, it overshoots.' },
-      { probe: 'turns', note: 'They multiply when the gain or the derivative term amplifies noise.' },
-    ],
-    advise({ moved = 0, idle = 0, missing = 0 }, { rule, derivativeTime }) {
+    controls: ['rule', 'gain', 'integralTime', 'derivativeTime'],
+    screen: { chart: 'off' },
+    explain(_missed, { rule, derivativeTime }, { moved = 0, idle = 0, missing = 0 }) {
       if (rule !== 'trend' || derivativeTime < 1)
         return 'Nothing brakes before the target. Set “Controller” to PID, with a “Derivative time” of at least 1.'
-      if (moved > 210 && derivativeTime > 2) return 'The count follows the noise. Shorten “Derivative time”.'
-      if (moved > 210) return 'The count swings, so too many instances are added and removed. Lower “Gain”.'
+      if (moved > 215 && derivativeTime > 2)
+        return 'The count swings, and the derivative term amplifies the noise. Shorten “Derivative time”.'
+      if (moved > 215) return 'The count swings, so {moved} instances are added and removed. Lower “Gain”.'
       if (idle > 0.62 * missing) return 'The count overshoots after each load change. Lengthen “Integral time”.'
       if (idle < 0.45 * missing) return 'The last part of each gap closes too late. Shorten “Integral time”.'
       return 'The count barely overshoots, but it follows the load too slowly. Raise “Gain” a little.'
@@ -68,6 +66,19 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'turns', atMost: 3 },
       { probe: 'off', atMost: 900 },
     ],
+    controls: ['step', 'band'],
+    screen: { chart: 'instances' },
+    explain(missed) {
+      if (missed === 'turns')
+        return (
+          'The controller keeps taking steps of {step} for 3 s before it sees their effect. That carries the count ' +
+          'across the dead band of {band}, so it has to turn back.'
+        )
+      return (
+        'The count is stable, but too far from the need. It approaches in steps of {step}, and stops anywhere ' +
+        'within the dead band of {band}.'
+      )
+    },
     hint: 'How many instances does the controller add during one delay? The dead band must cover that many.',
     solution: { step: 2, band: 11 },
   },

@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../contract/lesson.ts'
+import type { Challenge } from '../../../contract/challenge.ts'
 import type { params } from '../params.ts'
 import { addWorkerAt, noWorkerFailures, removeWorkerAt, stopControllerAt } from '../presets.ts'
 
@@ -20,6 +20,29 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'wrongShare', atMost: 0.025 },
       { probe: 'messageRate', atMost: 40 },
     ],
+    controls: ['way', 'pullEvery', 'resyncEvery'],
+    screen: { chart: 'drift', pictureHeight: 190 },
+    explain(missed, { way, resyncEvery }) {
+      if (way === 'push' || way === 'ack')
+        return (
+          'The controller pushes only when the desired state changes, so an agent that loses a worker stays out of ' +
+          'sync until the next change.'
+        )
+      if (missed === 'wrongShare' && way === 'pull')
+        return 'An agent notices a change or a lost worker only when it polls, every {pullEvery}.'
+      if (way === 'pull') return 'All 500 agents poll every {pullEvery}, even when nothing has changed.'
+      if (resyncEvery === 0)
+        return (
+          'A watch reports only changes of the desired state. Without a resync, a lost worker is not replaced until ' +
+          'the next one.'
+        )
+      if (missed === 'wrongShare')
+        return (
+          'A watch delivers changes at once, but a lost worker waits for the next resync, which comes every ' +
+          '{resyncEvery}.'
+        )
+      return undefined
+    },
     hint: 'Reconciling against a local cache needs no messages. Which strategy has a cache?',
     solution: { way: 'watch', resyncEvery: 2000 },
   },
@@ -37,6 +60,19 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'peak', atMost: 250 },
       { probe: 'reached', atMost: 13_000 },
     ],
+    controls: ['spread'],
+    screen: { chart: 'requests', series: ['askedWatch'], pictureHeight: 190 },
+    explain(missed) {
+      if (missed === 'peak')
+        return (
+          'All 1,000 agents lost their watch together, and a jitter of {spread} does not spread their reconnects ' +
+          'widely enough.'
+        )
+      return (
+        'An agent learns of the change only after it reconnects, and with a jitter of {spread} the last ones ' +
+        'waited too long.'
+      )
+    },
     hint: 'The request rate is about the number of agents divided by the mean reconnect delay.',
     solution: { spread: 8500 },
   },

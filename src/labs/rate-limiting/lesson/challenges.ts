@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../contract/lesson.ts'
+import type { Challenge } from '../../../contract/challenge.ts'
 import type { params } from '../params/index.ts'
 
 /** Tuning challenges, each evaluated over several seeds. */
@@ -31,6 +31,21 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'othersRefused', atMost: 0.001 },
       { probe: 'firstAdmitted', atLeast: 60 },
     ],
+    controls: ['userBurst', 'userRate'],
+    screen: { chart: 'users', pictureHeight: 170 },
+    explain(missed, _settings, { refusedByAll = 0 }) {
+      if (missed === 'firstAdmitted')
+        return (
+          'A burst of {userBurst} and a rate of {userRate} protect the others, but allow too little of each of user ' +
+          '1’s floods.'
+        )
+      if (refusedByAll > 0)
+        return (
+          'A burst of {userBurst} and a rate of {userRate} let user 1 empty the global bucket, so the global limit ' +
+          'rejected other users’ calls.'
+        )
+      return 'A burst of {userBurst} and a rate of {userRate} are so tight that ordinary users hit their own limit.'
+    },
     hint:
       '“Multi-tier: user burst” determines how much of the global bucket one user can take at once. Work out ' +
       'how much of it the other users leave free. The user rate matters less.',
@@ -43,6 +58,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'User 1 sends 200 calls every 15 s, which the hybrid limiter should allow, plus two extra bursts of 300. ' +
       'Allow at most 1,000 calls in any minute and reject at most 400 in total.',
     fixed: {
+      focus: 'hybrid',
       users: 1,
       background: 0,
       pattern: 'bursts',
@@ -62,6 +78,19 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'hybridMost', atMost: 1000 },
       { probe: 'hybridRefused', atMost: 400 },
     ],
+    controls: ['hybridBurst', 'hybridRate', 'hybridLimit', 'hybridAddress'],
+    screen: { chart: 'reasons', pictureHeight: 170 },
+    explain(missed) {
+      if (missed === 'hybridMost')
+        return (
+          'The sustained limit of {hybridLimit} and the IP limit of {hybridAddress} both let the extra bursts ' +
+          'through.'
+        )
+      return (
+        'The tightest limit decides. The burst limit rejected {refusedByUser} calls, the sustained limit ' +
+        '{refusedByWindow}, and the IP limit {refusedByAddress}.'
+      )
+    },
     hint: 'The tightest limit determines the result. Which of the three rejects first?',
     solution: { hybridAddress: 1000 },
   },
@@ -73,6 +102,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'the shared server, and one clock is 800 ms ahead. Allow at most 202 calls in any 10 s, and 1,200 ± 1% ' +
       'in one minute.',
     fixed: {
+      focus: 'distributed',
       users: 1,
       gateways: 4,
       latency: 20,
@@ -96,6 +126,23 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'sharedMost', atMost: 202 },
       { probe: 'sharedAdmitted', atLeast: 1188, atMost: 1212 },
     ],
+    controls: ['limit', 'order', 'clock'],
+    screen: { chart: 'outcomes', pictureHeight: 170 },
+    explain(missed, { limit, order, clock }) {
+      if (missed === 'sharedAdmitted' && limit < 198)
+        return 'A limit of {limit} per 10 s is too low for 1,200 calls in a minute.'
+      if (missed === 'sharedAdmitted') return undefined
+      if (limit > 202) return 'The limit itself allows {limit} calls in 10 s.'
+      if (order === 'alone') return 'Each gateway counts alone, so each of the four allows the whole limit.'
+      if (order === 'readThenAdd')
+        return (
+          'Gateways read the count and add to it in separate steps, so calls that arrive in between all see the ' +
+          'same free capacity.'
+        )
+      if (clock === 'gateway')
+        return 'The gateway whose clock is ahead expires entries 800 ms early, which frees capacity too soon.'
+      return undefined
+    },
     hint:
       'Lowering the limit costs too much throughput. Between which two steps can another gateway read the same ' +
       'count? Which clock expires the entries?',

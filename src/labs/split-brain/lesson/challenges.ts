@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../contract/lesson.ts'
+import type { Challenge } from '../../../contract/challenge.ts'
 import { defaults } from '../../../contract/param.ts'
 import { type ClusterParams, params } from '../params.ts'
 import { partitionBetween, repeatActs, seeds } from '../presets.ts'
@@ -28,6 +28,16 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'lost', atMost: 0 },
       { probe: 'confirmed', atLeast: 0.4 },
     ],
+    controls: ['votesNeeded'],
+    screen: { chart: 'decisions' },
+    explain(missed) {
+      if (missed === 'lost')
+        return (
+          'An election quorum of {votesNeeded} need not include either of the two nodes that stored a write, so a ' +
+          'leader without that write was elected and overwrote it.'
+        )
+      return 'An election needs {votesNeeded} votes, so no leader can be elected while a node is down or partitioned.'
+    },
     hint:
       'Every election must include at least one of the two nodes that stored a write, and must still be possible ' +
       'with one node down.',
@@ -51,6 +61,23 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'readP95', atMost: 40 },
       { probe: 'answered', atLeast: 0.6 },
     ],
+    controls: ['reads', 'leaseShare'],
+    screen: { chart: 'reads' },
+    explain(missed, { reads }) {
+      if (missed === 'stale' && reads === 'lease')
+        return (
+          'On A’s slow clock, a lease lasts twice as long. A was still serving reads after the others had elected a ' +
+          'new leader.'
+        )
+      if (missed === 'stale')
+        return (
+          'In this mode, a node serves reads without proof that it still leads, so a partitioned node returned ' +
+          'outdated values.'
+        )
+      if (reads === 'lease')
+        return 'The lease is so short that it often expires between heartbeats, so reads cannot rely on it.'
+      return 'The leader confirms each read with a quorum, which costs a round trip.'
+    },
     hint: 'Even on the slowest clock, the lease must expire before the other nodes can elect a leader.',
     solution: { reads: 'lease', leaseShare: 0.5 },
   },
@@ -80,6 +107,23 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'needless', atMost: 0 },
       { probe: 'traffic', atMost: 110 },
     ],
+    controls: ['electionTimeout', 'heartbeat'],
+    screen: { chart: 'leaders' },
+    explain(missed, { electionTimeout }, { needless = 0 }) {
+      if (missed === 'traffic')
+        return 'The leader sends a heartbeat to every follower each {heartbeat}, and each one gets a reply.'
+      if (needless > 0)
+        return (
+          'With a heartbeat every {heartbeat}, late or lost messages outlast the election timeout of ' +
+          '{electionTimeout}, so healthy leaders were replaced.'
+        )
+      if (electionTimeout < 300)
+        return 'On this slow network, an election timeout of {electionTimeout} often expires before the votes arrive.'
+      return (
+        'After each crash, the followers wait at least {electionTimeout} before an election, and as long again if ' +
+        'it fails.'
+      )
+    },
     hint: 'The election timeout must outlast a few lost heartbeats. More frequent heartbeats increase traffic.',
     solution: { electionTimeout: 400 },
   },

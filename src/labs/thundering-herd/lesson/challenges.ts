@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../contract/lesson.ts'
+import type { Challenge } from '../../../contract/challenge.ts'
 import { defaults } from '../../../contract/param.ts'
 import { type HerdParams, params } from '../params.ts'
 import { manyKeysParams, refreshAheadParams } from '../presets.ts'
@@ -28,6 +28,23 @@ export const challenges: readonly Challenge<typeof params>[] = [
     ...challengeSetup(slowQuery),
     until: 40_000,
     goals: upperBounds({ oldest: 5000, p999: 50, queries: 14, failed: 0 }),
+    controls: ['scope', 'early', 'refreshAfter', 'background'],
+    screen: { chart: 'reads', diagram: 'entry' },
+    explain(missed, { early, scope, background }) {
+      if (missed === 'oldest' && early === 'never')
+        return (
+          'A value is cached for 5 s after its query ends, but its age counts from the query’s start. Nothing ' +
+          'replaces it before then.'
+        )
+      if (missed === 'oldest')
+        return 'The refresh finished too late, so the previous value was still served when it was over 5 s old.'
+      if (scope === 'none' || scope === 'process')
+        return 'Refreshes are not coalesced across servers, so several readers run the same query.'
+      if (missed === 'p999' && !background) return 'The reader that starts a refresh waits for its query.'
+      if (missed === 'queries')
+        return 'The value is refreshed earlier than it needs to be, and each refresh costs a query.'
+      return undefined
+    },
     hint:
       'Combine coalescing with an early background refresh. A value’s age counts from the start of its query, and a ' +
       'query takes up to 600 ms here. Refreshing too early uses too many queries.',
@@ -42,6 +59,23 @@ export const challenges: readonly Challenge<typeof params>[] = [
     ...challengeSetup({ ...slowQuery, crashShare: 0.25, profile: 'own', grace: 0, staleIfError: 0 }),
     until: 60_000,
     goals: upperBounds({ p999: 100, queries: 40, failed: 0 }),
+    controls: ['scope', 'lockTtl', 'early', 'refreshAfter', 'background'],
+    screen: { chart: 'waiting', diagram: 'entry' },
+    explain(missed, { early, scope }) {
+      if (missed === 'p999' && early === 'never')
+        return 'Nothing refreshes the value before it expires, so readers have to wait for a query.'
+      if (missed === 'p999' && (scope === 'shared' || scope === 'lease'))
+        return (
+          'The value expired before a refresh had succeeded, so readers waited. A crashed refresher blocks the next ' +
+          'attempt for the lock’s TTL of {lockTtl}.'
+        )
+      if (missed === 'queries')
+        return (
+          '{duplicates} queries duplicated one that was already running, and {needed} did not. The lock limits the ' +
+          'first kind, and a later refresh the second.'
+        )
+      return undefined
+    },
     hint: 'Leave time for several attempts before expiry. Each crash costs one lock TTL.',
     solution: { ...refreshAheadParams, refreshAfter: 2000, lockTtl: 600 },
   },
@@ -52,6 +86,19 @@ export const challenges: readonly Challenge<typeof params>[] = [
     ...challengeSetup(manyKeysParams),
     until: 20_000,
     goals: upperBounds({ mostAtOnce: 100, queries: 2300 }),
+    controls: ['ttlJitter'],
+    screen: { chart: 'running', diagram: 'entry' },
+    explain(missed) {
+      if (missed === 'mostAtOnce')
+        return (
+          'With a jitter of {ttlJitter}, too many keys expire together. Each key needs its own query, so coalescing ' +
+          'cannot merge them.'
+        )
+      return (
+        'Jitter shortens TTLs, so keys are refreshed more often. The run had {needed} refreshes and {duplicates} ' +
+        'duplicate queries.'
+      )
+    },
     hint: 'Make the keys expire at different times. Shorter TTLs cause more queries.',
     solution: { ttlJitter: 0.5 },
   },

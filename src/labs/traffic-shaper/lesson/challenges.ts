@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../contract/lesson.ts'
+import type { Challenge } from '../../../contract/challenge.ts'
 import type { params } from '../params.ts'
 
 const traffic = {
@@ -29,6 +29,26 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'filmP99', atMost: 50, for: 20_000 },
       { probe: 'used', atLeast: 0.965, for: 20_000 },
     ],
+    controls: ['scheduler', 'shapedTo', 'overhead'],
+    screen: { chart: 'queued' },
+    explain(missed, { scheduler, shapedTo }, { inModem = 0 }) {
+      if (missed === 'used')
+        return 'A rate of {shapedTo}, with {overhead} of overhead counted per packet, leaves part of the link idle.'
+      if (inModem > 10)
+        return (
+          'The router sends faster than the modem can, so the queue forms in the modem, where no scheduler can put ' +
+          'voice and video first.'
+        )
+      if (scheduler === 'fifo') return 'Voice and video wait behind the uploads in the router’s single queue.'
+      if (shapedTo > 0 && shapedTo < 0.7)
+        return 'At {shapedTo} of the link rate, too little bandwidth remains for fifty calls and the video.'
+      if (scheduler !== 'priority')
+        return (
+          'This scheduler shares the link with the uploads, so voice and video queue whenever they need more than ' +
+          'their share.'
+        )
+      return undefined
+    },
     hint:
       'The modem adds 38 bytes per packet: 2.5% for uploads and 19% for voice. A shaper that counts them can run ' +
       'close to the link rate. Video needs more than an equal share.',
@@ -50,6 +70,21 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'callP99', atMost: 20, for: 10_000 },
       { probe: 'filmP99', atMost: 50, for: 10_000 },
     ],
+    controls: ['scheduler', 'between', 'inside'],
+    screen: { chart: 'homes' },
+    explain(missed, { scheduler, between }) {
+      if (missed === 'callP99' || missed === 'filmP99')
+        return (
+          'The households share the link equally, but within B’s half, voice and video do not go ahead of B’s own ' +
+          'upload.'
+        )
+      if (scheduler === 'fifo' || scheduler === 'fqCodel' || between !== 'household')
+        return (
+          'The scheduler does not tell the households apart, so their shares depend on their traffic: A gets ' +
+          '{homeA} and B {homeB}.'
+        )
+      return 'This scheduler does not give both households the same number of bytes: A gets {homeA} and B {homeB}.'
+    },
     hint: 'Use two scheduling levels: one between households and one within each.',
     solution: { scheduler: 'drr', between: 'household', inside: 'priority' },
   },
@@ -67,6 +102,19 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'filmP99', atMost: 60, for: 8000 },
       { probe: 'uploadsGet', atLeast: 3.5 },
     ],
+    controls: ['scheduler', 'inside', 'callsCeil'],
+    screen: { chart: 'rates' },
+    explain(missed, { scheduler, callsCeil, inside }) {
+      if (missed === 'quality' && scheduler === 'htb' && callsCeil < 1)
+        return 'A ceiling of {callsCeil} leaves too little even for the real calls.'
+      if (missed === 'quality' && (scheduler === 'fifo' || (scheduler !== 'fqCodel' && inside !== 'fqCodel')))
+        return 'The camera’s packets share a queue with the real calls and fill it, so the calls are delayed or dropped.'
+      if (missed === 'quality') return undefined
+      return (
+        'The calls are protected, but beside the camera, the video gets {filmGets} and the uploads {uploadsGet}. ' +
+        'The scheduler does not reserve enough for both.'
+      )
+    },
     hint: 'A ceiling for calls protects the other types. What protects the real calls inside their class?',
     solution: { scheduler: 'htb', inside: 'fqCodel', callsCeil: 2 },
   },

@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../contract/lesson.ts'
+import type { Challenge } from '../../../contract/challenge.ts'
 import type { params } from '../params.ts'
 import { partitionBetween, priceParams } from '../presets.ts'
 
@@ -20,6 +20,16 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'bad', atMost: 0 },
       { probe: 'refused', atMost: 80 },
     ],
+    controls: ['firstShare', 'asksBelow'],
+    screen: { chart: 'harm', pictureHeight: 190 },
+    explain(_missed, { firstShare }) {
+      if (firstShare === 'equal')
+        return (
+          'With equal quotas, the busy shops sold out during the partition, while unused tickets were out of reach ' +
+          'on the other side.'
+        )
+      return 'Shops ran out of quota while others still had tickets, and rejected buyers until more arrived.'
+    },
     hint: 'Quota cannot move across the partition. Which shops will need the most?',
     solution: { firstShare: 'demand' },
   },
@@ -38,6 +48,17 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'readTime', atMost: 25 },
       { probe: 'writeTaken', atMost: 120 },
     ],
+    controls: ['readAnswers', 'writeAnswers'],
+    screen: { chart: 'stale', series: ['staleHomes'], pictureHeight: 190 },
+    explain(missed) {
+      if (missed === 'bad')
+        return (
+          'With R = {readAnswers} and W = {writeAnswers} of three replicas, a read can miss every replica that has ' +
+          'the latest write.'
+        )
+      if (missed === 'readTime') return 'Each read waits for the slowest of {readAnswers} replicas.'
+      return 'Each write waits for the slowest of {writeAnswers} replicas.'
+    },
     hint: 'Every read quorum must overlap every write quorum.',
     solution: { readAnswers: 2, writeAnswers: 2 },
   },

@@ -52,6 +52,7 @@ export const autoscalingOverload: Incident = {
       'at least 90% of requests in every second from 90 s to 150 s.',
     until: 150_000,
     goals: [{ probe: 'recentSuccessRate', atLeast: 0.9, for: 60_000 }],
+    controls: ['database.queue', 'orders.calls.database.timeout', 'orders.calls.database.retry.attempts'],
     hint:
       'The database spends all of its time on queries whose callers have given up. Keep its queue shorter than the ' +
       'timeout. Deadline propagation works too, if your database honours deadlines.',

@@ -61,6 +61,7 @@ export const cacheServerFailure: Incident = {
       { probe: 'checkout.failed', atMost: 5 },
       { probe: 'recentSuccessRate', atLeast: 0.9, for: 10_000 },
     ],
+    controls: ['catalog.pools.database.size', 'catalog.calls.database.timeout', 'database.queue'],
     hint: 'The database has 8 workers. Limit how many of them the catalog’s two replicas can occupy.',
     solution: bulkhead,
   },

@@ -51,6 +51,7 @@ export const coldCache: Incident = {
       'requests in every second from 45 s to 60 s.',
     until: 60_000,
     goals: [{ probe: 'recentSuccessRate', atLeast: 0.9, for: 15_000 }],
+    controls: ['database.rateLimit.rate', 'database.queue', 'catalog.calls.database.cache.ttl'],
     hint: 'A rejected query costs nothing, and each timely response adds a key. Admit only what the database can serve.',
     solution: lowerLimit,
   },

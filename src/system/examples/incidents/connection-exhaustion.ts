@@ -55,6 +55,9 @@ export const connectionExhaustion: Incident = {
       { probe: 'successRate', atLeast: 0.999 },
       { probe: 'api.outdated', atMost: 0 },
     ],
+    controls: ['api.pools.database.size', 'api.rollingUpdate.maxSurge'],
+    explain: (missed) =>
+      missed === 'api.outdated' ? 'The rollout replaces too few replicas at a time to finish by 45 s.' : undefined,
     hint: 'Count the connections of the old and new replicas together, and compare a pool’s size with what it has in use.',
     solution: smallerPools,
   },

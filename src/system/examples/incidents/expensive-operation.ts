@@ -54,6 +54,11 @@ export const expensiveOperation: Incident = {
       { probe: 'traffic.failed', atMost: 0 },
       { probe: 'web.operations.export.succeeded', atLeast: 4 },
     ],
+    controls: ['web.operations.export.rateLimit.rate', 'web.queue'],
+    explain: (missed) =>
+      missed === 'web.operations.export.succeeded'
+        ? 'Pages are safe, but the rate limit admits too few exports.'
+        : undefined,
     hint: 'An operation holds as many workers as its rate times its service time (Little’s law). Pages need two to be safe.',
     solution: lowerLimit,
   },

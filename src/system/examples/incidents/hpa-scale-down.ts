@@ -64,6 +64,7 @@ export const hpaScaleDown: Incident = {
       { probe: 'meanLatency', atMost: 1000 },
       { probe: 'api.replicas', atLeast: 7 },
     ],
+    controls: ['api.calls.recommendations.timeout', 'api.calls.recommendations.optional', 'api.queue'],
     hint:
       'CPU utilisation tracks demand only while workers are free to take requests. Limit how long they wait, and let ' +
       'a request succeed without recommendations.',

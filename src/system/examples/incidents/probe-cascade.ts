@@ -51,6 +51,7 @@ export const probeCascade: Incident = {
       { probe: 'api.ready', atLeast: 4, for: 100_000 },
       { probe: 'successRate', atLeast: 0.8 },
     ],
+    controls: ['api.readinessProbe.separatePort', 'api.livenessProbe.separatePort', 'api.queue'],
     hint:
       'A probe that waits in the request queue measures load, not health. Both probes have this problem. A separate ' +
       'port avoids it, but can pass while the main port is broken.',

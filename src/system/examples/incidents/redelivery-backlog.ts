@@ -57,6 +57,7 @@ export const redeliveryBacklog: Incident = {
       { probe: 'invoices.deadLettered', atMost: 0 },
       { probe: 'failed', atMost: 0 },
     ],
+    controls: ['invoices.visibilityTimeout', 'worker.workers'],
     hint: 'A job must end before its visibility timeout even when every worker is busy. Allow more time, or run fewer.',
     solution: longerTimeout,
   },

@@ -60,6 +60,15 @@ export const retryAmplification: Incident = {
       { probe: 'successRate', atLeast: 0.89 },
       { probe: 'database.requests', atMost: 2000 },
     ],
+    controls: [
+      'gateway.calls.orders.retry.attempts',
+      'orders.calls.inventory.retry.attempts',
+      'inventory.calls.database.retry.attempts',
+    ],
+    explain: (missed) =>
+      missed === 'database.requests'
+        ? 'The attempts of the three layers multiply, so each request during the outage caused many queries.'
+        : undefined,
     hint: 'Without retries, the occasional errors reach the clients. One layer of retries is enough to hide them.',
     solution: oneLayer,
   },

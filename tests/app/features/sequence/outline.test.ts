@@ -5,11 +5,11 @@ import { withDesignChallenges } from '../../../../src/contract/design-challenge.
 import { designOf } from '../../../../src/contract/design-slot.ts'
 import type { AnyLab } from '../../../../src/contract/lab.ts'
 import { checkTask } from '../../../../src/experiment/task-check.ts'
-import { loadLabs } from '../../../../src/labs/catalog.ts'
+import { loadAllLabs } from '../../../../src/labs/catalog.ts'
 import { loadAllTasks } from '../../../../src/labs/task-catalog.ts'
 
 const labs = await Promise.all(
-  (await loadLabs()).map(async (lab) => ({ lab, tasks: withDesignChallenges(lab, await loadAllTasks(lab.id)) })),
+  (await loadAllLabs()).map(async (lab) => ({ lab, tasks: withDesignChallenges(lab, await loadAllTasks(lab.id)) })),
 )
 
 const slotTasksOf = (lab: AnyLab) => (lab.designSlot?.all() ?? []).flatMap(({ tasks }) => tasks)

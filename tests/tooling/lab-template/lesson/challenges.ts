@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../../src/contract/lesson.ts'
+import type { Challenge } from '../../../../src/contract/challenge.ts'
 import type { params } from '../params.ts'
 
 /** Tuning exercises. Each must fail with the defaults and pass with its solution. */

@@ -36,8 +36,10 @@ const outcomes = { fine: 'met', failed: 'missed', idle: 'not checked' } as const
 
 function Requirements({ attempt: { task, verdict } }: AttemptProps) {
   if (!('requirements' in task)) return null
-  const toneOf = (index: number): keyof typeof outcomes =>
-    verdict?.passed || index < (verdict?.failed ?? 0) ? 'fine' : index === verdict?.failed ? 'failed' : 'idle'
+  const toneOf = (index: number): keyof typeof outcomes => {
+    if (verdict?.met) return verdict.met[index] ? 'fine' : 'failed'
+    return verdict?.passed || index < (verdict?.failed ?? 0) ? 'fine' : index === verdict?.failed ? 'failed' : 'idle'
+  }
   return (
     <ul className="task-requirements" aria-label={task.kind === 'code' ? 'Rules' : 'Requirements'}>
       {task.requirements.map(({ key, title }, index) => (
@@ -60,7 +62,7 @@ export function TaskHints({ attempt }: AttemptProps) {
     <div className="task-hints" aria-live="polite">
       {task.hints.slice(0, hints).map((hint, index) => (
         <p key={hint} ref={reveal}>
-          <strong>Hint {index + 1}.</strong> <StepText text={hint} />
+          <strong>Hint{task.hints.length > 1 && ` ${index + 1}`}.</strong> <StepText text={hint} />
         </p>
       ))}
       {(showsReference || verdict?.passed) && <Explanation attempt={attempt} />}

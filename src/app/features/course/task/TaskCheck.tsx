@@ -1,6 +1,7 @@
-import { useEffect, useRef } from 'react'
+import { useEffect } from 'react'
 import { formatTimestamp } from '../../../../base/units.ts'
 import { isSameAnswer } from '../../../../scenario/same-answer.ts'
+import { readPassingAnswer } from '../../../../scenario/saved-answer.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import { useProgress } from '../../../state/progress.ts'
 import { LoadError } from '../../../ui/LoadError.tsx'
@@ -10,29 +11,52 @@ import type { AttemptProps } from './TaskBrief.tsx'
 
 /** Brings the run into view, where it is below the task. */
 export const revealRun = (): void =>
-  void requestAnimationFrame(() => document.querySelector('.task-run')?.scrollIntoView({ block: 'nearest' }))
+  void requestAnimationFrame(() =>
+    document.querySelector('.task-picture, .task-run')?.scrollIntoView({ block: 'nearest' }),
+  )
 
-/** The Check button, the verdict on the current answer, and what comes next. */
-export function TaskCheck({ attempt, item }: AttemptProps & { readonly item: SequenceItem }) {
+/** The verdict on the current answer. Screen readers announce it. */
+export function TaskStatus({ attempt }: AttemptProps) {
+  return (
+    <div className="task-status" role="status">
+      <Verdict attempt={attempt} />
+      {attempt.job.running && <p className="task-running">Checking…</p>}
+    </div>
+  )
+}
+
+interface TaskCheckProps extends AttemptProps {
+  readonly item: SequenceItem
+  readonly children: React.ReactNode
+}
+
+/** The Check button and what comes next, below `children`. Exactly one action stands out. */
+export function TaskCheck({ attempt, item, children }: TaskCheckProps) {
   const { lab, verdict, job, source, check } = attempt
-  const root = useRef<HTMLDivElement>(null)
   const isSolved = verdict?.passed === true && source === 'own'
   useEffect(() => {
-    if (verdict) root.current?.scrollIntoView({ block: 'nearest' })
+    // On a phone, the verdict would cover what it asks the learner to change.
+    if (verdict) document.querySelector('.task-stack :is(.task-controls, .task-picture)')?.scrollIntoView()
   }, [verdict])
+  const keep = (event: React.MouseEvent): void => {
+    focusCheck(event)
+    attempt.keep()
+  }
   return (
-    <div ref={root} className="task-check">
-      <div role="status">
-        {verdict && <Verdict attempt={attempt} />}
-        {job.running && <p className="task-running">Checking…</p>}
-      </div>
+    <div className="task-check">
+      {children}
+      {verdict?.passed && !isSolved && (
+        <button type="button" className="button primary sequence-next" onClick={keep}>
+          Keep this answer
+        </button>
+      )}
       {isSolved && <NextStepLink lab={lab.id} place={item} />}
       <PassingAnswerButton attempt={attempt} />
       {job.failure !== undefined && <LoadError what="The check" failure={job.failure} onRetry={check} />}
       <div className="task-actions">
         <button
           type="button"
-          className={isSolved ? 'button' : 'button primary'}
+          className={verdict?.passed ? 'button' : 'button primary'}
           onClick={job.running ? job.cancel : check}
         >
           {job.running ? 'Cancel' : 'Check'}
@@ -43,13 +67,16 @@ export function TaskCheck({ attempt, item }: AttemptProps & { readonly item: Seq
   )
 }
 
+/** Moves the keyboard focus to Check from a button that is about to disappear. */
+const focusCheck = ({ currentTarget }: React.MouseEvent): void =>
+  currentTarget.parentElement?.querySelector<HTMLElement>('.task-actions > button')?.focus()
+
 /** The way back after a solved task has been edited. */
 function PassingAnswerButton({ attempt: { lab, task, answer, source, replace } }: AttemptProps) {
-  const solution = useProgress(({ labs }) => labs[lab.id]?.tasks?.[task.key]?.solution)
+  const solution = readPassingAnswer(lab, task, useProgress(({ labs }) => labs[lab.id]) ?? {})
   if (!solution || source !== 'own' || isSameAnswer(solution, answer)) return null
-  const restore = ({ currentTarget }: React.MouseEvent): void => {
-    // The button is about to disappear, so Check takes the keyboard focus.
-    currentTarget.parentElement?.querySelector<HTMLElement>('.task-actions > button')?.focus()
+  const restore = (event: React.MouseEvent): void => {
+    focusCheck(event)
     replace(solution)
   }
   return (
@@ -75,7 +102,7 @@ function HelpButtons({ attempt: { task, showsReference, toggleReference, hints, 
 
 function Verdict({ attempt: { task, verdict, source, show } }: AttemptProps) {
   if (!verdict) return null
-  const { passed, text, run, failed = -1, shown = -1 } = verdict
+  const { passed, text, evidence, run, failed = -1, shown = -1 } = verdict
   const requirements = 'requirements' in task ? task.requirements : []
   const missed = requirements[failed]
   const tested = requirements.length > 1 ? requirements[shown] : undefined
@@ -91,6 +118,7 @@ function Verdict({ attempt: { task, verdict, source, show } }: AttemptProps) {
       </strong>
       {missed && <p className="task-missed">Missed: {missed.title}</p>}
       <p>{passed && source !== 'own' ? 'It counts as solved once you keep it as your answer.' : text}</p>
+      {evidence && <p className="task-scenario">{evidence}</p>}
       {tested && <p className="task-scenario">The run shown tests only “{tested.title}”.</p>}
       {!passed && run && (
         <button type="button" className="task-moment" onClick={showFailure}>

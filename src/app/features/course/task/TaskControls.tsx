@@ -1,22 +1,49 @@
-import type { ParamValues } from '../../../../contract/param.ts'
-import { buildScenario } from '../../../../scenario/recipe.ts'
+import type { ChallengeTask } from '../../../../contract/challenge-task.ts'
+import { labOf, SPEC } from '../../../../contract/derive.ts'
+import { DESIGN } from '../../../../contract/design-slot.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import type { StepControl } from '../../../../contract/lesson-step.ts'
+import { applyDependentBounds, type Param, type ParamValues } from '../../../../contract/param.ts'
+import { listStructureChanges } from '../../../../contract/structure-changes.ts'
+import { formatParamValue, qualifiedLabel } from '../../../../contract/text.ts'
+import { listOtherSettings } from '../../../../scenario/challenge-answer.ts'
 import { getTaskParam, listTaskControls } from '../../../../scenario/task-link.ts'
-import { diagramScenario, recipeWithAnswer } from '../../../../scenario/task-run.ts'
+import { diagramScenario } from '../../../../scenario/task-run.ts'
+import type { PictureControls } from '../../../../view/touch/controls.ts'
+import { createPictureControls } from '../../../state/picture-controls.ts'
 import { OfferedSetting } from '../../learn/StepControls.tsx'
 import { isSettingVisible } from '../../parameters/use-settings.ts'
+import { findSettingsRun } from './task-run.ts'
 import type { Attempt } from './use-attempt.ts'
 
 /** Returns all settings of the answer's run. They decide which controls apply, and limit those that depend on others. */
 function getRunSettings({ lab, task, answer }: Attempt): ParamValues {
   if (task.kind === 'diagram') return diagramScenario(lab, task, answer).params
-  if (task.kind !== 'settings' || !task.requirements[0]) return answer
-  return buildScenario(lab, recipeWithAnswer(lab, task, task.requirements[0], answer)).params
+  const params = findSettingsRun(lab, task, answer)?.scenario.params
+  return params ? applyDependentBounds(labOf(lab, params).params, params) : answer
+}
+
+/** A challenge accepts any valid value, and in the builder a label names its service. */
+function getParam(lab: AnyLab, { task }: Attempt, control: StepControl): Param {
+  const param: Param = lab.params[control.param]
+  return task.kind === 'challenge' ? { ...param, label: qualifiedLabel(param) } : getTaskParam(lab, control)
+}
+
+/** Lets the handles in the picture change the same settings as the task's controls. */
+export function createTaskControls(attempt: Attempt): PictureControls {
+  const { lab, task, answer, change } = attempt
+  return createPictureControls(lab, {
+    settings: listTaskControls(task),
+    values: getRunSettings(attempt),
+    onSet: (name, value) => change({ ...answer, [name]: value }),
+  })
 }
 
 /** The settings that are part of a task's answer. */
 export function TaskControls({ attempt }: { readonly attempt: Attempt }) {
-  const { lab, task, answer, change } = attempt
+  const { task, answer, change } = attempt
   const params = getRunSettings(attempt)
+  const lab = attempt.lab.derive ? labOf(attempt.lab, params) : attempt.lab
   return (
     <fieldset className="task-controls" aria-label="Your settings">
       {listTaskControls(task)
@@ -25,12 +52,30 @@ export function TaskControls({ attempt }: { readonly attempt: Attempt }) {
           <OfferedSetting
             key={control.param}
             name={control.param}
-            param={getTaskParam(lab, control)}
+            param={getParam(lab, attempt, control)}
             params={params}
             initial={task.starter}
             onChange={(value) => change({ ...answer, [control.param]: value })}
           />
         ))}
+      {task.kind === 'challenge' && <OtherSettings lab={lab} task={task} attempt={attempt} />}
     </fieldset>
   )
+}
+
+interface OtherSettingsProps {
+  readonly lab: AnyLab
+  readonly task: ChallengeTask
+  readonly attempt: Attempt
+}
+
+/** The part of a challenge's answer that came from the workbench and has no control here. */
+function OtherSettings({ lab, task, attempt: { answer } }: OtherSettingsProps) {
+  const changes = listOtherSettings(task, answer).map((name) => {
+    if (name === DESIGN) return 'your own design'
+    if (name !== SPEC)
+      return `${qualifiedLabel(lab.params[name])}: ${formatParamValue(lab.params[name], answer[name]!)}`
+    return listStructureChanges(labOf(lab, task.challenge.fixed as ParamValues), lab).join('; ') || 'an edited system'
+  })
+  return changes.length > 0 && <p className="note">From the workbench: {changes.join('; ')}.</p>
 }

@@ -1,4 +1,6 @@
 import { summarizeProblems } from '../../../../base/salvage.ts'
+import { challengeTaskKey } from '../../../../contract/challenge-key.ts'
+import { findChallengeTask } from '../../../../contract/challenge-task.ts'
 import type { TaskAnswer } from '../../../../contract/course-task.ts'
 import { withDesignChallenges } from '../../../../contract/design-challenge.ts'
 import { DESIGN } from '../../../../contract/design-slot.ts'
@@ -39,6 +41,15 @@ function listRevealedTasks(lab: AnyLab, tasks: readonly CourseTask[], { starter 
   return tasks.filter((task) => task.starter !== starter && isRevealed(task)).map(({ key }) => key)
 }
 
+async function loadTask(lab: AnyLab, query: URLSearchParams): Promise<CourseTask | undefined> {
+  const challenge = query.get('challenge')
+  if (challenge !== null) return findChallengeTask(lab, challengeTaskKey(challenge))
+  const tasks = withDesignChallenges(lab, await loadModule(() => loadAllTasks(lab.id)))
+  const task = tasks.find(({ key }) => key === query.get('task'))
+  if (task) recordShownReferences(lab.id, listRevealedTasks(lab, tasks, task))
+  return task
+}
+
 /** Stops whatever the page ran before, and loads the task that a link's query names. */
 export async function openTask(lab: AnyLab, query: URLSearchParams): Promise<OpenedTask> {
   leaveLesson()
@@ -46,9 +57,7 @@ export async function openTask(lab: AnyLab, query: URLSearchParams): Promise<Ope
   clearExplanation()
   useSession.setState({ playing: false, study: {} })
   updateProgress(lab.id, { opened: true })
-  const tasks = withDesignChallenges(lab, await loadModule(() => loadAllTasks(lab.id)))
-  const task = tasks.find(({ key }) => key === query.get('task'))
-  if (task) recordShownReferences(lab.id, listRevealedTasks(lab, tasks, task))
+  const task = await loadTask(lab, query)
   const checks = query.has('check')
   const packed = query.get('answer')
   if (!task || packed === null) return { task, shared: undefined, checks }

@@ -1,9 +1,12 @@
+import type { Millis } from '../../../../base/units.ts'
 import type { CodingTask } from '../../../../contract/coding-task.ts'
 import type { TaskAnswer } from '../../../../contract/course-task.ts'
 import { designOf } from '../../../../contract/design-slot.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { CourseTask } from '../../../../contract/task-kinds.ts'
+import { challengeScenario } from '../../../../scenario/challenge-answer.ts'
 import { buildScenario } from '../../../../scenario/recipe.ts'
+import type { Scenario } from '../../../../scenario/scenario.ts'
 import { codeScenario, diagramScenario, recipeWithAnswer, type TaskVerdict } from '../../../../scenario/task-run.ts'
 import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
 import { pause, seekPosition, setSpeed } from '../../../state/playback.ts'
@@ -26,21 +29,35 @@ export function showRun(lab: AnyLab, task: CourseTask, { scenario, position, end
   setSpeed(task.speed ?? 1)
 }
 
+/** Returns the first test run of a task whose answer consists of settings. */
+export function findSettingsRun(
+  lab: AnyLab,
+  task: CourseTask,
+  answer: TaskAnswer,
+): { readonly scenario: Scenario; readonly until: Millis } | undefined {
+  if (task.kind === 'challenge')
+    return { scenario: challengeScenario(lab, task.challenge, answer), until: task.challenge.until }
+  if (task.kind !== 'settings') return undefined
+  const [first] = task.requirements
+  return first && { scenario: buildScenario(lab, recipeWithAnswer(lab, task, first, answer)), until: first.until }
+}
+
 /**
- * Opens a run of an answer that has not been checked. Settings play to the end of the first requirement. A diagram waits
- * for Play, so that nothing moves while it is edited. A table has no such run, because it would show the answers.
- * Code runs only on request. Returns whether a run was opened.
+ * Opens a run of an answer that has not been checked. Settings play when the page opens, and a change shows its outcome at
+ * once, as in a lesson. A diagram waits for Play, so that nothing moves while it is edited. A table has no such run, because
+ * it would show the answers. Code runs only on request. Returns whether a run was opened.
  */
-export function previewAnswer(lab: AnyLab, task: CourseTask, answer: TaskAnswer): boolean {
+export function previewAnswer(lab: AnyLab, task: CourseTask, answer: TaskAnswer, isFirst: boolean): boolean {
   if (task.kind === 'diagram' && lab.designSlot?.review(designOf(answer)).runs) {
     showRun(lab, task, { scenario: diagramScenario(lab, task, answer), position: { time: 0, event: 0 } })
     return true
   }
-  if (task.kind !== 'settings' || !task.requirements[0]) return false
-  const [first] = task.requirements
-  void openSession({ lab, scenario: buildScenario(lab, recipeWithAnswer(lab, task, first, answer)), play: true })
+  const run = findSettingsRun(lab, task, answer)
+  if (!run) return false
+  const end = { time: run.until, event: LAST_EVENT }
+  void openSession({ lab, scenario: run.scenario, play: isFirst, position: isFirst ? undefined : end })
   setSpeed(task.speed ?? 1)
-  useSession.setState({ pauseAt: { time: first.until, event: LAST_EVENT } })
+  if (isFirst) useSession.setState({ pauseAt: end })
   return true
 }
 

@@ -17,6 +17,9 @@ import { pauseAtPreviewEnd, playCode, previewAnswer, showRun, type TaskRun } fro
 /** The pause in editing after which the run restarts with the new answer. */
 const PREVIEW_DELAY: Millis = 300
 
+/** Shorter for settings, so that the picture follows a drag. */
+const SETTINGS_DELAY: Millis = 60
+
 /** An answer that is shown in place of the learner's own. Until it is kept, its edits are saved as an earlier version. */
 export interface OtherAnswer {
   readonly source: 'reference' | 'link' | 'starter'
@@ -53,16 +56,13 @@ export interface Attempt {
   readonly replace: (answer: TaskAnswer) => void
 }
 
-const NO_DESIGNS = {}
-
 /** Marks any text of a coding task as code, so that the worker loads the sandbox for it. */
 const toRunnable = (task: CourseTask, answer: TaskAnswer): TaskAnswer =>
   task.kind === 'code' ? { [DESIGN]: asCode(designOf(answer)) } : answer
 
 function useOwnAnswer(lab: AnyLab, task: CourseTask): TaskAnswer {
-  const tasks = useProgress(({ labs }) => labs[lab.id]?.tasks)
-  const designs = useProgress(({ labs }) => labs[lab.id]?.designs ?? NO_DESIGNS)
-  return useMemo(() => readOwnAnswer(lab, task, { designs, ...(tasks && { tasks }) }), [lab, task, tasks, designs])
+  const saved = useProgress(({ labs }) => labs[lab.id])
+  return useMemo(() => readOwnAnswer(lab, task, saved ?? {}), [lab, task, saved])
 }
 
 /** Keeps the run in step with the answer. Returns a function that cancels a preview that is still waiting. */
@@ -75,10 +75,11 @@ function usePreview(lab: AnyLab, task: CourseTask, answer: TaskAnswer, onOpen: (
     const isFirst = timer.current === undefined
     const preview = (): void => {
       // While a diagram cannot run, the previous run stays. At first there is none, so the starter's opens.
-      if (!previewAnswer(lab, task, JSON.parse(text) as TaskAnswer) && isFirst) previewAnswer(lab, task, task.starter)
+      if (!previewAnswer(lab, task, JSON.parse(text) as TaskAnswer, isFirst) && isFirst)
+        previewAnswer(lab, task, task.starter, isFirst)
       if (task.kind !== 'table' && task.kind !== 'code') onOpen(true)
     }
-    timer.current = setTimeout(preview, isFirst ? 0 : PREVIEW_DELAY)
+    timer.current = setTimeout(preview, isFirst ? 0 : task.kind === 'diagram' ? PREVIEW_DELAY : SETTINGS_DELAY)
     return () => clearTimeout(timer.current)
   }, [lab, task, text, onOpen])
   return () => clearTimeout(timer.current)

@@ -54,9 +54,13 @@ export default function Introduction({ lab }: { readonly lab: AnyLab }) {
       </p>
       {!result && running && <p className="note">{running.watch}</p>}
       <div className="card-buttons">
-        {incident ? (
-          <button type="button" className="button small primary" onClick={() => showChallenge(incident.key)}>
+        {incident && running ? (
+          <a className="button small primary" href={`#/${lab.id}?challenge=${incident.key}`}>
             Fix this incident
+          </a>
+        ) : incident ? (
+          <button type="button" className="button small primary" onClick={() => showChallenge(incident.key)}>
+            Check your fix
           </button>
         ) : (
           <Examples lab={lab} />

@@ -3,7 +3,6 @@ import { Wrench } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { formatTimeRemaining } from '../../../../base/time-remaining.ts'
 import { formatCount } from '../../../../base/units.ts'
-import { canGrade } from '../../../../contract/challenge-params.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { isSameScenario } from '../../../../scenario/step-move.ts'
 import type { FixReport } from '../../../../system/analysis/fixes/report.ts'
@@ -26,7 +25,7 @@ const FIRST_ESTIMATE = 8
 function useOpenChallenge(lab: AnyLab): AnyLab['challenges'][number] | undefined {
   const isOpen = usePreferences(selectLearningTab) === 'challenges'
   const challenge = useSelectedChallenge(lab)
-  return isOpen && challenge && canGrade(lab, challenge) ? challenge : undefined
+  return isOpen ? challenge : undefined
 }
 
 function describeSearch(report: FixReport | undefined, isRunning: boolean): string {

@@ -1,0 +1,10 @@
+// Saved work is keyed by task, and a challenge may have the same key as a design challenge.
+const PREFIX = 'challenge-'
+
+export const challengeTaskKey = (challenge: string): string => PREFIX + challenge
+
+export const isChallengeTaskKey = (key: string): boolean => key.startsWith(PREFIX)
+
+/** Returns the part of a link's query that names a task or a challenge. */
+export const toTaskQuery = (key: string): string =>
+  isChallengeTaskKey(key) ? `challenge=${key.slice(PREFIX.length)}` : `task=${key}`

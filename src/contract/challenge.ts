@@ -1,0 +1,28 @@
+import type { Millis } from '../base/units.ts'
+import type { Goal, PlannedAct } from './lesson.ts'
+import type { StepScreen } from './lesson-step.ts'
+import type { Params, Values } from './param.ts'
+
+/** A tuning exercise whose goals must be met on several seeds. */
+export interface Challenge<P extends Params> {
+  readonly key: string
+  readonly title: string
+  readonly text: string
+  /** Parameters that the user cannot change in this challenge. */
+  readonly fixed: Partial<Values<P>>
+  readonly acts: readonly PlannedAct[]
+  readonly seeds: readonly number[]
+  readonly until: Millis
+  readonly goals: readonly Goal[]
+  /** The settings on the challenge's page. They include the solution's, and default to them. */
+  readonly controls?: readonly string[]
+  /** The metrics default to the goals' probes, and the chart to the lab's first. */
+  readonly screen?: Partial<StepScreen>
+  /**
+   * Says why a run missed the goal on the probe `missed`. It must be true for all values of the controls. `{name}` is a
+   * value of that run. Without a text, the verdict quotes the run's caption.
+   */
+  explain?(missed: string, settings: Values<P>, probes: Readonly<Record<string, number>>): string | undefined
+  readonly hint: string
+  readonly solution: Partial<Values<P>>
+}

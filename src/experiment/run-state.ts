@@ -1,0 +1,20 @@
+import type { AnyLab, RunState } from '../contract/lab.ts'
+import { valuesByName } from '../contract/text.ts'
+import type { PartText } from '../machine/part.ts'
+import { type Simulation, VALUES_PER_PART } from '../sim/simulation.ts'
+
+/** Creates the read-only run state that captions and evidence use. */
+export function createRunState(
+  lab: AnyLab,
+  simulation: Simulation<unknown, unknown, unknown>,
+): RunState<never, unknown> {
+  const { tally } = simulation
+  return {
+    world: simulation.world,
+    params: simulation.params as never,
+    now: simulation.now,
+    count: (part) => tally.counts[part] ?? 0,
+    last: (part) => tally.lastTime[part] ?? NaN,
+    numbers: (part) => valuesByName(lab.partRegistry.texts[part] as PartText, tally.numbers, part * VALUES_PER_PART),
+  }
+}
