@@ -24,9 +24,11 @@ test('a task fails with its cause, is solved, saved and shared, and leads on', a
   const shared = await page.getByRole('dialog').getByLabel('Link').inputValue()
   await page.keyboard.press('Escape')
   await link(page, /^Next challenge/).click()
-  await expect(button(page, 'Check my settings')).toBeVisible()
+  await expect(page.getByRole('heading', { name: /^Challenge: / })).toBeFocused()
   await page.goBack()
-  await button(page, 'Start over').click()
+  await expect(taskHeading(page, '1.3')).toBeVisible()
+  await button(page, 'More').click()
+  await page.getByRole('menuitem', { name: 'Start over' }).click()
   await button(page, 'Keep as my answer').click()
   await page.goto(shared)
   await expect(page.getByRole('switch', { name: /^Lock/ })).toBeChecked()
@@ -34,6 +36,32 @@ test('a task fails with its cause, is solved, saved and shared, and leads on', a
   await expect(page.getByRole('switch', { name: /^Lock/ })).not.toBeChecked()
   expect(errors).toEqual([])
 })
+
+for (const viewport of [
+  { width: 1366, height: 768 },
+  { width: 390, height: 844 },
+]) {
+  test(`at ${viewport.width} px, a challenge explains a miss beside its picture, is solved and leads on`, async ({
+    page,
+  }) => {
+    const errors = collectErrors(page)
+    await page.setViewportSize(viewport)
+    await page.goto('./#/circuit-breaker?challenge=outage&check')
+    await expect(verdictOf(page)).toContainText('kept rejecting calls')
+    const picture = page.locator('.step-picture')
+    const timeout = page.getByRole('textbox', { name: /^Recovery timeout in/ })
+    for (const part of [picture, timeout, verdictOf(page)]) await expect(part).toBeInViewport({ ratio: 0.99 })
+    await expectAccessible(page)
+    for (const key of ['Home', 'ArrowRight']) await picture.getByRole('slider', { name: /^Opens at/ }).press(key)
+    await expect(verdictOf(page)).toHaveCount(0)
+    await timeout.fill('3.5 s')
+    await timeout.press('Enter')
+    await button(page, 'Check').click()
+    await expect(link(page, /^Next challenge/)).toBeInViewport({ ratio: 1 })
+    await expect(button(page, /^Lab: 1 of \d+ done/)).toBeVisible()
+    expect(errors).toEqual([])
+  })
+}
 
 test('a link with course=1.1 shows its run and leads to the task', async ({ page }) => {
   await page.goto('./#/circuit-breaker/outage?acts=5000:kill;13000:heal&at=20000&picture=machine&course=1.1&end')

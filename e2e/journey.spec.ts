@@ -138,26 +138,6 @@ test('a breakpoint pauses when a metric reaches a threshold', async ({ page }) =
   await expect(page.getByRole('button', { name: /^Remove breakpoint/ })).toHaveCount(0)
 })
 
-test('a challenge’s solution passes on all of its seeds', async ({ page }) => {
-  await openLab(page)
-  await page.getByRole('tab', { name: /Challenges/ }).click()
-  const card = page.getByRole('tabpanel').getByRole('article').first()
-  await card.getByText('Hint').click()
-  await card.getByRole('button', { name: 'Show solution' }).click()
-  // The check uses the run's current settings, so wait until the solution is applied.
-  await expect(page.locator('[data-param="failuresToOpen"]').getByRole('slider')).toHaveAttribute(
-    'aria-valuetext',
-    /^2 /,
-  )
-  await card.getByRole('button', { name: 'Check my settings' }).click()
-  await expect(card.getByText('Solved')).toBeVisible({ timeout: 60_000 })
-  await expect(page.getByRole('tab', { name: /Challenges/ })).toContainText('1/')
-  await expect(card.getByText('Goal met')).toBeInViewport()
-  await expect(card.getByRole('link', { name: /^Next challenge/ })).toBeInViewport()
-  await page.locator('[data-param="failuresToOpen"]').getByRole('slider').press('ArrowRight')
-  await expect(card.getByText('Goal met')).toHaveCount(0)
-})
-
 test('a value beyond the slider is used, and one past the limit is rejected', async ({ page }) => {
   await openAt(page, '/circuit-breaker', 5000)
   const field = page.getByRole('textbox', { name: /^Recovery timeout in/ })

@@ -79,11 +79,8 @@ test('stepping shows the guard with its values and links to Why', async ({ page 
   await expect(page.getByTestId('run-digest')).toHaveText(/^[0-9a-f]{16}$/)
 })
 
-test('settings are searchable, and a challenge lists its controls first', async ({ page }) => {
+test('settings are searchable', async ({ page }) => {
   await openAt(page, '/circuit-breaker', 1000)
-  await openTab(page, 'Challenges')
-  await expect(page.getByRole('button', { name: 'Check my settings' })).toBeVisible()
-  await expect(page.getByRole('region', { name: 'For this challenge' })).toBeInViewport({ ratio: 1 })
   await openAllSettings(page)
   await page.getByRole('searchbox', { name: 'Search settings' }).fill('recovery timeout')
   await expect(page.locator('.all-settings [data-param="openWait"]')).toBeVisible()

@@ -269,21 +269,6 @@ test('a saved step beyond the end of the lesson opens its last step', extended, 
   await expect(button(page, `Step ${steps.length} of ${steps.length}`)).toBeVisible()
 })
 
-test('a challenge’s results, buttons and controls fit a laptop together', extended, async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 768 })
-  await page.goto('./#/oscillation/late?at=1000')
-  await openTab(page, 'Challenges')
-  await button(page, 'Check my settings').click()
-  await expect(button(page, 'Check again')).toBeInViewport({ ratio: 1 })
-  await expect(page.getByText('Goal missed')).toBeInViewport({ ratio: 1 })
-  await expect(page.locator('.goal-result').first()).toBeInViewport({ ratio: 0.95 })
-  await expect(page.getByRole('slider', { name: 'Gain' })).toBeInViewport()
-  // A trial click fails if the pinned buttons cover the last result.
-  const last = page.locator('.verdict').last()
-  await last.click({ trial: true })
-  await expect(page.getByText('Goal missed')).toBeInViewport({ ratio: 1 })
-})
-
 for (const lab of catalog) {
   test(`${lab.id}: every step fits a laptop and shows the headless runner’s result`, extended, async ({ page }) => {
     const errors = collectErrors(page)

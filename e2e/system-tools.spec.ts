@@ -96,23 +96,6 @@ test('Compare, Sweep and goals use the keys of the system', async ({ page }) => 
   expect(errors).toEqual([])
 })
 
-test('a challenge ignores the values of another system, and accepts its own solution', async ({ page }) => {
-  const errors = collectErrors(page)
-  await openAt(page, '/system/shop?database.workers=50', 1000)
-  await openTab(page, 'Challenges')
-  const card = page.getByRole('article', { name: 'Refill the cache under load' })
-  await card.getByRole('button', { name: 'Refill the cache under load' }).click()
-  await expect(card).toContainText('This challenge has its own system')
-  await card.getByRole('button', { name: 'Check my settings' }).click()
-  await expect(card).toContainText('Passed 0 of 3 runs')
-  await card.getByText('Hint').click()
-  await card.getByRole('button', { name: 'Show solution' }).click()
-  await expect(card).not.toContainText('This challenge has its own system')
-  await card.getByRole('button', { name: 'Check again' }).click()
-  await expect(card).toContainText('Passed 3 of 3 runs')
-  expect(errors).toEqual([])
-})
-
 for (const [screen, viewport] of [...screens, ['narrow', { width: 320, height: 640 }] as const]) {
   test(`weak points are accessible on the ${screen} screen`, suiteFor(screen), async ({ page }) => {
     await page.setViewportSize(viewport)

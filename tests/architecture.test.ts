@@ -182,7 +182,9 @@ function powers(report: (offence: string) => void): VisitorObject {
 
 /** Contract modules that may be imported at runtime: they only read declarations, and parse and format values. */
 const runtimeModules = [
+  '/contract/challenge-key.ts',
   '/contract/challenge-params.ts',
+  '/contract/challenge-task.ts',
   '/contract/claim.ts',
   '/contract/layout.ts',
   '/contract/condition.ts',

@@ -27,10 +27,7 @@ export function toChallengeTask(base: AnyLab, challenge: Challenge<never>): Chal
   const { goals, until, solution, controls = Object.keys(solution) } = challenge
   const lab = labOf(base, challenge.fixed as ParamValues)
   const starter = Object.fromEntries(controls.map((name) => [name, lab.params[name].default]))
-  const labelOf = (probe: string): string => {
-    const { label = probe, scope } = lab.probes[probe] ?? {}
-    return scope === undefined || label.includes(scope) ? label : `${label} (${scope})`
-  }
+  const labelOf = (probe: string): string => lab.probes[probe]?.label ?? probe
   const metrics = goals.slice(0, MAX_METRICS).map(({ probe }) => ({ probe, label: labelOf(probe), note: '' }))
   return {
     kind: 'challenge',
@@ -45,7 +42,7 @@ export function toChallengeTask(base: AnyLab, challenge: Challenge<never>): Chal
       return { key: goal.probe, title: `${labelOf(goal.probe)}: ${bounds}${period}` }
     }),
     hints: [challenge.hint],
-    reference: { ...starter, ...solution },
+    reference: { ...starter, ...(solution as ParamValues) },
     explanation: '',
     screen: {
       metrics,

@@ -34,7 +34,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     goals: goals(0.001),
     controls: ['balance', 'guard', 'tries', 'tryTimeout'],
     screen: { chart: 'hurt', diagram: 'tries' },
-    explain(missed, { tries, tryTimeout, balance }) {
+    explain(missed, { tries, tryTimeout, guard, balance }) {
       if (missed === 'hurtShare' && tries === 1)
         return (
           'With a single attempt, every request that meets a faulty backend or a failed connection reaches its user ' +
@@ -42,11 +42,12 @@ export const challenges: readonly Challenge<typeof params>[] = [
         )
       if (missed === 'hurtShare' && tryTimeout < 200)
         return 'A per-try timeout of {tryTimeout} also cancels attempts that a healthy backend would have completed.'
-      if (missed === 'hurtShare')
+      if (missed === 'hurtShare' && guard === 'none')
         return (
-          'Requests reached faulty backends, and up to {tries} attempts did not rescue them all. A retry can meet ' +
-          'another faulty backend, and a POST is repeated only if it was never sent.'
+          'Without a passive health check, the faulty backends keep getting requests, and retries cannot rescue ' +
+          'them all.'
         )
+      if (missed === 'hurtShare') return undefined
       if (balance !== 'peakEwma' && balance !== 'latency')
         return (
           'This load balancer ignores response times, so it keeps choosing the backend that is slow but does not ' +

@@ -80,9 +80,14 @@ export const challenges: readonly Challenge<typeof params>[] = [
     ],
     controls: ['hedgeAfter', 'cancels'],
     screen: { chart: 'times' },
-    explain(_missed, { hedgeAfter }, { extraCalls = 0 }) {
+    explain(_missed, { hedgeAfter, cancels }, { extraCalls = 0 }) {
       if (hedgeAfter === 0)
         return 'Without hedging, a request that meets a slow call waits for all of it, and 3% of calls are slow.'
+      if (!cancels && extraCalls > 0.08)
+        return (
+          'The losing attempt is not cancelled, so it keeps a worker at C busy. Other calls then queue, and are ' +
+          'hedged too.'
+        )
       if (extraCalls > 0.08)
         return (
           'After {hedgeAfter}, many normal calls are still running, so they are hedged too. That added {extraCalls} ' +

@@ -30,8 +30,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
           'sent before the failure count reached {failuresToOpen}.'
         )
       return (
-        'The breaker kept rejecting calls after the backend had recovered. It probes only after {openWait}, and ' +
-        'closes only when its successful probes reach {probesToClose}.'
+        'The breaker kept rejecting calls after the backend had recovered. It waits {openWait} before it probes ' +
+        'again, and closes only once its probes have succeeded.'
       )
     },
     hint:

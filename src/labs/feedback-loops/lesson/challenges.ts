@@ -20,7 +20,12 @@ export const challenges: readonly Challenge<typeof params>[] = [
     controls: ['late', 'tries', 'tryAfter', 'budget'],
     screen: { chart: 'calls', diagram: 'condition' },
     explain(_missed, { late, tries, budget }, { work = 0, lately = 0 }) {
-      if (late !== 'again' || tries === 0)
+      if (late === 'less')
+        return (
+          'Clients respond to failures by sending less instead of retrying, so no failed attempt is ever made up ' +
+          'for.'
+        )
+      if (late === 'none' || tries === 0)
         return 'Clients do not retry, so the 5% of attempts that fail at random all reach users.'
       if (work > 1000)
         return (

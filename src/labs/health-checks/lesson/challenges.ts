@@ -69,6 +69,12 @@ export const challenges: readonly Challenge<typeof params>[] = [
           'Readiness includes the shared database, so its outage took the replicas out of rotation together. Even ' +
           'requests that the cache could serve were rejected.'
         )
+      if (missed === 'needlessShare' && panicThreshold > 2 / 3)
+        return (
+          'One hung replica of three is enough to cross a panic threshold of {panicThreshold}, so the load balancer ' +
+          'ignores readiness and keeps sending it requests.'
+        )
+      if (missed === 'needlessShare' && readyReads !== 'own' && panicThreshold < 0.34) return undefined
       return (
         'The hung replica kept receiving requests for too long. Its probes are {readyPeriod} apart, and its ' +
         'failures must reach {readyFall}.'

@@ -75,8 +75,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
           'across the dead band of {band}, so it has to turn back.'
         )
       return (
-        'The count is stable, but too far from the need. It approaches in steps of {step}, and stops anywhere ' +
-        'within the dead band of {band}.'
+        'The count is stable, but too far from what the load needs. It approaches in steps of {step}, and stops ' +
+        'anywhere within the dead band of {band}.'
       )
     },
     hint: 'How many instances does the controller add during one delay? The dead band must cover that many.',

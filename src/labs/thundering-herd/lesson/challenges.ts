@@ -61,19 +61,23 @@ export const challenges: readonly Challenge<typeof params>[] = [
     goals: upperBounds({ p999: 100, queries: 40, failed: 0 }),
     controls: ['scope', 'lockTtl', 'early', 'refreshAfter', 'background'],
     screen: { chart: 'waiting', diagram: 'entry' },
-    explain(missed, { early, scope }) {
+    explain(missed, { early, background, scope, lockTtl }, { duplicates = 0 }) {
       if (missed === 'p999' && early === 'never')
         return 'Nothing refreshes the value before it expires, so readers have to wait for a query.'
-      if (missed === 'p999' && (scope === 'shared' || scope === 'lease'))
+      if (missed !== 'queries' && !background)
+        return 'The reader that starts a refresh waits for its query, and fails if the refresh crashes.'
+      if (missed === 'p999' && scope === 'shared' && lockTtl >= 600)
         return (
           'The value expired before a refresh had succeeded, so readers waited. A crashed refresher blocks the next ' +
           'attempt for the lock’s TTL of {lockTtl}.'
         )
-      if (missed === 'queries')
+      if (missed === 'queries' && duplicates > 5)
         return (
-          '{duplicates} queries duplicated one that was already running, and {needed} did not. The lock limits the ' +
-          'first kind, and a later refresh the second.'
+          '{duplicates} queries duplicated one that was already running, because no shared lock covered it to its ' +
+          'end.'
         )
+      if (missed === 'queries')
+        return 'The value is refreshed earlier than it needs to be, and each refresh costs a query.'
       return undefined
     },
     hint: 'Leave time for several attempts before expiry. Each crash costs one lock TTL.',
@@ -94,10 +98,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
           'With a jitter of {ttlJitter}, too many keys expire together. Each key needs its own query, so coalescing ' +
           'cannot merge them.'
         )
-      return (
-        'Jitter shortens TTLs, so keys are refreshed more often. The run had {needed} refreshes and {duplicates} ' +
-        'duplicate queries.'
-      )
+      return 'Jitter shortens TTLs, so keys are refreshed more often.'
     },
     hint: 'Make the keys expire at different times. Shorter TTLs cause more queries.',
     solution: { ttlJitter: 0.5 },

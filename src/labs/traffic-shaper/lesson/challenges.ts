@@ -33,7 +33,10 @@ export const challenges: readonly Challenge<typeof params>[] = [
     screen: { chart: 'queued' },
     explain(missed, { scheduler, shapedTo }, { inModem = 0 }) {
       if (missed === 'used')
-        return 'A rate of {shapedTo}, with {overhead} of overhead counted per packet, leaves part of the link idle.'
+        return (
+          'A rate of {shapedTo}, with {overhead} bytes of overhead counted per packet, leaves part of the link ' +
+          'idle.'
+        )
       if (inModem > 10)
         return (
           'The router sends faster than the modem can, so the queue forms in the modem, where no scheduler can put ' +
@@ -81,9 +84,12 @@ export const challenges: readonly Challenge<typeof params>[] = [
       if (scheduler === 'fifo' || scheduler === 'fqCodel' || between !== 'household')
         return (
           'The scheduler does not tell the households apart, so their shares depend on their traffic: A gets ' +
-          '{homeA} and B {homeB}.'
+          '{homeA} Mbit/s and B {homeB} Mbit/s.'
         )
-      return 'This scheduler does not give both households the same number of bytes: A gets {homeA} and B {homeB}.'
+      return (
+        'This scheduler does not give both households the same number of bytes: A gets {homeA} Mbit/s and B ' +
+        '{homeB} Mbit/s.'
+      )
     },
     hint: 'Use two scheduling levels: one between households and one within each.',
     solution: { scheduler: 'drr', between: 'household', inside: 'priority' },
@@ -106,13 +112,13 @@ export const challenges: readonly Challenge<typeof params>[] = [
     screen: { chart: 'rates' },
     explain(missed, { scheduler, callsCeil, inside }) {
       if (missed === 'quality' && scheduler === 'htb' && callsCeil < 1)
-        return 'A ceiling of {callsCeil} leaves too little even for the real calls.'
+        return 'The voice ceiling leaves too little even for the real calls.'
       if (missed === 'quality' && (scheduler === 'fifo' || (scheduler !== 'fqCodel' && inside !== 'fqCodel')))
         return 'The camera’s packets share a queue with the real calls and fill it, so the calls are delayed or dropped.'
       if (missed === 'quality') return undefined
       return (
-        'The calls are protected, but beside the camera, the video gets {filmGets} and the uploads {uploadsGet}. ' +
-        'The scheduler does not reserve enough for both.'
+        'The calls are protected, but beside the camera, the video gets {filmGets} Mbit/s and the uploads ' +
+        '{uploadsGet} Mbit/s. The scheduler does not reserve enough for both.'
       )
     },
     hint: 'A ceiling for calls protects the other types. What protects the real calls inside their class?',

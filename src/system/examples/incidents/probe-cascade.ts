@@ -52,6 +52,10 @@ export const probeCascade: Incident = {
       { probe: 'successRate', atLeast: 0.8 },
     ],
     controls: ['api.readinessProbe.separatePort', 'api.livenessProbe.separatePort', 'api.queue'],
+    explain: (missed) =>
+      missed === 'api.ready'
+        ? 'A probe shares the overloaded request queue, so it failed on a working replica and took it out of service.'
+        : undefined,
     hint:
       'A probe that waits in the request queue measures load, not health. Both probes have this problem. A separate ' +
       'port avoids it, but can pass while the main port is broken.',

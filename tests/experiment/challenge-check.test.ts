@@ -1,0 +1,94 @@
+import { expect, test } from 'vitest'
+import { findChallengeTask, toChallengeTask } from '../../src/contract/challenge-task.ts'
+import { labOf, specOf } from '../../src/contract/derive.ts'
+import type { AnyLab } from '../../src/contract/lab.ts'
+import { defaults, type ParamValues } from '../../src/contract/param.ts'
+import { findStepChart } from '../../src/contract/step-screen.ts'
+import { readProbe, runToCondition } from '../../src/experiment/condition.ts'
+import { checkTask } from '../../src/experiment/task-check.ts'
+import { loadAllLabs } from '../../src/labs/catalog.ts'
+import { toChallengeAnswer } from '../../src/scenario/challenge-answer.ts'
+import { readOwnAnswer } from '../../src/scenario/saved-answer.ts'
+import { validateAnswer } from '../../src/scenario/task-link.ts'
+
+const labs = await loadAllLabs()
+
+function open(id: string, key: string) {
+  const lab = labs.find((each) => each.id === id) as AnyLab
+  const task = findChallengeTask(lab, `challenge-${key}`)!
+  return { lab, task, check: (changes: ParamValues) => checkTask(lab, task, { ...task.reference, ...changes }) }
+}
+
+test.each(labs)(
+  'the challenges of $id offer their solutions’ settings, and name only what exists',
+  ({ id, challenges }) => {
+    for (const { key, fixed, explain } of challenges) {
+      const { lab: base, task } = open(id, key)
+      const lab = labOf(base, fixed as ParamValues)
+      const controls = Object.keys(task.starter)
+      expect(Object.keys(task.reference), key).toEqual(controls)
+      expect(
+        controls.filter((name) => name in fixed),
+        key,
+      ).toEqual([])
+      expect(validateAnswer(base, task, task.reference).problems, key).toEqual([])
+      expect(findStepChart(lab, task.screen), key).toBeDefined()
+      const names = [...String(explain).matchAll(/\{(?:param\.)?(\w+)\}/g)].map(([, name = '']) => name)
+      expect(
+        names.filter((name) => !(name in lab.params || name in lab.probes)),
+        key,
+      ).toEqual([])
+    }
+  },
+)
+
+test.each([
+  ['circuit-breaker', 'outage', { openWait: 500 }, 'Failed probes account for'],
+  ['circuit-breaker', 'outage', { openWait: 20_000 }, 'It waits 20 s'],
+  ['health-checks', 'keep-serving', { panicThreshold: 0.72 }, 'panic threshold of 72%'],
+  ['system', 'cold-cache', { 'database.rateLimit.rate': 200 }, 'cannot refill'],
+])('%s %s explains the miss of %j', (id, key, changes, cause) => {
+  expect(open(id, key).check(changes)).toMatchObject({ passed: false, text: expect.stringContaining(cause) })
+})
+
+test('a verdict marks each goal, and opens the run where it reached the quoted value', () => {
+  const { lab, task, check } = open('circuit-breaker', 'storm')
+  const { met, evidence, run } = check(task.starter)
+  const { scenario, position } = run!
+  const reopensAt = (at: number): number => readProbe(lab, runToCondition(lab, scenario, { at }, at)!, 'reopens')
+  expect(met).toEqual([false, true])
+  expect(evidence).toContain(`: ${reopensAt(position.time)}, but it must be at most 7`)
+  expect(reopensAt(position.time - 1000)).toBeLessThan(reopensAt(position.time))
+})
+
+test('a miss with other settings than the controls quotes the run instead of the challenge', () => {
+  expect(open('circuit-breaker', 'outage').check({ countsTimeouts: false }).text).toMatch(/^At \d\d:/)
+})
+
+test('a stored solution opens whole, including settings that have no control', () => {
+  const { lab, task, check } = open('circuit-breaker', 'outage')
+  const own = { ...task.reference, windowCalls: 12 }
+  const answer = readOwnAnswer(lab, task, { solved: { outage: { ...(defaults(lab.params) as ParamValues), ...own } } })
+  expect(answer).toEqual(own)
+  expect(check(answer).passed).toBe(true)
+})
+
+test('an answer cannot have fixed, unknown or invalid values, or another system', () => {
+  const { lab, task } = open('system', 'cold-cache')
+  const other = { spec: lab.params['spec'].default, 'database.workers': 50, 'database.queue': -1, nothing: 1 }
+  const { answer, problems } = validateAnswer(lab, task, other)
+  expect([answer, problems.length]).toEqual([task.starter, 4])
+  expect(toChallengeAnswer(lab, task, { ...other, 'database.queue': 7 })).toEqual(task.starter)
+})
+
+test('an edited system is part of the answer, and a pass with guessed values says so', () => {
+  const { lab, task } = open('system', 'cold-cache')
+  const spec = specOf(task.challenge.fixed as ParamValues)
+    .replace('rate: 200', 'rate: 40')
+    .replace('workers: 2', 'workers: 2\n    guessed: { workers: 2 }')
+  const quick = toChallengeTask(lab, { ...task.challenge, seeds: [1] })
+  expect(checkTask(lab, quick, toChallengeAnswer(lab, task, { spec }))).toMatchObject({
+    passed: true,
+    text: expect.stringContaining('1 guessed value'),
+  })
+})
