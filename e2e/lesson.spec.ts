@@ -11,7 +11,7 @@ import { lesson as breakerLesson } from '../src/labs/circuit-breaker/lesson/step
 import { runAfterMove } from '../src/scenario/step-move.ts'
 import { loadLesson } from '../tests/lessons/load.ts'
 import { card, findLayoutFaults, goToStep, showSolution, skipToResult, waitForResult } from './lesson-page.ts'
-import { button, catalog, collectErrors, eventOf, expectAccessible, extended, openTab } from './page.ts'
+import { button, catalog, collectErrors, eventOf, expectAccessible, extended } from './page.ts'
 import {
   dragHandleTo,
   fingerOf,

@@ -1,4 +1,4 @@
-import { formatTimestamp, type Millis } from '../base/units.ts'
+import { formatDuration, formatTimestamp, type Millis } from '../base/units.ts'
 import type { ChallengeTask } from '../contract/challenge-task.ts'
 import { fillResultText } from '../contract/claim.ts'
 import { describeBounds, formatResult, type Measurement } from '../contract/condition.ts'
@@ -112,11 +112,13 @@ export function checkChallenge(base: AnyLab, task: ChallengeTask, answer: TaskAn
   const missed = deciding.goals[index]!
   const { text, time } = findCause(lab, task, answer, scenario, missed)
   const count = `${misses.length} of ${seeds.length} test runs missed this goal, including the one shown.`
+  const isEarly = goals.length > 1 && time < until
+  const judged = isEarly ? ` Goals are judged at ${formatDuration(until)}.` : ''
   return {
     passed: false,
     text,
     met,
-    evidence: `${describeMiss(lab, goals[index]!, missed)} ${count}`,
+    evidence: `${describeMiss(lab, goals[index]!, missed)} ${count}${judged}`,
     run: { scenario, position: { time, event: LAST_EVENT }, end: until },
   }
 }

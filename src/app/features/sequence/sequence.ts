@@ -40,7 +40,7 @@ export const codingTasks: readonly (OutlineEntry & { readonly lab: string })[] =
 /** Returns the URL fragment that opens a task or a challenge with the learner's saved work. */
 export const taskLink = (lab: string, key: string): string => `#/${lab}?${toTaskQuery(key)}`
 
-/** A lesson opens at its saved step, or at an unmet goal once all steps are visited. The builder's own address opens no lesson. */
+/** A lesson opens at its saved step, and after the last at an unmet goal. The builder's own address opens no lesson. */
 function toLessonItem(lab: string, progress: LabProgress): SequenceItem {
   const { tourStep, tourDone, openGoal = -1 } = progress
   const done = isLessonDone(progress)

@@ -147,7 +147,7 @@ function Work({ attempt, running, stacked, onSelect }: WorkProps) {
           onChange={change}
           onShowRun={(run, selects) => {
             onSelect(selects)
-            show(run)
+            void show(run)
             revealRun()
           }}
         />

@@ -20,7 +20,7 @@ export function TaskStatus({ attempt }: AttemptProps) {
   return (
     <div className="task-status" role="status">
       <Verdict attempt={attempt} />
-      {attempt.job.running && <p className="task-running">Checking…</p>}
+      {attempt.isChecking && <p className="task-running">Checking…</p>}
     </div>
   )
 }
@@ -108,7 +108,7 @@ function Verdict({ attempt: { task, verdict, source, show } }: AttemptProps) {
   const tested = requirements.length > 1 ? requirements[shown] : undefined
   const tone = passed ? 'fine' : 'failed'
   const showFailure = (): void => {
-    if (run) show(run)
+    if (run) void show(run)
     revealRun()
   }
   return (

@@ -17,7 +17,7 @@ import { useSession } from '../../../state/session.ts'
 export type TaskRun = NonNullable<TaskVerdict['run']>
 
 /** Opens a run paused at its moment. It first runs to its end, so that the chart also shows what follows. */
-export function showRun(lab: AnyLab, task: CourseTask, { scenario, position, end }: TaskRun): void {
+export async function showRun(lab: AnyLab, task: CourseTask, { scenario, position, end }: TaskRun): Promise<void> {
   const opening = openSession({
     lab,
     scenario,
@@ -25,8 +25,9 @@ export function showRun(lab: AnyLab, task: CourseTask, { scenario, position, end
     play: false,
   })
   const { opened } = useSession.getState()
-  if (end !== undefined) void opening.then(() => useSession.getState().opened === opened && seekPosition(position))
   setSpeed(task.speed ?? 1)
+  await opening
+  if (end !== undefined && useSession.getState().opened === opened) seekPosition(position)
 }
 
 /** Returns the first test run of a task whose answer consists of settings. */
@@ -49,7 +50,7 @@ export function findSettingsRun(
  */
 export function previewAnswer(lab: AnyLab, task: CourseTask, answer: TaskAnswer, isFirst: boolean): boolean {
   if (task.kind === 'diagram' && lab.designSlot?.review(designOf(answer)).runs) {
-    showRun(lab, task, { scenario: diagramScenario(lab, task, answer), position: { time: 0, event: 0 } })
+    void showRun(lab, task, { scenario: diagramScenario(lab, task, answer), position: { time: 0, event: 0 } })
     return true
   }
   const run = findSettingsRun(lab, task, answer)

@@ -36,6 +36,8 @@ export interface Attempt {
   /** The verdict on `answer`. It is undefined as soon as the answer differs from the one that was checked. */
   readonly verdict: TaskVerdict | undefined
   readonly job: JobState
+  /** True until the verdict's run is on screen. */
+  readonly isChecking: boolean
   /** Whether the page shows a run of this task. */
   readonly hasRun: boolean
   /** The number of hints that are shown. */
@@ -45,7 +47,7 @@ export interface Attempt {
   readonly check: () => void
   /** Runs the answer of a coding task under its traffic. */
   readonly play: () => void
-  readonly show: (run: TaskRun) => void
+  readonly show: (run: TaskRun) => Promise<void>
   /** Shows another answer, or the learner's own again. */
   readonly view: (other: OtherAnswer | undefined) => void
   readonly showsReference: boolean
@@ -88,10 +90,10 @@ function usePreview(lab: AnyLab, task: CourseTask, answer: TaskAnswer, onOpen: (
 function useTaskRun(lab: AnyLab, task: CourseTask, answer: TaskAnswer): Pick<Attempt, 'hasRun' | 'show' | 'play'> {
   const [hasRun, setHasRun] = useState(false)
   const cancelPreview = usePreview(lab, task, answer, setHasRun)
-  const show = (run: TaskRun): void => {
+  const show = (run: TaskRun): Promise<void> => {
     cancelPreview()
-    showRun(lab, task, run)
     setHasRun(true)
+    return showRun(lab, task, run)
   }
   const play = (): void => {
     if (task.kind !== 'code') return
@@ -99,6 +101,12 @@ function useTaskRun(lab: AnyLab, task: CourseTask, answer: TaskAnswer): Pick<Att
     setHasRun(true)
   }
   return { hasRun, show, play }
+}
+
+/** The answer that was checked, as text. Its verdict is withheld until the picture has reached the deciding run. */
+interface Checked {
+  readonly identity: string
+  readonly verdict?: TaskVerdict
 }
 
 type Help = Pick<Attempt, 'hints' | 'setHints' | 'showsReference' | 'toggleReference'>
@@ -126,7 +134,7 @@ function useOnOpen(action: (() => void) | undefined): void {
 export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | undefined, checks: boolean): Attempt {
   const own = useOwnAnswer(lab, task)
   const [other, setOther] = useState<OtherAnswer | undefined>(shared && { source: 'link', answer: shared })
-  const [checked, setChecked] = useState<{ readonly identity: string; readonly verdict: TaskVerdict }>()
+  const [checked, setChecked] = useState<Checked>()
   const job = useBackgroundJob()
   const answer = other?.answer ?? own
   const source = other?.source ?? 'own'
@@ -134,7 +142,7 @@ export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | u
   const latest = useRef({ identity, source })
   latest.current = { identity, source }
   const verdict = checked?.identity === identity ? checked.verdict : undefined
-  const { hasRun, show, play } = useTaskRun(lab, task, answer)
+  const run = useTaskRun(lab, task, answer)
   const check = (): void => {
     setChecked(undefined)
     job.start({ kind: 'check', lab: lab.id, task: task.key, answer: toRunnable(task, answer) }, (result) => {
@@ -143,8 +151,10 @@ export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | u
       const isCurrent = latest.current.identity === identity
       if (verdict.passed && (isCurrent ? latest.current.source : source) === 'own') saveSolution(lab, task, answer)
       if (!isCurrent) return
-      setChecked({ identity, verdict })
-      if (verdict.run) show(verdict.run)
+      const pending = { identity }
+      const reveal = (): void => setChecked((shown) => (shown === pending ? { identity, verdict } : shown))
+      setChecked(pending)
+      Promise.resolve(verdict.run && run.show(verdict.run)).then(reveal, reveal)
     })
   }
   const view = (next: OtherAnswer | undefined): void => {
@@ -171,5 +181,6 @@ export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | u
     if (verdict?.passed) saveSolution(lab, task, answer)
     setChecked(checked)
   }
-  return { lab, task, answer, source, verdict, job, hasRun, change, check, play, show, view, keep, replace, ...help }
+  const isChecking = job.running || (checked?.identity === identity && !verdict)
+  return { lab, task, answer, source, verdict, job, isChecking, change, check, view, keep, replace, ...run, ...help }
 }
