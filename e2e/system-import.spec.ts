@@ -1,3 +1,4 @@
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { button, collectErrors, expectAccessible, openAt, screens, suiteFor } from './page.ts'
 
@@ -95,3 +96,21 @@ for (const [screen, viewport] of screens) {
     },
   )
 }
+
+test('a dropped folder is imported with its .env', async ({ browserName, page }, info) => {
+  test.skip(browserName !== 'chromium', 'Only Chromium lets a test drop a folder.')
+  const folder = info.outputPath('shop')
+  mkdirSync(folder, { recursive: true })
+  writeFileSync(
+    `${folder}/compose.yaml`,
+    'services:\n  web: { build: ., environment: [DB_HOST] }\n  db: { image: mysql }',
+  )
+  writeFileSync(`${folder}/.env`, 'DB_HOST=db')
+  writeFileSync(`${folder}/package.json`, '{}')
+  await openAt(page, '/system/scratch', 1000)
+  const session = await page.context().newCDPSession(page)
+  const data = { items: [], files: [folder], dragOperationsMask: 1 }
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+    await session.send('Input.dispatchDragEvent', { type, x: 200, y: 20, data })
+  await expect(page.getByRole('dialog')).toContainText('2 services, 1 call')
+})

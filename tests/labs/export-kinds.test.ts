@@ -31,6 +31,20 @@ test.each<[string, ParamValues, RegExp]>([
   ['health-checks/kubernetes', { ...slowStart, starting: 'says' }, /^(?!.*will start)/s],
   ['health-checks/kubernetes', { ...slowStart, startupProbe: true, startupFall: 2 }, /Raise its failureThreshold/],
   ['health-checks/kubernetes', { ...slowStart, startupProbe: true, startupFall: 30 }, /^(?!.*will start)/s],
+  ['circuit-breaker/istio', {}, /localityLbSetting:\s+enabled: false/],
+  [
+    'circuit-breaker/resilience4j',
+    { profile: 'resilience4j', trip: 'rate', failureRateToOpen: 0.005 },
+    /failureRateThreshold: 1 # Warning: raised from 0.5/,
+  ],
+  ['autoscaling/keda', { policy: 'scheduled', planMorningFrom: 0, planEveningFrom: 1 }, /start: 0 0 .*start: 0 12 /s],
+  ['feedback-loops/envoy', { late: 'again', tries: 2, budget: 0 }, /including POST.*,unavailable.*max_retries: 1000/s],
+  [
+    'cascading-timeouts/istio',
+    { retryAttempts: 2, retryConnect: false, retryErrors: false, retryRejections: false, retryTimeouts: false },
+    /attempts: 0\n/,
+  ],
+  ['deployment-controller/deployment', { preStop: 5000, grace: 0 }, /^(?!.*lifecycle)/s],
   ['hysteresis/envoy', { threshold: 0.5 }, /Settings that this file omits: “Center threshold”/],
 ])('%s with %o matches %s', async (target, set, pattern) => {
   expect(await textOf(target, set)).toMatch(pattern)

@@ -5,6 +5,7 @@ import { backoffs, resolveCallSettings } from '../requests/settings.ts'
 import { type ChainSettings, computeWorstCaseDurations } from '../requests/worst-case.ts'
 import type { SharedExporter } from './exporter.ts'
 import { retryExporters } from './retry/index.ts'
+import { ANY_METHOD_WARNING } from './retry/mesh.ts'
 import { describeAttempts, describeFit, type RetryPolicy, retriedStatuses } from './retry/policy.ts'
 
 /** States each service's worst-case duration, and where in the chain the policy applies. */
@@ -37,18 +38,20 @@ function toRetryPolicy(values: ChainSettings): RetryPolicy {
   const settings = resolveCallSettings(values)
   const { cap, high, low } = backoffs[settings.backoff]
   const base = settings.retryBackoff
+  const retryOn = {
+    connect: settings.retryConnect === true,
+    errors: settings.retryErrors,
+    rejections: settings.retryRejections,
+    timeouts: settings.retryTimeouts,
+  }
   return {
     summary: summarise(values),
     timeout: settings.callTimeout,
     perAttempt: settings.perAttempt,
     totalTimeout: Math.ceil(computeWorstCaseDurations({ ...values, retriesAt: 'every' })[0]!.worst),
-    retries: settings.retryAttempts,
-    retryOn: {
-      connect: settings.retryConnect === true,
-      errors: settings.retryErrors,
-      rejections: settings.retryRejections,
-      timeouts: settings.retryTimeouts,
-    },
+    // An empty list of conditions would give the target's default ones.
+    retries: Object.values(retryOn).some(Boolean) ? settings.retryAttempts : 0,
+    retryOn,
     backoff: { base, max: Math.max(base, Math.min(60_000, cap * base)), low, high },
     cancels: settings.cancels,
     budget: budgets[settings.budget] ?? 'minimal',
@@ -147,6 +150,7 @@ function finagle(values: ChainSettings, name = 'next'): string {
     ...headerComments(
       '//',
       values,
+      retryAttempts > 0 ? ANY_METHOD_WARNING : undefined,
       'Timed-out calls are cancelled. The deadline is sent downstream but does not shorten timeouts there.',
     ),
     'import com.twitter.conversions.DurationOps._',

@@ -3,6 +3,7 @@ import type { Exporter } from '../../contract/lesson.ts'
 import { applicable, fileText, formatComments, formatSeconds, grpcTimeout } from '../../formats/export.ts'
 import { apiServer, envoySchema, TESTED_NGINX, validated } from '../../formats/export-evidence.ts'
 import { envoyClusterFields } from '../../kits/exporters/cluster.ts'
+import { ANY_METHOD_WARNING } from '../../kits/exporters/retry/mesh.ts'
 import { NOMINAL_CAPACITY } from './model/index.ts'
 import { type FeedbackParams, params } from './params.ts'
 
@@ -17,14 +18,12 @@ const envoy = (values: FeedbackParams): string =>
     ...formatComments('#', [
       'max_requests is at most timeout × capacity × 0.8, so that requests finish in time. Divide it among your proxies.',
       'Envoy stops counting a request that has timed out, so the service must also drop cancelled requests.',
-      values.budget === 0
-        ? 'No retry budget is set in the lab. This export uses Envoy’s default budget of 20%.'
-        : undefined,
+      attempts(values) > 0 ? ANY_METHOD_WARNING : undefined,
     ]),
     'route:',
     `  timeout: ${formatSeconds(values.timeout + attempts(values) * (values.timeout + 2 * values.tryAfter))}`,
     '  retry_policy:',
-    '    retry_on: 5xx,reset,connect-failure',
+    '    retry_on: 5xx,reset,connect-failure,unavailable,internal,cancelled,deadline-exceeded',
     `    num_retries: ${attempts(values)}`,
     `    per_try_timeout: ${formatSeconds(values.timeout)}`,
     values.tryAfter > 0
@@ -37,8 +36,9 @@ const envoy = (values: FeedbackParams): string =>
     'circuit_breakers:',
     '  thresholds:',
     `    - max_requests: ${maxUsefulQueue(values)}`,
-    '      retry_budget:',
-    `        budget_percent: { value: ${Math.round((values.budget || 0.2) * 100)} }`,
+    ...(values.budget > 0
+      ? ['      retry_budget:', `        budget_percent: { value: ${Math.round(values.budget * 100)} }`]
+      : ['      max_retries: 1000 # no budget; without this line at most 3 run at once']),
   ])
 
 /** gRPC uses one deadline for all attempts and retries only on errors. Successes refill its retry token bucket. */

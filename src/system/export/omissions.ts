@@ -26,10 +26,10 @@ export function listOmitted(spec: SystemSpec, owner: Owner, expressed: readonly 
     if (first !== path && !expressed.some((other) => other.startsWith(`${first}.`))) omitted.add(first)
     else if (field.inherited || value !== field.default) omitted.add(path)
   }
-  return [...omitted, ...listStructure(spec, owner)]
+  return [...omitted, ...listStructure(spec, owner).filter((key) => !expressed.includes(key))]
 }
 
-/** Lists the keys that tell requests apart. No export does, so each applies to all requests to its service. */
+/** Lists the keys that tell requests apart. An export without them applies to all requests to its service. */
 function listStructure({ services, traffic }: SystemSpec, { key }: Owner): readonly string[] {
   const { address } = parseKey(key)
   const service = services.find(({ name }) => name === ownerOf(address))

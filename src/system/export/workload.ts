@@ -1,6 +1,7 @@
 import type { Millis } from '../../base/units.ts'
 import { defaultControllerFlags } from '../../engines/autoscaling/hpa/spec.ts'
 import { type ProbeConfig, probeDefaults } from '../../engines/health/container.ts'
+import { DEFAULT_GRACE_PERIOD } from '../../engines/rollout/termination.ts'
 import { applicable, kubernetesName } from '../../formats/export.ts'
 import { apiServer } from '../../formats/export-evidence.ts'
 import { exportDeployment, MANAGEMENT_PORT } from '../../kits/exporters/deployment.ts'
@@ -39,13 +40,42 @@ const assumedStartupProbe = (startupTime: Millis): ProbeConfig => ({
 
 const formatCpu = (cores: number): string => `cpu: ${Math.ceil(Number(formatDecimal(1000 * cores)))}m`
 
+/** Kubernetes rejects a CPU request above the limit. Returns the factor by which the exports lower it, or 1. */
+const excessRequestOf = (workload: Workload): number =>
+  Math.max(1, (workload.service.cpuRequest ?? 0) / (coresOf(workload) ?? Infinity))
+
+const LOWERED_REQUEST =
+  'The CPU request is lowered to the limit, which it may not exceed. An HPA’s target is raised to match.'
+
+/** Kubernetes rejects a sleep beyond the grace period. The simulation cuts it short at the same time. */
+function preStopLines({
+  preStop = 0,
+  terminationGracePeriod: grace = DEFAULT_GRACE_PERIOD,
+}: ServiceSpec): readonly string[] {
+  const seconds = Math.ceil(Math.min(preStop, grace) / 1000)
+  return applicable(
+    preStop > grace &&
+      '# The preStop sleep is cut to the grace period, which leaves no time to shut down. Raise that period.',
+    seconds > 0 && `lifecycle: { preStop: { sleep: { seconds: ${seconds} } } }`,
+  )
+}
+
+function hpaText(workload: Workload, name = ''): string {
+  const autoscaler = workload.service.autoscaler!
+  const factor = autoscaler.metric === 'cpu' ? excessRequestOf(workload) : 1
+  const spec = hpaSpec({ ...autoscaler, target: factor * autoscaler.target })
+  return formatHpa(spec, applicable(factor > 1 && LOWERED_REQUEST), name, 'busy_workers_ratio')
+}
+
 function deploymentText(workload: Workload, name = ''): string {
   const { guessed, service } = workload
-  const { autoscaler, livenessProbe, preStop, readinessProbe, replicas, rollingUpdate, startupProbe } = service
+  const { autoscaler, livenessProbe, readinessProbe, replicas, rollingUpdate, startupProbe } = service
   const grace = service.terminationGracePeriod
   const startupTime = guessed.includes('startupTime') ? 0 : service.startupTime
   const cores = coresOf(workload)
-  const request = service.cpuRequest ?? cores
+  const isLowered = excessRequestOf(workload) > 1
+  const request = isLowered ? cores : (service.cpuRequest ?? cores)
+  const isBlocked = rollingUpdate?.maxSurge.value === 0 && rollingUpdate.maxUnavailable.value === 0
   const memory = service.memory && `memory: ${Math.ceil(service.memory.limit)}Mi`
   const limits = applicable(cores !== undefined && formatCpu(cores), memory)
   const resources = applicable(
@@ -75,14 +105,15 @@ function deploymentText(workload: Workload, name = ''): string {
       rollingUpdate && 'strategy:',
       rollingUpdate && '  rollingUpdate:',
       rollingUpdate && `    maxSurge: ${formatAmount(rollingUpdate.maxSurge)}`,
-      rollingUpdate && `    maxUnavailable: ${formatAmount(rollingUpdate.maxUnavailable)}`,
+      rollingUpdate && `    maxUnavailable: ${isBlocked ? 1 : formatAmount(rollingUpdate.maxUnavailable)}`,
     ),
     containerLines: applicable(
       '# Replace the image, and the paths and ports of any probes, with your own.',
       resources.length > 0 && `resources: { ${resources.join(', ')} }`,
-      preStop !== undefined &&
-        preStop > 0 &&
-        `lifecycle: { preStop: { sleep: { seconds: ${Math.ceil(preStop / 1000)} } } }`,
+      isLowered && `# ${LOWERED_REQUEST}`,
+      autoscaler?.metric === 'backlog' &&
+        '# Add RABBITMQ_URL to env. The KEDA export reads the address of the management API from it.',
+      ...preStopLines(service),
     ),
   })
 }
@@ -93,7 +124,7 @@ const deployment: SharedExporter<Workload> = {
   evidence: apiServer,
   language: 'yaml',
   text: deploymentText,
-  limitations({ guessed, service: { cores = Infinity, cpuRequest = 0, livenessProbe, readinessProbe, startupProbe } }) {
+  limitations({ guessed, service: { livenessProbe, readinessProbe, startupProbe } }) {
     const probes = [startupProbe || undefined, readinessProbe, livenessProbe]
     return applicable(
       probes.some((probe) => probe?.checkDependencies) &&
@@ -101,7 +132,6 @@ const deployment: SharedExporter<Workload> = {
       probes.some((probe) => probe?.separatePort) &&
         `The application must serve the health endpoint on port ${MANAGEMENT_PORT}, with its own thread. ` +
           'Such a probe can pass while the main port is broken.',
-      cpuRequest > cores && 'Kubernetes rejects a CPU request above the limit. Lower cpuRequest or raise cores.',
       guessed.length > 0 && `Guessed values are left out. Set ${guessed.join(', ')} and export again.`,
     )
   },
@@ -112,7 +142,7 @@ const hpa: SharedExporter<Workload> = {
   label: 'Kubernetes HPA',
   evidence: apiServer,
   language: 'yaml',
-  text: ({ service }, name = '') => formatHpa(hpaSpec(service.autoscaler!), [], name, 'busy_workers_ratio'),
+  text: hpaText,
   limitations(workload) {
     const { metric, period } = workload.service.autoscaler!
     return applicable(
@@ -132,7 +162,7 @@ function listExpressed({ guessed, service }: Workload, format: string): readonly
   const isLeftOut = { replicas: service.autoscaler, cores: false, startupTime: service.startupProbe !== undefined }
   return [
     ...guessable.filter((key) => !guessed.includes(key) && !isLeftOut[key]),
-    'cpuRequest',
+    ...applicable(excessRequestOf({ guessed, service }) === 1 && 'cpuRequest'),
     'memory.limit',
     'preStop',
     'terminationGracePeriod',

@@ -45,9 +45,11 @@ const wordsOf = (name: string): readonly string[] =>
     .map((word) => word.replace(/(?:service|svc|s)$/, ''))
     .filter(Boolean)
 
-/** Whether `rooms-mongo` or `ROOMS_URL` is named after `rooms-api`. */
-function isNamedAfter(text: string, name: string): boolean {
-  const words = wordsOf(name).filter((word, index) => index === 0 || !/^(?:api|app|server)$/.test(word))
+/** Whether `rooms-mongo` or `ROOMS_URL` is named after `rooms-api`, without the first `prefix` words of that name. */
+function isNamedAfter(text: string, name: string, prefix: number): boolean {
+  const words = wordsOf(name)
+    .slice(prefix)
+    .filter((word, index) => index === 0 || !/^(?:api|app|server)$/.test(word))
   return words.length > 0 && words.every((word) => wordsOf(text).includes(word))
 }
 
@@ -55,15 +57,19 @@ function isNamedAfter(text: string, name: string): boolean {
 export function suggestDependencies(members: readonly Member[], found: readonly Dependency[]): readonly Dependency[] {
   const certain = found.filter(({ isWeak }) => !isWeak)
   const called = new Set(certain.flatMap(({ shares }) => shares.map(({ to }) => to)))
+  // All names may start with that of the project.
+  const prefix = Number(
+    members.every(({ name }) => wordsOf(name)[1] && wordsOf(name)[0] === wordsOf(members[0]!.name)[0]),
+  )
   const callees = members.filter(({ isBackground, role }) => !isBackground && role !== 'load' && role !== 'broker')
   return members.flatMap((caller) => {
     const lacksBackends =
       caller.role === 'proxy' && !certain.some(({ from, isBackend }) => from === caller.name && isBackend)
     const findReason = ({ name, role }: Member): string | undefined => {
-      const key = caller.unresolved.find((own) => isNamedAfter(own, name))
+      const key = caller.unresolved.find((own) => isNamedAfter(own, name, prefix))
       if (key || called.has(name)) return key?.slice(0, 80)
       if (lacksBackends && role === 'application') return 'The role'
-      return caller.role === 'application' && role === 'store' && isNamedAfter(name, caller.name)
+      return caller.role === 'application' && role === 'store' && isNamedAfter(name, caller.name, prefix)
         ? 'The name'
         : undefined
     }

@@ -16,7 +16,9 @@ const MAX_WORD_LENGTH = 500
 
 /** Whether the name of a setting says that it holds an address to call. */
 export const isAddressKey = (key: string): boolean =>
-  (ADDRESS_KEY.test(key) || /DSN$|CONNECTION_?STRING/i.test(key)) && !OTHER_KEY.test(key)
+  (ADDRESS_KEY.test(key) || /DSN$|CONNECTION_?STRING/i.test(key)) &&
+  !OTHER_KEY.test(key) &&
+  !/(?:^|_)(?:ENABLE|DISABLE|BIND|LISTEN)_|._BACKEND$/i.test(key)
 
 function findInWord(key: string, word: string): readonly string[] {
   let name = key

@@ -24,7 +24,9 @@ test('NGINX has one server per attempt, never marks one unavailable, and retries
 })
 
 test('Istio retries the simulated failures with the simulated backoff', () => {
-  expect(exported('istio', { retryAttempts: 3 }).text).toMatch(/retryOn: 5xx,reset,connect-failure\s+backoff: 0.1s/)
+  expect(exported('istio', { retryAttempts: 3 }).text).toMatch(
+    /retryOn: 5xx,reset,connect-failure,unavailable,\S+\s+backoff: 0.1s/,
+  )
 })
 
 test('resilience4j expresses a 50–100 ms backoff as 75 ms ± 33%', () => {

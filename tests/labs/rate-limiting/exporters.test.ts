@@ -231,3 +231,7 @@ test('a token bucket is exact in NGINX, but Envoy’s local filter has no per-us
   expect(exported('envoyLocal', bucket).limitations).toEqual([expect.stringContaining('one bucket for all users')])
   expect(exported('nginx', { ...bucket, cost: 2 }).limitations).toEqual([expect.stringContaining('instead of 2')])
 })
+
+test('resilience4j: a period below a millisecond keeps the rate', () => {
+  expect(textOf('resilience4j', { capacity: 1, ratePerSecond: 5000 })).toContain('limitRefreshPeriod: 200us')
+})

@@ -33,6 +33,7 @@ test.each([
   ['web: { environment: { DEBUG_HOST: !reset null } }', ['web>api']],
   ['web: { environment: [DEBUG_HOST] }', ['web>api']],
   ['web: !override { build: ., ports: ["80"] }', []],
+  ['web: { environment: !override { DEBUG_HOST: !reset debug } }', ['web>debug', 'web>api']],
   ['debug: !reset null', ['web>api']],
 ])('the override %s leaves the calls %j', async (override, calls) => {
   expect((await read({ 'a.yaml': base, 'b.yaml': `services:\n  ${override}` })).calls).toEqual(calls)

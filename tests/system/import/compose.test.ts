@@ -138,6 +138,7 @@ test.each([
   'watchdog: { image: example/watchdog, depends_on: [web, db] }',
   'sentinel: { image: example/sentinel, depends_on: [web, db] }',
   'agent: { image: grafana/alloy, ports: ["12345"], depends_on: [web] }',
+  'control: { image: example/control, ports: ["127.0.0.1:8888:8888"] }',
   'runtime: { image: daprio/daprd, depends_on: [web] }',
   'mesh: { image: envoyproxy/envoy, network_mode: "service:web", depends_on: [web] }',
   'jobs: { image: app, command: celery worker, ports: ["9100"], depends_on: [web] }',
@@ -209,4 +210,19 @@ test('a lone gateway is offered its likely backends as a route, and a service th
     )
     expect(service('gateway').calls.filter(({ weight }) => weight)).toHaveLength(count)
   }
+})
+
+test('another command of the same image is not the entry point of a file without ports', async () => {
+  const { calls, traffic } = await read(
+    'services: { app: { image: app }, tidy: { image: app, command: tidy.sh, depends_on: [app] } }',
+  )
+  expect([traffic, calls]).toEqual([['app'], []])
+})
+
+test('a proxy without ports is in front of the services that register with it, which an empty variable does not', async () => {
+  const { calls, traffic } = await read(`services:
+  edge: { image: nginxproxy/nginx-proxy }
+  shop: { image: shop, environment: [VIRTUAL_HOST=shop.example] }
+  mail: { image: mail, environment: [VIRTUAL_HOST] }`)
+  expect([traffic, calls]).toEqual([['edge'], ['edge>shop']])
 })

@@ -1,5 +1,5 @@
 import { formatCount } from '../../../base/units.ts'
-import { fileText, formatComments, formatSeconds, wholeDuration } from '../../../formats/export.ts'
+import { applicable, fileText, formatComments, formatSeconds, wholeDuration } from '../../../formats/export.ts'
 import { destinationRuleLines, envoyClusterFields } from '../cluster.ts'
 import { consecutiveFailuresPerHost, volumePerHost } from './per-host.ts'
 import {
@@ -67,17 +67,18 @@ export function exportIstio(params: BreakerExportSettings, name = 'backend'): st
       : undefined,
     // A system's timeout export writes the same rule, so this one keeps its settings when it replaces it.
     ...destinationRuleLines(
-      { timeout: params.balancer ? params.callTimeout : Infinity, balancer: params.balancer },
+      { timeout: Infinity, balancer: params.balancer, ...params.cluster },
       name,
+      applicable(
+        !params.countsServerErrors && 'splitExternalLocalOriginErrors: true',
+        !params.countsServerErrors && 'consecutive5xxErrors: 0 # disables the default of 5',
+        `${key}: ${failures}`,
+        SWEEP_INTERVAL,
+        `baseEjectionTime: ${wholeDuration(config.openWait)}`,
+        'maxEjectionPercent: 100',
+        'minHealthPercent: 0',
+      ),
     ),
-    '    outlierDetection:',
-    params.countsServerErrors ? undefined : '      splitExternalLocalOriginErrors: true',
-    params.countsServerErrors ? undefined : '      consecutive5xxErrors: 0 # disables the default of 5',
-    `      ${key}: ${failures}`,
-    `      ${SWEEP_INTERVAL}`,
-    `      baseEjectionTime: ${wholeDuration(config.openWait)}`,
-    '      maxEjectionPercent: 100',
-    '      minHealthPercent: 0',
   ])
 }
 

@@ -29,7 +29,7 @@ export function exportResilience4j(params: BreakerExportSettings, name = 'backen
     `        slidingWindowType: ${timed ? 'TIME_BASED' : 'COUNT_BASED'}`,
     `        slidingWindowSize: ${size}${timed ? ' # seconds' : ''}`,
     `        minimumNumberOfCalls: ${Math.max(1, rule.needed)}`,
-    `        failureRateThreshold: ${toPercent(rule.share)}`,
+    `        failureRateThreshold: ${formatThreshold(rule.share)}`,
     ...slowCalls(source),
     ...waiting(source),
     `        permittedNumberOfCallsInHalfOpenState: ${permits(source)}`,
@@ -69,7 +69,7 @@ function notesOf({ config, params }: ExportSource, name: string): readonly strin
 const slowCalls = ({ config }: ExportSource): readonly string[] =>
   config.slow
     ? [
-        `        slowCallRateThreshold: ${toPercent(config.slowRateToOpen)}`,
+        `        slowCallRateThreshold: ${formatThreshold(config.slowRateToOpen)}`,
         `        slowCallDurationThreshold: ${wholeDuration(config.slowAfter)}`,
       ]
     : [
@@ -110,4 +110,12 @@ function exceptions(params: BreakerExportSettings): readonly string[] {
     return names.length > 0 ? [`        ${key}:`, ...names] : []
   }
   return [...list('recordExceptions', true), ...list('ignoreExceptions', false)]
+}
+
+/** Spring Boot's properties for resilience4j reject a threshold below 1%. */
+function formatThreshold(share: number): string {
+  const percent = toPercent(share)
+  return percent < 1
+    ? `1 # Warning: raised from ${percent} to the lowest valid value, so it opens later.`
+    : String(percent)
 }

@@ -4,6 +4,7 @@ import { type BreakerConfig, effectiveMinimumCalls } from '../../../engines/circ
 import type { BreakerOptions, BreakerProfile, BreakerSettings } from '../../../engines/circuit-breaker/profile.ts'
 import { applicable } from '../../../formats/export.ts'
 import type { Balancer } from '../balancer.ts'
+import type { Cluster } from '../cluster.ts'
 
 /** A breaker and the calls that it guards. The names are those of the circuit breaker lab's parameters. */
 export interface BreakerExportSettings extends BreakerSettings, BreakerOptions {
@@ -27,6 +28,7 @@ export interface BreakerExportSettings extends BreakerSettings, BreakerOptions {
   readonly callers?: number
   readonly hosts?: number
   readonly balancer?: Balancer
+  readonly cluster?: Pick<Cluster, 'caller' | 'connectTimeout'>
 }
 
 /** A trip rule expressed as a failure rate over a window, with notes on any approximation. */

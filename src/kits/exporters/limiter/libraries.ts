@@ -95,7 +95,13 @@ export function exportResilience4j(settings: LimiterSettings, name = 'backend'):
     '  instances:',
     `    ${name}:`,
     `      limitForPeriod: ${capacity}`,
-    `      limitRefreshPeriod: ${Math.round((capacity * 1000) / perSecond)}ms`,
+    `      limitRefreshPeriod: ${formatRefreshPeriod((capacity * 1000) / perSecond)}`,
     `      timeoutDuration: ${Math.round(wait)}ms`,
   ])
+}
+
+/** Rounding a short period to milliseconds would change the rate, or give 0, which resilience4j rejects. */
+function formatRefreshPeriod(period: number): string {
+  const micros = Math.round(1000 * period)
+  return period < 100 && micros % 1000 !== 0 ? `${micros}us` : `${Math.round(period)}ms`
 }

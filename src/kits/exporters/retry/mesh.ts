@@ -2,11 +2,13 @@ import type { Millis } from '../../../base/units.ts'
 import { applicable, fileText, formatComments, formatSeconds, kubernetesName } from '../../../formats/export.ts'
 import { destinationRuleLines, envoyClusterFields } from '../cluster.ts'
 import { formatDecimal } from '../format.ts'
+import { formatEnvoyMatch, formatIstioMatch, type Match } from '../match.ts'
 import { type Backoff, type RetryPolicy, retriedStatuses, totalBackoff } from './policy.ts'
 
 /**
  * Envoy's `5xx` condition also retries timeouts, so narrower policies must list status codes instead. A 429 from
  * another Envoy is retried only with `envoy-ratelimited` (`RetryStateImpl::wouldRetryFromHeaders`).
+ * gRPC reports its errors with HTTP status 200, so they need conditions of their own.
  */
 function conditionsOf({ retriesRateLimited, retryOn }: RetryPolicy): Record<'on' | 'codes', readonly string[]> {
   const all = Object.values(retryOn).every(Boolean)
@@ -15,6 +17,10 @@ function conditionsOf({ retriesRateLimited, retryOn }: RetryPolicy): Record<'on'
       all && '5xx',
       retryOn.timeouts && 'reset',
       retryOn.connect && 'connect-failure',
+      retryOn.rejections && 'unavailable',
+      retryOn.errors && 'internal',
+      all && 'cancelled,deadline-exceeded',
+      retriesRateLimited && 'resource-exhausted',
       retriesRateLimited && 'envoy-ratelimited',
     ),
     codes: applicable(...(all ? [] : retriedStatuses(retryOn)), retriesRateLimited && '429'),
@@ -37,6 +43,13 @@ const jitterNote = ({ backoff, retries }: RetryPolicy): string | undefined =>
     ? 'Envoy waits for a random 0% to 100% of each backoff, so it retries sooner than the simulation on average.'
     : undefined
 
+export const ANY_METHOD_WARNING =
+  'Warning: every method is retried, including POST. Use this only for idempotent requests.'
+
+/** A request whose connection failed was never sent, so it is safe to retry. */
+const methodNote = ({ retries, retryOn: { errors, rejections, timeouts } }: RetryPolicy): string | undefined =>
+  retries > 0 && (errors || rejections || timeouts) ? ANY_METHOD_WARNING : undefined
+
 const hasAttemptTimeout = ({ perAttempt, timeout }: RetryPolicy): boolean => perAttempt && timeout < Infinity
 
 function retryLimit({ budget }: RetryPolicy): string {
@@ -47,10 +60,11 @@ function retryLimit({ budget }: RetryPolicy): string {
 
 /** Exports an Envoy route and its cluster. */
 export function exportEnvoyRetry(policy: RetryPolicy, name = 'next'): string {
-  const { backoff, retries, summary, timeout, totalTimeout } = policy
+  const { backoff, match, retries, summary, timeout, totalTimeout } = policy
   const { on, codes } = conditionsOf(policy)
   return fileText([
-    ...formatComments('#', [...summary, jitterNote(policy)]),
+    ...formatComments('#', [...summary, methodNote(policy), jitterNote(policy)]),
+    match?.endpoint && `match: ${formatEnvoyMatch(match.endpoint)}`,
     'route:',
     `  cluster: ${name}`,
     totalTimeout < Infinity
@@ -85,16 +99,27 @@ function istioRouteTimeout({ backoff, perAttempt, retries, timeout, totalTimeout
   return Math.max(totalTimeout, attempts + totalBackoff(istioBackoff(backoff), retries))
 }
 
+const OTHER_REQUESTS = '    # Other requests keep the defaults of the mesh.'
+
 /** Exports an Istio VirtualService, and a DestinationRule for the settings of its connections. */
 export function exportIstioRetry(policy: RetryPolicy, name = 'next'): string {
-  const { backoff, balancer, retries, summary, timeout } = policy
+  const { backoff, balancer, except = [], match, retries, summary, timeout } = policy
   const { on, codes } = conditionsOf(policy)
+  const route = (matches: readonly Match[]): readonly string[] => [
+    ...(matches[0]
+      ? ['    - match:', ...matches.map((own) => `        - ${formatIstioMatch(own)}`), '      route:']
+      : ['    - route:']),
+    `        - destination: { host: ${name} }`,
+  ]
   const needsRule = timeout < Infinity || balancer !== undefined
   return fileText([
     ...formatComments('#', [
       ...summary,
       'Without retryOn, Istio retries neither a 500 nor a per-try timeout.',
+      methodNote(policy),
       jitterNote(policy),
+      (match ?? except[0]) && 'A host has one VirtualService. Merge the routes of its other calls into this one.',
+      match?.caller && 'sourceLabels must be labels of the calling pods.',
     ]),
     'apiVersion: networking.istio.io/v1',
     'kind: VirtualService',
@@ -103,8 +128,8 @@ export function exportIstioRetry(policy: RetryPolicy, name = 'next'): string {
     'spec:',
     `  hosts: [${name}]`,
     '  http:',
-    '    - route:',
-    `        - destination: { host: ${name} }`,
+    ...(except[0] ? [OTHER_REQUESTS, ...route(except)] : []),
+    ...route(match ? [match] : []),
     timeout < Infinity ? `      timeout: ${formatSeconds(istioRouteTimeout(policy))}` : undefined,
     '      retries:',
     `        attempts: ${retries}`,
@@ -115,6 +140,7 @@ export function exportIstioRetry(policy: RetryPolicy, name = 'next'): string {
           `        backoff: ${formatSeconds(baseInterval(backoff))}`,
         ]
       : []),
+    ...(match ? [OTHER_REQUESTS, ...route([])] : []),
     ...(needsRule
       ? [
           '---',

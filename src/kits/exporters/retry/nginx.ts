@@ -1,5 +1,6 @@
 import { applicable, fileText, formatComments } from '../../../formats/export.ts'
 import { nginxBalancers } from '../balancer.ts'
+import { formatNginxLocation } from '../match.ts'
 import { type RetryPolicy, retriedStatuses } from './policy.ts'
 
 /** NGINX cannot disable a timeout. This is about the longest that it accepts on every platform. */
@@ -15,7 +16,7 @@ function serverLines({ retries, hosts = retries + 1 }: RetryPolicy): readonly st
 
 /** Exports an NGINX upstream and the location that proxies to it. */
 export function exportNginxRetry(policy: RetryPolicy, name = 'next'): string {
-  const { balancer, retries, retriesRateLimited, retryOn, summary, timeout, totalTimeout } = policy
+  const { balancer, except = [], match, retries, retriesRateLimited, retryOn, summary, timeout, totalTimeout } = policy
   const conditions = applicable(
     retryOn.connect && 'error',
     retryOn.timeouts && 'timeout',
@@ -24,6 +25,9 @@ export function exportNginxRetry(policy: RetryPolicy, name = 'next'): string {
   )
   const servers = serverLines(policy)
   const method = balancer && nginxBalancers[balancer]
+  const others = match?.endpoint
+    ? ['/']
+    : except.flatMap(({ endpoint }) => (endpoint ? formatNginxLocation(endpoint) : []))
   const limit = timeout < Infinity ? `${timeout}ms` : MAX_TIMEOUT
   return fileText([
     ...formatComments('#', [
@@ -38,13 +42,16 @@ export function exportNginxRetry(policy: RetryPolicy, name = 'next'): string {
     ...servers,
     '}',
     'server {',
-    '  location / {',
+    `  location ${match?.endpoint ? formatNginxLocation(match.endpoint) : '/'} {`,
     `    proxy_pass http://${name};`,
     ...['connect', 'send', 'read'].map((phase) => `    proxy_${phase}_timeout ${limit};`),
     `    proxy_next_upstream ${retries > 0 && conditions.length > 0 ? conditions.join(' ') : 'off'};`,
     `    proxy_next_upstream_tries ${retries + 1};`,
     totalTimeout < Infinity ? `    proxy_next_upstream_timeout ${totalTimeout}ms;` : undefined,
     '  }',
+    ...[...new Set(others)].map(
+      (location) => `  location ${location} { proxy_pass http://${name}; } # keeps the defaults`,
+    ),
     '}',
   ])
 }

@@ -1,7 +1,8 @@
 import { formatDuration, type Millis } from '../../../base/units.ts'
 import { exponentialDelay } from '../../../engines/backoff.ts'
 import { applicable } from '../../../formats/export.ts'
-import type { Balancer } from '../balancer.ts'
+import type { Cluster } from '../cluster.ts'
+import type { Match } from '../match.ts'
 
 /** A delay that doubles from `base` up to `max`, and is then scaled by a random factor from `low` to `high`. */
 export interface Backoff {
@@ -12,10 +13,9 @@ export interface Backoff {
 }
 
 /** The timeout and retries of one call. Durations are whole milliseconds, and a missing timeout is Infinity. */
-export interface RetryPolicy {
+export interface RetryPolicy extends Cluster {
   /** Sentences that begin the file's comments. */
   readonly summary: readonly string[]
-  readonly timeout: Millis
   /** Whether `timeout` applies to each attempt instead of to all of them. */
   readonly perAttempt: boolean
   /** The limit on all attempts and their backoff. */
@@ -31,7 +31,10 @@ export interface RetryPolicy {
   readonly budget: number | 'none' | 'minimal'
   /** Replicas of the called service, if known. */
   readonly hosts?: number
-  readonly balancer?: Balancer
+  /** The requests that the policy applies to, unless it applies to all of the host's. */
+  readonly match?: Match | undefined
+  /** The requests among those that it does not apply to. */
+  readonly except?: readonly Match[]
 }
 
 /** Returns the longest total delay before a number of retries. */

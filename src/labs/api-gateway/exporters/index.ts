@@ -98,6 +98,10 @@ function envoy(values: GatewayParams, name = 'backends'): string {
     ...formatComments('#', [
       'Envoy 1.34 or later: filters, route and cluster. Replace the issuer, its cluster and the addresses with ' +
         'your own.',
+      textIf(
+        values.tries > 1,
+        'The retry conditions are for HTTP. For gRPC, add statuses such as unavailable to retry_on.',
+      ),
       textIf(balance === 'twoChoices', 'Unlike the lab, LEAST_REQUEST may sample the same backend twice.'),
       textIf(
         failures && !ejects,

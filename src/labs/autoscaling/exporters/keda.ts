@@ -9,6 +9,8 @@ import { nearestHpa } from './nearest-hpa.ts'
 
 const DAY: Millis = 86_400_000
 const MINUTE: Millis = 60_000
+/** In minutes after midnight. */
+const NOON = 720
 
 /** Exports a KEDA ScaledObject, from which KEDA generates an HPA. */
 export function exportKeda(params: ScalingParams, name = 'shop'): string {
@@ -94,10 +96,13 @@ function cronNotes(params: ScalingParams): readonly string[] {
 function cronTriggers(params: ScalingParams): readonly string[] {
   const { day, entries } = scheduleOf(params)
   const minute = (time: Millis): number => Math.round(((time / day) * DAY) / MINUTE) % (24 * 60)
-  return entries.flatMap(({ from, instances }, i) => {
-    const start = minute(from)
-    const end = minute(entries[(i + 1) % entries.length]?.from ?? 0)
-    if (start === end) return []
+  const periods = entries.flatMap(({ from, instances }, i) => {
+    const until = entries[i + 1]?.from ?? day + entries[0]!.from
+    if (minute(from) !== minute(until)) return { instances, start: minute(from), end: minute(until) }
+    // KEDA rejects a trigger that starts when it ends, so a whole day needs two.
+    return until - from > day / 2 ? [0, NOON].map((start) => ({ instances, start, end: NOON - start })) : []
+  })
+  return periods.flatMap(({ end, instances, start }) => {
     return [
       '- type: cron',
       '  metadata:',

@@ -101,6 +101,21 @@ function classify(own: Declared, all: readonly Declared[]): Omit<Container, 'nam
       (other) => fieldOf(mappingOf(other.fields[START_ORDER])[key], 'condition') === 'service_completed_successfully',
     ) ||
     (!hasPorts && !isAddressed && isJob(key, fields['image'], command))
+  // It runs another command of an application that it waits for, and nothing leads to it.
+  const isCompanion =
+    !hasPorts &&
+    references.length === 0 &&
+    !!fields['command'] &&
+    !!fields['image'] &&
+    !fields['labels'] &&
+    !fields['expose'] &&
+    all.some(
+      (other) =>
+        other.fields['image'] === fields['image'] &&
+        other.key in mappingOf(fields[START_ORDER]) &&
+        !other.fields['command'] &&
+        !own.mentions.some((mention) => mention.key !== START_ORDER && other.hosts.includes(mention.host)),
+    )
   const [omission] = [
     ...noticeIf(runsOnce, 'Left out because it runs once, before other services start.'),
     ...noticeIf(isSidecar, 'Left out because it is a sidecar. Calls that pass through it are not found.'),
@@ -110,7 +125,7 @@ function classify(own: Declared, all: readonly Declared[]): Omit<Container, 'nam
     role,
     hasPorts,
     isJob: runsOnce,
-    isBackground: role === 'application' && !isAddressed && isBackground(hasPorts ? '' : key, command),
+    isBackground: role === 'application' && !isAddressed && (isCompanion || isBackground(hasPorts ? '' : key, command)),
     omission,
   }
 }

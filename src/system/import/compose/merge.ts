@@ -34,10 +34,22 @@ const hasTag = (value: unknown, tag: string): boolean => isFields(value) && tag 
 export const normalize = (service: Fields): Fields =>
   mapValues(service, (value, key) => (MAPPINGS.includes(key) ? mappingOf(value) : value))
 
+/** Compose ignores the tags within an `!override`. */
+function unwrap(value: unknown): unknown {
+  if (!isFields(value)) return value
+  const tag = MERGE_TAGS.find((own) => own in value)
+  return tag ? unwrap(value[tag]) : mapValues(value, unwrap)
+}
+
+/** A repeated item keeps its first place. */
+const distinct = (items: readonly unknown[]): readonly unknown[] => [
+  ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
+]
+
 /** Returns what a file itself sets: without its `!reset` entries, and with the values of `!override`. */
 export function untag(value: unknown): unknown {
   if (!isFields(value)) return value
-  if ('!override' in value) return untag(value['!override'])
+  if ('!override' in value) return unwrap(value)
   return mapValues(
     omit(value, (key) => key === '!reset' || hasTag(value[key], '!reset')),
     untag,
@@ -57,7 +69,7 @@ export function merge(base: Fields, own: Fields, parent = ''): Fields {
     const old = Object.hasOwn(base, key) ? base[key] : undefined
     if (isFields(old) && isFields(value)) return merge(old, value, key)
     if (parent === 'environment' || COMMANDS.includes(key)) return value
-    return Array.isArray(old) && Array.isArray(value) ? [...new Set([...old, ...value])] : (value ?? old ?? null)
+    return Array.isArray(old) && Array.isArray(value) ? distinct([...old, ...value]) : (value ?? old ?? null)
   })
   return { ...base, ...merged }
 }

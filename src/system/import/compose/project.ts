@@ -3,7 +3,7 @@ import { noticeIf } from '../../../formats/config/config.ts'
 import { type Fields, isFields } from '../../../formats/syntax/fields.ts'
 import { fieldOf, itemsOf } from '../../../formats/syntax/source.ts'
 import { readYaml } from '../../../formats/syntax/yaml.ts'
-import { folderOf, resolvePath } from '../file-names.ts'
+import { baseNameOf, folderOf, resolvePath } from '../file-names.ts'
 import { isAddressKey } from '../hosts.ts'
 import type { SourceFile } from '../reader.ts'
 import { listNames } from '../topology.ts'
@@ -98,6 +98,8 @@ export class ProjectLoader {
   #scopeOf([first]: readonly SourceFile[], envFiles: readonly SourceFile[], outer?: Lookup): Scope {
     const folder = folderOf(first?.name ?? '')
     const variables = new Map<string, string>()
+    const project = textOf(first && this.#parsed.get(first)?.[0]?.['name']) || baseNameOf(folder).toLowerCase()
+    if (project) variables.set('COMPOSE_PROJECT_NAME', project)
     const lookup: Lookup = (name) => outer?.(name) ?? variables.get(name)
     for (const file of new Set([this.#files.find(resolvePath(folder, '.env')), ...envFiles]))
       for (const entry of parseEnvFile(file?.text ?? '', lookup, this.#unset)) variables.set(...entry)

@@ -1,4 +1,4 @@
-import { fieldOf } from '../../../formats/syntax/source.ts'
+import { fieldOf, itemsOf } from '../../../formats/syntax/source.ts'
 import { findBrokers } from '../brokers.ts'
 import { type Dependency, type ServiceNotices, toCalls, toDependency } from '../dependencies.ts'
 import { describeUnresolved, listUnresolved, suggestDependencies } from '../evidence.ts'
@@ -15,15 +15,24 @@ const discoveries: readonly (readonly [proxy: RegExp, setting: RegExp])[] = [
   [/nginx/, /^VIRTUAL_HOST$/],
 ]
 
+const DISCOVERY = 'Docker discovery'
+
+/** Whether every port is bound to the loopback address, as a port for administration is. */
+const isLocal = ({ fields }: Container): boolean =>
+  itemsOf(fields['ports']).length > 0 &&
+  itemsOf(fields['ports']).every((port) => /^(?:127\.|\[?::1\b)/.test(textOf(fieldOf(port, 'hostIp') ?? port)))
+
 /** Returns the kind of proxy that a container registers with. */
-function findRegistration({ fields }: Container): RegExp | undefined {
+function findRegistration({ fields, isBackground }: Container): RegExp | undefined {
   const settings = {
     ...mappingOf(fields['environment']),
     ...mappingOf(fields['labels']),
     ...mappingOf(fieldOf(fields, 'deploy', 'labels')),
   }
-  if (textOf(settings['traefik.enable']) === 'false') return undefined
-  return discoveries.find(([, setting]) => Object.keys(settings).some((key) => setting.test(key)))?.[0]
+  if (isBackground || textOf(settings['traefik.enable']) === 'false') return undefined
+  return discoveries.find(([, setting]) =>
+    Object.keys(settings).some((key) => setting.test(key) && (key !== 'VIRTUAL_HOST' || settings[key])),
+  )?.[0]
 }
 
 const toEdges = (dependencies: readonly Dependency[]): readonly { from: string; to: string }[] =>
@@ -126,7 +135,7 @@ export class Wiring {
         !holdsData(callee.role) &&
         findRegistration(callee)?.test(product),
     )
-    return [...registered.map((callee) => toDependency(caller, callee, 'Docker discovery', false)), ...mentioned]
+    return [...registered.map((callee) => toDependency(caller, callee, DISCOVERY, false)), ...mentioned]
   }
 
   /** A published port gets traffic, unless a proxy is in front or another published service leads to it. */
@@ -138,7 +147,12 @@ export class Wiring {
     const published = this.#kept
       .filter((own) => !holdsData(own.role) && !own.isBackground)
       .filter(
-        (own) => own.hasPorts || own.fields['network_mode'] === 'host' || findRegistration(own) || loaded.includes(own),
+        (own) =>
+          own.hasPorts ||
+          own.fields['network_mode'] === 'host' ||
+          findRegistration(own) ||
+          dependencies.some(({ from, key }) => from === own.name && key === DISCOVERY) ||
+          loaded.includes(own),
       )
       .sort((a, b) => Number(b.role === 'proxy') - Number(a.role === 'proxy'))
     const edges = toEdges(dependencies)
@@ -149,7 +163,7 @@ export class Wiring {
         !published.some((other, at) => reach[at]!.includes(name) && (at < own || !reach[own]!.includes(other.name))),
     )
     const proxies = roots.filter(({ role }) => role === 'proxy')
-    const entries = proxies.length > 0 ? proxies : roots
+    const entries = [proxies, roots.filter((own) => !isLocal(own))].find((list) => list[0]) ?? roots
     for (const { name } of published.filter((own) => own.hasPorts && !entries.includes(own)))
       this.#notices.add(name, 'It is assumed to be behind another service, so its published port gets no traffic.')
     return entries.map(({ name }) => name)

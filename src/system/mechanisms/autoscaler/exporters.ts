@@ -2,7 +2,7 @@ import { fileText, formatComments, kubernetesName } from '../../../formats/expor
 import type { SharedExporter } from '../../../kits/exporters/exporter.ts'
 import { formatDecimal, indentLines, toWholeSeconds } from '../../../kits/exporters/format.ts'
 import { behaviorLines } from '../../../kits/exporters/hpa.ts'
-import { bindExporters, exportName, type SystemExporter } from '../../export/bind.ts'
+import { bindExporters, type SystemExporter } from '../../export/bind.ts'
 import type { AutoscalerSpec } from '../../format/types.ts'
 import { hpaSpec } from '../../model/controllers/autoscaler.ts'
 import type { System } from '../../model/system.ts'
@@ -13,12 +13,16 @@ interface BacklogScaling {
   readonly queues: readonly string[]
 }
 
+/** The broker needs the exact name. It is quoted if YAML could read it as another type. */
+const formatQueueName = (name: string): string =>
+  /^(?!(?:true|false|yes|no|on|off|y|n|null)$)[a-z][\w-]*$/i.test(name) ? name : JSON.stringify(name)
+
 const trigger = (queue: string, target: number): readonly string[] => [
   '- type: rabbitmq',
   '  metadata:',
   '    protocol: http',
   '    hostFromEnv: RABBITMQ_URL',
-  `    queueName: ${exportName(queue)}`,
+  `    queueName: ${formatQueueName(queue)}`,
   '    mode: QueueLength',
   `    value: "${formatDecimal(target)}"`,
 ]
@@ -31,6 +35,9 @@ const keda: SharedExporter<BacklogScaling> = {
     fileText([
       ...formatComments('#', [
         'The triggers are for RabbitMQ. Replace them for another broker, and count messages in flight too.',
+        'Set RABBITMQ_URL in the Deployment to the HTTP management API, such as http://user:password@rabbitmq:15672/vhost.',
+        'The trigger fails without it, or with an AMQP address, and KEDA then does not scale up, not even from zero.',
+        'Set each consumer’s prefetch (basic.qos) to its workers, as simulated. Without a limit, new replicas get no backlog.',
       ]),
       'apiVersion: keda.sh/v1alpha1',
       'kind: ScaledObject',

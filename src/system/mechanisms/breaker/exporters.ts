@@ -4,6 +4,7 @@ import { breakerExporters } from '../../../kits/exporters/breaker/index.ts'
 import type { BreakerExportSettings } from '../../../kits/exporters/breaker/translation.ts'
 import { bindExporters, type SystemExporter } from '../../export/bind.ts'
 import { attemptRate, nominalRate, replicasOf } from '../../export/load.ts'
+import { clusterScopeOf } from '../../export/scope.ts'
 import { trafficKey } from '../../format/settings.ts'
 import type { CallSpec } from '../../format/types.ts'
 import type { Plan } from '../../model/plan.ts'
@@ -30,6 +31,7 @@ function settingsOf(plan: Plan, edge: Edge): BreakerExportSettings {
     callers,
     hosts: replicasOf(plan.spec.services[edge.to]!),
     balancer: call.balancer,
+    cluster: clusterScopeOf(plan, edge),
     fallback: call.optional,
     clientErrors: 0,
     countsConnectionErrors: true,

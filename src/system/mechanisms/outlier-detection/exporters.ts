@@ -1,20 +1,21 @@
 import { applicable, fileText, formatSeconds } from '../../../formats/export.ts'
-import { destinationRuleLines, envoyClusterFields } from '../../../kits/exporters/cluster.ts'
+import { type Cluster, destinationRuleLines, envoyClusterFields } from '../../../kits/exporters/cluster.ts'
 import type { SharedExporter } from '../../../kits/exporters/exporter.ts'
 import { bindExporters, type SystemExporter } from '../../export/bind.ts'
+import { clusterScopeOf } from '../../export/scope.ts'
 import type { CallSpec, ClientSpec } from '../../format/types.ts'
 import type { System } from '../../model/system.ts'
 import { type Edge, edgeSpec } from '../../model/topology.ts'
 import { attemptTimeout, routingLimitations } from '../retry/exporters.ts'
 import { planOutliers } from './state.ts'
 
-type Client = ClientSpec & Partial<CallSpec>
+type Client = ClientSpec & Partial<CallSpec> & Pick<Cluster, 'caller' | 'connectTimeout'>
 
 /** Istio cannot set `max_ejection_time`, so Envoy's default applies. */
 const ISTIO_MAX_EJECTION_TIME = 300_000
 
 const percent = (ratio: number): number => Math.round(100 * ratio)
-const clusterOf = (client: Client) => ({ timeout: attemptTimeout(client), balancer: client.balancer })
+const clusterOf = (client: Client): Cluster => ({ ...client, timeout: attemptTimeout(client) })
 
 const replacesBreaker = ({ breaker }: Client): string | undefined =>
   breaker && 'The breaker’s export for this proxy sets the same fields. Use only one of the two files.'
@@ -33,7 +34,7 @@ const envoy: SharedExporter<Client> = {
       `  consecutive_5xx: ${config.errorsInRow}`,
       `  interval: ${formatSeconds(config.interval)}`,
       `  base_ejection_time: ${formatSeconds(config.baseEjection)}`,
-      `  max_ejection_time: ${formatSeconds(config.maxEjectionTime)}`,
+      `  max_ejection_time: ${formatSeconds(Math.max(config.baseEjection, config.maxEjectionTime))}`,
       `  max_ejection_percent: ${percent(config.maxEjectionRatio)}`,
       `  always_eject_one_host: ${config.alwaysOne}`,
       '  enforcing_success_rate: 0 # ejection by success rate is not simulated',
@@ -51,15 +52,15 @@ const istio: SharedExporter<Client> = {
   language: 'yaml',
   text(client, name = '') {
     const config = planOutliers(client.outlierDetection!)
-    return fileText([
-      ...destinationRuleLines(clusterOf(client), name),
-      '    outlierDetection:',
-      `      consecutive5xxErrors: ${config.errorsInRow}`,
-      `      interval: ${formatSeconds(config.interval)}`,
-      `      baseEjectionTime: ${formatSeconds(config.baseEjection)}`,
-      `      maxEjectionPercent: ${percent(config.maxEjectionRatio)}`,
-      `      minHealthPercent: ${percent(config.panicThreshold)}`,
-    ])
+    return fileText(
+      destinationRuleLines(clusterOf(client), name, [
+        `consecutive5xxErrors: ${config.errorsInRow}`,
+        `interval: ${formatSeconds(config.interval)}`,
+        `baseEjectionTime: ${formatSeconds(config.baseEjection)}`,
+        `maxEjectionPercent: ${percent(config.maxEjectionRatio)}`,
+        `minHealthPercent: ${percent(config.panicThreshold)}`,
+      ]),
+    )
   },
   limitations(client) {
     const { alwaysEjectOneHost, maxEjectionPercent, maxEjectionTime } = client.outlierDetection!
@@ -81,7 +82,7 @@ export const createOutlierExporters = (system: System, edge: Edge): readonly Sys
     service: edgeSpec(system.spec, edge).to,
     path: `${edge.key}.outlierDetection`,
     title: `${edge.title} outlier detection`,
-    settingsOf: ({ spec }) => edgeSpec(spec, edge),
+    settingsOf: (plan) => ({ ...edgeSpec(plan.spec, edge), ...clusterScopeOf(plan, edge) }),
     expresses: (_, format) =>
       format === 'envoy'
         ? ['balancer', 'outlierDetection']

@@ -13,6 +13,7 @@ import {
 } from '../../../kits/exporters/retry/policy.ts'
 import { bindExporters, exportName, type SystemExporter } from '../../export/bind.ts'
 import { replicasOf } from '../../export/load.ts'
+import { clusterLimitations, clusterScopeOf, routeLimitations, routeScopeOf } from '../../export/scope.ts'
 import { isRateLimited } from '../../format/operations.ts'
 import type { CallSpec, ClientSpec } from '../../format/types.ts'
 import { assumesDeadline } from '../../format/warnings/inbound.ts'
@@ -79,6 +80,8 @@ function policyOf(plan: Plan, edge: Edge): RetryPolicy {
     budget: client.retry?.budget ?? 'none',
     hosts: replicasOf(plan.spec.services[edge.to]!),
     balancer: client.balancer,
+    ...clusterScopeOf(plan, edge),
+    ...routeScopeOf(plan, edge),
   }
 }
 
@@ -91,6 +94,7 @@ function listExpressed({ backoff, retries, timeout }: RetryPolicy, format: strin
   return applicable(
     'timeout',
     'retry.attempts',
+    format !== 'resilience4j' && 'operation',
     format === 'envoy' && 'retry.budget',
     format === 'resilience4j' ? timeout < Infinity && 'cancelOnTimeout' : 'balancer',
     retries > 0 && 'rateLimitResponse',
@@ -116,17 +120,16 @@ function keepsBackoff({ backoff, retries }: RetryPolicy, format: string): boolea
 }
 
 /** Lists what a proxy's export loses about the choice of a replica and about the service's other callers. */
-export function routingLimitations({ edges, spec }: Plan, edge: Edge, format: string): readonly string[] {
-  const { balancer, to } = edgeSpec(spec, edge)
+export function routingLimitations(plan: Plan, edge: Edge, format: string): readonly string[] {
+  const { spec } = plan
+  const { balancer } = edgeSpec(spec, edge)
   const { autoscaler, replicas } = spec.services[edge.to]!
   return applicable(
     Math.max(replicas, autoscaler?.max ?? 0) > 1 &&
       isApproximated(balancer, format === 'nginx' ? 'nginx' : 'envoy') &&
       `The ${balancer} balancer is exported as the less busy of two random replicas.`,
     format === 'nginx' && autoscaler && 'The list of servers is static and does not follow the autoscaler.',
-    format === 'istio' &&
-      edges.some((other) => other.to === edge.to && other.index !== edge.index) &&
-      `Istio applies this file to every caller of ${exportName(to)}. Limit it to this one with exportTo.`,
+    ...clusterLimitations(plan, edge, format),
   )
 }
 
@@ -144,7 +147,9 @@ function listLimitations(plan: Plan, edge: Edge, format: string): readonly strin
       (format === 'envoy'
         ? 'Envoy’s retry budget limits concurrent retries, not retries per 10 s, so recovery from an outage will differ.'
         : 'This file cannot express the simulated retry budget, so recovery from an outage will differ.'),
-    ...(format === 'resilience4j' ? [] : routingLimitations(plan, edge, format)),
+    ...(format === 'resilience4j'
+      ? []
+      : [...routeLimitations(plan, edge, format), ...routingLimitations(plan, edge, format)]),
   )
 }
 

@@ -1,0 +1,78 @@
+import { expect, test } from 'vitest'
+import { parseAllDocuments } from 'yaml'
+import type { ParamValues } from '../../../src/contract/param.ts'
+import { exporterOf } from '../../labs/exporting.ts'
+import { compile } from '../run.ts'
+
+const exported = exporterOf(
+  compile(`
+traffic: [{ to: a, rate: 5 }, { to: b, rate: 1, timeout: 9s }]
+queues: { email_jobs: { consumer: mail, rate: 1 }, "On": { consumer: mail, rate: 1 } }
+services:
+  a:
+    calls:
+      fast: { to: b, operation: get, timeout: 50ms, retry: { attempts: 2 }, outlierDetection: {}, breaker: {} }
+      slow: { to: b, operation: report, timeout: 20s }
+      b: { timeout: 1s }
+  b:
+    preStop: 40s
+    cores: 1
+    cpuRequest: 2
+    autoscaler: { max: 4, target: 30% }
+    rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
+    operations: { get: { label: "GET /items/{id}" }, report: { serviceTime: 3s } }
+  mail: { workers: 1, autoscaler: { metric: backlog, max: 4, target: 5 } }
+`),
+)
+const specs = (key: string, set?: ParamValues) =>
+  parseAllDocuments(exported(key, set).text).map((own) => own.toJS().spec)
+const route = [{ destination: { host: 'b' } }]
+
+test('an operation’s timeout applies only to its path and its caller', () => {
+  const [{ http }, rule] = specs('a.calls.fast.retry.istio')
+  expect(http[0].match).toEqual([
+    { sourceLabels: { app: 'a' }, uri: { regex: '/items/[^/]+' }, method: { exact: 'GET' } },
+  ])
+  expect(http.slice(1)).toEqual([{ route }])
+  expect(rule.trafficPolicy.connectionPool.tcp.connectTimeout).toBe('20s')
+  expect(exported('a.calls.fast.retry.envoy').text).toContain('match: { safe_regex: { regex: "/items/[^/]+" }')
+  expect(exported('a.calls.slow.retry.nginx').text).toMatch(/Replace \/report.*location = \/report \{.*location \/ \{/s)
+})
+
+test('a default operation exempts the named ones, and clients exempt the services', () => {
+  expect(specs('a.calls.b.retry.istio')[0].http.map(({ timeout }: { timeout?: string }) => timeout)).toEqual([
+    undefined,
+    '1s',
+    undefined,
+  ])
+  expect(specs('traffic.1.retry.istio')[0].http[0]).toEqual({ match: [{ sourceLabels: { app: 'a' } }], route })
+})
+
+test.each(['outlierDetection', 'breaker'])('%s in Istio affects neither zones nor other callers', (mechanism) => {
+  expect(specs(`a.calls.fast.${mechanism}.istio`)[0]).toMatchObject({
+    workloadSelector: { matchLabels: { app: 'a' } },
+    trafficPolicy: { loadBalancer: { localityLbSetting: { enabled: false } } },
+  })
+})
+
+test.each(['envoy', 'istio'])('%s retries gRPC errors, and warns that it retries POST', (format) => {
+  expect(exported(`a.calls.fast.retry.${format}`).text).toMatch(
+    /including POST.*5xx,\S*unavailable,internal,cancelled/s,
+  )
+})
+
+test('KEDA gets the exact queue names, and the file states what the trigger needs', () => {
+  expect(exported('mail.keda').text).toMatch(
+    /RABBITMQ_URL.*management API.*prefetch.*queueName: email_jobs\n.*queueName: "On"/s,
+  )
+})
+
+test('settings that Kubernetes rejects become valid ones with the same effect', () => {
+  const [{ strategy, template }] = specs('b.deployment', { 'b.rollingUpdate.maxSurge': 0 })
+  expect(template.spec.containers[0]).toMatchObject({
+    lifecycle: { preStop: { sleep: { seconds: 30 } } },
+    resources: { requests: { cpu: '1000m' }, limits: { cpu: '1000m' } },
+  })
+  expect(strategy.rollingUpdate).toEqual({ maxSurge: 0, maxUnavailable: 1 })
+  expect(specs('b.hpa')[0].metrics[0].resource.target.averageUtilization).toBe(60)
+})
