@@ -98,6 +98,7 @@ for (const [screen, viewport] of screens) {
 }
 
 test('a dropped folder is imported with its .env', async ({ browserName, page }, info) => {
+  // biome-ignore lint/suspicious/noSkippedTests: the drop needs the DevTools protocol
   test.skip(browserName !== 'chromium', 'Only Chromium lets a test drop a folder.')
   const folder = info.outputPath('shop')
   mkdirSync(folder, { recursive: true })

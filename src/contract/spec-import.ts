@@ -5,7 +5,7 @@ export const MAX_SOURCE_LENGTH = 100_000_000
 
 /** Whether a path is that of a file with variables, such as `.env`, `.env.prod` or `db.env`. */
 export const isEnvFile = (path: string): boolean =>
-  /(?:^|[\\/.])env(?:[.-][\w.-]+)?$/.test(path) && !/\.(?:ya?ml|jsonl?|mmd|md|[jt]s|py)$/.test(path)
+  /(?:^|[\\/.])env(?:[.-][\w.-]+)?$/i.test(path) && !/\.(?:ya?ml|jsonl?|mmd|md|[jt]s|py)$/i.test(path)
 
 /** Whether an import of a folder looks at the file with this name. */
 export const isFolderSource = (name: string): boolean =>

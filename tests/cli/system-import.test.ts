@@ -110,7 +110,7 @@ test('a folder gives what Compose would read in it, and a Compose file brings it
   const read = (path: string) => sim('--lab', 'system', '--import', path, '--yaml')
   const { stderr, stdout } = await read(join(folder, 'project'))
   expect(stdout).toMatch(/replicas: 3\s+cores: 2/)
-  expect(stderr).toMatch(/not read: \S+package.json.*left out: \S+compose.test.yaml/s)
+  expect(stderr).toMatch(/not read: \S+package.json.*left out: \S+example, \S+compose.test.yaml/s)
   expect((await read(base.name)).stdout).toContain('replicas: 3')
   expect((await read(join(folder, 'project/empty'))).stderr).toContain('has no readable YAML')
 })

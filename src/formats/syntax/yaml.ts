@@ -64,7 +64,8 @@ export const HELM_TEMPLATE =
  * Never throws.
  */
 export async function readYaml(text: string, mention = /\S/, tags: readonly string[] = []): Promise<YamlResult> {
-  const whole = cleanPastedText(text)
+  // YAML allows a lone CR as a line break, but the parser does not.
+  const whole = cleanPastedText(text).replace(/\r(?!\n)/g, '\n')
   if (whole.trim() === '') return unreadable('There is nothing to read: the text is empty.')
   if (whole.length > MAX_INPUT_LENGTH) return unreadable('The text is longer than 2 million characters.')
   const json = parsedJson(whole)

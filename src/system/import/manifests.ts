@@ -29,6 +29,10 @@ import { mainContainerOf, readWorkload } from './workload.ts'
 
 const WORKLOADS = ['Deployment', 'StatefulSet', 'Rollout']
 
+const BALANCING_NOTICE =
+  'Calls are assumed to be balanced per request, as in a service mesh. A Kubernetes Service alone balances per connection, ' +
+  'so set “balancePer: connection” on calls that use gRPC or keep-alive without a mesh.'
+
 /** Turns the objects of one import into a topology, and records what it leaves out. Throws `SettingError`. */
 class ClusterReader {
   readonly #text: string
@@ -69,6 +73,7 @@ class ClusterReader {
       ],
       notices: [
         ...this.#notices.list(),
+        BALANCING_NOTICE,
         ...policies.map((rule) => `${kindAndName(rule)}: To use its trafficPolicy, select a call and import it there.`),
         ...orphans.map((hpa) => `${hpa} was ignored, because its workload is missing or has another HPA.`),
       ],

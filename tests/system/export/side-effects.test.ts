@@ -76,3 +76,10 @@ test('settings that Kubernetes rejects become valid ones with the same effect', 
   expect(strategy.rollingUpdate).toEqual({ maxSurge: 0, maxUnavailable: 1 })
   expect(specs('b.hpa')[0].metrics[0].resource.target.averageUtilization).toBe(60)
 })
+
+test('a proxy warns that it does not balance per connection', () => {
+  const lab = compile(
+    'traffic: { to: a, rate: 1 }\nservices: { a: { calls: { b: { timeout: 1s, balancePer: connection } } }, b: {} }',
+  )
+  expect(exporterOf(lab)('a.calls.b.retry.envoy').limitations.join()).toContain('balances each request')
+})

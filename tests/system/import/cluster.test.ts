@@ -229,3 +229,7 @@ test('an address outweighs a generic name', async () => {
   const { names } = await read(web(env({ PDF_URL: 'http://pdf-exporter' })), app('pdf-exporter'), app('jmx-exporter'))
   expect(names).toEqual(['web', 'pdf-exporter'])
 })
+
+test('the import says which kind of balancing it assumes', async () => {
+  expect((await read(web(callsCart), app('cart'))).report).toMatch(/balanced per request.*balancePer: connection/)
+})

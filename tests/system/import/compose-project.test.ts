@@ -85,3 +85,21 @@ test.each([
 ])('a project that cannot be read gets its cause (%#)', async (files, message) => {
   await expect(read(files)).rejects.toThrow(message)
 })
+
+test('a base file keeps its services when its override extends one of them', async () => {
+  const override = 'services:\n  copy: { extends: { file: compose.yaml, service: api } }'
+  expect((await read({ 'compose.yaml': base, 'compose.prod.yaml': override })).names).toEqual([
+    'web',
+    'api',
+    'debug',
+    'copy',
+  ])
+})
+
+test('lines may end with CR, and a file of variables may have its extension in capitals', async () => {
+  const text = base.replace('=debug', '').replaceAll('\n', '\r')
+  expect((await read({ 'compose.yaml': text, 'prod.ENV': 'DEBUG_HOST=debug\r' })).calls).toEqual([
+    'web>debug',
+    'web>api',
+  ])
+})

@@ -50,6 +50,12 @@ export class ProjectFiles {
     return [...new Set(roots.flatMap((file) => [...roots.filter((base) => isVariantOf(file, base)), file]))]
   }
 
+  /** Whether a file was given only because another refers to it. That is needless if such files can be read directly. */
+  isAttachment(file: SourceFile): boolean {
+    if (!this.referenced.has(file) || (this.#readFile && !file.isInFolder)) return false
+    return !this.all.some((other) => hasServices(other) && isVariantOf(other, file))
+  }
+
   #load(name: string): SourceFile | undefined {
     const text = this.#readFile?.(name)
     if (text === undefined) return undefined

@@ -13,7 +13,7 @@ import { LOW_CPU_NOTICE, MIN_CORES, readMaxConnections, SettingError, toSettings
 import { type Container, listContainers, readNumber, replicasOf } from './containers.ts'
 import { ProjectFiles } from './files.ts'
 import { mappingOf } from './merge.ts'
-import { type Project, ProjectLoader } from './project.ts'
+import { describeFiles, type Project, ProjectLoader } from './project.ts'
 import { Wiring } from './wiring.ts'
 
 /** The user can leave services out in the preview, so a file may have more than a system. */
@@ -83,7 +83,7 @@ function toGraph(project: Project, files: ProjectFiles): ImportedGraph {
       ...wiring.missing,
       ...noticeIf(kept.length > 1, 'Calls: a Compose file only suggests them. Check them, or merge traces.'),
     ],
-    notices: [...project.notices, ...notices.list()],
+    notices: [...describeFiles(project, files), ...notices.list()],
     ignored: listIgnored(project, kept),
   }
 }

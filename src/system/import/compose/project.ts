@@ -8,7 +8,7 @@ import { isAddressKey } from '../hosts.ts'
 import type { SourceFile } from '../reader.ts'
 import { listNames } from '../topology.ts'
 import { SettingError } from '../values.ts'
-import { hasServices, type ProjectFiles } from './files.ts'
+import type { ProjectFiles } from './files.ts'
 import { MERGE_TAGS, mappingOf, mapValues, merge, normalize, removeTagged, textOf, untag } from './merge.ts'
 import { interpolate, type Lookup, parseEnvFile } from './variables.ts'
 
@@ -35,7 +35,9 @@ export interface Project {
   /** The top-level keys of all documents. */
   readonly keys: readonly string[]
   readonly missing: readonly string[]
-  readonly notices: readonly string[]
+  /** The files that were merged, in order, and those that gave variables in addition to `.env`. */
+  readonly roots: readonly SourceFile[]
+  readonly envFiles: readonly SourceFile[]
 }
 
 const titleOf = ({ name }: SourceFile): string => name || 'the pasted text'
@@ -59,15 +61,13 @@ export class ProjectLoader {
     const envFiles = this.#files.all.filter(({ isInFolder, name }) => isEnvFile(name) && !isInFolder)
     // The first pass finds the files that others refer to. They are neither overrides nor the project's variables.
     await this.#merge(given, this.#scopeOf(given, envFiles), 0)
-    const isFree = (file: SourceFile): boolean => !this.#files.referenced.has(file)
+    const isFree = (file: SourceFile): boolean => !this.#files.isAttachment(file)
     const roots = given.some(isFree) ? given.filter(isFree) : given
     this.#unset.clear()
     this.#absent.clear()
     const variables = envFiles.filter(isFree)
     const scope = this.#scopeOf(roots, variables)
     const services = await this.#merge(roots, scope, 0)
-    const read = [...new Set([...variables, ...this.#files.referenced])].map(titleOf)
-    const unread = this.#files.all.filter((file) => hasServices(file) && !this.#parsed.has(file)).map(titleOf)
     const unset = [...this.#unset].sort((a, b) => Number(isAddressKey(b)) - Number(isAddressKey(a)))
     return {
       services: new Map(Object.entries(services) as [string, Fields][]),
@@ -83,14 +83,8 @@ export class ProjectLoader {
           `Variables: these are not set, and were read as empty: ${listNames(unset)}. Add the .env file.`,
         ),
       ],
-      notices: [
-        ...noticeIf(roots[1], `Each Compose file overrides those before it: ${roots.map(titleOf).join(', then ')}.`),
-        ...noticeIf(read[0], `Read with the Compose file: ${listNames(read)}.`),
-        ...noticeIf(
-          unread[0],
-          `Compose does not read these by default, so they were left out: ${listNames(unread)}. To merge one, add it separately.`,
-        ),
-      ],
+      roots,
+      envFiles: variables,
     }
   }
 
@@ -213,4 +207,19 @@ function withPaths(service: Fields, folder: string): Fields {
       return { target, source: source.startsWith('.') ? resolvePath(folder, source) : undefined }
     })
   })
+}
+
+/** Says what became of each file. Call it once everything has been read. */
+export function describeFiles({ envFiles, roots }: Project, files: ProjectFiles): readonly string[] {
+  const merged = roots.map(titleOf)
+  const read = [...new Set([...envFiles, ...files.referenced].map(titleOf))].filter((name) => !merged.includes(name))
+  const unread = files.all.map(titleOf).filter((name) => !merged.includes(name) && !read.includes(name))
+  return [
+    ...noticeIf(merged[1], `Each Compose file overrides those before it: ${merged.join(', then ')}.`),
+    ...noticeIf(read[0], `Read with the Compose file: ${listNames(read)}.`),
+    ...noticeIf(
+      unread[0],
+      `Not needed for the default Compose project, and left out: ${listNames(unread)}. To merge an override, add it separately.`,
+    ),
+  ]
 }

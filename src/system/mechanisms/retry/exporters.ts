@@ -122,13 +122,14 @@ function keepsBackoff({ backoff, retries }: RetryPolicy, format: string): boolea
 /** Lists what a proxy's export loses about the choice of a replica and about the service's other callers. */
 export function routingLimitations(plan: Plan, edge: Edge, format: string): readonly string[] {
   const { spec } = plan
-  const { balancer } = edgeSpec(spec, edge)
+  const { balancePer, balancer }: Client = edgeSpec(spec, edge)
   const { autoscaler, replicas } = spec.services[edge.to]!
   return applicable(
     Math.max(replicas, autoscaler?.max ?? 0) > 1 &&
       isApproximated(balancer, format === 'nginx' ? 'nginx' : 'envoy') &&
       `The ${balancer} balancer is exported as the less busy of two random replicas.`,
     format === 'nginx' && autoscaler && 'The list of servers is static and does not follow the autoscaler.',
+    balancePer === 'connection' && 'This proxy balances each request, whereas the simulation balanced each connection.',
     ...clusterLimitations(plan, edge, format),
   )
 }
