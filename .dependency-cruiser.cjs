@@ -35,6 +35,8 @@ const layers = {
     'labs/catalog.ts',
     'labs/task-catalog.ts',
     'system/import/read-input.ts',
+    'system/import/trace-evidence.ts',
+    'system/import-check.ts',
   ],
   app: [
     'base',

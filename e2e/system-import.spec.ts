@@ -75,6 +75,7 @@ test('the example traces load on demand and become a system', async ({ page }) =
   await openImport(page)
   await button(page, 'Use example traces').click()
   await expect(page.getByRole('dialog')).toContainText('6 services, 6 calls, 1 queue and 2 traffic sources')
+  await expect(page.getByRole('dialog')).toContainText('matches its traces for 2 of 2 entry operations')
   await button(page, 'Replace system').click()
   await expect(page.getByRole('table', { name: 'Observed and simulated figures' })).toContainText('POST /checkout')
 })

@@ -13,6 +13,7 @@ import { fitImportedSettings, readConfig, readSystem, writeConfig } from './conf
 import { SetpointError } from './error.ts'
 import { Execution } from './execution.ts'
 import { findFixes, toFixesJson } from './fixes.ts'
+import type { ImportedSystem, ImportSystemOptions, SystemFile } from './import-types.ts'
 import { loadInput } from './input.ts'
 import { linkTo } from './link.ts'
 import type { Notation } from './notation.ts'
@@ -41,9 +42,7 @@ import type {
   FixOptions,
   FixResult,
   ImportedConfig,
-  ImportedSystem,
   ImportOptions,
-  ImportSystemOptions,
   Input,
   LabInfo,
   LinkOptions,
@@ -51,7 +50,6 @@ import type {
   RunResult,
   SweepOptions,
   SweepResult,
-  SystemFile,
   WeakPointOptions,
   WeakPointResult,
 } from './types.ts'
@@ -60,6 +58,7 @@ import { searchWeakPoints, toWeakPointsJson } from './weak-points.ts'
 export type * from './answer-types.ts'
 // biome-ignore lint/performance/noBarrelFile: this is the package's entry point
 export { SetpointError, type SetpointErrorCode } from './error.ts'
+export type * from './import-types.ts'
 export type * from './types.ts'
 
 /**
@@ -167,11 +166,12 @@ export async function importSystem(
   const { system: current, ...rest } = validate(optionSchemas.importSystem, options, 'options') as ImportSystemOptions
   const checked = validate(systemFiles, files, 'files') as readonly SystemFile[]
   const base = await loadInput(current === undefined ? { lab: 'system' } : { system: current })
-  const { text, notices } = await readSystem(base.lab, checked, { ...rest, current })
+  const { checks, text, notices } = await readSystem(base.lab, checked, { ...rest, current })
   const { lab, shared } = await loadInput({ system: text })
   return {
     system: text,
     scenario: JSON.parse(serializeScenarioFile(shared)) as Input,
+    checks,
     guessed: lab.guesses!(shared.scenario.params as never),
     warnings: notices,
   }

@@ -127,7 +127,9 @@ export const optionSchemas = {
       ...executionOptions,
     }),
   ),
-  importSystem: fields(optional({ system: text, samplingRate: number, omit: list(text) })),
+  importSystem: fields(
+    optional({ system: text, samplingRate: number, keepPaths: v.boolean('true or false'), omit: list(text) }),
+  ),
   importConfig: fields(optional({ name: text })),
   exportConfig: fields(optional({ ...scenarioOptions, name: text })),
   toLink: fields(optional(linkOptions)),

@@ -121,6 +121,7 @@ export function summarizeRun(
     ),
     overdue: countOverdue(lab, simulation),
     ...(guessed.length > 0 && { guessed }),
+    ...(lab.mismatches?.length && { mismatched: lab.mismatches }),
     parts: Object.fromEntries(lab.partRegistry.names.map((name, part) => [name, counts[part] ?? 0])),
     invariants: Object.fromEntries(
       invariants.map(({ key }) => [key, broken.has(key) ? false : checked.has(key) ? true : null]),

@@ -32,6 +32,7 @@ export async function checkGoals(request: RunRequest, execution: Execution) {
       goal: serializeCondition(goal),
       passed: firstMiss < 0 && results.length === trial.seeds,
       restsOnGuesses,
+      restsOnMismatch: lab.mismatches?.length ? (true as const) : undefined,
       seeds,
       link: firstMiss < 0 ? undefined : linkToRun(request, sweep, firstMiss),
     }

@@ -103,23 +103,6 @@ export interface ImportOptions {
   readonly name?: string | undefined
 }
 
-export interface SystemFile {
-  /** What messages call the file, such as its path. */
-  readonly name: string
-  readonly text: string
-  /** For a configuration file: the service or call that it configures, such as `web` or `web.calls.db`. */
-  readonly target?: string | undefined
-}
-
-export interface ImportSystemOptions {
-  /** The YAML of a system to merge the files into. */
-  readonly system?: string | undefined
-  /** The ratio of requests that were traced, above 0 and at most 1. Defaults to 1, with a warning. */
-  readonly samplingRate?: number | undefined
-  /** Names of services to leave out. */
-  readonly omit?: readonly string[] | undefined
-}
-
 export interface ExportOptions extends ScenarioOptions {
   /** The resource's name, for formats that have one. */
   readonly name?: string | undefined
@@ -147,6 +130,8 @@ export interface RunResult {
   readonly overdue: number
   /** The parameters of a system that still have the value that an import guessed. Absent if there are none. */
   readonly guessed?: readonly string[]
+  /** The titles of the entry operations that did not match their traces when imported. Absent if there are none. */
+  readonly mismatched?: readonly string[]
   /** Number of times that each diagram transition fired. */
   readonly parts: Readonly<Record<string, number>>
   /** False for an invariant that was violated, and null for one that does not apply to these settings. */
@@ -162,6 +147,8 @@ export interface GoalResult {
   readonly passed: boolean
   /** Present while the system has guessed values, so that `passed` may not hold for the real system. */
   readonly restsOnGuesses?: true
+  /** Present if an entry operation did not match its traces when imported. */
+  readonly restsOnMismatch?: true
   readonly seeds: readonly {
     readonly seed: number
     readonly value: number | null
@@ -216,17 +203,6 @@ export interface ImportedConfig {
   /** The name of the imported resource, if it has one. */
   readonly name?: string
   /** Values that were ignored, rounded, or adjusted to fit another setting. */
-  readonly warnings: readonly string[]
-}
-
-export interface ImportedSystem {
-  /** The system as YAML. Pass `{ system }` as the input of another function. */
-  readonly system: string
-  /** The same as a scenario, whose `params.spec` is the YAML. */
-  readonly scenario: Input
-  /** The parameters whose value is guessed. */
-  readonly guessed: readonly string[]
-  /** Assumptions, and parts of the files that were left out. */
   readonly warnings: readonly string[]
 }
 

@@ -32,6 +32,7 @@ Single run:
                     files, Mermaid diagrams or folders: --import a.json k8s/. With --system or
                     a scenario, merge them into that system. file#web.calls.db configures one call.
   --sampling-rate ratio  The ratio of requests that imported traces hold: 0.1 or 10%. Default: 1.
+  --keep-paths           Keep words in traced paths that could be ids, as in /payments/refund.
   --omit service    Leave a service out of an imported system. Repeatable.
   --design file     Replace the built-in mechanism with a Mermaid diagram, or a class in a .ts file.
   --set name=value  Set a parameter, overriding any import: openWait=2s. Repeatable.
@@ -113,6 +114,7 @@ export interface CliArguments {
   readonly preset?: string
   readonly import: readonly string[]
   readonly 'sampling-rate'?: string
+  readonly 'keep-paths'?: boolean
   readonly omit?: readonly string[]
   readonly design?: string
   readonly task?: readonly string[]
@@ -162,6 +164,7 @@ const options = {
   'versus-system': single,
   import: repeatable,
   'sampling-rate': single,
+  'keep-paths': flag,
   omit: repeatable,
   set: repeatable,
   act: repeatable,

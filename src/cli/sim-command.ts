@@ -81,7 +81,8 @@ async function importAll(args: CliArguments, labs: readonly AnyLab[], given?: re
   // Acts, goals and comparisons may name services that only the import adds.
   const { lab } = requestOf({ ...unset, act: [], goal: [], versus: [] }, labs)
   if (lab.importSpec && inputs.length > 0) return importSystem(args, lab)
-  const idle = args.shows === 'yaml' ? 'yaml' : (['sampling-rate', 'omit'] as const).find((name) => name in args)
+  const idle =
+    args.shows === 'yaml' ? 'yaml' : (['sampling-rate', 'keep-paths', 'omit'] as const).find((name) => name in args)
   if (idle) throw new UsageError(`--${idle} needs --import with a system, such as --lab system --import traces.json.`)
   const request = requestOf(unset, labs)
   const loadOthers = async (): Promise<readonly AnyLab[]> => given ?? (await loadAllLabs())

@@ -63,6 +63,7 @@ export async function importSystem(args: CliArguments, lab: AnyLab): Promise<Imp
   const { notices, text } = await readSystem(lab, files, {
     current: (args.source ?? args.system ?? args.preset) === undefined ? undefined : specOfLab(lab),
     samplingRate: rate === undefined ? undefined : parseRatio(rate),
+    keepPaths: args['keep-paths'],
     omit: args.omit,
     readFile: (path) => (isFile(path) ? tryReading(() => readTextFile(path, MAX_SOURCE_LENGTH)) : undefined),
   })

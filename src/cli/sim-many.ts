@@ -44,7 +44,11 @@ export async function reportGoals(request: RunRequest, execution: Execution): Pr
     shared: { goals = [], trial },
   } = request
   const { sweep, results, notices, json } = checked
-  const passed = json.goals[0]?.restsOnGuesses ? 'passed with guesses' : 'passed'
+  const passed = json.goals[0]?.restsOnGuesses
+    ? 'passed with guesses'
+    : json.goals[0]?.restsOnMismatch
+      ? 'passed with a mismatch'
+      : 'passed'
   const rows = results.map(({ run, goals }) => [
     String(sweep.scenarios[run]?.seed),
     ...goals.map((goal) => `${formatMeasurement(lab, goal)} ${goal.passed ? passed : 'MISSED'}`),

@@ -229,6 +229,8 @@ export interface Lab<
   readonly guesses?: (params: Values<P>) => readonly string[]
   /** The overall health, which the CLI and the API report. */
   status?(world: World): { readonly key: string; readonly label: string }
+  /** For a derived lab: the titles of the entry operations that did not match their traces when imported. */
+  readonly mismatches?: readonly string[]
   /** For a derived lab: builds its specification from files. */
   readonly importSpec?: SpecImporter
   readonly importers?: readonly Importer<NoInfer<P>>[]

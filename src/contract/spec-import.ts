@@ -1,3 +1,4 @@
+import { formatCount } from '../base/units.ts'
 import type { ImportFailure } from './lesson.ts'
 
 /** Characters in all files of one import. Parsed traces take about three times as many bytes. */
@@ -29,14 +30,49 @@ export interface SpecImportOptions {
   readonly current?: string | undefined
   /** The ratio of requests that were traced. */
   readonly samplingRate?: number | undefined
+  /** Keeps the words of traced paths that could be the names of users or things. */
+  readonly keepPaths?: boolean | undefined
   /** Names of services to leave out. */
   readonly omit?: readonly string[] | undefined
   /** Reads a file that a Compose file refers to, such as `.env`. Returns undefined if there is none. */
   readonly readFile?: ((path: string) => string | undefined) | undefined
 }
 
+/** The comparison of one entry operation with its traces. */
+export interface TraceCheck {
+  /** Its key, such as `web.operations.checkout`. */
+  readonly operation: string
+  readonly title: string
+  /** The number of traced requests. */
+  readonly requests: number
+  readonly matches: boolean
+  /** A sentence for each figure that differs, with both values. */
+  readonly differences: readonly string[]
+}
+
+export interface CheckedImport {
+  /** The specification, with each mismatch recorded in it. */
+  readonly text: string
+  /** Empty without traces. */
+  readonly checks: readonly TraceCheck[]
+}
+
+const SHOWN_DIFFERENCES = 3
+
+export const summarizeChecks = (checks: readonly TraceCheck[]): string =>
+  `The model matches its traces for ${checks.filter(({ matches }) => matches).length} of ${formatCount(checks.length, 'entry operations')}.`
+
+export function describeCheck({ differences, matches, requests, title }: TraceCheck): string {
+  const hidden = differences.length - SHOWN_DIFFERENCES
+  return [
+    `${title} ${matches ? 'matches' : 'does not match'} its ${formatCount(requests, 'traced requests')}.`,
+    ...differences.slice(0, SHOWN_DIFFERENCES),
+    ...(hidden > 0 ? [`It differs in ${formatCount(hidden, 'further figures')}.`] : []),
+  ].join(' ')
+}
+
 /** Builds a valid specification from files that describe a real system. Never throws. */
 export type SpecImporter = (
   files: readonly SpecFile[],
   options: SpecImportOptions,
-) => Promise<{ readonly text: string; readonly notices: readonly string[] } | ImportFailure>
+) => Promise<(CheckedImport & { readonly notices: readonly string[] }) | ImportFailure>

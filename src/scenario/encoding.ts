@@ -10,6 +10,9 @@ function hasZeroBytes(bytes: Uint8Array, odd: 0 | 1): boolean {
  * byte order mark.
  */
 export function decodeText(bytes: Uint8Array): string {
+  // A file that was emptied while a program wrote to it starts with zeros, which are not UTF-16.
+  const zeros = bytes.findIndex((byte) => byte !== 0)
+  if (zeros > 3) return decodeText(bytes.subarray(zeros))
   const utf16 =
     bytes[0] === 0xff && bytes[1] === 0xfe ? 'le' : bytes[0] === 0xfe && bytes[1] === 0xff ? 'be' : undefined
   if (utf16 ?? hasZeroBytes(bytes, 1)) return new TextDecoder(`utf-16${utf16 ?? 'le'}`).decode(bytes)

@@ -3,19 +3,30 @@ import type { AnyLab } from '../contract/lab.ts'
 import type { Params, ParamValues } from '../contract/param.ts'
 import { fillTemplate, formatParams } from '../contract/text.ts'
 
-/** Says that results rest on guessed values, if they do. */
-export function describeGuesses(lab: AnyLab, values: ParamValues): string | undefined {
+const NAMED_MISMATCHES = 2
+
+function describeGuessedValues(lab: AnyLab, values: ParamValues): string | undefined {
   const count = lab.guesses?.(values as never).length ?? 0
   if (count === 0) return undefined
   return `These results rest on ${formatCount(count, 'guessed values')}, so they may not describe your system.`
 }
 
-function formatGuessWarning(lab: AnyLab, values: ParamValues): readonly string[] {
-  const sentence = describeGuesses(lab, values)
-  return sentence
-    ? [`Warning: ${sentence} Replace each value, or remove it from “guessed” in the YAML to confirm it.`]
-    : []
+function describeMismatches({ mismatches = [] }: AnyLab): string | undefined {
+  if (mismatches.length === 0) return undefined
+  const subject =
+    mismatches.length > NAMED_MISMATCHES ? `${mismatches.length} entry operations` : mismatches.join(' and ')
+  return `Results for ${subject} rest on a model that did not match its traces.`
 }
+
+/** Says that results rest on guessed values or on a mismatch with imported traces, if they do. */
+export const describeGuesses = (lab: AnyLab, values: ParamValues): string | undefined =>
+  [describeGuessedValues(lab, values), describeMismatches(lab)].filter(Boolean).join(' ') || undefined
+
+const formatGuessWarning = (lab: AnyLab, values: ParamValues): readonly string[] =>
+  [
+    [describeGuessedValues(lab, values), 'Replace each value, or remove it from “guessed” in the YAML to confirm it.'],
+    [describeMismatches(lab), 'Correct the model, then remove “mismatch” from its traffic in the YAML.'],
+  ].flatMap(([sentence, advice]) => (sentence ? `Warning: ${sentence} ${advice}` : []))
 
 /** Returns the active misconfiguration warnings as text, for output that has no controls to attach them to. */
 export const formatActiveWarnings = (lab: AnyLab, values: ParamValues): readonly string[] => [

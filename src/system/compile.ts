@@ -12,7 +12,7 @@ import { createExporters } from './declarations/exporters.ts'
 import { createOverdue } from './declarations/overdue.ts'
 import { createParams } from './declarations/params.ts'
 import { createProbes } from './declarations/probes.ts'
-import { findGuesses } from './format/guesses.ts'
+import { findGuesses, findMismatches } from './format/guesses.ts'
 import { parseSystem } from './format/parse.ts'
 import { applyParams } from './format/settings.ts'
 import type { SystemSpec } from './format/types.ts'
@@ -67,6 +67,7 @@ export function compileSystem(spec: SystemSpec): CompiledLab {
     invariants: spec.queues ? [...invariants, messageInvariant] : invariants,
     tracer: new SystemTracer(system),
     exporters: createExporters(system),
+    mismatches: findMismatches(spec),
     guesses: (params) => findGuesses(spec, params).map(({ key }) => key),
     describeEvent: (event: SystemEvent) => describeEvent(system.topology, event),
   }

@@ -16,12 +16,18 @@ export const system = defineDerivedLab({
   corrections,
   example,
   compile: compileText,
-  importSpec: async (files, options) => (await import('./import/index.ts')).importFiles(files, options),
+  importSpec: async (files, options) => {
+    const [{ importFiles }, { checkImport }] = await Promise.all([
+      import('./import/index.ts'),
+      import('./import-check.ts'),
+    ])
+    return importFiles(files, options, checkImport)
+  },
   presets: [...presets, newSystem, scratch],
   challenges: incidentChallenges,
   omissions: [
     'A call’s cache is shared by all replicas of the caller, and all clients of a traffic source share one retry budget.',
-    'Operations share one FIFO queue per replica. Calls are chosen independently, and repeat a fixed number of times.',
+    'Operations share one FIFO queue per replica. Each attempt draws its calls anew, independently of other services.',
     'Threads share their replica’s cores equally. There is no switching cost, garbage collection or noisy neighbour.',
     'All requests of a service hold the same memory, and none leaks. Outlier detection counts only consecutive errors.',
     'Networks have a fixed latency and no bandwidth limit or packet loss.',

@@ -3,13 +3,15 @@ import type { AnyLab } from '../contract/lab.ts'
 import { loadLab } from '../labs/catalog.ts'
 import { decodeText } from '../scenario/encoding.ts'
 import type { ReadRequest } from '../system/import/read-input.ts'
+import type { TraceEvidence } from '../system/import/trace-evidence.ts'
 import type { Frame, Job, JobProgress, Request } from './protocol.ts'
 import { Session } from './session.ts'
 import { omitUnchangedSettings } from './sharing.ts'
 
-/** A message to the worker: a session request, a job, the ID of a lab to preload, or the files of a system. */
+/** A message to the worker: a session request, a job, the ID of a lab to preload, or an import to read or check. */
 export type WorkerMessage =
   | { readonly sources: ReadRequest }
+  | { readonly imported: string; readonly evidence: TraceEvidence }
   | { readonly request: Request }
   | { readonly job: Job }
   | { readonly prepare: string }
@@ -28,6 +30,8 @@ self.onmessage = ({ data }: MessageEvent<WorkerMessage>): void => {
   // A failed preload is retried, and reported, when the lab is opened.
   if ('prepare' in data) fetchLab(data.prepare).catch(() => undefined)
   else if ('sources' in data) readSources(data.sources).catch((error: unknown) => answer({ failed: reason(error) }))
+  else if ('imported' in data)
+    checkImported(data.imported, data.evidence).catch((error: unknown) => answer({ failed: reason(error) }))
   else turn = 'request' in data ? turn.then(() => respond(data.request)) : handleJob(data.job)
 }
 
@@ -67,6 +71,10 @@ const fetchJobCode = () =>
   Promise.all([import('./job.ts'), import('../labs/task-catalog.ts')]).catch(() => {
     throw new Error('The worker script could not be loaded.')
   })
+
+async function checkImported(text: string, evidence: TraceEvidence): Promise<void> {
+  answer((await import('../system/import-check.ts')).checkImport(text, evidence))
+}
 
 const fetchSandbox = (input: Request | Job): Promise<void> =>
   loadSandboxFor(labs, input).catch((error: unknown) => {

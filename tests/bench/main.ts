@@ -24,6 +24,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
        npm run bench -- --planted seeds [diagnosis] [current-cause] [weak-points] [fix] [--keep folder]
        npm run bench -- --weak-points checkout
        npm run bench -- --traces
+       npm run bench -- --round-trips seeds
        npm run bench -- --imports [format…]
   --quick   a fifth of the events and three rounds: for a first look
   --only    one section: ${sections.join(', ')}
@@ -40,6 +41,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --code    the frame rate of the built page with each coding task's solution against the built-in mechanism
   --imports the time and memory to import each format, or those named, at a usual size and at ten times that size
   --traces  the time and memory to import 10,000 and 100,000 spans in each format, against JSON.parse
+  --round-trips a random system for each seed against the import of its own traces, with each service crashed: 1001..1200
   --system  the speed of a system of ten services, and its growth at ten times the services, traffic or backlog
   --fixes   weak points and suggested fixes of the example incidents, or those named, with and without their shortcuts;
             "new" checks the first suggestion for ten other incidents
@@ -102,6 +104,7 @@ const { values, positionals } = parseArgs({
     ends: { type: 'boolean', default: false },
     against: { type: 'string' },
     release: { type: 'string' },
+    'round-trips': { type: 'string' },
     planted: { type: 'string' },
     keep: { type: 'string' },
     measure: { type: 'string' },
@@ -133,6 +136,7 @@ else if (values.system) {
 else if (values['weak-points']) (await import('./weak-points.ts')).reportWeakPoints(values['weak-points'])
 else if (values.fixes) await (await import('./fixes.ts')).reportFixes(Number(values.rounds ?? 3), positionals)
 else if (values.planted) await (await import('./planted.ts')).reportPlanted(values.planted, positionals, values.keep)
+else if (values['round-trips']) await (await import('./round-trips.ts')).reportRoundTrips(values['round-trips'])
 else if (values.traces) await (await import('./traces.ts')).reportTraces(Number(values.rounds ?? 5))
 else if (values.imports) await (await import('./imports.ts')).reportImports(Number(values.rounds ?? 5), positionals)
 else if (values.sweep) await (await import('./sweep.ts')).reportSweep()

@@ -16,11 +16,11 @@ interface Case {
 }
 
 /** Parses a list such as `1..40,52`. */
-function parseSeeds(text: string): readonly number[] {
+export function parseSeeds(text: string): readonly number[] {
   return text.split(',').flatMap((part) => {
     const [, from, to = from] = /^(\d+)(?:\.\.(\d+))?$/.exec(part) ?? []
     if (from === undefined || Number(to) < Number(from))
-      throw new Error(`--planted takes seeds such as 1..40 or 3,7, not “${text}”.`)
+      throw new Error(`Give seeds such as 1..40 or 3,7, not “${text}”.`)
     return Array.from({ length: Number(to) - Number(from) + 1 }, (_, i) => Number(from) + i)
   })
 }

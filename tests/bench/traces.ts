@@ -1,6 +1,7 @@
 import { GCProfiler, getHeapStatistics, setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { importSystem } from '../../src/system/import/system.ts'
+import { checkImport } from '../../src/system/import-check.ts'
 import { checkout, record, toJaeger, toOtlp, toOtlpLines, toZipkin } from '../system/trace-files.ts'
 import { cpuTime } from './imports.ts'
 import { median, plain, printTable } from './table.ts'
@@ -32,6 +33,8 @@ export async function reportTraces(rounds: number): Promise<void> {
       const parse = async (): Promise<unknown> => text.split('\n').map((line) => line && JSON.parse(line))
       // Also loads and warms up the importer.
       const result = await read()
+      const check = async (): Promise<unknown> => 'text' in result && checkImport(result.text, result.evidence!)
+      const checking: number[] = []
       const parsing: number[] = []
       const importing: number[] = []
       for (let round = 0; round < rounds; round += 1) {
@@ -39,21 +42,28 @@ export async function reportTraces(rounds: number): Promise<void> {
         parsing.push(await cpuTime(parse))
         collect()
         importing.push(await cpuTime(read))
+        checking.push(await cpuTime(check))
       }
       collect()
       const memory = await peakHeap(read)
       const ratio = median(importing) / median(parsing)
       const problem =
-        'failed' in result ? result.failed : ratio > MAX_RATIO || memory > MAX_MEGABYTES ? 'over budget' : ''
+        'failed' in result
+          ? result.failed
+          : ratio > MAX_RATIO ||
+              memory > MAX_MEGABYTES ||
+              (size === SIZES.at(-1) && median(checking) > median(importing))
+            ? 'over budget'
+            : ''
       if (problem) process.exitCode = 1
       rows.push([
         format,
-        ...[size, text.length / 1e6, median(parsing), median(importing), ratio, memory].map(plain),
+        ...[size, text.length / 1e6, median(parsing), median(importing), ratio, median(checking), memory].map(plain),
         problem,
       ])
     }
   printTable(`CPU time and peak heap to import traces, median of ${rounds}`, [
-    ['format', 'spans', 'file MB', 'JSON.parse ms', 'import ms', 'ratio', 'heap MB', 'problem'],
+    ['format', 'spans', 'file MB', 'JSON.parse ms', 'import ms', 'ratio', 'self-check ms', 'heap MB', 'problem'],
     ...rows,
   ])
 }

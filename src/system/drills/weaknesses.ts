@@ -37,7 +37,7 @@ type WeaknessSeries = readonly Candidate[]
 /** These describe the work or the hardware, which an operator cannot configure. Every other setting can be a weakness. */
 const FACTS = new Set(
   (
-    'serviceTime distribution variation cpuTime errorRate parallel stage probability repeat weight latency rate arrivals ' +
+    'serviceTime distribution variation cpuTime errorRate parallel stage probability repeat batch weight latency rate arrivals ' +
     'transaction startupTime endpointDelay cache.keys cache.skew cache.warm cache.latency memory.base memory.perRequest'
   ).split(' '),
 )

@@ -75,7 +75,8 @@ const openLoopSection: Section = {
     operation: OPERATION_HELP,
     guessed: GUESSED_HELP,
     observed:
-      'The `rate`, `median` and `p95` that the real system measured. The overview shows them beside the simulated ones.',
+      'The `rate`, `median` and `p95` that the real system measured. The overview shows them beside the simulated ones. ' +
+      '`mismatch` says how an import differed from its traces, and results mention it until it is removed.',
   },
   fields: {
     rate: rate('Request rate', 'The mean number of new requests per second. `clients` replaces it.', {
@@ -110,6 +111,8 @@ export const callSection: Section = {
   otherKeys: {
     to: 'The called service. Defaults to the name of the call. Use it to call one service several times under other names.',
     operation: OPERATION_HELP,
+    counts:
+      'How often a request makes this call in each of the caller’s `patterns`, such as `{ miss: 2 }`. It is 0 in the others.',
   },
   fields: {
     ...clientFields,
@@ -128,6 +131,11 @@ export const callSection: Section = {
         default: 1,
         max: MAX_REPEAT,
       },
+    ),
+    batch: integer(
+      'Batch size',
+      'How many of the repeats are made at once. Each batch waits for the previous one, and overlaps no other call.',
+      { unit: 'calls', max: MAX_REPEAT, advanced: true, restarts: true },
     ),
     stage: integer(
       'Stage',
@@ -160,6 +168,10 @@ export const serviceSection: Section = {
     kind: 'How the graph draws it: `service`, `database` or `cache`. It has no effect on a run.',
     guessed: GUESSED_HELP,
     calls: 'The services that this one calls, each with its settings.',
+    patterns:
+      'Weights by name, such as `{ hit: 9, miss: 1 }`. Each request draws one pattern, which selects the `counts` of its calls.',
+    patternTimes:
+      'Relative service times of the `patterns`, such as `{ miss: 3 }`. The others have 1, and `serviceTime` stays the mean.',
     publishes: 'Queues to which a request sends one message each, after its calls have succeeded.',
     route: 'Services of which each request calls exactly one, after its `calls`.',
     operations: 'Further kinds of request by name, each with its own service time and calls.',

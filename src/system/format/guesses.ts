@@ -1,7 +1,7 @@
 import type { ParamValues } from '../../contract/param.ts'
 import { parseKey } from './address.ts'
 import { setValues, type Value } from './edit.ts'
-import { queueNames } from './operations.ts'
+import { indexOperations, queueNames, targetKey, titleOf } from './operations.ts'
 import { parseSystem } from './parse.ts'
 import { listSettings, type SpecSetting } from './settings.ts'
 import type { SystemSpec } from './types.ts'
@@ -21,6 +21,12 @@ export interface Guess extends SpecSetting {
 /** Lists the guessed settings that `params` does not change. */
 export const findGuesses = (spec: SystemSpec, params: ParamValues = {}): readonly SpecSetting[] =>
   listSettings(spec).filter(({ isGuessed, key, value }) => isGuessed && (params[key] ?? value) === value)
+
+/** Names the entry operations that did not match their traces when they were imported. */
+export const findMismatches = (spec: SystemSpec): readonly string[] =>
+  spec.traffic
+    .filter(({ observed }) => observed?.mismatch)
+    .map((source) => titleOf(indexOperations(spec).get(targetKey(source))!))
 
 /** Returns those of the parameter `keys` that still have their guessed value. */
 export const filterGuessed = (spec: SystemSpec, params: ParamValues, keys: readonly string[]): readonly string[] =>

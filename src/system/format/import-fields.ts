@@ -6,6 +6,7 @@ export const GUESSED_HELP =
 export const observedSection: Section = {
   label: 'Observed figures',
   help: 'What the real system measured for this traffic. It does not affect the simulation.',
+  otherKeys: { mismatch: 'How the model differed from the traces when it was imported.' },
   fields: {
     rate: rate('Observed rate', 'Requests per second.'),
     median: duration('Observed median', 'The median latency.'),

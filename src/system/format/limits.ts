@@ -8,6 +8,8 @@ export const MAX_EDGES = 500
 export const MAX_OPERATIONS = 500
 /** Times that one request makes the same call. */
 export const MAX_REPEAT = 1000
+/** Per operation. Each request searches them in order. */
+export const MAX_PATTERNS = 100
 /** Each operation that receives traffic keeps a histogram of 10 kB. */
 export const MAX_SOURCES = 100
 export const MAX_FAULTS = 100

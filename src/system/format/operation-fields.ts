@@ -23,6 +23,8 @@ export const operationSection: Section = {
   otherKeys: {
     label: 'Text to display instead of the name.',
     calls: 'The services that this operation calls, each with its settings.',
+    patterns: serviceSection.otherKeys!['patterns']!,
+    patternTimes: serviceSection.otherKeys!['patternTimes']!,
     publishes: serviceSection.otherKeys!['publishes']!,
     route: 'Services of which each request calls exactly one, after its `calls`.',
   },

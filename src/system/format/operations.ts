@@ -54,6 +54,8 @@ export function operationsOf(service: ServiceSpec): readonly Operation[] {
       ...inherited,
       parallel: service.parallel,
       calls: service.calls,
+      ...(service.patterns && { patterns: service.patterns }),
+      ...(service.patternTimes && { patternTimes: service.patternTimes }),
       ...(service.publishes && { publishes: service.publishes }),
       service,
       key: name,
@@ -83,19 +85,19 @@ export const callsOf = (service: ServiceSpec): readonly LocatedCall[] => operati
 
 /**
  * Returns the positions of an operation's `calls`, without its route, in the groups that a request makes one after another.
- * Without `parallel`, each call is a group.
+ * Without `parallel`, each call is a group. So is a call with a `batch`, which follows the others of its stage.
  */
 export function listStages({ calls, parallel }: Pick<Operation, 'calls' | 'parallel'>): readonly (readonly number[])[] {
   const stages = new Map<number, number[]>()
   for (const [position, call] of calls.entries()) {
-    const stage = parallel ? (call.stage ?? 1) : position
+    const stage = parallel ? (call.stage ?? 1) + (call.batch ? (position + 1) / (calls.length + 1) : 0) : position
     if (!isRouted(call)) stages.set(stage, [...(stages.get(stage) ?? []), position])
   }
   return [...stages].sort(([a], [b]) => a - b).map(([, positions]) => positions)
 }
 
 /** Returns the call with which a call looks up its cache server, if it has one. It is made as often as the call itself. */
-export function lookupOf({ cache, probability, repeat, weight }: CallSpec): CallSpec | undefined {
+export function lookupOf({ cache, counts, probability, repeat, weight }: CallSpec): CallSpec | undefined {
   if (cache?.server === undefined) return undefined
   return {
     to: cache.server,
@@ -110,6 +112,7 @@ export function lookupOf({ cache, probability, repeat, weight }: CallSpec): Call
     balancePer: 'request',
     probability,
     repeat,
+    ...(counts && { counts }),
     ...(weight !== undefined && { weight }),
   }
 }
@@ -133,10 +136,21 @@ export const indexOperations = ({ services }: Pick<SystemSpec, 'services'>): Rea
 
 /** Returns how often, on average, a request makes one of its operation's `calls`, if nothing fails. */
 export function callsPerRequest(call: CallSpec, calls: readonly CallSpec[]): number {
-  const { probability, repeat, weight } = call
+  const { counts, probability, weight } = call
+  const repeat = call.repeat * (counts?.mean ?? 1)
   if (weight === undefined) return probability * repeat
   return weight && (probability * repeat * weight) / calls.reduce((sum, other) => sum + (other.weight ?? 0), 0)
 }
+
+/** How often a request makes a call on average, if it makes it at all. */
+export const usualRepeats = ({ counts, repeat }: CallSpec): number =>
+  counts?.mean ? (repeat * counts.mean) / counts.share : repeat
+
+export const mostRepeats = ({ counts, repeat }: CallSpec): number => repeat * Math.max(1, ...(counts?.byPattern ?? []))
+
+/** How many times in a row a request waits for a call that it makes `repeats` times. */
+export const countRounds = ({ batch }: CallSpec, parallel: boolean, repeats: number): number =>
+  batch !== undefined && batch > 1 ? Math.ceil(repeats / batch) : parallel && batch === undefined ? 1 : repeats
 
 /**
  * Lists the calls of a health probe that checks dependencies: the service's own `calls`, or without any, one call to

@@ -8,6 +8,7 @@ import { MAX_EDGES } from './limits.ts'
 import { checkReference, findKeyProblem } from './names.ts'
 import { routeSection } from './operation-fields.ts'
 import { readGuesses } from './parse-guesses.ts'
+import { type Patterns, readCounts, readPatterns } from './parse-patterns.ts'
 import type { Entry, Mapping, SpecReader } from './reader.ts'
 import type { CallSpec } from './types.ts'
 import { quote } from './values.ts'
@@ -24,12 +25,12 @@ export interface ParsedCall {
 export function readCalls(
   reader: SpecReader,
   owner: Entry,
-  { entries }: Mapping,
+  mapping: Mapping,
   caller: string,
   names: readonly string[],
 ): readonly ParsedCall[] {
   const listed = (['calls', 'route'] as const).flatMap((list) => {
-    const declared = entries.get(list)
+    const declared = mapping.entries.get(list)
     return declared ? callEntries(reader, declared).map((entry) => ({ entry, list })) : []
   })
   if (listed.length > MAX_EDGES) {
@@ -37,7 +38,8 @@ export function readCalls(
     reader.report(owner, `The system is too large: ${size}, and the limit is ${MAX_EDGES}.`)
     return []
   }
-  return listed.map(({ entry, list }) => readCall(reader, entry, list, caller, names))
+  const patterns = readPatterns(reader, mapping)
+  return listed.map(({ entry, list }) => readCall(reader, entry, list, caller, names, patterns))
 }
 
 /** `calls` and `route` are a mapping from names to settings, or a list of names. */
@@ -59,6 +61,7 @@ function readCall(
   list: CallList,
   caller: string,
   names: readonly string[],
+  patterns: Patterns,
 ): ParsedCall {
   const name = entry.key
   const place = `the call from ${quote(caller)} to ${quote(name)}`
@@ -81,10 +84,12 @@ function readCall(
   if (list === 'route') readGuesses(reader, entry, routeSection, mapping)
   const operationEntry = entries.get('operation')
   const operation = operationEntry && reader.text(operationEntry)
+  const counts = entries.get('counts')
   const spec = {
     to,
     ...(to !== name && { name }),
     ...(operation !== undefined && { operation }),
+    ...(counts && { counts: readCounts(reader, counts, patterns) }),
     ...values,
   } as CallSpec
   checkMechanisms(callFormats, reader, mapping, spec)

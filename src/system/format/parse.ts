@@ -1,3 +1,4 @@
+import { dropControlCharacters } from '../../base/text.ts'
 import type { SpecDiagnostic } from '../../contract/lab.ts'
 import { MAX_SPEC_LENGTH } from '../../contract/param.ts'
 import { isComposeFile } from '../../formats/syntax/compose.ts'
@@ -14,7 +15,7 @@ import { checkQueueUse, readQueue } from './parse-queue.ts'
 import { readService } from './parse-service.ts'
 import { findPasteProblem } from './paste-problem.ts'
 import { type Entry, SpecReader } from './reader.ts'
-import type { ServiceSpec, SystemSpec, TrafficSpec } from './types.ts'
+import type { ObservedSpec, ServiceSpec, SystemSpec, TrafficSpec } from './types.ts'
 
 /** `spec` is present exactly when there are no diagnostics. */
 export interface ParsedSystem {
@@ -98,6 +99,13 @@ function exceeds(reader: SpecReader, entries: readonly Entry[], limit: number, n
   return excess !== undefined
 }
 
+function readObserved(reader: SpecReader, entry: Entry): ObservedSpec {
+  const { entries, values } = reader.section(entry, observedSection, '“observed” of the traffic source')
+  const declared = entries.get('mismatch')
+  const mismatch = declared && reader.text(declared)
+  return { ...values, ...(mismatch && { mismatch: dropControlCharacters(mismatch) }) }
+}
+
 function readSource(reader: SpecReader, source: Entry, services: readonly ServiceSpec[]): TrafficSpec {
   const names = services.map(({ name }) => name)
   const mapping = reader.section(source, trafficSection, 'the traffic source')
@@ -106,8 +114,7 @@ function readSource(reader: SpecReader, source: Entry, services: readonly Servic
   noteWithheldTimeout(mapping)
   readGuesses(reader, source, trafficSection, mapping)
   const observed = entries.get('observed')
-  if (observed)
-    values['observed'] = reader.section(observed, observedSection, '“observed” of the traffic source').values
+  if (observed) values['observed'] = readObserved(reader, observed)
   const target = entries.get('to')
   const to = target && reader.text(target)
   if (!target) reader.report(source, 'Missing key “to” in the traffic source. Name the service that receives it.')

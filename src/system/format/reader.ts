@@ -196,7 +196,7 @@ export class SpecReader {
     for (const [key, field] of Object.entries(section.fields)) {
       const child = entries.get(key)
       if (!child && field.required && isWellFormed) this.report(entry, `Missing key ${quote(key)} in ${place}.`)
-      const value = child ? this.#value(child, field) : field.inherited ? undefined : field.default
+      const value = child ? this.value(child, field) : field.inherited ? undefined : field.default
       if (value !== undefined) values[key] = value
     }
     const sections = new Map<string, Mapping>()
@@ -214,7 +214,8 @@ export class SpecReader {
     return { values, entries, sections }
   }
 
-  #value(entry: Entry, field: Section['fields'][string]): unknown {
+  /** Reads a scalar. Returns the default of its field if it is invalid. */
+  value(entry: Entry, field: Section['fields'][string]): unknown {
     const { key, node } = entry
     const reading =
       isScalar(node) && node.value !== null

@@ -51,6 +51,8 @@ export interface ObservedSpec {
   readonly rate?: number
   readonly median?: Millis
   readonly p95?: Millis
+  /** How the model differed from the traces when it was imported. */
+  readonly mismatch?: string
 }
 
 export interface ClosedLoopSpec {
@@ -74,6 +76,10 @@ export interface CallSpec extends ClientSpec {
   /** The ratio of requests that make the call, and how often each of those makes it. */
   readonly probability: number
   readonly repeat: number
+  /** Multiplies `repeat` by a number that depends on the request's pattern. */
+  readonly counts?: CallCounts | undefined
+  /** How many of the repeats are made at once. Absent means all with `parallel`, and otherwise one. */
+  readonly batch?: number
   /** Orders the parallel calls of an operation. Absent means 1. */
   readonly stage?: number
   readonly optional: boolean
@@ -82,6 +88,15 @@ export interface CallSpec extends ClientSpec {
   readonly balancePer: 'request' | 'connection'
   readonly breaker?: BreakerSpec
   readonly cache?: CacheSpec
+}
+
+export interface CallCounts {
+  /** In the order of the caller's `patterns`. */
+  readonly byPattern: readonly number[]
+  /** Over all requests. */
+  readonly mean: number
+  /** The ratio of requests with a count above 0. */
+  readonly share: number
 }
 
 export interface RetrySpec {
@@ -176,6 +191,10 @@ export interface ServiceSpec extends Guessable {
   readonly derived?: readonly string[]
   /** Of the default operation, in declaration order, which is the order of sequential calls. Route entries come last. */
   readonly calls: readonly CallSpec[]
+  /** The ratio of requests that follow each pattern of calls. Absent if there are none. */
+  readonly patterns?: readonly number[]
+  /** What each pattern multiplies the service time by. The mean over all requests is 1. */
+  readonly patternTimes?: readonly number[]
   /** Names of the queues that get a message after the calls. Absent if there are none. */
   readonly publishes?: readonly string[]
   /** The named operations. Absent if there are none. */
@@ -185,7 +204,10 @@ export interface ServiceSpec extends Guessable {
 /** A named kind of request. Absent timings and an absent error rate are those of its service. */
 export interface OperationSpec
   extends Partial<Pick<ServiceSpec, 'serviceTime' | 'distribution' | 'variation' | 'cpuTime' | 'errorRate'>>,
-    Pick<ServiceSpec, 'name' | 'label' | 'parallel' | 'rateLimit' | 'derived' | 'calls' | 'publishes'> {}
+    Pick<
+      ServiceSpec,
+      'name' | 'label' | 'parallel' | 'rateLimit' | 'derived' | 'calls' | 'patterns' | 'patternTimes' | 'publishes'
+    > {}
 
 /** The connections that each replica keeps to the service `to`. 0 means no limit for both timeouts. */
 export interface PoolSpec {

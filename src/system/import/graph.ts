@@ -1,5 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { Settings } from './topology.ts'
+import type { Evidence } from './trace-evidence.ts'
 
 /** The settings of a service that get an example value, marked as guessed, unless some source gives them. */
 export type GuessKey = 'replicas' | 'workers' | 'queue' | 'serviceTime' | 'cpuTime' | 'cores' | 'startupTime'
@@ -99,6 +100,8 @@ export interface ImportedTraffic {
   /** Other keys of a traffic source, such as `timeout` and `retry`. */
   readonly settings?: Settings
   readonly observed?: Observed
+  /** What the model is checked against. */
+  readonly evidence?: Evidence
 }
 
 /** What one source says about a system. Every reader returns one, and they merge in any order. */
@@ -115,6 +118,8 @@ export interface ImportedGraph {
   /** Services that clients cannot reach, so that they are not assumed to be entry points. */
   readonly internal?: readonly string[]
   readonly traffic?: readonly ImportedTraffic[]
+  /** Whether words in the names of operations were replaced, because they could be ids. */
+  readonly hidesPaths?: boolean
   /** What the user must supply, apart from the guessed values. */
   readonly missing: readonly string[]
   /** Assumptions and approximations. */

@@ -1,5 +1,12 @@
 import type { ImportFailure } from '../../contract/lesson.ts'
-import type { SpecImporter } from '../../contract/spec-import.ts'
+import {
+  type CheckedImport,
+  describeCheck,
+  type SpecFile,
+  type SpecImporter,
+  type SpecImportOptions,
+  summarizeChecks,
+} from '../../contract/spec-import.ts'
 import { diagnoseText } from '../../formats/syntax/diagnosis.ts'
 import { lineAt } from '../../formats/syntax/json-error.ts'
 import { capNotices, isIgnoredKeys, noticeTexts } from '../../formats/syntax/notice.ts'
@@ -12,6 +19,7 @@ import { quote, suggest } from '../format/values.ts'
 import { readCallMechanisms, readServiceMechanisms } from './mechanisms.ts'
 import { describeTooLong } from './read-files.ts'
 import { type ImportOutcome, importSystem, NOTICE_LIMIT } from './system.ts'
+import type { TraceEvidence } from './trace-evidence.ts'
 import { nameUnsupported } from './unsupported.ts'
 import { type Mechanisms, SettingError } from './values.ts'
 
@@ -84,12 +92,17 @@ function configure(input: string, current: string, target: string): Promise<Impo
 }
 
 /** The importer of the CLI and the API: it merges the files without a target, and then applies the others. */
-export const importFiles: SpecImporter = async (files, { current, omit = [], readFile, samplingRate }) => {
+export async function importFiles(
+  files: readonly SpecFile[],
+  { current, omit = [], ...reading }: SpecImportOptions,
+  check: (text: string, evidence: TraceEvidence) => CheckedImport,
+): ReturnType<SpecImporter> {
   const described = files.filter(({ target }) => target === undefined)
   const notices: string[] = []
   let text = current
+  let evidence: TraceEvidence | undefined
   if (described.length > 0 || omit.length > 0 || text === undefined) {
-    const outcome = await importSystem(described, { current, readFile, samplingRate, choices: { omitted: omit } })
+    const outcome = await importSystem(described, { ...reading, current, choices: { omitted: omit } })
     const names = outcome.outline?.services.map(({ name }) => name)
     const unknown = names && omit.find((name) => !names.includes(name))
     if (names && unknown !== undefined)
@@ -97,6 +110,7 @@ export const importFiles: SpecImporter = async (files, { current, omit = [], rea
     if ('failed' in outcome) return outcome
     notices.push(outcome.summary, ...outcome.missing, ...outcome.notices, ...outcome.ignored)
     text = outcome.text
+    evidence = outcome.evidence
   }
   for (const { name, target, text: input } of files) {
     if (target === undefined) continue
@@ -105,5 +119,8 @@ export const importFiles: SpecImporter = async (files, { current, omit = [], rea
     notices.push(...[outcome.summary, ...outcome.notices, ...outcome.ignored].map((notice) => `${name}: ${notice}`))
     text = outcome.text
   }
-  return { text, notices }
+  const checked = check(text, evidence ?? new Map())
+  if (checked.checks.length > 0)
+    notices.splice(1, 0, summarizeChecks(checked.checks), ...checked.checks.map(describeCheck))
+  return { ...checked, notices }
 }

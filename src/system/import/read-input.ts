@@ -9,6 +9,7 @@ export interface ReadRequest {
   /** Typed or pasted text, which counts as one more file. */
   readonly text: string
   readonly samplingRate: number | undefined
+  readonly keepPaths: boolean
 }
 
 export type ReadResult = ReadFiles | ImportFailure
@@ -17,7 +18,7 @@ export type ReadResponse = { readonly progress: number } | { readonly read: Read
 
 /** Decodes and reads the input, and responds with its progress. Rejects only if a reader cannot be loaded. */
 export async function readInput(
-  { files, samplingRate, text }: ReadRequest,
+  { files, keepPaths, samplingRate, text }: ReadRequest,
   decode: (bytes: Uint8Array) => string,
   respond: (response: ReadResponse) => void,
 ): Promise<void> {
@@ -29,5 +30,7 @@ export async function readInput(
     if (!bytes) return respond({ read: { failed: `${file.name} could not be read.` } })
     sources.push({ name: file.name, isInFolder: file.name.includes('/'), text: decode(new Uint8Array(bytes)) })
   }
-  respond({ read: await readSourceFiles(sources, { samplingRate, onProgress: (progress) => respond({ progress }) }) })
+  respond({
+    read: await readSourceFiles(sources, { keepPaths, samplingRate, onProgress: (progress) => respond({ progress }) }),
+  })
 }

@@ -13,6 +13,8 @@ export interface SourceFile extends Pick<SpecFile, 'isInFolder'> {
 export interface ReadOptions extends Pick<SpecImportOptions, 'readFile'> {
   /** The ratio of requests that were traced. Absent means that the user has not given it. */
   readonly samplingRate?: number | undefined
+  /** Keeps the words of traced paths that could be the names of users or things. */
+  readonly keepPaths?: boolean | undefined
   /** Receives the ratio of the input that has been read. */
   readonly onProgress?: ((ratio: number) => void) | undefined
 }

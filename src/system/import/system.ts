@@ -9,6 +9,7 @@ import type { ImportedGraph } from './graph.ts'
 import { readSourceFiles } from './read-files.ts'
 import type { ReadOptions, SourceFile } from './reader.ts'
 import { MISSING_POOLS } from './topology.ts'
+import type { TraceEvidence } from './trace-evidence.ts'
 import { fitGuesses } from './write/fit.ts'
 import { type ImportChoices, type Outline, writeSystem } from './write/index.ts'
 
@@ -16,6 +17,7 @@ import { type ImportChoices, type Outline, writeSystem } from './write/index.ts'
 interface ImportedSystem {
   readonly text: string
   readonly summary: string
+  readonly evidence?: TraceEvidence
   /** What the user must still supply, apart from the guessed values. */
   readonly missing: readonly string[]
   /** Assumptions, approximations, and calls that were left out. */
@@ -53,7 +55,7 @@ function summarize(spec: SystemSpec): string {
 
 /** Merges graphs, in ascending order of authority, into a valid system. Never throws. */
 export function buildSystem(graphs: readonly ImportedGraph[], { choices = {}, current }: BuildOptions): ImportOutcome {
-  const { notices, outline, text } = writeSystem(graphs, current, choices)
+  const { evidence, notices, outline, text } = writeSystem(graphs, current, choices)
   const { diagnostics, spec } = parseSystem(text)
   if (!spec) return { failed: diagnostics[0]!.message, outline }
   const declaresCalls = (graph: ImportedGraph): boolean =>
@@ -72,6 +74,7 @@ export function buildSystem(graphs: readonly ImportedGraph[], { choices = {}, cu
     text: fitGuesses(text, spec),
     summary: [...describeLowCoverage(spec), summarize(spec)].join(' '),
     outline,
+    evidence,
     missing: [...missing, ...noticeIf(isUnbounded, 'Timeouts and retries: a call has none unless a file gave them.')],
     notices: [
       ...capNotices(

@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import { TAIL_FACTOR } from '../../kits/overdue.ts'
-import { callsPerRequest } from '../format/operations.ts'
+import { callsPerRequest, countRounds, mostRepeats, usualRepeats } from '../format/operations.ts'
 import type { OperationPlan } from './operation-plan.ts'
 import type { EdgePlan, Plan, ServicePlan } from './plan.ts'
 
@@ -21,17 +21,18 @@ export interface ExpectedLatency {
 const SLOW = { service: 5, queue: 15 }
 const OVERDUE = { service: TAIL_FACTOR, queue: 60 }
 
-function ownLatency({ cores, workers }: ServicePlan, { timing }: OperationPlan): ExpectedLatency {
+function ownLatency({ cores, workers }: ServicePlan, { spec, timing }: OperationPlan): ExpectedLatency {
   const { serviceDistribution, serviceTime, serviceVariation } = timing
   const usual = serviceTime / Math.min(1, cores || 1)
   const interval = usual / Math.min(workers, cores > 0 ? Math.max(1, cores) : workers)
   const hasTail = serviceDistribution === 'lognormal' || serviceDistribution === 'pareto'
   const spread = hasTail ? Math.max(1, serviceVariation) : 1
   const tail = serviceDistribution === 'constant' ? 2 : OVERDUE.service * (hasTail ? 2 * spread * spread : 1)
+  const slowest = usual * Math.max(1, ...(spec.patternTimes ?? []))
   return {
     usual,
-    slow: spread * (SLOW.service * usual + SLOW.queue * interval),
-    longest: tail * usual + OVERDUE.queue * spread * interval,
+    slow: spread * (SLOW.service * slowest + SLOW.queue * interval),
+    longest: tail * slowest + OVERDUE.queue * spread * interval,
     retrying: 0,
   }
 }
@@ -61,9 +62,10 @@ function combineCalls(
 ): ExpectedLatency {
   const made = each.map(({ longest, retrying, slow, usual }, position): ExpectedLatency => {
     const call = calls[position]!
-    const share = callsPerRequest(call, calls) / call.repeat
-    const times = share === 0 ? 0 : parallel ? 1 : call.repeat
-    return { usual: share * times * usual, slow: times * slow, longest: times * longest, retrying: times * retrying }
+    const share = callsPerRequest(call, calls) / usualRepeats(call)
+    const times = share === 0 ? 0 : countRounds(call, parallel, mostRepeats(call))
+    const rounds = share * countRounds(call, parallel, usualRepeats(call))
+    return { usual: rounds * usual, slow: times * slow, longest: times * longest, retrying: times * retrying }
   })
   const entries = made.slice(listed)
   const route = {

@@ -26,6 +26,7 @@ export interface OperationPlan extends OperationNode {
   /** The same positions in one list. */
   readonly order: readonly number[]
   readonly totalWeight: number
+  readonly hasPatterns: boolean
   /** Whether a request makes anything other than exactly one call on each edge, or makes its calls in stages. */
   readonly varies: boolean
 }
@@ -58,7 +59,11 @@ function planOperation(node: OperationNode, spec: Operation): OperationPlan {
     stages,
     order: stages.flat(),
     totalWeight: calls.reduce((sum, { weight = 0 }) => sum + weight, 0),
-    varies: calls.some((call) => isRouted(call) || call.probability < 1 || call.repeat > 1 || (call.stage ?? 1) > 1),
+    hasPatterns: spec.patterns !== undefined,
+    varies: calls.some(
+      (call) =>
+        isRouted(call) || call.probability < 1 || call.repeat > 1 || call.counts || call.batch || (call.stage ?? 1) > 1,
+    ),
   }
 }
 
@@ -80,7 +85,10 @@ export function planOperations(spec: SystemSpec, { edges, operations, services }
         publishes: [],
         edges: checked.map(({ key }) => edgeByKey.get(key)!),
       },
-      { ...plans[index]!.spec, calls: checked.map(({ call }) => ({ ...call, probability: 1, repeat: 1, stage: 1 })) },
+      {
+        ...plans[index]!.spec,
+        calls: checked.map(({ call }) => ({ ...call, probability: 1, repeat: 1, counts: undefined, stage: 1 })),
+      },
     )
   })
   return [...plans, ...probes]

@@ -59,9 +59,11 @@ export const rowColumns = {
   /** How many of its own calls the request has started, and how many of those have not ended. */
   callsStarted: new Int32Array(),
   callsPending: new Int32Array(),
-  /** How many more times the request makes its current call, and the edge of that call. */
+  /** How many more times the request makes its current call, and the position of that call. */
   repeatsLeft: new Int32Array(),
-  repeatedEdge: new Int32Array(),
+  repeatedCall: new Int32Array(),
+  /** Its index in its operation's `patterns`. */
+  pattern: new Uint8Array(),
   /** What the request has added to the CPU meter while it is processed without a run queue. */
   cpuWeight: new Float64Array(),
   /** Number of the event in which a required call failed, or 0. */

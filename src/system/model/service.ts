@@ -4,6 +4,7 @@ import { HOLDING_WORKER, type Phase, PROCESSING, QUEUED } from '../../kits/reque
 import { ADMITTED, OPEN_ENDED } from '../../kits/requests/hooks.ts'
 import { drawServiceTime } from '../../kits/service-time.ts'
 import { checkMemory } from '../mechanisms/memory/policy.ts'
+import { drawPattern } from '../mechanisms/operations/policy.ts'
 import { countExit } from '../mechanisms/operations/state.ts'
 import { requestPoll } from '../mechanisms/queue/publish.ts'
 import { limiterAllows, operationAllows } from '../mechanisms/rate-limit/policy.ts'
@@ -99,6 +100,7 @@ export function startProcessing(world: SystemWorld, row: number, ctx: SystemCont
   let time = isProbe
     ? probeCpuTime(service, operation)
     : drawServiceTime(operation.timing, ctx.serviceRandom[service.index]!.work) * slowdown
+  if (operation.hasPatterns && !isProbe) time *= drawPattern(world, row, operation, ctx)
   const warming = isProbe ? undefined : findWarming(world, service, index - service.firstSlot, now)
   if (warming) {
     time *= service.warmup!.slowdown

@@ -34,7 +34,7 @@ describe('formats', () => {
       publishes: ['emails'],
       calls: [
         { to: 'orders', probability: 1, latency: 1 },
-        { to: 'ads', probability: 0.2 },
+        { to: 'ads', probability: 0.222 },
       ],
     })
     expect(only('orders')).toMatchObject({ serviceTime: 8, parallel: false, calls: [{ to: 'postgresql', repeat: 3 }] })
@@ -123,11 +123,6 @@ describe('times and calls', () => {
     expect(report).toContain(
       'web (home) makes only some of its calls at once. The model makes them all at once, which takes 11% less',
     )
-  })
-
-  test('a varying number of calls keeps its mean', async () => {
-    const { only } = await traced(10, (index) => web(50, call('db', 0, 5), ...(index % 2 ? [call('db', 10, 5)] : [])))
-    expect(only('web').calls).toMatchObject([{ repeat: 2, probability: 0.75 }])
   })
 
   test('a failure counts where it arose, and a call that may fail is optional', async () => {

@@ -66,7 +66,7 @@ function GoalCheck({ lab }: { readonly lab: AnyLab }) {
   const [results = []] = current ? groupByCell(sweep, sweeping.results) : []
   const missed = results.find((result) => !meetsGoals(result))
   const hasGuesses = (lab.guesses?.(scenario.params as never).length ?? 0) > 0
-  const tone = missed ? 'failed' : hasGuesses ? 'caution' : 'fine'
+  const tone = missed ? 'failed' : hasGuesses || lab.mismatches?.length ? 'caution' : 'fine'
   const seedResults = (goal: number) =>
     results.map((result) => ({
       seed: getSweepRunScenario(sweep, result.run).seed,

@@ -19,6 +19,7 @@ import { useSystemText } from './system-text.ts'
 export function ImportedNotes({ lab, view }: { readonly lab: AnyLab; readonly view: string }) {
   const params = useDisplayedRun((state) => state.frame?.params)
   const guesses = useMemo(() => params && describeGuesses(lab, params), [lab, params])
+  const hasGuesses = useMemo(() => params && lab.guesses!(params as never).length > 0, [lab, params])
   const isRunA = useContext(DisplayedRunContext) === useSession
   const isEditable = !useContext(ReadOnlyContext) && isRunA
   const [isOpen, setOpen] = useState(false)
@@ -30,7 +31,7 @@ export function ImportedNotes({ lab, view }: { readonly lab: AnyLab; readonly vi
           <span>
             <ToneShape tone="caution" /> {guesses}
           </span>
-          {isEditable && (
+          {isEditable && hasGuesses && (
             <button type="button" className="button small" onClick={() => setOpen(true)}>
               Review guesses
             </button>

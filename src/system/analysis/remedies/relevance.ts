@@ -16,7 +16,7 @@ type Test = (evidence: Evidence, place: Place) => boolean
 const facts = new Set(
   [
     'serviceTime distribution variation cpuTime errorRate parallel startupTime warmup endpointDelay',
-    'rate arrivals clients thinkTime thinkDistribution thinkJitter latency optional probability repeat stage weight',
+    'rate arrivals clients thinkTime thinkDistribution thinkJitter latency optional probability repeat batch stage weight',
     'cache.keys cache.skew cache.warm cache.latency memory.perRequest memory.base transaction',
   ].flatMap((line) => line.split(' ')),
 )

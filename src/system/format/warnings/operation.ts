@@ -1,4 +1,4 @@
-import { isRouted, type Operation } from '../operations.ts'
+import { isRouted, mostRepeats, type Operation } from '../operations.ts'
 import type { CallSpec } from '../types.ts'
 import { describeMessageLimit, type Finding } from './finding.ts'
 import type { Inbound } from './inbound.ts'
@@ -8,7 +8,7 @@ export function checkOperation(operation: Operation, { getsRequests }: Inbound):
   const { calls, distribution, errorRate, name, parallel, rateLimit, service, serviceTime } = operation
   const noun = name === undefined ? 'service' : 'operation'
   const route = calls.filter(isRouted)
-  const canOverlap = calls.length - route.length > 1 || calls.some(({ repeat }) => repeat > 1)
+  const canOverlap = calls.length - route.length > 1 || calls.some((call) => mostRepeats(call) > 1)
   const hint = name === undefined && service.operations ? ' Each operation has its own “parallel”.' : ''
   const isInherited = name === undefined && service.operations !== undefined
   return [
@@ -19,6 +19,9 @@ export function checkOperation(operation: Operation, { getsRequests }: Inbound):
         'distribution',
         '“distribution” has no effect: the service time is 0.',
       ],
+    operation.patterns &&
+      !operation.patternTimes &&
+      !calls.some(({ counts }) => counts) && ['patterns', '“patterns” has no effect: no call has “counts”.'],
     errorRate === 1 &&
       calls.length > 0 && ['calls', 'No request makes these calls: each fails first, because “errorRate” is 100%.'],
     route.length > 0 &&
@@ -35,9 +38,17 @@ export function checkOperation(operation: Operation, { getsRequests }: Inbound):
   ]
 }
 
-export const checkFrequency = ({ probability, stage, weight }: CallSpec, { calls, parallel }: Operation): Finding[] => [
+export const checkFrequency = (
+  { batch, counts, probability, repeat, stage, weight }: CallSpec,
+  { calls, parallel }: Operation,
+): Finding[] => [
   stage !== undefined &&
     (!parallel || weight !== undefined) && ['stage', '“stage” has no effect: it orders only “calls” with “parallel”.'],
+  batch !== undefined &&
+    repeat === 1 &&
+    !counts &&
+    !parallel && ['batch', '“batch” has no effect: the call is not repeated.'],
+  counts?.mean === 0 && ['counts', 'No request makes this call: its count is 0 in every pattern with a weight.'],
   probability === 0 && ['probability', 'No request makes this call: “probability” is 0.'],
   weight !== undefined &&
     weight !== 0 &&

@@ -1,74 +1,121 @@
 import { sum } from '../../../base/math.ts'
-import { formatNumber } from '../../../base/units.ts'
+import { formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
 import { MAX_REPEAT } from '../../format/limits.ts'
 import type { Settings } from '../topology.ts'
-import { durationText, groupBy, mean, ratioText } from './statistics.ts'
-import type { Call, Visit } from './visits.ts'
+import { hasFailed } from './failures.ts'
+import { durationText, groupBy, mean, percentile, variation } from './statistics.ts'
+import { attemptsOf, type Call, callKey, type Use, type Visit } from './visits.ts'
 
-/** The calls from one operation to another. */
-export interface MeasuredCall {
-  /** One of the called visits. */
-  readonly target: Visit
-  readonly settings: Settings
-  readonly notice: string | undefined
-}
+/** Receives the end of a sentence that starts with the name of a call. */
+type Notify = (text: string) => void
 
-/** The most that rounding a repeat count may change the load. */
-const REPEAT_TOLERANCE = 0.05
-
-/** A failure that only the client saw, such as a 404, is not one that the model passes on. */
-export const hasFailed = ({ target }: Call): boolean => target.span.isError
+/** A gap between client and server spans is queueing if its variable part is this long, and this much of the call. */
+const MIN_QUEUEING: Millis = 5
+const MIN_QUEUEING_RATIO = 0.2
+const MIN_GAPS = 10
+/** If no call ran out of attempts, it gets enough of them for this failure ratio, up to the assumed maximum. */
+const UNSEEN_FAILURES = 0.01
+const MAX_ASSUMED_ATTEMPTS = 5
+const MAX_ATTEMPTS = 100
 
 /** Half of what a client span takes beyond its server span. Durations, unlike timestamps, are free of clock skew. */
-function measureLatency(calls: readonly Call[]): Settings {
-  const gaps = calls
-    .filter(({ span, target }) => span !== target.span && !(span.isError && span.duration < target.duration))
-    .map(({ span, target }) => span.duration - target.duration)
-    .filter((gap) => !Number.isNaN(gap))
-  const latency = mean(gaps.map((gap) => Math.max(0, gap))) / 2
+function measureLatency(attempts: readonly Call[], notify: Notify): Settings {
+  const timed = attempts.filter(
+    ({ span, target }) =>
+      span !== target.span &&
+      span.duration + target.duration >= 0 &&
+      !(span.isError && span.duration < target.duration),
+  )
+  const gaps = timed.map(({ span, target }) => Math.max(0, span.duration - target.duration))
+  const sorted = Float64Array.from(gaps).sort()
+  const shortest = percentile(sorted, 0.05)
+  const wait = mean(gaps) - shortest
+  const isQueueing =
+    gaps.length >= MIN_GAPS &&
+    variation(gaps) > 0.5 &&
+    wait > Math.max(MIN_QUEUEING, MIN_QUEUEING_RATIO * mean(timed.map(({ span }) => span.duration)))
+  if (isQueueing)
+    notify(
+      `has a large, variable gap between client and server spans, ${formatDuration(mean(gaps))} on average. That suggests ` +
+        'queueing, so its latency comes from the shortest gaps. Set the real workers, or record at a lighter load.',
+    )
+  const latency = (isQueueing ? shortest : mean(gaps)) / 2
   return latency >= 0.001 ? { latency: durationText(latency) } : {}
+}
+
+function measureRetry(calls: readonly Call[], perRequest: number, notify: Notify): Settings {
+  const retried = calls.filter((call) => call.attempts)
+  if (retried.length === 0) return {}
+  const seen = retried.reduce((most, call) => Math.max(most, call.attempts!.length), 0)
+  const isExhausted = retried.some(hasFailed)
+  const errorRate = mean(calls.flatMap(attemptsOf).map((attempt) => Number(hasFailed(attempt))))
+  let needed = 1
+  for (let left = perRequest * errorRate; left > UNSEEN_FAILURES && needed < MAX_ASSUMED_ATTEMPTS; left *= errorRate)
+    needed += 1
+  const attempts = Math.min(MAX_ATTEMPTS, isExhausted ? seen : Math.max(seen, needed))
+  const backoff = mean(
+    retried
+      .map(attemptsOf)
+      .map(([first, second]) => second!.span.start - first!.span.start - first!.span.duration || 0),
+  )
+  notify(
+    `is retried, with up to ${seen} attempts in the traces.${isExhausted ? '' : ` They do not show the limit, so ${attempts} is assumed.`}`,
+  )
+  return { retry: { attempts, ...(backoff >= 0.01 && { backoff: durationText(backoff) }) } }
 }
 
 /** A batch counts as one request for each of its messages. */
 export const countRequests = (visits: readonly Visit[]): number =>
   sum(visits.map(({ consumed }) => consumed.length || 1))
 
-/** Measures the calls of an operation's visits, in their usual order. */
-export function measureCalls(visits: readonly Visit[], keyOf: (target: Visit) => unknown): readonly MeasuredCall[] {
-  const requests = countRequests(visits)
-  const uses = visits.flatMap((caller) => caller.calls.map((call) => ({ caller, call })))
-  // The model makes no further calls after one has failed, so such requests say nothing about the calls that they skipped.
-  const aborted = new Set(visits.filter(({ calls, span }) => span.isError && calls.some(hasFailed)))
-  const measured = [...groupBy(uses, ({ call }) => keyOf(call.target)).values()].map((group) => {
-    const completed = group.filter(({ caller }) => !aborted.has(caller))
-    const sample = completed.length > 0 ? completed : group
-    const total = completed.length > 0 ? requests - countRequests([...aborted]) : requests
-    const perCaller =
-      sample.length / Math.min(sample.length, countRequests([...new Set(sample.map(({ caller }) => caller))]))
-    const isWhole = Math.abs(Math.round(perCaller) / perCaller - 1) <= REPEAT_TOLERANCE
-    const repeat = Math.min(MAX_REPEAT, isWhole ? Math.round(perCaller) : Math.ceil(perCaller))
-    const probability = sample.length / total / (isWhole ? perCaller : repeat)
-    const failures = group.filter(({ call }) => hasFailed(call))
-    const isOptional = failures.filter(({ caller }) => !caller.span.isError).length > failures.length / 2
-    const notice =
-      perCaller > MAX_REPEAT
-        ? `is made ${formatNumber(perCaller)} times per request, which was reduced to the limit of ${formatNumber(MAX_REPEAT)}.`
-        : isOptional
-          ? 'is optional, because its caller usually succeeded when it failed. If the caller retries instead, set “retry”.'
-          : isWhole
-            ? undefined
-            : `varies in number. Its “repeat” and “probability” keep the mean of ${formatNumber(sample.length / total)}.`
-    return {
-      target: group[0]!.call.target,
-      offset: mean(group.map(({ call, caller }) => call.span.start - caller.start || 0)),
-      settings: {
-        ...(probability < 0.9995 && { probability: ratioText(probability) }),
-        ...(repeat > 1 && { repeat }),
-        ...(isOptional && { optional: true }),
-        ...measureLatency(group.map(({ call }) => call)),
-      },
-      notice,
+/** Measures the settings of one call, apart from when and how often it is made. */
+export function measureCall(uses: readonly Use[], notify: Notify): Settings {
+  const calls = uses.map(({ call }) => call)
+  const attempts = calls.flatMap(attemptsOf)
+  const repeats = [...groupBy(uses, ({ caller }) => caller)].map(
+    ([caller, own]) => own.length / countRequests([caller]),
+  )
+  const most = repeats.reduce((a, b) => Math.max(a, b))
+  const isOptional = calls.every((call) => call.isOptional)
+  const { transaction } = calls[0]!
+  const timeout = attempts.find((attempt) => attempt.timeout)?.timeout
+  if (most > MAX_REPEAT)
+    notify(
+      `is made up to ${formatNumber(most)} times per request, which was reduced to the limit of ${formatNumber(MAX_REPEAT)}.`,
+    )
+  if (isOptional) notify('is optional, because its caller usually succeeded when it failed.')
+  if (transaction === 'begin')
+    notify('begins a transaction, which holds its connection. Add the pool’s size to see the effect.')
+  return {
+    ...(transaction && { transaction }),
+    ...(isOptional && { optional: true }),
+    ...(timeout && { timeout: durationText(timeout) }),
+    ...measureRetry(calls, mean(repeats), notify),
+    ...measureLatency(attempts, notify),
+  }
+}
+
+/** Returns the keys of an operation's calls, in the order that contradicts the fewest requests. */
+export function orderCalls(visits: readonly Visit[]): readonly string[] {
+  /** For each call: how often each other one came directly before it. */
+  const before = new Map<string, Map<string, number>>()
+  for (const { calls } of visits) {
+    let previous = ''
+    for (const key of new Set(calls.map(callKey))) {
+      const own = before.get(key) ?? new Map<string, number>()
+      before.set(key, own.set(previous, (own.get(previous) ?? 0) + 1))
+      previous = key
     }
-  })
-  return measured.sort((a, b) => a.offset - b.offset)
+  }
+  const order: string[] = []
+  while (before.size > 0) {
+    const conflicts = [...before].map(([key, own]) => ({
+      key,
+      ratio: sum([...own].map(([other, count]) => (before.has(other) ? count : 0))) / sum([...own.values()]),
+    }))
+    const { key } = conflicts.reduce((best, next) => (next.ratio < best.ratio ? next : best))
+    order.push(key)
+    before.delete(key)
+  }
+  return order
 }

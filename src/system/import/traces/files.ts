@@ -1,6 +1,7 @@
 import { formatNumber } from '../../../base/units.ts'
 import { findJsonError } from '../../../formats/syntax/json-error.ts'
 import type { SourceFile } from '../reader.ts'
+import { unwrapJson } from '../unwrap-json.ts'
 import { readJaeger } from './jaeger.ts'
 import { findResources, readOtlp } from './otlp.ts'
 import { isObject, type Span, TraceError } from './span.ts'
@@ -20,6 +21,10 @@ function readDocument(document: unknown, add: (span: Span) => void, depth = 0): 
   if (!isObject(document)) throw new TraceError('Expected a trace or a span, which is a JSON object.')
   const resources = findResources(document)
   if (resources !== undefined) readOtlp(resources, add)
+  else if (Array.isArray(document['traces']))
+    throw new TraceError(
+      'This is a Tempo search result, which only lists traces. Fetch each one from /api/v2/traces/<traceID>, and import those.',
+    )
   else if ('spans' in document) readJaeger(document, add)
   else if ('data' in document && depth < MAX_DEPTH) readDocument(document['data'] ?? [], add, depth + 1)
   else if ('traceId' in document || 'localEndpoint' in document) add(readZipkin(document))
@@ -83,7 +88,7 @@ export function readSpans(files: readonly SourceFile[], onProgress: (ratio: numb
     // A single document is parsed in one step, which is about half of its work.
     position = finished + text.length / 2
     locate(name, () =>
-      readText(text.replace(/^\uFEFF/, ''), add, (offset) => {
+      readText(unwrapJson(text), add, (offset) => {
         position = finished + offset
       }),
     )

@@ -3,14 +3,20 @@ import { MAX_SERVICES } from '../../format/limits.ts'
 import type { ImportedGraph } from '../graph.ts'
 import type { GraphReader, ReadOptions, SourceFile } from '../reader.ts'
 import { createNamer, MISSING_POOLS } from '../topology.ts'
+import { findNonUsers, leaveOut, separateBackground } from './background.ts'
+import { splitByContext } from './contexts.ts'
+import { detachCalls } from './detach.ts'
+import { readFailures } from './failures.ts'
 import { readSpans } from './files.ts'
 import { groupRareOperations, resolveLostServers, splitCommands } from './operations.ts'
 import { generalisePaths } from './paths.ts'
-import { describeQueues, detachCalls } from './queues.ts'
+import { identifyPeers, qualifyServices } from './peers.ts'
+import { describeQueues } from './queues.ts'
 import { describeCalls, describeServices, findPlaces } from './services.ts'
 import { TraceError, UNKNOWN_SERVICE } from './span.ts'
 import { groupBy } from './statistics.ts'
 import { describeTraffic, measurePeriod, selectEntries } from './traffic.ts'
+import { markTransactions } from './transactions.ts'
 import { buildForest, type Forest } from './tree.ts'
 import { findVisits, type Visit } from './visits.ts'
 
@@ -38,15 +44,16 @@ function describeSpans({ cyclic, duplicates, nodes, orphans, traces }: Forest): 
 }
 
 /** Names the services that only clients' spans show, and the clients that became traffic. */
-function describeUntraced({ nodes }: Forest, visits: readonly Visit[]): readonly string[] {
+function describeUntraced({ nodes }: Forest, visits: readonly Visit[], all: readonly Visit[]): readonly string[] {
   const services = groupBy(visits, ({ service }) => service)
   if (services.size > MAX_SERVICES)
     throw new TraceError(
       `The traces show ${formatNumber(services.size)} services, and the limit is ${MAX_SERVICES}. ` +
         'Export the traces of fewer entry points.',
     )
-  const inferred = [...services].filter(([, all]) => all.every(({ isInferred }) => isInferred)).map(([name]) => name)
-  const clients = [...new Set(nodes.map(({ span }) => span.service))].filter((name) => !services.has(name))
+  const inferred = [...services].filter(([, own]) => own.every(({ isInferred }) => isInferred)).map(([name]) => name)
+  const handling = new Set(all.map(({ service }) => service))
+  const clients = [...new Set(nodes.map(({ span }) => span.service))].filter((name) => !handling.has(name))
   return [
     inferred.length > 0 && `Known only from client spans, whose times include the network: ${inferred.join(', ')}.`,
     clients.length > 0 &&
@@ -55,47 +62,82 @@ function describeUntraced({ nodes }: Forest, visits: readonly Visit[]): readonly
   ].filter((notice) => notice !== false)
 }
 
-function inferSystem(files: readonly SourceFile[], { onProgress, samplingRate }: ReadOptions): ImportedGraph {
-  if (samplingRate !== undefined && !(samplingRate > 0 && samplingRate <= 1))
-    throw new TraceError('The sampling rate must be above 0% and at most 100%.')
-  const forest = buildForest(readSpans(files, (ratio) => onProgress?.(ratio * READING)))
-  const { published, visits } = findVisits(forest)
-  if (visits.length === 0) throw new TraceError('The traces show no request that a service handles.')
-  onProgress?.((1 + READING) / 2)
-  const generalised = generalisePaths(visits)
-  resolveLostServers(visits)
-  const notices = [...describeSpans(forest), ...describeUntraced(forest, visits)]
-  if (generalised.length > 0)
-    notices.push(
-      `Spans of ${generalised.join(', ')} have no http.route, so the parts of their names that may be ids became {id}.`,
-    )
+/** Decides which visits belong to the same operation. */
+function settleOperations(visits: readonly Visit[], notices: string[]): void {
   const grouped = new Map(groupRareOperations(visits))
   splitCommands(visits)
   for (const [service, count] of groupRareOperations(visits)) grouped.set(service, count + (grouped.get(service) ?? 0))
   for (const [service, count] of grouped)
     notices.push(`${formatNumber(count)} rare operations of ${service} are grouped as one.`)
-  const detached = detachCalls(visits)
-  if (detached.length > 0)
+  splitByContext(visits)
+}
+
+/** Names the services and operations of all visits, and returns those to model. */
+function selectVisits(all: readonly Visit[], keepPaths: boolean, notices: string[]) {
+  // Probes are recognised by their full names, but reported without ids.
+  const nonUsers = findNonUsers(all, notices)
+  const generalised = generalisePaths(all, keepPaths)
+  if (generalised.length > 0)
     notices.push(
-      'Calls that continue after their caller has responded go through queues whose names start with “async”.',
+      `Spans of ${generalised.join(', ')} have no http.route, so the parts of their names that may be ids became {id}.` +
+        (keepPaths ? '' : ' If that joins different operations, choose “Keep words in paths” (--keep-paths).'),
     )
+  resolveLostServers(all)
+  identifyPeers(all, notices)
+  const visits = leaveOut(all, nonUsers, notices)
+  // Probes show how long the recording lasted, but a stream may have begun long before it.
+  const probes = [...nonUsers].flatMap(([visit, kind]) => (kind === 'Streams and long polls' ? [] : visit))
+  return { visits, hidesPaths: generalised.length > 0, recorded: [...visits, ...probes] }
+}
+
+function inferSystem(
+  files: readonly SourceFile[],
+  { keepPaths = false, onProgress, samplingRate }: ReadOptions,
+): ImportedGraph {
+  if (samplingRate !== undefined && !(samplingRate > 0 && samplingRate <= 1))
+    throw new TraceError('The sampling rate must be above 0% and at most 100%.')
+  const notices: string[] = []
+  const forest = buildForest(
+    qualifyServices(
+      readSpans(files, (ratio) => onProgress?.(ratio * READING)),
+      notices,
+    ),
+  )
+  const activity = findVisits(forest)
+  if (activity.visits.length === 0) throw new TraceError('The traces show no request that a service handles.')
+  onProgress?.((1 + READING) / 2)
+  const { hidesPaths, recorded, visits } = selectVisits(activity.visits, keepPaths, notices)
+  notices.unshift(...describeSpans(forest), ...describeUntraced(forest, visits, activity.visits))
+  const entries = selectEntries(visits)
+  const background = separateBackground(visits, entries, notices)
+  const detached = detachCalls(visits, notices)
+  readFailures(visits)
+  markTransactions(visits)
+  if (visits.some(({ calls }) => calls.length > 0))
+    notices.push('A call counts as required unless the traces show that its caller survives its failure.')
+  settleOperations(visits, notices)
+  const brokerless = new Set([...background, ...detached])
+  for (const { caller, consumed, operation, service } of brokerless)
+    consumed[0]!.destination = `${caller ? 'async' : 'background'} ${service} ${operation}`
+  const kept = new Set(visits)
+  const published = [
+    ...activity.published.filter(({ publisher }) => !publisher || kept.has(publisher)),
+    ...detached.flatMap(({ consumed }) => consumed),
+  ]
   const name = createNamer()
   const places = findPlaces(visits, name)
   const nameQueue = (text: string): string =>
     name(places.all.some(({ service }) => service === text) ? `${text}-queue` : text)
-  const rateOf = measurePeriod(visits, samplingRate, notices)
-  const rooted = new Set(visits.filter(({ origin }) => origin === 'root').map(({ span }) => span.trace))
-  const traffic = places.all.flatMap((place) => {
-    const entries = selectEntries(place, rooted)
-    return entries.length > 0 ? [describeTraffic(place, entries, rateOf)] : []
-  })
+  const rateOf = measurePeriod(forest, recorded, samplingRate, notices)
+  const traffic = describeTraffic(places, entries, rateOf, notices)
   const graph = {
     title: 'System from traces',
     services: describeServices(places, notices),
     calls: describeCalls(places, notices),
-    queues: describeQueues([...published, ...detached], { places, rateOf, nameQueue, notices }),
+    queues: describeQueues(published, { brokerless, places, rateOf, nameQueue, notices }),
     entryPoints: [...new Set(traffic.map(({ to }) => to))],
     traffic,
+    hidesPaths,
     missing: [MISSING_POOLS],
     notices,
     ignored: [],

@@ -40,6 +40,8 @@ export function readJaeger(document: JsonObject, add: (span: Span) => void): voi
       id: requireId(span['spanID'], 'spanID'),
       parent: parent?.id ?? idOf(span['parentSpanID']),
       service: textOf(process['serviceName']) || UNKNOWN_SERVICE,
+      namespace: textOf(objectsOf(process['tags'], 'tags').find(({ key }) => key === 'service.namespace')?.['value']),
+      isFollower: parent?.isChild === false,
       name: textOf(span['operationName']),
       kind: kindOf(attributes['kind']),
       start: timeOf(span['startTime'], MICROS_PER_MILLI, 'startTime'),

@@ -4,7 +4,7 @@ import type { Span } from './span.ts'
 
 const MAX_LENGTH = 60
 export const ID = '{id}'
-const SQL = /^(?:[\w.-]+:)?\s*(select|insert|update|delete|merge|with|call|exec|begin|commit|rollback)(?:\s|$)/i
+const SQL = /^(?:[\w.-]+:)?\s*(select|insert|update|delete|merge|with|call|exec|begin|commit|rollback)(?:[\s;]|$)/i
 const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi
 /** A version such as `v1` or `v2beta1`, or a word with one digit such as `oauth2`. */
 const WORD_WITH_DIGIT = /^(?:v\d{1,2}(?:[a-z]+\d?)?|[a-z]+\d[a-z]*)$/i
@@ -39,8 +39,13 @@ export function createOperationNamer(): (span: Span) => string {
 }
 
 /** Names what a client asks of a service without spans: only the command or method, since the rest can be a query. */
-export function nameRequest({ attributes: { dbOperation, method, rpcService }, name }: Span): string {
-  const command = dbOperation || method || SQL.exec(name)?.[1] || (rpcService ? name : name.split('/')[0]!)
+export function nameRequest({ attributes: { dbOperation, dbStatement = '', method, rpcService }, name }: Span): string {
+  const command =
+    dbOperation ||
+    method ||
+    SQL.exec(name)?.[1] ||
+    SQL.exec(dbStatement)?.[1] ||
+    (rpcService ? name : name.split('/')[0]!)
   return /^[a-z][\w./-]{0,59}/i.exec(command)?.[0].replace(/[./-]?\w*\d\d.*/, '') || 'request'
 }
 
@@ -50,15 +55,29 @@ function nameHost(address: string): string {
   return /^(?:localhost|[\d.]*)$|[:/[]/.test(host) ? '' : host.replace(/\.[^.]+\.svc(?:\.cluster\.local)?\.?$/, '')
 }
 
+const authorityOf = (url = ''): string => /^\w+:\/\/(?:[^/?#]*@)?([^/?#]*)/.exec(url)?.[1] ?? ''
+
+/** Returns the service or host name that a client span has for its peer, or an empty text. */
+export const namePeerHost = ({ attributes: { host, peer, url } }: Span): string =>
+  (peer && nameHost(peer)) || (host && nameHost(host)) || (url ? nameHost(authorityOf(url)) : '')
+
+/** Returns the address and port of a client span's peer, or an empty text. It must not become part of a name. */
+export function addressOf({ attributes: { host, ip, peer, port, url } }: Span): string {
+  const address = ip || host || authorityOf(url) || (peer && !nameHost(peer) ? peer : '')
+  return (port && !address.endsWith(`:${port}`) ? `${address}:${port}` : address).replace(
+    /^(?:localhost|::1)\b/,
+    '127.0.0.1',
+  )
+}
+
 /** Names the service that a client span calls. Returns an empty text if its attributes do not tell. */
-export function namePeer({ attributes }: Span): string {
-  const { dbName, dbSystem, host, peer, port, rpcService, url = '' } = attributes
-  const authority = /^\w+:\/\/(?:[^/?#]*@)?([^/?#]*)/.exec(url)?.[1] ?? ''
-  const named = nameHost(peer ?? '') || nameHost(host ?? '') || nameHost(authority)
+export function namePeer(span: Span): string {
+  const { dbName, dbSystem, port, rpcService, url } = span.attributes
+  const named = namePeerHost(span)
   if (named) return named
   if (dbSystem || dbName)
     return [dbSystem, dbName && !hasId(dbName) && !/[/\\]/.test(dbName) && dbName].filter(Boolean).join('-')
-  const number = port || /:(\d+)$/.exec(authority)?.[1]
+  const number = port || /:(\d+)$/.exec(authorityOf(url))?.[1]
   return rpcService || (number ? `port-${number}` : '')
 }
 

@@ -49,9 +49,9 @@ export function resolveLostServers(visits: readonly Visit[]): void {
 /** Span names hide a query's text, so a slow report and a quick lookup are both SELECT. Their callers tell them apart. */
 export function splitCommands(visits: readonly Visit[]): void {
   const traced = new Set(visits.filter(({ isInferred }) => !isInferred).map(({ service }) => service))
-  const commands = visits.flatMap((caller) =>
-    caller.calls.filter(({ target }) => !traced.has(target.service)).map(({ target }) => ({ caller, target })),
-  )
+  const commands = visits
+    .filter(({ caller, service }) => caller && !traced.has(service))
+    .map((target) => ({ caller: target.caller!, target }))
   for (const uses of groupBy(commands, ({ target }) => `${target.service}\n${target.operation}`).values()) {
     const byCaller = [...groupBy(uses, ({ caller }) => `${caller.service} ${caller.operation}`)]
     const averages = byCaller.map(([, group]) => mean(group.map(({ target }) => target.duration || 0)))

@@ -32,12 +32,14 @@ function readValue(attribute: JsonObject | undefined): string {
 }
 
 // Protobuf's JSON mapping also allows the original field names and the names of enum values, which Tempo writes.
-function readSpan(span: JsonObject, service: string): Span {
+function readSpan(span: JsonObject, service: string, namespace: string): Span {
   const attributes: Attributes = {}
   for (const attribute of objectsOf(span['attributes'], 'attributes')) {
     const field = fieldOf(attribute['key'])
     if (field) attributes[field] = readValue(attribute)
   }
+  const state = textOf(span['traceState'] ?? span['trace_state'])
+  if (state) attributes['traceState'] = state
   const start = timeOf(span['startTimeUnixNano'] ?? span['start_time_unix_nano'], NANOS_PER_MILLI, 'startTimeUnixNano')
   const end = timeOf(span['endTimeUnixNano'] ?? span['end_time_unix_nano'], NANOS_PER_MILLI, 'endTimeUnixNano')
   const { code } = objectOf(span['status'])
@@ -47,6 +49,7 @@ function readSpan(span: JsonObject, service: string): Span {
     id: requireId(span['spanId'] ?? span['span_id'], 'spanId'),
     parent: idOf(span['parentSpanId'] ?? span['parent_span_id']),
     service,
+    namespace,
     name: textOf(span['name']),
     kind: KINDS[Number(span['kind'])] ?? kindOf(span['kind']),
     start,
@@ -69,12 +72,13 @@ export function readOtlp(resources: unknown, add: (span: Span) => void): void {
   for (const resource of objectsOf(resources, 'resourceSpans')) {
     const attributes = objectsOf(objectOf(resource['resource'])['attributes'], 'attributes')
     const service = readValue(attributes.find(({ key }) => key === 'service.name')) || UNKNOWN_SERVICE
+    const namespace = readValue(attributes.find(({ key }) => key === 'service.namespace'))
     const scopes =
       resource['scopeSpans'] ??
       resource['scope_spans'] ??
       resource['instrumentationLibrarySpans'] ??
       resource['instrumentation_library_spans']
     for (const scope of objectsOf(scopes, 'scopeSpans'))
-      for (const span of objectsOf(scope['spans'], 'spans')) add(readSpan(span, service))
+      for (const span of objectsOf(scope['spans'], 'spans')) add(readSpan(span, service, namespace))
   }
 }

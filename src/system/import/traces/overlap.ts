@@ -1,22 +1,23 @@
 import { sum } from '../../../base/math.ts'
 import type { Millis } from '../../../base/units.ts'
-import { groupBy, mean } from './statistics.ts'
-import { type Period, placeCall, type Timing } from './timing.ts'
-import type { Visit } from './visits.ts'
+import { MAX_REPEAT } from '../../format/limits.ts'
+import { groupBy } from './statistics.ts'
+import { type Period, placeCall, type Timing, timePeriods } from './timing.ts'
+import { callKey, type Visit } from './visits.ts'
 
 /** How an operation orders its calls. */
 export interface Overlap {
   readonly isParallel: boolean
-  /** The stage of each called operation, by `targetKey`. Empty unless stages describe the traces best. */
+  /** The stage of each call, by `callKey`. Empty unless stages describe the traces best. */
   readonly stages: ReadonlyMap<string, number>
+  /** The batch size of the calls whose repeats overlap only in part. */
+  readonly batches: ReadonlyMap<string, number>
   /** By which ratio this order misstates the time spent in calls. It is negative if the model is faster. */
   readonly error: number
 }
 
 /** Stages must reduce the error by this ratio of the time spent in calls, or the simpler form stays. */
 const MIN_GAIN = 0.01
-
-export const targetKey = ({ operation, service }: Visit): string => `${service}\n${operation}`
 
 interface Use extends Period {
   readonly caller: Visit
@@ -28,14 +29,13 @@ const overlaps = (a: Period, b: Period): boolean =>
   Math.min(a.to, b.to) - Math.max(a.from, b.from) >= Math.min(a.to - a.from, b.to - b.from) / 2
 
 /** Takes the calls in their usual order, and begins a stage at each one that seldom overlaps the current stage. */
-function findStages(uses: readonly Use[]): ReadonlyMap<string, number> {
-  const calls = [...groupBy(uses, ({ key }) => key)]
-    .map(([key, own]) => ({ key, own, offset: mean(own.map(({ from }) => from)) }))
-    .sort((a, b) => a.offset - b.offset)
+function findStages(uses: readonly Use[], order: readonly string[]): ReadonlyMap<string, number> {
+  const calls = groupBy(uses, ({ key }) => key)
   const stages = new Map<string, number>()
   const current = new Map<Visit, Period>()
   let stage = 1
-  for (const { key, own } of calls) {
+  for (const key of order) {
+    const own = calls.get(key) ?? []
     const together = own.filter(({ caller }) => current.has(caller))
     if (together.filter((use) => overlaps(use, current.get(use.caller)!)).length < together.length / 2) {
       stage += 1
@@ -50,29 +50,64 @@ function findStages(uses: readonly Use[]): ReadonlyMap<string, number> {
   return stages
 }
 
-/** What the requests would spend in calls if each stage took as long as its slowest call. */
-function timeStages(uses: readonly Use[], stages: ReadonlyMap<string, number>): Millis {
-  const groups = [...groupBy(uses, ({ caller }) => caller).values()].flatMap((own) => [
-    ...groupBy(own, ({ key }) => stages.get(key)).values(),
-  ])
-  return sum(groups.map((group) => group.reduce((longest, { from, to }) => Math.max(longest, to - from), 0)))
+/** What one request would spend in some calls if each batch of them took as long as its slowest. */
+function timeBatches(uses: readonly Use[], size: number): Millis {
+  const batches = groupBy([...uses.keys()], (index) => Math.floor(index / size)).values()
+  return sum(
+    [...batches].map((batch) =>
+      batch.reduce((longest, index) => Math.max(longest, uses[index]!.to - uses[index]!.from), 0),
+    ),
+  )
+}
+
+/** Returns the batch size that comes closest to the time that requests spent in the repeats of one call. */
+function fitBatch(requests: readonly (readonly Use[])[]): number {
+  const observed = sum(requests.map((own) => timePeriods(own).waiting))
+  const errorOf = (size: number): Millis => Math.abs(sum(requests.map((own) => timeBatches(own, size))) - observed)
+  const concurrency = Math.min(MAX_REPEAT / 2, Math.round(sum(requests.map((own) => timeBatches(own, 1))) / observed))
+  return [concurrency, concurrency + 1, 2 * concurrency].reduce(
+    (best, size) => (errorOf(size) < errorOf(best) - MIN_GAIN * observed ? size : best),
+    Infinity,
+  )
+}
+
+/** Fits a batch size to each call that has a stage to itself, and returns what all requests would spend in calls. */
+function timeStages(
+  uses: readonly Use[],
+  stages: ReadonlyMap<string, number>,
+): Pick<Overlap, 'batches'> & { readonly time: Millis } {
+  const batches = new Map<string, number>()
+  let time = 0
+  for (const stage of groupBy(uses, ({ key }) => stages.get(key)).values()) {
+    const requests = [...groupBy(stage, ({ caller }) => caller).values()]
+    const isAlone = requests.every((own) => own.every(({ key }) => key === own[0]!.key))
+    const size = isAlone && stage.length > requests.length ? fitBatch(requests) : Infinity
+    if (size < Infinity) for (const { key } of stage) batches.set(key, size)
+    time += sum(requests.map((own) => timeBatches(own, size)))
+  }
+  return { batches, time }
 }
 
 /** Chooses the closest of calls in order, all at once and in stages. `timings` are those of `visits`. */
-export function measureOverlap(visits: readonly Visit[], timings: readonly Timing[]): Overlap {
+export function measureOverlap(
+  visits: readonly Visit[],
+  timings: readonly Timing[],
+  order: readonly string[],
+): Overlap {
   const observed = sum(timings.map(({ waiting }) => waiting))
   const serialError = sum(timings.map(({ serial }) => serial)) - observed
   const parallelError = observed - sum(timings.map(({ parallel }) => parallel))
   const isParallel = parallelError < serialError - 0.001
   const error = (isParallel ? -parallelError : serialError) / (observed || 1)
-  const simple = { isParallel, stages: new Map<string, number>(), error }
+  const simple = { isParallel, stages: new Map<string, number>(), batches: new Map<string, number>(), error }
   if (!(Math.abs(error) > MIN_GAIN)) return simple
   const uses = visits
-    .flatMap((caller) =>
-      caller.calls.map((call) => ({ ...placeCall(caller, call), caller, key: targetKey(call.target) })),
-    )
+    .flatMap((caller) => caller.calls.map((call) => ({ ...placeCall(caller, call), caller, key: callKey(call) })))
     .filter(({ from, to }) => to > from)
-  const stages = findStages(uses)
-  const stagedError = timeStages(uses, stages) / observed - 1
-  return Math.abs(stagedError) < Math.abs(error) - MIN_GAIN ? { isParallel: true, stages, error: stagedError } : simple
+  const stages = findStages(uses, order)
+  const { batches, time } = timeStages(uses, stages)
+  const stagedError = time / observed - 1
+  return Math.abs(stagedError) < Math.abs(error) - MIN_GAIN
+    ? { isParallel: true, stages, batches, error: stagedError }
+    : simple
 }

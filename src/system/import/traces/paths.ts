@@ -17,7 +17,7 @@ const ROUTE_WORD = new RegExp(
   health healthz ready readyz live livez ping status metrics config home index search list all new create add edit update
   delete remove cancel count export import upload download batch me settings user account profile customer order cart
   checkout payment product catalog item inventory shipping review recommendation post comment message notification event
-  report file image job task`.replace(/\s+/g, '|')})s?)$`,
+  report file image job task actuator prometheus liveness readiness info`.replace(/\s+/g, '|')})s?)$`,
   'i',
 )
 /** In a REST path, the segment after a collection selects one of its members. */
@@ -61,7 +61,7 @@ function isRare(names: readonly Name[]): boolean {
 }
 
 /** Replaces the ids at one position of names that agree before it, and continues with the next position. */
-function generalise(names: readonly Name[], index: number): void {
+function generalise(names: readonly Name[], index: number, keepsPaths: boolean): void {
   const values = groupBy(
     names.filter(({ parts }) => index < parts.length),
     ({ parts }) => parts[index]!,
@@ -69,18 +69,18 @@ function generalise(names: readonly Name[], index: number): void {
   const rare = new Set([...values].filter(([, own]) => isRare(own)).map(([value]) => value))
   const hasLongTail = values.size > MANY_VALUES && rare.size > values.size / 2
   const { parts, separator } = names[0]!
-  const isVariable = hasLongTail || values.size > MAX_VALUES || COLLECTION.test(parts[index - 1] ?? '')
+  const isVariable = hasLongTail || values.size > MAX_VALUES || (!keepsPaths && COLLECTION.test(parts[index - 1] ?? ''))
   const isId = (value: string): boolean =>
     value !== '' &&
     !ROUTE_WORD.test(value) &&
-    (separator === '/' ? isVariable || rare.has(value) : index > 0 && hasLongTail)
+    (separator === '/' ? isVariable || (!keepsPaths && rare.has(value)) : index > 0 && hasLongTail)
   for (const [value, own] of values) if (isId(value)) for (const name of own) name.parts[index] = ID
   for (const own of groupBy([...values.values()].flat(), (name) => name.parts[index]!).values())
-    generalise(own, index + 1)
+    generalise(own, index + 1, keepsPaths)
 }
 
 /** Removes what may be an id from the names of operations that have no route. Returns the services that had such names. */
-export function generalisePaths(visits: readonly Visit[]): readonly string[] {
+export function generalisePaths(visits: readonly Visit[], keepsPaths: boolean): readonly string[] {
   const handled = visits.filter((visit) => !visit.isInferred && visit.origin !== 'message')
   const changed = new Set<string>()
   for (const [service, all] of groupBy(handled, (visit) => visit.service)) {
@@ -90,7 +90,7 @@ export function generalisePaths(visits: readonly Visit[]): readonly string[] {
     const frequent = [...routes].sort((a, b) => b.visits.length - a.visits.length).slice(0, MAX_VALUES)
     const routed = new Map(raw.map((name) => [name, frequent.find((route) => matches(route, name))]))
     const unrouted = raw.filter((name) => !routed.get(name))
-    for (const own of groupBy(unrouted, ({ separator }) => separator).values()) generalise(own, 0)
+    for (const own of groupBy(unrouted, ({ separator }) => separator).values()) generalise(own, 0, keepsPaths)
     for (const [name, route] of routed) {
       const { head, parts, separator } = route ?? name
       const operation = head + parts.join(separator)

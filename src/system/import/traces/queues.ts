@@ -3,35 +3,17 @@ import type { Caller, ImportedQueue } from '../graph.ts'
 import { countRequests } from './calls.ts'
 import { labelFor, type Places } from './services.ts'
 import { groupBy } from './statistics.ts'
-import { isDetached } from './timing.ts'
 import type { RateOf } from './traffic.ts'
 import type { Message, Visit } from './visits.ts'
 
 /** How far the messages per request may be from one, and those consumed from those published. */
 const TOLERANCE = 0.1
 
-/** Turns each call for which its caller did not wait into a message, and returns those. */
-export function detachCalls(visits: readonly Visit[]): readonly Message[] {
-  const messages: Message[] = []
-  for (const publisher of visits) {
-    if (!publisher.calls.some((call) => isDetached(publisher, call))) continue
-    for (const call of publisher.calls.splice(0)) {
-      if (!isDetached(publisher, call)) {
-        publisher.calls.push(call)
-        continue
-      }
-      const { operation, service } = call.target
-      const message = { destination: `async ${service} ${operation}`, publisher }
-      call.target.consumed.push(message)
-      messages.push(message)
-    }
-  }
-  return messages
-}
-
 interface QueueContext {
   readonly places: Places
   readonly rateOf: RateOf
+  /** The visits whose messages stand for detached calls or background work. */
+  readonly brokerless: ReadonlySet<Visit>
   readonly nameQueue: (text: string) => string
   readonly notices: string[]
 }
@@ -40,10 +22,11 @@ interface QueueContext {
 function describeInflow(
   name: string,
   published: readonly Message[],
-  consumed: number,
+  consumers: readonly Visit[],
   { notices, places, rateOf }: QueueContext,
 ): Pick<ImportedQueue, 'publishers' | 'settings'> {
   const publishers: Caller[] = []
+  const consumed = consumers.length
   const surplus = consumed - published.length
   let outside = surplus > TOLERANCE * consumed ? surplus : 0
   if (-surplus > TOLERANCE * published.length)
@@ -56,7 +39,7 @@ function describeInflow(
     const sent = messages.filter(({ publisher }) => !publisher?.span.isError).length
     const perRequest = place ? sent / countRequests(place.visits.filter(({ span }) => !span.isError)) : 0
     const isOne = Math.abs(perRequest - 1) <= TOLERANCE || Number.isNaN(perRequest)
-    const isPublisher = isOne || rateOf(1) === undefined
+    const isPublisher = isOne || rateOf(1, consumers) === undefined
     if (place && isPublisher)
       publishers.push({ from: place.service, ...(place.operation && { fromOperation: place.operation }) })
     else outside += messages.length
@@ -68,7 +51,7 @@ function describeInflow(
             : 'They are part of the queue’s “rate”, which does not follow the traffic.'),
       )
   }
-  const rate = outside > 0 ? rateOf(outside) : undefined
+  const rate = outside > 0 ? rateOf(outside, consumers) : undefined
   return { publishers, settings: rate === undefined ? {} : { rate } }
 }
 
@@ -77,7 +60,7 @@ export function describeQueues(published: readonly Message[], context: QueueCont
   const { nameQueue, notices, places } = context
   const sent = groupBy(published, ({ destination }) => destination)
   const deliveries = places.all.flatMap((place) =>
-    place.visits.flatMap(({ consumed }) => consumed.map(({ destination }) => ({ destination, place }))),
+    place.visits.flatMap((visit) => visit.consumed.map(({ destination }) => ({ destination, place, visit }))),
   )
   const received = groupBy(deliveries, ({ destination }) => destination)
   for (const destination of sent.keys())
@@ -87,15 +70,23 @@ export function describeQueues(published: readonly Message[], context: QueueCont
       )
   return [...received].flatMap(([destination, all]) => {
     const consumers = [...groupBy(all, ({ place }) => place)]
-    return consumers.map(([{ operation, service }, { length }]) => {
+    return consumers.map(([{ operation, service }, own]) => {
       const text = consumers.length > 1 ? `${destination} ${service}` : destination
       const name = nameQueue(text)
+      const { publishers, settings } = describeInflow(
+        name,
+        sent.get(destination) ?? [],
+        own.map(({ visit }) => visit),
+        context,
+      )
       return {
         name,
         ...labelFor(name, text),
         consumer: service,
         ...(operation && { operation }),
-        ...describeInflow(name, sent.get(destination) ?? [], length, context),
+        publishers,
+        // Without a broker, nothing delivers failed work again.
+        settings: { ...settings, ...(context.brokerless.has(own[0]!.visit) && { maxDeliveries: 1 }) },
       }
     })
   })

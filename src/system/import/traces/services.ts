@@ -2,11 +2,13 @@ import { formatPercent } from '../../../base/units.ts'
 import { MAX_LABEL_LENGTH } from '../../format/limits.ts'
 import type { GuessKey, ImportedCall, ImportedOperation, ImportedService } from '../graph.ts'
 import { createNamer, type Settings } from '../topology.ts'
-import { hasFailed, measureCalls } from './calls.ts'
-import { measureOverlap, type Overlap, targetKey } from './overlap.ts'
+import { measureCall, orderCalls } from './calls.ts'
+import { isAborted } from './failures.ts'
+import { type Frequencies, measureFrequencies } from './frequency.ts'
+import { measureOverlap, type Overlap } from './overlap.ts'
 import { groupBy, ratioText } from './statistics.ts'
 import { fitServiceTime, type Timing, timeVisit } from './timing.ts'
-import type { Visit } from './visits.ts'
+import { callKey, isEntry, listUses, type Visit } from './visits.ts'
 
 /** An operation under its names in the YAML, with its visits. */
 export interface Place {
@@ -21,6 +23,9 @@ export interface Place {
   /** Those of the visits that measure it. */
   readonly timings: readonly Timing[]
   readonly overlap: Overlap
+  /** The keys of its calls. */
+  readonly order: readonly string[]
+  readonly frequencies: Frequencies
 }
 
 export interface Places {
@@ -47,15 +52,14 @@ export function findPlaces(visits: readonly Visit[], nameService: (text: string)
     const nameOperation = createNamer()
     const groups = [...groupBy(all, ({ operation }) => operation)].sort(byKey)
     const places = groups.map(([label, group]): [string, Place] => {
-      const isEntry = group.some(({ origin }) => origin === 'root' || origin === 'orphan')
-      const operation = groups.length > 1 || isEntry ? nameOperation(label) : undefined
+      const operation = groups.length > 1 || group.some(isEntry) ? nameOperation(label) : undefined
       const title = operation ? `${service} (${label})` : service
       const measured = selectMeasured(group)
       const timings = measured.map(timeVisit)
-      return [
-        label,
-        { service, operation, label, title, visits: group, timings, overlap: measureOverlap(measured, timings) },
-      ]
+      const order = orderCalls(measured)
+      const overlap = measureOverlap(measured, timings, order)
+      const frequencies = measureFrequencies(measured, timings, order, overlap.isParallel)
+      return [label, { service, operation, label, title, visits: group, timings, overlap, order, frequencies }]
     })
     index.set(source, new Map(places))
   }
@@ -71,8 +75,8 @@ function selectMeasured(visits: readonly Visit[]): readonly Visit[] {
   return traced.length > 0 ? traced : visits
 }
 
-function measureOperation({ overlap, timings, title, visits }: Place, notices: string[]): Settings {
-  const time = fitServiceTime(timings)
+function measureOperation({ frequencies, overlap, timings, title, visits }: Place, notices: string[]): Settings {
+  const time = fitServiceTime(timings, frequencies.variation)
   const { error, isParallel, stages } = overlap
   const order = stages.size > 0 ? 'in stages' : isParallel ? 'all at once' : 'in order'
   if (!('serviceTime' in time)) notices.push(`No span of ${title} has a duration, so its service time is not measured.`)
@@ -82,12 +86,12 @@ function measureOperation({ overlap, timings, title, visits }: Place, notices: s
         `${formatPercent(Math.abs(error))} ${error < 0 ? 'less' : 'more'} time than observed.`,
     )
   // The model passes on the failures of calls by itself.
-  const unaffected = visits.filter(({ calls, span }) => !span.isError || !calls.some(hasFailed))
-  const failures = unaffected.filter(({ span }) => span.isError).length
+  const failures = visits.filter((visit) => visit.span.isError && !isAborted(visit)).length
   return {
     ...time,
-    ...(failures > 0 && { errorRate: ratioText(failures / unaffected.length) }),
+    ...(failures > 0 && { errorRate: ratioText(failures / visits.length) }),
     ...(isParallel && { parallel: true }),
+    ...frequencies.settings,
   }
 }
 
@@ -110,21 +114,27 @@ export function describeServices({ all }: Places, notices: string[]): readonly I
 }
 
 export function describeCalls(places: Places, notices: string[]): readonly ImportedCall[] {
-  return places.all.flatMap((from) =>
-    measureCalls(selectMeasured(from.visits), places.of).map(({ notice, settings, target }) => {
-      const to = places.of(target)
-      const stage = from.overlap.stages.get(targetKey(target))
-      if (notice) notices.push(`The call from ${from.title} to ${to.title} ${notice}`)
+  return places.all.flatMap((from) => {
+    const uses = groupBy(listUses(selectMeasured(from.visits)), ({ call }) => callKey(call))
+    return from.order.map((key, position): ImportedCall => {
+      const to = places.of(uses.get(key)![0]!.call.target)
+      const { settings, weight } = from.frequencies.calls[position]!
+      const stage = weight === undefined ? from.overlap.stages.get(key) : undefined
+      const batch = from.overlap.batches.get(key)
+      const measured = measureCall(uses.get(key)!, (text) =>
+        notices.push(`The call from ${from.title} to ${to.title} ${text}`),
+      )
       return {
         from: from.service,
         ...(from.operation && { fromOperation: from.operation }),
         to: to.service,
         ...(to.operation && { operation: to.operation }),
         origin: 'Traces',
-        settings: { ...(stage !== undefined && { stage }), ...settings },
+        settings: { ...(stage !== undefined && { stage }), ...settings, ...(batch && { batch }), ...measured },
+        ...(weight !== undefined && { weight }),
         comment: '',
         isMeasured: true,
       }
-    }),
-  )
+    })
+  })
 }

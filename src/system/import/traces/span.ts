@@ -15,6 +15,7 @@ export interface Span extends SpanReference {
   /** Empty for a root span. */
   readonly parent: string
   readonly service: string
+  readonly namespace: string | undefined
   readonly name: string
   readonly kind: SpanKind
   /** Since the epoch, by the clock of its host. NaN if it was not recorded. */
@@ -22,6 +23,8 @@ export interface Span extends SpanReference {
   /** NaN if it was not recorded. */
   readonly duration: Millis
   readonly isError: boolean
+  /** OpenTracing's FOLLOWS_FROM: its parent does not depend on its result. */
+  readonly isFollower?: boolean
   readonly attributes: Readonly<Attributes>
   /** The spans that caused this one without being its parent. */
   readonly links: readonly SpanReference[]

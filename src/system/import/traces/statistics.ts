@@ -13,6 +13,10 @@ export function variation(values: readonly number[]): number {
 /** The nearest-rank percentile of ascending values. */
 export const percentile = (sorted: Float64Array, ratio: number): number => sorted[Math.ceil(ratio * sorted.length) - 1]!
 
+/** NaN without values. */
+export const median = (values: readonly number[]): number =>
+  percentile(Float64Array.from(values).sort(), 0.5) ?? Number.NaN
+
 /** Three significant digits are more than a sample of traces supports. */
 export const rounded = (value: number): number => Number(value.toPrecision(3))
 

@@ -23,12 +23,6 @@ export interface Period {
 const MIN_VARIATION = 0.1
 const MAX_VARIATION = 10
 
-/** Whether the caller had responded before the call was half over. Only spans of one host can be compared. */
-export const isDetached = (caller: Visit, { span }: Call): boolean =>
-  span.service === caller.span.service &&
-  !span.isError &&
-  span.start + span.duration / 2 > caller.start + caller.duration + 0.001
-
 /** Returns when a call began and ended, from the start of its visit. Another host's span is moved inside, against clock skew. */
 export function placeCall(visit: Visit, { span }: Call): Period {
   const offset = span.start - visit.start || 0
@@ -37,27 +31,31 @@ export function placeCall(visit: Visit, { span }: Call): Period {
   return { from: Math.max(0, from), to: Math.max(0, Math.min(visit.duration, from + duration)) }
 }
 
-export function timeVisit(visit: Visit): Timing {
-  const periods = visit.calls.map((call) => placeCall(visit, call)).sort((a, b) => a.from - b.from)
+export function timePeriods(periods: readonly Period[]): Omit<Timing, 'own'> {
   let waiting = 0
   let serial = 0
   let parallel = 0
   let reached = 0
-  for (const { from, to } of periods) {
+  for (const { from, to } of periods.toSorted((a, b) => a.from - b.from)) {
     if (!(to > from)) continue
     waiting += Math.max(0, to - Math.max(from, reached))
     reached = Math.max(reached, to)
     serial += to - from
     parallel = Math.max(parallel, to - from)
   }
+  return { waiting, serial, parallel }
+}
+
+export function timeVisit(visit: Visit): Timing {
+  const { parallel, serial, waiting } = timePeriods(visit.calls.map((call) => placeCall(visit, call)))
   return { own: Math.max(0, visit.duration - waiting) / (visit.consumed.length || 1), waiting, serial, parallel }
 }
 
 /** Fits a service time to the own times of some visits. Returns no settings if none of them has a duration. */
-export function fitServiceTime(timings: readonly Timing[]): Settings {
+export function fitServiceTime(timings: readonly Timing[], knownVariation?: number): Settings {
   const times = timings.map(({ own }) => own).filter((time) => time >= 0)
   if (times.length === 0) return {}
-  const spread = variation(times)
+  const spread = knownVariation ?? variation(times)
   return {
     serviceTime: durationText(mean(times)),
     ...(spread < MIN_VARIATION / 2

@@ -1,19 +1,23 @@
-import { formatDuration, formatPercent, formatSignificant } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatPercent, formatSignificant } from '../../../base/units.ts'
 import type { ImportedTraffic } from '../graph.ts'
-import type { Place } from './services.ts'
-import { percentile, rounded } from './statistics.ts'
-import type { Visit } from './visits.ts'
+import { durationAt, type RequestRecord, summarizeRequests } from '../trace-evidence.ts'
+import type { Places } from './services.ts'
+import { groupBy, mean, rounded } from './statistics.ts'
+import type { Forest } from './tree.ts'
+import { attemptsOf, targetKey, type Visit } from './visits.ts'
 
-/** Converts a number of traced requests to requests per second, or to undefined if the traces give no rate. */
-export type RateOf = (count: number) => number | undefined
+/** Converts a number of requests, sampled like `visits`, to requests per second, or to undefined if the traces give no rate. */
+export type RateOf = (count: number, visits: readonly Visit[]) => number | undefined
 
 /** With fewer arrivals, a rate is uncertain by more than a fifth. */
 const FEW_ARRIVALS = 25
 /** Spans are lost now and then, but a larger part of an operation's requests without a caller is traffic from outside. */
 const MAX_LOST_RATIO = 0.2
+/** An error rate from which the user must expect an unhealthy system. */
+const NOTABLE_ERRORS = 0.05
 
 /** Returns the visits of an operation that come from outside the system. */
-export function selectEntries({ visits }: Place, rootedTraces: ReadonlySet<string>): readonly Visit[] {
+function selectOutside(visits: readonly Visit[], rootedTraces: ReadonlySet<string>): readonly Visit[] {
   const isCalled = visits.some(({ origin }) => origin === 'call')
   const orphans = visits.filter(
     ({ origin, span }) => origin === 'orphan' && !(isCalled && rootedTraces.has(span.trace)),
@@ -22,8 +26,37 @@ export function selectEntries({ visits }: Place, rootedTraces: ReadonlySet<strin
   return [...visits.filter(({ origin }) => origin === 'root'), ...(isOutside ? orphans : [])]
 }
 
+/** Returns the visits that no other visit caused, unless their caller's span seems to be lost. */
+export function selectEntries(visits: readonly Visit[]): ReadonlySet<Visit> {
+  const rooted = new Set(visits.filter(({ origin }) => origin === 'root').map(({ span }) => span.trace))
+  return new Set([...groupBy(visits, targetKey).values()].flatMap((own) => selectOutside(own, rooted)))
+}
+
+/** Reads the sampling rate of each trace that records it, from the rejection threshold in OpenTelemetry's trace state. */
+function readSamplingRates({ nodes }: Forest): ReadonlyMap<string, number> {
+  const rates = new Map<string, number>()
+  for (const {
+    span: {
+      attributes: { traceState },
+      trace,
+    },
+  } of nodes) {
+    const threshold =
+      traceState && !rates.has(trace) && /(?:^|,)\s*ot=(?:[^,]*;)?th:([\da-f]{1,14})\b/.exec(traceState)?.[1]
+    // A double holds 13 hexadecimal digits exactly.
+    if (threshold)
+      rates.set(trace, 1 - Number.parseInt(threshold.padEnd(13, '0').slice(0, 13), 16) / 0x10_0000_0000_0000)
+  }
+  return rates
+}
+
 /** Measures the period that the traces cover from the first span of each. */
-export function measurePeriod(visits: readonly Visit[], samplingRate: number | undefined, notices: string[]): RateOf {
+export function measurePeriod(
+  forest: Forest,
+  visits: readonly Visit[],
+  samplingRate: number | undefined,
+  notices: string[],
+): RateOf {
   const firsts = new Map<string, number>()
   // Visits are ordered from the roots down, so the clocks of called services do not matter.
   for (const { span, start } of visits) if (start >= 0 && !firsts.has(span.trace)) firsts.set(span.trace, start)
@@ -45,31 +78,77 @@ export function measurePeriod(visits: readonly Visit[], samplingRate: number | u
   notices.push(
     `The rates assume that the files hold every sampled trace of ${formatDuration(period)}. A search with a limit or ` +
       'a filter returns fewer.',
-    samplingRate === undefined
-      ? 'The sampling rate is assumed to be 100%. If only some requests were traced, give the sampling rate.'
-      : `The rates are corrected for a sampling rate of ${formatSignificant(samplingRate * 100)}%.`,
   )
+  const recorded = readSamplingRates(forest)
+  if (recorded.size > 0)
+    notices.push(
+      `The trace state gives the sampling rate of ${formatCount(recorded.size, 'traces')}, and no other rate applies to those.`,
+    )
+  if (recorded.size < forest.traces)
+    notices.push(
+      samplingRate === undefined
+        ? 'The sampling rate is assumed to be 100%. If only some requests were traced, give the sampling rate.'
+        : `The rates are corrected for a sampling rate of ${formatSignificant(samplingRate * 100)}%.`,
+    )
   if (starts.length < FEW_ARRIVALS)
     notices.push(
       `With only ${starts.length} traces, the rates are uncertain by ${formatPercent(1 / Math.sqrt(starts.length))} or more.`,
     )
-  return (count) => rounded((count * 1000) / period / (samplingRate ?? 1))
+  return (count, sampled) =>
+    rounded(
+      (count * 1000 * mean(sampled.map(({ span }) => 1 / (recorded.get(span.trace) ?? samplingRate ?? 1)))) / period,
+    )
 }
 
-export function describeTraffic(
-  { operation, service }: Place,
-  entries: readonly Visit[],
-  rateOf: RateOf,
-): ImportedTraffic {
-  const rate = rateOf(entries.length)
-  const measured = rate === undefined ? {} : { rate }
-  const times = Float64Array.from(entries.map(({ duration }) => duration).filter((time) => time >= 0)).sort()
-  return {
-    to: service,
-    ...(operation && { operation }),
-    ...measured,
-    ...(times.length > 0 && {
-      observed: { ...measured, median: rounded(percentile(times, 0.5)), p95: rounded(percentile(times, 0.95)) },
-    }),
+function recordRequest(entry: Visit, places: Places): RequestRecord {
+  const record: RequestRecord = {
+    duration: entry.duration,
+    hasFailed: entry.span.isError,
+    calls: new Map(),
+    needs: new Set(),
   }
+  const reached = [{ visit: entry, isRequired: true }]
+  for (const { isRequired, visit } of reached) {
+    const { service } = places.of(visit)
+    record.calls.set(service, (record.calls.get(service) ?? 0) + 1)
+    if (isRequired) record.needs.add(service)
+    for (const call of visit.calls)
+      for (const { target } of attemptsOf(call))
+        reached.push({ visit: target, isRequired: isRequired && !call.isOptional })
+  }
+  return record
+}
+
+/** Describes the traffic of each entry operation, the busiest first. */
+export function describeTraffic(
+  places: Places,
+  outside: ReadonlySet<Visit>,
+  rateOf: RateOf,
+  notices: string[],
+): readonly ImportedTraffic[] {
+  const traffic = places.all.flatMap((place) => {
+    const { operation, service, title } = place
+    const entries = place.visits.filter((visit) => outside.has(visit) && visit.origin !== 'message')
+    if (entries.length === 0) return []
+    const rate = rateOf(entries.length, entries)
+    const measured = rate === undefined ? {} : { rate }
+    const evidence = summarizeRequests(entries.map((entry) => recordRequest(entry, places)))
+    if (evidence.failed.mean >= NOTABLE_ERRORS)
+      notices.unshift(
+        `${formatPercent(evidence.failed.mean)} of the traced requests to ${title} failed, so the model has errors without any fault.`,
+      )
+    const observed = {
+      ...measured,
+      median: rounded(durationAt(evidence, 0.5)),
+      p95: rounded(durationAt(evidence, 0.95)),
+    }
+    return {
+      to: service,
+      ...(operation && { operation }),
+      ...measured,
+      evidence,
+      ...(evidence.durations.length > 0 && { observed }),
+    }
+  })
+  return traffic.sort((a, b) => (b.rate ?? b.evidence.requests) - (a.rate ?? a.evidence.requests))
 }

@@ -1,6 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import { createOperationNamer, nameDestination, namePeer, nameRequest } from './naming.ts'
 import type { Span, SpanKind } from './span.ts'
+import { groupBy } from './statistics.ts'
 import type { Forest, SpanNode } from './tree.ts'
 
 /** One request or message in one service, with the internal spans folded into it. */
@@ -11,10 +12,14 @@ export interface Visit {
   start: Millis
   duration: Millis
   /** `root` starts a trace, `orphan` has lost its caller, and `message` comes from a queue. */
-  readonly origin: 'root' | 'orphan' | 'call' | 'message'
+  origin: 'root' | 'orphan' | 'call' | 'message'
+  readonly caller: Visit | undefined
+  /** The span that sent the request. */
+  readonly client: Span | undefined
   /** The service has no span of its own here, so `span` is its client's. */
   isInferred: boolean
-  readonly calls: Call[]
+  /** In the order of their starts. */
+  calls: Call[]
   /** Those that it consumes. A batch has several. */
   readonly consumed: Message[]
 }
@@ -22,8 +27,47 @@ export interface Visit {
 export interface Call {
   readonly target: Visit
   /** The span that shows how long the caller waited: its own client span, or else the target's. */
-  readonly span: Span
+  span: Span
+  readonly client: Span | undefined
+  /** Of a call that was retried. Its `target` is that of the last, and its `span` covers them all. */
+  readonly attempts?: readonly Call[]
+  /** After which the caller gave up. */
+  timeout?: Millis
+  isOptional?: true
+  transaction?: 'begin' | 'commit' | undefined
+  /** How many starts and ends of transactions its visit has passed. */
+  phase?: number
 }
+
+export interface Use {
+  readonly caller: Visit
+  readonly call: Call
+}
+
+export const isEntry = ({ origin }: Visit): boolean => origin === 'root' || origin === 'orphan'
+
+export const attemptsOf = (call: Call): readonly Call[] => call.attempts ?? [call]
+
+export const targetKey = ({ operation, service }: Visit): string => `${service}\n${operation}`
+
+/** Is the same for the calls of an operation that become one entry of its `calls`. */
+export const callKey = ({ phase, target, transaction }: Call): string =>
+  phase ? `${targetKey(target)}\n${phase} ${transaction}` : targetKey(target)
+
+export function listUses(visits: readonly Visit[]): readonly Use[] {
+  const uses: Use[] = []
+  for (const caller of visits) for (const call of caller.calls) uses.push({ caller, call })
+  return uses
+}
+
+/** Groups all calls by their calling and called operation. */
+export const groupUses = (visits: readonly Visit[]): readonly (readonly Use[])[] =>
+  [
+    ...groupBy(
+      visits.filter(({ calls }) => calls.length > 0),
+      targetKey,
+    ).values(),
+  ].flatMap((own) => [...groupBy(listUses(own), ({ call }) => targetKey(call.target)).values()])
 
 export interface Message {
   /** Empty if no span names it. */
@@ -74,6 +118,7 @@ interface Context {
 
 /** The state of one pass over a forest. */
 interface Walk {
+  readonly find: Forest['find']
   readonly nameOperation: (span: Span) => string
   readonly wrappers: ReadonlySet<SpanNode>
   readonly services: ReadonlySet<string>
@@ -93,12 +138,14 @@ function beginVisit(walk: Walk, span: Span, { client, isOrphan, visit: caller }:
     start: span.start,
     duration: span.duration,
     origin: isMessage ? 'message' : caller ? 'call' : isOrphan ? 'orphan' : 'root',
+    caller: isMessage ? undefined : caller,
+    client: isMessage ? undefined : client,
     isInferred: false,
     calls: [],
     consumed: [],
   }
   walk.visits.push(visit)
-  if (!isMessage) caller?.calls.push({ target: visit, span: client && client.duration >= 0 ? client : span })
+  if (!isMessage) caller?.calls.push({ target: visit, client, span: client && client.duration >= 0 ? client : span })
   return visit
 }
 
@@ -133,6 +180,13 @@ function enter(walk: Walk, node: SpanNode, above: Context): Context {
   // What a producer's library does to send the message is part of publishing it.
   if (context.message) return context
   if (role === 'producer') {
+    // Each message has a span that creates it, and this one only sends them.
+    const isCreation = (other: SpanNode | undefined): boolean =>
+      other?.span.kind === 'producer' &&
+      (other.span.attributes['messaging'] === 'create' ||
+        (span.kind === 'client' && other.span.service === span.service))
+    if (span.attributes['messaging'] !== 'create' && [...span.links.map(walk.find), ...node.children].some(isCreation))
+      return context
     const message = { destination: nameDestination(span), publisher: context.visit }
     walk.published.push(message)
     return { ...context, message }
@@ -171,10 +225,18 @@ function joinProducers({ contexts }: Walk, { find }: Forest, node: SpanNode, vis
   while (visit.consumed.length < size) visit.consumed.push({ destination: visit.operation, publisher: undefined })
 }
 
+/** Sorts calls by time. A client span with several server spans, as after a proxy's retry, times none of them. */
+function arrange(calls: Call[]): void {
+  for (const shared of groupBy(calls, ({ span }) => span).values())
+    if (shared.length > 1) for (const call of shared) call.span = call.target.span
+  calls.sort((a, b) => a.span.start - b.span.start || 0)
+}
+
 /** Turns spans into visits, the calls between them and the messages that they publish. */
 export function findVisits(forest: Forest): Activity {
   const { nodes } = forest
   const walk: Walk = {
+    find: forest.find,
     nameOperation: createOperationNamer(),
     wrappers: findWrappers(nodes),
     services: new Set(nodes.map(({ span }) => span.service)),
@@ -191,6 +253,7 @@ export function findVisits(forest: Forest): Activity {
     walk.contexts.set(node, enter(walk, node, above))
   }
   for (const [node, visit] of walk.consumers) joinProducers(walk, forest, node, visit)
+  for (const { calls } of walk.visits) if (calls.length > 1) arrange(calls)
   return { visits: walk.visits, published: walk.published }
 }
 

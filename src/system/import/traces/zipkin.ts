@@ -28,12 +28,14 @@ export function readZipkin(span: JsonObject): Span {
   const remote = objectOf(span['remoteEndpoint'])
   attributes['peer'] ||= textOf(remote['serviceName'])
   attributes['port'] ||= textOf(remote['port'])
+  attributes['ip'] ||= textOf(remote['ipv4'] ?? remote['ipv6'])
   const duration = timeOf(span['duration'], MICROS_PER_MILLI, 'duration')
   return {
     trace: requireId(span['traceId'], 'traceId'),
     id: requireId(span['id'], 'id'),
     parent: idOf(span['parentId']),
     service: textOf(objectOf(span['localEndpoint'])['serviceName']) || UNKNOWN_SERVICE,
+    namespace: attributes['namespace'],
     name: textOf(span['name']),
     kind: kindOf(span['kind']),
     start: timeOf(span['timestamp'], MICROS_PER_MILLI, 'timestamp'),

@@ -3,6 +3,7 @@ import { noticeIf } from '../../../formats/config/config.ts'
 import {
   type CallNode,
   deleteCall,
+  deletePair,
   find,
   keyOf,
   listCallNodes,
@@ -17,10 +18,27 @@ import { createNamer, findReachable, type Settings } from '../topology.ts'
 import { callerKey, type Draft, link, ownerPath, reach, requestedKey, serviceOf } from './draft.ts'
 
 /** The keys of a call that say what is called and how often, as opposed to how the caller protects itself. */
-const SHAPE = ['to', 'operation', 'probability', 'repeat', 'stage', 'weight', 'guessed']
+const SHAPE = [
+  'to',
+  'operation',
+  'probability',
+  'repeat',
+  'counts',
+  'batch',
+  'transaction',
+  'stage',
+  'weight',
+  'guessed',
+]
 
 const withoutShape = (settings: Settings): Settings =>
   Object.fromEntries(Object.entries(settings).filter(([key]) => !SHAPE.includes(key)))
+
+/** Traces show only part of a timeout or retry policy, so a declared one stays. */
+const yieldTo = (declared: Settings, { isMeasured }: ImportedCall, settings: Settings): Settings =>
+  Object.fromEntries(
+    Object.entries(settings).filter(([key]) => !(isMeasured && ['timeout', 'retry'].includes(key) && key in declared)),
+  )
 
 const oneLine = (text: string): string => text.replace(/[\s\p{Cc}]+/gu, ' ')
 
@@ -57,7 +75,10 @@ function addCall(draft: Draft, call: ImportedCall, inherited: Settings): CallNod
     ? createNamer([...taken, ...draft.names('services')])(`${to}-${operation ?? 'default'}`)
     : to
   const target = { ...(name !== to && { to }), ...(operation !== undefined && { operation }) }
-  const map = draft.node({ ...target, ...inherited, ...settings }, comment && ` ${oneLine(comment)}`) as YAMLMap
+  const map = draft.node(
+    { ...target, ...inherited, ...yieldTo(inherited, call, settings) },
+    comment && ` ${oneLine(comment)}`,
+  ) as YAMLMap
   const list = weight === undefined ? 'calls' : 'route'
   putWeight(draft, map, call)
   if (call.isAssumed) draft.assumed.add(map)
@@ -74,7 +95,7 @@ function updateCall(draft: Draft, node: CallNode, call: ImportedCall, isSame: bo
   const changesList =
     node.list === 'calls'
       ? typeof call.weight === 'number' || (call.weight && isAssumed)
-      : call.isMeasured && draft.isGuessed(node.settings, 'weight')
+      : call.isMeasured && call.weight === undefined && draft.isGuessed(node.settings, 'weight')
   if (isSame && changesList) {
     deleteCall(node)
     return addCall(draft, call, withoutShape(settingsOf(node)))
@@ -83,9 +104,13 @@ function updateCall(draft: Draft, node: CallNode, call: ImportedCall, isSame: bo
     mapOf(draft, node).comment = null
     draft.assumed.delete(node.settings)
   }
+  if (isSame && call.isMeasured && node.list === 'calls')
+    for (const key of ['probability', 'repeat', 'counts', 'batch'])
+      if (!(key in call.settings)) deletePair(node.settings, key)
   // A route's weights already say how often its entries are called.
   const settings = isSame && !(call.isMeasured && node.list === 'route') ? call.settings : withoutShape(call.settings)
-  const replaced = Object.keys(settings).length > 0 ? draft.put(mapOf(draft, node), settings) : []
+  const replaced =
+    Object.keys(settings).length > 0 ? draft.put(mapOf(draft, node), yieldTo(settingsOf(node), call, settings)) : []
   if (replaced.length > 0) draft.notices.push(`Replaced in ${describeCall(draft, call)}: ${replaced.join(', ')}.`)
   if (isSame && node.list === 'route') putWeight(draft, mapOf(draft, node), call)
   return node
@@ -112,23 +137,33 @@ export function writeCalls(
   const nodes = [...listCallNodes(draft.document)]
   const declaring = new Set(nodes.map(({ service }) => service))
   const links = draft.links()
+  // Traces can show the same call twice: inside a transaction and outside it.
+  const measured = new Set<CallNode>()
   const offers: ImportedCall[] = []
   for (const call of sortByDistance(calls, [...entryPoints, ...draft.starts().map(serviceOf)])) {
     const { from, fromOperation, isAssumed, isOffered, operation, origin, to } = call
     const between = nodes.filter((node) => node.service === from && node.to === to)
     const isSame = (node: CallNode): boolean =>
       node.operation === fromOperation && requestedKey(to, node.settings) === calleeKey(call)
-    const matching = (fromOperation ?? operation) === undefined ? between : between.filter(isSame)
-    for (const node of isOffered ? [] : matching)
-      nodes[nodes.indexOf(node)] = updateCall(draft, node, call, isSame(node))
+    const candidates = (fromOperation ?? operation) === undefined ? between : between.filter(isSame)
+    const unmeasured = candidates.filter((node) => !measured.has(node))
+    const matching = call.isMeasured
+      ? unmeasured.filter((node) => !isSame(node) || node === unmeasured.find(isSame))
+      : candidates
+    for (const node of isOffered ? [] : matching) {
+      const updated = updateCall(draft, node, call, isSame(node))
+      nodes[nodes.indexOf(node)] = updated
+      if (call.isMeasured) measured.add(updated)
+    }
     if (matching.length > 0) continue
     if (reach(links, [calleeKey(call)]).has(callerKey(call))) {
       if (!isOffered)
         draft.notices.push(`${origin}: ${describeCall(draft, call)} was left out, because calls cannot form a cycle.`)
     } else if (isOffered || (isAssumed && declaring.has(from))) offers.push(call)
     else {
-      const general = between.find((node) => !isDetailed(node))
+      const general = between.find((node) => !isDetailed(node) && !measured.has(node))
       nodes.push(addCall(draft, call, general ? withoutShape(settingsOf(general)) : {}))
+      if (call.isMeasured) measured.add(nodes.at(-1)!)
       link(links, callerKey(call), calleeKey(call))
     }
   }

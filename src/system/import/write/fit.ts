@@ -2,12 +2,16 @@ import type { Millis } from '../../../base/units.ts'
 import { edit } from '../../format/edit.ts'
 import { UNLIMITED } from '../../format/limits.ts'
 import {
+  callsOf,
   callsPerRequest,
   consumerKey,
+  countRounds,
   indexOperations,
-  isRouted,
+  type LocatedCall,
+  mostRepeats,
   operationsOf,
   targetKey,
+  usualRepeats,
 } from '../../format/operations.ts'
 import type { ServiceSpec, SystemSpec } from '../../format/types.ts'
 import { sourceRate } from '../../mechanisms/closed-loop/settings.ts'
@@ -28,8 +32,8 @@ function estimateLoad(spec: SystemSpec) {
     const { calls, parallel, publishes = [], serviceTime } = operations.get(key)!
     for (const queue of publishes) visit(consumers.get(queue)!)
     const times = calls.map((call) => {
-      const count = callsPerRequest(call, calls)
-      return (parallel && !isRouted(call) ? Math.min(1, count) : count) * (visit(targetKey(call)) + 2 * call.latency)
+      const share = callsPerRequest(call, calls) / usualRepeats(call)
+      return share * countRounds(call, parallel, usualRepeats(call)) * (visit(targetKey(call)) + 2 * call.latency)
     })
     const latency = times.reduce((sum, time) => sum + time, serviceTime)
     latencies.set(key, latency)
@@ -59,9 +63,19 @@ function fitCpuTime(service: ServiceSpec, rate: number): Millis {
   return Math.floor(time * 1000) / 1000
 }
 
+/** The most repeats of a call that one request sends to a service at once. */
+const largestBurst = (calls: readonly LocatedCall[], service: string): number =>
+  Math.max(
+    0,
+    ...calls
+      .filter(({ call }) => call.to === service)
+      .map(({ call, operation }) => call.batch ?? (operation.parallel ? mostRepeats(call) : 1)),
+  )
+
 /** Adapts guessed workers and CPU times to the load, so that a fresh import runs healthy. */
 export function fitGuesses(text: string, spec: SystemSpec): string {
   const { latencies, rates } = estimateLoad(spec)
+  const calls = spec.services.flatMap(callsOf)
   return edit(text, (document) => {
     const draft = new Draft(document)
     for (const service of spec.services) {
@@ -69,7 +83,11 @@ export function fitGuesses(text: string, spec: SystemSpec): string {
       const total = (weight: (key: string) => number): number =>
         operationsOf(service).reduce((sum, { key }) => sum + (rates.get(key) ?? 0) * weight(key), 0) /
         Math.max(1, replicas)
-      const needed = Math.min(UNLIMITED, Math.ceil(total((key) => latencies.get(key)! / 1000) / UTILISATION))
+      const busy = Math.max(
+        total((key) => latencies.get(key)! / 1000),
+        largestBurst(calls, name) / Math.max(1, replicas),
+      )
+      const needed = Math.min(UNLIMITED, Math.ceil(busy / UTILISATION))
       if (guessed.includes('workers') && needed > workers) draft.guess(draft.block('services', name), 'workers', needed)
       if (guessed.includes('cpuTime'))
         draft.guess(

@@ -1,8 +1,10 @@
 import { noticeIf } from '../../../formats/config/config.ts'
 import { deleteService, edit, listCallNodes, textOf } from '../../format/edit.ts'
 import { deleteQueue } from '../../format/edit-queues.ts'
+import { operationKey } from '../../format/operations.ts'
 import type { ImportedBroker, ImportedCall, ImportedGraph } from '../graph.ts'
 import { matchServices } from '../match.ts'
+import type { Evidence, TraceEvidence } from '../trace-evidence.ts'
 import { type BrokerUse, writeBrokers } from './brokers.ts'
 import { describeCall, removeReplacedCalls, reportAssumedCalls, writeCalls, writeChosenCall } from './calls.ts'
 import { Draft, targetOf } from './draft.ts'
@@ -42,6 +44,7 @@ interface WrittenSystem {
   /** It may exceed the limits of the format. */
   readonly text: string
   readonly outline: Outline
+  readonly evidence: TraceEvidence
   readonly notices: readonly string[]
 }
 
@@ -78,7 +81,16 @@ function adoptNames(draft: Draft, graph: ImportedGraph, aliases: Map<string, rea
     })),
     entryPoints: graph.entryPoints.map(rename),
     internal: (graph.internal ?? []).map(rename),
-    traffic: (graph.traffic ?? []).map((source) => ({ ...source, to: rename(source.to) })),
+    traffic: (graph.traffic ?? []).map((source) => ({
+      ...source,
+      to: rename(source.to),
+      ...(source.evidence && {
+        evidence: {
+          ...source.evidence,
+          services: new Map([...source.evidence.services].map(([name, own]) => [rename(name), own])),
+        },
+      }),
+    })),
   }
 }
 
@@ -180,15 +192,18 @@ export function writeSystem(
       titles.find((text) => !text.startsWith('Imported ')) ?? (titles.length > 1 ? 'Imported system' : titles[0])
     if (current === undefined) document.set('title', title)
     document.commentBefore &&= document.commentBefore.replace(OLD_HEADING, '')
+    const evidence = new Map<string, Evidence>()
     const brokers: ImportedBroker[] = []
     const offers = graphs.flatMap((graph) => {
       const adopted = adoptNames(draft, graph, aliases)
       // Manifests and a Compose file may describe the same broker.
       const others = brokers.filter(({ nodes }) => !adopted.brokers?.some((broker) => broker.nodes[0] === nodes[0]))
       brokers.splice(0, brokers.length, ...others, ...(adopted.brokers ?? []))
+      for (const { evidence: traced, operation, to } of adopted.traffic ?? [])
+        if (traced) evidence.set(operationKey({ service: to, operation }), traced)
       return writeGraph(draft, adopted)
     })
-    written = { outline: applyChoices(draft, { offers, brokers }, choices, own), notices: draft.notices }
+    written = { outline: applyChoices(draft, { offers, brokers }, choices, own), notices: draft.notices, evidence }
     tidyServices(draft)
   })
   return { ...written!, text }

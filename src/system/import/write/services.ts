@@ -15,6 +15,15 @@ const guesses: Readonly<Record<GuessKey, Value>> = {
   startupTime: '10s',
 }
 
+/** Removes what belongs to an earlier measurement of an operation, and would contradict these settings. */
+function dropOutdated(owner: YAMLMap, settings: ImportedService['settings']): void {
+  if (settings['distribution'] === 'constant') deletePair(owner, 'variation')
+  if ('distribution' in settings || 'patterns' in settings) deletePair(owner, 'patternTimes')
+  if (!('patterns' in settings)) return
+  for (const list of ['calls', 'route'])
+    for (const { value } of pairsOf(find(owner, [list]))) deletePair(value, 'counts')
+}
+
 /** Adds a service, or gives an existing one the imported settings. A guess or a default never replaces a value. */
 export function writeService(
   draft: Draft,
@@ -37,10 +46,12 @@ export function writeService(
   })
   if (differing.length > 0)
     draft.notices.push(`Kept in ${draft.titles([name])}, because the file gives no value: ${differing.join(', ')}.`)
+  dropOutdated(map, settings)
   const replaced = [...draft.put(map, isNew ? { ...clusterTiming, ...stated } : stated)]
   for (const operation of operations) {
     const own = draft.block('services', name, 'operations', operation.name)
     if (operation.label !== undefined && !own.has('label')) draft.put(own, { label: operation.label })
+    dropOutdated(own, operation.settings)
     replaced.push(...draft.put(own, operation.settings).map((change) => `${operation.name}.${change}`))
   }
   if (replaced.length > 0) draft.notices.push(`Replaced in ${draft.titles([name])}: ${replaced.join(', ')}.`)

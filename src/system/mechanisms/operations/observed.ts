@@ -10,23 +10,24 @@ export interface ObservedData {
   readonly key: string
   readonly title: string
   readonly observed: ObservedSpec
-  readonly simulated: Required<ObservedSpec>
+  readonly simulated: Figures
   /** The simulated requests so far, without retries. */
   readonly requests: number
   /** By which ratio each simulated figure exceeds the observed one. NaN if either is missing. */
-  readonly differences: Required<ObservedSpec>
+  readonly differences: Figures
   readonly mismatches: readonly Figure[]
   /** `incomplete` means that the run lacks an observed figure, and that the others are close. */
   readonly verdict: 'tooFew' | 'mismatch' | 'incomplete' | 'close'
 }
 
-type Figure = keyof ObservedSpec
+type Figure = Exclude<keyof ObservedSpec, 'mismatch'>
+type Figures = Readonly<Record<Figure, number>>
 
 const FIGURES: readonly Figure[] = ['rate', 'median', 'p95']
 
 function compare(
   observed: ObservedSpec,
-  simulated: Required<ObservedSpec>,
+  simulated: Figures,
   requests: number,
 ): Pick<ObservedData, 'differences' | 'mismatches' | 'verdict'> {
   const differenceOf = (figure: Figure): number => simulated[figure] / (observed[figure] || NaN) - 1

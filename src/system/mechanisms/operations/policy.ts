@@ -2,7 +2,7 @@ import type { SystemContext } from '../../model/context.ts'
 import type { OperationPlan } from '../../model/operation-plan.ts'
 import type { SystemWorld } from '../../model/world.ts'
 
-// Decides which calls a request makes when its operation has probabilities, repeats, stages or a route.
+// Decides which calls a request makes when its operation has patterns, probabilities, repeats, stages or a route.
 // A call's `arrivals` stream decides which requests make it. That of a route's first entry also chooses the entry.
 
 /** Returns the position of the route entry that a request takes, or −1 if every weight is 0. */
@@ -17,7 +17,26 @@ function chooseRoute({ calls, edges, listed, totalWeight }: OperationPlan, ctx: 
   return chosen
 }
 
+/** Draws the pattern of a request whose operation has some. Returns the factor on its service time. */
+export function drawPattern(
+  world: SystemWorld,
+  row: number,
+  { service, spec }: OperationPlan,
+  ctx: SystemContext,
+): number {
+  const shares = spec.patterns!
+  let left = ctx.serviceRandom[service]!.work.uniform()
+  let chosen = 0
+  for (let index = 0; index < shares.length && left >= 0; index += 1) {
+    if (shares[index]! > 0) chosen = index
+    left -= shares[index]!
+  }
+  world.requests.calls.pattern[row] = chosen
+  return spec.patternTimes?.[chosen] ?? 1
+}
+
 const beginsStage = ({ calls, order }: OperationPlan, step: number): boolean =>
+  calls[order[step]!]!.batch !== undefined ||
   (calls[order[step]!]!.stage ?? 1) !== (calls[order[step - 1]!]!.stage ?? 1)
 
 /**
@@ -29,8 +48,10 @@ export function drawNextCalls(world: SystemWorld, row: number, operation: Operat
   const { edges, listed, order, parallel } = operation
   if (calls.failedBy[row]! > 0) return []
   if (calls.repeatsLeft[row]! > 0) {
-    calls.repeatsLeft[row]! -= 1
-    return [calls.repeatedEdge[row]!]
+    const position = calls.repeatedCall[row]!
+    const atOnce = Math.min(calls.repeatsLeft[row]!, operation.calls[position]!.batch ?? 1)
+    calls.repeatsLeft[row]! -= atOnce
+    return atOnce === 1 ? [edges[position]!] : new Array<number>(atOnce).fill(edges[position]!)
   }
   const next: number[] = []
   // The route is one step, after all of the listed calls have ended.
@@ -44,12 +65,13 @@ export function drawNextCalls(world: SystemWorld, row: number, operation: Operat
       break
     }
     const edge = edges[position]!
-    const { probability, repeat } = operation.calls[position]!
+    const { batch, counts, probability, repeat } = operation.calls[position]!
     if (probability < 1 && !ctx.edgeRandom[edge]!.arrivals.bernoulli(probability)) continue
-    const atOnce = parallel ? repeat : 1
+    const total = counts ? repeat * counts.byPattern[calls.pattern[row]!]! : repeat
+    const atOnce = Math.min(total, batch ?? (parallel ? total : 1))
     for (let count = 0; count < atOnce; count += 1) next.push(edge)
-    calls.repeatsLeft[row] = repeat - atOnce
-    calls.repeatedEdge[row] = edge
+    calls.repeatsLeft[row] = total - atOnce
+    calls.repeatedCall[row] = position
   }
   return next
 }

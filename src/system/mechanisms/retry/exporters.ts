@@ -14,7 +14,7 @@ import {
 import { bindExporters, exportName, type SystemExporter } from '../../export/bind.ts'
 import { replicasOf } from '../../export/load.ts'
 import { clusterLimitations, clusterScopeOf, routeLimitations, routeScopeOf } from '../../export/scope.ts'
-import { isRateLimited } from '../../format/operations.ts'
+import { countRounds, isRateLimited, mostRepeats } from '../../format/operations.ts'
 import type { CallSpec, ClientSpec } from '../../format/types.ts'
 import { assumesDeadline } from '../../format/warnings/inbound.ts'
 import type { Plan } from '../../model/plan.ts'
@@ -57,7 +57,7 @@ function summarise(plan: Plan, edge: Edge): readonly string[] {
   )
   if (!caller || allowed === Infinity || worst >= allowed) return [`${call}${describeFit(false, allowed)}`]
   const { calls, listed, parallel, stages, timing } = plan.operations[edge.fromOperation]!
-  const durations = calls.map((each) => worstDuration(each) * (parallel ? 1 : each.repeat))
+  const durations = calls.map((each) => worstDuration(each) * countRounds(each, parallel, mostRepeats(each)))
   const beforeRoute = stages.reduce((sum, stage) => sum + Math.max(...stage.map((position) => durations[position]!)), 0)
   const total = timing.serviceTime + beforeRoute + Math.max(0, ...durations.slice(listed))
   if (total < allowed) return [`${call}${describeFit(true, allowed)}`]

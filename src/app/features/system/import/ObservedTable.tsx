@@ -28,8 +28,8 @@ function formatDifference(ratio: number): string {
 
 /** Compares what the real system measured for each entry operation with the run so far. */
 export function ObservedTable({ view }: { readonly view: string }) {
-  const rows = useGraphData(view)?.observed ?? []
-  const differing = rows.filter(({ verdict }) => verdict === 'mismatch').length
+  const rows = (useGraphData(view)?.observed ?? []).toSorted((a, b) => (b.observed.rate ?? 0) - (a.observed.rate ?? 0))
+  const differing = rows.filter(({ observed, verdict }) => verdict === 'mismatch' || observed.mismatch).length
   return (
     <details className="system-observed" open>
       <summary>
@@ -71,8 +71,10 @@ function ObservedRow({ row }: { readonly row: ObservedData }) {
         <button type="button" onClick={() => selectScope('traffic')}>
           {title}
         </button>{' '}
-        <small data-mismatch={verdict === 'mismatch'}>
-          {formatCount(requests, 'requests')}: {verdicts[verdict]}
+        <small data-mismatch={verdict === 'mismatch' || observed.mismatch !== undefined}>
+          {observed.mismatch
+            ? `At import: ${observed.mismatch}`
+            : `${formatCount(requests, 'requests')}: ${verdicts[verdict]}`}
         </small>
       </th>
       {figures.map(([key, , unit]) => (

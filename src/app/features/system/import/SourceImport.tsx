@@ -9,7 +9,9 @@ import { GuessTable } from './GuessTable.tsx'
 import { ImportButtons } from './ImportButtons.tsx'
 import { ImportPreview } from './ImportPreview.tsx'
 import { OutlineEditor } from './OutlineEditor.tsx'
+import { TraceChecks } from './TraceChecks.tsx'
 import { useSources } from './use-sources.ts'
+import { useTraceCheck } from './use-trace-check.ts'
 
 interface SourceImportProps {
   readonly files: readonly File[]
@@ -26,6 +28,7 @@ interface SourceImportProps {
 export function SourceImport({ error, files, onClose, onImported, running, text }: SourceImportProps) {
   const [merges, setMerges] = useState(false)
   const [sampling, setSampling] = useState('')
+  const [keepPaths, setKeepPaths] = useState(false)
   const { choices, setChoices } = useChoices(useMemo(() => ({ files, merges, text }), [files, merges, text]))
   const [entered, setEntered] = useState<ReadonlyMap<string, string>>(new Map())
   const percent = sampling.trim() === '' ? undefined : Number(sampling)
@@ -33,6 +36,7 @@ export function SourceImport({ error, files, onClose, onImported, running, text 
   const { progress, read } = useSources({
     files,
     text,
+    keepPaths,
     samplingRate: percent && isSamplingValid ? percent / 100 : undefined,
   })
   const current = merges ? running : undefined
@@ -42,9 +46,12 @@ export function SourceImport({ error, files, onClose, onImported, running, text 
   )
   const system = built && 'text' in built ? built : undefined
   const settled = useMemo(() => system && settleGuesses(system.text, entered), [system, entered])
-  const result = settled && 'text' in settled ? settled.text : undefined
+  const { checks, problem, result } = useTraceCheck(settled, system?.evidence)
   const guessed = useMemo(() => (system ? listGuesses(system.text) : []), [system])
-  const failed = error ?? (isSamplingValid ? undefined : 'The sampling rate must be above 0% and at most 100%.')
+  const failed =
+    error ??
+    problem ??
+    (isSamplingValid ? undefined : 'The sampling rate must be above 0% and at most 100%.')
   const outcome = system ? { ...system, text: result ?? system.text } : read && 'failed' in read ? read : built
   const apply = (imported: string): void => {
     if (merges) editSystem('import', () => imported)
@@ -54,14 +61,12 @@ export function SourceImport({ error, files, onClose, onImported, running, text 
   return (
     <>
       <fieldset className="system-import-options" aria-label="Destination">
-        {[false, true].map((value) => (
-          <label key={String(value)} className="import-choice">
-            <input type="radio" name="merges" checked={merges === value} onChange={() => setMerges(value)} />
-            {value ? 'Merge into the current system' : 'Replace the system'}
-          </label>
-        ))}
+        <DestinationField merges={merges} onChange={setMerges} />
         {(sampling !== '' || (read && 'kinds' in read && read.kinds.includes('traces'))) && (
           <SamplingField value={sampling} isValid={isSamplingValid} onChange={setSampling} />
+        )}
+        {(keepPaths || (read && 'graphs' in read && read.graphs.some(({ hidesPaths }) => hidesPaths))) && (
+          <PathsField keepsPaths={keepPaths} onChange={setKeepPaths} />
         )}
         {progress !== undefined && files.length > 0 && (
           <label className="import-choice">
@@ -70,6 +75,7 @@ export function SourceImport({ error, files, onClose, onImported, running, text 
         )}
       </fieldset>
       <ImportPreview outcome={failed === undefined ? outcome : { failed }} text={text}>
+<TraceChecks checks={checks} />
         {built?.outline && <OutlineEditor outline={built.outline} choices={choices} onChange={setChoices} />}
         {system && settled && guessed.length > 0 && (
           <details>
@@ -101,6 +107,36 @@ function useChoices(input: object) {
     return chosen.input === input ? chosen.choices : { brokerUses, calls, omitted }
   }, [chosen, input])
   return { choices, setChoices: (next: ImportChoices): void => setChosen({ input, choices: next }) }
+}
+
+function DestinationField({
+  merges,
+  onChange,
+}: {
+  readonly merges: boolean
+  readonly onChange: (merges: boolean) => void
+}) {
+  return [false, true].map((value) => (
+    <label key={String(value)} className="import-choice">
+      <input type="radio" name="merges" checked={merges === value} onChange={() => onChange(value)} />
+      {value ? 'Merge into the current system' : 'Replace the system'}
+    </label>
+  ))
+}
+
+function PathsField({
+  keepsPaths,
+  onChange,
+}: {
+  readonly keepsPaths: boolean
+  readonly onChange: (keepsPaths: boolean) => void
+}) {
+  return (
+    <label className="import-choice">
+      <input type="checkbox" checked={keepsPaths} onChange={({ target }) => onChange(target.checked)} />
+      Keep words in paths
+    </label>
+  )
 }
 
 interface SamplingFieldProps {

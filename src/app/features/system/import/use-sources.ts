@@ -21,7 +21,7 @@ function readInWorker(request: ReadRequest, onResponse: (response: ReadResponse)
 }
 
 /** Returns the latest result, and while it is not this request's, the ratio that has been read. */
-export function useSources({ files, samplingRate, text }: ReadRequest): {
+export function useSources({ files, keepPaths, samplingRate, text }: ReadRequest): {
   readonly read: ReadResult | undefined
   readonly progress: number | undefined
 } {
@@ -30,7 +30,7 @@ export function useSources({ files, samplingRate, text }: ReadRequest): {
   const isEmpty = files.length === 0 && text.trim() === ''
   useEffect(() => {
     if (isEmpty) return undefined
-    const request = { files, samplingRate, text }
+    const request = { files, keepPaths, samplingRate, text }
     let isStale = false
     let stop: (() => void) | undefined
     const receive = (response: ReadResponse): void => {
@@ -41,7 +41,7 @@ export function useSources({ files, samplingRate, text }: ReadRequest): {
     const timer = setTimeout(() => {
       if (files.length > 0) stop = readInWorker(request, receive)
       else
-        loadModule(() => readSourceFiles([{ name: '', text }], { samplingRate })).then(
+        loadModule(() => readSourceFiles([{ name: '', text }], { keepPaths, samplingRate })).then(
           (read) => receive({ read }),
           () => receive({ read: NOT_LOADED }),
         )
@@ -51,7 +51,8 @@ export function useSources({ files, samplingRate, text }: ReadRequest): {
       clearTimeout(timer)
       stop?.()
     }
-  }, [files, isEmpty, samplingRate, text])
-  const isCurrent = last?.files === files && last.text === text && last.samplingRate === samplingRate
+  }, [files, isEmpty, keepPaths, samplingRate, text])
+  const isCurrent =
+    last?.files === files && last.text === text && last.samplingRate === samplingRate && last.keepPaths === keepPaths
   return { read: isEmpty ? undefined : last?.read, progress: isEmpty || isCurrent ? undefined : progress }
 }

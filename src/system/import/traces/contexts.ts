@@ -1,0 +1,132 @@
+import { searchBreadthFirst } from '../../../base/graph.ts'
+import { sum } from '../../../base/math.ts'
+import { MAX_EDGES } from '../../format/limits.ts'
+import { groupBy, mean } from './statistics.ts'
+import { attemptsOf, callKey, targetKey, type Visit } from './visits.ts'
+
+// Spans with one name can be different work, depending on who asked for it. These become operations of their own.
+
+/** Deeper recursion stays a cycle, whose last call the import leaves out. */
+const MAX_NESTING = 8
+/** A caller's requests differ from the others from this many standard errors. */
+const MIN_SCORE = 3.5
+const MIN_SHARE_DIFFERENCE = 0.05
+const MIN_RATIO = 1.25
+/** A difference in time matters from this ratio of the caller's own duration. */
+const MIN_TIME_RATIO = 0.05
+
+/** The operations that each one calls, by key. */
+type Links = Map<string, Set<string>>
+
+/** Renames each operation that would be called from below itself, as a gateway is that all requests pass. */
+function breakCycles(visits: readonly Visit[]): Links {
+  const links: Links = new Map()
+  const closesCycle = (from: string, to: string): boolean =>
+    !links.get(from)?.has(to) && [...searchBreadthFirst([to], (key) => [...(links.get(key) ?? [])])].includes(from)
+  const renamed = new Map<string, string>()
+  for (const visit of visits) {
+    if (!visit.caller) continue
+    const from = targetKey(visit.caller)
+    const { operation } = visit
+    const call = `${from}\n${targetKey(visit)}`
+    visit.operation = renamed.get(call) ?? operation
+    if (renamed.has(call)) continue
+    for (let level = 2; level <= MAX_NESTING && closesCycle(from, targetKey(visit)); level += 1)
+      visit.operation = `${operation}, level ${level}`
+    renamed.set(call, visit.operation)
+    if (!closesCycle(from, targetKey(visit)))
+      links.set(from, (links.get(from) ?? new Set<string>()).add(targetKey(visit)))
+  }
+  return links
+}
+
+/** Returns the keys with every caller before the operations that it calls. */
+function sortTopologically(links: Links): readonly string[] {
+  const finished = new Set<string>()
+  function visit(key: string): void {
+    if (finished.has(key)) return
+    for (const next of links.get(key) ?? []) visit(next)
+    finished.add(key)
+  }
+  for (const key of links.keys()) visit(key)
+  return [...finished].reverse()
+}
+
+/** Counts the calls to each service that a visit waits for, at any depth. */
+function countCalls(visit: Visit, known: Map<Visit, ReadonlyMap<string, number>>): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>()
+  for (const { target } of visit.calls.flatMap(attemptsOf))
+    for (const [service, count] of [[target.service, 1] as const, ...(known.get(target) ?? [])])
+      counts.set(service, (counts.get(service) ?? 0) + count)
+  return counts
+}
+
+/** Whether two samples have different means, beyond chance and by at least `least` and a factor of `ratio`. */
+function differ(samples: readonly (readonly number[])[], least: number, ratio: number): boolean {
+  const [a, b] = samples.map(mean) as [number, number]
+  const gap = Math.abs(a - b)
+  if (!(gap > least && Math.max(a, b) > ratio * Math.min(a, b))) return false
+  const squares = sum(
+    samples.flatMap((values, index) => values.map((value) => value - (index ? b : a))).map((error) => error * error),
+  )
+  const variance = squares / sum(samples.map(({ length }) => length))
+  return gap > MIN_SCORE * Math.sqrt(variance * sum(samples.map(({ length }) => 1 / length)))
+}
+
+function behaveDifferently(
+  own: readonly Visit[],
+  others: readonly Visit[],
+  below: ReadonlyMap<Visit, ReadonlyMap<string, number>>,
+): boolean {
+  const sample = (read: (visit: Visit) => number): readonly (readonly number[])[] =>
+    [own, others].map((visits) => visits.map(read).filter((value) => value >= 0))
+  const services = new Set([...own, ...others].flatMap((visit) => [...(below.get(visit)?.keys() ?? [])]))
+  const callerTime = Math.min(
+    ...sample((visit) => (visit.caller ?? visit).duration / (visit.caller?.calls.length || 1)).map(mean),
+  )
+  return (
+    differ(
+      sample(({ duration }) => duration),
+      MIN_TIME_RATIO * callerTime,
+      MIN_RATIO,
+    ) ||
+    differ(
+      sample(({ span }) => Number(span.isError)),
+      MIN_SHARE_DIFFERENCE,
+      1,
+    ) ||
+    [...services].some((service) => {
+      const counts = sample((visit) => below.get(visit)?.get(service) ?? 0)
+      return (
+        differ(counts, MIN_SHARE_DIFFERENCE, MIN_RATIO) ||
+        differ(
+          counts.map((values) => values.map(Math.sign)),
+          MIN_SHARE_DIFFERENCE,
+          1,
+        )
+      )
+    })
+  )
+}
+
+/** Gives a caller its own copy of an operation whose time, errors or calls depend on it, while the format has room. */
+export function splitByContext(visits: readonly Visit[]): void {
+  const links = breakCycles(visits)
+  const operations = groupBy(visits, targetKey)
+  const below = new Map<Visit, ReadonlyMap<string, number>>()
+  let room = 0.9 * MAX_EDGES - Math.max(operations.size, sum([...links.values()].map(({ size }) => size)))
+  for (const key of sortTopologically(links)) {
+    const groups = [...groupBy(operations.get(key)!, ({ caller }) => caller && targetKey(caller)).values()]
+    if (groups.length < 2) continue
+    if (below.size === 0)
+      for (const visit of visits.toReversed()) if (visit.calls.length > 0) below.set(visit, countCalls(visit, below))
+    // The name stays with the traffic, or else with the busiest caller.
+    const [main, ...rest] = groups.sort((a, b) => Number(!b[0]!.caller) - Number(!a[0]!.caller) || b.length - a.length)
+    for (const own of rest) {
+      const cost = new Set(own.flatMap(({ calls }) => calls.map(callKey))).size || 1
+      if (cost > room || !behaveDifferently(own, main!, below)) continue
+      room -= cost
+      for (const visit of own) visit.operation += ` for ${visit.caller!.service} ${visit.caller!.operation}`
+    }
+  }
+}

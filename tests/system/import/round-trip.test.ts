@@ -1,0 +1,11 @@
+import { expect, test } from 'vitest'
+import { MAX_GAP, makeRoundTrip } from './round-trip.ts'
+
+test.each([1, 2, 20])(
+  'random system %i and the import of its traces fail alike when a service crashes',
+  async (seed) => {
+    const { outcomes } = await makeRoundTrip(seed)
+    expect(outcomes).toContainEqual({ crashed: 's0', original: 1, imported: 1 })
+    expect(outcomes.filter(({ imported, original }) => !(Math.abs(imported - original) <= MAX_GAP))).toEqual([])
+  },
+)
