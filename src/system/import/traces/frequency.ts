@@ -94,7 +94,8 @@ export function measureFrequencies(
     !isFixed(call) || !isIndependent(observed, call, varying.toSpliced(varying.indexOf(call), 1))
   const findPatterns = createFitter(visits, timings, positions, observed)
   const whole = findPatterns(varying)
-  const { linked, patterns, spread, times } = whole.spread > LARGE_TIME_SPREAD ? whole : findPatterns(varying.filter(isLinked))
+  const { linked, patterns, spread, times } =
+    whole.spread > LARGE_TIME_SPREAD ? whole : findPatterns(varying.filter(isLinked))
   // A route comes after all other calls.
   const isRoute =
     spread <= LARGE_TIME_SPREAD &&

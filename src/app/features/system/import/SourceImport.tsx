@@ -49,9 +49,7 @@ export function SourceImport({ error, files, onClose, onImported, running, text 
   const { checks, problem, result } = useTraceCheck(settled, system?.evidence)
   const guessed = useMemo(() => (system ? listGuesses(system.text) : []), [system])
   const failed =
-    error ??
-    problem ??
-    (isSamplingValid ? undefined : 'The sampling rate must be above 0% and at most 100%.')
+    error ?? problem ?? (isSamplingValid ? undefined : 'The sampling rate must be above 0% and at most 100%.')
   const outcome = system ? { ...system, text: result ?? system.text } : read && 'failed' in read ? read : built
   const apply = (imported: string): void => {
     if (merges) editSystem('import', () => imported)
@@ -75,7 +73,7 @@ export function SourceImport({ error, files, onClose, onImported, running, text 
         )}
       </fieldset>
       <ImportPreview outcome={failed === undefined ? outcome : { failed }} text={text}>
-<TraceChecks checks={checks} />
+        <TraceChecks checks={checks} />
         {built?.outline && <OutlineEditor outline={built.outline} choices={choices} onChange={setChoices} />}
         {system && settled && guessed.length > 0 && (
           <details>

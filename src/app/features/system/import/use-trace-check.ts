@@ -1,7 +1,7 @@
-import type { SettledGuesses } from '../../../../system/format/guesses.ts'
 import { useEffect, useState } from 'react'
 import type { ImportFailure } from '../../../../contract/lesson.ts'
 import type { CheckedImport } from '../../../../contract/spec-import.ts'
+import type { SettledGuesses } from '../../../../system/format/guesses.ts'
 import type { TraceEvidence } from '../../../../system/import/trace-evidence.ts'
 import { startWorker } from '../../../../worker/client.ts'
 import { NOT_LOADED, TYPING_PAUSE } from './use-import.ts'
@@ -17,7 +17,10 @@ interface TraceCheckState {
 }
 
 /** Compares a system with its traces in a worker. */
-export function useTraceCheck(settled: SettledGuesses | undefined, evidence: TraceEvidence | undefined): TraceCheckState {
+export function useTraceCheck(
+  settled: SettledGuesses | undefined,
+  evidence: TraceEvidence | undefined,
+): TraceCheckState {
   const text = settled && 'text' in settled ? settled.text : undefined
   const [last, setLast] = useState<{
     readonly text: string
