@@ -19,8 +19,8 @@ const LABEL_OVERHANG = AXIS_RIGHT_MARGIN - 2
 export function TimeAxis({ bottom, from, now, to, top, x }: TimeAxisProps) {
   return (
     <>
-      {computeTimeTicks(from, to, x(to) - x(from)).map(({ at, text }) => (
-        <g key={at} className="time-tick">
+      {[...computeTimeTicks(from, to, x(to) - x(from)).entries()].map(([position, { at, text }]) => (
+        <g key={position} className="time-tick">
           <path d={`M${x(at)} ${top}V${bottom}`} />
           <text x={Math.min(x(at), x(to) + LABEL_OVERHANG - (CHARACTER_WIDTH * text.length) / 2)} y={top - 9}>
             {text}

@@ -2,6 +2,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
 import { DroppedWork } from '../../src/view/system/DroppedWork.tsx'
 import { computeLaneAnimation, mixMarkers } from '../../src/view/system/lane-animation.ts'
+import { fitPile } from '../../src/view/system/pile-cells.ts'
 import { QueueKey } from '../../src/view/system/Queue.tsx'
 import { fillQueueCells, fitQueueGrid } from '../../src/view/system/queue-cells.ts'
 import { Replicas } from '../../src/view/system/Replicas.tsx'
@@ -84,4 +85,11 @@ test('a replica shows its actual status before the believed one', () => {
   expect(renderToStaticMarkup(<Replicas observer="Kubernetes sees" replicas={[hung]} />)).toMatch(
     /data-mistaken.*hung.*Ready/,
   )
+})
+
+test.each([1, 25, 100, 5000])('a pile of %i items fits its box', (capacity) => {
+  const { columns, itemsPerCell, pitch } = fitPile(capacity, 140, 90, 20)
+  expect(pitch).toBeGreaterThan(4)
+  expect(columns * pitch).toBeLessThanOrEqual(140)
+  expect(columns * Math.floor(90 / pitch) * itemsPerCell).toBeGreaterThanOrEqual(capacity)
 })

@@ -40,7 +40,7 @@ export const charts: readonly Chart<typeof params>[] = [
     'instances',
     'Instances',
     '',
-    'No samples yet.',
+    'The chart starts when the run plays.',
     [
       series('desired', 'desired'),
       series('ready', 'ready', 'fine'),
@@ -80,7 +80,7 @@ export const charts: readonly Chart<typeof params>[] = [
     'load',
     'Load and capacity',
     '/s',
-    'No samples yet.',
+    'The chart starts when the run plays.',
     [
       series('offered', 'load'),
       { probe: 'capacity', label: 'capacity', tone: 'fine', dash: 'dashed' },

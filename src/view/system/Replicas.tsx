@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import type { Tone } from '../../machine/part.ts'
 import { ToneShape } from '../ToneShape.tsx'
 import './pieces.css'
@@ -14,8 +15,12 @@ export interface ReplicaStatus {
   readonly believed: Status
   /** Outlines a replica about which the belief is wrong. */
   readonly mistaken?: boolean
-  /** One status for each of the further `headings`. */
-  readonly details?: readonly Status[]
+  /** One status for each of the further `headings`, optionally with its latest results. */
+  readonly details?: readonly (readonly [...Status, history?: readonly Tone[]])[]
+  /** The status of the requests that it receives, for a lab's style to draw. */
+  readonly traffic?: Tone
+  /** A `Press` over the actual status. */
+  readonly control?: ReactNode
 }
 
 interface ReplicasProps {
@@ -38,22 +43,31 @@ export function Replicas({ headings = [], object = 'replicas', observer, replica
           <span key={heading}>{heading}</span>
         ))}
       </div>
-      {replicas.map(({ actual, believed, details = [], key, mistaken = false, name }) => (
+      {replicas.map(({ actual, believed, control, details = [], key, mistaken = false, name, traffic }) => (
         <div
           key={key}
           data-object={mistaken ? 'mistaken' : undefined}
+          data-traffic={traffic}
           data-mistaken={mistaken || undefined}
           data-notable={mistaken || actual[0] !== 'fine' || undefined}
         >
           {isNamed && <small>{name}</small>}
           <b data-tone={actual[0]}>
             <ToneShape tone={actual[0]} /> <span>{actual[1]}</span>
+            {control}
           </b>
           <em data-tone={believed[0]}>
             <ToneShape tone={believed[0]} /> <span>{believed[1]}</span>
           </em>
-          {details.map(([tone, word], row) => (
+          {details.map(([tone, word, history], row) => (
             <small key={headings[row]} data-tone={tone}>
+              {history && (
+                <span>
+                  {[...history.entries()].map(([position, result]) => (
+                    <ToneShape key={position} tone={result} />
+                  ))}
+                </span>
+              )}
               {word}
             </small>
           ))}

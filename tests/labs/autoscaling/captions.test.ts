@@ -25,19 +25,19 @@ const hpa: readonly Case[] = [
     'the metric that recommended more, not CPU',
     20_000,
     { rate: 5, hpaOnMemory: true, hpaMemory: 0.5, hpaBehavior: false, memoryAtRest: 0.8, memoryPerRequest: 0 },
-    'Memory 80% (target 50%): scaled up from 4 to 7',
+    'scaled up from 4 to 7 after reading memory 80% (target 50%)',
   ],
   [
     'requests of each pod',
     16_000,
     { rate: 950, hpaOnCpu: false, hpaOnRequests: true, hpaRequests: 200 },
-    '238/s per pod (target 200/s): scaled up from 4 to 5',
+    'scaled up from 4 to 5 after reading 238/s per pod (target 200/s)',
   ],
   [
     'an average value',
     16_000,
     { rate: 950, hpaCpuBy: 'value', hpaCpuValue: 0.6 },
-    '0.95 CPUs per pod (target 0.6 CPUs): scaled up from 4 to 7',
+    'scaled up from 4 to 7 after reading 0.95 CPUs per pod (target 0.6 CPUs)',
   ],
   [
     'ScaleDownStabilized',
@@ -55,7 +55,7 @@ const hpa: readonly Case[] = [
     'ScaleUpLimit',
     16_000,
     { rate: 900, hpaUpPods: 1, hpaUpPercent: 0 },
-    'scaled up from 4 to 5 at 00:15, with 8 recommended but limited by the scale-up policies (ScaleUpLimit)',
+    'with 8 recommended but limited by the scale-up policies (ScaleUpLimit)',
   ],
   [
     'TooManyReplicas',
@@ -92,7 +92,7 @@ const hpa: readonly Case[] = [
 ]
 
 const others: readonly Case[] = [
-  ['a threshold', 16_000, { rate: 900 }, 'CPU 90%, above 80%: scaled up from 4 to 5'],
+  ['a threshold', 16_000, { rate: 900 }, 'scaled up from 4 to 5 after reading CPU 90%, above 80%'],
   [
     'a cooldown',
     61_000,
@@ -110,10 +110,10 @@ const others: readonly Case[] = [
     'all three of the matrix',
     16_000,
     { rate: 950, policy: 'matrix', memoryAtRest: 0.9 },
-    'CPU 95%, memory 100%, high request rate: scaled up from 4 to 7',
+    'scaled up from 4 to 7 after reading CPU 95%, memory 100%, high request rate',
   ],
-  ['the load forecast', 16_000, { rate: 950, policy: 'predictive' }, 'For 950/s forecast: scaled up from 4 to 6'],
-  ['the plan', 16_000, { rate: 950, policy: 'scheduled' }, 'As scheduled: scaled down from 4 to 3'],
+  ['the load forecast', 16_000, { rate: 950, policy: 'predictive' }, 'scaled up from 4 to 6 to match the forecast'],
+  ['the plan', 16_000, { rate: 950, policy: 'scheduled' }, 'scaled down from 4 to 3 as scheduled'],
 ]
 
 describe('the caption names the deciding metric and reason', () => {

@@ -4,11 +4,13 @@ import { hasSharedCooldown } from '../model/config.ts'
 import type { ScalingWorld } from '../model/world.ts'
 import { usesThresholds } from '../params/conditions.ts'
 import type { params, ScalingParams } from '../params/index.ts'
+import { isFlapping } from '../view/data/system.ts'
 import { decisionHighlight } from './decision-highlight.ts'
 import { hpaHighlight } from './hpa-highlight.ts'
 
 /** Highlights the anti-flapping state and shows the remaining cooldown. */
-function machineHighlight({ autoscaler, marks }: ScalingWorld, params: ScalingParams, now: Millis): Highlight {
+function machineHighlight(world: ScalingWorld, params: ScalingParams, now: Millis): Highlight {
+  const { autoscaler, marks } = world
   const { scaler } = autoscaler
   const left = scaler.since + scaler.cooldown - now
   const acting = `${marks.from} → ${marks.to}`
@@ -18,6 +20,7 @@ function machineHighlight({ autoscaler, marks }: ScalingWorld, params: ScalingPa
     return { current: [scaler.state], notes }
   }
   if (scaler.state === 'scalingUp' || scaler.state === 'scalingDown') notes[scaler.state] = acting
+  if (scaler.state === 'stable' && isFlapping(world, now)) notes['stable'] = 'only briefly'
   const unreachable = hasCooldown(params, params.cooldownUp + params.cooldownDown) ? [] : ['cooldown']
   return { current: [scaler.state], since: scaler.since, notes, unreachable }
 }
@@ -75,20 +78,16 @@ function decisionOmits(params: ScalingParams, taken: Taken): readonly string[] {
 function machineLabels(params: ScalingParams): Labels {
   if (!hasSharedCooldown(params)) return {}
   const { cooldownDown, cooldownUp } = params
-  if (cooldownUp === cooldownDown) return { expires: `after<br/>${formatDuration(cooldownUp)}` }
+  if (cooldownUp === cooldownDown)
+    return { added: 'action taken', removed: 'action taken', expires: `after<br/>${formatDuration(cooldownUp)}` }
   // These labels must fit the space of those that they replace.
   const wait = (cooldown: Millis): string => `wait ${formatNumber(cooldown / 1000)} s`
   return { added: wait(cooldownUp), removed: wait(cooldownDown), expires: 'wait<br/>ends' }
 }
 
-/** Hides transitions that cannot occur with the current cooldown settings. */
-function machineOmits(params: ScalingParams): readonly string[] {
-  const up = hasCooldown(params, params.cooldownUp)
-  const down = hasCooldown(params, params.cooldownDown)
-  // A cooldown of zero stays in the diagram, to show which state the autoscaler bypasses.
-  if (hasSharedCooldown(params) && !up && !down) return []
-  return [up ? 'addedFreely' : 'added', down ? 'removedFreely' : 'removed', ...(up || down ? [] : ['expires'])]
-}
+/** Hides the cooldown from policies that have none. Its duration hides nothing, so the layout stays while it changes. */
+const machineOmits = (params: ScalingParams): readonly string[] =>
+  hasSharedCooldown(params) ? [] : ['added', 'removed', 'expires']
 
 /** Hides the zero-replica and out-of-range edges until they have been taken. */
 const hpaOmits = (_: ScalingParams, taken: Taken): readonly string[] =>

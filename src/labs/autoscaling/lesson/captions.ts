@@ -1,12 +1,4 @@
-import {
-  formatDuration,
-  formatNumber,
-  formatPercent,
-  formatQuantity,
-  formatTimestamp,
-  type Millis,
-  pluralize,
-} from '../../../base/units.ts'
+import { formatDuration, formatNumber, formatPercent, formatQuantity, pluralize } from '../../../base/units.ts'
 import type { Caption, Evidence, RunState } from '../../../contract/lab.ts'
 import { countByPhase } from '../../../engines/autoscaling/fleet.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
@@ -17,8 +9,8 @@ import type { ScalingWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { canScale, findRecentAction, isFlapping } from '../view/data/system.ts'
 import {
+  describeCause,
   describeCorrection,
-  describeDecisionInput,
   describeLimit,
   describeSteadyState,
   explainBlockedScaling,
@@ -27,7 +19,6 @@ import {
 
 type ScalingRunState = RunState<typeof params, ScalingWorld>
 
-const formatClock = (time: Millis): string => formatTimestamp(time).slice(0, -4)
 const instances = (count: number): string => formatQuantity(count, 'instances')
 
 /** Describes the most important current condition or recent scaling action. */
@@ -70,7 +61,7 @@ function describeInProgress(world: ScalingWorld): string | undefined {
 }
 
 function action({ world, params: settings, now }: ScalingRunState): Caption | undefined {
-  const { actionAt, from, to } = world.marks
+  const { from, to } = world.marks
   const record = findRecentAction(world, now)
   if (!record) return undefined
   const { ready } = countByPhase(world.fleet)
@@ -80,7 +71,7 @@ function action({ world, params: settings, now }: ScalingRunState): Caption | un
   const done = `${to > from ? '**scaled up**' : '**scaled down**'} from ${from} to ${to}`
   return {
     tone: 'caution',
-    text: `${describeDecisionInput(record)}: ${done} at ${formatClock(actionAt)}${describeLimit(record)}; ${after}.`,
+    text: `The autoscaler ${done} ${describeCause(record)}${describeLimit(record)}. Now ${after}.`,
   }
 }
 
@@ -138,8 +129,8 @@ function failureCaption({ world: { traffic }, now }: ScalingRunState): Caption |
   return { tone: 'caution', text: `Requests are **failing**: ${counts}.` }
 }
 
-function summary({ world, params: { latencyGoal } }: ScalingRunState): Caption {
-  const { fleet, decisionLog, latency, traffic } = world
+function summary({ world }: ScalingRunState): Caption {
+  const { fleet, decisionLog } = world
   const last = lastDecision(decisionLog)
   const { ready, warming } = countByPhase(fleet)
   const serving = instances(ready + warming)
@@ -148,10 +139,7 @@ function summary({ world, params: { latencyGoal } }: ScalingRunState): Caption {
       tone: 'fine',
       text: `${serving} **${pluralize(ready + warming, 'is serving', 'are serving')}**. No evaluation has run yet.`,
     }
-  const ended = traffic.served + traffic.refused + traffic.gaveUp
-  const share = formatQuantity(Math.floor((latency.fast / ended) * 1000) / 1000, 'share')
-  const fast = ended > 0 ? `; ${share} of all requests took at most ${formatDuration(latencyGoal)}` : ''
-  return { tone: 'fine', text: `**${serving}**, ${describeSteadyState(last)}: no scaling needed${fast}.` }
+  return { tone: 'fine', text: `The autoscaler keeps **${serving}**, with ${describeSteadyState(last)}.` }
 }
 type Badge = Evidence['items'][number]
 

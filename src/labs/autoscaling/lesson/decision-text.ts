@@ -13,7 +13,7 @@ const wholeSeconds = (time: Millis): string => formatDuration(Math.max(0, Math.c
 const isHpa = (why: DecisionReason): why is HpaReason => /^[A-Z]/.test(why)
 
 /** Describes an evaluation's input as the start of a sentence, such as "CPU 83%, above 80%". */
-export function describeDecisionInput({ bound, cpu, measure, measured, memory, why }: DecisionRecord): string {
+function describeDecisionInput({ bound, cpu, measure, measured, memory, why }: DecisionRecord): string {
   const text = describeMetric(measure, measured)
   if (why === 'schedule') return 'As scheduled'
   if (why === 'forecast') return `For ${text}`
@@ -24,6 +24,14 @@ export function describeDecisionInput({ bound, cpu, measure, measured, memory, w
   if (measure === 'nothing') return 'No metric is available'
   if (isHpa(why)) return `${capitalize(text)} (target ${formatMetricValue(measure, bound)})`
   return `${capitalize(text)}, ${measured > bound ? 'above' : 'below'} ${formatMetricValue(measure, bound)}`
+}
+
+/** Completes the sentence "The autoscaler scaled up" with its reason. */
+export function describeCause(record: DecisionRecord): string {
+  const input = describeDecisionInput(record).replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase())
+  if (record.why === 'forecast') return 'to match the forecast'
+  if (record.why === 'schedule' || record.why === 'present') return input
+  return record.why === 'quiet' || record.measure === 'nothing' ? `because ${input}` : `after reading ${input}`
 }
 
 /** Explanation for each HPA condition reason that limits a change. */

@@ -10,7 +10,7 @@ const ramp = (set?: Settings): ScenarioRecipe<P> => ({
   set: { rate: 300, peakFactor: 5, startInstances: 3, ...set },
 })
 
-/** The load is constant, and needs one more instance than the five that are running. */
+/** The load is constant, and keeps the five running instances just above the scale-up threshold. */
 const steady = (set?: Settings): ScenarioRecipe<P> => ({ preset: 'flapping', set: { rate: 1050, ...set } })
 
 const slowStartup = { startUp: 90_000, cooldownUp: 90_000 } as const
@@ -21,7 +21,7 @@ const fixedCount = { minInstances: 3, maxInstances: 3 } as const
 
 const loadAndCapacity: Pick<StepScreen<P>, 'chart' | 'series'> = { chart: 'load', series: ['offered', 'capacity'] }
 const instanceCount: StepScreen<P> = {
-  pictureHeight: 170,
+  pictureHeight: 220,
   metrics: ['actions', 'slowShare'],
   chart: 'instances',
   series: ['desired'],
@@ -29,15 +29,16 @@ const instanceCount: StepScreen<P> = {
 
 export const lesson: Lesson<P> = {
   goal:
-    'Explain why an autoscaler reacts late and flaps, and trade spare capacity against cost with cooldowns and ' +
-    'forecasts.',
+    'Explain why an autoscaler reacts late and flaps, and trade spare capacity against cost with ' +
+    'cooldowns and forecasts.',
   steps: [
     {
       key: 'parts',
       title: 'Instances share the load',
       text:
         '[Users](users) send requests to {startInstances} **[instances](instances)**, identical copies of a service. ' +
-        'Each can serve {capacity} at 100% CPU. Requests that they cannot serve at once wait in a [queue](queue).',
+        'Each is drawn as a bar that fills with its CPU use, and can serve {capacity} at 100%. Requests that they ' +
+        'cannot serve at once wait in a [queue](queue).',
       scenario: ramp({ ...fixedCount, loadShape: 'steady', rate: 400 }),
       speed: 10,
       pauseAt: { at: 60_000 },
@@ -73,9 +74,9 @@ export const lesson: Lesson<P> = {
       key: 'thresholds',
       title: 'Scale on CPU thresholds',
       text:
-        'Every {evaluatePeriod}, an **[autoscaler](autoscaler)** reads the CPU utilization. It ' +
-        '[adds an instance](machine.exceeds) above the **scale-up threshold** of {upper} and removes one below ' +
-        '{lower}. After each action it waits for a **[cooldown](machine.cooldown)** of {cooldownUp}.',
+        'Every {evaluatePeriod}, an **[autoscaler](autoscaler)** reads the CPU utilization. It [adds an ' +
+        'instance](machine.exceeds) above the **scale-up threshold** of {upper} and removes one below {lower}. After ' +
+        'each action it waits for a **[cooldown](machine.cooldown)** of {cooldownUp}.',
       scenario: ramp(),
       from: 40_000,
       speed: 20,
@@ -84,7 +85,7 @@ export const lesson: Lesson<P> = {
       screen: {
         ...instanceCount,
         compare: 'With the autoscaler',
-        pictureHeight: 130,
+        pictureHeight: 170,
         metrics: ['servedShare', 'instanceHours'],
       },
       why: { question: 'Why did it add the last instance?', part: 'machine.exceeds' },
@@ -108,7 +109,7 @@ export const lesson: Lesson<P> = {
       speed: 50,
       pauseAt: { at: 300_000 },
       baseline: { title: 'with a 15 s startup', set: { startUp: 15_000, cooldownUp: 30_000 } },
-      screen: { compare: 'With a 90 s startup', pictureHeight: 130, metrics: ['slowShare'], ...loadAndCapacity },
+      screen: { compare: 'With a 90 s startup', pictureHeight: 170, metrics: ['slowShare'], ...loadAndCapacity },
       prediction: {
         question: 'Scaling starts at {upper} CPU, before the instances are overloaded. Does the capacity keep up?',
         options: [
@@ -129,8 +130,7 @@ export const lesson: Lesson<P> = {
       },
       result:
         '**{slowShare} of requests were slow or [failed](failed).** A threshold reacts only after the load has ' +
-        'risen, ' +
-        'and the capacity arrives later still.',
+        'risen, and the capacity arrives later still.',
       claims: [
         { value: 'slowShare', atLeast: 0.3 },
         { value: 'against.slowShare', below: 0.01 },
@@ -140,9 +140,9 @@ export const lesson: Lesson<P> = {
       key: 'flapping',
       title: 'Scaling without a cooldown',
       text:
-        'To react faster, someone lets the [autoscaler](autoscaler) act every {evaluatePeriod}, although an instance ' +
-        'takes {startUp} to start. It adds {addStep} above {upper} CPU and removes {removeStep} below {lower}. The ' +
-        'load is constant and needs 6 instances; {startInstances} are running.',
+        'The [autoscaler](autoscaler) may now act every {evaluatePeriod}, although an instance takes {startUp} to ' +
+        'start. It adds {addStep} above {upper} CPU and removes {removeStep} below {lower}. A constant load keeps ' +
+        '{startInstances} instances just above {upper} CPU, and 6 would be below it.',
       scenario: steady(),
       speed: 50,
       pauseAt: { at: 480_000 },
@@ -182,15 +182,18 @@ export const lesson: Lesson<P> = {
       key: 'cooldown',
       title: 'Stop the flapping',
       text:
-        'A [cooldown](machine.cooldown) blocks further scaling for a fixed time, so that the autoscaler sees the ' +
-        'effect of one action before it takes the next. An [instance](instances) still takes about {startUp} to start.',
+        'A [cooldown](machine.cooldown) blocks further scaling for a fixed time, so that the autoscaler ' +
+        'sees the effect of one action before it takes the next. An [instance](instances) still takes ' +
+        'about {startUp} to start.',
       scenario: steady(),
       speed: 50,
       pauseAt: { at: 480_000 },
       screen: instanceCount,
       controls: [{ param: 'cooldownUp', min: 0, max: 180_000, step: 15_000 }],
       turn: {
-        goal: 'Reach the 6 instances that the load needs with a single scaling action.',
+        goal:
+          'Drag the [autoscaler’s](autoscaler) cooldown until it settles at 6 instances after a ' +
+          'single scaling action.',
         hint: 'CPU stays high until the new instance is ready and the next reading includes it.',
         solution: { set: { cooldownUp: 90_000 } },
         misses: [
@@ -221,23 +224,23 @@ export const lesson: Lesson<P> = {
       key: 'predictive',
       title: 'Scale ahead of the load',
       text:
-        'The load grows again, and instances take {startUp} to start. A **predictive** [autoscaler](autoscaler) ' +
-        'extends the recent trend by a **forecast horizon** of {lead}, and starts the instances that this future ' +
-        'load will need.',
+        'The load grows again, and instances take {startUp} to start. A **predictive** ' +
+        '[autoscaler](autoscaler) extends the recent trend by a **forecast horizon** of {lead}, and starts the ' +
+        'instances that this future load will need.',
       scenario: ramp({ ...predictive, perInstance: 180 }),
       speed: 50,
       pauseAt: { at: 300_000 },
       baseline: { title: 'with thresholds', set: { policy: 'thresholds', ...slowStartup } },
       screen: {
         compare: 'With a forecast',
-        pictureHeight: 130,
+        pictureHeight: 170,
         metrics: ['slowShare', 'instanceHours'],
         ...loadAndCapacity,
       },
       result:
         'The capacity is ahead of the load, and **{slowShare} of requests were slow or failed** instead of ' +
-        '{against.slowShare}. It cost {instanceHours} instance-hours instead of {against.instanceHours}. A ' +
-        'forecast cannot anticipate a sudden spike.',
+        '{against.slowShare}. It cost {instanceHours} instance-hours instead of {against.instanceHours}. A forecast ' +
+        'cannot anticipate a sudden spike.',
       claims: [
         { value: 'capacity', above: 'offered' },
         { value: 'slowShare', below: 'against.slowShare', factor: 0.2 },
@@ -253,18 +256,20 @@ export const lesson: Lesson<P> = {
       scenario: ramp({ ...predictive, perInstance: 100 }),
       speed: 50,
       pauseAt: { at: 300_000 },
-      screen: { pictureHeight: 170, metrics: ['instanceHours', 'slowShare'], ...loadAndCapacity },
-      controls: [{ param: 'perInstance', min: 80, max: 400, step: 10 }],
+      screen: { pictureHeight: 220, metrics: ['instanceHours', 'slowShare'], ...loadAndCapacity },
+      controls: [{ param: 'perInstance', min: 80, max: 300, step: 10 }],
       turn: {
-        goal: 'Use at most 0.7 instance-hours, with fewer than 1% of requests slow or failed.',
+        goal:
+          'Drag the line across the [instances](instances) to use at most 0.7 instance-hours, with fewer than 1% of ' +
+          'requests slow or failed.',
         hint: 'Busier instances cost less, but they need some spare capacity while the next ones start.',
         solution: { set: { perInstance: 190 } },
         misses: [
           {
             when: [{ value: 'slowShare', atLeast: 0.01 }],
             text:
-              'Planning for {perInstance} leaves too little spare capacity: {slowShare} of requests were slow or ' +
-              'failed.',
+              'Planning for {perInstance} leaves too little spare capacity: {slowShare} of requests ' +
+              'were slow or failed.',
             example: { set: { perInstance: 300 } },
           },
           {

@@ -1,19 +1,23 @@
-import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatPercent } from '../../../base/units.ts'
 import type { Tone } from '../../../machine/part.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
 import { ServiceBox, SystemLayout } from '../../../view/system/Boxes.tsx'
+import { Crowd } from '../../../view/system/Crowd.tsx'
 import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import { Lane } from '../../../view/system/Lane.tsx'
 import { computeMarkerStream, computeStreamPhase, mixMarkers } from '../../../view/system/lane-animation.ts'
 import { Queue, QueueKey } from '../../../view/system/Queue.tsx'
-import { InstanceTiles, type TileVariant } from '../../../view/system/Tiles.tsx'
+import type { TileVariant } from '../../../view/system/Tiles.tsx'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
+import { Gauge } from '../../../view/touch/Gauge.tsx'
+import type { ScalingParams } from '../params/index.ts'
 import { AutoscalerBox, describeAutoscaler, formatTimeLeft } from './AutoscalerBox.tsx'
 import type { ScalingSystemData } from './data/system.ts'
+import { Fleet } from './Fleet.tsx'
 import './system.css'
 
-/** Larger fleets share tiles, so that they fit on a phone. */
-const MAX_TILES = 24
+/** Requests per second that fill the Users box. */
+const FULL_CROWD = 2000
 
 const formatRate = (rate: number): string => `${formatNumber(Math.round(rate))}/s`
 
@@ -49,7 +53,10 @@ export function ScalingSystem({ data, params, speed }: LabViewProps) {
     `Autoscaler: ${canScale ? describeAutoscaler(system)[0] : 'none'}.`
   return (
     <SystemLayout className="scaling" summary={summary} dense>
-      <ServiceBox title="Users" note={`send ${system.isSteady ? 'a steady ' : ''}${formatRate(load)}`} object="users" />
+      <ServiceBox title="Users" note={`send ${system.isSteady ? 'a steady ' : ''}${formatRate(load)}`} object="users">
+        <Gauge param="rate" label="Base load" />
+        <Crowd count={Math.ceil(load)} capacity={FULL_CROWD} />
+      </ServiceBox>
       <Lane markers={markers} idle={load === 0} />
       <Queue
         label={
@@ -71,10 +78,18 @@ export function ScalingSystem({ data, params, speed }: LabViewProps) {
       <ServiceBox
         title="Instances"
         state={describeCapacity(system)}
-        note={`can serve ${formatRate(capacity)}`}
+        note={
+          capacity > 0 ? (
+            <>
+              <b>CPU {formatPercent(system.cpu)}</b>, full at {formatRate(capacity)}
+            </>
+          ) : (
+            'none is serving'
+          )
+        }
         object="instances"
       >
-        <InstanceTiles groups={phases.map(([variant, count]) => [variant, count])} max={MAX_TILES} />
+        <Fleet system={system} params={params as ScalingParams} phases={phases} />
         <div className="scaling-phases">
           {fleet.map((phase) => (
             <span key={phase}>{phase}</span>

@@ -11,7 +11,6 @@ import type { Caption, Evidence, RunState } from '../../../contract/lab.ts'
 import { type BufferChain, bufferedCount } from '../../../engines/backpressure/chain/chain.ts'
 import type { BufferLayer } from '../../../engines/backpressure/chain/config.ts'
 import { currentLimit } from '../../../engines/backpressure/limit/limiter.ts'
-import { signalOf } from '../../../engines/backpressure/queue.ts'
 import { arrivalTimeAt } from '../../../engines/backpressure/timed-queue.ts'
 import { addFailureNotice } from '../../../kits/failure-notice.ts'
 import { total } from '../../../kits/flows/counter.ts'
@@ -78,13 +77,13 @@ function accepting(state: PressureRunState): Caption {
   let backlog = 0
   for (const pending of senders.pending) backlog += pending
   const held = backlog > 0 ? ` Producers are holding back ${formatNumber(backlog)}.` : describeBottleneck(state)
-  const text = `The queue is **accepting**: ${waited}. ${items(total(world.flows.delivered))} served so far, ${lost} lost.${held}`
+  const text = `The queue is **accepting** new items, and ${depth > 0 ? `the oldest has waited ${head}` : 'nothing is waiting'}.${held}`
   return { tone: depth * 2 > params.capacity ? 'caution' : 'fine', text }
 }
 
 function pressuring(state: PressureRunState): Caption {
-  const { now, params, world } = state
-  const { signalLog, episode, queue } = world
+  const { params, world } = state
+  const { episode, queue } = world
   const numbers = state.numbers(machine.presses)
   const mark = formatNumber(numbers['mark'] ?? NaN)
   const since = formatEventTime(episode.startedAt)
@@ -99,16 +98,10 @@ function pressuring(state: PressureRunState): Caption {
   if (params.reaction === 'credit')
     return { tone: 'caution', text: `${wait(queue.fifo.size)}. Producers send only while they have **credit**.` }
   if (queue.state === 'pressuring.signaling') {
-    const last = (signalLog.total - 1) % signalLog.due.length
-    const left = Math.max(0, Math.round((signalLog.due[last] as number) - now))
-    const coming = `the signal reaches producers in ${formatDuration(left)}`
-    return { tone: 'caution', text: `${wait(queue.fifo.size)}. **Backpressure** started at ${since}; ${coming}.` }
+    return { tone: 'caution', text: '**Backpressure** started, but the signal has not reached the producers yet.' }
   }
-  const sending = `producers send ${rounded(sum(state))} per second`
-  const beyond = Math.max(0, episode.peakDepth - Math.floor(numbers['mark'] ?? episode.peakDepth))
-  const overshoot = `Peak depth ${formatNumber(episode.peakDepth)}, ${formatNumber(beyond)} above the watermark`
-  const text = `${wait(queue.fifo.size)} and the signal has **arrived**: ${sending}. ${overshoot}.`
-  return { tone: 'caution', text }
+  const effect = sum(state) > 0 ? `now send ${rounded(sum(state))} items per second` : 'wait for the queue to drain'
+  return { tone: 'caution', text: `The backpressure signal has **arrived**, so the producers ${effect}.` }
 }
 
 const rounded = (rate: number): string => formatNumber(Math.round(rate * 10) / 10)
@@ -127,11 +120,11 @@ function rejecting(state: PressureRunState): Caption {
     const blocked = `${formatNumber(size)} more ${pluralize(size, 'is', 'are')} blocked at the producers`
     return { tone: 'caution', text: `The queue is **full** at depth ${formatNumber(queue.fifo.size)}: ${blocked}.` }
   }
-  const still = signalOf(queue.state) === 'red' ? formatNumber(queue.fifo.size) : '0'
+
   const cause = sum(state) > 0 ? 'the producers are still sending' : 'the producers stopped too late'
   return {
     tone: 'failed',
-    text: `The queue is **full** at depth ${still}: ${cause}, with ${formatNumber(totalLost(totals))} lost so far.`,
+    text: `The queue is **full** because ${cause}, with ${formatNumber(totalLost(totals))} lost so far.`,
   }
 }
 

@@ -25,30 +25,30 @@ const burst = (prefetch: number): ScenarioRecipe<P> => ({
   acts: [{ at: 2000, do: 'burst', with: { items: 200 } }],
 })
 
-const utilization = metric('Utilization', 'utilisation', 'of the time busy')
+const utilization = metric('Consumer busy', 'utilisation', 'of the time')
 
-const queueOnly: StepScreen<P> = { diagram: false, pictureHeight: 170, metrics: ['served', 'lost'], chart: 'depth' }
-const withDiagram: StepScreen<P> = { pictureHeight: 160, metrics: ['lost'], chart: 'depth' }
+const queueOnly: StepScreen<P> = { diagram: false, pictureHeight: 210, metrics: ['served', 'lost'], chart: 'depth' }
+const withDiagram: StepScreen<P> = { pictureHeight: 190, metrics: ['lost'], chart: 'depth' }
 
 export const lesson: Lesson<P> = {
   goal:
-    'Explain why a larger queue cannot fix overload, and use watermarks or credit to slow producers without losing ' +
-    'work.',
+    'Explain why a larger queue cannot fix overload, and use watermarks or credit to slow producers ' +
+    'without losing work.',
   steps: [
     {
       key: 'parts',
       title: 'Producers, a queue and a consumer',
       text:
         'Four **[producers](producers)** send work items at a total of {offered}. One **[consumer](consumer)** ' +
-        'processes them in about {serviceTime} each. Items wait in a **[queue](queue)** that holds up to ' +
-        '{capacity}. The number waiting is the queue **depth**.',
+        'processes them in about {serviceTime} each. Items wait in a **[queue](queue)** that holds up to {capacity}. ' +
+        'The number waiting is the queue **depth**.',
       scenario: { set: { ...regular, reaction: 'ignore' }, keepActs: false },
       pauseAt: { at: 5000 },
       screen: queueOnly,
       controls: [{ param: 'offered', min: 20, max: 200, step: 10 }],
       result:
-        'The consumer is faster than the producers, so the queue stays short. **{served} items were served** and ' +
-        'none were lost.',
+        'The consumer is faster than the producers, so the queue stays short. **{served} items were ' +
+        'served** and none were lost.',
       claims: [
         { value: 'lost', equals: 0 },
         { value: 'meanDepth', below: 10 },
@@ -66,8 +66,17 @@ export const lesson: Lesson<P> = {
       screen: queueOnly,
       controls: [{ param: 'offered', min: 20, max: 90, step: 10 }],
       turn: {
-        goal: 'Make the queue lose at least 100 items within 15 s.',
-        faults: [{ key: 'slowdown', label: 'Halve the consumer’s speed at 2 s', acts: [{ at: 2000, do: 'slow' }] }],
+        goal:
+          'Press the [consumer](consumer) to slow it, then drag the [producers’](producers) load until at ' +
+          'least 100 items are lost.',
+        faults: [
+          {
+            key: 'slowdown',
+            label: 'Halve the consumer’s speed at 2 s',
+            on: { object: 'consumer', label: 'Slow down' },
+            acts: [{ at: 2000, do: 'slow' }],
+          },
+        ],
         hint: 'The queue grows only while items arrive faster than the consumer can process them.',
         solution: { set: { offered: 80 }, faults: ['slowdown'] },
         misses: [
@@ -78,7 +87,9 @@ export const lesson: Lesson<P> = {
           },
           {
             when: [{ value: 'lost', below: 100 }],
-            text: 'The consumer has fallen behind, but the queue absorbed most of the excess. Items lost so far: {lost}.',
+            text:
+              'The consumer has fallen behind, but the queue absorbed most of the excess. Items ' +
+              'lost so far: {lost}.',
             example: { set: { offered: 60 }, faults: ['slowdown'] },
           },
         ],
@@ -92,8 +103,9 @@ export const lesson: Lesson<P> = {
       key: 'large-queue',
       title: 'A larger queue',
       text:
-        'Someone raises the [queue’s](queue) capacity from 100 to {capacity}. The producers still send {offered} to ' +
-        'a consumer that handles about 50/s. **Latency** is the time from sending an item until it has been processed.',
+        'Someone raises the [queue’s](queue) capacity from 100 to {capacity}. The producers still send ' +
+        '{offered} to a consumer that handles about 50/s. **Latency** is the time from sending an item until ' +
+        'it has been processed.',
       scenario: slowdown({ reaction: 'ignore', capacity: 1000 }),
       speed: 10,
       pauseAt: { at: 60_000 },
@@ -134,9 +146,9 @@ export const lesson: Lesson<P> = {
       key: 'watermarks',
       title: 'Backpressure pauses the producers',
       text:
-        '**Backpressure** is a [signal](signal) that tells producers to slow down. The queue ' +
-        '[sends it](machine.presses) when it is over {high} full, its **high watermark**. It ' +
-        '[lets them resume](machine.relaxes) when it drains below {low}, its **low watermark**.',
+        '**Backpressure** is a [signal](signal) that tells producers to slow down. The queue [sends ' +
+        'it](machine.presses) when it is over {high} full, its **high watermark**. It [lets them ' +
+        'resume](machine.relaxes) when it drains below {low}, its **low watermark**.',
       scenario: slowdown(),
       from: 1500,
       pauseAt: { part: 'machine.relaxes' },
@@ -159,7 +171,7 @@ export const lesson: Lesson<P> = {
       baseline: withoutBackpressure,
       screen: {
         compare: 'With backpressure',
-        pictureHeight: 130,
+        pictureHeight: 150,
         metrics: [metric('Served', 'served', 'items'), metric('Sent', 'sent', 'items'), 'lost'],
         chart: 'depth',
       },
@@ -187,8 +199,8 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        'The producers **could send only {sent} items instead of {against.sent}**. Backpressure adds no capacity. It ' +
-        'moves the waiting to the producers.',
+        'The consumer **[served](served) about as many items**, but the producers could send only {sent} instead of ' +
+        '{against.sent}. Backpressure adds no capacity. It moves the waiting to the producers.',
       claims: [{ value: 'sent', below: 'against.sent', factor: 0.8 }],
     },
     {
@@ -218,15 +230,16 @@ export const lesson: Lesson<P> = {
       title: 'Leave enough headroom',
       text:
         'The [signal](signal) takes {feedbackDelay} to arrive. Until then, the [queue](queue) grows by about 30 ' +
-        'items ' +
-        'per second. A pause that starts too early has a cost too: the queue runs empty.',
+        'items per second. A pause that starts too early has a cost too: the queue runs empty.',
       scenario: slowdown({ feedbackDelay: 1000, high: 0.9 }),
       speed: 5,
       pauseAt: { at: 20_000 },
       screen: { ...withDiagram, metrics: ['lost', utilization] },
       controls: [{ param: 'high', min: 0.05, max: 0.95, step: 0.05 }],
       turn: {
-        goal: 'Lose no items, and keep the [consumer](consumer) busy at least 85% of the time.',
+        goal:
+          'Drag the [queue’s](queue) high watermark until no item is lost and the [consumer](consumer) is busy at ' +
+          'least 85% of the time.',
         hint: 'Leave room for one feedback delay of growth, plus a margin for random arrivals.',
         solution: { set: { high: 0.5 } },
         misses: [
@@ -245,8 +258,8 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        '**Nothing was lost**, and the consumer’s **utilization**, the percentage of time that it is busy, is ' +
-        '{utilisation}.',
+        '**Nothing was lost**, and the consumer’s **utilization**, the percentage of time that it is ' +
+        'busy, is {utilisation}.',
       claims: [
         { value: 'lost', equals: 0 },
         { value: 'utilisation', atLeast: 0.85 },
@@ -266,9 +279,9 @@ export const lesson: Lesson<P> = {
       baseline: { title: 'with watermarks', set: { reaction: 'pause' } },
       screen: { ...queueOnly, compare: 'With credit', pictureHeight: 150, metrics: ['lost'] },
       result:
-        'The burst [waits at the producers](held-back), so **no items were lost** instead of {against.lost}. The ' +
-        'queue cannot overflow, because {producers} producers × {prefetch} credits is less than its capacity of ' +
-        '{capacity}.',
+        'The burst [waits at the producers](held-back), so **no items were lost** instead of {against.lost}. ' +
+        'The queue cannot overflow, because {producers} producers × {prefetch} credits is less than its ' +
+        'capacity of {capacity}.',
       claims: [
         { value: 'lost', equals: 0 },
         { value: 'against.lost', atLeast: 50 },
@@ -279,30 +292,31 @@ export const lesson: Lesson<P> = {
       title: 'Keep the consumer busy',
       text:
         'The same burst arrives at 2 s. Each producer now has only {prefetch} [credits](credit), and new credit ' +
-        'takes ' +
-        '{feedbackDelay} to arrive.',
+        'takes {feedbackDelay} to arrive.',
       scenario: burst(4),
       speed: 2,
       pauseAt: { at: 10_000 },
       screen: { ...queueOnly, metrics: ['lost', utilization] },
       controls: [{ param: 'prefetch', min: 1, max: 100 }],
       turn: {
-        goal: 'Lose no items, and keep the [consumer](consumer) busy at least 75% of the time.',
+        goal:
+          'Drag the [producers’](producers) credit until no item is lost and the [consumer](consumer) is busy at ' +
+          'least 75% of the time.',
         hint: 'All {producers} producers can spend their credit at once, and the queue holds {capacity} items.',
         solution: { set: { prefetch: 20 } },
         misses: [
           {
             when: [{ value: 'lost', above: 0 }],
             text:
-              '{producers} producers × {prefetch} credits is more than the queue holds, so the burst overflowed it. ' +
-              'Items lost: {lost}.',
+              '{producers} producers × {prefetch} credits is more than the queue holds, so the burst overflowed ' +
+              'it. Items lost: {lost}.',
             example: { set: { prefetch: 60 } },
           },
           {
             when: [{ value: 'utilisation', below: 0.75 }],
             text:
-              'Nothing was lost, but the producers keep waiting for credit. The consumer is busy only {utilisation} ' +
-              'of the time.',
+              'Nothing was lost, but the producers keep waiting for credit. The consumer is busy only ' +
+              '{utilisation} of the time.',
             example: {},
           },
         ],

@@ -2,6 +2,7 @@ import { formatNumber } from '../../../base/units.ts'
 import type { Tone } from '../../../machine/part.ts'
 import { ServiceBox } from '../../../view/system/Boxes.tsx'
 import { Queue } from '../../../view/system/Queue.tsx'
+import { Gauge } from '../../../view/touch/Gauge.tsx'
 import type { QueueViewData } from './data.ts'
 
 /** Maximum number of producers whose rates are listed. */
@@ -39,6 +40,7 @@ export function ProducersBox({ view }: { readonly view: QueueViewData }) {
     )
   return (
     <ServiceBox title="Producers" state={describeProducers(view)} note={note} object="producers">
+      {reaction === 'credit' ? <Gauge param="prefetch" label="Credit each" /> : <Gauge param="offered" label="Offer" />}
       {held > 0 ? (
         <Queue
           label={`${formatNumber(held)} held back`}
@@ -48,9 +50,10 @@ export function ProducersBox({ view }: { readonly view: QueueViewData }) {
         />
       ) : (
         <ul className="queue-producers">
-          {[...producers.slice(0, MAX_LISTED).entries()].map(([index, { rate: own, status }]) => (
-            <li key={index} title={status}>
-              {formatRate(own)}
+          {[...producers.slice(0, MAX_LISTED).entries()].map(([index, { desiredRate, rate: own, status }]) => (
+            <li key={index} title={status} data-slowed={own < desiredRate * 0.999}>
+              <span>Producer {index + 1}</span> {own === 0 && desiredRate > 0 ? 'waits' : formatRate(own)}
+              <i style={{ width: `${Math.min(100, (100 * own) / (view.fastest || 1))}%` }} />
             </li>
           ))}
           {producers.length > MAX_LISTED && <li>+{formatNumber(producers.length - MAX_LISTED)}</li>}

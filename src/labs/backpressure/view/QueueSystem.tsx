@@ -3,12 +3,15 @@ import type { Signal } from '../../../engines/backpressure/queue.ts'
 import type { Tone } from '../../../machine/part.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
 import { ServiceBox, SystemLayout } from '../../../view/system/Boxes.tsx'
-import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import { Lane } from '../../../view/system/Lane.tsx'
 import { computeStreamPhase, mixMarkers } from '../../../view/system/lane-animation.ts'
+import { Pile } from '../../../view/system/Pile.tsx'
+import { growCapacity } from '../../../view/system/pile-cells.ts'
 import { Queue, QueueKey } from '../../../view/system/Queue.tsx'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
 import { Workers } from '../../../view/system/Workers.tsx'
+import { Grip } from '../../../view/touch/Grip.tsx'
+import { Press } from '../../../view/touch/Press.tsx'
 import { usesWatermarks } from '../charts.ts'
 import { Buffers } from './Buffers.tsx'
 import { LATE_AFTER, type QueueViewData } from './data.ts'
@@ -26,11 +29,14 @@ const GREEN = 0
 
 /** Markers that represent the offered load. */
 const MARKERS_AT_OFFERED_LOAD = 4
+/** The number of served items that their pile has room for at first. */
+const LEAST_PILE = 960
 
 /** Draws the producers, the queue with its lost items, the consumers, and the feedback that slows the producers. */
-export function QueueSystem({ data, speed }: LabViewProps) {
+export function QueueSystem({ compared, data, params, speed }: LabViewProps) {
   const view = data as QueueViewData
   const { busy, capacity, depth, headWait, isLosing, late, lost, now, reaction, serviceRate, signal } = view
+  const other = (compared ?? view) as QueueViewData
   const still = useReducedMotion()
   const [rate, desired] = sumRates(view)
   const phase = computeStreamPhase(now, speed, still)
@@ -58,12 +64,34 @@ export function QueueSystem({ data, speed }: LabViewProps) {
         ]}
         capacity={capacity}
         marks={usesSignal ? marksOf(view) : []}
+        grips={(place) =>
+          usesSignal &&
+          !view.ignoresMarks && (
+            <>
+              <Grip
+                param="high"
+                label="Upper mark"
+                place={(share) => place(share * Number(params['capacity']))}
+                style={{ inset: '0 3px 50%' }}
+              />
+              <Grip
+                param="low"
+                label="Lower mark"
+                place={(share) => place(share * Number(params['capacity']))}
+                style={{ inset: '50% 3px 0' }}
+              />
+            </>
+          )
+        }
         tone={isLosing ? 'failed' : usesSignal && signal !== 'green' ? signals[signal][0] : undefined}
       />
       <Lane markers={stream(busy > 0 ? serviceRate : 0)} idle={busy === 0} />
-      <ConsumersBox view={view} />
+      <ConsumersBox view={view} scale={growCapacity(LEAST_PILE, view.served, other.served)} />
       {reaction !== 'ignore' && <Feedback view={view} still={still} />}
-      <DroppedWork count={lost} label="lost" object="lost" />
+      <div className="queue-lost" data-object="lost">
+        <Pile groups={[['failed', lost]]} capacity={growCapacity(LEAST_PILE / 8, lost, other.lost)} />
+        {lost > 0 && <b>{formatNumber(lost)} lost</b>}
+      </div>
       {view.system !== 'queue' && <Buffers view={view} />}
     </SystemLayout>
   )
@@ -91,8 +119,8 @@ function Feedback({ still, view }: { readonly still: boolean; readonly view: Que
   )
 }
 
-function ConsumersBox({ view }: { readonly view: QueueViewData }) {
-  const { busy, consumers, consumerState, isStarved, serviceRate, utilization } = view
+function ConsumersBox({ scale, view }: { readonly scale: number; readonly view: QueueViewData }) {
+  const { busy, consumers, consumerState, isStarved, served, serviceRate, utilization } = view
   const faults = { up: undefined, slow: ['caution', 'slow'], stopped: ['failed', 'stopped'] } as const
   return (
     <ServiceBox
@@ -101,7 +129,16 @@ function ConsumersBox({ view }: { readonly view: QueueViewData }) {
       note={isStarved ? `idle ${formatPercent(1 - utilization)} of the time` : `can handle ${formatRate(serviceRate)}`}
       object="consumer"
     >
-      <Workers total={consumers} working={busy} />
+      {consumers > 1 && <Workers total={consumers} working={busy} />}
+      <Pile groups={[['fine', served]]} capacity={scale} object="served" />
+      <b>{formatNumber(served)} served</b>
+      <Press
+        object="consumer"
+        name="Consumer"
+        {...(consumerState === 'up'
+          ? { act: 'slow', label: 'Slow down' }
+          : { param: 'consumerState', value: 'up', label: 'Restore' })}
+      />
     </ServiceBox>
   )
 }

@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, formatEventTime, formatNumber, type Millis } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
 import type { Caption, Evidence, RunState } from '../../../contract/lab.ts'
 import { isHolding } from '../../../engines/lock/client.ts'
 import { addFailureNotice } from '../../../kits/failure-notice.ts'
@@ -8,7 +8,7 @@ import type { LockEvent } from '../model/events.ts'
 import { findAssumedHolder } from '../model/faults.ts'
 import type { Message } from '../model/message.ts'
 import { messageLabels, receivers } from '../model/message-kinds.ts'
-import { ringIndexes, STALE, STORED, spanIndex } from '../model/spans.ts'
+import { ringIndexes, STALE, STORED } from '../model/spans.ts'
 import type { LockWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { electionCaption, formatRounded } from './election-captions.ts'
@@ -41,11 +41,8 @@ export function caption(run: LockRunState): Caption {
 
 function conflict(run: LockRunState): Caption | undefined {
   if (!isRecent(run, storage.conflicts)) return undefined
-  const { client, token: old, holder } = run.numbers(storage.conflicts)
-  const at = formatEventTime(run.last(storage.conflicts))
-  const text =
-    `Client ${formatOptional(client)} wrote${withToken(run, old)} after client ${formatOptional(holder)} took over, causing a ` +
-    `**conflict** at ${at}.`
+  const { client, token: old } = run.numbers(storage.conflicts)
+  const text = `Client ${formatOptional(client)} wrote after it had lost the lock, which caused a **conflict**.`
   const reason = withToken(run, old)
     ? 'The storage had not seen a higher token.'
     : 'The storage accepts every write, even a stale one.'
@@ -71,42 +68,37 @@ function paused({ world, now }: LockRunState): Caption | undefined {
 
 function rejection(run: LockRunState): Caption | undefined {
   if (!isRecent(run, storage.rejects)) return undefined
-  const { client, token: old, highest } = run.numbers(storage.rejects)
-  const at = formatEventTime(run.last(storage.rejects))
-  const text =
-    `At ${at} the storage **rejected** client ${formatOptional(client)}: its token ${formatOptional(old)} was lower than ` +
-    `${formatOptional(highest)}, the highest token seen.`
+  const { client } = run.numbers(storage.rejects)
+  const text = `The storage **rejected** the write of client ${formatOptional(client)}, because it had already seen a higher token.`
   return { tone: 'caution', text }
 }
 
 function expiry(run: LockRunState): Caption | undefined {
   if (!isRecent(run, life.expires)) return undefined
-  const { client, held } = run.numbers(life.expires)
-  const at = formatEventTime(run.last(life.expires))
-  const text =
-    `Lock 1 of client ${formatOptional(client)} **expired** at ${at}, ${formatRounded(held ?? NaN)} after the grant, because ` +
-    'it was not renewed in time.'
+  const { client } = run.numbers(life.expires)
+  const text = `The lease of client ${formatOptional(client)} **expired** because it was not renewed in time.`
   return { tone: 'caution', text }
 }
 
 function currentState(run: LockRunState): Caption {
-  const { world, now } = run
+  const { world } = run
+  const name = world.unfenced.length > 1 ? 'lock 1' : 'the lock'
   const waiting = world.actors.filter(({ lock }) => lock.state === 'asking' || lock.state.startsWith('waiting')).length
   const wait =
     waiting === 0 ? 'nobody is waiting' : `${waiting} ${waiting === 1 ? 'client is waiting' : 'clients are waiting'}`
   const holder = findAssumedHolder(world)
   if (!holder && (world.groundTruth.orphanedAt[0] as number) >= 0)
-    return { tone: 'failed', text: `Lock 1 is still **held** by a client that crashed; ${wait}.` }
-  if (!holder) return { tone: 'idle', text: `Lock 1 is **free** as far as the clients know; ${wait}.` }
+    return { tone: 'failed', text: `A client that crashed still **holds** ${name}, and ${wait}.` }
+  if (!holder) return { tone: 'idle', text: `As far as the clients know, ${name} is **free**, and ${wait}.` }
   const { lock } = holder
-  const since = formatRounded(now - (world.spans.from[spanIndex(holder.openSpans[1] as number)] as number))
+
   const owner = world.groundTruth.holder[lock.resource] as number
   if (owner !== lock.number) {
     const truth = owner === 0 ? 'nobody holds it' : `client ${owner} holds it`
-    const text = `Client ${lock.number} **thinks** it holds lock 1${withToken(run, lock.token)}. In fact, ${truth}; ${wait}.`
+    const text = `Client ${lock.number} **thinks** it holds ${name}${withToken(run, lock.token)}. In fact, ${truth}, and ${wait}.`
     return { tone: 'suspect', text }
   }
-  const text = `Client ${lock.number} has **held** lock 1${withToken(run, lock.token)} for ${since}; ${wait}.`
+  const text = `Client ${lock.number} **holds** ${name}${withToken(run, lock.token)}, and ${wait}.`
   return { tone: 'fine', text }
 }
 

@@ -32,8 +32,8 @@ export const lesson: Lesson<P> = {
       title: 'One writer at a time',
       text:
         'Three [clients](clients) update the same value in a [storage system](storage). To avoid overwriting each ' +
-        'other, each first acquires a [lock](lock) from a lock service. The **holder** of the lock works, writes ' +
-        'its result and releases the lock.',
+        'other, each first acquires a [lock](lock) from a lock service. The **holder** of the lock works, writes its ' +
+        'result and releases the lock.',
       scenario: clients(noExpiry),
       pauseAt: { at: 7500 },
       screen: { diagram: false, metrics: [validWrites, 'longestWait'] },
@@ -56,14 +56,19 @@ export const lesson: Lesson<P> = {
       scenario: clients(noExpiry),
       speed: 2,
       pauseAt: { at: 11_500 },
-      screen: { diagram: false, metrics: [validWrites, 'longestWait'], chart: 'clients' },
+      screen: { diagram: false, metrics: [validWrites, 'longestWait'], chart: 'clients', pictureHeight: 280 },
       turn: {
-        goal: 'Stop all work with a single crash.',
+        goal: 'Press a [client](clients) to crash it: client 3 at the start, or client 1 at 2 s. Stop all work with a single crash.',
         faults: [
-          { key: 'idle', label: 'Crash a client between jobs', acts: [{ at: 0, do: 'crash', with: { client: 3 } }] },
-          { key: 'holder', label: 'Crash the holder', acts: [crash] },
+          {
+            key: 'idle',
+            label: 'Crash a client between jobs',
+            on: { object: 'client-3', label: 'Crash' },
+            acts: [{ at: 0, do: 'crash', with: { client: 3 } }],
+          },
+          { key: 'holder', label: 'Crash the holder', on: { object: 'client-1', label: 'Crash' }, acts: [crash] },
         ],
-        hint: 'Which client has something that all the others need?',
+        hint: 'Look at the Lock row. At 2 s, which client has something that all the others need?',
         solution: { faults: ['holder'] },
         misses: [
           {
@@ -73,7 +78,7 @@ export const lesson: Lesson<P> = {
           },
           {
             when: [{ value: 'last.life.acquires', atLeast: 4000 }],
-            text: 'That client did not hold the lock, so the others carried on and made {rightWrites} valid writes.',
+            text: 'The holder did not crash, so the others carried on and made {rightWrites} valid writes.',
             example: { faults: ['idle'] },
           },
           {
@@ -97,8 +102,9 @@ export const lesson: Lesson<P> = {
       key: 'lease',
       title: 'A lease expires by itself',
       text:
-        'A **lease** is a lock that [expires](life.expires) after a time to live (**TTL**), here {ttl}. The holder ' +
-        '[extends](life.extended) it with a **heartbeat** message every {heartbeat}. At 2 s the holder crashes again.',
+        'A **lease** is a lock that [expires](life.expires) after a time to live (**TTL**), here {ttl}. The ' +
+        'holder [extends](life.extended) it with a **heartbeat** message every {heartbeat}. At 2 s the ' +
+        'holder crashes again.',
       scenario: clients({}, crash),
       pauseAt: { at: 7500 },
       baseline: { title: 'without expiry', set: noExpiry },
@@ -118,8 +124,8 @@ export const lesson: Lesson<P> = {
       key: 'pause',
       title: 'The holder pauses',
       text:
-        'At 2 s the holder freezes for 4.5 s, as in a long garbage collection pause. It sends no heartbeats, and ' +
-        'its TTL is {ttl}. It then resumes where it stopped and sends its write to the [storage](storage).',
+        'At 2 s the holder freezes for 4.5 s, as in a long garbage collection pause. It sends no heartbeats, and its ' +
+        'TTL is {ttl}. It then resumes where it stopped and sends its write to the [storage](storage).',
       scenario: clients({}, longPause),
       from: 1000,
       pauseAt: { at: 6650 },
@@ -161,31 +167,31 @@ export const lesson: Lesson<P> = {
       speed: 2,
       pauseAt: { at: 8000 },
       screen: { pictureHeight: 260, metrics: ['conflictsSoFar', 'longestWait'] },
-      controls: [{ param: 'ttl', min: 1000, max: 8000, step: 500 }],
+      controls: [{ param: 'ttl', min: 1000, max: 6000, step: 500 }],
       turn: {
-        goal: 'Choose a TTL with which the paused holder keeps its lock.',
+        goal: 'Drag the end of the [TTL](ttl) until the paused holder keeps its lock.',
         hint: 'The holder sends no heartbeats while it is paused, and the TTL counts from its last one.',
         solution: { set: { ttl: 6000 } },
         misses: [
           {
             when: [{ value: 'ttl', below: 4500 }],
             text:
-              'The pause is longer than the {ttl} TTL, so the lease expired at {last.life.expires} and another ' +
-              'client took over.',
+              'The pause is longer than the {ttl} TTL, so the lease expired at {last.life.expires} and ' +
+              'another client took over.',
             example: {},
           },
           {
             when: [{ value: 'count.life.expires', above: 0 }],
             text:
-              'The lease still expired at {last.life.expires}. The TTL counts from the last heartbeat, which ' +
-              'came before the pause began.',
+              'The lease still expired at {last.life.expires}. The TTL counts from the last heartbeat, which came ' +
+              'before the pause began.',
             example: { set: { ttl: 4500 } },
           },
         ],
       },
       result:
-        'The lease outlasts this pause, so **no write was stale**. But the others waited up to {longestWait}, ' +
-        'and the next pause may be longer.',
+        'The lease outlasts this pause, so **no write was stale**. But the others waited up to {longestWait}, and ' +
+        'the next pause may be longer.',
       claims: [
         { value: 'count.life.expires', equals: 0 },
         { value: 'conflictsSoFar', equals: 0 },
@@ -198,12 +204,12 @@ export const lesson: Lesson<P> = {
       scenario: clients({ ttl: 8000 }, crash),
       speed: 2,
       pauseAt: { at: 11_500 },
-      baseline: { title: 'with a 1.5 s TTL', set: { ttl: 1500 } },
-      screen: { compare: 'With a {ttl} TTL', pictureHeight: 140, metrics: [validWrites, 'longestWait'] },
+      baseline: { title: 'with a TTL of 1.5 s', set: { ttl: 1500 } },
+      screen: { compare: 'With a TTL of {ttl}', pictureHeight: 140, metrics: [validWrites, 'longestWait'] },
       result:
-        '**The crash [blocked](blocked) every client for {orphanTime}** instead of {against.orphanTime}. A longer ' +
-        'TTL ' +
-        'slows recovery from every crash, and a pause can still outlast it. Only the storage can stop a stale write.',
+        '**The crash [blocked](blocked) every client for {orphanTime}** instead of {against.orphanTime}. A ' +
+        'longer TTL slows recovery from every crash, and a pause can still outlast it. Only the storage ' +
+        'can stop a stale write.',
       claims: [
         { value: 'orphanTime', above: 'against.orphanTime', factor: 4 },
         { value: 'rightWrites', below: 'against.rightWrites' },
@@ -241,9 +247,9 @@ export const lesson: Lesson<P> = {
       key: 'gap',
       title: 'A shorter pause',
       text:
-        'The storage still rejects any token below the [highest](storage.highest) that it has seen. This time the ' +
-        'holder pauses for just 1.9 s. When it resumes, the next client holds the lock and is working, but has ' +
-        'not written yet.',
+        'The storage still rejects any token below the [highest](storage.highest) that it has seen. This time ' +
+        'the holder pauses for just 1.9 s. When it resumes, the next client holds the lock and is working, but ' +
+        'has not written yet.',
       scenario: clients({ fencing: 'maxSeen' }, shortPause),
       from: 1000,
       speed: 0.5,
@@ -265,8 +271,9 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        '**The storage accepted a [stale write](stale-write)**, and the data changed while the new holder was ' +
-        'working on it. The storage learns of a token only from a write, so it protects a holder only after its first.',
+        '**The storage accepted a [stale write](stale-write)**, and the data changed while the new ' +
+        'holder was working on it. The storage learns of a token only from a write, so it protects a ' +
+        'holder only after its first.',
       claims: [
         { value: 'conflictsSoFar', equals: 1 },
         { value: 'rejected', equals: 0 },
@@ -280,10 +287,10 @@ export const lesson: Lesson<P> = {
         'working. The 1.9 s pause happens again.',
       scenario: clients({ fencing: 'maxSeen' }, shortPause),
       pauseAt: { at: 4000 },
-      screen: { diagram: 'storage', metrics: ['conflictsSoFar', 'rejected'] },
+      screen: { diagram: 'storage', metrics: ['conflictsSoFar', 'rejected'], pictureHeight: 250 },
       controls: ['fencing'],
       turn: {
-        goal: 'Make the storage reject the former holder’s write.',
+        goal: 'Below the [storage](storage), choose how it learns tokens so that it rejects the former holder’s write.',
         hint: 'The storage must know the new token before the old write arrives.',
         solution: { set: { fencing: 'stamped' } },
         misses: [
@@ -294,15 +301,16 @@ export const lesson: Lesson<P> = {
           },
           {
             when: [{ value: 'conflictsSoFar', above: 0 }],
-            text: 'The stale write arrived before the new holder’s first write, so its token was still the highest seen.',
+            text:
+              'The stale write arrived before the new holder’s first write, so its token was ' +
+              'still the highest seen.',
             example: {},
           },
         ],
       },
       result:
         'The storage already knew the new token, so **it rejected the stale write**. Registering costs one more ' +
-        'round ' +
-        'trip for each acquisition.',
+        'round trip for each acquisition.',
       claims: [
         { value: 'conflictsSoFar', equals: 0 },
         { value: 'rejected', equals: 1 },

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import type { TimeScale } from '../../../view/time-scale.ts'
 import { ASSUMED_HELD, DOWN, GRANTED, HELD, PAUSED, WAITING } from '../model/spans.ts'
 import { BLOCKED, ORPHANED, STALE_VALUE, VALID_VALUE } from './data/harm.ts'
@@ -47,35 +48,16 @@ export function TimelineRow({ bar, name, object, spans, label, x, y }: RowProps)
         {name}
       </text>
       <path className="ground" d={`M${x(-Infinity)} ${y + bar / 2}H${x(Infinity)}`} />
-      {variants.flatMap(([kind, variant]) =>
-        spans
-          .filter((span) => span.kind === kind)
-          .map((span) => (
-            <Bar
-              key={`${kind} ${span.client} ${span.token} ${span.from}`}
-              variant={variant}
-              stretch={span}
-              labels={label(span)}
-              until={coveredFrom(span, spans)}
-              bar={bar}
-              x={x}
-              y={y}
-            />
-          )),
-      )}
+      {variants.map(([kind, variant]) => (
+        <Bars key={kind} kind={kind} variant={variant} spans={spans} label={label} bar={bar} x={x} y={y} />
+      ))}
     </g>
   )
 }
 
-interface BarProps {
+interface BarsProps extends Omit<RowProps, 'name' | 'object'> {
+  readonly kind: number
   readonly variant: string
-  readonly stretch: TimelineSpan
-  /** The time by which the label must end to stay visible. */
-  readonly until: number
-  readonly labels: readonly string[]
-  readonly bar: number
-  readonly x: TimeScale
-  readonly y: number
 }
 
 /** The approximate width of a label character, in pixels. */
@@ -84,18 +66,32 @@ const MARGIN = 6
 /** The height of the line under a client's bar while it actually holds the lock. */
 const GRANT_HEIGHT = 3
 
-function Bar({ bar, variant, stretch: { from, to }, until, labels, x, y }: BarProps) {
-  const left = x(from)
-  const height = variant === 'granted' ? GRANT_HEIGHT : bar
-  const label = labels.find((text) => x(until) - left > text.length * CHAR_WIDTH + MARGIN)
+/** Bars of at least this height have larger labels. */
+const TALL_BAR = 44
+
+/** A row's bars of one kind. They share a path and reuse labels, because at high speed every span is soon replaced. */
+function Bars({ bar, kind, label, spans, variant, x, y }: BarsProps) {
+  const height = kind === GRANTED ? Math.max(GRANT_HEIGHT, Math.round(bar / 9)) : bar
+  const isTall = bar >= TALL_BAR
+  const labels: ReactNode[] = []
+  let path = ''
+  for (const span of spans.filter((each) => each.kind === kind)) {
+    const left = Math.round(x(span.from))
+    path += `M${left} ${y + bar}v-${height}H${Math.max(left + 1, Math.round(x(span.to)))}v${height}z`
+    const room = (x(coveredFrom(span, spans)) - left - MARGIN) / (CHAR_WIDTH + Number(isTall))
+    const text = label(span).find(({ length }) => length < room)
+    if (text !== undefined)
+      labels.push(
+        <text key={labels.length} x={left + 4} y={y + bar / 2 - 0.5}>
+          {text}
+        </text>,
+      )
+  }
+  if (path === '') return null
   return (
-    <g className={`bar ${variant}`} data-object={variant}>
-      <rect x={left} y={y + bar - height} width={Math.max(1, x(to) - left)} height={height} rx={2} />
-      {label !== undefined && (
-        <text x={left + 4} y={y + bar / 2 - 0.5}>
-          {label}
-        </text>
-      )}
+    <g className={`bar ${variant}`} data-object={variant} data-tall={isTall || undefined}>
+      <path d={path} />
+      {labels}
     </g>
   )
 }

@@ -4,33 +4,76 @@ import { Plot } from '../../../view/Plot.tsx'
 import { SystemLayout } from '../../../view/system/Boxes.tsx'
 import { TimeAxis } from '../../../view/TimeAxis.tsx'
 import { createTimeScale, type TimeScale } from '../../../view/time-scale.ts'
+import { usePictureControls } from '../../../view/touch/controls.ts'
+import { Options } from '../../../view/touch/Options.tsx'
 import { ASSUMED_HELD, DOWN, GRANTED, HELD, PAUSED, STALE, STORED, WAITING } from '../model/spans.ts'
 import { CHAR_WIDTH, TimelineRow } from './Bars.tsx'
 import { BLOCKED, ORPHANED, STALE_VALUE, type StaleWrite } from './data/harm.ts'
 import type { HoldersTimeline } from './data/timeline.ts'
 import type { TimelineSpan, TimelineWrite } from './data/timeline-items.ts'
+import { ClientButtons, TtlRuler } from './HolderControls.tsx'
 import { Legend, SHORT_LEGEND_WIDTH, ShortLegend, WriteMarker, type WriteOutcome } from './Marks.tsx'
 
 /** Sizes in CSS pixels: the rows, the time labels above them, the note below them and the names beside them. */
 const MIN_ROW_HEIGHT = 18
-const MAX_ROW_HEIGHT = 48
+const MAX_ROW_HEIGHT = 92
 const AXIS_HEIGHT = 17
 const NOTE_HEIGHT = 17
 const NAME_WIDTH = 62
+const RULER_HEIGHT = 44
+
+const fencingOptions = { none: 'never', maxSeen: 'from writes', stamped: 'from holders', published: 'from the service' }
+
+/** Places the rows, below `reserved` pixels for the TTL. */
+function layOut({ clients, from, locks, to }: HoldersTimeline, width: number, height: number, reserved: number) {
+  const rows = locks.length + clients.length + 1
+  const free = height - AXIS_HEIGHT - NOTE_HEIGHT - reserved
+  const row = Math.floor(Math.min(MAX_ROW_HEIGHT, free / rows))
+  const top = reserved + AXIS_HEIGHT + Math.floor((free - rows * row) / 2)
+  const x = createTimeScale(from, to, width, NAME_WIDTH)
+  return { x, width, row, top, bar: Math.round(row * 0.8), clientsTop: top + locks.length * row }
+}
 
 /** A timeline of who holds the lock, what each client is doing, and whose value is stored. */
-export function Holders({ compact = false, data }: LabViewProps) {
+export function Holders({ compact = false, data, params, playing }: LabViewProps) {
   const timeline = data as HoldersTimeline
   const { clientCount, clients, locks, resources, spans, staleWrite } = timeline
   const held = spans.find(({ ongoing, resource, kind }) => kind === GRANTED && ongoing && resource === 0)
   const label = held ? `held by client ${held.client}` : 'free'
+  const hasRuler = usePictureControls().number('ttl') !== undefined && compact
+  const reserved = hasRuler ? RULER_HEIGHT : 0
+  const drawControls = (width: number, height: number) => {
+    const { bar, clientsTop, row, top, x } = layOut(timeline, width, height, reserved)
+    return (
+      <>
+        {hasRuler && (
+          <TtlRuler timeline={timeline} heartbeat={Number(params['heartbeat'])} x={x} top={top - AXIS_HEIGHT - 24} />
+        )}
+        <ClientButtons clients={clients} top={clientsTop} row={row} bar={bar} />
+      </>
+    )
+  }
 
   return (
     <SystemLayout className="holders" summary={`Lock 1: ${label}.${staleWrite ? ` ${staleWrite.text}.` : ''}`}>
-      <Plot height={AXIS_HEIGHT + NOTE_HEIGHT + (locks.length + clients.length + 1) * MIN_ROW_HEIGHT}>
-        {(width, height) => <Chart timeline={timeline} hasKey={compact} width={width} height={height} />}
+      <Plot
+        overlay={drawControls}
+        height={reserved + AXIS_HEIGHT + NOTE_HEIGHT + (locks.length + clients.length + 1) * MIN_ROW_HEIGHT}
+      >
+        {(width, height) => (
+          <Chart timeline={timeline} hasKey={compact} layout={layOut(timeline, width, height, reserved)} />
+        )}
       </Plot>
-      {!compact && <Legend />}
+      {compact ? (
+        <Options
+          param="fencing"
+          label="Storage learns tokens"
+          current={String(params['fencing'])}
+          options={fencingOptions}
+        />
+      ) : (
+        <Legend />
+      )}
       {(clients.length < clientCount || locks.length < resources) && (
         <p className="holders-selection">
           Showing {clients.length} of {formatCount(clientCount, 'clients')} and {locks.length} of{' '}
@@ -38,7 +81,12 @@ export function Holders({ compact = false, data }: LabViewProps) {
         </p>
       )}
 
-      <ul className="unseen">{spans.filter(({ kind }) => kind === ASSUMED_HELD || kind === DOWN).map(describeSpan)}</ul>
+      {/* During playback, this list would change faster than it can be read. */}
+      {!playing && (
+        <ul className="unseen">
+          {spans.filter(({ kind }) => kind === ASSUMED_HELD || kind === DOWN).map(describeSpan)}
+        </ul>
+      )}
     </SystemLayout>
   )
 }
@@ -77,18 +125,11 @@ interface ChartProps {
   readonly timeline: HoldersTimeline
   /** Explains the marks below the rows, in place of the legend. */
   readonly hasKey: boolean
-  readonly width: number
-  readonly height: number
+  readonly layout: ReturnType<typeof layOut>
 }
 
-function Chart({ hasKey, height, timeline, width }: ChartProps) {
+function Chart({ hasKey, layout: { bar, clientsTop, row, top, width, x }, timeline }: ChartProps) {
   const { clients, from, locks, now, resources, spans, staleWrite, to, values, writes } = timeline
-  const x = createTimeScale(from, to, width, NAME_WIDTH)
-  const rows = locks.length + clients.length + 1
-  const row = Math.floor(Math.min(MAX_ROW_HEIGHT, (height - AXIS_HEIGHT - NOTE_HEIGHT) / rows))
-  const bar = Math.round(row * 0.8)
-  const top = AXIS_HEIGHT + Math.floor((height - AXIS_HEIGHT - NOTE_HEIGHT - rows * row) / 2)
-  const clientsTop = top + locks.length * row
   const storage = clientsTop + clients.length * row + 2
   const bottom = storage + bar
   // The note ends just right of the stale write, unless it would leave the picture.
@@ -126,17 +167,15 @@ function Chart({ hasKey, height, timeline, width }: ChartProps) {
         ))}
       </g>
       <TimelineRow name="Storage" object="storage" y={storage} bar={bar} x={x} spans={values} label={valueLabels} />
-      {writes
-        .toSorted((a, b) => (a.flags & STALE) - (b.flags & STALE))
-        .map((write) => (
-          <Arrow
-            key={`${write.client} ${write.at}`}
-            write={write}
-            from={clientsTop + clients.indexOf(write.client) * row + bar}
-            to={storage - 1}
-            x={x}
-          />
-        ))}
+      {[...writes.toSorted((a, b) => (a.flags & STALE) - (b.flags & STALE)).entries()].map(([position, write]) => (
+        <Arrow
+          key={position}
+          write={write}
+          from={clientsTop + clients.indexOf(write.client) * row + bar}
+          to={storage - 1}
+          x={x}
+        />
+      ))}
       {hasKey && noteStart >= SHORT_LEGEND_WIDTH && <ShortLegend y={bottom + NOTE_HEIGHT / 2 + 1} />}
       {staleWrite && <StaleNote write={staleWrite} x={noteEnd} y={bottom} />}
     </g>

@@ -46,7 +46,7 @@ const signs = [
     const sign = (
       <svg key={variant} viewBox="0 0 18 12" width="18" height="12" aria-hidden>
         <g className={`bar ${variant}`}>
-          <rect y={y} width="18" height={height} rx="1" />
+          <path d={`M0 ${y}h18v${height}H0z`} />
         </g>
       </svg>
     )
@@ -73,7 +73,7 @@ export function ShortLegend({ y }: { readonly y: number }) {
   return (
     <g className="short-legend" transform={`translate(8 ${y})`}>
       <g className="bar granted">
-        <rect y="-1" width="18" height="3" rx="1" />
+        <path d="M0-1h18v3H0z" />
       </g>
       <text x="23">really holds the lock</text>
       <WriteMarker verdict="accepted" x={156} y={0} />

@@ -1,7 +1,6 @@
 import {
   formatCount,
   formatDuration,
-  formatEventTime,
   formatNumber,
   formatQuantity,
   formatTimestamp,
@@ -13,7 +12,6 @@ import { addFailureNotice } from '../../../kits/failure-notice.ts'
 import { describeReplicaEvent } from '../../../kits/replicas/observability.ts'
 import type { Part } from '../../../machine/part.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import { agreementRatio } from '../model/detection-stats.ts'
 import type { GossipEvent } from '../model/events.ts'
 import { MEMBERSHIP_HISTORY_CAPACITY } from '../model/history.ts'
 import { type GossipWorld, MAX_HEARTBEAT_NODES, NEVER } from '../model/world.ts'
@@ -70,44 +68,31 @@ function membershipCaption({ world: { detector, replicas, stats }, params }: Gos
 
 function roundCaption({ world, params: { way, fanout } }: GossipRunState): Caption {
   const { replicas, round, rumor, source } = world
-  const share = `**${formatNumber(rumor.informed)} of ${formatNumber(replicas.up)}** informed`
+  const share = `**${formatNumber(rumor.informed)} of ${formatNumber(replicas.up)}** ${pluralize(rumor.informed, 'is', 'are')} informed`
   if (round.number === 0) return { tone: 'idle', text: `A rumor begins at ${name(source)}: ${share}.` }
   const peers = fanout === 1 ? 'one peer' : `${formatNumber(fanout)} peers`
   const each = round.callers === 1 ? '' : ' each'
-  const activity = `${nodes(round.callers)} ${way === 'push' ? 'pushed to' : 'contacted'} ${peers}${each}`
-  const counts = [
-    [round.news, pluralize(round.news, 'first delivery', 'first deliveries')],
-    [round.known, pluralize(round.known, 'duplicate', 'duplicates')],
-    [round.lost, pluralize(round.lost, 'was lost', 'were lost')],
-    [world.inFlight, pluralize(world.inFlight, 'is in flight', 'are in flight')],
-  ] as const
-  const known = counts
-    .filter(([count], i) => count > 0 || i < 2)
-    .map(([count, text]) => `${formatNumber(count)} ${text}`)
-  return { tone: 'fine', text: `Round ${formatNumber(round.number)}: ${activity}. ${known.join(', ')}: ${share}.` }
+  const activity = `${nodes(round.callers)} ${way === 'push' ? 'sent the rumor to' : 'contacted'} ${peers}${each}`
+  const outcome = round.known > round.news ? ' Most messages now reach a node that already has the rumor.' : ''
+  return { tone: 'fine', text: `In this round, ${activity}, and ${share}.${outcome}` }
 }
 
 function convergedCaption({ world }: GossipRunState): Caption {
-  const { began, complete, messages, replicas, rounds, rumor } = world
-  const { up } = replicas
-  const time = formatDuration(Math.round(complete - began))
-  const cost = `The rumor has cost ${formatNumber(messages / Math.max(1, up))} messages per node so far`
-  const waste = rumor.infective > 0 ? ', and nodes are still sending duplicates' : ''
-  const text = `**All ${formatNumber(up)}** nodes were informed in ${formatCount(rounds, 'rounds')} (${time}).`
-  return { tone: 'fine', text: `${text} ${cost}${waste}.` }
+  const { replicas, rounds, rumor } = world
+  const waste = rumor.infective > 0 ? ' They cannot know that, so they keep sending duplicates.' : ''
+  return {
+    tone: 'fine',
+    text: `**All ${formatNumber(replicas.up)}** nodes were informed in ${formatCount(rounds, 'rounds')}.${waste}`,
+  }
 }
 
 function residueCaption({ world }: GossipRunState): Caption {
   const { replicas, rumor } = world
   const { up } = replicas
   const missed = up - rumor.informed
-  const share = formatQuantity(missed / Math.max(1, up), 'share')
-  const nodesHave = `nodes (${share}) ${pluralize(missed, 'has', 'have')}`
   return {
     tone: 'caution',
-    text:
-      `The rumor has stopped spreading: **${formatNumber(missed)} of ${formatNumber(up)}** ${nodesHave} not ` +
-      'received it. Every informed node has met its stop rule or is down.',
+    text: `No node is spreading the rumor any more, and **${nodes(missed)}** ${pluralize(missed, 'has', 'have')} not received it.`,
   }
 }
 
@@ -118,13 +103,13 @@ type Cause = (numbers: Readonly<Record<string, number>>) => string
 const causes: ReadonlyMap<Part, Cause> = new Map<Part, Cause>([
   [
     members.suspects,
-    ({ accuser, observer }) => (accuser === observer ? 'its probe failed' : `reported by ${name(accuser)}`),
+    ({ accuser, observer }) => (accuser === observer ? 'its probe failed' : `${name(accuser)} reported it`),
   ],
   [members.confirms, () => 'the suspicion timeout expired'],
-  [members.condemns, ({ accuser }) => `reported by ${name(accuser)}`],
+  [members.condemns, ({ accuser }) => `${name(accuser)} reported it`],
   [members.drops, () => 'its probe failed'],
-  [members.quiets, ({ silent = NaN }) => `no heartbeat for ${formatDuration(silent)}`],
-  [members.expires, ({ silent = NaN }) => `no heartbeat for ${formatDuration(silent)}`],
+  [members.quiets, ({ silent = NaN }) => `no heartbeat came for ${formatDuration(silent)}`],
+  [members.expires, ({ silent = NaN }) => `no heartbeat came for ${formatDuration(silent)}`],
   [
     members.convicts,
     ({ phi = NaN, silent = NaN }) => `phi was ${formatNumber(phi)} after ${formatDuration(silent)} of silence`,
@@ -148,13 +133,12 @@ function stateChangeCaption(run: GossipRunState): Caption | undefined {
     if (run.count(candidate) === 0) continue
     if (part === undefined || run.last(candidate) >= run.last(part)) part = candidate
   }
-  const { swim, stats } = run.world
+
   if (part === undefined || run.now - run.last(part) > CAPTION_DURATION) return undefined
   const numbers = run.numbers(part)
   const observerName = name(numbers['observer'])
   const memberName = name(numbers['member'])
-  const at = formatEventTime(run.last(part))
-  const agree = swim ? `; ${formatQuantity(agreementRatio(stats, swim), 'share')} of all views agree` : ''
+
   const actual = describeActualState(run, memberName, numbers)
   const cause = causes.get(part)?.(numbers)
   switch (part) {
@@ -162,31 +146,29 @@ function stateChangeCaption(run: GossipRunState): Caption | undefined {
     case members.quiets:
       return {
         tone: 'suspect',
-        text: `At ${at} ${observerName} began to **suspect ${memberName}**: ${cause}. ${actual}${agree}.`,
+        text: `Node ${observerName} began to **suspect ${memberName}** because ${cause}. ${actual}.`,
       }
     case members.beats:
-      return { tone: 'fine', text: `At ${at} ${observerName} received a **heartbeat from ${memberName}**.` }
+      return { tone: 'fine', text: `Node ${observerName} received a **heartbeat from ${memberName}**.` }
     case members.refutes:
     case members.rejoins:
       return {
         tone: 'fine',
-        text:
-          `At ${at} ${observerName} learned that **${memberName} is alive** at incarnation ` +
-          `${formatNumber(numbers['incarnation'] ?? NaN)}${agree}.`,
+        text: `Node ${observerName} learned that **${memberName} is alive** after all.`,
       }
     case members.joins:
-      return { tone: 'fine', text: `At ${at} ${observerName} **discovered ${memberName}**${agree}.` }
+      return { tone: 'fine', text: `Node ${observerName} **discovered ${memberName}**.` }
     case members.forgets:
       return {
         tone: 'idle',
-        text: `At ${at} ${observerName} **removed ${memberName}** from its membership list. ` + `${actual}${agree}.`,
+        text: `Node ${observerName} **removed ${memberName}** from its membership list. ${actual}.`,
       }
     case members.leaves:
-      return { tone: 'idle', text: `At ${at} ${observerName} learned that **${memberName} has left**${agree}.` }
+      return { tone: 'idle', text: `Node ${observerName} learned that **${memberName} has left**.` }
     default:
       return {
         tone: 'failed',
-        text: `At ${at} ${observerName} marked **${memberName} dead**: ${cause}. ` + `${actual}${agree}.`,
+        text: `Node ${observerName} marked **${memberName} dead** because ${cause}. ${actual}.`,
       }
   }
 }

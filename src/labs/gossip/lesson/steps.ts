@@ -29,8 +29,8 @@ const converged = { probe: 'timeToAll', atLeast: 0 } as const
 
 export const lesson: Lesson<P> = {
   goal:
-    'Explain how random gossip reaches every node without a leader, limit its traffic, and use it to detect ' +
-    'failures.',
+    'Explain how random gossip reaches every node without a leader, limit its traffic, and use ' +
+    'it to detect failures.',
   steps: [
     {
       key: 'parts',
@@ -52,8 +52,8 @@ export const lesson: Lesson<P> = {
       key: 'relay',
       title: 'Without repetition, the rumor dies',
       text:
-        'Why not send each message only once? Here every node forwards the rumor to one peer and then stops, ' +
-        'which the diagram calls [Removed](rumor.silent). The network loses {loss} of messages.',
+        'Why not send each message only once? Here every node forwards the rumor to one peer and then stops, which ' +
+        'the diagram calls [Removed](rumor.silent). The network loses {loss} of messages.',
       scenario: rumor(stopAfter(1)),
       speed: 2,
       pauseAt: { at: 12_000 },
@@ -61,8 +61,7 @@ export const lesson: Lesson<P> = {
       screen: { pictureHeight: 280, metrics: ['informed', 'missed'], chart: 'informed', series: ['informed'] },
       result:
         '**The rumor died, and [{missed} nodes](missed) never got it.** It travelled along a single chain, which ' +
-        'ends ' +
-        'as soon as one message is lost or reaches a node that already has the rumor.',
+        'ends as soon as one message is lost or reaches a node that already has the rumor.',
       claims: [
         { value: 'informed', below: 0.1 },
         { value: 'count.rumor.tires', above: 'count.rumor.hears' },
@@ -79,7 +78,13 @@ export const lesson: Lesson<P> = {
       speed: 0.5,
       pauseAt: converged,
       baseline: { title: 'with 100 nodes', set: { nodes: 100 } },
-      screen: { pictureHeight: 280, metrics: ['timeToAll', 'informed'], chart: 'informed', series: ['informed'] },
+      screen: {
+        compare: 'With {nodes} nodes',
+        pictureHeight: 160,
+        metrics: ['timeToAll', 'informed'],
+        chart: 'informed',
+        series: ['informed'],
+      },
       prediction: {
         question: 'How long does a cluster of {nodes} nodes take to converge?',
         options: [
@@ -104,9 +109,9 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        '**All {nodes} nodes were informed in {timeToAll}**, compared with {against.timeToAll} for ' +
-        '{against.nodes} nodes. The informed count nearly doubles in each early round. It then slows down, ' +
-        'because random messages rarely find the last few nodes.',
+        '**All {nodes} nodes were informed in {timeToAll}**, compared with {against.timeToAll} for {against.nodes} ' +
+        'nodes. The informed count nearly doubles in each early round. It then slows down, because random messages ' +
+        'rarely find the last few nodes.',
       claims: [
         { value: 'informed', equals: 1 },
         { value: 'against.timeToAll', atLeast: 2000, atMost: 4000 },
@@ -184,15 +189,15 @@ export const lesson: Lesson<P> = {
       pauseAt: { at: 9500 },
       baseline: { title: 'without anti-entropy', set: { antiEntropy: 0 } },
       screen: {
-        compare: 'With an anti-entropy interval of {antiEntropy}',
-        pictureHeight: 160,
+        compare: 'With your repair interval',
+        pictureHeight: 180,
         metrics: ['missed', 'messagesPerNode'],
         chart: 'informed',
         series: ['informed'],
       },
       controls: [{ param: 'antiEntropy', min: 0, max: 8000, step: 500 }],
       turn: {
-        goal: 'Inform every node by the end of the run, with at most 8 messages per node.',
+        goal: 'Drag the [repair interval](controls) until every node is informed, with at most 8 messages per node.',
         hint: 'Once most nodes have the rumor, almost any peer can supply it. Two or three comparisons are enough.',
         solution: { set: { antiEntropy: 2000 } },
         misses: [
@@ -204,8 +209,8 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'missed', above: 0 }],
             text:
-              'A comparison every {antiEntropy} is too rare: it can be lost, or pick a peer without the rumor. ' +
-              'Nodes still uninformed: {missed}.',
+              'A comparison every {antiEntropy} is too rare: it can be lost, or pick a peer without the rumor. Nodes ' +
+              'still uninformed: {missed}.',
             example: { set: { antiEntropy: 8000 } },
           },
           {
@@ -250,16 +255,16 @@ export const lesson: Lesson<P> = {
       key: 'false-positives',
       title: 'Keep live nodes in the cluster',
       text:
-        'No node crashes here, but the network loses {loss} of messages. Suspicion is off, so one failed probe marks ' +
-        'a live node [Dead](members.dead): a **false positive**. With **indirect probes**, other peers try to reach ' +
-        'it first.',
+        'No node crashes here, but the network loses {loss} of messages. Suspicion is off, so one failed probe ' +
+        'marks a live node [Dead](members.dead): a **false positive**. With **indirect probes**, other peers ' +
+        'try to reach it first.',
       scenario: members(hasty),
       speed: 5,
       pauseAt: { at: 17_500 },
-      screen: { metrics: ['falseDeaths'], chart: 'mistakes', series: ['falseDeaths'] },
+      screen: { metrics: ['falseDeaths'], pictureHeight: 230, chart: 'mistakes', series: ['falseDeaths'] },
       controls: [{ param: 'indirectProbes', min: 0, max: 2 }, 'suspicion'],
       turn: {
-        goal: 'Finish the run without declaring a live node dead.',
+        goal: 'Change [how nodes probe](controls), beside the cluster, so that no live node is declared dead.',
         hint: 'More paths make a failed probe rarer. Only time to respond lets a live node correct the mistake.',
         solution: { set: { indirectProbes: 1, suspicion: true } },
         misses: [
@@ -271,8 +276,8 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'falseDeaths', above: 0 }],
             text:
-              'Indirect probes help, but sometimes every path loses a message, and the node cannot refute the ' +
-              'report in time. False positives: {falseDeaths}.',
+              'Indirect probes help, but sometimes every path loses a message, and the node cannot refute the report ' +
+              'in time. False positives: {falseDeaths}.',
             example: { set: { indirectProbes: 1 } },
           },
         ],

@@ -1,6 +1,8 @@
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { formatCount } from '../../../base/units.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
+import { Gauge } from '../../../view/touch/Gauge.tsx'
+import { Press } from '../../../view/touch/Press.tsx'
 import { getPointerPosition } from '../../../view/use-width.ts'
 import { ViewFrame } from '../../../view/ViewFrame.tsx'
 import { MAX_CIRCLE_NODES } from '../model/geometry.ts'
@@ -17,6 +19,7 @@ import {
 import { MIN_ARC_RADIUS } from './dots.ts'
 import { MessageLegend, NodeLegend } from './Legend.tsx'
 import { type ColorResolver, computeLayout, type NodeLayout } from './layout.ts'
+import { NodeButtons } from './NodeButtons.tsx'
 import { drawMessages, drawNodeLabels, drawNodes } from './scene.ts'
 import { useSizeAndTheme } from './surface.ts'
 
@@ -106,16 +109,31 @@ function nearest({ radius, x, y }: NodeLayout, left: number, top: number): numbe
 }
 
 /** Shows rumors and membership messages spreading through the cluster. */
-export function PropagationView({ data }: LabViewProps) {
+export function PropagationView({ compact = false, data, params }: LabViewProps) {
   return (
     <ViewFrame className="gossip-spreading">
-      <Nodes frame={data as PropagationFrame} />
+      <Nodes frame={data as PropagationFrame}>
+        {compact && (
+          <>
+            <Gauge param="antiEntropy" label="Repair interval" />
+            <Gauge param="indirectProbes" label="Also probe through" />
+            <div className="press-row">
+              <Press
+                name="after a failed probe"
+                param="suspicion"
+                value={!params['suspicion']}
+                label={params['suspicion'] ? 'Declare dead at once' : 'Suspect first'}
+              />
+            </div>
+          </>
+        )}
+      </Nodes>
     </ViewFrame>
   )
 }
 
 /** Canvas that draws the nodes and the messages between them. */
-function Nodes({ frame }: { readonly frame: PropagationFrame }) {
+function Nodes({ children, frame }: { readonly children: ReactNode; readonly frame: PropagationFrame }) {
   const { containerRef, width, height, theme } = useSizeAndTheme()
   const canvas = useRef<HTMLCanvasElement>(null)
   const [pointed, setPointed] = useState(-1)
@@ -140,12 +158,21 @@ function Nodes({ frame }: { readonly frame: PropagationFrame }) {
       onPointerLeave={() => setPointed(-1)}
     >
       <canvas ref={canvas} aria-hidden />
-      <NodeLegend frame={frame} asPixels={layout.radius < MIN_ARC_RADIUS} />
-      {frame.rumor === 0 && frame.falseDeaths > 0 && (
-        <p className="gossip-mistakes">A live node was declared dead {formatCount(frame.falseDeaths, 'times')}</p>
-      )}
+      {width > 0 && <NodeButtons frame={frame} layout={layout} pointed={node} />}
+      <div className="gossip-side">
+        <NodeLegend frame={frame} asPixels={layout.radius < MIN_ARC_RADIUS} />
+        {frame.convergedIn > 0 && (
+          <p className="gossip-converged">All informed in {formatCount(frame.convergedIn, 'rounds')}</p>
+        )}
+        {frame.rumor > 0 ? <Deliveries frame={frame} /> : <MessageLegend frame={frame} />}
+        {frame.rumor === 0 && frame.falseDeaths > 0 && (
+          <p className="gossip-mistakes">A live node was declared dead {formatCount(frame.falseDeaths, 'times')}</p>
+        )}
+        <div className="gossip-controls" data-object="controls">
+          {children}
+        </div>
+      </div>
       {node >= 0 && <p className="gossip-pointed">{describeNode(frame, node)}</p>}
-      {frame.rumor > 0 ? <Deliveries frame={frame} /> : <MessageLegend frame={frame} />}
     </div>
   )
 }

@@ -6,6 +6,8 @@ const GAP = 14
 const TURN = 2 * Math.PI
 /** Below this width, the cluster is right-aligned to leave space for the legend. */
 const NARROW = 560
+/** From this height, the bars also move to the left, so that the cluster can grow. */
+const TALL = 300
 const LEGEND_WIDTH = 176
 /** A large cluster is stretched sideways by at most this factor, so that its nodes stay visible in a low picture. */
 const MAX_STRETCH = 2.2
@@ -31,10 +33,11 @@ export type ColorResolver = (token: string) => string
 export function computeLayout(data: PropagationFrame, width: number, height: number): NodeLayout {
   const count = data.flags.length
   const circle = count <= MAX_CIRCLE_NODES
-  const narrow = width < NARROW
+  const narrow = width < NARROW || height >= TALL
+  const maxRadius = width >= NARROW && height >= TALL ? 18 : 9
   const gap = data.cutShare > 0 ? GAP : 0
-  const halfWidth = (width - (narrow ? 1 : 2) * LEGEND_WIDTH) / 2 - (circle ? 34 : 6) - gap
-  const reach = Math.max(40, Math.min(halfWidth, height / 2 - (circle ? 18 : 6) - gap))
+  const halfWidth = (width - (narrow ? 1 : 2) * LEGEND_WIDTH) / 2 - (circle ? 18 + 2 * maxRadius : 10) - gap
+  const reach = Math.max(40, Math.min(halfWidth, height / 2 - (circle ? 2 * maxRadius : 8) - gap))
   const stretch = circle ? 1 : Math.max(1, Math.min(MAX_STRETCH, halfWidth / reach))
   // On narrow screens the legend occupies the left side.
   const middle = narrow ? (width + LEGEND_WIDTH) / 2 : width / 2
@@ -49,5 +52,5 @@ export function computeLayout(data: PropagationFrame, width: number, height: num
     y[node] = height / 2 + far * Math.sin(angle) + shift * Math.sin(apart)
   }
   const spacing = circle ? (TURN * reach) / count : reach * 1.77 * Math.sqrt(stretch / count)
-  return { x, y, radius: Math.max(0.9, Math.min(9, spacing * 0.27)), circle, middle, width, height }
+  return { x, y, radius: Math.max(0.9, Math.min(maxRadius, spacing * 0.27)), circle, middle, width, height }
 }

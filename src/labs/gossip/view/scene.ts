@@ -228,7 +228,7 @@ function drawName(
   const b = y[node] as number
   const text = node === source && rumor > 0 ? `n${node}, source` : `n${node}`
   const left = layout.circle && a < middle - 1
-  const shift = radius + 8
+  const shift = radius * 1.5 + 4
   const wide = context.measureText(text).width
   const start = left ? a - shift - wide : a + shift
   context.fillStyle = color('--ink')

@@ -1,7 +1,6 @@
 import {
   formatCount,
   formatDuration,
-  formatEventTime,
   formatNumber,
   formatQuantity,
   formatTimestamp,
@@ -41,7 +40,6 @@ const { check, container, flow } = partRegistry.parts
 const CAPTION_DURATION: Millis = 6000
 
 const replicas = (count: number): string => formatCount(count, 'replicas')
-const formatValue = (value: number | undefined): string => formatNumber(value ?? NaN)
 
 /** Describes the most important recent event or, if there is none, the current health. */
 export function caption(run: HealthRunState): Caption {
@@ -83,18 +81,18 @@ function explainProbeTimeouts(summary: Caption, { params: values, world }: Healt
 function restartStormCaption({ world, params: { startTime } }: HealthRunState): Caption | undefined {
   const down = world.replicas.filter(({ container: { state } }) => state === 'waiting' || state === 'stopping').length
   if (down * 2 < world.replicas.length || down < 2) return undefined
-  const { falseRestarts, kills, killsDuringStartup, restarts } = world.totals
+  const { falseRestarts, kills, killsDuringStartup } = world.totals
   const young =
     `, ${formatNumber(killsDuringStartup)} of which had not finished starting (startup takes ` +
     `${formatDuration(startTime)})`
   const healthy = falseRestarts > 0 ? `, ${formatNumber(falseRestarts)} of them healthy` : ''
-  const idle = `${healthy}, with ${formatCount(restarts, 'restarts')} so far`
+
   return {
     tone: 'failed',
     text:
       `**${formatNumber(down)} of ${replicas(world.replicas.length)}** are down or terminating. Failed probes ` +
       `have killed ${formatNumber(kills)} ` +
-      `${pluralize(kills, 'process', 'processes')}${killsDuringStartup > 0 ? young : idle}.`,
+      `${pluralize(kills, 'process', 'processes')}${killsDuringStartup > 0 ? young : healthy}.`,
   }
 }
 
@@ -110,36 +108,37 @@ function recentEventCaption(state: HealthRunState): Caption | undefined {
   if (part === undefined || state.now - state.last(part) > CAPTION_DURATION) return undefined
   const numbers = state.numbers(part)
   const host = numbers['replica'] ?? -1
-  const at = formatEventTime(state.last(part))
+
   const left = host >= 0 ? remaining(state.world, host) : ''
-  const run = `${formatValue(numbers['inRow'])}, threshold: ${formatValue(numbers['needed'])}`
+  const inRow = numbers['inRow'] ?? NaN
+  const run = inRow === 1 ? 'one probe' : `${formatNumber(inRow)} probes in a row`
   switch (part) {
     case flow.takesOut:
       return {
         tone: 'failed',
-        text: `At ${at} ${hostName(host)} went **out of rotation** (consecutive failures: ${run}). ${left}`,
+        text: `Replica ${hostName(host)} went **out of rotation** because ${run} failed. ${left}`,
       }
     case flow.kills:
       return {
         tone: 'failed',
         text:
-          `At ${at} ${hostName(host)} was **killed for a restart** (consecutive failures: ${run}). ` +
+          `Replica ${hostName(host)} was **killed for a restart** because ${run} failed. ` +
           describeKilled(state, host),
       }
     case flow.ejects:
       return {
         tone: 'caution',
         text:
-          `At ${at} ${hostName(host)} was **ejected**: ` +
+          `Replica ${hostName(host)} was **ejected**: ` +
           `${formatQuantity(numbers['errors'] ?? NaN, 'requests')} in a row failed. ${left}`,
       }
     case flow.letsIn:
       return {
         tone: 'fine',
-        text: `At ${at} ${hostName(host)} came **into rotation** (consecutive successes: ${run}). ${left}`,
+        text: `Replica ${hostName(host)} came **into rotation** because ${run} passed. ${left}`,
       }
     case flow.returns:
-      return { tone: 'fine', text: `At ${at} the **ejection of ${hostName(host)}** ended. ${left}` }
+      return { tone: 'fine', text: `The **ejection of ${hostName(host)}** ended. ${left}` }
     case flow.panics:
       return panic(state)
     default:

@@ -23,19 +23,19 @@ const falseAlarms = metric<P>('False alarms', 'falseRemovals', 'removals of heal
 
 export const lesson: Lesson<P> = {
   goal:
-    'Explain what readiness and liveness probes should check, and tune them to detect failures quickly without false ' +
-    'alarms.',
+    'Explain what readiness and liveness probes should check, and tune them to detect failures quickly ' +
+    'without false alarms.',
   steps: [
     {
       key: 'parts',
       title: 'Pods behind a load balancer',
       text:
         'Three services each run {replicas} identical **replicas**, called [pods](pods) in Kubernetes. A load ' +
-        'balancer spreads [requests](requests) over the pods that Kubernetes considers **Ready**. Those pods are ' +
-        '**in rotation**.',
+        'balancer spreads [requests](requests) over the pods that Kubernetes considers **Ready**. Those pods ' +
+        'are **in rotation**.',
       scenario: pods(noProbes),
       pauseAt: { at: 6000 },
-      screen: { diagram: false, metrics: ['served', 'failed'] },
+      screen: { diagram: false, pictureHeight: 260, metrics: ['served', 'failed'] },
       result:
         'All {available} pods are healthy and Ready, and no request has failed. The picture shows each pod twice: ' +
         '**how it actually is, and what Kubernetes sees**. So far the two agree.',
@@ -49,22 +49,28 @@ export const lesson: Lesson<P> = {
       key: 'no-probes',
       title: 'Fail without being noticed',
       text:
-        'Without health checks, Kubernetes knows only whether the process of a [pod](pods) is running. A process ' +
-        'can **crash**, which ends it, or **hang**, which leaves it running but unable to respond.',
+        'Without health checks, Kubernetes knows only whether the process of a [pod](pods) is running. A process can ' +
+        '**crash**, which ends it, or **hang**, which leaves it running but unable to respond.',
       scenario: pods(noProbes),
       speed: 10,
       pauseAt: { at: 40_000 },
       screen: {
         diagram: false,
+        pictureHeight: 260,
         metrics: ['failed', 'restarts'],
         chart: 'requests',
         series: ['served', 'replicaErrors'],
       },
       turn: {
-        goal: 'Make more than 50 requests fail while Kubernetes sees nine Ready pods.',
+        goal: 'Press a [pod](pods) to make more than 50 requests fail while Kubernetes sees nine Ready pods.',
         faults: [
-          { key: 'crash', label: 'Crash a pod', acts: [{ at: 3000, do: 'kill', with: { replica: 3 } }] },
-          { key: 'hang', label: 'Hang a pod', acts: [hang] },
+          {
+            key: 'crash',
+            label: 'Crash a pod',
+            on: { object: 'auth-2', label: 'Crash' },
+            acts: [{ at: 3000, do: 'kill', with: { replica: 3 } }],
+          },
+          { key: 'hang', label: 'Hang a pod', on: { object: 'orders-2', label: 'Hang' }, acts: [hang] },
         ],
         hint: 'Kubernetes restarts a process that exits. Which fault leaves the process running?',
         solution: { faults: ['hang'] },
@@ -72,8 +78,8 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'restarts', above: 0 }],
             text:
-              'Kubernetes saw the process exit and restarted it. Only {failed} requests failed, while it was ' +
-              'starting.',
+              'Kubernetes saw the process exit and restarted it. Only {failed} requests failed, ' +
+              'while it was starting.',
             example: { faults: ['crash'] },
           },
           { when: [{ value: 'failed', equals: 0 }], text: 'Every pod is healthy, so no request fails.', example: {} },
@@ -128,8 +134,8 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        'The pod became **NotReady after {detection}**, and requests stopped failing. Detection takes up to ' +
-        'period × failure threshold, plus the last probe’s {readyTimeout} timeout.',
+        'The pod became **NotReady after {detection}**, and requests stopped failing. Detection takes up to period × ' +
+        'failure threshold, plus the last probe’s {readyTimeout} timeout.',
       claims: [
         { value: 'available', equals: 8 },
         { value: 'failed', below: 'against.failed' },
@@ -139,9 +145,9 @@ export const lesson: Lesson<P> = {
       key: 'liveness',
       title: 'Liveness restarts a pod',
       text:
-        'Readiness protects users, but the pod stays hung. A **liveness probe** decides whether to restart it. ' +
-        'After {liveFall} consecutive failures, Kubernetes [stops](container.stopping) the pod’s container and ' +
-        'starts a new one.',
+        'Readiness protects users, but the pod stays hung. A **liveness probe** decides whether to restart ' +
+        'it. After {liveFall} consecutive failures, Kubernetes [stops](container.stopping) the pod’s ' +
+        'container and starts a new one.',
       scenario: pods({ liveFall: 4 }, hang),
       from: 15_000,
       speed: 5,
@@ -169,7 +175,7 @@ export const lesson: Lesson<P> = {
       speed: 10,
       pauseAt: { probe: 'failed', atLeast: 8 },
       baseline: { title: 'with a threshold of 5', set: { readyFall: 5 } },
-      screen: { metrics: [falseAlarms, 'failed'], chart: 'restarts', series: ['falseRemovals'] },
+      screen: { pictureHeight: 240, metrics: [falseAlarms, 'failed'], chart: 'restarts', series: ['falseRemovals'] },
       result:
         '**[Healthy pods](mistaken) were removed {falseRemovals} times.** Now one service has no pod in rotation, ' +
         'so its requests fail. With a threshold of {against.readyFall} no request failed, because several ' +
@@ -188,21 +194,26 @@ export const lesson: Lesson<P> = {
       scenario: pods({ liveReads: 'none', probeLoss: 0.1 }, hang),
       speed: 10,
       pauseAt: { at: 40_000 },
-      screen: { metrics: [detection, falseAlarms, 'failed'], chart: 'requests', series: ['replicaErrors'] },
+      screen: {
+        pictureHeight: 260,
+        metrics: [detection, falseAlarms, 'failed'],
+        chart: 'requests',
+        series: ['replicaErrors'],
+      },
       controls: [
         { param: 'readyPeriod', min: 1000, max: 10_000, step: 1000 },
         { param: 'readyFall', min: 1, max: 6 },
       ],
       turn: {
-        goal: 'Remove the hung pod within 10 s, and never remove a healthy one.',
+        goal: 'Drag the [probe’s handles](controls) to remove the hung pod within 10 s, and never a healthy one.',
         hint: 'Detection takes about period × threshold. Only one of the two protects against lost probes.',
         solution: { set: { readyPeriod: 2000, readyFall: 4 } },
         misses: [
           {
             when: [{ value: 'falseRemovals', above: 0 }],
             text:
-              'Lost probes alone reached the threshold of {readyFall}, so Kubernetes removed healthy pods. ' +
-              'False alarms: {falseRemovals}.',
+              'Lost probes alone reached the threshold of {readyFall}, so Kubernetes removed healthy pods. False ' +
+              'alarms: {falseRemovals}.',
             example: { set: { readyFall: 1 } },
           },
           {
@@ -213,8 +224,8 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'detection', above: 10_000 }],
             text:
-              'Detection took {detection} with a {readyPeriod} period and a threshold of {readyFall}. ' +
-              'Meanwhile, {failed} requests failed.',
+              'Detection took {detection} with a {readyPeriod} period and a threshold of {readyFall}. Meanwhile, ' +
+              '{failed} requests failed.',
             example: {},
           },
         ],
@@ -283,28 +294,35 @@ export const lesson: Lesson<P> = {
       from: 5000,
       speed: 5,
       pauseAt: { at: 30_000 },
-      screen: { metrics: ['needless', 'served'], chart: 'requests', series: ['served', 'dependencyErrors', 'refused'] },
+      screen: {
+        pictureHeight: 290,
+        metrics: ['needless', 'served'],
+        chart: 'requests',
+        series: ['served', 'dependencyErrors', 'refused'],
+      },
       controls: [
         { param: 'liveReads', options: ['own', 'critical'] },
         { param: 'readyReads', options: ['own', 'critical'] },
       ],
       turn: {
-        goal: 'Keep serving every request that does not need the database.',
+        goal:
+          'Below the pods, choose [what each probe checks](controls) to keep serving every request that does ' +
+          'not need the database.',
         hint: 'A restart repairs only the pod’s own process, and removing a pod helps only if another can do better.',
         solution: { set: { liveReads: 'own', readyReads: 'own' } },
         misses: [
           {
             when: [{ value: 'falseRestarts', above: 0 }],
             text:
-              'Liveness checks the database, so Kubernetes killed {falseRestarts} healthy containers, and ' +
-              '{needless} requests failed avoidably.',
+              'Liveness checks the database, so Kubernetes killed {falseRestarts} healthy containers, and {needless} ' +
+              'requests failed avoidably.',
             example: {},
           },
           {
             when: [{ value: 'available', equals: 0 }],
             text:
-              'Nothing was restarted, but readiness still checks the database. It removed every pod, and ' +
-              '{needless} requests failed avoidably.',
+              'Nothing was restarted, but readiness still checks the database. It removed every pod, and {needless} ' +
+              'requests failed avoidably.',
             example: { set: { liveReads: 'own' } },
           },
         ],

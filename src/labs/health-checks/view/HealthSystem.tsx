@@ -9,8 +9,13 @@ import { computeLaneAnimation, MAX_ANIMATED_SPEED, positionMarkers } from '../..
 import { Replicas } from '../../../view/system/Replicas.tsx'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
+import { usePictureControls } from '../../../view/touch/controls.ts'
+import { Gauge } from '../../../view/touch/Gauge.tsx'
+import { Options } from '../../../view/touch/Options.tsx'
+import { Press } from '../../../view/touch/Press.tsx'
 import { useWidth } from '../../../view/use-width.ts'
-import type { HealthSystemFrame } from './data/system.ts'
+import { dependencies as dependencyParams } from '../model/topology.ts'
+import type { HealthSystemFrame, Pod } from './data/system.ts'
 import { listPodColumns } from './pod-columns.ts'
 
 const names = ['Database', 'API', 'Cache', 'Queue'] as const
@@ -20,18 +25,23 @@ const tones: Readonly<Record<HealthSystemFrame['dependencies'][number], Tone>> =
   down: 'failed',
 }
 
+const scopes = { none: 'nothing', own: 'the process', critical: 'critical dependencies', all: 'everything' }
+
 /** The widths of the row headings with the margins, and of the narrowest legible column, in CSS pixels. */
 const HEADINGS_WIDTH = 112
 const COLUMN_WIDTH = 55
 
 /** Shows each pod's actual condition above what Kubernetes believes, with its traffic and probe results. */
-export function HealthSystem({ compact = false, data, speed }: LabViewProps) {
+export function HealthSystem({ compact = false, data, params, speed }: LabViewProps) {
   const frame = data as HealthSystemFrame
   const { failed, now, passages, pods, probes, rate, restarts } = frame
   const root = useRef<HTMLElement>(null)
   const width = useWidth(root)
   const still = useReducedMotion() || speed > MAX_ANIMATED_SPEED
   const { back, there } = positionMarkers(still ? [] : passages, now, computeLaneAnimation(speed, rate, 5))
+  const controls = usePictureControls()
+  const hasFault = ({ name }: Pod): boolean => controls.action({ object: name, label: name }) !== undefined
+  const columns = listPodColumns(pods, (width - HEADINGS_WIDTH) / COLUMN_WIDTH, restarts > 0, hasFault)
   const ready = pods.filter(({ state }) => state === 'ready').length
   const summary = `${formatNumber(ready)} of ${formatCount(pods.length, 'pods')} ready, ${formatCount(restarts, 'restarts')}.`
   return (
@@ -42,7 +52,7 @@ export function HealthSystem({ compact = false, data, speed }: LabViewProps) {
           <Lane markers={there} />
           <Lane direction="back" markers={back} />
         </div>
-        <b>Pods</b>
+        <b className="health-balancer">Load balancer</b>
         {failed === 0 && <span data-tone="fine">No request failed</span>}
         <DroppedWork count={failed} label={`${pluralize(failed, 'request', 'requests')} failed`} object="failed" />
       </div>
@@ -50,9 +60,25 @@ export function HealthSystem({ compact = false, data, speed }: LabViewProps) {
         object="pods"
         observer="Kubernetes sees"
         headings={['Requests', ...probes, ...(restarts > 0 ? ['Restarts'] : [])]}
-        replicas={listPodColumns(pods, (width - HEADINGS_WIDTH) / COLUMN_WIDTH, restarts > 0)}
+        replicas={columns.map(({ pod: { host, name }, ...column }) => ({
+          ...column,
+          control: <Press object={name} name={name} act="kill" args={{ replica: host }} label="Crash" quiet />,
+        }))}
       />
       <Conditions frame={frame} compact={compact} />
+      {compact && (
+        <div className="health-controls" data-object="controls">
+          <Gauge param="readyPeriod" label="Probe every" />
+          <Gauge param="readyFall" label="Failures until NotReady" />
+          <Options
+            param="readyReads"
+            label="Readiness checks"
+            current={String(params['readyReads'])}
+            options={scopes}
+          />
+          <Options param="liveReads" label="Liveness checks" current={String(params['liveReads'])} options={scopes} />
+        </div>
+      )}
     </SystemLayout>
   )
 }
@@ -61,14 +87,20 @@ export function HealthSystem({ compact = false, data, speed }: LabViewProps) {
 function Conditions({ compact, frame }: { readonly compact: boolean; readonly frame: HealthSystemFrame }) {
   const { dependencies, panics, probeLoss, probesOfDependencies } = frame
   const shown = names
-    .map((name, index) => ({ name, state: dependencies[index] ?? 'up' }))
+    .map((name, index) => ({ name, param: dependencyParams[index]!, state: dependencies[index] ?? 'up' }))
     .filter(({ state }) => !compact || state !== 'up')
   if (shown.length + panics.length + probesOfDependencies.length === 0 && probeLoss === 0) return null
   return (
     <ul className="health-needs" data-object="dependencies">
-      {shown.map(({ name, state }) => (
-        <li key={name} data-tone={tones[state]}>
+      {shown.map(({ name, param, state }) => (
+        <li key={name} className="health-dependency" data-tone={tones[state]}>
           <ToneShape tone={tones[state]} /> {state === 'up' ? name : <b>{`${name} ${state}`}</b>}
+          <Press
+            name={name}
+            param={param}
+            quiet
+            {...(state === 'up' ? { value: 'down', label: 'Take down' } : { value: 'up', label: 'Restore' })}
+          />
         </li>
       ))}
       {probesOfDependencies.length > 0 && <li>Checked by {probesOfDependencies.join(' and ')}</li>}

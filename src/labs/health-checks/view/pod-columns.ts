@@ -22,7 +22,10 @@ const probeOf = (failures: number | undefined): Status => {
   return failures === 0 ? ['fine', 'passing'] : ['failed', `${formatNumber(failures)} failed`]
 }
 
-function toColumn(pods: readonly [Pod, ...Pod[]], showsRestarts: boolean): ReplicaStatus {
+/** A column, and the first of the pods that it shows. */
+type PodColumn = ReplicaStatus & { readonly pod: Pod }
+
+function toColumn(pods: readonly [Pod, ...Pod[]], showsRestarts: boolean): PodColumn {
   const [first] = pods
   const { condition, name, serves, state } = first
   const { label, tone } = containerMachine.states[state] ?? { label: state, tone: 'plain' }
@@ -30,26 +33,37 @@ function toColumn(pods: readonly [Pod, ...Pod[]], showsRestarts: boolean): Repli
     const known = pods.flatMap(({ probeFailures }) => probeFailures[probe] ?? [])
     return known.length > 0 ? Math.max(...known) : undefined
   }
+  const probes = first.probeResults.map((results, probe) => {
+    const history = pods.length === 1 ? results.map((passed) => (passed ? 'fine' : 'failed')) : []
+    return [...probeOf(mostFailures(probe)), history] as const
+  })
   const restarts = pods.reduce((sum, pod) => sum + pod.restarts, 0)
   const restartRow: readonly Status[] = showsRestarts
     ? [[restarts > 0 ? 'caution' : 'idle', formatNumber(restarts)]]
     : []
   return {
     key: name,
+    pod: first,
+    traffic: trafficOf(first)[0],
     name: pods.length === 1 ? name : `${formatNumber(pods.length)} pods`,
     actual: conditions[condition],
     believed: [tone, label],
     mistaken: condition === 'healthy' ? state === 'stopping' || state === 'unready' : serves,
-    details: [trafficOf(first), ...first.probeFailures.map((_, probe) => probeOf(mostFailures(probe))), ...restartRow],
+    details: [trafficOf(first), ...probes, ...restartRow],
   }
 }
 
 /** Returns one column per pod or, if more than `max` are needed, one per group of pods with the same status. */
-export function listPodColumns(pods: readonly Pod[], max: number, showsRestarts: boolean): readonly ReplicaStatus[] {
+export function listPodColumns(
+  pods: readonly Pod[],
+  max: number,
+  showsRestarts: boolean,
+  staysApart: (pod: Pod) => boolean,
+): readonly PodColumn[] {
   if (pods.length <= max) return pods.map((pod) => toColumn([pod], showsRestarts))
   const groups = new Map<string, [Pod, ...Pod[]]>()
   for (const pod of pods) {
-    const key = `${pod.condition} ${pod.state} ${pod.serves}`
+    const key = staysApart(pod) ? pod.name : `${pod.condition} ${pod.state} ${pod.serves}`
     const group = groups.get(key)
     if (group) group.push(pod)
     else groups.set(key, [pod])

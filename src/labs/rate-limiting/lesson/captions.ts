@@ -217,16 +217,18 @@ function describeFairness({ world, params: settings }: LimiterRunState): Caption
   const refusedFirst = totals.refusedFirst[lane] as number
   const refusedOthers = (totals.refused[lane] as number) - refusedFirst
   const others = totals.calls - totals.first
-  const sent = `User 1 sent ${formatQuantity(totals.first / totals.calls, 'share')} of all calls`
-  const lost = refusedOthers / others
-  const tone = lost > 0.001 ? 'failed' : refusedFirst > 0 ? 'caution' : 'fine'
-  const own = `${formatQuantity(Math.min(1, refusedFirst / totals.first), 'share')} of them`
-  return {
-    tone,
-    text:
-      `${sent}: ${nameInSentence(lane)} rejected ${own} and **${formatQuantity(Math.min(1, lost), 'share')}** of other ` +
-      'users’ calls.',
+  const limiter = capitalize(nameInSentence(lane))
+  if (refusedOthers > 0) {
+    const lost = Math.min(1, refusedOthers / others)
+    const whose = refusedFirst > 0 ? 'calls from user 1, and also ' : ''
+    return {
+      tone: lost > 0.001 ? 'failed' : 'caution',
+      text: `${limiter} has rejected ${whose}**${formatQuantity(lost, 'share')}** of other users’ calls.`,
+    }
   }
+  return refusedFirst > 0
+    ? { tone: 'caution', text: `${limiter} has rejected calls from **user 1 only**. The other users are unaffected.` }
+    : { tone: 'fine', text: `${limiter} has **allowed every call** from every user.` }
 }
 
 /** Compares the charted limiter's rejection rate under Poisson traffic with theory. */

@@ -42,22 +42,24 @@ const unlimited = { capacity: 1000, refill: 1000 } as const
 const peak = metric('Peak load', 'most', 'calls within {window}')
 const rejected = metric('Rejected', 'refused', 'of {calls} calls')
 
-const backendOnly: StepScreen<P> = { diagram: false, pictureHeight: 170, metrics: [peak], chart: 'outcomes' }
+const backendOnly: StepScreen<P> = { diagram: false, pictureHeight: 230, metrics: [peak], chart: 'outcomes' }
 const tiers: StepScreen<P> = {
-  pictureHeight: 150,
+  pictureHeight: 240,
   metrics: [metric('User 1', 'droppedFirst', 'calls rejected'), 'droppedOthers'],
   chart: 'users',
 }
 
 export const lesson: Lesson<P> = {
-  goal: 'Explain how a rate limiter protects a backend from bursts and noisy users, and choose its rate and burst size.',
+  goal:
+    'Explain how a rate limiter protects a backend from bursts and noisy users, and choose its ' +
+    'rate and burst size.',
   steps: [
     {
       key: 'parts',
       title: 'A backend has a fixed capacity',
       text:
         '[Clients](clients) call a [backend](backend) that can handle {backendLimit} calls in any {window}. The ' +
-        '[squares](load) show the most calls that it has received in such an interval.',
+        '[filled circles](load) show the most calls that it has received in such an interval.',
       scenario: randomCalls({ ...unlimited, background: 2 }),
       pauseAt: { at: 6000 },
       screen: backendOnly,
@@ -79,7 +81,9 @@ export const lesson: Lesson<P> = {
       screen: backendOnly,
       controls: [{ param: 'patternCalls', min: 5, max: 100, step: 5 }],
       turn: {
-        goal: 'Make one client send the backend at least twice as many calls as it can handle.',
+        goal:
+          'Drag the [clients’](clients) handle until the backend gets at least twice as many ' +
+          'calls as it can handle.',
         hint: 'The backend can handle {backendLimit} calls in {window}, and every call of the burst reaches it.',
         solution: { set: { patternCalls: 100 } },
         misses: [
@@ -112,7 +116,7 @@ export const lesson: Lesson<P> = {
       baseline: { title: 'without a limit', set: unlimited },
       screen: {
         compare: 'With a token bucket',
-        pictureHeight: 130,
+        pictureHeight: 160,
         diagram: false,
         metrics: [peak, rejected],
         chart: 'outcomes',
@@ -139,8 +143,7 @@ export const lesson: Lesson<P> = {
       },
       result:
         'The bucket **allowed {admitted} calls and [rejected](rejected) {refused}**, so the [backend](backend) ' +
-        'stayed ' +
-        'within its capacity.',
+        'stayed within its capacity.',
       claims: [
         { value: 'admitted', above: 'capacity' },
         { value: 'overload', equals: 0 },
@@ -151,36 +154,38 @@ export const lesson: Lesson<P> = {
       key: 'sizing',
       title: 'Size the bucket',
       text:
-        'The diagram shows how the bucket decides each call. In any interval it allows its stored [tokens](tokens) ' +
-        'plus those that are added meanwhile. The client now floods for {patternSpread}, and this bucket is too ' +
-        'generous.',
+        'The diagram shows how the bucket decides each call. In any interval it allows its stored ' +
+        '[tokens](tokens) plus those that are added meanwhile. The client now floods for {patternSpread}, and ' +
+        'this bucket is too generous.',
       scenario: burst({ patternSpread: 5000, capacity: 20, refill: 4 }),
       pauseAt: { at: 5990 },
       speed: 2,
-      screen: { pictureHeight: 140, metrics: [peak, rejected], chart: 'tokens' },
+      screen: { pictureHeight: 210, metrics: [peak, rejected], chart: 'tokens' },
       controls: [
         { param: 'capacity', min: 1, max: 30, step: 1 },
         { param: 'refill', min: 1, max: 6, step: 1 },
       ],
       turn: {
-        goal: 'Let at least 15 calls through without overloading the [backend](backend).',
+        goal:
+          'Drag the [bucket’s](tokens) rim and its refill rate to let at least 15 calls through without overloading ' +
+          'the [backend](backend).',
         hint:
-          'Capacity + refill rate × {window} is the most that can pass in {window}. The backend can handle ' +
-          '{backendLimit}.',
+          'Capacity + refill rate × {window} is the most that can pass in {window}. The backend can ' +
+          'handle {backendLimit}.',
         solution: { set: { capacity: 10, refill: 2 } },
         misses: [
           {
             when: [{ value: 'overload', above: 0 }],
             text:
-              'A capacity of {capacity} plus {window} of refill at {refill} let {most} calls through, {overload} too ' +
-              'many.',
+              'A capacity of {capacity} plus {window} of refill at {refill} let {most} calls through, ' +
+              '{overload} too many.',
             example: { set: { capacity: 10 } },
           },
           {
             when: [{ value: 'most', below: 15 }],
             text:
-              'The backend is safe, but only {most} calls passed. The limiter rejects calls that it could have ' +
-              'served.',
+              'The backend is safe, but only {most} calls passed. The limiter rejects calls that ' +
+              'it could have served.',
             example: { set: { capacity: 3, refill: 1 } },
           },
         ],
@@ -202,7 +207,13 @@ export const lesson: Lesson<P> = {
       speed: 5,
       pauseAt: { at: 30_000 },
       baseline: { title: 'with a capacity of 10', set: { capacity: 10 } },
-      screen: { pictureHeight: 140, metrics: [rejected], chart: 'outcomes' },
+      screen: {
+        compare: 'With a capacity of {capacity}',
+        diagram: false,
+        pictureHeight: 170,
+        metrics: [rejected],
+        chart: 'outcomes',
+      },
       controls: [{ param: 'capacity', min: 1, max: 10, step: 1 }],
       result:
         '**{refused} of {calls} calls were [rejected](rejected)**, compared with {against.refused} at a capacity of ' +
@@ -258,17 +269,17 @@ export const lesson: Lesson<P> = {
       key: 'tiers',
       title: 'One bucket for each user',
       text:
-        'A **multi-tier** limiter has a [bucket per user](user-bucket), one per IP address and a ' +
-        '[global one](everyone-bucket) that everyone shares. A call needs a token from all three. ' +
-        '[One](noisy-user) of {users} users now sends {patternCalls} calls in {patternSpread}.',
+        'A **multi-tier** limiter has a [bucket per user](user-bucket), one per IP address and a [global ' +
+        'one](everyone-bucket) that everyone shares. A call needs a token from all three. [One](noisy-user) of ' +
+        '{users} users now sends {patternCalls} calls in {patternSpread}.',
       scenario: flood(80),
       speed: 0.5,
       pauseAt: { at: 2000 },
       screen: tiers,
       why: { question: 'Why was user 1 rejected?', part: 'gates.denies' },
       result:
-        'User 1 emptied its own bucket and had {droppedFirst} calls rejected. **No [other user](other-users) was ' +
-        'affected.**',
+        'User 1 emptied its own bucket and had {droppedFirst} calls rejected. **No [other ' +
+        'user](other-users) was affected.**',
       claims: [
         { value: 'droppedOthers', equals: 0 },
         { value: 'refusedByAll', equals: 0 },
@@ -305,8 +316,8 @@ export const lesson: Lesson<P> = {
               { value: 'droppedFirst', above: 0 },
             ],
             feedback:
-              'A low refill rate does not limit how fast saved tokens are spent, and each call also takes a global ' +
-              'token.',
+              'A low refill rate does not limit how fast saved tokens are spent, and each call also ' +
+              'takes a global token.',
           },
           {
             label: 'No calls',
@@ -336,29 +347,29 @@ export const lesson: Lesson<P> = {
       screen: tiers,
       controls: [{ param: 'userBurst', min: 1, max: 500 }],
       turn: {
-        goal: 'Choose a user burst at which no call from another user is rejected.',
+        goal: 'Drag the rim of [user 1’s bucket](user-bucket) until no call from another user is rejected.',
         hint: 'User 1 can spend its whole bucket at once. Ordinary users need a few spare tokens too.',
         solution: { set: { userBurst: 40 } },
         misses: [
           {
             when: [{ value: 'refusedByAll', above: 0 }],
             text:
-              'With {userBurst} tokens, user 1 can still empty the global bucket. Other users lost {droppedOthers} ' +
-              'of their calls.',
+              'With {userBurst} tokens, user 1 can still empty the global bucket. Other users lost ' +
+              '{droppedOthers} of their calls.',
             example: { set: { userBurst: 400 } },
           },
           {
             when: [{ value: 'droppedOthers', above: 0 }],
             text:
-              'The flood is contained, but the other users’ own buckets are too small: they rejected {droppedOthers} ' +
-              'of their calls.',
+              'The flood is contained, but the other users’ own buckets are too small: they rejected ' +
+              '{droppedOthers} of their calls.',
             example: { set: { userBurst: 1 } },
           },
         ],
       },
       result:
-        'Only user 1 was rejected. **Make a bucket large enough for normal bursts, and too small to drain a shared ' +
-        'limit.**',
+        'Only user 1 was rejected. **Make a bucket large enough for normal bursts, and too small to ' +
+        'drain a shared limit.**',
       claims: [{ value: 'droppedOthers', equals: 0 }],
     },
   ],

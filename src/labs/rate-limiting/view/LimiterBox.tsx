@@ -1,6 +1,9 @@
 import { formatNumber, formatQuantity } from '../../../base/units.ts'
 import { MechanismBox } from '../../../view/system/Boxes.tsx'
-import type { LimiterRow, LimiterSystemData } from './data.ts'
+import { usePictureControls } from '../../../view/touch/controls.ts'
+import { Gauge } from '../../../view/touch/Gauge.tsx'
+import { Buckets, type LimiterLevel } from './Buckets.tsx'
+import type { LimiterSystemData } from './data.ts'
 import { formatLevel } from './level.ts'
 
 /** Above this capacity, each slot of a gauge represents several tokens or calls. */
@@ -26,29 +29,38 @@ interface LimiterBoxProps {
 
 /** The charted limiter with a gauge for each of its tiers, or else for itself and the limiters that it is compared with. */
 export function LimiterBox({ compact, system }: LimiterBoxProps) {
-  const { limits, refill, rows } = system
+  const { hasBuckets, limits, refill, rows } = system
+  const isRefillOffered = usePictureControls().number('refill') !== undefined
   const charted = rows[0]!
   const tiers = limits.filter(({ by }) => !compact || by !== 'address')
-  const gauges: readonly Gauge[] = tiers.length > 0 ? tiers : compact ? [charted] : rows
+  const gauges: readonly LimiterLevel[] = tiers.length > 0 ? tiers : compact ? [charted] : rows
   return (
     <MechanismBox
       title={describeLimiter(system)}
       tone={isAtLimit(system) ? 'caution' : 'fine'}
-      note={gauges.length === 1 && refill > 0 ? `refills at ${formatQuantity(refill, '/s')}` : ''}
+      note={
+        gauges.length === 1 && refill > 0 && !(compact && isRefillOffered)
+          ? `refills at ${formatQuantity(refill, '/s')}`
+          : ''
+      }
       object="limiter"
     >
-      <ul className="limiter-levels" data-count={gauges.length}>
-        {[...gauges.entries()].map(([position, gauge]) => (
-          <Level key={position} gauge={gauge} isNamed={gauges.length > 1} />
-        ))}
-      </ul>
+      {compact && refill > 0 && <Gauge param="refill" label="Refills at" />}
+      {compact && hasBuckets ? (
+        <Buckets buckets={gauges} param={tiers.length > 0 ? 'userBurst' : 'capacity'} />
+      ) : (
+        <ul className="limiter-levels" data-count={gauges.length}>
+          {[...gauges.entries()].map(([position, gauge]) => (
+            <Level key={position} gauge={gauge} isNamed={gauges.length > 1} />
+          ))}
+        </ul>
+      )}
+      {!compact && gauges.length === 1 && refill > 0 && <Gauge param="capacity" label="Holds" level={charted.level} />}
     </MechanismBox>
   )
 }
 
-type Gauge = Pick<LimiterRow, 'level' | 'levelLabel' | 'name' | 'top'> & { readonly by?: string }
-
-function Level({ gauge, isNamed }: { readonly gauge: Gauge; readonly isNamed: boolean }) {
+function Level({ gauge, isNamed }: { readonly gauge: LimiterLevel; readonly isNamed: boolean }) {
   const { by, level, levelLabel, name, top } = gauge
   const slots = Number.isNaN(level)
     ? 0

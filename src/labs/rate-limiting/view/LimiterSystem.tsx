@@ -1,11 +1,15 @@
+import type { ReactNode } from 'react'
 import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
 import { ServiceBox, SystemLayout } from '../../../view/system/Boxes.tsx'
-import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import { Lane } from '../../../view/system/Lane.tsx'
 import { computeStreamPhase, mixMarkers } from '../../../view/system/lane-animation.ts'
-import { Queue } from '../../../view/system/Queue.tsx'
+import { Pile } from '../../../view/system/Pile.tsx'
+import { growCapacity } from '../../../view/system/pile-cells.ts'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
+import { ToneShape } from '../../../view/ToneShape.tsx'
+import { Gauge } from '../../../view/touch/Gauge.tsx'
+import { Press } from '../../../view/touch/Press.tsx'
 import type { LimiterSystemData } from './data.ts'
 import { describeLimiter, LimiterBox } from './LimiterBox.tsx'
 import type { Sender } from './traffic.ts'
@@ -13,9 +17,11 @@ import './system.css'
 
 /** Calls per second that one marker represents. */
 const RATE_PER_MARKER = 4
+/** The number of calls that a pile has room for at first. */
+const LEAST_PILE = 25
 
 /** Shows who sends calls, whose calls the charted limiter rejects, and the load that reaches the backend. */
-export function LimiterSystem({ compact = false, data, speed }: LabViewProps) {
+export function LimiterSystem({ compact = false, compared, data, speed }: LabViewProps) {
   const system = data as LimiterSystemData
   const { isUnlimited, now, senders } = system
   const phase = computeStreamPhase(now, speed, useReducedMotion())
@@ -32,7 +38,14 @@ export function LimiterSystem({ compact = false, data, speed }: LabViewProps) {
     >
       <div className="limiter-senders" data-count={senders.length}>
         {senders.map((sender) => (
-          <SenderRow key={Number(sender.isFirst)} sender={sender} isAlone={senders.length === 1} phase={phase} />
+          <SenderRow key={Number(sender.isFirst)} sender={sender} isAlone={senders.length === 1} phase={phase}>
+            {compact && senders.length === 1 && (
+              <>
+                <Gauge param="background" label="Send" />
+                <Gauge param="patternCalls" label="Send" />
+              </>
+            )}
+          </SenderRow>
         ))}
       </div>
       {hasLimiter && (
@@ -41,7 +54,11 @@ export function LimiterSystem({ compact = false, data, speed }: LabViewProps) {
           <Lane markers={mixMarkers([{ rate: allowedRate }], RATE_PER_MARKER, phase)} idle={allowedRate === 0} />
         </>
       )}
-      <Backend system={system} allowed={allowed} />
+      <Backend
+        system={system}
+        allowed={allowed}
+        otherPeak={(compared as LimiterSystemData | undefined)?.rows[0]?.peak ?? 0}
+      />
     </SystemLayout>
   )
 }
@@ -50,10 +67,11 @@ interface SenderRowProps {
   readonly sender: Sender
   readonly isAlone: boolean
   readonly phase: number
+  readonly children: ReactNode
 }
 
 /** A sender that loses calls although it stays under the rate limit is drawn as a victim. */
-function SenderRow({ isAlone, phase, sender }: SenderRowProps) {
+function SenderRow({ children, isAlone, phase, sender }: SenderRowProps) {
   const { allowed, allowedRate, isFirst, isUnderLimit, meanRate, rejected, rejectedRate } = sender
   const isVictim = isUnderLimit && rejected > 0
   const rate = `${formatNumber(Math.round(meanRate * 10) / 10)}/s`
@@ -63,6 +81,7 @@ function SenderRow({ isAlone, phase, sender }: SenderRowProps) {
   return (
     <div data-victim={isVictim || undefined}>
       <ServiceBox title={title} object={object}>
+        {children}
         <span>
           {isAlone
             ? formatCount(allowed + rejected, 'calls')
@@ -71,12 +90,26 @@ function SenderRow({ isAlone, phase, sender }: SenderRowProps) {
               : `${rate} each`}
           {isAlone && isVictim && `, on average ${rate}: under the rate limit`}
         </span>
-        <DroppedWork
-          count={rejected}
-          label="rejected"
-          tone="refused"
-          object={isFirst ? 'rejected' : 'others-rejected'}
+        <Pile
+          groups={[
+            ['fine', allowed],
+            ['failed', rejected],
+          ]}
+          capacity={growCapacity(LEAST_PILE, allowed + rejected)}
         />
+        <div className="limiter-outcomes">
+          <span data-tone="fine">
+            <ToneShape tone="fine" /> {formatNumber(allowed)} allowed
+          </span>
+          <b data-tone="refused" data-object={isFirst ? 'rejected' : 'others-rejected'}>
+            {rejected > 0 && (
+              <>
+                <ToneShape tone="refused" /> {formatNumber(rejected)} rejected
+              </>
+            )}
+          </b>
+        </div>
+        {isFirst && <Press name={title} act="burst" label="Flood" quiet={!isAlone} />}
       </ServiceBox>
       <div className="limiter-ways">
         <Lane markers={mixMarkers([{ rate: allowedRate + rejectedRate }], RATE_PER_MARKER, phase)} />
@@ -86,14 +119,25 @@ function SenderRow({ isAlone, phase, sender }: SenderRowProps) {
   )
 }
 
+interface BackendProps {
+  readonly system: LimiterSystemData
+  readonly allowed: number
+  /** The peak of the compared run, which is drawn on the same scale. */
+  readonly otherPeak: number
+}
+
 /** Draws the busiest window's calls against the backend's capacity or, if that is unknown, the limiter's own limit. */
-function Backend({ allowed, system }: { readonly allowed: number; readonly system: LimiterSystemData }) {
+function Backend({ allowed, otherPeak, system }: BackendProps) {
   const { capacity, now, rows, senders, window } = system
   const { bound, peak, peakAt } = rows[0]!
   const isKnown = capacity > 0
   const most = isKnown ? capacity : bound
   if (senders.length > 1 || most === Infinity)
-    return <ServiceBox title="Backend" note={`${formatCount(allowed, 'calls')} received`} object="backend" />
+    return (
+      <ServiceBox title="Backend" note={`${formatCount(allowed, 'calls')} received`} object="backend">
+        <Pile groups={[['fine', allowed]]} capacity={growCapacity(LEAST_PILE, allowed)} />
+      </ServiceBox>
+    )
   const excess = Math.max(0, peak - most)
   const isOver = excess > 0 && now - peakAt < window
   return (
@@ -102,7 +146,7 @@ function Backend({ allowed, system }: { readonly allowed: number; readonly syste
       state={isOver ? ['failed', isKnown ? 'overloaded' : 'over limit'] : undefined}
       note={
         <>
-          {isKnown ? 'can handle' : 'limit'}{' '}
+          <i className="limiter-limit" /> {isKnown ? 'can handle' : 'limit'}{' '}
           <span>
             {formatNumber(most)} in {formatDuration(window)}
           </span>
@@ -110,14 +154,17 @@ function Backend({ allowed, system }: { readonly allowed: number; readonly syste
       }
       object="backend"
     >
-      <Queue
-        label={`Peak: ${formatNumber(peak)} in ${formatDuration(window)}`}
+      <b>
+        Peak: {formatNumber(peak)} in {formatDuration(window)}
+      </b>
+      <Pile
         groups={[
-          ['waiting', peak - excess],
-          ['expired', excess],
+          ['fine', peak - excess],
+          ['free', Math.max(0, most - peak)],
+          ['failed', excess],
         ]}
-        capacity={Math.max(most, peak)}
-        tone={excess > 0 ? 'failed' : undefined}
+        capacity={growCapacity(1.25 * most, peak, otherPeak)}
+        limit={most}
         object="load"
       />
     </ServiceBox>

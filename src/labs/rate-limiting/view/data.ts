@@ -228,6 +228,7 @@ export function readSystem(world: LimiterWorld, params: LimiterParams, now: Mill
     refill: params.focus === 'tokenBucket' && !world.designStats ? params.refill : NaN,
     rows: rows.slice(0, SYSTEM_ROWS),
     limits,
+    hasBuckets: hasTiers ? !isCustom : params.focus === 'tokenBucket' && !world.designStats,
     senders: readSenders(world, params, now),
     capacity: backendCapacity(params),
     isUnlimited: isUnlimited(params),

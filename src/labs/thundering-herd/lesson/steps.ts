@@ -22,8 +22,8 @@ const compare = (heading: string, screen: StepScreen<P>): StepScreen<P> => ({
 
 export const lesson: Lesson<P> = {
   goal:
-    'Explain why one expired cache entry can overload a database, and prevent it with coalescing and ' +
-    'early refresh.',
+    'Explain why one expired cache entry can overload a database, and prevent it with ' +
+    'coalescing and early refresh.',
   steps: [
     {
       key: 'parts',
@@ -98,8 +98,17 @@ export const lesson: Lesson<P> = {
       screen: { ...beforeLock, metrics: [running, started] },
       controls: [{ param: 'clients', min: 1000, max: 10_000 }],
       turn: {
-        goal: 'Expire the key, then find a load at which over 200 queries are still running at 1.6 s.',
-        faults: [{ key: 'expire', label: 'Expire the key at 1 s', acts: [{ at: 1000, do: 'expire' }] }],
+        goal:
+          'Press the [value](value) to expire it, then drag the number of [clients](clients) until over 200 queries ' +
+          'are still running at 1.6 s.',
+        faults: [
+          {
+            key: 'expire',
+            label: 'Expire the key at 1 s',
+            on: { object: 'value', label: 'Expire' },
+            acts: [{ at: 1000, do: 'expire' }],
+          },
+        ],
         hint: 'The herd feeds itself once the misses during one {recomputeTime} query far outnumber the {cores} cores.',
         solution: { set: { clients: 10_000 }, faults: ['expire'] },
         misses: [
@@ -116,8 +125,8 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'running', atMost: 200 }],
             text:
-              'The database was overloaded with {mostAtOnce} queries, but the first result ended the misses in ' +
-              'time. Queries still running: {running}.',
+              'The database was overloaded with {mostAtOnce} queries, but the first result ended the misses in time. ' +
+              'Queries still running: {running}.',
             example: { set: { clients: 5000 }, faults: ['expire'] },
           },
         ],
@@ -159,7 +168,7 @@ export const lesson: Lesson<P> = {
       scenario: { set: { scope: 'shared' }, acts: [crash] },
       from: 4000,
       pauseAt: { at: 11_000 },
-      screen: { pictureHeight: 150, metrics: [waiting, 'failed'], chart: 'waiting' },
+      screen: { diagram: 'entry', metrics: [waiting, 'failed'], chart: 'waiting' },
       prediction: {
         question: 'What happens to the other readers?',
         options: [
@@ -195,36 +204,37 @@ export const lesson: Lesson<P> = {
       key: 'lock-ttl',
       title: 'Recover from the crash',
       text:
-        'The refresher crashes again, just after the key expires at 5 s. When its [lock](lock) expires, a ' +
-        '[waiting reader](waiting) takes over. A query takes {recomputeTime}.',
+        'The refresher crashes again, just after the key expires at 5 s. When its [lock](lock) expires, a [waiting ' +
+        'reader](waiting) takes over. A query takes {recomputeTime}.',
       scenario: { set: { scope: 'shared', lockTtl: 3000 }, acts: [crash] },
       from: 4500,
       speed: 0.5,
       pauseAt: { at: 6000 },
       baseline: { title: 'with a lock TTL of 10 s', set: { lockTtl: 10_000 } },
       screen: compare('With a lock TTL of {lockTtl}', {
+        pictureHeight: 175,
         diagram: 'entry',
         metrics: [waiting, 'duplicates'],
         chart: 'waiting',
       }),
       controls: [{ param: 'lockTtl', min: 50, max: 3000, step: 50 }],
       turn: {
-        goal: 'Set the lock TTL so that no reader is waiting at 6 s and no duplicate query runs.',
+        goal: 'Drag the handle below the [lock](lock) until no reader is waiting at 6 s and no duplicate query runs.',
         hint: 'The lock must expire soon after a crash, but never while a healthy refresher is still working.',
         solution: { set: { lockTtl: 400 } },
         misses: [
           {
             when: [{ value: 'duplicates', atLeast: 1 }],
             text:
-              'A lock of {lockTtl} does not outlast a {recomputeTime} query, so other readers took it over and ' +
-              'repeated the query.',
+              'A lock of {lockTtl} does not outlast a {recomputeTime} query, so other readers took it over ' +
+              'and repeated the query.',
             example: { set: { lockTtl: 50 } },
           },
           {
             when: [{ value: 'waiting', atLeast: 1 }],
             text:
-              'Still {waiting} readers waiting. They must wait {lockTtl} for the lock, and then {recomputeTime} ' +
-              'for the new query.',
+              'Still {waiting} readers waiting. They must wait {lockTtl} for the lock, and then ' +
+              '{recomputeTime} for the new query.',
             example: {},
           },
         ],
@@ -275,8 +285,8 @@ export const lesson: Lesson<P> = {
       baseline: { title: 'without early refresh', set: { early: 'never' } },
       screen: compare('With early refresh', { diagram: 'entry', metrics: [waiting, started], chart: 'waiting' }),
       result:
-        'The key **never expired**, so no reader waited or got a stale value. The cost is more queries: {queries} ' +
-        'so far instead of {against.queries}.',
+        'The key **never expired**, so no reader waited or got a stale value. The cost is more queries: {queries} so ' +
+        'far instead of {against.queries}.',
       claims: [
         { value: 'count.entry.expires', equals: 0 },
         { value: 'slowest', equals: 0 },
@@ -333,13 +343,14 @@ export const lesson: Lesson<P> = {
       key: 'summary',
       title: 'Protect both sides',
       text:
-        'One technique protects the [database](database), and another keeps [readers](waiting) from waiting. ' +
-        'Reads go through {servers} servers, and the TTL is {ttl}.',
+        'One technique protects the [database](database), and another keeps [readers](waiting) from waiting. Reads ' +
+        'go through {servers} servers, and the TTL is {ttl}.',
       scenario: { set: { ttl: 3000, refreshAfter: 2000, background: true } },
       from: 1000,
       pauseAt: { at: 3190 },
       baseline: { title: 'without protection', set: { scope: 'none', early: 'never' } },
-      screen: compare('Coalescing: {scope}; early refresh: {early}', {
+      screen: compare('With your choices', {
+        pictureHeight: 190,
         diagram: 'entry',
         metrics: ['duplicates', waiting],
         chart: 'running',
@@ -349,7 +360,9 @@ export const lesson: Lesson<P> = {
         { param: 'early', options: ['never', 'age'] },
       ],
       turn: {
-        goal: 'Serve every read immediately, without a single duplicate query.',
+        goal:
+          'Use the [buttons in the picture](controls) to serve every read immediately, without a ' +
+          'single duplicate query.',
         hint: 'Coalesce queries across all servers, and replace the value before it expires.',
         solution: { set: { scope: 'shared', early: 'age' } },
         misses: [
@@ -361,8 +374,8 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'duplicates', atLeast: 1 }],
             text:
-              'There were {duplicates} duplicate queries, because each of the {servers} servers has a ' +
-              'lock of its own.',
+              'There were {duplicates} duplicate queries, because each of the {servers} servers ' +
+              'has a lock of its own.',
             example: { set: { scope: 'process' } },
           },
           {

@@ -1,6 +1,8 @@
 import { formatRoundedDuration } from '../../../base/units.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
 import { MechanismBox } from '../../../view/system/Boxes.tsx'
+import { Gauge } from '../../../view/touch/Gauge.tsx'
+import { Press } from '../../../view/touch/Press.tsx'
 import { params as declared } from '../params.ts'
 import type { CacheViewProps } from './data.ts'
 
@@ -20,7 +22,10 @@ export function CacheBox({ compact, onAct, onSet, params, system }: LabViewProps
     <MechanismBox title={`${name}: ${state}`} tone={tone} note={note} object="cache">
       <div className="herd-entry" data-state={state}>
         {compact ? (
-          <b data-object="value">{value}</b>
+          <b data-object="value" style={{ backgroundSize: `100% ${Math.round(100 * system.freshness)}%` }}>
+            <span>{value}</span>
+            <Press object="value" name="cached value" act="expire" label="Expire" />
+          </b>
         ) : (
           <>
             <select className="menu" aria-label="Cache actions" value="" onChange={({ target }) => onAct(target.value)}>
@@ -49,6 +54,12 @@ export function CacheBox({ compact, onAct, onSet, params, system }: LabViewProps
           </span>
         )}
       </div>
+      {compact && (
+        <>
+          <Gauge param="ttl" label="Fresh for" />
+          <Gauge param="lockTtl" label="Lock lasts" />
+        </>
+      )}
     </MechanismBox>
   )
 }

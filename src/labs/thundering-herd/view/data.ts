@@ -67,6 +67,8 @@ export function readSystemView(world: HerdWorld, _: HerdParams, now: Millis) {
         ? `expires in ${formatRoundedDuration(cache.expiresAt[watched]! - now)}`
         : `${state} for ${formatRoundedDuration(now - from)}`,
     value: state === 'absent' ? 'no value' : `version ${version}${version < current ? ` of ${current}` : ''}`,
+    /** The fraction of the TTL that is left. */
+    freshness: state === 'fresh' ? Math.min(1, (cache.expiresAt[watched]! - now) / (rules.ttl || 1)) : 0,
     lock: readLockState(world, now),
     lockLeft: world.audit.until[watched % rules.keys]! - now,
     scope: rules.scope,

@@ -13,6 +13,10 @@ export interface ScalingSystemData {
   /** Offered load, followed by the capacity of all serving instances, in requests per second. */
   readonly load: number
   readonly capacity: number
+  /** Mean CPU utilization of the serving instances. */
+  readonly cpu: number
+  /** Whether the user's design scales the fleet, with thresholds of its own. */
+  readonly isDesigned: boolean
   /** Whether the load has stayed the same over the evaluations shown. */
   readonly isSteady: boolean
   readonly desired: number
@@ -95,6 +99,8 @@ export function readSystem(world: ScalingWorld, params: ScalingParams, now: Mill
     now,
     load,
     capacity: traffic.capacity * params.burstCpu * 1000,
+    cpu: traffic.utilisation,
+    isDesigned: world.designSlot !== undefined,
     isSteady:
       world.surge.until <= 0 &&
       decisions.length >= STEADY_EVALUATIONS &&

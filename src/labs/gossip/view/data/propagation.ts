@@ -5,7 +5,7 @@ import { viewOf } from '../../../../engines/gossip/swim.ts'
 import { DEPARTED, RUNNING } from '../../../../kits/replicas/nodes.ts'
 import { LOST } from '../../../../kits/tracing.ts'
 import { MAX_CIRCLE_NODES } from '../../model/geometry.ts'
-import { type GossipWorld, LOST_MESSAGE } from '../../model/world.ts'
+import { type GossipWorld, LOST_MESSAGE, NEVER } from '../../model/world.ts'
 import type { GossipParams } from '../../params/index.ts'
 
 /**
@@ -44,6 +44,8 @@ export interface PropagationFrame {
   readonly source: number
   readonly rumor: number
   readonly round: number
+  /** The rounds that the rumor took to reach every node, or 0 if it has not. */
+  readonly convergedIn: number
   readonly up: number
   /** The rumor messages of the run so far, by outcome. */
   readonly deliveries: { readonly news: number; readonly known: number; readonly lost: number }
@@ -85,6 +87,7 @@ export function readPropagationFrame(world: GossipWorld, { cutShare }: GossipPar
     source: world.source,
     rumor: world.number,
     round: world.round.number,
+    convergedIn: world.complete === NEVER ? 0 : world.rounds,
     up,
     deliveries: { news: world.totals.news, known: world.totals.known, lost: world.totals.lost },
     comparisons: world.totals.comparisons,

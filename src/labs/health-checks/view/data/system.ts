@@ -33,6 +33,7 @@ export type PodCondition = 'healthy' | 'hung' | 'leaking' | 'gray' | 'booting' |
 
 /** One pod in the System view. */
 export interface Pod {
+  readonly host: number
   readonly name: string
   readonly condition: PodCondition
   readonly state: ContainerState
@@ -41,6 +42,8 @@ export interface Pod {
   readonly restarts: number
   /** The consecutive failures of each of the frame's `probes`, or undefined before its first result. */
   readonly probeFailures: readonly (number | undefined)[]
+  /** Whether each of the latest runs of those probes passed, oldest first. */
+  readonly probeResults: readonly (readonly boolean[])[]
 }
 
 /** Data for one frame of the System view. */
@@ -63,6 +66,8 @@ export interface HealthSystemFrame {
   readonly dependencies: readonly HealthParams['db'][]
   readonly passages: readonly { readonly at: Millis; readonly nth: number; readonly tone?: 'fine' | 'failed' }[]
 }
+
+const RESULTS_SHOWN = 4
 
 interface ProbeRow {
   readonly name: string
@@ -101,7 +106,7 @@ function countFailures({ results, rules }: HealthWorld, replica: Replica, source
 
 /** Builds a view frame from the simulation state. */
 export function readSystemFrame(world: HealthWorld, params: HealthParams, now: Millis): HealthSystemFrame {
-  const { passing, replicas, rotations, totals } = world
+  const { passing, replicas, results, rotations, totals } = world
   const probes = listProbes(world, params)
   return {
     now,
@@ -109,12 +114,18 @@ export function readSystemFrame(world: HealthWorld, params: HealthParams, now: M
     pods: replicas
       .toSorted((a, b) => getServiceIndex(a.host) - getServiceIndex(b.host))
       .map((replica) => ({
+        host: replica.host,
         name: hostName(replica.host),
         condition: conditionOf(replica, now),
         state: replica.container.state,
         serves: rotations[getServiceIndex(replica.host)]?.panic === true || isAvailable(world, replica.host),
         restarts: replica.container.restarts,
         probeFailures: probes.map(({ source }) => countFailures(world, replica, source)),
+        probeResults: probes.map(({ source }) =>
+          findRecentResults(results, sourceIndex(replica.host, source), RESULTS_SHOWN)
+            .map((at) => results.outcome[at] === PASSED)
+            .reverse(),
+        ),
       })),
     probes: probes.map(({ name }) => name),
     probesOfDependencies: probes.filter(({ scope }) => scope !== 'own').map(({ kind }) => kind),
