@@ -12,37 +12,18 @@ import type { CaptionClaim, RunRecorder } from './run-recorder.ts'
 const formatRatio = (value: number): string => formatQuantity(value, 'share')
 
 const host = (run: RunRecorder, part: string): string => hostName(run.number(part, 'replica'))
-const probeStreak = (counted: RunRecorder, part: string, needed: string): readonly (string | number)[] => {
-  const own = counted.setting('rotationBy') === ('active' as unknown)
-  return [
-    counted.at(part),
-    host(counted, part),
-    counted.number(part, 'inRow'),
-    counted.setting(own ? `lb${needed}` : `ready${needed}`),
-  ]
-}
+const probeStreak = (run: RunRecorder, part: string): readonly (string | number)[] => [
+  host(run, part),
+  run.number(part, 'inRow'),
+]
 
 export const healthClaims: readonly CaptionClaim[] = [
   [/(\S+) of (\S+) replicas (?:is|are) in rotation/, (run) => [run.probe('available'), 3 * run.setting('replicas')]],
   [/(\S+) of (\S+) requests? served/, (run) => [run.probe('served'), run.probe('requests')]],
   [/(\S+) requests? rejected so far/, (run) => [run.probe('refused')]],
-  [
-    /At ([\d:.]+) (\S+) came into rotation \(consecutive successes: (\S+), threshold: (\S+)\)/,
-    (run) => probeStreak(run, 'flow.letsIn', 'Rise'),
-  ],
-  [
-    /At ([\d:.]+) (\S+) went out of rotation \(consecutive failures: (\S+), threshold: (\S+)\)/,
-    (run) => probeStreak(run, 'flow.takesOut', 'Fall'),
-  ],
-  [
-    /At ([\d:.]+) (\S+) was killed for a restart \(consecutive failures: (\S+), threshold: (\S+)\)/,
-    (run) => [
-      run.at('flow.kills'),
-      host(run, 'flow.kills'),
-      run.number('flow.kills', 'inRow'),
-      run.setting('liveFall'),
-    ],
-  ],
+  [/(\S+) came into rotation because (?:one probe|(\S+) probes)/, (run) => probeStreak(run, 'flow.letsIn')],
+  [/(\S+) went out of rotation because (?:one probe|(\S+) probes)/, (run) => probeStreak(run, 'flow.takesOut')],
+  [/(\S+) was killed for a restart because (?:one probe|(\S+) probes)/, (run) => probeStreak(run, 'flow.kills')],
   [
     /(\S+) of (\S+) replicas? of (\S+) (?:is|are) available/,
     (run, [, , service = '']) => [run.probe(service.toLowerCase()), run.setting('replicas'), service],
@@ -67,7 +48,6 @@ export const healthClaims: readonly CaptionClaim[] = [
     /probes have killed (\S+) process(?:es)?(?:, (\S+) of them healthy)?/,
     (run) => [run.times('flow.kills'), run.probe('falseRestarts')],
   ],
-  [/with (\S+) restarts? so far/, (run) => [run.probe('restarts')]],
   [
     /^Replica (\S+) (?:is|has)/,
     (run, [name]) => {
@@ -84,14 +64,14 @@ const change = (run: RunRecorder): readonly number[] => {
   const hpa = lastAct(run) === 'hpa.applies'
   return [run.number(lastAct(run), hpa ? 'current' : 'from'), run.number(lastAct(run), hpa ? 'desired' : 'to')]
 }
-const minute = (text: string): string => text.slice(0, -2)
+
 const serving = (run: RunRecorder): number => run.probe('ready') + run.probe('warming')
 
 /** Returns the evaluation behind the caption's scaling action, or otherwise the latest one. */
 function findDecision(run: RunRecorder, text: string): DecisionRecord {
   const { decisionLog } = run.world as ScalingWorld
   const last = lastDecision(decisionLog) as DecisionRecord
-  if (!text.includes('scaled')) return last
+  if (!/scaled|\. Now /.test(text)) return last
   for (let index = decisionLog.total - 1; ; index -= 1) {
     const decision = decisionAt(decisionLog, index)
     if (decision.at <= run.last(lastAct(run))) return decision
@@ -120,7 +100,7 @@ export const scalingClaims: readonly CaptionClaim[] = [
       return [metrics[chosen]?.unready ?? NaN]
     },
   ],
-  [/scaled (?:up|down) from (\S+) to (\S+) at ([\d:]+)/, (run) => [...change(run), minute(run.at(lastAct(run)))]],
+  [/scaled (?:up|down) from (\S+) to (\S+) /, change],
   [/(\S+) (?:is|are) still starting/, (run) => [run.probe('starting')]],
   [/(\S+) (?:is|are) still terminating/, (run) => [run.probe('terminating')]],
   [/(\S+) (?:is|are) still warming up/, (run) => [run.probe('warming')]],
@@ -128,16 +108,9 @@ export const scalingClaims: readonly CaptionClaim[] = [
   [/(\S+) instances? (?:is|are) ready/, (run) => [run.probe('ready')]],
   [/for (\S+) instances?\./, (run) => [serving(run)]],
   [/(\S+) instances? (?:is|are) serving/, (run, [count]) => [count === 'no' ? serving(run) || 'no' : serving(run)]],
-  [/^(\S+) instances?,/, (run) => [serving(run)]],
-  [
-    /(\S+) of all requests took at most (.*?)\.$/,
-    (run) => [
-      formatRatio(Math.floor(run.probe('fastShare') * 1000) / 1000),
-      formatDuration(run.setting('latencyGoal')),
-    ],
-  ],
-  [/, above (\S+?%)[:,](?=(.*))/, (run, [, rest = '']) => [threshold(run, 'upper', rest), rest]],
-  [/, below (\S+?%)[:,](?=(.*))/, (run, [, rest = '']) => [threshold(run, 'lower', rest), rest]],
+  [/keeps (\S+) instances?,/, (run) => [serving(run)]],
+  [/, above (\S+?%)(?=([:,.].*))/, (run, [, rest = '']) => [threshold(run, 'upper', rest), rest]],
+  [/, below (\S+?%)(?=([:,.].*))/, (run, [, rest = '']) => [threshold(run, 'lower', rest), rest]],
   [/\(target (\S+)\)/, (run) => [formatRatio(run.setting('hpaCpu'))]],
   [
     /the cooldown after scaling from (\S+) to (\S+) has (.*?) left/,
@@ -174,19 +147,12 @@ const up = (run: RunRecorder): number => run.setting('nodes') - run.probe('down'
 
 export const gossipClaims: readonly CaptionClaim[] = [
   [
-    /A rumor begins at n(\d+): (\S+) of (\S+) informed/,
+    /A rumor begins at n(\d+): (\S+) of (\S+) (?:is|are) informed/,
     (run) => [String(run.number('rumor.begins', 'node')), informed(run), up(run)],
   ],
-  [
-    /(\S+) nodes? (?:pushed to|contacted).*?\. (\S+) first deliver(?:y|ies), (\S+) duplicate/,
-    (run) => {
-      const { round } = run.world as GossipWorld
-      return [round.callers, round.news, round.known]
-    },
-  ],
-  [/(\S+) (?:was|were) lost/, (run) => [(run.world as GossipWorld).round.lost]],
-  [/(\S+) (?:is|are) in flight/, (run) => [(run.world as GossipWorld).inFlight]],
-  [/: (\S+) of (\S+) informed\./, (run) => [informed(run), up(run)]],
+  [/(\S+) nodes? (?:sent the rumor to|contacted)/, (run) => [(run.world as GossipWorld).round.callers]],
+  [/(\S+) nodes? (?:has|have) not received/, (run) => [up(run) - informed(run)]],
+  [/and (\S+) of (\S+) (?:is|are) informed\./, (run) => [informed(run), up(run)]],
   [
     /has been down for (.*?)[.;](?!\d)/,
     (run) => {
@@ -198,23 +164,13 @@ export const gossipClaims: readonly CaptionClaim[] = [
     /^n(\d+) sees (\S+) alive/,
     (run) => [String((run.world as GossipWorld).stats.observer), run.countInStates('members', ['alive'])],
   ],
-  [
-    /informed in (\S+) rounds? \((.*?)\)/,
-    (run) => [
-      Math.min(run.probe('round'), (run.world as GossipWorld).rounds),
-      formatDuration(Math.round(run.probe('timeToAll'))),
-    ],
-  ],
-  [/^At ([\d:.]+) n(\d+)/, (run) => [run.at(run.latest(reported)), String(latestChangeValue(run, 'observer'))]],
+  [/informed in (\S+) round/, (run) => [Math.min(run.probe('round'), (run.world as GossipWorld).rounds)]],
+  [/^Node n(\d+)/, (run) => [String(latestChangeValue(run, 'observer'))]],
   [/(?:suspect|marked|that|from|discovered|removed) n(\d+)/, (run) => [String(latestChangeValue(run, 'member'))]],
   [/In fact n(\d+)/, (run) => [String(latestChangeValue(run, 'member'))]],
-  [/reported by n(\d+)/, (run) => [String(latestChangeValue(run, 'accuser'))]],
-  [/at incarnation (\d+)/, (run) => [latestChangeValue(run, 'incarnation')]],
-  [/no heartbeat for (.*?)\.(?!\d)/, (run) => [formatDuration(latestChangeValue(run, 'silent'))]],
-  [/(\S+) of all views agree/, (run) => [formatRatio(run.probe('agreement'))]],
-  [/Round (\d+):/, (run) => [run.probe('round')]],
+  [/n(\d+) reported it/, (run) => [String(latestChangeValue(run, 'accuser'))]],
+  [/no heartbeat came for (.*?)\.(?!\d)/, (run) => [formatDuration(latestChangeValue(run, 'silent'))]],
   [/(\S+) dead\. Actually, (\S+) of (\S+) nodes/, (run) => [run.probe('dead'), up(run), run.setting('nodes')]],
   [/(\S+) suspect,/, (run) => [run.probe('suspected')]],
   [/All (\S+) nodes were informed/, (run) => [up(run)]],
-  [/cost (\S+) messages per node/, (run) => [formatQuantity(run.probe('messagesPerNode'), '')]],
 ]

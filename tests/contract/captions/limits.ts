@@ -93,20 +93,15 @@ export const limiterClaims: readonly CaptionClaim[] = [
   [/each of (\S+) gateways/, (run) => [run.setting('gateways')]],
   [/clock is off by (.*?),/, (run) => [formatDuration(Math.abs(run.setting('skew')))]],
   [
-    /^User 1 sent (\S+) of all calls: (.*) rejected (\S+) of them and (\S+) of other users’/,
-    (run, [, name = '']) => {
+    /^(.*) has rejected (?:calls from user (1), and also )?(\S+) of other users’/,
+    (run, [name = '']) => {
       const { totals } = worldOf(run)
-      const lane = findLimiter(name)
-      const first = totals.refusedFirst[lane] as number
-      const others = (totals.refused[lane] as number) - first
-      return [
-        formatRatio(run.probe('offeredShare')),
-        name,
-        formatRatio(first / totals.first),
-        formatRatio(others / (totals.calls - totals.first)),
-      ]
+      const lane = findLimiter(name.replace(/^The/, 'the'))
+      const others = (totals.refused[lane] as number) - (totals.refusedFirst[lane] as number)
+      return [name, 1, formatRatio(others / (totals.calls - totals.first))]
     },
   ],
+  [/from user (1) only/, (run) => [run.probe('droppedOthers') === 0 ? 1 : 'others too']],
   [
     /^The bucket held (\S+) tokens at ([\d:.]+\d)\. After (.*?) a call found (\S+) and left (\S+)\.$/,
     (run, [, , after = '']) => {

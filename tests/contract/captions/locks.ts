@@ -14,17 +14,6 @@ const isQuorum = (run: RunRecorder): boolean => run.params['service'] === 'quoru
 const actualHolder = (run: RunRecorder): number =>
   isQuorum(run) ? (run.world as LockWorld).groundTruth.holder[0]! : run.number('life.acquires', 'client')
 
-/** Accepts the stated time if it is consistent with the network delay after the grant. */
-function expectedHoldTime(run: RunRecorder, client: string | undefined, text = ''): string {
-  // The next client may already hold the lock while its notification is in flight.
-  if (run.number('life.acquires', 'client') !== Number(client)) return text
-  const reported = Number.parseFloat(text) * (text.endsWith(' ms') ? 1 : 1000)
-  const since = run.now - run.last('life.acquires')
-  // A client counts from when it learns of the grant, which random pauses and a slow network can delay without limit.
-  const maxDelay = run.setting('pauseRate') > 0 || run.setting('latency') + run.setting('jitter') > 100 ? Infinity : 200
-  return reported <= since + 5 && reported >= since - maxDelay ? text : rounded(since)
-}
-
 /** Accepts two stated leaders if one of them won the last election. */
 function leaders(run: RunRecorder, text: readonly string[]): readonly (string | number)[] {
   const leading = run.countInStates('election', ['leader'])
@@ -34,48 +23,24 @@ function leaders(run: RunRecorder, text: readonly string[]): readonly (string | 
 
 export const lockClaims: readonly CaptionClaim[] = [
   [/(\S+) acquisitions? failed so far/, (run) => [run.probe('gaveUp')]],
-  [/^At (\S+) the storage/, (run) => [run.at('storage.rejects')]],
   [
-    /^Client (\d+) has held lock (1)(?: with (token \d+))? for (.*?); (\S+) (?:clients? )?(?:is|are) waiting/,
-    (run, [client, , , since]) => [
+    /^Client (\d+) holds (?:the lock|lock (1))(?: with (token \d+))?, and (\S+) (?:clients? )?(?:is|are) waiting/,
+    (run) => [
       (run.world as LockWorld).groundTruth.holder[0] as number,
       isQuorum(run) ? 1 : run.number('life.acquires', 'lock'),
       token(run.number('life.acquires', 'token')),
-      expectedHoldTime(run, client, since),
       waiting(run),
     ],
   ],
-  [
-    /^Lock (1) is still held by a client that crashed; (\S+) (?:clients? )?(?:is|are) waiting/,
-    (run) => [1, waiting(run)],
-  ],
-  [/^Lock (1) is free as far as the clients know; (\S+) (?:clients? )?(?:is|are) waiting/, (run) => [1, waiting(run)]],
-  [
-    /^Client (\d+) wrote(?: with (token \d+))? after client (\d+) took over, causing a conflict at ([\d:.]+\d)/,
-    (run) => [
-      run.number('storage.conflicts', 'client'),
-      token(run.number('storage.conflicts', 'token')),
-      run.number('storage.conflicts', 'holder'),
-      run.at('storage.conflicts'),
-    ],
-  ],
-  [
-    /rejected client (\d+): its token (\d+) was lower than (\d+),/,
-    (run) => ['client', 'token', 'highest'].map((name) => run.number('storage.rejects', name)),
-  ],
-  [
-    /^Lock (1) of client (\d+) expired at ([\d:.]+\d), (.*?) after the grant/,
-    (run) => [
-      1,
-      run.number('life.expires', 'client'),
-      run.at('life.expires'),
-      rounded(run.number('life.expires', 'held')),
-    ],
-  ],
+  [/crashed still holds (?:the lock|lock (1)), and (\S+) (?:clients? )?(?:is|are) waiting/, (run) => [1, waiting(run)]],
+  [/(?:the lock|lock (1)) is free, and (\S+) (?:clients? )?(?:is|are) waiting/, (run) => [1, waiting(run)]],
+  [/^Client (\d+) wrote after/, (run) => [run.number('storage.conflicts', 'client')]],
+  [/rejected the write of client (\d+)/, (run) => [run.number('storage.rejects', 'client')]],
+  [/^The lease of client (\d+) expired/, (run) => [run.number('life.expires', 'client')]],
   [
     new RegExp(
-      String.raw`^Client (\d+) thinks it holds lock (1)(?: with (.*?))?\. ` +
-        String.raw`In fact, (?:client (\d+)|nobody) .*; (\S+) (?:clients? )?(?:is|are) waiting`,
+      String.raw`^Client (\d+) thinks it holds (?:the lock|lock (1))(?: with (.*?))?\. ` +
+        String.raw`In fact, (?:client (\d+)|nobody) .*, and (\S+) (?:clients? )?(?:is|are) waiting`,
     ),
     (run, [client = '', , text = '']) => [client, 1, text, actualHolder(run), waiting(run)],
   ],

@@ -136,35 +136,20 @@ const rates = (run: RunRecorder): number =>
 
 export const backpressureClaims: readonly CaptionClaim[] = [
   [/(\S+) items? (?:is|are) queued/i, (run) => [run.probe('depth')]],
-  [/(\S+) items? served so far/, (run) => [run.probe('served')]],
   [/(\S+) lost( so far)?\./, (run, [, so = '']) => [run.probe('lost'), so]],
-  [/(?:backpressure since|Backpressure started at) ([\d:.]+\d)/, (run) => [run.at('machine.presses')]],
+  [/backpressure since ([\d:.]+\d)/, (run) => [run.at('machine.presses')]],
   [
     /crossed its watermark of (\S+)/,
     (run) => [run.setting('capacity') * run.setting(run.params['rule'] === 'bands' ? 'low' : 'high')],
   ],
+  [/producers now send (\S+) items per second/, (run) => [rates(run)]],
   [
-    /reaches producers in (.*?)\.$/,
-    (run) => {
-      const part = run.latest(['flow.tellsGreen', 'flow.tellsYellow', 'flow.tellsRed'])
-      return [formatDuration(Math.round(run.last(part) + run.number(part, 'delay') - run.now))]
-    },
-  ],
-  [/producers send (\S+) per second/, (run) => [rates(run)]],
-  [
-    /the oldest for (.*?)[.;]( |$)/,
+    /the oldest (?:for|has waited) (.*?)[.;]( |$)/,
     (run, [, end = '']) => [formatDuration(Math.round(run.now - oldestArrival(run))), end],
   ],
   [
     /Producers are holding back (\S+)\./,
     (run) => [(run.world as PressureWorld).senders.pending.reduce((a, b) => a + b, 0)],
-  ],
-  [
-    /Peak depth (\S+), (\S+) above the watermark/,
-    (run) => {
-      const { peakDepth } = (run.world as PressureWorld).episode
-      return [peakDepth, peakDepth - Math.floor(run.number('machine.presses', 'mark'))]
-    },
   ],
   [/Queue delay stays above (.*?): CoDel/, (run) => [formatDuration(run.setting('target'))]],
   [/The queue is full at depth (\S+):/, (run) => [run.probe('depth')]],

@@ -144,7 +144,7 @@ export const lesson: Lesson<P> = {
       scenario: rumor(stopAfter(3)),
       pauseAt: { at: 7000 },
       baseline: { title: 'without a stop rule', set: { interest: 'kept' } },
-      screen: { compare: 'With a stop rule', pictureHeight: 150, metrics: ['missed', 'messagesPerNode'] },
+      screen: { compare: 'With a stop rule', pictureHeight: 160, metrics: ['missed', 'messagesPerNode'] },
       why: { question: 'Why did the last sender stop?', part: 'rumor.tires' },
       prediction: {
         question: 'How many of the {nodes} nodes get the rumor?',
@@ -190,7 +190,7 @@ export const lesson: Lesson<P> = {
       baseline: { title: 'without anti-entropy', set: { antiEntropy: 0 } },
       screen: {
         compare: 'With your repair interval',
-        pictureHeight: 180,
+        pictureHeight: 190,
         metrics: ['missed', 'messagesPerNode'],
         chart: 'informed',
         series: ['informed'],
@@ -302,7 +302,7 @@ export const lesson: Lesson<P> = {
       baseline: { title: 'with gossip alone', set: { interest: 'kept', antiEntropy: 0 } },
       screen: {
         compare: 'With a stop rule and anti-entropy',
-        pictureHeight: 150,
+        pictureHeight: 160,
         metrics: ['informed', 'messagesPerNode'],
         chart: 'traffic',
         series: ['rumorTraffic'],

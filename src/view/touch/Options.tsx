@@ -1,0 +1,39 @@
+import { usePictureControls } from './controls.ts'
+import './touch.css'
+
+interface OptionsProps {
+  readonly param: string
+  /** The start of a sentence that each option completes: "C starts". */
+  readonly label: string
+  /** A few words for each value. */
+  readonly options: Readonly<Record<string, string>>
+  readonly current: string
+}
+
+/** A row of buttons for a rule that an object follows. Empty if the screen does not offer the setting. */
+export function Options({ current, label, options, param }: OptionsProps) {
+  const controls = usePictureControls()
+  const offered = Object.entries(options).flatMap(([value, words]) => {
+    const action = controls.action({ param, value, label: words })
+    return action ? [{ value, ...action }] : []
+  })
+  if (offered.length === 0) return null
+  return (
+    <fieldset className="press-row" aria-label={label}>
+      <span aria-hidden>{label}</span>
+      {offered.map(({ label: words, run, value }) => (
+        <button
+          key={value}
+          type="button"
+          className="press"
+          aria-current={value === current}
+          data-changes={param}
+          value={value}
+          onClick={run}
+        >
+          <span>{words}</span>
+        </button>
+      ))}
+    </fieldset>
+  )
+}
