@@ -101,7 +101,18 @@ export const limiterClaims: readonly CaptionClaim[] = [
       return [name, 1, formatRatio(others / (totals.calls - totals.first))]
     },
   ],
-  [/from user (1) only/, (run) => [run.probe('droppedOthers') === 0 ? 1 : 'others too']],
+  [
+    /^(.*) has rejected calls from user (1) only.*(unaffected|earlier)/,
+    (run, [name = '']) => {
+      const { refused, refusedFirst } = worldOf(run).totals
+      const lane = findLimiter(name.replace(/^The/, 'the'))
+      return [
+        name,
+        refused[lane] === refusedFirst[lane] ? 1 : 'others too',
+        run.probe('droppedOthers') > 0 ? 'earlier' : 'unaffected',
+      ]
+    },
+  ],
   [
     /^The bucket held (\S+) tokens at ([\d:.]+\d)\. After (.*?) a call found (\S+) and left (\S+)\.$/,
     (run, [, , after = '']) => {

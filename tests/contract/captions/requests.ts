@@ -136,7 +136,7 @@ const rates = (run: RunRecorder): number =>
 
 export const backpressureClaims: readonly CaptionClaim[] = [
   [/(\S+) items? (?:is|are) queued/i, (run) => [run.probe('depth')]],
-  [/(\S+) lost( so far)?\./, (run, [, so = '']) => [run.probe('lost'), so]],
+  [/(\S+) lost so far/, (run) => [run.probe('lost')]],
   [/backpressure since ([\d:.]+\d)/, (run) => [run.at('machine.presses')]],
   [
     /crossed its watermark of (\S+)/,

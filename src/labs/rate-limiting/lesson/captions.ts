@@ -226,8 +226,11 @@ function describeFairness({ world, params: settings }: LimiterRunState): Caption
       text: `${limiter} has rejected ${whose}**${formatQuantity(lost, 'share')}** of other users’ calls.`,
     }
   }
+  // The metrics also count what the previously charted limiters rejected.
+  const rest =
+    totals.droppedOthers > 0 ? 'Other users lost calls under an earlier limiter.' : 'The other users are unaffected.'
   return refusedFirst > 0
-    ? { tone: 'caution', text: `${limiter} has rejected calls from **user 1 only**. The other users are unaffected.` }
+    ? { tone: 'caution', text: `${limiter} has rejected calls from **user 1 only**. ${rest}` }
     : { tone: 'fine', text: `${limiter} has **allowed every call** from every user.` }
 }
 
