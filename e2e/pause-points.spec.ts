@@ -14,7 +14,7 @@ for (const [screen, size] of screens) {
       const speedUp = () => page.getByLabel('Speed').selectOption('20')
       await page.setViewportSize(size)
       await page.goto('./')
-      await page.getByRole('button', { name: 'Pause' }).click()
+      await page.getByRole('button', { name: 'Pause', exact: true }).click()
       await fault.click()
       await page.keyboard.press('Home')
       await expect.poll(() => clockOf(page)).toBe(0)

@@ -15,7 +15,7 @@ for (const [screen, size] of screens) {
       await test.step('the search finds the symptom', async () => {
         await page.setViewportSize(size)
         await page.goto('./')
-        await page.getByRole('button', { name: 'Pause' }).click()
+        await page.getByRole('button', { name: 'Pause', exact: true }).click()
         await expect(page.getByRole('combobox')).toBeVisible()
         await page.keyboard.press('/')
         await page.keyboard.type('crashloop')
