@@ -28,7 +28,9 @@ export function toChallengeTask(base: AnyLab, challenge: Challenge<never>): Chal
   const lab = labOf(base, challenge.fixed as ParamValues)
   const starter = Object.fromEntries(controls.map((name) => [name, lab.params[name].default]))
   const labelOf = (probe: string): string => lab.probes[probe]?.label ?? probe
-  const metrics = goals.slice(0, MAX_METRICS).map(({ probe }) => ({ probe, label: labelOf(probe), note: '' }))
+  const metrics = goals
+    .slice(0, MAX_METRICS)
+    .map(({ probe }) => ({ probe, label: labelOf(probe), note: lab.probes[probe]?.unit === 'Mbit/s' ? 'Mbit/s' : '' }))
   return {
     kind: 'challenge',
     key: challengeTaskKey(challenge.key),

@@ -48,6 +48,8 @@ function replay(
   }
   if (goal.for || missed.value > (goal.atMost ?? Infinity)) run.observer = { sampled }
   run.advance({ time: until, event: Infinity })
+  // The last sample precedes the end of the run.
+  if (goal.for) sampled(until)
   return { run, time: decided ?? until }
 }
 
@@ -112,7 +114,7 @@ export function checkChallenge(base: AnyLab, task: ChallengeTask, answer: TaskAn
   const missed = deciding.goals[index]!
   const { text, time } = findCause(lab, task, answer, scenario, missed)
   const count = `${misses.length} of ${seeds.length} test runs missed this goal, including the one shown.`
-  const isEarly = goals.length > 1 && time < until
+  const isEarly = time < until && !goals[index]?.for
   const judged = isEarly ? ` Goals are judged at ${formatDuration(until)}.` : ''
   return {
     passed: false,

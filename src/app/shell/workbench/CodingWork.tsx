@@ -88,7 +88,7 @@ export function CodingOutput({ attempt, running }: AttemptProps & { readonly run
       <StopNote />
       <div id="output" className="view-pane" role="tabpanel" aria-label={labels[pane]}>
         {pane === 'calls' && calls && run && (
-          <CallTable calls={calls} onOpen={(position) => attempt.show({ ...run, position })} />
+          <CallTable calls={calls} onOpen={(position) => void attempt.show({ ...run, position })} />
         )}
         {pane === 'diagram' && <LiveDiagram lab={running} name={DESIGN} compact />}
         {pane === 'log' && <EventLog lab={running} />}

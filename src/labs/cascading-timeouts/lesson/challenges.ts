@@ -79,7 +79,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'extraCalls', atMost: 0.08 },
     ],
     controls: ['hedgeAfter', 'cancels'],
-    screen: { chart: 'times' },
+    screen: { chart: 'times', series: ['p95', 'p99'] },
     explain(_missed, { hedgeAfter, cancels }, { extraCalls = 0 }) {
       if (hedgeAfter === 0)
         return 'Without hedging, a request that meets a slow call waits for all of it, and 3% of calls are slow.'

@@ -21,7 +21,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'timeToRecover', atMost: 5000 },
     ],
     controls: ['failuresToOpen', 'openWait', 'probesToClose'],
-    screen: { chart: 'outcomes', pictureHeight: 220 },
+    screen: { chart: 'outcomes', pictureHeight: 260 },
     explain(missed, _settings, { opens = 0 }) {
       if (opens === 0) return 'The breaker never opened, so every call during the outage waited for its timeout.'
       if (missed === 'wastedShare')

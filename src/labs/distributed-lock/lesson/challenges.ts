@@ -116,7 +116,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'gaveUpShare', atMost: 0 },
     ],
     controls: ['waiting', 'backoff', 'backoffBase'],
-    screen: { chart: 'clients' },
+    screen: { chart: 'clients', pictureHeight: 270 },
     explain(missed, { waiting }) {
       if (waiting === 'herd')
         return 'Each release wakes all waiting clients. They all send a request, and only one gets the lock.'

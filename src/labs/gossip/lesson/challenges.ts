@@ -73,7 +73,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'falseDeaths', atMost: 0 },
     ],
     controls: ['probeInterval', 'probeTimeout', 'indirectProbes', 'suspicionStretch'],
-    screen: { chart: 'members' },
+    screen: { chart: 'members', diagram: false },
     explain(missed) {
       if (missed === 'allKnew')
         return (

@@ -79,7 +79,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'hybridRefused', atMost: 400 },
     ],
     controls: ['hybridBurst', 'hybridRate', 'hybridLimit', 'hybridAddress'],
-    screen: { chart: 'reasons', pictureHeight: 170 },
+    screen: { chart: 'reasons', diagram: false, pictureHeight: 170 },
     explain(missed) {
       if (missed === 'hybridMost')
         return (
@@ -127,7 +127,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'sharedAdmitted', atLeast: 1188, atMost: 1212 },
     ],
     controls: ['limit', 'order', 'clock'],
-    screen: { chart: 'outcomes', pictureHeight: 170 },
+    screen: { chart: 'outcomes', diagram: false, pictureHeight: 170 },
     explain(missed, { limit, order, clock }) {
       if (missed === 'sharedAdmitted' && limit < 198)
         return 'A limit of {limit} per 10 s is too low for 1,200 calls in a minute.'

@@ -108,7 +108,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'traffic', atMost: 110 },
     ],
     controls: ['electionTimeout', 'heartbeat'],
-    screen: { chart: 'leaders' },
+    screen: { chart: 'leaders', diagram: 'leaders' },
     explain(missed, { electionTimeout }, { needless = 0 }) {
       if (missed === 'traffic')
         return 'The leader sends a heartbeat to every follower each {heartbeat}, and each one gets a reply.'

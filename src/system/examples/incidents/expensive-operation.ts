@@ -48,7 +48,7 @@ export const expensiveOperation: Incident = {
     title: 'Keep pages fast while the crawler runs',
     text:
       'The crawler speeds up at 10 s. Without adding capacity, let no page request time out in 3 min, and still ' +
-      'complete at least four exports.',
+      'complete at least four exports. You can type a rate below 1 per second.',
     until: 180_000,
     goals: [
       { probe: 'traffic.failed', atMost: 0 },
