@@ -20,7 +20,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
 
     test('home, glossary and about have no violation', async ({ page }) => {
       await page.goto('./')
-      await expect(page.getByRole('link', { name: 'Open this lab' })).toBeVisible()
+      await expect(page.locator('.showcase .d-drawing')).toBeVisible()
       expect(await findViolations(page)).toEqual([])
       for (const name of ['Glossary', 'About']) {
         await page.getByRole('link', { name, exact: true }).click()
@@ -93,7 +93,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
 
 test('a keyboard user can find a lab, pause, step, change speed, act and read Why', async ({ page }) => {
   await page.goto('./')
-  await expect(page.getByRole('link', { name: 'Open this lab' })).toBeVisible()
+  await expect(page.locator('.showcase .d-drawing')).toBeVisible()
   await page.keyboard.press('Control+k')
   await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused()
   await page.keyboard.type('circuit')

@@ -14,11 +14,8 @@ for (const [screen, size] of screens) {
       const speedUp = () => page.getByLabel('Speed').selectOption('20')
       await page.setViewportSize(size)
       await page.goto('./')
-      await page.getByRole('button', { name: 'Pause', exact: true }).click()
-      await fault.click()
-      await page.keyboard.press('Home')
-      await expect.poll(() => clockOf(page)).toBe(0)
-      await expect(page.getByRole('region', { name: 'Load and fault' }).getByRole('slider')).toHaveCount(2)
+      await button(page, 'Take down (Backend)').click()
+      await expect(button(page, 'Restore (Backend)')).toBeVisible()
       // Actions on the home page must not affect the lab's scenario.
       await page.goto('./#/circuit-breaker/outage')
       await waitForLab(page)

@@ -58,7 +58,7 @@ test.describe('on a phone', () => {
 
   test('the home page fits', async ({ page }) => {
     await page.goto('./')
-    await expect(page.getByRole('link', { name: 'Open this lab' })).toBeVisible()
+    await expect(page.locator('.showcase .d-drawing')).toBeVisible()
     expect(await overflow(page)).toBe(0)
   })
 })

@@ -110,7 +110,7 @@ interface InactiveRule<P extends Params> {
 export interface LabLayout<P extends Params, DiagramKey extends string = string> {
   /** The mechanism's main settings, in display order. One to five may be visible in any preset. */
   readonly mainSettings: readonly (keyof P & string)[] | ((params: Values<P>) => readonly (keyof P & string)[])
-  /** The preset that the home page and imports open. Links with a query and the CLI default to the first preset. */
+  /** The preset that search and imports open. Links with a query and the CLI default to the first preset. */
   readonly openingPreset?: string
   /** Returns the Overview's diagram: the mechanism that runs under these settings. */
   readonly overviewDiagram: (params: Values<P>) => DiagramKey

@@ -4,6 +4,8 @@ import { type DisplayOptions, parseDisplayOptions } from '../../scenario/bookmar
 import { labIdInLink, readLink } from '../../scenario/codec.ts'
 import { parseScenarioFile } from '../../scenario/file.ts'
 import type { ScenarioReadResult } from '../../scenario/read.ts'
+import { presetScenario } from '../../scenario/scenario.ts'
+import { LAST_EVENT } from '../../scenario/valid-values.ts'
 import { readFileText } from '../ui/file-text.ts'
 import { loadModule } from '../ui/module-loading.ts'
 import { applyExperimentConfig, stopComparing } from './compare.ts'
@@ -27,7 +29,7 @@ import { showCourseItem } from './panels.ts'
 import { PLAYBACK_SPEEDS, setSpeed } from './playback.ts'
 import { selectView } from './preferences.ts'
 import { updateProgress } from './progress.ts'
-import { openPreset, openSharedScenario } from './run.ts'
+import { openSharedScenario } from './run.ts'
 import { showNotice, showTextNotice, useSession } from './session.ts'
 import { preloadLab } from './simulation-connection.ts'
 import { type SymptomKey, symptomKeys } from './symptom-routes.ts'
@@ -160,14 +162,22 @@ function showSymptom(name: string): void {
   scrollTo(0, 0)
 }
 
+/** The home page's run opens with calls already flowing. */
+const HOME_START = { time: 3000, event: LAST_EVENT }
+
 async function showHome(): Promise<void> {
   usePage.setState({ page: { kind: 'home' } })
   stopComparing()
   useSession.setState({ study: {} })
   try {
     const [id = ''] = labIds
+    preloadLab(id)
     const first = await fetchLab(id)
-    if (first && usePage.getState().page.kind === 'home') void openPreset(first)
+    if (!first || usePage.getState().page.kind !== 'home') return
+    // The visitor causes the outage, so the preset's own is left out.
+    const scenario = { ...presetScenario(first, undefined), acts: [] }
+    void openSharedScenario(first, { scenario, position: HOME_START, breakpoints: [] }, true)
+    setSpeed(1)
   } catch {
     showNotice(
       'The lab that runs on this page could not be loaded.',

@@ -106,7 +106,7 @@ function Hits({
 }) {
   const rows = found.entries.map((entry, index) => ({ entry, place: index }))
   return (
-    <div className="finder-hits">
+    <div className="finder-hits" ref={scrollIntoView}>
       <p className="finder-none" role="status">
         {found.nearest && describeMiss(found)}
       </p>

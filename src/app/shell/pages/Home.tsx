@@ -3,10 +3,15 @@ import { type ListedLab, labGroups, listLabs } from '../../features/catalog/lab-
 import { useAllLabs } from '../../features/catalog/use-all-labs.ts'
 import { PageBar } from '../../features/navigation/PageBar.tsx'
 import { SymptomList } from '../../features/symptoms/SymptomList.tsx'
+import { afterFirstPicture } from '../../ui/first-picture.ts'
+import { lazyComponent } from '../../ui/lazy.tsx'
 import { Hero } from './Hero.tsx'
 import { LabCard } from './LabCard.tsx'
 
-/** The home page: a running lab, the lab catalog and the symptom list. */
+const loadSearchBox = () => afterFirstPicture(() => import('../../features/search/SearchBox.tsx'))
+const SearchBox = lazyComponent('The search', loadSearchBox, { fallback: <div className="filter">Loading…</div> })
+
+/** The home page: a running lab, search, the lab catalog and the symptom list. */
 export function Home() {
   const labs = useAllLabs()
   const listed = useMemo(() => listLabs(labs), [labs])
@@ -17,7 +22,12 @@ export function Home() {
         <Hero listed={listed} />
         <div className="home-index">
           <section aria-labelledby="labs">
-            <h2 id="labs">{listed.length} labs</h2>
+            <header>
+              <h2 id="labs">{listed.length} labs</h2>
+              <search>
+                <SearchBox />
+              </search>
+            </header>
             <div className="chapters">
               {labGroups.map((group) => (
                 <Chapter key={group.key} group={group} labs={listed.filter((entry) => entry.group === group.key)} />

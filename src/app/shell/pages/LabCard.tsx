@@ -7,9 +7,13 @@ import { lazyComponent } from '../../ui/lazy.tsx'
 const LabThumbnail = lazyComponent('The thumbnail', () => afterFirstPicture(() => import('./lab-thumbnails.tsx')), {
   frame: () => null,
 })
-const LabCount = lazyComponent('The progress', () => import('../../features/sequence/LabCount.tsx'), {
-  frame: () => null,
-})
+const LabCount = lazyComponent(
+  'The progress',
+  () => afterFirstPicture(() => import('../../features/sequence/LabCount.tsx')),
+  {
+    frame: () => null,
+  },
+)
 
 /** A link to a lab, with its thumbnail, number, question and, once opened, its progress. */
 export function LabCard({ listed: { id, number, title, question } }: { readonly listed: ListedLab }) {

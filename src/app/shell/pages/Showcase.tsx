@@ -1,22 +1,64 @@
+import { Pointer } from 'lucide-react'
+import { useRef } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { defaults } from '../../../contract/param.ts'
-import { LoadAndFaultSliders } from '../../features/parameters/Controls.tsx'
-import { FaultButton } from '../../features/playback/FaultButton.tsx'
-import { StepButtons } from '../../features/playback/Transport.tsx'
-import CompactPlayer from '../../features/stage/SmallStage.tsx'
-import { useSession } from '../../state/session.ts'
+import { findViewTab } from '../../../contract/layout.ts'
+import type { PictureControls } from '../../../view/touch/controls.ts'
+import { useWidth } from '../../../view/use-width.ts'
+import { LiveDiagram, ReadOnlyContext } from '../../diagram/LiveDiagram.tsx'
+import { PlayButton } from '../../features/playback/Transport.tsx'
+import { CaptionBar } from '../../features/stage/CaptionBar.tsx'
+import { LabView } from '../../features/stage/LabView.tsx'
+import { PHONE_WIDTH } from '../../features/stage/Views.tsx'
+import { play } from '../../state/playback.ts'
+import { triggerAction } from '../../state/run.ts'
+import { type Session, useSession } from '../../state/session.ts'
+import { useViewData } from '../../state/use-view-tab.ts'
 
-/** The home page's live run, with its diagram, first chart and load and fault controls. */
+/** The backend is the picture's only control. Pressing it also resumes a paused run, so that its effect shows. */
+const backendOnly: PictureControls = {
+  number: () => undefined,
+  action(request) {
+    const act = request.object === 'backend' && 'act' in request ? request.act : undefined
+    return act === undefined
+      ? undefined
+      : { label: request.label, run: () => void triggerAction(act).then(() => play()) }
+  },
+}
+
+function selectInvitation({ frame }: Session): string {
+  if (!frame?.scenario.acts.some(({ at }) => at <= frame.position.time)) return 'Press the backend to take it down.'
+  const isClosed = frame.highlight['machine']?.current.some((state) => state.startsWith('closed'))
+  if (frame.params['backend'] === 'down')
+    return isClosed ? 'Watch the circuit breaker count the failures.' : 'Press the backend again to restore it.'
+  return isClosed
+    ? 'Calls succeed again. Press “Start here” to learn why.'
+    : 'Watch the breaker test the backend, and close.'
+}
+
+/** The home page's run: the circuit breaker's picture above its live diagram. */
 export default function Showcase({ lab }: { readonly lab: AnyLab }) {
-  const preset = useSession((state) => lab.presets.find(({ key }) => key === state.preset))
-  const diagram = useSession(({ frame }) =>
-    lab.layout.overviewDiagram((frame?.params ?? defaults(lab.params)) as never),
-  )
+  const picture = useRef<HTMLDivElement>(null)
+  const width = useWidth(picture)
+  const invitation = useSession(selectInvitation)
+  const tab = findViewTab(lab, undefined)
+  const isPhone = width > 0 && width < PHONE_WIDTH
+  useViewData(lab, tab)
   return (
-    <CompactPlayer title={`${lab.number} · ${lab.title}`} note={preset?.title} view={diagram}>
-      <StepButtons />
-      <FaultButton lab={lab} />
-      <LoadAndFaultSliders lab={lab} />
-    </CompactPlayer>
+    <ReadOnlyContext value>
+      <header>
+        <Pointer size={18} strokeWidth={1.75} aria-hidden />
+        <p aria-live="polite">{invitation}</p>
+        <PlayButton />
+      </header>
+      <div ref={picture} className={isPhone ? 'showcase-picture phone' : 'showcase-picture'}>
+        <div className="view-pane">
+          <LabView lab={lab} view={tab.key} maps={false} compact controls={backendOnly} />
+        </div>
+      </div>
+      <div className="showcase-diagram">
+        <LiveDiagram lab={lab} name="machine" compact natural={isPhone} />
+      </div>
+      <CaptionBar tab={tab} />
+    </ReadOnlyContext>
   )
 }

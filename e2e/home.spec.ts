@@ -1,0 +1,20 @@
+import { expect, test } from '@playwright/test'
+import { button, collectErrors } from './page.ts'
+
+test('a visitor breaks and restores the backend on the home page, and is told what to do next', async ({ page }) => {
+  const errors = collectErrors(page)
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await page.goto('./')
+  const run = page.getByRole('region', { name: 'A running circuit breaker' })
+  await expect(run).toContainText('Press the backend to take it down.')
+  await expect(run.locator('.d-drawing')).toBeInViewport({ ratio: 0.99 })
+  await expect(page.locator('.hero').locator('a, button, input, [role="slider"]')).toHaveCount(3)
+  await button(page, 'Pause').click()
+  await button(page, 'Take down (Backend)').click()
+  await expect(run).toContainText('Press the backend again to restore it.')
+  await page.keyboard.press('Enter')
+  await expect(run).toContainText('Calls succeed again.', { timeout: 30_000 })
+  await page.getByRole('combobox').fill('timeout')
+  await expect(page.getByRole('option').nth(2)).toBeInViewport()
+  expect(errors).toEqual([])
+})
