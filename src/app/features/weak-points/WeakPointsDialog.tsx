@@ -115,8 +115,8 @@ export default function WeakPointsDialog({ lab, onClose }: { readonly lab: AnyLa
   }
   return (
     <Dialog onClose={onClose} title="Find weak points" shape="wide">
-      <p>{describeWeakPointSearch(search)}</p>
-      <div className="sweep-form">
+      <p className="note">{describeWeakPointSearch(search)}</p>
+      <div className="sweep-form weak-points-form">
         <TrialForm search={search} />
         {!isComplete &&
           listTimingWarnings(search).map((warning) => (

@@ -111,6 +111,7 @@ export function createCaption({ planOf }: System): (run: RunState<Params, System
     const { cause, factors = [], mechanism, otherCauses = [] } = account
     const isUnknown = shownStatus(world) === 'unknown'
     const unseen = isUnknown ? 'Too little work has completed to judge the system.' : describeUnseenSource(run)
+    const advice = isUnknown && 'Let it run for longer.'
     const waiting = health.requestStatus !== 'healthy' && describeWaitingClients(run)
     const limit = clients.recent.failed > 0 && overLimit > 0 ? OVER_LIMIT : undefined
     const backlog = describeQueues(world, run.plan, troubled, now)
@@ -122,7 +123,7 @@ export function createCaption({ planOf }: System): (run: RunState<Params, System
     const headline = queue && health.requestStatus === 'healthy' ? backlog[0] : summary
     const factor = factors.find((text) => text !== undefined && text !== cause)
     const text = compose(
-      [summary, mechanism, ...backlog, cause, ...otherCauses, growth, ...factors, waiting, limit, unseen],
+      [summary, mechanism, ...backlog, cause, ...otherCauses, growth, ...factors, waiting, limit, unseen, advice],
       [
         cause,
         headline,
