@@ -1,5 +1,6 @@
 import { expect, test } from '@playwright/test'
 import { clockOf, collectErrors, openAt } from './page.ts'
+import { readHandle } from './picture-moves.ts'
 
 test('each span of the waterfall is described and opens its explanation in Why', async ({ page }) => {
   const errors = collectErrors(page)
@@ -46,7 +47,8 @@ test('on a phone the time axis and the timeout handle are vertical', async ({ pa
   await page.setViewportSize({ width: 390, height: 844 })
   await openAt(page, '/cascading-timeouts?picture=trace', 14_000)
   await expect(page.locator('.time-columns')).toContainText('wasted')
-  const handle = page.locator('#view').getByRole('slider', { name: 'Call timeout' })
-  await handle.press('ArrowDown')
-  await expect(handle).toHaveValue('5100')
+  const handle = page.locator('#view').getByRole('slider', { name: 'Callers give up after' })
+  await expect(handle).toHaveAttribute('aria-orientation', 'vertical')
+  await handle.press('ArrowUp')
+  await expect.poll(() => readHandle(handle)).toBeGreaterThan(5000)
 })

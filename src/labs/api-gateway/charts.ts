@@ -20,7 +20,7 @@ const bound = { ...series('shareBound', 'fast-fail bound'), theory: 'Upper bound
 export const charts: readonly Chart<typeof params>[] = [
   bars('answers', 'Responses', 'per second', idle, answers, { tall: true, floor: 4 }),
   lines('shares', 'Traffic per backend', '%', idle, [...spread('Share'), bound]),
-  lines('hurt', 'Error rate', '%', idle, [series('hurtNow', 'legitimate requests', 'failed')], { floor: 0.1 }),
+  lines('hurt', 'Legitimate requests', '%', idle, [series('hurtNow', 'failed', 'failed')], { floor: 0.1 }),
   latencyChart(),
 
   lines('tries', 'Attempts', 'per request', idle, [series('costNow', 'attempts')], {

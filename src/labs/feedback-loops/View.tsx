@@ -1,11 +1,13 @@
 import { formatCount, formatNumber, formatQuantity, formatRoundedDuration } from '../../base/units.ts'
 import type { LabViewProps } from '../../view/lab-view.ts'
 import { ServiceBox, SystemLayout } from '../../view/system/Boxes.tsx'
-import { DroppedWork } from '../../view/system/DroppedWork.tsx'
+import { Crowd } from '../../view/system/Crowd.tsx'
 import { Lane } from '../../view/system/Lane.tsx'
 import { computeStreamPhase, mixMarkers } from '../../view/system/lane-animation.ts'
 import { Queue } from '../../view/system/Queue.tsx'
 import { useReducedMotion } from '../../view/system/use-reduced-motion.ts'
+import { usePictureControls } from '../../view/touch/controls.ts'
+import { Gauge } from '../../view/touch/Gauge.tsx'
 import type { FeedbackParams } from './params.ts'
 import { ClientLoop } from './view/ClientLoop.tsx'
 import type { LoopViewData } from './view/data.ts'
@@ -16,8 +18,8 @@ import './view/view.css'
 const RATE_PER_MARKER = 40
 /** The queue length that fills the box: three seconds of work at the nominal capacity. */
 const LONG_QUEUE = 900
-/** Failed requests that one shape of the heap represents: about one second of demand. */
-const FAILURES_PER_SHAPE = 200
+/** The number of failed requests that fills the Clients box. */
+const FULL_CROWD = 4000
 
 function describeResponses({ answered, expired }: LoopViewData, errors: number): string {
   if (expired > 0) return answered > 0 ? 'some time out' : 'all time out'
@@ -32,6 +34,7 @@ export default function View({ data, params, speed }: LabViewProps) {
   const { answered, capacity, expired, failed, held, now, queued, repeated, users, work } = system
   const { errors, room } = settings
   const phase = computeStreamPhase(now, speed, useReducedMotion())
+  const hasDemandGauge = usePictureControls().number('arrivalRate') !== undefined
   const attempts = users - held + repeated
   const sent = [{ rate: users - held }, { rate: repeated, retry: true }]
   const failures = expired > 0 ? Math.max(1, attempts - answered) : attempts * errors
@@ -50,8 +53,10 @@ export default function View({ data, params, speed }: LabViewProps) {
   return (
     <SystemLayout className="loops" summary={summary} dense>
       <ServiceBox title="Clients" note={`Goodput ${formatNumber(answered)}/s`} object="clients">
-        <span>Demand {formatNumber(users)}/s</span>
-        <DroppedWork count={failed} label="failed" object="failed" perShape={FAILURES_PER_SHAPE} />
+        <Gauge param="arrivalRate" label="Demand" />
+        {!hasDemandGauge && <span>Demand {formatNumber(users)}/s</span>}
+        <Crowd count={failed} capacity={FULL_CROWD} tone="failed" />
+        <b data-object="failed">{failed > 0 && `${formatNumber(failed)} failed`}</b>
       </ServiceBox>
       <Lane markers={mixMarkers(sent, RATE_PER_MARKER, phase)} idle={attempts === 0} object="attempts">
         {formatNumber(attempts)} attempts/s

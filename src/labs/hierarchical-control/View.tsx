@@ -1,7 +1,14 @@
+import type { ReactNode } from 'react'
 import { sum } from '../../base/math.ts'
 import { formatCount, formatQuantity } from '../../base/units.ts'
 import type { LabViewProps } from '../../view/lab-view.ts'
+import { Column } from '../../view/system/Column.tsx'
 import { ToneShape } from '../../view/ToneShape.tsx'
+import { usePictureControls } from '../../view/touch/controls.ts'
+import { Gauge } from '../../view/touch/Gauge.tsx'
+import { Grip } from '../../view/touch/Grip.tsx'
+import { Options } from '../../view/touch/Options.tsx'
+import { Press } from '../../view/touch/Press.tsx'
 import { ViewFrame } from '../../view/ViewFrame.tsx'
 import { type BudgetParams, params as definitions } from './params.ts'
 import type { AllocationData, CellAllocation } from './view/data.ts'
@@ -14,25 +21,46 @@ const MIN_RATE = 5
 /** A cell's token bucket absorbs a shortfall of up to this fraction of its load until the next report. */
 const ABSORBED_RATIO = 0.15
 
+/** A cell's column holds at least this fraction of the budget, which leaves room to drag its load upwards. */
+const MIN_SCALE_RATIO = 0.6
+
+const fallbacks = { goOn: 'last quota', stop: 'nothing', safe: 'safe capacity' }
+
 /** Shows the parent, its cells and their database, and compares the three strategies on the same traffic. */
-export default function View({ compact, data, onSet, params }: LabViewProps) {
-  const { cells, results } = data as AllocationData
-  const { budget, rate, reportEvery, way } = params as BudgetParams
-  const scale = Math.max(...cells.map(({ demand, limit = 0 }) => Math.max(demand, limit)))
+export default function View({ compact, compared, data, onSet, params }: LabViewProps) {
+  const { cells, hotspot, results } = data as AllocationData
+  const { alone, budget, rate, reportEvery, way } = params as BudgetParams
+  const drawn = [...cells, ...((compared as AllocationData | undefined)?.cells ?? [])]
+  const scale = Math.max(MIN_SCALE_RATIO * budget, ...drawn.map(({ demand, limit = 0 }) => Math.max(demand, limit)))
+  const hasGauge = usePictureControls().number('reportEvery') !== undefined
   const role = {
-    handed: `leases quotas every ${formatQuantity(reportEvery, 'ms')}`,
+    handed: hasGauge ? 'leases quotas' : `leases quotas every ${formatQuantity(reportEvery, 'ms')}`,
     own: 'sets equal, fixed quotas',
     central: 'checks every request',
   }
   const isParentDown = cells.every(({ isConnected }) => !isConnected)
   return (
     <ViewFrame className="hierarchy">
-      <p className="hierarchy-parent" data-object="parent" data-tone={isParentDown ? 'failed' : undefined}>
-        {isParentDown && <ToneShape tone="failed" />} <b>Parent</b> {isParentDown ? 'is down' : role[way]}
-      </p>
+      <div className="hierarchy-parent" data-object="parent" data-tone={isParentDown ? 'failed' : undefined}>
+        <p className="press-row">
+          {isParentDown && <ToneShape tone="failed" />} <b>Parent</b> {isParentDown ? 'is down' : role[way]}
+          <Press
+            name="Parent"
+            {...(isParentDown ? { act: 'heal', label: 'Restore' } : { act: 'cutAll', label: 'Take down' })}
+          />
+        </p>
+        {way === 'handed' && <Gauge param="reportEvery" label="Renews every" />}
+      </div>
       <ol data-object="cells">
-        {cells.map((cell) => (
-          <Cell key={cell.number} {...cell} scale={scale} isHotspot={cell.demand > rate} isParentDown={isParentDown} />
+        {cells.map((cell, index) => (
+          <Cell key={cell.number} {...cell} scale={scale} isHotspot={cell.demand > rate} isParentDown={isParentDown}>
+            {index === hotspot && (
+              <Grip param="crowd" label="Load on the busiest cell" vertical place={(crowd) => (crowd * rate) / scale} />
+            )}
+            {index === (hotspot + 1) % cells.length && (
+              <Grip param="rate" label="Usual load" vertical place={(load) => load / scale} />
+            )}
+          </Cell>
         ))}
       </ol>
       <Database
@@ -40,7 +68,9 @@ export default function View({ compact, data, onSet, params }: LabViewProps) {
         demand={sum(cells.map(({ demand }) => demand))}
         budget={budget}
       />
-      {!compact && (
+      {compact ? (
+        <Options param="alone" label="No lease: use" options={fallbacks} current={alone} />
+      ) : (
         <div className="hierarchy-strategies">
           {results.map(({ messages, served, strategy }) => (
             <button
@@ -84,6 +114,8 @@ interface CellProps extends CellAllocation {
   readonly scale: number
   readonly isHotspot: boolean
   readonly isParentDown: boolean
+  /** A handle for the cell's load. */
+  readonly children: ReactNode
 }
 
 /** A cell with its links to the parent and to the database. */
@@ -98,6 +130,14 @@ function Cell(props: CellProps) {
     <li data-connected={isConnected} data-sending={admitted > 0}>
       <p className="hierarchy-link">
         {isConnected ? isOutdated && <span data-tone="caution">outdated quota</span> : <span>{link}</span>}
+        {number === 1 && !isParentDown && (
+          <span className="press-row">
+            <Press
+              name="Link of cell 1"
+              {...(isConnected ? { act: 'cut', label: 'Cut' } : { act: 'heal', label: 'Reconnect' })}
+            />
+          </span>
+        )}
       </p>
       <div
         className="hierarchy-cell"
@@ -110,9 +150,20 @@ function Cell(props: CellProps) {
           {move === 'from' && <span>: old hotspot</span>}
         </b>
         <p>
-          <span>load {formatRate(demand)}</span> {limit !== undefined && <span>quota {formatRate(limit)}</span>}
+          <span>load {formatRate(demand)}</span>{' '}
+          {limit !== undefined && <span className="hierarchy-quota">quota {formatRate(limit)}</span>}
         </p>
-        <RateBar served={admitted} lost={isRejecting ? lost : 0} unused={unused} scale={scale} />
+        <Column
+          parts={[
+            ['fine', admitted, 'admitted'],
+            ['failed', isRejecting ? lost : 0, 'rejected'],
+            ['idle', unused, 'unused'],
+          ]}
+          scale={scale}
+          limit={limit}
+        >
+          {props.children}
+        </Column>
         <p data-lost={isRejecting}>
           {isRejecting ? `${formatRate(lost)} rejected` : unused >= MIN_RATE && `${formatRate(unused)} unused`}
         </p>

@@ -7,7 +7,7 @@ import { SwitchPlot } from './view/SwitchPlot.tsx'
 import './view/view.css'
 
 /** Renders the selected custom (non-diagram) view. */
-export default function View({ data, onSet, params, view }: LabViewProps) {
+export default function View({ data, params, view }: LabViewProps) {
   const values = params as SwitchingParams
   if (view === 'delay') return <FlappingDelayPlot values={values} />
   const planes = data as SwitchPlotData
@@ -15,7 +15,7 @@ export default function View({ data, onSet, params, view }: LabViewProps) {
   return (
     <div className="switch-planes">
       <SwitchPlot which="single" planes={planes} values={values} />
-      <SwitchPlot which="own" planes={planes} values={values} onSet={onSet} />
+      <SwitchPlot which="own" planes={planes} values={values} />
     </div>
   )
 }

@@ -3,9 +3,9 @@ import { Card } from '../../view/Card.tsx'
 import type { LabViewProps } from '../../view/lab-view.ts'
 import { Plot } from '../../view/Plot.tsx'
 import type { LoopParams } from './params.ts'
+import { Controller } from './view/Controller.tsx'
 import type { RunPlotData } from './view/data.ts'
-import { Instances } from './view/Instances.tsx'
-import { Terms } from './view/Terms.tsx'
+import { DelayGrip, Instances } from './view/Instances.tsx'
 import './view/view.css'
 
 /** Shows the current run, with the manual controls beside it or the stability map below it. */
@@ -18,21 +18,17 @@ export default function View({ compact, compared, data, map, onAct, params, view
   const required = formatNumber(run.needed.at(-1) ?? NaN)
   const hasMap = view === 'map' && !hand
   if (hasMap && compact) return map('map')
+  const drawing = { run, other: compared as RunPlotData | undefined, delay }
   const plot = (
     <>
       <div className="loop-run">
-        <Plot height={84}>
-          {(width, height) => (
-            <Instances
-              run={run}
-              other={compared as RunPlotData | undefined}
-              delay={delay}
-              width={width}
-              height={height}
-            />
-          )}
+        <Plot
+          height={84}
+          overlay={(width, height) => !blind && <DelayGrip {...drawing} width={width} height={height} />}
+        >
+          {(width, height) => <Instances {...drawing} width={width} height={height} />}
         </Plot>
-        {!blind && run.terms.length > 0 && <Terms terms={run.terms} />}
+        {!blind && run.terms.length > 0 && <Controller terms={run.terms} />}
       </div>
       <p className="unseen">
         {!blind && `The service has ${formatCount(Math.round(run.present), 'instances')} and needs ${required}. `}

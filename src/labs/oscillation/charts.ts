@@ -7,7 +7,7 @@ export const metrics: readonly Metric<typeof params>[] = [
   metric('Success rate', 'good', 'of all requests', { tone: 'fine', none: 'not available yet' }),
   metric('Requests rejected', 'lostRequests', 'in total', { tone: 'failed', none: 'not available yet' }),
   metric('Settling time', 'recovery', 'after the load changed', { none: 'not settled' }),
-  metric('Idle capacity', 'waste', 'instance-seconds', { none: 'not available yet' }),
+  metric('Idle capacity', 'waste', 'instances × seconds', { none: 'not available yet' }),
 ]
 
 const open = ({ blind }: LoopParams): boolean => !blind
@@ -17,7 +17,7 @@ export const charts: readonly Chart<typeof params>[] = [
     'picture',
     'Observed instances',
     '',
-    'No samples yet.',
+    'Nothing has been measured yet.',
     [series('seen', 'observed'), series('neededThen', 'needed', 'dashed')],
     { tall: true, floor: 200, shownWhen: ({ blind }) => blind },
   ),
@@ -25,7 +25,7 @@ export const charts: readonly Chart<typeof params>[] = [
     'instances',
     'Instances',
     '',
-    'No samples yet.',
+    'Nothing has been measured yet.',
     [series('ready', 'actual'), series('seen', 'observed', 'dotted'), series('needed', 'needed', 'dashed')],
     {
       tall: true,

@@ -153,7 +153,7 @@ export const stabilityMap: SweepMap<typeof params> = {
   x: {
     param: 'gain',
     values: [0.05, 0.08, 0.12, 0.2, 0.3, 0.5, 0.8, 1.2, 1.9],
-    label: 'gain: error corrected per evaluation',
+    label: 'gain (size of each correction)',
   },
   y: { param: 'delay', values: [0, 500, 1000, 2000, 4000, 6000], label: 'metric delay' },
   set: { load: 1000, moves: false, blind: false, noise: 0, lost: 0 },

@@ -4,6 +4,7 @@ import type { LabViewProps } from '../../view/lab-view.ts'
 import { StatusGrid } from '../../view/StatusGrid.tsx'
 import { StrategyCard, StrategyGroup } from '../../view/Strategies.tsx'
 import { ToneShape } from '../../view/ToneShape.tsx'
+import { Press } from '../../view/touch/Press.tsx'
 import { ViewFrame } from '../../view/ViewFrame.tsx'
 import { strategies } from './model/world.ts'
 import type { FleetParams } from './params.ts'
@@ -28,12 +29,17 @@ export default function View({ compact, data, onSet, params, speed }: LabViewPro
   const row = Math.max(15, Math.ceil(Math.sqrt(agents * 2)))
   return (
     <ViewFrame className="steering">
-      <p className="steering-wanted">
-        <b>Desired: {formatCount(desiredWorkers, 'workers')}</b> on{' '}
-        {agents === 1 ? '1 agent' : `each of ${formatNumber(agents)} agents`}
-        {controller === 'down' && <em>The controller is down</em>}
-        {isPartitioned && <em>Half are partitioned</em>}
-      </p>
+      <div className="press-row">
+        <p className="steering-wanted">
+          <b>Desired: {formatCount(desiredWorkers, 'workers')}</b> on{' '}
+          {agents === 1 ? '1 agent' : `each of ${formatNumber(agents)} agents`}
+          {controller === 'down' && <em>The controller is down</em>}
+          {isPartitioned && <em>Half are partitioned</em>}
+        </p>
+        <Press name="Desired state" act="more" label="Raise" />
+        <Press name="Controller" act="away" label="Crash controller" />
+        <Press name="Half of the fleet" act="cut" label="Cut links" />
+      </div>
       <StrategyGroup>
         {strategies.map((way, n) => {
           const summary = summaries[n]!

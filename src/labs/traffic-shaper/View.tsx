@@ -3,6 +3,7 @@ import { formatCount, formatDuration, formatTimestamp } from '../../base/units.t
 import { schedulingReasons } from '../../engines/scheduling/packet.ts'
 import type { LabViewProps } from '../../view/lab-view.ts'
 import { SystemLayout } from '../../view/system/Boxes.tsx'
+import { Gauge } from '../../view/touch/Gauge.tsx'
 import { ViewFrame } from '../../view/ViewFrame.tsx'
 import { CALLS, trafficNames } from './model/world.ts'
 import type { ShaperParams } from './params.ts'
@@ -62,22 +63,27 @@ const Queues = memo(({ detailed, viewData }: { detailed: boolean; viewData: Shap
 
 /** Shows the senders, router, modem and link. The detail view adds transmitted packets and token buckets. */
 export default function View(props: LabViewProps) {
-  const { compact = false, onAct, onSet, view } = props
+  const { compact = false, view } = props
   const viewData = useThrottledData<ShaperViewData>(props)
   const values = props.params as ShaperParams
   if (view === 'microscope')
     return (
       <ViewFrame className="shaper shaper-detail">
         <Queues detailed viewData={viewData} />
-        <Link detailed viewData={viewData} values={values} onSet={onSet} />
+        <Link detailed viewData={viewData} values={values} compact={compact} />
       </ViewFrame>
     )
   const summary = `Senders share one link. Voice calls are ${viewData.calls.state === 'good' ? 'good' : 'degraded'}.`
   return (
     <SystemLayout className={viewData.modem ? 'shaper shaper-with-modem' : 'shaper'} summary={summary} dense>
-      <Senders viewData={viewData} values={values} onAct={compact ? undefined : onAct} />
+      <Senders viewData={viewData} values={values} compact={compact} />
       {compact ? <Devices viewData={viewData} /> : <Queues detailed={false} viewData={viewData} />}
-      <Link detailed={false} viewData={viewData} values={values} onSet={compact ? undefined : onSet} />
+      <Link detailed={false} viewData={viewData} values={values} compact={compact} />
+      <div className="gauge-row" data-object="rules">
+        <Gauge param="room" label="Queue holds" />
+        <Gauge param="shapedTo" label="Router sends at" zero="any rate" />
+        {compact && <Gauge param="overhead" label="Extra per packet" />}
+      </div>
     </SystemLayout>
   )
 }

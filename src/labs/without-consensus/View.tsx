@@ -9,7 +9,7 @@ import { ViewFrame } from '../../view/ViewFrame.tsx'
 import { shopName } from './lesson/captions.ts'
 import type { ShopParams } from './params.ts'
 import type { ShopsViewData, StrategyColumn } from './view/data.ts'
-import { Shops } from './view/Shops.tsx'
+import { LinkPress, Shops } from './view/Shops.tsx'
 import './view/view.css'
 
 const labels: Readonly<Record<StrategyColumn['way'], readonly [title: string, rule: string]>> = {
@@ -73,10 +73,13 @@ export default function View({ compact, data, onSet, params, view }: LabViewProp
         })}
       </StrategyGroup>
 
-      <Legend
-        note={`Boxes: ${localValueLabels[shared]}`}
-        items={signs.map((sign, i) => [<ToneShape key={sign} tone={tones[i] ?? 'idle'} />, sign])}
-      />
+      <div className="press-row">
+        <LinkPress isCut={shops.together < shops.open.length} />
+        <Legend
+          note={`Boxes: ${localValueLabels[shared]}`}
+          items={signs.map((sign, i) => [<ToneShape key={sign} tone={tones[i] ?? 'idle'} />, sign])}
+        />
+      </div>
     </ViewFrame>
   )
 }
@@ -111,6 +114,7 @@ function signsOf({ all, incorrect, correct }: StrategyColumn, scale: number): st
 function MergeTable({ shops: { counters, together } }: { readonly shops: ShopsViewData }) {
   const [first = []] = counters
   const isPartitioned = together < first.length
+  const largest = Math.max(1, ...counters.flat())
   const names = [...first.map((_, shop) => `Replica ${shopName(shop)}`), 'Merged']
   return (
     <ViewFrame className="shops-counters">
@@ -140,7 +144,11 @@ function MergeTable({ shops: { counters, together } }: { readonly shops: ShopsVi
             >
               <th scope="row">{names[row]}</th>
               {counter.map((count, shop) => (
-                <td key={shopName(shop)} data-behind={count < (counters.at(-1)?.[shop] ?? 0)}>
+                <td
+                  key={shopName(shop)}
+                  data-behind={count < (counters.at(-1)?.[shop] ?? 0)}
+                  style={{ backgroundSize: `90% ${(90 * count) / largest}%` }}
+                >
                   {formatNumber(count)}
                 </td>
               ))}

@@ -7,10 +7,12 @@ interface GaugeProps {
   readonly label: string
   /** The live quantity that the setting limits, in the same unit. The bar fills up to it, or else up to the handle. */
   readonly level?: number | undefined
+  /** Replaces the value 0 where that turns the setting off: "never". */
+  readonly zero?: string
 }
 
 /** A bar with a handle, for a setting that has no scale in the picture. Empty if the screen does not offer it. */
-export function Gauge({ label, level, param }: GaugeProps) {
+export function Gauge({ label, level, param, zero }: GaugeProps) {
   const setting = usePictureControls().number(param)
   if (!setting) return null
   const { stops, text, value } = setting
@@ -19,7 +21,7 @@ export function Gauge({ label, level, param }: GaugeProps) {
   return (
     <div className="picture-gauge" data-level={level === undefined ? undefined : true}>
       <span aria-hidden>
-        {label} <b>{text}</b>
+        {label} <b>{(value === 0 && zero) || text}</b>
       </span>
       <div>
         <i style={{ width: `${place(level ?? value) * 100}%` }} />

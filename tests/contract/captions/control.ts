@@ -8,18 +8,15 @@ import type { CaptionClaim, RunRecorder } from './run-recorder.ts'
 const own = ['own.turnsOn', 'own.turnsOff', 'own.confirmsOn', 'own.confirmsOff']
 
 export const hysteresisClaims: readonly CaptionClaim[] = [
-  [
-    /State changes: (\S+), versus (\S+) with one threshold\./,
-    (run: RunRecorder) => [run.times(own), run.times(['single.rises', 'single.falls'])],
-  ],
+  [/changed state (\S+) times?/, (run: RunRecorder) => [run.times(own)]],
+  [/threshold would have made (\S+) changes?/, (run: RunRecorder) => [run.times(['single.rises', 'single.falls'])]],
 ]
 
 export const oscillationClaims: readonly CaptionClaim[] = [
   [/needs (\S+) instances?\./, (run: RunRecorder) => [Math.round(run.probe('needed'))]],
-  [/last 20 s the service had (\d+)\./, (run: RunRecorder) => [Math.round(run.probe('ready'))]],
   [
     // The range must include the current count.
-    /last 20 s the service had (\d+) to (\d+)\./,
+    /swung between (\d+) and (\d+)\./,
     (run, [min, max]) => {
       const ready = Math.round(run.probe('ready'))
       return [Math.min(Number(min), ready), Math.max(Number(max), ready)]
@@ -39,7 +36,7 @@ const moves = ['budget.moves', 'budget.again']
 /** Claims for the hierarchical control lab. */
 export const quotaClaims: readonly CaptionClaim[] = [
   [
-    /Cell (\S+) is the hotspot, with (\S+) requests per second\.(?: Its quota is (\S+)\.)?/,
+    /Cell (\S+) is the hotspot, with (\S+) requests per second\.(?: The parent has leased it a quota of (\S+)\.)?/,
     (run, [cell]) => [
       run.times(moves) > 0 ? run.number(run.latest(moves), 'cell') : 1,
       Math.round(run.setting('rate') * run.setting('crowd')),
@@ -47,7 +44,6 @@ export const quotaClaims: readonly CaptionClaim[] = [
     ],
   ],
   [/Each cell receives (\S+) requests per second\./, (run) => [Math.round(run.setting('rate'))]],
-  [/Cell (\S+)’s quota is (\S+)\./, (run, [cell]) => [Number(cell), Math.round(run.probe(`limit${cell}`))]],
   [/(\S+) cells? ha(?:s|ve) no lease/, (run) => [run.times('lease.expires') - run.times('lease.returns')]],
 ]
 
@@ -62,11 +58,7 @@ function lastSecond(run: RunRecorder, ...parts: readonly string[]): number {
 
 export const feedbackClaims: readonly CaptionClaim[] = [
   [
-    /In the last second (\S+) requests? arrived, and (\S+) requests? succeeded\./,
-    (run: RunRecorder) => [lastSecond(run, 'call.sends', 'call.holds'), lastSecond(run, 'call.answers')],
-  ],
-  [
-    /The service received (\S+) attempts? and can handle (\S+)\./,
+    /The service receives (\S+) attempts? per second but can handle only (\S+)\./,
     (run: RunRecorder) => [lastSecond(run, 'call.sends', 'call.again'), Math.round(run.probe('capacity'))],
   ],
 ]

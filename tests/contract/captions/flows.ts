@@ -29,6 +29,6 @@ export const shaperClaims: readonly CaptionClaim[] = [
   [/shaper burst of (.+) lets/, (run) => [formatQuantity(run.setting('shaperBurst'), 'bytes')]],
   [/(?:above the|exceed its) (\S+) Mbit/, (run) => [run.setting('lineRate') * (run.setting('shapedTo') || 1)]],
   [/Throughput is (\S+) Mbit\/s/, (run) => [run.probe('served')]],
-  [/dropped by the rate limit: (\S+)\./, (run) => [run.times('packet.overLimit')]],
+  [/rate limit has dropped (\S+) packets?\./, (run) => [run.times('packet.overLimit')]],
   [/waited up to (.+)\./, (run) => [formatDuration(run.probe('callP99'))]],
 ]

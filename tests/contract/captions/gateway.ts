@@ -54,10 +54,10 @@ export const gatewayClaims: readonly CaptionClaim[] = [
   [/No traffic reaches (\S+) of (\S+) backends/, (run) => [run.probe('idleBackends'), run.setting('backends')]],
   [/reconnect only after about (.*?)\.(?: |$)/, (run) => [formatDuration(run.setting('maxConnectionAge'))]],
   [/its limit of (\S+) concurrent/, (run) => [run.setting('maxRequests')]],
-  [/In flight: (\S+)\./, (run) => [worldOf(run).open.filter(Boolean).length]],
+  [/still handling (\S+)\./, (run) => [worldOf(run).open.filter(Boolean).length]],
   [/Rate limits rejected (\S+) of/, (run) => [lastSecond(run, 'gates.beforeRefused', 'gates.afterRefused')]],
   [
-    /Failed in the last second: (\d+) of (\d+)/,
+    /In the last second, (\d+) of (\d+)/,
     (run, [, all]) => [
       Math.round(run.probe('hurtNow') * Number(all)),
       Math.min(Number(all), lastSecond(run, 'messages.answer')),

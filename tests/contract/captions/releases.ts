@@ -5,7 +5,7 @@ const release = (run: RunRecorder): string => run.latest(['machine.releases', 'm
 
 export const releaseClaims: readonly CaptionClaim[] = [
   [/^Version (\d)/, (run) => [run.number(release(run), 'version') || 1]],
-  [/(\S+) users? affected/, (run) => [run.probe('hurt')]],
+  [/affected (\S+) users?/, (run) => [run.probe('hurt')]],
   [/(\S+) of the traffic/, (run) => [formatQuantity(run.probe('share'), 'share')]],
   [/(\S+) of (\S+) requests? failed so far/, (run) => [run.probe('failed') + run.probe('refused'), run.probe('calls')]],
   [/(\S+) requests? got a 502/, (run) => [run.probe('badGateway')]],

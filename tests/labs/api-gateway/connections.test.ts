@@ -82,13 +82,13 @@ test.each<[number, Settings]>([
 const failingFast = { guard: 'none', balance: 'leastConnections', tries: 3, backend3: 'fails' } as const
 
 test.each<[RegExp, Settings]>([
-  [/fails fast with 500.* Not retried: retry budget exhausted \(\d+\), POST already sent \(\d+\)\.$/, failingFast],
-  [/Not retried: POST already sent \(\d+\)\.$/, { ...failingFast, budget: 'none' }],
-  [/Not retried: excluded by “Retry on” \(\d+\)\.$/, { ...failingFast, retryOn: 'gateway' }],
-  [/Not retried: all attempts used/, { ...failingFast, ...all('fails'), budget: 'none' }],
-  [/Not retried: no other backend left/, { ...failingFast, ...all('fails'), budget: 'none', tries: 4 }],
-  [/Not retried: request timeout reached/, { ...failingFast, backend3: 'silent', timeout: 500 }],
-  [/ejection limit.* Not retried: /, { ...failingFast, guard: 'outlier' }],
+  [/fails fast with 500.* Retries stop as the retry budget is spent or a POST was already sent\.$/, failingFast],
+  [/Retries stop as a POST was already sent\.$/, { ...failingFast, budget: 'none' }],
+  [/Retries stop as “Retry on” excludes this failure\.$/, { ...failingFast, retryOn: 'gateway' }],
+  [/Retries stop as all attempts are used/, { ...failingFast, ...all('fails'), budget: 'none' }],
+  [/Retries stop as no other backend is left/, { ...failingFast, ...all('fails'), budget: 'none', tries: 4 }],
+  [/Retries stop as the request timed out/, { ...failingFast, backend3: 'silent', timeout: 500 }],
+  [/ejection limit.* Retries stop as /, { ...failingFast, guard: 'outlier' }],
   [/of \d+\*\*\.$/, { ...failingFast, tries: 1 }],
 ])('the caption says why failed requests were not retried: %s', (expected, set) => {
   const { caption } = runUntil(8000, set)

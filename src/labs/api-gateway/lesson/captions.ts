@@ -25,12 +25,12 @@ const faults = {
   slow: 'is slow',
 }
 const noRetryLabels: Readonly<Record<NoRetryReason, string>> = {
-  noBudget: 'retry budget exhausted',
-  postSent: 'POST already sent',
-  notRetried: 'excluded by “Retry on”',
-  noTries: 'all attempts used',
-  noTime: 'request timeout reached',
-  nobody: 'no other backend left',
+  noBudget: 'the retry budget is spent',
+  postSent: 'a POST was already sent',
+  notRetried: '“Retry on” excludes this failure',
+  noTries: 'all attempts are used',
+  noTime: 'the request timed out',
+  nobody: 'no other backend is left',
 }
 
 /** Explains why long-lived connections leave some backends idle, or returns an empty string. */
@@ -52,10 +52,10 @@ function addNoRetryReasons(text: string, { world, params: values }: GatewayRunSt
     .map((reason) => ({ reason, count: countInLastSecond(world, ({ notRetried }) => notRetried[reason]) }))
     .filter(({ count }) => count > 0)
     .sort((a, b) => b.count - a.count)
-    .map(({ reason, count }) => `${noRetryLabels[reason]} (${formatNumber(count)})`)
+    .map(({ reason }) => noRetryLabels[reason])
   if (values.tries === 1 || !main) return text
-  const both = `${text} Not retried: ${main}, ${second}.`
-  return second && both.length <= MAX_CAPTION_LENGTH ? both : `${text} Not retried: ${main}.`
+  const both = `${text} Retries stop as ${main} or ${second}.`
+  return second && both.length <= MAX_CAPTION_LENGTH ? both : `${text} Retries stop as ${main}.`
 }
 
 /** Describes the most significant backend problem, or returns an empty string. */
@@ -108,7 +108,7 @@ export function caption(state: GatewayRunState): Caption {
   const hurt = countInLastSecond(world, (counts) => counts.failed)
   if (all === 0) {
     const { waiting } = world.requests.served
-    const pending = waiting > 0 ? ` In flight: ${formatNumber(waiting)}.` : ''
+    const pending = waiting > 0 ? ` The gateway is still handling ${formatNumber(waiting)}.` : ''
     return { tone: 'idle', text: `**No legitimate request** completed in the last second.${pending}` }
   }
   if (hurt === 0) {
@@ -122,7 +122,7 @@ export function caption(state: GatewayRunState): Caption {
   const worst = (Object.keys(world.counts.failedAt) as GatewayStage[]).reduce((max, gate) =>
     at(gate) > at(max) ? gate : max,
   )
-  const text = `${causeAt(worst, state)} Failed in the last second: **${formatNumber(hurt)} of ${formatNumber(all)}**.`
+  const text = `${causeAt(worst, state)} In the last second, **${formatNumber(hurt)} of ${formatCount(all, 'requests')}** failed.`
   return {
     tone: recentErrorRate(world) >= 0.05 ? 'failed' : 'caution',
     text: worst === 'backend' ? addNoRetryReasons(text, state) : text,

@@ -15,16 +15,16 @@ const beside = (compare: string) => ({ compare, pictureHeight: 150 })
 
 export const lesson: Lesson<typeof params> = {
   goal:
-    'Explain what each stage of a gateway protects, and combine load balancing, breakers and retries to hide faulty ' +
-    'backends.',
+    'Explain what each stage of a gateway protects, and combine load balancing, breakers and ' +
+    'retries to hide faulty backends.',
   steps: [
     {
       key: 'parts',
       title: 'One entrance for many servers',
       text:
         'An **[API gateway](gateway)** receives every request from [users](users). It checks the [token](token), ' +
-        'which proves who the caller is, and its [scope](scope), which says what they may do. A ' +
-        '[load balancer](balancer) then picks one of {backends} [backends](backends).',
+        'which proves who the caller is, and its [scope](scope), which says what they may do. A [load ' +
+        'balancer](balancer) then picks one of {backends} [backends](backends).',
       scenario: { keepActs: false, set: { userRate: 0 } },
       pauseAt: { at: 4000 },
       screen: { diagram: 'gates', metrics: [succeeded, failed] },
@@ -43,15 +43,14 @@ export const lesson: Lesson<typeof params> = {
       text:
         'One more user has a valid token and a script that sends requests in a loop. The gateway forwards them all, ' +
         'and they share the queues of the [backends](backends) with everyone else. Watch the **p99 latency**, the ' +
-        'time ' +
-        'within which 99% of requests finish.',
+        'time within which 99% of requests finish.',
       scenario: { keepActs: false, set: { userRate: 0, noisyRate: 100 } },
       speed: 2,
       pauseAt: { at: 6000 },
-      screen: { diagram: 'gates', metrics: [failed, latency], chart: 'hurt' },
+      screen: { diagram: 'users', metrics: [failed, latency], chart: 'hurt' },
       controls: [{ param: 'noisyRate', min: 100, max: 1000, step: 50 }],
       turn: {
-        goal: 'Raise the [noisy user’s](flood) rate until over 100 legitimate requests have failed.',
+        goal: 'Drag the [noisy user’s](flood) rate up until over 100 legitimate requests have failed.',
         hint: 'Together the backends can serve about 600 requests per second. The other users send {arrivalRate}.',
         solution: { set: { noisyRate: 600 } },
         misses: [
@@ -81,21 +80,24 @@ export const lesson: Lesson<typeof params> = {
       key: 'limit',
       title: 'Limit each user',
       text:
-        'A **rate limit** rejects requests above a set rate with status 429. The token identifies the user, so ' +
-        'the [user limit](user) applies to each one separately. The [noisy user](flood) sends {noisyRate}.',
+        'A **rate limit** rejects requests above a set rate with status 429. The token identifies the user, so the ' +
+        '[user limit](user) applies to each one separately. The [noisy user](flood) sends {noisyRate}.',
       scenario: { keepActs: false, set: { userRate: 1000, noisyRate: 600 } },
       speed: 2,
       pauseAt: { at: 6000 },
       baseline: { title: 'without a user limit', set: { userRate: 0 } },
       screen: {
         ...beside('With a user limit of {userRate}'),
-        diagram: 'gates',
+        pictureHeight: 175,
+        diagram: 'users',
         metrics: [failed, latency],
         chart: 'hurt',
       },
       controls: [{ param: 'userRate', min: 5, max: 1000, step: 5 }],
       turn: {
-        goal: 'Find a limit that never rejects ordinary users and keeps their p99 latency below 400 ms.',
+        goal:
+          'Drag the [limit](rules) so that it never rejects ordinary users and keeps their ' +
+          'p99 latency below 400 ms.',
         hint:
           'The {users} ordinary users send {arrivalRate} between them. Allow each one more than that share, but far ' +
           'less than the noisy user sends.',
@@ -111,20 +113,22 @@ export const lesson: Lesson<typeof params> = {
           {
             when: [{ value: 'hurt', above: 0 }],
             text:
-              '{hurt} legitimate requests failed. A limit of {userRate} still lets the noisy user overload the ' +
-              'backends.',
+              '{hurt} legitimate requests failed. A limit of {userRate} still lets the noisy ' +
+              'user overload the backends.',
             example: {},
           },
           {
             when: [{ value: 'p99', atLeast: 400 }],
-            text: 'Nothing has failed yet, but at {userRate} the noisy user builds up queues. The p99 latency is {p99}.',
+            text:
+              'Nothing has failed yet, but at {userRate} the noisy user builds up queues. ' +
+              'The p99 latency is {p99}.',
             example: { set: { userRate: 400 } },
           },
         ],
       },
       result:
-        'The limit [rejected](gates.afterRefused) {limited} of the noisy user’s requests. **No legitimate request ' +
-        'failed, instead of {against.hurt}.**',
+        'The limit [rejected](user) {limited} of the noisy user’s requests. **No legitimate request failed, ' +
+        'instead of {against.hurt}.**',
       claims: [
         { value: 'userRate', above: 10 },
         { value: 'hurt', equals: 0 },
@@ -143,7 +147,7 @@ export const lesson: Lesson<typeof params> = {
       baseline: { title: 'with round robin', set: { balance: 'roundRobin' } },
       screen: {
         ...beside('With least connections'),
-        diagram: false,
+        diagram: 'users',
         metrics: [{ label: 'Traffic to backend 3', probe: 'watchedShare', note: 'in the last second' }, failed],
         chart: 'shares',
         series: ['watchedShare'],
@@ -165,7 +169,7 @@ export const lesson: Lesson<typeof params> = {
             label: 'Much more than one sixth',
             claims: [{ value: 'watchedShare', above: 0.33 }],
             feedback:
-              'It finishes every request almost at once, so it nearly always looks like the least busy backend.',
+              'It finishes every request almost at once, so it nearly always looks ' + 'like the least busy backend.',
           },
         ],
       },
@@ -201,8 +205,8 @@ export const lesson: Lesson<typeof params> = {
       title: 'Retry on another backend',
       text:
         'Now {flaky} of connections to all [backends](backends) fail at random, so there is no faulty backend to ' +
-        'remove. A **[retry](tries.retries)** sends a failed request to a different backend. Each request gets at ' +
-        'most {tries} attempts.',
+        'remove. A **[retry](tries.retries)** sends a failed request to a different backend. Each request gets ' +
+        'at most {tries} attempts.',
       scenario: { keepActs: false, set: { guard: 'breaker', tries: 2, flaky: 0.05 } },
       pauseAt: { at: 6000 },
       baseline: { title: 'without retries', set: { tries: 1 } },
@@ -248,8 +252,8 @@ export const lesson: Lesson<typeof params> = {
         ],
       },
       result:
-        '[Retries](tries.retries) carried the request to **every backend**. With none left, {hurt} legitimate ' +
-        'requests have failed.',
+        '[Retries](tries.retries) carried the request to **every backend**. With none left, {hurt} ' +
+        'legitimate requests have failed.',
       claims: [
         { value: 'usable', equals: 0 },
         { value: 'hurt', above: 100 },
@@ -267,7 +271,9 @@ export const lesson: Lesson<typeof params> = {
       screen: { diagram: 'tries', metrics: [crashed, failed], chart: 'hurt' },
       controls: [{ param: 'tries', min: 1, max: 6 }],
       turn: {
-        goal: 'Keep at least four [backends](backends) running, with fewer than 25 failed legitimate requests.',
+        goal:
+          'Drag the [number of attempts](rules) to keep at least four [backends](backends) running, with fewer than ' +
+          '25 failed legitimate requests.',
         hint: 'Each attempt of the poison request crashes one backend. One retry already hides most random errors.',
         solution: { set: { tries: 2 } },
         misses: [
@@ -279,15 +285,15 @@ export const lesson: Lesson<typeof params> = {
           {
             when: [{ value: 'tries', equals: 1 }],
             text:
-              'Only one backend crashed, but without a retry every connection error reaches a user. {hurt} requests ' +
-              'failed.',
+              'Only one backend crashed, but without a retry every connection error reaches a ' +
+              'user. {hurt} requests failed.',
             example: { set: { tries: 1 } },
           },
         ],
       },
       result:
-        '**{crashed} backends crashed and {hurt} requests failed.** Allow only as many attempts as your error ' +
-        'target requires.',
+        '**{crashed} backends crashed and {hurt} requests failed.** Allow only as many attempts as ' +
+        'your error target requires.',
       claims: [
         { value: 'crashed', atMost: 2 },
         { value: 'hurt', below: 25 },

@@ -2,6 +2,8 @@ import { formatCount, formatPercent, formatQuantity } from '../../../base/units.
 import type { Tone } from '../../../machine/part.ts'
 import { ServiceBox } from '../../../view/system/Boxes.tsx'
 import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
+import { usePictureControls } from '../../../view/touch/controls.ts'
+import { Gauge } from '../../../view/touch/Gauge.tsx'
 import type { RequestPathData } from './data.ts'
 
 export const perSecond = (rate: number): string => formatQuantity(Math.round(rate), '/s')
@@ -24,6 +26,8 @@ interface ClientsProps {
 
 /** Draws the ordinary users with the outcome of their legitimate requests, and any abusive client below them. */
 export function Clients({ traffic: { users, flood, crashed }, onTrace }: ClientsProps) {
+  // Beside the trace button there is no room for it.
+  const hasGauge = usePictureControls().number('noisyRate') !== undefined && !onTrace
   const rejected =
     flood.rejected > flood.rate / 20 ? `${formatPercent(flood.rejected / flood.rate)} rejected` : 'admitted'
   return (
@@ -39,14 +43,16 @@ export function Clients({ traffic: { users, flood, crashed }, onTrace }: Clients
         )}
       </ServiceBox>
       {flood.name !== undefined && (
-        <p data-tone="caution" data-object="flood">
-          <b>{flood.name}</b> <span>{perSecond(flood.rate)}</span> <span>{rejected}</span>
-        </p>
+        <div data-tone="caution" data-object="flood">
+          <b>{flood.name}</b>{' '}
+          {hasGauge ? <Gauge param="noisyRate" label="Sends" /> : <span>{perSecond(flood.rate)}</span>}{' '}
+          <span>{rejected}</span>
+        </div>
       )}
       {flood.name === undefined && crashed > 0 && (
-        <p data-tone="failed">
+        <div data-tone="failed">
           <b>Poison request</b> <span>crashed {formatCount(crashed, 'backends')}</span>
-        </p>
+        </div>
       )}
     </div>
   )

@@ -8,6 +8,7 @@ import { Queue } from '../../../view/system/Queue.tsx'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
 import { Workers } from '../../../view/system/Workers.tsx'
 import { ToneShape } from '../../../view/ToneShape.tsx'
+import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { backendBreakerMachine } from '../diagrams/breaker.ts'
 import { type GatewayRequest, getCompletionTime } from '../model/request.ts'
 import { Clients, perSecond } from './Clients.tsx'
@@ -146,14 +147,21 @@ const WORKER_TILES = 4
 /** The queue length that fills the box in a backend's row. */
 const LONG_QUEUE = 40
 
-function RemainingBackends({ count, down, percent }: RequestPathData['rest']) {
+function RemainingBackends({
+  count,
+  down,
+  isOption,
+  percent,
+}: RequestPathData['rest'] & { readonly isOption: boolean }) {
   return (
     <div
-      role="option"
-      aria-selected={false}
-      aria-disabled
-      tabIndex={-1}
-      onKeyDown={onBackendKey}
+      {...(isOption && {
+        role: 'option',
+        'aria-selected': false,
+        'aria-disabled': true,
+        tabIndex: -1,
+        onKeyDown: onBackendKey,
+      })}
       data-tone={down > 0 ? 'caution' : 'fine'}
       data-state="used"
       style={{ backgroundSize: `${percent}% 100%` }}
@@ -163,15 +171,13 @@ function RemainingBackends({ count, down, percent }: RequestPathData['rest']) {
   )
 }
 
-/** Backend listbox with one tab stop and arrow-key navigation. Selected options are the faulty backends. */
+/** The backends. In the workbench they are a listbox with one tab stop, whose selected options are the faulty ones. */
 function Backends({ compact, traffic, params, onSet }: Props) {
   const workers = Number(params['workers'])
   return (
     <div
       className="gateway-backends"
-      role="listbox"
-      aria-multiselectable
-      aria-label="Faulty backends"
+      {...(!compact && { role: 'listbox', 'aria-multiselectable': true, 'aria-label': 'Faulty backends' })}
       data-object="backends"
     >
       {traffic.backends.map(({ index, state, tone, status, percent, busy, queued, connections }) => {
@@ -182,16 +188,18 @@ function Backends({ compact, traffic, params, onSet }: Props) {
         return (
           <div
             key={index}
-            role="option"
-            aria-selected={next === 'healthy'}
-            tabIndex={index === 0 ? 0 : -1}
-            onKeyDown={onBackendKey}
+            {...(!compact && {
+              role: 'option',
+              'aria-selected': next === 'healthy',
+              tabIndex: index === 0 ? 0 : -1,
+              'data-hint': `${verb} backend ${index + 1}`,
+              onKeyDown: onBackendKey,
+              onClick: () => onSet(name, next),
+            })}
             data-tone={tone}
             data-state={state}
             data-object={`backend${index + 1}`}
-            data-hint={`${verb} backend ${index + 1}`}
             style={{ backgroundSize: `${percent}% 100%` }}
-            onClick={() => onSet(name, next)}
           >
             <b data-marked={!compact && index === traffic.watched}>{index + 1}</b>
             <Workers total={workers} working={busy} max={WORKER_TILES} columns={Math.min(workers, WORKER_TILES)} />
@@ -207,7 +215,7 @@ function Backends({ compact, traffic, params, onSet }: Props) {
           </div>
         )
       })}
-      {traffic.rest.count > 0 && <RemainingBackends {...traffic.rest} />}
+      {traffic.rest.count > 0 && <RemainingBackends {...traffic.rest} isOption={!compact} />}
     </div>
   )
 }
@@ -226,8 +234,12 @@ export function RequestPathView(props: Props) {
       <Fan {...props} chosen={chosen} />
       <Backends {...props} />
       <p className="gateway-columns" aria-hidden>
-        {!compact && <u>charted backend</u>} <span>share of traffic</span>
+        {!compact && <i>press to break or heal</i>} <span>share of traffic</span>
       </p>
+      <div className="gauge-row" data-object="rules">
+        <Gauge param="userRate" label="Each user may send" zero="any" />
+        <Gauge param="tries" label="Tries per request" />
+      </div>
       {chosen && <RequestTrace key={chosen.number} request={chosen} onClose={() => choose(undefined)} />}
     </SystemLayout>
   )

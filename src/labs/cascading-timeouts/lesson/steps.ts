@@ -14,22 +14,23 @@ const wasted = { label: 'Wasted work at C', probe: 'forNobody', note: 'in the la
 
 const compare = (heading: string, screen: StepScreen<P>): StepScreen<P> => ({
   compare: heading,
-  pictureHeight: 140,
+  pictureHeight: 175,
+  diagram: 'use',
   ...screen,
 })
 
 export const lesson: Lesson<P> = {
   goal:
-    'Explain why an overloaded service can stay busy while every request times out, and fix it by rejecting work ' +
-    'early.',
+    'Explain why an overloaded service can stay busy while every request times out, and fix ' +
+    'it by rejecting work early.',
   steps: [
     {
       key: 'parts',
       title: 'A chain of three services',
       text:
         '[Users](users) call service A, which calls B, which calls C. [A and B](callers) each wait at most ' +
-        '{callTimeout} for the next service, their **timeout**. [C](last) has {workers} [workers](workers), ' +
-        'and each needs {serviceTime} per call.',
+        '{callTimeout} for the next service, their **timeout**. [C](last) has {workers} [workers](workers), and each ' +
+        'needs {serviceTime} per call.',
       scenario: { keepActs: false, set: { arrivalRate: 1 } },
       speed: 2,
       pauseAt: { at: 14_000 },
@@ -86,8 +87,8 @@ export const lesson: Lesson<P> = {
       key: 'trace',
       title: 'Follow one request',
       text:
-        'The [bars](waterfall) follow one request through the overloaded chain. The user waits for A, A waits for ' +
-        'B, and B waits for C. Watch how much of the {callTimeout} timeout the queue uses up.',
+        'The [bars](waterfall) follow one request through the overloaded chain. The user waits for A, A waits for B, ' +
+        'and B waits for C. Watch how much of the {callTimeout} timeout the queue uses up.',
       scenario: { keepActs: false },
       from: 5000,
       pauseAt: { at: 14_000 },
@@ -110,13 +111,13 @@ export const lesson: Lesson<P> = {
       scenario: { keepActs: false, set: { arrivalRate: 1 } },
       speed: 10,
       pauseAt: { at: 60_000 },
-      screen: { metrics: [wasted, queued], chart: 'users', series: ['answered', 'failed'] },
+      screen: { diagram: 'use', metrics: [wasted, queued], chart: 'users', series: ['answered', 'failed'] },
       controls: [{ param: 'arrivalRate', min: 1, max: 4, step: 0.5 }],
       turn: {
-        goal: 'Find a load at which C wastes at least 90% of its work by 60 s.',
+        goal: 'Drag the [users’](users) load until C wastes at least 90% of its work by 60 s.',
         hint:
-          '{workers} workers that need {serviceTime} per call finish 2.5 calls per second. The queue grows when ' +
-          'more than that arrive.',
+          '{workers} workers that need {serviceTime} per call finish 2.5 calls per second. The queue grows ' +
+          'when more than that arrive.',
         solution: { set: { arrivalRate: 3 } },
         misses: [
           {
@@ -127,14 +128,14 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'forNobody', below: 0.9 }],
             text:
-              'Bursts made {failed} requests time out, but at {arrivalRate} the queue drains again. C wastes ' +
-              '{forNobody} of its work.',
+              'Bursts made {failed} requests time out, but at {arrivalRate} the queue drains again. C ' +
+              'wastes {forNobody} of its work.',
             example: { set: { arrivalRate: 2 } },
           },
         ],
       },
       result:
-        'At {arrivalRate}, **C wastes {forNobody} of its work**. Once the wait in the [queue](queue) exceeds 1 s, ' +
+        'At {arrivalRate}, **C wastes {forNobody} of its work**. Once the [wait in the queue](budget) exceeds 1 s, ' +
         'every call is late, not just the excess.',
       claims: [{ value: 'forNobody', atLeast: 0.9 }],
     },
@@ -156,7 +157,7 @@ export const lesson: Lesson<P> = {
             label: 'Yes, for as long as the load lasts',
             claims: [{ value: 'forNobody', below: 0.3 }],
             feedback:
-              'A timeout adds no capacity. The queue keeps growing until calls wait longer than the new timeout.',
+              'A timeout adds no capacity. The queue keeps growing until calls wait ' + 'longer than the new timeout.',
           },
           {
             label: 'Only for the first few seconds',
@@ -227,8 +228,7 @@ export const lesson: Lesson<P> = {
       title: 'Tell C when the caller gives up',
       text:
         'C is overloaded again. Each call now carries its **deadline**, the time at which its caller gives up. ' +
-        '**[Cancellation](call.cancelled)** drops the call at that moment, which frees its worker or its place in ' +
-        'the [queue](queue).',
+        '**Cancellation** drops the call at that moment, which frees its worker or its place in the [queue](queue).',
       scenario: { keepActs: false, set: { cancels: true, passesDeadline: true } },
       speed: 2,
       pauseAt: { at: 30_000 },
@@ -236,8 +236,8 @@ export const lesson: Lesson<P> = {
       screen: compare('With cancellation', { metrics: [queued, succeeded], chart: 'line' }),
       result:
         'The queue holds {line} calls instead of {against.line}, but **only {answered} requests succeeded**. ' +
-        '[Workers](workers) still start calls that have less than {serviceTime} left, and those are cancelled ' +
-        'before they finish.',
+        '[Workers](workers) still start calls that have [less than {serviceTime} left](budget), and those are ' +
+        'cancelled before they finish.',
       claims: [
         { value: 'line', below: 'against.line', factor: 0.5 },
         { value: 'answered', atMost: 'against.answered', factor: 1.2 },
@@ -249,7 +249,7 @@ export const lesson: Lesson<P> = {
       title: 'Reject what cannot be served',
       text:
         'Rejecting excess work immediately is called **load shedding**. The simplest form is a bounded ' +
-        '[queue](queue): C [rejects](call.refuses) any call that finds it full.',
+        '[queue](queue): C [rejects](rejected) any call that finds it full.',
       scenario: { keepActs: false, set: { queueRoom: 20 } },
       speed: 5,
       pauseAt: { at: 30_000 },
@@ -257,7 +257,7 @@ export const lesson: Lesson<P> = {
       screen: compare('With a queue of at most {queueRoom}', { metrics: [succeeded, rejected, wasted], chart: 'work' }),
       controls: [{ param: 'queueRoom', min: 0, max: 20, step: 1 }],
       turn: {
-        goal: 'Choose a queue capacity at which at least 45 requests succeed by 30 s.',
+        goal: 'Drag the [queue’s](queue) capacity until at least 45 requests succeed by 30 s.',
         hint: 'A call can afford only 1 s in the queue. How many calls does C take from it in that time?',
         solution: { set: { queueRoom: 1 } },
         misses: [
@@ -267,15 +267,15 @@ export const lesson: Lesson<P> = {
               { value: 'forNobody', atLeast: 0.9 },
             ],
             text:
-              'Only {answered} succeeded. C rejected {refused} calls, but those that it accepts still wait too ' +
-              'long in a queue of {queueRoom}.',
+              'Only {answered} succeeded. C rejected {refused} calls, but those that it accepts still wait too long ' +
+              'in a queue of {queueRoom}.',
             example: {},
           },
           {
             when: [{ value: 'answered', below: 45 }],
             text:
-              'Only {answered} succeeded. Calls at the back of a queue of {queueRoom} still wait over 1 s, so ' +
-              'some work is wasted.',
+              'Only {answered} succeeded. Calls at the back of a queue of {queueRoom} still wait over 1 ' +
+              's, so some work is wasted.',
             example: { set: { queueRoom: 4 } },
           },
         ],
@@ -299,32 +299,32 @@ export const lesson: Lesson<P> = {
       speed: 5,
       pauseAt: { at: 30_000 },
       baseline: { title: 'without a deadline check', set: { begins: 'anything' } },
-      screen: compare('Check: {begins}', { metrics: [wasted, succeeded], chart: 'work' }),
+      screen: compare('With your check', { pictureHeight: 195, metrics: [wasted, succeeded], chart: 'work' }),
       controls: ['begins'],
       turn: {
-        goal: 'Choose a check with which C wastes less than 30% of its work at 30 s.',
+        goal: 'Press a rule for starting calls with which C wastes less than 30% of its work at 30 s.',
         hint: 'A call that has not expired yet can still have less time left than the work takes.',
         solution: { set: { begins: 'canFinish' } },
         misses: [
           {
             when: [{ value: 'line', above: 100 }],
             text:
-              'C wastes {forNobody} of its work. Its workers start every call, even those that were ' +
-              'abandoned long ago.',
+              'C wastes {forNobody} of its work. Its workers start every call, even those ' +
+              'that were abandoned long ago.',
             example: {},
           },
           {
             when: [{ value: 'forNobody', atLeast: 0.3 }],
             text:
-              'C still wastes {forNobody} of its work. It skips expired calls, but then starts the one that is ' +
-              'about to expire.',
+              'C still wastes {forNobody} of its work. It skips expired calls, but then starts the ' +
+              'one that is about to expire.',
             example: { set: { begins: 'notOver' } },
           },
         ],
       },
       result:
-        'C learned how long calls now take and [rejected](call.refuses) those that could not finish. ' +
-        '**{answered} requests succeeded instead of {against.answered}.**',
+        'C learned how long calls now take and [rejected](rejected) those that could not finish. **{answered} ' +
+        'requests succeeded instead of {against.answered}.**',
       claims: [
         { value: 'forNobody', below: 0.3 },
         { value: 'answered', above: 'against.answered' },
@@ -340,12 +340,17 @@ export const lesson: Lesson<P> = {
       speed: 10,
       pauseAt: { at: 90_000 },
       baseline: { ...unboundedQueue, title: 'without load shedding' },
-      screen: compare('With load shedding', { metrics: [succeeded, rejected, wasted], chart: 'work' }),
+      screen: compare('With load shedding', {
+        diagram: 'call',
+        pictureHeight: 170,
+        metrics: [succeeded, rejected, wasted],
+        chart: 'work',
+      }),
       why: { question: 'Why did C reject a call?', part: 'call.refuses' },
       result:
-        'By [rejecting](rejected) {refused} requests, C **served {answered} instead of {against.answered}** and ' +
-        'wasted no work. Load shedding adds no capacity, but it spends the existing capacity on requests that can ' +
-        'succeed.',
+        'By [rejecting](rejected) {refused} requests, C **served {answered} instead of {against.answered}** ' +
+        'and wasted no work. Load shedding adds no capacity, but it spends the existing capacity on ' +
+        'requests that can succeed.',
       claims: [
         { value: 'wasted', equals: 0 },
         { value: 'answered', above: 'against.answered', factor: 2 },

@@ -20,7 +20,7 @@ type Props = LabViewProps & { readonly traced: TraceViewData }
 
 /** Shows the traced request as a waterfall, with C's workers and each service's worst case. */
 export function RequestTrace(props: Props) {
-  const { compact, onSet, onWhy, params, traced } = props
+  const { compact, onWhy, params, traced } = props
   const container = useRef<HTMLElement>(null)
   const upright = useWidth(container) < NARROW
   const [cursor, onMove] = useState(-1)
@@ -46,9 +46,6 @@ export function RequestTrace(props: Props) {
         minDuration={Math.min(timeout, SERVICE_TIMES * Number(params['serviceTime']))}
         upright={upright}
         picking={{ label: 'Request spans', hint: 'Select a span to explain it', cursor, text, onMove, onOpen }}
-        limit={
-          compact ? undefined : { label: 'Call timeout', value: timeout, onSet: (value) => onSet('callTimeout', value) }
-        }
       />
       <p className="chain-reading">
         {traced.user > 0 && <b>Request {formatNumber(traced.user)}.</b>} {text ?? describeFirstDeadline(traced)}
@@ -56,7 +53,7 @@ export function RequestTrace(props: Props) {
       </p>
 
       <div className="chain-beside">
-        <Workers {...props} />
+        {!compact && <Workers {...props} />}
         <p>
           {busy} busy, {wasted} wasted
         </p>

@@ -3,6 +3,7 @@ import { formatCount, formatNumber } from '../../../base/units.ts'
 import type { Tone } from '../../../machine/part.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
 import { ServiceBox, SystemLayout } from '../../../view/system/Boxes.tsx'
+import { Column } from '../../../view/system/Column.tsx'
 import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import { Lane } from '../../../view/system/Lane.tsx'
 import type { LaneMarker } from '../../../view/system/LaneMarkers.tsx'
@@ -11,14 +12,21 @@ import { Queue, QueueKey } from '../../../view/system/Queue.tsx'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
 import { Workers } from '../../../view/system/Workers.tsx'
 import { ToneShape } from '../../../view/ToneShape.tsx'
+import { usePictureControls } from '../../../view/touch/controls.ts'
+import { Gauge } from '../../../view/touch/Gauge.tsx'
+import { Options } from '../../../view/touch/Options.tsx'
+import { Press } from '../../../view/touch/Press.tsx'
 import { type ChainParams, params as declared } from '../params/index.ts'
 import type { ChainViewData, ServiceLoad } from './chain.ts'
+import { TimeBudget } from './TimeBudget.tsx'
 
 /** A longer chain is drawn without the services in its middle. */
 const MAX_CALLERS = 3
 const MAX_ARROWS = 9
 /** An unbounded queue is drawn full at this many calls per worker. */
 const FULL_QUEUE_PER_WORKER = 6
+
+const deadlineChecks = { anything: 'any call', notOver: 'if not expired', canFinish: 'if it can finish' }
 
 type Props = LabViewProps & { readonly chain: ChainViewData }
 
@@ -30,10 +38,13 @@ const showsCallCounts = ({ isFailing, loads }: ChainViewData): boolean =>
 
 /** Draws the users, the services that wait for each other, and C with its queue and workers. */
 export function ServiceChain(props: Props) {
-  const { chain, params, speed } = props
+  const { chain, compact, speed } = props
+  const { begins, callTimeout, rules, timeouts } = props.params as ChainParams
+  // Otherwise C's caller has a timeout of its own, or the calls fail before it matters.
+  const showsBudget = rules === 'own' && timeouts === 'equal' && !chain.isFailing
   const { loads, now, recentFailures, recentSuccesses, served } = chain
   const phase = computeStreamPhase(now, speed, useReducedMotion())
-  const failure: Tone = served.failed > 0 ? 'failed' : 'refused'
+  const failure: Tone = served.failed > 0 ? 'failed' : 'caution'
   const traffic = [
     { rate: recentSuccesses, tone: 'fine' },
     { rate: recentFailures, tone: failure },
@@ -41,45 +52,63 @@ export function ServiceChain(props: Props) {
   const responses = mixMarkers(traffic, 2, phase)
   const last = loads.at(-1)!
   const callers = loads.slice(0, -1).filter((_, n) => n < MAX_CALLERS - 1 || n === loads.length - 2)
-  const outcomes = [
-    ['fine', served.succeeded, 'succeeded'],
-    ['failed', served.failed, 'failed'],
-    ['refused', served.rejected, 'rejected'],
-  ] as const
   const summary =
     `C is processing ${formatCount(countBusy(last), 'calls')}, ${formatNumber(last.wasted)} of them too late. ` +
     `Its queue holds ${formatCount(countQueued(last), 'calls')}, ${formatNumber(last.abandoned)} of them abandoned.`
   return (
     <SystemLayout className="service-chain" summary={summary} dense>
-      <ServiceBox title="Users" note={`${formatCount(Number(params['arrivalRate']), 'requests')}/s`} object="users">
-        {outcomes.map(
-          ([tone, count, word]) =>
-            (count > 0 || tone === 'fine') && (
-              <b key={word} data-tone={tone}>
-                <ToneShape tone={tone} /> {formatNumber(count)} {word}
-              </b>
-            ),
-        )}
-      </ServiceBox>
-      {callers.map((load) => (
-        <Fragment key={load.name}>
-          <Hop to={load} phase={phase} responses={responses} />
-          <ServiceBox
-            title={load.name}
-            note={
-              showsCallCounts(chain)
-                ? formatCount(load.received, 'calls')
-                : `${formatNumber(load.blocked)} of ${formatNumber(load.workers)} blocked`
-            }
-            object="callers"
-          >
-            <Workers {...load} total={load.workers} max={9} columns={3} object="caller-workers" />
-          </ServiceBox>
-        </Fragment>
-      ))}
-      <Hop to={last} phase={phase} responses={responses} />
-      <LastService {...props} load={last} />
+      <div className="chain-services">
+        <Users {...props} />
+        {callers.map((load) => (
+          <Fragment key={load.name}>
+            <Hop to={load} phase={phase} responses={responses} />
+            <ServiceBox
+              title={load.name}
+              note={
+                showsCallCounts(chain)
+                  ? formatCount(load.received, 'calls')
+                  : `${formatNumber(load.blocked)} of ${formatNumber(load.workers)} blocked`
+              }
+              object="callers"
+            >
+              <Workers {...load} total={load.workers} max={9} columns={3} object="caller-workers" />
+            </ServiceBox>
+          </Fragment>
+        ))}
+        <Hop to={last} phase={phase} responses={responses} />
+        <LastService {...props} load={last} />
+      </div>
+      {showsBudget && <TimeBudget wait={chain.longestWait} work={chain.workAtC} timeout={callTimeout} />}
+      {compact && <Options param="begins" label="C starts" options={deadlineChecks} current={begins} />}
     </SystemLayout>
+  )
+}
+
+/** The users' load, and the outcomes of their requests so far. */
+function Users({ chain: { served }, params }: Props) {
+  const hasGauge = usePictureControls().number('arrivalRate') !== undefined
+  const outcomes = [
+    ['fine', served.succeeded, 'succeeded'],
+    ['failed', served.failed, 'failed'],
+    ['caution', served.rejected, 'rejected'],
+  ] as const
+  return (
+    <ServiceBox
+      title="Users"
+      note={hasGauge ? undefined : `${formatCount(Number(params['arrivalRate']), 'requests')}/s`}
+      object="users"
+    >
+      <Gauge param="arrivalRate" label="Load" />
+      {outcomes.map(
+        ([tone, count, word]) =>
+          (count > 0 || tone === 'fine') && (
+            <b key={word} data-tone={tone}>
+              <ToneShape tone={tone} /> {formatNumber(count)} {word}
+            </b>
+          ),
+      )}
+      <Column parts={outcomes} scale={Math.max(1, served.offered)} />
+    </ServiceBox>
   )
 }
 
@@ -116,10 +145,7 @@ function describeStatus({ chain, params }: Props, load: ServiceLoad): readonly [
 
 function describeWork(chain: ChainViewData, load: ServiceLoad): string {
   const busy = formatNumber(countBusy(load))
-  if (load.wasted >= load.workers)
-    return load.abandonedAtWork > 0
-      ? `${formatNumber(load.abandonedAtWork)} abandoned, all work is wasted`
-      : 'all will time out'
+  if (load.wasted >= load.workers) return load.abandonedAtWork > 0 ? 'all work is wasted' : 'all will time out'
   if (load.wasted > 0) return `${busy} busy, ${formatNumber(load.wasted)} wasted`
   return showsCallCounts(chain) ? formatCount(load.received, 'calls') : `${busy} of ${formatNumber(load.workers)} busy`
 }
@@ -155,10 +181,16 @@ function LastService(props: Props & { readonly load: ServiceLoad }) {
         <QueueKey look="late" count={late}>
           too late
         </QueueKey>
-        <DroppedWork count={chain.rejectedAtC} label="rejected" tone="refused" object="rejected" />
+        <DroppedWork count={chain.rejectedAtC} label="rejected" tone="caution" object="rejected" />
+        <Gauge param="queueRoom" label="Holds" />
       </div>
       <ServiceBox title="C" state={describeStatus(props, load)} note={describeWork(chain, load)} object="last">
         <Workers {...load} total={workers} down={service === 'stopped' && countBusy(load) === 0} />
+        <Press
+          object="last"
+          name="C"
+          {...(service === 'running' ? { act: 'slow', label: 'Slow down' } : { act: 'start', label: 'Restore' })}
+        />
       </ServiceBox>
     </>
   )

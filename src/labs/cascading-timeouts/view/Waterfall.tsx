@@ -1,15 +1,15 @@
 import { useRef } from 'react'
-import { formatDuration, type Millis } from '../../../base/units.ts'
-import { DragHandle } from '../../../view/DragHandle.tsx'
+import type { Millis } from '../../../base/units.ts'
 import { Picker, type PickerSelection } from '../../../view/Picker.tsx'
 import { AXIS_TOP_MARGIN, createTimeScale } from '../../../view/time-scale.ts'
+import { Grip } from '../../../view/touch/Grip.tsx'
 import { useSize } from '../../../view/use-width.ts'
 import { RIGHT_MARGIN, TimeColumns } from './TimeColumns.tsx'
 import { type TimeLane, TimeLanes } from './TimeLanes.tsx'
 
 /** Minimum and maximum lane height in CSS pixels. */
 const MIN = 16
-const MAX = 66
+const MAX = 84
 /** Space is reserved for this many lanes, so that they do not resize as new ones appear. */
 const LANES = 4
 const FOOT = 14
@@ -26,14 +26,10 @@ interface WaterfallProps {
   readonly upright: boolean
   /** Selection state and callbacks for the bars. */
   readonly picking: PickerSelection
-  /** A time that can be dragged along the axis, in steps of 100 ms. */
-  readonly limit:
-    | { readonly label: string; readonly value: Millis; readonly onSet: (value: Millis) => void }
-    | undefined
 }
 
 /** A waterfall chart that starts at time 0 and fills its container. */
-export function Waterfall({ lanes, minDuration: min, limit, now, picking, upright }: WaterfallProps) {
+export function Waterfall({ lanes, minDuration: min, now, picking, upright }: WaterfallProps) {
   const container = useRef<HTMLDivElement>(null)
   const [width, height] = useSize(container)
   const bars = lanes.flatMap(({ segments }) => segments)
@@ -54,16 +50,13 @@ export function Waterfall({ lanes, minDuration: min, limit, now, picking, uprigh
           )}
         </Picker>
       )}
-      {limit && limit.value <= to && (
-        <DragHandle
-          {...limit}
-          text={formatDuration(limit.value)}
-          max={to}
-          step={100}
+      {width > 0 && (
+        <Grip
+          param="callTimeout"
+          label="Callers give up after"
           vertical={upright}
-          left={scale(0)}
-          width={scale(to) - scale(0)}
-          top={upright ? width - RIGHT_MARGIN : AXIS_TOP_MARGIN + rows * row - 4}
+          place={(time) => (upright ? 1 - scale(time) / height : scale(time) / width)}
+          style={upright ? { left: width - RIGHT_MARGIN } : { top: AXIS_TOP_MARGIN + rows * row, height: 0 }}
         />
       )}
     </div>

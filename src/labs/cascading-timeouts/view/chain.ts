@@ -29,6 +29,13 @@ export interface ServiceLoad {
   abandoned: number
 }
 
+/** Returns whether each recent request succeeded, newest first. */
+const listRecentOutcomes = ({ users }: ChainWorld): readonly boolean[] =>
+  Array.from(
+    { length: Math.min(RECENT_OUTCOMES, users.total) },
+    (_, back) => users.good[entryRow(users, users.total - 1 - back)] === 1,
+  )
+
 export type ChainViewData = ReturnType<typeof readChain>
 
 /** Returns display data for the System view. */
@@ -54,6 +61,7 @@ export function readChain(world: ChainWorld, params: ChainParams, now: Millis) {
       abandoned: 0,
     }
   })
+  let longestWait: Millis = 0
   for (let row = 0; row < calls.generation.length; row += 1) {
     if ((calls.held[row]! & HELD_BY_SERVICE) === 0) continue
     const load = loads[calls.service[row]!]!
@@ -61,19 +69,19 @@ export function readChain(world: ChainWorld, params: ChainParams, now: Millis) {
     const deadline = calls.deadline[row]!
     const isAbandoned = calls.orphan[row] === 1
     if (phase === QUEUED) load[isAbandoned ? 'abandoned' : now + workAtC > deadline ? 'late' : 'waiting'] += 1
+    if (phase === QUEUED && calls.service[row] === last) longestWait = Math.max(longestWait, now - calls.sentAt[row]!)
     if (phase === PROCESSING) load[isAbandoned || calls.responseAt[row]! > deadline ? 'wasted' : 'working'] += 1
     if (phase === PROCESSING && isAbandoned) load.abandonedAtWork += 1
     if (phase === HOLDING_WORKER) load[isAbandoned ? 'wasted' : 'blocked'] += 1
   }
-  const { users } = world
-  const recent = Array.from(
-    { length: Math.min(RECENT_OUTCOMES, users.total) },
-    (_, back) => users.good[entryRow(users, users.total - 1 - back)] === 1,
-  )
+  const recent = listRecentOutcomes(world)
   const recentSuccesses = recent.filter((good) => good).length
   return {
     now,
     loads,
+    /** How long the oldest call in C's queue has waited. */
+    longestWait,
+    workAtC,
     served: { ...served },
     rejectedAtC: services.rejected[last]!,
     isFailing: params.errorShare >= FAILING_ERROR_RATE,

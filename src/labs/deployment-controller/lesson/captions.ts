@@ -64,7 +64,7 @@ function describeRelease(run: RunState<typeof params, ReleaseWorld>): Caption {
   const { calls, checks, config, release, rollout } = world
   const { analysis, canary, stable, state } = rollout
   const version = `Version ${canary.version}`
-  const hurt = `${formatCount(calls.hurt, 'users')} affected so far.`
+  const hurt = calls.hurt > 0 ? `The release affected ${formatCount(calls.hurt, 'users')}.` : 'No user was affected.'
   const share = `${formatQuantity(getTrafficShare(world, canary.version), 'share')} of the traffic`
   const last = checks.at(-1)
   if (state === 'stable' && Number.isNaN(release.at)) return { tone: 'fine', text: '**Version 1** serves all traffic.' }

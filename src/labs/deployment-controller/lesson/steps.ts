@@ -14,12 +14,12 @@ const failedChecks = { label: 'Failed checks', probe: 'badChecks', note: '' }
 const releaseTime = { label: 'Release time', probe: 'untilDone', note: 'until promoted' }
 
 /** The screen of a step that draws the baseline above its own run. */
-const beside = (compare: string) => ({ compare, pictureHeight: 150 })
+const beside = (compare: string) => ({ compare, pictureHeight: 180 })
 
 export const lesson: Lesson<P> = {
   goal:
-    'Explain how a canary limits the damage of a bad release, and tune its analysis against false alarms and late ' +
-    'faults.',
+    'Explain how a canary limits the damage of a bad release, and tune its analysis against ' +
+    'false alarms and late faults.',
   steps: [
     {
       key: 'parts',
@@ -115,7 +115,7 @@ export const lesson: Lesson<P> = {
       screen: { ...beside('With a canary at {weight1}'), metrics: ['hurt'], chart: 'hurt', series: ['hurt'] },
       controls: [{ param: 'weight1', min: 0.05, max: 0.5, step: 0.05 }],
       turn: {
-        goal: 'Change the weight so that fewer than 60 users are affected just before the third check.',
+        goal: 'Drag the [weight](plan) until fewer than 60 users are affected just before the third check.',
         hint: 'The checks take the same time at any weight, so the number of affected users is proportional to it.',
         solution: { set: { weight1: 0.05 } },
         misses: [
@@ -188,8 +188,8 @@ export const lesson: Lesson<P> = {
       },
       why: { question: 'Why was it rolled back?', part: 'machine.fails' },
       result:
-        'By chance, {badChecks} checks measured more than {limit}. Rolling back a healthy version is a **false ' +
-        'alarm**.',
+        'By chance, {badChecks} checks measured more than {limit}. Rolling back a healthy ' +
+        'version is a **false alarm**.',
       claims: [
         { value: 'rolledBack', equals: 1 },
         { value: 'newErrors', equals: 'oldErrors' },
@@ -199,8 +199,8 @@ export const lesson: Lesson<P> = {
       key: 'limit',
       title: 'Tell a bug from chance',
       text:
-        'The same [checks](checks) judge two releases. The upper version fails 10% of its requests. The lower one ' +
-        'is healthy and fails the usual {oldErrors}.',
+        'The same [checks](checks) judge two releases. The upper version fails 10% of its requests. The lower one is ' +
+        'healthy and fails the usual {oldErrors}.',
       scenario: { set: noisy },
       from: 5000,
       speed: 50,
@@ -209,29 +209,29 @@ export const lesson: Lesson<P> = {
       screen: { ...beside('With a healthy version'), metrics: [failedChecks, 'hurt'], chart: 'share' },
       controls: [{ param: 'limit', min: 0.05, max: 0.15, step: 0.01 }],
       turn: {
-        goal: 'Find an error limit that rolls back the faulty version and promotes the healthy one.',
+        goal: 'Drag the [error limit](limit) to where it rolls back the faulty version and promotes the healthy one.',
         hint: 'Leave room for chance above the normal error rate, but stay below that of the faulty version.',
         solution: { set: { limit: 0.08 } },
         misses: [
           {
             when: [{ value: 'rolledBack', equals: 1 }],
             text:
-              'A false alarm: the healthy version exceeded {limit} in {badChecks} checks by chance, and was rolled ' +
-              'back.',
+              'A false alarm: the healthy version exceeded {limit} in {badChecks} checks by ' +
+              'chance, and was rolled back.',
             example: {},
           },
           {
             when: [{ value: 'against.rolledBack', equals: 0 }],
             text:
-              'The faulty version exceeded {limit} too rarely to be rolled back. It has affected {against.hurt} ' +
-              'users.',
+              'The faulty version exceeded {limit} too rarely to be rolled back. It has ' +
+              'affected {against.hurt} users.',
             example: { set: { limit: 0.15 } },
           },
         ],
       },
       result:
-        '**Both verdicts are right**, and the faulty version was rolled back after {against.untilBack}. The price ' +
-        'is that a bug well below {limit} now passes.',
+        '**Both verdicts are right**, and the faulty version was rolled back after {against.untilBack}. The price is ' +
+        'that a bug well below {limit} now passes.',
       claims: [
         { value: 'promoted', equals: 1 },
         { value: 'against.rolledBack', equals: 1 },
@@ -252,8 +252,8 @@ export const lesson: Lesson<P> = {
       screen: { ...beside('With a healthy version'), metrics: [failedChecks], chart: 'evidence' },
       result:
         'The healthy version’s score stayed low, so it was **promoted**. The faulty version’s score reached the ' +
-        'threshold, and it was rolled back after {against.untilBack}. CUSUM rarely fails a check by chance, so one ' +
-        'failed check is enough.',
+        'threshold, and it was rolled back after {against.untilBack}. CUSUM rarely fails a check by chance, so ' +
+        'one failed check is enough.',
       claims: [
         { value: 'promoted', equals: 1 },
         { value: 'badChecks', equals: 0 },
@@ -273,7 +273,9 @@ export const lesson: Lesson<P> = {
       screen: { metrics: ['hurt'], chart: 'hurt', series: ['hurt'] },
       controls: [{ param: 'leakAfter', min: 30_000, max: 420_000, step: 30_000 }],
       turn: {
-        goal: 'Delay the leak until the canary misses it and version 2 gets all the traffic.',
+        goal:
+          'Drag the [start of the leak](plan) later, until the canary misses it and ' +
+          'version 2 gets all the traffic.',
         hint: '[Checks](checks) run only during the release. Add up its pauses, and the time that pods need to start.',
         solution: { set: { leakAfter: 300_000 } },
         misses: [
@@ -283,8 +285,8 @@ export const lesson: Lesson<P> = {
               { value: 'hurt', below: 60 },
             ],
             text:
-              'The leak began while the checks were running, so it was rolled back after {untilBack}. Only {hurt} ' +
-              'users were affected.',
+              'The leak began while the checks were running, so it was rolled back after {untilBack}. Only ' +
+              '{hurt} users were affected.',
             example: {},
           },
           {
@@ -314,29 +316,33 @@ export const lesson: Lesson<P> = {
       from: 5000,
       speed: 100,
       pauseAt: { at: 600_000 },
-      baseline: { title: 'with pauses of 1 min', set: { pause: 60_000 } },
-      screen: { ...beside('With pauses of {param.pause}'), metrics: ['hurt'], chart: 'hurt', series: ['hurt'] },
+      baseline: { title: 'with the original pauses', set: { pause: 60_000 } },
+      screen: { ...beside('With your pauses of {param.pause}'), metrics: ['hurt'], chart: 'hurt', series: ['hurt'] },
       controls: [{ param: 'pause', min: 30_000, max: 300_000, step: 30_000 }],
       turn: {
-        goal: 'Lengthen the pause until the canary rolls the leak back.',
+        goal: 'Drag the [length of each pause](plan) until the canary rolls the leak back.',
         hint: 'The three pauses must outlast the leak’s onset and three checks, which take {interval} each.',
         solution: { set: { pause: 180_000 } },
         misses: [
           {
             when: [{ value: 'untilDone', atMost: 'leakAfter' }],
-            text: 'Version 2 was promoted after {untilDone}, before the leak appeared. {hurt} users have been affected.',
+            text:
+              'Version 2 was promoted after {untilDone}, before the leak appeared. {hurt} ' +
+              'users have been affected.',
             example: {},
           },
           {
             when: [{ value: 'promoted', equals: 1 }],
-            text: 'Close: {badChecks} checks failed, but version 2 was promoted after {untilDone}, before a third could.',
+            text:
+              'Close: {badChecks} checks failed, but version 2 was promoted after ' +
+              '{untilDone}, before a third could.',
             example: { set: { pause: 120_000 } },
           },
         ],
       },
       result:
-        '**{hurt} users were affected instead of {against.hurt}.** In exchange, every good release now needs three ' +
-        'pauses of {pause}.',
+        '**{hurt} users were affected instead of {against.hurt}.** In exchange, every good release now ' +
+        'needs three pauses of {pause}.',
       claims: [{ value: 'rolledBack', equals: 1 }],
     },
   ],

@@ -1,13 +1,39 @@
 import { formatQuantity } from '../../../base/units.ts'
-import { DragHandle } from '../../../view/DragHandle.tsx'
 import type { LabViewProps } from '../../../view/lab-view.ts'
 import { Plot } from '../../../view/Plot.tsx'
 import { computeMarkerStream } from '../../../view/system/lane-animation.ts'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
+import { NO_CONTROLS, type PictureControls, PictureControlsContext } from '../../../view/touch/controls.ts'
+import { Gauge } from '../../../view/touch/Gauge.tsx'
 import type { SystemData } from './data.ts'
 
 type TrafficSplitProps = SystemData & Pick<LabViewProps, 'onAct' | 'speed'>
+
+/** Weights from 0 to 100%, in steps of 5. */
+const WEIGHT_STOPS = {
+  last: 20,
+  valueAt: (index: number) => 5 * index,
+  indexOf: (weight: number) => Math.round(weight / 5),
+}
+
+/** A gauge for the current weight, which is changed by an act rather than a setting. */
+function ManualWeight({ onAct, value }: Pick<LabViewProps, 'onAct'> & { readonly value: number }) {
+  const controls: PictureControls = {
+    ...NO_CONTROLS,
+    number: () => ({
+      value,
+      text: `${value}%`,
+      stops: WEIGHT_STOPS,
+      set: (to) => onAct('weigh', { weight: to / 100 }),
+    }),
+  }
+  return (
+    <PictureControlsContext value={controls}>
+      <Gauge param="weight" label="Weight" />
+    </PictureControlsContext>
+  )
+}
 
 /** Draws requests to each version in lanes proportional to their traffic, and the errors that the release causes. */
 export function TrafficSplit({ excessErrors, handle, now, onAct, rate, speed, versions }: TrafficSplitProps) {
@@ -17,7 +43,7 @@ export function TrafficSplit({ excessErrors, handle, now, onAct, rate, speed, ve
     const isNarrow = width <= 110
     const markers = (share: number) =>
       computeMarkerStream(rate > 0 ? Math.ceil((isNarrow ? 4 : 12) * share) : 0, time, speed).markers
-    const band = Math.min(30, height / 6)
+    const band = Math.min(40, height / 6)
     const bottom = height * (isNarrow ? 0.66 : 0.75)
     return versions.map(({ badGateway, share, version }) => {
       // The lanes start side by side as a single band.
@@ -31,7 +57,7 @@ export function TrafficSplit({ excessErrors, handle, now, onAct, rate, speed, ve
           {markers(share).map(({ at, key }) => (
             <circle key={key} r={4} style={{ offset: `path('${path}') ${100 * at}%` }} />
           ))}
-          <text x={width - 4} y={version === 1 ? top - beside : bottom + (isNarrow ? beside : -beside)}>
+          <text x={width - 4} y={version === 1 ? top - beside : bottom + (isNarrow || height > 160 ? beside : -beside)}>
             {formatQuantity(Math.round(share * 1000) / 1000, 'share')}
             {!isNarrow && ' of traffic'}
           </text>
@@ -45,23 +71,8 @@ export function TrafficSplit({ excessErrors, handle, now, onAct, rate, speed, ve
       )
     })
   }
-  const weight = { label: 'Weight', max: 100, step: 5, onSet: (to: number) => onAct('weigh', { weight: to / 100 }) }
-  const over = (width: number, height: number) =>
-    handle !== undefined && (
-      <>
-        <small className="release-weight">weight</small>
-        <DragHandle
-          {...weight}
-          value={handle}
-          text={`${handle}%`}
-          left={width * 0.48}
-          width={width * 0.42}
-          top={height / 2 - 9}
-        />
-      </>
-    )
   return (
-    <Plot height={54} overlay={over}>
+    <Plot height={54} overlay={() => handle !== undefined && <ManualWeight value={handle} onAct={onAct} />}>
       {lanes}
     </Plot>
   )

@@ -1,22 +1,22 @@
 import { formatCount, formatQuantity } from '../../../base/units.ts'
-import type { LabViewProps } from '../../../view/lab-view.ts'
 import { ServiceBox } from '../../../view/system/Boxes.tsx'
 import { InstanceTiles } from '../../../view/system/Tiles.tsx'
 import { ToneShape } from '../../../view/ToneShape.tsx'
+import { Press } from '../../../view/touch/Press.tsx'
 import type { SystemData } from './data.ts'
 
 interface VersionBoxProps {
   readonly system: SystemData
   readonly pods: SystemData['versions'][number]
-  /** Lets the user kill a pod. Without it, the box also omits the latest responses. */
-  readonly onAct: LabViewProps['onAct'] | undefined
+  /** Omits the latest responses. */
+  readonly compact: boolean
 }
 
 /** More tiles than this do not fit in the box. */
 const MAX_TILES = 20
 
 /** Draws a version's pods and its true error rate. Ready pods of a faulty version are crossed. */
-export function VersionBox({ system, pods, onAct }: VersionBoxProps) {
+export function VersionBox({ system, pods, compact }: VersionBoxProps) {
   const { answers: responses, isRolledBack, replicas, versions } = system
   const { available, badGateway, desired, errors, present, share, version } = pods
   const isFaulty = errors > versions[0].errors
@@ -25,8 +25,7 @@ export function VersionBox({ system, pods, onAct }: VersionBoxProps) {
   const status =
     badGateway > 0 ? `502: ${formatQuantity(badGateway, 'share')}` : `${formatQuantity(errors, 'share')} fail`
   const ready = formatCount(available, share === 0 && available > 0 ? 'idle pods' : 'ready pods')
-  const verdict = isFaulty ? 'faulty, rolled back' : 'no extra errors, yet undone'
-  const kill = `${formatCount(available, 'pods')} of version ${version} available: kill one`
+  const verdict = isFaulty ? 'faulty, rolled back' : 'healthy, yet rolled back'
   const tiles = (
     <InstanceTiles
       max={MAX_TILES}
@@ -45,14 +44,9 @@ export function VersionBox({ system, pods, onAct }: VersionBoxProps) {
       note={version === 2 && isRolledBack ? verdict : ready}
       object={`version${version}`}
     >
-      {onAct ? (
-        <button type="button" aria-label={kill} data-hint={kill} onClick={() => onAct('kill', { pods: 1, version })}>
-          {tiles}
-        </button>
-      ) : (
-        tiles
-      )}
-      {onAct && version === 2 && responses.length > 0 && (
+      {tiles}
+      <Press name={`Version ${version}`} act="kill" args={{ pods: 1, version }} label="Kill a pod" quiet />
+      {!compact && version === 2 && responses.length > 0 && (
         <div
           className="release-answers"
           data-hint={`Last ${responses.length} responses: ${responses.filter(Boolean).length} failed`}

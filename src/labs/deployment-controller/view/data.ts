@@ -20,6 +20,7 @@ import {
 import { params, type ReleaseParams } from '../params/index.ts'
 
 const SHOWN_RESPONSES = 50
+const PLOTTED_CHECKS = 24
 const SHOWN_SECONDS = 600
 const wholeSeconds = (time: Millis): string => formatDuration(Math.max(0, Math.ceil(time / 1000)) * 1000)
 
@@ -86,7 +87,7 @@ function listShownChecks({ checks, rollout }: ReleaseWorld): readonly AnalysisCh
 function describeDuration({ release: { at, promoted, undone } }: ReleaseWorld, now: Millis) {
   if (Number.isNaN(at)) return undefined
   const [words, end] =
-    undone >= 0 ? ['Undone after', undone] : promoted >= 0 ? ['Release took', promoted] : ['Running for', now]
+    undone >= 0 ? ['Rolled back in', undone] : promoted >= 0 ? ['Release took', promoted] : ['Running for', now]
   return { words, time: wholeSeconds(end - at), fraction: (end - at) / (now - at) || 0 }
 }
 
@@ -132,11 +133,12 @@ export function readSystemView(world: ReleaseWorld, set: ReleaseParams, now: Mil
     versions,
     answers: latestResponses(world),
     checks: listShownChecks(world).map((check) => describeCheck(check, set)),
+    /** The error rate that each recent check measured. */
+    measured: world.checks
+      .slice(-PLOTTED_CHECKS)
+      .map(({ at, canary, isFailure }) => ({ at, isFailure, errorRate: canary.failed / canary.total || 0 })),
     /** The error rate above which a check fails, if checks are judged that way. */
-    limit:
-      config.analysed && set.judge === 'threshold' && !world.designSlot && rollout.state !== 'stable'
-        ? set.limit
-        : undefined,
+    limit: config.analysed && set.judge === 'threshold' && !world.designSlot ? set.limit : undefined,
     checkSummary: summarizeChecks(world, set, now),
   }
 }

@@ -7,30 +7,28 @@ import { counterIncrease, type FeedbackEvent, type FeedbackWorld } from '../mode
 import type { params } from '../params.ts'
 import { EVALUATIONS_PER_SECOND } from '../probes.ts'
 
-/** Summarizes demand and goodput over the last second. */
+/** Says whether the service keeps up with the attempts of the last second. */
 export function caption({ last, now, world }: RunState<typeof params, FeedbackWorld>): Caption {
   if (now < world.resumeAt) return { tone: 'caution', text: 'The service is **paused**, and requests are queueing.' }
-  const users = counterIncrease(world, 'users', EVALUATIONS_PER_SECOND)
-  const answers = counterIncrease(world, 'answered', EVALUATIONS_PER_SECOND)
-  const text =
-    `In the last second ${formatCount(users, 'requests')} arrived, and **${formatCount(answers, 'requests')}** ` +
-    'succeeded.'
-  if (world.state === 'strained') return { tone: 'caution', text }
+  const { holds, leaves } = partRegistry.parts.call
   if (world.state === 'steady') {
-    const { holds, leaves } = partRegistry.parts.call
-    const throttled = addFailureNotice({ tone: 'fine', text }, now - last(holds), 'Clients are throttling requests.')
-    return addFailureNotice(throttled, now - last(leaves), 'Some clients have just given up.')
+    const steady: Caption = { tone: 'fine', text: 'The queue is short, so the service **responds in time**.' }
+    const throttled = addFailureNotice(steady, now - last(holds), 'Clients are throttling requests.')
+    return addFailureNotice(throttled, now - last(leaves), 'Some requests have just failed.')
   }
-  const calls =
-    users +
-    counterIncrease(world, 'repeated', EVALUATIONS_PER_SECOND) -
-    counterIncrease(world, 'held', EVALUATIONS_PER_SECOND)
-  return {
-    tone: 'failed',
-    text:
-      `${text} The service received ${formatCount(calls, 'attempts')} and can handle ` +
-      `${formatNumber(Math.round(world.capacity))}.`,
-  }
+  const rate = (counter: 'users' | 'repeated' | 'held'): number =>
+    counterIncrease(world, counter, EVALUATIONS_PER_SECOND)
+  const attempts = rate('users') + rate('repeated') - rate('held')
+  const capacity = Math.round(world.capacity)
+  const [tone, harm] =
+    world.state === 'strained'
+      ? (['caution', 'Requests wait in the queue.'] as const)
+      : (['failed', 'Most recent requests failed.'] as const)
+  const cause =
+    attempts > capacity
+      ? `The service receives **${formatCount(attempts, 'attempts')} per second** but can handle only ${formatNumber(capacity)}.`
+      : 'Attempts are within the capacity, so **the queue can drain**.'
+  return { tone, text: `${harm} ${cause}` }
 }
 
 export function describeEvent(event: FeedbackEvent): string | undefined {

@@ -12,7 +12,7 @@ const recentSuccess = { label: 'Success rate', probe: 'recent', note: 'in the la
 const oneRun: StepScreen<P> = { diagram: 'condition', metrics: [queuedWork, 'late'], chart: 'work' }
 const bothRuns = (compare: string): StepScreen<P> => ({
   compare,
-  pictureHeight: 140,
+  pictureHeight: 160,
   diagram: 'condition',
   metrics: [recentSuccess, queuedWork],
   chart: 'work',
@@ -68,13 +68,18 @@ export const lesson: Lesson<P> = {
         '[Strained](condition.strained) while its [queue](queue) holds more than half a timeout of work.',
       scenario: { preset: 'storm', set: { late: 'none' } },
       from: 5000,
-      pauseAt: { part: 'condition.eases' },
-      screen: { ...oneRun, metrics: ['late', 'recovery'] },
-      stepThrough: 'Step through the transitions until the service is Steady again.',
+      speed: 0.5,
+      pauseAt: { at: 7000 },
+      screen: { ...oneRun, aboutDiagram: true },
+      why: { question: 'Why did the service collapse?', part: 'condition.collapses' },
       result:
-        '{late} requests failed, but the service **recovered by itself in {recovery}**. The timeouts did not change ' +
-        'the load, so the spare 100 requests/s drained the queue.',
-      claims: [{ state: 'condition.steady' }, { value: 'late', above: 0 }, { value: 'recovery', atMost: 6000 }],
+        '{late} requests have failed, but timeouts do not change the load. The **[spare](spare) 100 requests/s are ' +
+        'draining the queue**, which is down to {work} of work. The service will recover by itself.',
+      claims: [
+        { value: 'repeated', equals: 0 },
+        { value: 'late', above: 0 },
+        { value: 'work', above: 0, below: 'timeout' },
+      ],
     },
     {
       key: 'storm',
@@ -125,11 +130,20 @@ export const lesson: Lesson<P> = {
       screen: { ...oneRun, metrics: [recentSuccess, queuedWork], chart: 'calls' },
       controls: [{ param: 'arrivalRate', min: 80, max: 200, step: 20 }],
       turn: {
-        goal: 'Pause the service, then find a load at which no request succeeds at 30 s.',
-        faults: [{ key: 'pause', label: 'Pause the service for 2 s', acts: [pauseAction(3000)] }],
+        goal:
+          'Press the [service](service) to pause it, then drag the [clients’](clients) demand until no ' +
+          'request succeeds at 30 s.',
+        faults: [
+          {
+            key: 'pause',
+            label: 'Pause the service for 2 s',
+            on: { object: 'service', label: 'Freeze for 2 s' },
+            acts: [pauseAction(3000)],
+          },
+        ],
         hint:
-          'While every attempt times out, each request is sent twice. Which load exceeds the capacity when it is ' +
-          'doubled?',
+          'While every attempt times out, each request is sent twice. Which load exceeds the ' +
+          'capacity when it is doubled?',
         solution: { set: { arrivalRate: 160 }, faults: ['pause'] },
         misses: [
           {
@@ -143,8 +157,8 @@ export const lesson: Lesson<P> = {
               { value: 'arrivalRate', below: 150 },
             ],
             text:
-              'Clients sent {repeated} retries, but twice {arrivalRate} is still below the capacity, so the queue ' +
-              'drained.',
+              'Clients sent {repeated} retries, but twice {arrivalRate} is still below the ' +
+              'capacity, so the queue drained.',
             example: { faults: ['pause'] },
           },
         ],
@@ -204,10 +218,10 @@ export const lesson: Lesson<P> = {
       screen: bothRuns('With a budget of {budget}'),
       controls: [{ param: 'budget', min: 0.1, max: 1, step: 0.1 }],
       turn: {
-        goal: 'Choose a budget with which the service is [Steady](condition.steady) again at 20 s.',
+        goal: 'Drag the [budget](budget) until the service is [Steady](condition.steady) again at 20 s.',
         hint:
-          'The queue drains only if {arrivalRate} plus the retries is less than 300/s. The wider that gap, the ' +
-          'sooner it drains.',
+          'The queue drains only if {arrivalRate} plus the retries is less than 300/s. The wider that ' +
+          'gap, the sooner it drains.',
         solution: { set: { budget: 0.2 } },
         misses: [
           {
@@ -218,8 +232,8 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'budget', below: 0.5 }],
             text:
-              'Still {work} of work queued. A budget of {budget} leaves too little spare capacity to drain it by 20 ' +
-              's.',
+              'Still {work} of work queued. A budget of {budget} leaves too little spare ' +
+              'capacity to drain it by 20 s.',
             example: { set: { budget: 0.4 } },
           },
         ],

@@ -1,4 +1,6 @@
 import { formatNumber, formatQuantity, formatRoundedDuration } from '../../../base/units.ts'
+import { usePictureControls } from '../../../view/touch/controls.ts'
+import { Gauge } from '../../../view/touch/Gauge.tsx'
 import type { FeedbackParams } from '../params.ts'
 import type { LoopViewData } from './data.ts'
 
@@ -14,24 +16,25 @@ const SPENT = 0.95
 export function ClientLoop({ settings, system }: ClientLoopProps) {
   const { budgetUsed, expired, held, repeated } = system
   const { budget, late, tryAfter } = settings
+  const hasGauge = usePictureControls().number('budget') !== undefined
   if (late === 'less')
     return (
       <div className="client-loop" data-tone={held > 0 ? 'fine' : 'idle'} data-object="loop">
-        <p>
+        <div>
           <b>Throttle −{formatNumber(held)}/s</b>
           {held > 0 && <span>balancing loop</span>}
-        </p>
+        </div>
       </div>
     )
   // Retries of random errors do not cause further failures, so only timeouts close the loop.
   const isReinforcing = expired > 0 && repeated > 0
   return (
     <div className="client-loop" data-tone={isReinforcing ? 'failed' : 'idle'} data-object="loop">
-      <p>
+      <div>
         <b>Retries +{formatNumber(repeated)}/s</b>
         {isReinforcing && <span>reinforcing loop</span>}
         {tryAfter > 0 && <span>mean backoff {formatRoundedDuration(tryAfter)}</span>}
-        {budget > 0 && (
+        {budget > 0 && !hasGauge && (
           <span
             className="retry-budget"
             data-object="budget"
@@ -40,7 +43,12 @@ export function ClientLoop({ settings, system }: ClientLoopProps) {
             {formatQuantity(budget, 'share')} budget{budgetUsed >= SPENT && ' spent'}
           </span>
         )}
-      </p>
+        {hasGauge && (
+          <div data-object="budget">
+            <Gauge param="budget" label="Budget" zero="none" />
+          </div>
+        )}
+      </div>
     </div>
   )
 }

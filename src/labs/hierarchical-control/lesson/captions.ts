@@ -38,11 +38,11 @@ function describeCells({ params: values, world }: RunState<typeof params, Budget
     return world.cut > 0
       ? { tone: 'failed', text: `${hotspot} Cells that cannot reach the parent reject every request.` }
       : { tone: 'fine', text: `${hotspot} The parent checks every request against the budget.` }
-  const text = `${hotspot} ${isEven ? `Cell ${hotspotCell + 1}’s` : 'Its'} quota is ${limit}.`
+  const text = isEven ? hotspot : `${hotspot} The parent has leased it a quota of ${limit}.`
   const alone = states.filter((state) => state === 'alone').length
   if (alone === 0) return { tone: behind ? 'caution' : 'fine', text }
   const cells = `${alone} ${pluralize(alone, 'cell has', 'cells have')} no lease`
-  return { tone: 'failed', text: `${text} Now ${cells}, because no renewal from the parent arrived in time.` }
+  return { tone: 'failed', text: `**${cells}**, because no renewal from the parent arrived in time.` }
 }
 
 /** Describes an event for the log. */

@@ -4,7 +4,7 @@ import type { params } from '../params.ts'
 type P = typeof params
 
 const staticQuotas = { title: 'with static quotas', set: { way: 'own' } } as const
-const single = { pictureHeight: 220 }
+const single = { pictureHeight: 290 }
 const paired = { pictureHeight: 168, diagram: 'budget' } as const
 const leasesAndStatic: StepScreen<P> = {
   ...paired,
@@ -48,8 +48,8 @@ export const lesson: Lesson<P> = {
       screen: { ...single, metrics: ['missed'], chart: 'staticLoad' },
       controls: [{ param: 'crowd', max: 6 }],
       turn: {
-        goal: 'Make [cell 1](cell1) a hotspot that causes over 500 avoidable rejections in 8 s.',
-        hint: 'Each cell receives {rate} and has a quota of 100/s. The multiplier raises the load of cell 1 only.',
+        goal: 'Drag the load of [cell 1](cell1) upwards until it causes over 500 avoidable rejections in 8 s.',
+        hint: 'Each cell receives {rate} and has a quota of 100/s. The handle raises the load of cell 1 only.',
         solution: { set: { crowd: 6 } },
         misses: [
           {
@@ -132,7 +132,8 @@ export const lesson: Lesson<P> = {
             label: 'Lower',
             claims: [{ value: 'gain', below: -0.01 }],
             feedback:
-              'The previous hotspot holds quota that it cannot use, while the new one has less than an equal part.',
+              'The previous hotspot holds quota that it cannot use, while the new one ' +
+              'has less than an equal part.',
           },
           {
             label: 'The same, because the quotas hardly change',
@@ -153,10 +154,12 @@ export const lesson: Lesson<P> = {
       scenario: { preset: 'slow-parent' },
       pauseAt: { at: 42_000 },
       speed: 10,
-      screen: { ...single, metrics: ['served', 'messages'], chart: 'limits' },
+      screen: { ...single, diagram: 'budget', metrics: ['served', 'messages'], chart: 'limits' },
       controls: [{ param: 'reportEvery', min: 500, max: 8000, step: 500 }],
       turn: {
-        goal: 'Reach a throughput of 90% with at most 6 control messages per second.',
+        goal:
+          'Drag the [parent’s](parent) interval to reach a throughput of 90% with at most 6 ' +
+          'control messages per second.',
         hint: 'Four cells exchange eight messages with the parent in each interval. The hotspot stays for {moveEvery}.',
         solution: { set: { reportEvery: 1500 } },
         misses: [
@@ -175,8 +178,8 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        'Throughput is **{served}** with {messages} messages per second. The quota now follows the hotspot closely ' +
-        'enough.',
+        'Throughput is **{served}** with {messages} messages per second. The quota now follows ' +
+        'the hotspot closely enough.',
       claims: [
         { value: 'served', atLeast: 0.9 },
         { value: 'messages', atMost: 6 },
@@ -229,7 +232,9 @@ export const lesson: Lesson<P> = {
       screen: { ...single, diagram: 'lease', metrics: ['over'], chart: 'leasedLoad' },
       controls: ['alone'],
       turn: {
-        goal: 'Protect the [database](database) without turning away the users of [cell 1](cell1).',
+        goal:
+          'Press a fallback that protects the [database](database) without turning away the ' +
+          'users of [cell 1](cell1).',
         hint: 'The parent must keep a reserve for the quota that the cell goes on using.',
         solution: { set: { alone: 'safe' } },
         misses: [
@@ -241,15 +246,15 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'limit1', equals: 0 }],
             text:
-              'The database is safe, but a cell that **fails closed** rejects all of its users until the partition ' +
-              'heals.',
+              'The database is safe, but a cell that **fails closed** rejects all of its users ' +
+              'until the partition heals.',
             example: { set: { alone: 'stop' } },
           },
         ],
       },
       result:
-        'Cell 1 keeps a **safe capacity** of {limit1}, which the parent reserves for it. No request exceeded the ' +
-        'budget.',
+        'Cell 1 keeps a **safe capacity** of {limit1}, which the parent reserves for it. No ' +
+        'request exceeded the budget.',
       claims: [
         { value: 'over', equals: 0 },
         { value: 'limit1', above: 0 },
@@ -259,8 +264,8 @@ export const lesson: Lesson<P> = {
       key: 'summary',
       title: 'Fast local, slow global',
       text:
-        'At 22 s the [parent](parent) goes down again. When their leases expire, the [cells](cells) fall back to ' +
-        'their safe capacity.',
+        'At 22 s the [parent](parent) goes down again. When their leases expire, the [cells](cells) fall ' +
+        'back to their safe capacity.',
       scenario: { preset: 'parent-away' },
       from: 18_000,
       pauseAt: { at: 33_000 },

@@ -23,6 +23,8 @@ export interface CellAllocation {
 /** Data for the budget allocation view. */
 export interface AllocationData {
   readonly cells: readonly CellAllocation[]
+  /** Index of the cell to which the hotspot multiplier applies. */
+  readonly hotspot: number
   /** Results per strategy, in display order. NaN before the first request. */
   readonly results: readonly { readonly strategy: QuotaStrategy; readonly served: number; readonly messages: number }[]
 }
@@ -49,6 +51,7 @@ export function listCells(world: BudgetWorld, values: BudgetParams): readonly Ce
 
 const read = (world: BudgetWorld, values: BudgetParams, now: Millis): AllocationData => ({
   cells: listCells(world, values),
+  hotspot: world.hotspotCell,
   results: strategies.map((strategy) => ({
     strategy,
     served: servedRatio(world, strategy),

@@ -1,4 +1,4 @@
-import { formatNumber, formatQuantity } from '../../../base/units.ts'
+import { formatCount, formatQuantity } from '../../../base/units.ts'
 import type { Caption, Evidence, RunState } from '../../../contract/lab.ts'
 import { recentHistoryRows } from '../../../kits/control/loop.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -11,13 +11,17 @@ type SwitchingRunState = RunState<typeof params, SwitchingWorld>
 export function caption({ params, world: { own, single } }: SwitchingRunState): Caption {
   const wrong = own.switch.on !== isSparePoolNeeded(params)
   const demand = isSparePoolNeeded(params) ? 'needed' : 'not needed'
-  const state = `The spare pool is ${demand}, and your switch is ${own.switch.on ? 'on' : 'off'}`
-  return {
-    tone: wrong ? 'failed' : 'fine',
-    text:
-      `${state}. State changes: **${formatNumber(own.switch.changeCount)}**, versus ` +
-      `${formatNumber(single.switch.changeCount)} with one threshold.`,
-  }
+  const { changeCount, on } = own.switch
+  const state = `The spare pool is **${on ? 'on' : 'off'} ${wrong ? 'but' : 'and'} ${demand}**.`
+  const changes =
+    changeCount === 0
+      ? 'not changed state'
+      : `changed state ${changeCount === 1 ? 'once' : formatCount(changeCount, 'times')}`
+  const plain =
+    single.switch.changeCount > changeCount
+      ? `; a single threshold would have made ${formatCount(single.switch.changeCount, 'changes')}`
+      : ''
+  return { tone: wrong ? 'failed' : 'fine', text: `${state} The switch has ${changes}${plain}.` }
 }
 
 const shown = new Set<number>(Object.values({ ...partRegistry.parts.own, ...partRegistry.parts.single }))

@@ -41,22 +41,24 @@ export const lesson: Lesson<typeof params> = {
       screen: { ...single, metrics: [changes] },
       controls: [{ param: 'level', min: 0.6, max: 1 }],
       turn: {
-        goal: 'Find a constant utilization at which the switch changes state at least 15 times in 20 s.',
+        goal: 'Drag the [true utilization](level) to where the switch changes state at least 15 times in 20 s.',
         hint:
-          'The switch never sees the true utilization, only the readings. Where do half of them fall on each side of ' +
-          'the line?',
+          'The switch never sees the true utilization, only the readings. Where do half of them fall ' +
+          'on each side of the line?',
         solution: { set: { level: 0.79 } },
         misses: [
           {
             when: [{ value: 'level', below: 'threshold' }],
-            text: 'The switch changed {changes} times. At {level}, the noise lifts too few readings above the threshold.',
+            text:
+              'The switch changed {changes} times. At {level}, the noise lifts too few ' +
+              'readings above the threshold.',
             example: {},
           },
           {
             when: [{ value: 'level', atLeast: 'threshold' }],
             text:
-              'The switch changed {changes} times. At {level}, the noise pushes too few readings below the ' +
-              'threshold.',
+              'The switch changed {changes} times. At {level}, the noise pushes too few ' +
+              'readings below the threshold.',
             example: { set: { level: 0.95 } },
           },
         ],
@@ -120,8 +122,8 @@ export const lesson: Lesson<typeof params> = {
         ],
       },
       result:
-        'Between the thresholds, the switch keeps its previous state. This memory stops the flapping, but the ' +
-        '[spare pool](pool) has run **{wrong} without being needed**.',
+        'Between the thresholds, the switch keeps its previous state. This memory stops the flapping, but the [spare ' +
+        'pool](pool) has run **{wrong} without being needed**.',
       claims: [{ state: 'single.off' }, { value: 'changes', equals: 1 }, { value: 'wrong', atLeast: 5000 }],
     },
     {
@@ -140,10 +142,12 @@ export const lesson: Lesson<typeof params> = {
       screen: { ...single, metrics: [changes, 'wrong'] },
       controls: ['band'],
       turn: {
-        goal: 'Change state only once, and be in the wrong state for at most 4 s.',
+        goal:
+          'Drag the upper [threshold](thresholds) so that the switch changes state only once, and is in the ' +
+          'wrong state for at most 4 s.',
         hint:
-          'The upper threshold must be above the noise of the first 20 s, but within reach of the readings after ' +
-          'that.',
+          'The upper threshold must be above the noise of the first 20 s, but within reach ' +
+          'of the readings after that.',
         solution: { set: { band: 0.07 } },
         misses: [
           {
@@ -196,16 +200,17 @@ export const lesson: Lesson<typeof params> = {
         ],
       },
       result:
-        'Debouncing cut {against.changes} state changes to **{changes}**. The cost is a **detection delay** of ' +
-        '{delay}.',
+        'Debouncing cut {against.changes} state changes to **{changes}**. The cost is a ' +
+        '**detection delay** of {delay}.',
       claims: [{ state: 'own.on' }, { value: 'changes', below: 'against.changes', factor: 0.5 }],
     },
     {
       key: 'average',
       title: 'Average the readings',
       text:
-        'A **moving average** compares the mean of the last {averaged} [readings](readings) with the thresholds. ' +
-        'Random errors partly cancel out, so a narrow gap is enough. This is the same run, without debouncing.',
+        'A **moving average** compares the [mean](mean) of the last {averaged} [readings](readings) ' +
+        'with the thresholds. Random errors partly cancel out, so a narrow gap is enough. This is the ' +
+        'same run, without debouncing.',
       scenario: { set: { band: 0.03, averaged: 10, level: 0.79 }, ...overloadAt(24_000) },
       pauseAt: { at: 30_000 },
       speed: 2,
@@ -225,16 +230,16 @@ export const lesson: Lesson<typeof params> = {
       key: 'summary',
       title: 'Stability costs time',
       text:
-        'Each curve shows how one technique trades flapping against detection delay, and the dot is your switch. ' +
-        'The fourth technique, a **cooldown**, blocks all changes for a fixed time after each one.',
+        'Each curve shows how one technique trades flapping against detection delay, and the dot is your switch. The ' +
+        'fourth technique, a **cooldown**, blocks all changes for a fixed time after each one.',
       scenario: { set: { level: 0.79 }, ...overloadAt(24_000) },
       pauseAt: { at: 30_000 },
       speed: 5,
       screen: { picture: 'delay', metrics: [changes, 'delay'] },
       controls: ['band', 'inARow', 'averaged'],
       result:
-        '**Every remedy delays or hides some real changes**, so use the smallest gap, count or average that stops ' +
-        'the flapping.',
+        '**Every remedy delays or hides some real changes**, so use the smallest gap, count or ' +
+        'average that stops the flapping.',
       claims: [{ value: 'changes', below: 'singleChanges', factor: 0.3 }],
     },
   ],

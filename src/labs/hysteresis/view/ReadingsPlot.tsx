@@ -1,17 +1,20 @@
+import { sum } from '../../../base/math.ts'
 import { formatCount, formatPercent, formatQuantity } from '../../../base/units.ts'
 import { CONTROL_PERIOD } from '../../../kits/control/loop.ts'
 import { Plot } from '../../../view/Plot.tsx'
+import { usePictureControls } from '../../../view/touch/controls.ts'
+import { Grip } from '../../../view/touch/Grip.tsx'
 import { type SwitchingParams, userSwitchRules } from '../params.ts'
 import type { SwitchPlotData, SwitchReading } from './data.ts'
 
 const LEFT = 74
 const RIGHT = 92
-const TOP = 8
+const TOP = 12
 /** Height of the pool's strip, its legend and the time labels below the readings. */
 const FOOTER = 50
 const STRIP = 16
 /** Utilization plotted on each side of the center threshold. */
-const REACH = 0.22
+const REACH = 0.24
 /** The time axis grows in steps of this many readings. */
 const AXIS_STEP = 20
 
@@ -20,6 +23,13 @@ const stateOf = ({ needed, own }: SwitchReading): keyof typeof stateLabels | 'of
   own ? (needed ? 'on' : 'needless') : needed ? 'missed' : 'off'
 
 const stateLabels = { on: 'on', needless: 'on, not needed', missed: 'off, but needed' } as const
+
+/** The height of a utilization in the plot, from 0 to 1. */
+const placeShare = (share: number, { threshold }: SwitchingParams): number =>
+  Math.max(0, Math.min(1, 0.5 + (share - threshold) / (2 * REACH)))
+
+const countSlots = (reads: readonly SwitchReading[]): number =>
+  Math.max(1, Math.ceil((reads.length - 1) / AXIS_STEP)) * AXIS_STEP
 
 /** Plots the readings against the thresholds over time, above the state of the spare pool. */
 export function ReadingsPlot({
@@ -32,7 +42,10 @@ export function ReadingsPlot({
   const last = planes.reads.at(-1)
   return (
     <div className="switch-readings">
-      <Plot height={110}>
+      <Plot
+        height={110}
+        overlay={(width, height) => <Handles planes={planes} values={values} width={width} height={height} />}
+      >
         {(width, height) => <Readings planes={planes} values={values} width={width} height={height} />}
       </Plot>
       <p className="unseen">
@@ -50,44 +63,90 @@ interface ReadingsProps {
   readonly height: number
 }
 
+/** Handles for the true utilization, the upper threshold and the start of the moving average's window. */
+function Handles({ height, planes: { reads }, values, width }: ReadingsProps) {
+  const track = { top: TOP, height: height - FOOTER - TOP, width: 0 }
+  const wide = width - LEFT - RIGHT
+  return (
+    <>
+      <Grip
+        param="level"
+        label="True load"
+        vertical
+        place={(level) => placeShare(level, values)}
+        style={{ ...track, left: LEFT + 12 }}
+      />
+      <Grip
+        param="band"
+        label="Threshold gap"
+        vertical
+        place={(band) => placeShare(values.threshold + band, values)}
+        style={{ ...track, left: LEFT + wide / 2 }}
+      />
+      <Grip
+        param="averaged"
+        label="Readings averaged"
+        place={(count) => (reads.length - count) / countSlots(reads)}
+        style={{ left: LEFT, width: wide, top: height - FOOTER - 6, height: 0 }}
+      />
+    </>
+  )
+}
+
+/** Returns the mean of the last `count` readings at each reading. */
+const listMeans = (reads: readonly SwitchReading[], count: number): readonly number[] =>
+  reads.map(
+    (_, n) => sum(reads.slice(Math.max(0, n + 1 - count), n + 1).map(({ value }) => value)) / Math.min(count, n + 1),
+  )
+
 function Readings({ height, planes: { own, reads }, values, width }: ReadingsProps) {
-  const { high, low } = userSwitchRules(values)
-  const slots = Math.max(1, Math.ceil((reads.length - 1) / AXIS_STEP)) * AXIS_STEP
+  const hasLevelGrip = usePictureControls().number('level') !== undefined
+  const slots = countSlots(reads)
   const first = reads[0]?.number ?? 0
   const right = width - RIGHT
   const bottom = height - FOOTER
   const x = (index: number): number => LEFT + (Math.min(index, slots) * (right - LEFT)) / slots
-  const y = (share: number): number =>
-    bottom - ((Math.max(-REACH, Math.min(REACH, share - values.threshold)) + REACH) * (bottom - TOP)) / (2 * REACH)
+  const y = (share: number): number => bottom - placeShare(share, values) * (bottom - TOP)
+  const radius = height > 300 ? 4 : 2.5
+  const windowStart = x(Math.max(0, reads.length - values.averaged))
   const formatTime = (index: number): string => formatQuantity((first + index) * CONTROL_PERIOD, 'ms')
-  const lines =
-    high > low
-      ? ([
-          ['on above', high],
-          ['off below', low],
-        ] as const)
-      : ([['on above', high]] as const)
-  const spread = Math.max(0, 14 - (y(low) - y(high))) / 2
   return (
     <>
-      <g data-object="thresholds">
-        <rect className="switch-band" x={LEFT} y={y(high)} width={right - LEFT} height={y(low) - y(high)} />
-        {lines.map(([words, share], n) => (
-          <g key={words}>
-            <path className="plot-line" strokeDasharray="5 4" d={`M${LEFT} ${y(share)}H${right}`} />
-            <text x={right + 4} y={y(share) + (lines.length > 1 ? (2 * n - 1) * spread : 0)}>
-              {words} {formatPercent(share)}
-            </text>
-          </g>
-        ))}
-      </g>
-      <text x={LEFT - 6} y={(TOP + bottom) / 2} textAnchor="end">
-        Utilization
+      <Thresholds values={values} y={y} right={right} />
+      <text x={LEFT - 6} y={y(hasLevelGrip ? values.level : values.threshold)} textAnchor="end">
+        {hasLevelGrip ? `true ${formatPercent(values.level)}` : 'Utilization'}
       </text>
+      {hasLevelGrip && <path className="switch-mean" d={`M${LEFT} ${y(values.level)}H${right}`} data-object="level" />}
+      <path
+        className="switch-change"
+        d={reads
+          .map((read, n) => (n > 0 && read.own !== reads[n - 1]?.own ? `M${x(n)} ${y(read.value)}V${bottom + 8}` : ''))
+          .join('')}
+      />
+      {values.averaged > 1 && (
+        <g data-object="mean">
+          <rect
+            className="switch-window"
+            x={windowStart}
+            y={TOP}
+            width={Math.max(0, x(reads.length - 1) - windowStart)}
+            height={bottom - TOP}
+          />
+          <polyline
+            className="switch-mean"
+            points={listMeans(reads, values.averaged)
+              .map((mean, n) => `${x(n)},${y(mean)}`)
+              .join(' ')}
+          />
+          <text x={right + 4} y={TOP + 4}>
+            mean of {values.averaged}
+          </text>
+        </g>
+      )}
       <g data-object="readings">
         <polyline className="switch-trace" points={reads.map(({ value }, n) => `${x(n)},${y(value)}`).join(' ')} />
         {reads.map(({ number, value }, n) => (
-          <circle key={number} className="switch-dot" cx={x(n)} cy={y(value)} r={2.5} />
+          <circle key={number} className="switch-dot" cx={x(n)} cy={y(value)} r={radius} />
         ))}
       </g>
       <g data-object="pool" transform={`translate(0 ${bottom + 8})`}>
@@ -116,6 +175,31 @@ function Readings({ height, planes: { own, reads }, values, width }: ReadingsPro
         <StateLegend reads={reads} left={LEFT + 10} />
       </g>
     </>
+  )
+}
+
+interface ThresholdsProps {
+  readonly values: SwitchingParams
+  readonly y: (share: number) => number
+  readonly right: number
+}
+
+function Thresholds({ right, values, y }: ThresholdsProps) {
+  const { high, low } = userSwitchRules(values)
+  const lines = high > low ? { 'on above': high, 'off below': low } : { 'on above': high }
+  const spread = high > low ? Math.max(0, 14 - (y(low) - y(high))) / 2 : 0
+  return (
+    <g data-object="thresholds">
+      <rect className="switch-band" x={LEFT} y={y(high)} width={right - LEFT} height={y(low) - y(high)} />
+      {Object.entries(lines).map(([words, share], n) => (
+        <g key={words}>
+          <path className="plot-line" strokeDasharray="5 4" d={`M${LEFT} ${y(share)}H${right}`} />
+          <text x={right + 4} y={y(share) + (2 * n - 1) * spread}>
+            {words} {formatPercent(share)}
+          </text>
+        </g>
+      ))}
+    </g>
   )
 }
 

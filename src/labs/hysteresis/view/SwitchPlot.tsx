@@ -1,8 +1,8 @@
 import { formatDuration, formatNumber, formatPercent } from '../../../base/units.ts'
 import { CONTROL_PERIOD } from '../../../kits/control/loop.ts'
 import { Card } from '../../../view/Card.tsx'
-import { DragHandle } from '../../../view/DragHandle.tsx'
 import { Plot } from '../../../view/Plot.tsx'
+import { Grip } from '../../../view/touch/Grip.tsx'
 import { type SwitchingParams, singleThresholdRules, userSwitchRules } from '../params.ts'
 import type { SwitchPlotData, SwitchReading } from './data.ts'
 
@@ -28,11 +28,10 @@ interface SwitchPlotProps {
   readonly which: Which
   readonly planes: SwitchPlotData
   readonly values: SwitchingParams
-  readonly onSet?: (name: string, value: number) => void
 }
 
 /** Plots a switch's hysteresis loop, with readings on the x-axis and the on/off state on the y-axis. */
-export function SwitchPlot({ onSet, planes, values, which }: SwitchPlotProps) {
+export function SwitchPlot({ planes, values, which }: SwitchPlotProps) {
   const own = which === 'own'
   const rule = own ? userSwitchRules(values) : singleThresholdRules(values)
   const last = planes.reads.at(-1)
@@ -42,21 +41,15 @@ export function SwitchPlot({ onSet, planes, values, which }: SwitchPlotProps) {
     (width: number): Scale =>
     (share) =>
       LEFT + Math.min(BELOW + ABOVE, Math.max(0, share - from)) * wide(width)
-  const handle = (width: number, height: number, mirrored: boolean) => (
-    <DragHandle
-      key={String(mirrored)}
-      label="Hysteresis"
-      value={values.band}
-      text={formatPercent(values.band)}
-      max={ABOVE}
-      step={0.01}
-      left={across(width)(values.threshold) - (mirrored ? ABOVE * wide(width) : 0)}
-      width={ABOVE * wide(width)}
-      top={height - AXIS - 14}
-      mirrored={mirrored}
-      onSet={(band) => onSet?.('band', band)}
-    />
-  )
+  const handle = (width: number, height: number) =>
+    own && (
+      <Grip
+        param="band"
+        label="Threshold gap"
+        place={(band) => across(width)(values.threshold + band) / width}
+        style={{ top: ON, height: height - OFF - ON }}
+      />
+    )
   const damping = own ? describeDamping(rule, planes) : ''
   return (
     <Card
@@ -67,10 +60,7 @@ export function SwitchPlot({ onSet, planes, values, which }: SwitchPlotProps) {
       <p className="switch-times" data-many={planes[which] > 9}>
         <strong>{formatNumber(planes[which])}</strong> {planes[which] === 1 ? 'change' : 'changes'}
       </p>
-      <Plot
-        height={96}
-        overlay={onSet && ((width, height) => [handle(width, height, true), handle(width, height, false)])}
-      >
+      <Plot height={96} overlay={handle}>
         {(width, height) => (
           <>
             <Rails rule={rule} x={across(width)} height={height} on={last?.[which] ?? false} />

@@ -17,5 +17,13 @@ export const diagrams: readonly Diagram<typeof params, LoopWorld>[] = [
     }),
     omits: ({ cure }) => ['full', 'empty', ...(cure === 'waits' ? [] : ['waits'])],
   },
-  { key: 'balance', tab: 'Capacity', highlight: ({ state }) => ({ current: [state] }), omits: () => ['exceeds'] },
+  {
+    key: 'balance',
+    tab: 'Capacity',
+    highlight: ({ near, state }) => ({
+      current: [state],
+      notes: state !== 'enough' && near > 1 ? { [state]: 'settling' } : {},
+    }),
+    omits: () => ['exceeds'],
+  },
 ]

@@ -9,9 +9,16 @@ import { PLOTTED_EVALUATIONS } from '../view/data.ts'
 
 type LoopRunState = RunState<typeof params, LoopWorld>
 
-const tones = { enough: 'fine', few: 'failed', many: 'caution' } as const
+/** Errors of more than this many instances count as swings rather than noise. */
+const MIN_SWING = 5
 
-/** Reports the instance count as a range, because it changes faster than the caption updates. */
+/** Whether the error has changed sides at least twice, which is more than one overshoot. */
+function isSwinging(errors: readonly number[]): boolean {
+  const sides = errors.filter((error) => Math.abs(error) > MIN_SWING).map(Math.sign)
+  return sides.filter((side, n) => side === -(sides[n - 1] ?? 0)).length >= 2
+}
+
+/** Compares the instance count with the demand. Swings are given as a range, because they outpace the caption. */
 export function caption({ now, params, world }: LoopRunState): Caption {
   const { ready, state } = world
   const needed = Math.round(requiredInstances(params, now))
@@ -24,18 +31,24 @@ export function caption({ now, params, world }: LoopRunState): Caption {
         `**${formatQuantity(Math.abs(then), 'instances')} ${then < 0 ? 'too many' : 'missing'}**, as of ` +
         `${formatDuration(params.delay)} ago. Newer data is hidden.`,
     }
-  const counts = [
-    ready,
-    ...recentHistoryRows(world.loop, PLOTTED_EVALUATIONS).map((at) => world.loop.history.ready[at]!),
-  ].map(Math.round)
-  const range = [...new Set([Math.min(...counts), Math.max(...counts)])]
-    .map((count) => formatNumber(count))
-    .join(' to ')
-  return {
-    // The demand can rise between two evaluations of the state.
-    tone: requiredInstances(params, now) - ready > SETTLING_TOLERANCE ? 'failed' : tones[state],
-    text: `The load needs ${formatQuantity(needed, 'instances')}. In the last 20 s the service had **${range}**.`,
+  const { history } = world.loop
+  const rows = recentHistoryRows(world.loop, PLOTTED_EVALUATIONS)
+  const shortfall = requiredInstances(params, now) - ready
+  const demand = `The load needs ${formatQuantity(needed, 'instances')}.`
+  if (state !== 'enough' && isSwinging(rows.map((at) => history.needed[at]! - history.ready[at]!))) {
+    const counts = [ready, ...rows.map((at) => history.ready[at]!)].map(Math.round)
+    return {
+      tone: state === 'few' ? 'failed' : 'caution',
+      text: `${demand} The count has **swung between ${Math.min(...counts)} and ${Math.max(...counts)}**.`,
+    }
   }
+  if (shortfall > SETTLING_TOLERANCE)
+    return { tone: 'failed', text: `${demand} The service has **too few**, so it rejects requests.` }
+  if (shortfall < -SETTLING_TOLERANCE)
+    return { tone: 'caution', text: `${demand} The service has **too many**, so some are idle.` }
+  return state === 'enough'
+    ? { tone: 'fine', text: `${demand} The count has **settled** there.` }
+    : { tone: 'caution', text: `${demand} The count has reached that target, but **has not settled yet**.` }
 }
 
 /** Lists the adjustments that led to a change of capacity state. */

@@ -2,10 +2,10 @@ import type { Lesson } from '../../../contract/lesson-step.ts'
 import type { params } from '../params.ts'
 
 const withStates = { pictureHeight: 270, diagram: 'balance' } as const
-const paired = { pictureHeight: 160, diagram: 'balance' } as const
+const paired = { pictureHeight: 185, diagram: 'balance' } as const
 
 const overshoot = { label: 'Overshoot', probe: 'beyond', note: 'instances' }
-const missing = { label: 'Missing capacity', probe: 'missing', note: 'instance-seconds' }
+const rejected = { label: 'Rejected', probe: 'lostRequests', note: 'requests' }
 
 /** One instance fails every second, and the metrics are noisy, as in the first challenge. */
 const failing = { lost: 1, noise: 1, gain: 0.16 } as const
@@ -24,19 +24,19 @@ export const lesson: Lesson<typeof params> = {
       scenario: { preset: 'late', set: { delay: 0 } },
       pauseAt: { at: 10_000 },
       speed: 2,
-      screen: { metrics: ['recovery'] },
+      screen: { pictureHeight: 250, aboutDiagram: true, metrics: ['recovery'] },
       result:
-        'Each correction halved the error, so the count settled at {needed} instances in **{recovery}**. The ' +
-        'controller saw the effect of each correction before it made the next one.',
+        'Each correction halved the error, so the count reached {needed} instances in **{recovery}**. It counts as ' +
+        '**settled**, and the timeline turns green, once it has stayed there for about 5 s.',
       claims: [{ state: 'balance.enough' }, { value: 'gain', equals: 0.5 }, { value: 'recovery', atMost: 4000 }],
     },
     {
       key: 'overshoot',
       title: 'Metrics arrive late',
       text:
-        'Real metrics take time to collect. The controller now [observes](observed) the service as it was {delay} ' +
-        'ago, and still corrects twice a second. The load rises once, so the service needs 120 instances instead of ' +
-        '100.',
+        'Real metrics take time to collect. The controller now [observes](observed) the service as it was ' +
+        '{delay} ago, and still corrects twice a second. The load rises once, so the service needs 120 ' +
+        'instances instead of 100.',
       scenario: { preset: 'late' },
       pauseAt: { at: 7000 },
       screen: { ...withStates, metrics: ['ready', 'needed', 'seen'], chart: 'orders' },
@@ -74,8 +74,8 @@ export const lesson: Lesson<typeof params> = {
       key: 'oscillation',
       title: 'Overshoot becomes oscillation',
       text:
-        'The controller sees its removals late too, so it swings between [too many](balance.many) and ' +
-        '[too few](balance.few). A loop whose swings grow is **unstable**.',
+        'The controller sees its removals late too, so it swings between [too many](balance.many) and [too ' +
+        'few](balance.few). A loop whose swings grow is **unstable**.',
       scenario: { preset: 'late', set: { delay: 0 } },
       pauseAt: { at: 38_000 },
       speed: 10,
@@ -86,13 +86,17 @@ export const lesson: Lesson<typeof params> = {
       },
       controls: [{ param: 'delay', max: 3000 }],
       turn: {
-        goal: 'Find a metric delay at which the count is still over 50 instances off target after 30 s.',
+        goal:
+          'Drag the [delay’s](delay) handle back in time until the count keeps missing its ' +
+          'target by over 50 instances.',
         hint: 'The controller repeats a correction until it sees the effect. Each 500 ms of delay adds one repetition.',
         solution: { set: { delay: 2000 } },
         misses: [
           {
             when: [{ value: 'beyond', atMost: 2 }],
-            text: 'The controller sees each correction before it makes the next, so the count settles without overshoot.',
+            text:
+              'The controller sees each correction before it makes the next, so the count ' +
+              'settles without overshoot.',
             example: {},
           },
           {
@@ -103,8 +107,8 @@ export const lesson: Lesson<typeof params> = {
         ],
       },
       result:
-        'The load has been constant since 2 s, yet only **{good} of requests succeeded**. The controller itself ' +
-        'causes this outage.',
+        'The load has been constant since 2 s, yet only **{good} of requests succeeded**. The controller ' +
+        'itself causes this outage.',
       claims: [{ value: 'swing', above: 50 }],
     },
     {
@@ -116,14 +120,16 @@ export const lesson: Lesson<typeof params> = {
       scenario: { preset: 'late' },
       pauseAt: { at: 20_000 },
       speed: 5,
-      baseline: { title: 'with a gain of 50%', set: { gain: 0.5 } },
-      screen: { ...paired, compare: 'With a gain of {gain}', metrics: [overshoot, missing] },
+      baseline: { title: 'with the original gain', set: { gain: 0.5 } },
+      screen: { ...paired, compare: 'With your gain of {gain}', metrics: [overshoot, rejected] },
       controls: [{ param: 'gain', max: 0.5 }],
       turn: {
-        goal: 'Overshoot by at most 2 instances, and miss at most 130 instance-seconds.',
+        goal:
+          'Drag the [controller’s](correction) gain to overshoot by at most 2 instances and ' +
+          'reject at most 1,300 requests.',
         hint:
-          'The controller makes five corrections before it sees the first. Together they must stay well below the ' +
-          'error.',
+          'The controller makes five corrections before it sees the first. Together they must ' +
+          'stay well below the error.',
         solution: { set: { gain: 0.1 } },
         misses: [
           {
@@ -134,8 +140,10 @@ export const lesson: Lesson<typeof params> = {
             example: { set: { gain: 0.2 } },
           },
           {
-            when: [{ value: 'missing', above: 130 }],
-            text: '**Too slow**: there is no overshoot, but small corrections left {missing} instance-seconds missing.',
+            when: [{ value: 'lostRequests', above: 1300 }],
+            text:
+              '**Too slow**: there is no overshoot, but {lostRequests} requests were ' +
+              'rejected while the count rose.',
             example: { set: { gain: 0.04 } },
           },
         ],
@@ -145,7 +153,7 @@ export const lesson: Lesson<typeof params> = {
         'rejected while the count rises.',
       claims: [
         { value: 'beyond', atMost: 2 },
-        { value: 'missing', atMost: 130 },
+        { value: 'lostRequests', atMost: 1300 },
       ],
     },
     {
@@ -185,7 +193,7 @@ export const lesson: Lesson<typeof params> = {
             label: 'They grow',
             claims: [{ value: 'swing', above: 'against.swing', factor: 2 }],
             feedback:
-              'An average includes older readings, so the controller acts on data that is even more out of date.',
+              'An average includes older readings, so the controller acts on data that ' + 'is even more out of date.',
           },
         ],
       },
@@ -202,18 +210,17 @@ export const lesson: Lesson<typeof params> = {
       title: 'The integral term',
       text:
         'So far, each correction was **[proportional](P)** (P) to the error. Now one instance fails every second, ' +
-        'and ' +
-        'a low gain cannot keep up. A **PI** controller adds an **[integral](I)** term (I), which grows for as long ' +
-        'as an error lasts.',
+        'and a low gain cannot keep up. A **PI** controller adds an **[integral](I)** term (I), which grows for ' +
+        'as long as an error lasts.',
       scenario: { preset: 'late', set: { gain: 0.08, lost: 1, rule: 'sum' } },
       pauseAt: { at: 45_000 },
       speed: 5,
       baseline: { title: 'with P only', set: { rule: 'share' } },
       screen: { ...paired, compare: 'With PI', metrics: ['good'], chart: 'instances', series: ['ready'] },
       result:
-        'P alone stays at {against.ready} of {needed} instances, because it needs an error in order to act. This gap ' +
-        'is the **steady-state error**. With PI, the integral term replaces the failed instances and the count is ' +
-        '**{ready}**.',
+        'P alone stays at {against.ready} of {needed} instances, because it needs an error in order to act. ' +
+        'This gap is the **steady-state error**. With PI, the integral term replaces the failed instances and ' +
+        'the count is **{ready}**.',
       claims: [
         { value: 'swing', atMost: 1.5 },
         { value: 'against.difference', above: 5 },
@@ -228,37 +235,39 @@ export const lesson: Lesson<typeof params> = {
       scenario: { preset: 'late', set: { gain: 0.08, lost: 1, rule: 'sum', integralTime: 10 } },
       pauseAt: { at: 20_000 },
       speed: 5,
-      screen: { metrics: ['waste', missing], chart: 'off' },
+      screen: { ...withStates, metrics: [overshoot, rejected], chart: 'requests' },
       controls: [{ param: 'integralTime', min: 10, max: 200, step: 10 }],
       turn: {
-        goal: 'Keep [idle](idle) capacity under 15 and [missing](missing) capacity under 180 instance-seconds.',
+        goal:
+          'Drag the [controller’s](correction) integral time to overshoot by under 3 instances and ' +
+          'reject under 1,800 requests.',
         hint:
-          'Shading above the dashed line is overshoot: weaken the term. Shading only below it is slowness: ' +
-          'strengthen it.',
+          'Shading above the dashed line is overshoot: weaken the term. Shading only below it ' +
+          'is slowness: strengthen it.',
         solution: { set: { integralTime: 50 } },
         misses: [
           {
-            when: [{ value: 'idle', atLeast: 15 }],
+            when: [{ value: 'beyond', atLeast: 3 }],
             text:
-              '**Overshoot**: {idle} instance-seconds were idle. The integral term grew too large before the count ' +
-              'reached its target.',
+              '**Overshoot**: up to {beyond} instances were [idle](idle). The integral term grew too large before ' +
+              'the count reached its target.',
             example: {},
           },
           {
-            when: [{ value: 'missing', atLeast: 180 }],
+            when: [{ value: 'lostRequests', atLeast: 1800 }],
             text:
-              '**Too slow**: hardly anything was idle, but {missing} instance-seconds were missing while the ' +
-              'integral term grew.',
+              '**Too slow**: hardly anything was idle, but {lostRequests} requests were rejected ' +
+              'while the integral term grew.',
             example: { set: { integralTime: 200 } },
           },
         ],
       },
       result:
-        'Only {idle} idle and {missing} missing. **Idle capacity means overshoot, and missing capacity alone means ' +
-        'slowness.**',
+        'The count closed the gap in time, with little overshoot. **Idle capacity means overshoot, and missing ' +
+        'capacity alone means slowness.**',
       claims: [
-        { value: 'idle', below: 15 },
-        { value: 'missing', below: 180 },
+        { value: 'beyond', below: 3 },
+        { value: 'lostRequests', below: 1800 },
       ],
     },
     {
@@ -266,9 +275,8 @@ export const lesson: Lesson<typeof params> = {
       title: 'The derivative term',
       text:
         'A gain of {gain} is faster, but overshoots even with an integral time of {integralTime}. A **PID** ' +
-        'controller adds a ' +
-        '**[derivative](D)** term (D), which brakes when the error is already shrinking. It looks {derivativeTime} ' +
-        'evaluations ahead, its **derivative time**.',
+        'controller adds a **[derivative](D)** term (D), which brakes when the error is already shrinking. It looks ' +
+        '{derivativeTime} evaluations ahead, its **derivative time**.',
       scenario: { preset: 'late', set: { ...failing, rule: 'trend', integralTime: 80 } },
       pauseAt: { at: 20_000 },
       speed: 2,
@@ -298,9 +306,9 @@ export const lesson: Lesson<typeof params> = {
       baseline: { title: 'with a 2 s delay', set: { delay: 2000 } },
       screen: { picture: 'map', metrics: ['good'], chart: 'instances', series: ['ready'] },
       result:
-        'The longer the delay, the lower the gain must be. A gain of {gain} is stable with a delay of {delay}, but ' +
-        'not with {against.delay}. Shorten the delay if you can. Otherwise lower the gain, and change one setting at ' +
-        'a time.',
+        'The longer the delay, the lower the gain must be. A gain of {gain} is stable with a delay of ' +
+        '{delay}, but not with {against.delay}. Shorten the delay if you can. Otherwise lower the gain, and ' +
+        'change one setting at a time.',
       claims: [
         { value: 'swing', atMost: 3 },
         { value: 'against.swing', above: 50 },

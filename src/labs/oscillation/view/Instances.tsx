@@ -1,19 +1,31 @@
 import { useId } from 'react'
 import { formatDuration, formatNumber } from '../../../base/units.ts'
+import { Grip } from '../../../view/touch/Grip.tsx'
 import type { RunPlotData } from './data.ts'
 
 const LEFT = 32
 const RIGHT = 92
 const TOP = 20
-const BOTTOM = 20
+const BOTTOM = 26
+/** The time axis grows with the run from this many evaluations. */
+const MIN_POINTS = 14
 const LINE_HEIGHT = 14
 
-/** The ticks of the y axis: close around the usual demand while the run stays there, and otherwise the whole range. */
-const CLOSE = [95, 120, 145] as const
+/** Ticks of the y axis. The plot uses the first range that holds the run. */
+const CLOSE_RANGES = [
+  [95, 120, 145],
+  [80, 120, 160],
+] as const
 const WHOLE = [0, 100, 200] as const
 
-const staysClose = ({ needed, ready, present }: RunPlotData): boolean =>
-  [...needed, ...ready, present].every((count) => count >= CLOSE[0] && count <= CLOSE[2])
+const staysWithin = ({ needed, ready, present }: RunPlotData, low: number, high: number): boolean =>
+  [...needed, ...ready, present].every((count) => count >= low && count <= high)
+
+/** Returns the present and the length of the time axis in evaluations, and that length in pixels. */
+function measureTimeAxis({ every, from, now: time, ready }: RunPlotData, width: number) {
+  const now = Math.max(0, ready.length - 1, (time - from) / every)
+  return { now, span: Math.max(MIN_POINTS, now), wide: Math.max(80, width - LEFT - RIGHT) }
+}
 
 interface InstancesProps {
   readonly run: RunPlotData
@@ -24,20 +36,29 @@ interface InstancesProps {
   readonly height: number
 }
 
+/** A handle on the time axis, at the moment that the controller observes. */
+export function DelayGrip({ height, run, width }: InstancesProps) {
+  const { now, span, wide } = measureTimeAxis(run, width)
+  const track = { left: LEFT, width: wide, top: height - BOTTOM - 6, height: 0 }
+  return (
+    <Grip param="delay" label="Age of the metrics" place={(delay) => (now - delay / run.every) / span} style={track} />
+  )
+}
+
 /** Plots the instance count against the demand, with the gap between them shaded, and what the controller observes. */
 export function Instances({ delay, height, other, run, width }: InstancesProps) {
-  const { every, from, needed, present, ready, maxPoints, seen } = run
+  const { every, from, needed, present, ready, seen } = run
   const id = useId()
   const open = !Number.isNaN(present)
-  const ticks = staysClose(run) && staysClose(other ?? run) ? CLOSE : WHOLE
+  const ticks =
+    CLOSE_RANGES.find(([min, , max]) => staysWithin(run, min, max) && staysWithin(other ?? run, min, max)) ?? WHOLE
   const [low, , high] = ticks
-  const wide = Math.max(80, width - LEFT - RIGHT)
-  const x = (index: number): number => LEFT + (index * wide) / maxPoints
+  const { now, span, wide } = measureTimeAxis(run, width)
+  const x = (index: number): number => LEFT + (index * wide) / span
   const y = (count: number): number =>
     height - BOTTOM - ((Math.min(high, count) - low) * (height - TOP - BOTTOM)) / (high - low)
   const last = Math.max(0, ready.length - 1)
   // Extend the lines to the present so that the latest adjustment appears immediately.
-  const now = Math.max(last, (run.now - from) / every)
   const points = (values: readonly number[], latest: number): readonly string[] => [
     ...values.map((value, n) => `${x(n)},${y(value)}`),
     ...(open ? [`${x(now)},${y(latest)}`] : []),
@@ -51,7 +72,23 @@ export function Instances({ delay, height, other, run, width }: InstancesProps) 
   const apart = (Math.max(0, LINE_HEIGHT - Math.abs(y(present) - y(seen))) / 2) * (present < seen ? 1 : -1)
   return (
     <>
-      <Axes ticks={ticks} y={y} wide={wide} from={from} to={from + maxPoints * every} />
+      <rect
+        className="loop-unseen"
+        x={x(back)}
+        y={TOP}
+        width={x(now) - x(back)}
+        height={height - TOP - BOTTOM}
+        data-object="delay"
+      />
+      {delay > 0 && (
+        <>
+          <rect className="loop-unseen" x={242} y={3} width={10} height={10} />
+          <text x={256} y={8}>
+            not observed yet
+          </text>
+        </>
+      )}
+      <Axes ticks={ticks} y={y} wide={wide} from={from} to={from + span * every} />
       <clipPath id={`${id}-below`}>
         <polygon points={side(height)} />
       </clipPath>
@@ -65,9 +102,7 @@ export function Instances({ delay, height, other, run, width }: InstancesProps) 
       {open && back < last && (
         <path className="plot-line" strokeDasharray="2 3" d={`M${x(back)} ${y(seen)}H${x(now)}V${y(present)}`} />
       )}
-      {!open && (
-        <rect className="loop-unseen" x={x(last)} y={TOP} width={x(now) - x(last)} height={height - TOP - BOTTOM} />
-      )}
+
       <circle className="loop-seen" cx={x(back)} cy={y(seen)} r="6" data-object="observed" />
       {open ? (
         <>
@@ -100,7 +135,7 @@ interface AxesProps {
 
 /** The grid, the times at both ends and the legend. */
 function Axes({ from, ticks, to, wide, y }: AxesProps) {
-  const bottom = y(ticks[0] ?? 0) + 12
+  const bottom = y(ticks[0] ?? 0) + 14
   const formatTime = (time: number): string => formatDuration(Math.floor(time / 1000) * 1000)
   return (
     <>

@@ -6,7 +6,7 @@ type P = typeof params
 
 const meanDrift = { label: 'Out of sync on average', probe: 'wrongShare', note: 'of agents' }
 
-const drift: StepScreen<P> = { pictureHeight: 190, metrics: ['wrong'], chart: 'drift', series: ['wrong'] }
+const drift: StepScreen<P> = { pictureHeight: 240, metrics: ['wrong'], chart: 'drift', series: ['wrong'] }
 const compareDrift = (compare: string): StepScreen<P> => ({ ...drift, compare, pictureHeight: 140 })
 const compareCost = (compare: string): StepScreen<P> => ({
   compare,
@@ -24,16 +24,16 @@ export const lesson: Lesson<P> = {
       key: 'push',
       title: 'A controller and its agents',
       text:
-        'A **[controller](controller)** stores the **desired state**: how many worker processes each of {agents} ' +
-        '**[agents](agents)** should run. With **push**, it sends each agent one [command](delivery) when that state ' +
-        'changes.',
+        'A **[controller](controller)** stores the **desired state**: how many worker processes each of ' +
+        '{agents} **[agents](agents)** should run. With **push**, it sends each agent one ' +
+        '[command](delivery) when that state changes.',
       scenario: { preset: 'release', set: { ...noWorkerFailures, loss: 0 } },
       pauseAt: { at: 4000 },
       screen: { pictureHeight: 190, diagram: false, metrics: ['right', 'reached'] },
       result:
-        'The desired state rose by one worker, and **all {right} agents** applied it within {reached}. They are **in ' +
-        'sync**: their actual state matches the desired state. When nothing fails, push is fast and needs only one ' +
-        'message per agent.',
+        'The desired state rose by one worker, and **all {right} agents** applied it within {reached}. They are ' +
+        '**in sync**: their actual state matches the desired state. When nothing fails, push is fast and needs ' +
+        'only one message per agent.',
       claims: [
         { value: 'right', equals: 'agents' },
         { value: 'reached', atMost: 100 },
@@ -52,7 +52,7 @@ export const lesson: Lesson<P> = {
       screen: drift,
       controls: [{ param: 'loss', min: 0, max: 0.3 }],
       turn: {
-        goal: 'Leave at least 10 [agents](agents) out of sync at 10 s.',
+        goal: 'Drag the network’s [message loss](loss) until at least 10 [agents](agents) are out of sync at 10 s.',
         hint: 'Each lost command leaves one of the {agents} agents behind, however long you wait.',
         solution: { set: { loss: 0.15 } },
         misses: [
@@ -86,8 +86,8 @@ export const lesson: Lesson<P> = {
       screen: compareDrift('With acknowledgements'),
       why: { question: 'Why was a command resent?', part: 'ack.retries' },
       result:
-        'After {count.ack.retries} retries, **every agent is in sync**. Plain push left {against.wrong} behind on ' +
-        'the same network.',
+        'After {count.ack.retries} retries, **every agent is in sync**. Plain push left {against.wrong} ' +
+        'behind on the same network.',
       claims: [
         { value: 'against.wrong', atLeast: 5 },
         { value: 'wrong', equals: 0 },
@@ -110,7 +110,7 @@ export const lesson: Lesson<P> = {
             label: 'None, because every command is acknowledged',
             claims: [{ value: 'wrong', equals: 0 }],
             feedback:
-              'An acknowledgement proves that a command arrived. It says nothing about what happens afterwards.',
+              'An acknowledgement proves that a command arrived. It says nothing ' + 'about what happens afterwards.',
           },
           {
             label: 'One or two that are waiting for a retry',
@@ -143,12 +143,12 @@ export const lesson: Lesson<P> = {
       pauseAt: { at: 60_000 },
       speed: 10,
       baseline: { title: 'with acknowledged push', set: { way: 'ack' } },
-      screen: compareDrift('With pull'),
+      screen: { ...compareDrift('With pull'), pictureHeight: 170 },
       controls: ['pullEvery'],
       result:
         'The same workers died, but the number of agents out of sync is **{wrong} instead of {against.wrong}**. ' +
-        'Reconciliation repairs drift whatever its cause. A lost message or a dead worker matters only until the ' +
-        'next successful poll.',
+        'Reconciliation repairs drift whatever its cause. A lost message or a dead worker matters only until ' +
+        'the next successful poll.',
       claims: [
         { value: 'wrong', below: 'against.wrong', factor: 0.3 },
         { value: 'repaired', above: 10 },
@@ -223,18 +223,18 @@ export const lesson: Lesson<P> = {
       pauseAt: { at: 60_000 },
       speed: 20,
       baseline: { title: 'without a resync', set: { resyncEvery: 0 } },
-      screen: { ...compareCost('With a resync interval of {resyncEvery}'), chart: 'drift', series: ['wrong'] },
+      screen: { ...compareCost('With your resync timer'), pictureHeight: 170, chart: 'drift', series: ['wrong'] },
       controls: [{ param: 'resyncEvery', min: 0, max: 30_000, step: 1000 }],
       turn: {
-        goal: 'Keep at most 1% of the agents out of sync on average.',
+        goal: 'Drag the [agents’](agents) resync timer until at most 1% of them are out of sync on average.',
         hint: 'On average, a dead worker waits half a resync interval for its replacement.',
         solution: { set: { resyncEvery: 2000 } },
         misses: [
           {
             when: [{ value: 'resyncEvery', equals: 0 }],
             text:
-              '{wrong} agents are missing a worker. The stream reports only changes to the desired state, so nothing ' +
-              'triggers a repair.',
+              '{wrong} agents are missing a worker. The stream reports only changes to the desired state, so ' +
+              'nothing triggers a repair.',
             example: {},
           },
           {

@@ -1,11 +1,13 @@
 import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
-import { StatusGrid } from '../../../view/StatusGrid.tsx'
 import { ServiceBox, SystemLayout } from '../../../view/system/Boxes.tsx'
 import { Lane } from '../../../view/system/Lane.tsx'
 import { computeStreamPhase, mixMarkers } from '../../../view/system/lane-animation.ts'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
+import { usePictureControls } from '../../../view/touch/controls.ts'
+import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { strategies } from '../model/world.ts'
 import type { FleetParams } from '../params.ts'
+import { Agents } from './Agents.tsx'
 import type { FleetViewData, StrategySummary } from './data.ts'
 
 interface FleetProps {
@@ -70,6 +72,7 @@ export function Fleet({ fleet, settings, speed }: FleetProps) {
   const phase = computeStreamPhase(now, speed, useReducedMotion())
   const markers = (rate: number) => mixMarkers([{ rate }], RATE_PER_MARKER, phase)
   const [delivery, replies] = listTraffic(fleet, settings)
+  const hasLossGauge = usePictureControls().number('loss') !== undefined
   const desired = formatCount(desiredWorkers, 'workers')
   const status = outOfSync === 0 ? 'all in sync' : `${formatNumber(outOfSync)} out of sync`
   return (
@@ -83,6 +86,7 @@ export function Fleet({ fleet, settings, speed }: FleetProps) {
         <span>
           Desired state: <b>{desired}</b> per agent
         </span>
+        <Agents signs="o" workers={[desiredWorkers]} desired={desiredWorkers} />
       </ServiceBox>
       <div className="fleet-lanes">
         <Lane markers={markers(delivery[1])} idle={delivery[1] === 0} object="delivery">
@@ -98,7 +102,13 @@ export function Fleet({ fleet, settings, speed }: FleetProps) {
             {replies[0]}
           </Lane>
         )}
-        <p>{loss > 0 && `${formatQuantity(loss, 'share')} message loss`}</p>
+        {hasLossGauge ? (
+          <div data-object="loss">
+            <Gauge param="loss" label="Network drops" />
+          </div>
+        ) : (
+          <p>{loss > 0 && `${formatQuantity(loss, 'share')} message loss`}</p>
+        )}
       </div>
       <ServiceBox
         title={formatCount(agents, 'agents')}
@@ -106,7 +116,9 @@ export function Fleet({ fleet, settings, speed }: FleetProps) {
         note={[...describeDrift(summary), describeRepair(settings, hasLastingDrift)].filter(Boolean).join(' · ')}
         object="agents"
       >
-        <StatusGrid cells={signs} row={Math.ceil(Math.sqrt(agents * 4))} />
+        <Agents signs={signs} workers={fleet.workers} desired={desiredWorkers} />
+        {way === 'pull' && <Gauge param="pullEvery" label="Time between polls" />}
+        {way === 'watch' && <Gauge param="resyncEvery" label="Resync timer" zero="off" />}
       </ServiceBox>
     </SystemLayout>
   )

@@ -2,7 +2,7 @@ import { sum } from '../../../base/math.ts'
 import type { Millis } from '../../../base/units.ts'
 import type { View } from '../../../contract/lab.ts'
 import { WATCHING } from '../../../engines/reconciliation/watch.ts'
-import type { FleetWorld } from '../model/world.ts'
+import { type FleetWorld, strategies } from '../model/world.ts'
 import type { FleetParams, params } from '../params.ts'
 
 /** The view data for one delivery strategy. */
@@ -27,12 +27,14 @@ export interface FleetViewData {
   readonly unacknowledged: number
   /** Agents without an open watch stream. */
   readonly disconnected: number
+  /** Running workers per agent under the selected strategy. */
+  readonly workers: readonly number[]
   readonly summaries: readonly StrategySummary[]
 }
 
 function read(
   { changedAt, controllerDown, desired, fleets, generations, partitioned, unacked, stream }: FleetWorld,
-  { resyncEvery }: FleetParams,
+  { resyncEvery, way }: FleetParams,
   now: number,
 ): FleetViewData {
   const willRecover = [
@@ -49,6 +51,7 @@ function read(
     isPartitioned: partitioned,
     unacknowledged: unacked.filter(Boolean).length,
     disconnected: stream.filter((state) => state !== WATCHING).length,
+    workers: Array.from(fleets[strategies.indexOf(way)]!.workers),
     summaries: fleets.map(({ drifted, messages, workers, outOfSync: count }, strategy) => ({
       outOfSync: count,
       crashed: Math.min(count, sum(drifted)),

@@ -12,7 +12,7 @@ const singleCopy = { ...plain, copiesNeeded: 1 }
 const partition = { keepActs: false, acts: partitionBetween(3000, 10_000) }
 const cutOff = (nodes: string) => partitionBetween(3000, 10_000, nodes).slice(0, 1)
 
-const writeQuorumOfOne: Baseline<P> = { title: 'with a write quorum of 1', set: singleCopy }
+const writeQuorumOfOne: Baseline<P> = { title: 'when a leader commits alone', set: singleCopy }
 const majorities: Baseline<P> = { title: 'with both quorums at 3', set: { copiesNeeded: 3, votesNeeded: 3 } }
 
 const leaders = { label: 'Leaders', probe: 'leaders', note: '' }
@@ -20,7 +20,7 @@ const minority = { label: 'Committed by the minority', probe: 'smallSide', note:
 
 const compare = (heading: string, screen: StepScreen<P>): StepScreen<P> => ({
   compare: heading,
-  pictureHeight: 145,
+  pictureHeight: 170,
   ...screen,
 })
 
@@ -32,8 +32,8 @@ export const lesson: Lesson<P> = {
       title: 'One leader, four followers',
       text:
         'Five nodes each keep a copy of the same **[log](logs)**, an ordered list of writes. The ' +
-        '**[leader](leader)** adds each write and sends it to the **[followers](followers)**. Once enough ' +
-        'nodes have stored a write, it is **committed**: the client is told that it is safe.',
+        '**[leader](leader)** adds each write and sends it to the **[followers](followers)**. Once enough nodes have ' +
+        'stored a write, it is **committed**: the client is told that it is safe.',
       scenario: { keepActs: false, set: plain },
       pauseAt: { at: 4000 },
       screen: { metrics: ['decided'], chart: 'decisions', series: ['largeSide'] },
@@ -61,8 +61,8 @@ export const lesson: Lesson<P> = {
       screen: { metrics: ['term'], chart: 'term' },
       stepThrough: 'Step through the transitions until a candidate wins.',
       result:
-        'A new [leader](leader) was elected. Each election starts a new **term**, and ' +
-        'the leader of the highest term takes precedence. Followers cannot tell a frozen leader from a crashed one.',
+        'A new [leader](leader) was elected. Each election starts a new **term**, and the leader of the highest term ' +
+        'takes precedence. Followers cannot tell a frozen leader from a crashed one.',
       claims: [
         { value: 'count.roles.wins', equals: 1 },
         { value: 'term', above: 1 },
@@ -78,12 +78,29 @@ export const lesson: Lesson<P> = {
       from: 2000,
       speed: 2,
       pauseAt: { at: 9000 },
-      screen: { metrics: [leaders, minority], chart: 'decisions', series: ['largeSide', 'smallSide', 'refused'] },
+      screen: {
+        pictureHeight: 260,
+        metrics: [leaders, minority],
+        chart: 'decisions',
+        series: ['largeSide', 'smallSide', 'refused'],
+      },
       turn: {
-        goal: 'Partition the network so that two [leaders](leader) commit writes at the same time.',
+        goal:
+          'Press a gap between the nodes to cut the network, so that two [leaders](leader) ' +
+          'commit writes at the same time.',
         faults: [
-          { key: 'followers', label: 'Cut off D and E at 3 s', acts: cutOff('DE') },
-          { key: 'leader', label: 'Cut off A and B at 3 s', acts: cutOff('AB') },
+          {
+            key: 'followers',
+            label: 'Cut off D and E at 3 s',
+            on: { object: 'belowC', label: 'Cut here' },
+            acts: cutOff('DE'),
+          },
+          {
+            key: 'leader',
+            label: 'Cut off A and B at 3 s',
+            on: { object: 'belowB', label: 'Cut here' },
+            acts: cutOff('AB'),
+          },
         ],
         hint: 'A is the leader. The side without it needs {votesNeeded} votes to elect another one.',
         solution: { faults: ['leader'] },
@@ -96,8 +113,8 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'leaders', equals: 1 }],
             text:
-              'A is still the only leader. D and E keep holding elections, but two nodes cannot cast ' +
-              '{votesNeeded} votes.',
+              'A is still the only leader. D and E keep holding elections, but two nodes cannot ' +
+              'cast {votesNeeded} votes.',
             example: { faults: ['followers'] },
           },
         ],
@@ -120,7 +137,13 @@ export const lesson: Lesson<P> = {
       from: 9000,
       speed: 0.5,
       pauseAt: { at: 11_000 },
-      screen: { diagram: 'decision', metrics: ['lost'], chart: 'harm', series: ['lost'] },
+      baseline: { title: 'if the partition lasts', keepActs: false, acts: cutOff('AB') },
+      screen: compare('If it heals at 10 s', {
+        diagram: 'decision',
+        metrics: ['lost'],
+        chart: 'harm',
+        series: ['lost'],
+      }),
       prediction: {
         question: 'What happens to the writes that A committed during the partition?',
         options: [
@@ -148,36 +171,36 @@ export const lesson: Lesson<P> = {
       key: 'majority',
       title: 'Stop the old leader from committing',
       text:
-        'The same [partition](partition) happens again. Nothing can tell A that it has been replaced, but the ' +
-        '[write quorum](quorum) decides whether it can commit.',
+        'The same [partition](partition) happens again. Nothing can tell A that it has been replaced, but the [write ' +
+        'quorum](quorum) decides whether it can commit.',
       scenario: { ...partition, set: singleCopy },
       from: 2000,
       speed: 2,
       pauseAt: { at: 9000 },
       baseline: writeQuorumOfOne,
-      screen: compare('With a write quorum of {copiesNeeded}', {
+      screen: compare('With your write quorum of {copiesNeeded}', {
         metrics: [minority, leaders],
         chart: 'harm',
         series: ['contradicted'],
       }),
       controls: [{ param: 'copiesNeeded', min: 1, max: 5 }],
       turn: {
-        goal: 'Choose a write quorum with which only the larger side commits writes.',
+        goal: 'Drag the [write quorum](quorums) until only the larger side commits writes.',
         hint: 'Count the nodes that each leader can reach, including itself.',
         solution: { set: { copiesNeeded: 3 } },
         misses: [
           {
             when: [{ value: 'smallSide', above: 0 }],
             text:
-              'A still committed {smallSide} writes. Its side has two nodes, which is enough for a write quorum ' +
-              'of {copiesNeeded}.',
+              'A still committed {smallSide} writes. Its side has two nodes, which is enough for a write ' +
+              'quorum of {copiesNeeded}.',
             example: { set: { copiesNeeded: 2 } },
           },
           {
             when: [{ value: 'copiesNeeded', above: 3 }],
             text:
-              'Neither side commits. The larger side has three nodes, too few for a write quorum of ' +
-              '{copiesNeeded}.',
+              'Neither side commits. The larger side has three nodes, too few for a write ' +
+              'quorum of {copiesNeeded}.',
             example: { set: { copiesNeeded: 4 } },
           },
         ],
@@ -195,9 +218,9 @@ export const lesson: Lesson<P> = {
       key: 'cost',
       title: 'The cost is availability',
       text:
-        'Clients that can reach only A or B cannot write at all. With **check quorum**, a leader that no longer ' +
-        'hears from a majority [steps down](roles.stepsDown), so these clients are rejected instead of waiting for ' +
-        'a timeout.',
+        'Clients that can reach only A or B cannot write at all. With **check quorum**, a leader that no ' +
+        'longer hears from a majority [steps down](roles.stepsDown), so these clients are rejected instead ' +
+        'of waiting for a timeout.',
       scenario: { ...partition, set: { ...plain, checkQuorum: true } },
       from: 2000,
       pauseAt: { at: 9500 },
@@ -208,9 +231,9 @@ export const lesson: Lesson<P> = {
       },
       why: { question: 'Why did A step down?', part: 'roles.stepsDown' },
       result:
-        '**{refused} writes were rejected** and {unanswered} timed out, although no node crashed. Even the majority ' +
-        'could not write for {takeover}, until it had elected a leader. The cluster gives up availability to stay ' +
-        'consistent.',
+        '**{refused} writes were rejected** and {unanswered} timed out, although no node crashed. Even the ' +
+        'majority could not write for {takeover}, until it had elected a leader. The cluster gives up ' +
+        'availability to stay consistent.',
       claims: [
         { value: 'refused', above: 10 },
         { value: 'takeover', atLeast: 500, atMost: 5000 },
@@ -287,8 +310,8 @@ export const lesson: Lesson<P> = {
       key: 'summary',
       title: 'Choose safe quorums',
       text:
-        'To keep writes fast, this cluster has a write quorum of {copiesNeeded}. A and B are cut off from 2 s to ' +
-        '6 s, and A crashes at 10 s.',
+        'To keep writes fast, this cluster has a write quorum of {copiesNeeded}. A and B are cut off from 2 s to 6 ' +
+        's, and A crashes at 10 s.',
       scenario: {
         keepActs: false,
         set: { ...plain, copiesNeeded: 2 },
@@ -299,7 +322,9 @@ export const lesson: Lesson<P> = {
       screen: { diagram: 'leaders', metrics: ['lost', leaders], chart: 'decisions' },
       controls: [{ param: 'votesNeeded', min: 2, max: 5 }],
       turn: {
-        goal: 'Choose an election quorum that loses no committed write and still has a leader after the crash.',
+        goal:
+          'Drag the [election quorum](quorums) until no committed write is lost and there is still ' +
+          'a leader after the crash.',
         hint: 'The two quorums must add up to more than five, but only four nodes are left to vote.',
         solution: { set: { votesNeeded: 4 } },
         misses: [
@@ -313,8 +338,8 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'leaders', equals: 0 }],
             text:
-              'No write was lost, but there is no leader: the four remaining nodes cannot cast ' +
-              '{votesNeeded} votes.',
+              'No write was lost, but there is no leader: the four remaining nodes cannot ' +
+              'cast {votesNeeded} votes.',
             example: { set: { votesNeeded: 5 } },
           },
         ],

@@ -1,10 +1,12 @@
-import { Fragment } from 'react'
+import { Fragment, type ReactNode } from 'react'
 import { formatCount, formatNumber, nodeLetter } from '../../../base/units.ts'
 import type { Tone } from '../../../machine/part.ts'
 import { SystemLayout } from '../../../view/system/Boxes.tsx'
 import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import { LeaderIcon } from '../../../view/system/LaneMarkers.tsx'
 import { ToneShape } from '../../../view/ToneShape.tsx'
+import { Gauge } from '../../../view/touch/Gauge.tsx'
+import { Press } from '../../../view/touch/Press.tsx'
 import type { ClusterViewData, NodeViewData, SideViewData } from './data.ts'
 import type { LogSpan } from './log-spans.ts'
 import { isLeading, roleOf, toneOf } from './roles.ts'
@@ -21,6 +23,35 @@ function describeSpan({ length, state, term }: LogSpan): readonly [long: string,
   if (state === 'confirmed') return [`committed in term ${term}`, `term ${term}`]
   if (state === 'open') return [`${count} not committed`, 'pending']
   return state === 'risk' ? [`${count} conflicting`, 'conflict'] : [`${count} overwritten`, `${count} lost`]
+}
+
+/** One dot per node that a side can reach, and an empty one for each further node that its quorum needs. */
+function QuorumDots({ quorum, running }: SideViewData) {
+  return (
+    <span className="raft-quorum" aria-hidden>
+      {Array.from({ length: Math.max(quorum, running.length) }, (_, n) => n).map((n) => (
+        <i key={n} data-filled={n < running.length} data-last={n + 1 === quorum} />
+      ))}
+    </span>
+  )
+}
+
+/** A node's role and log. A lesson can offer to cut the network below it. */
+function NodeRow({ children, node }: { readonly node: NodeViewData; readonly children: ReactNode }) {
+  const letter = nodeLetter(node.id)
+  const leads = isLeading(node) && !node.stalled
+  return (
+    <div className="raft-row" data-object={isLeading(node) ? 'leader' : 'followers'}>
+      <span data-tone={toneOf(node)} data-leader={isLeading(node)}>
+        <b>{letter}</b> {leads ? 'leader' : roleOf(node)}
+        {leads && <LeaderIcon />}
+      </span>
+      {children}
+      <div className="raft-cut">
+        <Press object={`below${letter}`} name={`Network below ${letter}`} label="Cut here" />
+      </div>
+    </div>
+  )
 }
 
 /** Draws every node's log on one axis, grouped by side of the partition, and the writes that were overwritten. */
@@ -48,7 +79,6 @@ export function LogBars({ cluster }: { readonly cluster: ClusterViewData }) {
       ))}
     </div>
   )
-  const largest = sides.toSorted((a, b) => b.members.length - a.members.length)[0]
   const committing = sides.filter((side) => isCommitting(side, nodes)).length
   const roles = nodes.map((node) => `${nodeLetter(node.id)}: ${roleOf(node)}`).join(', ')
   return (
@@ -67,13 +97,9 @@ export function LogBars({ cluster }: { readonly cluster: ClusterViewData }) {
                 {nodes
                   .filter(({ id }) => side.members.includes(id))
                   .map((node) => (
-                    <div key={node.id} className="raft-row" data-object={isLeading(node) ? 'leader' : 'followers'}>
-                      <span data-tone={toneOf(node)} data-leader={isLeading(node)}>
-                        <b>{nodeLetter(node.id)}</b> {isLeading(node) && !node.stalled ? 'leader' : roleOf(node)}
-                        {isLeading(node) && !node.stalled && <LeaderIcon />}
-                      </span>
+                    <NodeRow key={node.id} node={node}>
                       {bar(node.spans)}
-                    </div>
+                    </NodeRow>
                   ))}
               </div>
               <p data-object="quorum">
@@ -83,7 +109,7 @@ export function LogBars({ cluster }: { readonly cluster: ClusterViewData }) {
                 <span>
                   {formatCount(side.running.length, 'nodes')} up, {side.quorum} needed
                 </span>
-                {side === largest && <span className="raft-key">= not committed</span>}
+                <QuorumDots {...side} />
               </p>
             </div>
           </Fragment>
@@ -98,6 +124,10 @@ export function LogBars({ cluster }: { readonly cluster: ClusterViewData }) {
           <DroppedWork count={lost} label="committed, then lost" />
         </div>
       )}
+      <div className="gauge-row" data-object="quorums">
+        <Gauge param="copiesNeeded" label="A commit needs" />
+        <Gauge param="votesNeeded" label="An election needs" />
+      </div>
     </SystemLayout>
   )
 }

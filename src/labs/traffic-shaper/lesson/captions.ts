@@ -1,5 +1,5 @@
 import { sum } from '../../../base/math.ts'
-import { formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
 import type { Caption, RunState } from '../../../contract/lab.ts'
 import { type Bucket, tokensOf } from '../../../engines/scheduling/bucket.ts'
 import { queuedPackets } from '../../../engines/scheduling/router.ts'
@@ -88,12 +88,12 @@ export function caption({ now, params: values, world }: RunState<typeof params, 
     return say(`The queue holds **${formatDuration(routerBacklog)}** of packets. Every voice packet waits behind them.`)
   }
   if (trafficTypes.some((type) => values[`${type}Limit`] !== 'none') && values.calls === 0) {
-    return say(`${delivered}. Packets dropped by the rate limit: ${formatNumber(world.packets.overLimit)}.`)
+    return say(`${delivered}. The rate limit has dropped ${formatCount(world.packets.overLimit, 'packets')}.`)
   }
   if (isWindowLimited(world, values))
     return say(`${delivered}. Each upload fills its **3 MB socket buffer** in one round trip, so the link is not full.`)
   if (starved >= 0)
-    return say(`${trafficNames[starved]}: **starved**. Throughput in the last second was far below the fair share.`)
+    return say(`The “${trafficNames[starved]}” class is **starved**: it gets far less than its fair share of the link.`)
   if (state === 'suffering' && waited < 50 && rateOf(world.flows.dropped, CALLS, 1000, now) > 0)
     return say(`Voice calls were **degraded** by packet loss in the last second. The other packets ${calls}.`)
   if (state === 'suffering') return say(`Voice calls were **degraded** in the last second: packets ${calls}.`)

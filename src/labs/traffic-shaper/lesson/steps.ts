@@ -12,7 +12,7 @@ const utilization = { label: 'Link utilization', probe: 'used', note: 'last 5 s'
 const voiceDelay = { chart: 'waits', series: ['callP99'] }
 
 /** The screen of a step that draws the baseline above its own run. */
-const beside = (compare: string) => ({ compare, pictureHeight: 140, diagram: 'calls' })
+const beside = (compare: string) => ({ compare, pictureHeight: 165, diagram: 'calls' })
 
 export const lesson: Lesson<typeof params> = {
   goal: 'Explain why uploads delay voice calls on a shared link, and keep the delay low with a scheduler and a shaper.',
@@ -70,8 +70,8 @@ export const lesson: Lesson<typeof params> = {
       },
       why: { question: 'Why did the calls degrade?', part: 'calls.suffers' },
       result:
-        '[Voice](voice) packets wait **{callP99}** behind the [uploads](uploads). Delay caused by a large queue ' +
-        'that stays filled is called **bufferbloat**.',
+        '[Voice](voice) packets wait **{callP99}** behind the [uploads](uploads). Delay caused by a large queue that ' +
+        'stays filled is called **bufferbloat**.',
       claims: [{ value: 'dropped', equals: 0 }, { value: 'callP99', above: 200 }, { state: 'calls.suffering' }],
     },
     {
@@ -79,19 +79,27 @@ export const lesson: Lesson<typeof params> = {
       title: 'Cause bufferbloat',
       text:
         'This [router](router) has room for only {room} packets. A larger queue drops fewer packets, which sounds ' +
-        'like an ' +
-        'improvement. But the link needs 1.2 ms to send each upload packet.',
+        'like an improvement. But the link needs 1.2 ms to send each upload packet.',
       scenario: { keepActs: false, set: { ...steady, room: 100 } },
       speed: 2,
       pauseAt: { at: 7000 },
       screen: { diagram: 'calls', metrics: ['callP99', 'dropped'], ...voiceDelay },
       controls: [{ param: 'room', min: 20, max: 1000, step: 10 }],
       turn: {
-        goal: 'Start the uploads, then find a queue capacity at which [voice](voice) waits over 250 ms.',
-        faults: [{ key: 'uploads', label: 'Start four uploads at 1 s', acts: [startUploads] }],
+        goal:
+          'Press the [uploads](uploads) to start them, then drag the [queue capacity](rules) until ' +
+          '[voice](voice) waits over 250 ms.',
+        faults: [
+          {
+            key: 'uploads',
+            label: 'Start four uploads at 1 s',
+            on: { object: 'uploads', label: 'Start' },
+            acts: [startUploads],
+          },
+        ],
         hint:
-          'Uploads fill whatever room they find. How many packets must be ahead of a voice packet to delay it by 250 ' +
-          'ms?',
+          'Uploads fill whatever room they find. How many packets must be ahead of a voice ' +
+          'packet to delay it by 250 ms?',
         solution: { set: { room: 500 }, faults: ['uploads'] },
         misses: [
           {
@@ -102,8 +110,8 @@ export const lesson: Lesson<typeof params> = {
           {
             when: [{ value: 'callP99', atMost: 250 }],
             text:
-              'Voice waits {callP99}. The queue of {room} overflowed and dropped {dropped} packets, which made the ' +
-              'uploads slow down.',
+              'Voice waits {callP99}. The queue of {room} overflowed and dropped {dropped} packets, which ' +
+              'made the uploads slow down.',
             example: { faults: ['uploads'] },
           },
         ],
@@ -167,7 +175,7 @@ export const lesson: Lesson<typeof params> = {
         'cable to a **[modem](modem)**, which sends them over the slow link. The modem has one FIFO queue.',
       scenario: { ...uploadsStart, set: behindModem },
       pauseAt: { at: 6000 },
-      screen: { diagram: 'packet', metrics: ['callP99'], chart: 'queued' },
+      screen: { diagram: 'calls', metrics: ['callP99'], chart: 'queued' },
       prediction: {
         question: 'Does the router’s scheduler still protect the voice calls?',
         options: [
@@ -207,29 +215,31 @@ export const lesson: Lesson<typeof params> = {
       screen: { ...beside('With a shaper at {shapedTo} of the link'), metrics: ['callP99', 'served'], ...voiceDelay },
       controls: [{ param: 'shapedTo', min: 0.5, max: 1, step: 0.01 }],
       turn: {
-        goal: 'Keep the voice delay below 20 ms and the throughput above 8.5 Mbit/s.',
+        goal:
+          'Drag the [shaper’s rate](rules) to keep the voice delay below 20 ms and the ' +
+          'throughput above 8.5 Mbit/s.',
         hint: 'The modem adds a few bytes to each packet, so the shaper must stay slightly below the link rate.',
         solution: { set: { shapedTo: 0.9 } },
         misses: [
           {
             when: [{ value: 'callP99', atLeast: 20 }],
             text:
-              'Voice waits {callP99}. At {shapedTo} of the link rate, the modem still receives more than it can ' +
-              'send.',
+              'Voice waits {callP99}. At {shapedTo} of the link rate, the modem still ' +
+              'receives more than it can send.',
             example: {},
           },
           {
             when: [{ value: 'served', atMost: 8.5 }],
             text:
-              'The modem’s queue is gone, but at {shapedTo} the throughput is only {served} Mbit/s. The rest of the ' +
-              'link is wasted.',
+              'The modem’s queue is gone, but at {shapedTo} the throughput is only {served} Mbit/s. The ' +
+              'rest of the link is wasted.',
             example: { set: { shapedTo: 0.6 } },
           },
         ],
       },
       result:
-        'The queue is back in the router, and voice waits **{callP99} instead of {against.callP99}**. The cost is a ' +
-        'little bandwidth.',
+        'The queue is back in the router, and voice waits **{callP99} instead of {against.callP99}**. The ' +
+        'cost is a little bandwidth.',
       claims: [
         { value: 'callP99', below: 20 },
         { value: 'served', above: 8.5 },
@@ -240,8 +250,8 @@ export const lesson: Lesson<typeof params> = {
       title: 'A mistake: ignoring packet overhead',
       text:
         'The [modem](modem) adds 38 bytes of framing to every packet, which the [shaper](shaper) does not count. ' +
-        'Upload packets have 1,500 bytes, and voice packets have 200. A shaper rate of {shapedTo} works with ' +
-        '{calls} calls. At 3 s there will be 50.',
+        'Upload packets have 1,500 bytes, and voice packets have 200. A shaper rate of {shapedTo} works with {calls} ' +
+        'calls. At 3 s there will be 50.',
       scenario: { ...manyCalls, set: { ...manyCalls.set, calls: 10 }, acts: [{ at: 3000, set: { calls: 50 } }] },
       pauseAt: { at: 10_000 },
       screen: { diagram: 'calls', metrics: ['callP99'], chart: 'queued' },
@@ -274,13 +284,13 @@ export const lesson: Lesson<typeof params> = {
       pauseAt: { at: 6000 },
       baseline: { title: 'with no overhead counted', set: { overhead: 0 } },
       screen: {
-        ...beside('With {overhead} bytes of overhead counted'),
+        ...beside('With your overhead of {overhead} bytes'),
         metrics: ['callP99', utilization],
         ...voiceDelay,
       },
       controls: [{ param: 'overhead', min: 0, max: 100, step: 2 }],
       turn: {
-        goal: 'Keep the voice delay below 20 ms and the link over 93% busy.',
+        goal: 'Drag the [overhead](rules) to keep the voice delay below 20 ms and the link over 93% busy.',
         hint: 'Count about as many bytes as the modem adds to each packet. The previous step gives that number.',
         solution: { set: { overhead: 38 } },
         misses: [
@@ -311,8 +321,8 @@ export const lesson: Lesson<typeof params> = {
       title: 'Control the queue, then order it',
       text:
         'Uploads fill any queue. A [shaper](shaper) keeps that queue in the [router](router), and a ' +
-        '[scheduler](scheduler) then chooses which traffic waits. Switch to FIFO to see that a shaper alone is not ' +
-        'enough.',
+        '[scheduler](scheduler) then chooses which traffic waits. Switch to FIFO to see that a ' +
+        'shaper alone is not enough.',
       scenario: { ...manyCalls, set: { ...manyCalls.set, overhead: 38 } },
       pauseAt: { at: 6000 },
       baseline: { title: 'with FIFO and no shaper', set: { scheduler: 'fifo', shapedTo: 0 } },

@@ -1,5 +1,5 @@
 import { formatNumber } from '../../../base/units.ts'
-import type { LabViewProps } from '../../../view/lab-view.ts'
+import { Press } from '../../../view/touch/Press.tsx'
 import { MISLABELLED, trafficNames, VIDEO } from '../model/world.ts'
 import type { ShaperParams } from '../params.ts'
 import type { ShaperViewData } from './data.ts'
@@ -10,26 +10,29 @@ interface LinkProps {
   readonly detailed: boolean
   readonly viewData: ShaperViewData
   readonly values: ShaperParams
-  /** Makes the heading a button. Without it, traffic types that are not sending are omitted. */
-  readonly onSet: LabViewProps['onSet'] | undefined
+  /** Omits traffic types that are not sending. */
+  readonly compact: boolean
 }
 
 /** Draws how the link's bandwidth is shared. */
-export function Link({ detailed, viewData, values, onSet }: LinkProps) {
+export function Link({ detailed, viewData, values, compact }: LinkProps) {
   const { buckets, homes, shares, speed, videoDemand, videoShortfall } = viewData
   const title = `Link: ${formatNumber(speed)} Mbit/s`
   return (
     <div className="shaper-line" data-object="link">
-      {onSet ? (
-        <button type="button" data-hint="Toggle half link speed" onClick={() => onSet('halfSpeed', !values.halfSpeed)}>
-          {title}
-        </button>
-      ) : (
-        <b>{title}</b>
-      )}
+      <b>
+        {title}
+        <Press
+          name="Link"
+          param="halfSpeed"
+          value={!values.halfSpeed}
+          label={values.halfSpeed ? 'Restore' : 'Slow down'}
+          quiet
+        />
+      </b>
       {shares.map(({ fair, gets }, type) => {
         const label = trafficNames[type]!
-        const isShown = type === MISLABELLED ? values.mislabelled !== 'none' : onSet !== undefined || fair > 0
+        const isShown = type === MISLABELLED ? values.mislabelled !== 'none' : !compact || fair > 0
         const needs = type === VIDEO && videoShortfall > 0 ? videoDemand : undefined
         const bar = { label, type, needs, value: gets, max: speed, tick: detailed ? fair : undefined }
         return isShown && <ShareBar key={label} {...bar} />

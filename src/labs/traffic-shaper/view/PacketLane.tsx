@@ -15,7 +15,8 @@ interface LaneProps {
 
 /** Positions a lane's packets. The head is at the top right, and rows alternate direction. */
 function layOut({ blocks, folds, span }: Lane, width: number, height: number) {
-  const pitch = height / folds
+  // The bends must leave room for straight rows between them.
+  const pitch = folds > 1 ? Math.min(height / folds, width / 4.5) : height
   const thick = pitch * (folds > 1 ? 0.66 : 0.86)
   const bend = folds > 1 ? (pitch + thick) / 2 + 2 : 2
   const straight = width - 2 * bend
@@ -55,7 +56,7 @@ export function PacketLane({ lane, marked, onMark }: LaneProps) {
   const fillOf = (type: number): string => (type === WEB ? `url(#${stripes})` : 'var(--fill)')
   const lettered = boxes.filter(({ block, h, w }) => !Number.isNaN(block.sentAt) && w >= 10 && h >= 12)
   return (
-    <div className="packet-lane" data-folded={lane.folds > 1} style={{ flex: lane.folds, maxHeight: lane.folds * 64 }}>
+    <div className="packet-lane" data-folded={lane.folds > 1} style={{ flex: lane.folds, maxHeight: lane.folds * 110 }}>
       <span>{lane.label}</span>
       <div ref={container} onPointerDown={markNearest}>
         <svg aria-hidden="true">

@@ -53,6 +53,8 @@ export function caption({ params, world }: ShopRunState): Caption {
     const counted = `Once merged, the replicas have counted **${formatCount(correct, 'likes')}**.`
     if (incorrect > 0) return { tone, text: `${counted} Last-writer-wins has lost ${formatNumber(incorrect)} more.` }
     if (rejected > 0) return { tone, text: `${counted} Shops that could not reach a majority rejected the others.` }
+    if (world.states.every((_, shop) => localValue(world, selectedStrategy(params), shop, params) === correct))
+      return { tone, text: `${counted} Every shop shows that count.` }
     return { tone, text: `${counted} Each shop shows only the likes that it has heard about.` }
   }
   const way = selectedStrategy(params)

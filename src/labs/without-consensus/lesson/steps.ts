@@ -10,7 +10,7 @@ const likesStop = { at: 13_000, set: { rate: 0 } }
 
 const bothRuns = (compare: string, series: 'bad' | 'refused'): StepScreen<P> => ({
   compare,
-  pictureHeight: 140,
+  pictureHeight: 165,
   metrics: ['sold', 'bad', 'refused'],
   chart: 'harm',
   series: [series],
@@ -18,7 +18,9 @@ const bothRuns = (compare: string, series: 'bad' | 'refused'): StepScreen<P> => 
 
 /** What replicas can do without agreeing first: merge counters and spend quotas. */
 export const lesson: Lesson<P> = {
-  goal: 'Decide whether replicated data needs a merge, quotas or consensus, and explain what each costs in a partition.',
+  goal:
+    'Decide whether replicated data needs a merge, quotas or consensus, and explain what ' +
+    'each costs in a partition.',
   steps: [
     {
       key: 'replicas',
@@ -29,7 +31,7 @@ export const lesson: Lesson<P> = {
         'which is called **[gossip](replica.gossips)**. The likes stop at 4 s.',
       scenario: { preset: 'likes', keepActs: false, acts: [{ at: 4000, set: { rate: 0 } }] },
       pauseAt: { at: 8000 },
-      screen: { pictureHeight: 170, metrics: [counted, 'agreed'], chart: 'beliefs' },
+      screen: { pictureHeight: 240, metrics: [counted, 'agreed'], chart: 'beliefs' },
       controls: ['gossipEvery'],
       result:
         'The replicas disagreed while likes were arriving. Then they **converged**: within {agreed}, every shop ' +
@@ -44,12 +46,12 @@ export const lesson: Lesson<P> = {
       title: 'Last-writer-wins',
       text:
         'The simplest way to combine two replicas is **last-writer-wins**: the newer count ' +
-        '[overwrites](replica.merges) the older one. From 3 s to 13 s, a network **partition** also separates shops ' +
-        'D and E from the others.',
+        '[overwrites](replica.merges) the older one. From 3 s to 13 s, a network **partition** also separates ' +
+        'shops D and E from the others.',
       scenario: { preset: 'likes', set: { way: 'overwrite' }, acts: [likesStop] },
       pauseAt: { at: 18_000 },
       speed: 2,
-      screen: { pictureHeight: 170, metrics: [counted, lost], chart: 'beliefs' },
+      screen: { pictureHeight: 240, metrics: [counted, lost], chart: 'beliefs' },
       prediction: {
         question: 'What do the shops show after the partition has healed?',
         options: [
@@ -90,17 +92,17 @@ export const lesson: Lesson<P> = {
       speed: 2,
       screen: { picture: 'counters', pictureHeight: 340, metrics: [counted, lost], chart: 'beliefs' },
       result:
-        'During the partition, the shops show only {least} to {most} likes: their entries for the other side are ' +
-        '**stale** (out of date). But each shop’s own entry is right, so the [merge](merged) has **all {merge} ' +
-        'likes**.',
+        'During the partition, the shops show only {least} to {most} likes: their entries for the other ' +
+        'side are **stale** (out of date). But each shop’s own entry is right, so the [merge](merged) ' +
+        'has **all {merge} likes**.',
       claims: [{ state: 'line.cut' }, { value: 'bad', equals: 0 }, { value: 'most', below: 'merge' }],
     },
     {
       key: 'converge',
       title: 'Merge instead of overwriting',
       text:
-        'The partition heals at 13 s, and [gossip](replica.gossips) reaches both sides again. Both runs received the ' +
-        'same likes.',
+        'The partition heals at 13 s, and [gossip](replica.gossips) reaches both sides again. Both ' +
+        'runs received the same likes.',
       scenario: { preset: 'likes', acts: [likesStop] },
       from: 10_000,
       pauseAt: { at: 18_000 },
@@ -108,7 +110,7 @@ export const lesson: Lesson<P> = {
       baseline: { title: 'with last-writer-wins', set: { way: 'overwrite' } },
       screen: {
         compare: 'With CRDT merge',
-        pictureHeight: 140,
+        pictureHeight: 165,
         metrics: [counted, lost],
         chart: 'beliefs',
         series: ['least'],
@@ -131,28 +133,35 @@ export const lesson: Lesson<P> = {
       scenario: { preset: 'tickets', set: { gossipEvery: 100 }, keepActs: false },
       pauseAt: { at: 11_900 },
       speed: 5,
-      screen: { pictureHeight: 170, metrics: ['sold', 'bad'], chart: 'sold', series: ['merge'] },
+      screen: { pictureHeight: 240, metrics: ['sold', 'bad'], chart: 'sold', series: ['merge'] },
       controls: [{ param: 'gossipEvery', min: 100, max: 2000 }],
       turn: {
-        goal: 'Make the shops sell at least 30 tickets that do not exist.',
-        faults: [{ key: 'partition', label: 'Partition the network at 2 s', acts: partitionBetween(2000, 12_000) }],
+        goal: 'Use the [link](partition) between the shops to make them sell at least 30 tickets that do not exist.',
+        faults: [
+          {
+            key: 'partition',
+            label: 'Partition the network at 2 s',
+            on: { object: 'partition', label: 'Cut' },
+            acts: partitionBetween(2000, 12_000),
+          },
+        ],
         hint:
-          'A shop oversells when it has not heard about the other shops’ sales. What keeps that news from it for ' +
-          'longest?',
+          'A shop oversells when it has not heard about the other shops’ sales. What keeps that ' +
+          'news from it for longest?',
         solution: { faults: ['partition'] },
         misses: [
           {
             when: [{ value: 'bad', atMost: 3 }],
             text:
-              'The shops sold {sold} of {stock} tickets. Gossip spread the last sales before many more buyers ' +
-              'arrived.',
+              'The shops sold {sold} of {stock} tickets. Gossip spread the last sales before ' +
+              'many more buyers arrived.',
             example: {},
           },
           {
             when: [{ value: 'bad', below: 30 }],
             text:
-              '{bad} tickets were oversold while the replicas were stale, but then gossip caught up and stopped the ' +
-              'sale.',
+              '{bad} tickets were oversold while the replicas were stale, but then gossip ' +
+              'caught up and stopped the sale.',
             example: { set: { gossipEvery: 2000 } },
           },
         ],
@@ -175,18 +184,18 @@ export const lesson: Lesson<P> = {
       baseline: { title: 'with CRDT merge', set: { way: 'merge' } },
       screen: { ...bothRuns('With majority approval', 'bad'), diagram: 'line' },
       result:
-        'Nothing was oversold, but D and E could not reach a majority and **[rejected {refused} buyers](rejected)** ' +
-        'while tickets remained. Consensus costs **availability**: the smaller side of a partition cannot serve ' +
-        'anyone.',
+        'Nothing was oversold, but D and E could not reach a majority and **[rejected {refused} ' +
+        'buyers](rejected)** while tickets remained. Consensus costs **availability**: the smaller side of a ' +
+        'partition cannot serve anyone.',
       claims: [{ state: 'line.cut' }, { value: 'bad', equals: 0 }, { value: 'refused', above: 10 }],
     },
     {
       key: 'quotas',
       title: 'Divide the stock in advance',
       text:
-        'A limit can also be enforced without a vote. Before the sale, each [shop](shops) receives a **quota**, its ' +
-        'own part of the {stock} tickets, and it sells only while it [has quota](rights.inHand). This technique is ' +
-        'called **escrow**.',
+        'A limit can also be enforced without a vote. Before the sale, each [shop](shops) receives a **quota**, ' +
+        'its own part of the {stock} tickets, and it sells only while it [has quota](rights.inHand). This ' +
+        'technique is called **escrow**.',
       scenario: { preset: 'tickets', set: { way: 'rights' } },
       pauseAt: { at: 11_900 },
       speed: 2,
@@ -206,9 +215,9 @@ export const lesson: Lesson<P> = {
       key: 'skew',
       title: 'Quotas in the wrong place',
       text:
-        'Shop A now has {busier} times the demand of shop E, but all quotas start equal. A shop [asks a ' +
-        'peer](rights.asks) for a **refill** when its quota falls below {asksBelow}. The quiet shops, D and E, get ' +
-        'partitioned.',
+        'Shop A now has {busier} times the demand of shop E, but all quotas start equal. A shop [asks ' +
+        'a peer](rights.asks) for a **refill** when its quota falls below {asksBelow}. The quiet ' +
+        'shops, D and E, get partitioned.',
       scenario: { preset: 'tickets', set: { way: 'rights', busier: 5, asksBelow: 3 } },
       pauseAt: { at: 8000 },
       baseline: { title: 'without early refills', set: { asksBelow: 0 } },
@@ -243,15 +252,15 @@ export const lesson: Lesson<P> = {
       title: 'Put quota where the buyers are',
       text:
         'The demand and the [partition](partition) are the same. You decide how the tickets are divided, and how ' +
-        'early a shop [asks for a refill](rights.asks).',
+        'early a shop asks for a refill.',
       scenario: { preset: 'tickets', set: { way: 'rights', busier: 5 } },
       pauseAt: { at: 6000 },
       speed: 2,
       baseline: { title: 'with equal quotas', set: { firstShare: 'equal', asksBelow: 0 } },
-      screen: bothRuns('Initial quotas: {firstShare}', 'refused'),
+      screen: { ...bothRuns('With your quotas', 'refused'), pictureHeight: 185, diagram: 'line' },
       controls: ['firstShare', { param: 'asksBelow', min: 0, max: 6 }],
       turn: {
-        goal: 'Reject at most 5 buyers in the first 6 s.',
+        goal: 'Press a way to divide the stock with which the [shops](shops) reject at most 5 buyers in the first 6 s.',
         hint: 'No quota can cross the partition. Where must it be before the network fails?',
         solution: { set: { firstShare: 'demand' } },
         misses: [
@@ -263,15 +272,15 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'asksBelow', above: 0 }],
             text:
-              '{refused} buyers were rejected. Refills cannot bring back quota from the other side of the ' +
-              'partition.',
+              '{refused} buyers were rejected. Refills cannot bring back quota from the ' +
+              'other side of the partition.',
             example: { set: { asksBelow: 3 } },
           },
         ],
       },
       result:
-        '**Rejections fell from {against.refused} to {refused}.** Quota must already be in the right place when the ' +
-        'network fails.',
+        '**Rejections fell from {against.refused} to {refused}.** Quota must already be in the right ' +
+        'place when the network fails.',
       claims: [{ value: 'refused', atMost: 5 }],
     },
     {

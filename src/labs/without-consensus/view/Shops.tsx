@@ -2,7 +2,11 @@ import { Fragment } from 'react'
 import { formatCount, formatNumber } from '../../../base/units.ts'
 import type { Tone } from '../../../machine/part.ts'
 import { ServiceBox, SystemLayout } from '../../../view/system/Boxes.tsx'
+import { Column, type ColumnPart } from '../../../view/system/Column.tsx'
 import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
+import { Gauge } from '../../../view/touch/Gauge.tsx'
+import { Options } from '../../../view/touch/Options.tsx'
+import { Press } from '../../../view/touch/Press.tsx'
 import { shopName } from '../lesson/captions.ts'
 import { demandWeights, selectedStrategy } from '../model/world.ts'
 import type { ShopParams } from '../params.ts'
@@ -32,14 +36,55 @@ function findProblem({ all, correct, way }: StrategyColumn, value: number, isOpe
   return way === 'rights' && value === 0 && correct < all ? 'ran out' : undefined
 }
 
+/** Divides all likes or sales into those that a shop has counted and those that it has missed. */
+function listKnowledge(
+  { all, correct, incorrect }: StrategyColumn,
+  value: number,
+  isSale: boolean,
+): readonly ColumnPart[] {
+  if (Number.isNaN(value)) return []
+  if (!isSale)
+    return [
+      ['fine', value, 'counted'],
+      ['caution', correct - value, 'unseen'],
+      ['failed', incorrect, 'lost'],
+    ]
+  return [
+    ['fine', all - Math.max(0, value), 'sold'],
+    ['failed', -value, 'oversold'],
+    ['caution', correct + incorrect - (all - value), 'unseen'],
+  ]
+}
+
+const listQuota = (sold: number, left: number): readonly ColumnPart[] => [
+  ['fine', sold, `${formatNumber(sold)} sold`],
+  ['idle', left, 'unsold'],
+]
+
+/** A button that cuts or restores the link between the two sides. */
+export function LinkPress({ isCut }: { readonly isCut: boolean }) {
+  return (
+    <Press
+      object="partition"
+      name="Link between the shops"
+      {...(isCut ? { act: 'heal', label: 'Reconnect' } : { act: 'cut', label: 'Cut link' })}
+    />
+  )
+}
+
 /** Draws each shop's count of likes or tickets under the selected strategy, above what has really happened. */
-export function Shops({ settings, shops: { columns, open, together } }: ShopsProps) {
+export function Shops({ settings, shops: { columns, open, soldFromQuota, together } }: ShopsProps) {
   const column = columns.find(({ way }) => way === selectedStrategy(settings))!
   const isSale = settings.shared === 'tickets'
   const segments = listSegments(column, isSale)
   const unit = !isSale ? 'likes' : column.way === 'rights' ? 'in quota' : 'left'
   const demands = settings.busier > 1 ? demandWeights(settings).map((weight) => `${formatNumber(weight)}× load`) : []
   const total = isSale ? `Stock: ${formatCount(column.all, 'tickets')}` : `${formatCount(column.all, 'likes')} sent`
+  const isCut = together < open.length
+  const hasQuotas = column.way === 'rights'
+  const scale = hasQuotas
+    ? Math.max(1, ...column.localValues.map((left, shop) => left + soldFromQuota[shop]!))
+    : Math.max(1, column.all, column.correct + column.incorrect)
   const outcomes = segments.map(([, count, label]) => `${formatNumber(count)} ${label}`)
   return (
     <SystemLayout className="shop-floor" summary={`${[total, ...outcomes].join(', ')}.`} dense>
@@ -48,9 +93,10 @@ export function Shops({ settings, shops: { columns, open, together } }: ShopsPro
           const problem = findProblem(column, value, open[shop] === true)
           return (
             <Fragment key={shopName(shop)}>
-              {shop === together && (
-                <span className="shop-partition" data-object="partition">
-                  partition
+              {shop === (isCut ? together : open.length - settings.apart) && (
+                <span className="shop-link" data-object="partition" data-cut={isCut}>
+                  {isCut && <span className="shop-partition">partition</span>}
+                  <LinkPress isCut={isCut} />
                 </span>
               )}
               <div data-problem={problem !== undefined || undefined}>
@@ -62,11 +108,28 @@ export function Shops({ settings, shops: { columns, open, together } }: ShopsPro
                       <b>{formatNumber(value)}</b> {unit}
                     </span>
                   )}
+                  <Column
+                    parts={hasQuotas ? listQuota(soldFromQuota[shop]!, value) : listKnowledge(column, value, isSale)}
+                    scale={scale}
+                    limit={isSale && !hasQuotas ? column.all : undefined}
+                  />
                 </ServiceBox>
               </div>
             </Fragment>
           )
         })}
+      </div>
+      <div className="shop-rules">
+        {hasQuotas ? (
+          <Options
+            param="firstShare"
+            label="Divide the stock"
+            options={{ equal: 'evenly', demand: 'by load' }}
+            current={settings.firstShare}
+          />
+        ) : (
+          <Gauge param="gossipEvery" label="Shops gossip every" />
+        )}
       </div>
       <div className="shop-totals">
         <b>{total}</b>

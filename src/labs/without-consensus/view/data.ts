@@ -27,6 +27,8 @@ export interface StrategyColumn extends StrategyResult {
 
 export interface ShopsViewData {
   readonly columns: readonly StrategyColumn[]
+  /** Tickets that each shop has sold from its quota. */
+  readonly soldFromQuota: readonly number[]
   readonly open: readonly boolean[]
   /** The number of shops on the first side of the partition, or all shops if there is none. */
   readonly together: number
@@ -44,6 +46,7 @@ function read(world: ShopWorld, params: ShopParams): ShopsViewData {
       const all = params.shared === 'tickets' ? params.stock : result.correct + result.incorrect + result.rejected
       return { way, ...result, all, localValues: states.map((_, shop) => localValue(world, way, shop, params)) }
     }),
+    soldFromQuota: states.map(({ rights }, shop) => rights.used[shop]!),
     open: states.map((_, shop) => isRunning(replicas, shop)),
     together: replicas.partitioned && side > 0 ? side : states.length,
     counters: [...states, states.reduce(mergeShopStates)].map(({ counter }) => counter),

@@ -1,7 +1,8 @@
 import { formatNumber } from '../../../base/units.ts'
+import { Gauge } from '../../../view/touch/Gauge.tsx'
 import type { RunPlotData } from './data.ts'
 
-const names = { P: 'error now', I: 'past errors', D: 'trend' } as const
+const names = { P: 'error', I: 'past errors', D: 'trend' } as const
 
 /** The smallest correction that fills a bar, in instances. It keeps noise from looking large. */
 const MIN_SCALE = 2
@@ -11,16 +12,22 @@ function formatSigned(instances: number): string {
   return rounded > 0 ? `+${formatNumber(rounded)}` : formatNumber(rounded || 0)
 }
 
-/** The latest correction as a bar for each of the controller's terms: right adds instances and left removes them. */
-export function Terms({ terms }: Pick<RunPlotData, 'terms'>) {
+/** The controller's settings, and its latest correction as a bar per term: right adds instances and left removes them. */
+export function Controller({ terms }: Pick<RunPlotData, 'terms'>) {
   const scale = Math.max(MIN_SCALE, ...terms.map(([, instances]) => Math.abs(instances)))
   return (
-    <div className="loop-terms" data-object="correction">
-      <b>Last correction</b>
+    <div className="loop-controller" data-object="correction">
+      <b>Controller</b>
       {terms.map(([term, instances]) => (
         <p key={term} data-object={term}>
           <span>
-            <b>{term}</b> <span>{names[term]}</span>
+            {terms.length > 1 ? (
+              <>
+                <b>{term}</b> {names[term]}
+              </>
+            ) : (
+              'Correction'
+            )}
           </span>
           {formatSigned(instances)}
           <i
@@ -31,6 +38,8 @@ export function Terms({ terms }: Pick<RunPlotData, 'terms'>) {
           />
         </p>
       ))}
+      <Gauge param="gain" label="Corrects" />
+      <Gauge param="integralTime" label="Sums over" />
     </div>
   )
 }

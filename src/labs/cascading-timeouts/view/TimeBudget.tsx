@@ -1,0 +1,31 @@
+import { formatDuration, formatRoundedDuration, type Millis } from '../../../base/units.ts'
+import { Grip } from '../../../view/touch/Grip.tsx'
+
+interface TimeBudgetProps {
+  readonly wait: Millis
+  readonly work: Millis
+  readonly timeout: Millis
+}
+
+/** Adds a call's work to the longest wait in C's queue, and compares the sum with the timeout. */
+export function TimeBudget({ timeout, wait, work }: TimeBudgetProps) {
+  const scale = Math.max(2 * timeout, wait + work)
+  const percent = (time: Millis): string => `${((100 * time) / scale).toFixed(1)}%`
+  const isLate = wait + work > timeout
+  return (
+    <div className="chain-budget" data-object="budget" data-tone={isLate ? 'failed' : 'fine'}>
+      <p>
+        {wait > 0 ? `${formatRoundedDuration(wait)} queued` : 'No wait'} + {formatDuration(work)} of work{' '}
+        <b>
+          {isLate ? 'exceeds' : 'fits'} the {formatDuration(timeout)} timeout
+        </b>
+      </p>
+      <div>
+        <i style={{ width: percent(wait) }} />
+        <i style={{ width: percent(work) }} />
+        <u style={{ left: percent(timeout) }} />
+        <Grip param="callTimeout" label="Callers give up after" place={(time) => time / scale} />
+      </div>
+    </div>
+  )
+}
