@@ -234,7 +234,12 @@ export function RequestPathView(props: Props) {
       <Fan {...props} chosen={chosen} />
       <Backends {...props} />
       <p className="gateway-columns" aria-hidden>
-        {!compact && <i>press to break or heal</i>} <span>share of traffic</span>
+        {!compact && (
+          <i>
+            press to break or heal · <u>charted</u>
+          </i>
+        )}{' '}
+        <span>share of traffic</span>
       </p>
       <div className="gauge-row" data-object="rules">
         <Gauge param="userRate" label="Each user may send" zero="any" />

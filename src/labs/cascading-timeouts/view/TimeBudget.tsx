@@ -1,4 +1,4 @@
-import { formatDuration, formatRoundedDuration, type Millis } from '../../../base/units.ts'
+import { formatDuration, type Millis } from '../../../base/units.ts'
 import { Grip } from '../../../view/touch/Grip.tsx'
 
 interface TimeBudgetProps {
@@ -15,7 +15,7 @@ export function TimeBudget({ timeout, wait, work }: TimeBudgetProps) {
   return (
     <div className="chain-budget" data-object="budget" data-tone={isLate ? 'failed' : 'fine'}>
       <p>
-        {wait > 0 ? `${formatRoundedDuration(wait)} queued` : 'No wait'} + {formatDuration(work)} of work{' '}
+        {wait > 0 ? `${formatDuration(Math.ceil(wait))} queued` : 'No wait'} + {formatDuration(work)} of work{' '}
         <b>
           {isLate ? 'exceeds' : 'fits'} the {formatDuration(timeout)} timeout
         </b>
