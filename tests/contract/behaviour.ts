@@ -9,6 +9,7 @@ import type { ContractRule } from './rule.ts'
 import {
   type AnyRun,
   MAX_EVENTS,
+  type NamedScenario,
   presetsOf,
   RUN_DURATION,
   randomScenarios,
@@ -19,11 +20,23 @@ import {
 
 /** Maximum number of random scenarios used to find a value for probes that no preset defines. */
 const MAX_SEARCHED = 500
+const MIN_SEARCHED = 12
 
 const probesOf = (lab: AnyLab): readonly (readonly [string, Probe<Params, unknown>])[] => Object.entries(lab.probes)
 
 const read = (probe: Probe<Params, unknown>, { world, params, now }: AnyRun): number =>
   probe.read(world, params as never, now)
+
+/** Numbers the presets and random scenarios. Those beyond the minimum are generated only while a probe lacks a value. */
+function* listProbeRuns(lab: AnyLab, isComplete: () => boolean): Generator<readonly [number, NamedScenario]> {
+  const first = [...presetsOf(lab), ...randomScenarios(lab, MIN_SEARCHED)]
+  yield* first.entries()
+  if (isComplete()) return
+  for (const [index, named] of randomScenarios(lab, MAX_SEARCHED).slice(MIN_SEARCHED).entries()) {
+    if (isComplete()) return
+    yield [first.length + index, named]
+  }
+}
 
 export const behaviourRules: readonly ContractRule[] = [
   {
@@ -58,16 +71,14 @@ export const behaviourRules: readonly ContractRule[] = [
     name: 'probes are finite or NaN, and counters never decrease',
     *violations({ lab }) {
       const seen = new Set<string>()
-      const runs = [...presetsOf(lab), ...randomScenarios(lab, MAX_SEARCHED)]
-      const enough = presetsOf(lab).length + 12
-      for (const [index, { name, scenario }] of runs.entries()) {
-        if (index >= enough && seen.size === probesOf(lab).length) break
+      const probes = probesOf(lab)
+      for (const [index, { name, scenario }] of listProbeRuns(lab, () => seen.size === probes.length)) {
         const run = startRun(lab, scenario)
         const before = new Map<string, number>()
         const until = Math.max(RUN_DURATION, index === 0 ? lab.presets[0]!.shows.by : 0)
         for (let time = 0; time <= until && run.number < MAX_EVENTS; time += lab.sampleInterval * 5) {
           run.advance({ time, event: MAX_EVENTS })
-          for (const [key, probe] of probesOf(lab)) {
+          for (const [key, probe] of probes) {
             const value = read(probe, run)
             if (Number.isFinite(value)) seen.add(key)
             else if (!Number.isNaN(value)) yield `${key} is ${value} in ${name} at ${run.now} ms`
@@ -77,7 +88,7 @@ export const behaviourRules: readonly ContractRule[] = [
           }
         }
       }
-      for (const [key] of probesOf(lab)) if (!seen.has(key)) yield `${key} is never a number`
+      for (const [key] of probes) if (!seen.has(key)) yield `${key} is never a number`
     },
   },
   {

@@ -52,7 +52,7 @@ export const determinismRules: readonly ContractRule[] = [
         if (runBriefly(lab, scenario).stateHash() !== digest) yield `${name} runs differently the second time`
       }
       const seeds = [1, 2, 3].map((seed) =>
-        runBriefly(lab, { ...sampleScenarios(lab)[0]?.scenario, seed } as never).stateHash(),
+        runBriefly(lab, { ...getReferenceRuns(lab)[0]?.scenario, seed } as never).stateHash(),
       )
       if (new Set(seeds).size < 3) yield 'seeds make no difference'
     },
@@ -105,11 +105,12 @@ export const determinismRules: readonly ContractRule[] = [
         const run = startRun(lab, scenario)
         run.advance(END, { events: 700 })
         const snapshot = run.snapshot() as Snapshot<never, unknown, unknown>
+        const original = digestOf(snapshot)
         for (const [how, copied] of [
           ['JSON', fromJson(toJson(snapshot))],
           ['a clone', structuredClone(snapshot)],
         ] as const) {
-          if (digestOf(copied) !== digestOf(snapshot)) yield `${name} loses data in ${how}`
+          if (digestOf(copied) !== original) yield `${name} loses data in ${how}`
           const other = startRun(lab, scenario)
           other.restore(copied as never)
           other.advance(END)
@@ -132,14 +133,13 @@ export const determinismRules: readonly ContractRule[] = [
   {
     name: 'a link reproduces its run exactly',
     *violations({ lab }) {
-      for (const { name, scenario } of sampleScenarios(lab)) {
-        const run = runBriefly(lab, scenario)
-        const read = readLink(encodeLink({ scenario, position: run.position, breakpoints: [] }), [lab])
+      for (const { digest, name, position, scenario } of getReferenceRuns(lab)) {
+        const read = readLink(encodeLink({ scenario, position, breakpoints: [] }), [lab])
         if (read.kind !== 'lab' || read.errors.length > 0) yield `${name} has no valid link`
         else {
           const again = startRun(lab, read.shared.scenario)
           again.advance(read.shared.position ?? END)
-          if (again.stateHash() !== run.stateHash()) yield `${name} differs`
+          if (again.stateHash() !== digest) yield `${name} differs`
         }
       }
     },

@@ -56,6 +56,7 @@ export const sampleScenarios = (lab: AnyLab): readonly NamedScenario[] => [
 interface ReferenceRun extends NamedScenario {
   /** The digest at the end of the checked run. */
   readonly digest: string
+  readonly position: AnyRun['position']
 }
 
 const referenceRuns = new WeakMap<AnyLab, readonly ReferenceRun[]>()
@@ -64,7 +65,10 @@ const referenceRuns = new WeakMap<AnyLab, readonly ReferenceRun[]>()
 export function getReferenceRuns(lab: AnyLab): readonly ReferenceRun[] {
   const known = referenceRuns.get(lab)
   if (known) return known
-  const runs = sampleScenarios(lab).map((named) => ({ ...named, digest: runBriefly(lab, named.scenario).stateHash() }))
+  const runs = sampleScenarios(lab).map((named) => {
+    const run = runBriefly(lab, named.scenario)
+    return { ...named, digest: run.stateHash(), position: run.position }
+  })
   referenceRuns.set(lab, runs)
   return runs
 }

@@ -55,19 +55,21 @@ function statesOf(lab: AnyLab, key: string, { world, params, now }: AnyRun): Rea
 /** Samples one position per run for each reachable state: the latest of its 1st, 2nd, 4th, 8th … entries. */
 function sampleStates(lab: AnyLab): readonly StateSample[] {
   const samples: StateSample[] = []
+  const machines = machinesOf(lab)
+  const diagramOfPart = lab.partRegistry.names.map((name) => name.split('.')[0] as string)
   const needsSample = (machine: string, state: string): boolean =>
     samples.filter((sample) => sample.machine === machine && sample.state === state).length < SAMPLES_PER_STATE
   for (const { scenario } of [...presetsOf(lab), ...randomScenarios(lab, 4 * SAMPLES_PER_STATE)]) {
     const run = startRun(lab, scenario)
-    const moved = new Set(machinesOf(lab))
+    const moved = new Set(machines)
     const times = new Map<string, number>()
     const found = new Map<string, StateSample>()
     run.observer = {
-      onPart: (part) => moved.add((lab.partRegistry.names[part] as string).split('.')[0] as string),
+      onPart: (part) => moved.add(diagramOfPart[part] as string),
       handled() {
         // Acts run after all other events with the same timestamp.
         if (moved.size === 0 || run.next <= run.now) return
-        for (const machine of machinesOf(lab).filter((key) => moved.has(key))) {
+        for (const machine of machines.filter((key) => moved.has(key))) {
           for (const state of statesOf(lab, machine, run)) {
             const key = `${machine} ${state}`
             const count = (times.get(key) ?? 0) + 1

@@ -1,4 +1,4 @@
-const arrays: Readonly<Record<string, { from(values: readonly number[]): object }>> = {
+const arrays: Readonly<Record<string, new (buffer: ArrayBuffer) => object>> = {
   Float64Array,
   Float32Array,
   Int32Array,
@@ -16,7 +16,11 @@ function encode(this: unknown, key: string, value: unknown): unknown {
   if (typeof value === 'number')
     return Number.isFinite(value) && !Object.is(value, -0) ? value : { '#': String(value), minus: Object.is(value, -0) }
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value
-  if (ArrayBuffer.isView(value)) return { '#': value.constructor.name, values: [...(value as Float64Array)] }
+  if (ArrayBuffer.isView(value))
+    return {
+      '#': value.constructor.name,
+      bytes: Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString('base64'),
+    }
   if (Object.getPrototypeOf(value) !== Object.prototype) throw new Error(`${key} is not plain data`)
   return value
 }
@@ -28,8 +32,8 @@ function decode(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value
   if (Array.isArray(value)) return value.map(decode)
   if (!('#' in value)) return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, decode(part)]))
-  const { '#': kind, minus, values } = value as { '#': string; minus?: boolean; values?: readonly unknown[] }
+  const { '#': kind, bytes, minus } = value as { '#': string; minus?: boolean; bytes?: string }
   if (kind === 'undefined') return undefined
-  if (values) return arrays[kind]?.from(values.map(decode) as number[])
+  if (bytes !== undefined) return new arrays[kind]!(new Uint8Array(Buffer.from(bytes, 'base64')).buffer)
   return minus ? -0 : Number(kind)
 }

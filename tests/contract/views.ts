@@ -138,7 +138,7 @@ export const viewRules: readonly ContractRule[] = [
         }
       }
       for (const key of Object.keys(lab.acts as Readonly<Record<string, Act<Params, unknown>>>)) {
-        const flag = markerLabel(lab, { at: 0, do: key }, sampleScenarios(lab)[0]?.scenario.params ?? {})
+        const flag = markerLabel(lab, { at: 0, do: key }, presetsOf(lab)[0]?.scenario.params ?? {})
         if (isIncomplete(flag)) yield `${key} has the marker label “${flag}”`
       }
     },

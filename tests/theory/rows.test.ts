@@ -6,11 +6,20 @@ import { loadLabs } from '../../src/labs/catalog.ts'
 // Results that several labs share are measured once.
 const theories = [...new Set((await loadLabs()).flatMap((lab) => lab.theory))]
 
+type Theory = (typeof theories)[number]
+const points = new Map<string, ReturnType<typeof measureTheoryRow>>()
+
+function measure(theory: Theory, row: Theory['rows'][number]): ReturnType<typeof measureTheoryRow> {
+  const key = `${theories.indexOf(theory)} ${theory.rows.indexOf(row)}`
+  if (!points.has(key)) points.set(key, measureTheoryRow(theory, row, 1))
+  return points.get(key)!
+}
+
 describe.each(theories.filter(({ rows }) => rows.some(hasPassCriterion)))('$key', (theory) => {
   const rows = theory.rows.filter(hasPassCriterion)
 
   test.each(rows)('the simulation meets the criterion at $at', (row) => {
-    const point = measureTheoryRow(theory, row, 1)
+    const point = measure(theory, row)
     expect(point.error).toBeGreaterThanOrEqual(0)
     expect(point.verdict, JSON.stringify(point)).not.toBe('fails')
   })
@@ -32,8 +41,6 @@ describe.each(theories.filter(({ rows }) => rows.some(hasPassCriterion)))('$key'
 test('the published rows of Raft Figure 16 are reported as calibrated or differing', () => {
   const verdicts = theories
     .filter(({ key }) => key === 'raft-elections' || key === 'short-timeouts')
-    .flatMap((theory) =>
-      theory.rows.filter((row) => row.printed).map((row) => measureTheoryRow(theory, row, 1).verdict),
-    )
+    .flatMap((theory) => theory.rows.filter((row) => row.printed).map((row) => measure(theory, row).verdict))
   expect(verdicts).toEqual(['calibrated', 'differs', 'calibrated'])
 })

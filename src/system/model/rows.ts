@@ -70,7 +70,7 @@ export const rowColumns = {
   failedBy: new Float64Array(),
   /** 1 + the row in `logicalCalls` of its newest suspended call, or 0. See `suspension.ts`. */
   newestSuspended: new Int32Array(),
-  /** 1 if the request has an entry in `transactions`. */
+  /** 1 if the request has begun one of the world's `transactions`. */
   hasTransactions: new Uint8Array(),
   /** 1 if the attempt uses the connection of a transaction, or a channel, instead of one of its own. */
   sharesConnection: new Uint8Array(),

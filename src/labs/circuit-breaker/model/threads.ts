@@ -51,6 +51,8 @@ type Fields = Record<string, unknown>
  * another thread's change.
  */
 export function writeBack(shared: object, snapshot: object, updated: object): number {
+  if (ArrayBuffer.isView(updated))
+    return writeBackElements(shared as Uint8Array, snapshot as Uint8Array, updated as Uint8Array)
   const [now, before, after] = [shared, snapshot, updated] as [Fields, Fields, Fields]
   let wiped = 0
   for (const key of Object.keys(after)) {
@@ -61,6 +63,17 @@ export function writeBack(shared: object, snapshot: object, updated: object): nu
       now[key] = value
     } else if (resized(before[key] as object, value) || resized(now[key] as object, value)) now[key] = value
     else wiped += writeBack(now[key] as object, before[key] as object, value)
+  }
+  return wiped
+}
+
+/** Does the same for a typed array, whose indexes `Object.keys` would first turn into strings. */
+function writeBackElements(now: Uint8Array, before: Uint8Array, after: Uint8Array): number {
+  let wiped = 0
+  for (let index = 0; index < after.length; index += 1) {
+    if (after[index] === before[index]) continue
+    if (now[index] !== before[index]) wiped += 1
+    now[index] = after[index]!
   }
   return wiped
 }

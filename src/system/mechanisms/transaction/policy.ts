@@ -63,6 +63,6 @@ export function endTransactions(world: SystemWorld, caller: number, ctx: SystemC
   const { hasTransactions } = world.requests.calls
   if (hasTransactions[caller] === 0) return
   for (const transaction of world.transactions[caller]!) release(world, caller, transaction, true, ctx)
-  delete world.transactions[caller]
+  world.transactions[caller] = []
   hasTransactions[caller] = 0
 }
