@@ -1,6 +1,6 @@
 import { formatDuration, formatNumber, formatPercent, formatQuantity } from '../../../base/units.ts'
 import { findFallback, findFlushedCache } from '../../mechanisms/cache/server.ts'
-import { describeHerd } from '../../mechanisms/closed-loop/herd.ts'
+import { describeHerd } from '../../mechanisms/closed-loop/describe.ts'
 import { edgeMechanismsOf, serviceMechanismsOf } from '../../mechanisms/index.ts'
 import { linkName, operationName, serviceName } from '../../mechanisms/names.ts'
 import { isRecent, type Observed } from '../../mechanisms/observed.ts'

@@ -1,7 +1,7 @@
 import { formatDuration } from '../../../base/units.ts'
 import { linkName } from '../names.ts'
 import { duration, type Remedies } from '../remedy.ts'
-import { canSynchronize } from './herd.ts'
+import { canSynchronize } from './describe.ts'
 
 export const closedLoopRemedies: Remedies = {
   path: ({ edges, plan }) =>
