@@ -78,6 +78,12 @@ describe('patterns of calls', () => {
       ['db'],
       0.5,
     ],
+    [
+      'two kinds of request with one name',
+      () => door([serve('api', 1, { children: [serve('db')] }), serve('api', 9)]),
+      ['db'],
+      0,
+    ],
     ['polling', (i) => (i % 5 ? client(0, postgres) : door()), ['door'], 0],
   ])('%s: the model matches, and a crash fails the right requests', async (_, trace, crashed, expected) => {
     const { differences, run } = await traced(trace)
@@ -91,6 +97,13 @@ describe('patterns of calls', () => {
       i % 5 < 4 ? door([serve('shop')]) : door([serve('shop', 1, { name: 'write', ...failed })], failed),
     )
     expect(calls).toMatchObject([{ weight: 80 }, { operation: 'write', weight: 20 }])
+  })
+
+  test('a failed call does not hide the calls that were parallel to it', async () => {
+    const { calls } = await traced((i) =>
+      door([serve('a', 1, { failed: i < 100 }), ...(i % 2 ? [serve('b')] : [])], { failed: i < 100 }),
+    )
+    expect(calls).toMatchObject([{ probability: 1 }, { probability: 0.5 }])
   })
 
   test('independent calls keep their probabilities', async () => {
@@ -245,6 +258,10 @@ describe('names and figures', () => {
     )
     expect(calls).toMatchObject([{ latency: 0 }])
     expect(report).toContain('large, variable gap')
+  })
+
+  test('traces that are years apart give no rate', async () => {
+    expect((await read(toZipkin(record(2, (i) => door([], { at: i * 1e11 }))))).guessed).toContain('traffic.rate')
   })
 
   test('an operation that often fails is named', async () => {

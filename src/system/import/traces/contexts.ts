@@ -12,6 +12,9 @@ const MAX_NESTING = 8
 const MIN_SCORE = 3.5
 const MIN_SHARE_DIFFERENCE = 0.05
 const MIN_RATIO = 1.25
+/** Later repeats of a call count as one call site, and a site needs this many requests to be told from the others. */
+const MAX_CALL_SITES = 4
+const MIN_PER_SITE = 20
 /** A difference in time matters from this ratio of the caller's own duration. */
 const MIN_TIME_RATIO = 0.05
 
@@ -73,14 +76,26 @@ function differ(samples: readonly (readonly number[])[], least: number, ratio: n
   return gap > MIN_SCORE * Math.sqrt(variance * sum(samples.map(({ length }) => 1 / length)))
 }
 
-function behaveDifferently(
-  own: readonly Visit[],
-  others: readonly Visit[],
-  below: ReadonlyMap<Visit, ReadonlyMap<string, number>>,
-): boolean {
+type Below = ReadonlyMap<Visit, ReadonlyMap<string, number>>
+
+function callDifferently(own: readonly Visit[], others: readonly Visit[], below: Below): boolean {
+  const services = new Set([...own, ...others].flatMap((visit) => [...(below.get(visit)?.keys() ?? [])]))
+  return [...services].some((service) => {
+    const counts = [own, others].map((visits) => visits.map((visit) => below.get(visit)?.get(service) ?? 0))
+    return (
+      differ(counts, MIN_SHARE_DIFFERENCE, MIN_RATIO) ||
+      differ(
+        counts.map((values) => values.map(Math.sign)),
+        MIN_SHARE_DIFFERENCE,
+        1,
+      )
+    )
+  })
+}
+
+function respondDifferently(own: readonly Visit[], others: readonly Visit[]): boolean {
   const sample = (read: (visit: Visit) => number): readonly (readonly number[])[] =>
     [own, others].map((visits) => visits.map(read).filter((value) => value >= 0))
-  const services = new Set([...own, ...others].flatMap((visit) => [...(below.get(visit)?.keys() ?? [])]))
   const callerTime = Math.min(
     ...sample((visit) => (visit.caller ?? visit).duration / (visit.caller?.calls.length || 1)).map(mean),
   )
@@ -94,39 +109,70 @@ function behaveDifferently(
       sample(({ span }) => Number(span.isError)),
       MIN_SHARE_DIFFERENCE,
       1,
-    ) ||
-    [...services].some((service) => {
-      const counts = sample((visit) => below.get(visit)?.get(service) ?? 0)
-      return (
-        differ(counts, MIN_SHARE_DIFFERENCE, MIN_RATIO) ||
-        differ(
-          counts.map((values) => values.map(Math.sign)),
-          MIN_SHARE_DIFFERENCE,
-          1,
-        )
-      )
-    })
+    )
   )
 }
 
-/** Gives a caller its own copy of an operation whose time, errors or calls depend on it, while the format has room. */
+/** Groups one caller's requests by their number in its request and by the call before them, the largest group first. */
+function groupByCallSite(visits: readonly Visit[]): readonly Visit[][] {
+  const members = new Set(visits)
+  const sites = new Map<Visit, string>()
+  for (const caller of new Set(visits.map((visit) => visit.caller))) {
+    let count = 0
+    let previous = ''
+    for (const call of caller?.calls ?? []) {
+      if (members.has(call.target)) {
+        count = Math.min(MAX_CALL_SITES, count + 1)
+        for (const { target } of attemptsOf(call)) sites.set(target, `${count} ${previous}`)
+      } else previous = callKey(call)
+    }
+  }
+  return [...groupBy(visits, (visit) => sites.get(visit)).values()].sort((a, b) => b.length - a.length)
+}
+
+/** Returns the requests from the call sites that lead to other calls than the busiest one does, with like sites together. */
+function findVariants(visits: readonly Visit[], below: () => Below): readonly (readonly Visit[])[] {
+  if (visits.every(({ calls }) => calls.length === 0)) return []
+  const variants: Visit[][] = []
+  for (const site of groupByCallSite(visits).filter(({ length }) => length >= MIN_PER_SITE)) {
+    const like = variants.find((variant) => !callDifferently(site, variant, below()))
+    if (like) for (const visit of site) like.push(visit)
+    else variants.push(site)
+  }
+  return variants.slice(1)
+}
+
+/** Gives a caller or call site its own copy of an operation whose behaviour depends on it, while the format has room. */
 export function splitByContext(visits: readonly Visit[]): void {
   const links = breakCycles(visits)
   const operations = groupBy(visits, targetKey)
-  const below = new Map<Visit, ReadonlyMap<string, number>>()
+  const counted = new Map<Visit, ReadonlyMap<string, number>>()
+  function below(): Below {
+    if (counted.size === 0)
+      for (const visit of visits.toReversed())
+        if (visit.calls.length > 0) counted.set(visit, countCalls(visit, counted))
+    return counted
+  }
   let room = 0.9 * MAX_EDGES - Math.max(operations.size, sum([...links.values()].map(({ size }) => size)))
+  function separate(own: readonly Visit[], suffix: string): void {
+    const cost = 1 + new Set(own.flatMap(({ calls }) => calls.map(callKey))).size
+    if (cost > room) return
+    room -= cost
+    for (const visit of own) visit.operation += suffix
+  }
   for (const key of sortTopologically(links)) {
-    const groups = [...groupBy(operations.get(key)!, ({ caller }) => caller && targetKey(caller)).values()]
-    if (groups.length < 2) continue
-    if (below.size === 0)
-      for (const visit of visits.toReversed()) if (visit.calls.length > 0) below.set(visit, countCalls(visit, below))
     // The name stays with the traffic, or else with the busiest caller.
-    const [main, ...rest] = groups.sort((a, b) => Number(!b[0]!.caller) - Number(!a[0]!.caller) || b.length - a.length)
+    const groups = [...groupBy(operations.get(key)!, ({ caller }) => caller && targetKey(caller)).values()].sort(
+      (a, b) => Number(!b[0]!.caller) - Number(!a[0]!.caller) || b.length - a.length,
+    )
+    const variants = groups.map((own) => findVariants(own, below))
+    const moved = new Set(variants.flat(2))
+    const [main, ...rest] = groups.map((own) => own.filter((visit) => !moved.has(visit)))
+    for (const [index, own] of variants.flat().entries()) separate(own, `, variant ${index + 2}`)
     for (const own of rest) {
-      const cost = new Set(own.flatMap(({ calls }) => calls.map(callKey))).size || 1
-      if (cost > room || !behaveDifferently(own, main!, below)) continue
-      room -= cost
-      for (const visit of own) visit.operation += ` for ${visit.caller!.service} ${visit.caller!.operation}`
+      const { operation, service } = own[0]!.caller!
+      if (respondDifferently(own, main!) || callDifferently(own, main!, below()))
+        separate(own, ` for ${service} ${operation}`)
     }
   }
 }

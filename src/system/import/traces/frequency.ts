@@ -2,6 +2,7 @@ import { sum } from '../../../base/math.ts'
 import { MAX_REPEAT } from '../../format/limits.ts'
 import type { Settings } from '../topology.ts'
 import { isAborted } from './failures.ts'
+import type { Overlap } from './overlap.ts'
 import { measurePatternTimes } from './pattern-times.ts'
 import { completePatterns, isIndependent, limitPatterns, meanOf, type Pattern, totalWeight } from './patterns.ts'
 import { mean, ratioText, rounded } from './statistics.ts'
@@ -43,12 +44,17 @@ function patternsOf({ calls, consumed }: Visit, positions: ReadonlyMap<string, n
   return patterns
 }
 
-function observePatterns(visits: readonly Visit[], positions: ReadonlyMap<string, number>): readonly Pattern[] {
+function observePatterns(
+  visits: readonly Visit[],
+  positions: ReadonlyMap<string, number>,
+  { batches, isParallel, stages }: Overlap,
+): readonly Pattern[] {
   const select = (matches: (visit: Visit) => boolean): readonly Pattern[] =>
     visits.filter(matches).flatMap((visit) => patternsOf(visit, positions))
   const patterns = completePatterns(
     select(({ span }) => !span.isError),
     select(isAborted),
+    [...positions.keys()].map((key) => (isParallel && !batches.has(key) ? (stages.get(key) ?? 1) : undefined)),
   )
   // The model's own errors come before its calls, so such requests count only if they show a call that no other makes.
   const unseen = [...positions.values()].filter((call) => patterns.every(({ counts }) => counts[call] === 0))
@@ -81,11 +87,11 @@ export function measureFrequencies(
   visits: readonly Visit[],
   timings: readonly Timing[],
   order: readonly string[],
-  isParallel: boolean,
+  overlap: Overlap,
 ): Frequencies {
   if (order.length === 0) return { calls: [], settings: {} }
   const positions = new Map(order.map((key, position) => [key, position]))
-  const observed = observePatterns(visits, positions)
+  const observed = observePatterns(visits, positions, overlap)
   const calls = [...order.keys()]
   const values = calls.map((call) => [...new Set(observed.map(({ counts }) => counts[call]!))])
   const isFixed = (call: number): boolean => values[call]!.filter(Boolean).length === 1
@@ -100,7 +106,7 @@ export function measureFrequencies(
   const isRoute =
     spread <= LARGE_TIME_SPREAD &&
     linked[0] === calls.length - linked.length &&
-    (!isParallel || linked[0] === 0) &&
+    (!overlap.isParallel || linked[0] === 0) &&
     linked.every(isFixed) &&
     observed.every(({ counts }) => sum(linked.map((call) => Math.sign(counts[call]!))) === 1)
   const byPattern = (read: (pattern: Pattern, index: number) => number): Settings =>

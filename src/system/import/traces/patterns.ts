@@ -31,16 +31,23 @@ export function mergePatterns(patterns: readonly Pattern[], classOf = (count: nu
 /**
  * A request that a failed call aborted shows only the start of its pattern. As in the Kaplan-Meier estimator, its weight
  * goes to the patterns that start in the same way. Without any, it is a pattern of its own.
+ * `stages` has the stage of each call that starts together with the rest of it, which a failure cannot cut short.
  */
-export function completePatterns(complete: readonly Pattern[], aborted: readonly Pattern[]): readonly Pattern[] {
+export function completePatterns(
+  complete: readonly Pattern[],
+  aborted: readonly Pattern[],
+  stages: readonly (number | undefined)[],
+): readonly Pattern[] {
   const all = mergePatterns(complete).map((pattern) => ({ ...pattern }))
   for (const start of mergePatterns(aborted).sort((a, b) => sum(b.counts) - sum(a.counts))) {
     const last = start.counts.findLastIndex((count) => count > 0)
+    const isComplete = (call: number): boolean =>
+      call < last || (stages[call] !== undefined && stages[call] === stages[last])
     const longer = all.filter(({ counts }) => start.counts.every((count, call) => counts[call]! >= count))
     const same = longer.filter(({ counts }) =>
-      start.counts.every((count, call) => call >= last || counts[call] === count),
+      start.counts.every((count, call) => !isComplete(call) || counts[call] === count),
     )
-    const heirs = same.length > 0 ? same : longer
+    const heirs = same.length > 0 || isComplete(stages.length - 1) ? same : longer
     const factor = 1 + start.weight / totalWeight(heirs)
     for (const heir of heirs) heir.weight *= factor
     if (heirs.length === 0) all.push({ ...start })

@@ -58,7 +58,7 @@ export function findPlaces(visits: readonly Visit[], nameService: (text: string)
       const timings = measured.map(timeVisit)
       const order = orderCalls(measured)
       const overlap = measureOverlap(measured, timings, order)
-      const frequencies = measureFrequencies(measured, timings, order, overlap.isParallel)
+      const frequencies = measureFrequencies(measured, timings, order, overlap)
       return [label, { service, operation, label, title, visits: group, timings, overlap, order, frequencies }]
     })
     index.set(source, new Map(places))

@@ -11,6 +11,10 @@ export type RateOf = (count: number, visits: readonly Visit[]) => number | undef
 
 /** With fewer arrivals, a rate is uncertain by more than a fifth. */
 const FEW_ARRIVALS = 25
+/** Traces that are further apart, in milliseconds, are a collection of examples rather than a recording. */
+const MAX_MEAN_GAP = 7_200_000
+/** The smallest rate of the format. */
+const MIN_RATE = 0.000_001
 /** Spans are lost now and then, but a larger part of an operation's requests without a caller is traffic from outside. */
 const MAX_LOST_RATIO = 0.2
 /** An error rate from which the user must expect an unhealthy system. */
@@ -75,6 +79,10 @@ export function measurePeriod(
   if (isPaused) notices.push(`No trace starts for ${formatDuration(longestGap)}. The rates leave out that pause.`)
   // n arrivals enclose n − 1 intervals.
   const period = ((isPaused ? whole - longestGap : whole) * starts.length) / (starts.length - (isPaused ? 2 : 1))
+  if (period / starts.length > MAX_MEAN_GAP) {
+    notices.push('Traces that are hours apart give no traffic rate.')
+    return () => undefined
+  }
   notices.push(
     `The rates assume that the files hold every sampled trace of ${formatDuration(period)}. A search with a limit or ` +
       'a filter returns fewer.',
@@ -94,10 +102,10 @@ export function measurePeriod(
     notices.push(
       `With only ${starts.length} traces, the rates are uncertain by ${formatPercent(1 / Math.sqrt(starts.length))} or more.`,
     )
-  return (count, sampled) =>
-    rounded(
-      (count * 1000 * mean(sampled.map(({ span }) => 1 / (recorded.get(span.trace) ?? samplingRate ?? 1)))) / period,
-    )
+  return (count, sampled) => {
+    const requests = count * mean(sampled.map(({ span }) => 1 / (recorded.get(span.trace) ?? samplingRate ?? 1)))
+    return Math.max(MIN_RATE, Number(rounded((1000 * requests) / period).toFixed(6)))
+  }
 }
 
 function recordRequest(entry: Visit, places: Places): RequestRecord {
