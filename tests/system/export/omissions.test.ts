@@ -16,7 +16,7 @@ services:
     rateLimit: { rate: 400 }
     calls:
       api: { ${policy}, breaker: { profile: resilience4j, minimumCalls: 40 }, cache: { ttl: 1s, server: search } }
-      db: { timeout: 1s, stage: 2, outlierDetection: {}, breaker: { profile: polly } }
+      db: { timeout: 1s, stage: 2, batch: 2, outlierDetection: {}, breaker: { profile: polly } }
       mail: { breaker: { profile: gobreaker } }
       search: { breaker: { profile: resilience4j, window: 20s } }
   api:
