@@ -41,7 +41,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --code    the frame rate of the built page with each coding task's solution against the built-in mechanism
   --imports the time and memory to import each format, or those named, at a usual size and at ten times that size
   --traces  the time and memory to import 10,000 and 100,000 spans in each format, against JSON.parse
-  --round-trips a random system for each seed against the import of its own traces, with each service crashed: 1001..1200
+  --round-trips a random system for each seed against the import of its own traces, with each service crashed: 2001..2200
   --system  the speed of a system of ten services, and its growth at ten times the services, traffic or backlog
   --fixes   weak points and suggested fixes of the example incidents, or those named, with and without their shortcuts;
             "new" checks the first suggestion for ten other incidents
