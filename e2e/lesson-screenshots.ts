@@ -1,4 +1,5 @@
-// Writes a screenshot of each lesson step's result: npm run lesson:screenshots -- [lab[:step,step] ...] [--dark] [--centre] [--only phone]
+// Writes a screenshot of each lesson step's result:
+// npm run lesson:screenshots -- [lab[:step,step] ...] [--dark] [--centre] [--only phone]
 import { parseArgs } from 'node:util'
 import { chromium, type Page } from '@playwright/test'
 import { labIds } from '../src/labs/catalog.ts'

@@ -195,6 +195,7 @@ const runtimeModules = [
   '/contract/table-cells.ts',
   '/contract/design-slot.ts',
   '/contract/design-wording.ts',
+  '/contract/spec-import.ts',
   '/contract/step-screen.ts',
   '/contract/step-text.ts',
   '/contract/structure-changes.ts',

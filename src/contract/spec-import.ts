@@ -60,7 +60,8 @@ export interface CheckedImport {
 const SHOWN_DIFFERENCES = 3
 
 export const summarizeChecks = (checks: readonly TraceCheck[]): string =>
-  `The model matches its traces for ${checks.filter(({ matches }) => matches).length} of ${formatCount(checks.length, 'entry operations')}.`
+  `The model matches its traces for ${checks.filter(({ matches }) => matches).length} ` +
+  `of ${formatCount(checks.length, 'entry operations')}.`
 
 export function describeCheck({ differences, matches, requests, title }: TraceCheck): string {
   const hidden = differences.length - SHOWN_DIFFERENCES

@@ -45,7 +45,8 @@ export function reportSize(dist) {
     .filter(({ files, bytes }) => files.length > MAX_FILES || bytes > MAX_BYTES)
     .map(
       ({ route, files, bytes }) =>
-        `${route} needs ${formatSize(files.length, bytes)}, which is over the budget. Load on demand what its first picture does not use.`,
+        `${route} needs ${formatSize(files.length, bytes)}, which is over the budget. ` +
+        'Load on demand what its first picture does not use.',
     )
   for (const violation of violations) console.error(violation)
   return violations

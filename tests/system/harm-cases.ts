@@ -38,6 +38,7 @@ faults: [{ at: 10s, service: api, deploy: true }]
 `
 
 export const scaledInJobs = `services:
-  w: { workers: 1, serviceTime: 10m, distribution: constant, autoscaler: { metric: backlog, max: 8, target: 2, scaleDownWindow: 1m } }
+  w: { workers: 1, serviceTime: 10m, distribution: constant,
+    autoscaler: { metric: backlog, max: 8, target: 2, scaleDownWindow: 1m } }
 queues: { q: { consumer: w, visibilityTimeout: 15m } }
 faults: [{ at: 10s, queue: q, burst: 11 }]`

@@ -68,7 +68,8 @@ export function clusterLimitations(plan: Plan, edge: Edge, format: string): read
   return applicable(
     own[0] &&
       format !== 'nginx' &&
-      `This caller’s calls to ${host} share one balancer, connect timeout and outlier detection. The simulation keeps them apart.`,
+      `This caller’s calls to ${host} share one balancer, ` +
+        'connect timeout and outlier detection. The simulation keeps them apart.',
     format === 'istio' &&
       foreign[0] &&
       !callerOf(plan, edge) &&

@@ -27,7 +27,8 @@ export const poolSection: Section = {
 export const serverFields = {
   maxConnections: integer(
     'Connection limit',
-    'Open connections, idle or not, above which one replica refuses new ones. Leave out reserved slots: 3 by default in PostgreSQL.',
+    'Open connections, idle or not, above which one replica refuses new ones. ' +
+      'Leave out reserved slots: 3 by default in PostgreSQL.',
     {
       max: UNLIMITED,
       realKey: 'max_connections',

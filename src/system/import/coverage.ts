@@ -17,6 +17,7 @@ export function describeLowCoverage({ queues = [], services, traffic }: SystemSp
   const reached = services.filter(({ name }) => reachable.includes(name)).length
   return noticeIf(
     2 * reached <= services.length,
-    `Traffic reaches only ${reached} of ${services.length} services, so a fault in the others has no effect. Add the missing calls.`,
+    `Traffic reaches only ${reached} of ${services.length} services, ` +
+      'so a fault in the others has no effect. Add the missing calls.',
   )
 }

@@ -25,8 +25,12 @@ export interface Mention extends Address, Omit<Entry, 'text'> {
 const PROXY_CONFIGURATION = /\b(?:proxy_pass|grpc_pass|reverse_proxy|use_backend|ProxyPass)\s/
 
 /** A namespace that a script or the downward API fills in: `tax.<NS>`, `tax.$(POD_NAMESPACE).svc`. */
-const NAMESPACE_PLACEHOLDER =
-  /\.(?:<|\$[({]?|\{\{ ?|__|%)(?:[\w.-]{0,40}?(?:namespace|(?<![a-z])ns)(?![a-z])[\w-]{0,20}|[\w-]{1,40}(?=[>)}%]\.svc))(?: ?\}\}|[>)}%])?(?:\.svc[a-z.]*)?/gi
+const NAMESPACE_PLACEHOLDER = new RegExp(
+  /\.(?:<|\$[({]?|\{\{ ?|__|%)/.source +
+    /(?:[\w.-]{0,40}?(?:namespace|(?<![a-z])ns)(?![a-z])[\w-]{0,20}|[\w-]{1,40}(?=[>)}%]\.svc))/.source +
+    /(?: ?\}\}|[>)}%])?(?:\.svc[a-z.]*)?/.source,
+  'gi',
+)
 
 export interface Environment {
   readonly configuration: readonly Setting[]

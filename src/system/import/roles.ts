@@ -51,8 +51,10 @@ const GENERIC_SUPPORT = product(
   'admin-server exporter backups? healthchecks? ^seq ^alloy ^vector ^flower celery-flower',
 )
 
-const JOB_NAME =
-  /(?:^|-)(?:init|initializer|setup|bootstrap|seed(?:er)?|migrat(?:e|or|ions?)|flyway|liquibase)(?:-(?:job|runner|db))?$|^(?:init|setup|migrate)-|^create-?(?:buckets?|topics?|db)$|^mc$/
+const JOB_WORDS = 'init|initializer|setup|bootstrap|seed(?:er)?|migrat(?:e|or|ions?)|flyway|liquibase'
+const JOB_NAME = new RegExp(
+  `(?:^|-)(?:${JOB_WORDS})(?:-(?:job|runner|db))?$|^(?:init|setup|migrate)-|^create-?(?:buckets?|topics?|db)$|^mc$`,
+)
 const JOB_COMMAND =
   /(?:^|[ /:])(?:migrat(?:e|ions?)|seed|collectstatic|db:\w+|(?:alembic|db) upgrade)(?:\.\w+)?(?:[ :"']|$)/
 const BACKGROUND_NAME =

@@ -31,7 +31,8 @@ export function Pile({ capacity, groups, limit, object }: PileProps) {
   // A cross would hide the colour of a small square.
   const cross = size < 9 ? '' : `m${r / 2} ${r / 2}l${r} ${r}m0-${r}l-${r} ${r}`
   const crossed = `h${size}v${size}h-${size}z${cross}`
-  let [cell, items] = [0, 0]
+  let cell = 0
+  let items = 0
   const paths = groups.map(([look, count]) => {
     items += count
     // A group with any items gets a cell.

@@ -22,7 +22,8 @@ export function Grip({ label, param, place, style, vertical = false }: GripProps
   const drag = useRef<(event: PointerEvent) => number>(undefined)
   if (!setting) return null
   const { stops, text, value } = setting
-  const [min, max] = [stops.valueAt(0), stops.valueAt(stops.last)]
+  const min = stops.valueAt(0)
+  const max = stops.valueAt(stops.last)
   const at = Math.max(0, Math.min(1, place(value)))
   const change = (next: number | undefined): void => {
     if (next !== undefined && next !== value) setting.set(next)

@@ -6,7 +6,8 @@ type Stops = PictureNumber['stops']
 export function findNearestStop(stops: Stops, place: (value: number) => number, position: number): number {
   const offset = (index: number): number => place(stops.valueAt(index)) - position
   const direction = offset(stops.last) < offset(0) ? -1 : 1
-  let [low, high] = [0, stops.last]
+  let low = 0
+  let high = stops.last
   while (high - low > 1) {
     const middle = Math.floor((low + high) / 2)
     if (offset(middle) * direction < 0) low = middle

@@ -173,7 +173,7 @@ test('a dropped file opens or shows an error', async () => {
   const { handleDroppedFiles } = await import('../../../src/app/shell/file-drop.ts')
   handleDroppedFiles()
   const drop = (text: string): boolean => {
-    const dataTransfer = { types: ['Files'], files: [new File([text], 'run.json')] }
+    const dataTransfer = { types: ['Files'], items: [], files: [new File([text], 'run.json')] }
     return dispatchEvent(Object.assign(new Event('drop', { cancelable: true }), { dataTransfer }))
   }
   // Otherwise the browser would navigate to the file.

@@ -52,7 +52,9 @@ test.each([
   ['$$H', 'H=db', undefined],
 ])('%s with the variables %j is %s', async (value, variables, host) => {
   const { calls } = await read({
-    'compose.yaml': `services: { web: { build: ., environment: { DB_HOST: "${value}" } }, pool: { build: . }, db: { image: mysql } }`,
+    'compose.yaml':
+      `services: { web: { build: ., environment: { DB_HOST: "${value}" } }, ` +
+      'pool: { build: . }, db: { image: mysql } }',
     '.env': variables,
   })
   expect(calls).toEqual(host ? [`web>${host}`] : [])

@@ -35,7 +35,10 @@ test('once traffic and faults stop, a system with every concept completes its re
       const repairs = Object.keys(lab.acts).filter((key) => /\.(recover|restore)$/.test(key))
       // A consumer whose workers need more than its memory limit is killed for as long as it has a backlog.
       const limits = Object.keys(lab.params).filter((key) => key.endsWith('.memory.limit'))
+      // A replica that is starved of CPU fails its liveness probe and restarts for as long as it has a backlog.
+      const cores = Object.keys(lab.params).filter((key) => key.endsWith('.cores'))
       const acts = [
+        ...cores.map((key) => ({ at: 8001, set: { [key]: lab.params[key].default } })),
         ...limits.map((key) => ({ at: 8001, set: { [key]: 1000 * lab.params[key].default } })),
         ...random.map((change) => toAct(lab, change)),
         ...repairs.map((key) => ({ at: 8001, do: key })),

@@ -23,7 +23,7 @@ export function Home() {
         <div className="home-index">
           <section aria-labelledby="labs">
             <header>
-              <h2 id="labs">{listed.length} labs</h2>
+              <h2 id="labs">The labs</h2>
               <search>
                 <SearchBox />
               </search>

@@ -77,7 +77,9 @@ function accepting(state: PressureRunState): Caption {
   let backlog = 0
   for (const pending of senders.pending) backlog += pending
   const held = backlog > 0 ? ` Producers are holding back ${formatNumber(backlog)}.` : describeBottleneck(state)
-  const text = `The queue is **accepting** new items, and ${depth > 0 ? `the oldest has waited ${head}` : 'nothing is waiting'}.${held}`
+  const text =
+    'The queue is **accepting** new items, ' +
+    `and ${depth > 0 ? `the oldest has waited ${head}` : 'nothing is waiting'}.${held}`
   return { tone: depth * 2 > params.capacity ? 'caution' : 'fine', text }
 }
 

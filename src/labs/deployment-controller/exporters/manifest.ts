@@ -27,7 +27,7 @@ const podTemplate = ({ grace, preStop }: ReleaseParams): string => `
       containers:
         - name: app
           ${lineIf(preStop > 0, '# Before Kubernetes 1.30, use an exec hook that runs sleep.')}
-          ${lineIf(preStop > 0 && grace > 0, `lifecycle: { preStop: { sleep: { seconds: ${Math.min(preStop, grace) / 1000} } } }`)}
+          ${lineIf(sleep > 0, `lifecycle: { preStop: { sleep: { seconds: ${sleep} } } }`)}
           ${lineIf(preStop > grace, describeLoweredSleep(preStop))}`
 
 /** The spec fields common to a Deployment and a Rollout, up to `strategy:`. */

@@ -69,7 +69,9 @@ function paused({ world, now }: LockRunState): Caption | undefined {
 function rejection(run: LockRunState): Caption | undefined {
   if (!isRecent(run, storage.rejects)) return undefined
   const { client } = run.numbers(storage.rejects)
-  const text = `The storage **rejected** the write of client ${formatOptional(client)}, because it had already seen a higher token.`
+  const text =
+    `The storage **rejected** the write of client ${formatOptional(client)}, ` +
+    'because it had already seen a higher token.'
   return { tone: 'caution', text }
 }
 

@@ -58,7 +58,9 @@ export const lesson: Lesson<P> = {
       pauseAt: { at: 11_500 },
       screen: { diagram: false, metrics: [validWrites, 'longestWait'], chart: 'clients', pictureHeight: 280 },
       turn: {
-        goal: 'Press a [client](clients) to crash it: client 3 at the start, or client 1 at 2 s. Stop all work with a single crash.',
+        goal:
+          'Press a [client](clients) to crash it: client 3 at the start, ' +
+          'or client 1 at 2 s. Stop all work with a single crash.',
         faults: [
           {
             key: 'idle',

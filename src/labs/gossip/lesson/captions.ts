@@ -68,7 +68,9 @@ function membershipCaption({ world: { detector, replicas, stats }, params }: Gos
 
 function roundCaption({ world, params: { way, fanout } }: GossipRunState): Caption {
   const { replicas, round, rumor, source } = world
-  const share = `**${formatNumber(rumor.informed)} of ${formatNumber(replicas.up)}** ${pluralize(rumor.informed, 'is', 'are')} informed`
+  const share =
+    `**${formatNumber(rumor.informed)} of ${formatNumber(replicas.up)}** ` +
+    `${pluralize(rumor.informed, 'is', 'are')} informed`
   if (round.number === 0) return { tone: 'idle', text: `A rumor begins at ${name(source)}: ${share}.` }
   const peers = fanout === 1 ? 'one peer' : `${formatNumber(fanout)} peers`
   const each = round.callers === 1 ? '' : ' each'
@@ -92,7 +94,9 @@ function residueCaption({ world }: GossipRunState): Caption {
   const missed = up - rumor.informed
   return {
     tone: 'caution',
-    text: `No node is spreading the rumor any more, and **${nodes(missed)}** ${pluralize(missed, 'has', 'have')} not received it.`,
+    text:
+      'No node is spreading the rumor any more, ' +
+      `and **${nodes(missed)}** ${pluralize(missed, 'has', 'have')} not received it.`,
   }
 }
 

@@ -15,7 +15,8 @@ interface NodeButtonsProps {
 
 /** Crashes or restarts a node. A dense cluster has one button, on the node under the pointer or else on the source. */
 export function NodeButtons({ frame: { flags, source }, layout: { circle, radius, x, y }, pointed }: NodeButtonsProps) {
-  const [across, down] = [x[1]! - x[0]!, y[1]! - y[0]!]
+  const across = x[1]! - x[0]!
+  const down = y[1]! - y[0]!
   const hasRoom = circle && across * across + down * down >= MIN_SPACING * MIN_SPACING
   const nodes = hasRoom ? [...flags.keys()] : [pointed >= 0 ? pointed : Math.max(0, source)]
   const size = Math.max(MIN_TARGET, 2 * radius + 6)

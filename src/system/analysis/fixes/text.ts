@@ -99,7 +99,10 @@ export function summarizeFixes(report: FixReport): string {
   const loss = describeLoss(incident, report)
   const stall = describeStall(incident)
   if (!hasProblem && stall)
-    return `${stall} That is within the clients’ timeout, so the search does not count them as lost. Lower that timeout to what users accept.`
+    return (
+      `${stall} That is within the clients’ timeout, ` +
+      'so the search does not count them as lost. Lower that timeout to what users accept.'
+    )
   if (!hasProblem) return `There is nothing to fix: ${loss}. Inject a fault, or look for weak points.`
   const ending = incident.stalledReplicas > 0 ? 'a rollout cannot finish' : `the system ${describeRecovery(incident)}`
   const attempt =

@@ -17,7 +17,8 @@ function listLongTimeouts(spec: SystemSpec, keys: readonly string[]): readonly s
       return timeouts.flatMap(([owner, noun, timeout]) => {
         const limit = keys.includes(`${owner}.timeout`) ? clientTimeout(spec, operation.key) : Infinity
         return timeout > limit
-          ? `The ${noun} from ${service.name} to ${call.to} is ${formatDuration(timeout)}, but the clients wait only ${formatDuration(limit)}.`
+          ? `The ${noun} from ${service.name} to ${call.to} is ${formatDuration(timeout)}, ` +
+              `but the clients wait only ${formatDuration(limit)}.`
           : []
       })
     }),
@@ -39,7 +40,8 @@ function listLargePools({ services }: SystemSpec, keys: readonly string[]): read
     const limit = maxConnections * replicas
     return total > limit &&
       [`${name}.maxConnections`, `${name}.replicas`, ...deciding].some((key) => keys.includes(key))
-      ? `With their callers at the maximum number of replicas, the pools for ${name} can open ${formatCount(total, 'connections')}, but it accepts ${limit}.`
+      ? 'With their callers at the maximum number of replicas, ' +
+          `the pools for ${name} can open ${formatCount(total, 'connections')}, but it accepts ${limit}.`
       : []
   })
 }

@@ -59,7 +59,8 @@ function measureRetry(calls: readonly Call[], perRequest: number, notify: Notify
       .map(([first, second]) => second!.span.start - first!.span.start - first!.span.duration || 0),
   )
   notify(
-    `is retried, with up to ${seen} attempts in the traces.${isExhausted ? '' : ` They do not show the limit, so ${attempts} is assumed.`}`,
+    `is retried, with up to ${seen} attempts in the ` +
+      `traces.${isExhausted ? '' : ` They do not show the limit, so ${attempts} is assumed.`}`,
   )
   return { retry: { attempts, ...(backoff >= 0.01 && { backoff: durationText(backoff) }) } }
 }

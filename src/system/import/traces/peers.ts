@@ -72,7 +72,8 @@ export function identifyPeers(visits: readonly Visit[], notices: string[]): void
       servers.length <= MAX_SERVERS &&
       (own.some(({ span }) => span.attributes['dbSystem']) || Math.max(...times) > TIME_FACTOR * Math.min(...times))
     notices.push(
-      `Clients reach ${service} at ${servers.length} addresses, which are taken for ${isSeveral ? 'separate services' : 'one service'}.`,
+      `Clients reach ${service} at ${servers.length} addresses, ` +
+        `which are taken for ${isSeveral ? 'separate services' : 'one service'}.`,
     )
     for (const [index, [key, group]] of isSeveral ? servers.entries() : [])
       for (const visit of group) visit.service = `${service}-${isNamed ? key : index + 1}`

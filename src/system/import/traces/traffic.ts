@@ -143,7 +143,8 @@ export function describeTraffic(
     const evidence = summarizeRequests(entries.map((entry) => recordRequest(entry, places)))
     if (evidence.failed.mean >= NOTABLE_ERRORS)
       notices.unshift(
-        `${formatPercent(evidence.failed.mean)} of the traced requests to ${title} failed, so the model has errors without any fault.`,
+        `${formatPercent(evidence.failed.mean)} of the traced requests to ${title} failed, ` +
+          'so the model has errors without any fault.',
       )
     const observed = {
       ...measured,

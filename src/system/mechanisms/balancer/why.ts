@@ -39,4 +39,5 @@ export function findImbalance(world: SystemWorld, plan: Plan, service: number): 
 }
 
 export const describeImbalance = (plan: Plan, { call, ready, underused }: Imbalance, verb: 'stay' | 'stayed'): string =>
-  `Calls ${linkName(plan, call)} ${verb} on their connections, leaving ${underused} of ${formatCount(ready, 'ready replicas')} underused.`
+  `Calls ${linkName(plan, call)} ${verb} on their connections, ` +
+  `leaving ${underused} of ${formatCount(ready, 'ready replicas')} underused.`

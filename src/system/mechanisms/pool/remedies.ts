@@ -38,7 +38,9 @@ function fitConnectionLimit({ incident, plan }: Evidence, server: ServicePlan): 
   return [
     callers.length > 0 && {
       label: `Limit the pools for ${plainTitle(server)} to ${formatCount(size, 'connections')}`,
-      reason: `The pools of ${processes} calling replicas, as during a release at full scale, then fit within its limit of ${maxConnections}.`,
+      reason:
+        `The pools of ${processes} calling replicas, as during a release at full scale, ` +
+        `then fit within its limit of ${maxConnections}.`,
       set: Object.fromEntries(callers.map(({ name }) => [`${poolKey(name, server.name)}.size`, size])),
     },
   ]

@@ -18,7 +18,9 @@ export const queueRemedies: Remedies = {
         (timeout) =>
           timeout < queue.spec.visibilityTimeout && {
             label: `Shorten the visibility timeout of ${plainTitle(queue)} to ${formatDuration(timeout)}`,
-            reason: `A message usually takes ${formatDuration(tidy(usual))}. After a failed delivery, it stays hidden until the timeout expires.`,
+            reason:
+              `A message usually takes ${formatDuration(tidy(usual))}. ` +
+              'After a failed delivery, it stays hidden until the timeout expires.',
             set: { [`${queue.name}.visibilityTimeout`]: duration(timeout) },
           },
       )

@@ -142,7 +142,8 @@ function listLimitations(plan: Plan, edge: Edge, format: string): readonly strin
     client.timeout === 0 && format === 'nginx' && 'The simulated call has no timeout, which NGINX cannot express.',
     client.propagateDeadline && 'This file cannot express deadline propagation.',
     assumesDeadline(client) &&
-      `${exportName(client.to)} uses its callers’ deadlines, so the real caller must send its timeout. This file does not do that.`,
+      `${exportName(client.to)} uses its callers’ deadlines, ` +
+        'so the real caller must send its timeout. This file does not do that.',
     !keepsBackoff(policy, format) && 'The delays before retries differ from the simulated backoff and jitter.',
     hasBudget &&
       (format === 'envoy'

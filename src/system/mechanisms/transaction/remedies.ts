@@ -17,7 +17,8 @@ function splitTransaction({ incident, plan }: Evidence, begin: EdgePlan): Remedy
     listAwaited(plan, begin).length > 0 && {
       label: `Split the transaction of ${operationName(plan, fromOperation)} on ${serviceName(plan, to)}`,
       reason:
-        'Its connection is then free during calls to other services. This changes the code: the statements no longer commit together.',
+        'Its connection is then free during calls to other services. ' +
+        'This changes the code: the statements no longer commit together.',
       set: Object.fromEntries(marked.map(({ key }) => [`${key}.transaction`, 'none'])),
     }
   )
