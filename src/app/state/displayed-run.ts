@@ -1,4 +1,6 @@
 import { createContext, useContext } from 'react'
+import { useShallow } from 'zustand/react/shallow'
+import type { ParamValues } from '../../contract/param.ts'
 import { type Session, useSession } from './session.ts'
 
 /** The store of the run that a subtree displays. A comparison overrides it for run B. */
@@ -8,3 +10,7 @@ export const DisplayedRunContext = createContext<typeof useSession>(useSession)
 export function useDisplayedRun<Value>(selector: (state: Session) => Value): Value {
   return useContext(DisplayedRunContext)(selector)
 }
+
+/** The displayed run's settings. The object stays the same from frame to frame until a value changes. */
+export const useDisplayedParams = (): ParamValues | undefined =>
+  useDisplayedRun(useShallow((state) => state.frame?.params))

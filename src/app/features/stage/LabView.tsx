@@ -1,5 +1,4 @@
 import { type ComponentType, useContext, useMemo } from 'react'
-import { useShallow } from 'zustand/react/shallow'
 import type { XYPlot } from '../../../contract/chart.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
@@ -7,7 +6,7 @@ import { NO_CONTROLS, type PictureControls, PictureControlsContext } from '../..
 import { ReadOnlyContext } from '../../diagram/LiveDiagram.tsx'
 import { useBaselineRun } from '../../state/baseline-run.ts'
 import { setSecondRunParam, useSecondRun } from '../../state/compare.ts'
-import { DisplayedRunContext, useDisplayedRun } from '../../state/displayed-run.ts'
+import { DisplayedRunContext, useDisplayedParams, useDisplayedRun } from '../../state/displayed-run.ts'
 import { explainTransitionAt, followNode } from '../../state/inspection.ts'
 import { showResultsTab } from '../../state/panels.ts'
 import { createPictureControls } from '../../state/picture-controls.ts'
@@ -61,7 +60,7 @@ export function LabView({ lab, view, maps, compact = false, paired = false, cont
   const other = paired ? (baselineView ?? mainView) : undefined
   const readOnly = useContext(ReadOnlyContext)
   const onSet = run === useSecondRun ? setSecondRunParam : setParam
-  const values = useDisplayedRun(useShallow((state) => (controls ? undefined : state.frame?.params)))
+  const values = useDisplayedParams()
   const live = useMemo(() => values && createPictureControls(lab, { values, onSet, onAct }), [lab, values, onSet])
   const Component = components[lab.id]
   if (frame?.view?.key !== view) return waiting

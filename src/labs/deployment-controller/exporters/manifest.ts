@@ -19,6 +19,9 @@ export const manifestHeader = (api: string, kind: string, name: string): string 
 export const hasTerminationSettings = ({ grace, preStop }: ReleaseParams): boolean =>
   preStop > 0 || grace !== DEFAULT_GRACE_PERIOD
 
+const sleepHook = (sleep: Millis): string =>
+  lineIf(sleep > 0, `lifecycle: { preStop: { sleep: { seconds: ${sleep / 1000} } } }`)
+
 const podTemplate = ({ grace, preStop }: ReleaseParams): string => `
   # Add your selector, and merge this into your template.
   template:
@@ -27,7 +30,7 @@ const podTemplate = ({ grace, preStop }: ReleaseParams): string => `
       containers:
         - name: app
           ${lineIf(preStop > 0, '# Before Kubernetes 1.30, use an exec hook that runs sleep.')}
-          ${lineIf(sleep > 0, `lifecycle: { preStop: { sleep: { seconds: ${sleep} } } }`)}
+          ${sleepHook(Math.min(preStop, grace))}
           ${lineIf(preStop > grace, describeLoweredSleep(preStop))}`
 
 /** The spec fields common to a Deployment and a Rollout, up to `strategy:`. */
