@@ -1,6 +1,5 @@
 import type { AnyLab, RunState } from '../contract/lab.ts'
 import { valuesByName } from '../contract/text.ts'
-import type { PartText } from '../machine/part.ts'
 import { type Simulation, VALUES_PER_PART } from '../sim/simulation.ts'
 
 /** Creates the read-only run state that captions and evidence use. */
@@ -15,6 +14,6 @@ export function createRunState(
     now: simulation.now,
     count: (part) => tally.counts[part] ?? 0,
     last: (part) => tally.lastTime[part] ?? NaN,
-    numbers: (part) => valuesByName(lab.partRegistry.texts[part] as PartText, tally.numbers, part * VALUES_PER_PART),
+    numbers: (part) => valuesByName(lab.partRegistry.texts[part]!, tally.numbers, part * VALUES_PER_PART),
   }
 }
