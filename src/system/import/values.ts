@@ -18,15 +18,18 @@ export function readMaxConnections(
   image: unknown,
   notify: (notice: string) => void,
 ): number | undefined {
-  const read = (key: string): number | undefined => {
-    const option = new RegExp(String.raw`(?:-c ?|--)["']?${key.replaceAll('_', '[_-]')}[= ]["']?(\d+)`, 'g')
-    const digits = [...command.matchAll(option)].at(-1)?.[1]
-    return digits === undefined ? undefined : Number(digits)
-  }
-  const limit = read('max_connections')
   const isPostgres = /postg|timescale|pgvector|-c ?["']?max_conn/.test(
     `${typeof image === 'string' ? image : ''} ${command}`,
   )
+  // `-N` is the server's short option. Clients in the same image, such as pg_dump, give it other meanings.
+  const isServer = isPostgres && /^\s*(?:-|(?:\S*\/)?postgres\s)/.test(command)
+  const options = isServer ? command.replace(/(?<!\S)-N ?/g, '-c max_connections=') : command
+  const read = (key: string): number | undefined => {
+    const option = new RegExp(String.raw`(?:-c ?|--)["']?${key.replaceAll('_', '[_-]')}[= ]["']?(\d+)`, 'g')
+    const digits = [...options.matchAll(option)].at(-1)?.[1]
+    return digits === undefined ? undefined : Number(digits)
+  }
+  const limit = read('max_connections')
   if (limit === undefined || !isPostgres) return limit
   const reserved =
     (read('superuser_reserved_connections') ?? SUPERUSER_CONNECTIONS) + (read('reserved_connections') ?? 0)

@@ -105,8 +105,11 @@ services: { web: { replicas: 6 }, api: { replicas: 4 }, db: { replicas: 2, guess
 test.each([
   ['postgres', '"postgres -c max_connections=15"', 12],
   ['postgres', '[--max-connections=50, -c, superuser_reserved_connections=5, -c, reserved_connections=2]', 43],
+  ['postgres', '[postgres, -N, "40"]', 37],
+  ['postgres', '"-c max_connections=15 -N40"', 37],
+  ['postgres', '"pg_dump -U postgres -N 2024"', undefined],
   ['mysql', '[--max-connections=50]', 50],
-])('%s with %s gives an ordinary user %i connections', async (image, command, limit) => {
+])('%s with %s gives an ordinary user %s connections', async (image, command, limit) => {
   const { service } = await read(compose.replace('image: postgres', `image: ${image}, command: ${command}`))
   expect(service('db').maxConnections).toBe(limit)
 })
