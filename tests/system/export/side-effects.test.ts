@@ -83,3 +83,11 @@ test('a proxy warns that it does not balance per connection', () => {
   )
   expect(exporterOf(lab)('a.calls.b.retry.envoy').limitations.join()).toContain('balances each request')
 })
+
+test.each([
+  ['timeout: 1s', false],
+  ['retry: {}', true],
+])('Istio explains retryOn only if the call is retried (%s)', (call, isExplained) => {
+  const lab = compile(`traffic: { to: a, rate: 1 }\nservices: { a: { calls: { b: { ${call} } } }, b: {} }`)
+  expect(exporterOf(lab)('a.calls.b.retry.istio').text.includes('Without retryOn')).toBe(isExplained)
+})

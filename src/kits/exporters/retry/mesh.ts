@@ -115,7 +115,7 @@ export function exportIstioRetry(policy: RetryPolicy, name = 'next'): string {
   return fileText([
     ...formatComments('#', [
       ...summary,
-      'Without retryOn, Istio retries neither a 500 nor a per-try timeout.',
+      retries > 0 ? 'Without retryOn, Istio retries neither a 500 nor a per-try timeout.' : undefined,
       methodNote(policy),
       jitterNote(policy),
       (match ?? except[0]) && 'A host has one VirtualService. Merge the routes of its other calls into this one.',
