@@ -75,3 +75,15 @@ test.each([
 ])('“%s” is among the fixes', async (label, text) => {
   expect(JSON.stringify((await findFixes(text, { until: 30_000 })).fixes)).toContain(label)
 })
+
+test('a pool that replaces a single connection is not described as a limit', async () => {
+  const text = `traffic: { to: web, rate: 4, timeout: 5s }
+services:
+  web: { calls: { api: { balancePer: connection, timeout: 3s } } }
+  api: { replicas: 4, workers: 2, serviceTime: 250ms }
+faults: [{ at: 20s, for: 60s, spike: 3 }]`
+  const { fixes } = await findFixes(text, { until: 120_000 })
+  expect(fixes.map(({ label, reason }) => `${label}: ${reason}`).join('\n')).toMatch(
+    /Use a pool of \d+ connections from web to api: Several connections reach more replicas/,
+  )
+})

@@ -58,6 +58,7 @@ function sizePool(evidence: Evidence, edge: EdgePlan): Proposals {
   const inUse = (healthy.rate(`${edge.key}.requests`) * latency) / 1000 / callers
   const wait = tidy(2 * latency)
   const share = Math.floor((SERVER_SHARE * server.workers * server.spec.replicas) / callers)
+  const spreadsLoad = edge.balancesConnections && !pool && server.spec.replicas > 1
   const bulkhead = (first: number, reason: string) =>
     adjustable(
       first,
@@ -65,7 +66,9 @@ function sizePool(evidence: Evidence, edge: EdgePlan): Proposals {
       (size) =>
         size >= Math.max(1, inUse) &&
         size < Math.min(pool?.size ?? Infinity, caller.workers) && {
-          label: `Limit the pool ${link} to ${formatCount(size, 'connections')}`,
+          label: spreadsLoad
+            ? `Use a pool of ${formatCount(size, 'connections')} ${link}`
+            : `Limit the pool ${link} to ${formatCount(size, 'connections')}`,
           reason,
           set: {
             [`${key}.size`]: size,
@@ -76,7 +79,12 @@ function sizePool(evidence: Evidence, edge: EdgePlan): Proposals {
   return [
     isSaturated(server) &&
       hasWorkerLimit(server) &&
-      bulkhead(share, `As a bulkhead, it keeps this caller from occupying all workers of ${plainTitle(server)}.`),
+      bulkhead(
+        share,
+        spreadsLoad
+          ? `Several connections reach more replicas of ${plainTitle(server)} than a single one. Each carries one call at a time.`
+          : `As a bulkhead, it keeps this caller from occupying all workers of ${plainTitle(server)}.`,
+      ),
     isSaturated(caller) &&
       hasWorkerLimit(caller) &&
       bulkhead(
