@@ -92,6 +92,7 @@ const executionOptions = {
   onProgress: callback<Progress>(),
 }
 
+/** The schema of the `files` argument of `importSystem`. */
 export const systemFiles = list(fields({ name: text, text, ...optional({ target: text }) }))
 
 export const answerFile = fields({ name: text, text })

@@ -5,6 +5,7 @@ import { MAX_NAME_LENGTH } from '../format/limits.ts'
 /** Settings as they are written in the text, with their units. */
 export type Settings = Readonly<Record<string, Value>>
 
+/** The entry in an import's `missing` list that tells the user to add pool sizes. */
 export const MISSING_POOLS = 'Connection pools: traces do not show their sizes, so a call has none.'
 
 /** Returns a function that turns any text into a valid service name that it has not returned before. */

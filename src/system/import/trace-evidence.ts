@@ -20,6 +20,7 @@ interface Estimate {
   readonly variance: number
 }
 
+/** The statistics of an entry operation's requests, from either the traces or the model. */
 export interface Evidence {
   readonly requests: number
   /** In ascending order. */

@@ -16,7 +16,7 @@ import { findCrowdingOperation, findFaultyOperation, findRetries, hasSlowNetwork
 const nameOf = ({ plan }: Observed, service: number): string => serviceName(plan, service)
 const linkOf = ({ plan }: Observed, edge: EdgePlan): string => linkName(plan, edge)
 
-/** Returns the value with the highest count. */
+/** Returns the value with the highest number, or the first in a tie. Given times instead of counts, that is the most recent. */
 export const mostFrequent = <T>(...counted: readonly (readonly [count: number, value: T])[]): T =>
   counted.reduce((most, next) => (next[0] > most[0] ? next : most))[1]
 

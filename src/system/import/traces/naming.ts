@@ -3,6 +3,7 @@ import type { Span } from './span.ts'
 // Names end up in the YAML and in links, so they must not contain the data of a request.
 
 const MAX_LENGTH = 60
+/** The placeholder that replaces an identifier in a name, as in `GET /items/{id}`. */
 export const ID = '{id}'
 const SQL = /^(?:[\w.-]+:)?\s*(select|insert|update|delete|merge|with|call|exec|begin|commit|rollback)(?:[\s;]|$)/i
 const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi

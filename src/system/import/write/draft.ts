@@ -25,7 +25,7 @@ export type Links = Map<string, string[]>
 export const callerKey = ({ from, fromOperation }: Caller): string =>
   operationKey({ service: from, operation: fromOperation })
 
-/** The key of the operation that a call, traffic source or queue requests from `service`. */
+/** Returns the key of the operation of `service` that `node`, the YAML of a call, traffic source or queue, targets. */
 export const requestedKey = (service: string, node: unknown): string =>
   operationKey({ service, operation: textOf(find(node, ['operation'])) })
 
