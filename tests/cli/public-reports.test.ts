@@ -5,7 +5,7 @@ import { afterAll, expect, test } from 'vitest'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 
-// Each test reproduces a problem from docs/verification-studies.md and then applies its fix.
+// Each test reproduces a problem from docs/reference/comparisons.md and then applies its fix.
 
 const labs = await loadLabs()
 const folder = mkdtempSync(join(tmpdir(), 'setpoint-'))

@@ -14,7 +14,7 @@ const GENERATED =
 const INTRODUCTION = `# Labs
 
 For each lab: the shared code in \`src/\` that it runs on, the results that \`npm run theory\` checks it against, its export
-formats and what its model omits. [Verification](../verification.md#export-evidence) explains the evidence levels in brackets,
+formats and what its model omits. [Evidence](../evidence.md#export-evidence) explains the evidence levels in brackets,
 [Formats](formats.md) lists the imports, and [Ranges](lab-ranges.md) the limits of each parameter.
 
 ${GENERATED}

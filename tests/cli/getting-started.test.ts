@@ -1,0 +1,33 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { runSimCommand } from '../../src/cli/sim-command.ts'
+import type { CommandResult } from '../../src/cli/sim-run.ts'
+import { lesson } from '../../src/labs/circuit-breaker/lesson/steps.ts'
+
+const guide = readFileSync('docs/guides/getting-started.md', 'utf8')
+const folder = mkdtempSync(join(tmpdir(), 'setpoint-guide-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+
+test('the commands of Getting started miss the goal, and meet it after the fix', async () => {
+  const results: CommandResult[] = []
+  for (const line of guide.match(/(?<=^npm run -s sim -- ).*/gm) ?? []) {
+    const [command = '', output] = line.split(' > ')
+    const args = command.split(' ').map((word) => (word.endsWith('.json') ? join(folder, word) : word))
+    const result = await runSimCommand([...args, '--jobs', '1'])
+    if (output) writeFileSync(join(folder, output), result.stdout)
+    results.push(result)
+  }
+  expect(results.map(({ status }) => status)).toEqual([0, 5, 0])
+  expect(results[1]?.stderr).toMatch(/skip 1 action.*missed on 5 of 5 seeds.*#\/circuit-breaker/s)
+  expect(results[2]?.stdout.match(/calls passed/g)).toHaveLength(5)
+})
+
+test('Getting started names the steps of the lesson and their solutions', () => {
+  const [storm, open, threshold] = lesson.steps.slice(2)
+  for (const label of [storm?.title, open?.title, open?.why?.question, threshold?.title])
+    expect(guide).toContain(`**${label}**`)
+  expect(guide).toContain(`up to ${storm?.turn?.solution.set?.arrivalRate} calls`)
+  expect(guide).toContain(`down to ${threshold?.turn?.solution.set?.failuresToOpen}.`)
+})
