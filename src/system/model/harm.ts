@@ -25,8 +25,28 @@ const IDLE_MEMORY = 10
 const DOWN_FROM = 1 / 3
 const MIN_LOST = 1.5
 
+/** A series of losses counts from this length. It ends after this many successes, or this many times its spacing. */
+const MIN_SERIES = 3
+const MAX_SPACING = 15
+const SPACINGS_TO_END = 4
+
+/** Whether the successes since the last loss are too few to tell a recovery from the pause before the next loss. */
+const keepsLosing = ({ losses, since, spacing }: Ledger['series']): boolean =>
+  losses >= MIN_SERIES && since < SPACINGS_TO_END * spacing
+
+function extendSeries(series: Ledger['series'], { lost, useful }: Work, isForgotten: boolean): void {
+  series.since += useful
+  if (isForgotten || series.since >= MAX_SPACING) series.losses = 0
+  if (lost === 0 || useful >= MAX_SPACING) return
+  const earlier = Math.min(series.losses, MEMORY)
+  series.spacing = earlier === 0 ? 0 : (earlier * series.spacing + series.since) / (earlier + lost)
+  series.losses += lost
+  series.since = 0
+}
+
 /** Whether a workload is losing a large part of its work. */
-export const isDown = ({ latest }: Ledger): boolean => latest.lost >= MIN_LOST && lostShare(latest) >= DOWN_FROM
+export const isDown = ({ latest, series }: Ledger): boolean =>
+  (latest.lost >= MIN_LOST && lostShare(latest) >= DOWN_FROM) || keepsLosing(series)
 
 /** The latency up to which a success is useful: the client's timeout, or else a bound on the healthy latency. */
 export function latencyBound(plan: Plan, source: number): Millis {
@@ -85,6 +105,7 @@ function closeSecond(ledger: Ledger, { lost, useful }: Work, arrivals: number, n
   if (outcomes > 0) ledger.latestAt = now
   const gap = Math.max(1000, ledger.latestAt / Math.max(1, arrivals))
   const kept = now - ledger.latestAt > IDLE_MEMORY * gap ? 0 : MEMORY / (MEMORY + outcomes)
+  extendSeries(ledger.series, lastSecond, kept === 0)
   latest.useful = kept * latest.useful + lastSecond.useful
   latest.lost = kept * latest.lost + lastSecond.lost
 }

@@ -10,6 +10,8 @@ export interface Ledger extends Work {
   /** The latest outcomes. See `MEMORY` in `harm.ts`. */
   readonly latest: Work
   latestAt: Millis
+  /** Losses that follow each other closely: their number, the usual successes between two, and those since the last. */
+  readonly series: { losses: number; spacing: number; since: number }
 }
 
 const noWork = (): Work => ({ useful: 0, lost: 0 })
@@ -22,4 +24,5 @@ export const createLedgers = ({ queues, spec }: Plan): readonly Ledger[] =>
     lastSecond: noWork(),
     latest: noWork(),
     latestAt: 0,
+    series: { losses: 0, spacing: 0, since: 0 },
   }))

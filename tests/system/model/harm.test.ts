@@ -35,6 +35,19 @@ describe('traffic sources', () => {
     expect(Object.keys(run.lab.probes)).toEqual(expect.arrayContaining([...harmProbes(harm.workloads)]))
   })
 
+  test.each([
+    [1, 3],
+    [0.5, 4],
+    [2, 6],
+  ])('at %d per second, one failing replica in %d is never healthy', (rate, replicas) => {
+    const run = start(`
+traffic: { to: api, rate: ${rate} }
+services: { api: { replicas: ${replicas} } }
+faults: [{ at: 20s, for: 180s, service: api, errors: 100%, replicas: 1 }]`)
+    expect(statuses(run, 60_000, 200_000)).not.toContain('healthy')
+    expect(statuses(run, 260_000, 280_000)).toEqual(['healthy'])
+  })
+
   test('it is healthy again after a few successes', () => {
     const run = start(smallSourceDown.replace('at: 5s', 'at: 5s, for: 20s'))
     expect(statusOf(run.until(25_000))).toBe('degraded')
