@@ -48,6 +48,7 @@ for (const viewport of [
     await page.setViewportSize(viewport)
     await page.goto('./#/circuit-breaker?challenge=outage&check')
     await expect(verdictOf(page)).toContainText('kept rejecting calls')
+    await expect(page.locator('.metric').first()).toContainText(/1\.\d+% when the run is judged/)
     const picture = page.locator('.step-picture')
     const timeout = page.getByRole('textbox', { name: /^Recovery timeout in/ })
     for (const part of [picture, timeout, verdictOf(page)]) await expect(part).toBeInViewport({ ratio: 0.99 })

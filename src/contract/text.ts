@@ -50,8 +50,8 @@ export function valuesByName(part: PartText, numbers: ArrayLike<number>, at: num
 export const PLACEHOLDER = /\{([\p{L}\p{M}\p{N}_.-]+)\}/gu
 
 const COUNTED_NOUNS =
-  'action|agent|alarm|attempt|call|change|client|error|failure|instance|item|job|message|node|packet|pod|positive|' +
-  'probe|replica|request|restart|round|thread|ticket|time|token|trip|update|user|vote|worker|write'
+  'action|agent|alarm|attempt|call|client|error|failure|instance|item|job|message|node|packet|pod|positive|' +
+  'probe|replica|request|restart|round|thread|ticket|time|token|trip|user|vote|worker'
 /** Words that may stand between a count and its noun: "3 false trips". */
 const MODIFIERS = '[a-z]+ed|false|healthy|lost|more|scaling|stale|successful'
 /** Matches a placeholder with the plural noun that it counts, unless a plural verb follows in the same clause. */

@@ -36,6 +36,8 @@ export interface Session {
   readonly frame: Frame | undefined
   /** The latest chart and log data. It may lag `frame` by a few frames. */
   readonly detail: FrameDetail | undefined
+  /** The readings at the end of a checked run, which its verdict quotes while an earlier moment is on screen. */
+  readonly judged: { readonly time: Millis; readonly readings: Readonly<Record<string, number>> } | undefined
   /** The displayed caption, held long enough to be read. */
   readonly caption: DisplayedCaption | undefined
   /** A custom message from a shared link, which replaces the preset's description. */
@@ -92,6 +94,7 @@ export const initialRunState = {
   preset: undefined,
   frame: undefined,
   detail: undefined,
+  judged: undefined,
   caption: undefined,
   sentence: undefined,
   playing: false,

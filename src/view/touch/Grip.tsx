@@ -36,6 +36,11 @@ export function Grip({ label, param, place, style, vertical = false }: GripProps
       vertical ? (clientY - to.clientY) / box.height : (to.clientX - clientX) / box.width
     drag.current = (to) => findNearestStop(stops, place, at + travel(to))
   }
+  // Only a gauge's track takes the pointer. Another track would cover the objects below it.
+  const jump = ({ clientX, currentTarget, target }: PointerEvent): void => {
+    const { left, width } = currentTarget.getBoundingClientRect()
+    if (target === currentTarget) change(findNearestStop(stops, place, (clientX - left) / width))
+  }
   const step = (event: KeyboardEvent): void => {
     const next = findStopAfterKey(stops, value, event.key, !vertical && place(max) < place(min))
     if (next === undefined) return
@@ -45,7 +50,7 @@ export function Grip({ label, param, place, style, vertical = false }: GripProps
     change(next)
   }
   return (
-    <span ref={track} className="grip-track" style={style}>
+    <span ref={track} className="grip-track" style={style} onPointerDown={jump}>
       <span
         className="grip"
         role="slider"

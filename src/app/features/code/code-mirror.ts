@@ -71,6 +71,12 @@ export function createTypeScriptEditor(
       }),
     ],
   })
+  // The skeleton's types would fill the editor, so it opens at the class. `scrollIntoView` would also move the page.
+  if (doc === skeleton)
+    view.requestMeasure({
+      read: () => view.lineBlockAt(Math.max(0, view.state.doc.toString().indexOf('export class'))).top,
+      write: (top) => view.scrollDOM.scrollTo({ top }),
+    })
   return {
     setText(text) {
       const { doc: before } = view.state

@@ -68,7 +68,7 @@ export function StepCard({ tool, ...props }: StepProps & { readonly tool: ReactN
           </p>
         )}
         <Options active={active} fill={fill} />
-        {step.stepThrough !== undefined && <StepThrough text={fill(step.stepThrough)} />}
+        {step.stepThrough !== undefined && <StepThrough text={fill(step.stepThrough)} isDone={phase === 'at'} />}
         {step.turn ? (
           <YourTurn lab={lab} active={active} turn={step.turn} fill={fill} />
         ) : (
@@ -130,14 +130,19 @@ function Options({ active, fill }: { readonly active: ActiveStep; readonly fill:
 }
 
 /** Asks the learner to advance the run one transition at a time. */
-function StepThrough({ text }: { readonly text: string }) {
+function StepThrough({ text, isDone }: { readonly text: string; readonly isDone: boolean }) {
   return (
     <div className="step-task">
       <p className="step-goal">
         <StepText text={text} />
       </p>
       <div className="step-transitions">
-        <button type="button" className="button step-forward" onClick={nextTransition}>
+        <button
+          type="button"
+          className="button step-forward"
+          aria-disabled={isDone}
+          onClick={isDone ? undefined : nextTransition}
+        >
           <SkipForward size={16} strokeWidth={1.75} aria-hidden /> Next transition
         </button>
         <IconButton label="Previous transition" icon={SkipBack} onClick={previousTransition} />

@@ -37,8 +37,8 @@ interface BaselineReadings {
 }
 
 /**
- * Returns the metrics to compare with: the built-in mechanism's while a design is edited, or else the baseline of
- * the lesson step, or of the preset at its pause point.
+ * Returns the metrics to compare with: a checked run's final ones, the built-in mechanism's while a design is edited, or
+ * else the baseline of the lesson step, or of the preset at its pause point.
  */
 function useBaseline(): BaselineReadings | undefined {
   const playback = usePresetPlayback()
@@ -51,6 +51,8 @@ function useBaseline(): BaselineReadings | undefined {
   const isLive = useBaselineRun((state) => state.detail !== undefined)
   const isBehind = useBaselineRun((state) => state.catchingUp)
   const stepReadings = measured ?? (isLive ? live : undefined)
+  const judged = useSession(({ frame, judged }) => (frame?.position.time === judged?.time ? undefined : judged))
+  if (judged) return { title: 'when the run is judged', readings: judged.readings }
   if (designing) return { title: 'with the reference design', readings: reference }
   if (stepTitle !== undefined && stepReadings) return { title: stepTitle, readings: stepReadings, isBehind }
   const { preset, result } = playback

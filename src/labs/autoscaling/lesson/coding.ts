@@ -48,7 +48,7 @@ export const codingTask: CodingTask<typeof params> = {
   title: 'Autoscaler',
   problem:
     'Write an **autoscaler** with two CPU thresholds and a cooldown. The simulation calls your class at every ' +
-    'evaluation, and scales to the count that it returns. So far it never scales.',
+    'evaluation, and scales to the count that it returns. The skeleton never scales.',
   starter: { design: skeleton },
   scenario: {
     preset: 'morning',

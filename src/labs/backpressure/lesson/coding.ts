@@ -43,7 +43,7 @@ export const codingTask: CodingTask<typeof params> = {
   key: 'code',
   title: 'Bounded queue',
   problem:
-    'Write a **bounded queue** with two watermarks. Producers pause unless its state is “accepting”. So far it grows ' +
+    'Write a **bounded queue** with two watermarks. Producers pause unless its state is “accepting”. The skeleton grows ' +
     'without limit and never tells them to pause.',
   starter: { design: skeleton },
   scenario: { preset: 'slow-consumer' },

@@ -189,7 +189,7 @@ export const tasks: readonly CourseTask<P>[] = [
     kind: 'diagram',
     problem:
       'This flowchart chooses the signal whenever an item enters or leaves a queue of 1,000. **Green** lets ' +
-      'producers send, **yellow** pauses them 200 ms later, and **red** also rejects new items. So far it is always ' +
+      'producers send, **yellow** pauses them 200 ms later, and **red** also rejects new items. At first it is always ' +
       'green. Add questions about how many items the queue holds, which divide it into three bands.',
     starter: { design: flowchart('Start[Item enters or leaves] --> Green[green]', 'Yellow[yellow]', 'Red[red]') },
     requirements: [

@@ -30,7 +30,7 @@ const GREEN = 0
 /** Markers that represent the offered load. */
 const MARKERS_AT_OFFERED_LOAD = 4
 /** The number of served items that their pile has room for at first. */
-const LEAST_PILE = 960
+const MIN_PILE = 960
 
 /** Draws the producers, the queue with its lost items, the consumers, and the feedback that slows the producers. */
 export function QueueSystem({ compared, data, params, speed }: LabViewProps) {
@@ -86,10 +86,10 @@ export function QueueSystem({ compared, data, params, speed }: LabViewProps) {
         tone={isLosing ? 'failed' : usesSignal && signal !== 'green' ? signals[signal][0] : undefined}
       />
       <Lane markers={stream(busy > 0 ? serviceRate : 0)} idle={busy === 0} />
-      <ConsumersBox view={view} scale={growCapacity(LEAST_PILE, view.served, other.served)} />
+      <ConsumersBox view={view} scale={growCapacity(MIN_PILE, view.served, other.served)} />
       {reaction !== 'ignore' && <Feedback view={view} still={still} />}
       <div className="queue-lost" data-object="lost">
-        <Pile groups={[['failed', lost]]} capacity={growCapacity(LEAST_PILE / 8, lost, other.lost)} />
+        <Pile groups={[['failed', lost]]} capacity={growCapacity(MIN_PILE / 8, lost, other.lost)} />
         {lost > 0 && <b>{formatNumber(lost)} lost</b>}
       </div>
       {view.system !== 'queue' && <Buffers view={view} />}

@@ -92,7 +92,7 @@ function warnOfFailures(summary: Caption, { last, now, world }: BreakerRunState)
   const withOverflow = addFailureNotice(summary, sinceOverflow, 'Its lock queue is overflowing.')
   const sinceLoss = now - last(partRegistry.parts.threads.loses)
   const withLoss = addFailureNotice(withOverflow, sinceLoss, 'An update was just lost.')
-  return addFailureNotice(withLoss, now - world.failedAt, 'Some calls are failing.')
+  return addFailureNotice(withLoss, now - world.failedAt, 'Calls did fail in the last few seconds.')
 }
 
 /** Returns the most recently taken of the given transitions. */

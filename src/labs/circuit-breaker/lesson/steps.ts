@@ -184,7 +184,7 @@ export const lesson: Lesson<P> = {
             when: [{ value: 'waiting', atLeast: 100 }],
             text:
               'Still {waiting} calls queued. The breaker opened only at {last.machine.opens}, when the retries had ' +
-              'already filled the queue.',
+              'already built up a backlog.',
             example: {},
           },
           {
@@ -213,7 +213,7 @@ export const lesson: Lesson<P> = {
       pauseAt: { part: 'machine.closes' },
       baseline: withoutBreaker,
       screen: { ...bothBackends, metrics: ['failed', queued] },
-      stepThrough: 'The run is paused while the breaker is open. Step through its transitions until it closes.',
+      stepThrough: 'Step through the breaker’s transitions, from Open back to Closed.',
       result:
         'The queue had drained, so the probes succeeded and the breaker [closed](machine.closes) at ' +
         '{last.machine.closes}. **{failed} calls have failed instead of {against.failed}.**',

@@ -133,7 +133,7 @@ export const tasks: readonly CourseTask<P>[] = [
     key: '1.2',
     kind: 'diagram',
     problem:
-      'This flowchart runs once for every request. So far it only handles a healthy backend. Draw arrows to the ' +
+      'This flowchart runs once for every request. At first it only handles a healthy backend. Draw arrows to the ' +
       'three loose boxes, so that during an outage a request is either **rejected** and gets the fallback, or goes ' +
       'to the backend as a **probe**.',
     starter: { design: flowchart() },

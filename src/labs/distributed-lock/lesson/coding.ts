@@ -56,7 +56,7 @@ export const codingTask: CodingTask<typeof params> = {
   title: 'Lock service',
   problem:
     'Write a **lock service** with expiring leases and fencing tokens. The storage rejects writes with an old token. ' +
-    'So far your class grants the lock to every client.',
+    'The skeleton grants the lock to every client.',
   starter: { design: skeleton },
   scenario: {
     preset: 'pause',

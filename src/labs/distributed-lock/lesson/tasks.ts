@@ -50,7 +50,7 @@ export const tasks: readonly CourseTask<P>[] = [
     problem:
       'Six clients share one lock, and each holds it for 300 ms. A client sends **acquire**, and the service denies ' +
       'it ' +
-      'while another client holds the lock. So far a denied client gives up at once. Decide how long it keeps trying ' +
+      'while another client holds the lock. At first a denied client gives up at once. Decide how long it keeps trying ' +
       '(the **acquire timeout**) and how long it waits between attempts (the **backoff**).',
     controls: [
       { param: 'acquireTimeout', min: 0, max: 15_000, step: 500 },

@@ -45,7 +45,7 @@ export const codingTask: CodingTask<typeof params> = {
   title: 'SWIM failure detector',
   problem:
     'Write node 0’s **failure detector**. Your class gets reports about the other members, and decides which are alive, ' +
-    'suspect or dead. So far it suspects none. The diagram follows n1, which stalls and later crashes.',
+    'suspect or dead. The skeleton suspects none. The diagram follows n1, which stalls and later crashes.',
   starter: { design: skeleton },
   scenario: {
     preset: 'death',

@@ -33,7 +33,7 @@ export const codingTask: CodingTask<typeof params> = {
   title: 'Active health check',
   problem:
     'Write a load balancer’s **active health check**. Your class gets each probe result of one replica, and its status ' +
-    'decides whether that replica gets traffic. So far it removes none. The diagram follows auth-1.',
+    'decides whether that replica gets traffic. The skeleton removes none. The diagram follows auth-1.',
   starter: { design: skeleton },
   scenario: {
     preset: 'cache-down',

@@ -94,7 +94,7 @@ function Handles({ height, planes: { reads }, values, width }: ReadingsProps) {
 }
 
 /** Returns the mean of the last `count` readings at each reading. */
-const listMeans = (reads: readonly SwitchReading[], count: number): readonly number[] =>
+const listAverages = (reads: readonly SwitchReading[], count: number): readonly number[] =>
   reads.map(
     (_, n) => sum(reads.slice(Math.max(0, n + 1 - count), n + 1).map(({ value }) => value)) / Math.min(count, n + 1),
   )
@@ -134,7 +134,7 @@ function Readings({ height, planes: { own, reads }, values, width }: ReadingsPro
           />
           <polyline
             className="switch-mean"
-            points={listMeans(reads, values.averaged)
+            points={listAverages(reads, values.averaged)
               .map((mean, n) => `${x(n)},${y(mean)}`)
               .join(' ')}
           />

@@ -35,8 +35,8 @@ export const codingTask: CodingTask<typeof params> = {
   key: 'code',
   title: 'Token bucket',
   problem:
-    'Write a **token bucket** that limits each user. The simulation calls your class once for every request. So far ' +
-    'it allows all of them.',
+    'Write a **token bucket** that limits each user. The simulation calls your class once for every request. ' +
+    'The skeleton allows all of them.',
   starter: { design: skeleton },
   scenario: { preset: 'token-bucket' },
   requirements: rules,

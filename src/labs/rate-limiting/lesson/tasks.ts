@@ -73,7 +73,7 @@ export const tasks: readonly CourseTask<P>[] = [
     kind: 'diagram',
     problem:
       'This flowchart runs once for every request. The bucket starts with 10 tokens, which is its **capacity**, and ' +
-      'should regain two per second. So far it only takes a token if there is one. Add the missing steps, so that it ' +
+      'should regain two per second. At first it only takes a token if there is one. Add the missing steps, so that it ' +
       'limits both bursts and the sustained rate.',
     starter: { design: flowchart('Start[Request arrives] --> Check{tokens >= cost?}', TAKE) },
     requirements: [

@@ -18,7 +18,7 @@ import './system.css'
 /** Calls per second that one marker represents. */
 const RATE_PER_MARKER = 4
 /** The number of calls that a pile has room for at first. */
-const LEAST_PILE = 25
+const MIN_PILE = 25
 
 /** Shows who sends calls, whose calls the charted limiter rejects, and the load that reaches the backend. */
 export function LimiterSystem({ compact = false, compared, data, speed }: LabViewProps) {
@@ -95,7 +95,7 @@ function SenderRow({ children, isAlone, phase, sender }: SenderRowProps) {
             ['fine', allowed],
             ['failed', rejected],
           ]}
-          capacity={growCapacity(LEAST_PILE, allowed + rejected)}
+          capacity={growCapacity(MIN_PILE, allowed + rejected)}
         />
         <div className="limiter-outcomes">
           <span data-tone="fine">
@@ -135,7 +135,7 @@ function Backend({ allowed, otherPeak, system }: BackendProps) {
   if (senders.length > 1 || most === Infinity)
     return (
       <ServiceBox title="Backend" note={`${formatCount(allowed, 'calls')} received`} object="backend">
-        <Pile groups={[['fine', allowed]]} capacity={growCapacity(LEAST_PILE, allowed)} />
+        <Pile groups={[['fine', allowed]]} capacity={growCapacity(MIN_PILE, allowed)} />
       </ServiceBox>
     )
   const excess = Math.max(0, peak - most)

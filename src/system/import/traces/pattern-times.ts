@@ -27,13 +27,13 @@ export function measurePatternTimes(
     for (const { own } of group) nearest.push(own)
   }
   const overall = mean(times.flat())
-  const means = times.map((own) => (own.length > 0 ? mean(own) : overall))
+  const averages = times.map((own) => (own.length > 0 ? mean(own) : overall))
   const squares = (read: (time: Millis, center: Millis) => Millis): number =>
-    sum(times.flatMap((own, index) => own.map((time) => read(time, means[index]!))).map((value) => value * value))
+    sum(times.flatMap((own, index) => own.map((time) => read(time, averages[index]!))).map((value) => value * value))
   const within = squares((time, center) => time - center)
   const chance = (3 * within * patterns.length) / requests.length
   return {
-    factors: means.map((center) => center / overall),
+    factors: averages.map((center) => center / overall),
     spread: Math.sqrt(Math.max(0, squares((_, center) => center - overall) - chance) / requests.length),
     variation: Math.sqrt(within / squares((_, center) => center)),
   }

@@ -12,6 +12,7 @@ import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
 import { pause, seekPosition, setSpeed } from '../../../state/playback.ts'
 import { openSession } from '../../../state/run.ts'
 import { useSession } from '../../../state/session.ts'
+import { sendCommand } from '../../../state/simulation-connection.ts'
 
 /** A scenario and a moment in it. */
 export type TaskRun = NonNullable<TaskVerdict['run']>
@@ -26,8 +27,14 @@ export async function showRun(lab: AnyLab, task: CourseTask, { scenario, positio
   })
   const { opened } = useSession.getState()
   setSpeed(task.speed ?? 1)
-  await opening
-  if (end !== undefined && useSession.getState().opened === opened) seekPosition(position)
+  const { detail } = await opening
+  if (end === undefined) return
+  // A long run opens in chunks, whose last frame may come without readings.
+  const final = (detail ?? (await sendCommand({ kind: 'inspect' })).detail)?.samples.here
+  if (useSession.getState().opened !== opened) return
+  if (final)
+    useSession.setState({ judged: { time: end, readings: { ...final.levels, ...final.totals, ...final.pending } } })
+  seekPosition(position)
 }
 
 /** Returns the first test run of a task whose answer consists of settings. */
