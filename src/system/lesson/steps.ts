@@ -127,14 +127,13 @@ const cause: LessonStep<ShopParams> = {
   key: 'cause',
   title: 'Find the cause',
   text:
-    'The [database](database) is slow from 3 s to 8 s. After that it can serve 100 queries per second again, and ' +
-    'clients ' +
-    'still send requests at only {traffic.rate}.',
+    'The [database](database) is slow from 3 s to 8 s. After that it can serve 100 queries per second again. Client ' +
+    'traffic varies from second to second, but still averages only {traffic.rate}.',
   scenario: broken,
   pauseAt: { at: 25_000 },
   from: 2000,
   speed: 5,
-  screen: { ...screen, diagram: 'status', metrics: [successRate, databaseQueue] },
+  screen: { ...screen, pictureHeight: 230, diagram: 'status', metrics: [successRate, databaseQueue] },
   prediction: {
     question: 'What is wrong at 25 s, long after the slowdown has ended?',
     options: [

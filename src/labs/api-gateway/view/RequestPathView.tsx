@@ -3,7 +3,6 @@ import { formatCount, formatNumber } from '../../../base/units.ts'
 import { backendMachine } from '../../../engines/gateway/machine.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
 import { SystemLayout } from '../../../view/system/Boxes.tsx'
-import { RequestSign } from '../../../view/system/LaneMarkers.tsx'
 import { Queue } from '../../../view/system/Queue.tsx'
 import { useReducedMotion } from '../../../view/system/use-reduced-motion.ts'
 import { Workers } from '../../../view/system/Workers.tsx'
@@ -95,9 +94,7 @@ function Gates({
           <span>
             {refused > 0 && `${gate === 'balancer' ? 'fails' : 'rejects'}\n${perSecond(refused)}`}
             {refused === 0 && gate === 'balancer' && traffic.retries > 0 && (
-              <span>
-                <RequestSign retry /> {`retries\n${perSecond(traffic.retries)}`}
-              </span>
+              <span>{`retries\n${perSecond(traffic.retries)}`}</span>
             )}
           </span>
         </div>
@@ -243,7 +240,7 @@ export function RequestPathView(props: Props) {
       </p>
       <div className="gauge-row" data-object="rules">
         <Gauge param="userRate" label="Each user may send" zero="any" />
-        <Gauge param="tries" label="Tries per request" />
+        <Gauge param="tries" label="Attempts per request" />
       </div>
       {chosen && <RequestTrace key={chosen.number} request={chosen} onClose={() => choose(undefined)} />}
     </SystemLayout>

@@ -252,7 +252,7 @@ export const lesson: Lesson<P> = {
       title: 'Spare capacity costs money',
       text:
         'The predictive autoscaler divides its forecast by the **load per instance**. An [instance](instances) can ' +
-        'serve {capacity}, and this run plans for only {perInstance}, which leaves much of it idle.',
+        'serve {capacity}, so planning for only {perInstance} leaves much of it idle.',
       scenario: ramp({ ...predictive, perInstance: 100 }),
       speed: 50,
       pauseAt: { at: 300_000 },

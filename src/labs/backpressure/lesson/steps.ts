@@ -291,7 +291,7 @@ export const lesson: Lesson<P> = {
       key: 'summary',
       title: 'Keep the consumer busy',
       text:
-        'The same burst arrives at 2 s. Each producer now has only {prefetch} [credits](credit), and new credit ' +
+        'The same burst arrives at 2 s. Each producer starts with only {prefetch} [credits](credit), and new credit ' +
         'takes {feedbackDelay} to arrive.',
       scenario: burst(4),
       speed: 2,

@@ -106,7 +106,7 @@ export const lesson: Lesson<P> = {
       key: 'tipping-point',
       title: 'Cause the collapse',
       text:
-        'The load is light again. **Goodput** is the rate of calls that finish while their caller is still waiting. ' +
+        'The load starts light. **Goodput** is the rate of calls that finish while their caller is still waiting. ' +
         'It does not level off at the capacity of [C](last): it collapses.',
       scenario: { keepActs: false, set: { arrivalRate: 1 } },
       speed: 10,
@@ -302,7 +302,7 @@ export const lesson: Lesson<P> = {
       screen: compare('With your check', { pictureHeight: 195, metrics: [wasted, succeeded], chart: 'work' }),
       controls: ['begins'],
       turn: {
-        goal: 'Press a rule for starting calls with which C wastes less than 30% of its work at 30 s.',
+        goal: 'Choose which calls C starts, so that it wastes less than 30% of its work at 30 s.',
         hint: 'A call that has not expired yet can still have less time left than the work takes.',
         solution: { set: { begins: 'canFinish' } },
         misses: [

@@ -199,7 +199,7 @@ export const lesson: Lesson<P> = {
       key: 'limit',
       title: 'Tell a bug from chance',
       text:
-        'The same [checks](checks) judge two releases. The upper version fails 10% of its requests. The lower one is ' +
+        'The same [checks](checks) judge two releases. One version fails 10% of its requests. The other is ' +
         'healthy and fails the usual {oldErrors}.',
       scenario: { set: noisy },
       from: 5000,
@@ -317,7 +317,13 @@ export const lesson: Lesson<P> = {
       speed: 100,
       pauseAt: { at: 600_000 },
       baseline: { title: 'with the original pauses', set: { pause: 60_000 } },
-      screen: { ...beside('With your pauses of {param.pause}'), metrics: ['hurt'], chart: 'hurt', series: ['hurt'] },
+      screen: {
+        ...beside('With your pauses of {param.pause}'),
+        pictureHeight: 195,
+        metrics: ['hurt'],
+        chart: 'hurt',
+        series: ['hurt'],
+      },
       controls: [{ param: 'pause', min: 30_000, max: 300_000, step: 30_000 }],
       turn: {
         goal: 'Drag the [length of each pause](plan) until the canary rolls the leak back.',

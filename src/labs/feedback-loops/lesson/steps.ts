@@ -85,7 +85,7 @@ export const lesson: Lesson<P> = {
       key: 'storm',
       title: 'Clients retry once',
       text:
-        'To save those requests, each client now **[retries](loop)** once after a timeout. Demand is still ' +
+        'To save those requests, each client now **[retries](loop)** once after a timeout. Mean demand is ' +
         '{arrivalRate}, capacity is 300/s, and the service pauses for 2 s.',
       scenario: { preset: 'storm' },
       pauseAt: { at: 20_000 },
@@ -176,7 +176,7 @@ export const lesson: Lesson<P> = {
       title: 'A tempting fix: wait before retrying',
       text:
         'A common response is a **[backoff](loop)**, a wait before each retry. It is now {tryAfter} on average, as ' +
-        'long as the pause itself. Demand is {arrivalRate} again.',
+        'long as the pause itself. Demand averages {arrivalRate} again.',
       scenario: { preset: 'storm', set: { tryAfter: 2000 } },
       pauseAt: { at: 25_000 },
       speed: 5,
@@ -267,7 +267,7 @@ export const lesson: Lesson<P> = {
       key: 'throttle',
       title: 'A balancing loop',
       text:
-        'Demand is now {arrivalRate}, above the capacity. Instead of retrying, clients **[throttle](loop)** ' +
+        'Demand now averages {arrivalRate}, above the capacity. Instead of retrying, clients **[throttle](loop)** ' +
         'themselves: the more requests fail, the fewer [attempts](attempts) they send.',
       scenario: { preset: 'throttle' },
       pauseAt: { at: 31_000 },

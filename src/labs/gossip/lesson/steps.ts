@@ -255,7 +255,7 @@ export const lesson: Lesson<P> = {
       key: 'false-positives',
       title: 'Keep live nodes in the cluster',
       text:
-        'No node crashes here, but the network loses {loss} of messages. Suspicion is off, so one failed probe ' +
+        'No node crashes here, but the network loses {loss} of messages. Without suspicion, one failed probe ' +
         'marks a live node [Dead](members.dead): a **false positive**. With **indirect probes**, other peers ' +
         'try to reach it first.',
       scenario: members(hasty),

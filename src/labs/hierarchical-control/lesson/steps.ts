@@ -179,7 +179,7 @@ export const lesson: Lesson<P> = {
       },
       result:
         'Throughput is **{served}** with {messages} messages per second. The quota now follows ' +
-        'the hotspot closely enough.',
+        'the hotspot. Cells still reject requests, because their total load exceeds the budget.',
       claims: [
         { value: 'served', atLeast: 0.9 },
         { value: 'messages', atMost: 6 },
@@ -233,7 +233,7 @@ export const lesson: Lesson<P> = {
       controls: ['alone'],
       turn: {
         goal:
-          'Press a fallback that protects the [database](database) without turning away the ' +
+          'Choose a fallback that protects the [database](database) without turning away the ' +
           'users of [cell 1](cell1).',
         hint: 'The parent must keep a reserve for the quota that the cell goes on using.',
         solution: { set: { alone: 'safe' } },

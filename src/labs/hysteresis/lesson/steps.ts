@@ -193,7 +193,7 @@ export const lesson: Lesson<typeof params> = {
             feedback: 'Debouncing counts readings. It does not look at how far above the threshold they are.',
           },
           {
-            label: 'After about 2 s',
+            label: 'After 2 to 3 s',
             claims: [{ value: 'delay', atLeast: 1500, atMost: 3000 }],
             feedback: 'Five readings span 2 s, however large the overload is.',
           },

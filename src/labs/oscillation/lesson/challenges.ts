@@ -3,6 +3,8 @@ import type { params } from '../params.ts'
 
 const seeds = [1, 2, 3, 4, 5]
 
+const ERROR_DEFINITION = 'Each missing or idle instance adds 1 to that error per second.'
+
 /** Tuning challenges, each scored across several seeds. */
 export const challenges: readonly Challenge<typeof params>[] = [
   {
@@ -10,7 +12,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     title: 'Fast and stable',
     text:
       'Metrics are 2 s old, one instance fails every second, and the load needs 130 instances for 40 s. Over 90 s, ' +
-      'keep the accumulated error within 340 instance-seconds and add or remove at most 220 instances.',
+      `keep the accumulated error within 340 and add or remove at most 220 instances. ${ERROR_DEFINITION}`,
     fixed: { delay: 2000, noise: 1, lost: 1, load: 1000, moves: false, most: 200, cure: 'none' },
     acts: [
       { at: 5000, set: { load: 1300 } },
@@ -44,7 +46,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     title: 'Stabilize a threshold controller',
     text:
       'Metrics are 3 s old. Using thresholds, track a load that needs 130, 118 and 100 instances with at most ' +
-      '3 direction reversals and 900 instance-seconds of accumulated error.',
+      `3 direction reversals and an accumulated error of at most 900. ${ERROR_DEFINITION}`,
     fixed: {
       rule: 'thresholds',
       goesOn: false,

@@ -38,8 +38,8 @@ export function Controller({ terms }: Pick<RunPlotData, 'terms'>) {
           />
         </p>
       ))}
-      <Gauge param="gain" label="Corrects" />
-      <Gauge param="integralTime" label="Sums over" />
+      <Gauge param="gain" label="Gain of" />
+      <Gauge param="integralTime" label="Integral time of" />
     </div>
   )
 }

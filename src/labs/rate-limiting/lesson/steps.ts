@@ -201,7 +201,7 @@ export const lesson: Lesson<P> = {
       key: 'cost',
       title: 'The cost: rejecting normal traffic',
       text:
-        'A limiter cannot tell good calls from bad ones. These [clients](clients) average {background}, which is ' +
+        'A limiter cannot tell good calls from bad ones. These [clients](clients) average about {background}, ' +
         'below the refill rate of {refill}. To forbid bursts, someone has cut the [capacity](tokens) to {capacity}.',
       scenario: randomCalls({ background: 1.5, capacity: 1 }),
       speed: 5,

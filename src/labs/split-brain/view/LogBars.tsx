@@ -107,7 +107,7 @@ export function LogBars({ cluster }: { readonly cluster: ClusterViewData }) {
                   <ToneShape tone={tone} /> {status}
                 </b>
                 <span>
-                  {formatCount(side.running.length, 'nodes')} up, {side.quorum} needed
+                  {formatCount(side.running.length, 'nodes')} up, {side.quorum}&nbsp;needed
                 </span>
                 <QuorumDots {...side} />
               </p>

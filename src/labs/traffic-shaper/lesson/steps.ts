@@ -78,8 +78,8 @@ export const lesson: Lesson<typeof params> = {
       key: 'capacity',
       title: 'Cause bufferbloat',
       text:
-        'This [router](router) has room for only {room} packets. A larger queue drops fewer packets, which sounds ' +
-        'like an improvement. But the link needs 1.2 ms to send each upload packet.',
+        'This [router](router) starts with room for only {room} packets. A larger queue drops fewer packets, ' +
+        'which sounds like an improvement. But the link needs 1.2 ms to send each upload packet.',
       scenario: { keepActs: false, set: { ...steady, room: 100 } },
       speed: 2,
       pauseAt: { at: 7000 },
