@@ -89,7 +89,7 @@ test.each<[RegExp, Settings]>([
   [/Retries stop as no other backend is left/, { ...failingFast, ...all('fails'), budget: 'none', tries: 4 }],
   [/Retries stop as the request timed out/, { ...failingFast, backend3: 'silent', timeout: 500 }],
   [/ejection limit.* Retries stop as /, { ...failingFast, guard: 'outlier' }],
-  [/of \d+\*\*\.$/, { ...failingFast, tries: 1 }],
+  [/of \d+ requests\*\* failed\.$/, { ...failingFast, tries: 1 }],
 ])('the caption says why failed requests were not retried: %s', (expected, set) => {
   const { caption } = runUntil(8000, set)
   expect(caption).toMatch(expected)

@@ -5,9 +5,9 @@ import { groupUses, type Message, type Use, type Visit } from './visits.ts'
 const ROUNDING: Millis = 1
 /** A call may outlast its caller by this ratio, because a span can end some time after its response. */
 const OVERRUN = 0.2
-/** If this ratio of the same calls is certainly detached, so are those that seem to be. From `MIN_SHARE`, all are. */
+/** If this ratio of the same calls is certainly detached, so are those that seem to be. From `NEARLY_ALL`, all are. */
 const SOME = 0.1
-const MIN_SHARE = 0.8
+const NEARLY_ALL = 0.8
 
 /** How long a call continues after its caller's response, by timestamps that may come from different clocks. */
 const overrunOf = ({ call: { span }, caller }: Use): Millis =>
@@ -41,7 +41,7 @@ export function detachCalls(visits: readonly Visit[], notices: string[]): readon
     const isRepeated = ratio > 0 && new Set(uses.map(({ caller }) => caller)).size < uses.length
     for (const use of uses) {
       const { span, target } = use.call
-      if ((ratio >= MIN_SHARE && !isRepeated) || isDetached(use) || (ratio >= SOME && seemsDetached(use))) {
+      if ((ratio >= NEARLY_ALL && !isRepeated) || isDetached(use) || (ratio >= SOME && seemsDetached(use))) {
         target.consumed.push({ destination: '', publisher: use.caller } satisfies Message)
         detached.add(target)
       } else if (span === target.span && !target.isInferred && overrunOf(use) > span.duration)
