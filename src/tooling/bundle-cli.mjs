@@ -82,7 +82,15 @@ async function bundleChunks(input, outDir) {
       outDir,
       emptyOutDir: true,
       // All chunks share the worker's folder, because they locate it relative to themselves.
-      rolldownOptions: { input, output: { entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js' } },
+      rolldownOptions: {
+        input,
+        output: {
+          entryFileNames: '[name].js',
+          chunkFileNames: '[name]-[hash].js',
+          // Editors read the API's documentation from its type declarations.
+          comments: { jsdoc: false },
+        },
+      },
     },
   })
 }

@@ -36,7 +36,9 @@ export const exampleRuns = {
     speed: 2,
     until: 60_000,
     chart: 'requests',
-    result: 'Capacity oscillates between 0 and 200 instances. About 2,100 instance-seconds of demand went unmet.',
+    result:
+      'Capacity oscillates between 0 and 200 instances. ' +
+      'The shortfall adds up to about 2,100 instances missing for one second.',
   },
   prompt: {
     title: 'Fresh metrics',
@@ -45,7 +47,9 @@ export const exampleRuns = {
     speed: 5,
     until: 60_000,
     chart: 'requests',
-    result: 'Capacity settles within one instance of demand. Fewer than 30 instance-seconds of demand went unmet.',
+    result:
+      'Capacity settles within one instance of demand. ' +
+      'The shortfall adds up to fewer than 30 instances missing for one second.',
   },
   pause: {
     title: 'Slow or dead?',
