@@ -112,5 +112,7 @@ test('the System view lists failed dependencies and the probes that check them',
   const columns = listColumns(playPreset('restart-storm', 14_600))
   expect(columns.flat()).not.toContain('Ready')
   expect(columns.find((column) => column.includes('Stopping'))?.[5]).toBe('3 failed')
-  expect(page.querySelector('.health-needs')?.textContent).toMatch(/Database down.*Checked by readiness and liveness/)
+  expect(page.querySelector('.health-needs')?.textContent).toMatch(
+    /Database down.*Dependencies checked by readiness and liveness/,
+  )
 })

@@ -13,7 +13,7 @@ export function describeAutoscaler(system: ScalingSystemData): readonly [status:
   if (isFlapping) return ['flapping', 'failed', formatCount(actions, 'scaling actions')]
   if (change !== 0)
     return [`${change > 0 ? 'added' : 'removed'} ${formatNumber(Math.abs(change))}`, 'caution', `saw ${reading}`]
-  if (Number.isNaN(cooldownLeft)) return ['no change', isOverloaded ? 'idle' : 'fine', reading]
+  if (Number.isNaN(cooldownLeft)) return ['no change', isOverloaded ? 'idle' : 'fine', `saw ${reading}`]
   return ['cooldown', 'idle', startupLeft > 0 ? 'waits for startup' : `${formatTimeLeft(cooldownLeft)} left`]
 }
 

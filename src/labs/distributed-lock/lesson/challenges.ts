@@ -26,7 +26,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'acceptedSoFar', atLeast: 120 },
     ],
     controls: ['ttl', 'guard', 'fencing'],
-    screen: { chart: 'conflicts', diagram: 'storage' },
+    screen: { chart: 'conflicts', diagram: 'storage', pictureHeight: 260 },
     explain(missed, { fencing }) {
       if (missed === 'acceptedSoFar')
         return (
@@ -79,7 +79,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'orphanTime', atMost: 4500 },
     ],
     controls: ['ttl', 'heartbeat'],
-    screen: { chart: 'locks' },
+    screen: { chart: 'locks', pictureHeight: 250 },
     explain(missed, { heartbeat, ttl }) {
       if (missed === 'orphanTime')
         return 'A crashed client cannot release its lock, so the others had to wait for its TTL of {ttl} to run out.'
@@ -116,7 +116,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
       { probe: 'gaveUpShare', atMost: 0 },
     ],
     controls: ['waiting', 'backoff', 'backoffBase'],
-    screen: { chart: 'clients', pictureHeight: 270 },
+    screen: { chart: 'clients', pictureHeight: 290 },
     explain(missed, { waiting }) {
       if (waiting === 'herd')
         return 'Each release wakes all waiting clients. They all send a request, and only one gets the lock.'

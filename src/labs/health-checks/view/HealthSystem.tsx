@@ -103,7 +103,7 @@ function Conditions({ compact, frame }: { readonly compact: boolean; readonly fr
           />
         </li>
       ))}
-      {probesOfDependencies.length > 0 && <li>Checked by {probesOfDependencies.join(' and ')}</li>}
+      {probesOfDependencies.length > 0 && <li>Dependencies checked by {probesOfDependencies.join(' and ')}</li>}
       {probeLoss > 0 && (
         <li data-tone="caution">
           <b>The network loses {formatQuantity(probeLoss, 'share')} of probes</b>

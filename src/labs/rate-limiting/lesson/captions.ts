@@ -200,7 +200,10 @@ function burst({ world, params: settings, now }: LimiterRunState): Caption | und
   if (at < world.stats.since || sent < 2 || now - at > CAPTION_DURATION) return undefined
   const admitted = (lane: number): number =>
     Math.min(sent, (world.stats.admitted[lane] as number) - (before[lane] as number))
-  const shown = visibleLimiters(settings).slice(0, 4)
+  const visible = visibleLimiters(settings)
+  const focus = limiterIndex[settings.focus]
+  // The picture shows the limiter in focus, so the caption must not end before it.
+  const shown = visible.indexOf(focus) >= MAX_LISTED ? [focus] : visible.slice(0, MAX_LISTED)
   if (shown.length === 0) return undefined
   const parts = shown.map((lane) => `${nameInSentence(lane)} allowed ${formatNumber(admitted(lane))}`)
   return {
@@ -264,13 +267,15 @@ function summary({ world, params: settings }: LimiterRunState): Caption {
     return { tone: 'idle', text }
   }
   const parts = shown.map((lane) => `${nameInSentence(lane)} allowed ${formatNumber(admitted[lane] as number)}`)
-  const refusing = [...shown, limiterIndex[settings.focus]].some((lane) => (world.stats.refused[lane] as number) > 0)
+  const refusing = [...shown, focus].some((lane) => (world.stats.refused[lane] as number) > 0)
   const soFar = arrived < world.totals.calls ? `${describeSource(settings)} so far` : 'so far'
   return {
     tone: refusing ? 'caution' : 'fine',
     text: `Of **${calls(arrived)}** ${since > 0 ? `since ${formatEventTime(since)}` : soFar}, ${listed(parts)}.`,
   }
 }
+
+const MAX_LISTED = 4
 
 const listed = (parts: readonly string[]): string =>
   parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`
