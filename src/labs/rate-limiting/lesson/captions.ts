@@ -200,10 +200,7 @@ function burst({ world, params: settings, now }: LimiterRunState): Caption | und
   if (at < world.stats.since || sent < 2 || now - at > CAPTION_DURATION) return undefined
   const admitted = (lane: number): number =>
     Math.min(sent, (world.stats.admitted[lane] as number) - (before[lane] as number))
-  const visible = visibleLimiters(settings)
-  const focus = limiterIndex[settings.focus]
-  // The picture shows the limiter in focus, so the caption must not end before it.
-  const shown = visible.indexOf(focus) >= MAX_LISTED ? [focus] : visible.slice(0, MAX_LISTED)
+  const shown = visibleLimiters(settings).slice(0, 4)
   if (shown.length === 0) return undefined
   const parts = shown.map((lane) => `${nameInSentence(lane)} allowed ${formatNumber(admitted(lane))}`)
   return {
@@ -258,7 +255,7 @@ function loss({ world, params: settings }: LimiterRunState): Caption | undefined
 
 function summary({ world, params: settings }: LimiterRunState): Caption {
   const { admitted, arrived, since } = world.stats
-  const shown = visibleLimiters(settings).slice(0, 4)
+  const shown = listCaptionLimiters(settings)
   if (arrived === 0 || shown.length === 0) {
     const text =
       since > 0
@@ -267,7 +264,7 @@ function summary({ world, params: settings }: LimiterRunState): Caption {
     return { tone: 'idle', text }
   }
   const parts = shown.map((lane) => `${nameInSentence(lane)} allowed ${formatNumber(admitted[lane] as number)}`)
-  const refusing = [...shown, focus].some((lane) => (world.stats.refused[lane] as number) > 0)
+  const refusing = [...shown, limiterIndex[settings.focus]].some((lane) => (world.stats.refused[lane] as number) > 0)
   const soFar = arrived < world.totals.calls ? `${describeSource(settings)} so far` : 'so far'
   return {
     tone: refusing ? 'caution' : 'fine',
@@ -276,6 +273,15 @@ function summary({ world, params: settings }: LimiterRunState): Caption {
 }
 
 const MAX_LISTED = 4
+
+/** The first limiters that are compared, or only the one in the picture if that list would omit it. */
+function listCaptionLimiters(settings: LimiterRunState['params']): readonly number[] {
+  const visible = visibleLimiters(settings)
+  const focus = limiterIndex[settings.focus]
+  return visible.indexOf(focus) >= MAX_LISTED || (!visible.includes(focus) && settings.code === 'correct')
+    ? [focus]
+    : visible.slice(0, MAX_LISTED)
+}
 
 const listed = (parts: readonly string[]): string =>
   parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`
