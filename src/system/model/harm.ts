@@ -34,7 +34,9 @@ const SPACINGS_TO_END = 4
 const keepsLosing = ({ losses, since, spacing }: Ledger['series']): boolean =>
   losses >= MIN_SERIES && since < SPACINGS_TO_END * spacing
 
-function extendSeries(series: Ledger['series'], { lost, useful }: Work, isForgotten: boolean): void {
+/** Only for a traffic source. A queue's losses are forecast and revised, so their spacing means nothing. */
+function extendSeries({ lastSecond: { lost, useful }, latest, series }: Ledger): void {
+  const isForgotten = latest.lost + latest.useful === 0
   series.since += useful
   if (isForgotten || series.since >= MAX_SPACING) series.losses = 0
   if (lost === 0 || useful >= MAX_SPACING) return
@@ -105,7 +107,6 @@ function closeSecond(ledger: Ledger, { lost, useful }: Work, arrivals: number, n
   if (outcomes > 0) ledger.latestAt = now
   const gap = Math.max(1000, ledger.latestAt / Math.max(1, arrivals))
   const kept = now - ledger.latestAt > IDLE_MEMORY * gap ? 0 : MEMORY / (MEMORY + outcomes)
-  extendSeries(ledger.series, lastSecond, kept === 0)
   latest.useful = kept * latest.useful + lastSecond.useful
   latest.lost = kept * latest.lost + lastSecond.lost
 }
@@ -118,6 +119,7 @@ export function measureHarm(world: SystemWorld, plan: Plan, now: Millis): void {
     const { lost, useful } = ledger.ended
     if (queue) closeSecond(ledger, workOfQueue(queue), queue.broker.published + queue.dropped, now)
     else closeSecond(ledger, { useful, lost: lost + hanging[index]! }, useful + lost + hanging[index]!, now)
+    if (!queue) extendSeries(ledger)
   }
 }
 
