@@ -2,6 +2,7 @@ import * as v from 'valibot'
 import { create } from 'zustand'
 import { dictionary, optionalFields } from '../../base/salvage.ts'
 import type { ParamValues } from '../../contract/param.ts'
+import { DRILL_WORK_VERSION, type DrillRecord, type DrillWork, drillWorkSchema } from '../../scenario/drill-work.ts'
 import { type TaskWork, taskWorkSchema, valuesSchema } from '../../scenario/task-work.ts'
 import { showNotice } from './session.ts'
 import { persistStore } from './storage.ts'
@@ -53,6 +54,7 @@ export interface LabProgress {
 /** The user's progress in all labs. */
 export interface Progress {
   readonly labs: Readonly<Record<string, Partial<LabProgress>>>
+  readonly drills?: DrillWork
   /** The name that the user's backups carry. */
   readonly name?: string
   /** The most recent run: its lab, link fragment and virtual time. */
@@ -94,6 +96,13 @@ export function recordShownReferences(lab: string, tasks: readonly string[]): vo
     updateProgress(lab, { referenceShown: { ...shown, ...Object.fromEntries(tasks.map((key) => [key, true])) } })
 }
 
+/** Saves the work on one drill. */
+export function recordDrill(id: string, record: DrillRecord): void {
+  useProgress.setState(({ drills }) => ({
+    drills: { version: DRILL_WORK_VERSION, records: { ...drills?.records, [id]: record } },
+  }))
+}
+
 /** Saves the most recent run so that the user can resume it. */
 export const recordLastRun = (left: Progress['left']): void => useProgress.setState({ left })
 
@@ -132,6 +141,7 @@ export const progressSchema = optionalFields<Progress>({
       drafts: dictionary(v.string()),
     }),
   ),
+  drills: drillWorkSchema,
   name: v.string(),
   left: v.looseObject({
     lab: v.optional(v.string(), ''),

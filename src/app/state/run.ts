@@ -199,12 +199,12 @@ export function triggerAction(name: string, args?: Readonly<Record<string, numbe
 
 /** Changes a setting at the current position. Structural settings restart the run. */
 export function setParam(name: string, value: ParamValue): void {
-  const { lab, frame, preset, breakpoints, playing, system } = useSession.getState()
+  const { lab, frame, preset, breakpoints, playing, system, drill } = useSession.getState()
   const param = lab?.params[name]
   if (!lab || !param || !frame || frame.params[name] === value) return
   pushUndoStep(param.label)
   const change = withImpliedChanges(lab.params, name, value, frame.params)
-  if (param.replays) replay(frame, change)
+  if (param.replays || drill) replay(frame, change)
   else if (param.restarts) {
     void openSession({
       lab,
@@ -217,14 +217,14 @@ export function setParam(name: string, value: ParamValue): void {
   } else void intervene({ set: change })
 }
 
-/** Replays the run to observe a different node or client, preserving the automatic pause and the chart zoom. */
-function replay(frame: Frame, watched: Scenario['params']): void {
+/** Replays the run with other settings, such as the node or client to observe. It preserves the automatic pause and the chart zoom. */
+function replay(frame: Frame, change: Scenario['params']): void {
   const { scenario, position } = getPendingOpenCommand() ?? frame
   const { breakpoints, pinned } = useSession.getState()
   useSession.setState({ caption: undefined, pinnedEvent: undefined, why: undefined })
   void sendOpenCommand({
     kind: 'open',
-    scenario: withSettings(scenario, watched),
+    scenario: withSettings(scenario, change),
     breakpoints,
     ...(position && { position }),
   })

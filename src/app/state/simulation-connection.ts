@@ -44,7 +44,7 @@ export function connectSimulation(
     nextFrame,
     wall: now,
     playTo,
-    onFrame: handleFrame,
+    onFrame: (frame) => handleFrame(useSession.getState().drill?.filter(frame) ?? frame),
     onDisconnect: handleDisconnect,
     view: () => useSession.getState().labView,
     scopes: () => useSession.getState().scopes,

@@ -98,6 +98,7 @@ export function restoreBackup(text: string, starters: Starters = {}): RestoreOut
       [counts.lessons, 'lessons'],
       [counts.solved, 'solved challenges'],
       [counts.answers, 'task answers'],
+      [counts.drills, 'drills'],
       [counts.designs, 'designs'],
       [counts.versions, 'earlier versions'],
       [added.length, 'notes'],

@@ -7,6 +7,7 @@ import {
   isLessonDone,
   type LabProgress,
   type Progress,
+  recordDrill,
   recordLastRun,
   selectLabProgress,
   updateProgress,
@@ -19,6 +20,7 @@ export interface ProgressCounts {
   solved: number
   designs: number
   answers: number
+  drills: number
   versions: number
   rivals: number
   lastRuns: number
@@ -91,7 +93,16 @@ function mergeLesson(mine: LabProgress, theirs: LabProgress): Partial<LabProgres
 
 /** Merges progress from a backup. A lesson continues at the later step; in other conflicts, this browser wins. */
 export function mergeProgress(other: Progress, starters: Starters): ProgressCounts {
-  const counts: ProgressCounts = { lessons: 0, solved: 0, designs: 0, answers: 0, versions: 0, rivals: 0, lastRuns: 0 }
+  const counts: ProgressCounts = {
+    lessons: 0,
+    solved: 0,
+    designs: 0,
+    answers: 0,
+    drills: 0,
+    versions: 0,
+    rivals: 0,
+    lastRuns: 0,
+  }
   for (const lab of Object.keys(other.labs)) {
     const mine = selectLabProgress(useProgress.getState(), lab)
     const theirs = selectLabProgress(other, lab)
@@ -114,6 +125,12 @@ export function mergeProgress(other: Progress, starters: Starters): ProgressCoun
     })
     for (const [editor, versions] of Object.entries(theirs.earlier ?? {}))
       counts.versions += mergeVersions(lab, editor, versions)
+  }
+  for (const [id, record] of Object.entries(other.drills?.records ?? {})) {
+    const own = useProgress.getState().drills?.records[id]
+    if (own && (own.solved || !record.solved)) continue
+    recordDrill(id, record)
+    counts.drills += 1
   }
   if (useProgress.getState().left.link === '' && other.left.link !== '') {
     recordLastRun(other.left)

@@ -140,8 +140,8 @@ function findFinalChanges(lab: AnyLab): ParamValues {
 }
 
 function followRun(): void {
-  const { lab, opened } = useSession.getState()
-  if (!lab?.derive || !currentScenario()) {
+  const { drill, lab, opened } = useSession.getState()
+  if (drill || !lab?.derive || !currentScenario()) {
     seen = undefined
     return
   }
