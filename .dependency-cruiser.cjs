@@ -140,7 +140,7 @@ const libraryImporters = {
   'lucide-react': '^src/app/',
   '@fontsource-variable': '^src/app/',
   'react-dom': '^src/app/',
-  valibot: '^src/(api|app|base|scenario)/',
+  valibot: '^src/((api|app|base|scenario)/|system/drills/link[.]ts$)',
   yaml: '^src/(formats/syntax/yaml[.]ts$|system/(format|import)/)',
   react: '^src/(app/|view/|labs/[^/]+/(View[.]tsx$|view/(?!data[./])))',
 }

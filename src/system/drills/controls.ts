@@ -38,6 +38,8 @@ export interface ControlRun {
   readonly until: Millis
   /** The run ends at this time if it has done no harm yet. Most weaknesses have no effect, which shows early. */
   readonly harmBy?: Millis
+  /** Is called after every `interval` and at the end, to read the run's probes. */
+  readonly watch?: { readonly interval: Millis; readonly sample: (read: (probe: string) => number) => void }
 }
 
 /** Receives the share of the budget that is used, and is awaited. To cancel the search for a drill, it throws. */
@@ -67,26 +69,27 @@ export class Controls {
   }
 
   /** Returns the harm in one run, or undefined if the run exceeds its budget or a limit of the simulation. */
-  async run({ harmBy, isCalm, params, seed, system, until }: ControlRun): Promise<Harm | undefined> {
+  async run({ harmBy, isCalm, params, seed, system, until, watch }: ControlRun): Promise<Harm | undefined> {
     const { queues, workloads } = responseOf(system)
     const declared = specScenario(system)
     const scenario = { ...declared, seed, params: { ...declared.params, ...params }, ...(isCalm && { acts: [] }) }
     const run = new Simulation(simulationSetup(system, scenario))
     run.plan(toInterventions(system, scenario))
-    const read = (): Harm =>
-      readHarm(workloads, (key) => system.probes[key]!.read(run.world, run.params as never, run.now))
+    const readProbe = (key: string): number => system.probes[key]!.read(run.world, run.params as never, run.now)
+    const read = (): Harm => readHarm(workloads, readProbe)
     const text = specOfLab(system)
     const before = this.#spent + queues.length * (COSTS.start + (this.#compiled.has(text) ? 0 : COSTS.compile))
     this.#compiled.add(text)
-    for (let time = harmBy ?? until; ; ) {
+    for (let time = watch?.interval ?? harmBy ?? until; ; ) {
       const ending = run.advance({ time, event: Infinity }, { events: EVENTS_PER_REPORT })
       const work = run.number + (queues.length * COSTS.second * run.now) / 1000
       this.#spent = before + work
       await this.#listener?.(this.used)
       if (ending === 'outgrown' || work > RUN_SHARE * this.#budget) return undefined
       if (ending !== 'arrived') continue
-      if (time === until || !isHarmed(read())) return read()
-      time = until
+      watch?.sample(readProbe)
+      if (time === until || !(watch || isHarmed(read()))) return read()
+      time = watch ? Math.min(until, time + watch.interval) : until
     }
   }
 }

@@ -13,6 +13,8 @@ const HEADROOM = 6
 /** Service visits per second. The traffic is as low as this allows, because a drill takes many runs. */
 const VISITS = 25
 const RARE_RATE = 1
+/** A learner reads the figures of single seconds, which needs more traffic. These are requests per second. */
+const READABLE = { visits: 80, min: 8, max: 20 }
 const CACHE_MISSES = 0.2
 
 interface Load {
@@ -28,6 +30,8 @@ interface Draft extends Topology {
   readonly dice: Dice
   readonly domain: Domain
   readonly shape: Shape
+  /** Chooses between values that are all sound. Without variety, it returns the first. */
+  readonly vary: <Item>(items: readonly Item[]) => Item
   readonly loads: ReadonlyMap<Node, Load>
   readonly replicas: ReadonlyMap<Node, number>
   /** The size of each caller's pool, for the databases that have them. */
@@ -69,20 +73,23 @@ const peakOf = ({ latency, rate, waiting }: Load): number => (rate * (HEADROOM *
 
 const timeoutOf = ({ latency, waiting }: Load): Millis => roundUp(2 * HEADROOM * latency + waiting)
 
-function writeCall({ dice, loads, replicas, shape }: Draft, caller: Node, link: Link): Entry {
+function writeCall({ dice, loads, replicas, shape, vary }: Draft, caller: Node, link: Link): Entry {
   const { cache, optional, probability, to } = link
   const load = loads.get(to)!
   const hasTimeout = shape !== 'noTimeouts'
   const isBalanced = replicas.get(to)! > 1
   const keys = roundUp(CACHE_MISSES * 60 * loads.get(caller)!.rate)
-  const retry = { attempts: 3, backoff: dice.pick(['20ms', '50ms', '100ms']), jitter: 'full' }
+  const retry = { attempts: vary([3, 3, 2, 4]), backoff: dice.pick(['20ms', '50ms', '100ms']), jitter: 'full' }
   return {
-    ...(hasTimeout && { timeout: writeTime(optional ? optionalTimeout(load.latency) : timeoutOf(load)) }),
+    ...(hasTimeout && {
+      timeout: writeTime(optional ? optionalTimeout(load.latency) : roundUp(timeoutOf(load) * vary([1, 1, 0.6]))),
+    }),
     ...(optional && { optional }),
     ...(probability < 1 && { probability: `${100 * probability}%` }),
     ...(isBalanced && dice.chance(0.3) && { balancer: dice.pick(['least-connections', 'peak-ewma']) }),
     ...(!optional && dice.chance(0.6) && { retry: { ...retry, ...(dice.chance(0.3) && { budget: '50%' }) } }),
-    ...(hasTimeout && dice.chance(optional ? 0.5 : 0.2) && { breaker: { profile: 'gobreaker', openWait: '5s' } }),
+    ...(hasTimeout &&
+      dice.chance(optional ? 0.5 : 0.2) && { breaker: { profile: 'gobreaker', openWait: vary(['5s', '10s', '30s']) } }),
     ...(isBalanced && dice.chance(0.2) && { outlierDetection: { baseEjectionTime: '10s', maxEjectionPercent: '50%' } }),
     ...(cache && {
       cache: {
@@ -111,10 +118,10 @@ function writeDeployment({ dice, shape }: Draft, { role, serviceTime }: Node, { 
 }
 
 function writeLimits(draft: Draft, node: Node, workers: number): Entry {
-  const { dice, loads, nodes, pools, replicas } = draft
+  const { dice, loads, nodes, pools, replicas, vary } = draft
   const { latency, rate } = loads.get(node)!
   const count = replicas.get(node)!
-  const queue = roundUp(4 * workers)
+  const queue = roundUp(Math.max(4, workers) * vary([4, 8, 20]))
   const callers = nodes.filter(({ links }) => links.some(({ to }) => to === node))
   // Autoscalers and releases add replicas, each with a pool of its own.
   const connections = callers.reduce((sum, caller) => sum + (2 * replicas.get(caller)! + 1) * (pools.get(node) ?? 0), 0)
@@ -127,7 +134,7 @@ function writeLimits(draft: Draft, node: Node, workers: number): Entry {
     ...(usesCpu && { cpuTime: writeTime(cpuTime), cores }),
     ...(usesCpu && dice.chance(0.6) && { autoscaler: { max: 2 * count, target: '50%', scaleDownWindow: '30s' } }),
     ...(connections > 0 && dice.chance(0.6) && { maxConnections: roundUp(connections) }),
-    ...(dice.chance(0.25) && { rateLimit: { rate: roundUp(HEADROOM * rate) } }),
+    ...(dice.chance(0.25) && { rateLimit: { rate: roundUp(HEADROOM * rate * vary([1, 1, 2])) } }),
     ...(dice.chance(0.25) && { loadShedding: { target: writeTime(roundUp(HEADROOM * latency)) } }),
     ...(node.role === 'service' &&
       dice.chance(0.25) && { memory: { limit: `${roundUp(20 * (workers + queue))}Mi`, perRequest: '20Mi' } }),
@@ -135,12 +142,12 @@ function writeLimits(draft: Draft, node: Node, workers: number): Entry {
 }
 
 function writeService(draft: Draft, node: Node): Entry {
-  const { dice, domain, loads, pools, queue, replicas } = draft
+  const { dice, domain, loads, pools, queue, replicas, vary } = draft
   const { links, role } = node
   const load = loads.get(node)!
   const count = replicas.get(node)!
   const isConsumer = role === 'consumer'
-  const workers = roundUp(isConsumer ? Math.max(2, peakOf(load) / count) : Math.max(4, peakOf(load) / count))
+  const workers = roundUp(Math.max(isConsumer ? 2 : vary([4, 1, 2, 2, 8]), peakOf(load) / count))
   const writeCalls = (some: readonly Link[]): Entry => ({
     ...(node.parallel && some.length > 1 && { parallel: true }),
     ...(some.length > 0 && { calls: Object.fromEntries(some.map((it) => [it.to.name, writeCall(draft, node, it)])) }),
@@ -215,23 +222,28 @@ export interface GeneratedSystem {
   readonly slice: (focus: string) => string
 }
 
-/** Generates a system with `size` services that is meant to be healthy. Only a run can confirm that. */
-export function generateSystem(dice: Dice, shape: Shape, size: number): GeneratedSystem {
+/**
+ * Generates a system with `size` services that is meant to be healthy. Only a run can confirm that. One for a learner has
+ * more traffic, and settings that vary as they do between teams, so that a changed one does not stand out.
+ */
+export function generateSystem(dice: Dice, shape: Shape, size: number, isForLearner = false): GeneratedSystem {
+  const vary: Draft['vary'] = (items) => (isForLearner ? dice.pick(items) : items[0]!)
   const domain = dice.pick(domains)
   const topology = createTopology(dice, domain, shape, size)
   const { nodes, queue } = topology
   const visits = [...estimateLoads(topology, 1, 0).values()].reduce((sum, { rate }) => sum + rate, 0)
+  const { max, min, visits: wanted } = isForLearner ? READABLE : { visits: VISITS, min: 3, max: 10 }
   const loads =
     shape === 'longJobs'
       ? estimateLoads(topology, 0.1, dice.between(6, 10) / 60)
-      : estimateLoads(topology, Math.min(10, roundUp(Math.max(3, VISITS / visits))), 3)
+      : estimateLoads(topology, Math.min(max, roundUp(Math.max(min, wanted / visits))), min)
   const isRedundant = ({ role }: Node): boolean => role === 'service' || role === 'consumer'
   const replicas = new Map(
     nodes.map((node) => [node, isRedundant(node) ? dice.pick([2, 2, 3, 4]) : dice.pick([1, 1, 2])]),
   )
   const pooled = nodes.filter(({ role }) => role === 'database' && dice.chance(0.6))
-  const pools = new Map(pooled.map((node) => [node, roundUp(Math.max(4, peakOf(loads.get(node)!) / 2))]))
-  const draft: Draft = { ...topology, dice, domain, shape, loads, replicas, pools }
+  const pools = new Map(pooled.map((node) => [node, roundUp(Math.max(vary([4, 2, 1]), peakOf(loads.get(node)!) / 2))]))
+  const draft: Draft = { ...topology, dice, domain, shape, vary, loads, replicas, pools }
   const traffic = writeTraffic(draft).map((source) => `  - ${writeInline(source)}\n`)
   const parts = {
     services: Object.fromEntries(nodes.map((node) => [node.name, writeService(draft, node)])),

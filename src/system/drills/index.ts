@@ -40,7 +40,7 @@ export interface Drill {
 export type DrillResult = { readonly drill: Drill } | { readonly drill?: undefined; readonly reason: string }
 
 /** Budgets in events. A user's system cannot be replaced or sliced, and its traffic is usually far higher. */
-const BUDGETS = { generated: 900_000, own: 20_000_000 }
+export const BUDGETS = { generated: 900_000, own: 20_000_000 }
 /** From these shares of the budget, any weakness is accepted, and then the smallest system. */
 const RELAXED_FROM = { weakness: 0.25, size: 0.6 }
 /** The most systems of a seed, triggers of a generated system, and weaknesses of a trigger. */
@@ -53,7 +53,7 @@ const TRIED_IN_OWN = 40
 /** The trigger starts after the first, lasts for the second, and the run lasts for the third number of paces. */
 const PACES = { at: 10, duration: 30, until: 80 }
 
-interface Search {
+export interface Search {
   /** Any lab of the builder. */
   readonly lab: AnyLab
   readonly controls: Controls
@@ -61,7 +61,7 @@ interface Search {
 }
 
 /** A system with a trigger that it survives. */
-interface Survived {
+export interface Survived {
   readonly solution: string
   readonly system: AnyLab
   readonly trigger: Trigger
@@ -70,7 +70,7 @@ interface Survived {
 }
 
 /** A pace is a second, or longer in a system with long jobs, slow starts or a low `rate` of work per second. */
-function choosePace({ services }: SystemSpec, rate = Infinity): Millis {
+export function choosePace({ services }: SystemSpec, rate = Infinity): Millis {
   const times = services.flatMap((service) => [
     service.startupTime / 20,
     ...operationsOf(service).map(({ serviceTime }) => serviceTime / 10),
@@ -78,21 +78,21 @@ function choosePace({ services }: SystemSpec, rate = Infinity): Millis {
   return 1000 * roundUp(Math.min(3600, Math.max(0.5 / rate, ...times.map((time) => time / 1000))))
 }
 
-const timingOf = (pace: Millis): Timing => ({ at: PACES.at * pace, duration: PACES.duration * pace })
+export const timingOf = (pace: Millis): Timing => ({ at: PACES.at * pace, duration: PACES.duration * pace })
 
 const lengthOf = (system: AnyLab, pace: Millis): Millis =>
   Math.max(PACES.until * pace, PACES.at * pace + responseOf(system).observationTime)
 
-const kindOf = ({ strengths }: TriggerSeries): string => strengths[0]!.kind
+export const kindOf = ({ strengths }: TriggerSeries): string => strengths[0]!.kind
 
 /** Returns the harm in a run if it passes the check. */
-async function expect({ controls }: Search, check: (harm: Harm) => boolean, run: ControlRun) {
+export async function expect({ controls }: Search, check: (harm: Harm) => boolean, run: ControlRun) {
   const harm = await controls.run(run)
   return harm && check(harm) ? harm : undefined
 }
 
 /** Finds the strongest form of a trigger that the system survives. */
-async function findSurvived(search: Search, base: string, pace: Millis, { strengths }: TriggerSeries) {
+export async function findSurvived(search: Search, base: string, pace: Millis, { strengths }: TriggerSeries) {
   for (const trigger of strengths) {
     const solution = withTrigger(base, trigger)
     const system = search.lab.derive!(solution).lab
@@ -152,9 +152,11 @@ function describeUnfit(harm: Harm | undefined, until: Millis): string {
   return `Without any fault, the system already loses ${formatPercent(share)} of the ${name}. Make it healthy first.`
 }
 
-/** Looks for a trigger and a weakness in a user's valid system without faults. */
-async function plantInOwn(search: Search, base: string): Promise<DrillResult> {
-  const { controls, dice, lab } = search
+/** Returns the pace of a user's valid system without faults, or why it can have no drill. */
+export async function examineOwn(
+  { controls, lab }: Search,
+  base: string,
+): Promise<{ pace: Millis } | { reason: string }> {
   const { diagnostics, lab: system } = lab.derive!(base)
   if (!system) throw new Error(`The base of a drill is invalid: ${diagnostics.map(describeDiagnostic).join(' ')}`)
   const spec = parseSystem(base).spec!
@@ -164,8 +166,16 @@ async function plantInOwn(search: Search, base: string): Promise<DrillResult> {
   const pace = choosePace(spec, rate)
   const until = lengthOf(system, pace)
   const healthy = await controls.run({ system, seed: CONTROL_SEEDS[0]!, until })
-  if (!(healthy && isWell(healthy))) return { reason: describeUnfit(healthy, until) }
+  return healthy && isWell(healthy) ? { pace } : { reason: describeUnfit(healthy, until) }
+}
 
+/** Looks for a trigger and a weakness in a user's valid system without faults. */
+async function plantInOwn(search: Search, base: string): Promise<DrillResult> {
+  const { controls, dice } = search
+  const examined = await examineOwn(search, base)
+  if ('reason' in examined) return examined
+  const { pace } = examined
+  const spec = parseSystem(base).spec!
   const triggers = dice.interleave(listTriggers(spec, timingOf(pace)), kindOf).slice(0, TRIED_IN_OWN)
   let survivals = 0
   for (const series of triggers) {

@@ -1,14 +1,14 @@
-import { formatSetting } from '../../base/units.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import { parseKey } from '../format/address.ts'
 import type { Value } from '../format/edit.ts'
-import type { Field, NumberField } from '../format/field.ts'
+import type { NumberField } from '../format/field.ts'
 import { UNLIMITED } from '../format/limits.ts'
 import { callsOf, outgoingOf, queueNames } from '../format/operations.ts'
 import { listSettings, type SpecSetting } from '../format/settings.ts'
 import type { FaultKind, SystemSpec } from '../format/types.ts'
 import type { FieldValue } from '../format/values.ts'
 import { toYamlValue } from '../format/write.ts'
+import { formatValue, isFact } from './changes.ts'
 import type { Dice } from './dice.ts'
 import type { Trigger } from './triggers.ts'
 import { roundUp, writeTime } from './values.ts'
@@ -32,18 +32,7 @@ export interface Candidate extends Weakness {
 }
 
 /** The same change at several strengths, strongest first. */
-type WeaknessSeries = readonly Candidate[]
-
-/** These describe the work or the hardware, which an operator cannot configure. Every other setting can be a weakness. */
-const FACTS = new Set(
-  (
-    'serviceTime distribution variation cpuTime errorRate parallel stage probability repeat batch weight latency rate arrivals ' +
-    'transaction startupTime endpointDelay cache.keys cache.skew cache.warm cache.latency memory.base memory.perRequest'
-  ).split(' '),
-)
-
-/** The settings of these mechanisms describe the work too. */
-const FACT_SECTIONS = ['warmup']
+export type WeaknessSeries = readonly Candidate[]
 
 // Each candidate costs a run, so the next patterns leave out those that are known to do no harm.
 
@@ -73,7 +62,11 @@ const LIMITS =
 const FACTORS = [20, 8, 3]
 
 /** Returns the services and queues within `distance` calls of a trigger that wait for it, or whose load it raises. */
-function findPath({ queues = [], services }: SystemSpec, trigger: Trigger, distance: number): ReadonlySet<string> {
+export function findPath(
+  { queues = [], services }: SystemSpec,
+  trigger: Trigger,
+  distance: number,
+): ReadonlySet<string> {
   const { callee, kind, target } = trigger
   const links = [
     ...services.flatMap((service) => outgoingOf(service).map(({ call }) => [service.name, call.to] as const)),
@@ -99,28 +92,27 @@ function scaleNumber(field: NumberField, value: number, factor: number): number 
 }
 
 /** Lists other values of a setting, as series from the most to the least extreme. */
-function listOtherValues({ field, value }: SpecSetting, kind: string): readonly (readonly FieldValue[])[] {
+function listOtherValues(
+  { field, value }: SpecSetting,
+  kind: string,
+  factors: readonly number[],
+): readonly (readonly FieldValue[])[] {
   const isUndeclared = value === field.default && !kind.includes('.')
   if (isUndeclared && (field.kind === 'switch' || field.kind === 'choice')) return []
   if (field.kind === 'switch') return [[!value]]
   if (field.kind === 'choice') return Object.keys(field.options).map((option) => [option])
   if (field.kind === 'amount') return [[{ value: 1, percent: true }], [{ value: 0, percent: false }]]
   if (value === 0 || value === UNLIMITED) return []
-  const scale = (factors: readonly number[]): readonly number[] =>
-    factors.map((factor) => scaleNumber(field, Number(value), factor))
+  const scale = (by: readonly number[]): readonly number[] =>
+    by.map((factor) => scaleNumber(field, Number(value), factor))
   const unlimited = Object.keys(field.valueNames ?? {}).map((named) => [Number(named)])
-  return [scale(FACTORS.map((factor) => 1 / factor)), ...(CAPACITIES.test(kind) ? [] : [scale(FACTORS), ...unlimited])]
+  return [scale(factors.map((factor) => 1 / factor)), ...(CAPACITIES.test(kind) ? [] : [scale(factors), ...unlimited])]
 }
 
-function formatValue(field: Field, value: FieldValue): string {
-  if (typeof value !== 'number' || !('unit' in field)) return String(toYamlValue(field, value))
-  return field.valueNames?.[value]?.toLowerCase() ?? formatSetting(value, field.unit)
-}
-
-function changeSetting(setting: SpecSetting, kind: string): readonly WeaknessSeries[] {
+function changeSetting(setting: SpecSetting, kind: string, factors: readonly number[]): readonly WeaknessSeries[] {
   const { field, key, scope, value } = setting
   const before = formatValue(field, value)
-  return listOtherValues(setting, kind).map((values) =>
+  return listOtherValues(setting, kind, factors).map((values) =>
     [...new Set(values)]
       .filter((other) => formatValue(field, other) !== before)
       .map((other) => ({
@@ -135,7 +127,11 @@ function changeSetting(setting: SpecSetting, kind: string): readonly WeaknessSer
 }
 
 /** Lists the changes that the field table allows: another value for a setting, or a mechanism removed. */
-function listFieldWeaknesses(spec: SystemSpec, path: ReadonlySet<string>): readonly WeaknessSeries[] {
+export function listFieldWeaknesses(
+  spec: SystemSpec,
+  path: ReadonlySet<string>,
+  factors = FACTORS,
+): readonly WeaknessSeries[] {
   const queues = queueNames(spec)
   const callees = new Map(spec.services.flatMap(callsOf).map(({ call, key }) => [key, call.to]))
   const removals = new Map<string, Candidate>()
@@ -145,7 +141,7 @@ function listFieldWeaknesses(spec: SystemSpec, path: ReadonlySet<string>): reado
     const isPool = address.kind === 'pool'
     const kind = [...(isPool ? ['pools'] : []), ...rest].join('.')
     // The clients' own settings define what counts as harm.
-    if (address.kind === 'traffic' || FACTS.has(kind) || FACT_SECTIONS.includes(rest[0]!)) return []
+    if (address.kind === 'traffic' || isFact(kind)) return []
     const ends = [
       address.kind === 'queue' ? address.queue : address.service,
       isPool ? address.target : callees.get(scope),
@@ -160,13 +156,13 @@ function listFieldWeaknesses(spec: SystemSpec, path: ReadonlySet<string>): reado
         set: { [mechanism]: null },
         loosens: true,
       })
-    return changeSetting(setting, kind)
+    return changeSetting(setting, kind, factors)
   })
   return [...changes, ...[...removals.values()].map((removal) => [removal])]
 }
 
 /** Lists the combinations that recur in public incident reports. */
-function listKnownWeaknesses(spec: SystemSpec, path: ReadonlySet<string>): readonly WeaknessSeries[] {
+export function listKnownWeaknesses(spec: SystemSpec, path: ReadonlySet<string>): readonly WeaknessSeries[] {
   const services = spec.services.filter(({ name }) => path.has(name))
   const calls = services.flatMap(callsOf).filter(({ call }) => path.has(call.to))
   const timed = calls.filter(({ call }) => call.timeout > 0)

@@ -1,0 +1,199 @@
+import { formatSetting } from '../../base/units.ts'
+import { formatKey, parseKey } from '../format/address.ts'
+import type { Field, Section } from '../format/field.ts'
+import { callSection, serviceSection } from '../format/fields.ts'
+import { UNLIMITED } from '../format/limits.ts'
+import { callsOf, operationsOf, queueNames, targetKey } from '../format/operations.ts'
+import { parseSystem } from '../format/parse.ts'
+import { poolSection } from '../format/pool-fields.ts'
+import { listSettings, type SpecSetting } from '../format/settings.ts'
+import type { ServiceSpec, SystemSpec } from '../format/types.ts'
+import type { FieldValue } from '../format/values.ts'
+import { toYamlValue } from '../format/write.ts'
+import type { Exercise } from './exercise.ts'
+import { titleOfScope } from './places.ts'
+
+// What a fix changes, whether it may, and what that costs. None of this needs a run.
+
+/** These describe the work or the hardware, which an operator cannot configure. So does all of `warmup`. */
+const FACTS = new Set(
+  (
+    'serviceTime distribution variation cpuTime errorRate parallel stage probability repeat batch weight latency rate arrivals ' +
+    'transaction startupTime endpointDelay cache.keys cache.skew cache.warm cache.latency memory.base memory.perRequest'
+  ).split(' '),
+)
+
+/** `kind` is a key without its place, such as `retry.attempts`. */
+export const isFact = (kind: string): boolean => FACTS.has(kind) || kind.split('.')[0] === 'warmup'
+
+/** Adding or removing these would make a claim about the application: that it can do without a call, or cache it. */
+const APPLICATION = ['optional', 'cache', 'cache.server', 'memory']
+
+/** Whether a fix may change a setting, or add and remove a mechanism such as `web.calls.orders.retry`. */
+export function isFixable(key: string): boolean {
+  const { address, rest } = parseKey(key)
+  const kind = rest.join('.')
+  // The clients' own settings define what counts as harm.
+  return address.kind !== 'traffic' && !isFact(kind) && !APPLICATION.includes(kind)
+}
+
+export function formatValue(field: Field, value: FieldValue): string {
+  if (typeof value !== 'number' || !('unit' in field)) return String(toYamlValue(field, value))
+  return field.valueNames?.[value]?.toLowerCase() ?? formatSetting(value, field.unit)
+}
+
+function displayValue({ field, value }: SpecSetting): string {
+  if (field.kind === 'switch') return value ? 'on' : 'off'
+  return field.kind === 'choice' ? field.options[String(value)]![0].toLowerCase() : formatValue(field, value)
+}
+
+/** A setting that differs between two systems, or a mechanism that only one of them has. */
+export interface Change {
+  readonly key: string
+  readonly scope: string
+  /** Names the setting with its place: "Timeout of web → orders". */
+  readonly title: string
+  /** The rest of a sentence: "from 2 s to 500 ms", "added" or "removed". */
+  readonly text: string
+}
+
+/** Returns the key and the name of the mechanism that a setting belongs to, if any. */
+function mechanismOf(spec: SystemSpec, key: string): { readonly key: string; readonly label: string } | undefined {
+  const { address, rest } = parseKey(key, queueNames(spec))
+  if (address.kind === 'pool')
+    return { key: formatKey(address), label: `${poolSection.label} for ${titleOfScope(spec, address.target)}` }
+  const sections: Section['sections'] = { ...serviceSection.sections, ...callSection.sections }
+  return rest.length > 1 ? { key: formatKey(address, rest.slice(0, 1)), label: sections[rest[0]!]!.label } : undefined
+}
+
+const indexSettings = (spec: SystemSpec): ReadonlyMap<string, SpecSetting> =>
+  new Map(listSettings(spec).map((setting) => [setting.key, setting]))
+
+/** Lists the settings that have a value only because they follow another one. */
+const listDerived = ({ services }: SystemSpec): readonly string[] =>
+  services
+    .flatMap((service) => [{ key: service.name, call: service }, ...callsOf(service)])
+    .flatMap(({ call, key }) => (call.derived ?? []).map((name) => `${key}.${name}`))
+
+export function findChanges(from: SystemSpec, to: SystemSpec): readonly Change[] {
+  const [before, after] = [indexSettings(from), indexSettings(to)]
+  const [had, has] = [before, after].map((all) => new Set([...all.keys()].map((key) => mechanismOf(to, key)?.key)))
+  const derived = new Set(listDerived(from).filter((key) => listDerived(to).includes(key)))
+  const changes = new Map<string, Change>()
+  for (const [key, { field, scope }] of new Map([...before, ...after])) {
+    const [old, now] = [before.get(key), after.get(key)]
+    if (JSON.stringify(old?.value) === JSON.stringify(now?.value) || derived.has(key)) continue
+    const mechanism = mechanismOf(to, key)
+    const place = titleOfScope(to, scope)
+    if (mechanism && had!.has(mechanism.key) !== has!.has(mechanism.key)) {
+      const text = now ? 'added' : 'removed'
+      changes.set(mechanism.key, { key: mechanism.key, scope, title: `${mechanism.label} of ${place}`, text })
+      continue
+    }
+    const title = mechanism ? `${field.label} (${mechanism.label}) of ${place}` : `${field.label} of ${place}`
+    const set = now && `${old ? `from ${displayValue(old)}` : 'set'} to ${displayValue(now)}`
+    changes.set(key, { key, scope, title, text: set ?? 'removed' })
+  }
+  // `startupProbe: false` has no settings.
+  for (const { name, startupProbe } of to.services) {
+    const key = `${name}.startupProbe`
+    const wasOff = from.services.find((service) => service.name === name)?.startupProbe === false
+    if (wasOff === (startupProbe === false) || changes.has(key)) continue
+    const title = `Startup probe of ${titleOfScope(to, name)}`
+    changes.set(key, { key, scope: name, title, text: wasOff ? 'turned on' : 'turned off' })
+  }
+  return [...changes.values()]
+}
+
+export const describeChange = ({ text, title }: Change): string => `${title}: ${text}`
+
+/** Describes how one system's settings differ from another's. It is empty if either text is invalid. */
+export function listChanges(fromText: string, toText: string): readonly string[] {
+  const [from, to] = [parseSystem(fromText).spec, parseSystem(toText).spec]
+  return from && to ? findChanges(from, to).map(describeChange) : []
+}
+
+/** Everything about the work that is not a setting: who calls whom, in which order, and who consumes each queue. */
+const structureOf = ({ queues = [], services, traffic }: SystemSpec): string =>
+  JSON.stringify([
+    traffic.map(targetKey),
+    queues.map(({ consumer, name, operation }) => JSON.stringify([name, consumer, operation])).sort(),
+    services
+      .flatMap(operationsOf)
+      .map(({ calls, key, patterns, patternTimes, publishes }) => {
+        const made = calls.map((call) => [call.name, targetKey(call), call.counts, call.cache?.server])
+        return JSON.stringify([key, made, patterns, patternTimes, publishes])
+      })
+      .sort(),
+  ])
+
+/** A cache may keep its entries this long, or as long as any cache of the solution does. */
+const MAX_TTL = 120_000
+
+const longestTtl = ({ services }: SystemSpec): number =>
+  Math.max(0, ...services.flatMap(callsOf).map(({ call }) => call.cache?.ttl ?? 0))
+
+/** Says why a change to the system is no fix, however its run would end. */
+export function findObjection(spec: SystemSpec, solution: SystemSpec, fix: SystemSpec): string | undefined {
+  if (JSON.stringify(fix.faults) !== JSON.stringify(spec.faults))
+    return 'Removing or changing the trigger is not a fix. The system must survive it.'
+  if (structureOf(fix) !== structureOf(spec))
+    return 'A fix must keep the services, calls, queues and traffic sources as they are. Change their settings instead.'
+  const fixed = findChanges(spec, fix).find(({ key }) => !isFixable(key))
+  if (fixed)
+    return fixed.scope === 'traffic'
+      ? `${fixed.title} cannot be changed: the clients and their traffic are not under your control.`
+      : `${fixed.title} cannot be changed: it is a fact about the application, not a setting that an operator controls.`
+  const limit = Math.max(MAX_TTL, longestTtl(solution))
+  if (longestTtl(fix) > limit)
+    return `A cache may keep its entries for at most ${formatSetting(limit, 'ms')}. Users would see stale data after that.`
+  return undefined
+}
+
+/** The same in every drill, so that it says nothing about the weakness. It is below the smallest number of services. */
+export const CAPACITY_BUDGET = 3
+
+/** The amounts of capacity by place and kind. A missing limit is an unlimited one. */
+function listCapacities({ queues = [], services }: SystemSpec): ReadonlyMap<string, readonly number[]> {
+  const ofService = (service: ServiceSpec): Readonly<Record<string, readonly number[]>> => ({
+    replicas: [service.autoscaler?.min ?? 0, service.autoscaler?.max ?? 0].map((n) => Math.max(n, service.replicas)),
+    workers: [service.workers],
+    queue: [service.queue],
+    cores: [service.cores ?? UNLIMITED],
+    memory: [service.memory?.limit ?? UNLIMITED],
+    connections: [service.maxConnections ?? UNLIMITED],
+    ...Object.fromEntries((service.pools ?? []).map(({ size, to }) => [`pools.${to}`, [size]])),
+  })
+  return new Map([
+    ...services.flatMap((service) =>
+      Object.entries(ofService(service)).map(([kind, amounts]) => [`${service.name}.${kind}`, amounts] as const),
+    ),
+    ...queues.flatMap(({ capacity = UNLIMITED, name, partitions = UNLIMITED }) => [
+      [`${name}.capacity`, [capacity]] as const,
+      [`${name}.partitions`, [partitions]] as const,
+    ]),
+  ])
+}
+
+/** Counts the doublings, or parts of one, from one amount to another. */
+export function countDoublings(from: number, to: number): number {
+  if (from >= to) return 0
+  return 1 + countDoublings(from === 0 ? 1 : 2 * from, to)
+}
+
+export function countCapacity(from: SystemSpec, to: SystemSpec): number {
+  const after = listCapacities(to)
+  let points = 0
+  for (const [key, amounts] of listCapacities(from))
+    points += Math.max(...amounts.map((amount, index) => countDoublings(amount, after.get(key)?.[index] ?? UNLIMITED)))
+  return points
+}
+
+/**
+ * The points of capacity that a fix adds, or 0 for an invalid text. Each doubling, or part of one, of a service's replicas,
+ * workers, cores, memory, queue, connections or pool, or of a message queue's limits, costs one. Reductions earn nothing.
+ */
+export function capacityOf({ spec }: Pick<Exercise, 'spec'>, text: string): number {
+  const [from, to] = [parseSystem(spec).spec, parseSystem(text).spec]
+  return from && to ? countCapacity(from, to) : 0
+}

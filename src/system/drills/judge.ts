@@ -1,0 +1,231 @@
+import { capitalize, formatCount, formatPercent } from '../../base/units.ts'
+import { describeDiagnostic } from '../../contract/derive.ts'
+import { HARMED_FROM, type Harm } from '../../contract/harm.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import { UNLIMITED } from '../format/limits.ts'
+import { callsOf, queueNames } from '../format/operations.ts'
+import { parseSystem } from '../format/parse.ts'
+import type { SystemSpec } from '../format/types.ts'
+import { quote } from '../format/values.ts'
+import { writeValues } from '../format/write.ts'
+import { compare, type Incident, symptomsAt } from './briefing.ts'
+import { CAPACITY_BUDGET, countCapacity, describeChange, findChanges, findObjection } from './changes.ts'
+import { CONTROL_SEEDS, Controls, type DrillListener, responseOf } from './controls.ts'
+import { joinWith, observe, roundTime } from './evidence.ts'
+import type { Exercise, FixVerdict, PlaceQuestion, PlaceVerdict } from './exercise.ts'
+import { BUDGETS } from './index.ts'
+import { listCulprits, listOrigins, listScopes, nodeOf, TRAFFIC, titleOfScope } from './places.ts'
+import { writeTime } from './values.ts'
+import type { Weakness } from './weaknesses.ts'
+
+// The judges read only an exercise's two systems and its length, so editing the key in a link changes no verdict.
+
+type Judged = Pick<Exercise, 'spec' | 'solution' | 'until'>
+
+/** An outage is over up to this share of lost work. A trigger lasts for less than half of the run. */
+const OVER_UP_TO = HARMED_FROM / 2
+/** A fix must work on this many of the seeds, none of which made the exercise. The others replace those that prove nothing. */
+const RUNS = 2
+const JUDGING_SEEDS = [101, 102, 103, 104, 105]
+/** Without a client timeout, the settings decide when a response is late. A fix may raise that bound by this factor. */
+const MAX_BOUND_FACTOR = 2
+
+const isOver = (harm: Harm | undefined): boolean =>
+  harm !== undefined && harm.worst <= OVER_UP_TO && harm.unobserved.length === 0
+
+/** The result of one run. */
+interface Outcome {
+  readonly harm: Harm | undefined
+  /** Whether the trigger is a release that replaced no replica. */
+  readonly isHeldBack: boolean
+}
+
+async function run(
+  system: AnyLab,
+  { faults, services }: SystemSpec,
+  seed: number,
+  until: number,
+  listener?: () => unknown,
+) {
+  const released = services.find(({ name }) => faults[0]?.kind === 'deploy' && faults[0].service === name)
+  let isHeldBack = false
+  const sample = (read: (probe: string) => number): void => {
+    isHeldBack = released !== undefined && read(`${released.name}.outdated`) >= Math.max(1, released.replicas)
+  }
+  const controls = new Controls(BUDGETS.own, async () => void (await listener?.()))
+  const harm = await controls.run({ system, seed, until, watch: { interval: until, sample } })
+  return { harm, isHeldBack } satisfies Outcome
+}
+
+function describeLoss(before: Harm, { harm, isHeldBack }: Outcome): string {
+  if (!harm) return 'With this change, the run grows beyond the limits of the simulation. Look for a retry storm.'
+  if (harm.stalledReplicas > 0) return 'The release still stalls.'
+  const { name, share, key } = harm.workloads.reduce((worst, next) => (next.share > worst.share ? next : worst))
+  if (share <= OVER_UP_TO)
+    return isHeldBack
+      ? 'With this change, the release replaces no replica before the run ends. It must go ahead.'
+      : `With this change, too few ${harm.unobserved[0]} are completed.`
+  const earlier = before.workloads.find((workload) => workload.key === key)!.share
+  return (
+    `The outage is not over: ${formatPercent(share)} of the ${name} fail or are late, ` +
+    `against ${formatPercent(earlier)} without your change.`
+  )
+}
+
+/** Judges a learner's version of the system by the harm in runs on new seeds. `lab` is any lab of the builder. */
+export async function judgeFix(
+  lab: AnyLab,
+  exercise: Judged,
+  text: string,
+  onProgress?: DrillListener,
+): Promise<FixVerdict> {
+  const { diagnostics, lab: fixed } = lab.derive!(text)
+  const [spec, solution] = [parseSystem(exercise.spec).spec!, parseSystem(exercise.solution).spec!]
+  const fix = fixed && parseSystem(text).spec!
+  const changes = fix ? findChanges(spec, fix).map(describeChange) : []
+  const capacity = { used: fix ? countCapacity(spec, fix) : 0, budget: CAPACITY_BUDGET }
+  const fail = (reason: string): FixVerdict => ({ passed: false, text: reason, changes, capacity })
+  if (!(fixed && fix)) return fail(`The system is invalid: ${describeDiagnostic(diagnostics[0]!)}`)
+  const objection = findObjection(spec, solution, fix)
+  if (objection) return fail(objection)
+  if (capacity.used > capacity.budget)
+    return fail(
+      `This adds ${formatCount(capacity.used, 'points')} of capacity, and the budget is ${capacity.budget}. ` +
+        'Each doubling of a limit costs one point. Add capacity only where the evidence shows a shortage.',
+    )
+  const [broken, solved] = [lab.derive!(exercise.spec).lab!, lab.derive!(exercise.solution).lab!]
+  const boundOf = (system: AnyLab, index: number): number => responseOf(system).workloads[index]!.bound
+  const slowed = responseOf(fixed).workloads.find(
+    ({ bound }, index) => bound > MAX_BOUND_FACTOR * Math.max(boundOf(broken, index), boundOf(solved, index)),
+  )
+  if (slowed) return fail(`With this change, the ${slowed.name} can take far longer than before, even without a fault.`)
+
+  let passes = 0
+  let verdict: FixVerdict | undefined
+  for (const seed of JUDGING_SEEDS) {
+    const runOf = (system: AnyLab, step: number): Promise<Outcome> =>
+      run(system, fix, seed, exercise.until, () => onProgress?.((2 * passes + step) / (2 * RUNS)))
+    const { harm: before } = await runOf(broken, 0)
+    if (!before || before.worst < HARMED_FROM) continue
+    const after = await runOf(fixed, 1)
+    const passed = isOver(after.harm) && !after.isHeldBack
+    // A fix need not work on a seed on which the planted one does not.
+    if (!passed && !isOver((await runOf(solved, 1)).harm)) continue
+    const measured = { seed, before: before.worst, after: after.harm?.worst ?? 1 }
+    if (!passed) return { ...fail(describeLoss(before, after)), run: measured }
+    const was =
+      before.stalledReplicas > 0
+        ? 'The release no longer stalls, and lost work is'
+        : `Lost work fell from ${formatPercent(before.worst)} to`
+    verdict = {
+      passed,
+      text: `The outage is over. ${was} ${formatPercent(measured.after)}.`,
+      run: measured,
+      changes,
+      capacity,
+    }
+    passes += 1
+    if (passes === RUNS) break
+  }
+  return verdict ?? fail('This drill cannot be judged, because its outage or its solution does not show in new runs.')
+}
+
+type Remedy = Weakness['set']
+
+/** Lists the usual changes to a call, a service with its calls, or a queue. Each stays within the budget. */
+function listRemedies(spec: SystemSpec, scope: string): readonly Remedy[] {
+  const within = (key: string, values: Remedy): Remedy =>
+    Object.fromEntries(Object.entries(values).map(([name, value]) => [`${key}.${name}`, value]))
+  const queue = spec.queues?.find(({ name }) => name === scope)
+  if (queue) return [within(scope, { visibilityTimeout: writeTime(8 * queue.visibilityTimeout), maxDeliveries: null })]
+  const service = spec.services.find(({ name }) => name === nodeOf(scope))
+  if (!service) return []
+  const calls = callsOf(service).filter(({ key }) => `${key}.`.startsWith(`${scope}.`))
+  const retried = calls.map(({ key }) => within(key, { retry: { attempts: 4 }, breaker: null, outlierDetection: null }))
+  const timed = calls.map(({ call, key }) =>
+    within(key, { timeout: writeTime(call.optional ? Math.min(call.timeout || 500, 500) : 4 * call.timeout) }),
+  )
+  const { autoscaler, replicas, workers } = service
+  const larger = { replicas: 2 * replicas, ...(autoscaler && { 'autoscaler.max': 2 * autoscaler.max }) }
+  const own = [{ ...larger, workers: Math.min(UNLIMITED, 4 * workers) }].map((values) => within(scope, values))
+  return [
+    ...(scope === service.name ? own : []),
+    ...(calls.length > 0 ? [retried, timed] : []).map((all) => Object.assign({}, ...all)),
+  ]
+}
+
+/** Returns the first usual change at a place that ends the outage, described. */
+async function findRemedy(lab: AnyLab, exercise: Judged, spec: SystemSpec, scope: string) {
+  for (const remedy of listRemedies(spec, scope)) {
+    const text = writeValues(exercise.spec, remedy)
+    const system = lab.derive!(text).lab
+    // Most remedies do nothing, which one run shows.
+    if (!(system && isOver((await run(system, spec, CONTROL_SEEDS[0]!, exercise.until)).harm))) continue
+    if ((await judgeFix(lab, exercise, text)).passed) return true
+  }
+  return false
+}
+
+/** Says why the trouble did not start at a place that it reached. */
+function explainVictim(incident: Incident, scope: string): string {
+  const { spec } = incident
+  if (scope === TRAFFIC) return 'The clients only see the result, and sent no more new requests than usual.'
+  if (queueNames(spec).includes(scope))
+    return 'Messages arrive as they are sent, so it only shows trouble before or behind it.'
+  if (spec.services.flatMap(callsOf).some(({ key }) => key === scope))
+    return 'Its link kept working, so the trouble reached this call from somewhere else.'
+  const { blocked } = compare(incident, scope).during
+  return blocked >= 0.5
+    ? `Its busy workers spent ${formatPercent(blocked)} of their time waiting for calls, and its own work did not change.`
+    : 'Its own work did not change, so it only reacted to something else.'
+}
+
+/** Judges where a learner says that the trouble started, or what made it an outage. */
+export async function judgePlace(
+  lab: AnyLab,
+  exercise: Judged,
+  question: PlaceQuestion,
+  scope: string,
+): Promise<PlaceVerdict> {
+  const spec = parseSystem(exercise.spec).spec!
+  if (!listScopes(spec).includes(scope))
+    return { isRight: false, text: `The system has no part named ${quote(scope)}.` }
+  const name = titleOfScope(spec, scope)
+  const title = scope === TRAFFIC ? capitalize(name) : name.includes('→') ? `The call ${name}` : name
+  const wrong = (text: string): PlaceVerdict => ({ isRight: false, text })
+  const origins = listOrigins(spec)
+  if (question === 'origin' && origins.includes(scope))
+    return { isRight: true, text: `The trouble started at ${titleOfScope(spec, origins[0]!)}.` }
+  if (question === 'culprit') {
+    const culprits = listCulprits(spec, findChanges(spec, parseSystem(exercise.solution).spec!))
+    if (culprits.includes(scope))
+      return { isRight: true, text: `A setting of ${titleOfScope(spec, culprits[0]!)} made it an outage.` }
+    if (scope === TRAFFIC)
+      return wrong('The clients are not under your control. A well-configured system serves this traffic.')
+  }
+  const observed = await observe(new Controls(BUDGETS.own), lab.derive!(exercise.spec).lab!, exercise.until)
+  if (!(observed && origins.length > 0))
+    return wrong('This drill cannot be judged, because its incident cannot be run.')
+  const incident = { ...observed, spec, until: exercise.until }
+  const symptoms = symptomsAt(incident, scope).slice(0, 2)
+  if (symptoms.length === 0 && !origins.includes(scope)) {
+    const { errors, latency } = compare(incident, scope).during
+    const time = Number.isFinite(latency) ? ` and a mean latency of ${roundTime(latency)}` : ''
+    return wrong(`${title} stayed healthy during the incident, with ${formatPercent(errors)} errors${time}.`)
+  }
+  const subject = scope === TRAFFIC ? 'were' : 'was'
+  const clauses = joinWith('and', symptoms).replace(/\bits\b/g, scope === TRAFFIC ? 'their' : 'its')
+  const affected = symptoms.length > 0 ? `${title} ${subject} affected: ${clauses}. ` : ''
+  if (question === 'origin') return wrong(affected + explainVictim(incident, scope))
+  if (await findRemedy(lab, exercise, spec, scope))
+    return { isRight: true, text: `A change to the settings of ${name} can end the outage.` }
+  const tried = queueNames(spec).includes(scope)
+    ? 'more time and more deliveries for its messages'
+    : joinWith('or', [
+        ...(scope === nodeOf(scope) ? ['more capacity'] : []),
+        ...(listRemedies(spec, scope).length > 1 ? ['retries', 'other timeouts'] : []),
+      ])
+  return wrong(
+    `${affected}${tried ? `The outage continues in runs with ${tried} there.` : 'It has no setting that could cause this.'}`,
+  )
+}

@@ -1,0 +1,67 @@
+import { isMap, isScalar, isSeq, type Node, type Pair, visit } from 'yaml'
+import { queueSection } from '../mechanisms/queue/format.ts'
+import { deletePair, edit, find, itemsOf, keyOf, pairsOf, textOf } from './edit.ts'
+import { formOf, type Section } from './field.ts'
+import { callSection, serviceSection, trafficSection } from './fields.ts'
+import { operationSection, routeSection } from './operation-fields.ts'
+import { poolSection } from './pool-fields.ts'
+import { readValue } from './values.ts'
+import { toYamlValue } from './write.ts'
+
+/** The mappings from names to parts with settings. Their own order has a meaning, so it stays. */
+const lists: Readonly<Record<string, Section>> = {
+  services: serviceSection,
+  queues: queueSection,
+  pools: poolSection,
+  calls: callSection,
+  route: routeSection,
+  operations: operationSection,
+}
+
+/** Whether a part has a line for each of its keys. */
+const isBlock = (section: Section): boolean => [serviceSection, queueSection, operationSection].includes(section)
+
+function normalizeList(pair: Pair): void {
+  const section = Object.hasOwn(lists, keyOf(pair)) ? lists[keyOf(pair)] : undefined
+  if (!section || !isMap(pair.value)) return
+  pair.value.flow = section === poolSection
+  for (const { value } of pair.value.items) normalizePart(value, section)
+}
+
+function normalizePart(map: unknown, base: Section): void {
+  if (!isMap(map)) return
+  const { fields, sections = {} } = formOf(base, (key) => textOf(find(map, [key])))
+  deletePair(map, 'guessed')
+  for (const pair of pairsOf(map)) {
+    const [key, { value: node }] = [keyOf(pair), pair]
+    if (sections[key]) normalizePart(node, sections[key])
+    normalizeList(pair)
+    const field = fields[key]
+    const reading = field && isScalar(node) && readValue(field, node.value)
+    if (!(reading && 'value' in reading)) continue
+    const isNoLimit = 'unit' in field && reading.value === field.default && field.valueNames?.[reading.value]
+    if (isNoLimit) deletePair(map, key)
+    else if (field.kind !== 'rate')
+      Object.assign(node, { value: toYamlValue(field, reading.value), type: undefined, minFractionDigits: undefined })
+  }
+  const order = [...Object.keys(fields), ...Object.keys(sections), ...Object.keys(lists)]
+  map.items.sort((a, b) => order.indexOf(keyOf(a)) - order.indexOf(keyOf(b)))
+  map.flow = !isBlock(base) || map.items.length === 0
+}
+
+/**
+ * Rewrites a valid system in one fixed style, so that the text does not show which setting was edited last: keys in the
+ * order of the field table, one way to write each value, and no comments or marks of guesses. It runs as before.
+ */
+export const normalizeSystem = (text: string): string =>
+  edit(text, (document) => {
+    const plain = { comment: null, commentBefore: null, spaceBefore: false, anchor: undefined }
+    Object.assign(document, { comment: null, commentBefore: null })
+    visit(document, { Node: (_, node) => void Object.assign<Node, object>(node, plain) })
+    const { contents } = document
+    if (isMap(contents)) contents.flow = false
+    for (const pair of pairsOf(contents)) normalizeList(pair)
+    const traffic = find(contents, ['traffic'])
+    if (isSeq(traffic)) traffic.flow = false
+    for (const source of itemsOf(traffic)) normalizePart(source, trafficSection)
+  })
