@@ -14,7 +14,7 @@ import { serializeNumber, serializeRecord, serializeValue } from './value-text.t
 const MAX_ACTS_LENGTH = 1_500
 
 /** The pages besides the home page and the labs. */
-export const pages = ['glossary', 'about', 'reflection', 'present', 'course'] as const
+export const pages = ['glossary', 'about', 'reflection', 'present', 'course', 'drill'] as const
 
 /** Matches the path prefix of symptom pages. */
 const SYMPTOM = /^why(\/|$)/

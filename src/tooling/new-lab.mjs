@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url'
 
 const catalog = 'src/labs/catalog.ts'
 /** Page routes, which cannot be used as lab ids. A test compares them with the router's. */
-const pages = ['about', 'course', 'embed', 'glossary', 'present', 'reflection', 'why']
+const pages = ['about', 'course', 'drill', 'embed', 'glossary', 'present', 'reflection', 'why']
 
 /** A minimal working lab. It lives with the tests, which check it against the lab contract. */
 const template = 'tests/tooling/lab-template'

@@ -4,7 +4,7 @@ import { loadLab } from '../labs/catalog.ts'
 import { decodeText } from '../scenario/encoding.ts'
 import type { ReadRequest } from '../system/import/read-input.ts'
 import type { TraceEvidence } from '../system/import/trace-evidence.ts'
-import type { Frame, Job, JobProgress, Request } from './protocol.ts'
+import type { DrillJob, Frame, Job, JobProgress, Request } from './protocol.ts'
 import { Session } from './session.ts'
 import { omitUnchangedSettings } from './sharing.ts'
 
@@ -52,14 +52,26 @@ async function respond(request: Request): Promise<void> {
 
 async function handleJob(job: Job): Promise<void> {
   try {
-    const [[{ executeJob }, { loadAllTasks }]] = await Promise.all([fetchJobCode(), fetchLab(job.lab)])
-    await fetchSandbox(job)
-    const tasks = 'task' in job ? await loadAllTasks(job.lab) : []
-    for (const progress of executeJob(labs, job, tasks)) answer(progress satisfies JobProgress)
+    await (isDrillJob(job) ? runDrillJob(job) : runLabJob(job))
     answer({ finished: true })
   } catch (error) {
     answer({ failed: reason(error) })
   }
+}
+
+const isDrillJob = (job: Job): job is DrillJob => 'exercise' in job || job.kind === 'drill'
+
+async function runLabJob(job: Exclude<Job, DrillJob>): Promise<void> {
+  const code = Promise.all([import('./job.ts'), import('../labs/task-catalog.ts')]).catch(failToLoad)
+  const [[{ executeJob }, { loadAllTasks }]] = await Promise.all([code, fetchLab(job.lab)])
+  await fetchSandbox(job)
+  const tasks = 'task' in job ? await loadAllTasks(job.lab) : []
+  for (const progress of executeJob(labs, job, tasks)) answer(progress satisfies JobProgress)
+}
+
+async function runDrillJob(job: DrillJob): Promise<void> {
+  const [{ executeDrillJob }] = await Promise.all([import('./drill-job.ts').catch(failToLoad), fetchLab(job.lab)])
+  await executeDrillJob(labs.find(({ id }) => id === job.lab)!, job, answer)
 }
 
 async function readSources(request: ReadRequest): Promise<void> {
@@ -67,10 +79,9 @@ async function readSources(request: ReadRequest): Promise<void> {
   await readInput(request, decodeText, answer)
 }
 
-const fetchJobCode = () =>
-  Promise.all([import('./job.ts'), import('../labs/task-catalog.ts')]).catch(() => {
-    throw new Error('The worker script could not be loaded.')
-  })
+function failToLoad(): never {
+  throw new Error('The worker script could not be loaded.')
+}
 
 async function checkImported(text: string, evidence: TraceEvidence): Promise<void> {
   answer((await import('../system/import-check.ts')).checkImport(text, evidence))

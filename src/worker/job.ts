@@ -14,7 +14,7 @@ import { measureRun } from '../experiment/sweep.ts'
 import { solveTable } from '../experiment/table-check.ts'
 import { checkTask } from '../experiment/task-check.ts'
 import { measureTheoryRow, theoryRows } from '../experiment/theory-check.ts'
-import type { Job, JobProgress } from './protocol.ts'
+import type { DrillJob, Job, JobProgress } from './protocol.ts'
 
 /** Number of search runs between progress updates. */
 const PROGRESS_INTERVAL = 10
@@ -22,7 +22,7 @@ const PROGRESS_INTERVAL = 10
 /** Executes a job and yields progress with partial results. `tasks` are those of its lab, if it names one. */
 export function* executeJob(
   labs: readonly AnyLab[],
-  job: Job,
+  job: Exclude<Job, DrillJob>,
   tasks: readonly CourseTask[] = [],
 ): Generator<JobProgress> {
   const lab = labs.find((candidate) => candidate.id === job.lab)

@@ -17,6 +17,8 @@ import type { Scenario } from '../scenario/scenario.ts'
 import type { Sweep, SweepRunResult } from '../scenario/sweep.ts'
 import type { TaskVerdict } from '../scenario/task-run.ts'
 import type { Position } from '../sim/model.ts'
+import type { ExerciseOptions } from '../system/drills/create-exercise.ts'
+import type { Exercise, ExerciseResult, FixVerdict, PlaceQuestion, PlaceVerdict } from '../system/drills/exercise.ts'
 
 export type { CausalChainEntry } from '../contract/tracing.ts'
 export type { RunDifference, RunPair } from '../experiment/difference.ts'
@@ -236,6 +238,7 @@ export interface Frame {
 
 /** A cancellable batch of runs for a background worker, which reports progress and partial results. */
 export type Job =
+  | DrillJob
   /** Judges an answer to a task or challenge. */
   | { readonly kind: 'check'; readonly lab: string; readonly task: string; readonly answer: ParamValues }
   /** Reads the cells of a table task from its run. */
@@ -269,7 +272,24 @@ export type Job =
       readonly runs: number
     }
 
+/** Generates a drill, or judges a part of its answer. */
+export type DrillJob = { readonly lab: string } & (
+  | { readonly kind: 'drill'; readonly options: ExerciseOptions }
+  | {
+      readonly kind: 'drill-place'
+      readonly exercise: Exercise
+      readonly question: PlaceQuestion
+      readonly scope: string
+    }
+  | { readonly kind: 'drill-fix'; readonly exercise: Exercise; readonly text: string }
+)
+
 export type JobResult =
+  /** A drill's job has no partial result. */
+  | { readonly kind: 'pending' }
+  | ({ readonly kind: 'drill' } & ExerciseResult)
+  | { readonly kind: 'drill-place'; readonly verdict: PlaceVerdict }
+  | { readonly kind: 'drill-fix'; readonly verdict: FixVerdict }
   | { readonly kind: 'check'; readonly verdict: TaskVerdict }
   | { readonly kind: 'table'; readonly table: SolvedTable }
   | { readonly kind: 'theory'; readonly points: readonly TheoryPoint[] }

@@ -39,6 +39,7 @@ async function loadWorkbench() {
 const page = { fallback: <LoadingPage />, frame: errorPage }
 const Workbench = lazyComponent('This lab', loadWorkbench, page)
 const TaskPage = lazyComponent('This task', () => import('./workbench/TaskPage.tsx'), page)
+const DrillPage = lazyComponent('This drill', () => import('./workbench/DrillPage.tsx'), page)
 const Glossary = lazyComponent('The glossary', () => import('../features/glossary/Glossary.tsx'), page)
 const Course = lazyComponent('The course', () => import('../features/course/CoursePage.tsx'), page)
 const Reflection = lazyComponent('This page', () => import('../features/notebook/reflection/Reflection.tsx'), page)
@@ -123,6 +124,8 @@ function CurrentPage({ page }: { readonly page: Page }) {
       return <Reflection key={getHistoryEntryId()} />
     case 'course':
       return <Course key={getHistoryEntryId()} />
+    case 'drill':
+      return <DrillPage key={getHistoryEntryId()} />
     case 'about':
       return <About />
   }
@@ -171,6 +174,7 @@ const titles: Readonly<Record<Page['kind'], string>> = {
   lab: 'Setpoint',
   task: 'Task · Setpoint',
   course: 'Course · Setpoint',
+  drill: 'On-call drill · Setpoint',
   glossary: 'Glossary · Setpoint',
   reflection: 'Reflection · Setpoint',
   symptom: 'Symptoms · Setpoint',

@@ -45,6 +45,7 @@ export type Page =
   | { readonly kind: 'glossary' }
   | { readonly kind: 'about' }
   | { readonly kind: 'course' }
+  | { readonly kind: 'drill' }
   | { readonly kind: 'symptom'; readonly name: SymptomKey | undefined }
   | { readonly kind: 'reflection' }
   | { readonly kind: 'missing'; readonly failure: unknown }

@@ -12,10 +12,11 @@ export const useTraceQuery = create<{ readonly query: TraceQuery | undefined }>(
 
 /** Shows the trace of a request in the Traces tab. */
 export function openTrace(query: TraceQuery): void {
-  const { lab } = useSession.getState()
+  const { drill, lab } = useSession.getState()
   if (!lab?.tracer) return
   useTraceQuery.setState({ query })
-  selectView(lab.id, TRACES_VIEW)
+  // A drill has its own tabs.
+  if (!drill) selectView(lab.id, TRACES_VIEW)
   if (matchMedia(STACKED_LAYOUT_QUERY).matches) document.getElementById('main')?.scrollIntoView()
 }
 

@@ -45,6 +45,13 @@ function unsentSeries({ topology }: System, node: ServiceNode): readonly Series[
     )
 }
 
+/** The mean of each second's successes. The chart has the key of its probe. */
+const meanLatencyChart = (key: string, title: string, marks: Chart['marks'] = []): Chart =>
+  lines(key, title, 'ms', 'No attempt succeeded in the last second.', [series(key, 'mean', 'solid')], {
+    floor: 10,
+    marks,
+  })
+
 function serviceCharts(system: System, node: ServiceNode): readonly Chart[] {
   const { edges, index, name } = node
   const { planOf, spec } = system
@@ -77,6 +84,7 @@ function serviceCharts(system: System, node: ServiceNode): readonly Chart[] {
       [series(key('busy'), 'busy workers', 'solid'), ...blocked, series(key('queue'), 'queued', 'dashed')],
       { floor: 4 },
     ),
+    meanLatencyChart(key('latency'), 'Latency'),
     lines(key('cpu'), 'CPU utilisation', '%', 'No replica is running.', [series(key('cpu'), 'CPU', 'solid')], {
       floor: 1,
       shownWhen: (params) => hasCpuCapacity(planOf(params).services[index]!),
@@ -121,14 +129,7 @@ function edgeCharts(system: System, edge: Edge): readonly Chart[] {
       { floor: 4 },
     ),
     ...mechanisms.flatMap((mechanism) => mechanism.charts?.(system, edge) ?? []),
-    lines(
-      key('responseTime'),
-      'Response time',
-      'ms',
-      'No attempt succeeded in the last second.',
-      [series(key('responseTime'), 'mean', 'solid')],
-      { floor: 10, marks: [timeout] },
-    ),
+    meanLatencyChart(key('responseTime'), 'Response time', [timeout]),
   ]
   return charts.map((chart) => ({ ...chart, title: title(chart.title), scope }))
 }

@@ -6,6 +6,7 @@ import { useProgress } from '../../state/progress.ts'
 import { useSession } from '../../state/session.ts'
 import { SYSTEM } from '../../state/system.ts'
 import { type ListedLab, labGroups, listLabs } from '../catalog/lab-list.ts'
+import { DrillCard } from '../drill/DrillCard.tsx'
 import { PageBar } from '../navigation/PageBar.tsx'
 import { useNotes } from '../notebook/store.ts'
 import { learningGoalOf } from './goals.ts'
@@ -56,6 +57,15 @@ export default function CoursePage() {
           </section>
         ))}
         <Capstone status={getLabStatus(SYSTEM, progress, notebook)} />
+        <section id={elementIdOf('drills')} className="course-chapter" aria-label="On-call drills">
+          <h2 tabIndex={-1}>On-call drills</h2>
+          <p>
+            In a real incident, nobody says which mechanism is at fault. Get an alert from a system that nobody has
+            seen, find the cause from the evidence, and fix it. A new drill prefers a kind of weakness that you have not
+            solved.
+          </p>
+          <DrillCard />
+        </section>
       </main>
     </div>
   )
@@ -96,6 +106,11 @@ function Overview({ statusOf }: { readonly statusOf: (lab: ListedLab) => LabStat
           {started ? 'Continue' : 'Start'} with{' '}
           {item?.kind === 'task' ? `task ${item.key}: ${item.title}` : `lab ${next.number}: ${next.title}`}
           <ArrowRight size={16} strokeWidth={1.75} aria-hidden />
+        </a>
+      )}
+      {!next && (
+        <a className="button primary large" href="#/drill">
+          Continue with an on-call drill <ArrowRight size={16} strokeWidth={1.75} aria-hidden />
         </a>
       )}
       <label>

@@ -22,6 +22,7 @@ const globalCommands = [
   command('Your sequences', 'sequence, present a sequence, lecture, slides', () => openDialog({ shown: 'sequence' })),
   command('Clear all data', 'delete my data, forget everything', () => openDialog({ shown: 'help' })),
   command('Home', 'all labs, symptoms', '#/'),
+  command('On-call drill', 'practise an incident, outage, rehearse, game day', '#/drill'),
   command('Glossary', 'terms', '#/glossary'),
   command('About', 'version, licence, backup', '#/about'),
 ]

@@ -5,7 +5,7 @@ import type { ServiceData } from '../../../system/view-data.ts'
 import { toggleScope, useSelectedScope } from '../../state/scope.ts'
 import { useSession } from '../../state/session.ts'
 import { useGraphData } from './graph/use-graph-data.ts'
-import { sortByBottleneck } from './service-order.ts'
+import { sortByBottleneck, sortByName } from './service-order.ts'
 
 /** More rows than this would push the charts out of view, so they are shown on request. */
 const FIRST_ROWS = 5
@@ -36,22 +36,22 @@ function ServiceRow({ isSelected, service }: { readonly isSelected: boolean; rea
   )
 }
 
-/** The last second's figures for every service and queue of a system, with the bottleneck first. */
-export default function ServiceTable() {
+/** The last second's figures for every service and queue of a system, with the bottleneck first, or else all `byName`. */
+export default function ServiceTable({ byName = false }: { readonly byName?: boolean }) {
   const data = useGraphData(useSession((state) => state.labView) ?? '')
   const selected = useSelectedScope()
   const [showsAll, setShowsAll] = useState(false)
   // The rows keep their order under the pointer, so that a click selects the service that it was aimed at.
   const [heldOrder, holdOrder] = useState<readonly string[]>()
   if (!data) return null
-  const sorted = sortByBottleneck(data.services)
+  const sorted = (byName ? sortByName : sortByBottleneck)(data.services)
   const rows = heldOrder ? sorted.toSorted((a, b) => heldOrder.indexOf(a.scope) - heldOrder.indexOf(b.scope)) : sorted
   return (
     <div className="service-table">
       <div className="service-table-rows">
         <table
           className="rows"
-          aria-label="Services, bottleneck first"
+          aria-label={byName ? 'Services' : 'Services, bottleneck first'}
           onPointerEnter={() => holdOrder(sorted.map(({ scope }) => scope))}
           onPointerLeave={() => holdOrder(undefined)}
         >
@@ -69,14 +69,14 @@ export default function ServiceTable() {
           </thead>
           <tbody>
             {rows
-              .filter(({ scope }, index) => showsAll || index < FIRST_ROWS || scope === selected)
+              .filter(({ scope }, index) => byName || showsAll || index < FIRST_ROWS || scope === selected)
               .map((service) => (
                 <ServiceRow key={service.scope} service={service} isSelected={service.scope === selected} />
               ))}
           </tbody>
         </table>
       </div>
-      {rows.length > FIRST_ROWS && (
+      {!byName && rows.length > FIRST_ROWS && (
         <button type="button" className="button small" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
           {showsAll ? `Show the first ${FIRST_ROWS}` : `Show all ${rows.length}`}
         </button>

@@ -10,3 +10,6 @@ const loadOf = ({ utilisation }: ServiceData): number => Math.round(utilisation 
 /** Sorts services with the bottleneck first: causes, then their victims, and within each group the busiest. */
 export const sortByBottleneck = (services: readonly ServiceData[]): readonly ServiceData[] =>
   services.toSorted((a, b) => roleRanks[a.role.kind] - roleRanks[b.role.kind] || loadOf(b) - loadOf(a))
+
+export const sortByName = (services: readonly ServiceData[]): readonly ServiceData[] =>
+  services.toSorted((a, b) => a.title.localeCompare(b.title))

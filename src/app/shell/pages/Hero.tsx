@@ -28,6 +28,9 @@ export function Hero({ listed }: { readonly listed: readonly ListedLab[] }) {
         <a className="button primary large start-here" href={`#/${next ?? 'course'}`}>
           Start here <ArrowRight size={16} strokeWidth={1.75} aria-hidden />
         </a>
+        <p className="hero-drill">
+          Already know them? <a href="#/drill">Take an on-call drill</a>.
+        </p>
         <Continue listed={listed} />
       </div>
       <section className="showcase" aria-label="A running circuit breaker">

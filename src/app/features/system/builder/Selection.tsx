@@ -58,10 +58,10 @@ export function Selection({ spec, scope, part }: SelectionProps) {
 }
 
 interface ScopeMenuProps extends Omit<SelectionProps, 'part'> {
-  readonly ref: React.Ref<HTMLSelectElement>
+  readonly ref?: React.Ref<HTMLSelectElement>
 }
 
-function ScopeMenu({ ref, spec, scope }: ScopeMenuProps) {
+export function ScopeMenu({ ref, spec, scope }: ScopeMenuProps) {
   const operations = listOperations(spec)
   const options = (parts: readonly Part[]) =>
     parts.map(({ key, title }) => (

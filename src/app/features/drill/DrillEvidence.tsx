@@ -1,0 +1,92 @@
+import { useEffect, useState } from 'react'
+import type { AnyLab } from '../../../contract/lab.ts'
+import { formatScope } from '../../../contract/text.ts'
+import type { Exercise } from '../../../system/drills/exercise.ts'
+import { pause, seek } from '../../state/playback.ts'
+import { useSelectedScope } from '../../state/scope.ts'
+import { useSession } from '../../state/session.ts'
+import { refreshFrameDetail } from '../../state/simulation-connection.ts'
+import { lazyComponent } from '../../ui/lazy.tsx'
+import { Tabs } from '../../ui/Tabs.tsx'
+import { ChartArea } from '../stage/ChartArea.tsx'
+import { SystemGraph } from '../system/graph/SystemGraph.tsx'
+import ServiceTable from '../system/ServiceTable.tsx'
+import { getCalmTime } from './drill-run.ts'
+
+const TracesPanel = lazyComponent('The traces', () => import('../traces/TracesPanel.tsx'))
+
+/** The lab's view that provides the figures of the graph and the table. */
+const VIEW = 'graph'
+
+const tabs = [
+  { key: 'graph', label: 'Graph' },
+  { key: 'services', label: 'Services' },
+  { key: 'traces', label: 'Traces' },
+] as const
+
+interface DrillStageProps {
+  readonly exercise: Exercise
+  /** Highlights the path from the trigger to the symptom. */
+  readonly showsChain: boolean
+  readonly natural: boolean
+}
+
+/** The graph, the table of services and the traces, with a way to compare the incident with the time before it. */
+export function DrillStage({ exercise, showsChain, natural }: DrillStageProps) {
+  const [tab, setTab] = useState<(typeof tabs)[number]['key']>('graph')
+  useEffect(() => {
+    useSession.setState({ labView: VIEW })
+    refreshFrameDetail()
+  }, [])
+  useEffect(() => {
+    if (showsChain) setTab('graph')
+  }, [showsChain])
+  return (
+    <section id="main" className="stage drill-stage" aria-label="Evidence" tabIndex={-1}>
+      <header className="column-head">
+        <Tabs label="Evidence" panel="view" tabs={tabs} selected={tab} onSelect={setTab} />
+        <Moments exercise={exercise} />
+      </header>
+      <div id="view" className="tab-view" role="tabpanel" aria-labelledby={`view-${tab}`} data-natural={natural}>
+        <div className="view-pane" data-kind={tab === 'graph' ? 'diagram' : 'custom'}>
+          {tab === 'graph' && <SystemGraph view={VIEW} natural={natural} />}
+          {tab === 'services' && <ServiceTable byName />}
+          {tab === 'traces' && <TracesPanel />}
+        </div>
+      </div>
+    </section>
+  )
+}
+
+function Moments({ exercise }: Pick<DrillStageProps, 'exercise'>) {
+  const moments = [
+    { label: 'Before the incident', time: getCalmTime(exercise) },
+    { label: 'At the alert', time: exercise.alert.at },
+  ]
+  const shown = useSession(({ frame }) => moments.find(({ time }) => time === frame?.position.time)?.time)
+  const show = (time: number): void => {
+    pause()
+    seek(time)
+  }
+  return (
+    <fieldset className="segments" aria-label="Moment">
+      {moments.map(({ label, time }) => (
+        <button key={label} type="button" className="segment" aria-pressed={time === shown} onClick={() => show(time)}>
+          {label}
+        </button>
+      ))}
+    </fieldset>
+  )
+}
+
+/** The charts of the selected part, or of the clients. */
+export function DrillCharts({ lab }: { readonly lab: AnyLab }) {
+  const scope = useSelectedScope()
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
+    <section id="results-column" className="step-results" aria-label="Run results" tabIndex={0}>
+      <h2 className="run-label">{scope === undefined ? 'Whole system' : formatScope(lab, scope)}</h2>
+      <ChartArea lab={lab} />
+    </section>
+  )
+}

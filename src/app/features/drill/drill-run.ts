@@ -1,0 +1,59 @@
+import type { Millis } from '../../../base/units.ts'
+import type { AnyLab } from '../../../contract/lab.ts'
+import { specScenario } from '../../../scenario/scenario.ts'
+import { LAST_EVENT } from '../../../scenario/valid-values.ts'
+import type { Exercise } from '../../../system/drills/exercise.ts'
+import type { Frame } from '../../../worker/protocol.ts'
+import { stopComparing } from '../../state/compare.ts'
+import { clearExplanation } from '../../state/inspection.ts'
+import { leaveLesson } from '../../state/lesson.ts'
+import { usePage } from '../../state/navigation.ts'
+import { PLAYBACK_SPEEDS, seek, setSpeed } from '../../state/playback.ts'
+import { openSession } from '../../state/run.ts'
+import { selectScope } from '../../state/scope.ts'
+import { initialRunState, useSession } from '../../state/session.ts'
+import { concealFrame, withAlert } from './conceal.ts'
+
+/** The longest wall-clock time in which a drill's run plays. */
+const PLAYING_TIME: Millis = 90_000
+
+/** A moment at which the system has warmed up, and the trigger has not started. */
+export const getCalmTime = ({ startsAt }: Exercise): Millis => 0.8 * startsAt
+
+interface DrillRun {
+  readonly text: string
+  readonly seed?: number
+  /** Shows the diagnosis and the trigger. */
+  readonly isRevealed?: boolean
+  /** Runs to the end first, so that the charts also show what follows the alert. */
+  readonly isWhole?: boolean
+}
+
+/** Opens a system with the drill's trigger, paused at the alert. */
+export function showDrillRun(builder: AnyLab, exercise: Exercise, { text, seed, isRevealed, isWhole }: DrillRun): void {
+  const { lab } = builder.derive!(text)
+  if (!lab) throw new Error('the system of the drill is invalid')
+  const filter = (frame: Frame): Frame => withAlert(exercise, isRevealed ? frame : concealFrame(exercise, frame))
+  leaveLesson()
+  stopComparing()
+  clearExplanation()
+  useSession.setState({ drill: { filter }, study: {} })
+  const scenario = { ...specScenario(lab), ...(seed !== undefined && { seed }) }
+  const time = isWhole ? exercise.until : exercise.alert.at
+  const opening = openSession({ lab, scenario, position: { time, event: LAST_EVENT }, play: false })
+  const { opened } = useSession.getState()
+  void opening.then(() => isWhole && useSession.getState().opened === opened && seek(exercise.alert.at))
+  setSpeed(
+    PLAYBACK_SPEEDS.find((speed) => speed >= 1 && exercise.until / speed <= PLAYING_TIME) ?? PLAYBACK_SPEEDS.at(-1)!,
+  )
+}
+
+/** Discards the drill's run, so that no other page can show it, save it or return to it with Undo. */
+export function closeDrillRun(): void {
+  if (!useSession.getState().drill) return
+  useSession.setState({ ...initialRunState, drill: undefined, lab: undefined, past: [], future: [] })
+  selectScope(undefined)
+}
+
+// The next page opens its run before React unmounts this one.
+usePage.subscribe(closeDrillRun)

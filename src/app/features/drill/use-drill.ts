@@ -1,0 +1,107 @@
+import { useEffect, useState } from 'react'
+import type { AnyLab } from '../../../contract/lab.ts'
+import type { DrillAnswer, Exercise, PlaceQuestion } from '../../../system/drills/exercise.ts'
+import { drillId, encodeDrill } from '../../../system/drills/link.ts'
+import { isProgressSaved, recordDrill } from '../../state/progress.ts'
+import { selectScope } from '../../state/scope.ts'
+import { showNotice, useSession } from '../../state/session.ts'
+import { type JobState, useBackgroundJob } from '../../state/use-job.ts'
+import { getCurrentRun, toSystemText } from '../system/system-text.ts'
+import { showDrillRun } from './drill-run.ts'
+import type { OpenedDrill } from './open-drill.ts'
+
+export type DrillStep = PlaceQuestion | 'fix' | 'debrief'
+
+export interface DrillVerdict {
+  readonly isRight: boolean
+  readonly text: string
+  /** The scope or the YAML that was judged. The verdict is shown only while that is the current one. */
+  readonly subject: string
+}
+
+interface DrillState extends OpenedDrill {
+  readonly step: DrillStep
+  /** The number of this step's hints that are shown. */
+  readonly hints: number
+  readonly verdict: DrillVerdict | undefined
+}
+
+/** A drill on the page, with the learner's actions. */
+export interface Drill extends DrillState {
+  readonly job: JobState
+  /** Judges the selected scope, or in the step `fix` the system's text. */
+  check(subject: string): void
+  next(): void
+  showHint(): void
+  giveUp(): void
+  /** Saves the fix as it is edited. */
+  editFix(text: string): void
+  /** Opens a version of the system at the alert. */
+  show(text: string): void
+}
+
+function findStep({ answer, isSolved }: Pick<OpenedDrill, 'answer' | 'isSolved'>): DrillStep {
+  if (isSolved || answer.gaveUp) return 'debrief'
+  return answer.origin === undefined ? 'origin' : answer.culprit === undefined ? 'culprit' : 'fix'
+}
+
+function save(exercise: Exercise, answer: DrillAnswer, isSolved: boolean): void {
+  const wasSaved = isProgressSaved()
+  const packed = encodeDrill(exercise, answer)
+  recordDrill(drillId(exercise), { packed, time: Date.now(), ...(isSolved && { solved: exercise.topic }) })
+  if (wasSaved && !isProgressSaved())
+    showNotice('Your work on this drill could not be saved.', ['Browser storage is full or disabled.'])
+}
+
+function readRunningText(): string | undefined {
+  const session = useSession.getState()
+  return session.lab && toSystemText(session.lab, getCurrentRun(session))
+}
+
+/** Runs a drill from its alert to its debrief. `builder` is any lab of the builder. */
+export function useDrill(builder: AnyLab, opened: OpenedDrill): Drill {
+  const [state, setState] = useState<DrillState>({ ...opened, step: findStep(opened), hints: 0, verdict: undefined })
+  const { answer, exercise, hints, isShared, isSolved, step } = state
+  const job = useBackgroundJob()
+  const update = (change: Partial<DrillAnswer>, rest: Partial<DrillState> = {}): void =>
+    setState((before) => ({ ...before, ...rest, answer: { ...before.answer, ...change } }))
+  const show = (text: string): void => showDrillRun(builder, exercise, { text, isRevealed: step === 'debrief' })
+
+  useEffect(() => {
+    if (!isShared && answer !== opened.answer) save(exercise, answer, isSolved)
+  }, [answer, exercise, isShared, isSolved, opened])
+  const isDebrief = step === 'debrief'
+  // biome-ignore lint/correctness/useExhaustiveDependencies: later changes to the fix edit the open run
+  useEffect(() => show((!isDebrief && answer.fix) || exercise.spec), [isDebrief])
+
+  const checkPlace = (question: PlaceQuestion, scope: string): void =>
+    job.start({ kind: 'drill-place', lab: builder.id, exercise, question, scope }, (result) => {
+      if (result.kind !== 'drill-place') return
+      const change = result.verdict.isRight ? { [question]: scope } : { wrongGuesses: answer.wrongGuesses + 1 }
+      update(change, { verdict: { ...result.verdict, subject: scope } })
+    })
+  const checkFix = (text: string): void =>
+    job.start({ kind: 'drill-fix', lab: builder.id, exercise, text }, (result) => {
+      if (result.kind !== 'drill-fix' || readRunningText() !== text) return
+      const { passed, run } = result.verdict
+      const verdict = { isRight: passed, text: result.verdict.text, subject: text }
+      update(passed ? { fix: text } : {}, { verdict, ...(passed && { isSolved: true }) })
+      if (run) showDrillRun(builder, exercise, { text, seed: run.seed, isWhole: true })
+    })
+  const enter = (next: DrillStep, change: Partial<DrillAnswer> = {}): void => {
+    job.cancel()
+    update(change, { step: next, hints: 0, verdict: undefined })
+    selectScope(next === 'fix' ? answer.culprit : undefined)
+  }
+  return {
+    ...state,
+    job,
+    show,
+    check: (subject) => (step === 'origin' || step === 'culprit' ? checkPlace(step, subject) : checkFix(subject)),
+    next: () => enter(findStep(state)),
+    showHint: () => update({ hintsUsed: answer.hintsUsed + 1 }, { hints: hints + 1 }),
+    giveUp: () => enter('debrief', { gaveUp: true }),
+    // A fix that has passed stays the answer until another one passes.
+    editFix: (text) => void (isSolved || text === (answer.fix ?? exercise.spec) || update({ fix: text })),
+  }
+}
