@@ -1,6 +1,7 @@
 import { formatNumber } from '../../base/units.ts'
 import type { ImportFailure } from '../../contract/lesson.ts'
 import { isEnvFile, MAX_SOURCE_LENGTH } from '../../contract/spec-import.ts'
+import { noticeIf } from '../../formats/config/config.ts'
 import { HELM_TEMPLATE, MAX_INPUT_LENGTH } from '../../formats/syntax/yaml.ts'
 import { hasServices } from './compose/files.ts'
 import { detectTopology, type SourceKind } from './detect.ts'
@@ -63,6 +64,14 @@ function describeSkipped(files: readonly SourceFile[]): string {
   return `Files in the folder that were not read: ${listNames(files.map(({ name }) => name))}.${advice}`
 }
 
+/** Says why a file of no known kind, or one that is too long, cannot be read. */
+async function refuse({ name, text }: SourceFile, kind: string | undefined): Promise<ImportFailure> {
+  if (kind === undefined && isEnvFile(name))
+    return { failed: 'This file has only variables. Import it together with its Compose file.' }
+  if (text.length > MAX_INPUT_LENGTH) return { failed: nameUnsupported(text) ?? describeTooLong(MAX_INPUT_LENGTH) }
+  return { failed: await describeUnsupported(text), unrecognized: true }
+}
+
 /** Reads files of any supported kinds. Their order matters only where one overrides another. Never throws. */
 export async function readSourceFiles(
   input: readonly SourceFile[],
@@ -89,12 +98,14 @@ export async function readSourceFiles(
       skipped.push(file)
       continue
     }
-    if (kind === undefined && isEnvFile(file.name))
-      return { failed: inFile(file, 'This file has only variables. Import it together with its Compose file.') }
-    if (kind !== 'traces' && file.text.length > MAX_INPUT_LENGTH)
-      return { failed: inFile(file, nameUnsupported(file.text) ?? describeTooLong(MAX_INPUT_LENGTH)) }
-    if (kind === undefined) return { failed: inFile(file, await describeUnsupported(file.text)), unrecognized: true }
-    byKind.set(kind, [...(byKind.get(kind) ?? []), file])
+    if (kind === 'traces' || (kind !== undefined && file.text.length <= MAX_INPUT_LENGTH)) {
+      byKind.set(kind, [...(byKind.get(kind) ?? []), file])
+      continue
+    }
+    const refusal = await refuse(file, kind)
+    // The other manifests or Compose files would give a wrong system without one of their kind.
+    if (!options.onSkip || kind !== undefined) return { ...refusal, failed: inFile(file, refusal.failed) }
+    options.onSkip(file.name, refusal.failed)
   }
   const graphs: ImportedGraph[] = []
   for (const kind of Object.keys(sources) as SourceKind[]) {
@@ -103,14 +114,19 @@ export async function readSourceFiles(
     const read = await sources[kind].load()
     for (const group of sources[kind].isSeparate ? own.map((file) => [file]) : [own]) {
       const graph = await read(group, options)
-      if ('failed' in graph) return { failed: locate(group, graph.failed) }
+      if ('failed' in graph) {
+        if (!options.onSkip || group.length > 1) return { failed: locate(group, graph.failed) }
+        options.onSkip(group[0]!.name, graph.failed)
+        continue
+      }
       const name = (notice: string): string =>
         files.length > 1 && group.length === 1 ? inFile(group[0]!, notice) : notice
       graphs.push({ ...graph, notices: graph.notices.map(name), ignored: graph.ignored.map(name) })
     }
   }
   const [first] = graphs
-  if (!first) return { failed: `No file describes services. ${describeSkipped(skipped)}` }
+  if (!first)
+    return { failed: ['No file describes services.', ...noticeIf(skipped[0], describeSkipped(skipped))].join(' ') }
   if (skipped.length > 0) graphs[0] = { ...first, notices: [describeSkipped(skipped), ...first.notices] }
   return { graphs, kinds: [...byKind.keys()] }
 }

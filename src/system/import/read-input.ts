@@ -1,5 +1,6 @@
 import type { ImportFailure } from '../../contract/lesson.ts'
 import { MAX_SOURCE_LENGTH } from '../../contract/spec-import.ts'
+import { nameAfterFiles } from './file-names.ts'
 import { describeTooLong, type ReadFiles, readSourceFiles } from './read-files.ts'
 import type { SourceFile } from './reader.ts'
 
@@ -12,11 +13,22 @@ export interface ReadRequest {
   readonly keepPaths: boolean
 }
 
-export type ReadResult = ReadFiles | ImportFailure
+/** What the files give, without those that could not be read. */
+interface ReadInput extends ReadFiles {
+  /** The name of each such file, with the reason. */
+  readonly skipped?: readonly string[]
+  /** What the files that were read have in common in their names. */
+  readonly name?: string | undefined
+}
+
+export type ReadResult = ReadInput | ImportFailure
 
 export type ReadResponse = { readonly progress: number } | { readonly read: ReadResult }
 
-/** Decodes and reads the input, and responds with its progress. Rejects only if a reader cannot be loaded. */
+/**
+ * Decodes and reads the input, and responds with its progress. A file that cannot be read is skipped, unless the others
+ * give no system. Rejects only if a reader cannot be loaded.
+ */
 export async function readInput(
   { files, keepPaths, samplingRate, text }: ReadRequest,
   decode: (bytes: Uint8Array) => string,
@@ -25,12 +37,18 @@ export async function readInput(
   if (files.reduce((sum, { size }) => sum + size, 0) > MAX_SOURCE_LENGTH)
     return respond({ read: { failed: describeTooLong(MAX_SOURCE_LENGTH) } })
   const sources: SourceFile[] = text.trim() === '' ? [] : [{ name: '', text }]
+  const reasons = new Map<string, string>()
+  const onSkip = (name: string, reason: string): void => void reasons.set(name, reasons.get(name) ?? reason)
   for (const file of files) {
     const bytes = await file.arrayBuffer().catch(() => undefined)
-    if (!bytes) return respond({ read: { failed: `${file.name} could not be read.` } })
-    sources.push({ name: file.name, isInFolder: file.name.includes('/'), text: decode(new Uint8Array(bytes)) })
+    if (bytes)
+      sources.push({ name: file.name, isInFolder: file.name.includes('/'), text: decode(new Uint8Array(bytes)) })
+    else onSkip(file.name, 'This file could not be read.')
   }
-  respond({
-    read: await readSourceFiles(sources, { keepPaths, samplingRate, onProgress: (progress) => respond({ progress }) }),
-  })
+  const onProgress = (progress: number): void => respond({ progress })
+  const read = await readSourceFiles(sources, { keepPaths, samplingRate, onProgress, onSkip })
+  const skipped = [...reasons].map(([name, reason]) => `${name || 'Pasted text'}: ${reason}`)
+  const used = sources.map(({ name }) => name).filter((name) => !reasons.has(name))
+  if ('failed' in read) respond({ read: used.length === 0 && skipped[0] ? { failed: skipped[0] } : read })
+  else respond({ read: { ...read, skipped, name: nameAfterFiles(used) } })
 }

@@ -15,6 +15,8 @@ export interface ReadOptions extends Pick<SpecImportOptions, 'readFile'> {
   readonly samplingRate?: number | undefined
   /** Keeps the words of traced paths that could be the names of users or things. */
   readonly keepPaths?: boolean | undefined
+  /** Receives each file that cannot be read, which then does not fail the import of the others. */
+  readonly onSkip?: ((name: string, reason: string) => void) | undefined
   /** Receives the ratio of the input that has been read. */
   readonly onProgress?: ((ratio: number) => void) | undefined
 }

@@ -8,6 +8,7 @@ import { describeLowCoverage } from './coverage.ts'
 import type { ImportedGraph } from './graph.ts'
 import { readSourceFiles } from './read-files.ts'
 import type { ReadOptions, SourceFile } from './reader.ts'
+import { applyRemovals } from './removals.ts'
 import { MISSING_POOLS } from './topology.ts'
 import type { TraceEvidence } from './trace-evidence.ts'
 import { fitGuesses } from './write/fit.ts'
@@ -36,6 +37,8 @@ interface BuildOptions {
   /** The valid system to merge into. */
   readonly current?: string | undefined
   readonly choices?: ImportChoices
+  /** The title of a new system whose sources declare none. */
+  readonly name?: string | undefined
 }
 
 /** Real inputs cause fewer notices. The limit only bounds the length of the preview. */
@@ -54,9 +57,14 @@ function summarize(spec: SystemSpec): string {
 }
 
 /** Merges graphs, in ascending order of authority, into a valid system. Never throws. */
-export function buildSystem(graphs: readonly ImportedGraph[], { choices = {}, current }: BuildOptions): ImportOutcome {
-  const { evidence, notices, outline, text } = writeSystem(graphs, current, choices)
-  const { diagnostics, spec } = parseSystem(text)
+export function buildSystem(
+  graphs: readonly ImportedGraph[],
+  { choices = {}, current, name }: BuildOptions,
+): ImportOutcome {
+  const { evidence, notices, outline, text: whole } = writeSystem(graphs, current, choices, name)
+  const parsed = parseSystem(whole)
+  const text = parsed.spec ? applyRemovals(whole, parsed.spec, choices) : whole
+  const { diagnostics, spec } = text === whole ? parsed : parseSystem(text)
   if (!spec) return { failed: diagnostics[0]!.message, outline }
   const declaresCalls = (graph: ImportedGraph): boolean =>
     graph.calls.some(({ isAssumed, isOffered }) => !isAssumed && !isOffered)

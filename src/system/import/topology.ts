@@ -8,6 +8,9 @@ export type Settings = Readonly<Record<string, Value>>
 /** The entry in an import's `missing` list that tells the user to add pool sizes. */
 export const MISSING_POOLS = 'Connection pools: traces do not show their sizes, so a call has none.'
 
+/** The title of a system from traces, which declare none. */
+export const TRACES_TITLE = 'System from traces'
+
 /** Returns a function that turns any text into a valid service name that it has not returned before. */
 export function createNamer(taken: Iterable<string> = []): (text: string) => string {
   const used = new Set(['traffic', ...taken])

@@ -1,6 +1,6 @@
 import { formatNumber } from '../../../base/units.ts'
 import { findJsonError } from '../../../formats/syntax/json-error.ts'
-import type { SourceFile } from '../reader.ts'
+import type { ReadOptions, SourceFile } from '../reader.ts'
 import { unwrapJson } from '../unwrap-json.ts'
 import { readJaeger } from './jaeger.ts'
 import { findResources, readOtlp } from './otlp.ts'
@@ -72,7 +72,11 @@ function readText(text: string, add: (span: Span) => void, onOffset: (offset: nu
 }
 
 /** Reads the spans of all files, in any mix of formats. Throws a TraceError. */
-export function readSpans(files: readonly SourceFile[], onProgress: (ratio: number) => void): readonly Span[] {
+export function readSpans(
+  files: readonly SourceFile[],
+  onProgress: (ratio: number) => void,
+  onSkip?: ReadOptions['onSkip'],
+): readonly Span[] {
   const spans: Span[] = []
   const total = files.reduce((sum, { text }) => sum + text.length, 0)
   let finished = 0
@@ -87,11 +91,18 @@ export function readSpans(files: readonly SourceFile[], onProgress: (ratio: numb
   for (const { name, text } of files) {
     // A single document is parsed in one step, which is about half of its work.
     position = finished + text.length / 2
-    locate(name, () =>
-      readText(unwrapJson(text), add, (offset) => {
-        position = finished + offset
-      }),
-    )
+    const before = spans.length
+    locate(name, () => {
+      try {
+        readText(unwrapJson(text), add, (offset) => {
+          position = finished + offset
+        })
+      } catch (error) {
+        if (!onSkip || !(error instanceof TraceError) || spans.length > MAX_SPANS) throw error
+        spans.length = before
+        onSkip(name, error.message)
+      }
+    })
     finished += text.length
     onProgress(finished / total)
   }

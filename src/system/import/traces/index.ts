@@ -2,7 +2,7 @@ import { formatCount, formatNumber } from '../../../base/units.ts'
 import { MAX_SERVICES } from '../../format/limits.ts'
 import type { ImportedGraph } from '../graph.ts'
 import type { GraphReader, ReadOptions, SourceFile } from '../reader.ts'
-import { createNamer, MISSING_POOLS } from '../topology.ts'
+import { createNamer, MISSING_POOLS, TRACES_TITLE } from '../topology.ts'
 import { findNonUsers, leaveOut, separateBackground } from './background.ts'
 import { splitByContext } from './contexts.ts'
 import { detachCalls } from './detach.ts'
@@ -92,14 +92,14 @@ function selectVisits(all: readonly Visit[], keepPaths: boolean, notices: string
 
 function inferSystem(
   files: readonly SourceFile[],
-  { keepPaths = false, onProgress, samplingRate }: ReadOptions,
+  { keepPaths = false, onProgress, onSkip, samplingRate }: ReadOptions,
 ): ImportedGraph {
   if (samplingRate !== undefined && !(samplingRate > 0 && samplingRate <= 1))
     throw new TraceError('The sampling rate must be above 0% and at most 100%.')
   const notices: string[] = []
   const forest = buildForest(
     qualifyServices(
-      readSpans(files, (ratio) => onProgress?.(ratio * READING)),
+      readSpans(files, (ratio) => onProgress?.(ratio * READING), onSkip),
       notices,
     ),
   )
@@ -131,7 +131,7 @@ function inferSystem(
   const rateOf = measurePeriod(forest, recorded, samplingRate, notices)
   const traffic = describeTraffic(places, entries, rateOf, notices)
   const graph = {
-    title: 'System from traces',
+    title: TRACES_TITLE,
     services: describeServices(places, notices),
     calls: describeCalls(places, notices),
     queues: describeQueues(published, { brokerless, places, rateOf, nameQueue, notices }),

@@ -4,6 +4,7 @@ import { deleteQueue } from '../../format/edit-queues.ts'
 import { operationKey } from '../../format/operations.ts'
 import type { ImportedBroker, ImportedCall, ImportedGraph } from '../graph.ts'
 import { matchServices } from '../match.ts'
+import { TRACES_TITLE } from '../topology.ts'
 import type { Evidence, TraceEvidence } from '../trace-evidence.ts'
 import { type BrokerUse, writeBrokers } from './brokers.ts'
 import { describeCall, removeReplacedCalls, reportAssumedCalls, writeCalls, writeChosenCall } from './calls.ts'
@@ -21,6 +22,10 @@ export interface ImportChoices {
   readonly entryPoints?: readonly string[]
   /** Further calls, including accepted offers. */
   readonly calls?: readonly ServicePair[]
+  /** Services whose calls to each other are left out. */
+  readonly removedCalls?: readonly ServicePair[]
+  /** Keys of the services and operations whose traffic is left out. */
+  readonly removedTraffic?: readonly string[]
   /** Replaces the direction that the sources give for these clients of a broker. */
   readonly brokerUses?: readonly BrokerUse[]
 }
@@ -176,21 +181,27 @@ function applyChoices(
   }
 }
 
+/** Prefers a title that a source declares, then the name of the files, then the kind of source. */
+function chooseTitle(graphs: readonly ImportedGraph[], name: string | undefined): string | undefined {
+  const titles = graphs.map(({ title }) => title)
+  const [first] = titles.filter((title) => !title.startsWith('Imported '))
+  const declared = first === TRACES_TITLE ? undefined : first
+  return declared ?? name ?? first ?? (titles.length > 1 ? 'Imported system' : titles[0])
+}
+
 /** Writes graphs, in ascending order of authority, as a new system or into the valid system `current`. */
 export function writeSystem(
   graphs: readonly ImportedGraph[],
   current: string | undefined,
   choices: ImportChoices,
+  name?: string,
 ): WrittenSystem {
   let written: Omit<WrittenSystem, 'text'> | undefined
   const text = edit(current ?? 'title: System\ntraffic: []\nservices: {}', (document) => {
     const draft = new Draft(document)
     const own = { services: draft.names('services'), queues: draft.names('queues') }
     const aliases = new Map<string, readonly string[]>()
-    const titles = graphs.map(({ title }) => title)
-    const title =
-      titles.find((text) => !text.startsWith('Imported ')) ?? (titles.length > 1 ? 'Imported system' : titles[0])
-    if (current === undefined) document.set('title', title)
+    if (current === undefined) document.set('title', chooseTitle(graphs, name))
     document.commentBefore &&= document.commentBefore.replace(OLD_HEADING, '')
     const evidence = new Map<string, Evidence>()
     const brokers: ImportedBroker[] = []
