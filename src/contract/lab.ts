@@ -129,6 +129,8 @@ export const MAX_CAPTION_LENGTH = 220
 export interface Caption {
   readonly tone: 'fine' | 'caution' | 'failed' | 'idle' | 'suspect'
   readonly text: string
+  /** The text without its note on guessed values, for a page that has a notice of its own. */
+  readonly unqualified?: string
 }
 
 /** Read-only access to a run at one position, for captions and explanations. */

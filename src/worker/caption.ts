@@ -10,5 +10,6 @@ export function readCaption(lab: AnyLab, simulation: Simulation<unknown, unknown
   const overdue = caption.tone === 'fine' || caption.tone === 'idle' ? countOverdue(lab, simulation) : 0
   if (overdue === 0) return caption
   const warning = `**${formatCount(overdue, 'requests')} ${pluralize(overdue, 'is', 'are')} overdue**, with no response yet.`
-  return { tone: 'caution', text: `${caption.text} ${warning}` }
+  const unqualified = caption.unqualified && `${caption.unqualified} ${warning}`
+  return { tone: 'caution', text: `${caption.text} ${warning}`, ...(unqualified && { unqualified }) }
 }

@@ -8,6 +8,8 @@ export interface FrameCaption extends Caption {
   readonly time: Millis
   /** Active top-level states of the lab's main machine. Undefined before the first event. */
   readonly state?: string | undefined
+  /** It summarises the last second, as a system's graph and tables do, so it is never held back for reading. */
+  readonly isLive?: boolean
 }
 
 /** The caption on screen. */
@@ -37,7 +39,13 @@ const stripNumbers = (text: string): string =>
 /** Returns a frame's caption with its time and state. */
 export function readCaption(lab: AnyLab | undefined, { caption, position, highlight }: Frame): FrameCaption {
   const states = highlight[lab?.main ?? '']?.current.map((key) => key.split('.')[0]) ?? []
-  return { ...caption, time: position.time, state: position.event === 0 ? undefined : states.join() }
+  return {
+    tone: caption.tone,
+    text: caption.unqualified ?? caption.text,
+    time: position.time,
+    state: position.event === 0 ? undefined : states.join(),
+    ...(lab?.derive && { isLive: true }),
+  }
 }
 
 /** Creates an instruction for the user that stays for twice the reading time, whatever happens in the run. */
@@ -59,7 +67,7 @@ export function updateCaption(
   if (!shown || !playing || latest.time < shown.time) return replacement
   if (wall < (shown.pinnedUntil ?? 0)) return shown
   if (latest.state !== shown.state || severity[latest.tone] > severity[shown.tone]) return replacement
-  if (stripNumbers(latest.text) === stripNumbers(shown.text)) {
+  if (latest.isLive || stripNumbers(latest.text) === stripNumbers(shown.text)) {
     return wall - shown.updatedAt < UPDATE_INTERVAL ? shown : { ...replacement, shownAt: shown.shownAt }
   }
   if (wall - shown.shownAt >= READING_TIME) return replacement

@@ -43,6 +43,13 @@ test('figures update four times per second, including from singular to plural', 
   expect(play({ 0: single, 249: healthy(2), 250: healthy(3) })).toMatchObject([single, single, healthy(3)])
 })
 
+test('a system’s caption keeps up with its metrics, whatever it says', () => {
+  const live = (text: string): Content => ({ state: 'healthy', tone: 'fine', text, isLive: true })
+  const shown = play({ 10: live('No request has completed so far.'), 260: live('All requests succeeded so far.') })
+  expect(shown[1]).toMatchObject({ text: 'All requests succeeded so far.', time: 260 })
+  expect(shown[1]?.outdated).toBeUndefined()
+})
+
 test('pausing or rewinding displays the current caption immediately', () => {
   const [shown] = play({ 100: failing })
   expect(updateCaption(shown, { ...healthy(1), time: 110 }, 110, false)).toMatchObject(healthy(1))

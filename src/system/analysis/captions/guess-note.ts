@@ -17,6 +17,7 @@ export function withGuessNote<Run extends { readonly params: ParamValues }>(
       isGuessed && caption.tone === 'fine' && 'guessed values',
       hasMismatch && 'a model that did not match its traces',
     ].filter(Boolean)
-    return doubts.length > 0 ? { ...caption, text: `${caption.text} This rests on ${doubts.join(' and ')}.` } : caption
+    if (doubts.length === 0) return caption
+    return { ...caption, text: `${caption.text} This rests on ${doubts.join(' and ')}.`, unqualified: caption.text }
   }
 }
