@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { button, collectErrors, expectAccessible, openAt, waitForLab } from './page.ts'
+import { button, collectErrors, expectAccessible, openAt, openTool, startFromScratch, waitForLab } from './page.ts'
 
 const rate = (page: Page): Locator => page.getByRole('textbox', { name: /^Request rate/ })
 const status = (page: Page): Locator => page.locator('.save-status')
@@ -14,11 +14,11 @@ test('a system survives examples, Reload and Back, and can be renamed, duplicate
   const errors = collectErrors(page)
   await openAt(page, '/system/scratch', 100)
   await setRate(page, '37')
-  await page.getByRole('link', { name: 'Course' }).click()
+  await openTool(page, 'Course')
   await page.getByRole('link', { name: 'Open the system builder' }).click()
   await button(page, 'Continue “My system”').click()
   await expect(rate(page)).toHaveValue(/^37/)
-  await button(page, 'Start from scratch').click()
+  await startFromScratch(page)
   await expect(rate(page)).toHaveValue(/^100/)
   await page.goBack()
   await expect(status(page)).toContainText('Saved as “My system”')

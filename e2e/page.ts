@@ -46,6 +46,12 @@ export async function openTool(page: Page, name: string): Promise<void> {
   await bar.getByText(name, { exact: true }).click()
 }
 
+/** Opens the builder's smallest system. */
+export async function startFromScratch(page: Page): Promise<void> {
+  await button(page, /^Scenario: /).click()
+  await page.getByRole('menuitemradio', { name: /^Start from scratch/ }).click()
+}
+
 async function expand(button: Locator): Promise<void> {
   if ((await button.getAttribute('aria-expanded')) === 'false') await button.click()
 }

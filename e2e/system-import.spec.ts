@@ -1,14 +1,12 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { button, collectErrors, expectAccessible, openAt, screens, suiteFor } from './page.ts'
+import { traceShop } from '../tests/system/import/shop-traces.ts'
+import { button, collectErrors, expectAccessible, extended, openAt, screens, suiteFor } from './page.ts'
 
 const services = (page: Page): Locator =>
   page.getByRole('group', { name: 'System graph' }).getByRole('button', { name: /^Service/ })
 
-async function openImport(page: Page): Promise<void> {
-  await button(page, 'Import').click()
-  await page.getByRole('menuitem', { name: 'Traces, manifests or diagrams' }).click()
-}
+const openImport = (page: Page): Promise<void> => button(page, 'Import').click()
 
 const file = (name: string, text: string) => ({ name, mimeType: 'text/yaml', buffer: Buffer.from(text) })
 
@@ -24,7 +22,7 @@ test('a pasted flowchart, manifests and a breaker configuration make one system'
     element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }))
   })
   await expect(dialog).toContainText('Line 3: <b>Stock → shop was left out')
-  await button(page, 'Replace system').click()
+  await button(page, 'Create system').click()
   await expect(services(page)).toHaveCount(2)
   await expect(editor).toContainText('label: <b>Stock')
 
@@ -47,37 +45,79 @@ test('a pasted flowchart, manifests and a breaker configuration make one system'
   expect(errors).toEqual([])
 })
 
-test('the preview is editable, and results name guesses until they are confirmed', async ({ page }) => {
+test('typed text survives an example and a reload, and the preview is editable', async ({ page }) => {
   const dialog = page.getByRole('dialog')
   await openAt(page, '/system/scratch', 1000)
   await openImport(page)
   await dialog.getByLabel('Text to import').fill('graph LR\nuser --> web --> ads\nweb --> stock\ndb')
-  await button(page, 'Use example flowchart').click()
-  await button(page, 'Restore my text').click()
+  await button(page, 'Use an example').click()
+  await page.getByRole('menuitem', { name: 'Example traces' }).click()
+  await expect(dialog).toContainText('matches its traces for 2 of 2 entry operations')
   await page.reload()
   await openImport(page)
+  await dialog.getByText('Services, entry points and calls').click()
   await dialog.getByLabel('Include ads').uncheck()
-  await button(page, 'Add calls from stock').click()
+  await button(page, 'Edit calls from stock').click()
   await dialog.getByRole('group', { name: 'Services that stock calls' }).getByLabel('db').check()
   await expect(dialog).toContainText('3 services, 2 calls and 1 traffic source')
-  await button(page, 'Replace system').click()
-
-  await expect(page.getByText('These results rest on 13 guessed values')).toBeVisible()
-  await button(page, 'Review guesses').click()
-  await dialog.getByLabel('web: Workers').fill('8')
-  for (const owner of ['Traffic to web', 'web', 'stock', 'db']) await dialog.getByLabel(`Confirm ${owner}`).check()
-  await button(page, 'Apply values').click()
-  await expect(button(page, 'Review guesses')).toBeHidden()
 })
 
-test('the example traces load on demand and become a system', async ({ page }) => {
-  await openAt(page, '/system/scratch', 1000)
-  await openImport(page)
-  await button(page, 'Use example traces').click()
-  await expect(page.getByRole('dialog')).toContainText('6 services, 6 calls, 1 queue and 2 traffic sources')
-  await expect(page.getByRole('dialog')).toContainText('matches its traces for 2 of 2 entry operations')
-  await button(page, 'Replace system').click()
-  await expect(page.getByRole('table', { name: 'Observed and simulated figures' })).toContainText('POST /checkout')
+test('traces of 25 services lead through every step to an applied fix', extended, async ({ page }) => {
+  const errors = collectErrors(page)
+  const dialog = page.getByRole('dialog')
+  const steps = page.getByRole('navigation', { name: 'Steps' })
+  const nextStep = steps.locator('[aria-current="step"]')
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await openAt(page, '/system/scratch', 100)
+  await nextStep.click()
+  const chooser = page.waitForEvent('filechooser')
+  await button(page, 'Choose files').click()
+  const traces = traceShop(100).map(({ name, text }) => file(name, text))
+  await (await chooser).setFiles([file('notes.txt', 'Exported on Monday.'), ...traces])
+  await expect(dialog).toContainText('25 services, 24 calls and 2 traffic sources')
+  await expect(dialog).toContainText('notes.txt: This file describes no services.')
+  await dialog.getByRole('button', { name: /^Service ads/ }).click()
+  await button(page, 'Remove web → ads').click()
+  await expect(dialog).toContainText('25 services, 23 calls')
+  await button(page, 'Restore web → ads').click()
+  await expect(dialog).toContainText('25 services, 24 calls')
+  await expect(dialog).toContainText('matches its traces for 2 of 2')
+  await button(page, 'Create system').click()
+  await expect(services(page)).toHaveCount(25)
+  await expect(button(page, 'Scenario: shop')).toBeVisible()
+  await expect(page.getByText(/rests? on .*guessed values/)).toHaveCount(1)
+
+  await expect(nextStep).toHaveAccessibleName('Check the model')
+  await nextStep.click()
+  await button(page, /^Simulate .* more/).click()
+  await expect(dialog.getByRole('status')).toContainText('The model is within')
+  await expect(dialog.getByRole('rowheader').first()).toContainText('GET /products')
+  await button(page, 'Next: Fill in guesses').click()
+  await dialog.getByLabel('Workers in all rows').fill('2')
+  await dialog.getByLabel('Confirm all rows').check()
+  await expectAccessible(page)
+  await button(page, 'Apply and find weak points').click()
+
+  await page.getByText('Settings and method').click()
+  await page.getByLabel('Run length').fill('20 s')
+  await page.getByLabel('Run length').press('Enter')
+  await button(page, /^Start \d+ runs/).click()
+  await expect(dialog.getByText(/Without a fault/)).toBeVisible({ timeout: 120_000 })
+  await dialog
+    .getByRole('button', { name: /^Suggest fixes/ })
+    .first()
+    .click()
+  await button(page, 'Apply').first().click({ timeout: 120_000 })
+  await expect(steps.locator('[data-done="true"]')).toHaveCount(5)
+
+  await expect(nextStep).toHaveAccessibleName('Export')
+  await nextStep.click()
+  const download = page.waitForEvent('download')
+  await button(page, 'Download').click()
+  const yaml = readFileSync(await (await download).path(), 'utf8')
+  expect(yaml).toContain('workers: 2')
+  expect(yaml).not.toContain('guessed')
+  expect(errors).toEqual([])
 })
 
 for (const [screen, viewport] of screens) {

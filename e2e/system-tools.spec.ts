@@ -27,6 +27,7 @@ const openShop = (page: Page, study: Partial<SharedScenario> = {}): Promise<void
 
 async function startSearch(page: Page, seconds: number): Promise<void> {
   await button(page, 'Find weak points').click()
+  await page.getByText('Settings and method').click()
   await page.getByLabel('Run length').fill(`${seconds} s`)
   await page.getByLabel('Run length').press('Enter')
   await button(page, /^Start \d+ runs/).click()

@@ -10,6 +10,7 @@ import {
   openLab,
   openTool,
   screens,
+  startFromScratch,
   suiteFor,
 } from './page.ts'
 
@@ -48,7 +49,9 @@ async function setNumber(page: Page, name: RegExp, value: string): Promise<void>
 
 async function openFile(page: Page, text: string): Promise<void> {
   const chooser = page.waitForEvent('filechooser')
-  await button(page, 'Import').click()
+  await button(page, /^(Import|More)$/)
+    .first()
+    .click()
   await page.getByRole('menuitem', { name: 'Open a file' }).click()
   await (await chooser).setFiles({ name: 'system.yaml', mimeType: 'text/yaml', buffer: Buffer.from(text) })
 }
@@ -57,7 +60,7 @@ test('a user builds, breaks, fixes and shares a system without typing YAML', asy
   const errors = collectErrors(page)
   await page.goto('./#/course')
   await page.getByRole('link', { name: 'Open the system builder' }).click()
-  await button(page, 'Start from scratch').click()
+  await startFromScratch(page)
   await expect(graph(page).getByRole('button', { name: /^Service/ })).toHaveCount(1)
 
   await addService(page, 'reviews')
@@ -71,6 +74,7 @@ test('a user builds, breaks, fixes and shares a system without typing YAML', asy
   await page.getByRole('menuitem', { name: 'Circuit breaker' }).click()
   await setNumber(page, /^Failure rate threshold/, '10')
   await expect(part(page, 'Call from web to reviews')).toContainText('breaker open')
+  await button(page, 'Circuit breaker').click()
   await expect(page.locator('.system-mechanisms .d-current')).toContainText('Open')
   await page.getByRole('switch', { name: 'Optional' }).click()
   await expect(page.locator('.caption-text')).toContainText('All requests succeeded')
@@ -93,7 +97,7 @@ test('Back returns to the edited system after starting from scratch', async ({ p
   await openLab(page, '/system')
   await addService(page, 'reviews')
   await button(page, 'Back to the whole system').click()
-  await button(page, 'Start from scratch').click()
+  await startFromScratch(page)
   await expect(services).toHaveCount(1)
   await page.goBack()
   await expect(part(page, 'Service reviews')).toBeVisible()
@@ -148,7 +152,7 @@ test('the YAML and the controls stay in sync, and a bad edit leaves the system r
   await expect(page.getByRole('slider', { name: 'Service time' })).toHaveAttribute('aria-valuetext', '5 ms')
   await page.reload()
   await expect(editor(page)).toContainText('serviceTime: 5ms')
-  await page.getByRole('link', { name: 'Course' }).click()
+  await openTool(page, 'Course')
   await page.goBack()
   const download = page.waitForEvent('download')
   await expect(editor(page)).toContainText('serviceTime: 5ms')
@@ -173,23 +177,21 @@ test('a comparison can add a mechanism to run B only, and survives a reload', ex
   }
 })
 
-test('the graph stays whole with a selection, and in a comparison with an open diagram', extended, async ({ page }) => {
-  const expectWhole = (): Promise<void> =>
-    expect(graph(page).first().locator('.graph-canvas')).not.toHaveAttribute('data-overflows')
+test('a selection and its state diagram leave the graph as it is', extended, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 })
   await openAt(page, '/system/retry-amplification', 1000)
+  await part(page, 'Service orders').waitFor()
+  const before = await graph(page).boundingBox()
   await part(page, 'Service orders').click()
+  await button(page, 'Requests').click()
   await page.locator('.system-mechanisms .d-drawing').waitFor()
-  await expectWhole()
-  await openTool(page, 'Compare')
-  await comparedRun(page, 'A').getByRole('button', { name: 'Requests', exact: true }).click()
-  await page.locator('.system-mechanisms .d-drawing').waitFor()
-  await expectWhole()
+  expect(await graph(page).boundingBox()).toEqual(before)
+  await expect(button(page, 'Find weak points')).toBeInViewport()
 })
 
 test('an incident’s challenge grades a mechanism that the user adds', extended, async ({ page }) => {
   await openLab(page, '/system')
-  await button(page, 'Open an incident').click()
+  await button(page, 'Open another example').click()
   await page.getByRole('menuitem', { name: /^Autoscaling overloads/ }).click()
   await page.getByRole('link', { name: 'Fix this incident' }).click()
   await button(page, 'Check').click()
@@ -235,6 +237,7 @@ test('the graph and the builder work by keyboard', async ({ page }) => {
   await page.keyboard.press('Space')
   await expect(part(page, 'Call from web to orders')).toHaveAttribute('aria-pressed', 'true')
   await expect(button(page, 'Play')).toBeVisible()
+  await button(page, 'Circuit breaker').press('Enter')
   await page.locator('.system-mechanisms .d-drawing').waitFor()
   await expectAccessible(page)
   await button(page, 'Remove call').press('Enter')
@@ -279,7 +282,7 @@ for (const [screen, viewport] of [...screens, ['narrow', { width: 320, height: 6
     await openAt(page, '/system/shop', 3000)
     await part(page, 'Service orders').click()
     await button(page, 'Inject errors').click()
-    if (viewport.width < 1024) await button(page, 'Requests').click()
+    await button(page, 'Requests').click()
     await page.locator('.system-mechanisms .d-drawing').waitFor()
     await expectAccessible(page)
     await openYaml(page)

@@ -35,7 +35,7 @@ export async function openDroppedFile(file: File, all: readonly File[] = [file])
     // A folder is not among its files, and has no text.
     const text = all.includes(file) ? await readFileText(file) : ''
     if (looksLikeSystem(text))
-      return await (await loadModule(() => import('../features/system/files.ts'))).openSystem(text)
+      return void (await (await loadModule(() => import('../features/system/files.ts'))).openSystem(text))
     const isBuilding = usePage.getState().page.kind === 'lab' && useSession.getState().lab?.derive
     // A damaged scenario file keeps its own error.
     if (isBuilding && !text.includes('"lab":'))

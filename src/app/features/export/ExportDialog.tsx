@@ -2,18 +2,23 @@ import { Check, Copy, Download } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Exporter } from '../../../contract/lesson.ts'
+import { formatScope } from '../../../contract/text.ts'
 import { LIMITATIONS_WARNING, renderExport } from '../../../scenario/export.ts'
 import { useComparison } from '../../state/compare.ts'
 import { useImportedNames } from '../../state/imported-names.ts'
+import { finishStep } from '../../state/journey.ts'
 import { pause } from '../../state/playback.ts'
 import { useSelectedScope } from '../../state/scope.ts'
 import { useSession } from '../../state/session.ts'
 import { copyText, downloadText } from '../../ui/clipboard.ts'
 import { Dialog } from '../../ui/Dialog.tsx'
+import { lazyComponent } from '../../ui/lazy.tsx'
 import { EditedRunSelector } from '../compare/Comparison.tsx'
 import { useSettings } from '../parameters/use-settings.ts'
 import { currentRunUrl } from '../share/share-url.ts'
 import { FormatList } from './FormatList.tsx'
+
+const SystemExport = lazyComponent('The system', () => import('../system/SystemExport.tsx'))
 
 const extensions: Readonly<Record<Exporter<never>['language'], string>> = {
   yaml: 'yaml',
@@ -45,39 +50,64 @@ export default function ExportDialog({ lab, target, onClose }: ExportDialogProps
   useEffect(pause, [])
   return (
     <Dialog title="Export" shape="wide" onClose={onClose}>
-      {lab.exporters.length > 0 && <ConfigurationExport lab={lab} target={target} />}
+      {(lab.derive || lab.exporters.length > 0) && <ConfigurationExport lab={lab} target={target} />}
       {frame && <FormatList lab={lab} frame={frame} address={currentRunUrl(true, sentence)} />}
     </Dialog>
   )
 }
 
+/** A system offers its YAML first, and the formats of one service or call at a time. */
 function ConfigurationExport({ lab, target: wanted }: Omit<ExportDialogProps, 'onClose'>) {
-  const scope = useSelectedScope()
   const all: readonly Exporter<never>[] = lab.exporters
-  const selected = all.filter((exporter) => exporter.scope === scope)
-  const targets = selected.length > 0 ? selected : all
-  const [key, setKey] = useState(wanted ?? targets[0]?.key)
-  const target = targets.find((candidate) => candidate.key === key)
+  const scopes = [...new Set(all.flatMap(({ scope }) => scope ?? []))]
+  const selected = useSelectedScope()
+  const [key, setKey] = useState(wanted ?? (lab.derive ? undefined : all[0]?.key))
+  const target = all.find((candidate) => candidate.key === key)
+  const [scope, setScope] = useState(target?.scope ?? scopes.find((candidate) => candidate === selected) ?? scopes[0])
+  const chooseScope = (chosen: string): void => {
+    setScope(chosen)
+    setKey(all.find((candidate) => candidate.scope === chosen)?.key)
+  }
+  const chip = (own: string | undefined, label: string) => (
+    <button key={label} type="button" className="button" aria-pressed={own === key} onClick={() => setKey(own)}>
+      {label}
+    </button>
+  )
   return (
     <>
       <h3>Configuration</h3>
-      <p>The current settings for a real system. Review the file and its comments before you deploy it.</p>
+      <p>
+        {target
+          ? 'The current settings for a real system. Review the file and its comments before you deploy it.'
+          : 'The whole system with its current settings. Open it here again, or run it with setpoint-sim.'}
+      </p>
       <EditedRunSelector label="Settings of" />
-      <fieldset className="chips">
+      <fieldset className="chips export-targets">
         <legend className="unseen">System</legend>
-        {targets.map((candidate) => (
-          <button
-            key={candidate.key}
-            type="button"
-            className="button"
-            aria-pressed={candidate.key === key}
-            onClick={() => setKey(candidate.key)}
+        {lab.derive && chip(undefined, 'System as YAML')}
+        {scopes.length > 1 && (
+          <select
+            className="menu"
+            aria-label="Service or call"
+            value={scope}
+            onChange={(event) => chooseScope(event.target.value)}
           >
-            {candidate.label}
-          </button>
-        ))}
+            {scopes.map((candidate) => (
+              <option key={candidate} value={candidate}>
+                {formatScope(lab, candidate)}
+              </option>
+            ))}
+          </select>
+        )}
+        {all.filter((candidate) => candidate.scope === scope).map((candidate) => chip(candidate.key, candidate.label))}
       </fieldset>
-      {target && <ExportedFile lab={lab} target={target} />}
+      {target ? (
+        <ExportedFile lab={lab} target={target} />
+      ) : (
+        <SystemExport lab={lab}>
+          {(text) => <FileText lab={lab} label="System as YAML" file="system.yaml" text={text} />}
+        </SystemExport>
+      )}
     </>
   )
 }
@@ -87,7 +117,6 @@ function ExportedFile({ lab, target }: { readonly lab: AnyLab; readonly target: 
   const name = useImportedNames((names) => names[lab.id])
   const side = useComparison(({ editing }) => (editing === 'first' ? 'A' : 'B'))
   const run = useComparison(({ on }) => on) ? side : undefined
-  const [copied, setCopied] = useState<string>()
   const { text, evidence, limitations } = renderExport(lab, target, values, { name, run })
   return (
     <>
@@ -98,26 +127,49 @@ function ExportedFile({ lab, target }: { readonly lab: AnyLab; readonly target: 
           {evidence}
         </p>
       </div>
+      <FileText
+        lab={lab}
+        label={`Configuration for ${target.label}`}
+        file={`${lab.id}-${target.key}.${extensions[target.language]}`}
+        text={text}
+      />
+    </>
+  )
+}
+
+interface FileTextProps {
+  readonly lab: AnyLab
+  readonly label: string
+  readonly file: string
+  readonly text: string
+}
+
+function FileText({ file, lab, label, text }: FileTextProps) {
+  const [copied, setCopied] = useState<string>()
+  const finish = (): void => lab.derive && finishStep('export')
+  const copy = async (): Promise<void> => {
+    const isCopied = await copyText(text)
+    setCopied(isCopied ? text : undefined)
+    if (isCopied) finish()
+  }
+  const download = (): void => {
+    downloadText(file, text)
+    finish()
+  }
+  return (
+    <>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling text must be reachable by keyboard */}
-      <section className="code" tabIndex={0} aria-label={`Configuration for ${target.label}`}>
+      <section className="code" tabIndex={0} aria-label={label}>
         <pre>
           <code>{text}</code>
         </pre>
       </section>
       <div className="dialog-buttons">
-        <button
-          type="button"
-          className="button primary"
-          onClick={() => void copyText(text).then((done) => setCopied(done ? text : undefined))}
-        >
+        <button type="button" className="button primary" onClick={() => void copy()}>
           {copied === text ? <Check size={16} aria-hidden /> : <Copy size={16} aria-hidden />}
           Copy
         </button>
-        <button
-          type="button"
-          className="button"
-          onClick={() => downloadText(`${lab.id}-${target.key}.${extensions[target.language]}`, text)}
-        >
+        <button type="button" className="button" onClick={download}>
           <Download size={16} strokeWidth={1.75} aria-hidden />
           Download
         </button>

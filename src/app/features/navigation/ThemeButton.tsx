@@ -2,7 +2,7 @@ import { Moon, Sun } from 'lucide-react'
 import { isDarkTheme, setPreferences, usePreferences } from '../../state/preferences.ts'
 
 /** Toggles the theme. Selecting the system's theme resumes following the system. */
-function switchTheme(): void {
+export function switchTheme(): void {
   const next = isDarkTheme() ? 'light' : 'dark'
   const system = matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light'
   setPreferences({ theme: next === system ? 'system' : next })

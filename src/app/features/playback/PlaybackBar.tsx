@@ -1,4 +1,5 @@
-import { FlagTriangleRight, RotateCcw } from 'lucide-react'
+import { ChevronsLeft, Ellipsis, FlagTriangleRight, RotateCcw } from 'lucide-react'
+import { useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { openDialog } from '../../state/dialogs.ts'
 import { restartRun } from '../../state/run.ts'
@@ -22,13 +23,25 @@ interface PlaybackBarProps {
 /** The bar at the bottom of a lab. */
 export function PlaybackBar({ lab, compact, simple = false, steps = false }: PlaybackBarProps) {
   const hasDiagram = useVisibleDiagram((state) => state.diagram !== undefined)
+  const [isUnfolded, setUnfolded] = useState(false)
+  // Stepping through single events is rare with a whole system, so the builder offers those controls on request.
+  const folds = lab.derive !== undefined && !simple && !compact
+  const isFull = !simple && (!folds || isUnfolded)
   return (
     <section className="playback" data-simple={simple || undefined} aria-label="Playback">
       <RunProgress />
       <div className="playback-buttons">
         <PlayButton />
-        {(!simple || (hasDiagram && steps)) && <StepButtons simple={simple} />}
-        {!simple &&
+        {folds && (
+          <IconButton
+            label="Step, restart and schedule"
+            icon={isUnfolded ? ChevronsLeft : Ellipsis}
+            aria-expanded={isUnfolded}
+            onClick={() => setUnfolded(!isUnfolded)}
+          />
+        )}
+        {(isFull || (simple && hasDiagram && steps)) && <StepButtons simple={simple} />}
+        {isFull &&
           (compact ? (
             <FaultButton lab={lab} />
           ) : (
@@ -39,7 +52,7 @@ export function PlaybackBar({ lab, compact, simple = false, steps = false }: Pla
         {!simple && <SpeedSelect />}
         <Clock />
         <Timeline lab={lab} compact={compact} editable={!compact && !simple} />
-        {!simple && (
+        {isFull && (
           <TransportButton
             label="Schedule a fault"
             hint="Add, move or remove scheduled actions. You can also drag an action onto the timeline."

@@ -30,7 +30,7 @@ export function Stage({ lab, stacked }: { readonly lab: AnyLab; readonly stacked
     <section id="main" className="stage" tabIndex={-1} aria-label="Simulation">
       <header className="column-head">
         <Tabs label="Views" panel="view" tabs={tabs} selected={tab.key} onSelect={(key) => selectView(lab.id, key)} />
-        <AllViewsMenu lab={lab} />
+        {!lab.derive && <AllViewsMenu lab={lab} />}
         <ViewOptionsMenu />
       </header>
       <SharedCaption />

@@ -2,15 +2,15 @@ import './system.css'
 import './saved/autosave.ts'
 import { type ReactNode, useContext, useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { ToneShape } from '../../../view/ToneShape.tsx'
 import type { DiagramHeights } from '../../diagram/fit.ts'
 import { LiveDiagram, ReadOnlyContext } from '../../diagram/LiveDiagram.tsx'
-import { useComparison } from '../../state/compare.ts'
 import { DisplayedRunContext } from '../../state/displayed-run.ts'
 import { useSession } from '../../state/session.ts'
 import { useDrawnScope } from './graph/drawn-scope.ts'
 import { GraphEditBar } from './graph/editing/EditBar.tsx'
 import { SystemGraph } from './graph/SystemGraph.tsx'
-import { ImportedNotes } from './ImportedNotes.tsx'
+import { useDoubts } from './journey/use-doubts.ts'
 
 interface SystemOverviewProps {
   readonly lab: AnyLab
@@ -20,64 +20,62 @@ interface SystemOverviewProps {
   readonly caption: ReactNode
 }
 
-/** The graph of a system, above the state machines of the selected service or call. */
+/** The graph of a system. The state machines of the selected service or call open over it, so it keeps its size. */
 export default function SystemOverview({ lab, view, natural, caption }: SystemOverviewProps) {
-  const scope = useDrawnScope()
   const isReadOnly = useContext(ReadOnlyContext)
-  const diagrams = scope === undefined || isReadOnly ? [] : lab.diagrams.filter((diagram) => diagram.scope === scope)
   return (
     <div className="overview system-overview">
       <GraphEditBar />
       <div className="view-pane" data-kind="diagram">
         <SystemGraph view={view} natural={natural} />
       </div>
-      <ImportedNotes lab={lab} view={view} />
-      {diagrams.length > 0 && <Mechanisms lab={lab} diagrams={diagrams} natural={natural} />}
+      {isReadOnly ? <Doubts lab={lab} /> : <Mechanisms lab={lab} natural={natural} />}
       {caption}
     </div>
   )
 }
 
-/** A diagram above this height, in pixels, has to scroll on a laptop however small the graph is. */
-const TALL_DIAGRAM = 340
-
-interface MechanismsProps extends Pick<SystemOverviewProps, 'lab' | 'natural'> {
-  readonly diagrams: AnyLab['diagrams']
+/** Qualifies the results on slides and in embeds, which do not have the workbench's notice. */
+function Doubts({ lab }: Pick<SystemOverviewProps, 'lab'>) {
+  const { notice } = useDoubts(lab)
+  if (!notice) return null
+  return (
+    <p className="system-guess-note">
+      <ToneShape tone="caution" /> {notice}
+    </p>
+  )
 }
 
-/** One of the selection's live diagrams. It starts hidden where space is short: on a phone and in a comparison. */
-function Mechanisms({ lab, diagrams, natural }: MechanismsProps) {
+/** Buttons for the selection's live diagrams. The chosen one stays open for other selections that have it. */
+function Mechanisms({ lab, natural }: Pick<SystemOverviewProps, 'lab' | 'natural'>) {
+  const scope = useDrawnScope()
   const [chosen, choose] = useState<string>()
-  const [override, setOverride] = useState<boolean>()
   const [heights, setHeights] = useState<DiagramHeights>()
-  const comparing = useComparison((state) => state.on)
   const isRunB = useContext(DisplayedRunContext) !== useSession
-  const isOpen = override ?? !(natural || comparing)
-  const shown = isOpen ? (diagrams.find(({ tab }) => tab === chosen) ?? diagrams[0]) : undefined
-  const toggle = (tab: string): void => {
-    setOverride(tab !== shown?.tab)
-    choose(tab)
-  }
+  const diagrams = scope === undefined ? [] : lab.diagrams.filter((diagram) => diagram.scope === scope)
+  if (diagrams.length === 0) return null
+  const shown = diagrams.find(({ tab }) => tab === chosen)
   return (
-    <div
-      className="system-mechanisms"
-      data-open={isOpen}
-      data-tall={shown !== undefined && (heights?.min ?? 0) > TALL_DIAGRAM}
-    >
+    <div className="system-mechanisms" data-open={shown !== undefined}>
       <fieldset className="chips">
-        <legend className="unseen">Live diagram</legend>
-        <b>{diagrams[0]?.scopeTitle}</b>
+        <legend className="unseen">State diagrams of {diagrams[0]!.scopeTitle}</legend>
+        <span aria-hidden>{shown ? <b>{shown.scopeTitle}</b> : 'State diagram'}</span>
         {diagrams.map(({ key, tab }) => (
           <button
             key={key}
             type="button"
             className="button small"
             aria-pressed={key === shown?.key}
-            onClick={() => toggle(tab)}
+            onClick={() => choose(key === shown?.key ? undefined : tab)}
           >
             {tab}
           </button>
         ))}
+        {shown && (
+          <button type="button" className="button small plain" onClick={({ currentTarget }) => hide(currentTarget)}>
+            Hide diagram
+          </button>
+        )}
       </fieldset>
       {shown && (
         <div className="view-pane" data-kind="diagram" style={{ minHeight: heights?.min }}>
@@ -86,4 +84,9 @@ function Mechanisms({ lab, diagrams, natural }: MechanismsProps) {
       )}
     </div>
   )
+
+  function hide(button: HTMLElement): void {
+    button.parentElement?.querySelector<HTMLElement>('[aria-pressed="true"]')?.focus()
+    choose(undefined)
+  }
 }

@@ -32,15 +32,18 @@ export function showSystem(lab: AnyLab, id: string): void {
   setEntrySystem(id)
 }
 
-/** Runs a file or an import, and adds it to My systems unless it is there. An invalid text is only reported. */
-export async function openSystem(text: string): Promise<void> {
+/** Runs a file or an import, and adds it to My systems unless it is there. Returns its ID, or reports an invalid text. */
+export async function openSystem(text: string): Promise<string | undefined> {
   const { lab, diagnostics = [] } = (await fetchLab(SYSTEM))?.derive?.(text) ?? {}
   if (!lab) {
     const problems = diagnostics.slice(0, 3).map((diagnostic) => `On ${describeDiagnostic(diagnostic)}`)
-    return showNotice('This is not a valid system. Nothing was changed.', problems)
+    showNotice('This is not a valid system. Nothing was changed.', problems)
+    return undefined
   }
   const isKnown = loadSystems().some((saved) => hasSameContent(saved, { text }))
-  showSystem(lab, isKnown ? createSystemId() : addSystem(nameOf(text), { text }).id)
+  const id = isKnown ? createSystemId() : addSystem(nameOf(text), { text }).id
+  showSystem(lab, id)
+  return id
 }
 
 const reportUnreadable = (): void => showNotice('This file could not be read. Nothing was changed.')
@@ -55,7 +58,11 @@ export const importFiles = (files: readonly File[]): void => openDialog({ shown:
 /** Runs a system file. Files that describe services open in the import dialog instead. */
 export function openSystemFiles(files: readonly File[]): void {
   if (files.some(({ name }) => name.includes('/'))) importFiles(files)
-  else readFiles(files).then((text) => (detectTopology(text) ? importFiles(files) : openSystem(text)), reportUnreadable)
+  else
+    readFiles(files).then(
+      (text) => (detectTopology(text) ? importFiles(files) : void openSystem(text)),
+      reportUnreadable,
+    )
 }
 
 /** Takes over a paste that describes services, and a drop of files, before the YAML editor inserts them as text. */

@@ -28,10 +28,13 @@ function recoveryTone(point: WeakPoint): Tone {
   return point.recovering.length > 0 || isSlowRecovery(point) ? 'caution' : 'fine'
 }
 
-type GroupProps = Omit<WeakPointTableProps, 'report'> & { readonly group: readonly WeakPoint[] }
+type GroupProps = Omit<WeakPointTableProps, 'report'> & {
+  readonly group: readonly WeakPoint[]
+  readonly isWorst: boolean
+}
 
 /** Shows the worst of some similar faults, and the others on request. */
-function GroupRows({ group, onOpen, onSuggest }: GroupProps) {
+function GroupRows({ group, isWorst, onOpen, onSuggest }: GroupProps) {
   const [isOpen, setIsOpen] = useState(false)
   return (isOpen ? group : group.slice(0, 1)).map((point, position) => {
     const notes = [...(point.mostHarmed ? [`It does most harm to ${point.mostHarmed}.`] : []), ...point.effects]
@@ -67,7 +70,7 @@ function GroupRows({ group, onOpen, onSuggest }: GroupProps) {
           </button>{' '}
           <button
             type="button"
-            className="button small"
+            className={isWorst && position === 0 ? 'button small primary' : 'button small'}
             aria-label={`Suggest fixes: ${point.label}`}
             onClick={() => onSuggest(point)}
           >
@@ -95,8 +98,8 @@ export function WeakPointTable({ report, ...handlers }: WeakPointTableProps) {
           </tr>
         </thead>
         <tbody>
-          {groupWeakPoints(report.points).map((group) => (
-            <GroupRows key={group[0]!.fault} group={group} {...handlers} />
+          {groupWeakPoints(report.points).map((group, index) => (
+            <GroupRows key={group[0]!.fault} group={group} isWorst={index === 0} {...handlers} />
           ))}
         </tbody>
       </table>

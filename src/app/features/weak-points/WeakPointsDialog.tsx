@@ -16,6 +16,8 @@ import {
   summarizeWeakPoints,
 } from '../../../system/analysis/weak-points/text.ts'
 import { useFixSearch } from '../../state/fix-search.ts'
+import { finishStep } from '../../state/journey.ts'
+import { showSettings } from '../../state/panels.ts'
 import { pause } from '../../state/playback.ts'
 import { openScenario } from '../../state/run.ts'
 import { useExperimentConfig } from '../../state/study.ts'
@@ -105,19 +107,28 @@ export default function WeakPointsDialog({ lab, onClose }: { readonly lab: AnyLa
   useEffect(() => {
     pause()
   }, [])
+  useEffect(() => {
+    if (isComplete) finishStep('weak-points')
+  }, [isComplete])
   const open = ({ worst }: WeakPoint): void => {
     openScenario(worst.scenario, false, { position: worst.position })
     onClose()
   }
   const suggest = (point: WeakPoint): void => {
     open(point)
+    showSettings()
     useFixSearch.getState().start(lab, point.worst.scenario, { until: search.sweep.until })
   }
   return (
     <Dialog onClose={onClose} title="Find weak points" shape="wide">
-      <p className="note">{describeWeakPointSearch(search)}</p>
+      <p>Each fault is injected alone into a run of its own, and ranked by the harm that it does.</p>
       <div className="sweep-form weak-points-form">
-        <TrialForm search={search} />
+        <details className="weak-points-settings">
+          <summary>Settings and method</summary>
+          <TrialForm search={search} />
+          <p className="note">{describeWeakPointSearch(search)}</p>
+          <p className="note">{describeUntried(search)}</p>
+        </details>
         {!isComplete &&
           listTimingWarnings(search).map((warning) => (
             <p key={warning} className="note">
@@ -125,7 +136,12 @@ export default function WeakPointsDialog({ lab, onClose }: { readonly lab: AnyLa
             </p>
           ))}
         <div className="study-line">
-          <button type="button" className="button primary" disabled={endsTooLate} onClick={start}>
+          <button
+            type="button"
+            className={isComplete ? 'button' : 'button primary'}
+            disabled={endsTooLate}
+            onClick={start}
+          >
             Start {formatCount(total, 'runs')}
           </button>
           {report ? (
@@ -136,7 +152,6 @@ export default function WeakPointsDialog({ lab, onClose }: { readonly lab: AnyLa
         </div>
         <GuessNote lab={lab} />
         {report && report.points.length > 0 && <WeakPointTable report={report} onOpen={open} onSuggest={suggest} />}
-        <p className="note">{describeUntried(search)}</p>
       </div>
     </Dialog>
   )

@@ -4,7 +4,7 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import { Brand } from '../../features/navigation/Brand.tsx'
 import { HelpButton } from '../../features/navigation/HelpButton.tsx'
 import { SwitcherButton } from '../../features/navigation/SwitcherButton.tsx'
-import { ThemeButton } from '../../features/navigation/ThemeButton.tsx'
+import { switchTheme, ThemeButton } from '../../features/navigation/ThemeButton.tsx'
 import { presentRun } from '../../features/present/actions.ts'
 import { selectCurrentSequence, useSequences } from '../../features/present/store.ts'
 import { useSavedName } from '../../features/system/store.ts'
@@ -12,6 +12,7 @@ import { choosePreset } from '../../state/choose-preset.ts'
 import { startComparison, stopComparing, useComparison } from '../../state/compare.ts'
 import { openDialog } from '../../state/dialogs.ts'
 import { useLesson } from '../../state/lesson.ts'
+import { isDarkTheme, usePreferences } from '../../state/preferences.ts'
 import { redo, restartRun, undo } from '../../state/run.ts'
 import { useSession } from '../../state/session.ts'
 import { pickFile } from '../../ui/file-text.ts'
@@ -49,39 +50,84 @@ function FullBar({ lab }: { readonly lab: AnyLab }) {
             />
           ))}
       </div>
-      {inLesson ? (
+      {inLesson && (
         <button type="button" className="button plain layout-switch" onClick={() => switchLayout(false)}>
           Back to lesson
         </button>
-      ) : (
-        <a className="button plain" href={`#/course?item=${lab.id}`}>
-          Course
-        </a>
       )}
-      <Menu label="Import" className="button plain" button="Import" items={listImports(lab)} />
-      {tools.map(({ key, label, checked, onSelect }) => (
-        <button key={key} type="button" className="button plain" aria-pressed={checked} onClick={onSelect}>
-          {label}
-        </button>
-      ))}
-      <span className="bar-line" />
-      <ThemeButton />
-      <HelpButton />
+      {lab.derive ? (
+        <BuilderTools lab={lab} tools={tools} />
+      ) : (
+        <>
+          {!inLesson && (
+            <a className="button plain" href={`#/course?item=${lab.id}`}>
+              Course
+            </a>
+          )}
+          <Menu label="Import" className="button plain" button="Import" items={listImports(lab)} />
+          <ToolButtons tools={tools} />
+          <span className="bar-line" />
+          <ThemeButton />
+          <HelpButton />
+        </>
+      )}
     </>
   )
 }
+
+function ToolButtons({ tools }: { readonly tools: readonly MenuItem[] }) {
+  return tools.map(({ key, label, checked, onSelect }) => (
+    <button key={key} type="button" className="button plain" aria-pressed={checked} onClick={onSelect}>
+      {label}
+    </button>
+  ))
+}
+
+/** The builder's steps have Import and Export, so its bar keeps only Share and a tool that is switched on. */
+function BuilderTools({ lab, tools }: { readonly lab: AnyLab; readonly tools: readonly MenuItem[] }) {
+  const isShown = ({ checked, key }: MenuItem): boolean => key === 'share' || checked === true
+  usePreferences((state) => state.theme)
+  const theme = { key: 'theme', label: isDarkTheme() ? 'Light theme' : 'Dark theme', onSelect: switchTheme }
+  return (
+    <>
+      <ToolButtons tools={tools.filter(isShown)} />
+      <MoreMenu
+        items={[...tools.filter((tool) => !isShown(tool)), ...listImports(lab), courseItem(lab), theme, help]}
+      />
+    </>
+  )
+}
+
+const MoreMenu = ({ items }: { readonly items: readonly MenuItem[] }) => (
+  <Menu
+    label="More"
+    className="icon-button"
+    align="end"
+    multiple
+    button={<Ellipsis size={20} aria-hidden />}
+    items={items}
+  />
+)
+
+const courseItem = ({ id }: AnyLab): MenuItem => ({
+  key: 'course',
+  label: 'Course',
+  onSelect: () => location.assign(`#/course?item=${id}`),
+})
+
+const help: MenuItem = { key: 'help', label: 'Help', onSelect: () => openDialog({ shown: 'help' }) }
 
 function CompactBar({ lab }: { readonly lab: AnyLab }) {
   const inLesson = useLesson((state) => state.active !== undefined)
   const items: readonly MenuItem[] = [
     ...(inLesson ? [{ key: 'lesson', label: 'Back to lesson', onSelect: () => switchLayout(false) }] : []),
     { key: 'labs', label: 'Switch lab', onSelect: () => openDialog({ shown: 'switcher' }) },
-    { key: 'course', label: 'Course', onSelect: () => location.assign(`#/course?item=${lab.id}`) },
+    courseItem(lab),
     { key: 'restart', label: 'Restart run', onSelect: restartRun },
     ...useHistoryItems(),
     ...useTools(),
     ...listImports(lab),
-    { key: 'help', label: 'Help', onSelect: () => openDialog({ shown: 'help' }) },
+    help,
   ]
   return (
     <>
@@ -93,14 +139,7 @@ function CompactBar({ lab }: { readonly lab: AnyLab }) {
         <ScenarioMenu lab={lab} />
       </div>
       <ThemeButton />
-      <Menu
-        label="More"
-        className="icon-button"
-        align="end"
-        multiple
-        button={<Ellipsis size={20} aria-hidden />}
-        items={items}
-      />
+      <MoreMenu items={items} />
     </>
   )
 }

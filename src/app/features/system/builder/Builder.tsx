@@ -1,7 +1,7 @@
 import '../system.css'
-import { Crosshair, Plus } from 'lucide-react'
+import { Plus } from 'lucide-react'
 import { Fragment, useMemo, useState } from 'react'
-import { formatDuration } from '../../../../base/units.ts'
+import { formatCount, formatDuration } from '../../../../base/units.ts'
 import { labOf, specOfLab } from '../../../../contract/derive.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { formatKey, parseKey } from '../../../../system/format/address.ts'
@@ -62,9 +62,9 @@ export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
       <SaveStatus lab={first} />
       {comparing && <EditBar spec={parseSystem(specOfLab(first)).spec!} />}
       <Selection spec={spec} scope={scope} part={part} />
-      <Warnings text={overrides ? withChanges(lab, overrides) : text} />
-      {scope === undefined ? <WholeSystem lab={lab} spec={spec} /> : <Faults lab={first} scope={scope} />}
       <SuggestedFixes lab={first} />
+      <Warnings text={overrides ? withChanges(lab, overrides) : text} parts={[...parts, ...listSources(spec)]} />
+      {scope === undefined ? <WholeSystem lab={lab} spec={spec} /> : <Faults lab={first} scope={scope} />}
       {scope === undefined && <MechanismsInUse spec={spec} />}
       {address?.kind === 'service' && <Operations spec={spec} service={address.service} />}
       {address?.kind === 'queue' && <Producers spec={spec} queue={address.queue} />}
@@ -80,23 +80,9 @@ function WholeSystem({ lab, spec }: SystemProps) {
   return (
     <>
       <p className="control-group note">
-        Select a service or an arrow in the graph to break it, change its settings or add a mechanism.
+        Select a node or an arrow in the graph to inject a fault, change its settings or add a mechanism.
       </p>
-      <section className="control-group" aria-label="Load">
-        <h3>Load</h3>
-        <Loads lab={lab} spec={spec} />
-        <ActButtons lab={lab} names={listActs(lab, 'traffic')} />
-      </section>
-      <div className="builder-tools">
-        <button
-          type="button"
-          className="button"
-          data-hint="Injects each fault into each service and ranks the damage"
-          onClick={() => openDialog({ shown: 'weak-points' })}
-        >
-          <Crosshair size={14} aria-hidden /> Find weak points
-        </button>
-      </div>
+      <Loads lab={lab} spec={spec} />
     </>
   )
 }
@@ -108,8 +94,8 @@ function MechanismsInUse({ spec }: Pick<SystemProps, 'spec'>) {
   )
   if (parts.length === 0) return null
   return (
-    <section className="control-group mechanism-list" aria-label="Mechanisms in use">
-      <h3>Mechanisms in use</h3>
+    <details className="control-group builder-fold mechanism-list">
+      <summary>Mechanisms in use</summary>
       {parts.map((part) => (
         <button
           key={part.key}
@@ -122,21 +108,31 @@ function MechanismsInUse({ spec }: Pick<SystemProps, 'spec'>) {
             .join(', ')}
         </button>
       ))}
-    </section>
+    </details>
   )
 }
 
-/** The controls that set the load. Several have the same label, so each then gets the title of its source. */
+/** The controls that set the load. Several are folded, and each then gets the title of its source. */
 function Loads({ lab, spec }: SystemProps) {
   const keys = listLoadKeys(spec)
   const owners = [...listSources(spec), ...listQueues(spec)]
-  if (keys.length < 2) return <Controls lab={lab} names={keys} />
-  return keys.map((key) => (
-    <fieldset key={key} className="load-source">
-      <legend>{owners.findLast((owner) => key.startsWith(`${owner.key}.`))?.title}</legend>
-      <Controls lab={lab} names={[key]} />
-    </fieldset>
-  ))
+  if (keys.length < 2)
+    return (
+      <section className="control-group" aria-label="Load">
+        <Controls lab={lab} names={keys} />
+      </section>
+    )
+  return (
+    <details className="control-group builder-fold">
+      <summary>Load from {formatCount(keys.length, 'sources')}</summary>
+      {keys.map((key) => (
+        <fieldset key={key} className="load-source">
+          <legend>{owners.findLast((owner) => key.startsWith(`${owner.key}.`))?.title}</legend>
+          <Controls lab={lab} names={[key]} />
+        </fieldset>
+      ))}
+    </details>
+  )
 }
 
 /** Lists the acts of a scope. Those of a single traffic source are listed only for its `prefix`. */

@@ -1,10 +1,12 @@
 import '../system.css'
 import { ChevronDown } from 'lucide-react'
 import { useMemo } from 'react'
+import { formatCount } from '../../../../base/units.ts'
 import { canGrade } from '../../../../contract/challenge-params.ts'
 import { specOf, specOfLab } from '../../../../contract/derive.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { ParamValues } from '../../../../contract/param.ts'
+import { callsOf } from '../../../../system/format/operations.ts'
 import { parseSystem } from '../../../../system/format/parse.ts'
 import { choosePreset } from '../../../state/choose-preset.ts'
 import { showLearningTab, usePanels } from '../../../state/panels.ts'
@@ -31,6 +33,16 @@ function findIncident(lab: AnyLab, title: string | undefined): AnyLab['presets']
   return origin && findPreset(lab, origin.key)
 }
 
+function describeSize(lab: AnyLab): string {
+  const { queues = [], services } = parseSystem(specOfLab(lab)).spec!
+  const calls = formatCount(services.flatMap(callsOf).length, 'calls')
+  return [
+    formatCount(services.length, 'services'),
+    calls,
+    ...(queues[0] ? [formatCount(queues.length, 'queues')] : []),
+  ].join(', ')
+}
+
 function showChallenge(challenge: string): void {
   usePanels.setState({ challenge })
   showLearningTab('challenges')
@@ -45,7 +57,7 @@ export default function Introduction({ lab }: { readonly lab: AnyLab }) {
   const result = useScenarioSummary()
   if (useSelectedScope() !== undefined) return null
   const heading = running?.title ?? (incident ? `${incident.title} (edited)` : (saved ?? title))
-  const [headline, text] = result ?? [heading, (running ?? incident)?.description ?? lab.question]
+  const [headline, text] = result ?? [heading, (running ?? incident)?.description ?? describeSize(lab)]
   return (
     <div className="lesson-summary system-introduction">
       <h3 className="headline">{headline}</h3>
@@ -63,7 +75,7 @@ export default function Introduction({ lab }: { readonly lab: AnyLab }) {
             Check your fix
           </button>
         ) : (
-          <Examples lab={lab} />
+          running && <Examples lab={lab} />
         )}
         {result && (
           <button type="button" className="button small" onClick={replayPreset}>
@@ -76,20 +88,14 @@ export default function Introduction({ lab }: { readonly lab: AnyLab }) {
 }
 
 function Examples({ lab }: { readonly lab: AnyLab }) {
-  const items = lab.presets
-    .filter(({ key }) => isIncident(lab, key))
-    .map(({ key, title }) => ({ key, label: title, onSelect: () => choosePreset(lab, key) }))
+  const items = [
+    { key: 'new', label: 'Start from scratch' },
+    ...lab.presets.filter(({ key }) => isIncident(lab, key)).map(({ key, title }) => ({ key, label: title })),
+  ].map((item) => ({ ...item, onSelect: () => choosePreset(lab, item.key) }))
   const button = (
     <>
-      Open an incident <ChevronDown size={14} aria-hidden />
+      Open another example <ChevronDown size={14} aria-hidden />
     </>
   )
-  return (
-    <>
-      <Menu label="Open an incident" className="button small" button={button} items={items} />
-      <button type="button" className="button small" onClick={() => choosePreset(lab, 'new')}>
-        Start from scratch
-      </button>
-    </>
-  )
+  return <Menu label="Open another example" className="button small" button={button} items={items} />
 }

@@ -1,11 +1,8 @@
 import { Fragment, useState } from 'react'
+import { formatCount } from '../../../../base/units.ts'
 import { type BrokerUse, isSameUse } from '../../../../system/import/write/brokers.ts'
-import {
-  type ImportChoices,
-  isSamePair,
-  type Outline,
-  type ServicePair,
-} from '../../../../system/import/write/index.ts'
+import type { ImportChoices, Outline, ServicePair } from '../../../../system/import/write/index.ts'
+import { chooseCall, chooseService, hasPair, toggle } from './choices.ts'
 
 interface OutlineEditorProps {
   readonly outline: Outline
@@ -33,9 +30,6 @@ function Check({ checked, children, disabled = false, onChange }: CheckProps) {
     </label>
   )
 }
-
-const toggle = (names: readonly string[], name: string, isIn: boolean): readonly string[] =>
-  isIn ? [...names, name] : names.filter((other) => other !== name)
 
 interface BrokerTableProps {
   readonly uses: readonly BrokerUse[]
@@ -77,15 +71,14 @@ function BrokerTable({ onChange, titleOf, uses }: BrokerTableProps) {
   )
 }
 
-/** Lets the user leave services out, choose the entry points, add calls and say who uses a broker in which direction. */
+/** Lets the user leave services out, choose the entry points, change calls and say who uses a broker in which direction. */
 export function OutlineEditor({ choices, onChange, outline: { brokerUses, offers, services } }: OutlineEditorProps) {
-  const { calls = [], omitted = [] } = choices
+  const { calls, omitted = [], removedCalls } = choices
   const [caller, setCaller] = useState<string>()
   const entryPoints = services.filter(({ isEntry }) => isEntry).map(({ name }) => name)
   const titleOf = (name: string): string => services.find((service) => service.name === name)?.title ?? name
-  const isChosen = (pair: ServicePair): boolean => calls.some((call) => isSamePair(call, pair))
-  const choose = (pair: ServicePair, isAdded: boolean): void =>
-    onChange({ ...choices, calls: isAdded ? [...calls, pair] : calls.filter((call) => !isSamePair(call, pair)) })
+  const choose = (pair: ServicePair, isMade: boolean): void => onChange(chooseCall(choices, pair, isMade))
+  const keep = (from: string, called: readonly string[]) => called.filter((to) => !hasPair(removedCalls, { from, to }))
   const chooseUse = (use: BrokerUse): void =>
     onChange({ ...choices, brokerUses: [...(choices.brokerUses ?? []).filter((old) => !isSameUse(old, use)), use] })
   const callees = (from: string, called: readonly string[]) =>
@@ -94,8 +87,7 @@ export function OutlineEditor({ choices, onChange, outline: { brokerUses, offers
       .map(({ name: to, title }) => (
         <Check
           key={to}
-          checked={called.includes(to) || isChosen({ from, to })}
-          disabled={called.includes(to) && !isChosen({ from, to })}
+          checked={keep(from, called).includes(to) || hasPair(calls, { from, to })}
           onChange={(isAdded) => choose({ from, to }, isAdded)}
         >
           {title}
@@ -103,84 +95,95 @@ export function OutlineEditor({ choices, onChange, outline: { brokerUses, offers
       ))
   return (
     <>
-      <div className="table-scroll">
-        <table className="rows system-outline" aria-label="Services">
-          <thead>
-            <tr>
-              <th scope="col">Service</th>
-              <th scope="col">Entry point</th>
-              <th scope="col" colSpan={2}>
-                Calls
-              </th>
-            </tr>
-          </thead>
-          <tbody>
-            {services.map(({ calls: called, isEntry, name, title }) => (
-              <Fragment key={name}>
-                <tr>
-                  <th scope="row">
-                    <Check
-                      checked={!omitted.includes(name)}
-                      onChange={(isIn) => onChange({ ...choices, omitted: toggle(omitted, name, !isIn) })}
-                    >
-                      <span className="unseen">Include </span>
-                      {title}
-                    </Check>
-                  </th>
-                  <td>
-                    <Check
-                      checked={isEntry}
-                      disabled={omitted.includes(name)}
-                      onChange={(isIn) => onChange({ ...choices, entryPoints: toggle(entryPoints, name, isIn) })}
-                    >
-                      <span className="unseen">Send traffic to {title}</span>
-                    </Check>
-                  </td>
-                  <td>{omitted.includes(name) ? 'Left out' : called.map(titleOf).join(', ')}</td>
-                  <td>
-                    <button
-                      type="button"
-                      className="button small"
-                      aria-label={`Add calls from ${title}`}
-                      aria-expanded={caller === name}
-                      disabled={omitted.includes(name) || services.length - omitted.length < 2}
-                      onClick={() => setCaller(caller === name ? undefined : name)}
-                    >
-                      Add calls
-                    </button>
-                  </td>
-                </tr>
-                {caller === name && !omitted.includes(name) && (
+      <details>
+        <summary>Services, entry points and calls</summary>
+        <div className="table-scroll">
+          <table className="rows system-outline" aria-label="Services">
+            <thead>
+              <tr>
+                <th scope="col">Service</th>
+                <th scope="col">Entry point</th>
+                <th scope="col" colSpan={2}>
+                  Calls
+                </th>
+              </tr>
+            </thead>
+            <tbody>
+              {services.map(({ calls: called, isEntry, name, title }) => (
+                <Fragment key={name}>
                   <tr>
-                    <td colSpan={4}>
-                      <fieldset className="chips" aria-label={`Services that ${title} calls`}>
-                        <span className="system-check note">{title} calls:</span>
-                        {callees(name, called)}
-                      </fieldset>
+                    <th scope="row">
+                      <Check
+                        checked={!omitted.includes(name)}
+                        onChange={(isIn) => onChange(chooseService(choices, name, isIn))}
+                      >
+                        <span className="unseen">Include </span>
+                        {title}
+                      </Check>
+                    </th>
+                    <td>
+                      <Check
+                        checked={isEntry}
+                        disabled={omitted.includes(name)}
+                        onChange={(isIn) => onChange({ ...choices, entryPoints: toggle(entryPoints, name, isIn) })}
+                      >
+                        <span className="unseen">Send traffic to {title}</span>
+                      </Check>
+                    </td>
+                    <td>{omitted.includes(name) ? 'Left out' : keep(name, called).map(titleOf).join(', ')}</td>
+                    <td>
+                      <button
+                        type="button"
+                        className="button small"
+                        aria-label={`Edit calls from ${title}`}
+                        aria-expanded={caller === name}
+                        disabled={omitted.includes(name) || services.length - omitted.length < 2}
+                        onClick={() => setCaller(caller === name ? undefined : name)}
+                      >
+                        Edit
+                      </button>
                     </td>
                   </tr>
-                )}
-              </Fragment>
-            ))}
-          </tbody>
-        </table>
-      </div>
-      {brokerUses.length > 0 && <BrokerTable uses={brokerUses} titleOf={titleOf} onChange={chooseUse} />}
+                  {caller === name && !omitted.includes(name) && (
+                    <tr>
+                      <td colSpan={4}>
+                        <fieldset className="chips" aria-label={`Services that ${title} calls`}>
+                          <span className="system-check note">{title} calls:</span>
+                          {callees(name, called)}
+                        </fieldset>
+                      </td>
+                    </tr>
+                  )}
+                </Fragment>
+              ))}
+            </tbody>
+          </table>
+        </div>
+      </details>
+      {brokerUses.length > 0 && (
+        <details>
+          <summary>Publishers and consumers</summary>
+          <BrokerTable uses={brokerUses} titleOf={titleOf} onChange={chooseUse} />
+        </details>
+      )}
       {offers.length > 0 && (
-        <fieldset className="system-offers">
-          <legend>Possible calls: select those that your services make</legend>
-          {offers.map(({ from, origin, to }) => (
-            <Check
-              key={`${from} ${to}`}
-              checked={isChosen({ from, to })}
-              onChange={(isAdded) => choose({ from, to }, isAdded)}
-            >
-              <span>
-                {titleOf(from)} → {titleOf(to)} <span className="note">({origin})</span>
-              </span>
-            </Check>
-          ))}
-        </fieldset>
+        <details>
+          <summary>{formatCount(offers.length, 'possible calls')}</summary>
+          <fieldset className="system-offers">
+            <legend>Select those that your services make.</legend>
+            {offers.map(({ from, origin, to }) => (
+              <Check
+                key={`${from} ${to}`}
+                checked={hasPair(calls, { from, to })}
+                onChange={(isAdded) => choose({ from, to }, isAdded)}
+              >
+                <span>
+                  {titleOf(from)} → {titleOf(to)} <span className="note">({origin})</span>
+                </span>
+              </Check>
+            ))}
+          </fieldset>
+        </details>
       )}
     </>
   )

@@ -1,13 +1,12 @@
 import { useMemo, useState } from 'react'
 import { formatCount } from '../../../../base/units.ts'
-import { listGuesses, settleGuesses } from '../../../../system/format/guesses.ts'
 import { buildSystem } from '../../../../system/import/system.ts'
 import type { ImportChoices } from '../../../../system/import/write/index.ts'
+import { finishStep } from '../../../state/journey.ts'
 import { openSystem } from '../files.ts'
 import { editSystem } from '../run-system.ts'
-import { GuessTable } from './GuessTable.tsx'
 import { ImportButtons } from './ImportButtons.tsx'
-import { ImportPreview } from './ImportPreview.tsx'
+import { ImportPreview, List } from './ImportPreview.tsx'
 import { OutlineEditor } from './OutlineEditor.tsx'
 import { TraceChecks } from './TraceChecks.tsx'
 import { useSources } from './use-sources.ts'
@@ -30,7 +29,6 @@ export function SourceImport({ error, files, onClose, onImported, running, text 
   const [sampling, setSampling] = useState('')
   const [keepPaths, setKeepPaths] = useState(false)
   const { choices, setChoices } = useChoices(useMemo(() => ({ files, merges, text }), [files, merges, text]))
-  const [entered, setEntered] = useState<ReadonlyMap<string, string>>(new Map())
   const percent = sampling.trim() === '' ? undefined : Number(sampling)
   const isSamplingValid = percent === undefined || (percent > 0 && percent <= 100)
   const { progress, read } = useSources({
@@ -41,19 +39,20 @@ export function SourceImport({ error, files, onClose, onImported, running, text 
   })
   const current = merges ? running : undefined
   const built = useMemo(
-    () => (read && 'graphs' in read ? buildSystem(read.graphs, { current, choices }) : undefined),
+    () => (read && 'graphs' in read ? buildSystem(read.graphs, { current, choices, name: read.name }) : undefined),
     [read, current, choices],
   )
   const system = built && 'text' in built ? built : undefined
-  const settled = useMemo(() => system && settleGuesses(system.text, entered), [system, entered])
-  const { checks, problem, result } = useTraceCheck(settled, system?.evidence)
-  const guessed = useMemo(() => (system ? listGuesses(system.text) : []), [system])
+  const { checks, problem, result } = useTraceCheck(system?.text, system?.evidence)
+  const skipped = (read && 'graphs' in read && read.skipped) || []
   const failed =
     error ?? problem ?? (isSamplingValid ? undefined : 'The sampling rate must be above 0% and at most 100%.')
   const outcome = system ? { ...system, text: result ?? system.text } : read && 'failed' in read ? read : built
   const apply = (imported: string): void => {
-    if (merges) editSystem('import', () => imported)
-    else void openSystem(imported)
+    if (merges) {
+      editSystem('import', () => imported)
+      finishStep('import')
+    } else void openSystem(imported).then((id) => id !== undefined && finishStep('import', id))
     onImported()
   }
   return (
@@ -72,20 +71,20 @@ export function SourceImport({ error, files, onClose, onImported, running, text 
           </label>
         )}
       </fieldset>
-      <ImportPreview outcome={failed === undefined ? outcome : { failed }} text={text}>
-        <TraceChecks checks={checks} />
+      <ImportPreview
+        outcome={failed === undefined ? outcome : { failed }}
+        text={text}
+        findings={
+          <>
+            <List title={`Skipped ${formatCount(skipped.length, 'files')}`} items={skipped} />
+            <TraceChecks checks={checks} />
+          </>
+        }
+      >
         {built?.outline && <OutlineEditor outline={built.outline} choices={choices} onChange={setChoices} />}
-        {system && settled && guessed.length > 0 && (
-          <details>
-            <summary>
-              {formatCount(guessed.filter(({ id }) => !entered.has(id)).length, 'guessed values')} to replace or confirm
-            </summary>
-            <GuessTable text={system.text} entered={entered} settled={settled} onChange={setEntered} />
-          </details>
-        )}
       </ImportPreview>
       <ImportButtons
-        label={merges ? 'Merge' : 'Replace system'}
+        label={merges ? 'Merge' : 'Create system'}
         result={progress === undefined && failed === undefined ? result : undefined}
         onApply={apply}
         onClose={onClose}
@@ -101,8 +100,8 @@ function useChoices(input: object) {
     choices: {},
   })
   const choices = useMemo((): ImportChoices => {
-    const { brokerUses = [], calls = [], omitted = [] } = chosen.choices
-    return chosen.input === input ? chosen.choices : { brokerUses, calls, omitted }
+    const { entryPoints: _, ...lasting } = chosen.choices
+    return chosen.input === input ? chosen.choices : lasting
   }, [chosen, input])
   return { choices, setChoices: (next: ImportChoices): void => setChosen({ input, choices: next }) }
 }
@@ -117,7 +116,7 @@ function DestinationField({
   return [false, true].map((value) => (
     <label key={String(value)} className="import-choice">
       <input type="radio" name="merges" checked={merges === value} onChange={() => onChange(value)} />
-      {value ? 'Merge into the current system' : 'Replace the system'}
+      {value ? 'Merge into the current system' : 'Create a new system'}
     </label>
   ))
 }

@@ -1,14 +1,18 @@
-import { isEnvFile } from '../../../../contract/spec-import.ts'
+import '../../import/import.css'
+import '../system.css'
 import './import.css'
-import { FileUp, X } from 'lucide-react'
+import { ChevronDown, FileUp, X } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
+import { formatCount } from '../../../../base/units.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { isEnvFile } from '../../../../contract/spec-import.ts'
 import { sizeLimitNotice } from '../../../../scenario/notice.ts'
 import { detectTopology } from '../../../../system/import/detect.ts'
 import { MAX_IMPORT_LENGTH } from '../../../../system/import/index.ts'
 import { SYSTEM } from '../../../state/system.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { pickFiles } from '../../../ui/file-text.ts'
+import { Menu } from '../../../ui/Menu.tsx'
 import { loadModule } from '../../../ui/module-loading.ts'
 import { TypedTextButton } from '../../import/TypedTextButton.tsx'
 import { listTypedTexts, saveTypedText } from '../../import/typed-texts.ts'
@@ -51,23 +55,10 @@ export default function SystemImportDialog({ lab, initialText = '', initialFiles
   }, [initialFiles])
   const isConfiguration = useMemo(() => !describesServices(input) && input.text.trim() !== '', [input])
   return (
-    <Dialog onClose={onClose} title="Import into the system" shape="wide" onFile={(_, all) => take(all)}>
-      <Source hasFiles={files.length > 0} text={text} onText={edit} onFiles={take} onExampleTraces={takeTraces} />
-      {files.length > 0 && (
-        <fieldset className="chips" aria-label="Files to import">
-          {files.map((file) => (
-            <button
-              key={identify(file)}
-              type="button"
-              className="button small"
-              aria-label={`Remove ${file.name}`}
-              onClick={() => setInput({ text, files: files.filter((other) => other !== file) })}
-            >
-              {file.name} <X size={14} aria-hidden />
-            </button>
-          ))}
-        </fieldset>
-      )}
+    <Dialog onClose={onClose} title="Import a system" shape="wide" onFile={(_, all) => take(all)}>
+      <Source hasFiles={files.length > 0} text={text} onText={edit} onFiles={take} onExampleTraces={takeTraces}>
+        <FileChips files={files} onChange={(kept) => setInput({ text, files: kept })} />
+      </Source>
       {isConfiguration ? (
         <ConfigImport text={text} running={running} error={error} onImported={finish} onClose={onClose} />
       ) : (
@@ -109,48 +100,104 @@ async function addFiles(added: readonly File[]): Promise<(input: Input) => Input
   }
 }
 
+/** More files than this are shown as their number. */
+const MAX_CHIPS = 4
+
+function FileChips({
+  files,
+  onChange,
+}: Pick<Input, 'files'> & { readonly onChange: (files: readonly File[]) => void }) {
+  const chip = (key: string, label: string, kept: readonly File[]) => (
+    <button
+      key={key}
+      type="button"
+      className="button small file-chip"
+      aria-label={`Remove ${label}`}
+      onClick={() => onChange(kept)}
+    >
+      <span>{label}</span> <X size={14} aria-hidden />
+    </button>
+  )
+  if (files.length > MAX_CHIPS) return chip('all', formatCount(files.length, 'files'), [])
+  return files.map((file) =>
+    chip(
+      identify(file),
+      file.name,
+      files.filter((other) => other !== file),
+    ),
+  )
+}
+
 interface SourceProps {
   readonly hasFiles: boolean
   readonly text: string
   readonly onText: (text: string) => void
   readonly onFiles: (files: readonly File[]) => void
   readonly onExampleTraces: () => void
+  readonly children: React.ReactNode
 }
 
-function Source({ hasFiles, text, onText, onFiles, onExampleTraces }: SourceProps) {
+/** The files and the text to import. With files, the text area appears on request, which leaves its space to the graph. */
+function Source({ children, hasFiles, text, onText, onFiles, onExampleTraces }: SourceProps) {
+  const [wantsText, setWantsText] = useState(false)
+  const showsText = !hasFiles || wantsText || text !== ''
+  const items = [
+    { key: 'traces', label: 'Example traces', onSelect: onExampleTraces },
+    ...Object.entries(examples).map(([key, example]) => ({
+      key,
+      label: `Example ${key}`,
+      onSelect: () => onText(example),
+    })),
+  ]
   return (
     <>
-      <p>
-        Traces (OTLP, Jaeger, Zipkin), Kubernetes manifests, Compose files and Mermaid diagrams create services, and can
-        be combined. Nothing is uploaded. A circuit breaker, timeout, retry, rate limit or HPA configuration fills one
-        service or call.
-      </p>
-      <textarea
-        aria-label="Text to import"
-        className="import-text system-import-text"
-        value={text}
-        placeholder={hasFiles ? 'Paste text to combine with the files.' : examples.flowchart}
-        spellCheck={false}
-        rows={hasFiles ? 2 : 5}
-        onChange={({ target: { value } }) => {
-          if (value.length <= MAX_IMPORT_LENGTH) saveTypedText(SYSTEM, value, text)
-          onText(value)
-        }}
-      />
+      {!hasFiles && text === '' && (
+        <p>
+          Choose, drop or paste traces (OTLP, Jaeger, Zipkin), Kubernetes manifests, Compose files or Mermaid diagrams.
+          They can be combined, and nothing is uploaded. A circuit breaker, timeout, retry, rate limit or HPA
+          configuration fills one service or call.
+        </p>
+      )}
       <div className="dialog-buttons">
-        <button type="button" className="button" onClick={() => pickFiles(onFiles)}>
+        <button
+          type="button"
+          className={hasFiles || text ? 'button' : 'button primary'}
+          onClick={() => pickFiles(onFiles)}
+        >
           <FileUp size={16} strokeWidth={1.75} aria-hidden /> Choose files
         </button>
-        <button type="button" className="button" onClick={onExampleTraces}>
-          Use example traces
-        </button>
-        {Object.entries(examples).map(([name, example]) => (
-          <button key={name} type="button" className="button" onClick={() => onText(example)}>
-            Use example {name}
+        {showsText ? (
+          <Menu
+            label="Use an example"
+            button={
+              <>
+                Use an example <ChevronDown size={14} aria-hidden />
+              </>
+            }
+            items={items}
+          />
+        ) : (
+          <button type="button" className="button" onClick={() => setWantsText(true)}>
+            Add text
           </button>
-        ))}
+        )}
         <TypedTextButton dialog={SYSTEM} text={text} onText={onText} />
+        {children}
       </div>
+      {showsText && (
+        <textarea
+          aria-label="Text to import"
+          className="import-text system-import-text"
+          value={text}
+          placeholder={hasFiles ? 'Paste text to combine with the files.' : examples.flowchart}
+          spellCheck={false}
+          rows={hasFiles ? 2 : 5}
+          onChange={({ target: { value } }) => {
+            if (value.length <= MAX_IMPORT_LENGTH) saveTypedText(SYSTEM, value, text)
+            onText(value)
+          }}
+        />
+      )}
     </>
   )
 }

@@ -1,12 +1,12 @@
 import { describeCheck, summarizeChecks, type TraceCheck } from '../../../../contract/spec-import.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 
-/** Says whether each entry operation behaves like its traces. The list is open if any does not, and those come first. */
+/** Says whether each entry operation behaves like its traces. Those that do not come first. */
 export function TraceChecks({ checks }: { readonly checks: readonly TraceCheck[] | undefined }) {
   if (checks?.length === 0) return null
   const differs = checks?.some(({ matches }) => !matches)
   return (
-    <details open={differs}>
+    <details>
       <summary aria-live="polite">
         {checks && <ToneShape tone={differs ? 'caution' : 'fine'} />}{' '}
         {checks ? summarizeChecks(checks) : 'Comparing the model with its traces…'}

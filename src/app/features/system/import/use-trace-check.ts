@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { ImportFailure } from '../../../../contract/lesson.ts'
 import type { CheckedImport } from '../../../../contract/spec-import.ts'
-import type { SettledGuesses } from '../../../../system/format/guesses.ts'
 import type { TraceEvidence } from '../../../../system/import/trace-evidence.ts'
 import { startWorker } from '../../../../worker/client.ts'
 import { NOT_LOADED, TYPING_PAUSE } from './use-import.ts'
@@ -17,11 +16,7 @@ interface TraceCheckState {
 }
 
 /** Compares a system with its traces in a worker. */
-export function useTraceCheck(
-  settled: SettledGuesses | undefined,
-  evidence: TraceEvidence | undefined,
-): TraceCheckState {
-  const text = settled && 'text' in settled ? settled.text : undefined
+export function useTraceCheck(text: string | undefined, evidence: TraceEvidence | undefined): TraceCheckState {
   const [last, setLast] = useState<{
     readonly text: string
     readonly evidence: TraceEvidence

@@ -2,8 +2,6 @@ import { formatCount, formatPercent, formatQuantity, type Unit } from '../../../
 import { MAX_DIFFERENCE, MIN_REQUESTS } from '../../../../system/format/observed-limits.ts'
 import type { ObservedData } from '../../../../system/view-data.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
-import { selectScope } from '../../../state/scope.ts'
-import { useGraphData } from '../graph/use-graph-data.ts'
 
 const figures = [
   ['rate', 'Rate', '/s'],
@@ -26,52 +24,51 @@ function formatDifference(ratio: number): string {
   return `${percent > 0 ? '+' : percent < 0 ? '−' : ''}${Math.abs(percent)}%`
 }
 
-/** Compares what the real system measured for each entry operation with the run so far. */
-export function ObservedTable({ view }: { readonly view: string }) {
-  const rows = (useGraphData(view)?.observed ?? []).toSorted((a, b) => (b.observed.rate ?? 0) - (a.observed.rate ?? 0))
-  const differing = rows.filter(({ observed, verdict }) => verdict === 'mismatch' || observed.mismatch).length
+/** Whether an operation differs from its traces, in this run or in the one at its import. */
+export const differs = ({ observed, verdict }: ObservedData): boolean =>
+  verdict === 'mismatch' || observed.mismatch !== undefined
+
+interface ObservedTableProps {
+  readonly rows: readonly ObservedData[]
+  readonly onSelect: () => void
+}
+
+/** The observed and simulated figures of each entry operation, busiest first. */
+export function ObservedTable({ onSelect, rows }: ObservedTableProps) {
   return (
-    <details className="system-observed" open>
-      <summary>
-        Observed → simulated, over the whole run
-        {differing > 0 && (
-          <strong>
-            {' '}
-            <ToneShape tone="caution" /> {differing} of {rows.length} {differing === 1 ? 'differs' : 'differ'}
-          </strong>
-        )}
-      </summary>
-      <div className="table-scroll">
-        <table className="rows" aria-label="Observed and simulated figures">
-          <thead>
-            <tr>
-              {['Entry operation', ...figures.map(([, label]) => label)].map((label) => (
-                <th key={label} scope="col">
-                  {label}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {rows.map((row) => (
-              <ObservedRow key={row.key} row={row} />
+    <div className="table-scroll">
+      <table className="rows system-observed" aria-label="Observed and simulated figures">
+        <thead>
+          <tr>
+            {['Entry operation', ...figures.map(([, label]) => label)].map((label) => (
+              <th key={label} scope="col">
+                {label}
+              </th>
             ))}
-          </tbody>
-        </table>
-      </div>
-    </details>
+          </tr>
+        </thead>
+        <tbody>
+          {rows
+            .toSorted((a, b) => (b.observed.rate ?? 0) - (a.observed.rate ?? 0))
+            .map((row) => (
+              <ObservedRow key={row.key} row={row} onSelect={onSelect} />
+            ))}
+        </tbody>
+      </table>
+    </div>
   )
 }
 
-function ObservedRow({ row }: { readonly row: ObservedData }) {
+function ObservedRow({ onSelect, row }: Pick<ObservedTableProps, 'onSelect'> & { readonly row: ObservedData }) {
   const { differences, mismatches, observed, requests, simulated, title, verdict } = row
   return (
     <tr>
       <th scope="row">
-        <button type="button" onClick={() => selectScope('traffic')}>
+        <button type="button" onClick={onSelect}>
           {title}
         </button>{' '}
-        <small data-mismatch={verdict === 'mismatch' || observed.mismatch !== undefined}>
+        <small>
+          {differs(row) && <ToneShape tone="caution" />}{' '}
           {observed.mismatch
             ? `At import: ${observed.mismatch}`
             : `${formatCount(requests, 'requests')}: ${verdicts[verdict]}`}

@@ -69,6 +69,9 @@ export default function MySystemsDialog({ lab, onClose }: MySystemsProps) {
                 <b>{system.name}</b>{' '}
                 <small>{describeSystem(system, system.id === openId, unstored.includes(system.id))}</small>
               </button>
+              <a className="button small" href={`#/drill?system=${encodeURIComponent(system.id)}`} onClick={onClose}>
+                Drill on this system
+              </a>
               <RowButton label={`Rename ${system.name}`} icon={Pencil} onClick={() => setRenamed(system)} />
               <RowButton
                 label={`Duplicate ${system.name}`}

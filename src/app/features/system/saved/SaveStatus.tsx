@@ -1,27 +1,25 @@
 import './saved.css'
-import { FolderOpen } from 'lucide-react'
 import { useState } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { lazyComponent } from '../../../ui/lazy.tsx'
 import { downloadSystem } from '../files.ts'
 import { hasSameContent, useOpenSystem, useSavedSystems } from '../store.ts'
-import MySystemsDialog from './MySystemsDialog.tsx'
 import { openSavedSystem } from './open-saved.ts'
+
+const MySystemsDialog = lazyComponent('My systems', () => import('./MySystemsDialog.tsx'))
 
 /** Says where the open system is saved, and leads to My systems. */
 export function SaveStatus({ lab }: { readonly lab: AnyLab }) {
   const [isOpen, setOpen] = useState(false)
   return (
     <div className="save-status">
-      <button type="button" className="button small" onClick={() => setOpen(true)}>
-        <FolderOpen size={14} strokeWidth={1.75} aria-hidden /> My systems
-      </button>
-      <Status lab={lab} />
+      <Status lab={lab} onList={() => setOpen(true)} />
       {isOpen && <MySystemsDialog lab={lab} onClose={() => setOpen(false)} />}
     </div>
   )
 }
 
-function Status({ lab }: { readonly lab: AnyLab }) {
+function Status({ lab, onList }: { readonly lab: AnyLab; readonly onList: () => void }) {
   const open = useOpenSystem()
   const { all, unstored } = useSavedSystems()
   const saved = all.find(({ id }) => id === open.id)
@@ -48,10 +46,16 @@ function Status({ lab }: { readonly lab: AnyLab }) {
   if (saved)
     return (
       <p>
-        <span>Saved as “{saved.name}”</span>
+        <span>
+          Saved as “{saved.name}” in {link('My systems', onList)}
+        </span>
       </p>
     )
   return (
-    <p>{latest ? link(`Continue “${latest.name}”`, () => openSavedSystem(lab, latest)) : 'Edits are saved here.'}</p>
+    <p>
+      {latest
+        ? link(`Continue “${latest.name}”`, () => openSavedSystem(lab, latest))
+        : 'Your edits are saved in this browser.'}
+    </p>
   )
 }

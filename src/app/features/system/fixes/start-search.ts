@@ -1,0 +1,26 @@
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { useFixSearch } from '../../../state/fix-search.ts'
+import { selectLearningTab, showSettings } from '../../../state/panels.ts'
+import { pause } from '../../../state/playback.ts'
+import { usePreferences } from '../../../state/preferences.ts'
+import { useSession } from '../../../state/session.ts'
+import { useSelectedChallenge } from '../../challenges/selection.ts'
+import { getCurrentRun } from '../system-text.ts'
+
+type Challenge = AnyLab['challenges'][number]
+
+/** The challenge that the user is working on, if it applies to this system. */
+export function useOpenChallenge(lab: AnyLab): Challenge | undefined {
+  const isOpen = usePreferences(selectLearningTab) === 'challenges'
+  const challenge = useSelectedChallenge(lab)
+  return isOpen ? challenge : undefined
+}
+
+/** Starts a search for fixes to the current run, which the left column shows. It leaves a challenge's fixed settings alone. */
+export function suggestFixes(lab: AnyLab, challenge: Challenge | undefined): void {
+  const run = getCurrentRun(useSession.getState())
+  if (!run) return
+  pause()
+  showSettings()
+  useFixSearch.getState().start(lab, run.scenario, challenge && { fixed: Object.keys(challenge.fixed ?? {}) })
+}
