@@ -66,6 +66,7 @@ const layers = {
     'labs/catalog.ts',
     'labs/task-catalog.ts',
     systemSearches,
+    'system/drills/(judge|link).ts',
   ],
   cli: [
     'api',
@@ -79,7 +80,7 @@ const layers = {
     'worker',
     'labs/catalog.ts',
     systemSearches,
-    'system/drills/index.ts',
+    'system/drills/(index|create-exercise|exercise|link).ts',
   ],
   tooling: ['sim', 'contract', 'scenario', 'labs/catalog.ts', 'app/diagram', 'api/worker.ts'],
 }

@@ -1,7 +1,7 @@
 // The public types of `checkAnswers`. They are published as they are, so this file may import only the other public types.
 import type { ExecutionOptions, Settings } from './types.ts'
 
-/** The text of a backup, or of a file with task links. */
+/** The text of a backup, or of a file with links to tasks and drills. */
 export interface AnswerFile {
   /** What the results call the file, such as its path. */
   readonly name: string
@@ -19,11 +19,11 @@ export interface Answer {
   readonly answer: Settings
 }
 
-/** A string is always a task link, never a path. */
+/** A string is always a link to a task or a drill, never a path. */
 export type AnswerSource = string | AnswerFile | Answer
 
 export interface CheckOptions extends ExecutionOptions {
-  /** Checks only this lab. Without `tasks`, its numbered tasks are reported even if they have no answer. */
+  /** Checks only this lab. Without `tasks`, its numbered tasks are reported even if they have no answer. `'drill'` selects drills. */
   readonly lab?: string | undefined
   /** Checks only these tasks, and reports each missing answer: `'3.2'`, `'code'` or `'rate-limiting/code'`. */
   readonly tasks?: readonly string[] | undefined
@@ -35,6 +35,7 @@ export interface CheckedAnswer {
   readonly source: string
   /** The learner's name. */
   readonly name: string
+  /** For a drill, `lab` is `'drill'` and `task` is the drill's ID. */
   readonly lab: string
   readonly task: string
   /** `error` stands for a bug in Setpoint. */

@@ -67,6 +67,7 @@ Multiple runs (times without a unit are milliseconds; ratios range from 0 to 1):
                     further seeds. --suggest-fixes checks a fix only under faults of the parts it changes.
   --drill seed      Plant a weakness and a trigger in a generated system, or in that of --system,
                     and print the answer key. Default: --within 10m. --json has the YAML.
+  --level 1|2|3     With --drill: make it an exercise with an alert, and print the link for a class.
   --jobs number     Maximum number of threads. Default: one per core. Results do not depend on it.
 
 Checking answers to the course's tasks:
@@ -138,6 +139,7 @@ export interface CliArguments {
   readonly best?: string
   readonly map?: string
   readonly drill?: string
+  readonly level?: string
   readonly export?: string
   readonly jobs?: number
   readonly site?: string
@@ -180,6 +182,7 @@ const options = {
   best: single,
   map: single,
   drill: single,
+  level: single,
   export: single,
   jobs: single,
   site: single,
@@ -223,6 +226,7 @@ export function parseArguments(argv: readonly string[]): CliArguments {
   if (input.has('--screen') && !input.has('--suggest-fixes') && !input.has('--weak-points'))
     throw new UsageError('--screen needs --weak-points or --suggest-fixes.')
   if (input.has('--drill')) checkDrill(input, source)
+  else if (input.has('--level')) throw new UsageError('--level needs --drill.')
   const timeLimit = searches.some((option) => input.has(option)) ? SEARCH_TIME_LIMIT : DEFAULT_TIME_LIMIT
   return {
     import: [],
@@ -244,7 +248,7 @@ export function parseArguments(argv: readonly string[]): CliArguments {
   }
 }
 
-const drillOptions = ['--drill', '--system', '--json', '--site', '--within', '--jobs', '--help']
+const drillOptions = ['--drill', '--level', '--system', '--json', '--site', '--within', '--jobs', '--help']
 
 function checkDrill(input: ReadonlySet<string>, source: string | undefined): void {
   if (source !== undefined)

@@ -5,9 +5,11 @@ import { resolveSite } from '../api/site.ts'
 import { formatDuration, formatPercent } from '../base/units.ts'
 import { specOfLab } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
+import { MAX_LINK_LENGTH } from '../scenario/link-text.ts'
 import { specScenario } from '../scenario/scenario.ts'
+import type { DrillLevel, Exercise } from '../system/drills/exercise.ts'
 import type { Drill } from '../system/drills/index.ts'
-import { type CliArguments, UsageError } from './sim-arguments.ts'
+import { type CliArguments, parseCount, UsageError } from './sim-arguments.ts'
 import { readSystemFile } from './sim-files.ts'
 import type { ProgressListener } from './sim-progress.ts'
 import type { CliReport } from './sim-report.ts'
@@ -23,6 +25,7 @@ export async function reportDrill(
   listener?: ProgressListener,
 ): Promise<CliReport> {
   const seed = parseSeed('--drill', args.drill!)
+  const level = args.level === undefined ? undefined : (parseCount('--level', args.level, 3) as DrillLevel)
   const site = args.site === undefined ? '' : resolveSite(args.site, notation)
   const lab = requireLab('system', labs)
   const own = args.system === undefined ? undefined : readSystemFile(args.system, lab)
@@ -30,37 +33,71 @@ export async function reportDrill(
     if (execution.isOverdue()) throw new OutOfTime()
     listener?.({ completed: used, total: 1 })
   }
-  const { createDrill } = await import('../system/drills/index.ts')
-  try {
-    const result = await createDrill(lab, seed, { base: own && specOfLab(own), onProgress })
-    if (!result.drill) throw new UsageError(`No drill can be made. ${result.reason}`)
-    const { drill } = result
-    const system = lab.derive!(drill.spec).lab!
+  const base = own && specOfLab(own)
+  function toReport(content: Pick<Drill, 'spec'>, toText: (link: string | null) => string): CliReport {
+    const system = lab.derive!(content.spec).lab!
     const link = linkTo(site, system, { scenario: specScenario(system), breakpoints: [] }) ?? null
     return {
-      text: args.format ? `${JSON.stringify({ seed, ...drill, link }, undefined, 2)}\n` : toText(seed, drill, link),
+      text: args.format ? `${JSON.stringify({ seed, ...content, link }, undefined, 2)}\n` : toText(link),
       notices: own?.plannedActs?.length
         ? ['The system’s own faults are left out, because a drill has one trigger.']
         : [],
       stopped: [],
     }
+  }
+  try {
+    if (level === undefined) {
+      const result = await (await import('../system/drills/index.ts')).createDrill(lab, seed, { base, onProgress })
+      if (!result.drill) throw new UsageError(`No drill can be made. ${result.reason}`)
+      return toReport(result.drill, (link) => describeDrill(seed, result.drill, link))
+    }
+    const [{ createExercise }, { drillId, encodeDrill }] = await Promise.all([
+      import('../system/drills/create-exercise.ts'),
+      import('../system/drills/link.ts'),
+    ])
+    const result = await createExercise(lab, { seed, level, base }, onProgress)
+    if (!result.exercise) throw new UsageError(`No drill can be made. ${result.reason}`)
+    const fragment = `/drill?d=${encodeDrill(result.exercise)}`
+    const drillLink = fragment.length > MAX_LINK_LENGTH ? null : `${site}#${fragment}`
+    const shared = { id: drillId(result.exercise), ...result.exercise, drillLink }
+    return toReport(shared, () => describeExercise(seed, shared))
   } catch (error) {
     if (!(error instanceof OutOfTime)) throw error
     return { text: '', stopped: ['The search for a drill did not finish. Increase the time limit with --within.'] }
   }
 }
 
-function toText(seed: number, { controls, trigger, until, weakness }: Drill, link: string | null): string {
+function describeCauses({ trigger, weakness }: Pick<Drill, 'trigger' | 'weakness'>): string {
   const { at, for: duration } = trigger.fault
+  return (
+    `Trigger:  ${trigger.description} This happens at ${at}${duration ? ` and lasts for ${duration}` : ''}.\n` +
+    `Weakness: ${weakness.description}`
+  )
+}
+
+function describeExercise(seed: number, exercise: Exercise & { id: string; drillLink: string | null }): string {
+  const { alert, culprits, drillLink, id, level, origins } = exercise
+  const paragraphs = [
+    `Answer key for drill ${id} (seed ${seed}, level ${level})`,
+    `Alert at ${formatDuration(alert.at)}: ${alert.text}`,
+    describeCauses(exercise),
+    `Where the trouble started: ${origins.join(' or ')}\n` +
+      `What made it an outage:    ${culprits.join(' or ')}, or another place where a usual change ends it`,
+    drillLink === null ? 'The system is too long for a link.' : `Link for the class: ${drillLink}`,
+  ]
+  return `${paragraphs.join('\n\n')}\n`
+}
+
+function describeDrill(seed: number, drill: Drill, link: string | null): string {
+  const { controls, until } = drill
   const paragraphs = [
     `Answer key for drill ${seed}`,
-    `Trigger:  ${trigger.description} This happens at ${at}${duration ? ` and lasts for ${duration}` : ''}.\n` +
-      `Weakness: ${weakness.description}`,
+    describeCauses(drill),
     `In a run of ${formatDuration(until)}, the most affected traffic source or queue loses ` +
       `${formatPercent(controls.weaknessAlone)} of its work with the weakness alone,\n` +
       `${formatPercent(controls.triggerAlone)} with the trigger alone, and ${formatPercent(controls.both)} with both.`,
     link === null ? 'The system is too long for a link.' : `Link: ${link}`,
-    '--json has the YAML of the incident and of its solution.',
+    '--json has the YAML of the incident and of its solution. --level makes an exercise for a class.',
   ]
   return `${paragraphs.join('\n\n')}\n`
 }

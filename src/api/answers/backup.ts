@@ -1,11 +1,13 @@
 import * as v from 'valibot'
 import { dictionary, salvage, summarizeProblems } from '../../base/salvage.ts'
 import { isChallengeTaskKey } from '../../contract/challenge-key.ts'
+import { DRILL_WORK_VERSION, type DrillWork, drillWorkSchema } from '../../scenario/drill-work.ts'
 import { isSameAnswer } from '../../scenario/same-answer.ts'
 import { readOwnAnswer, readSavedValues, type SavedAnswers } from '../../scenario/saved-answer.ts'
 import { BACKUP_VERSION, TASK_WORK_VERSION, taskWorkSchema } from '../../scenario/task-work.ts'
 import type { AnswerFile } from '../answer-types.ts'
 import type { Course, LabTask } from './course.ts'
+import { readDrill } from './drills.ts'
 import { type Candidate, describeUnknownTask, type Origin, type Submission, unreadable } from './submission.ts'
 
 /** The part of a backup that holds answers. Damage elsewhere, such as in a note, does not matter here. */
@@ -16,6 +18,7 @@ const backupSchema = v.object({
       labs: v.optional(
         dictionary(v.object({ tasks: v.optional(taskWorkSchema), designs: v.optional(dictionary(v.string())) })),
       ),
+      drills: v.optional(drillWorkSchema),
     }),
   ),
 })
@@ -45,7 +48,13 @@ function readTask(origin: Origin, about: LabTask, saved: SavedAnswers): readonly
   return work ? [{ ...origin, about, candidates, note: 'The answer is still the task’s starting point.' }] : []
 }
 
-/** Returns a backup's answers in the order of the course, followed by whatever could not be read. */
+function readDrills(origin: Origin, work: DrillWork | undefined): readonly Submission[] {
+  if (work && work.version !== DRILL_WORK_VERSION)
+    return [unreadable(origin, 'The drills in this backup are from another version of Setpoint.')]
+  return Object.values(work?.records ?? {}).map(({ packed }) => readDrill(origin, packed))
+}
+
+/** Returns a backup's answers in the order of the course, then its drills, and then whatever could not be read. */
 export function readBackup(course: Course, { name: source, text }: AnswerFile): readonly Submission[] {
   const file = parseJson(text.trim())
   const fail = (note: string): readonly Submission[] => [unreadable({ source, name: '' }, note)]
@@ -63,6 +72,7 @@ export function readBackup(course: Course, { name: source, text }: AnswerFile): 
   const skipped = summarizeProblems([...problems, ...unknown]).join(' ')
   const submissions = [
     ...course.flatMap((about) => readTask(origin, about, labs[about.lab.id] ?? {})),
+    ...readDrills(origin, value?.progress?.drills),
     ...(skipped ? [unreadable(origin, `Part of this backup was skipped. ${skipped}`)] : []),
   ]
   return submissions.length > 0 ? submissions : [{ ...origin, candidates: [], note: 'This backup has no answers.' }]

@@ -9,7 +9,7 @@ import { readBackup } from './backup.ts'
 import { type Course, requireTask, selectLab, selectTasks } from './course.ts'
 import { type Check, type CheckOutcome, executeCheck } from './judge.ts'
 import { readLink, readLinks } from './links.ts'
-import { type Candidate, readWrittenAnswer, type Submission, unreadable } from './submission.ts'
+import { type Candidate, DRILL, readWrittenAnswer, type Submission, unreadable } from './submission.ts'
 
 /** A file that its caller could not read. It keeps its place among the results. */
 export interface UnreadableFile extends Pick<AnswerFile, 'name'> {
@@ -23,6 +23,7 @@ interface Assignment {
 }
 
 function resolveAssignment(course: Course, { lab, tasks = [] }: CheckOptions): Assignment {
+  if (lab === DRILL && tasks.length === 0) return { checked: [], required: [] }
   const inLab = selectLab(course, lab)
   const named = tasks.flatMap((name) => selectTasks(inLab, name))
   const checked = named.length > 0 ? inLab.filter((about) => named.includes(about)) : inLab
@@ -120,11 +121,12 @@ export async function checkSources(
     const expected = isFile || assignment.required.length === 1 ? assignment : { ...assignment, required: [] }
     return applyAssignment(readSource(course, source, label), label, expected)
   })
-  const keys = submissions.map(
-    ({ about, candidates }) =>
-      about &&
-      candidates.length > 0 &&
-      JSON.stringify({ lab: about.lab.id, task: about.task.key, answers: candidates.map(({ answer }) => answer) }),
+  const keys = submissions.map(({ about, candidates, drill }) =>
+    drill?.packed
+      ? JSON.stringify({ drill: drill.packed })
+      : about &&
+        candidates.length > 0 &&
+        JSON.stringify({ lab: about.lab.id, task: about.task.key, answers: candidates.map(({ answer }) => answer) }),
   )
   const runs = new Map([...new Set(keys.filter((key) => typeof key === 'string'))].map((key, run) => [key, run]))
   const outcomes = await executeAll(
@@ -133,18 +135,18 @@ export async function checkSources(
   )
   const findCopy = createCopyFinder()
   return submissions.map((submission, index) => {
-    const { source, name, about, candidates, note = '', isUnreadable } = submission
+    const { source, name, about, candidates, drill, note = '', isUnreadable } = submission
     const key = keys[index]
     const outcome = key ? outcomes.get(runs.get(key)!) : undefined
     const judged = outcome && candidates[outcome.answer]
     return {
       source: toPlainText(source),
       name: [...toPlainText(name.slice(0, 4 * MAX_NAME_LENGTH))].slice(0, MAX_NAME_LENGTH).join(''),
-      lab: about?.lab.id ?? '',
-      task: about?.task.key ?? '',
+      lab: drill ? DRILL : (about?.lab.id ?? ''),
+      task: drill?.id ?? about?.task.key ?? '',
       verdict: outcome?.verdict ?? (isUnreadable ? 'unreadable' : 'unanswered'),
       reason: toPlainText(outcome ? `${note} ${describeMark(submission, outcome)} ${outcome.reason}` : note),
-      referenceShownFirst: judged?.afterReference ?? null,
+      referenceShownFirst: judged?.afterReference ?? drill?.gaveUp ?? null,
       sameAs: judged ? toPlainText(findCopy(submission, judged)) : '',
     }
   })

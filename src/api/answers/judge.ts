@@ -4,17 +4,21 @@ import { DESIGN, designOf } from '../../contract/design-slot.ts'
 import { asCode } from '../../contract/param.ts'
 import { ResourceLimitError } from '../../experiment/limit-diagnosis.ts'
 import { checkTask } from '../../experiment/task-check.ts'
-import { loadLab } from '../../labs/catalog.ts'
+import { loadLab, loadSystemLab } from '../../labs/catalog.ts'
+import { decodeDrill } from '../../system/drills/link.ts'
 import type { CheckedAnswer } from '../answer-types.ts'
 import type { SharedWork } from '../worker-protocol.ts'
 import { type LabTask, loadLabTasks } from './course.ts'
 
 /** The answers of one learner to one task. They are checked up to the first that passes. */
-export interface Check {
+interface TaskCheck {
   readonly lab: string
   readonly task: string
   readonly answers: readonly TaskAnswer[]
 }
+
+/** For a drill, the `d` of a valid link with an answer. */
+export type Check = TaskCheck | { readonly drill: string }
 
 /** Checks that several threads work on. */
 export interface SharedChecks extends SharedWork {
@@ -28,23 +32,40 @@ export interface CheckOutcome extends Pick<CheckedAnswer, 'verdict' | 'reason'> 
   readonly answer: number
 }
 
+/** One answer must not end the check of a whole class. */
+function toFailure(error: unknown): Pick<CheckOutcome, 'verdict' | 'reason'> {
+  if (error instanceof ResourceLimitError) return { verdict: 'failed', reason: error.message }
+  return { verdict: 'error', reason: `The lab failed: ${error instanceof Error ? error.message : error}` }
+}
+
 async function judge({ lab, task }: LabTask, given: TaskAnswer): Promise<Pick<CheckOutcome, 'verdict' | 'reason'>> {
   const answer = task.kind === 'code' ? { [DESIGN]: asCode(designOf(given)) } : given
   await loadSandboxFor([lab], answer)
-  // One answer must not end the check of a whole class.
   try {
     const { passed, text, failed = -1 } = checkTask(lab, task, answer)
     const missed = 'requirements' in task ? task.requirements[failed] : undefined
     return { verdict: passed ? 'solved' : 'failed', reason: missed ? `Missed “${missed.title}”. ${text}` : text }
   } catch (error) {
-    if (error instanceof ResourceLimitError) return { verdict: 'failed', reason: error.message }
-    return { verdict: 'error', reason: `The lab failed: ${error instanceof Error ? error.message : error}` }
+    return toFailure(error)
   }
 }
 
-/** Executes one check with the page's own `checkTask`. */
+async function judgeDrill(packed: string): Promise<Pick<CheckOutcome, 'verdict' | 'reason'>> {
+  const [lab, { judgeAnswer }] = await Promise.all([loadSystemLab(), import('../../system/drills/judge.ts')])
+  const { answer, exercise } = decodeDrill(packed)
+  try {
+    const { passed, text } = await judgeAnswer(lab, exercise!, answer!)
+    return { verdict: passed ? 'solved' : 'failed', reason: text }
+  } catch (error) {
+    return toFailure(error)
+  }
+}
+
+/** Executes one check with the page's own judges. */
 export async function executeCheck({ checks }: SharedChecks, run: number): Promise<CheckOutcome> {
-  const { lab, task: key, answers } = checks[run]!
+  const check = checks[run]!
+  if ('drill' in check) return { ...(await judgeDrill(check.drill)), run, answer: 0 }
+  const { lab, task: key, answers } = check
   const about = (await loadLabTasks((await loadLab(lab))!)).find(({ task }) => task.key === key)!
   for (let answer = 0; ; answer += 1) {
     const outcome = await judge(about, answers[answer]!)

@@ -2,7 +2,8 @@ import { decodeAnswer, isAfterReference } from '../../scenario/task-link.ts'
 import { MAX_NAME_LENGTH } from '../../scenario/task-work.ts'
 import type { AnswerFile } from '../answer-types.ts'
 import type { Course } from './course.ts'
-import { describeUnknownTask, type Origin, type Submission, unreadable } from './submission.ts'
+import { readDrill } from './drills.ts'
+import { DRILL, describeUnknownTask, type Origin, type Submission, unreadable } from './submission.ts'
 
 /** A link ends at a space, or at the punctuation of a sentence, a spreadsheet, Markdown or HTML. */
 const WORD = /[^\s"'“”<>()[\],;|]+/g
@@ -23,6 +24,7 @@ export const isLink = (text: string): boolean => LINK.test(unwrap(text.trim()))
 export function readLink(course: Course, origin: Origin, link: string): Submission {
   const [, id = '', rest] = TASK_LINK.exec(unwrap(link.trim())) ?? []
   const query = new URLSearchParams(rest)
+  if (id === DRILL) return readDrill(origin, query.get('d') ?? '')
   const key = query.get('task')
   if (query.has('challenge'))
     return unreadable(origin, 'This is a link to a challenge. Open it in a browser to check it.')

@@ -21,10 +21,15 @@ export interface Submission extends Origin {
   readonly about?: LabTask | undefined
   /** The answers to check, up to the first that passes. */
   readonly candidates: readonly Candidate[]
+  /** Present for a drill, which is no task and has no candidates. `packed` is the `d` of its link, if it has an answer. */
+  readonly drill?: { readonly id: string; readonly packed?: string; readonly gaveUp?: boolean }
   /** Why there are no candidates. With candidates, a remark that precedes the verdict's text. */
   readonly note?: string
   readonly isUnreadable?: boolean
 }
+
+/** The route of drills, and what the results and `--lab` call them. */
+export const DRILL = 'drill'
 
 export const unreadable = (origin: Origin, note: string, about?: LabTask): Submission => ({
   ...origin,

@@ -209,11 +209,14 @@ export function writeHints(dice: Dice, incident: Incident, key: Key): Exercise['
   const { spec } = incident
   const { changes, culprits, origins, topic, trigger } = key
   const nodes = dice.shuffle([...spec.services.map(({ name }) => name), ...queueNames(spec)])
-  const affected = nodes.filter((node) => symptomsAt(incident, node).length > 0)
+  // A place whose rate merely fell is too easy to rule out.
+  const affected = nodes.filter(
+    (node) => isSlower(compare(incident, node)) || compare(incident, node).during.errors > 0,
+  )
   function shortlist(right: readonly string[]): string {
     const others = [...new Set([...affected, ...nodes])].filter((node) => !right.includes(node))
     const names = [nodeOf(right[0]!), ...others.slice(0, DISTRACTORS)].map((node) => titleOfScope(spec, node))
-    return `Look at ${joinWith('or', dice.shuffle(names))}.`
+    return `Look at ${joinWith('and', dice.shuffle(names))}, including the calls that each makes.`
   }
   const [culpritHint, fixHint] = topicHints[topic]
   return {

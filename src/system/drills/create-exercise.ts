@@ -24,10 +24,10 @@ import {
   type Survived,
   timingOf,
 } from './index.ts'
-import { findPaths, listCulprits, listHops, listOrigins, nodeOf, TRAFFIC } from './places.ts'
-import { chooseDecoys, listCandidates, needsTwin, type Recipe, recipes, subjectOf } from './recipes.ts'
+import { findPaths, listCulprits, listHops, listOrigins, nodeOf } from './places.ts'
+import { chooseDecoys, indexWeaknesses, type PlacedSeries, type Recipe, recipes } from './recipes.ts'
 import { listTriggers, suitsShape, type Trigger, withTrigger } from './triggers.ts'
-import { type Candidate, findPath, type Weakness, type WeaknessSeries } from './weaknesses.ts'
+import type { Candidate, Weakness, WeaknessSeries } from './weaknesses.ts'
 
 /** The numbers of services, and the fewest calls from a service that receives traffic to the trigger and to the weakness. */
 const LEVELS: Readonly<Record<DrillLevel, { size: readonly [number, number]; origin: number; culprit: number }>> = {
@@ -37,17 +37,23 @@ const LEVELS: Readonly<Record<DrillLevel, { size: readonly [number, number]; ori
 }
 
 /** The budget in events for a generated system, and the share of it after which the next topic is tried. */
-const BUDGET = 4_000_000
+const BUDGET = 2_500_000
 const TOPIC_SHARE = 0.12
 /** The most systems for a topic, triggers of a system, and weaknesses of a trigger. */
-const TRIED = { systems: 12, triggers: 2, weaknesses: 3 }
+const TRIED = { systems: 15, triggers: 2, weaknesses: 2 }
 const TRIED_IN_OWN = { triggers: 4, weaknesses: 4 }
-/** An outage loses this share of a workload's work over the whole run, so that it is plain in the figures of a second. */
-const OUTAGE_FROM = 0.11
-/** A fault that fewer of the requests meet is rarely an outage. */
+/** The trigger lasts for half of a run of this many paces. */
+const PACES = 60
+/**
+ * Shares of a workload's work that are lost over the whole run. An outage is plain in the figures of a second. A number
+ * is made more extreme until the outage is severe, because one near its threshold does no harm on other seeds.
+ */
+const LOST = { outage: 0.11, severe: 0.25 }
+/** A fault that fewer of the requests meet is rarely an outage, nor is a slowdown of less work than this. */
 const MIN_REACH = 0.45
+const MIN_SLOWED_TIME: Millis = 50
 
-const isOutage = (harm: Harm): boolean => suffers(harm) && harm.worst >= OUTAGE_FROM
+const isOutage = (harm: Harm): boolean => suffers(harm) && harm.worst >= LOST.outage
 
 /** A healthy system without faults. */
 interface Base {
@@ -66,23 +72,77 @@ interface Plan {
   readonly depth: { readonly origin: number; readonly culprit: number }
 }
 
-/** Counts the calls from where work enters the system to a service. A queue counts as its consumer's caller. */
-function depthOf(spec: SystemSpec, node: string): number {
-  const paths = findPaths(listHops(spec), node, 'up')
-  const entries = [...spec.traffic.map(({ to }) => to), ...queueNames(spec)]
-  return Math.min(...entries.map((entry) => (paths.get(entry)?.length ?? Infinity) - 1))
+/** Where a service or queue is, as seen from the places at which work enters the system. */
+interface Position {
+  /** The fewest calls to it. A queue counts as its consumer's caller. */
+  readonly depth: number
+  /** The highest share of a source's requests or a queue's messages that need it, on one path. */
+  readonly reach: number
+  /** Whether a call on that path is retried. */
+  readonly isRetried: boolean
 }
 
-/** The highest share of a source's requests or a queue's messages that reaches a service on one path, without a cache. */
-function reachOf(spec: SystemSpec, node: string, crossesCaches: boolean): number {
-  const isEntry =
-    spec.traffic.some(({ to }) => to === node) || spec.queues?.some((it) => [it.name, it.consumer].includes(node))
-  const calls = spec.services.flatMap(callsOf).filter(({ call }) => call.to === node && (crossesCaches || !call.cache))
-  const shares = calls.map(
-    ({ call, operation }) =>
-      callsPerRequest(call, operation.calls) * reachOf(spec, operation.service.name, crossesCaches),
-  )
-  return isEntry ? 1 : Math.max(0, ...shares)
+function locate(spec: SystemSpec, crossesCaches: boolean): ReadonlyMap<string, Position> {
+  const { queues = [], services, traffic } = spec
+  const start = { depth: 0, reach: 1, isRetried: false }
+  const positions = new Map<string, Position>([
+    ...queues.flatMap(({ consumer, name }) => [[name, start] as const, [consumer, { ...start, depth: 1 }] as const]),
+    ...traffic.map(({ to }) => [to, start] as const),
+  ])
+  // A map also iterates over the entries that are added meanwhile, so this is a breadth-first search.
+  for (const [node, { depth, isRetried, reach }] of positions)
+    for (const { call, operation } of services.filter(({ name }) => name === node).flatMap(callsOf)) {
+      const isSpared = call.optional || (call.cache && !crossesCaches)
+      const share = isSpared ? 0 : reach * callsPerRequest(call, operation.calls)
+      const known = positions.get(call.to)
+      if (!known || share > known.reach)
+        positions.set(call.to, {
+          depth: known?.depth ?? depth + 1,
+          reach: share,
+          isRetried: isRetried || call.retry !== undefined,
+        })
+    }
+  return positions
+}
+
+/** Lists the triggers of a recipe that are far enough from the clients, each with the weaknesses that it could meet. */
+function listPairs(
+  { depth, recipe, topic }: Plan,
+  spec: SystemSpec,
+  { pace, slice }: Base,
+  possible: readonly PlacedSeries[],
+) {
+  const positions = locate(spec, topic === 'caches')
+  const isAt = (node: string, least: number): boolean => {
+    const position = positions.get(node)
+    return position !== undefined && position.depth >= least && position.reach >= MIN_REACH
+  }
+  const queues = queueNames(spec)
+  const placed = possible.filter(({ scope }) => {
+    const node = nodeOf(scope)
+    // A retry further up would make up for a missing one.
+    return (
+      (queues.includes(scope) || isAt(node, depth.culprit)) && !(topic === 'retries' && positions.get(node)!.isRetried)
+    )
+  })
+  const hops = listHops(spec)
+  return (placed.length > 0 ? listTriggers(spec, timingOf(pace)) : []).flatMap((series) => {
+    const { callee, kind, target } = series.strengths[0]!
+    const isLight = spec.services.some(({ name, serviceTime }) => name === target && serviceTime < MIN_SLOWED_TIME)
+    if (!recipe.triggers.includes(kind) || (slice && kind === 'slow' && isLight)) return []
+    if (kind !== 'spike' && !isAt(target, depth.origin - Number(kind === 'cut'))) return []
+    if (!suitsShape(spec, recipe.shape ?? 'ordinary', series)) return []
+    const paths = findPaths(hops, callee ?? target, 'up')
+    const weaknesses = placed.filter(({ scope, subject }) => {
+      const distance = (paths.get(subject)?.length ?? Infinity) - 1
+      if (kind === 'spike') return isAt(subject, 0)
+      if (kind === 'cut') return nodeOf(scope) === target && (scope === target || subject === callee)
+      if (kind === 'deploy' || topic === 'retries') return distance === 0
+      // The probe of a service checks its dependencies, and not the service itself.
+      return distance <= 2 && (distance > 0 || topic !== 'healthChecks')
+    })
+    return weaknesses.length > 0 ? { series, weaknesses } : []
+  })
 }
 
 /** Makes the exercise if the control runs of the whole system agree, and its evidence is clear. */
@@ -95,7 +155,7 @@ async function complete(plan: Plan, base: string, trigger: Trigger, candidate: C
   const [solved, system] = [solution, text].map((each) => lab.derive!(each).lab)
   if (!(solved && system)) return undefined
   const [first, second] = CONTROL_SEEDS.map((seed) => ({ system, seed, until }))
-  if (!(await expect(search, isWell, { ...second!, system: solved }))) return undefined
+  if (!(await expect(search, isWell, { ...first!, system: solved }))) return undefined
   const observed = await observe(controls, system, until)
   if (!(observed && isOutage(observed.harm))) return undefined
   const [spec, fixed] = [parseSystem(text).spec!, parseSystem(solution).spec!]
@@ -104,12 +164,9 @@ async function complete(plan: Plan, base: string, trigger: Trigger, candidate: C
   const changes = findChanges(spec, fixed)
   const isFair = isTriggerVisible(incident, trigger) && !findObjection(spec, fixed, fixed)
   if (!(alert && isFair && countCapacity(spec, fixed) <= CAPACITY_BUDGET)) return undefined
-  const agrees =
-    (await expect(search, suffers, second!)) &&
-    (await expect(search, isWell, { ...first!, isCalm: true })) &&
-    (await expect(search, isWell, { ...second!, isCalm: true })) &&
-    (await expect(search, isWell, { ...first!, system: solved }))
-  if (!agrees) return undefined
+  // The first seed is the one that the learner sees. Judging a fix checks the solution on further seeds.
+  if (!((await expect(search, suffers, second!)) && (await expect(search, isWell, { ...second!, isCalm: true }))))
+    return undefined
   const places = { origins: listOrigins(spec), culprits: listCulprits(spec, changes) }
   const key = { ...places, changes, topic, trigger, weakness: candidate }
   const description = `${findChanges(fixed, spec).map(describeChange).join('. ')}.`
@@ -130,67 +187,63 @@ async function complete(plan: Plan, base: string, trigger: Trigger, candidate: C
   } satisfies Exercise
 }
 
-/** Finds the mildest form of a weakness that makes an outage of a trigger, if it is harmless by itself. */
-async function findMildest(search: Search, survived: Survived, series: WeaknessSeries) {
+/** Finds the mildest form of a weakness that makes a severe outage of a trigger, or else the strongest, by bisection. */
+async function findMildest(search: Search, survived: Survived, forms: WeaknessSeries) {
   const { harmBy, solution, until } = survived
-  const runOf = ({ params, set }: Candidate) => {
+  async function passes({ params, set }: Candidate, check: (harm: Harm) => boolean, isCalm = false): Promise<boolean> {
     const system = params ? survived.system : search.lab.derive!(writeValues(solution, set)).lab
-    return system && { system, params, seed: CONTROL_SEEDS[0]!, until }
+    const run = system && { system, params, seed: CONTROL_SEEDS[0]!, until, ...(isCalm ? { isCalm } : { harmBy }) }
+    return run !== undefined && (await expect(search, check, run)) !== undefined
   }
-  for (const candidate of series) {
-    const run = runOf(candidate)
-    if (run && (await expect(search, isOutage, { ...run, harmBy })))
-      return (await expect(search, isWell, { ...run, isCalm: true })) && candidate
+  let [mild, strong] = [0, forms.length - 1]
+  if (!(await passes(forms[strong]!, isOutage))) return undefined
+  while (mild < strong) {
+    const middle = Math.floor((mild + strong) / 2)
+    if (await passes(forms[middle]!, ({ worst }) => worst >= LOST.severe)) strong = middle
+    else mild = middle + 1
   }
-  return undefined
+  return (await passes(forms[strong]!, isWell, true)) ? forms[strong] : undefined
 }
 
 const withDecoys = (text: string, decoys: readonly Weakness[]): string =>
   writeValues(text, Object.assign({}, ...decoys.map(({ set }) => set)))
 
 /** Tries a recipe on one system. */
-async function plant(plan: Plan, { pace, slice, text }: Base): Promise<Exercise | undefined> {
-  const { depth, level, recipe, search, topic } = plan
+async function plant(plan: Plan, base: Base): Promise<Exercise | undefined> {
+  const { level, recipe, search } = plan
   const { controls, dice } = search
+  const { pace, slice, text } = base
   const spec = parseSystem(text).spec!
   const tried = slice ? TRIED : TRIED_IN_OWN
-  const isReached = (node: string): boolean => node === TRAFFIC || reachOf(spec, node, topic === 'caches') >= MIN_REACH
-  const isFar = (scope: string): boolean =>
-    queueNames(spec).includes(scope) || depthOf(spec, nodeOf(scope)) >= depth.culprit
-  const everywhere = new Set([...spec.services.map(({ name }) => name), ...queueNames(spec)])
-  const possible = listCandidates(spec, everywhere, recipe).filter(
-    ([first]) => isFar(first!.scopes[0]!) && isReached(subjectOf(spec, first!)),
-  )
-  const pairs = listTriggers(spec, timingOf(pace)).flatMap((series) => {
-    const trigger = series.strengths[0]!
-    const { callee, kind, target } = trigger
-    if (!(recipe.triggers.includes(kind) && suitsShape(spec, recipe.shape ?? 'ordinary', series))) return []
-    if (
-      kind !== 'spike' &&
-      !(depthOf(spec, target) >= depth.origin - Number(kind === 'cut') && isReached(callee ?? target))
+  const select = indexWeaknesses(spec)
+  const pairs = listPairs(plan, spec, base, select(recipe))
+  for (const { series, weaknesses } of dice.interleave(pairs, (pair) => kindOf(pair.series)).slice(0, tried.triggers)) {
+    const strongest = series.strengths[0]!
+    const { callee, kind, target } = strongest
+    const chosen = dice
+      .shuffle(weaknesses)
+      .flatMap((weakness) => {
+        const decoys = slice ? chooseDecoys(dice, spec, select, strongest, weakness.forms[0]!, level) : []
+        return decoys ? { ...weakness, decoys } : []
+      })
+      // A spike reaches every service, so its slice leads to one weakness.
+      .slice(0, slice && kind === 'spike' ? 1 : tried.weaknesses)
+    if (!chosen[0]) continue
+    const sliced = slice?.(kind === 'spike' ? chosen[0].subject : (callee ?? target))
+    const survived = await findSurvived(
+      search,
+      sliced ?? text,
+      pace,
+      slice ? { ...series, strengths: [strongest] } : series,
     )
-      return []
-    const path = kind === 'deploy' ? new Set([target]) : findPath(spec, trigger, topic === 'capacity' ? 2 : 1)
-    const weaknesses = possible.filter(([first]) => path.has(subjectOf(spec, first!)))
-    return weaknesses.length > 0 ? { series, weaknesses } : []
-  })
-  for (const pair of dice.interleave(pairs, ({ series }) => kindOf(series)).slice(0, tried.triggers)) {
-    const weaknesses = dice.shuffle(pair.weaknesses).slice(0, tried.weaknesses)
-    const { callee, kind, target } = pair.series.strengths[0]!
-    // A spike reaches every service, so its slice leads to one weakness.
-    if (slice && kind === 'spike') weaknesses.splice(1)
-    const focus = kind === 'spike' ? subjectOf(spec, weaknesses[0]![0]!) : (callee ?? target)
-    const strengths = pair.series.strengths.slice(0, slice ? 1 : undefined)
-    const survived = await findSurvived(search, slice?.(focus) ?? text, pace, { ...pair.series, strengths })
-    for (const series of survived ? weaknesses : []) {
+    if (!survived) continue
+    for (const { decoys, forms } of chosen) {
       if (controls.used === 1) return undefined
-      const { trigger, until } = survived!
-      const weakness = await findMildest(search, survived!, series)
+      const weakness = await findMildest(search, survived, forms)
       if (!weakness) continue
-      const { others, twins } = slice ? chooseDecoys(dice, spec, trigger, weakness, level) : { twins: [], others: [] }
-      if (slice && needsTwin(weakness) && twins.length === 0) continue
-      const exercise = await complete(plan, withDecoys(text, [...others, ...twins]), trigger, weakness, until)
+      const exercise = await complete(plan, withDecoys(text, decoys), survived.trigger, weakness, survived.until)
       if (exercise) return exercise
+      // The slice may differ from the whole, or a decoy may do harm.
       if (slice) break
     }
   }
@@ -253,7 +306,12 @@ export function createExercise(
   onProgress?: DrillListener,
 ): Promise<ExerciseResult> {
   const dice = new Dice(seed, `exercise ${level}`)
-  const search = { lab, dice, controls: new Controls(base === undefined ? BUDGET : BUDGETS.own, onProgress) }
+  const search = {
+    lab,
+    dice,
+    paces: PACES,
+    controls: new Controls(base === undefined ? BUDGET : BUDGETS.own, onProgress),
+  }
   const isSolved = (topic: WeaknessTopic): number => Number(solvedTopics.includes(topic))
   const topics = dice.shuffle(topicIds).sort((a, b) => isSolved(a) - isSolved(b))
   return base === undefined

@@ -58,6 +58,8 @@ export interface Search {
   readonly lab: AnyLab
   readonly controls: Controls
   readonly dice: Dice
+  /** The shortest length of a run with a trigger, in paces. */
+  readonly paces?: number
 }
 
 /** A system with a trigger that it survives. */
@@ -80,8 +82,8 @@ export function choosePace({ services }: SystemSpec, rate = Infinity): Millis {
 
 export const timingOf = (pace: Millis): Timing => ({ at: PACES.at * pace, duration: PACES.duration * pace })
 
-const lengthOf = (system: AnyLab, pace: Millis): Millis =>
-  Math.max(PACES.until * pace, PACES.at * pace + responseOf(system).observationTime)
+const lengthOf = (system: AnyLab, pace: Millis, paces = PACES.until): Millis =>
+  Math.max(paces * pace, PACES.at * pace + responseOf(system).observationTime)
 
 export const kindOf = ({ strengths }: TriggerSeries): string => strengths[0]!.kind
 
@@ -97,7 +99,7 @@ export async function findSurvived(search: Search, base: string, pace: Millis, {
     const solution = withTrigger(base, trigger)
     const system = search.lab.derive!(solution).lab
     if (!system) continue
-    const until = lengthOf(system, pace)
+    const until = lengthOf(system, pace, search.paces)
     const harmBy = trigger.kind === 'deploy' ? until : (PACES.at + PACES.duration) * pace
     if (await expect(search, isWell, { system, seed: CONTROL_SEEDS[0]!, until }))
       return { solution, system, trigger, until, harmBy } satisfies Survived

@@ -12,7 +12,7 @@ import { compare, type Incident, symptomsAt } from './briefing.ts'
 import { CAPACITY_BUDGET, countCapacity, describeChange, findChanges, findObjection } from './changes.ts'
 import { CONTROL_SEEDS, Controls, type DrillListener, responseOf } from './controls.ts'
 import { joinWith, observe, roundTime } from './evidence.ts'
-import type { Exercise, FixVerdict, PlaceQuestion, PlaceVerdict } from './exercise.ts'
+import type { DrillAnswer, Exercise, FixVerdict, PlaceQuestion, PlaceVerdict } from './exercise.ts'
 import { BUDGETS } from './index.ts'
 import { listCulprits, listOrigins, listScopes, nodeOf, TRAFFIC, titleOfScope } from './places.ts'
 import { writeTime } from './values.ts'
@@ -22,13 +22,17 @@ import type { Weakness } from './weaknesses.ts'
 
 type Judged = Pick<Exercise, 'spec' | 'solution' | 'until'>
 
-/** An outage is over up to this share of lost work. A trigger lasts for less than half of the run. */
+/** An outage is over up to this share of lost work. A trigger lasts for about half of the run. */
 const OVER_UP_TO = HARMED_FROM / 2
 /** A fix must work on this many of the seeds, none of which made the exercise. The others replace those that prove nothing. */
 const RUNS = 2
 const JUDGING_SEEDS = [101, 102, 103, 104, 105]
 /** Without a client timeout, the settings decide when a response is late. A fix may raise that bound by this factor. */
 const MAX_BOUND_FACTOR = 2
+
+/** A verdict on a whole answer counts the changes if there are more. */
+const MAX_LISTED = 3
+const UNFIT = 'This drill cannot be judged, because it has no outage that its own solution ends.'
 
 const isOver = (harm: Harm | undefined): boolean =>
   harm !== undefined && harm.worst <= OVER_UP_TO && harm.unobserved.length === 0
@@ -86,6 +90,7 @@ export async function judgeFix(
   const capacity = { used: fix ? countCapacity(spec, fix) : 0, budget: CAPACITY_BUDGET }
   const fail = (reason: string): FixVerdict => ({ passed: false, text: reason, changes, capacity })
   if (!(fixed && fix)) return fail(`The system is invalid: ${describeDiagnostic(diagnostics[0]!)}`)
+  if (findObjection(spec, solution, solution)) return fail(UNFIT)
   const objection = findObjection(spec, solution, fix)
   if (objection) return fail(objection)
   if (capacity.used > capacity.budget)
@@ -127,7 +132,7 @@ export async function judgeFix(
     passes += 1
     if (passes === RUNS) break
   }
-  return verdict ?? fail('This drill cannot be judged, because its outage or its solution does not show in new runs.')
+  return verdict ?? fail(UNFIT)
 }
 
 type Remedy = Weakness['set']
@@ -154,8 +159,8 @@ function listRemedies(spec: SystemSpec, scope: string): readonly Remedy[] {
   ]
 }
 
-/** Returns the first usual change at a place that ends the outage, described. */
-async function findRemedy(lab: AnyLab, exercise: Judged, spec: SystemSpec, scope: string) {
+/** Whether one of the usual changes at a place ends the outage. */
+async function hasRemedy(lab: AnyLab, exercise: Judged, spec: SystemSpec, scope: string) {
   for (const remedy of listRemedies(spec, scope)) {
     const text = writeValues(exercise.spec, remedy)
     const system = lab.derive!(text).lab
@@ -217,7 +222,7 @@ export async function judgePlace(
   const clauses = joinWith('and', symptoms).replace(/\bits\b/g, scope === TRAFFIC ? 'their' : 'its')
   const affected = symptoms.length > 0 ? `${title} ${subject} affected: ${clauses}. ` : ''
   if (question === 'origin') return wrong(affected + explainVictim(incident, scope))
-  if (await findRemedy(lab, exercise, spec, scope))
+  if (await hasRemedy(lab, exercise, spec, scope))
     return { isRight: true, text: `A change to the settings of ${name} can end the outage.` }
   const tried = queueNames(spec).includes(scope)
     ? 'more time and more deliveries for its messages'
@@ -228,4 +233,24 @@ export async function judgePlace(
   return wrong(
     `${affected}${tried ? `The outage continues in runs with ${tried} there.` : 'It has no setting that could cause this.'}`,
   )
+}
+
+/** Judges a whole answer again, and says what it lacks. */
+export async function judgeAnswer(
+  lab: AnyLab,
+  exercise: Judged,
+  answer: DrillAnswer,
+): Promise<Pick<FixVerdict, 'passed' | 'text'>> {
+  if (answer.gaveUp) return { passed: false, text: 'The learner opened the debrief without solving the drill.' }
+  const questions = { origin: 'where the trouble started', culprit: 'what made it an outage' }
+  for (const question of ['origin', 'culprit'] as const) {
+    const scope = answer[question]
+    if (scope === undefined) return { passed: false, text: `The answer does not say ${questions[question]}.` }
+    const { isRight, text } = await judgePlace(lab, exercise, question, scope)
+    if (!isRight) return { passed: false, text: `${quote(scope)} is not ${questions[question]}. ${text}` }
+  }
+  if (answer.fix === undefined) return { passed: false, text: 'The diagnosis is right, but the answer has no fix.' }
+  const { changes, passed, text } = await judgeFix(lab, exercise, answer.fix)
+  const listed = changes.length > MAX_LISTED ? [formatCount(changes.length, 'changes')] : changes
+  return { passed, text: [text, ...listed.map((change) => `${change}.`)].join(' ') }
 }

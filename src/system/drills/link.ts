@@ -118,6 +118,7 @@ export function decodeDrill(packed: string): DecodedDrill {
     const [first] = parseSystem(exercise[name]).diagnostics
     if (first) return damaged(`line ${first.line} of its ${name === 'spec' ? 'system' : name}: ${first.message}`)
   }
+  if (parseSystem(exercise.spec).spec!.faults.length !== 1) return damaged('its system must have exactly one fault.')
   if (exercise.alert.at > exercise.until) return damaged('its alert is after the end of its run.')
   if (!answer) return { exercise }
   const { fix, ...others } = answer

@@ -44,7 +44,7 @@ export const recipes: Readonly<Record<WeaknessTopic, readonly Recipe[]>> = {
     { triggers: ['slow'], kinds: ['pools.size'], needs: 'pools' },
   ],
   healthChecks: [
-    { triggers: ['cut', 'crash', 'errors'], kinds: ['deepProbe'], shape: 'outage' },
+    { triggers: ['cut'], kinds: ['deepProbe'], shape: 'outage' },
     { triggers: ['slow'], kinds: ['deepProbe'] },
   ],
   releases: [
@@ -64,32 +64,40 @@ const FACTORS = [20, 10, 6, 4, 3, 2]
 const MECHANISMS = ['retry', 'deepProbe', 'eagerBreaker', 'eagerEjection', 'earlyLivenessProbe']
 const CAPACITY = ['workers', 'replicas', 'pools.size', 'partitions']
 
-/** Lists the weaknesses of a recipe among some services and queues. Each series starts with its mildest form. */
-export function listCandidates(
-  spec: SystemSpec,
-  path: ReadonlySet<string>,
-  { kinds, raises }: Pick<Recipe, 'kinds' | 'raises'>,
-) {
+type Selection = Pick<Recipe, 'kinds' | 'raises'>
+
+/** A weakness at several strengths, mildest first. */
+export interface PlacedSeries {
+  readonly forms: WeaknessSeries
+  readonly scope: string
+  /** The service or queue whose work it affects first. For a call or a pool, this is the called service. */
+  readonly subject: string
+}
+
+/** Returns a function that lists a system's possible weaknesses of some kinds. The budget allows undoing each. */
+export function indexWeaknesses(spec: SystemSpec): (selection: Selection) => readonly PlacedSeries[] {
+  const everywhere = new Set([...spec.services.map(({ name }) => name), ...queueNames(spec)])
+  const all = [...listFieldWeaknesses(spec, everywhere, FACTORS), ...listKnownWeaknesses(spec, everywhere)]
   const values = new Map(listSettings(spec).map(({ key, value }) => [key, Number(value)]))
+  const callees = new Map(spec.services.flatMap(callsOf).map(({ call, key }) => [key, call.to]))
   const isAffordable = ({ kind, set }: Candidate): boolean =>
     !CAPACITY.includes(kind) ||
     Object.entries(set).every(([key, value]) => countDoublings(Number(value), values.get(key)!) <= CAPACITY_BUDGET)
-  const suits = ({ kind, loosens }: Candidate): boolean =>
-    kinds.includes(kind) && (MECHANISMS.includes(kind) || loosens === (raises ?? false))
-  return [...listFieldWeaknesses(spec, path, FACTORS), ...listKnownWeaknesses(spec, path)]
-    .map((series): WeaknessSeries => series.filter((it) => suits(it) && isAffordable(it)).toReversed())
-    .filter(({ length }) => length > 0)
-}
-
-/** The service or queue whose work a weakness affects first. For a call or a pool, this is the called service. */
-export function subjectOf(spec: SystemSpec, { scopes: [scope], set }: Weakness): string {
-  const { address } = parseKey(Object.keys(set)[0]!, queueNames(spec))
-  if (address.kind === 'pool') return address.target
-  return spec.services.flatMap(callsOf).find(({ key }) => key === scope)?.call.to ?? nodeOf(scope!)
+  return ({ kinds, raises = false }) =>
+    all.flatMap((series) => {
+      const forms = series
+        .filter(({ kind, loosens }) => kinds.includes(kind) && (MECHANISMS.includes(kind) || loosens === raises))
+        .filter(isAffordable)
+        .toReversed()
+      if (!forms[0]) return []
+      const scope = forms[0].scopes[0]!
+      const { address } = parseKey(Object.keys(forms[0].set)[0]!)
+      return { forms, scope, subject: address.kind === 'pool' ? address.target : (callees.get(scope) ?? nodeOf(scope)) }
+    })
 }
 
 /** Oddities that do nothing until errors, a slowdown or a release reach them. */
-const DORMANT: readonly Pick<Recipe, 'kinds' | 'raises'>[] = [
+const DORMANT: readonly Selection[] = [
   { kinds: ['eagerBreaker'] },
   { kinds: ['eagerEjection'] },
   { kinds: ['timeout'], raises: true },
@@ -100,47 +108,40 @@ const DORMANT: readonly Pick<Recipe, 'kinds' | 'raises'>[] = [
 ]
 
 /** Without another of its kind in the system, such a weakness could be found by reading the settings alone. */
-export const needsTwin = ({ kind, loosens }: Candidate): boolean =>
-  kind === 'timeout' ? loosens === true : kind !== 'retry' && [...MECHANISMS, 'retry.budget', 'preStop'].includes(kind)
+const needsTwin = ({ kind, loosens }: Candidate): boolean =>
+  kind === 'timeout' ? loosens === true : DORMANT.some(({ kinds }) => kinds.includes(kind))
 
-/** Settings that look as odd as the weakness, in places that the trigger does not reach. */
-export interface Decoys {
-  /** Of the weakness's own kind. */
-  readonly twins: readonly Weakness[]
-  readonly others: readonly Weakness[]
-}
+/** The strongest form of these could do harm without any trigger. */
+const RISKY = [...CAPACITY, 'deepProbe', 'rateLimit.rate']
+const IN_RELEASES = ['earlyLivenessProbe', 'preStop', 'terminationGracePeriod']
 
-/** Chooses up to `count` twins, and twice as many other decoys. Only a run can confirm that they are harmless. */
+/**
+ * Chooses settings that look as odd as a weakness, in places that the trigger does not reach: up to `count` of its own
+ * kind, and about twice as many of others. Only a run can confirm that they are harmless. Returns undefined if the
+ * weakness would stand out.
+ */
 export function chooseDecoys(
   dice: Dice,
   spec: SystemSpec,
-  trigger: Trigger,
+  select: ReturnType<typeof indexWeaknesses>,
+  { callee, kind, target }: Trigger,
   weakness: Candidate,
   count: number,
-): Decoys {
-  const everywhere = new Set([...spec.services.map(({ name }) => name), ...queueNames(spec)])
-  const { callee, kind, target } = trigger
-  const reached = kind === 'spike' ? new Map() : findPaths(listHops(spec), callee ?? target, 'up')
-  const isAside = (decoy: Weakness): boolean => {
-    const subject = subjectOf(spec, decoy)
-    if (decoy.scopes[0] === weakness.scopes[0]) return false
-    return ['earlyLivenessProbe', 'preStop'].includes(decoy.kind) ? subject !== target : !reached.has(subject)
+): readonly Weakness[] | undefined {
+  const reached = findPaths(listHops(spec), callee ?? target, 'up')
+  function list(selection: Selection): readonly Weakness[] {
+    const [own] = selection.kinds as [string]
+    const isRisky = RISKY.includes(own) || (own === 'timeout' && !selection.raises)
+    const isAside = ({ scope, subject }: PlacedSeries): boolean =>
+      scope !== weakness.scopes[0] && (IN_RELEASES.includes(own) ? subject !== target : !reached.has(subject))
+    // A spike reaches every service.
+    if (kind === 'spike' && (isRisky || own === 'cache.ttl')) return []
+    return dice.shuffle(select(selection).filter(isAside)).map(({ forms }) => forms.at(isRisky ? 0 : -1)!)
   }
-  const list = (recipe: Pick<Recipe, 'kinds' | 'raises'>): readonly WeaknessSeries[] =>
-    dice.shuffle(listCandidates(spec, everywhere, recipe).filter(([first]) => isAside(first!)))
-  const written = (set: Weakness['set']): string => JSON.stringify(Object.values(set))
-  // A number that is as low as the weakness could do harm by itself, and a spike reaches every service.
-  const isMild = !needsTwin(weakness)
-  const same = { kinds: [weakness.kind], ...(weakness.loosens && { raises: true as const }) }
-  const twins = (isMild && kind === 'spike' ? [] : list(same))
-    .flatMap((series) =>
-      isMild ? series[0]! : (series.find(({ set }) => written(set) === written(weakness.set)) ?? []),
-    )
-    .slice(0, count)
+  const twins = list({ kinds: [weakness.kind], ...(weakness.loosens && { raises: true }) }).slice(0, count)
   const others = dice
-    .shuffle(DORMANT)
-    .filter(({ kinds }) => kinds[0] !== weakness.kind)
+    .shuffle(DORMANT.filter(({ kinds }) => !kinds.includes(weakness.kind)))
+    .flatMap((selection) => list(selection).slice(0, 1))
     .slice(0, 2 * count - 1)
-    .flatMap((recipe) => list(recipe)[0]?.at(recipe.kinds[0] === 'deepProbe' ? 0 : -1) ?? [])
-  return { twins, others }
+  return needsTwin(weakness) && twins.length === 0 ? undefined : [...others, ...twins]
 }

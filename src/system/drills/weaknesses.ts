@@ -62,11 +62,7 @@ const LIMITS =
 const FACTORS = [20, 8, 3]
 
 /** Returns the services and queues within `distance` calls of a trigger that wait for it, or whose load it raises. */
-export function findPath(
-  { queues = [], services }: SystemSpec,
-  trigger: Trigger,
-  distance: number,
-): ReadonlySet<string> {
+function findPath({ queues = [], services }: SystemSpec, trigger: Trigger, distance: number): ReadonlySet<string> {
   const { callee, kind, target } = trigger
   const links = [
     ...services.flatMap((service) => outgoingOf(service).map(({ call }) => [service.name, call.to] as const)),
