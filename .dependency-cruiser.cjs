@@ -128,7 +128,7 @@ const featureImports = {
 const libraryImporters = {
   mermaid: '^src/app/diagram/',
   '@codemirror': '^src/app/(ui|features/code|features/design|features/system/yaml)/code-mirror[.]ts$',
-  elkjs: '^src/app/(diagram/prerender|features/system/graph)/',
+  elkjs: '^src/app/diagram/prerender/',
   '@xyflow': '^src/app/features/system/graph/',
   '@lezer': '^src/(app/features/code/syntax|formats/syntax/javascript)[.]ts$',
   '@jitl': '^src/design/code/engine[.]ts$',

@@ -11,6 +11,7 @@ import {
 } from '../contract/param.ts'
 import { buildScenario } from './recipe.ts'
 import { isSameAct, type Scenario } from './scenario.ts'
+import { isSameValue } from './spec-positions.ts'
 
 /** Returns the parameters that a step offers. */
 export const listStepControls = ({ controls = [] }: Pick<LessonStep, 'controls'>): readonly StepControl[] =>
@@ -58,10 +59,10 @@ export const runAfterMove = (lab: AnyLab, step: LessonStep, move: StepMove, at: 
   ...(step.baseline && { baseline: step.baseline }),
 })
 
-/** Whether two scenarios have the same seed, parameters and acts. */
+/** Whether two scenarios have the same seed, parameters and acts. The positions of a system's nodes may differ. */
 export const isSameScenario = (a: Scenario, b: Scenario): boolean =>
   a.seed === b.seed &&
-  Object.keys({ ...a.params, ...b.params }).every((name) => a.params[name] === b.params[name]) &&
+  Object.keys({ ...a.params, ...b.params }).every((name) => isSameValue(name, a.params[name], b.params[name])) &&
   a.acts.length === b.acts.length &&
   a.acts.every((act, i) => isSameAct(act, b.acts[i] ?? act))
 

@@ -3,6 +3,7 @@ import type { Measurement } from '../contract/condition.ts'
 import { SPEC } from '../contract/derive.ts'
 import type { Goal } from '../contract/lesson.ts'
 import { type Scenario, withSettings } from './scenario.ts'
+import { omitPositions } from './spec-positions.ts'
 
 /** A sweep cell's overrides: parameters by name, and act arguments as `act.argument`, such as `burst.calls`. */
 export type CellSettings = Scenario['params']
@@ -104,6 +105,6 @@ export const cartesianCells = (axes: readonly SweepAxis[]): readonly CellSetting
     [{}],
   )
 
-/** Whether two sweeps are identical, so that results can be reused. */
+/** Whether two sweeps are identical, so that results can be reused. The positions of a system's nodes may differ. */
 export const isSameSweep = (item: Sweep | undefined, other: Sweep): boolean =>
-  JSON.stringify(item) === JSON.stringify(other)
+  JSON.stringify(item, omitPositions) === JSON.stringify(other, omitPositions)

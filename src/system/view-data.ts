@@ -5,6 +5,7 @@ import { assignRoles, FINE, type Role, type Roles } from './analysis/diagnosis/r
 import { findGuesses } from './format/guesses.ts'
 import { inferKinds, type ServiceKind } from './format/kinds.ts'
 import { UNLIMITED } from './format/limits.ts'
+import type { SystemSpec } from './format/types.ts'
 import { type BreakerCounts, countBreakers } from './mechanisms/breaker/policy.ts'
 import { describeFrequency } from './mechanisms/operations/label.ts'
 import { type ObservedData, readObserved } from './mechanisms/operations/observed.ts'
@@ -13,9 +14,9 @@ import { storedIn } from './mechanisms/queue/state.ts'
 import { countReplicas, isActive, isServing } from './model/controllers/pool.ts'
 import type { Status } from './model/machines/status.ts'
 import type { EdgePlan, Plan, ServicePlan } from './model/plan.ts'
-import type { System } from './model/system.ts'
+import { createSystem, type System } from './model/system.ts'
 import { CLIENTS, type QueueNode } from './model/topology.ts'
-import type { Measured, ServiceState, SystemWorld } from './model/world.ts'
+import { createWorld, type Measured, type ServiceState, type SystemWorld } from './model/world.ts'
 
 export type { ObservedData }
 
@@ -265,12 +266,11 @@ function readCall({ guessed, plan, roles, world }: Reading, edge: EdgePlan): Cal
   }
 }
 
-/** Creates the views that show the graph: the Overview, the YAML editor beside it, and Traces where it is read-only. */
-export function createViews(system: System): readonly View<Params, SystemWorld>[] {
+function createReader(system: System): (world: SystemWorld, params: ParamValues, now: Millis) => GraphData {
   const { planOf, spec } = system
   const kinds = inferKinds(spec)
   const guesses = new WeakMap<ParamValues, ReadonlySet<string>>()
-  const read: View<Params, SystemWorld>['read'] = (world, params, now): GraphData => {
+  return (world, params, now) => {
     const guessed = guesses.get(params) ?? new Set(findGuesses(spec, params).map(({ scope }) => scope))
     guesses.set(params, guessed)
     const plan = planOf(params)
@@ -297,6 +297,18 @@ export function createViews(system: System): readonly View<Params, SystemWorld>[
       ],
     }
   }
+}
+
+/** Returns the graph of a system before it starts. Its figures are all zero. */
+export function readIdleGraph(spec: SystemSpec): GraphData {
+  const system = createSystem(spec)
+  const params = {}
+  return createReader(system)(createWorld(system.planOf(params), 0), params, 0)
+}
+
+/** Creates the views that show the graph: the Overview, the YAML editor beside it, and Traces where it is read-only. */
+export function createViews(system: System): readonly View<Params, SystemWorld>[] {
+  const read = createReader(system)
   return [
     { key: 'graph', tab: 'Overview', first: true, read },
     { key: 'yaml', tab: 'YAML', first: true, read },

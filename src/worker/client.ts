@@ -30,9 +30,6 @@ const errorMessage = ({ message }: ErrorEvent): string => message || 'The worker
 /** Starts a worker. The import of a system's files has its own, which it can stop at any time. */
 export const startWorker = (): Worker => new Worker(new URL('./entry.ts', import.meta.url), { type: 'module' })
 
-/** Starts a library's own worker script. */
-export const startLibraryWorker = (url: string): Worker => new Worker(url)
-
 interface PendingRequest {
   readonly resolve: (frame: Frame) => void
   readonly reject: (error: Error) => void

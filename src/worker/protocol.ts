@@ -54,6 +54,8 @@ export type Command =
   | { readonly kind: 'act'; readonly act: Omit<PlannedAct, 'at'> }
   /** Replaces the breakpoints. See `contract/condition.ts` for their format. */
   | { readonly kind: 'breakpoints'; readonly names: readonly string[] }
+  /** Replaces the system's text with one that differs only in its positions. The run continues where it is. */
+  | { readonly kind: 'positions'; readonly text: string }
   /** Restores the branch that was abandoned by acting in the past. */
   | { readonly kind: 'restore' }
   /** Explains why a transition fired at `event`, or at its latest occurrence. */

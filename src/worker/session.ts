@@ -1,5 +1,5 @@
 import { formatDuration, formatNumber, formatTimestamp, type Millis } from '../base/units.ts'
-import { labOf } from '../contract/derive.ts'
+import { labOf, specOf } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
 import type { Param, ParamValues } from '../contract/param.ts'
@@ -9,6 +9,7 @@ import { explainExceededLimit } from '../experiment/limit-diagnosis.ts'
 import { stepsToPosition } from '../scenario/position.ts'
 import { simulationSetup, toIntervention, toInterventions } from '../scenario/run.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { withSpec } from '../scenario/spec-positions.ts'
 import type { AdvanceResult, Budget } from '../sim/budget.ts'
 import type { Position } from '../sim/model.ts'
 import { Timeline } from '../sim/timeline.ts'
@@ -61,7 +62,9 @@ export class Session {
   handle(request: Request): Frame {
     this.#until = this.#clock() + ('budget' in request ? request.budget : SLICE)
     const done = this.#execute(request)
-    return buildFrame(this.#current, this.#acts, request, done, this.#unfinished.at(-1)?.underway)
+    const frame = buildFrame(this.#current, this.#acts, request, done, this.#unfinished.at(-1)?.underway)
+    // The simulation keeps the text that it was opened with.
+    return withSpec(frame, specOf(frame.scenario.params))
   }
 
   #execute(command: Command): CommandOutcome {
@@ -78,6 +81,9 @@ export class Session {
         return this.#act(command.act)
       case 'breakpoints':
         return this.#stopAt(command.names)
+      case 'positions':
+        this.#running = { ...this.#current, scenario: withSpec(this.#current.scenario, command.text) }
+        return this.#resume(this.#unfinished.pop()?.work)
       case 'restore':
         return this.#begin(this.#restore())
       case 'why':

@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import { parseCondition, parseGoal } from '../../contract/condition.ts'
-import { completeParams, labOf } from '../../contract/derive.ts'
+import { completeParams, labOf, specOf } from '../../contract/derive.ts'
 import { DESIGN, designOf } from '../../contract/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { CODE } from '../../contract/layout.ts'
@@ -21,9 +21,12 @@ import {
   withDesign,
   withSettings,
 } from '../../scenario/scenario.ts'
+import { withSpec } from '../../scenario/spec-positions.ts'
+import { isSameScenario } from '../../scenario/step-move.ts'
 import type { Frame } from '../../worker/protocol.ts'
 import { leaveLesson, useLesson } from './lesson.ts'
 import { useLoadedLabs } from './loaded-labs.ts'
+import { pendingOpen } from './pending-open.ts'
 import { selectView, usePreferences } from './preferences.ts'
 import {
   createRestartScenario,
@@ -291,6 +294,21 @@ export function openScenario(
   void openSession({ lab, scenario, ...options, preset: preset ?? findMatchingPreset(lab, scenario), play })
 }
 
+/** Gives the running system a text that differs only in its positions. The run is neither replayed nor paused. */
+export function replacePositions(text: string, undone = false): void {
+  const { lab: before, frame, system } = useSession.getState()
+  const lab = before?.derive?.(text).lab
+  if (!lab) return
+  const pending = pendingOpen.current
+  if (pending) pending.command = { ...pending.command, scenario: withSpec(pending.command.scenario, text) }
+  useSession.setState({
+    lab,
+    frame: frame && { ...withSpec(frame, text), scenario: withSpec(frame.scenario, text) },
+    opened: { guided: false, undone, system },
+  })
+  void sendCommand({ kind: 'positions', text })
+}
+
 /** Restores the run as it was before the latest change. */
 export const undo = (): void => moveInHistory('past', 'future')
 
@@ -307,6 +325,15 @@ function moveInHistory(from: 'past' | 'future', to: 'past' | 'future'): void {
   gesture = undefined
   const here: UndoStep = { ...run, preset, change: step.change }
   useSession.setState({ [from]: state[from].slice(0, -1), [to]: [...state[to], here] })
+  const text = specOf(step.scenario.params)
+  if (
+    step.system === run.system &&
+    text !== specOf(run.scenario.params) &&
+    isSameScenario(step.scenario, run.scenario)
+  ) {
+    replacePositions(text, true)
+    return
+  }
   void openSession({
     ...step,
     lab: targetLab,

@@ -8,6 +8,10 @@ export interface MenuItem {
   readonly checked?: boolean
   readonly disabled?: boolean
   readonly onSelect: () => void
+  /** Replaces the check mark. */
+  readonly icon?: React.ReactNode
+  /** For an item that can also be dragged out of the menu. `close` closes the menu. */
+  readonly onPointerDown?: (event: React.PointerEvent<HTMLElement>, close: () => void) => void
 }
 
 interface MenuProps {
@@ -91,12 +95,13 @@ function MenuList({ id, label, items, align, multiple, onClose }: MenuListProps)
           {...(item.checked !== undefined && { 'aria-checked': item.checked })}
           disabled={item.disabled}
           tabIndex={-1}
+          onPointerDown={(event) => item.onPointerDown?.(event, onClose)}
           onClick={() => {
             onClose()
             item.onSelect()
           }}
         >
-          <span className="menu-check">{item.checked && <Check size={14} />}</span>
+          <span className="menu-check">{item.checked ? <Check size={14} /> : item.icon}</span>
           <span>
             <span className="menu-label">{item.label}</span>
             {item.note !== undefined && <span className="menu-note">{item.note}</span>}

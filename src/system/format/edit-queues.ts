@@ -2,6 +2,7 @@ import { type Document, isSeq, type YAMLMap } from 'yaml'
 import { type OperationAddress, toYamlPath } from './address.ts'
 import {
   deletePair,
+  deletePosition,
   edit,
   find,
   itemsOf,
@@ -9,6 +10,7 @@ import {
   mapAt,
   pairsOf,
   removeItems,
+  renamePosition,
   replaceName,
   setPair,
   textOf,
@@ -81,6 +83,7 @@ export function renameQueue(text: string, from: string, to: string): string {
       ...itemsOf(find(document.contents, ['faults'])).map((fault) => find(fault, ['queue'])),
     ]
     replaceName(references, from, to)
+    renamePosition(document, from, to)
   })
 }
 
@@ -90,6 +93,7 @@ export function deleteQueue(document: Document, queue: string): void {
   const queues = find(contents, ['queues'])
   const consumer = textOf(find(queues, [queue, 'consumer'])) ?? ''
   deletePair(queues, queue)
+  deletePosition(document, queue)
   if (pairsOf(queues).length === 0) deletePair(contents, 'queues')
   for (const { owner } of listOwners(document))
     if (publishesOf(owner).includes(queue))

@@ -248,7 +248,20 @@ export function replaceName(nodes: readonly unknown[], from: string, to: string)
   for (const node of nodes) if (isScalar(node) && textOf(node) === from) Object.assign(node, { value: to, source: to })
 }
 
-/** Renames a service, and every call, traffic source, queue and fault that refers to it. */
+/** Gives a node's position to its new name, in place of any that a removed node has left there. */
+export function renamePosition({ contents }: Document, from: string, to: string): void {
+  const positions = find(contents, ['positions'])
+  if (from !== to) deletePair(positions, to)
+  replaceName([pairOf(positions, from)?.key], from, to)
+}
+
+export function deletePosition({ contents }: Document, name: string): void {
+  const positions = find(contents, ['positions'])
+  deletePair(positions, name)
+  if (pairsOf(positions).length === 0) deletePair(contents, 'positions')
+}
+
+/** Renames a service, and every call, traffic source, queue, fault and position that refers to it. */
 export function renameService(text: string, from: string, to: string): string {
   return edit(text, (document) => {
     const { contents } = document
@@ -262,6 +275,7 @@ export function renameService(text: string, from: string, to: string): string {
         .flatMap((item) => referenceKeys.map((key) => find(item, [key]))),
     ]
     replaceName(references, from, to)
+    renamePosition(document, from, to)
   })
 }
 
@@ -307,6 +321,7 @@ export function deleteCall({ list, name, owner }: CallNode): void {
 export function deleteService(document: Document, name: string): void {
   const refersToIt = (item: unknown): boolean => referenceKeys.some((key) => textOf(find(item, [key])) === name)
   deletePair(find(document.contents, ['services']), name)
+  deletePosition(document, name)
   for (const call of listCallNodes(document)) {
     if (call.to === name) deleteCall(call)
     else if (textOf(serverOf(call)) === name) deleteServer(find(call.settings, ['cache']))

@@ -35,3 +35,5 @@ export const MAX_QUEUES = 50
 export const MAX_MESSAGES = 250_000
 /** Per traffic source, also during a spike. Each client is a pending event. */
 export const MAX_CLIENTS = 100_000
+/** Of a node's position, in pixels. A fitted graph that is any larger would show nothing. */
+export const MAX_COORDINATE = 50_000

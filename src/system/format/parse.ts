@@ -14,12 +14,15 @@ import { readGuesses } from './parse-guesses.ts'
 import { checkQueueUse, readQueue } from './parse-queue.ts'
 import { readService } from './parse-service.ts'
 import { findPasteProblem } from './paste-problem.ts'
-import { type Entry, SpecReader } from './reader.ts'
+import { type Positions, readPositions } from './positions.ts'
+import { type Entry, type Mapping, SpecReader } from './reader.ts'
 import type { ObservedSpec, ServiceSpec, SystemSpec, TrafficSpec } from './types.ts'
 
 /** `spec` is present exactly when there are no diagnostics. */
 export interface ParsedSystem {
   readonly spec?: SystemSpec
+  /** Where the graph draws the nodes. They are kept out of `spec`, so that they cannot affect a run. */
+  readonly positions?: Positions
   readonly diagnostics: readonly SpecDiagnostic[]
 }
 
@@ -40,19 +43,22 @@ export function parseSystem(text: string): ParsedSystem {
 
 function parse(text: string): ParsedSystem {
   const reader = new SpecReader()
-  const spec = reader.untilFull(() => {
-    const root = reader.open(text)
-    return root && readSystem(reader, root)
-  })
-  if (spec && !reader.failed) return { spec: implyDeadlines(spec), diagnostics: [] }
+  const { spec, positions } =
+    reader.untilFull(() => {
+      const root = reader.open(text)
+      if (!root) return undefined
+      const { entries } = reader.section(root, systemSection, 'the specification')
+      const placed = entries.get('positions')
+      return { spec: readSystem(reader, root, entries), positions: placed && readPositions(reader, placed) }
+    }) ?? {}
+  if (spec && !reader.failed) return { spec: implyDeadlines(spec), ...(positions && { positions }), diagnostics: [] }
   const cause = text.length <= MAX_SPEC_LENGTH && findPasteProblem(text)
   if (cause) return { diagnostics: [cause] }
   const [first] = reader.diagnostics
   return { diagnostics: first && isComposeFile(text) ? [{ ...first, message: COMPOSE_FILE }] : reader.diagnostics }
 }
 
-function readSystem(reader: SpecReader, root: Entry): SystemSpec | undefined {
-  const { entries } = reader.section(root, systemSection, 'the specification')
+function readSystem(reader: SpecReader, root: Entry, entries: Mapping['entries']): SystemSpec | undefined {
   const isWellFormed = !reader.failed
   const version = entries.get('version')
   if (version && reader.text(version) !== '1') reader.report(version, 'Unsupported “version”. The only version is 1.')

@@ -52,9 +52,8 @@ const build: LessonStep<ShopParams> = {
   key: 'build',
   title: 'Build: add a database',
   text:
-    '[Orders](orders) needs somewhere to store its data. The buttons above the graph add parts. To add a call, drag ' +
-    'from the ' +
-    'caller to the service that it calls, or use **Connect**.',
+    '[Orders](orders) needs somewhere to store its data. **Add** above the graph adds parts. To add a call, drag from ' +
+    'the dot on the caller to the service that it calls, or use **Connect**.',
   scenario: { set: { spec: shop.withoutDatabase } },
   pauseAt: { at: 5000 },
   speed: 2,
@@ -62,7 +61,7 @@ const build: LessonStep<ShopParams> = {
   turn: {
     goal: 'Add a database, and a call from orders to it.',
     editsSystem: true,
-    hint: 'Choose Database above the graph. Then choose Connect, from orders to database.',
+    hint: 'Choose Add above the graph, and Database. Then choose Connect, from orders to database.',
     solution: { set: { spec: shop.complete } },
     misses: [
       {

@@ -1,13 +1,14 @@
 import type { Millis } from '../../../base/units.ts'
 import { parseCondition, parseGoal } from '../../../contract/condition.ts'
-import { labOf } from '../../../contract/derive.ts'
+import { labOf, specOfLab } from '../../../contract/derive.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { PlannedAct } from '../../../contract/lesson.ts'
 import { findMatchingPreset, isSameAct, specScenario } from '../../../scenario/scenario.ts'
 import { changeSpec } from '../../../scenario/spec-change.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
+import { type Positions, setPositions } from '../../../system/format/positions.ts'
 import { compareWith, useComparison } from '../../state/compare.ts'
-import { openSession, pushUndoStep } from '../../state/run.ts'
+import { openSession, pushUndoStep, replacePositions } from '../../state/run.ts'
 import { showNotice, useSession } from '../../state/session.ts'
 import { readFailures, reportReplay } from './edit-report.ts'
 import { type CurrentRun, getCurrentRun, toSystemText, withChanges } from './system-text.ts'
@@ -67,6 +68,21 @@ export function tryEdit(change: string, edit: (text: string) => string, rename?:
   const session = useSession.getState()
   if (!session.lab) return undefined
   return runSystem(edit(toSystemText(session.lab, getCurrentRun(session))), change, rename)
+}
+
+/**
+ * Saves the positions of the nodes with the running system, as the undo step `change`. Steps of the same name in quick
+ * succession are merged unless `separate` is set. Returns an error message if the text would become too long.
+ */
+export function savePositions(change: string, positions: Positions, separate = true): string | undefined {
+  const { lab } = useSession.getState()
+  if (!lab?.derive) return NOT_STARTED
+  const text = setPositions(specOfLab(lab), positions)
+  const [problem] = lab.derive(text).diagnostics
+  if (problem || text === specOfLab(lab)) return problem?.message
+  pushUndoStep(change, { separate })
+  replacePositions(text)
+  return undefined
 }
 
 /** Applies an edit to run B of a comparison only. */

@@ -1,23 +1,30 @@
 import '@xyflow/react/dist/base.css'
-import { type CoordinateExtent, type Edge, type Node, ReactFlow } from '@xyflow/react'
-import { useEffect, useEffectEvent, useMemo } from 'react'
-import type { CallData } from '../../../../system/view-data.ts'
+import './graph.css'
+import { type Edge, MiniMap, type Node, ReactFlow, type ReactFlowProps } from '@xyflow/react'
+import { type ReactNode, useContext, useEffect, useEffectEvent, useMemo, useState } from 'react'
+import type { GraphData } from '../../../../system/view-data.ts'
 import type { Size } from '../../../diagram/fit.ts'
-import { midpointOf } from './arrow.ts'
-import { useGraphEditing } from './editing/use-graph-editing.tsx'
+import { emphasizeChain, emphasizeNeighbours } from './emphasis.ts'
 import { GraphEdge } from './GraphEdge.tsx'
 import { GraphFooter } from './GraphFooter.tsx'
 import { GraphNode } from './GraphNode.tsx'
-import type { Box, GraphLayout } from './geometry.ts'
-import { type LiveGraph, LiveGraphContext, type Selection } from './live-graph.ts'
-import type { NodeData } from './status.ts'
+import { GraphSearch } from './GraphSearch.tsx'
+import { type Box, enclose, type GraphLayout, inflate, midpointOf } from './geometry.ts'
+import { GraphOptionsContext } from './graph-options.ts'
+import { placeLabels } from './layout/labels.ts'
+import { type LiveGraph, LiveGraphContext, type Selection, useLiveGraph } from './live-graph.ts'
+import { shortenTitles } from './short-titles.ts'
 import { moveFocusOnTab } from './tab-order.ts'
 import type { Drawing } from './use-graph-layout.ts'
-import { useViewport } from './use-viewport.ts'
-import { overflows, resolutionAt, zoomRange } from './viewport.ts'
+import { type GraphViewport, useViewport } from './use-viewport.ts'
+import { isInView, resolutionAt, zoomRange } from './viewport.ts'
 
 const nodeTypes = { part: GraphNode }
 const edgeTypes = { call: GraphEdge }
+
+/** A graph with more nodes has a search, and a minimap while part of it is out of view. */
+const MAX_SMALL = 12
+const MINIMAP_SIZE = { width: 132, height: 88 }
 
 /** Each part has a role and a name of its own, so React Flow's wrappers have none. */
 const domAttributes = { role: undefined, 'aria-label': undefined, 'aria-roledescription': undefined }
@@ -25,9 +32,10 @@ const domAttributes = { role: undefined, 'aria-label': undefined, 'aria-roledesc
 /** React Flow's `application` role would hide a read-only graph from a screen reader's reading mode. */
 const removeRole = (element: HTMLElement | null): void => element?.removeAttribute('role')
 
-/** Selection, focus and keys are handled by the parts, and positions by the layout. */
+/** Selection, focus and keys are handled by the parts. */
 const fixedOptions = {
   nodesDraggable: false,
+  nodesConnectable: false,
   nodesFocusable: false,
   edgesFocusable: false,
   elementsSelectable: false,
@@ -41,111 +49,193 @@ const fixedOptions = {
   zoomOnDoubleClick: false,
 }
 
-/** Returns the box of a call's label, or the middle of its arrow. */
-function boxOfCall({ routes }: GraphLayout, key: string | undefined): Box | undefined {
-  const route = key === undefined ? undefined : routes.get(key)
-  return route && (route.label ?? { ...midpointOf(route.points), width: 1, height: 1 })
+/** What makes a canvas editable. */
+export interface GraphEditing {
+  readonly options: ReactFlowProps
+  /** The layout while a node is being moved. */
+  readonly moving: GraphLayout | undefined
+  /** The one node that can be dragged, where a drag on any other scrolls the page. */
+  readonly draggable: string | undefined
+  /** Handles a key on the focused node or arrow. */
+  readonly onKeyDown: (event: React.KeyboardEvent<HTMLElement>) => void
+  /** Discards the saved positions, if there are any. */
+  readonly onArrange: (() => void) | undefined
+  /** What belongs inside the canvas. */
+  readonly inside: ReactNode
 }
 
-function toElements(layout: GraphLayout): { nodes: Node[]; edges: Edge[]; extent: CoordinateExtent } {
-  return {
-    nodes: [...layout.nodes].map(([id, { x, y, width, height }]) => ({
-      id,
-      type: 'part',
-      position: { x, y },
-      width,
-      height,
-      data: {},
-      domAttributes,
-    })),
-    edges: [...layout.routes].map(([id, { from, to }]) => ({
-      id,
-      type: 'call',
-      source: from,
-      target: to,
-      domAttributes,
-    })),
-    extent: [
-      [0, 0],
-      [layout.width, layout.height],
-    ],
-  }
+/** Returns the box of a node, or the middle of an arrow. */
+function boxOf({ nodes, routes }: GraphLayout, id: string | undefined): Box | undefined {
+  const route = id === undefined ? undefined : routes.get(id)
+  return route ? { ...midpointOf(route), width: 1, height: 1 } : nodes.get(id ?? '')
 }
 
-/** Returns the box of the selection, or without one the box of a failure's cause. */
-function useFocus({ data, layout }: Drawing, scope: string | undefined): Box | undefined {
-  const isFocus = (part: NodeData | CallData): boolean =>
-    scope === undefined ? part.role.kind === 'cause' : part.scope === scope
-  const focusedNode = [data.clients, ...data.services].find(isFocus)?.scope
-  const focusedCall = data.calls.find(isFocus)?.key
-  return useMemo(
-    () => (focusedNode === undefined ? boxOfCall(layout, focusedCall) : layout.nodes.get(focusedNode)),
-    [layout, focusedNode, focusedCall],
-  )
+const toNodes = ({ nodes }: GraphLayout, draggable: string | undefined): Node[] =>
+  [...nodes].map(([id, { x, y, width, height }]) => ({
+    id,
+    type: 'part',
+    position: { x, y },
+    width,
+    height,
+    // Without this, React Flow would measure each node again after every move, and drop its arrows meanwhile.
+    measured: { width, height },
+    ...(id === draggable && { draggable: true }),
+    data: {},
+    domAttributes,
+  }))
+
+const toEdges = ({ edges }: GraphLayout['topology']): Edge[] =>
+  edges.map(({ id, from, to }) => ({ id, type: 'call', source: from, target: to, domAttributes }))
+
+/** Returns the scope of the node or the key of the call that an element belongs to. */
+function partOf(element: EventTarget): string | undefined {
+  const part = element instanceof Element ? element.closest<HTMLElement>('.react-flow__node, [data-call]') : null
+  return part?.dataset['id'] ?? part?.dataset['call']
+}
+
+function findCause({ clients, services, calls }: GraphData): string | undefined {
+  const isCause = ({ role }: { readonly role: { readonly kind: string } }): boolean => role.kind === 'cause'
+  return [clients, ...services].find(isCause)?.scope ?? calls.find(isCause)?.key
 }
 
 interface GraphCanvasProps extends Drawing {
   readonly frame: Size
   readonly selection: Selection
+  readonly hasFigures?: boolean
+  readonly editing?: GraphEditing | undefined
 }
 
-/** The graph on React Flow's canvas. It keeps the selection in view, or else the cause of a failure. */
-export function GraphCanvas({ data, layout, frame, selection: { scope, onSelect } }: GraphCanvasProps) {
-  const { nodes, edges, extent } = useMemo(() => toElements(layout), [layout])
-  const focus = useFocus({ data, layout }, scope)
-  const camera = useViewport(layout, frame, focus)
-  const showFocus = useEffectEvent(() => focus && camera.show(focus))
-  useEffect(() => {
-    if (scope !== undefined) showFocus()
-  }, [scope])
-  const resolution = resolutionAt(layout, camera.viewport.zoom)
-  const live = useMemo(
-    (): LiveGraph => ({
+/** Gathers what the nodes and arrows draw. `subject` is the part whose neighbours stand out. */
+function useLive(
+  { data, layout }: Drawing,
+  { scope, onSelect }: Selection,
+  subject: string | undefined,
+  zoom: number,
+  hasFigures: boolean,
+): LiveGraph {
+  const { chain } = useContext(GraphOptionsContext)
+  const resolution = resolutionAt(layout, zoom)
+  const labels = useMemo(() => placeLabels(layout, resolution), [layout, resolution])
+  const titles = data.services.map(({ title }) => title).join('\n')
+  const shortTitles = useMemo(() => shortenTitles(titles.split('\n')), [titles])
+  return useMemo(
+    () => ({
       nodes: new Map([data.clients, ...data.services].map((node) => [node.scope, node])),
       calls: new Map(data.calls.map((call) => [call.key, call])),
+      hasFigures,
       peakRate: Math.max(0, ...data.calls.map(({ rate }) => rate)),
       layout,
+      labels,
+      shortTitles,
       resolution,
       selection: { scope, onSelect },
+      emphasis: subject === undefined ? emphasizeChain(data, chain ?? []) : emphasizeNeighbours(data, subject),
     }),
-    [data, layout, resolution, scope, onSelect],
+    [data, hasFigures, layout, labels, shortTitles, resolution, scope, onSelect, subject, chain],
   )
-  const followFocus = ({ target }: React.FocusEvent<HTMLElement>): void => {
-    const { node, call } = target.dataset
-    const box = node === undefined ? boxOfCall(layout, call) : layout.nodes.get(node)
-    if (box && target.matches(':focus-visible')) camera.show(box)
+}
+
+/** Follows the part that the user points at or has focused, and keeps the focus and the selection in view. */
+function useAttention(layout: GraphLayout, camera: GraphViewport, selected: string | undefined) {
+  const [pointed, setPointed] = useState<string>()
+  const [focused, setFocused] = useState<string>()
+  const show = (id: string | undefined): void => {
+    const box = boxOf(layout, id)
+    if (box) camera.show(box)
   }
-  const editing = useGraphEditing({ data, layout })
-  const isOverflowing = overflows(camera.viewport, layout, frame)
-  const { min, max } = zoomRange(layout)
+  const showSelected = useEffectEvent(show)
+  useEffect(() => showSelected(selected), [selected])
+  const handlers: ReactFlowProps = {
+    // A finger does not hover, and in a large graph the pointer is always on some arrow.
+    onPointerOver({ pointerType, target }) {
+      const id = pointerType === 'touch' ? undefined : partOf(target)
+      setPointed(id !== undefined && layout.nodes.has(id) ? id : undefined)
+    },
+    onPointerLeave: () => setPointed(undefined),
+    onFocus({ target }) {
+      const id = target.matches(':focus-visible') ? partOf(target) : undefined
+      setFocused(id)
+      show(id)
+    },
+    onBlur: () => setFocused(undefined),
+  }
+  return { subject: [pointed, focused].find((id) => boxOf(layout, id)) ?? selected, handlers, setFocused }
+}
+
+/** A graph that is whole leaves dragging and scrolling to the page. */
+function toViewOptions(layout: GraphLayout, { viewport, move }: GraphViewport, frame: Size) {
+  const pans = !isInView(layout.bounds, viewport, frame)
+  const { min: minZoom, max: maxZoom } = zoomRange(layout, frame)
+  return {
+    viewport,
+    onViewportChange: move,
+    minZoom,
+    maxZoom,
+    panOnDrag: pans,
+    panOnScroll: pans,
+    preventScrolling: pans,
+  }
+}
+
+/** The view box of an exported picture. */
+function formatBounds({ labels, layout, resolution }: LiveGraph): string {
+  const { x, y, width, height } = inflate(enclose([layout.bounds, ...labels.values()]), 10 / resolution)
+  return [x, y, width, height].join(' ')
+}
+
+function Minimap() {
+  const { nodes, selection } = useLiveGraph()
+  const classOf = ({ id }: Node): string => (id === selection.scope ? 'selected' : (nodes.get(id)?.role.kind ?? ''))
+  return (
+    <MiniMap
+      pannable
+      position="top-right"
+      ariaLabel="Minimap of the graph"
+      style={MINIMAP_SIZE}
+      nodeClassName={classOf}
+    />
+  )
+}
+
+/** The graph on React Flow's canvas. */
+export function GraphCanvas({ data, layout: settled, frame, selection, hasFigures = true, editing }: GraphCanvasProps) {
+  const { scope, onSelect } = selection
+  const layout = editing?.moving ?? settled
+  const nodes = useMemo(() => toNodes(layout, editing?.draggable), [layout, editing?.draggable])
+  const edges = useMemo(() => toEdges(layout.topology), [layout.topology])
+  const camera = useViewport(settled, frame)
+  const { subject, handlers, setFocused } = useAttention(layout, camera, scope)
+  const live = useLive({ data, layout }, selection, subject, camera.viewport.zoom, hasFigures)
+  const view = toViewOptions(settled, camera, frame)
+  const isLarge = layout.nodes.size > MAX_SMALL
+  const choose = (id: string): void => {
+    if (id !== scope) onSelect?.(id)
+    camera.approach(layout.nodes.get(id)!)
+  }
   return (
     <LiveGraphContext value={live}>
       <ReactFlow
         {...fixedOptions}
-        {...editing.options}
+        {...editing?.options}
+        {...view}
+        {...handlers}
         ref={removeRole}
         className="graph-canvas"
-        data-bounds={`0 0 ${layout.width} ${layout.height}`}
-        data-overflows={isOverflowing || undefined}
+        data-bounds={formatBounds(live)}
+        data-overflows={view.panOnDrag || undefined}
         nodes={nodes}
         edges={edges}
         nodeTypes={nodeTypes}
         edgeTypes={edgeTypes}
-        viewport={camera.viewport}
-        onViewportChange={camera.move}
-        minZoom={min}
-        maxZoom={max}
-        translateExtent={extent}
-        panOnDrag={isOverflowing}
-        panOnScroll={isOverflowing}
-        preventScrolling={isOverflowing}
-        onFocus={followFocus}
-        onKeyDown={(event) => (event.key === 'Tab' ? moveFocusOnTab(event, data) : editing.onKeyDown(event))}
+        onPaneClick={() => scope !== undefined && onSelect?.(scope)}
+        onKeyDown={(event) => (event.key === 'Tab' ? moveFocusOnTab(event, data) : editing?.onKeyDown(event))}
       >
-        <GraphFooter data={data} layout={layout} camera={camera} />
-        {editing.field}
+        <GraphFooter camera={camera} focus={boxOf(layout, scope ?? findCause(data))} onArrange={editing?.onArrange}>
+          {isLarge && <GraphSearch onPreview={setFocused} onChoose={choose} />}
+        </GraphFooter>
+        {isLarge && view.panOnDrag && <Minimap />}
+        {editing?.inside}
       </ReactFlow>
-      {editing.dialog}
     </LiveGraphContext>
   )
 }

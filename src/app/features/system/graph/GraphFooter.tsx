@@ -1,47 +1,85 @@
 import { Panel } from '@xyflow/react'
-import { Maximize, Minus, Plus } from 'lucide-react'
-import type { GraphData } from '../../../../system/view-data.ts'
-import type { GraphLayout } from './geometry.ts'
+import { LayoutGrid, type LucideIcon, Maximize, Minus, Plus } from 'lucide-react'
+import type { ReactNode } from 'react'
+import type { Box } from './geometry.ts'
+import { useLiveGraph } from './live-graph.ts'
 import type { GraphViewport } from './use-viewport.ts'
 
 interface GraphFooterProps {
-  readonly data: GraphData
-  readonly layout: GraphLayout
   readonly camera: GraphViewport
+  /** What zooming in keeps in view. */
+  readonly focus: Box | undefined
+  /** Present if the system has saved positions that the user may discard. */
+  readonly onArrange: (() => void) | undefined
+  /** Further controls. */
+  readonly children: ReactNode
 }
 
-/** The zoom buttons and the legend. The reason of a cause that is not drawn as a card takes the legend's place. */
-export function GraphFooter({ data: { clients, services, calls }, layout, camera }: GraphFooterProps) {
-  const { density, direction } = layout
-  const buttons = [
+/** The graph's buttons, beside a line that explains what it shows. */
+export function GraphFooter({ camera, focus, onArrange, children }: GraphFooterProps) {
+  const buttons: readonly (readonly [string, LucideIcon, (() => void) | undefined])[] = [
     ['Zoom graph out', Minus, camera.zoomOut],
-    ['Zoom graph in', Plus, camera.zoomIn],
+    ['Zoom graph in', Plus, () => camera.zoomIn(focus)],
     ['Fit graph', Maximize, camera.fit],
-  ] as const
-  const unexplained = [...(density === 'compact' ? [clients, ...services] : []), ...calls]
-  const causes = unexplained
-    .filter(({ role }) => role.kind === 'cause')
-    .map(({ role, title }) => `${title} (${role.text})`)
+    ['Arrange automatically', LayoutGrid, onArrange],
+  ]
   return (
     <Panel position="bottom-left" className="graph-footer">
-      {buttons.map(([label, Icon, onClick]) => (
-        <button key={label} type="button" aria-label={label} title={label} onClick={onClick}>
-          <Icon size={16} strokeWidth={1.75} aria-hidden />
-        </button>
-      ))}
-      {causes.length > 0 ? (
-        <b>Cause: {causes.join(', ')}</b>
-      ) : direction === 'grid' ? (
-        <p className="graph-legend">Select a node to see its calls.</p>
-      ) : (
-        <p className="graph-legend" aria-hidden>
-          {(density === 'compact' ? ['retries'] : ['replica', 'working', 'blocked', 'retries']).map((key) => (
-            <span key={key} data-key={key}>
-              {key}
-            </span>
-          ))}
-        </p>
-      )}
+      <div className="graph-buttons">
+        {buttons.map(
+          ([label, Icon, onClick]) =>
+            onClick && (
+              <button key={label} type="button" aria-label={label} title={label} onClick={onClick}>
+                <Icon size={16} strokeWidth={1.75} aria-hidden />
+              </button>
+            ),
+        )}
+        {children}
+      </div>
+      <Key />
     </Panel>
+  )
+}
+
+/** A longer list of names would cover the graph. */
+const MAX_NAMES = 14
+
+/** Names the emphasised node's neighbours in full, or else the cause of a failure, or else the colours. */
+function Key() {
+  const { calls, emphasis, hasFigures, nodes } = useLiveGraph()
+  const titlesOf = (...relations: readonly string[]): readonly string[] =>
+    [...(emphasis?.nodes ?? [])].flatMap(
+      ([id, relation]) => (relations.includes(relation) && nodes.get(id)?.title) || [],
+    )
+  const list = (titles: readonly string[]): string =>
+    titles.slice(0, MAX_NAMES).join(', ') + (titles.length > MAX_NAMES ? ` and ${titles.length - MAX_NAMES} more` : '')
+  const [subject] = titlesOf('subject')
+  const [callers, callees] = [titlesOf('caller', 'both'), titlesOf('callee', 'both')]
+  if (subject !== undefined || callers.length > 0)
+    return (
+      <p className="graph-neighbours">
+        <span data-key="caller">
+          <b>{subject === undefined ? 'Caller' : `Callers of ${subject}`}:</b> {list(callers) || 'none'}
+        </span>
+        <span data-key="callee">
+          <b>{subject === undefined ? 'Callee' : 'Callees'}:</b> {list(callees) || 'none'}
+        </span>
+      </p>
+    )
+  const parts = [...nodes.values(), ...calls.values()]
+  const causes = parts.filter(({ role }) => role.kind === 'cause').map(({ role, title }) => `${title} (${role.text})`)
+  if (causes.length > 0) return <p className="graph-causes">Cause: {causes.join(', ')}</p>
+  const keys = [
+    ...(hasFigures ? ['working', 'blocked', 'retries', 'replica'] : []),
+    ...(parts.some(({ isGuessed }) => isGuessed) ? ['guessed'] : []),
+  ]
+  return (
+    <p className="graph-legend" aria-hidden>
+      {keys.map((key) => (
+        <span key={key} data-key={key}>
+          {key}
+        </span>
+      ))}
+    </p>
   )
 }

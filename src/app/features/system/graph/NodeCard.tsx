@@ -20,7 +20,8 @@ interface CardProps {
 }
 
 /** The state of a service or queue in full. */
-export function NodeCard({ service, width }: CardProps) {
+export function NodeCard({ service, width, shortTitle }: CardProps & { readonly shortTitle: string }) {
+  const room = width - 2 * INSET - 16
   const Icon = icons[service.kind]
   const flow =
     service.messages || service.errorRatio === 0 ? [formatRate(service)] : [formatRate(service), formatErrors(service)]
@@ -28,7 +29,7 @@ export function NodeCard({ service, width }: CardProps) {
     <>
       <Icon className="graph-icon" x={INSET} y={ROW.title - 7} size={14} strokeWidth={2} aria-hidden />
       <text className="graph-title" x={INSET + 18} y={ROW.title} fontSize={TITLE_SIZE}>
-        {truncate(service.title, width - 2 * INSET - 16, TITLE_SIZE)}
+        {textWidth(service.title, TITLE_SIZE) <= room ? service.title : truncate(shortTitle, room, TITLE_SIZE)}
       </text>
       <text className="graph-status" x={INSET} y={ROW.flow}>
         {truncate(flow.join(' · '), width - INSET - 2)}
@@ -42,9 +43,7 @@ export function NodeCard({ service, width }: CardProps) {
 function Capacity({ service, width }: CardProps) {
   const { blocked, fault, queue, queueLimit, workers, working } = service
   const faultText = fault && truncate(fault, width - 2 * INSET - SQUARE.pitch)
-  const busy = working + blocked
-  // Without a limit, a bar is half full at ten requests, or at a queue as long as there are workers.
-  const workerScale = workers < Infinity ? Math.max(workers, busy) : busy + 10
+  // Without a limit, the bar is half full at a queue as long as there are workers.
   const queueScale = queueLimit < Infinity ? Math.max(queueLimit, queue) : queue + (workers < Infinity ? workers : 10)
   const count = queue > 0 ? formatNumber(queue) : ''
   return (
@@ -55,9 +54,14 @@ function Capacity({ service, width }: CardProps) {
           {faultText}
         </text>
       )}
-      <Bar label="workers" y={ROW.workers} right={width - INSET} scale={workerScale} parts={{ working, blocked }} />
+      <text x={INSET} y={ROW.workers}>
+        workers
+      </text>
+      <text x={INSET} y={ROW.queue}>
+        queue
+      </text>
+      <Bar y={ROW.workers} right={width - INSET} scale={workerScale(service)} parts={{ working, blocked }} />
       <Bar
-        label="queue"
         y={ROW.queue}
         right={width - INSET - (count ? textWidth(count) + 3 : 0)}
         scale={queueScale}
@@ -107,38 +111,32 @@ function Replicas({ service: { crashed, ready, replicas, starting }, width }: Ca
 }
 
 interface BarProps {
-  readonly label: string
   readonly y: number
+  readonly left?: number
+  readonly height?: number
   readonly right: number
   /** The amount that fills the bar. */
   readonly scale: number
   readonly parts: Readonly<Record<string, number>>
 }
 
-function Bar({ label, y, right, scale, parts }: BarProps) {
-  const length = right - BAR.left
+/** The number of busy workers that fills their bar. Without a limit, it is half full at ten. */
+export const workerScale = ({ blocked, workers, working }: ServiceData): number =>
+  workers < Infinity ? Math.max(workers, working + blocked) : working + blocked + 10
+
+export function Bar({ y, left = BAR.left, right, height = BAR.height, scale, parts }: BarProps) {
+  const length = right - left
   const widths = Object.values(parts).map((amount) =>
     amount > 0 ? Math.max(1, Math.round((length * amount) / scale)) : 0,
   )
-  const top = y - BAR.height / 2
+  const top = y - height / 2
   return (
     <>
-      <text x={INSET} y={y}>
-        {label}
-      </text>
-      <rect className="graph-bar" x={BAR.left} y={top} width={length} height={BAR.height} />
+      <rect className="graph-bar" x={left} y={top} width={length} height={height} />
       {Object.keys(parts).map((part, index) => {
-        const x = widths.slice(0, index).reduce((sum, width) => sum + width, BAR.left)
+        const x = widths.slice(0, index).reduce((sum, width) => sum + width, left)
         return (
-          <rect
-            key={part}
-            className="graph-bar"
-            data-part={part}
-            x={x}
-            y={top}
-            width={widths[index]}
-            height={BAR.height}
-          />
+          <rect key={part} className="graph-bar" data-part={part} x={x} y={top} width={widths[index]} height={height} />
         )
       })}
     </>
@@ -174,11 +172,10 @@ function Backlog({ service: { messages, queue, queueLimit }, width }: CardProps)
   )
 }
 
-/** A badge for a cause or a victim. Other nodes show their latency there, and whether they have guessed values. */
+/** A badge for a cause or a victim. Other nodes show their latency there. */
 function Status({ service, width }: CardProps) {
   const role = describeRole(service)
-  const plain = [formatLatency(service), service.isGuessed ? 'guessed values' : ''].filter(Boolean)
-  const lines = role ? wrap(role, width - 14, 2) : plain
+  const lines = role ? wrap(role, width - 14, 2) : [formatLatency(service)]
   const height = lines.length * LINE_HEIGHT + (lines.length === 1 ? FONT_SIZE / 2 : 1)
   return (
     <g className={role ? 'graph-badge' : undefined}>

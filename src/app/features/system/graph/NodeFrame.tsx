@@ -8,18 +8,33 @@ const rounded = ({ width, height }: Size, radius: number): string => {
 }
 
 const outlines: Readonly<Record<NodeData['kind'], (size: Size) => string>> = {
-  service: (size) => rounded(size, 7),
-  clients: (size) => rounded(size, Math.min(22, size.height / 2)),
+  service: (size) => rounded(size, Math.min(7, size.height / 5)),
+  clients: (size) => rounded(size, Math.min(22, size.height / 2, size.width / 2)),
   database: ({ width, height }) => {
-    const arc = `A${width / 2} 6 0 0 1`
-    return `M0 6${arc} ${width} 6V${height - 6}${arc} 0 ${height - 6}z`
+    const cap = Math.min(6, height / 5)
+    const arc = `A${width / 2} ${cap} 0 0 1`
+    return `M0 ${cap}${arc} ${width} ${cap}V${height - cap}${arc} 0 ${height - cap}z`
   },
-  cache: ({ width, height }) =>
-    `M0 9L9 0H${width - 9}L${width} 9V${height - 9}L${width - 9} ${height}H9L0 ${height - 9}z`,
+  cache: ({ width, height }) => {
+    const cut = Math.min(9, height / 4)
+    return `M0 ${cut}L${cut} 0H${width - cut}L${width} ${cut}V${height - cut}L${width - cut} ${height}H${cut}L0 ${height - cut}z`
+  },
   queue: ({ width, height }) => `M0 0H${width}V${height}H0zM3 0V${height}M${width - 3} 0V${height}`,
 }
 
-/** The outline of a node. Its shape shows the kind, and it is dashed while the node has guessed values. */
+/** The outline of a node, whose shape shows its kind. A cause has a halo, and guessed values are marked in a corner. */
 export function NodeFrame({ node, size }: { readonly node: NodeData; readonly size: Size }) {
-  return <path className="graph-frame" d={outlines[node.kind](size)} data-guessed={node.isGuessed || undefined} />
+  const outline = outlines[node.kind](size)
+  return (
+    <>
+      {node.role.kind === 'cause' && <path className="graph-halo" d={outline} />}
+      <path className="graph-frame" d={outline} />
+      {node.isGuessed && (
+        <g className="graph-guess" transform={`translate(${size.width - 4} 1)`}>
+          <circle r={size.height < 40 ? 3 : 6.5} />
+          {size.height >= 40 && <text>?</text>}
+        </g>
+      )}
+    </>
+  )
 }

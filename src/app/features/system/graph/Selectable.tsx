@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { CallData } from '../../../../system/view-data.ts'
-import type { Selection } from './live-graph.ts'
+import { useLiveGraph } from './live-graph.ts'
 import type { NodeData, StatusTone } from './status.ts'
 
 interface SelectableProps {
@@ -8,12 +8,12 @@ interface SelectableProps {
   readonly name: string
   readonly status: string
   readonly tone: StatusTone
-  readonly selection: Selection
   readonly children: ReactNode
 }
 
 /** A toggle button in the drawing. Its name is stable, and the live figures are its description. */
-export function Selectable({ part, name, status, tone, selection, children }: SelectableProps) {
+export function Selectable({ part, name, status, tone, children }: SelectableProps) {
+  const { emphasis, hasFigures, selection } = useLiveGraph()
   const { scope } = part
   const { onSelect } = selection
   const onKeyDown = (event: React.KeyboardEvent): void => {
@@ -34,9 +34,17 @@ export function Selectable({ part, name, status, tone, selection, children }: Se
     'key' in part
       ? { className: 'graph-call', 'data-call': part.key }
       : { className: 'graph-node', 'data-node': scope, 'data-object': scope }
+  const relation = emphasis && (('key' in part ? emphasis.calls.get(part.key) : emphasis.nodes.get(scope)) ?? 'none')
   return (
-    <g data-tone={tone} data-role={part.role.kind} aria-label={name} {...identity} {...behaviour}>
-      <desc>{status}</desc>
+    <g
+      data-tone={tone}
+      data-role={part.role.kind}
+      data-relation={relation}
+      aria-label={name}
+      {...identity}
+      {...behaviour}
+    >
+      {hasFigures && <desc>{status}</desc>}
       {children}
     </g>
   )

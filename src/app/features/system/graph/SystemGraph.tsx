@@ -1,17 +1,20 @@
-import './graph.css'
 import { useContext, useRef } from 'react'
+import type { GraphData } from '../../../../system/view-data.ts'
 import { useSize } from '../../../../view/use-width.ts'
 import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
+import { useComparison } from '../../../state/compare.ts'
 import { useDisplayedRun } from '../../../state/displayed-run.ts'
 import { toggleScope } from '../../../state/scope.ts'
 import { useDrawnScope } from './drawn-scope.ts'
+import { useGraphEditing } from './editing/use-graph-editing.tsx'
 import { GraphCanvas } from './GraphCanvas.tsx'
-import { LEGIBLE_ZOOM } from './geometry.ts'
-import { useGraphData } from './use-graph-data.ts'
-import { useGraphLayout } from './use-graph-layout.ts'
+import { clamp } from './geometry.ts'
+import { useShownSystem } from './use-graph-data.ts'
+import { useDirection, useGraphLayout } from './use-graph-layout.ts'
+import { naturalHeight } from './viewport.ts'
 
 /** On a page that scrolls, a graph is at most as tall as the free part of a phone’s screen. */
-const NATURAL_HEIGHT = { loading: 320, max: 520 }
+const NATURAL_HEIGHT = { min: 200, loading: 320, max: 590 }
 
 interface SystemGraphProps {
   /** Key of the lab view that provides the data. */
@@ -20,18 +23,34 @@ interface SystemGraphProps {
   readonly natural: boolean
 }
 
-/** The live graph of services and calls. It is laid out once per topology and size; frames only change what nodes show. */
+/** The live graph of services and calls. It is laid out once per topology; frames only change what nodes show. */
 export function SystemGraph({ view, natural }: SystemGraphProps) {
+  const shown = useShownSystem(view)
+  if (shown) return <RunningGraph {...shown} natural={natural} />
+  return (
+    <div className="system-graph" style={natural ? { height: NATURAL_HEIGHT.loading, flex: 'none' } : undefined}>
+      <p className="graph-wait" role="status">
+        Starting the system…
+      </p>
+    </div>
+  )
+}
+
+interface RunningGraphProps extends Pick<SystemGraphProps, 'natural'> {
+  readonly data: GraphData
+  readonly text: string
+}
+
+function RunningGraph({ data, text, natural }: RunningGraphProps) {
   const container = useRef<HTMLDivElement>(null)
-  const data = useGraphData(view)
   const [width, available] = useSize(container)
-  const { drawing, isPending } = useGraphLayout(data, { width, height: natural ? NATURAL_HEIGHT.max : available })
-  const zoom = drawing ? Math.max(LEGIBLE_ZOOM, Math.min(1, width / drawing.layout.width)) : 1
-  const fitting = drawing && Math.ceil(drawing.layout.height * zoom)
-  const height = natural ? Math.min(NATURAL_HEIGHT.max, fitting ?? NATURAL_HEIGHT.loading) : available
+  const isCompared = useComparison((state) => state.on)
+  const layout = useGraphLayout(data, text, useDirection(isCompared))
+  const height = natural ? clamp(naturalHeight(layout, width), NATURAL_HEIGHT.min, NATURAL_HEIGHT.max) : available
   const playing = useDisplayedRun((state) => state.playing)
   const scope = useDrawnScope()
   const onSelect = useContext(ReadOnlyContext) ? undefined : toggleScope
+  const { editing, dialog } = useGraphEditing({ data, layout }, scope)
   return (
     // biome-ignore lint/a11y/useSemanticElements: this groups graphics, not form fields
     <div
@@ -42,9 +61,17 @@ export function SystemGraph({ view, natural }: SystemGraphProps) {
       data-playing={playing || undefined}
       role="group"
       aria-label="System graph"
-      aria-busy={isPending}
     >
-      {drawing && <GraphCanvas {...drawing} frame={{ width, height }} selection={{ scope, onSelect }} />}
+      {width > 0 && height > 0 && (
+        <GraphCanvas
+          data={data}
+          layout={layout}
+          frame={{ width, height }}
+          selection={{ scope, onSelect }}
+          editing={editing}
+        />
+      )}
+      {dialog}
     </div>
   )
 }

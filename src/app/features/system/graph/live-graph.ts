@@ -1,11 +1,14 @@
 import { createContext, useContext } from 'react'
 import type { CallData } from '../../../../system/view-data.ts'
+import type { Emphasis } from './emphasis.ts'
 import type { GraphLayout } from './geometry.ts'
+import type { LabelBox } from './layout/labels.ts'
 import type { NodeData } from './status.ts'
 
 /** How the parts of a graph are selected. A read-only graph has no `onSelect`. */
 export interface Selection {
   readonly scope: string | undefined
+  /** Selects a part, or deselects it if it is already selected. */
   readonly onSelect: ((scope: string) => void) | undefined
 }
 
@@ -13,12 +16,18 @@ export interface Selection {
 export interface LiveGraph {
   readonly nodes: ReadonlyMap<string, NodeData>
   readonly calls: ReadonlyMap<string, CallData>
+  /** False for a system that is not running, whose figures would all be zero. */
+  readonly hasFigures: boolean
   /** The highest rate of any call. */
   readonly peakRate: number
   readonly layout: GraphLayout
+  readonly labels: ReadonlyMap<string, LabelBox>
+  /** By title, a shorter one for where it does not fit. */
+  readonly shortTitles: ReadonlyMap<string, string>
   /** Drawing units per layout pixel. */
   readonly resolution: number
   readonly selection: Selection
+  readonly emphasis: Emphasis | undefined
 }
 
 export const LiveGraphContext = createContext<LiveGraph | undefined>(undefined)

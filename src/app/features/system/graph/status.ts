@@ -81,7 +81,6 @@ export function describeCall(call: CallData): readonly string[] {
     formatRate(call),
     ...[hits, describeRetries(call), call.isCut ? 'link cut' : errors].filter(Boolean).slice(-2),
     call.breakers && describeBreakers(call.breakers),
-    call.isGuessed && 'guessed',
   ]
   return lines.filter((line) => typeof line === 'string')
 }
@@ -90,7 +89,7 @@ const LABEL_WIDTH = { traffic: 44, plain: 72, breaker: 86, max: 92 }
 const MAX_NOTE_LINES = 2
 
 /** The room for every label that a call can have, so that live figures never change the layout. */
-export function labelSize({ breakers, from, isAsync, isGuessed, note }: CallData): Size {
+export function labelSize({ breakers, from, isAsync, note }: CallData): Size {
   if (isAsync) return { width: 44, height: LINE_HEIGHT }
   if (from === undefined && note === undefined) return { width: LABEL_WIDTH.traffic, height: 3 * LINE_HEIGHT }
   const noteLines = note === undefined ? [] : wrap(note, LABEL_WIDTH.max, MAX_NOTE_LINES)
@@ -98,20 +97,22 @@ export function labelSize({ breakers, from, isAsync, isGuessed, note }: CallData
     breakers ? LABEL_WIDTH.breaker : LABEL_WIDTH.plain,
     ...noteLines.map((line) => textWidth(line)),
   )
-  return { width, height: LINE_HEIGHT * (3 + noteLines.length + (breakers ? 1 : 0) + (isGuessed ? 1 : 0)) }
+  return { width, height: LINE_HEIGHT * (3 + noteLines.length + (breakers ? 1 : 0)) }
 }
 
 /** The lines of a call's label that fit its room. The label of a cause gives the reason instead of figures. */
 export function fitLabel(call: CallData, { width, height }: Size): readonly string[] {
   if (call.role.kind === 'cause') return wrap(describeRole(call), width, Math.floor(height / LINE_HEIGHT))
-  // The clients show their own guesses, and the arrow shows a cut link.
+  // The arrow shows a cut link.
   if (call.from === undefined && call.note === undefined)
     return [formatRate(call), ...(describeRetries(call)?.split(' ') ?? [])]
   return describeCall(call).flatMap((line) => (line === call.note ? wrap(line, width, MAX_NOTE_LINES) : line))
 }
 
-export const formatLatency = ({ latency }: NodeData): string =>
-  Number.isFinite(latency) ? `latency ${formatQuantity(Number(latency.toPrecision(2)), 'ms')}` : ''
+export const formatMeanTime = ({ latency }: NodeData): string =>
+  Number.isFinite(latency) ? formatQuantity(Number(latency.toPrecision(2)), 'ms') : ''
+
+export const formatLatency = (node: NodeData): string => formatMeanTime(node) && `latency ${formatMeanTime(node)}`
 
 /** Everything that a node shows, in words. */
 export function describeNode(node: NodeData): string {

@@ -1,25 +1,37 @@
 import { useContext, useEffect, useState } from 'react'
 import type { Millis } from '../../../../base/units.ts'
+import { specOf } from '../../../../contract/derive.ts'
 import type { GraphData } from '../../../../system/view-data.ts'
 import { DisplayedRunContext } from '../../../state/displayed-run.ts'
 
 /** Minimum time between updates during playback, so that the figures can be read. */
 const UPDATE_INTERVAL: Millis = 200
 
-/** Returns the displayed run's graph. The previous graph stays while an edited system starts. */
-export function useGraphData(view: string): GraphData | undefined {
+/** A graph, and the text of the system that it shows. */
+interface ShownSystem {
+  readonly data: GraphData
+  readonly text: string
+}
+
+/** Returns the displayed run's graph and text. The previous ones stay while an edited system starts. */
+export function useShownSystem(view: string): ShownSystem | undefined {
   const run = useContext(DisplayedRunContext)
-  const [data, setData] = useState<GraphData>()
+  const [shown, setShown] = useState<ShownSystem>()
   useEffect(() => {
-    let updatedAt = -Infinity
+    let last: (ShownSystem & { readonly wall: Millis }) | undefined
     const update = (): void => {
       const { frame, playing } = run.getState()
-      if (frame?.view?.key !== view || (playing && performance.now() - updatedAt < UPDATE_INTERVAL)) return
-      updatedAt = performance.now()
-      setData(frame.view.data as GraphData)
+      if (frame?.view?.key !== view) return
+      const next = { data: frame.view.data as GraphData, text: specOf(frame.scenario.params), wall: performance.now() }
+      if (next.text === last?.text && (next.data === last.data || (playing && next.wall - last.wall < UPDATE_INTERVAL)))
+        return
+      last = next
+      setShown(next)
     }
     update()
     return run.subscribe(update)
   }, [run, view])
-  return data
+  return shown
 }
+
+export const useGraphData = (view: string): GraphData | undefined => useShownSystem(view)?.data

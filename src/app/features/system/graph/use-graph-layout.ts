@@ -1,47 +1,26 @@
-import { useEffect, useState } from 'react'
+import { useMemo } from 'react'
+import { parseSystem } from '../../../../system/format/parse.ts'
 import type { GraphData } from '../../../../system/view-data.ts'
-import type { Size } from '../../../diagram/fit.ts'
-import { runElk } from './elk-worker.ts'
-import type { GraphLayout, Topology } from './geometry.ts'
-import { layOutGraph, toTopology } from './layout.ts'
+import { useMediaQuery } from '../../../ui/use-media.ts'
+import type { Direction, GraphLayout, Topology } from './geometry.ts'
+import { layOutGraph, toTopology } from './layout/index.ts'
 
-/** A layout, and the data that it was computed for or later data of the same topology. */
+/** A layout, and data of the same topology. */
 export interface Drawing {
   readonly data: GraphData
   readonly layout: GraphLayout
 }
 
-/** Lays out the graph for a viewport. The previous drawing stays until the layout of a new topology is ready. */
-export function useGraphLayout(
-  data: GraphData | undefined,
-  { width, height }: Size,
-): { drawing: Drawing | undefined; isPending: boolean } {
-  const topology = data && JSON.stringify(toTopology(data))
-  const [loaded, setLoaded] = useState<{
-    readonly topology: string
-    readonly size: Size
-    readonly layout: GraphLayout
-  }>()
-  useEffect(() => {
-    if (topology === undefined || width === 0 || height === 0) return undefined
-    let isCancelled = false
-    layOutGraph(JSON.parse(topology) as Topology, { width, height }, runElk).then(
-      (layout) => isCancelled || setLoaded({ topology, size: { width, height }, layout }),
-      // Throwing from an updater passes the error to the nearest error boundary.
-      (error: unknown) =>
-        isCancelled ||
-        setLoaded(() => {
-          throw error
-        }),
-    )
-    return () => {
-      isCancelled = true
-    }
-  }, [topology, width, height])
-  const [drawing, setDrawing] = useState<Drawing>()
-  if (data && loaded && loaded.topology === topology && (drawing?.data !== data || drawing.layout !== loaded.layout))
-    setDrawing({ data, layout: loaded.layout })
-  const isCurrent =
-    loaded && loaded.topology === topology && loaded.size.width === width && loaded.size.height === height
-  return { drawing, isPending: !isCurrent }
+/** Lays out the graph of a system's text. The result keeps its identity until the topology or a position changes. */
+export function useGraphLayout(data: GraphData, text: string, direction: Direction): GraphLayout {
+  const topology = useMemo(() => JSON.stringify(toTopology(data)), [data])
+  const positions = useMemo(() => JSON.stringify([...(parseSystem(text).positions ?? [])]), [text])
+  return useMemo(
+    () => layOutGraph(JSON.parse(topology) as Topology, direction, new Map(JSON.parse(positions) as never)),
+    [topology, direction, positions],
+  )
 }
+
+/** Calls run down on a phone and in a column that is known to be narrow. Resizing a larger window changes nothing. */
+export const useDirection = (isNarrow = false): Direction =>
+  useMediaQuery('(max-width: 599px)') || isNarrow ? 'down' : 'right'

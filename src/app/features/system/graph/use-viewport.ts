@@ -1,40 +1,69 @@
 import type { Viewport } from '@xyflow/react'
 import { useMemo, useState } from 'react'
 import type { Size } from '../../../diagram/fit.ts'
-import type { Box, GraphLayout } from './geometry.ts'
-import { fitViewport, reveal, ZOOM_STEP, zoomBy } from './viewport.ts'
+import { type Box, centreOf, type GraphLayout } from './geometry.ts'
+import { approach, fitViewport, isInView, reveal, ZOOM_STEP, zoomBy } from './viewport.ts'
 
 export interface GraphViewport {
   readonly viewport: Viewport
   readonly move: (viewport: Viewport) => void
   readonly show: (box: Box) => void
-  readonly zoomIn: () => void
+  readonly approach: (box: Box) => void
+  /** Zooms in on `focus`, if the graph was whole, and otherwise on the centre. */
+  readonly zoomIn: (focus: Box | undefined) => void
   readonly zoomOut: () => void
   readonly fit: () => void
 }
 
-/** Fits the graph, with `focus` in view. The user's panning and zooming last until the layout changes. */
-export function useViewport(layout: GraphLayout, frame: Size, focus: Box | undefined): GraphViewport {
-  const [moved, setMoved] = useState<{ readonly layout: GraphLayout; readonly viewport: Viewport }>()
+interface Camera {
+  readonly layout: GraphLayout
+  /** The area that is fitted into the frame, unless the user has `moved` the view. */
+  readonly bounds: Box
+  readonly moved?: Viewport
+}
+
+/** Whether most nodes have kept their place, as after moving, adding or removing one. */
+function isSamePicture(before: GraphLayout, after: GraphLayout): boolean {
+  const kept = [...after.nodes].filter(([id, box]) => {
+    const old = before.nodes.get(id)
+    return old && centreOf(old).x === centreOf(box).x && centreOf(old).y === centreOf(box).y
+  })
+  return 2 * kept.length >= Math.max(before.nodes.size, after.nodes.size)
+}
+
+/** An edit leaves the view as it is, so that a node stays where it was dropped, unless part of the graph would be hidden. */
+function follow(camera: Camera, layout: GraphLayout, frame: Size): Camera {
+  const isHeld =
+    isSamePicture(camera.layout, layout) &&
+    (camera.moved !== undefined || isInView(layout.bounds, fitViewport(camera.bounds, frame), frame))
+  return isHeld ? { ...camera, layout } : { layout, bounds: layout.bounds }
+}
+
+/** Fits the graph into the frame, until the user pans or zooms. */
+export function useViewport(layout: GraphLayout, frame: Size): GraphViewport {
+  const [stored, setCamera] = useState<Camera>({ layout, bounds: layout.bounds })
+  const camera = stored.layout === layout ? stored : follow(stored, layout, frame)
+  if (camera !== stored) setCamera(camera)
   const { width, height } = frame
   const fitted = useMemo(() => {
-    const whole = fitViewport(layout, { width, height })
-    return focus ? reveal(whole, focus, layout, { width, height }) : whole
-  }, [layout, width, height, focus])
-  const viewport = moved?.layout === layout ? moved.viewport : fitted
-  const move = (next: Viewport): void => {
-    if (next.x !== viewport.x || next.y !== viewport.y || next.zoom !== viewport.zoom)
-      setMoved({ layout, viewport: next })
+    const held = fitViewport(camera.bounds, { width, height })
+    return isInView(layout.bounds, held, { width, height }) ? held : fitViewport(layout.bounds, { width, height })
+  }, [camera.bounds, layout, width, height])
+  const viewport = camera.moved ?? fitted
+  const move = (moved: Viewport): void => {
+    if (moved.x !== viewport.x || moved.y !== viewport.y || moved.zoom !== viewport.zoom)
+      setCamera({ ...camera, moved })
   }
   return {
     viewport,
     move,
-    show: (box) => move(reveal(viewport, box, layout, frame)),
-    zoomIn: () => {
+    show: (box) => move(reveal(viewport, box, frame)),
+    approach: (box) => move(approach(viewport, box, frame)),
+    zoomIn: (focus) => {
       const closer = zoomBy(viewport, ZOOM_STEP, layout, frame)
-      move(focus && viewport === fitted ? reveal(closer, focus, layout, frame) : closer)
+      move(focus && !camera.moved ? reveal(closer, focus, frame) : closer)
     },
     zoomOut: () => move(zoomBy(viewport, 1 / ZOOM_STEP, layout, frame)),
-    fit: () => setMoved(undefined),
+    fit: () => setCamera({ layout, bounds: layout.bounds }),
   }
 }

@@ -1,61 +1,73 @@
 import type { Viewport } from '@xyflow/react'
 import type { Size } from '../../../diagram/fit.ts'
-import { type Box, CARD, type GraphLayout, LEGIBLE_ZOOM, PADDING, TILE_HEIGHT, zoomToContain } from './geometry.ts'
+import { type Box, CARD, centreOf, clamp, type GraphLayout, LEGIBLE_ZOOM } from './geometry.ts'
 
-const MAX_FITTED_ZOOM = 1.25
-export const ZOOM_STEP = 1.9
+const MAX_FITTED_ZOOM = 1.4
+export const ZOOM_STEP = 1.6
+/** Space around a fitted graph, in screen pixels. The bottom has room for the legend and the zoom buttons. */
+export const PADDING = { side: 8, bottom: 40 }
+/** Content is redrawn each time the zoom has changed by this factor. */
+const RESOLUTION_STEP = 1.04
+
+/** The resolution at which every node has room for a card. */
+const fullResolution = ({ nodeHeight }: GraphLayout): number => CARD.height / nodeHeight
 
 /**
- * Nodes keep their place at every zoom, and their content is drawn at one of these numbers of units per layout pixel.
- * So a card has room only for its name and status at a distance, and a tile has room for a card from close up.
+ * Returns the drawing units per layout pixel. Nodes keep their place at every zoom, while their text stays at least
+ * 11 px tall. So a node has room only for its name from a distance, and for a whole card from close up.
  */
-const resolutionsOf = ({ density }: GraphLayout): readonly number[] =>
-  density === 'compact' ? [1, 1.75, CARD.height / TILE_HEIGHT] : [0.65, 1]
-
-/** The highest resolution at which text is legible. */
 export function resolutionAt(layout: GraphLayout, zoom: number): number {
-  const resolutions = resolutionsOf(layout)
-  return resolutions.findLast((resolution) => zoom >= resolution * LEGIBLE_ZOOM) ?? resolutions[0]!
+  const steps = Math.floor(Math.log(zoom / LEGIBLE_ZOOM) / Math.log(RESOLUTION_STEP) + 1e-9)
+  return Math.min(fullResolution(layout), RESOLUTION_STEP ** steps)
 }
 
-export function zoomRange(layout: GraphLayout): { readonly min: number; readonly max: number } {
-  const resolutions = resolutionsOf(layout)
-  return { min: resolutions[0]! * LEGIBLE_ZOOM, max: resolutions.at(-1)! + 1 }
+const roomIn = ({ width, height }: Size): Size => ({
+  width: Math.max(1, width - 2 * PADDING.side),
+  height: Math.max(1, height - PADDING.side - PADDING.bottom),
+})
+
+function centreOn(box: Box, zoom: number, frame: Size): Viewport {
+  const { x, y } = centreOf(box)
+  const { width, height } = roomIn(frame)
+  return { zoom, x: PADDING.side + width / 2 - x * zoom, y: PADDING.side + height / 2 - y * zoom }
 }
 
-/** Centres a drawing that is smaller than the frame, and otherwise keeps the frame inside it. */
-function constrain({ x, y, zoom }: Viewport, layout: Size, frame: Size): Viewport {
-  const along = (offset: number, spare: number): number =>
-    spare >= 0 ? spare / 2 : Math.max(spare, Math.min(0, offset))
-  return { zoom, x: along(x, frame.width - layout.width * zoom), y: along(y, frame.height - layout.height * zoom) }
+/** Shows all of `bounds`. */
+export function fitViewport(bounds: Box, frame: Size): Viewport {
+  const { width, height } = roomIn(frame)
+  return centreOn(bounds, Math.min(MAX_FITTED_ZOOM, width / bounds.width, height / bounds.height), frame)
 }
 
-/** Shows the whole graph, or its beginning if the whole would not be legible. */
-export function fitViewport(layout: GraphLayout, frame: Size): Viewport {
-  const zoom = Math.max(LEGIBLE_ZOOM, Math.min(MAX_FITTED_ZOOM, zoomToContain(layout, frame)))
-  return constrain({ x: 0, y: 0, zoom }, layout, frame)
+/** The height of a frame of this width that the graph fills without being enlarged. */
+export const naturalHeight = ({ bounds }: GraphLayout, width: number): number =>
+  Math.ceil(bounds.height * Math.min(1, roomIn({ width, height: 0 }).width / bounds.width)) +
+  PADDING.side +
+  PADDING.bottom
+
+export const zoomRange = (layout: GraphLayout, frame: Size): { readonly min: number; readonly max: number } => ({
+  min: fitViewport(layout.bounds, frame).zoom / ZOOM_STEP,
+  max: fullResolution(layout) + 1,
+})
+
+export function isInView(box: Box, { x, y, zoom }: Viewport, frame: Size): boolean {
+  const left = x + box.x * zoom
+  const top = y + box.y * zoom
+  return left >= 0 && top >= 0 && left + box.width * zoom <= frame.width && top + box.height * zoom <= frame.height
 }
 
-export const overflows = ({ zoom }: Viewport, layout: Size, frame: Size): boolean =>
-  layout.width * zoom > frame.width + 1 || layout.height * zoom > frame.height + 1
-
-/** Zooms about the centre of the frame. */
+/** Zooms about the centre of the frame. A graph that then fits is centred. */
 export function zoomBy(viewport: Viewport, factor: number, layout: GraphLayout, frame: Size): Viewport {
-  const { min, max } = zoomRange(layout)
-  const zoom = Math.max(min, Math.min(max, viewport.zoom * factor))
+  const { min, max } = zoomRange(layout, frame)
+  const zoom = clamp(viewport.zoom * factor, min, max)
+  if (zoom <= fitViewport(layout.bounds, frame).zoom * 1.001) return centreOn(layout.bounds, zoom, frame)
   const along = (offset: number, length: number): number => length / 2 - ((length / 2 - offset) * zoom) / viewport.zoom
-  return constrain({ zoom, x: along(viewport.x, frame.width), y: along(viewport.y, frame.height) }, layout, frame)
+  return { zoom, x: along(viewport.x, frame.width), y: along(viewport.y, frame.height) }
 }
 
 /** Centres a box unless it is already in view. */
-export function reveal(viewport: Viewport, box: Box, layout: Size, frame: Size): Viewport {
-  const { zoom } = viewport
-  const left = viewport.x + box.x * zoom
-  const top = viewport.y + box.y * zoom
-  const right = left + box.width * zoom
-  const bottom = top + box.height * zoom
-  if (left >= 0 && top >= 0 && right <= frame.width && bottom <= frame.height - PADDING.bottom * LEGIBLE_ZOOM)
-    return viewport
-  const x = viewport.x + (frame.width - left - right) / 2
-  return constrain({ zoom, x, y: viewport.y + (frame.height - top - bottom) / 2 }, layout, frame)
-}
+export const reveal = (viewport: Viewport, box: Box, frame: Size): Viewport =>
+  isInView(box, viewport, frame) ? viewport : centreOn(box, viewport.zoom, frame)
+
+/** Centres a box, close enough that whole names can be read. */
+export const approach = ({ zoom }: Viewport, box: Box, frame: Size): Viewport =>
+  centreOn(box, Math.max(zoom, LEGIBLE_ZOOM), frame)

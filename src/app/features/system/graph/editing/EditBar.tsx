@@ -32,9 +32,8 @@ export function EditBar({ spec }: { readonly spec: SystemSpec }) {
     <div className="edit-bar">
       <fieldset>
         <legend className="unseen">Edit the system</legend>
-        <span aria-hidden>Add</span>
         <Palette />
-        <button type="button" className="button small connect-button" onClick={connect}>
+        <button type="button" className="button small" onClick={connect}>
           <MoveRight size={14} strokeWidth={1.75} aria-hidden /> Connect
         </button>
       </fieldset>
@@ -52,9 +51,7 @@ function Report() {
         <b>{outcome}</b> {replay}
       </span>
       {outcome + replay === '' && (
-        <span className="edit-hint">
-          Drag from one node to another to connect them. Double-click renames a node, and Delete removes it.
-        </span>
+        <span className="edit-hint">Drag a node to move it, or its dot to connect it. Double-click renames it.</span>
       )}
     </p>
   )

@@ -1,5 +1,6 @@
 import './editing.css'
 import { useEffect, useId, useRef, useState } from 'react'
+import { reportRejection } from '../../edit-report.ts'
 
 interface NameFieldProps {
   readonly initial: string
@@ -9,7 +10,7 @@ interface NameFieldProps {
   readonly onClose: (byKey: boolean, name: string) => void
 }
 
-/** Edits a name in place. Enter or leaving the field applies it, and Escape cancels. */
+/** Edits a name in place. Enter or leaving the field applies it, and Escape cancels. Leaving it with a rejected name also cancels. */
 export function NameField({ initial, onRename, onClose }: NameFieldProps) {
   const input = useRef<HTMLInputElement>(null)
   const isClosed = useRef(false)
@@ -29,6 +30,10 @@ export function NameField({ initial, onRename, onClose }: NameFieldProps) {
     const failure = name === initial ? undefined : onRename(name)
     setError(failure)
     if (failure === undefined) close(byKey, name)
+    else if (!byKey) {
+      reportRejection(failure)
+      close(false, initial)
+    }
   }
   const handleKey = (event: React.KeyboardEvent<HTMLInputElement>): void => {
     if (event.nativeEvent.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return

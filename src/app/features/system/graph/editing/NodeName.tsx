@@ -1,4 +1,5 @@
 import { NodeToolbar, Position } from '@xyflow/react'
+import { findKeyProblem } from '../../../../../system/format/names.ts'
 import { reportRejection } from '../../edit-report.ts'
 import { tryGraphEdit } from './apply.ts'
 import { NameField } from './NameField.tsx'
@@ -14,7 +15,7 @@ interface NodeNameProps {
   readonly onClose: (focused: string | undefined) => void
 }
 
-/** The field that renames a node on the canvas. A node has no room for an error, so that goes below the palette. */
+/** The field that renames a node on the canvas. A node has no room for an error, so that goes to the edit bar. */
 export function NodeName({ node, title, onClose }: NodeNameProps) {
   const rename = (name: string): string | undefined => {
     const error = tryGraphEdit((spec) => planRetitling(spec, node, name))
@@ -28,7 +29,7 @@ export function NodeName({ node, title, onClose }: NodeNameProps) {
         key={node}
         initial={title}
         onRename={rename}
-        onClose={(byKey, name) => onClose(byKey ? (hasLabel ? node : name) : undefined)}
+        onClose={(byKey, name) => onClose(byKey ? (hasLabel || findKeyProblem(name) ? node : name) : undefined)}
       />
     </NodeToolbar>
   )

@@ -1,12 +1,13 @@
-import { Box, Database, ListEnd, type LucideIcon, Users, Zap } from 'lucide-react'
-import { useRef, useState } from 'react'
+import { Box, ChevronDown, Database, ListEnd, type LucideIcon, Plus, Users, Zap } from 'lucide-react'
+import { useState } from 'react'
+import { Menu, type MenuItem } from '../../../../ui/Menu.tsx'
 import type { Point } from '../geometry.ts'
 import { planAddition } from './add.ts'
 import { editGraph } from './apply.ts'
 import type { NodeKind } from './graph-edit.ts'
 import { DRAG_THRESHOLD, findNodeAt, isOnCanvas } from './hit-test.ts'
 
-const items: readonly (readonly [kind: NodeKind, label: string, icon: LucideIcon])[] = [
+const kinds: readonly (readonly [kind: NodeKind, label: string, icon: LucideIcon])[] = [
   ['service', 'Service', Box],
   ['database', 'Database', Database],
   ['cache', 'Cache', Zap],
@@ -14,64 +15,70 @@ const items: readonly (readonly [kind: NodeKind, label: string, icon: LucideIcon
   ['clients', 'Clients', Users],
 ]
 
-const add = (kind: NodeKind, onto?: string): void => void editGraph((_, text) => planAddition(text, kind, onto))
-
-/** A button for each kind of node. It can also be dragged onto the canvas, or onto a node to connect the two. */
-export const Palette = () =>
-  items.map(([kind, label, icon]) => <PaletteItem key={kind} kind={kind} label={label} icon={icon} />)
-
-interface PaletteItemProps {
-  readonly kind: NodeKind
-  readonly label: string
-  readonly icon: LucideIcon
+/** Adds a node where it was dropped, or connected to the node that it was dropped on. */
+function drop(kind: NodeKind, at: Point): void {
+  const onto = findNodeAt(at)
+  if (isOnCanvas(at)) editGraph((_, text) => planAddition(text, kind, onto), onto === undefined ? at : undefined)
 }
 
-function PaletteItem({ kind, label, icon: Icon }: PaletteItemProps) {
-  const start = useRef<Point>(undefined)
-  const wasDragged = useRef(false)
-  const [ghost, setGhost] = useState<Point & { readonly onto: string | undefined }>()
+/** Follows a press until it ends. It reports each point once the press has become a drag, and then undefined. */
+function followDrag(
+  start: React.PointerEvent,
+  onMove: (at: Point | undefined) => void,
+  onDrop: (at: Point) => void,
+): void {
+  const controller = new AbortController()
+  const options = { signal: controller.signal, capture: true }
+  let isDragging = false
   const end = (): void => {
-    start.current = undefined
-    setGhost(undefined)
+    controller.abort()
+    onMove(undefined)
   }
-  const press = ({ button, clientX, clientY, currentTarget, pointerId }: React.PointerEvent): void => {
-    if (button !== 0) return
-    start.current = { x: clientX, y: clientY }
-    wasDragged.current = false
-    currentTarget.setPointerCapture(pointerId)
+  const move = ({ clientX: x, clientY: y }: PointerEvent): void => {
+    isDragging ||= Math.abs(x - start.clientX) + Math.abs(y - start.clientY) > 2 * DRAG_THRESHOLD
+    if (isDragging) onMove({ x, y })
   }
-  const move = ({ clientX: x, clientY: y }: React.PointerEvent): void => {
-    if (!start.current) return
-    wasDragged.current ||= Math.abs(x - start.current.x) + Math.abs(y - start.current.y) > DRAG_THRESHOLD
-    if (wasDragged.current) setGhost({ x, y, onto: findNodeAt({ x, y }) })
-  }
-  const release = ({ clientX: x, clientY: y, currentTarget }: React.PointerEvent): void => {
-    const isDropped = start.current && wasDragged.current
+  const release = ({ clientX: x, clientY: y }: PointerEvent): void => {
     end()
-    if (!isDropped) return
-    if (isOnCanvas({ x, y })) add(kind, findNodeAt({ x, y }))
-    else if (document.elementFromPoint(x, y)?.closest('button') === currentTarget) add(kind)
+    if (isDragging) onDrop({ x, y })
   }
+  addEventListener('pointermove', move, options)
+  addEventListener('pointerup', release, options)
+  addEventListener('pointercancel', end, options)
+  addEventListener('keydown', ({ key }) => key === 'Escape' && end(), options)
+}
+
+/** The menu that adds a node. An item can also be dragged onto the canvas, or onto a node to connect the two. */
+export function Palette() {
+  const [ghost, setGhost] = useState<Point & { readonly text: string }>()
+  const items = kinds.map(
+    ([kind, label, Icon]): MenuItem => ({
+      key: kind,
+      label,
+      icon: <Icon size={14} strokeWidth={1.75} aria-hidden />,
+      onSelect: () => void editGraph((_, text) => planAddition(text, kind)),
+      onPointerDown(event, close) {
+        if (event.button !== 0) return
+        const show = (at: Point | undefined): void => {
+          // The menu would hide the nodes below it.
+          if (at) close()
+          setGhost(at && { ...at, text: findNodeAt(at) === undefined ? label : `${label}, connected` })
+        }
+        followDrag(event, show, (at) => drop(kind, at))
+      },
+    }),
+  )
+  const button = (
+    <>
+      <Plus size={14} strokeWidth={1.75} aria-hidden /> Add <ChevronDown size={14} strokeWidth={1.75} aria-hidden />
+    </>
+  )
   return (
     <>
-      <button
-        type="button"
-        className="button small"
-        aria-label={`Add ${label.toLowerCase()}`}
-        onPointerDown={press}
-        onPointerMove={move}
-        onPointerUp={release}
-        onPointerCancel={end}
-        onKeyDown={({ key }) => key === 'Escape' && end()}
-        // A drag ends with a click on the button that captured the pointer. A key press has no click count.
-        onClick={({ detail }) => (detail === 0 || !wasDragged.current) && add(kind)}
-      >
-        <Icon size={14} strokeWidth={1.75} aria-hidden /> {label}
-      </button>
+      <Menu label="Add" className="button small" button={button} items={items} />
       {ghost && (
         <span className="palette-ghost" style={{ left: ghost.x, top: ghost.y }} aria-hidden>
-          <Icon size={14} strokeWidth={1.75} /> {label}
-          {ghost.onto !== undefined && ', connected'}
+          {ghost.text}
         </span>
       )}
     </>

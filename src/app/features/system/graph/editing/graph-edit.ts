@@ -17,6 +17,8 @@ export interface GraphEdit {
   readonly apply: (text: string) => string
   /** The selection afterwards. Absent means the whole system. */
   readonly select?: string
+  /** Set if the edit adds and removes no node or arrow. */
+  readonly keepsLayout?: true
   /** Maps the keys of the run's faults and settings to their new ones. */
   readonly rename?: (key: string) => string
 }

@@ -5,6 +5,7 @@ import { findKeyProblem, findNameProblem } from '../../../../../system/format/na
 import { indexOperations, operationKey, queueNames } from '../../../../../system/format/operations.ts'
 import type { SystemSpec } from '../../../../../system/format/types.ts'
 import { pathOf } from '../../../../../system/format/write.ts'
+import { nodeTitle } from '../../builder/parts.ts'
 import { kindOf, nodeNames, type PlannedEdit, readEndpoint } from './graph-edit.ts'
 
 /** Returns why a service cannot have an operation with this name, if it cannot. */
@@ -18,10 +19,22 @@ const findNodeNameProblem = (spec: SystemSpec, name: string): string | undefined
     ? `There is already a ${kindOf(spec, name)} named “${name}”. Choose another name.`
     : findNameProblem(name)
 
-/** Renames the service, operation or queue with this key. Every reference follows, and so do the run's faults. */
+const planLabel = (spec: SystemSpec, key: string, label: string): PlannedEdit => ({
+  change: `renaming ${nodeTitle(spec, key)}`,
+  outcome: `Changed the label of ${key} to ${label}.`,
+  apply: (text) => setValue(text, pathOf(`${key}.label`, queueNames(spec)), label),
+  select: key,
+  keepsLayout: true,
+})
+
+/**
+ * Renames the service, operation or queue with this key. Every reference follows, and so do the run's faults. Text that
+ * cannot be a name, such as “Order service”, becomes its label.
+ */
 export function planRenaming(spec: SystemSpec, key: string, name: string): PlannedEdit {
   const { operation, service } = readEndpoint(key)
   const old = operation ?? key
+  if (name !== '' && findKeyProblem(name) !== undefined) return planLabel(spec, key, name)
   const problem =
     operation === undefined ? findNodeNameProblem(spec, name) : findOperationNameProblem(spec, service, name)
   if (problem) return { rejected: name === '' ? 'Enter a name.' : problem }
@@ -30,6 +43,7 @@ export function planRenaming(spec: SystemSpec, key: string, name: string): Plann
     change: `renaming ${old}`,
     outcome: `Renamed ${old} to ${name}.`,
     select,
+    keepsLayout: true as const,
     rename: (other: string) => (other.startsWith(`${key}.`) ? select + other.slice(key.length) : other),
   }
   if (operation !== undefined) return { ...edit, apply: (text) => renameOperation(text, service, operation, name) }
@@ -41,10 +55,5 @@ export function planRenaming(spec: SystemSpec, key: string, name: string): Plann
 export function planRetitling(spec: SystemSpec, key: string, title: string): PlannedEdit {
   const { label } = [...spec.services, ...(spec.queues ?? [])].find(({ name }) => name === key)!
   if (label === undefined || title === '') return planRenaming(spec, key, title)
-  return {
-    change: `renaming ${label}`,
-    outcome: `Changed the label of ${key} to ${title}.`,
-    apply: (text) => setValue(text, pathOf(`${key}.label`, queueNames(spec)), title),
-    select: key,
-  }
+  return planLabel(spec, key, title)
 }

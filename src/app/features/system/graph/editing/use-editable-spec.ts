@@ -6,12 +6,14 @@ import { ReadOnlyContext } from '../../../../diagram/LiveDiagram.tsx'
 import { DisplayedRunContext } from '../../../../state/displayed-run.ts'
 import { isEmbedded } from '../../../../state/embedded.ts'
 import { useSession } from '../../../../state/session.ts'
+import { GraphOptionsContext } from '../graph-options.ts'
 
 /** Returns the running system, unless it is shown where it cannot be edited: in an embed, a slide or a second run. */
 export function useEditableSpec(): SystemSpec | undefined {
   const lab = useSession((state) => state.lab)
   const isReadOnly = useContext(ReadOnlyContext)
   const isMainRun = useContext(DisplayedRunContext) === useSession
-  const isEditable = isMainRun && !isReadOnly && !isEmbedded
+  const { isLocked } = useContext(GraphOptionsContext)
+  const isEditable = isMainRun && !isReadOnly && !isLocked && !isEmbedded
   return useMemo(() => (isEditable && lab?.derive ? parseSystem(specOfLab(lab)).spec : undefined), [isEditable, lab])
 }

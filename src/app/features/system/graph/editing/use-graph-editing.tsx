@@ -1,30 +1,23 @@
 import './editing.css'
-import type { OnConnectEnd, ReactFlowProps } from '@xyflow/react'
+import { type OnConnectEnd, type ReactFlowProps, useReactFlow } from '@xyflow/react'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import type { SystemSpec } from '../../../../../system/format/types.ts'
 import { selectScope } from '../../../../state/scope.ts'
 import { useMediaQuery } from '../../../../ui/use-media.ts'
 import { nodeTitle } from '../../builder/parts.ts'
 import { reportRejection } from '../../edit-report.ts'
+import type { GraphEditing } from '../GraphCanvas.tsx'
+import type { GraphLayout } from '../geometry.ts'
 import type { Drawing } from '../use-graph-layout.ts'
-import { editGraph } from './apply.ts'
+import { editGraph, shownGraph } from './apply.ts'
 import { ConnectDialog, type Ends } from './ConnectDialog.tsx'
 import { planConnection } from './connect.ts'
 import { CLIENTS, nodeNames } from './graph-edit.ts'
 import { DRAG_THRESHOLD, findNodeAt, nodeOf } from './hit-test.ts'
 import { NodeName } from './NodeName.tsx'
-import { planArrowRemoval, planNodeRemoval } from './remove.ts'
+import { type Arrow, planArrowRemoval, planNodeRemoval } from './remove.ts'
 import { useEditableSpec } from './use-editable-spec.ts'
-
-/** What makes a canvas editable. All of it is inert where the system cannot be edited. */
-interface GraphEditing {
-  readonly options: ReactFlowProps
-  /** Handles a key on the focused node or arrow. */
-  readonly onKeyDown: (event: React.KeyboardEvent<HTMLElement>) => void
-  /** The field that renames a node. It belongs inside the canvas. */
-  readonly field: ReactNode
-  readonly dialog: ReactNode
-}
+import { useNodeMoving } from './use-node-moving.ts'
 
 /** An arrow ends on the node under the pointer, so React Flow's own targets are not used. */
 const connectionOptions: ReactFlowProps = {
@@ -33,7 +26,7 @@ const connectionOptions: ReactFlowProps = {
   connectionDragThreshold: DRAG_THRESHOLD,
 }
 
-/** Calls `action` if the next click completes a double click. The first one selects a node, which can move it. */
+/** Calls `action` instead of deselecting the node if the next click completes a double click. */
 function onSecondClick(action: () => void): void {
   const listener = (event: MouseEvent): void => {
     if (event.detail !== 2) return
@@ -79,15 +72,51 @@ function createConnectHandler(spec: SystemSpec, choose: (ends: Ends) => void): O
   }
 }
 
-/** Connects nodes by dragging, and renames, connects and removes them by key. */
-export function useGraphEditing(drawing: Drawing): GraphEditing {
+type NodeActions = Readonly<Record<'focusNode' | 'rename' | 'connect', (node: string) => void>>
+
+/** Removes, renames or connects the focused node or arrow. Returns whether the key has such a meaning. */
+function editByKey(
+  key: string,
+  part: string | Arrow | undefined,
+  { connect, focusNode, rename }: NodeActions,
+): boolean {
+  const isRemoval = key === 'Delete' || key === 'Backspace'
+  if (isRemoval && typeof part === 'object') {
+    if (editGraph((current) => planArrowRemoval(current, part))) focusNode(part.from ?? CLIENTS)
+  } else if (typeof part !== 'string') return false
+  else if (isRemoval) {
+    if (editGraph((current) => planNodeRemoval(current, part))) focusNode(CLIENTS)
+  } else if (key === 'F2') rename(part)
+  else if (key.toLowerCase() === 'c') connect(part)
+  else return false
+  return true
+}
+
+/** Lets controls outside the canvas see its layout. */
+function ShownGraph({ layout }: { readonly layout: GraphLayout }) {
+  const { screenToFlowPosition } = useReactFlow()
+  useEffect(() => {
+    shownGraph.current = { layout, toLayoutPoint: screenToFlowPosition }
+    return () => {
+      shownGraph.current = undefined
+    }
+  }, [layout, screenToFlowPosition])
+  return null
+}
+
+/** Moves and connects nodes by dragging, and edits them by key. The result is empty where the system cannot be edited. */
+export function useGraphEditing(
+  drawing: Drawing,
+  selected: string | undefined,
+): { editing?: GraphEditing; dialog?: ReactNode } {
   const spec = useEditableSpec()
-  const hasMouse = useMediaQuery('(any-pointer: fine)')
+  const hasMouse = useMediaQuery('(pointer: fine)')
+  const mover = useNodeMoving(drawing.layout)
   const canvas = useRef<Element>(null)
   const focusNode = useNodeFocus(drawing, canvas)
   const [renamed, setRenamed] = useState<string>()
   const [ends, setEnds] = useState<Ends>()
-  if (!spec) return { options: { nodesConnectable: false }, onKeyDown: () => undefined, field: null, dialog: null }
+  if (!spec) return {}
 
   const exists = (node: string | undefined): node is string => hasNode(spec, node)
 
@@ -105,20 +134,13 @@ export function useGraphEditing(drawing: Drawing): GraphEditing {
 
   const onKeyDown = (event: React.KeyboardEvent<HTMLElement>): void => {
     const { altKey, ctrlKey, currentTarget, key, metaKey, repeat, target } = event
-    if (!(target instanceof SVGElement) || altKey || ctrlKey || metaKey || repeat) return
+    if (!(target instanceof SVGElement) || altKey || ctrlKey || metaKey) return
     canvas.current = currentTarget
     const node = nodeOf(target)
+    if ((exists(node) && mover.onKeyDown(event, node)) || repeat) return
     const arrow = drawing.data.calls.find((call) => call.key === target.dataset['call'])
-    const isRemoval = key === 'Delete' || key === 'Backspace'
-    if (isRemoval && arrow) {
-      if (editGraph((current) => planArrowRemoval(current, arrow))) focusNode(arrow.from ?? CLIENTS)
-    } else if (!exists(node)) return
-    else if (isRemoval) {
-      if (editGraph((current) => planNodeRemoval(current, node))) focusNode(CLIENTS)
-    } else if (key === 'F2') rename(node)
-    else if (key.toLowerCase() === 'c') setEnds({ from: node, to: undefined })
-    else return
-    event.preventDefault()
+    const actions = { focusNode, rename, connect: (from: string) => setEnds({ from, to: undefined }) }
+    if (editByKey(key, arrow ?? (exists(node) ? node : undefined), actions)) event.preventDefault()
   }
 
   const closeField = (focused: string | undefined): void => {
@@ -126,15 +148,23 @@ export function useGraphEditing(drawing: Drawing): GraphEditing {
     if (focused !== undefined) focusNode(focused)
   }
 
+  const options = {
+    ...connectionOptions,
+    ...mover.options,
+    nodesDraggable: hasMouse && mover.isEnabled,
+    nodesConnectable: hasMouse,
+    onConnectEnd: createConnectHandler(spec, setEnds),
+    onClickCapture,
+  }
+  const inside = (
+    <>
+      <ShownGraph layout={drawing.layout} />
+      {exists(renamed) && <NodeName node={renamed} title={nodeTitle(spec, renamed)} onClose={closeField} />}
+    </>
+  )
+  const { isEnabled, moving, onArrange } = mover
   return {
-    options: {
-      ...connectionOptions,
-      nodesConnectable: hasMouse,
-      onConnectEnd: createConnectHandler(spec, setEnds),
-      onClickCapture,
-    },
-    onKeyDown,
-    field: exists(renamed) && <NodeName node={renamed} title={nodeTitle(spec, renamed)} onClose={closeField} />,
+    editing: { options, moving, draggable: isEnabled ? selected : undefined, onKeyDown, onArrange, inside },
     dialog: ends && <ConnectDialog spec={spec} initial={ends} onClose={() => setEnds(undefined)} />,
   }
 }
