@@ -7,6 +7,7 @@ import { ChoiceControl } from '../../../ui/controls/ChoiceControl.tsx'
 import { IconButton } from '../../../ui/IconButton.tsx'
 import { Menu } from '../../../ui/Menu.tsx'
 import { Controls } from '../../parameters/Controls.tsx'
+import { useSettings } from '../../parameters/use-settings.ts'
 import { CacheServer } from './CacheServer.tsx'
 import { addMechanism, addSetting, chooseVariant, isOptionalSetting, removeByKey, removeMechanism } from './edits.ts'
 import { listMechanisms, listPossibleMechanisms, type Part, readValue } from './parts.ts'
@@ -70,12 +71,20 @@ function reveal(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: 'nearest' })
 }
 
+const isUnusualChoice = (field: Field, value: unknown): boolean =>
+  field.kind === 'choice' && value !== undefined && value !== field.default
+
 function Group({ title, isNew, onRemove, ...props }: GroupProps) {
   const { key, section } = props.part
   const fields = Object.entries(section.fields)
+  const { values } = useSettings(props.lab)
+  // A choice such as a transaction shows on the graph, so it is not folded away. It keeps its place while it is edited.
+  const [chosen] = useState(() =>
+    fields.flatMap(([name, field]) => (isUnusualChoice(field, values[`${key}.${name}`]) ? name : [])),
+  )
   // A service has so many settings that its optional ones are listed with the advanced ones.
   const isAdvanced = ([name, field]: [string, Field]): boolean =>
-    field.advanced === true ||
+    (field.advanced === true && !chosen.includes(name)) ||
     (section.sections !== undefined && !field.inherited && isOptionalSetting(`${key}.${name}`, section))
   const render = ([name, field]: [string, Field]) => <Setting key={name} {...props} name={name} field={field} />
   const remove = ({ currentTarget }: React.MouseEvent): void => {
@@ -103,6 +112,7 @@ function Group({ title, isNew, onRemove, ...props }: GroupProps) {
 function Setting({ lab, spec, part, name, field }: PartProps & { readonly name: string; readonly field: Field }) {
   const key = `${part.key}.${name}`
   const value = readValue(part, name)
+  const current = useSettings(lab).values[key]
   if (field.structural && field.kind === 'choice') {
     const options = Object.entries(field.options).map(([option, [label, help]]) => {
       const timingDifference = field.timingDifferences?.[option]
@@ -123,6 +133,11 @@ function Setting({ lab, spec, part, name, field }: PartProps & { readonly name: 
   return (
     <>
       <Controls lab={lab} names={[key]} />
+      {field.kind === 'choice' && field.advanced && current !== undefined && (
+        <p className="choice-note" aria-hidden>
+          {field.options[String(current)]?.[1]}
+        </p>
+      )}
       {isOptionalSetting(key, part.section) && (
         <button type="button" className="button small plain optional-setting" data-hint={field.help} onClick={toggle}>
           {isSet ? <X size={13} aria-hidden /> : <Plus size={13} aria-hidden />}
