@@ -18,7 +18,7 @@ import { start } from '../run.ts'
 
 const INTRODUCTION = `# System reference
 
-Every key of a [system file](../guides/system.md), and what the model omits. This page is generated from the field table;
+Every key of a [system file](system-format.md), and what the model omits. This page is generated from the field table;
 update it with \`npx vitest run tests/system/format/reference --update\`.`
 
 function describeValues(field: Field): string {
@@ -127,7 +127,7 @@ test('docs/reference/system-reference.md matches the field table', async () => {
   await expect(`${blocks.join('\n\n')}\n`).toMatchFileSnapshot('../../../docs/reference/system-reference.md')
 })
 
-test.each(['docs/guides/system.md', 'docs/reference/system-model.md', 'docs/reference/system-queues.md'])(
+test.each(['docs/guides/system.md', 'docs/reference/system-format.md', 'docs/reference/system-model.md', 'docs/reference/system-queues.md'])(
   'every complete system in %s runs',
   (page) => {
     const blocks = [...readFileSync(page, 'utf8').matchAll(/```yaml\n(.*?)```/gs)].map(([, text]) => text!)
