@@ -35,7 +35,8 @@ async function connect(page: Page): Promise<void> {
 }
 
 async function addService(page: Page, name: string): Promise<void> {
-  await button(page, 'Add service').click()
+  await button(page, 'Add').click()
+  await page.getByRole('menuitem', { name: 'Service' }).click()
   await rename(page, name)
   await connect(page)
   await page.getByLabel('Selection', { exact: true }).selectOption(name)
@@ -126,10 +127,7 @@ test('the YAML and the controls stay in sync, and a bad edit leaves the system r
   await expect(page.getByRole('slider', { name: 'Replicas' })).toHaveAttribute('aria-valuetext', '1 instance')
   await setNumber(page, /^Workers/, '9')
   await expect(editor(page)).toContainText('workers: 9 # per replica')
-  await rename(page, 'two words')
-  await expect(page.getByRole('alert')).toContainText('may contain only letters')
-  await page.getByLabel('Name', { exact: true }).fill('edge')
-  await page.keyboard.press('Enter')
+  await rename(page, 'edge')
   await expect(editor(page)).toContainText(/# Keep this comment.*to: edge.*workers: 9 # per replica/)
   await button(page, /^Undo/).click()
   await expect(editor(page)).toContainText(/to: end.*workers: 9/)

@@ -1,16 +1,13 @@
 import './system.css'
 import './saved/autosave.ts'
-import { type ReactNode, useContext, useState } from 'react'
+import { type ReactNode, useContext } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
-import type { DiagramHeights } from '../../diagram/fit.ts'
-import { LiveDiagram, ReadOnlyContext } from '../../diagram/LiveDiagram.tsx'
-import { DisplayedRunContext } from '../../state/displayed-run.ts'
-import { useSession } from '../../state/session.ts'
-import { useDrawnScope } from './graph/drawn-scope.ts'
+import { ReadOnlyContext } from '../../diagram/LiveDiagram.tsx'
 import { GraphEditBar } from './graph/editing/EditBar.tsx'
 import { SystemGraph } from './graph/SystemGraph.tsx'
 import { useDoubts } from './journey/use-doubts.ts'
+import { StateDiagram } from './StateDiagrams.tsx'
 
 interface SystemOverviewProps {
   readonly lab: AnyLab
@@ -29,7 +26,7 @@ export default function SystemOverview({ lab, view, natural, caption }: SystemOv
       <div className="view-pane" data-kind="diagram">
         <SystemGraph view={view} natural={natural} />
       </div>
-      {isReadOnly ? <Doubts lab={lab} /> : <Mechanisms lab={lab} natural={natural} />}
+      {isReadOnly ? <Doubts lab={lab} /> : <StateDiagram lab={lab} natural={natural} />}
       {caption}
     </div>
   )
@@ -44,49 +41,4 @@ function Doubts({ lab }: Pick<SystemOverviewProps, 'lab'>) {
       <ToneShape tone="caution" /> {notice}
     </p>
   )
-}
-
-/** Buttons for the selection's live diagrams. The chosen one stays open for other selections that have it. */
-function Mechanisms({ lab, natural }: Pick<SystemOverviewProps, 'lab' | 'natural'>) {
-  const scope = useDrawnScope()
-  const [chosen, choose] = useState<string>()
-  const [heights, setHeights] = useState<DiagramHeights>()
-  const isRunB = useContext(DisplayedRunContext) !== useSession
-  const diagrams = scope === undefined ? [] : lab.diagrams.filter((diagram) => diagram.scope === scope)
-  if (diagrams.length === 0) return null
-  const shown = diagrams.find(({ tab }) => tab === chosen)
-  return (
-    <div className="system-mechanisms" data-open={shown !== undefined}>
-      <fieldset className="chips">
-        <legend className="unseen">State diagrams of {diagrams[0]!.scopeTitle}</legend>
-        <span aria-hidden>{shown ? <b>{shown.scopeTitle}</b> : 'State diagram'}</span>
-        {diagrams.map(({ key, tab }) => (
-          <button
-            key={key}
-            type="button"
-            className="button small"
-            aria-pressed={key === shown?.key}
-            onClick={() => choose(key === shown?.key ? undefined : tab)}
-          >
-            {tab}
-          </button>
-        ))}
-        {shown && (
-          <button type="button" className="button small plain" onClick={({ currentTarget }) => hide(currentTarget)}>
-            Hide diagram
-          </button>
-        )}
-      </fieldset>
-      {shown && (
-        <div className="view-pane" data-kind="diagram" style={{ minHeight: heights?.min }}>
-          <LiveDiagram lab={lab} name={shown.key} compact natural={natural} idle={isRunB} onHeights={setHeights} />
-        </div>
-      )}
-    </div>
-  )
-
-  function hide(button: HTMLElement): void {
-    button.parentElement?.querySelector<HTMLElement>('[aria-pressed="true"]')?.focus()
-    choose(undefined)
-  }
 }

@@ -59,6 +59,9 @@ interface EditReport {
 
 export const useEditReport = create<EditReport>()(() => ({ outcome: '', replay: '', isRejected: false }))
 
+/** The title of the kind of state diagram that is open over the graph. */
+export const useOpenDiagram = create<{ readonly tab?: string | undefined }>()(() => ({}))
+
 /** Returns the name of the open system if it is in My systems. */
 export function useSavedName(): string | undefined {
   const openId = useOpenSystem(({ id }) => id)

@@ -19,6 +19,7 @@ import { ConnectDialog } from '../graph/editing/ConnectDialog.tsx'
 import { EditBar } from '../graph/editing/EditBar.tsx'
 import { CLIENTS } from '../graph/editing/graph-edit.ts'
 import { planRemoval } from '../graph/editing/remove.ts'
+import { StateDiagramButtons } from '../StateDiagrams.tsx'
 import { SaveStatus } from '../saved/SaveStatus.tsx'
 import { useSystemText, withChanges } from '../system-text.ts'
 import { planOperation } from './edits.ts'
@@ -65,6 +66,7 @@ export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
       <SuggestedFixes lab={first} />
       <Warnings text={overrides ? withChanges(lab, overrides) : text} parts={[...parts, ...listSources(spec)]} />
       {scope === undefined ? <WholeSystem lab={lab} spec={spec} /> : <Faults lab={first} scope={scope} />}
+      <StateDiagramButtons lab={lab} />
       {scope === undefined && <MechanismsInUse spec={spec} />}
       {address?.kind === 'service' && <Operations spec={spec} service={address.service} />}
       {address?.kind === 'queue' && <Producers spec={spec} queue={address.queue} />}

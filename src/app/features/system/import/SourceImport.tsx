@@ -5,6 +5,7 @@ import type { ImportChoices } from '../../../../system/import/write/index.ts'
 import { finishStep } from '../../../state/journey.ts'
 import { openSystem } from '../files.ts'
 import { editSystem } from '../run-system.ts'
+import { GraphReview } from './GraphReview.tsx'
 import { ImportButtons } from './ImportButtons.tsx'
 import { ImportPreview, List } from './ImportPreview.tsx'
 import { OutlineEditor } from './OutlineEditor.tsx'
@@ -74,6 +75,11 @@ export function SourceImport({ error, files, onClose, onImported, running, text 
       <ImportPreview
         outcome={failed === undefined ? outcome : { failed }}
         text={text}
+        graph={
+          built?.outline && (
+            <GraphReview text={system?.text} outline={built.outline} choices={choices} onChange={setChoices} />
+          )
+        }
         findings={
           <>
             <List title={`Skipped ${formatCount(skipped.length, 'files')}`} items={skipped} />
