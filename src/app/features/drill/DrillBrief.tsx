@@ -1,8 +1,6 @@
 import { Siren } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { formatTimestamp } from '../../../base/units.ts'
-import { ToneShape } from '../../../view/ToneShape.tsx'
-import { LoadError } from '../../ui/LoadError.tsx'
 import type { Drill, DrillStep } from './use-drill.ts'
 
 export interface DrillProps {
@@ -63,64 +61,6 @@ export function DrillHints({ drill: { exercise, hints, step } }: DrillProps) {
           <strong>Hint {index + 1}.</strong> {hint}
         </p>
       ))}
-    </div>
-  )
-}
-
-interface DrillCheckProps extends DrillProps {
-  /** The selected scope, or the system's text while it is being fixed. */
-  readonly subject: string | undefined
-  readonly label: string
-}
-
-const nextLabels = { origin: 'Next: What made it an outage?', culprit: 'Next: Fix the system', fix: 'Next: Debrief' }
-
-/** The verdict, and the one action that comes next. That button stays in place, so that it keeps the focus. */
-export function DrillCheck({ drill, label, subject }: DrillCheckProps) {
-  const { exercise, hints, job, step, verdict } = drill
-  if (step === 'debrief') return null
-  // A place that was right stays the answer, whatever is selected afterwards.
-  const shown = verdict && (verdict.subject === subject || (verdict.isRight && step !== 'fix')) ? verdict : undefined
-  const tone = shown?.isRight ? 'fine' : 'failed'
-  const hasHint = hints < exercise.hints[step].length
-  const act = (): void => {
-    if (shown?.isRight) drill.next()
-    else if (job.running) job.cancel()
-    else if (subject !== undefined) drill.check(subject)
-  }
-  return (
-    <div className="task-check">
-      <div className="task-status" role="status">
-        {shown && (
-          <div className="task-verdict" data-tone={tone}>
-            <strong>
-              <ToneShape tone={tone} /> {!shown.isRight ? 'Not yet' : step === 'fix' ? 'Solved' : 'Right'}
-            </strong>
-            <p>{shown.text}</p>
-          </div>
-        )}
-        {job.running && <p className="task-running">Checking…</p>}
-      </div>
-      {job.failure !== undefined && <LoadError what="The check" failure={job.failure} onRetry={job.retry} />}
-      <div className="task-actions">
-        <button
-          type="button"
-          className="button primary"
-          aria-disabled={subject === undefined && !shown?.isRight && !job.running}
-          onClick={act}
-        >
-          {shown?.isRight ? nextLabels[step] : job.running ? 'Cancel' : label}
-        </button>
-        {!shown?.isRight && (
-          <button
-            type="button"
-            className="button"
-            onClick={drill.isSolved ? drill.next : hasHint ? drill.showHint : drill.giveUp}
-          >
-            {drill.isSolved ? 'Open debrief' : !hasHint ? 'Give up' : hints === 0 ? 'Show hint' : 'Next hint'}
-          </button>
-        )}
-      </div>
     </div>
   )
 }

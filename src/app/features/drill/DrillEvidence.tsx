@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { formatScope } from '../../../contract/text.ts'
 import type { Exercise } from '../../../system/drills/exercise.ts'
@@ -9,6 +9,7 @@ import { refreshFrameDetail } from '../../state/simulation-connection.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { Tabs } from '../../ui/Tabs.tsx'
 import { ChartArea } from '../stage/ChartArea.tsx'
+import { GraphOptionsContext } from '../system/graph/graph-options.ts'
 import { SystemGraph } from '../system/graph/SystemGraph.tsx'
 import ServiceTable from '../system/ServiceTable.tsx'
 import { getCalmTime } from './drill-run.ts'
@@ -29,11 +30,17 @@ interface DrillStageProps {
   /** Highlights the path from the trigger to the symptom. */
   readonly showsChain: boolean
   readonly natural: boolean
+  /** Shown below the evidence. */
+  readonly children: React.ReactNode
 }
 
 /** The graph, the table of services and the traces, with a way to compare the incident with the time before it. */
-export function DrillStage({ exercise, showsChain, natural }: DrillStageProps) {
+export function DrillStage({ exercise, showsChain, natural, children }: DrillStageProps) {
   const [tab, setTab] = useState<(typeof tabs)[number]['key']>('graph')
+  const options = useMemo(
+    () => ({ isLocked: true, ...(showsChain && { chain: exercise.chain.map(({ scope }) => scope) }) }),
+    [exercise, showsChain],
+  )
   useEffect(() => {
     useSession.setState({ labView: VIEW })
     refreshFrameDetail()
@@ -42,18 +49,23 @@ export function DrillStage({ exercise, showsChain, natural }: DrillStageProps) {
     if (showsChain) setTab('graph')
   }, [showsChain])
   return (
-    <section id="main" className="stage drill-stage" aria-label="Evidence" tabIndex={-1}>
+    <section id="main" className="stage step-stage drill-stage" aria-label="Evidence" tabIndex={-1}>
       <header className="column-head">
         <Tabs label="Evidence" panel="view" tabs={tabs} selected={tab} onSelect={setTab} />
         <Moments exercise={exercise} />
       </header>
       <div id="view" className="tab-view" role="tabpanel" aria-labelledby={`view-${tab}`} data-natural={natural}>
         <div className="view-pane" data-kind={tab === 'graph' ? 'diagram' : 'custom'}>
-          {tab === 'graph' && <SystemGraph view={VIEW} natural={natural} />}
+          {tab === 'graph' && (
+            <GraphOptionsContext value={options}>
+              <SystemGraph view={VIEW} natural={natural} />
+            </GraphOptionsContext>
+          )}
           {tab === 'services' && <ServiceTable byName />}
           {tab === 'traces' && <TracesPanel />}
         </div>
       </div>
+      {children}
     </section>
   )
 }
@@ -79,12 +91,13 @@ function Moments({ exercise }: Pick<DrillStageProps, 'exercise'>) {
   )
 }
 
-/** The charts of the selected part, or of the clients. */
-export function DrillCharts({ lab }: { readonly lab: AnyLab }) {
+/** The charts of the selected part, or of the clients, below `children`. */
+export function DrillCharts({ lab, children }: { readonly lab: AnyLab; readonly children: React.ReactNode }) {
   const scope = useSelectedScope()
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
     <section id="results-column" className="step-results" aria-label="Run results" tabIndex={0}>
+      {children}
       <h2 className="run-label">{scope === undefined ? 'Whole system' : formatScope(lab, scope)}</h2>
       <ChartArea lab={lab} />
     </section>

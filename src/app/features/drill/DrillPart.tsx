@@ -1,3 +1,4 @@
+import '../system/system.css'
 import { Fragment, useMemo } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { isFixable } from '../../../system/drills/changes.ts'

@@ -1,0 +1,111 @@
+import { expect, type Locator, type Page, test } from '@playwright/test'
+import { createExercise } from '../src/system/drills/create-exercise.ts'
+import { decodeDrill, drillId, encodeDrill } from '../src/system/drills/link.ts'
+import { system } from '../src/system/lab.ts'
+import { button, collectErrors, expectAccessible } from './page.ts'
+
+/** Finds a small drill that one number solves, so that the journeys do not depend on the generator's details. */
+async function findDrill() {
+  for (let seed = 1; ; seed += 1) {
+    const { exercise } = await createExercise(system, { seed, level: 1 })
+    const [key = '', ...others] = Object.keys(exercise?.weakness.set ?? {})
+    const [broken, fixed] = [exercise?.spec, exercise?.solution].map(
+      (text) => text && system.derive!(text).lab?.params[key],
+    )
+    if (exercise && others.length === 0 && broken && fixed?.kind === 'number' && !fixed.advanced && fixed.unit === '')
+      return { exercise, key, seed, value: String(fixed.default) }
+  }
+}
+
+const verdict = (page: Page) => page.locator('.task-verdict')
+const node = (page: Page, name: string) =>
+  page.getByRole('group', { name: 'System graph' }).getByRole('button', { name: new RegExp(`^${name}(,|:|$)`, 'i') })
+
+async function tabTo(page: Page, target: Locator) {
+  await target.waitFor()
+  for (let presses = 0; presses < 200; presses += 1) {
+    if (await target.evaluate((element) => element === document.activeElement)) return
+    await page.keyboard.press('Tab')
+  }
+  throw new Error(`Tab does not reach ${target}`)
+}
+
+test('a learner completes a generated drill with the keyboard, and only evidence shows the cause', async ({ page }) => {
+  const { exercise, key, seed, value } = await findDrill()
+  const errors = collectErrors(page)
+  const press = async (name: string | RegExp) => {
+    await tabTo(page, button(page, name))
+    await page.keyboard.press('Enter')
+  }
+  const select = async (scope: string) => {
+    const menu = page.getByLabel('Selection', { exact: true })
+    await tabTo(page, menu)
+    await page.keyboard.press('Home')
+    while ((await menu.inputValue()) !== scope) await page.keyboard.press('ArrowDown')
+  }
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await page.goto(`./#/drill?seed=${seed}&level=1`)
+  await expect(page.getByText(exercise.alert.text)).toBeVisible({ timeout: 120_000 })
+  await node(page, 'Clients').waitFor()
+  expect(drillId(decodeDrill(page.url().split('d=')[1]!).exercise!)).toBe(drillId(exercise))
+  expect(await page.locator('main').innerHTML()).not.toMatch(/\bcause\b|victim|waiting for|injected|× slower/i)
+  await expectAccessible(page)
+
+  for (const scope of [exercise.origins[0]!, exercise.culprits[0]!]) {
+    await select(scope)
+    await press(/^Check: /)
+    await expect(verdict(page)).toContainText('Right')
+    await press(/^Next: /)
+  }
+  await press('Check fix')
+  await expect(verdict(page)).toContainText('Not yet')
+  await tabTo(page, page.locator(`[data-param="${key}"]`).getByRole('textbox'))
+  await page.keyboard.type(`${value}\n`)
+  await expect(verdict(page)).toBeHidden()
+  await expect(page.getByRole('region', { name: 'Your changes' })).toContainText(`to ${value}`)
+  await press('Check fix')
+  await expect(verdict(page)).toContainText('Solved')
+  await press('Next: Debrief')
+  await expect(page.getByRole('region', { name: 'The incident' })).toContainText(exercise.chain[0]!.text)
+  await expectAccessible(page)
+
+  await page.reload()
+  await expect(page.getByRole('region', { name: 'Your fix' })).toContainText(`to ${value}`)
+  await page.getByRole('link', { name: 'Course', exact: true }).click()
+  await expect(page.getByRole('region', { name: 'On-call drills' })).toContainText(/1 of \d+ kinds of weakness solved/)
+  expect(errors).toEqual([])
+})
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
+
+  test('a student completes a shared drill by touch, and gets a link to hand in', async ({ page }) => {
+    const { exercise, key, value } = await findDrill()
+    const answer = async (outcome: string) => {
+      await button(page, /^Check/).tap()
+      await expect(verdict(page)).toContainText(outcome)
+      await expect(verdict(page)).toBeInViewport({ ratio: 1 })
+    }
+    await page.goto(`./#/drill?d=${encodeDrill(exercise)}`)
+    await node(page, 'Clients').tap()
+    await answer(exercise.origins.includes('traffic') ? 'Right' : 'Not yet')
+    for (const scope of [exercise.origins[0]!, exercise.culprits[0]!]) {
+      if (scope !== 'traffic') {
+        await page.getByLabel('Selection', { exact: true }).selectOption(scope)
+        await answer('Right')
+      }
+      await button(page, /^Next: /).tap()
+    }
+    await page.locator(`[data-param="${key}"]`).getByRole('textbox').fill(value)
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('region', { name: 'Your changes' })).toContainText(`to ${value}`)
+    await answer('Solved')
+    await expectAccessible(page)
+    await button(page, 'Next: Debrief').tap()
+    await expect(page.getByRole('link', { name: 'Next drill' })).toBeInViewport()
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
+    await button(page, 'Share').tap()
+    const link = await page.getByRole('textbox', { name: 'Answer link' }).inputValue()
+    expect(decodeDrill(link.split('d=')[1]!).answer).toMatchObject({ culprit: exercise.culprits[0] })
+  })
+})

@@ -1,0 +1,82 @@
+import './step-columns.css'
+import './task-columns.css'
+import '../../features/course/task/task.css'
+import '../../features/drill/drill.css'
+import type { AnyLab } from '../../../contract/lab.ts'
+import { DrillBrief, DrillHints, type DrillProps } from '../../features/drill/DrillBrief.tsx'
+import { DrillChanges } from '../../features/drill/DrillChanges.tsx'
+import { DrillCheck, DrillStatus } from '../../features/drill/DrillCheck.tsx'
+import { DrillDebrief } from '../../features/drill/DrillDebrief.tsx'
+import { DrillCharts, DrillStage } from '../../features/drill/DrillEvidence.tsx'
+import { DrillPart } from '../../features/drill/DrillPart.tsx'
+import { useSubject } from '../../features/drill/use-subject.ts'
+
+interface DrillColumnsProps extends DrillProps {
+  /** The running system. */
+  readonly lab: AnyLab
+  readonly stacked: boolean
+}
+
+const nextDrill = (
+  <div className="task-check">
+    <a className="button primary sequence-next" href="#/drill?new">
+      Next drill
+    </a>
+  </div>
+)
+
+/** A drill in the course's layout: the question on the left, the system in the centre and its charts on the right. */
+export function DrillColumns({ drill, lab, stacked }: DrillColumnsProps) {
+  const { exercise, step } = drill
+  const { label, spec, subject, text } = useSubject(drill, lab)
+  const isFixing = step === 'fix'
+  // Below the question, a verdict would cover the settings that it asks the learner to change.
+  const isBelowRun = isFixing && !stacked
+  const status = <DrillStatus drill={drill} subject={subject} />
+  const brief = (
+    <>
+      <DrillBrief drill={drill} />
+      <DrillHints drill={drill} />
+    </>
+  )
+  const changes = isFixing && <DrillChanges drill={drill} text={text} />
+  const work =
+    step === 'debrief' ? <DrillDebrief drill={drill} /> : <DrillPart lab={lab} spec={spec} isEditable={isFixing} />
+  const actions =
+    step === 'debrief' ? (
+      nextDrill
+    ) : (
+      <DrillCheck drill={drill} subject={subject} label={label}>
+        {!isBelowRun && status}
+      </DrillCheck>
+    )
+  const stage = (
+    <DrillStage exercise={exercise} showsChain={step === 'debrief'} natural={stacked}>
+      {isBelowRun && status}
+    </DrillStage>
+  )
+  if (stacked)
+    return (
+      <div className="task-stack step-stack">
+        {brief}
+        {stage}
+        {work}
+        <DrillCharts lab={lab}>{changes}</DrillCharts>
+        {actions}
+      </div>
+    )
+  return (
+    <div className="step-columns">
+      <section className="task-side" aria-label="Task">
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
+        <div className="task-text" tabIndex={0}>
+          {brief}
+          {work}
+        </div>
+        {actions}
+      </section>
+      {stage}
+      <DrillCharts lab={lab}>{changes}</DrillCharts>
+    </div>
+  )
+}
