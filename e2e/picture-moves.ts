@@ -67,15 +67,18 @@ export async function fingerOf(page: Page): Promise<Pointer> {
   }
 }
 
-/** Drags a horizontal handle until it has `value`, and keeps holding it. */
+/** Drags a handle until it has `value`, and keeps holding it. */
 export async function dragHandleTo(pointer: Pointer, handle: Locator, value: number): Promise<void> {
   await handle.hover({ trial: true })
   const box = (await handle.boundingBox())!
-  const y = box.y + box.height / 2
+  const isVertical = (await handle.getAttribute('aria-orientation')) === 'vertical'
+  let y = box.y + box.height / 2
   let x = box.x + box.width / 2
   await pointer.down(x, y)
   for (let stride = 64; stride >= 1 && (await readHandle(handle)) !== value; stride /= 2) {
-    x += Math.sign(value - (await readHandle(handle))) * stride
+    const travel = Math.sign(value - (await readHandle(handle))) * stride
+    if (isVertical) y -= travel
+    else x += travel
     await pointer.move(x, y)
     // Pointer moves are delivered with the next frame.
     await handle.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))

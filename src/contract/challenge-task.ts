@@ -1,7 +1,7 @@
 import { formatDuration, type Millis } from '../base/units.ts'
 import type { Challenge } from './challenge.ts'
 import { challengeTaskKey } from './challenge-key.ts'
-import { describeBounds } from './condition.ts'
+import { describeGoalBriefly } from './condition.ts'
 import type { TaskBase } from './course-task.ts'
 import { labOf } from './derive.ts'
 import type { AnyLab } from './lab.ts'
@@ -39,9 +39,8 @@ export function toChallengeTask(base: AnyLab, challenge: Challenge<never>): Chal
     starter,
     controls: controls.map((param) => ({ param })),
     requirements: goals.map((goal) => {
-      const bounds = goal.atMost === 0 ? 'none' : describeBounds(lab, { ...goal, for: 0 })
       const period = goal.for === until ? ' throughout' : goal.for ? ` from ${formatDuration(until - goal.for)} on` : ''
-      return { key: goal.probe, title: `${labelOf(goal.probe)}: ${bounds}${period}` }
+      return { key: goal.probe, title: describeGoalBriefly(lab, goal) + period }
     }),
     hints: [challenge.hint],
     reference: { ...starter, ...(solution as ParamValues) },

@@ -84,3 +84,7 @@ export function describeBounds(lab: AnyLab, { probe, atMost, atLeast, for: held 
 /** Describes a goal: "Wait p99 at most 300 ms". */
 export const describeGoal = (lab: AnyLab, goal: Goal): string =>
   `${lab.probes[goal.probe]?.label} ${describeBounds(lab, goal)}`
+
+/** Describes a goal as an item of a challenge's list: "Items lost: none". It leaves out how long the goal must hold. */
+export const describeGoalBriefly = (lab: AnyLab, goal: Goal): string =>
+  `${lab.probes[goal.probe]?.label ?? goal.probe}: ${goal.atMost === 0 ? 'none' : describeBounds(lab, { ...goal, for: 0 })}`

@@ -1,9 +1,10 @@
 import type { Millis } from '../base/units.ts'
 import type { Position } from '../sim/model.ts'
-import type { Task } from './design-slot.ts'
-import type { Condition, Goal, PlannedAct, Speed } from './lesson.ts'
+import type { DesignTask } from './design-slot.ts'
+import type { Goal, PlannedAct, Speed } from './lesson.ts'
 import type { Claim, ScenarioRecipe, StepControl, StepScreen } from './lesson-step.ts'
 import type { Params, ParamValues } from './param.ts'
+import type { TaskMiss } from './task-miss.ts'
 
 /**
  * The learner's work: a diagram's or class's source under `design`, settings by parameter name, or table cells by key. Links and
@@ -30,19 +31,6 @@ export interface TaskBase<P extends Params = Params> {
   readonly speed?: Speed
 }
 
-/** One way to miss a requirement. */
-export interface TaskMiss {
-  /** This explanation is shown if all of these hold at the end of the run and no earlier one applies. */
-  readonly when: readonly Claim[]
-  /**
-   * What went wrong and why. It must be true of every run that reaches it. `{name}` is a value at the end of the run.
-   * In a diagram task, `{state}` is the name of the learner's state at `showAt`.
-   */
-  readonly text: string
-  /** The failing run opens where this first holds. */
-  readonly showAt?: Condition
-}
-
 /** What must be true of a probe during one period of a script. */
 export interface Expectation extends Omit<Goal, 'for'> {
   readonly from: Millis
@@ -66,7 +54,8 @@ export interface Script {
 }
 
 /** A behaviour that a diagram must have. One that has the key of a design slot's task stands for that task in the course. */
-export interface DiagramRequirement extends Pick<Task, 'key' | 'fixed' | 'draw' | 'firstSeed' | 'until' | 'goals'> {
+export interface DiagramRequirement
+  extends Pick<DesignTask, 'key' | 'fixed' | 'draw' | 'firstSeed' | 'until' | 'goals'> {
   /** Shown in the task's list of requirements. Together with the problem, the titles state every limit that can fail. */
   readonly title: string
   /** The number of scenarios that `draw` generates. Defaults to 3. */
@@ -82,6 +71,8 @@ export interface DiagramTask<P extends Params = Params> extends TaskBase<P> {
   readonly kind: 'diagram'
   /** Checked in order, up to the first that fails. */
   readonly requirements: readonly DiagramRequirement[]
+  /** Design challenges only: a title for each goal of the single requirement. Each goal then has its own status. */
+  readonly goalTitles?: readonly string[]
   /** Settings that are part of the answer. */
   readonly controls?: readonly StepControl<P>[]
 }
@@ -128,9 +119,9 @@ export interface Verdict<Run> {
   readonly text: string
   /** Index of the requirement that failed. The earlier ones passed, and the later ones were not checked. */
   readonly failed?: number
-  /** Challenges only: whether each requirement was met in all runs. */
+  /** Challenges and design challenges only: whether each goal was met in all runs. */
   readonly met?: readonly boolean[]
-  /** Challenges only: the value that missed its goal, and the run that it comes from. */
+  /** Challenges and design challenges only: the value that missed its goal, and the run that it comes from. */
   readonly evidence?: string
   /** The failing run at the moment that shows the cause, or a passing run at its end. `end` is when it was judged. */
   readonly run?: { readonly scenario: Run; readonly position: Position; readonly end?: Millis }
@@ -148,7 +139,7 @@ export interface Verdict<Run> {
 
 /** Returns a design slot's task as a requirement of a diagram task. */
 export function requireDesignTask(
-  { tasks }: { readonly tasks: readonly Task[] },
+  { tasks }: { readonly tasks: readonly DesignTask[] },
   key: string,
   changes: Partial<DiagramRequirement> = {},
 ): DiagramRequirement {

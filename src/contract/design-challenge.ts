@@ -1,6 +1,6 @@
-import { describeGoal } from './condition.ts'
+import { describeGoalBriefly } from './condition.ts'
 import { type DiagramTask, requireDesignTask } from './course-task.ts'
-import { DESIGN, type DesignSlot, type Task, withVersionMarker } from './design-slot.ts'
+import { DESIGN, type DesignSlot, type DesignTask, withVersionMarker } from './design-slot.ts'
 import type { AnyLab } from './lab.ts'
 import { defaults, type Params } from './param.ts'
 import type { CourseTask } from './task-kinds.ts'
@@ -8,35 +8,31 @@ import type { CourseTask } from './task-kinds.ts'
 /** Number of test scenarios that a design must pass to solve a design challenge. */
 export const TASK_SCENARIO_COUNT = 10
 
-const MAX_METRICS = 3
-
 /** A slot's tasks build on each other, so each starts from the solution of the one before it. */
-function toDiagramTask(lab: AnyLab, slot: DesignSlot<AnyLab>, task: Task): DiagramTask {
-  const { key, text, hints, goals, fixed, solution, solvedWith = {} } = task
+function toDiagramTask(lab: AnyLab, slot: DesignSlot<AnyLab>, task: DesignTask): DiagramTask {
+  const { key, text, hints, goals, fixed, solution, solvedWith = {}, misses = [] } = task
   // Some probes exist only while a design is installed.
   const designed = slot.install(solution)
   const initial = defaults(lab.params as Params)
   const settings = Object.keys(solvedWith)
   const chart = designed.charts.find(({ shownWhen }) => shownWhen?.({ ...initial, ...fixed }) !== false)
+  const goalTitles = goals.map((goal) => task.goalTitles?.[goal.probe] ?? describeGoalBriefly(designed, goal))
   return {
     kind: 'diagram',
     key,
-    problem: `${text} Change the diagram until it meets this goal:`,
+    problem: `${text} ${settings.length > 0 ? 'Meet' : 'Change the diagram until it meets'} ${goals.length > 1 ? 'these goals' : 'this goal'}:`,
     starter: {
       [DESIGN]: slot.tasks[slot.tasks.indexOf(task) - 1]?.solution ?? withVersionMarker(slot.empty),
       ...Object.fromEntries(settings.map((name) => [name, initial[name]])),
     },
     controls: settings.map((param) => ({ param })),
-    requirements: [
-      requireDesignTask(slot, key, {
-        title: goals.map((goal) => describeGoal(designed, goal)).join('. '),
-        runs: TASK_SCENARIO_COUNT,
-      }),
-    ],
+    requirements: [requireDesignTask(slot, key, { title: goalTitles.join('. '), runs: TASK_SCENARIO_COUNT, misses })],
+    goalTitles,
     hints,
     reference: { [DESIGN]: solution, ...solvedWith },
     explanation: '',
-    screen: { metrics: goals.slice(0, MAX_METRICS).map(({ probe }) => probe), ...(chart && { chart: chart.key }) },
+    // Metrics would leave no room for the chart above the editor. The verdict gives the value that missed its goal.
+    screen: { metrics: [], ...(chart && { chart: chart.key }), ...task.screen },
     speed: lab.presets[0]?.speed ?? 1,
   }
 }

@@ -4,7 +4,9 @@ import type { CodeSlot } from './code-slot.ts'
 import type { DesignParts } from './design-parts.ts'
 import type { DesignWording } from './design-wording.ts'
 import type { Goal, PlannedAct } from './lesson.ts'
+import type { StepScreen } from './lesson-step.ts'
 import { type DesignParam, MAX_DESIGN_LENGTH, type Params, type ParamValues, type Setting } from './param.ts'
+import type { TaskMiss } from './task-miss.ts'
 
 /** The name of the parameter that holds a design, and the key of its diagram and view. */
 export const DESIGN = 'design'
@@ -94,7 +96,7 @@ export interface DesignCause {
 }
 
 /** A design exercise. Its test scenarios have fixed seeds, so only a design's behaviour decides the verdict. */
-export interface Task {
+export interface DesignTask {
   readonly key: string
   readonly title: string
   readonly text: string
@@ -110,6 +112,12 @@ export interface Task {
   readonly solution: string
   /** Settings that the solution also needs. The user's own values for these are used when checking a design. */
   readonly solvedWith?: ParamValues
+  /** States a goal, by its probe, where the probe's label and bounds would be unclear. */
+  readonly goalTitles?: Readonly<Record<string, string>>
+  /** If none applies, the verdict gives the design slot's own diagnosis. */
+  readonly misses?: readonly TaskMiss[]
+  /** The chart beside the picture. Defaults to the lab's first. */
+  readonly screen?: Pick<StepScreen, 'chart' | 'series'>
 }
 
 /** A lab's design templates and tasks. */
@@ -120,7 +128,7 @@ export interface DesignExercises {
   readonly reference: string
   /** The introductory diagram of the mechanism, offered as a template. */
   readonly exercise?: string
-  readonly tasks: readonly Task[]
+  readonly tasks: readonly DesignTask[]
 }
 
 /** An extension point where a user's state machine replaces the lab's mechanism. Implemented in `design/`. */
@@ -161,7 +169,7 @@ export const designOf = (params: ParamValues | undefined): string => String(para
 /** Returns the parameters whose user-chosen values apply when a task is checked. */
 export const tunableParamsOf = (
   { words }: Pick<DesignSlot<unknown>, 'words'>,
-  { fixed, solvedWith = {} }: Task,
+  { fixed, solvedWith = {} }: DesignTask,
 ): readonly string[] => [
   ...words.filter(({ kind, text }) => kind === 'slider' && !(text in fixed)).map(({ text }) => text),
   ...Object.keys(solvedWith),

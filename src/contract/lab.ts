@@ -78,6 +78,8 @@ export interface Diagram<P extends Params, World> extends Scoped {
    * only they connect, until they first occur.
    */
   readonly omits?: (params: Values<P>, taken: (part: string) => boolean) => readonly string[]
+  /** Omitted parts that some lesson steps show. Every step keeps their place, so that the layout stays the same. */
+  readonly reserves?: readonly string[]
   /** Keys of parts that belong to an alternative that runs but is not selected. They stay hidden when they occur. */
   readonly unselected?: (params: Values<P>) => readonly string[]
 }

@@ -85,7 +85,8 @@ function findCause(
   return quoteCaption(lab, scenario, goal.for ? time : 0, time)
 }
 
-function describeMiss(lab: AnyLab, goal: Goal, missed: Measurement): string {
+/** States the value that missed a goal, and the goal's bounds. */
+export function describeMiss(lab: AnyLab, goal: Goal, missed: Measurement): string {
   const label = lab.probes[goal.probe]?.label
   if (missed.unfinished || !Number.isFinite(missed.value)) return `${label}: not reached by the end of the run.`
   const bounds = goal.atMost === 0 ? 'zero' : describeBounds(lab, { ...goal, for: 0 })

@@ -1,4 +1,4 @@
-import { formatCount, formatQuantity, formatTimestamp, type Millis } from '../base/units.ts'
+import { formatCount, formatDuration, formatQuantity, formatTimestamp, type Millis } from '../base/units.ts'
 import { claimHolds, type DemonstrationResult, fillResultText } from '../contract/claim.ts'
 import { describeBounds, formatMeasurement } from '../contract/condition.ts'
 import type {
@@ -7,17 +7,23 @@ import type {
   SettingsRequirement,
   SettingsTask,
   TaskAnswer,
-  TaskMiss,
 } from '../contract/course-task.ts'
 import { labOf } from '../contract/derive.ts'
-import { DESIGN, type Diagnostic, describeViolatedInvariant, designOf } from '../contract/design-slot.ts'
+import {
+  DESIGN,
+  type DesignTask,
+  type Diagnostic,
+  describeViolatedInvariant,
+  designOf,
+} from '../contract/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { CourseTask } from '../contract/task-kinds.ts'
+import type { TaskMiss } from '../contract/task-miss.ts'
 import { buildScenario } from '../scenario/recipe.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { recipeWithAnswer, type TaskVerdict, toRunnableDiagram } from '../scenario/task-run.ts'
 import { LAST_EVENT } from '../scenario/valid-values.ts'
-import { checkChallenge } from './challenge-check.ts'
+import { checkChallenge, describeMiss } from './challenge-check.ts'
 import { checkCode } from './code-check.ts'
 import { type AnyRun, readProbe, runToCondition, startRun } from './condition.ts'
 import { takeReadings } from './demonstration.ts'
@@ -106,18 +112,31 @@ function describeMissedGoal(lab: AnyLab, { goals, until }: DiagramRequirement, r
   return cause === undefined ? measured : `${cause} ${measured}`
 }
 
+const toDesignTask = (requirement: DiagramRequirement, answer: TaskAnswer): DesignTask => ({
+  ...requirement,
+  text: '',
+  hints: ['', ''],
+  solution: '',
+  solvedWith: answer,
+})
+
+/** Explains a failed test run with the requirement's own misses, if one applies. */
+function explainResult(lab: AnyLab, { misses = [], until }: DiagramRequirement, result: DesignTaskResult) {
+  const { broken, failsAt, scenario } = result
+  if (misses.length === 0 || broken !== undefined) return undefined
+  return explainMiss(lab, scenario, misses, measure(lab, scenario, until), failsAt)
+}
+
 function* tryDiagram(base: AnyLab, requirement: DiagramRequirement, answer: TaskAnswer): Generator<Trial> {
-  const { misses = [], runs = DEFAULT_RUNS, scripts = [], until } = requirement
+  const { runs = DEFAULT_RUNS, scripts = [], until } = requirement
   const lab = labOf(base, answer)
-  const test = { ...requirement, text: '', hints: ['', ''], solution: '', solvedWith: answer } as const
+  const test = toDesignTask(requirement, answer)
   for (let index = 0; index < runs; index++) {
     const result = runDesignTask(base, test, answer, index)
     const { scenario, failsAt } = result
     if (result.passed) yield { run: { scenario, position: endOf(until) } }
     else {
-      const explains = misses.length > 0 && result.broken === undefined
-      const missed = explains ? explainMiss(lab, scenario, misses, measure(lab, scenario, until), failsAt) : undefined
-      yield missed ?? {
+      yield explainResult(lab, requirement, result) ?? {
         run: { scenario, position: endOf(failsAt), end: until },
         cause: describeMissedGoal(lab, requirement, result),
       }
@@ -155,6 +174,34 @@ function judge(requirements: readonly Iterable<Trial>[]): TaskVerdict {
   return { passed: true, text, ...shown }
 }
 
+/** Judges each goal of a design challenge on all test runs. The first run that misses the first missed goal decides. */
+function judgeGoals(base: AnyLab, requirement: DiagramRequirement, answer: TaskAnswer): TaskVerdict {
+  const { goals, runs = DEFAULT_RUNS, until } = requirement
+  const lab = labOf(base, answer)
+  const test = toDesignTask(requirement, answer)
+  const results = Array.from({ length: runs }, (_, index) => runDesignTask(base, test, answer, index))
+  const runOf = ({ failsAt, scenario }: DesignTaskResult) => ({ scenario, position: endOf(failsAt), end: until })
+  const broken = results.find((result) => result.broken !== undefined)
+  if (broken) return { passed: false, text: describeMissedGoal(lab, requirement, broken), run: runOf(broken) }
+  const met = goals.map((_, index) => results.every((result) => result.goals[index]!.passed))
+  const index = met.indexOf(false)
+  if (index < 0) {
+    const run = { scenario: results.at(-1)!.scenario, position: endOf(until) }
+    return { passed: true, text: `Your design met every goal in all ${runs} test runs.`, met, run }
+  }
+  const misses = results.filter((result) => !result.goals[index]!.passed)
+  const deciding = misses[0]!
+  const explained = explainResult(lab, requirement, deciding)
+  const run = explained?.run ?? runOf(deciding)
+  const cause = explained?.cause ?? deciding.cause
+  // A miss of the task's own states its values.
+  const measured = explained ? '' : describeMiss(lab, goals[index]!, deciding.goals[index]!)
+  const count = `${misses.length} of ${runs} test runs missed this goal, including the one shown.`
+  const judged = run.position.time < until ? ` Goals are judged at ${formatDuration(until)}.` : ''
+  const evidence = `${cause && measured ? `${measured} ` : ''}${count}${judged}`
+  return { passed: false, text: cause ?? measured, met, evidence, run }
+}
+
 /** Leads a verdict with the first line that did not run. A cause would describe another diagram than the learner drew. */
 function leadWithIgnoredLine(verdict: TaskVerdict, diagnostics: readonly Diagnostic[]): TaskVerdict {
   const [first, ...others] = diagnostics.filter(({ severity }) => severity === 'left out')
@@ -173,7 +220,9 @@ function checkDiagram(lab: AnyLab, task: DiagramTask, answer: TaskAnswer): TaskV
   const { runs, diagnostics } = slot.review(text)
   if (runs) {
     const runnable = toRunnableDiagram(lab, answer)
-    const verdict = judge(task.requirements.map((requirement) => tryDiagram(lab, requirement, runnable)))
+    const verdict = task.goalTitles
+      ? judgeGoals(lab, task.requirements[0]!, runnable)
+      : judge(task.requirements.map((requirement) => tryDiagram(lab, requirement, runnable)))
     return leadWithIgnoredLine(verdict, diagnostics)
   }
   const error = diagnostics.find(({ severity }) => severity === 'stops')

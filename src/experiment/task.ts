@@ -1,6 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import { labOf } from '../contract/derive.ts'
-import { DESIGN, type Task, tunableParamsOf } from '../contract/design-slot.ts'
+import { DESIGN, type DesignTask, tunableParamsOf } from '../contract/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { defaults } from '../contract/param.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -22,7 +22,12 @@ export interface DesignTaskResult extends ChallengeResult {
  * Generates one test scenario. Its seed depends only on the task and `scenarioIndex`, so every design meets the same
  * faults. Only the user settings in `tunableParamsOf` apply.
  */
-export function taskScenario(lab: AnyLab, task: Task, settings: Scenario['params'], scenarioIndex: number): Scenario {
+export function taskScenario(
+  lab: AnyLab,
+  task: DesignTask,
+  settings: Scenario['params'],
+  scenarioIndex: number,
+): Scenario {
   const random = new Random(seededStreams((task.firstSeed ?? 0) + scenarioIndex, ['scenario']), 0)
   const between = (min: number, max: number): number => min + random.below(max - min + 1)
   const counted = [DESIGN, ...tunableParamsOf(lab.designSlot!, task)]
@@ -32,7 +37,7 @@ export function taskScenario(lab: AnyLab, task: Task, settings: Scenario['params
 }
 
 /** Returns the time from which a run misses a goal until its end, or from which it violates an invariant. */
-function findFailureTime(lab: AnyLab, scenario: Scenario, { goals, until }: Task): Millis | undefined {
+function findFailureTime(lab: AnyLab, scenario: Scenario, { goals, until }: DesignTask): Millis | undefined {
   const run = startRun(lab, scenario)
   let since: Millis | undefined
   run.observer = {
@@ -53,7 +58,7 @@ function findFailureTime(lab: AnyLab, scenario: Scenario, { goals, until }: Task
  */
 export function runDesignTask(
   baseLab: AnyLab,
-  task: Task,
+  task: DesignTask,
   settings: Scenario['params'],
   scenarioIndex: number,
 ): DesignTaskResult {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { TASK_SCENARIO_COUNT } from '../../src/contract/design-challenge.ts'
-import { type Task, withVersionMarker } from '../../src/contract/design-slot.ts'
+import { type DesignTask, withVersionMarker } from '../../src/contract/design-slot.ts'
 import { startPhrase } from '../../src/contract/design-wording.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { findViolatedInvariant } from '../../src/experiment/challenge.ts'
@@ -22,7 +22,7 @@ export function designSlotContract(lab: AnyLab, draws = 30, designSlot = lab.des
     [...searchForViolation(lab, sought, { ...tasks[0]!.fixed, design }, 1, 20)].at(-1)?.found
   const worlds = (count: number) => Array.from({ length: count }, (_, world) => world)
   const fails =
-    (task: Task, design: string, settings = {}) =>
+    (task: DesignTask, design: string, settings = {}) =>
     (world: number) =>
       !runDesignTask(lab, task, { ...settings, design }, world).passed
 

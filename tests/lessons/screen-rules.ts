@@ -38,7 +38,8 @@ function* checkDiagram(lab: AnyLab, step: LessonStep, result: DemonstrationResul
   const stop = 'part' in pauseAt ? pauseAt.part : 'at which it pauses'
   const named = [
     ...listTermTargets(step).filter((target) => target.includes('.')),
-    ...(why ? [why.part] : []),
+    // Without a diagram, Why explains any transition of a system.
+    ...(why && (drawn.length > 0 || !lab.derive) ? [why.part] : []),
     ...(stepThrough === undefined ? [] : [stop]),
   ]
   for (const name of named) if (!drawn.includes(name)) yield `the diagram has no state or part ${name}, only: ${drawn}`

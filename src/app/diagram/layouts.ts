@@ -56,7 +56,7 @@ export function selectPrerendered(
   variant: DiagramVariant,
 ): DiagramLayout[] {
   const match = drawings
-    .filter(({ omit }) => omit.every((part) => variant.omit.includes(part)))
+    .filter(({ omit }) => omit.every((part) => variant.omit.includes(part) && !variant.reserved?.includes(part)))
     .sort((a, b) => b.omit.length - a.omit.length)
     .find(({ key, omit }) => key === variantKey(lab, diagram, { ...variant, omit }))
   if (!match) return []

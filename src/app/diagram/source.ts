@@ -84,6 +84,8 @@ export interface DiagramVariant {
   /** Top-level states only. */
   readonly compact: boolean
   readonly omit: readonly string[]
+  /** Omitted parts that keep their place in the layout. */
+  readonly reserved?: readonly string[] | undefined
 }
 
 /** Returns a hash of a diagram variant's content. It is the same for all layouts. */

@@ -36,7 +36,7 @@ export function useDiagramLayout(
   }
 }
 
-function useLoadedLayouts({ lab, diagram, compact = false, omitted = [], subscribe }: DiagramProps) {
+function useLoadedLayouts({ lab, diagram, compact = false, omitted = [], steady, subscribe }: DiagramProps) {
   const [layouts, setLayouts] = useState<readonly LoadedLayout[]>()
   const omittedKeys = omitted.join(' ')
   useEffect(() => {
@@ -47,7 +47,8 @@ function useLoadedLayouts({ lab, diagram, compact = false, omitted = [], subscri
       notes = formatNodeNotes(highlight[diagram.key] ?? { current: [] })
     })
     unsubscribe()
-    loadLayouts(lab, diagram, { compact, omit: omittedKeys.split(' ') }, notes).then(
+    const reserved = steady ? diagram.reserves : undefined
+    loadLayouts(lab, diagram, { compact, omit: omittedKeys.split(' '), reserved }, notes).then(
       (loaded) => isCancelled || setLayouts(loaded.map((layout) => ({ ...layout, lab, diagram }))),
       // Throwing from an updater passes the error to the nearest error boundary.
       (error: unknown) =>
@@ -59,6 +60,6 @@ function useLoadedLayouts({ lab, diagram, compact = false, omitted = [], subscri
     return () => {
       isCancelled = true
     }
-  }, [lab, diagram, compact, omittedKeys, subscribe])
+  }, [lab, diagram, compact, omittedKeys, steady, subscribe])
   return layouts
 }

@@ -132,7 +132,7 @@ const cause: LessonStep<ShopParams> = {
   pauseAt: { at: 25_000 },
   from: 2000,
   speed: 5,
-  screen: { ...screen, pictureHeight: 230, diagram: 'status', metrics: [successRate, databaseQueue] },
+  screen: { ...screen, metrics: [successRate, databaseQueue] },
   prediction: {
     question: 'What is wrong at 25 s, long after the slowdown has ended?',
     options: [

@@ -83,7 +83,7 @@ export function Queue({
         </svg>
         {marks.map(([length, name]) => (
           <span
-            key={name}
+            key={`${length} ${name}`}
             className="queue-mark"
             aria-hidden
             style={{ right: `calc(3px + (100% - 6px) * ${Math.min(1, length / full)})` }}

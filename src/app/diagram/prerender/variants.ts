@@ -30,7 +30,7 @@ function nearbySettings(lab: AnyLab): ParamValues[] {
 
 /**
  * Lists the versions of a diagram to prerender. Settings hide different transitions, so this includes the first
- * preset's version, the complete diagram, and enough others to give all likely settings a close match.
+ * preset's version, the complete diagram, the lesson's, and enough others to give all likely settings a close match.
  */
 export function listDiagramVariants(lab: AnyLab, diagram: LabDiagram): DiagramVariant[] {
   const presets = presetSettings(lab)
@@ -50,5 +50,7 @@ export function listDiagramVariants(lab: AnyLab, diagram: LabDiagram): DiagramVa
   cover([...nearbySettings(lab).map(initial), ...later], MAX_HIDDEN_PARTS)
   const forms = getDiagramDefinition(lab, diagram).kind === 'machine' ? [true, false] : [false]
   const variants = omissions.flatMap((omit) => forms.map((compact) => ({ omit, compact })))
+  const { reserves } = diagram
+  if (reserves) variants.push({ omit: omissions[0]!.filter((part) => !reserves.includes(part)), compact: forms[0]! })
   return [...new Map(variants.map((variant) => [variantKey(lab, diagram, variant), variant])).values()]
 }

@@ -9,6 +9,7 @@ import { useProgress } from '../../state/progress.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
 import { findNextLab, findNextStep, LESSON } from '../sequence/sequence.ts'
 import { focusStepTitle } from './focus.ts'
+import { ResultCue } from './ResultCue.tsx'
 
 export interface StepProps {
   readonly lab: AnyLab
@@ -57,6 +58,7 @@ export function StepButtons(props: StepProps) {
   const nextLab = findNextLab(lab.id)
   return (
     <footer>
+      {active.reached && !active.step.turn && <ResultCue key={active.step.key} />}
       <button type="button" className={primary ? 'button primary step-action' : 'button step-action'} onClick={run}>
         {label}
       </button>

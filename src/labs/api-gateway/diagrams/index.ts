@@ -63,6 +63,7 @@ export const diagrams: readonly Diagram<typeof params, GatewayWorld>[] = [
     tab: 'Routing and retries',
     highlight: attemptRates,
     omits: (_, taken) => unlessTaken(['crashes', 'spreads'], taken),
+    reserves: ['crashes', 'spreads'],
   },
   {
     key: 'breaker',

@@ -1,4 +1,4 @@
-import type { Task } from '../../../contract/design-slot.ts'
+import type { DesignTask } from '../../../contract/design-slot.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe } from '../../../design/driver.ts'
 import type { ScalingWorld } from '../model/world.ts'
@@ -9,7 +9,7 @@ import { designDriver } from './driver.ts'
 const MINUTE = 60_000
 const steady = { loadShape: 'steady', rate: 300, minInstances: 1, maxInstances: 20 }
 
-const busyHour: Pick<Task, 'draw' | 'until'> = {
+const busyHour: Pick<DesignTask, 'draw' | 'until'> = {
   draw: (between) => {
     const at = between(MINUTE, 5 * MINUTE)
     return [
@@ -34,7 +34,7 @@ const cooling = (cpu: string, add = 'add'): readonly string[] => [
   'Cooldown --> Stable : after 20 s',
 ]
 
-const tasks: readonly Task[] = [
+const tasks: readonly DesignTask[] = [
   {
     key: 'add',
     title: 'Scale up under load',
@@ -98,6 +98,7 @@ const tasks: readonly Task[] = [
   },
   {
     key: 'spike',
+    goalTitles: { desired: 'Instances at the end: at most 19' },
     title: 'Survive the spike',
     text: 'After about 20 minutes, the load jumps by a factor of 8 to 10. Each instance serves 250 requests per second.',
     fixed: steady,

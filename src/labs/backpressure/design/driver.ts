@@ -1,3 +1,4 @@
+import type { Millis } from '../../../base/units.ts'
 import { DesignDriver, getDesignCounter, incrementDesignCounter } from '../../../design/driver.ts'
 import { type Signal, signalOf } from '../../../engines/backpressure/queue.ts'
 import { type PressureContext, type PressureWorld, totalLost } from '../model/world.ts'
@@ -54,6 +55,48 @@ export const designDriver = new DesignDriver<PressureWorld, PressureParams>(para
 export const currentSignal = ({ queue, designSlot }: PressureWorld): Signal =>
   designSlot ? ((designSlot.answer || 'green') as Signal) : signalOf(queue.state)
 
+/** The readings that keep their value while the queue's size changes. */
+const FIXED_READINGS = ['high mark', 'low mark', 'capacity']
+
+/** A queue size at which the user's diagram takes an arrow. `label` names the state that the arrow leads to. */
+export interface DesignThreshold {
+  readonly size: number
+  readonly label: string
+}
+
+/**
+ * Returns the sizes at which a condition of the user's diagram changes its value, in rising order. Where several
+ * conditions share a size, the one for a growing queue names it. Conditions that need other readings are left out.
+ */
+export function listDesignThresholds(
+  world: PressureWorld,
+  values: PressureParams,
+  now: Millis,
+): readonly DesignThreshold[] {
+  const { designSlot, config, queue } = world
+  if (!designSlot || designSlot.code) return []
+  const { arrows, flowchart, states } = designDriver.getDesign(world)
+  const labels = new Map<number, string>()
+  for (const { compared, guard, to } of arrows) {
+    const varying = compared.filter(({ name }) => !FIXED_READINGS.includes(name))
+    if (!guard || varying.length !== 1 || varying[0]!.name !== 'size') continue
+    const holdsAt = (size: number): boolean => {
+      const supposed = { ...world, queue: { ...queue, fifo: { size } } }
+      return guard.read({ instance: designSlot.instances[0]!, member: 0, world: supposed, params: values, now }) !== 0
+    }
+    const isRising = holdsAt(config.capacity)
+    if (holdsAt(0) === isRising) continue
+    let [below, size] = [0, config.capacity]
+    while (size - below > 1) {
+      const middle = Math.floor((below + size) / 2)
+      if (holdsAt(middle) === isRising) size = middle
+      else below = middle
+    }
+    if (isRising || !labels.has(size)) labels.set(size, flowchart ? '' : states[states[to!]!.outer]!.name)
+  }
+  return [...labels].map(([size, label]) => ({ size, label })).sort((a, b) => a.size - b.size)
+}
+
 /** Attributes a lost item to the user's design, and records the queue depth if the first one came despite a signal. */
 export function blameDesignForLoss(world: PressureWorld, ctx: PressureContext): void {
   designDriver.blame(world, ctx, 'loses')
@@ -67,7 +110,11 @@ export function evaluateDesign(world: PressureWorld, ctx: PressureContext, item:
   const before = currentSignal(world)
   const { answer } = designDriver.decide(world, ctx)
   designDriver.compare(world, ctx, item, answer, signalOf(world.queue.state))
-  if (answer !== 'green' && world.queue.fifo.size === 0) designDriver.blame(world, ctx, 'starves')
+  if (world.queue.fifo.size === 0) {
+    const isAwaited = world.producers.some(({ signal }) => signal !== 'green') || before !== 'green'
+    if (answer !== 'green') designDriver.blame(world, ctx, 'starves')
+    else if (isAwaited && ctx.params.feedbackDelay > 0) designDriver.blame(world, ctx, 'resumesLate')
+  }
   if (answer === before) return false
   incrementDesignCounter(world, 'signals')
   if (before === 'green' && getDesignCounter(world, 'losses') === 0)

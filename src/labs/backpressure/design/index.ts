@@ -1,4 +1,4 @@
-import type { Task } from '../../../contract/design-slot.ts'
+import type { DesignTask } from '../../../contract/design-slot.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe } from '../../../design/driver.ts'
 import { updateDesignSignal } from '../model/transitions.ts'
@@ -6,7 +6,7 @@ import type { PressureContext, PressureWorld } from '../model/world.ts'
 import type { PressureParams } from '../params/index.ts'
 import { currentSignal, designDriver } from './driver.ts'
 
-const overload: Pick<Task, 'fixed' | 'draw' | 'until'> = {
+const overload: Pick<DesignTask, 'fixed' | 'draw' | 'until'> = {
   fixed: { offered: 130 },
   draw: (between) => [
     { at: between(3000, 10_000), do: 'slow' },
@@ -30,7 +30,7 @@ const marks = (up: string, down: string, ...more: readonly string[]): string =>
     ...more,
   )
 
-const tasks: readonly Task[] = [
+const tasks: readonly DesignTask[] = [
   {
     key: 'lossless',
     title: 'Lose nothing',
@@ -146,6 +146,11 @@ export const designSlot: DesignSlotDeclaration<PressureWorld, PressureParams> = 
       text: ({ state, decision }) =>
         `${state} still signals ${decision} when the queue is empty, so the consumer runs out of work.`,
       needsExit: true,
+    },
+    resumesLate: {
+      below: ['served', 'utilisation'],
+      text: ({ arrow }) =>
+        `${arrow} turns the signal green too late: the queue runs empty before the signal reaches the producers.`,
     },
     flaps: {
       above: ['signals'],

@@ -4,12 +4,12 @@ import {
   requireScripts,
   type Script,
   type SettingsRequirement,
-  type TaskMiss,
 } from '../../../contract/course-task.ts'
 import { metric } from '../../../contract/declare.ts'
 import { VERSION_MARKER } from '../../../contract/design-slot.ts'
 import type { StepScreen } from '../../../contract/lesson-step.ts'
 import type { CourseTask } from '../../../contract/task-kinds.ts'
+import type { TaskMiss } from '../../../contract/task-miss.ts'
 import { stateDiagram } from '../../../design/design-slot.ts'
 import { designSlot } from '../design/index.ts'
 import type { params } from '../params/index.ts'

@@ -7,7 +7,7 @@ import type { Signal } from '../../../engines/backpressure/queue.ts'
 import { arrivalTimeAt } from '../../../engines/backpressure/timed-queue.ts'
 import { pressureThreshold, rejectThreshold, resumeThreshold } from '../../../engines/backpressure/watermarks.ts'
 import { total } from '../../../kits/flows/counter.ts'
-import { currentSignal } from '../design/driver.ts'
+import { currentSignal, type DesignThreshold, listDesignThresholds } from '../design/driver.ts'
 import { baseRateOf, effectiveCapacity, isCompliant, isSignalDriven, totalBaseRate } from '../model/config.ts'
 import { type SignalInTransit, signalsInTransit } from '../model/in-flight.ts'
 import { desiredRateAt, rateAt } from '../model/producers.ts'
@@ -64,6 +64,8 @@ export interface QueueViewData {
   readonly rejectAt: number
   /** True while a design runs that has thresholds of its own instead of the watermarks. */
   readonly ignoresMarks: boolean
+  /** The thresholds of that design. */
+  readonly ownMarks: readonly DesignThreshold[]
   readonly peakDepth: number
   /** Wait time of the oldest item, or NaN if the queue is empty. */
   readonly headWait: Millis
@@ -131,6 +133,7 @@ export function readQueueView(world: PressureWorld, params: PressureParams, now:
     resumeAt: resumeThreshold(config),
     rejectAt: rejectThreshold(config),
     ignoresMarks: world.designSlot !== undefined && !world.designSlot.code && !/mark/i.test(world.designSlot.text),
+    ownMarks: listDesignThresholds(world, params, now),
     peakDepth: queue.peakDepth,
     headWait: depth > 0 ? now - arrivalTimeAt(queue.fifo, 0) : NaN,
     blocked: queue.blocked.size,

@@ -1,4 +1,4 @@
-import type { Task } from '../../../contract/design-slot.ts'
+import type { DesignTask } from '../../../contract/design-slot.ts'
 import type { PlannedAct } from '../../../contract/lesson.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe, getDesignCounter } from '../../../design/driver.ts'
@@ -11,7 +11,7 @@ const down = (at: number, lasts: number): readonly PlannedAct[] => [
   { at: at + lasts, set: { backend: 'up' } },
 ]
 
-const outage: Pick<Task, 'draw' | 'until'> = {
+const outage: Pick<DesignTask, 'draw' | 'until'> = {
   draw: (between) => down(between(5000, 15_000), between(20_000, 40_000)),
   until: 80_000,
 }
@@ -28,7 +28,7 @@ const REJECTS = 'Open : call / reject'
 const ONE_PROBE = ['HalfOpen : call [in flight >= 1] / reject', 'HalfOpen --> Closed : success']
 const PROBING = [REJECTS, 'Open --> HalfOpen : after 2 s', ...ONE_PROBE, 'HalfOpen --> Open : failure']
 
-const tasks: readonly Task[] = [
+const tasks: readonly DesignTask[] = [
   {
     key: 'stop',
     title: 'Stop calling',

@@ -1,4 +1,4 @@
-import type { Task } from '../../../contract/design-slot.ts'
+import type { DesignTask } from '../../../contract/design-slot.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import type { ReleaseWorld } from '../model/world.ts'
 import type { ReleaseParams } from '../params/index.ts'
@@ -6,7 +6,7 @@ import { designDriver } from './driver.ts'
 
 /** Draws a release that is equally likely to match the old error rate or to exceed it by 30 percentage points. */
 const releaseAt =
-  (oldErrors: number): Task['draw'] =>
+  (oldErrors: number): DesignTask['draw'] =>
   (between) => [
     {
       at: 1000 * between(5, 15),
@@ -15,7 +15,35 @@ const releaseAt =
     },
   ]
 
-const right = { probe: 'right', atLeast: 1 }
+const isBad = { value: 'param.newErrors', above: 'param.oldErrors' }
+const RATES = 'It fails {param.newErrors} of requests, and the stable version {param.oldErrors}.'
+
+/** What all tasks ask for, and the four ways to miss it. */
+const correctVerdict: Pick<DesignTask, 'goals' | 'goalTitles' | 'misses'> = {
+  goals: [{ probe: 'right', atLeast: 1 }],
+  goalTitles: { right: 'Within 5 min, roll back every bad release and promote every good one' },
+  misses: [
+    {
+      when: [{ value: 'rolledBack', equals: 1 }],
+      text: `Your design rolled back a good release. ${RATES}`,
+      showAt: { probe: 'rolledBack', atLeast: 1 },
+    },
+    {
+      when: [{ value: 'promoted', equals: 1 }],
+      text: `Your design never decided “roll back”, so a bad release reached all users. ${RATES}`,
+      showAt: { probe: 'promoted', atLeast: 1 },
+    },
+    {
+      when: [isBad],
+      text: `A bad release was still running after 5 min: your design had not decided “roll back”. ${RATES}`,
+    },
+    {
+      when: [],
+      text: 'A good release had not been promoted after 5 min. Each step waits out its pause, unless your design decides “widen”.',
+    },
+  ],
+}
+
 const WORSE = 'window ends [requests seen >= 100 and new errors > old errors + 15%]'
 
 const abortsAt = (rule: string, ...more: readonly string[]): string =>
@@ -27,7 +55,7 @@ const abortsAt = (rule: string, ...more: readonly string[]): string =>
     ...more,
   )
 
-const tasks: readonly Task[] = [
+const tasks: readonly DesignTask[] = [
   {
     key: 'back',
     title: 'Roll back a bad release',
@@ -35,7 +63,7 @@ const tasks: readonly Task[] = [
     fixed: { newErrors: 0.3 },
     draw: releaseAt(0),
     until: 300_000,
-    goals: [right],
+    ...correctVerdict,
     hints: [
       'A release that nobody stops reaches all users.',
       'When a “window ends”, look at “new errors” and answer “roll back”.',
@@ -49,7 +77,7 @@ const tasks: readonly Task[] = [
     fixed: {},
     draw: (between) => releaseAt(between(5, 20) / 100)(between),
     until: 300_000,
-    goals: [right],
+    ...correctVerdict,
     hints: [
       'A fixed threshold also rejects good releases when a dependency fails.',
       'Compare with “old errors”, once there are enough “requests seen”.',
@@ -63,7 +91,7 @@ const tasks: readonly Task[] = [
     fixed: { pause: 600_000 },
     draw: releaseAt(0.01),
     until: 300_000,
-    goals: [right],
+    ...correctVerdict,
     hints: ['A pause is there to gather evidence.', 'Answer “widen” once a window contains enough requests.'],
     solution: abortsAt(WORSE, 'Watching : window ends [requests seen >= 800 * share] / widen'),
   },

@@ -36,6 +36,7 @@ export const diagrams: readonly Diagram<typeof params, ReleaseWorld>[] = [
       }
     },
     omits: unusedEdges,
+    reserves: ['fails', ...stuck],
   },
   { key: 'judge', tab: 'Analysis', highlight: () => ({ current: [] }) },
   {

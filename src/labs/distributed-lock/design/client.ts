@@ -1,4 +1,4 @@
-import type { Task } from '../../../contract/design-slot.ts'
+import type { DesignTask } from '../../../contract/design-slot.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe } from '../../../design/driver.ts'
 import type { LockWorld } from '../model/world.ts'
@@ -19,8 +19,9 @@ const holding = (rule: string): string =>
 
 const CHECK_FIRST = holding('write / look first')
 
-/** Task setup: two clients run for a minute, with a fault about every five seconds. */
-const withRepeatedFault = (fault: string): Pick<Task, 'fixed' | 'draw' | 'until' | 'goals'> => ({
+/** Two clients run for a minute, with a fault about every five seconds. */
+const withRepeatedFault = (fault: string): Pick<DesignTask, 'fixed' | 'draw' | 'until' | 'goals' | 'screen'> => ({
+  screen: { chart: 'conflicts' },
   fixed: {
     clients: 2,
     workDistribution: 'constant',
@@ -38,7 +39,7 @@ const withRepeatedFault = (fault: string): Pick<Task, 'fixed' | 'draw' | 'until'
   ],
 })
 
-const tasks: readonly Task[] = [
+const tasks: readonly DesignTask[] = [
   {
     key: 'clock',
     title: 'Stop when the lock expires',
@@ -65,8 +66,8 @@ const tasks: readonly Task[] = [
     key: 'alone',
     title: 'Client checks are not enough',
     text:
-      'Some writes are delayed by 3.5 s in the network. Try any client design, then change “Fencing token check” ' +
-      'under Settings.',
+      'Some writes are delayed by 3.5 s in the network. First try any client design, and then the setting “Fencing ' +
+      'token check”.',
     ...withRepeatedFault('delayWrite'),
     hints: [
       'The lock can expire between the client’s check and the arrival of its write.',

@@ -1,4 +1,4 @@
-import type { Task } from '../../../contract/design-slot.ts'
+import type { DesignTask } from '../../../contract/design-slot.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe } from '../../../design/driver.ts'
 import { syncLockWithDesign } from '../model/node.ts'
@@ -7,7 +7,7 @@ import type { LockParams } from '../params/index.ts'
 import { designDriver } from './driver.ts'
 
 const fixed = { workDistribution: 'constant', thinkTime: 200 }
-const crashes: Task['draw'] = (between) =>
+const crashes: DesignTask['draw'] = (between) =>
   [2000, 6000, 10_000].map((at) => ({ at: at + between(0, 2000), do: 'crash' }))
 const safetyGoals = (writes: number) => [
   { probe: 'conflictsSoFar', atMost: 0 },
@@ -19,7 +19,7 @@ const ONE_HOLDER = ['[*] --> Free', 'Free --> Held : acquire', 'Held --> Free : 
 const EXPIRING = [...ONE_HOLDER, 'Held --> Free : after ttl']
 const EXTENDING = [...EXPIRING, 'Held --> Held : extend [valid]']
 
-const tasks: readonly Task[] = [
+const tasks: readonly DesignTask[] = [
   {
     key: 'one',
     title: 'One holder',

@@ -131,7 +131,14 @@ const machineLabels = ({ ttl }: LockParams): Readonly<Record<string, string>> =>
 export const diagrams: readonly Diagram<typeof params, LockWorld>[] = [
   { key: 'acquisition', tab: 'Acquisition', highlight: sequenceHighlight('acquisition') },
   { key: 'holding', tab: 'Holding', highlight: sequenceHighlight('holding') },
-  { key: 'life', tab: 'Life cycle', highlight: lifeHighlight, labels: machineLabels, omits: lifeOmits },
+  {
+    key: 'life',
+    tab: 'Life cycle',
+    highlight: lifeHighlight,
+    labels: machineLabels,
+    omits: lifeOmits,
+    reserves: ['refuses', 'refusesAgain'],
+  },
   { key: 'client', tab: 'Clients', highlight: clientHighlight, omits: clientOmits },
   { key: 'storage', tab: 'Storage', highlight: storageHighlight, omits: storageOmits },
   { key: 'election', tab: 'Election', highlight: electionHighlight, omits: electionOmits },

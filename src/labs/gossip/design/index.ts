@@ -1,4 +1,4 @@
-import { designOf, type Task } from '../../../contract/design-slot.ts'
+import { type DesignTask, designOf } from '../../../contract/design-slot.ts'
 import { isCode, type ParamValues } from '../../../contract/param.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe } from '../../../design/driver.ts'
@@ -13,6 +13,7 @@ const runsCode = (values: ParamValues): boolean => isCode(designOf(values))
 const NODES = 8
 /** Other nodes use a long suspicion timeout, so that a design cannot rely on them to detect failures. */
 const fixed = { loss: 0, probeInterval: 1000, suspicionMultiplier: 10, localHealth: false }
+const screen = { chart: 'members' }
 const crash = (at: number) => ({ at, do: 'crash', with: { node: 1 } })
 const NO_FALSE_POSITIVES = { probe: 'buriedAlive', atMost: 0 }
 
@@ -22,10 +23,13 @@ const stall = (at: number) => [
   { at: at + 3000, do: 'distance', with: { node: 1, delay: 0 } },
 ]
 
-const stallThenCrash: Task['draw'] = (between) => [...stall(between(2000, 20_000)), crash(between(30_000, 40_000))]
+const stallThenCrash: DesignTask['draw'] = (between) => [
+  ...stall(between(2000, 20_000)),
+  crash(between(30_000, 40_000)),
+]
 
 /** The group shrinks to three nodes or grows to 32. Node 1 stalls four times, and crashes. */
-const smallOrLarge: Task['draw'] = (between) => [
+const smallOrLarge: DesignTask['draw'] = (between) => [
   ...(between(0, 1) === 0
     ? [3, 4, 5, 6, 7].map((node) => ({ at: 100, do: 'leave', with: { node } }))
     : Array.from({ length: MAX_JOINS }, () => ({ at: 100, do: 'join' }))),
@@ -52,12 +56,15 @@ const waiting = (wait: string): string =>
     'Alive --> Dead : declared dead',
   )
 
-const tasks: readonly Task[] = [
+const tasks: readonly DesignTask[] = [
   {
     key: 'notice',
     title: 'Detect a crash',
-    text: 'Each node probes one peer per second. Node 1 crashes.',
+    text:
+      'Your diagram is node 0’s failure detector. It runs once for each member, and shows the state of node 1. Each ' +
+      'node probes one peer per second, and node 1 crashes.',
     fixed,
+    screen,
     draw: (between) => [crash(between(5000, 20_000))],
     until: 40_000,
     goals: [{ probe: 'unburied', atMost: 10_000 }, NO_FALSE_POSITIVES],
@@ -79,6 +86,7 @@ const tasks: readonly Task[] = [
       'Node 1 is slow for 3 s and crashes later. React to the crash just as quickly, but never declare a running ' +
       'node dead.',
     fixed,
+    screen,
     draw: stallThenCrash,
     until: 60_000,
     goals: [{ probe: 'trustedDead', atMost: 10_000 }, { probe: 'doubtedAlive', atMost: 300_000 }, NO_FALSE_POSITIVES],
@@ -95,6 +103,7 @@ const tasks: readonly Task[] = [
       'Node 1 stalls and later crashes. Mark it alive when it refutes a suspicion. Otherwise declare it dead ' +
       'before the other nodes do.',
     fixed,
+    screen,
     draw: stallThenCrash,
     until: 60_000,
     goals: [{ probe: 'doubtedAlive', atMost: 12_000 }, { probe: 'waited', atMost: 6000 }, NO_FALSE_POSITIVES],
@@ -111,6 +120,7 @@ const tasks: readonly Task[] = [
       'The cluster has 3 or 32 nodes, and updates are only piggybacked on probes. Refutation takes longer in the ' +
       'large cluster.',
     fixed,
+    screen,
     draw: smallOrLarge,
     until: 80_000,
     goals: [{ probe: 'waitedPerDoubling', atMost: 2600 }, NO_FALSE_POSITIVES],
@@ -122,6 +132,8 @@ const tasks: readonly Task[] = [
     solution: waiting('3 s + members * 250 ms'),
   },
 ]
+
+const ANY_MEMBER = 'The picture marks that node, while the diagram always follows node 1.'
 
 /** Runs a user-designed failure detector on one node of a SWIM cluster. */
 export const designSlot: DesignSlotDeclaration<GossipWorld, GossipParams> = {
@@ -161,11 +173,11 @@ export const designSlot: DesignSlotDeclaration<GossipWorld, GossipParams> = {
   causes: {
     buriedAlive: {
       above: ['buriedAlive'],
-      text: ({ state }) => `${state} declares a node dead that is still running.`,
+      text: ({ arrow }) => `${arrow} declares a running node dead. ${ANY_MEMBER}`,
     },
     doubtedAlive: {
       above: ['doubtedAlive'],
-      text: ({ state, decision }) => `${state} reports a running node as ${decision}.`,
+      text: ({ state, decision }) => `${state} reports running nodes as ${decision} for too long.`,
       needsExit: true,
     },
     trustedDead: {

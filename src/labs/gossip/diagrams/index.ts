@@ -55,6 +55,12 @@ const membersOmits = (params: GossipParams): readonly string[] => {
 
 /** State diagrams that show how many nodes are in each membership and rumor state. */
 export const diagrams: readonly Diagram<typeof params, GossipWorld>[] = [
-  { key: 'members', tab: 'Member states', highlight: membersHighlight, omits: membersOmits },
+  {
+    key: 'members',
+    tab: 'Member states',
+    highlight: membersHighlight,
+    omits: membersOmits,
+    reserves: ['suspects', 'refutes', 'accuses', 'confirms', 'drops', 'rejoins', 'renews'],
+  },
   { key: 'rumor', tab: 'Rumor states', highlight: rumorHighlight, omits: rumorOmits },
 ]

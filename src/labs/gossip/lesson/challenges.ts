@@ -56,6 +56,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
       nodes: 30,
       watch: 'swim',
       streamProbe: false,
+      rumors: false,
       rumorEvery: 0,
       loss: 0.05,
       latency: 40,

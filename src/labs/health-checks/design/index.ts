@@ -1,4 +1,4 @@
-import type { Task } from '../../../contract/design-slot.ts'
+import type { DesignTask } from '../../../contract/design-slot.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe } from '../../../design/driver.ts'
 import type { HealthContext, HealthWorld } from '../model/world.ts'
@@ -6,7 +6,7 @@ import type { HealthParams } from '../params/index.ts'
 import { countTimedReadmission, designDriver } from './driver.ts'
 
 const fixed = { liveReads: 'none', lbInterval: 2000, arrivalRate: 15 }
-const hang: Task['draw'] = (between) => [{ at: between(3000, 10_000), do: 'hang', with: { replica: 0 } }]
+const hang: DesignTask['draw'] = (between) => [{ at: between(3000, 10_000), do: 'hang', with: { replica: 0 } }]
 const noticed = { probe: 'detection', atMost: 15_000 }
 const fair = { probe: 'falseRemovals', atMost: 0 }
 const BACK = 'Unhealthy --> Healthy : pass [in a row >= lbRise]'
@@ -20,7 +20,7 @@ const outAt = (guard: string, ...more: readonly string[]): string =>
     ...more,
   )
 
-const tasks: readonly Task[] = [
+const tasks: readonly DesignTask[] = [
   {
     key: 'out',
     title: 'Remove a hung replica',

@@ -36,5 +36,6 @@ export const diagrams: readonly Diagram<typeof params, BudgetWorld>[] = [
     highlight: ({ behind }) => ({ current: [behind ? 'behind' : 'there'] }),
     // This edge appears only after the hotspot has moved again during rebalancing.
     omits: () => ['again'],
+    reserves: ['again'],
   },
 ]

@@ -1,5 +1,5 @@
 import { lines, metric, referenceLine, series } from '../../../contract/declare.ts'
-import { designOf, type Task } from '../../../contract/design-slot.ts'
+import { type DesignTask, designOf } from '../../../contract/design-slot.ts'
 import { isCode, type ParamValues } from '../../../contract/param.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe } from '../../../design/driver.ts'
@@ -21,7 +21,7 @@ const bucket = (capacity: string, rate: string, enough = 'tokens >= cost'): stri
     'Bucket : request / reject',
   )
 
-const tasks: readonly Task[] = [
+const tasks: readonly DesignTask[] = [
   {
     key: 'rate',
     title: 'Limit the rate',
@@ -89,8 +89,10 @@ const tasks: readonly Task[] = [
     key: 'quiet',
     title: 'Save unused quota',
     text:
-      'A user may accumulate 15 s of quota. In each of three rounds, a burst follows a long idle period and ' +
-      'another arrives 5 s later.',
+      'The limit is two requests per second, and a user may save up 15 s of it. Three times, a burst of 50 follows a ' +
+      'long idle period, and another arrives 5 s later.',
+    goalTitles: { admitted: 'Allow 117 to 123 requests in all', most: 'Allow 30 to 32 requests in the busiest second' },
+    screen: { chart: 'outcomes' },
     fixed: { ...quiet, window: 1000, capacity: 30 },
     draw: (between) => rounds.map((at) => at + between(0, 4000)).flatMap((at) => [burst(at, 50), burst(at + 5100, 50)]),
     until: 100_000,

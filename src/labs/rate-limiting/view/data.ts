@@ -20,7 +20,7 @@ import type { LimiterParams, params } from '../params/index.ts'
 import { visibilityParamName } from '../params/limits.ts'
 import { buildLevelCurve, nextWindowBoundary } from './curve.ts'
 import { getQuotaStatus, getTierStatuses } from './quota-status.ts'
-import { backendCapacity, isUnlimited, readSenders } from './traffic.ts'
+import { backendCapacity, isUnlimited, readDesignStats, readSenders } from './traffic.ts'
 
 /** One limiter's row in the side-by-side view. */
 export interface LimiterRow {
@@ -132,8 +132,9 @@ function decisionsOf({ history }: LimiterWorld, lane: number, calls: readonly nu
 
 /** Returns the row for the user's design, which has no level or nominal limit. */
 function designRow(world: LimiterWorld, calls: readonly number[]): readonly LimiterRow[] {
-  if (!world.designStats) return []
-  const { admitted, refused, peak: max, peakAt } = world.designStats
+  const stats = readDesignStats(world)
+  if (!stats) return []
+  const { admitted, refused, peak: max, peakAt } = stats
   const measured = { admitted: admitted[0]!, refused: refused[0]!, peak: max[0]!, peakAt: peakAt[0]! }
   const unknown = {
     levelLabel: '',
@@ -210,9 +211,9 @@ export function readSystem(world: LimiterWorld, params: LimiterParams, now: Mill
   const shown = [...new Set([charted, drawn, ...others])].slice(0, SYSTEM_ROWS)
   const builtIn = shown.map((lane) => rowOf(world, params, lane, [], now, now))
   // A built-in limiter's gauge inside the box of a user's limiter would be read as that limiter's.
-  const rows = world.designStats ? designRow(world, []) : builtIn
+  const rows = world.designSlot ? designRow(world, []) : builtIn
   const isCustom = params.tierLimits === 'custom'
-  const hasTiers = params.focus === 'gates' && !world.designStats
+  const hasTiers = params.focus === 'gates' && !world.designSlot
   const limits = (hasTiers ? getTierStatuses(world, params, now) : []).map((tier) => ({
     name: isCustom
       ? describeTierLimit(tier)
@@ -225,10 +226,10 @@ export function readSystem(world: LimiterWorld, params: LimiterParams, now: Mill
   return {
     now,
     window: params.window,
-    refill: params.focus === 'tokenBucket' && !world.designStats ? params.refill : NaN,
+    refill: params.focus === 'tokenBucket' && !world.designSlot ? params.refill : NaN,
     rows: rows.slice(0, SYSTEM_ROWS),
     limits,
-    hasBuckets: hasTiers ? !isCustom : params.focus === 'tokenBucket' && !world.designStats,
+    hasBuckets: hasTiers ? !isCustom : params.focus === 'tokenBucket' && !world.designSlot,
     senders: readSenders(world, params, now),
     capacity: backendCapacity(params),
     isUnlimited: isUnlimited(params),

@@ -2,6 +2,7 @@ import type { Millis } from '../../../base/units.ts'
 import { measureActivityRates } from '../../../kits/activity-log.ts'
 import { nominalLimit } from '../model/bounds.ts'
 import { limiterIndex } from '../model/lanes.ts'
+import { createLimiterStats } from '../model/metrics.ts'
 import { decisionCode } from '../model/outcomes.ts'
 import type { LimiterWorld } from '../model/world.ts'
 import type { LimiterParams } from '../params/index.ts'
@@ -28,9 +29,14 @@ function sustainedRate({ cost, focus, limit, refill, tierLimits, userRate, windo
   return (isBucket ? refill : (limit * 1000) / window) / cost
 }
 
+/** Returns the counts of the user's design, if one is installed. The model creates them only at its first decision. */
+export const readDesignStats = ({ designSlot, designStats }: LimiterWorld): LimiterWorld['designStats'] =>
+  designStats ?? (designSlot && createLimiterStats(0))
+
 /** A single user's counts restart with the limits, like the metrics. Those of several users cover the whole run. */
 export function readSenders(world: LimiterWorld, params: LimiterParams, now: Millis): readonly Sender[] {
-  const { designStats, passing, stats, totals } = world
+  const { passing, stats, totals } = world
+  const designStats = readDesignStats(world)
   const rates = measureActivityRates(passing, now)
   const sender = (isFirst: boolean, allowed: number, rejected: number, since: Millis): Sender => {
     const seconds = Math.max(1, (now - since) / 1000)

@@ -36,14 +36,15 @@ const outcomes = { fine: 'met', failed: 'missed', idle: 'not checked' } as const
 
 function Requirements({ attempt: { task, verdict } }: AttemptProps) {
   if (!('requirements' in task)) return null
+  const titles = (task.kind === 'diagram' && task.goalTitles) || task.requirements.map(({ title }) => title)
   const toneOf = (index: number): keyof typeof outcomes => {
     if (verdict?.met) return verdict.met[index] ? 'fine' : 'failed'
     return verdict?.passed || index < (verdict?.failed ?? 0) ? 'fine' : index === verdict?.failed ? 'failed' : 'idle'
   }
   return (
     <ul className="task-requirements" aria-label={task.kind === 'code' ? 'Rules' : 'Requirements'}>
-      {task.requirements.map(({ key, title }, index) => (
-        <li key={key} data-tone={toneOf(index)}>
+      {titles.map((title, index) => (
+        <li key={title} data-tone={toneOf(index)}>
           <ToneShape tone={toneOf(index)} />
           {title}
           <span className="unseen">: {outcomes[toneOf(index)]}</span>

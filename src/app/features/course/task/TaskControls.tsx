@@ -44,9 +44,11 @@ export function TaskControls({ attempt }: { readonly attempt: Attempt }) {
   const { task, answer, change } = attempt
   const params = getRunSettings(attempt)
   const lab = attempt.lab.derive ? labOf(attempt.lab, params) : attempt.lab
+  const controls = listTaskControls(task)
+  const hidden = controls.filter(({ param }) => lab.params[param] && !isSettingVisible(lab, param, params))
   return (
     <fieldset className="task-controls" aria-label="Your settings">
-      {listTaskControls(task)
+      {controls
         .filter(({ param }) => isSettingVisible(lab, param, params))
         .map((control) => (
           <OfferedSetting
@@ -58,6 +60,11 @@ export function TaskControls({ attempt }: { readonly attempt: Attempt }) {
             onChange={(value) => change({ ...answer, [control.param]: value })}
           />
         ))}
+      {hidden.length > 0 && (
+        <p className="note">
+          Other choices also use: {hidden.map((control) => getParam(lab, attempt, control).label).join(', ')}.
+        </p>
+      )}
       {task.kind === 'challenge' && <OtherSettings lab={lab} task={task} attempt={attempt} />}
     </fieldset>
   )

@@ -1,0 +1,43 @@
+import { ArrowDown } from 'lucide-react'
+import { useEffect, useRef, useState } from 'react'
+
+/** How much of a result must show above the step's buttons for the learner to notice it, in pixels. */
+const MIN_VISIBLE = 44
+
+/** A button above the step's own buttons, shown while they cover the start of the result. It scrolls to the result. */
+export function ResultCue() {
+  const root = useRef<HTMLDivElement>(null)
+  const [isCovered, setCovered] = useState(false)
+  const findResult = () => root.current?.closest('.lesson-step')?.querySelector('.step-outcome')
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `findResult` only reads a ref
+  useEffect(() => {
+    const result = findResult()
+    const footer = root.current?.parentElement
+    if (!result || !footer) return undefined
+    const measure = (): void => {
+      const { top, height } = result.getBoundingClientRect()
+      setCovered(top + Math.min(height, MIN_VISIBLE) > footer.getBoundingClientRect().top + 1)
+    }
+    const observer = new ResizeObserver(measure)
+    for (const element of [result, document.body]) observer.observe(element)
+    addEventListener('scroll', measure, true)
+    return () => {
+      observer.disconnect()
+      removeEventListener('scroll', measure, true)
+    }
+  }, [])
+  const show = (): void => {
+    // This button is about to disappear.
+    root.current?.parentElement?.querySelector<HTMLElement>('.step-action')?.focus({ preventScroll: true })
+    findResult()?.scrollIntoView({ block: 'nearest' })
+  }
+  return (
+    <div ref={root} className="step-result-cue">
+      {isCovered && (
+        <button type="button" className="button" onClick={show}>
+          <ArrowDown size={16} strokeWidth={1.75} aria-hidden /> Read the result
+        </button>
+      )}
+    </div>
+  )
+}
