@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { stringify } from 'yaml'
 import { removeOperation, renameService } from '../../../src/system/format/edit.ts'
@@ -67,6 +68,24 @@ describe('publishing', () => {
     const run = start(shop({}, { capacity: 2 })).until(5500)
     expect([run.read('failed'), ...read(run, 'backlog', 'rejected')]).toEqual([2, 2, 2])
     expect(run.count('web-request.callFails')).toBe(2)
+  })
+
+  test('a capacity rejects the publisher and loses no message, as x-overflow: reject-publish does', () => {
+    const stalled = shop({}, { capacity: 100, visibilityTimeout: '10m' }, { workers: 1, ...fixed('5m') })
+    const run = start({ ...stalled, traffic: { ...stalled.traffic, rate: 10 } }).until(29_950)
+    expect(['requests', 'failed', 'messagesLost'].map((probe) => run.read(probe))).toEqual([299, 198, 0])
+    expect(read(run, 'inFlight', 'backlog', 'rejected')).toEqual([1, 100, 198])
+  })
+
+  test('the docs and the KEDA export say that a capacity needs x-overflow: reject-publish', () => {
+    for (const page of ['system-reference', 'system-queues'])
+      expect(readFileSync(`docs/reference/${page}.md`, 'utf8')).toContain('`x-overflow: reject-publish`')
+    const mentions = (queue: object): boolean => {
+      const { simulation, lab } = start(shop({}, queue, { autoscaler: { metric: 'backlog', target: 1, max: 4 } }))
+      const keda = lab.exporters.find(({ key }) => key === 'worker.keda')!
+      return keda.text(simulation.params).includes('x-overflow: reject-publish')
+    }
+    expect([mentions({ capacity: 100 }), mentions({})]).toEqual([true, false])
   })
 
   test('neither a failed request nor a health probe publishes', () => {
@@ -155,6 +174,13 @@ describe('delivery', () => {
     const acts = [{ at: 1000, set: { 'jobs.visibilityTimeout': 2000 } }]
     const run = start(consume(fixed('10s'), {}, burst(1)), { acts })
     expect(run.until(2000).read('jobs.redelivered')).toBe(1)
+  })
+
+  test('consumers that join share the backlog, as with a prefetch of 1', () => {
+    // One consumer takes 30 of 120 messages in 15 s, and five take the other 90 in 9 s.
+    const late = { at: '0s', for: '15s', service: 'worker', crash: 4 }
+    const run = start(consume({ replicas: 5, workers: 1, ...fixed('500ms') }, {}, late, burst(120)))
+    expect([15_000, 24_000].map((time) => run.until(time + 1).read('jobs.processed'))).toEqual([30, 120])
   })
 
   test('partitions limit concurrent deliveries', () => {

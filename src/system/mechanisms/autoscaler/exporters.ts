@@ -11,7 +11,12 @@ import type { ServiceNode } from '../../model/topology.ts'
 interface BacklogScaling {
   readonly autoscaler: AutoscalerSpec
   readonly queues: readonly string[]
+  /** Whether one of those queues has a capacity. */
+  readonly isBounded: boolean
 }
+
+const REJECT_PUBLISH =
+  'A capacity is x-max-length with x-overflow: reject-publish. By default, a full queue drops its oldest messages.'
 
 /** The broker needs the exact name. It is quoted if YAML could read it as another type. */
 const formatQueueName = (name: string): string =>
@@ -31,13 +36,14 @@ const keda: SharedExporter<BacklogScaling> = {
   key: 'keda',
   label: 'KEDA ScaledObject',
   language: 'yaml',
-  text: ({ autoscaler, queues }, name = '') =>
+  text: ({ autoscaler, isBounded, queues }, name = '') =>
     fileText([
       ...formatComments('#', [
         'The triggers are for RabbitMQ. Replace them for another broker, and count messages in flight too.',
         'Set RABBITMQ_URL in the Deployment to the HTTP management API, such as http://user:password@rabbitmq:15672/vhost.',
         'The trigger fails without it, or with an AMQP address, and KEDA then does not scale up, not even from zero.',
         'Set each consumer’s prefetch (basic.qos) to its workers, as simulated. Without a limit, new replicas get no backlog.',
+        ...(isBounded ? [REJECT_PUBLISH] : []),
       ]),
       'apiVersion: keda.sh/v1alpha1',
       'kind: ScaledObject',
@@ -79,6 +85,7 @@ export const createKedaExporters = (
     settingsOf: ({ queues, spec }) => ({
       autoscaler: spec.services[index]!.autoscaler!,
       queues: consumes.map((queue) => queues[queue]!.name),
+      isBounded: consumes.some((queue) => queues[queue]!.spec.capacity !== undefined),
     }),
     expresses: () => ['min', 'max', 'metric', 'target', 'period', 'scaleDownWindow'].map((key) => `autoscaler.${key}`),
   })
