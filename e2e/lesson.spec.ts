@@ -10,13 +10,22 @@ import { circuitBreaker } from '../src/labs/circuit-breaker/lab.ts'
 import { lesson as breakerLesson } from '../src/labs/circuit-breaker/lesson/steps.ts'
 import { runAfterMove } from '../src/scenario/step-move.ts'
 import { loadLesson } from '../tests/lessons/load.ts'
-import { card, findLayoutFaults, goToStep, showSolution, skipToResult, waitForResult } from './lesson-page.ts'
+import {
+  card,
+  findLayoutFaults,
+  goToStep,
+  showSolution,
+  skipToResult,
+  waitForResult,
+  waitForSuccess,
+} from './lesson-page.ts'
 import { button, catalog, collectErrors, eventOf, expectAccessible, extended } from './page.ts'
 import {
   dragHandleTo,
   fingerOf,
   listPictureMoves,
   mouseOf,
+  type Pointer,
   solveGoal,
   solveWithPointer,
   stepHandleTo,
@@ -121,6 +130,26 @@ test(
   },
 )
 
+/** Meets a goal by dragging a vertical handle, down in one lab and up in another. */
+async function dragVerticalHandles(page: Page, pointer: Pointer): Promise<void> {
+  for (const [lab, key] of [
+    ['autoscaling', 'summary'],
+    ['hierarchical-control', 'static'],
+  ] as const) {
+    const { steps: own } = await loadLesson(lab)
+    const step = own.find((each) => each.key === key)!
+    await page.goto(`./#/${lab}?lesson=${own.indexOf(step) + 1}`)
+    await expect(card(page)).toHaveAttribute('data-step', key)
+    const { control, value } = listPictureMoves(page, step.turn!)[0]!
+    await expect(control).toHaveAttribute('aria-orientation', 'vertical')
+    await solveWithPointer(page, pointer, step.turn!)
+    await expect(control).toHaveAttribute('aria-valuenow', String(value))
+    await waitForSuccess(page)
+  }
+}
+
+test('the mouse drags vertical handles', extended, ({ page }) => dragVerticalHandles(page, mouseOf(page)))
+
 test('on a slow device, a result appears only with the pictures that it describes', extended, async ({ page }) => {
   await page.goto(addressOf('open'))
   await button(page, 'Skip to result').waitFor()
@@ -203,6 +232,19 @@ test('a new user follows a whole lesson by keyboard and opens the first task', e
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
+
+  test('a finger drags vertical handles without scrolling the page', extended, async ({ page }) => {
+    await dragVerticalHandles(page, await fingerOf(page))
+  })
+
+  test('a result that arrives below Next has a button that brings it into view', extended, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 700 })
+    await page.goto(addressOf('parts'))
+    await button(page, 'Read the result').tap({ timeout: 30_000 })
+    await expect(button(page, 'Read the result')).toBeHidden()
+    const { y, height } = (await page.locator('.step-outcome').boundingBox())!
+    expect(y + height).toBeLessThanOrEqual((await card(page).locator('footer').boundingBox())!.y + 1)
+  })
 
   test(
     'a finger meets every goal on the picture, which stays in view with the verdict and Next',

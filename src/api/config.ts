@@ -15,7 +15,7 @@ interface ConfigText {
   readonly text: string
   /** What messages call it, such as its path. */
   readonly label: string
-  /** The entry to select. */
+  /** The name of the entry to import, if the file configures several, such as one of its circuit breakers. */
   readonly wanted: string | undefined
 }
 

@@ -24,7 +24,7 @@ import {
   answerSources,
   optionSchemas,
   singleAnswer,
-  systemFiles,
+  systemFilesSchema,
   text as textSchema,
   validate,
 } from './schemas.ts'
@@ -164,7 +164,7 @@ export async function importSystem(
   options: ImportSystemOptions = {},
 ): Promise<ImportedSystem> {
   const { system: current, ...rest } = validate(optionSchemas.importSystem, options, 'options') as ImportSystemOptions
-  const checked = validate(systemFiles, files, 'files') as readonly SystemFile[]
+  const checked = validate(systemFilesSchema, files, 'files') as readonly SystemFile[]
   const base = await loadInput(current === undefined ? { lab: 'system' } : { system: current })
   const { checks, text, notices } = await readSystem(base.lab, checked, { ...rest, current })
   const { lab, shared } = await loadInput({ system: text })

@@ -93,7 +93,7 @@ const executionOptions = {
 }
 
 /** The schema of the `files` argument of `importSystem`. */
-export const systemFiles = list(fields({ name: text, text, ...optional({ target: text }) }))
+export const systemFilesSchema = list(fields({ name: text, text, ...optional({ target: text }) }))
 
 export const answerFile = fields({ name: text, text })
 export const singleAnswer = fields({ task: text, answer: settings, ...optional({ name: text, lab: text }) })

@@ -98,7 +98,7 @@ export const specOfLab = (lab: AnyLab): string => lab.params[SPEC]?.default ?? '
 export const withSpecDefaults = (lab: AnyLab, settings: ParamValues = {}): ParamValues =>
   lab.derive && SPEC in settings ? { ...defaults(labOf(lab, settings).params), ...settings } : settings
 
-/** Returns the specification of `second`, and each value that it states differently from that of `first`. */
+/** Returns the parameters of `second` whose defaults differ from those of `first`: `spec` itself, and the settings in it. */
 export const specDifferences = (first: AnyLab, second: AnyLab): ParamValues =>
   Object.fromEntries(
     Object.entries(defaults(second.params) as ParamValues).filter(

@@ -15,7 +15,7 @@ function toDiagramTask(lab: AnyLab, slot: DesignSlot<AnyLab>, task: DesignTask):
   const designed = slot.install(solution)
   const initial = defaults(lab.params as Params)
   const settings = Object.keys(solvedWith)
-  const chart = designed.charts.find(({ shownWhen }) => shownWhen?.({ ...initial, ...fixed }) !== false)
+  const { chart = designed.charts.find(({ shownWhen }) => shownWhen?.({ ...initial, ...fixed }) !== false)?.key } = task
   const goalTitles = goals.map((goal) => task.goalTitles?.[goal.probe] ?? describeGoalBriefly(designed, goal))
   return {
     kind: 'diagram',
@@ -31,8 +31,8 @@ function toDiagramTask(lab: AnyLab, slot: DesignSlot<AnyLab>, task: DesignTask):
     hints,
     reference: { [DESIGN]: solution, ...solvedWith },
     explanation: '',
-    // Metrics would leave no room for the chart above the editor. The verdict gives the value that missed its goal.
-    screen: { metrics: [], ...(chart && { chart: chart.key }), ...task.screen },
+    // Above the editor, there is no room for both a chart and metrics.
+    screen: chart ? { metrics: [], chart } : { metrics: goals.map(({ probe }) => probe) },
     speed: lab.presets[0]?.speed ?? 1,
   }
 }

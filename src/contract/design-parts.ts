@@ -10,8 +10,9 @@ export interface RuleText {
 /** What states and flowchart nodes have in common. */
 interface NodeBase {
   readonly name: string
-  /** Its label as it is written, and as it is drawn. */
+  /** The label as the source has it. */
   readonly label: string
+  /** The label as the diagram shows it. */
   readonly title: string
   /** The line that declares it. */
   readonly line: number

@@ -4,7 +4,6 @@ import type { CodeSlot } from './code-slot.ts'
 import type { DesignParts } from './design-parts.ts'
 import type { DesignWording } from './design-wording.ts'
 import type { Goal, PlannedAct } from './lesson.ts'
-import type { StepScreen } from './lesson-step.ts'
 import { type DesignParam, MAX_DESIGN_LENGTH, type Params, type ParamValues, type Setting } from './param.ts'
 import type { TaskMiss } from './task-miss.ts'
 
@@ -116,8 +115,8 @@ export interface DesignTask {
   readonly goalTitles?: Readonly<Record<string, string>>
   /** If none applies, the verdict gives the design slot's own diagnosis. */
   readonly misses?: readonly TaskMiss[]
-  /** The chart beside the picture. Defaults to the lab's first. */
-  readonly screen?: Pick<StepScreen, 'chart' | 'series'>
+  /** The chart beside the picture, or null to show the goals' metrics there. Defaults to the lab's first chart. */
+  readonly chart?: string | null
 }
 
 /** A lab's design templates and tasks. */

@@ -11,7 +11,7 @@ export interface SideEffect {
 }
 
 /** A traffic source or a queue. Its probes `usefulWork` and `lostWork` start with `key`. */
-export interface Workload {
+export interface WorkSource {
   readonly key: string
   /** Within a sentence: "requests to checkout". */
   readonly name: string
@@ -27,7 +27,7 @@ export interface FaultResponse {
   readonly slowest: string
   /** How long a fault must last for every mechanism to react to it. */
   readonly reactionTime: Millis
-  readonly workloads: readonly Workload[]
+  readonly workloads: readonly WorkSource[]
   /** How long a run must last, after its last fault, to measure the harm to every workload. */
   readonly observationTime: Millis
   /** The scopes whose faults cannot matter: nothing reaches them, or their service's own fault is the same. */

@@ -1,4 +1,4 @@
-import type { Workload } from './fault-response.ts'
+import type { WorkSource } from './fault-response.ts'
 
 // Reads the harm that a system's probes report. Searches use this without loading the model.
 
@@ -23,7 +23,7 @@ export const sumWork = (all: readonly Work[]): Work => ({
 
 /** The harm done in a run, or in a part of one. */
 export interface Harm extends Readonly<Work> {
-  readonly workloads: readonly (Workload & Readonly<Work> & { readonly share: number })[]
+  readonly workloads: readonly (WorkSource & Readonly<Work> & { readonly share: number })[]
   readonly stalledReplicas: number
   /** The highest share of its work that any workload lost, or 1 if a rollout has stalled. It decides verdicts. */
   readonly worst: number
@@ -37,13 +37,13 @@ export interface Harm extends Readonly<Work> {
 }
 
 /** The probes that `readHarm` reads. */
-export const harmProbes = (workloads: readonly Workload[]): readonly string[] => [
+export const harmProbes = (workloads: readonly WorkSource[]): readonly string[] => [
   ...workloads.flatMap(({ key }) => [`${key}.usefulWork`, `${key}.lostWork`]),
   'stalledReplicas',
 ]
 
 /** Reads the harm from a run's probes. `read` returns a final value, or the increase over a part of the run. */
-export function readHarm(listed: readonly Workload[], read: (probe: string) => number): Harm {
+export function readHarm(listed: readonly WorkSource[], read: (probe: string) => number): Harm {
   const workloads = listed.map((workload) => {
     const work = { useful: read(`${workload.key}.usefulWork`), lost: Math.max(0, read(`${workload.key}.lostWork`)) }
     return { ...workload, ...work, share: lostShare(work) }

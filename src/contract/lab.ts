@@ -149,7 +149,7 @@ export interface RunState<P extends Params, World> {
 }
 
 /** The inputs to a decision, shown as a row of badges in the Why panel. */
-export interface Evidence {
+export interface DecisionEvidence {
   readonly title: string
   readonly items: readonly {
     readonly label: string
@@ -216,7 +216,7 @@ export interface Lab<
   readonly sampleInterval: Millis
   readonly caption: (run: RunState<P, World>) => Caption
   /** Returns the data that caused the diagram transition `part`, such as recent failures, for the Why panel. */
-  readonly evidence?: (part: number, run: RunState<P, World>) => Evidence | undefined
+  readonly evidence?: (part: number, run: RunState<P, World>) => DecisionEvidence | undefined
   /** Returns label and value pairs for the Why panel that summarise the run since the transition `part` fired. */
   readonly followUpStats?: (part: number, run: RunState<P, World>) => readonly (readonly [string, string])[]
   /** Opens requests as traces, and lets the Why panel follow their failures. */

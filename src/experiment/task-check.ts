@@ -174,7 +174,7 @@ function judge(requirements: readonly Iterable<Trial>[]): TaskVerdict {
   return { passed: true, text, ...shown }
 }
 
-/** Judges each goal of a design challenge on all test runs. The first run that misses the first missed goal decides. */
+/** Judges each goal of a design challenge on all test runs. The goal that most of them miss decides. */
 function judgeGoals(base: AnyLab, requirement: DiagramRequirement, answer: TaskAnswer): TaskVerdict {
   const { goals, runs = DEFAULT_RUNS, until } = requirement
   const lab = labOf(base, answer)
@@ -183,20 +183,24 @@ function judgeGoals(base: AnyLab, requirement: DiagramRequirement, answer: TaskA
   const runOf = ({ failsAt, scenario }: DesignTaskResult) => ({ scenario, position: endOf(failsAt), end: until })
   const broken = results.find((result) => result.broken !== undefined)
   if (broken) return { passed: false, text: describeMissedGoal(lab, requirement, broken), run: runOf(broken) }
-  const met = goals.map((_, index) => results.every((result) => result.goals[index]!.passed))
-  const index = met.indexOf(false)
-  if (index < 0) {
+  const counts = goals.map((_, index) => results.filter((result) => !result.goals[index]!.passed).length)
+  const met = counts.map((count) => count === 0)
+  const worst = Math.max(...counts)
+  if (worst === 0) {
     const run = { scenario: results.at(-1)!.scenario, position: endOf(until) }
     return { passed: true, text: `Your design met every goal in all ${runs} test runs.`, met, run }
   }
-  const misses = results.filter((result) => !result.goals[index]!.passed)
-  const deciding = misses[0]!
+  const index = counts.indexOf(worst)
+  const goal = goals[index]!
+  // A result explains its first missed goal, so the deciding run is repeated with only this one.
+  const first = results.findIndex((result) => !result.goals[index]!.passed)
+  const deciding = runDesignTask(base, { ...test, goals: [goal] }, answer, first)
   const explained = explainResult(lab, requirement, deciding)
   const run = explained?.run ?? runOf(deciding)
   const cause = explained?.cause ?? deciding.cause
   // A miss of the task's own states its values.
-  const measured = explained ? '' : describeMiss(lab, goals[index]!, deciding.goals[index]!)
-  const count = `${misses.length} of ${runs} test runs missed this goal, including the one shown.`
+  const measured = explained ? '' : describeMiss(lab, goal, deciding.goals[0]!)
+  const count = `${worst} of ${runs} test runs missed this goal, including the one shown.`
   const judged = run.position.time < until ? ` Goals are judged at ${formatDuration(until)}.` : ''
   const evidence = `${cause && measured ? `${measured} ` : ''}${count}${judged}`
   return { passed: false, text: cause ?? measured, met, evidence, run }

@@ -1,5 +1,5 @@
 import type { Millis } from '../base/units.ts'
-import type { AnyLab, Evidence } from '../contract/lab.ts'
+import type { AnyLab, DecisionEvidence } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
 import { formatGuard, formatParams, markerLabel, partMessage, partTextFor, valuesByName } from '../contract/text.ts'
 import { createRunState } from '../experiment/run-state.ts'
@@ -120,7 +120,7 @@ export function* explainPart(
   const taken = entry?.parts.findLast((occurrence) => occurrence.part === part)
   if (!entry || !taken) return { part: name }
   const text = lab.partRegistry.texts[part] as PartText
-  const evidence: Evidence | undefined = lab.evidence?.(part, createRunState(lab, replay) as never)
+  const evidence: DecisionEvidence | undefined = lab.evidence?.(part, createRunState(lab, replay) as never)
   const rule = formatGuard(lab, text, taken.numbers, replay.params as never)
   return {
     part: name,
@@ -139,7 +139,7 @@ function chainOf(
   lab: AnyLab,
   journal: Journal,
   target: JournalEntry,
-  evidence: Evidence | undefined,
+  evidence: DecisionEvidence | undefined,
   acts: readonly PlannedAct[],
   actEvents: readonly number[],
   params: Parameters<typeof markerLabel>[2],

@@ -1,6 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import type { DemonstrationResult } from '../contract/claim.ts'
-import type { Caption, Evidence, Highlight } from '../contract/lab.ts'
+import type { Caption, DecisionEvidence, Highlight } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
 import type { DemonstrationRun } from '../contract/lesson-step.ts'
 import type { ParamValues } from '../contract/param.ts'
@@ -152,7 +152,7 @@ export interface WhyExplanation {
     readonly numbers: Readonly<Record<string, number>>
     /** The guard, once with operand names and once with their values. */
     readonly rule?: { readonly names?: string; readonly numbers: string }
-    readonly evidence?: Evidence
+    readonly evidence?: DecisionEvidence
     /** Oldest first. */
     readonly chain: readonly CausalChainEntry[]
     readonly traced?: TracedCause

@@ -92,3 +92,12 @@ test('an edited system is part of the answer, and a pass with guessed values say
     text: expect.stringContaining('1 guessed value'),
   })
 })
+
+test('a miss blames the setting that caused it, and not one that the reference shares', () => {
+  expect(open('split-brain', 'timeouts').check({ electionTimeout: 120, heartbeat: 220 }).text).toContain(
+    'no longer than the heartbeat interval',
+  )
+  const { check } = open('deployment-controller', 'three-kinds')
+  expect(check({ judge: 'sprt', limit: 0.143, failureLimit: 2 }).text).toContain('The error limit of 14.3%')
+  expect(check({ pause: 30_000 }).text).toContain('With pauses of 30 s')
+})

@@ -33,6 +33,9 @@ export interface DiagramLayout extends RenderedSvg {
 /** URL of the pre-rendered drawings of each `lab.diagram`. Defined by `src/tooling/drawings.mjs`. */
 declare const DRAWING_URLS: Readonly<Record<string, string>>
 
+/** In a narrower window, in pixels, a diagram that is rendered in the page also gets a layout with short lines. */
+const NARROW_WINDOW = 480
+
 /** Caches an async function by its arguments. Failures are not cached. */
 function memoize<Args extends string[], T>(load: (...args: Args) => Promise<T>): (...args: Args) => Promise<T> {
   const cache = new Map<string, Promise<T>>()
@@ -80,7 +83,9 @@ export async function loadLayouts(
   const layouts = selectPrerendered(drawings, lab, diagram, variant)
   if (layouts.length > 0) return layouts
   const names: LayoutName[] =
-    getDiagramDefinition(lab, diagram).kind === 'sequence' ? ['tall', 'narrow'] : ['wide', 'tall']
+    getDiagramDefinition(lab, diagram).kind === 'sequence'
+      ? ['tall', 'narrow']
+      : ['wide', 'tall', ...(innerWidth < NARROW_WINDOW ? (['narrow'] as const) : [])]
   for (const layout of names) {
     const drawing = diagramSource(lab, diagram, {
       ...variant,

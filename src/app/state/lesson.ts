@@ -49,7 +49,7 @@ export const leaveLesson = (): void => useLesson.setState({ active: undefined, p
 /** The move of a step whose controls are untouched. It is compared by identity. */
 export const NO_MOVE: StepMove = {}
 
-/** Whether the run is the one that the step opens. */
+/** Whether the learner has changed nothing in the step's run, with its controls or elsewhere. */
 export const isStepUnchanged = ({ phase, move }: ActiveStep): boolean => phase !== 'changed' && move === NO_MOVE
 
 /** Selects the active step unless the user has changed its run by other means than its controls. */

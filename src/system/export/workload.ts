@@ -18,13 +18,13 @@ import { bindExporters, type SystemExporter } from './bind.ts'
 /** The settings of a Deployment that an import can guess. */
 const guessable = ['replicas', 'cores', 'startupTime'] as const
 
-interface Workload {
+interface ExportedWorkload {
   readonly service: ServiceSpec
   /** Settings that are still guessed. Applying them would resize the real workload, so they are left out. */
   readonly guessed: readonly (typeof guessable)[number][]
 }
 
-const coresOf = ({ guessed, service }: Workload): number | undefined =>
+const coresOf = ({ guessed, service }: ExportedWorkload): number | undefined =>
   guessed.includes('cores') ? undefined : service.cores
 
 /** Kubernetes accepts only whole percentages, and rejects a strategy in which both amounts are 0. */
@@ -41,7 +41,7 @@ const assumedStartupProbe = (startupTime: Millis): ProbeConfig => ({
 const formatCpu = (cores: number): string => `cpu: ${Math.ceil(Number(formatDecimal(1000 * cores)))}m`
 
 /** Kubernetes rejects a CPU request above the limit. Returns the factor by which the exports lower it, or 1. */
-const excessRequestOf = (workload: Workload): number =>
+const excessRequestOf = (workload: ExportedWorkload): number =>
   Math.max(1, (workload.service.cpuRequest ?? 0) / (coresOf(workload) ?? Infinity))
 
 const LOWERED_REQUEST =
@@ -60,14 +60,14 @@ function preStopLines({
   )
 }
 
-function hpaText(workload: Workload, name = ''): string {
+function hpaText(workload: ExportedWorkload, name = ''): string {
   const autoscaler = workload.service.autoscaler!
   const factor = autoscaler.metric === 'cpu' ? excessRequestOf(workload) : 1
   const spec = hpaSpec({ ...autoscaler, target: factor * autoscaler.target })
   return formatHpa(spec, applicable(factor > 1 && LOWERED_REQUEST), name, 'busy_workers_ratio')
 }
 
-function deploymentText(workload: Workload, name = ''): string {
+function deploymentText(workload: ExportedWorkload, name = ''): string {
   const { guessed, service } = workload
   const { autoscaler, livenessProbe, readinessProbe, replicas, rollingUpdate, startupProbe } = service
   const grace = service.terminationGracePeriod
@@ -118,7 +118,7 @@ function deploymentText(workload: Workload, name = ''): string {
   })
 }
 
-const deployment: SharedExporter<Workload> = {
+const deployment: SharedExporter<ExportedWorkload> = {
   key: 'deployment',
   label: 'Kubernetes Deployment',
   evidence: apiServer,
@@ -137,7 +137,7 @@ const deployment: SharedExporter<Workload> = {
   },
 }
 
-const hpa: SharedExporter<Workload> = {
+const hpa: SharedExporter<ExportedWorkload> = {
   key: 'hpa',
   label: 'Kubernetes HPA',
   evidence: apiServer,
@@ -157,7 +157,7 @@ const hpa: SharedExporter<Workload> = {
 
 const probeKeys = ['period', 'timeout', 'failureThreshold', 'successThreshold', 'initialDelay', 'separatePort']
 
-function listExpressed({ guessed, service }: Workload, format: string): readonly string[] {
+function listExpressed({ guessed, service }: ExportedWorkload, format: string): readonly string[] {
   if (format === 'hpa') return ['min', 'max', 'metric', 'target', 'scaleDownWindow'].map((key) => `autoscaler.${key}`)
   const isLeftOut = { replicas: service.autoscaler, cores: false, startupTime: service.startupProbe !== undefined }
   return [

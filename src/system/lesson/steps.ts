@@ -86,8 +86,8 @@ const breakIt: LessonStep<ShopParams> = {
   title: 'Break: find the fault that hurts',
   text:
     'The [database](database) now has {database.workers} workers, and orders makes up to ' +
-    '{orders.calls.database.retry.attempts} ' +
-    'attempts per query. The call to [catalog](catalog) is **optional**: web responds even if it fails.',
+    '{orders.calls.database.retry.attempts} attempts per query. The call to [catalog](catalog) is **optional**: web ' +
+    'responds even if it fails.',
   scenario: { set: { spec: shop.complete } },
   pauseAt: { at: 7500 },
   speed: 2,
@@ -117,8 +117,7 @@ const breakIt: LessonStep<ShopParams> = {
   },
   result:
     '**{failed} requests failed.** Three services show errors, but only the [database](database) is the **cause**. ' +
-    'Orders ' +
-    'and web are its **victims**: their workers are blocked, waiting for it.',
+    'Orders and web are its **victims**: their workers are blocked, waiting for it.',
   claims: [{ value: 'recentSuccessRate', below: 0.5 }],
 }
 
@@ -156,8 +155,7 @@ const cause: LessonStep<ShopParams> = {
   why: { question: 'Why did requests start to fail?', part: 'status.fails' },
   result:
     'Queries wait longer than their {orders.calls.database.timeout} timeout, so [orders](orders) retries them, and ' +
-    '**the retries ' +
-    'keep the queue full**. An outage that sustains itself is a **metastable failure**.',
+    '**the retries keep the queue full**. An outage that sustains itself is a **metastable failure**.',
   claims: [isFailing, hasFullQueue, { value: 'orders.calls.database.retries', above: 1000 }],
 }
 
@@ -166,8 +164,7 @@ const victim: LessonStep<ShopParams> = {
   title: 'Scale the service that looks busy',
   text:
     'During the outage, the workers of [orders](orders) fill up and its requests fail. An obvious response is to add ' +
-    'replicas. ' +
-    'Here orders has {orders.replicas} instead of 2, and the same slowdown happens.',
+    'replicas. Here orders has {orders.replicas} instead of 2, and the same slowdown happens.',
   scenario: { ...broken, set: { ...broken.set, 'orders.replicas': 6 } },
   baseline: { title: 'with 2 replicas', set: { 'orders.replicas': 2 } },
   pauseAt: { at: 25_000 },
@@ -234,8 +231,7 @@ const fix: LessonStep<ShopParams> = {
   },
   result:
     'The system recovered, with a success rate of **{recentSuccessRate}**. Queries finish before their timeout ' +
-    'again, so ' +
-    'nothing refills the queue.',
+    'again, so nothing refills the queue.',
   claims: [hasRecovered],
 }
 
@@ -244,8 +240,7 @@ const suggestions: LessonStep<ShopParams> = {
   title: 'Let the builder search for fixes',
   text:
     'This is the outage again, without your fix. In a larger system there are too many remedies to try by hand, so ' +
-    'the ' +
-    'builder can simulate the standard ones along the path to the cause.',
+    'the builder can simulate the standard ones along the path to the cause.',
   scenario: broken,
   pauseAt: { at: 25_000 },
   from: 2000,
@@ -253,8 +248,7 @@ const suggestions: LessonStep<ShopParams> = {
   screen,
   result:
     '{failed} requests have failed. Open the full workbench and press **Suggest fixes** to see what each remedy ' +
-    'gains and ' +
-    'what it makes worse. Then build or import a system of your own.',
+    'gains and what it makes worse. Then build or import a system of your own.',
   claims: [isFailing],
 }
 

@@ -11,7 +11,7 @@ import { outlierRemedies } from './outlier-detection/remedies.ts'
 import { poolRemedies } from './pool/remedies.ts'
 import { queueRemedies } from './queue/remedies.ts'
 import { rateLimitRemedies } from './rate-limit/remedies.ts'
-import type { Evidence, Remedies } from './remedy.ts'
+import type { Remedies, RemedyEvidence } from './remedy.ts'
 import { capacityRemedies } from './replicas/remedies.ts'
 import { retryRemedies } from './retry/remedies.ts'
 import { rollingUpdateRemedies } from './rolling-update/remedies.ts'
@@ -40,7 +40,7 @@ const protections: readonly Remedies[] = [
 ]
 
 /** Lists the remedies for the whole path, and then those of each service and its callers, from the cause outwards. */
-function listRemedies(all: readonly Remedies[], evidence: Evidence): readonly Remedy[] {
+function listRemedies(all: readonly Remedies[], evidence: RemedyEvidence): readonly Remedy[] {
   const local = evidence.services.flatMap((node) => [
     ...all.flatMap(({ service }) => service?.(evidence, node) ?? []),
     ...evidence.edges
@@ -50,7 +50,7 @@ function listRemedies(all: readonly Remedies[], evidence: Evidence): readonly Re
   return [...all.flatMap(({ path }) => path?.(evidence) ?? []), ...local].filter((remedy) => remedy !== false)
 }
 
-export const listProtections = (evidence: Evidence): readonly Remedy[] => listRemedies(protections, evidence)
+export const listProtections = (evidence: RemedyEvidence): readonly Remedy[] => listRemedies(protections, evidence)
 
-export const listCapacityRemedies = (evidence: Evidence): readonly Remedy[] =>
+export const listCapacityRemedies = (evidence: RemedyEvidence): readonly Remedy[] =>
   listRemedies([autoscalerRemedies, capacityRemedies], evidence)

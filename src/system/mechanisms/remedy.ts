@@ -17,7 +17,7 @@ export interface Readings {
 }
 
 /** What remedies are derived from. */
-export interface Evidence {
+export interface RemedyEvidence {
   readonly plan: Plan
   readonly until: Millis
   readonly healthy: Readings
@@ -36,9 +36,9 @@ export type Proposals = readonly (Remedy | false)[]
 /** A mechanism's remedies. Its functions are called for the parts on the path, whether or not they have the mechanism. */
 export interface Remedies {
   /** Changes to several calls at once. */
-  readonly path?: (evidence: Evidence) => Proposals
-  readonly service?: (evidence: Evidence, service: ServicePlan) => Proposals
-  readonly edge?: (evidence: Evidence, edge: EdgePlan) => Proposals
+  readonly path?: (evidence: RemedyEvidence) => Proposals
+  readonly service?: (evidence: RemedyEvidence, service: ServicePlan) => Proposals
+  readonly edge?: (evidence: RemedyEvidence, edge: EdgePlan) => Proposals
 }
 
 /** A measured latency above this multiple of the expected one is queueing, so that run was not healthy. */
@@ -78,13 +78,13 @@ export const edgesTo = ({ edges }: Plan, { index }: ServicePlan): readonly EdgeP
   edges.filter(({ to }) => to === index)
 
 /** The mean latency of an edge in the healthy run. */
-export function usualLatency({ healthy, plan }: Evidence, { index, key }: EdgePlan): Millis {
+export function usualLatency({ healthy, plan }: RemedyEvidence, { index, key }: EdgePlan): Millis {
   const { usual } = expectedLatencies(plan)[index]!
   return Math.max(1, Math.min(healthy.mean(`${key}.responseTime`) || usual, MAX_QUEUEING * usual))
 }
 
 /** A timeout that healthy attempts almost never reach. A cache makes the mean too short, so it allows for a miss. */
-export function safeTimeout(evidence: Evidence, edge: EdgePlan): Millis {
+export function safeTimeout(evidence: RemedyEvidence, edge: EdgePlan): Millis {
   const usual = Math.max(usualLatency(evidence, edge), expectedLatencies(evidence.plan)[edge.index]!.usual)
   const caller = evidence.plan.operations[edge.fromOperation]
   const longest = caller ? CLIENT_SHARE * clientTimeout(evidence.plan.spec, caller.key) : Infinity
@@ -92,7 +92,7 @@ export function safeTimeout(evidence: Evidence, edge: EdgePlan): Millis {
 }
 
 /** How long a request holds a worker in the healthy run, by Little's law. */
-export function holdTime({ healthy, plan }: Evidence, { index, name, operations }: ServicePlan): Millis {
+export function holdTime({ healthy, plan }: RemedyEvidence, { index, name, operations }: ServicePlan): Millis {
   const measured = (1000 * healthy.mean(`${name}.busy`)) / healthy.rate(`${name}.succeeded`)
   const { usual } = operationLatency(plan, index)
   const isPlain = operations.length === 1 && plan.operations[index]!.edges.length === 0
@@ -100,14 +100,14 @@ export function holdTime({ healthy, plan }: Evidence, { index, name, operations 
 }
 
 /** The requests per second that one replica can serve when nothing is wrong. */
-export function replicaCapacity(evidence: Evidence, service: ServicePlan): number {
+export function replicaCapacity(evidence: RemedyEvidence, service: ServicePlan): number {
   const { cpuTime, serviceTime } = service.spec
   const byWorkers = hasWorkerLimit(service) ? (1000 * service.workers) / holdTime(evidence, service) : Infinity
   return Math.min(byWorkers, service.cores > 0 ? (1000 * service.cores) / (cpuTime ?? serviceTime) : Infinity)
 }
 
 /** The most work per second that a service was offered in the incident, without retries. */
-export function peakDemand({ healthy, incident, plan }: Evidence, service: ServicePlan): number {
+export function peakDemand({ healthy, incident, plan }: RemedyEvidence, service: ServicePlan): number {
   // While no replica is ready, attempts are not sent at all.
   const firstAttempts = ({ key }: EdgePlan): number =>
     Math.max(incident.peakRate(`${key}.requests`), incident.peakRate(`${key}.rejected`)) -
@@ -126,5 +126,5 @@ export function peakDemand({ healthy, incident, plan }: Evidence, service: Servi
 }
 
 /** Whether a service's workers mostly waited for other services, so that more of them would cost little. */
-export const isBlocked = ({ incident }: Evidence, { name }: ServicePlan): boolean =>
+export const isBlocked = ({ incident }: RemedyEvidence, { name }: ServicePlan): boolean =>
   incident.mean(`${name}.blocked`) > incident.mean(`${name}.busy`) / 2

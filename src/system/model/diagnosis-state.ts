@@ -35,7 +35,7 @@ export type CauseKind =
   | 'unevenConnections'
 
 /** One link in the chain from a symptom to its cause: the node `from` suffers because of the node `to`. */
-export interface Step {
+export interface CausalStep {
   readonly from: number
   readonly to: number
   /** Index of the call or traffic source. Absent for a queue, and where a service suffers from its caller or cache. */
@@ -56,7 +56,7 @@ export interface Origin {
 
 export interface Cause extends Origin {
   /** Every step between the clients or a queue and the cause. */
-  readonly steps: readonly Step[]
+  readonly steps: readonly CausalStep[]
 }
 
 /** A cause that has been found lately. See `updateDiagnosis`. */

@@ -1,5 +1,5 @@
 import type { Millis } from '../../base/units.ts'
-import type { Workload } from '../../contract/fault-response.ts'
+import type { WorkSource } from '../../contract/fault-response.ts'
 import { MIN_OUTCOMES } from '../../contract/harm.ts'
 import { callsPerRequest } from '../format/operations.ts'
 import { sourceRate } from '../mechanisms/closed-loop/settings.ts'
@@ -80,7 +80,7 @@ export function isSlowToJudge(plan: Plan): boolean {
 }
 
 /** Lists the traffic sources and then the queues, in the order of the world's ledgers. */
-export function listWorkloads(plan: Plan): readonly Workload[] {
+export function listWorkloads(plan: Plan): readonly WorkSource[] {
   const rates = ratesOf(plan).workloads
   return [
     ...plan.edges.slice(0, plan.spec.traffic.length).map(({ index, key, operation }) => ({

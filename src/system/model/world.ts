@@ -19,7 +19,7 @@ import {
 import { createMessaging, type Messaging } from '../mechanisms/queue/state.ts'
 import type { Transaction } from '../mechanisms/transaction/state.ts'
 import { createPool, type ReplicaPool } from './controllers/pool.ts'
-import { createWorkload, type Workload } from './controllers/workload.ts'
+import { createWorkload, type WorkloadState } from './controllers/workload.ts'
 import { createDiagnosisState, type DiagnosisState } from './diagnosis-state.ts'
 import { createHealth, type Health } from './health.ts'
 import { createLedgers, type Ledger } from './ledger.ts'
@@ -55,7 +55,7 @@ export interface Meter {
 
 export interface ServiceState extends Measured {
   readonly pool: ReplicaPool
-  readonly workload: Workload
+  readonly workload: WorkloadState
   /** Absent unless the service limits its connections or a caller has a pool for it. */
   readonly connections: ServerState | undefined
   readonly bucket: TokenBucket | undefined

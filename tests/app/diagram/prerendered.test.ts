@@ -7,7 +7,10 @@ import { findSvgParts, removeHiddenParts } from '../../../src/app/diagram/parts.
 import { listSharedDrawings, toSampleSystem } from '../../../src/app/diagram/prerender/system.ts'
 import { listDiagramVariants, presetSettings } from '../../../src/app/diagram/prerender/variants.ts'
 import { getDrawingName, listHiddenEdges, variantKey } from '../../../src/app/diagram/source.ts'
+import type { Lesson } from '../../../src/contract/lesson-step.ts'
+import { findStepDiagram } from '../../../src/contract/step-screen.ts'
 import { loadLab, loadLabs } from '../../../src/labs/catalog.ts'
+import { buildScenario } from '../../../src/scenario/recipe.ts'
 
 const FOLDER = 'public/drawings'
 const diagrams = (await loadLabs()).flatMap((lab) =>
@@ -31,6 +34,24 @@ test('drawings are keyed by the installed Mermaid version', () => {
   const { version } = JSON.parse(readFileSync('node_modules/mermaid/package.json', 'utf8')) as { version: string }
   expect(MERMAID_VERSION).toBe(version)
 })
+
+test.each(diagrams.filter(({ diagram }) => diagram.reserves))(
+  '$file keeps its layout through the lesson, also when a reserved part appears',
+  async ({ file, lab, diagram }) => {
+    const drawings: PrerenderedDrawing[] = JSON.parse(readFileSync(`${FOLDER}/${file}`, 'utf8'))
+    const reserved = diagram.reserves!
+    const { lesson }: { lesson: Lesson } = await import(`../../../src/labs/${lab.id}/lesson/steps.ts`)
+    const keys = lesson.steps.flatMap(({ scenario, screen }) => {
+      const { params } = buildScenario(lab, scenario)
+      if (findStepDiagram(lab, screen, params) !== diagram.key) return []
+      return [[], reserved].map((taken) => {
+        const omit = listHiddenEdges(diagram, params, (part) => taken.includes(part))
+        return selectPrerendered(drawings, lab, diagram, { compact: !screen.nested, omit, reserved })[0]!.key
+      })
+    })
+    expect(new Set(keys).size).toBe(1)
+  },
+)
 
 test('there is exactly one file per diagram', () => {
   expect(readdirSync(FOLDER).sort()).toEqual([...diagrams, ...shared].map(({ file }) => file).sort())

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { labOf } from '../../../src/contract/derive.ts'
 import type { PlannedAct } from '../../../src/contract/lesson.ts'
 import { backpressure } from '../../../src/labs/backpressure/lab.ts'
 import type { PressureParams } from '../../../src/labs/backpressure/params/index.ts'
@@ -30,4 +31,21 @@ test('without backpressure, old items are late and the caption mentions no signa
   expect(view).toMatchObject({ depth: 100, late: 100, isLosing: true })
   expect(view.caption).toContain(`${view.lost} lost so far`)
   expect(view.caption).not.toMatch(/backpressure|signal/i)
+})
+
+test('the thresholds of a user’s diagram are marked, unless they depend on another reading', () => {
+  const design = `stateDiagram-v2
+    [*] --> Accepting
+    Accepting --> Pressuring : [size > 45]
+    Pressuring --> Accepting : [size < capacity / 10]
+    Pressuring --> Rejecting : [size >= 85]
+    Rejecting --> Pressuring : [size < 85]
+    Rejecting --> Accepting : [size > lost]`
+  const lab = labOf(backpressure, { design }) as typeof backpressure
+  const run = runnerOf(lab, lab.model).play(0, { capacity: 100 })
+  expect(readQueueView(run.world, run.params, run.now).ownMarks).toEqual([
+    { size: 10, label: '< 10' },
+    { size: 46, label: '> 45' },
+    { size: 85, label: '≥ 85' },
+  ])
 })

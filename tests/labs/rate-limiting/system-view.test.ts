@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest'
+import { labOf } from '../../../src/contract/derive.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
 import type { LimiterParams } from '../../../src/labs/rate-limiting/params/index.ts'
 import { readSystem } from '../../../src/labs/rate-limiting/view/data.ts'
 import { createRunState } from '../../../src/worker/explain.ts'
+import { runnerOf } from '../runner.ts'
 import { begin, play } from './run.ts'
 
 const bucket = { focus: 'tokenBucket', pattern: 'none', background: 0, backendLimit: 20 } as const
@@ -32,4 +34,10 @@ test('rejections are attributed to their sender', () => {
 
 test('a sender whose mean rate is below the refill rate is under the limit', () => {
   expect(afterBurst({ refill: 10 }).senders).toMatchObject([{ rejected: 20, isUnderLimit: true }])
+})
+
+test('a user’s limiter is drawn in place of the built-in one before its first call', () => {
+  const lab = labOf(rateLimiting, { design: rateLimiting.designSlot!.empty }) as typeof rateLimiting
+  const run = runnerOf(lab, lab.model).play(0, bucket)
+  expect(readSystem(run.world, run.params, run.now)).toMatchObject({ hasBuckets: false, rows: [{ level: NaN }] })
 })

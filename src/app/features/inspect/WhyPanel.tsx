@@ -1,6 +1,6 @@
 import { ArrowRight, PinOff } from 'lucide-react'
 import { useEffect } from 'react'
-import type { AnyLab, Evidence } from '../../../contract/lab.ts'
+import type { AnyLab, DecisionEvidence } from '../../../contract/lab.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import type { WhyExplanation as Answer } from '../../../worker/protocol.ts'
 import { clearExplanation, refreshExplanation, toggleBreakpoint } from '../../state/inspection.ts'
@@ -133,7 +133,7 @@ function Reasons({ labels }: { readonly labels: PartLabels }) {
 
 interface RuleProps {
   readonly rule: NonNullable<NonNullable<Answer['taken']>['rule']>
-  readonly evidence: Evidence | undefined
+  readonly evidence: DecisionEvidence | undefined
 }
 
 function Rule({ rule, evidence }: RuleProps) {

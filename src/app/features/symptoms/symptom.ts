@@ -21,7 +21,7 @@ export interface SymptomField extends NumberParam {
   readonly suffix: string
 }
 
-/** Declares a field. Its usual range bounds the threshold search; it accepts far more, unless `limits` is given. */
+/** Declares a number that a symptom page asks for. `min` and `max` bound the threshold search, and `limits` the input. */
 export function defineField(
   label: string,
   initial: number,

@@ -26,8 +26,9 @@ import { PinnedFigure } from './StepStack.tsx'
 
 const WhyPanel = lazyComponent('The explanation', () => import('../../features/inspect/WhyPanel.tsx'))
 
-/** The height of the chart below the design editor, in pixels. */
+/** The heights of the chart beside an editor, below metrics and without them, in pixels. */
 const LOW_CHART_HEIGHT = 150
+const LONE_CHART_HEIGHT = 208
 
 interface TaskColumnsProps extends AttemptProps {
   readonly item: SequenceItem
@@ -182,6 +183,7 @@ function Run({ lab, task, picture, stacked, children }: RunProps) {
   const tab = pictureTab ?? findViewTab(lab, hasEditor ? DESIGN : screen.diagram || undefined)
   const explaining = useSession((state) => state.pinned !== undefined)
   const hasResults = explaining || screen.metrics.length > 0 || screen.chart !== undefined
+  const height = kind === 'diagram' && screen.metrics.length === 0 ? LONE_CHART_HEIGHT : LOW_CHART_HEIGHT
   useViewData(lab, tab)
   return (
     <div className="task-run">
@@ -201,7 +203,7 @@ function Run({ lab, task, picture, stacked, children }: RunProps) {
         {explaining ? (
           <WhyPanel lab={lab} />
         ) : (
-          <StepResults lab={lab} step={task} compared={false} {...(hasEditor && { height: LOW_CHART_HEIGHT })} />
+          <StepResults lab={lab} step={task} compared={false} {...(hasEditor && { height })} />
         )}
       </section>
     </div>

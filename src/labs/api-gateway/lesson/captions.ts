@@ -1,5 +1,5 @@
 import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
-import { type Caption, type Evidence, MAX_CAPTION_LENGTH, type RunState } from '../../../contract/lab.ts'
+import { type Caption, type DecisionEvidence, MAX_CAPTION_LENGTH, type RunState } from '../../../contract/lab.ts'
 import { canEject } from '../../../engines/health/outlier.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { GatewayRequest, GatewayStage } from '../model/request.ts'
@@ -130,7 +130,7 @@ export function caption(state: GatewayRunState): Caption {
 }
 
 /** Returns recent requests that took a flowchart edge, or recent failed requests for a state transition. */
-export function evidence(part: number, { world }: GatewayRunState): Evidence {
+export function evidence(part: number, { world }: GatewayRunState): DecisionEvidence {
   const inFlow = part < partRegistry.parts.backend.barred
   const found = inFlow
     ? Object.values(world.recent)

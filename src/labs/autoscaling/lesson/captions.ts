@@ -1,5 +1,5 @@
 import { formatDuration, formatNumber, formatPercent, formatQuantity, pluralize } from '../../../base/units.ts'
-import type { Caption, Evidence, RunState } from '../../../contract/lab.ts'
+import type { Caption, DecisionEvidence, RunState } from '../../../contract/lab.ts'
 import { countByPhase } from '../../../engines/autoscaling/fleet.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -141,7 +141,7 @@ function summary({ world }: ScalingRunState): Caption {
     }
   return { tone: 'fine', text: `The autoscaler keeps **${serving}**, with ${describeSteadyState(last)}.` }
 }
-type Badge = Evidence['items'][number]
+type Badge = DecisionEvidence['items'][number]
 
 /** Maximum number of evaluations listed as evidence. */
 const MAX = 8
@@ -167,7 +167,7 @@ const toneOf = ({ current, desired, outcome }: DecisionRecord): Badge['tone'] =>
 }
 
 /** Lists recent evaluations, oldest first, to explain a scaling decision. */
-export function evidence(part: number, { world }: ScalingRunState): Evidence | undefined {
+export function evidence(part: number, { world }: ScalingRunState): DecisionEvidence | undefined {
   const { decisionLog } = world
   if (!acts.includes(part) || decisionLog.total === 0) return undefined
   const first = Math.max(0, decisionLog.total - Math.min(MAX, DECISION_LOG_CAPACITY))

@@ -40,9 +40,8 @@ export const tasks: readonly CourseTask<P>[] = [
     kind: 'diagram',
     problem:
       'This flowchart runs every 15 s with the latest CPU reading. It has three questions and three decisions, and ' +
-      'each ' +
-      'scaling decision starts a **cooldown**. Draw arrows between them, so that the instances follow a load peak of about six ' +
-      'minutes.',
+      'each scaling decision starts a **cooldown**. Draw arrows between them, so that the instances follow a load ' +
+      'peak of about six minutes.',
     starter: { design: flowchart() },
     // Progress is stored by the design slot's keys, so each of them belongs to one task only.
     requirements: [scalesUp, scalesDown, { ...waits, key: 'wait' }, scalesAgain],
@@ -72,10 +71,8 @@ export const tasks: readonly CourseTask<P>[] = [
     kind: 'diagram',
     problem:
       'This autoscaler adds one instance on entering **ScalingUp**, removes one on entering **ScalingDown**, and ' +
-      'otherwise holds. ' +
-      'It never leaves those states. Lead it back to Stable, so that it keeps following the load without ' +
-      '**flapping**, ' +
-      'even if instances start slowly or metrics arrive late.',
+      'otherwise holds. It never leaves those states. Lead it back to Stable, so that it keeps following the load ' +
+      'without **flapping**, even if instances start slowly or metrics arrive late.',
     starter: { design: stateDiagram(...states) },
     requirements: [{ ...scalesUp, key: 'rise' }, { ...scalesDown, key: 'follow' }, waits, toleratesLag, scalesAgain],
     hints: [
@@ -96,8 +93,8 @@ export const tasks: readonly CourseTask<P>[] = [
     },
     explanation:
       'Waiting for the action to complete covers the startup time, however long it is. The cooldown then covers the ' +
-      'metric lag. Only ' +
-      'after both does a CPU reading describe the new instance count, so each action is judged before the next.',
+      'metric lag. Only after both does a CPU reading describe the new instance count, so each action is judged ' +
+      'before the next.',
     screen: fleet,
     speed: 20,
   },
@@ -106,8 +103,7 @@ export const tasks: readonly CourseTask<P>[] = [
     problem:
       'CPU alone does not say how much capacity is missing. This autoscaler uses a **decision matrix** of three ' +
       'metrics, and evaluates it every two minutes. For each evaluation, choose the action that the matrix asks for, ' +
-      'and ' +
-      'enter the number of instances afterwards.',
+      'and enter the number of instances afterwards.',
     table: matrixTable,
     hints: [
       'Try the rules in order. A rule with three conditions applies only if all three hold.',
@@ -116,8 +112,8 @@ export const tasks: readonly CourseTask<P>[] = [
     ],
     explanation:
       'High memory and a high request rate confirm an overload and earn a larger step. A moderate CPU reading ' +
-      'removes ' +
-      'an instance only if the other metrics agree. The cooldown is a separate check: it skips the action at 4 min.',
+      'removes an instance only if the other metrics agree. The cooldown is a separate check: it skips the action at ' +
+      '4 min.',
     screen: { picture: 'matrix', metrics: [], chart: 'instances' },
     speed: 20,
   }),

@@ -58,7 +58,7 @@ export const currentSignal = ({ queue, designSlot }: PressureWorld): Signal =>
 /** The readings that keep their value while the queue's size changes. */
 const FIXED_READINGS = ['high mark', 'low mark', 'capacity']
 
-/** A queue size at which the user's diagram takes an arrow. `label` names the state that the arrow leads to. */
+/** A queue size at which the user's diagram takes an arrow. `label` is its comparison: "> 45". */
 export interface DesignThreshold {
   readonly size: number
   readonly label: string
@@ -75,9 +75,8 @@ export function listDesignThresholds(
 ): readonly DesignThreshold[] {
   const { designSlot, config, queue } = world
   if (!designSlot || designSlot.code) return []
-  const { arrows, flowchart, states } = designDriver.getDesign(world)
   const labels = new Map<number, string>()
-  for (const { compared, guard, to } of arrows) {
+  for (const { compared, guard } of designDriver.getDesign(world).arrows) {
     const varying = compared.filter(({ name }) => !FIXED_READINGS.includes(name))
     if (!guard || varying.length !== 1 || varying[0]!.name !== 'size') continue
     const holdsAt = (size: number): boolean => {
@@ -92,7 +91,10 @@ export function listDesignThresholds(
       if (holdsAt(middle) === isRising) size = middle
       else below = middle
     }
-    if (isRising || !labels.has(size)) labels.set(size, flowchart ? '' : states[states[to!]!.outer]!.name)
+    // Half an item tells “> 45” from “≥ 46”.
+    const [rising, falling] =
+      holdsAt(size - 0.5) === isRising ? [`> ${below}`, `≤ ${below}`] : [`≥ ${size}`, `< ${size}`]
+    if (isRising || !labels.has(size)) labels.set(size, isRising ? rising : falling)
   }
   return [...labels].map(([size, label]) => ({ size, label })).sort((a, b) => a.size - b.size)
 }

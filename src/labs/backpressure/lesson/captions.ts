@@ -7,7 +7,7 @@ import {
   formatQuantity,
   pluralize,
 } from '../../../base/units.ts'
-import type { Caption, Evidence, RunState } from '../../../contract/lab.ts'
+import type { Caption, DecisionEvidence, RunState } from '../../../contract/lab.ts'
 import { type BufferChain, bufferedCount } from '../../../engines/backpressure/chain/chain.ts'
 import type { BufferLayer } from '../../../engines/backpressure/chain/config.ts'
 import { currentLimit } from '../../../engines/backpressure/limit/limiter.ts'
@@ -180,7 +180,7 @@ const MAX = 20
 const evidenceParts = new Set<number>([machine.presses, machine.fillsUp, machine.drops, machine.blocks, flow.loses])
 
 /** Lists the most recent arrivals for the Why panel. */
-export function evidence(part: number, { world: { recent } }: PressureRunState): Evidence | undefined {
+export function evidence(part: number, { world: { recent } }: PressureRunState): DecisionEvidence | undefined {
   if (!evidenceParts.has(part)) return undefined
   const items = recentIndices(recent, MAX).map((at) => {
     const answer = recent.answer[at] as number

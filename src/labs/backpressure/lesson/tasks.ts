@@ -24,8 +24,7 @@ const tooLittleHeadroom: TaskMiss = {
   when: [{ value: 'lossDepth', atLeast: 1 }],
   text:
     'Too little headroom: green ended at a size of {signalDepth}, and the first item was rejected at {lossDepth}. ' +
-    'The ' +
-    'producers keep sending for 200 ms after the signal changes, and the queue needs room for those items.',
+    'The producers keep sending for 200 ms after the signal changes, and the queue needs room for those items.',
   showAt: { probe: 'lost', atLeast: 1 },
 }
 
@@ -179,8 +178,7 @@ export const tasks: readonly CourseTask<P>[] = [
     explanation:
       'The high watermark leaves headroom for the items that arrive while the signal travels. The gap to the low ' +
       'watermark is hysteresis: each change of signal lasts a while. Rejecting is the last resort, for producers ' +
-      'that ' +
-      'do not cooperate.',
+      'that do not cooperate.',
     screen: signalScreen,
     speed: 2,
   },
@@ -221,8 +219,7 @@ export const tasks: readonly CourseTask<P>[] = [
             when: [],
             text:
               'Green ended at a size of {signalDepth}, during a burst that the queue has room for, so the producers ' +
-              'were ' +
-              'held back needlessly.',
+              'were held back needlessly.',
             showAt: { probe: 'signals', atLeast: 1 },
           },
         ],
@@ -257,10 +254,8 @@ export const tasks: readonly CourseTask<P>[] = [
     kind: 'settings',
     problem:
       'Producers send 80 items per second through a queue and then the **application**, **TCP** and **OS** buffers ' +
-      'to ' +
-      'a network. At 4 s the network slows to 40 per second. Make that slowdown travel back through every layer to ' +
-      'the ' +
-      'producers, before items are lost or wait too long.',
+      'to a network. At 4 s the network slows to 40 per second. Make that slowdown travel back through every layer ' +
+      'to the producers, before items are lost or wait too long.',
     controls: [
       { param: 'obeys' },
       { param: 'reaction', options: ['ignore', 'pause'] },
@@ -284,8 +279,7 @@ export const tasks: readonly CourseTask<P>[] = [
             ],
             text:
               'The application buffer signaled backpressure, but the consumer kept sending to it, so {lost} items ' +
-              'were ' +
-              'lost. The backpressure never reached the queue or the producers.',
+              'were lost. The backpressure never reached the queue or the producers.',
             showAt: { probe: 'lost', atLeast: 1 },
           },
           {
@@ -309,8 +303,7 @@ export const tasks: readonly CourseTask<P>[] = [
             when: [{ value: 'lost', atLeast: 1 }],
             text:
               'A high watermark of {high} leaves too little headroom: the producers pause 200 ms after the signal, ' +
-              'and ' +
-              'the queue is full before that. Items lost: {lost}.',
+              'and the queue is full before that. Items lost: {lost}.',
             showAt: { probe: 'lost', atLeast: 1 },
           },
           { when: [], text: 'Only {served} items were served, so the network was often idle.' },
@@ -333,8 +326,7 @@ export const tasks: readonly CourseTask<P>[] = [
             when: [],
             text:
               'The p99 latency reached {p99}, and must stay below 2 s. The queue fills to its high watermark of ' +
-              '{high} ' +
-              'before it signals, and drains at only 40 items per second.',
+              '{high} before it signals, and drains at only 40 items per second.',
             showAt: { probe: 'p99', atLeast: 2000 },
           },
         ],

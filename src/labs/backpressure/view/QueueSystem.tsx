@@ -145,15 +145,13 @@ function ConsumersBox({ scale, view }: { readonly scale: number; readonly view: 
 
 /** Watermarks closer than this fraction of the capacity share one label. */
 const LABEL_DISTANCE = 0.15
-/** The same for the thresholds of a user's diagram, whose labels are names of states. */
-const STATE_LABEL_DISTANCE = 0.3
 
 /** Returns the high and low watermarks, or the thresholds of the user's diagram. */
 function marksOf(view: QueueViewData): readonly (readonly [number, string])[] {
   const { capacity, ignoresMarks, ownMarks, pressureAt, rejectAt, resumeAt } = view
   if (ignoresMarks)
     return ownMarks.map(({ size, label }, index) => {
-      const hasRoom = ((ownMarks[index + 1]?.size ?? Infinity) - size) / capacity > STATE_LABEL_DISTANCE
+      const hasRoom = ((ownMarks[index + 1]?.size ?? Infinity) - size) / capacity > LABEL_DISTANCE
       return [size, hasRoom ? label : '']
     })
   if (pressureAt >= rejectAt) return []

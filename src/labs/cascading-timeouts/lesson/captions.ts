@@ -7,7 +7,7 @@ import {
   formatRoundedDuration,
   pluralize,
 } from '../../../base/units.ts'
-import type { Caption, Evidence, RunState } from '../../../contract/lab.ts'
+import type { Caption, DecisionEvidence, RunState } from '../../../contract/lab.ts'
 import { addFailureNotice } from '../../../kits/failure-notice.ts'
 import { describeRequestEvent } from '../../../kits/requests/probes.ts'
 import { resolveCallSettings } from '../../../kits/requests/settings.ts'
@@ -98,7 +98,7 @@ function describeService({ now, params, world }: ChainRunState): Caption {
 }
 
 /** Lists C's last ten calls for the Why panel. */
-export function evidence(part: number, { world: { done } }: ChainRunState): Evidence | undefined {
+export function evidence(part: number, { world: { done } }: ChainRunState): DecisionEvidence | undefined {
   if (part !== use.tips && part !== use.recovers && part !== call.forNobody) return undefined
   const rows = Array.from({ length: Math.min(10, done.total) }, (_, n) => entryRow(done, done.total - 1 - n)).reverse()
   return {

@@ -8,7 +8,7 @@ import {
   type Millis,
   pluralize,
 } from '../../../base/units.ts'
-import type { Caption, Evidence, RunState } from '../../../contract/lab.ts'
+import type { Caption, DecisionEvidence, RunState } from '../../../contract/lab.ts'
 import { type BreakerConfig, requiredProbeCount } from '../../../engines/circuit-breaker/policy.ts'
 import { hasFreePermit } from '../../../engines/circuit-breaker/probing.ts'
 import { measureTripProgress, openUntil, type TripProgress } from '../../../engines/circuit-breaker/statistics.ts'
@@ -269,14 +269,14 @@ function halfOpen(state: BreakerRunState): Caption {
 const MAX = 20
 
 /** Returns a call's badge tone. A call that is both failed and slow is shown according to the rule that tripped. */
-function toneOf(flags: number, bySlow: boolean): Evidence['items'][number]['tone'] {
+function toneOf(flags: number, bySlow: boolean): DecisionEvidence['items'][number]['tone'] {
   const failed = (flags & FAILED) !== 0
   const slow = (flags & SLOW) !== 0
   if (failed && !(bySlow && slow)) return 'failed'
   return slow ? 'caution' : 'fine'
 }
 
-function badges(world: BreakerWorld, max: number, probes: boolean, bySlow = false): Evidence['items'] {
+function badges(world: BreakerWorld, max: number, probes: boolean, bySlow = false): DecisionEvidence['items'] {
   const { history } = world
   const slots = recentResultSlots(history, max < MAX ? max : MAX, probes)
   return slots.reverse().map((index) => ({
@@ -287,7 +287,7 @@ function badges(world: BreakerWorld, max: number, probes: boolean, bySlow = fals
 }
 
 /** Returns the call results that a transition was based on. */
-export function evidence(part: number, state: BreakerRunState): Evidence | undefined {
+export function evidence(part: number, state: BreakerRunState): DecisionEvidence | undefined {
   const { config } = state.world
   switch (part) {
     case machine.opens:

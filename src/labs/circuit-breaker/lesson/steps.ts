@@ -103,8 +103,8 @@ export const lesson: Lesson<P> = {
       controls: [{ param: 'arrivalRate', min: 10, max: 120, step: 10 }],
       turn: {
         goal:
-          'Press the [backend](backend) to slow it. ' +
-          'Then drag the [load](users) up until over 200 calls are still queued at 25 s.',
+          'Press the [backend](backend) to slow it. Then drag the [load](users) up until over 200 calls are still ' +
+          'queued at 25 s.',
         faults: [
           {
             key: 'slowdown',

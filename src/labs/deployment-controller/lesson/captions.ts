@@ -1,5 +1,5 @@
 import { formatCount, formatDuration, formatNumber, formatQuantity, pluralize } from '../../../base/units.ts'
-import type { Caption, Evidence, RunState } from '../../../contract/lab.ts'
+import type { Caption, DecisionEvidence, RunState } from '../../../contract/lab.ts'
 import { getRolloutSteps } from '../../../engines/rollout/rollout.ts'
 import { countStaleEndpoints, errorWindow } from '../../../engines/rollout/termination.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -122,7 +122,7 @@ export const describeEvent = ({ type }: ReleaseEvent): string | undefined => eve
 export function evidence(
   part: number,
   { params: set, world }: RunState<typeof params, ReleaseWorld>,
-): Evidence | undefined {
+): DecisionEvidence | undefined {
   if (part !== partRegistry.parts.machine.fails && part !== partRegistry.parts.machine.failsLate) return undefined
   const items = world.checks.filter(({ isFailure }) => isFailure).map((check) => describeCheck(check, set))
   return { title: 'Failed checks in this release.', items }

@@ -23,13 +23,25 @@ export const challenges: readonly Challenge<typeof params>[] = [
     ],
     controls: ['judge', 'limit', 'goodErrors', 'failureLimit', 'pause'],
     screen: { chart: 'errors' },
-    explain(missed, _settings, { rolledBack = 0, promoted = 0 }) {
+    explain(missed, { judge, limit }, { rolledBack = 0, promoted = 0, untilDone = 0 }) {
       if (missed === 'hurt')
         return 'The faulty release kept its traffic for too long before the analysis rolled it back.'
       if (rolledBack === 1)
         return (
           'This release is as good as version 1, but the analysis took its ordinary 3% of errors for a fault and ' +
           'rolled it back.'
+        )
+      // A rollout that outlasts the delayed fault has seen it.
+      const hasSeenFault = promoted === 1 && untilDone > 360_000
+      if (hasSeenFault && limit > 0.07 && ['threshold', 'sprt', 'cusum'].includes(judge))
+        return (
+          'This release is faulty, but it was promoted. The error limit of {limit} makes the analysis look for a ' +
+          'larger fault than a release with 7% errors has.'
+        )
+      if (hasSeenFault)
+        return (
+          'This release is faulty, but it was promoted. The fault began during the rollout, but with this judge too ' +
+          'few checks failed to exceed the failure limit of {failureLimit}.'
         )
       if (promoted === 1)
         return (

@@ -20,8 +20,8 @@ const holding = (rule: string): string =>
 const CHECK_FIRST = holding('write / look first')
 
 /** Two clients run for a minute, with a fault about every five seconds. */
-const withRepeatedFault = (fault: string): Pick<DesignTask, 'fixed' | 'draw' | 'until' | 'goals' | 'screen'> => ({
-  screen: { chart: 'conflicts' },
+const withRepeatedFault = (fault: string): Pick<DesignTask, 'fixed' | 'draw' | 'until' | 'goals' | 'chart'> => ({
+  chart: 'conflicts',
   fixed: {
     clients: 2,
     workDistribution: 'constant',

@@ -1,5 +1,5 @@
 import { formatCount, formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
-import type { Caption, Evidence, RunState } from '../../../contract/lab.ts'
+import type { Caption, DecisionEvidence, RunState } from '../../../contract/lab.ts'
 import { isHolding } from '../../../engines/lock/client.ts'
 import { addFailureNotice } from '../../../kits/failure-notice.ts'
 import type { Part } from '../../../machine/part.ts'
@@ -108,13 +108,13 @@ function currentState(run: LockRunState): Caption {
 const MAX_EVIDENCE = 12
 
 /** Lists the most recent writes to the storage for the Why panel. */
-export function evidence(part: number, { world }: LockRunState): Evidence | undefined {
+export function evidence(part: number, { world }: LockRunState): DecisionEvidence | undefined {
   const judged = part === storage.conflicts || part === storage.rejects || part === storage.harmless
   if (!judged) return undefined
   const { client, event, flags, token } = world.writes
   const items = ringIndexes(world.writes)
     .slice(-MAX_EVIDENCE)
-    .map((index): Evidence['items'][number] => {
+    .map((index): DecisionEvidence['items'][number] => {
       const bits = flags[index] as number
       const stored = (bits & STORED) !== 0
       const shown = token[index] as number

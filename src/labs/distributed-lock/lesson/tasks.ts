@@ -49,9 +49,8 @@ export const tasks: readonly CourseTask<P>[] = [
     kind: 'settings',
     problem:
       'Six clients share one lock, and each holds it for 300 ms. A client sends **acquire**, and the service denies ' +
-      'it ' +
-      'while another client holds the lock. At first a denied client gives up at once. Decide how long it keeps trying ' +
-      '(the **acquire timeout**) and how long it waits between attempts (the **backoff**).',
+      'it while another client holds the lock. At first a denied client gives up at once. Decide how long it keeps ' +
+      'trying (the **acquire timeout**) and how long it waits between attempts (the **backoff**).',
     controls: [
       { param: 'acquireTimeout', min: 0, max: 15_000, step: 500 },
       { param: 'backoff', options: ['none', 'fixed', 'fullJitter'] },
@@ -91,8 +90,7 @@ export const tasks: readonly CourseTask<P>[] = [
             when: [],
             text:
               'Each acquisition took {requestsEach} requests. Denied clients ask again long before the holder can ' +
-              'have ' +
-              'finished, which only loads the lock service.',
+              'have finished, which only loads the lock service.',
             showAt: { probe: 'requestsEach', atLeast: 6.1 },
           },
         ],
@@ -170,9 +168,8 @@ export const tasks: readonly CourseTask<P>[] = [
     kind: 'settings',
     problem:
       'Three clients take turns writing to one store. A holder can pause, its write can be delayed in the network, ' +
-      'and ' +
-      'it can crash. A write that is accepted after its client has lost the lock is **stale**. Choose the checks and ' +
-      'the time to live (TTL) that prevent stale writes without blocking the other clients for long.',
+      'and it can crash. A write that is accepted after its client has lost the lock is **stale**. Choose the checks ' +
+      'and the time to live (TTL) that prevent stale writes without blocking the other clients for long.',
     controls: [{ param: 'fencing' }, { param: 'guard' }, { param: 'ttl', min: 1500, max: 8000, step: 500 }],
     starter: { fencing: 'none', guard: 'none', ttl: 1500 },
     requirements: [
@@ -188,8 +185,7 @@ export const tasks: readonly CourseTask<P>[] = [
         'No stale write after a 4.5 s delay',
         { do: 'delayWrite', with: { late: 4500 } },
         'The write was sent while its client held the lock, and arrived after the lock had passed on. No check in ' +
-          'the ' +
-          'client can stop a write that is already on its way.',
+          'the client can stop a write that is already on its way.',
       ),
       noStaleWrite(
         'gap',
@@ -226,9 +222,8 @@ export const tasks: readonly CourseTask<P>[] = [
     reference: { fencing: 'published', guard: 'none', ttl: 1500 },
     explanation:
       'Each grant has a higher token, and the storage learns it before the new holder starts. From then on it ' +
-      'rejects ' +
-      'every older token, however late that write arrives. Safety no longer depends on timing, so the TTL can be ' +
-      'short.',
+      'rejects every older token, however late that write arrives. Safety no longer depends on timing, so the TTL ' +
+      'can be short.',
     screen: { pictureHeight: 260, metrics: [validWrites, 'conflictsSoFar', 'rejected'], chart: 'writes' },
   },
 ]

@@ -13,7 +13,8 @@ const runsCode = (values: ParamValues): boolean => isCode(designOf(values))
 const NODES = 8
 /** Other nodes use a long suspicion timeout, so that a design cannot rely on them to detect failures. */
 const fixed = { loss: 0, probeInterval: 1000, suspicionMultiplier: 10, localHealth: false }
-const screen = { chart: 'members' }
+/** The charts show membership lists, which also hold other nodes' reports, and so can contradict a verdict. */
+const chart = null
 const crash = (at: number) => ({ at, do: 'crash', with: { node: 1 } })
 const NO_FALSE_POSITIVES = { probe: 'buriedAlive', atMost: 0 }
 
@@ -64,7 +65,7 @@ const tasks: readonly DesignTask[] = [
       'Your diagram is node 0’s failure detector. It runs once for each member, and shows the state of node 1. Each ' +
       'node probes one peer per second, and node 1 crashes.',
     fixed,
-    screen,
+    chart,
     draw: (between) => [crash(between(5000, 20_000))],
     until: 40_000,
     goals: [{ probe: 'unburied', atMost: 10_000 }, NO_FALSE_POSITIVES],
@@ -86,7 +87,7 @@ const tasks: readonly DesignTask[] = [
       'Node 1 is slow for 3 s and crashes later. React to the crash just as quickly, but never declare a running ' +
       'node dead.',
     fixed,
-    screen,
+    chart,
     draw: stallThenCrash,
     until: 60_000,
     goals: [{ probe: 'trustedDead', atMost: 10_000 }, { probe: 'doubtedAlive', atMost: 300_000 }, NO_FALSE_POSITIVES],
@@ -103,7 +104,7 @@ const tasks: readonly DesignTask[] = [
       'Node 1 stalls and later crashes. Mark it alive when it refutes a suspicion. Otherwise declare it dead ' +
       'before the other nodes do.',
     fixed,
-    screen,
+    chart,
     draw: stallThenCrash,
     until: 60_000,
     goals: [{ probe: 'doubtedAlive', atMost: 12_000 }, { probe: 'waited', atMost: 6000 }, NO_FALSE_POSITIVES],
@@ -120,7 +121,7 @@ const tasks: readonly DesignTask[] = [
       'The cluster has 3 or 32 nodes, and updates are only piggybacked on probes. Refutation takes longer in the ' +
       'large cluster.',
     fixed,
-    screen,
+    chart,
     draw: smallOrLarge,
     until: 80_000,
     goals: [{ probe: 'waitedPerDoubling', atMost: 2600 }, NO_FALSE_POSITIVES],

@@ -7,7 +7,7 @@ import {
   type Millis,
   pluralize,
 } from '../../../base/units.ts'
-import type { Caption, Evidence, RunState } from '../../../contract/lab.ts'
+import type { Caption, DecisionEvidence, RunState } from '../../../contract/lab.ts'
 import { addFailureNotice } from '../../../kits/failure-notice.ts'
 import { describeReplicaEvent } from '../../../kits/replicas/observability.ts'
 import type { Part } from '../../../machine/part.ts'
@@ -199,11 +199,11 @@ const badges = [
 const memberParts: readonly number[] = Object.values(members)
 
 /** Returns the member's recent states at this observer, oldest first. */
-export function evidence(part: number, run: GossipRunState): Evidence | undefined {
+export function evidence(part: number, run: GossipRunState): DecisionEvidence | undefined {
   if (!memberParts.includes(part)) return undefined
   const { history } = run.world.stats
   const { member, observer } = run.numbers(part)
-  const items: Evidence['items'][number][] = []
+  const items: DecisionEvidence['items'][number][] = []
   const first = Math.max(0, history.total - MEMBERSHIP_HISTORY_CAPACITY)
   for (let i = history.total - 1; i >= first && items.length < MAX; i -= 1) {
     const index = i % MEMBERSHIP_HISTORY_CAPACITY

@@ -34,8 +34,7 @@ const reachesAll: Pick<SettingsRequirement<P>, 'claims' | 'misses'> = {
       when: [],
       text:
         'After {round} rounds, the update has yet to reach {missed} of the {nodes} nodes. Peers are chosen at ' +
-        'random, ' +
-        'so near the end most messages go to nodes that already have it.',
+        'random, so near the end most messages go to nodes that already have it.',
     },
   ],
 }
@@ -62,8 +61,7 @@ export const tasks: readonly CourseTask<P>[] = [
             when: [],
             text:
               'The nodes sent {messagesPerNode} messages each, requests included. They keep contacting peers after ' +
-              'everyone is informed, ' +
-              'so each extra peer per round mostly adds messages that carry nothing new.',
+              'everyone is informed, so each extra peer per round mostly adds messages that carry nothing new.',
             showAt: { probe: 'messagesPerNode', atLeast: 16 },
           },
         ],
@@ -80,9 +78,8 @@ export const tasks: readonly CourseTask<P>[] = [
     reference: { way: 'pushPull', fanout: 1 },
     explanation:
       'The informed group grows by a constant factor per round, so the number of rounds grows only with the ' +
-      'logarithm ' +
-      'of the cluster size. Push starts the spread, and pull lets the last nodes fetch the update. Push alone also ' +
-      'succeeds if a larger fan-out makes up for the messages that it wastes near the end.',
+      'logarithm of the cluster size. Push starts the spread, and pull lets the last nodes fetch the update. Push ' +
+      'alone also succeeds if a larger fan-out makes up for the messages that it wastes near the end.',
     screen: {
       pictureHeight: 280,
       metrics: ['round', metric('Uninformed', 'missed', 'nodes'), 'messagesPerNode'],
@@ -115,8 +112,7 @@ export const tasks: readonly CourseTask<P>[] = [
     problem:
       'No node can see a crash. Each peer only notices that heartbeats have stopped, and messages reach some peers ' +
       'later than others. Complete the **timeline**: enter when each peer first marks node 0 as alive, as suspect ' +
-      'and ' +
-      'as dead.',
+      'and as dead.',
     table: detectionTable,
     hints: [
       'List the times at which node 0 sends a heartbeat. The first makes it known, and the last starts the suspect ' +

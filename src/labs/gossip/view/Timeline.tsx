@@ -14,7 +14,7 @@ const TOP = 26
 /** Detections closer together than this are labeled as simultaneous. */
 const TOGETHER: Millis = 10
 /** Minimum span of the time axis. */
-const MIN: Millis = 25_000
+const MIN_SPAN: Millis = 25_000
 
 /** Timeline that compares a member's actual state with each observer's view of it. */
 export function Timeline({ data }: { readonly data: unknown }) {
@@ -28,7 +28,7 @@ export function Timeline({ data }: { readonly data: unknown }) {
 
 function Lines({ detection, width }: { readonly detection: DetectionTimeline; readonly width: number }) {
   const { from, member, now, rows } = detection
-  const to = Math.max(from + MIN, Math.ceil((now + 1) / 5000) * 5000)
+  const to = Math.max(from + MIN_SPAN, Math.ceil((now + 1) / 5000) * 5000)
   const x = createTimeScale(from, to, width, LABEL, RIGHT)
   const first = firstDeath(detection)
   const height = TOP + rows.length * ROW + 8

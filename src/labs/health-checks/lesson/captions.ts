@@ -7,7 +7,7 @@ import {
   type Millis,
   pluralize,
 } from '../../../base/units.ts'
-import type { Caption, Evidence, RunState } from '../../../contract/lab.ts'
+import type { Caption, DecisionEvidence, RunState } from '../../../contract/lab.ts'
 import type { CheckScope } from '../../../engines/health/endpoint.ts'
 import type { Rotation } from '../../../engines/health/rotation.ts'
 import { addFailureNotice } from '../../../kits/failure-notice.ts'
@@ -91,8 +91,7 @@ function restartStormCaption({ world, params: { startTime } }: HealthRunState): 
     tone: 'failed',
     text:
       `**${formatNumber(down)} of ${replicas(world.replicas.length)}** are down or terminating. Failed probes ` +
-      `have killed ${formatNumber(kills)} ` +
-      `${pluralize(kills, 'process', 'processes')}${killsDuringStartup > 0 ? young : healthy}.`,
+      `have killed ${formatNumber(kills)} ${pluralize(kills, 'process', 'processes')}${killsDuringStartup > 0 ? young : healthy}.`,
   }
 }
 
@@ -210,7 +209,7 @@ function ejectionLimitCaption({ params: values, world: { outliers, rules } }: He
 /** Maximum number of history badges in the Why panel. */
 const MAX = 8
 
-function badges({ results }: HealthWorld, of: number): Evidence['items'] {
+function badges({ results }: HealthWorld, of: number): DecisionEvidence['items'] {
   return [...findRecentResults(results, of, MAX)].reverse().map((at) => {
     const outcome = results.outcome[at]
     const word = outcome === PASSED ? 'ok' : outcome === TIMED_OUT ? 'timeout' : 'failed'
@@ -223,10 +222,10 @@ function badges({ results }: HealthWorld, of: number): Evidence['items'] {
 }
 
 /** Returns the recent check or probe results behind a transition. */
-export function evidence(part: number, run: HealthRunState): Evidence | undefined {
+export function evidence(part: number, run: HealthRunState): DecisionEvidence | undefined {
   const { params: values, world } = run
   const numbers = run.numbers(part)
-  const of = (host: number | undefined, source: number, title: string): Evidence | undefined => {
+  const of = (host: number | undefined, source: number, title: string): DecisionEvidence | undefined => {
     const items = host === undefined ? [] : badges(world, sourceIndex(host, source))
     return items.length > 0 ? { title, items } : undefined
   }

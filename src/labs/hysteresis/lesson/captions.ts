@@ -1,5 +1,5 @@
 import { formatCount, formatQuantity } from '../../../base/units.ts'
-import type { Caption, Evidence, RunState } from '../../../contract/lab.ts'
+import type { Caption, DecisionEvidence, RunState } from '../../../contract/lab.ts'
 import { recentHistoryRows } from '../../../kits/control/loop.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { isSparePoolNeeded, type SwitchingEvent, type SwitchingWorld } from '../model/index.ts'
@@ -27,7 +27,7 @@ export function caption({ params, world: { own, single } }: SwitchingRunState): 
 const shown = new Set<number>(Object.values({ ...partRegistry.parts.own, ...partRegistry.parts.single }))
 
 /** Lists the readings that led to a state change. */
-export function evidence(part: number, { world: { loop } }: SwitchingRunState): Evidence | undefined {
+export function evidence(part: number, { world: { loop } }: SwitchingRunState): DecisionEvidence | undefined {
   if (!shown.has(part)) return undefined
   return {
     title: 'Recent readings. Green means that the spare pool was actually needed.',

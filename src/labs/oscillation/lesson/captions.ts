@@ -1,5 +1,5 @@
 import { formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
-import type { Caption, Evidence, RunState } from '../../../contract/lab.ts'
+import type { Caption, DecisionEvidence, RunState } from '../../../contract/lab.ts'
 import { recentHistoryRows } from '../../../kits/control/loop.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { type LoopWorld, SETTLING_TOLERANCE } from '../model/index.ts'
@@ -52,7 +52,7 @@ export function caption({ now, params, world }: LoopRunState): Caption {
 }
 
 /** Lists the adjustments that led to a change of capacity state. */
-export function evidence(part: number, { params, world: { loop } }: LoopRunState): Evidence | undefined {
+export function evidence(part: number, { params, world: { loop } }: LoopRunState): DecisionEvidence | undefined {
   if (params.blind || !Object.values<number>(partRegistry.parts.balance).includes(part)) return undefined
   return {
     title: 'Recent adjustments, colored by whether capacity was too low or too high.',

@@ -92,7 +92,7 @@ const tasks: readonly DesignTask[] = [
       'The limit is two requests per second, and a user may save up 15 s of it. Three times, a burst of 50 follows a ' +
       'long idle period, and another arrives 5 s later.',
     goalTitles: { admitted: 'Allow 117 to 123 requests in all', most: 'Allow 30 to 32 requests in the busiest second' },
-    screen: { chart: 'outcomes' },
+    chart: 'outcomes',
     fixed: { ...quiet, window: 1000, capacity: 30 },
     draw: (between) => rounds.map((at) => at + between(0, 4000)).flatMap((at) => [burst(at, 50), burst(at + 5100, 50)]),
     until: 100_000,

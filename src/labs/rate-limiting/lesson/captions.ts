@@ -7,7 +7,7 @@ import {
   formatQuantity,
   type Millis,
 } from '../../../base/units.ts'
-import type { Caption, Evidence, RunState } from '../../../contract/lab.ts'
+import type { Caption, DecisionEvidence, RunState } from '../../../contract/lab.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { gaugeMax, nominalLimit } from '../model/bounds.ts'
 import { flowchartLimiter } from '../model/buckets.ts'
@@ -292,7 +292,10 @@ const MAX = 20
 const bucket: ReadonlySet<number> = new Set(Object.values(partRegistry.parts.bucket))
 
 /** Returns the recent calls that may have drained the bucket, oldest first, with the limiter's decisions. */
-export function evidence(part: number, { world, params: settings, now }: LimiterRunState): Evidence | undefined {
+export function evidence(
+  part: number,
+  { world, params: settings, now }: LimiterRunState,
+): DecisionEvidence | undefined {
   const own = bucket.has(part)
   const lane = own ? flowchartLimiter(settings.code) : limiterIndex.gates
   // Tokens consumed before this span have already been refilled.
@@ -301,7 +304,7 @@ export function evidence(part: number, { world, params: settings, now }: Limiter
     ? Math.max(...listTierLimits(settings).map(({ burst, calls: quota, period }) => (burst * period) / quota))
     : (own ? settings.capacity / settings.refill : settings.userBurst / settings.userRate) * 1000 + settings.longestWait
   const { history } = world
-  const items: Evidence['items'][number][] = []
+  const items: DecisionEvidence['items'][number][] = []
   for (let index = history.total - 1; index >= oldestHistoryIndex(history) && items.length < MAX; index -= 1) {
     const at = historySlot(index)
     if ((history.time[at] as number) <= now - span) break

@@ -64,8 +64,7 @@ export const tasks: readonly CourseTask<P>[] = [
     explanation:
       'The token bucket and the leaky queue regain room steadily, but only the queue smooths what the backend ' +
       'receives, at the price of delay. The log never exceeds its limit in any window, so it rejects everything ' +
-      'until ' +
-      'the first burst has expired.',
+      'until the first burst has expired.',
     screen: { picture: 'side', pictureHeight: 300, metrics: ['calls'] },
   }),
   {
@@ -163,8 +162,7 @@ export const tasks: readonly CourseTask<P>[] = [
     problem:
       'A backend can handle 60 calls per second. Normally 100 users send 40 in total, and five users share each IP ' +
       'address. Every call must pass a **per-user**, a **per-IP** and a **global** limit. Set the three rates so ' +
-      'that ' +
-      'each stops its kind of overload without hurting normal users.',
+      'that each stops its kind of overload without hurting normal users.',
     controls: [
       { param: 'userRate', min: 1, max: 100, step: 1 },
       { param: 'addressRate', min: 1, max: 100, step: 1 },
@@ -184,8 +182,7 @@ export const tasks: readonly CourseTask<P>[] = [
             when: [{ value: 'count.gates.allows', above: 1260 }],
             text:
               'The backend received {count.gates.allows} calls in 20 s, which is more than 60 per second. The rush ' +
-              'comes from ' +
-              'many users and addresses, so only the global limit bounds their sum.',
+              'comes from many users and addresses, so only the global limit bounds their sum.',
             showAt: { part: 'gates.allows', times: 1261 },
           },
           {

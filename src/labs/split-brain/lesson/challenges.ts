@@ -109,9 +109,14 @@ export const challenges: readonly Challenge<typeof params>[] = [
     ],
     controls: ['electionTimeout', 'heartbeat'],
     screen: { chart: 'leaders', diagram: 'leaders' },
-    explain(missed, { electionTimeout }, { needless = 0 }) {
+    explain(missed, { electionTimeout, heartbeat }, { needless = 0 }) {
       if (missed === 'traffic')
         return 'The leader sends a heartbeat to every follower each {heartbeat}, and each one gets a reply.'
+      if (heartbeat >= electionTimeout)
+        return (
+          'The election timeout of {electionTimeout} is no longer than the heartbeat interval of {heartbeat}, so ' +
+          'followers can start an election even if no message is lost.'
+        )
       if (needless > 0)
         return (
           'With a heartbeat every {heartbeat}, late or lost messages outlast the election timeout of ' +

@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { listTroubledQueues } from '../../mechanisms/queue/describe.ts'
-import type { Cause, Step, Suspect } from '../../model/diagnosis-state.ts'
+import type { CausalStep, Cause, Suspect } from '../../model/diagnosis-state.ts'
 import { isDown, listStalled } from '../../model/harm.ts'
 import { DEGRADED_FROM } from '../../model/machines/status.ts'
 import { MEASURE_INTERVAL } from '../../model/measure.ts'
@@ -59,8 +59,8 @@ function lookBehindTimeout({ diagnosis, health }: SystemWorld, cause: Cause, now
 }
 
 /** Keeps the earlier steps that were found lately, in their order, so that the victims of a cause do not flicker. */
-function mergeSteps(earlier: readonly Step[], found: readonly Step[], now: Millis): readonly Step[] {
-  const keyOf = ({ edge, from, to }: Step): string => `${from} ${to} ${edge}`
+function mergeSteps(earlier: readonly CausalStep[], found: readonly CausalStep[], now: Millis): readonly CausalStep[] {
+  const keyOf = ({ edge, from, to }: CausalStep): string => `${from} ${to} ${edge}`
   const fresh = new Map(found.map((step) => [keyOf(step), step]))
   const kept = earlier.flatMap((step) => {
     const again = fresh.get(keyOf(step))

@@ -1,4 +1,4 @@
-import type { Cause, CauseKind, Step } from '../../model/diagnosis-state.ts'
+import type { CausalStep, Cause, CauseKind } from '../../model/diagnosis-state.ts'
 import type { Plan } from '../../model/plan.ts'
 import { findCrowdingOperation } from '../../model/symptoms.ts'
 import type { SystemWorld } from '../../model/world.ts'
@@ -46,7 +46,7 @@ const reasons: Readonly<Record<CauseKind, string>> = {
   resets: 'connection resets',
 }
 
-const sufferings: Readonly<Record<Step['effect'], (title: string) => string>> = {
+const sufferings: Readonly<Record<CausalStep['effect'], (title: string) => string>> = {
   waits: (title) => `waiting for ${title}`,
   errors: (title) => `errors from ${title}`,
   unreachable: (title) => `cannot reach ${title}`,

@@ -9,7 +9,7 @@ import { findObstacle, hidesTooLong, outlastsTimeout, waitsLong } from '../../me
 import { killsJobs } from '../../mechanisms/queue/health.ts'
 import { findIdleTransactions } from '../../mechanisms/transaction/why.ts'
 import { currentRelease, isDefective } from '../../model/controllers/deployment.ts'
-import type { Cause, CauseKind, Origin, Step } from '../../model/diagnosis-state.ts'
+import type { CausalStep, Cause, CauseKind, Origin } from '../../model/diagnosis-state.ts'
 import { operationLatency } from '../../model/expected.ts'
 import { DEGRADED_FROM } from '../../model/machines/status.ts'
 import type { EdgePlan, Plan, QueuePlan } from '../../model/plan.ts'
@@ -32,7 +32,7 @@ const LATE = 2
 /** A full queue counts for this long after it rejected a message. */
 const RECENT: Millis = 2000
 
-type Link = Omit<Step, 'foundAt'>
+type Link = Omit<CausalStep, 'foundAt'>
 
 const loadKinds: readonly CauseKind[] = ['overloaded', 'outOfCpu', 'rateLimit']
 /** What uneven connections do to the replicas that have most. */
@@ -48,7 +48,7 @@ export class CauseSearch {
   readonly #now: Millis
   readonly #origins = new Map<string, Origin>()
   /** The steps that led to a cause, by the node at which they end. */
-  readonly #steps = new Map<number, Step[]>()
+  readonly #steps = new Map<number, CausalStep[]>()
   readonly #visited = new Map<string, boolean>()
 
   constructor(world: SystemWorld, plan: Plan, now: Millis) {
@@ -61,7 +61,7 @@ export class CauseSearch {
   listCauses(): readonly Cause[] {
     return [...this.#origins.values()].map((origin) => {
       const call = this.#plan.edges[origin.edge ?? -1]
-      const steps: Step[] = call ? [{ ...this.#stepOf(call), foundAt: this.#now }] : []
+      const steps: CausalStep[] = call ? [{ ...this.#stepOf(call), foundAt: this.#now }] : []
       const reached = new Set([origin.node])
       for (const node of reached)
         for (const step of this.#steps.get(node) ?? []) {
@@ -162,7 +162,7 @@ export class CauseSearch {
   }
 
   #record(link: Link): true {
-    const step: Step = { ...link, foundAt: this.#now }
+    const step: CausalStep = { ...link, foundAt: this.#now }
     const steps = this.#steps.get(step.to) ?? []
     if (!steps.some(({ edge, from }) => from === step.from && edge === step.edge))
       this.#steps.set(step.to, [...steps, step])

@@ -1,4 +1,4 @@
-import type { Step } from '../../model/diagnosis-state.ts'
+import type { CausalStep } from '../../model/diagnosis-state.ts'
 import { DEGRADED_FROM } from '../../model/machines/status.ts'
 import type { Plan } from '../../model/plan.ts'
 import type { SystemWorld } from '../../model/world.ts'
@@ -15,7 +15,7 @@ function countLost({ diagnosis }: SystemWorld, plan: Plan, edge: number): number
 }
 
 /** Whether a step clearly costs more requests than another, or else more time. Only calls are measured. */
-function isWorse(world: SystemWorld, plan: Plan, { edge }: Step, { edge: other }: Step): boolean {
+function isWorse(world: SystemWorld, plan: Plan, { edge }: CausalStep, { edge: other }: CausalStep): boolean {
   if (edge === undefined || other === undefined) return false
   const lost = countLost(world, plan, edge)
   const otherLost = countLost(world, plan, other)
@@ -24,9 +24,9 @@ function isWorse(world: SystemWorld, plan: Plan, { edge }: Step, { edge: other }
 }
 
 /** Returns, for each victim, the step on which it loses the most requests or time. */
-export function listWorstSteps(world: SystemWorld, plan: Plan, steps: readonly Step[]): readonly Step[] {
-  const isOptional = ({ edge = -1 }: Step): number => Number(plan.edges[edge]?.optional ?? false)
-  const worst = new Map<number, Step>()
+export function listWorstSteps(world: SystemWorld, plan: Plan, steps: readonly CausalStep[]): readonly CausalStep[] {
+  const isOptional = ({ edge = -1 }: CausalStep): number => Number(plan.edges[edge]?.optional ?? false)
+  const worst = new Map<number, CausalStep>()
   for (const step of steps.toSorted((a, b) => isOptional(a) - isOptional(b))) {
     const known = worst.get(step.from)
     if (!known || isWorse(world, plan, step, known)) worst.set(step.from, step)

@@ -1,7 +1,7 @@
 import { ownerOf, parseKey } from '../../format/address.ts'
 import { queueNames } from '../../format/operations.ts'
 import type { FaultSpec } from '../../format/types.ts'
-import type { Evidence, Readings } from '../../mechanisms/remedy.ts'
+import type { Readings, RemedyEvidence } from '../../mechanisms/remedy.ts'
 import type { EdgePlan, Plan } from '../../model/plan.ts'
 import { CLIENTS } from '../../model/topology.ts'
 
@@ -27,7 +27,7 @@ function spread(start: readonly number[], next: (service: number) => readonly nu
  * Orders services and calls by what the graph's diagnosis showed during the incident: its causes, the longest-standing
  * first, and then the callers that they affected. Harm that is too brief for the diagnosis is traced from the faults.
  */
-export function readPath(plan: Plan, incident: Readings): Pick<Evidence, 'services' | 'edges'> {
+export function readPath(plan: Plan, incident: Readings): Pick<RemedyEvidence, 'services' | 'edges'> {
   const { edges, queues, services } = plan
   const places = [
     ...services.map(({ index, name }) => ({ key: name, service: index })),

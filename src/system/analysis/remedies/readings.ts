@@ -2,7 +2,7 @@ import type { Millis } from '../../../base/units.ts'
 import type { Curves } from '../../../contract/fault-response.ts'
 import type { Observations } from '../../../contract/remedies.ts'
 import { last } from '../../mechanisms/curves.ts'
-import type { Evidence, Readings } from '../../mechanisms/remedy.ts'
+import type { Readings, RemedyEvidence } from '../../mechanisms/remedy.ts'
 import type { Plan } from '../../model/plan.ts'
 import { listFaulty, readPath } from './path.ts'
 
@@ -77,7 +77,7 @@ function createReadings(curves: Curves, until: Millis): Readings {
 }
 
 /** Summarises an incident and the healthy run for the remedies. */
-export function readEvidence(plan: Plan, observations: Observations): Evidence {
+export function readEvidence(plan: Plan, observations: Observations): RemedyEvidence {
   const healthy = createReadings(observations.healthy, observations.until)
   const incident = createReadings(observations.incident, observations.until)
   return {

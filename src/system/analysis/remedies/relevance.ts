@@ -1,5 +1,5 @@
 import type { Address } from '../../format/address.ts'
-import { type Evidence, edgesTo } from '../../mechanisms/remedy.ts'
+import { edgesTo, type RemedyEvidence } from '../../mechanisms/remedy.ts'
 import type { ServicePlan } from '../../model/plan.ts'
 
 export type Direction = 'up' | 'down'
@@ -10,7 +10,7 @@ export interface Place {
   readonly service: ServicePlan
 }
 
-type Test = (evidence: Evidence, place: Place) => boolean
+type Test = (evidence: RemedyEvidence, place: Place) => boolean
 
 /** Settings that describe the work and the environment. No operator can choose them. */
 const facts = new Set(
@@ -113,7 +113,7 @@ const conditions: Readonly<Record<Address['kind'], Conditions>> = {
 
 /** Whether a setting can be chosen, and whether moving it in this direction could have changed the incident. */
 export function mayMatter(
-  evidence: Evidence,
+  evidence: RemedyEvidence,
   place: Place,
   owner: Address['kind'],
   path: readonly string[],

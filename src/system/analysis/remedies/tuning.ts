@@ -7,7 +7,7 @@ import { queueNames } from '../../format/operations.ts'
 import { listSettings, type SpecSetting } from '../../format/settings.ts'
 import { toYamlValue } from '../../format/write.ts'
 import { linkName } from '../../mechanisms/names.ts'
-import { adjustable, type Evidence, type Proposals, tidy, tidyCount } from '../../mechanisms/remedy.ts'
+import { adjustable, type Proposals, type RemedyEvidence, tidy, tidyCount } from '../../mechanisms/remedy.ts'
 import { operationLatency } from '../../model/expected.ts'
 import { operationTitle, plainTitle } from '../../model/titles.ts'
 import { type Direction, mayMatter, type Place } from './relevance.ts'
@@ -18,7 +18,7 @@ import { type Direction, mayMatter, type Place } from './relevance.ts'
 const STEP = 10
 
 /** Returns the parts of the system that have settings, from the cause outwards. */
-function listPlaces({ edges, plan, services }: Evidence): readonly (Place & { readonly title: string })[] {
+function listPlaces({ edges, plan, services }: RemedyEvidence): readonly (Place & { readonly title: string })[] {
   return services.flatMap((service) => {
     const inbound = edges.filter(({ to }) => to === service.index)
     const link = (edge: (typeof inbound)[number]): string => linkName(plan, edge)
@@ -53,7 +53,7 @@ interface Times {
   readonly until: Millis
 }
 
-const timesAt = ({ plan, until }: Evidence, { service }: Place): Times => ({
+const timesAt = ({ plan, until }: RemedyEvidence, { service }: Place): Times => ({
   work: 2 * Math.max(...service.operations.map((operation) => operationLatency(plan, operation).usual)),
   until,
 })
@@ -134,7 +134,7 @@ function tune(setting: SpecSetting, title: string, direction: Direction, times: 
 }
 
 /** Lists changes to the settings on the path. The user has `chosen` some, and the `others` have their defaults. */
-export function listTunings(evidence: Evidence): Record<'chosen' | 'others', readonly Remedy[]> {
+export function listTunings(evidence: RemedyEvidence): Record<'chosen' | 'others', readonly Remedy[]> {
   const { spec } = evidence.plan
   const queues = queueNames(spec)
   const derived = new Set(listDerivedDefaults(spec).map(({ key }) => key))

@@ -3,7 +3,7 @@ import { nextToExpire } from '../../mechanisms/queue/broker.ts'
 import { NO_ROW } from '../../model/rows.ts'
 import { CLIENTS, type Topology } from '../../model/topology.ts'
 import type { SystemWorld } from '../../model/world.ts'
-import { finalFailures, type History, type Step } from './steps.ts'
+import { finalFailures, type History, type TraceStep } from './steps.ts'
 
 /** The lists select from the requests that completed in at most this many events, which replay in a moment. */
 const LOOKBACK_EVENTS = 20_000
@@ -15,7 +15,7 @@ const LIST_LENGTH = 50
  */
 export function* listRecentRequests(
   { edges, operations }: Topology,
-  steps: ReadonlyMap<number, Step>,
+  steps: ReadonlyMap<number, TraceStep>,
   history: History,
 ): Resumable<RecentRequests> {
   const { position } = history

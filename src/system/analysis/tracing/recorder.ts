@@ -18,8 +18,8 @@ import {
   type CallStep,
   finalFailures,
   type ServiceStep,
-  type Step,
   type SystemReplay,
+  type TraceStep,
   unsentFailures,
   waitEnds,
 } from './steps.ts'
@@ -45,7 +45,7 @@ export class SpanRecorder implements Observer<SystemEvent> {
   readonly replay: SystemReplay
   readonly messages: MessageSpans
   readonly #system: System
-  readonly #steps: ReadonlyMap<number, Step>
+  readonly #steps: ReadonlyMap<number, TraceStep>
   readonly #subject: Pick<Occurrence, 'request'> & Partial<Occurrence>
   /** The spans that have a row in the request kit's table, by row. */
   readonly #live = new Map<number, { readonly span: SpanRecord; readonly generation: number }>()
@@ -55,7 +55,7 @@ export class SpanRecorder implements Observer<SystemEvent> {
 
   constructor(
     system: System,
-    steps: ReadonlyMap<number, Step>,
+    steps: ReadonlyMap<number, TraceStep>,
     replay: SystemReplay,
     subject: Pick<Occurrence, 'request'> & Partial<Occurrence>,
   ) {

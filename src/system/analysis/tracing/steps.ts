@@ -12,7 +12,7 @@ export type ServiceStep = keyof SystemParts['services'][number]['request']
 export type MessageStep = keyof SystemParts['queues'][number]
 
 /** The meaning of a part that concerns one request. */
-export type Step =
+export type TraceStep =
   | { readonly side: 'call'; readonly key: CallStep; readonly edge: number }
   | { readonly side: 'service'; readonly key: ServiceStep; readonly service: number }
   | { readonly side: 'message'; readonly key: MessageStep; readonly queue: number }
@@ -48,8 +48,8 @@ export const waitEnds: ReadonlySet<string> = new Set<CallStep>([
 ])
 
 /** Maps the parts of every call, request and message diagram to their steps. */
-export function indexSteps({ edges, queues, services }: SystemParts): ReadonlyMap<number, Step> {
-  const steps = new Map<number, Step>()
+export function indexSteps({ edges, queues, services }: SystemParts): ReadonlyMap<number, TraceStep> {
+  const steps = new Map<number, TraceStep>()
   for (const [edge, { call }] of edges.entries())
     for (const [key, part] of Object.entries(call)) steps.set(part, { side: 'call', key: key as CallStep, edge })
   for (const [service, { request }] of services.entries())

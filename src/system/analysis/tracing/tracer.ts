@@ -22,7 +22,7 @@ import type { Explanation, Lead } from './overload.ts'
 import { listRecentRequests } from './recent.ts'
 import { type Occurrence, SpanRecorder } from './recorder.ts'
 import { listSpans } from './spans.ts'
-import { finalFailures, type History, indexSteps, type Step, unsentFailures } from './steps.ts'
+import { finalFailures, type History, indexSteps, type TraceStep, unsentFailures } from './steps.ts'
 
 /** A request, and optionally the step of it that is to be explained. */
 type Subject = Pick<Occurrence, 'request'> & Partial<Occurrence> & { readonly isAboutMessage?: true }
@@ -49,7 +49,7 @@ const actEntry = ({ event, label, time }: History['acts'][number], prefix: strin
 /** Traces the requests of a system, and follows their failures across services, breakers and controllers. */
 export class SystemTracer implements Tracer<ParamValues, SystemWorld, SystemEvent> {
   readonly #system: System
-  readonly #steps: ReadonlyMap<number, Step>
+  readonly #steps: ReadonlyMap<number, TraceStep>
   /** The edge of each part that opens a circuit breaker after an attempt. */
   readonly #openings = new Map<number, number>()
 

@@ -42,10 +42,9 @@ export const hpaScaleDown: Incident = {
     pauseAt: { at: 375_000 },
     summary: [
       'The HPA removed replicas from an overloaded service.',
-      'Blocked workers hold CPU utilisation at {api.utilisation}, so only **{api.replicas} replicas** ' +
-        'remain. The outage continues for about a minute after the dependency recovers, until new ones start. ' +
-        'With a timeout and an optional call, ' +
-        '{against.api.replicas} remain and {against.failed} requests fail.',
+      'Blocked workers hold CPU utilisation at {api.utilisation}, so only **{api.replicas} replicas** remain. The ' +
+        'outage continues for about a minute after the dependency recovers, until new ones start. With a timeout and ' +
+        'an optional call, {against.api.replicas} remain and {against.failed} requests fail.',
     ],
     baseline: {
       title: 'with a timeout on an optional call',

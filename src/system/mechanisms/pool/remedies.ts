@@ -5,11 +5,11 @@ import { plainTitle } from '../../model/titles.ts'
 import {
   adjustable,
   duration,
-  type Evidence,
   hasWorkerLimit,
   isCall,
   type Proposals,
   type Remedies,
+  type RemedyEvidence,
   safeTimeout,
   tidy,
   tidyCount,
@@ -27,7 +27,7 @@ const LIMIT_SHARE = 0.9
 const SURGE = 1.25
 
 /** Shrinks all pools for a server that refused connections. A release can double the replicas of a caller. */
-function fitConnectionLimit({ incident, plan }: Evidence, server: ServicePlan): Proposals {
+function fitConnectionLimit({ incident, plan }: RemedyEvidence, server: ServicePlan): Proposals {
   const { maxConnections, replicas } = server.spec
   if (maxConnections === undefined || incident.total(`${server.name}.refusedConnections`) === 0) return []
   const callers = plan.services.filter(({ edges }) => edges.some((edge) => plan.edges[edge]!.to === server.index))
@@ -46,7 +46,7 @@ function fitConnectionLimit({ incident, plan }: Evidence, server: ServicePlan): 
   ]
 }
 
-function sizePool(evidence: Evidence, edge: EdgePlan): Proposals {
+function sizePool(evidence: RemedyEvidence, edge: EdgePlan): Proposals {
   const { healthy, isSaturated, plan } = evidence
   const { pool } = edge
   const caller = plan.services[edge.from]!
@@ -94,7 +94,7 @@ function sizePool(evidence: Evidence, edge: EdgePlan): Proposals {
   ]
 }
 
-function timePool(evidence: Evidence, edge: EdgePlan, pool: PoolPlan): Proposals {
+function timePool(evidence: RemedyEvidence, edge: EdgePlan, pool: PoolPlan): Proposals {
   const { incident, plan } = evidence
   const { key } = pool
   const server = plan.services[edge.to]!

@@ -3,11 +3,11 @@ import { operationLatency } from '../../model/expected.ts'
 import type { ServicePlan } from '../../model/plan.ts'
 import { operationTitle, plainTitle } from '../../model/titles.ts'
 import {
-  type Evidence,
   edgesTo,
   hasWorkerLimit,
   type Proposals,
   type Remedies,
+  type RemedyEvidence,
   replicaCapacity,
   tidy,
 } from '../remedy.ts'
@@ -17,7 +17,7 @@ const UTILISATION = 0.85
 /** One operation may hold this part of its service's workers. */
 const OPERATION_SHARE = 0.5
 
-function limitOperations({ healthy, incident, plan }: Evidence, service: ServicePlan): Proposals {
+function limitOperations({ healthy, incident, plan }: RemedyEvidence, service: ServicePlan): Proposals {
   const allowed = OPERATION_SHARE * service.workers * service.spec.replicas
   return service.operations.slice(1).map((index) => {
     const operation = plan.operations[index]!

@@ -4,12 +4,12 @@ import type { ServicePlan } from '../../model/plan.ts'
 import { plainTitle } from '../../model/titles.ts'
 import {
   adjustable,
-  type Evidence,
   hasWorkerLimit,
   holdTime,
   isBlocked,
   peakDemand,
   type Remedies,
+  type RemedyEvidence,
   replicaCapacity,
   tidy,
   tidyCount,
@@ -23,10 +23,10 @@ const MAX_GROWTH = 10
 const REDUNDANCY =
   'Redundancy: the other replicas keep serving when some crash. This assumes independent failures and instant failover.'
 
-const slowdownOf = ({ faultsOf }: Evidence, service: ServicePlan): number =>
+const slowdownOf = ({ faultsOf }: RemedyEvidence, service: ServicePlan): number =>
   Math.max(1, ...faultsOf(service).map(({ kind, replicas, value }) => (kind === 'slow' && !replicas ? value : 1)))
 
-function addReplicas({ plan }: Evidence, service: ServicePlan, replicas: number, reason: string): Remedy {
+function addReplicas({ plan }: RemedyEvidence, service: ServicePlan, replicas: number, reason: string): Remedy {
   const { name, spec } = service
   // The autoscaler keeps its room above the minimum.
   const bounds = spec.autoscaler && {
@@ -67,7 +67,7 @@ function enlarge(service: ServicePlan, growth: number, reason: string): Remedy {
 }
 
 /** The workers that the peak demand holds while the services that it calls are as slow as in the incident. */
-function neededWorkers(evidence: Evidence, service: ServicePlan): number {
+function neededWorkers(evidence: RemedyEvidence, service: ServicePlan): number {
   const { healthy, incident, plan } = evidence
   const delays = service.edges.map((index) => {
     const probe = `${plan.edges[index]!.key}.responseTime`

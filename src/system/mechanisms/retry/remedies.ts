@@ -5,10 +5,10 @@ import { linkName } from '../names.ts'
 import {
   adjustable,
   duration,
-  type Evidence,
   isCall,
   type Proposals,
   type Remedies,
+  type RemedyEvidence,
   safeTimeout,
   tidy,
   usualLatency,
@@ -18,13 +18,13 @@ import {
 const BUDGET = '10%'
 const MIN_BACKOFF: Millis = 50
 
-const listRetrying = ({ edges, incident }: Evidence): readonly EdgePlan[] =>
+const listRetrying = ({ edges, incident }: RemedyEvidence): readonly EdgePlan[] =>
   edges.filter(({ key }) => incident.total(`${key}.retries`) > 0)
 
 const setAll = (edges: readonly EdgePlan[], key: string, value: string | null) =>
   Object.fromEntries(edges.map((edge) => [`${edge.key}.${key}`, value]))
 
-function proposeForLayers(evidence: Evidence): Proposals {
+function proposeForLayers(evidence: RemedyEvidence): Proposals {
   const retrying = listRetrying(evidence)
   const [nearest, ...others] = retrying
   if (!nearest || others.length === 0) return []
@@ -42,7 +42,7 @@ function proposeForLayers(evidence: Evidence): Proposals {
   ]
 }
 
-function proposeRetries(evidence: Evidence, edge: EdgePlan): Proposals {
+function proposeRetries(evidence: RemedyEvidence, edge: EdgePlan): Proposals {
   const { incident, plan } = evidence
   const { key } = edge
   const link = linkName(plan, edge)
@@ -85,7 +85,7 @@ function proposeRetries(evidence: Evidence, edge: EdgePlan): Proposals {
 }
 
 /** The clients' own timeout defines what a failure is, so no remedy changes it. */
-function proposeTimeouts(evidence: Evidence, edge: EdgePlan): Proposals {
+function proposeTimeouts(evidence: RemedyEvidence, edge: EdgePlan): Proposals {
   const { key, timeout } = edge
   const link = linkName(evidence.plan, edge)
   const safe = safeTimeout(evidence, edge)

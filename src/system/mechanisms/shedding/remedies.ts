@@ -4,11 +4,11 @@ import { plainTitle } from '../../model/titles.ts'
 import {
   adjustable,
   duration,
-  type Evidence,
   edgesTo,
   hasWorkerLimit,
   holdTime,
   type Remedies,
+  type RemedyEvidence,
   replicaCapacity,
   tidy,
   tidyCount,
@@ -19,7 +19,7 @@ const WAIT_RATIO = 0.4
 /** Without a timeout, it may take this many service times. */
 const SERVICE_TIMES = 10
 
-const acceptableWait = (evidence: Evidence, service: ServicePlan): Millis => {
+const acceptableWait = (evidence: RemedyEvidence, service: ServicePlan): Millis => {
   const timeout = Math.min(...edgesTo(evidence.plan, service).map((edge) => edge.timeout))
   return timeout < Infinity ? WAIT_RATIO * timeout : SERVICE_TIMES * holdTime(evidence, service)
 }

@@ -1,10 +1,10 @@
 import type { Remedy } from '../../../contract/remedies.ts'
 import type { EdgePlan } from '../../model/plan.ts'
 import { operationName, serviceName } from '../names.ts'
-import type { Evidence, Remedies } from '../remedy.ts'
+import type { Remedies, RemedyEvidence } from '../remedy.ts'
 import { listAwaited, listEdgesWithin } from './plan.ts'
 
-function splitTransaction({ incident, plan }: Evidence, begin: EdgePlan): Remedy | false {
+function splitTransaction({ incident, plan }: RemedyEvidence, begin: EdgePlan): Remedy | false {
   const { fromOperation, pool, to } = begin
   const wasShort =
     incident.total(`${plan.services[to]!.name}.refusedConnections`) > 0 ||

@@ -4,7 +4,7 @@ import type { ReplicaSet, Rollout, RolloutConfig } from '../../../engines/rollou
 import { createPod, replicaOf } from './pods.ts'
 import { isActive } from './pool.ts'
 import { terminatePod } from './termination.ts'
-import { type Control, listPods, type Pod, type Release, type Workload } from './workload.ts'
+import { type Control, listPods, type Pod, type Release, type WorkloadState } from './workload.ts'
 
 /** How often a release in progress is checked against its progress deadline. */
 const TICK_INTERVAL: Millis = 10_000
@@ -46,7 +46,7 @@ const rolloutConfig = ({ config, workload }: Control): RolloutConfig => ({
 export const isRolling = (rollout: Rollout): boolean => isReleasing(rollout) || rollout.state === 'rollingBack'
 
 /** The revision that the Deployment is converging on. */
-export const currentRelease = ({ rollout, templates }: Workload): Release =>
+export const currentRelease = ({ rollout, templates }: WorkloadState): Release =>
   templates[(isReleasing(rollout) ? rollout.canary : rollout.stable).version]
 
 export const isDefective = ({ errorRate, failsReadiness }: Release): boolean => errorRate > 0 || failsReadiness

@@ -45,7 +45,7 @@ export interface Release {
 }
 
 /** The controllers' state for one service. Plain data, mutated in place. */
-export interface Workload {
+export interface WorkloadState {
   /** Pods by slot. */
   readonly pods: (Pod | undefined)[]
   /** The Deployment's `spec.replicas`. */
@@ -111,7 +111,7 @@ export type ControlStep =
 
 /** One service during one event: its controllers' state and settings, and their access to the request path. */
 export interface Control {
-  readonly workload: Workload
+  readonly workload: WorkloadState
   readonly pool: ReplicaPool
   readonly config: WorkloadConfig
   readonly now: Millis
@@ -137,7 +137,7 @@ export interface Control {
 }
 
 /** Creates the state of a service whose pods do not exist yet. */
-export function createWorkload(slots: number, replicas: number): Workload {
+export function createWorkload(slots: number, replicas: number): WorkloadState {
   const release: Release = { version: 1, errorRate: 0, failsReadiness: false }
   return {
     pods: Array.from({ length: slots }, () => undefined),
@@ -156,4 +156,4 @@ export function createWorkload(slots: number, replicas: number): Workload {
   }
 }
 
-export const listPods = ({ pods }: Workload): Pod[] => pods.filter((pod) => pod !== undefined)
+export const listPods = ({ pods }: WorkloadState): Pod[] => pods.filter((pod) => pod !== undefined)

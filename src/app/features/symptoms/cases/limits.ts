@@ -76,8 +76,8 @@ export const boundaryBurst = defineSymptom({
   },
   otherSystems: ({ limit }) => ({
     'express-rate-limit, rate-limiter-flexible, Envoy global':
-      'These use fixed windows. ' +
-      `If ${limit} is a hard maximum, set limit, points or requests_per_unit to ${Math.floor(limit / 2)}.`,
+      `These use fixed windows. If ${limit} is a hard maximum, set limit, points or ` +
+      `requests_per_unit to ${Math.floor(limit / 2)}.`,
   }),
   pitfall: 'If each replica has its own counter, each allows the full limit with any algorithm. Check that first.',
 })

@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest'
+import type { DiagramTask } from '../../src/contract/course-task.ts'
+import { withDesignChallenges } from '../../src/contract/design-challenge.ts'
+import { designOf } from '../../src/contract/design-slot.ts'
+import { checkTask } from '../../src/experiment/task-check.ts'
+import { loadLab } from '../../src/labs/catalog.ts'
+
+/** Checks a design challenge's starter or reference, after an optional replacement. */
+async function check(id: string, key: string, answer: 'starter' | 'reference', from = '', to = '') {
+  const lab = (await loadLab(id))!
+  const task = withDesignChallenges(lab, []).find((each) => each.key === key) as DiagramTask
+  const design = designOf(task[answer]).replace(from, to)
+  return { ...checkTask(lab, task, { design }), titles: task.goalTitles }
+}
+
+test('each goal has its own status, and the verdict gives the cause and the value of a miss', async () => {
+  expect(await check('backpressure', 'busy', 'starter')).toMatchObject({
+    titles: [
+      'Total items lost: none',
+      'Items served: at least 2,000',
+      'Signal changes: at most 50',
+      'Consumer utilization: at least 98%',
+    ],
+    met: [true, true, true, false],
+    text: expect.stringMatching(/^The arrow from Pressuring to Accepting .* green too late/),
+    evidence: expect.stringMatching(/^Consumer utilization: 9\d\.\d%, but it must be at least 98%. 10 of 10 test runs/),
+  })
+})
+
+test('the goal that most runs miss decides, although an earlier one is missed too', async () => {
+  expect(await check('circuit-breaker', 'backoff', 'starter')).toMatchObject({
+    met: [false, true, false],
+    text: 'HalfOpen probes too often while the backend is down.',
+  })
+})
+
+test('a design that passes meets every goal', async () => {
+  expect(await check('backpressure', 'lossless', 'reference')).toMatchObject({ passed: true, met: [true, true] })
+})
+
+test('an infinite loop leaves every goal unjudged', async () => {
+  const { met, text } = await check('backpressure', 'lossless', 'reference', '< capacity', '>= capacity')
+  expect([met, text]).toEqual([undefined, expect.stringContaining('infinite loop')])
+})
+
+test.each([
+  ['back', 'a bad release reached all users. It fails 30% of requests, and the stable version 0%.', '', ''],
+  ['compare', 'rolled back a good release. It fails 12% of requests, and the stable version 12%.', '', ''],
+  ['widen', 'A bad release was still running', '', ''],
+  ['widen', 'A good release had not been promoted', '>= 100', '>= 20'],
+])('the verdict on a release in “%s” says: %s', async (key, cause, from, to) => {
+  expect((await check('deployment-controller', key, 'starter', from, to)).text).toContain(cause)
+})
