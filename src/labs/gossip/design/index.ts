@@ -14,7 +14,7 @@ const NODES = 8
 /** Other nodes use a long suspicion timeout, so that a design cannot rely on them to detect failures. */
 const fixed = { loss: 0, probeInterval: 1000, suspicionMultiplier: 10, localHealth: false }
 /** The charts show membership lists, which also hold other nodes' reports, and so can contradict a verdict. */
-const chart = null
+const chart: DesignTask['chart'] = null
 const crash = (at: number) => ({ at, do: 'crash', with: { node: 1 } })
 const NO_FALSE_POSITIVES = { probe: 'buriedAlive', atMost: 0 }
 
