@@ -75,9 +75,9 @@ export interface Diagram<P extends Params, World> extends Scoped {
   readonly labels?: (params: Values<P>) => Readonly<Record<string, string>>
   /**
    * Keys of parts that are unreachable or manual-only with these settings. They are hidden, along with states that
-   * only they connect, until they first occur.
+   * only they connect, until they first occur. `inStep` is true beside the picture of a lesson step or a task.
    */
-  readonly omits?: (params: Values<P>, taken: (part: string) => boolean) => readonly string[]
+  readonly omits?: (params: Values<P>, taken: (part: string) => boolean, inStep?: boolean) => readonly string[]
   /** Omitted parts that some lesson steps show. Every step keeps their place, so that the layout stays the same. */
   readonly reserves?: readonly string[]
   /** Keys of parts that belong to an alternative that runs but is not selected. They stay hidden when they occur. */

@@ -23,7 +23,12 @@ export function listTermTargets({ text, result, prediction, turn, stepThrough }:
 function listDrawn(lab: AnyLab, { screen }: LessonStep, { here }: DemonstrationResult): readonly string[] {
   const diagram = lab.diagrams.find(({ key }) => key === findStepDiagram(lab, screen, here.params))
   if (!diagram) return []
-  const omit = listHiddenEdges(diagram, here.params, (part) => (here.counts[`${diagram.key}.${part}`] ?? 0) > 0)
+  const omit = listHiddenEdges(
+    diagram,
+    here.params,
+    (part) => (here.counts[`${diagram.key}.${part}`] ?? 0) > 0,
+    screen.picture !== false,
+  )
   const source = diagramSource(lab, diagram, { compact: !screen.nested, omit })
   const parts = Object.entries(source.parts).flatMap(([key, ids]) => (ids.length > 0 ? [key] : []))
   return [...Object.keys(source.nodes), ...parts].map((key) => `${diagram.key}.${key}`)

@@ -74,7 +74,7 @@ export function LiveDiagram({ lab, name: requested, compact = false, idle = fals
   )
   const atCursor = useMemo(() => (hovered === undefined ? [] : [hovered]), [hovered])
   const omitted = useDisplayedRun(({ frame }) =>
-    diagram && frame ? listHiddenEdgesAt(lab, diagram, frame).join(' ') : undefined,
+    diagram && frame ? listHiddenEdgesAt(lab, diagram, frame, sizing.steady).join(' ') : undefined,
   )
   const omittedParts = useMemo(() => (omitted ? omitted.split(' ') : []), [omitted])
   const isReadOnly = useContext(ReadOnlyContext)

@@ -27,17 +27,24 @@ export const listHiddenEdges = (
   diagram: LabDiagram,
   values: DiagramParamValues,
   taken: (part: string) => boolean,
+  inStep = false,
 ): readonly string[] => [
-  ...(diagram.omits?.(values as never, taken) ?? []).filter((part) => !taken(part)),
+  ...(diagram.omits?.(values as never, taken, inStep) ?? []).filter((part) => !taken(part)),
   ...(diagram.unselected?.(values as never) ?? []),
 ]
 
 /** Returns the keys of the transitions to hide at a frame's position in the run. */
-export const listHiddenEdgesAt = (lab: AnyLab, diagram: LabDiagram, { counts, params }: Frame): readonly string[] =>
+export const listHiddenEdgesAt = (
+  lab: AnyLab,
+  diagram: LabDiagram,
+  { counts, params }: Frame,
+  inStep = false,
+): readonly string[] =>
   listHiddenEdges(
     diagram,
     params,
     (part) => (counts[lab.partRegistry.names.indexOf(`${diagram.key}.${part}`)] ?? 0) > 0,
+    inStep,
   )
 
 /** The Mermaid source, with the lab's default parameter values in its labels. */

@@ -45,7 +45,7 @@ test.each(diagrams.filter(({ diagram }) => diagram.reserves))(
       const { params } = buildScenario(lab, scenario)
       if (findStepDiagram(lab, screen, params) !== diagram.key) return []
       return [[], reserved].map((taken) => {
-        const omit = listHiddenEdges(diagram, params, (part) => taken.includes(part))
+        const omit = listHiddenEdges(diagram, params, (part) => taken.includes(part), true)
         return selectPrerendered(drawings, lab, diagram, { compact: !screen.nested, omit, reserved })[0]!.key
       })
     })

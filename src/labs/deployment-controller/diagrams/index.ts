@@ -17,8 +17,11 @@ const rare = ['failsLate', 'errs', 'timesOut', 'abortsLate', 'startsOver']
 const manual = ['pauses', 'resumes', 'aborts', 'skips']
 const stuck = ['stalls', 'recovers', 'undoes']
 
-function unusedEdges(values: ReleaseParams, taken: (edge: string) => boolean): readonly string[] {
-  const groups = hasCanaryAnalysis(values) ? [manual, stuck, ...rare.map((edge) => [edge])] : [manual, ['fails'], rare]
+function unusedEdges(values: ReleaseParams, taken: (edge: string) => boolean, inStep = false): readonly string[] {
+  // Without `stuck`, a lesson's rolling update has the same layout as its canary.
+  const groups = hasCanaryAnalysis(values)
+    ? [manual, stuck, ...rare.map((edge) => [edge])]
+    : [manual, ['fails'], rare, inStep ? stuck : []]
   return groups.filter((edges) => !edges.some(taken)).flat()
 }
 
@@ -36,7 +39,7 @@ export const diagrams: readonly Diagram<typeof params, ReleaseWorld>[] = [
       }
     },
     omits: unusedEdges,
-    reserves: ['fails', ...stuck],
+    reserves: ['fails'],
   },
   { key: 'judge', tab: 'Analysis', highlight: () => ({ current: [] }) },
   {

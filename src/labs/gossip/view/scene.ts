@@ -194,7 +194,10 @@ function drawTokens(
 /** Larger clusters have no room for node names. */
 export const MAX_NAMED_NODES = 30
 
-/** Names every node in a small cluster, or circles the rumor's source in a large one. */
+/** In a larger cluster, names would overlap, so only the rumor's source and nodes that are down or doubted get one. */
+const MAX_ALL_NAMED = 16
+
+/** Names the nodes of a small cluster, or circles the rumor's source in a large one. */
 export function drawNodeLabels(
   context: CanvasRenderingContext2D,
   color: ColorResolver,
@@ -205,9 +208,14 @@ export function drawNodeLabels(
   context.font = font
   context.textBaseline = 'middle'
   const { flags, source } = data
-  if (flags.length <= MAX_NAMED_NODES)
-    for (let node = 0; node < flags.length; node += 1) drawName(context, color, layout, node, data)
-  else if (data.rumor > 0) {
+  const isNamed = (node: number, mark: number): boolean =>
+    flags.length <= MAX_ALL_NAMED ||
+    (node === source && data.rumor > 0) ||
+    (mark & (SUSPECTED_FLAG | DECLARED_DEAD_FLAG)) !== 0 ||
+    nodeStatuses[mark & STATUS_MASK] === 'down'
+  if (flags.length <= MAX_NAMED_NODES) {
+    for (const [node, mark] of flags.entries()) if (isNamed(node, mark)) drawName(context, color, layout, node, data)
+  } else if (data.rumor > 0) {
     context.beginPath()
     context.arc(layout.x[source] as number, layout.y[source] as number, layout.radius + 3, 0, 2 * Math.PI)
     context.strokeStyle = color('--ink')

@@ -62,7 +62,8 @@ export function TaskControls({ attempt }: { readonly attempt: Attempt }) {
         ))}
       {hidden.length > 0 && (
         <p className="note">
-          Other choices also use: {hidden.map((control) => getParam(lab, attempt, control).label).join(', ')}.
+          More settings appear when they apply:{' '}
+          {hidden.map((control) => getParam(lab, attempt, control).label).join(', ')}.
         </p>
       )}
       {task.kind === 'challenge' && <OtherSettings lab={lab} task={task} attempt={attempt} />}
