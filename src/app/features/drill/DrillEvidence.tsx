@@ -54,7 +54,13 @@ export function DrillStage({ exercise, showsChain, natural, children }: DrillSta
         <Tabs label="Evidence" panel="view" tabs={tabs} selected={tab} onSelect={setTab} />
         <Moments exercise={exercise} />
       </header>
-      <div id="view" className="tab-view" role="tabpanel" aria-labelledby={`view-${tab}`} data-natural={natural}>
+      <div
+        id="view"
+        className={natural ? 'tab-view phone' : 'tab-view'}
+        role="tabpanel"
+        aria-labelledby={`view-${tab}`}
+        data-natural={natural}
+      >
         <div className="view-pane" data-kind={tab === 'graph' ? 'diagram' : 'custom'}>
           {tab === 'graph' && (
             <GraphOptionsContext value={options}>

@@ -30,6 +30,7 @@ export function DrillColumns({ drill, lab, stacked }: DrillColumnsProps) {
   const { exercise, step } = drill
   const { label, spec, subject, text } = useSubject(drill, lab)
   const isFixing = step === 'fix'
+  const isDiagnosing = step === 'origin' || step === 'culprit'
   // Below the question, a verdict would cover the settings that it asks the learner to change.
   const isBelowRun = isFixing && !stacked
   const status = <DrillStatus drill={drill} subject={subject} />
@@ -59,8 +60,9 @@ export function DrillColumns({ drill, lab, stacked }: DrillColumnsProps) {
     return (
       <div className="task-stack step-stack">
         {brief}
+        {!isDiagnosing && work}
         {stage}
-        {work}
+        {isDiagnosing && work}
         <DrillCharts lab={lab}>{changes}</DrillCharts>
         {actions}
       </div>
