@@ -22,6 +22,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
        npm run bench -- --jobs
        npm run bench -- --fixes [incident…]
        npm run bench -- --planted seeds [diagnosis] [current-cause] [weak-points] [fix] [--keep folder]
+       npm run bench -- --drills seeds [--keep folder]
        npm run bench -- --weak-points checkout
        npm run bench -- --traces
        npm run bench -- --round-trips seeds
@@ -46,7 +47,8 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --fixes   weak points and suggested fixes of the example incidents, or those named, with and without their shortcuts;
             "new" checks the first suggestion for ten other incidents
   --planted the diagnosis, weak points and first fix of a planted incident for each seed: 1..40 or 3,7
-  --keep    stores each planted incident and score in a folder, and continues with those that are missing
+  --drills  the verdicts on a drill's solution and on fixes that need no diagnosis, for each seed: 5001..5100
+  --keep    stores each planted incident, drill and score in a folder, and continues with those that are missing
   --weak-points a screened search on 10 and 25 services, against the full search of another checkout
   --jobs    the packaged CLI with one job against one per core: goals, a sweep and weak points
   --release this checkout against another: a visit among 100 services, the packaged CLI's start-up, and two jobs
@@ -106,6 +108,7 @@ const { values, positionals } = parseArgs({
     release: { type: 'string' },
     'round-trips': { type: 'string' },
     planted: { type: 'string' },
+    drills: { type: 'string' },
     keep: { type: 'string' },
     measure: { type: 'string' },
     help: { type: 'boolean', default: false },
@@ -136,6 +139,7 @@ else if (values.system) {
 else if (values['weak-points']) (await import('./weak-points.ts')).reportWeakPoints(values['weak-points'])
 else if (values.fixes) await (await import('./fixes.ts')).reportFixes(Number(values.rounds ?? 3), positionals)
 else if (values.planted) await (await import('./planted.ts')).reportPlanted(values.planted, positionals, values.keep)
+else if (values.drills) await (await import('./drills.ts')).reportDrills(values.drills, values.keep)
 else if (values['round-trips']) await (await import('./round-trips.ts')).reportRoundTrips(values['round-trips'])
 else if (values.traces) await (await import('./traces.ts')).reportTraces(Number(values.rounds ?? 5))
 else if (values.imports) await (await import('./imports.ts')).reportImports(Number(values.rounds ?? 5), positionals)

@@ -26,7 +26,8 @@ export function parseSeeds(text: string): readonly number[] {
 }
 
 /** Computes a step, or reads it from the folder of an earlier run. */
-async function keep<Result>(folder: string | undefined, name: string, work: () => Result | Promise<Result>) {
+export async function keep<Result>(folder: string | undefined, name: string, work: () => Result | Promise<Result>) {
+  if (folder) mkdirSync(folder, { recursive: true })
   const file = folder && join(folder, `${name}.json`)
   if (file && existsSync(file)) return JSON.parse(readFileSync(file, 'utf8')) as { result: Result; seconds: number }
   const start = process.cpuUsage()
@@ -43,7 +44,6 @@ export async function reportPlanted(seeds: string, named: readonly string[], fol
   const unknown = named.find((name) => !all.includes(name as Scored))
   if (unknown) throw new Error(`Unknown score “${unknown}”. Use one of: ${all.join(', ')}.`)
   const scored = all.filter((name) => named.length === 0 || named.includes(name))
-  if (folder) mkdirSync(folder, { recursive: true })
   const times = new Map<string, readonly number[]>()
   async function take<Result>(seed: number, step: string, work: () => Result | Promise<Result>): Promise<Result> {
     const { result, seconds } = await keep(folder, `${seed}.${step}`, work)

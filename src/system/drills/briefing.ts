@@ -41,6 +41,11 @@ export function isTriggerVisible(incident: Incident, { kind, target }: Trigger):
   return kind !== 'errors' || incident.evidence.increase(`${target}.failed`, ...periodOf(incident)) >= 3
 }
 
+/** Whether the graph shows the trigger at a time. It does not while no request reaches the faulty service. */
+const showsTrigger = ({ evidence }: Incident, { kind, target }: Trigger, at: Millis): boolean =>
+  (kind !== 'slow' && kind !== 'errors') ||
+  evidence.increase(`${target}.${kind === 'slow' ? 'succeeded' : 'failed'}`, at - evidence.interval, at) > 0
+
 /** An alert averages over this many samples, and fires from this share of lost work. */
 const WINDOW = 5
 const ALERT_FROM = 0.2
@@ -51,7 +56,7 @@ export type Alert = Exercise['alert'] & {
 }
 
 /** Finds an early moment at which users clearly suffer, also in the last sample, which the graph shows. */
-export function findAlert(incident: Incident): Alert | undefined {
+export function findAlert(incident: Incident, trigger: Trigger): Alert | undefined {
   const { evidence, harm, spec, until } = incident
   const { interval } = evidence
   const [start, end] = periodOf(incident)
@@ -66,14 +71,15 @@ export function findAlert(incident: Incident): Alert | undefined {
     const source = spec.traffic[index]
     const lostAt = (at: Millis): number => evidence.lostShare(key, at - span, at) || 0
     const least = Math.max(ALERT_FROM, 0.6 * Math.max(...timesUpTo(end).map(lostAt)))
-    const at = timesUpTo(end).find(
+    const times = timesUpTo(end).filter(
       (time) => lostAt(time) >= least && evidence.lostShare(key, time - interval, time) >= least,
     )
+    const at = times.find((time) => showsTrigger(incident, trigger, time)) ?? times[0]
     if (at === undefined) continue
     const [lost, recently] = [lostAt(at), `In the last ${formatDuration(span)},`]
     const left = formatPercent(1 - lost) === formatPercent(0) ? 'none' : `only ${formatPercent(1 - lost)}`
     const text = !source
-      ? `${recently} ${formatPercent(lost)} of the ${name} were lost, repeated or late.`
+      ? `${recently} ${formatPercent(lost)} of the messages in the queue ${titleOfScope(spec, key)} were lost, repeated or late.`
       : 'clients' in source
         ? `${recently} clients completed ${left} of their usual ${name}.`
         : `${recently} ${left} of the ${name} succeeded in time.`
@@ -100,6 +106,7 @@ const effects: Readonly<Record<string, string>> = {
   'pools.size': 'has a connection pool that is too small, so its requests wait for a free connection',
   deepProbe: 'has a probe that checks its dependencies, so their trouble takes its own healthy replicas out of service',
   preStop: 'stops its old replicas while callers still send them requests',
+  'rollingUpdate.maxUnavailable': 'stops all of its old replicas at once, before any new one is ready',
   terminationGracePeriod: 'kills its old replicas before they have finished their work',
   earlyLivenessProbe: 'has a liveness probe that restarts each new replica before it has started',
   visibilityTimeout:

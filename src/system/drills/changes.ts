@@ -75,10 +75,13 @@ const listDerived = ({ services }: SystemSpec): readonly string[] =>
     .flatMap((service) => [{ key: service.name, call: service }, ...callsOf(service)])
     .flatMap(({ call, key }) => (call.derived ?? []).map((name) => `${key}.${name}`))
 
+const uncapitalize = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1)
+
 export function findChanges(from: SystemSpec, to: SystemSpec): readonly Change[] {
   const [before, after] = [indexSettings(from), indexSettings(to)]
   const [had, has] = [before, after].map((all) => new Set([...all.keys()].map((key) => mechanismOf(to, key)?.key)))
-  const derived = new Set(listDerived(from).filter((key) => listDerived(to).includes(key)))
+  const wasDerived = new Set(listDerived(from))
+  const derived = new Set(listDerived(to).filter((key) => wasDerived.has(key)))
   const changes = new Map<string, Change>()
   for (const [key, { field, scope }] of new Map([...before, ...after])) {
     const [old, now] = [before.get(key), after.get(key)]
@@ -90,7 +93,8 @@ export function findChanges(from: SystemSpec, to: SystemSpec): readonly Change[]
       changes.set(mechanism.key, { key: mechanism.key, scope, title: `${mechanism.label} of ${place}`, text })
       continue
     }
-    const title = mechanism ? `${field.label} (${mechanism.label}) of ${place}` : `${field.label} of ${place}`
+    const isClear = !mechanism || field.label.toLowerCase().includes(mechanism.label.toLowerCase())
+    const title = `${field.label}${isClear ? '' : ` (${uncapitalize(mechanism.label)})`} of ${place}`
     const set = now && `${old ? `from ${displayValue(old)}` : 'set'} to ${displayValue(now)}`
     changes.set(key, { key, scope, title, text: set ?? 'removed' })
   }

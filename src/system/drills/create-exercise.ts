@@ -41,6 +41,7 @@ const BUDGET = 2_500_000
 const TOPIC_SHARE = 0.12
 /** The most systems for a topic, triggers of a system, and weaknesses of a trigger. */
 const TRIED = { systems: 15, triggers: 2, weaknesses: 2 }
+const IN_A_ROW = 4
 const TRIED_IN_OWN = { triggers: 4, weaknesses: 4 }
 /** The trigger lasts for half of a run of this many paces. */
 const PACES = 60
@@ -115,15 +116,13 @@ function listPairs(
   const positions = locate(spec, topic === 'caches')
   const isAt = (node: string, least: number): boolean => {
     const position = positions.get(node)
-    return position !== undefined && position.depth >= least && position.reach >= MIN_REACH
+    return position !== undefined && position.depth >= least && position.reach >= (slice ? MIN_REACH : 2 * LOST.outage)
   }
   const queues = queueNames(spec)
   const placed = possible.filter(({ scope }) => {
     const node = nodeOf(scope)
-    // A retry further up would make up for a missing one.
-    return (
-      (queues.includes(scope) || isAt(node, depth.culprit)) && !(topic === 'retries' && positions.get(node)!.isRetried)
-    )
+    const isFar = queues.includes(scope) || isAt(node, depth.culprit)
+    return isFar && !(recipe.isUnretried && positions.get(node)!.isRetried)
   })
   const hops = listHops(spec)
   return (placed.length > 0 ? listTriggers(spec, timingOf(pace)) : []).flatMap((series) => {
@@ -160,7 +159,7 @@ async function complete(plan: Plan, base: string, trigger: Trigger, candidate: C
   if (!(observed && isOutage(observed.harm))) return undefined
   const [spec, fixed] = [parseSystem(text).spec!, parseSystem(solution).spec!]
   const incident = { ...observed, spec, until }
-  const alert = findAlert(incident)
+  const alert = findAlert(incident, trigger)
   const changes = findChanges(spec, fixed)
   const isFair = isTriggerVisible(incident, trigger) && !findObjection(spec, fixed, fixed)
   if (!(alert && isFair && countCapacity(spec, fixed) <= CAPACITY_BUDGET)) return undefined
@@ -255,8 +254,10 @@ async function plantInGenerated(search: Search, level: DrillLevel, topics: reado
   const { size, ...depth } = LEVELS[level]
   for (const topic of topics) {
     const limit = Math.min(1, controls.used + TOPIC_SHARE)
+    const order = dice.shuffle(recipes[topic])
     for (let attempt = 0; attempt < TRIED.systems && controls.used < limit; attempt += 1) {
-      const recipe = dice.pick(recipes[topic])
+      // Each recipe gets several systems in a row, so that the easiest one does not crowd out the others.
+      const recipe = order[Math.floor(attempt / IN_A_ROW) % order.length]!
       const generate = () => generateSystem(dice, recipe.shape ?? 'ordinary', dice.between(...size), true)
       let system = generate()
       for (let more = 0; more < TRIED.systems && !system.text.includes(recipe.needs ?? ''); more += 1)

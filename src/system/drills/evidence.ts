@@ -23,7 +23,7 @@ export interface Figures {
 
 const PROBES = new RegExp(
   '[.](requests|succeeded|failed|rejected|latency|responseTime|queue|busy|blocked|ready|restarts|published|backlog|' +
-    'usefulWork|lostWork)$|^stalledReplicas$',
+    'usefulWork|lostWork)$|^(requests|stalledReplicas)$',
 )
 /** A longer run is sampled less often than once per second. */
 const MAX_SAMPLES = 200
@@ -105,29 +105,34 @@ export interface Comparison {
 /** Smaller differences than these are within the noise of a run. */
 const NOTICEABLE = { errors: 0.02, latency: 1.5, rate: 1.6, queue: 10 }
 
-export const roundTime = (time: Millis): string => formatDuration(Number(time.toPrecision(2)))
+const roundTime = (time: Millis): string => formatDuration(Number(time.toPrecision(2)))
 
-const roundRate = (rate: number): string => `${formatNumber(Number(rate.toPrecision(2)))}/s`
+export const roundRate = (rate: number): string => `${formatNumber(Number(rate.toPrecision(2)))}/s`
 
 export const isSlower = ({ before, during }: Comparison): boolean =>
   during.latency >= NOTICEABLE.latency * before.latency
 
-/** Lists what changed at a place, as clauses about "it". It is empty if nothing did. */
+/** Lists what went wrong at a place, as clauses about "it". */
 export function listSymptoms(comparison: Comparison, isQueue: boolean): readonly string[] {
   const { before, during } = comparison
-  const isBusier = during.rate >= NOTICEABLE.rate * before.rate + 1
-  const isIdler = before.rate >= NOTICEABLE.rate * during.rate + 1
   const errors = `${formatPercent(during.errors)} of its ${isQueue ? 'deliveries were lost, repeated or late' : 'requests failed'}`
   return [
     during.errors >= before.errors + NOTICEABLE.errors && errors,
-    isSlower(comparison) && `its latency rose from ${roundTime(before.latency)} to ${roundTime(during.latency)}`,
     during.ready < before.ready && `its ready replicas fell from ${before.ready} to ${during.ready}`,
     during.restarts > 0 && `its replicas were restarted ${during.restarts === 1 ? 'once' : `${during.restarts} times`}`,
+    isSlower(comparison) && `its latency rose from ${roundTime(before.latency)} to ${roundTime(during.latency)}`,
     during.queue >= 2 * before.queue + NOTICEABLE.queue &&
       `its ${isQueue ? 'backlog' : 'queue'} grew to ${during.queue}`,
-    (isBusier || isIdler) &&
-      `its rate ${isBusier ? 'rose' : 'fell'} from ${roundRate(before.rate)} to ${roundRate(during.rate)}`,
   ].filter((clause) => clause !== false)
+}
+
+/** Describes a place at which nothing went wrong, as the rest of a sentence about it. */
+export function describeHealthy({ before, during }: Comparison): string {
+  const [low, high] = [Math.min(before.rate, during.rate), Math.max(before.rate, during.rate)]
+  if (high === 0) return 'had no work before or during the incident.'
+  const time = Number.isFinite(during.latency) ? ` and a mean latency of ${roundTime(during.latency)}` : ''
+  const rate = ` Only its rate changed, from ${roundRate(before.rate)} to ${roundRate(during.rate)}.`
+  return `stayed healthy during the incident, with ${formatPercent(during.errors)} errors${time}.${high >= NOTICEABLE.rate * low + 2 ? rate : ''}`
 }
 
 /** Joins clauses or names: "a, b and c". */

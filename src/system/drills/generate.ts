@@ -102,14 +102,20 @@ function writeCall({ dice, loads, replicas, shape, vary }: Draft, caller: Node, 
   }
 }
 
+const DRAINS: readonly Entry[] = [
+  { endpointDelay: '10s', preStop: '15s' },
+  { endpointDelay: '15s', preStop: '20s' },
+  { endpointDelay: '20s', preStop: '25s' },
+]
+
 /** The settings of a Kubernetes Deployment that releases without downtime. */
-function writeDeployment({ dice, shape }: Draft, { role, serviceTime }: Node, { latency }: Load): Entry {
+function writeDeployment({ dice, shape, vary }: Draft, { role, serviceTime }: Node, { latency }: Load): Entry {
   const isLikely = (probability: number): boolean => dice.chance(shape === 'rollout' ? 0.8 : probability)
   const probe = { timeout: writeTime(roundUp(Math.max(1000, HEADROOM * serviceTime))) }
   const takesRequests = role === 'service' && shape !== 'longJobs'
   return {
     startupTime: dice.pick(['10s', '15s', '20s']),
-    ...(takesRequests && isLikely(0.2) && { endpointDelay: '10s', preStop: '15s' }),
+    ...(takesRequests && isLikely(0.2) && vary(DRAINS)),
     ...(latency > 2000 && { terminationGracePeriod: writeTime(60_000 * Math.ceil(latency / 15_000)) }),
     ...(takesRequests && isLikely(0.4) && { readinessProbe: probe }),
     ...(takesRequests && isLikely(0.3) && { livenessProbe: { ...probe, separatePort: true } }),

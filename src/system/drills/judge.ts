@@ -1,4 +1,4 @@
-import { capitalize, formatCount, formatPercent } from '../../base/units.ts'
+import { formatCount, formatPercent, type Millis } from '../../base/units.ts'
 import { describeDiagnostic } from '../../contract/derive.ts'
 import { HARMED_FROM, type Harm } from '../../contract/harm.ts'
 import type { AnyLab } from '../../contract/lab.ts'
@@ -8,10 +8,10 @@ import { parseSystem } from '../format/parse.ts'
 import type { SystemSpec } from '../format/types.ts'
 import { quote } from '../format/values.ts'
 import { writeValues } from '../format/write.ts'
-import { compare, type Incident, symptomsAt } from './briefing.ts'
+import { compare, type Incident, periodOf, symptomsAt } from './briefing.ts'
 import { CAPACITY_BUDGET, countCapacity, describeChange, findChanges, findObjection } from './changes.ts'
 import { CONTROL_SEEDS, Controls, type DrillListener, responseOf } from './controls.ts'
-import { joinWith, observe, roundTime } from './evidence.ts'
+import { describeHealthy, joinWith, observe, roundRate } from './evidence.ts'
 import type { DrillAnswer, Exercise, FixVerdict, PlaceQuestion, PlaceVerdict } from './exercise.ts'
 import { BUDGETS } from './index.ts'
 import { listCulprits, listOrigins, listScopes, nodeOf, TRAFFIC, titleOfScope } from './places.ts'
@@ -48,7 +48,7 @@ async function run(
   system: AnyLab,
   { faults, services }: SystemSpec,
   seed: number,
-  until: number,
+  until: Millis,
   listener?: () => unknown,
 ) {
   const released = services.find(({ name }) => faults[0]?.kind === 'deploy' && faults[0].service === name)
@@ -118,17 +118,12 @@ export async function judgeFix(
     if (!passed && !isOver((await runOf(solved, 1)).harm)) continue
     const measured = { seed, before: before.worst, after: after.harm?.worst ?? 1 }
     if (!passed) return { ...fail(describeLoss(before, after)), run: measured }
-    const was =
+    const effect =
       before.stalledReplicas > 0
-        ? 'The release no longer stalls, and lost work is'
-        : `Lost work fell from ${formatPercent(before.worst)} to`
-    verdict = {
-      passed,
-      text: `The outage is over. ${was} ${formatPercent(measured.after)}.`,
-      run: measured,
-      changes,
-      capacity,
-    }
+        ? 'The release goes ahead.'
+        : `Lost work fell from ${formatPercent(before.worst)} to ${formatPercent(measured.after)}.`
+    if (before.worst > (verdict?.run?.before ?? 0))
+      verdict = { passed, text: `The outage is over. ${effect}`, run: measured, changes, capacity }
     passes += 1
     if (passes === RUNS) break
   }
@@ -146,7 +141,13 @@ function listRemedies(spec: SystemSpec, scope: string): readonly Remedy[] {
   const service = spec.services.find(({ name }) => name === nodeOf(scope))
   if (!service) return []
   const calls = callsOf(service).filter(({ key }) => `${key}.`.startsWith(`${scope}.`))
-  const retried = calls.map(({ key }) => within(key, { retry: { attempts: 4 }, breaker: null, outlierDetection: null }))
+  const retried = calls.map(({ call, key }) =>
+    within(key, {
+      retry: { attempts: 4 },
+      ...(call.breaker && { breaker: null }),
+      ...(call.outlierDetection && { outlierDetection: null }),
+    }),
+  )
   const timed = calls.map(({ call, key }) =>
     within(key, { timeout: writeTime(call.optional ? Math.min(call.timeout || 500, 500) : 4 * call.timeout) }),
   )
@@ -171,14 +172,15 @@ async function hasRemedy(lab: AnyLab, exercise: Judged, spec: SystemSpec, scope:
   return false
 }
 
+const isCall = ({ services }: SystemSpec, scope: string): boolean =>
+  services.flatMap(callsOf).some(({ key }) => key === scope)
+
 /** Says why the trouble did not start at a place that it reached. */
 function explainVictim(incident: Incident, scope: string): string {
   const { spec } = incident
-  if (scope === TRAFFIC) return 'The clients only see the result, and sent no more new requests than usual.'
   if (queueNames(spec).includes(scope))
-    return 'Messages arrive as they are sent, so it only shows trouble before or behind it.'
-  if (spec.services.flatMap(callsOf).some(({ key }) => key === scope))
-    return 'Its link kept working, so the trouble reached this call from somewhere else.'
+    return 'No burst of messages hit it, so the trouble reached it from somewhere else.'
+  if (isCall(spec, scope)) return 'Its link kept working, so the trouble reached this call from somewhere else.'
   const { blocked } = compare(incident, scope).during
   return blocked >= 0.5
     ? `Its busy workers spent ${formatPercent(blocked)} of their time waiting for calls, and its own work did not change.`
@@ -196,7 +198,7 @@ export async function judgePlace(
   if (!listScopes(spec).includes(scope))
     return { isRight: false, text: `The system has no part named ${quote(scope)}.` }
   const name = titleOfScope(spec, scope)
-  const title = scope === TRAFFIC ? capitalize(name) : name.includes('→') ? `The call ${name}` : name
+  const title = isCall(spec, scope) ? `The call ${name}` : name
   const wrong = (text: string): PlaceVerdict => ({ isRight: false, text })
   const origins = listOrigins(spec)
   if (question === 'origin' && origins.includes(scope))
@@ -212,15 +214,18 @@ export async function judgePlace(
   if (!(observed && origins.length > 0))
     return wrong('This drill cannot be judged, because its incident cannot be run.')
   const incident = { ...observed, spec, until: exercise.until }
-  const symptoms = symptomsAt(incident, scope).slice(0, 2)
-  if (symptoms.length === 0 && !origins.includes(scope)) {
-    const { errors, latency } = compare(incident, scope).during
-    const time = Number.isFinite(latency) ? ` and a mean latency of ${roundTime(latency)}` : ''
-    return wrong(`${title} stayed healthy during the incident, with ${formatPercent(errors)} errors${time}.`)
+  if (scope === TRAFFIC) {
+    const [start, end] = periodOf(incident)
+    const rate = (from: Millis, to: Millis): string =>
+      roundRate((1000 * observed.evidence.increase('requests', from, to)) / (to - from))
+    return wrong(
+      `The clients only see the result. Their request rate was ${rate(0, start)} before the incident, and ${rate(start, end)} during it.`,
+    )
   }
-  const subject = scope === TRAFFIC ? 'were' : 'was'
-  const clauses = joinWith('and', symptoms).replace(/\bits\b/g, scope === TRAFFIC ? 'their' : 'its')
-  const affected = symptoms.length > 0 ? `${title} ${subject} affected: ${clauses}. ` : ''
+  const symptoms = symptomsAt(incident, scope).slice(0, 2)
+  if (symptoms.length === 0 && !origins.includes(scope))
+    return wrong(`${title} ${describeHealthy(compare(incident, scope))}`)
+  const affected = symptoms.length > 0 ? `${title} was affected: ${joinWith('and', symptoms)}. ` : ''
   if (question === 'origin') return wrong(affected + explainVictim(incident, scope))
   if (await hasRemedy(lab, exercise, spec, scope))
     return { isRight: true, text: `A change to the settings of ${name} can end the outage.` }

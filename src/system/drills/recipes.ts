@@ -22,6 +22,8 @@ export interface Recipe {
   /** The kinds of weakness. Numbers are lowered, unless `raises` is set. */
   readonly kinds: readonly string[]
   readonly raises?: true
+  /** A retry on the way to the weakness would make up for it. */
+  readonly isUnretried?: true
   /** The shape of a generated system, and a key without which it is not worth parsing. */
   readonly shape?: Shape
   readonly needs?: string
@@ -32,7 +34,7 @@ export const recipes: Readonly<Record<WeaknessTopic, readonly Recipe[]>> = {
     { triggers: ['cut'], kinds: ['timeout'], raises: true, shape: 'outage' },
     { triggers: ['slow'], kinds: ['timeout'] },
   ],
-  retries: [{ triggers: ['errors'], kinds: ['retry', 'retry.budget'] }],
+  retries: [{ triggers: ['errors'], kinds: ['retry', 'retry.budget'], isUnretried: true }],
   breakers: [{ triggers: ['errors'], kinds: ['eagerBreaker', 'eagerEjection'] }],
   capacity: [
     { triggers: ['slow'], kinds: ['workers'] },
@@ -48,14 +50,15 @@ export const recipes: Readonly<Record<WeaknessTopic, readonly Recipe[]>> = {
     { triggers: ['slow'], kinds: ['deepProbe'] },
   ],
   releases: [
-    { triggers: ['deploy'], kinds: ['preStop', 'terminationGracePeriod'], shape: 'rollout' },
+    { triggers: ['deploy'], kinds: ['preStop', 'terminationGracePeriod'], shape: 'rollout', isUnretried: true },
+    { triggers: ['deploy'], kinds: ['rollingUpdate.maxUnavailable'], shape: 'rollout' },
     { triggers: ['deploy'], kinds: ['earlyLivenessProbe'], shape: 'rollout' },
   ],
   queues: [
     { triggers: ['slow'], kinds: ['visibilityTimeout', 'partitions'], needs: 'queues' },
     { triggers: ['errors'], kinds: ['maxDeliveries'], needs: 'maxDeliveries' },
   ],
-  caches: [{ triggers: ['slow', 'spike'], kinds: ['cache.ttl'], needs: 'ttl' }],
+  caches: [{ triggers: ['slow'], kinds: ['cache.ttl'], needs: 'ttl' }],
 }
 
 const FACTORS = [20, 10, 6, 4, 3, 2]
@@ -89,6 +92,8 @@ export function indexWeaknesses(spec: SystemSpec): (selection: Selection) => rea
         .filter(({ kind, loosens }) => kinds.includes(kind) && (MECHANISMS.includes(kind) || loosens === raises))
         .filter(isAffordable)
         .toReversed()
+        // Misses feed on themselves, so a milder TTL makes an outage on some seeds and none on others.
+        .slice(series[0]?.kind === 'cache.ttl' ? -1 : 0)
       if (!forms[0]) return []
       const scope = forms[0].scopes[0]!
       const { address } = parseKey(Object.keys(forms[0].set)[0]!)
@@ -104,6 +109,7 @@ const DORMANT: readonly Selection[] = [
   { kinds: ['retry.budget'] },
   { kinds: ['earlyLivenessProbe'] },
   { kinds: ['preStop'] },
+  { kinds: ['rollingUpdate.maxUnavailable'] },
   { kinds: ['deepProbe'] },
 ]
 
@@ -113,7 +119,7 @@ const needsTwin = ({ kind, loosens }: Candidate): boolean =>
 
 /** The strongest form of these could do harm without any trigger. */
 const RISKY = [...CAPACITY, 'deepProbe', 'rateLimit.rate']
-const IN_RELEASES = ['earlyLivenessProbe', 'preStop', 'terminationGracePeriod']
+const IN_RELEASES = ['earlyLivenessProbe', 'preStop', 'terminationGracePeriod', 'rollingUpdate.maxUnavailable']
 
 /**
  * Chooses settings that look as odd as a weakness, in places that the trigger does not reach: up to `count` of its own
@@ -135,7 +141,7 @@ export function chooseDecoys(
     const isAside = ({ scope, subject }: PlacedSeries): boolean =>
       scope !== weakness.scopes[0] && (IN_RELEASES.includes(own) ? subject !== target : !reached.has(subject))
     // A spike reaches every service.
-    if (kind === 'spike' && (isRisky || own === 'cache.ttl')) return []
+    if (kind === 'spike' && isRisky) return []
     return dice.shuffle(select(selection).filter(isAside)).map(({ forms }) => forms.at(isRisky ? 0 : -1)!)
   }
   const twins = list({ kinds: [weakness.kind], ...(weakness.loosens && { raises: true }) }).slice(0, count)

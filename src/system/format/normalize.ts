@@ -1,6 +1,6 @@
 import { isMap, isScalar, isSeq, type Node, type Pair, visit } from 'yaml'
 import { queueSection } from '../mechanisms/queue/format.ts'
-import { deletePair, edit, find, itemsOf, keyOf, pairsOf, textOf } from './edit.ts'
+import { deletePair, edit, find, itemsOf, keyOf, listCallNodes, mapAt, pairsOf, textOf } from './edit.ts'
 import { formOf, type Section } from './field.ts'
 import { callSection, serviceSection, trafficSection } from './fields.ts'
 import { operationSection, routeSection } from './operation-fields.ts'
@@ -58,6 +58,12 @@ export const normalizeSystem = (text: string): string =>
     const plain = { comment: null, commentBefore: null, spaceBefore: false, anchor: undefined }
     Object.assign(document, { comment: null, commentBefore: null })
     visit(document, { Node: (_, node) => void Object.assign<Node, object>(node, plain) })
+    visit(document, {
+      Scalar: (_, node) => void (typeof node.value === 'string' && Object.assign(node, { type: undefined })),
+    })
+    // An edit turns a list of calls into a mapping.
+    for (const { list, operation, service } of listCallNodes(document))
+      mapAt(document, ['services', service, ...(operation === undefined ? [] : ['operations', operation]), list])
     const { contents } = document
     if (isMap(contents)) contents.flow = false
     for (const pair of pairsOf(contents)) normalizeList(pair)

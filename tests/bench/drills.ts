@@ -1,0 +1,78 @@
+import { cpus } from 'node:os'
+import { createExercise } from '../../src/system/drills/create-exercise.ts'
+import { drillLevels, type Exercise } from '../../src/system/drills/exercise.ts'
+import { judgeFix } from '../../src/system/drills/judge.ts'
+import { encodeDrill } from '../../src/system/drills/link.ts'
+import { system } from '../../src/system/lab.ts'
+import { nonFixes, stockFixes } from '../system/drills/attempts.ts'
+import { keep, parseSeeds } from './planted.ts'
+import { plain, printTable } from './table.ts'
+
+const PLANTED = 'the planted solution'
+const attempts = { [PLANTED]: ({ solution }: Exercise) => solution, ...nonFixes, ...stockFixes }
+
+function tally(values: readonly string[]): string {
+  const counts = [...new Set(values)].map((value) => [value, values.filter((it) => it === value).length] as const)
+  return counts
+    .sort(([, a], [, b]) => b - a)
+    .map(([value, count]) => `${value} ${count}`)
+    .join(', ')
+}
+
+/** The median, the 90th percentile and the maximum. */
+const spread = (values: readonly number[]): string =>
+  [0.5, 0.9, 1]
+    .map((share) => plain(values.toSorted((a, b) => a - b)[Math.ceil(share * values.length) - 1] ?? NaN))
+    .join(' / ')
+
+/** Makes a drill for each seed, at each level in turn, and judges its solution and fixes that need no diagnosis. */
+export async function reportDrills(seeds: string, folder?: string): Promise<void> {
+  const cases: { exercise: Exercise; passed: readonly string[]; making: number; judging: number }[] = []
+  for (const seed of parseSeeds(seeds)) {
+    const level = drillLevels[seed % drillLevels.length]!
+    const { result, seconds: making } = await keep(folder, `${seed}.exercise`, () =>
+      createExercise(system, { seed, level }),
+    )
+    if (!result.exercise) {
+      console.log(`Seed ${seed} has no drill. ${result.reason}`)
+      process.exitCode = 1
+      continue
+    }
+    const { exercise } = result
+    const passed: string[] = []
+    let judging = 0
+    for (const [name, attempt] of Object.entries(attempts)) {
+      const verdict = await keep(folder, `${seed}.${name}`, () => judgeFix(system, exercise, attempt(exercise)))
+      if (verdict.result.passed) passed.push(name)
+      if (name === PLANTED) judging = verdict.seconds
+    }
+    cases.push({ exercise, passed, making, judging })
+    const isRight = passed.includes(PLANTED) && !passed.some((name) => name in nonFixes)
+    if (!isRight) process.exitCode = 1
+    console.log(
+      `${isRight ? 'ok  ' : 'MISS'} Seed ${seed}, level ${level}, ${exercise.topic}. Passed: ${passed.join(', ')}`,
+    )
+  }
+  const groups = [...drillLevels.map((level) => cases.filter(({ exercise }) => exercise.level === level)), cases]
+  const row = (title: string, read: (some: typeof cases) => string | number) => [
+    title,
+    ...groups.map((it) => String(read(it))),
+  ]
+  printTable(`Drills of seeds ${seeds} on ${cpus()[0]?.model}, Node ${process.version}: median / p90 / maximum`, [
+    ['', ...drillLevels.map((level) => `Level ${level}`), 'All'],
+    row('Drills', ({ length }) => length),
+    ...Object.keys(attempts).map((name) =>
+      row(`Passed by ${name}`, (some) => some.filter(({ passed }) => passed.includes(name)).length),
+    ),
+    row(
+      'One place answers both questions',
+      (some) => some.filter(({ exercise: it }) => it.origins.some((scope) => it.culprits.includes(scope))).length,
+    ),
+    row('CPU seconds to make', (some) => spread(some.map(({ making }) => making))),
+    row('CPU seconds to judge the solution', (some) => spread(some.map(({ judging }) => judging))),
+    row('Characters in the link', (some) => spread(some.map(({ exercise }) => encodeDrill(exercise).length))),
+  ])
+  console.log(`\nTopics: ${tally(cases.map(({ exercise }) => exercise.topic))}`)
+  console.log(`Weaknesses: ${tally(cases.map(({ exercise }) => exercise.weakness.kind))}`)
+  console.log(`Triggers: ${tally(cases.map(({ exercise }) => exercise.trigger.kind))}`)
+}
