@@ -2,7 +2,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
+import type { CheckedAnswer } from '../../src/api/answer-types.ts'
+import { checkAnswers } from '../../src/api/index.ts'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
+import { decodeDrill, encodeDrill } from '../../src/system/drills/link.ts'
 import { system } from '../../src/system/lab.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'setpoint-'))
@@ -43,6 +46,54 @@ test('--drill prints the answer key as text, with a link to the site', async () 
   expect(stdout).toContain('Link: https://example.com/#')
 })
 
+test('--level makes an exercise, whose answers --check judges again', async () => {
+  const argv = ['--drill', '1', '--level', '1', '--system', own, '--site', 'https://example.com/']
+  const { alert, culprits, drillLink, id, origins, solution, spec } = JSON.parse((await run(...argv, '--json')).stdout)
+  const key = (await run(...argv)).stdout
+  for (const part of [id, alert.text, origins[0], culprits[0], `Link for the class: ${drillLink}`])
+    expect(key).toContain(part)
+
+  const [address, packed] = drillLink.split('?d=')
+  const exercise = decodeDrill(packed).exercise!
+  const right = { origin: origins[0], culprit: culprits[0], fix: solution, wrongGuesses: 1, hintsUsed: 2 }
+  const forged = encodeDrill({ ...exercise, origins: ['traffic'] }, { ...right, origin: 'traffic' })
+  const links = {
+    Ada: encodeDrill(exercise, right),
+    Bob: encodeDrill(exercise, { ...right, fix: spec }),
+    Cy: encodeDrill(exercise, { ...right, gaveUp: true }),
+    Di: packed,
+    Eve: forged,
+    Fay: packed.slice(0, 100),
+  }
+  const text = Object.entries(links)
+    .map(([name, d]) => `${name}: ${address}?d=${d}`)
+    .join('\n')
+  const { status, stdout } = await run('--check', file('links.txt', text), '--json', '--jobs', '1')
+  const rows: CheckedAnswer[] = JSON.parse(stdout)
+  expect(status).toBe(2)
+  expect(rows.map(({ name, task, verdict }) => [name, verdict, task === id])).toEqual([
+    ['Ada', 'solved', true],
+    ['Bob', 'failed', true],
+    ['Cy', 'failed', true],
+    ['Di', 'unanswered', true],
+    ['Eve', 'failed', false],
+    ['Fay', 'unreadable', false],
+  ])
+  expect(rows[0]).toMatchObject({
+    lab: 'drill',
+    reason: expect.stringMatching(/1 wrong guess and 2 hints.*outage is over/),
+  })
+
+  const records = { a: { packed: links.Ada, time: 1 }, b: { packed: links.Bob, time: 2, solved: exercise.topic } }
+  const backup = {
+    name: 'ada.json',
+    text: JSON.stringify({ setpointBackup: 1, progress: { drills: { version: 1, records } } }),
+  }
+  const verdicts = async (lab: string) => (await checkAnswers([backup], { lab, jobs: 1 })).map(({ verdict }) => verdict)
+  expect(await verdicts('drill')).toEqual(['solved', 'failed'])
+  expect(await verdicts('circuit-breaker')).not.toContain('solved')
+}, 60_000)
+
 test('a run of a system prints its status', async () => {
   expect((await run('--system', own, '--until', '5s')).stdout).toContain('Status: Failing.')
   expect(JSON.parse((await run('--system', own, '--until', '5s', '--json')).stdout).status).toBe('failing')
@@ -52,6 +103,8 @@ test.each([
   [['--drill', 'x'], 2, '--drill takes a whole number'],
   [['--drill', '1', '--until', '5s'], 2, '--until has no effect on --drill'],
   [['--drill', '1', 'shop.yaml'], 2, 'For a system, use --system'],
+  [['--drill', '1', '--level', '4'], 2, '--level takes a whole number from 1 to 3'],
+  [['--level', '1'], 2, '--level needs --drill'],
   [['--drill', '1', '--within', '0'], 4, 'Increase the time limit'],
 ])('%j exits with %i', async (argv, status, message) => {
   expect(await run(...argv)).toEqual({ status, stdout: '', stderr: expect.stringContaining(message) })

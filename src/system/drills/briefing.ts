@@ -1,4 +1,4 @@
-import { formatDuration, formatPercent, type Millis } from '../../base/units.ts'
+import { formatDuration, formatPercent, formatRoundedDuration, type Millis } from '../../base/units.ts'
 import type { Harm } from '../../contract/harm.ts'
 import { queueNames } from '../format/operations.ts'
 import type { FaultKind, SystemSpec } from '../format/types.ts'
@@ -49,13 +49,34 @@ const showsTrigger = ({ evidence }: Incident, { kind, target }: Trigger, at: Mil
 /** An alert averages over this many samples, and fires from this share of lost work. */
 const WINDOW = 5
 const ALERT_FROM = 0.2
+/** Like a rule with `for`, it fires this many samples after the trigger if it can, so that the charts show the incident. */
+const ALERT_AFTER = 22
 
 export type Alert = Exercise['alert'] & {
   /** The service or queue that it names, if any. */
   readonly node: string | undefined
 }
 
-/** Finds an early moment at which users clearly suffer, also in the last sample, which the graph shows. */
+/** What can happen to a message, by the probe that counts it. */
+const MESSAGE_FATES = {
+  deadLettered: 'dead-lettered',
+  duplicates: 'processed more than once',
+  killed: 'killed while being processed',
+  rejected: 'rejected',
+}
+
+/** Names the most frequent harm to a queue's messages in a window, or else how long they wait. */
+function describeQueue({ evidence, spec }: Incident, key: string, from: Millis, to: Millis): string {
+  const queue = `the queue ${titleOfScope(spec, key)}`
+  const [count, fate] = Object.entries(MESSAGE_FATES)
+    .map(([probe, text]) => [evidence.increase(`${key}.${probe}`, from, to), text] as const)
+    .reduce((most, next) => (next[0] > most[0] ? next : most))
+  if (count > 1) return `In the last ${formatDuration(to - from)}, ${count} messages of ${queue} were ${fate}.`
+  const age = evidence.values(`${key}.oldestAge`, from, to).at(-1)!
+  return `Messages of ${queue} are late. The oldest one has waited for ${formatRoundedDuration(age)}.`
+}
+
+/** Finds a moment at which users clearly suffer, also in the last sample, which the graph shows. */
 export function findAlert(incident: Incident, trigger: Trigger): Alert | undefined {
   const { evidence, harm, spec, until } = incident
   const { interval } = evidence
@@ -74,12 +95,14 @@ export function findAlert(incident: Incident, trigger: Trigger): Alert | undefin
     const times = timesUpTo(end).filter(
       (time) => lostAt(time) >= least && evidence.lostShare(key, time - interval, time) >= least,
     )
-    const at = times.find((time) => showsTrigger(incident, trigger, time)) ?? times[0]
+    const late = times.filter((time) => time >= start + ALERT_AFTER * interval)
+    const preferred = late.length > 0 ? late : times.toReversed()
+    const at = preferred.find((time) => showsTrigger(incident, trigger, time)) ?? preferred[0]
     if (at === undefined) continue
     const [lost, recently] = [lostAt(at), `In the last ${formatDuration(span)},`]
     const left = formatPercent(1 - lost) === formatPercent(0) ? 'none' : `only ${formatPercent(1 - lost)}`
     const text = !source
-      ? `${recently} ${formatPercent(lost)} of the messages in the queue ${titleOfScope(spec, key)} were lost, repeated or late.`
+      ? describeQueue(incident, key, at - span, at)
       : 'clients' in source
         ? `${recently} clients completed ${left} of their usual ${name}.`
         : `${recently} ${left} of the ${name} succeeded in time.`

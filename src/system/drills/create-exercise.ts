@@ -39,6 +39,8 @@ const LEVELS: Readonly<Record<DrillLevel, { size: readonly [number, number]; ori
 /** The budget in events for a generated system, and the share of it after which the next topic is tried. */
 const BUDGET = 2_500_000
 const TOPIC_SHARE = 0.12
+/** The progress is one half after this many events. */
+const HALFWAY = 50_000
 /** The most systems for a topic, triggers of a system, and weaknesses of a trigger. */
 const TRIED = { systems: 15, triggers: 2, weaknesses: 2 }
 const IN_A_ROW = 4
@@ -307,12 +309,10 @@ export function createExercise(
   onProgress?: DrillListener,
 ): Promise<ExerciseResult> {
   const dice = new Dice(seed, `exercise ${level}`)
-  const search = {
-    lab,
-    dice,
-    paces: PACES,
-    controls: new Controls(base === undefined ? BUDGET : BUDGETS.own, onProgress),
-  }
+  const budget = base === undefined ? BUDGET : BUDGETS.own
+  // Most searches use a small part of their budget, so the progress approaches 1 instead of measuring that part.
+  const report: DrillListener = (used) => onProgress?.(used / (used + HALFWAY / budget))
+  const search = { lab, dice, paces: PACES, controls: new Controls(budget, report) }
   const isSolved = (topic: WeaknessTopic): number => Number(solvedTopics.includes(topic))
   const topics = dice.shuffle(topicIds).sort((a, b) => isSolved(a) - isSolved(b))
   return base === undefined

@@ -18,9 +18,9 @@ import { listCulprits, listOrigins, listScopes, nodeOf, TRAFFIC, titleOfScope } 
 import { writeTime } from './values.ts'
 import type { Weakness } from './weaknesses.ts'
 
-// The judges read only an exercise's two systems and its length, so editing the key in a link changes no verdict.
+// Verdicts depend only on an exercise's two systems and its length, so editing the key in a link changes none.
 
-type Judged = Pick<Exercise, 'spec' | 'solution' | 'until'>
+type Judged = Pick<Exercise, 'spec' | 'solution' | 'until'> & Partial<Pick<Exercise, 'trigger'>>
 
 /** An outage is over up to this share of lost work. A trigger lasts for about half of the run. */
 const OVER_UP_TO = HARMED_FROM / 2
@@ -61,7 +61,7 @@ async function run(
   return { harm, isHeldBack } satisfies Outcome
 }
 
-function describeLoss(before: Harm, { harm, isHeldBack }: Outcome): string {
+function describeLoss(before: Harm, { harm, isHeldBack }: Outcome, isChanged: boolean): string {
   if (!harm) return 'With this change, the run grows beyond the limits of the simulation. Look for a retry storm.'
   if (harm.stalledReplicas > 0) return 'The release still stalls.'
   const { name, share, key } = harm.workloads.reduce((worst, next) => (next.share > worst.share ? next : worst))
@@ -70,10 +70,10 @@ function describeLoss(before: Harm, { harm, isHeldBack }: Outcome): string {
       ? 'With this change, the release replaces no replica before the run ends. It must go ahead.'
       : `With this change, too few ${harm.unobserved[0]} are completed.`
   const earlier = before.workloads.find((workload) => workload.key === key)!.share
-  return (
-    `The outage is not over: ${formatPercent(share)} of the ${name} fail or are late, ` +
-    `against ${formatPercent(earlier)} without your change.`
-  )
+  const loss = `${formatPercent(share)} of the ${name} fail or are late`
+  return isChanged
+    ? `The outage is not over: ${loss}, against ${formatPercent(earlier)} without your change.`
+    : `Nothing has been changed, so ${loss}.`
 }
 
 /** Judges a learner's version of the system by the harm in runs on new seeds. `lab` is any lab of the builder. */
@@ -117,7 +117,7 @@ export async function judgeFix(
     // A fix need not work on a seed on which the planted one does not.
     if (!passed && !isOver((await runOf(solved, 1)).harm)) continue
     const measured = { seed, before: before.worst, after: after.harm?.worst ?? 1 }
-    if (!passed) return { ...fail(describeLoss(before, after)), run: measured }
+    if (!passed) return { ...fail(describeLoss(before, after, changes.length > 0)), run: measured }
     const effect =
       before.stalledReplicas > 0
         ? 'The release goes ahead.'
@@ -179,7 +179,7 @@ const isCall = ({ services }: SystemSpec, scope: string): boolean =>
 function explainVictim(incident: Incident, scope: string): string {
   const { spec } = incident
   if (queueNames(spec).includes(scope))
-    return 'No burst of messages hit it, so the trouble reached it from somewhere else.'
+    return 'A queue only stores messages, and no burst of them arrived, so the trouble did not start in the queue.'
   if (isCall(spec, scope)) return 'Its link kept working, so the trouble reached this call from somewhere else.'
   const { blocked } = compare(incident, scope).during
   return blocked >= 0.5
@@ -198,37 +198,47 @@ export async function judgePlace(
   if (!listScopes(spec).includes(scope))
     return { isRight: false, text: `The system has no part named ${quote(scope)}.` }
   const name = titleOfScope(spec, scope)
-  const title = isCall(spec, scope) ? `The call ${name}` : name
+  const nameOf = (place: string): string => `${isCall(spec, place) ? 'The call ' : ''}${titleOfScope(spec, place)}`
   const wrong = (text: string): PlaceVerdict => ({ isRight: false, text })
   const origins = listOrigins(spec)
-  if (question === 'origin' && origins.includes(scope))
-    return { isRight: true, text: `The trouble started at ${titleOfScope(spec, origins[0]!)}.` }
-  if (question === 'culprit') {
-    const culprits = listCulprits(spec, findChanges(spec, parseSystem(exercise.solution).spec!))
-    if (culprits.includes(scope))
-      return { isRight: true, text: `A setting of ${titleOfScope(spec, culprits[0]!)} made it an outage.` }
-    if (scope === TRAFFIC)
-      return wrong('The clients are not under your control. A well-configured system serves this traffic.')
-  }
+  if (question === 'culprit' && scope === TRAFFIC)
+    return wrong('The clients are not under your control. A well-configured system serves this traffic.')
   const observed = await observe(new Controls(BUDGETS.own), lab.derive!(exercise.spec).lab!, exercise.until)
   if (!(observed && origins.length > 0))
     return wrong('This drill cannot be judged, because its incident cannot be run.')
   const incident = { ...observed, spec, until: exercise.until }
+  const affectedAt = (place: string): string => {
+    const symptoms = symptomsAt(incident, place).slice(0, 2)
+    return symptoms.length > 0 ? `${nameOf(place)} was affected: ${joinWith('and', symptoms)}. ` : ''
+  }
+  const right = (text: string): PlaceVerdict => ({ isRight: true, text: text.trim() })
   if (scope === TRAFFIC) {
     const [start, end] = periodOf(incident)
     const rate = (from: Millis, to: Millis): string =>
       roundRate((1000 * observed.evidence.increase('requests', from, to)) / (to - from))
-    return wrong(
-      `The clients only see the result. Their request rate was ${rate(0, start)} before the incident, and ${rate(start, end)} during it.`,
+    const rates = `Their request rate was ${rate(0, start)} before the incident, and ${rate(start, end)} during it.`
+    return origins.includes(scope)
+      ? right(`The clients sent more requests. ${rates}`)
+      : wrong(`The clients only see the result. ${rates}`)
+  }
+  if (question === 'origin' && origins.includes(scope)) {
+    const figures = joinWith('and', symptomsAt(incident, origins[0]!).slice(0, 2))
+    return right(
+      `${exercise.trigger?.description ?? `The trouble started at ${name}.`} ${figures && `During the incident, ${figures}.`}`,
     )
   }
-  const symptoms = symptomsAt(incident, scope).slice(0, 2)
-  if (symptoms.length === 0 && !origins.includes(scope))
-    return wrong(`${title} ${describeHealthy(compare(incident, scope))}`)
-  const affected = symptoms.length > 0 ? `${title} was affected: ${joinWith('and', symptoms)}. ` : ''
+  const culprits =
+    question === 'culprit' ? listCulprits(spec, findChanges(spec, parseSystem(exercise.solution).spec!)) : []
+  if (culprits.includes(scope))
+    return right(
+      `${affectedAt(culprits[0]!)}A setting of ${titleOfScope(spec, culprits[0]!)} made the trouble an outage.`,
+    )
+  const affected = affectedAt(scope)
+  if (affected === '' && !origins.includes(scope))
+    return wrong(`${nameOf(scope)} ${describeHealthy(compare(incident, scope))}`)
   if (question === 'origin') return wrong(affected + explainVictim(incident, scope))
   if (await hasRemedy(lab, exercise, spec, scope))
-    return { isRight: true, text: `A change to the settings of ${name} can end the outage.` }
+    return right(`${affected}A change to its settings can end the outage.`)
   const tried = queueNames(spec).includes(scope)
     ? 'more time and more deliveries for its messages'
     : joinWith('or', [
