@@ -1,11 +1,11 @@
 import { formatCount, formatPercent, type Millis } from '../../base/units.ts'
-import { describeDiagnostic } from '../../contract/derive.ts'
+import { describeDiagnostic, specOfLab } from '../../contract/derive.ts'
 import { HARMED_FROM, type Harm } from '../../contract/harm.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { UNLIMITED } from '../format/limits.ts'
 import { callsOf, queueNames } from '../format/operations.ts'
 import { parseSystem } from '../format/parse.ts'
-import type { SystemSpec } from '../format/types.ts'
+import type { CallSpec, SystemSpec } from '../format/types.ts'
 import { quote } from '../format/values.ts'
 import { writeValues } from '../format/write.ts'
 import { compare, type Incident, periodOf, symptomsAt } from './briefing.ts'
@@ -44,22 +44,32 @@ interface Outcome {
   readonly isHeldBack: boolean
 }
 
-async function run(
-  system: AnyLab,
-  { faults, services }: SystemSpec,
-  seed: number,
-  until: Millis,
-  listener?: () => unknown,
-) {
-  const released = services.find(({ name }) => faults[0]?.kind === 'deploy' && faults[0].service === name)
-  let isHeldBack = false
-  const sample = (read: (probe: string) => number): void => {
-    isHeldBack = released !== undefined && read(`${released.name}.outdated`) >= Math.max(1, released.replicas)
-  }
-  const controls = new Controls(BUDGETS.own, async () => void (await listener?.()))
-  const harm = await controls.run({ system, seed, until, watch: { interval: until, sample } })
-  return { harm, isHeldBack } satisfies Outcome
+const results = new WeakMap<AnyLab, Map<string, unknown>>()
+
+/** Every guess and every fix is compared with the same runs, so their results last as long as their compiled system. */
+async function remember<Result>(system: AnyLab, name: string, work: () => Promise<Result>): Promise<Result> {
+  const known = results.get(system) ?? new Map<string, unknown>()
+  results.set(system, known)
+  if (!known.has(name)) known.set(name, await work())
+  return known.get(name) as Result
 }
+
+const run = (system: AnyLab, seed: number, until: Millis, listener?: DrillListener): Promise<Outcome> =>
+  remember(system, `${seed} ${until}`, async () => {
+    const { faults, services } = parseSystem(specOfLab(system)).spec!
+    const released = services.find(({ name }) => faults[0]?.kind === 'deploy' && faults[0].service === name)
+    let isHeldBack = false
+    const sample = (read: (probe: string) => number): void => {
+      isHeldBack = released !== undefined && read(`${released.name}.outdated`) >= Math.max(1, released.replicas)
+    }
+    const harm = await new Controls(BUDGETS.own, listener).run({
+      system,
+      seed,
+      until,
+      watch: { interval: until, sample },
+    })
+    return { harm, isHeldBack }
+  })
 
 function describeLoss(before: Harm, { harm, isHeldBack }: Outcome, isChanged: boolean): string {
   if (!harm) return 'With this change, the run grows beyond the limits of the simulation. Look for a retry storm.'
@@ -109,7 +119,7 @@ export async function judgeFix(
   let verdict: FixVerdict | undefined
   for (const seed of JUDGING_SEEDS) {
     const runOf = (system: AnyLab, step: number): Promise<Outcome> =>
-      run(system, fix, seed, exercise.until, () => onProgress?.((2 * passes + step) / (2 * RUNS)))
+      run(system, seed, exercise.until, () => onProgress?.((2 * passes + step) / (2 * RUNS)))
     const { harm: before } = await runOf(broken, 0)
     if (!before || before.worst < HARMED_FROM) continue
     const after = await runOf(fixed, 1)
@@ -130,46 +140,55 @@ export async function judgeFix(
   return verdict ?? fail(UNFIT)
 }
 
-type Remedy = Weakness['set']
+interface Remedy {
+  /** Within a sentence: "more capacity". */
+  readonly title: string
+  readonly values: Weakness['set']
+}
+
+/** An optional call gets at most this timeout, and a required one a multiple of its own. */
+const OPTIONAL_TIMEOUT: Millis = 500
 
 /** Lists the usual changes to a call, a service with its calls, or a queue. Each stays within the budget. */
 function listRemedies(spec: SystemSpec, scope: string): readonly Remedy[] {
-  const within = (key: string, values: Remedy): Remedy =>
+  const within = (key: string, values: Remedy['values']): Remedy['values'] =>
     Object.fromEntries(Object.entries(values).map(([name, value]) => [`${key}.${name}`, value]))
   const queue = spec.queues?.find(({ name }) => name === scope)
-  if (queue) return [within(scope, { visibilityTimeout: writeTime(8 * queue.visibilityTimeout), maxDeliveries: null })]
-  const service = spec.services.find(({ name }) => name === nodeOf(scope))
-  if (!service) return []
-  const calls = callsOf(service).filter(({ key }) => `${key}.`.startsWith(`${scope}.`))
-  const retried = calls.map(({ call, key }) =>
-    within(key, {
-      retry: { attempts: 4 },
-      ...(call.breaker && { breaker: null }),
-      ...(call.outlierDetection && { outlierDetection: null }),
-    }),
-  )
-  const timed = calls.map(({ call, key }) =>
-    within(key, { timeout: writeTime(call.optional ? Math.min(call.timeout || 500, 500) : 4 * call.timeout) }),
-  )
+  if (queue) {
+    const values = within(scope, { visibilityTimeout: writeTime(8 * queue.visibilityTimeout), maxDeliveries: null })
+    return [{ title: 'more time and more deliveries for its messages', values }]
+  }
+  const service = spec.services.find(({ name }) => name === nodeOf(scope))!
   const { autoscaler, replicas, workers } = service
-  const larger = { replicas: 2 * replicas, ...(autoscaler && { 'autoscaler.max': 2 * autoscaler.max }) }
-  const own = [{ ...larger, workers: Math.min(UNLIMITED, 4 * workers) }].map((values) => within(scope, values))
+  const capacity = within(scope, {
+    replicas: 2 * replicas,
+    workers: Math.min(UNLIMITED, 4 * workers),
+    ...(autoscaler && { 'autoscaler.max': 2 * autoscaler.max }),
+  })
+  const calls = callsOf(service).filter(({ key }) => `${key}.`.startsWith(`${scope}.`))
+  const onCalls = (title: string, change: (call: CallSpec) => Remedy['values']): readonly Remedy[] =>
+    calls.length > 0
+      ? [{ title, values: Object.assign({}, ...calls.map(({ call, key }) => within(key, change(call)))) }]
+      : []
   return [
-    ...(scope === service.name ? own : []),
-    ...(calls.length > 0 ? [retried, timed] : []).map((all) => Object.assign({}, ...all)),
+    ...(scope === service.name ? [{ title: 'more capacity', values: capacity }] : []),
+    ...onCalls('retries', ({ breaker, outlierDetection }) => ({
+      retry: { attempts: 4 },
+      ...(breaker && { breaker: null }),
+      ...(outlierDetection && { outlierDetection: null }),
+    })),
+    ...onCalls('other timeouts', ({ optional, timeout }) => ({
+      timeout: writeTime(optional ? Math.min(timeout || Infinity, OPTIONAL_TIMEOUT) : 4 * timeout),
+    })),
   ]
 }
 
-/** Whether one of the usual changes at a place ends the outage. */
-async function hasRemedy(lab: AnyLab, exercise: Judged, spec: SystemSpec, scope: string) {
-  for (const remedy of listRemedies(spec, scope)) {
-    const text = writeValues(exercise.spec, remedy)
-    const system = lab.derive!(text).lab
-    // Most remedies do nothing, which one run shows.
-    if (!(system && isOver((await run(system, spec, CONTROL_SEEDS[0]!, exercise.until)).harm))) continue
-    if ((await judgeFix(lab, exercise, text)).passed) return true
-  }
-  return false
+async function endsOutage(lab: AnyLab, exercise: Judged, values: Remedy['values']): Promise<boolean> {
+  const text = writeValues(exercise.spec, values)
+  const system = lab.derive!(text).lab
+  // Most remedies do nothing, which one run shows.
+  const helps = system !== undefined && isOver((await run(system, CONTROL_SEEDS[0]!, exercise.until)).harm)
+  return helps && (await judgeFix(lab, exercise, text)).passed
 }
 
 const isCall = ({ services }: SystemSpec, scope: string): boolean =>
@@ -187,6 +206,69 @@ function explainVictim(incident: Incident, scope: string): string {
     : 'Its own work did not change, so it only reacted to something else.'
 }
 
+const right = (text: string): PlaceVerdict => ({ isRight: true, text: text.trim() })
+const wrong = (text: string): PlaceVerdict => ({ isRight: false, text })
+
+const nameOf = (spec: SystemSpec, scope: string): string =>
+  `${isCall(spec, scope) ? 'The call ' : ''}${titleOfScope(spec, scope)}`
+
+const mainSymptoms = (incident: Incident, scope: string): string =>
+  joinWith('and', symptomsAt(incident, scope).slice(0, 2))
+
+/** A sentence and a space, or nothing for a healthy place. */
+function describeAffected(incident: Incident, scope: string): string {
+  const symptoms = mainSymptoms(incident, scope)
+  return symptoms && `${nameOf(incident.spec, scope)} was affected: ${symptoms}. `
+}
+
+const rejectHealthy = (incident: Incident, scope: string): PlaceVerdict =>
+  wrong(`${nameOf(incident.spec, scope)} ${describeHealthy(compare(incident, scope))}`)
+
+function judgeOrigin({ trigger }: Judged, incident: Incident, scope: string): PlaceVerdict {
+  const { evidence, spec } = incident
+  const origins = listOrigins(spec)
+  if (scope === TRAFFIC) {
+    const [start, end] = periodOf(incident)
+    const rate = (from: Millis, to: Millis): string =>
+      roundRate((1000 * evidence.increase('requests', from, to)) / (to - from))
+    const rates = `Their request rate was ${rate(0, start)} before the incident, and ${rate(start, end)} during it.`
+    return origins.includes(scope)
+      ? right(`The clients sent more requests. ${rates}`)
+      : wrong(`The clients only see the result. ${rates}`)
+  }
+  if (origins.includes(scope)) {
+    const symptoms = mainSymptoms(incident, origins[0]!)
+    const what = trigger?.description ?? `The trouble started at ${titleOfScope(spec, scope)}.`
+    return right(`${what} ${symptoms && `During the incident, ${symptoms}.`}`)
+  }
+  const affected = describeAffected(incident, scope)
+  return affected ? wrong(affected + explainVictim(incident, scope)) : rejectHealthy(incident, scope)
+}
+
+async function judgeCulprit(lab: AnyLab, exercise: Judged, incident: Incident, scope: string): Promise<PlaceVerdict> {
+  const { spec } = incident
+  if (scope === TRAFFIC)
+    return wrong('The clients are not under your control. A well-configured system serves this traffic.')
+  const culprits = listCulprits(spec, findChanges(spec, parseSystem(exercise.solution).spec!))
+  if (culprits.includes(scope))
+    return right(
+      `${describeAffected(incident, culprits[0]!)}A setting of ${titleOfScope(spec, culprits[0]!)} made the trouble an outage.`,
+    )
+  const affected = describeAffected(incident, scope)
+  if (!(affected || listOrigins(spec).includes(scope))) return rejectHealthy(incident, scope)
+  const remedies = listRemedies(spec, scope)
+  for (const { values } of remedies)
+    if (await endsOutage(lab, exercise, values)) return right(`${affected}A change to its settings can end the outage.`)
+  const tried = joinWith(
+    'or',
+    remedies.map(({ title }) => title),
+  )
+  return wrong(
+    affected +
+      (tried ? `The outage continues in runs with ${tried} there.` : 'It has no setting that could cause this.'),
+  )
+}
+
 /** Judges where a learner says that the trouble started, or what made it an outage. */
 export async function judgePlace(
   lab: AnyLab,
@@ -194,60 +276,14 @@ export async function judgePlace(
   question: PlaceQuestion,
   scope: string,
 ): Promise<PlaceVerdict> {
+  const { until } = exercise
   const spec = parseSystem(exercise.spec).spec!
-  if (!listScopes(spec).includes(scope))
-    return { isRight: false, text: `The system has no part named ${quote(scope)}.` }
-  const name = titleOfScope(spec, scope)
-  const nameOf = (place: string): string => `${isCall(spec, place) ? 'The call ' : ''}${titleOfScope(spec, place)}`
-  const wrong = (text: string): PlaceVerdict => ({ isRight: false, text })
-  const origins = listOrigins(spec)
-  if (question === 'culprit' && scope === TRAFFIC)
-    return wrong('The clients are not under your control. A well-configured system serves this traffic.')
-  const observed = await observe(new Controls(BUDGETS.own), lab.derive!(exercise.spec).lab!, exercise.until)
-  if (!(observed && origins.length > 0))
-    return wrong('This drill cannot be judged, because its incident cannot be run.')
-  const incident = { ...observed, spec, until: exercise.until }
-  const affectedAt = (place: string): string => {
-    const symptoms = symptomsAt(incident, place).slice(0, 2)
-    return symptoms.length > 0 ? `${nameOf(place)} was affected: ${joinWith('and', symptoms)}. ` : ''
-  }
-  const right = (text: string): PlaceVerdict => ({ isRight: true, text: text.trim() })
-  if (scope === TRAFFIC) {
-    const [start, end] = periodOf(incident)
-    const rate = (from: Millis, to: Millis): string =>
-      roundRate((1000 * observed.evidence.increase('requests', from, to)) / (to - from))
-    const rates = `Their request rate was ${rate(0, start)} before the incident, and ${rate(start, end)} during it.`
-    return origins.includes(scope)
-      ? right(`The clients sent more requests. ${rates}`)
-      : wrong(`The clients only see the result. ${rates}`)
-  }
-  if (question === 'origin' && origins.includes(scope)) {
-    const figures = joinWith('and', symptomsAt(incident, origins[0]!).slice(0, 2))
-    return right(
-      `${exercise.trigger?.description ?? `The trouble started at ${name}.`} ${figures && `During the incident, ${figures}.`}`,
-    )
-  }
-  const culprits =
-    question === 'culprit' ? listCulprits(spec, findChanges(spec, parseSystem(exercise.solution).spec!)) : []
-  if (culprits.includes(scope))
-    return right(
-      `${affectedAt(culprits[0]!)}A setting of ${titleOfScope(spec, culprits[0]!)} made the trouble an outage.`,
-    )
-  const affected = affectedAt(scope)
-  if (affected === '' && !origins.includes(scope))
-    return wrong(`${nameOf(scope)} ${describeHealthy(compare(incident, scope))}`)
-  if (question === 'origin') return wrong(affected + explainVictim(incident, scope))
-  if (await hasRemedy(lab, exercise, spec, scope))
-    return right(`${affected}A change to its settings can end the outage.`)
-  const tried = queueNames(spec).includes(scope)
-    ? 'more time and more deliveries for its messages'
-    : joinWith('or', [
-        ...(scope === nodeOf(scope) ? ['more capacity'] : []),
-        ...(listRemedies(spec, scope).length > 1 ? ['retries', 'other timeouts'] : []),
-      ])
-  return wrong(
-    `${affected}${tried ? `The outage continues in runs with ${tried} there.` : 'It has no setting that could cause this.'}`,
-  )
+  if (!listScopes(spec).includes(scope)) return wrong(`The system has no part named ${quote(scope)}.`)
+  const system = lab.derive!(exercise.spec).lab!
+  const observed = await remember(system, `evidence ${until}`, () => observe(new Controls(BUDGETS.own), system, until))
+  if (!observed) return wrong('This drill cannot be judged, because its run exceeds the limits of the simulation.')
+  const incident = { ...observed, spec, until }
+  return question === 'origin' ? judgeOrigin(exercise, incident, scope) : judgeCulprit(lab, exercise, incident, scope)
 }
 
 /** Judges a whole answer again, and says what it lacks. */

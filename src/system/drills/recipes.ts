@@ -112,6 +112,8 @@ const DORMANT: readonly Selection[] = [
   { kinds: ['rollingUpdate.maxUnavailable'] },
   { kinds: ['deepProbe'] },
 ]
+/** So are these, but a system often has only one cache or queue. */
+const SINGLE: readonly Selection[] = [{ kinds: ['cache.ttl'] }, { kinds: ['maxDeliveries'] }]
 
 /** Without another of its kind in the system, such a weakness could be found by reading the settings alone. */
 const needsTwin = ({ kind, loosens }: Candidate): boolean =>
@@ -146,7 +148,7 @@ export function chooseDecoys(
   }
   const twins = list({ kinds: [weakness.kind], ...(weakness.loosens && { raises: true }) }).slice(0, count)
   const others = dice
-    .shuffle(DORMANT.filter(({ kinds }) => !kinds.includes(weakness.kind)))
+    .shuffle([...DORMANT, ...SINGLE].filter(({ kinds }) => !kinds.includes(weakness.kind)))
     .flatMap((selection) => list(selection).slice(0, 1))
     .slice(0, 2 * count - 1)
   return needsTwin(weakness) && twins.length === 0 ? undefined : [...others, ...twins]
