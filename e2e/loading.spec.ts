@@ -7,7 +7,7 @@ import { dist } from './site.ts'
 
 let budgeted: ReturnType<typeof measureFirstPictures> | undefined
 
-for (const route of ['', ...labIds].map((id) => `#/${id}`)) {
+for (const route of ['', 'system', ...labIds].map((id) => `#/${id}`)) {
   test(`${route} requests only the files of its budget before its first picture`, async ({ page }) => {
     budgeted ??= measureFirstPictures(dist)
     const allowed = budgeted.find((entry) => entry.route === route)?.files ?? []

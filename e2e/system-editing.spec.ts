@@ -1,24 +1,37 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { button, collectErrors, expectAccessible, openAt, openTool } from './page.ts'
 
+interface Point {
+  readonly x: number
+  readonly y: number
+}
+
 const graph = (page: Page): Locator => page.getByRole('group', { name: 'System graph' })
 const part = (page: Page, name: string): Locator => graph(page).getByRole('button', { name, exact: true })
 const service = (page: Page, name: string): Locator => part(page, `Service ${name}`)
 const report = (page: Page): Locator => page.locator('.edit-report').getByRole('status')
 
-/** Waits until the graph is laid out for its current size, so that no node moves during a gesture. */
-async function settle(page: Page, node: Locator): Promise<void> {
-  await node.hover()
-  await expect(graph(page)).toHaveAttribute('aria-busy', 'false')
+async function centreOf(target: Locator): Promise<Point> {
+  const { x, y, width, height } = (await target.boundingBox())!
+  return { x: x + width / 2, y: y + height / 2 }
 }
 
-async function drag(page: Page, from: Locator, to: Locator): Promise<void> {
-  await settle(page, to)
+async function drag(page: Page, from: Locator, { x, y }: Point): Promise<void> {
   await from.hover()
   await page.mouse.down()
-  const { x, y, width, height } = (await to.boundingBox())!
-  await page.mouse.move(x + width / 2, y + height / 2, { steps: 2 })
+  await page.mouse.move(x, y, { steps: 6 })
   await page.mouse.up()
+}
+
+/** Drags an item of the Add menu to a point. */
+async function dropPart(page: Page, name: string, at: Point): Promise<void> {
+  await page.getByRole('button', { name: 'Add', exact: true }).click()
+  await drag(page, page.getByRole('menuitem', { name }), at)
+}
+
+async function connect(page: Page, from: string, to: string): Promise<void> {
+  await service(page, from).hover()
+  await drag(page, graph(page).locator(`[data-id="${from}"] .connectable`), await centreOf(service(page, to)))
 }
 
 async function typeName(page: Page, name: string): Promise<void> {
@@ -32,20 +45,17 @@ test('a user builds four services by dragging and by keyboard, breaks them, appl
 }) => {
   const errors = collectErrors(page)
   await openAt(page, '/system/new', 2000)
-  await drag(page, button(page, 'Add service'), service(page, 'web'))
-  // Without the selection's diagram, the graph keeps one height.
-  await page.locator('.system-mechanisms').getByRole('button', { name: 'Requests' }).click()
-  await settle(page, service(page, 'api'))
+  await dropPart(page, 'Service', await centreOf(service(page, 'web')))
   await service(page, 'api').dblclick()
   await typeName(page, 'orders')
   await expect(service(page, 'orders')).toBeFocused()
-  await drag(page, button(page, 'Add service'), service(page, 'web'))
+  await dropPart(page, 'Service', await centreOf(service(page, 'web')))
   await expect(part(page, 'Call from web to api')).toBeAttached()
-  await drag(page, button(page, 'Add database'), service(page, 'orders'))
+  await dropPart(page, 'Database', await centreOf(service(page, 'orders')))
   await expect(service(page, 'database')).toBeVisible()
-  await drag(page, service(page, 'database'), service(page, 'api'))
+  await connect(page, 'database', 'api')
   await expect(report(page)).toContainText('database is a database, which makes no calls.')
-  await drag(page, service(page, 'api'), service(page, 'database'))
+  await connect(page, 'api', 'database')
   await expect(report(page)).toHaveText('api now calls database. Replayed the first 2 s with this change.')
   await expect(page.locator('.caption-text')).toContainText('All requests succeeded')
 
@@ -88,4 +98,59 @@ test('a user builds four services by dragging and by keyboard, breaks them, appl
   await recipient.getByRole('tab', { name: 'YAML' }).click()
   await expect(recipient.locator('.cm-content')).toContainText(added)
   expect(errors).toEqual([])
+})
+
+test('nodes stay where they are moved and dropped, until the graph is arranged again', async ({ page }) => {
+  const errors = collectErrors(page)
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await openAt(page, '/system/shop', 3000)
+  const at = (name: string): Promise<Point> => centreOf(service(page, name).locator('.graph-frame'))
+  const expectAt = (name: string, { x, y }: Point): Promise<void> =>
+    expect.poll(async () => Math.hypot((await at(name)).x - x, (await at(name)).y - y)).toBeLessThan(8)
+  const [web, orders] = [await at('web'), await at('orders')]
+  const target = { x: orders.x + 180, y: orders.y - 20 }
+  await service(page, 'orders').hover()
+  await page.mouse.down()
+  await page.mouse.move(target.x, target.y, { steps: 40 })
+  await page.mouse.up()
+  await expect(report(page)).toHaveText('Moved orders.')
+  await expectAt('orders', target)
+  await expectAt('web', web)
+
+  const free = { x: web.x - 20, y: web.y - 150 }
+  await dropPart(page, 'Cache', free)
+  await expectAt('cache', free)
+  await expectAt('web', web)
+  await service(page, 'cache').press('ArrowLeft')
+  await expectAt('cache', { ...free, x: free.x - 18 })
+
+  await service(page, 'cache').press('F2')
+  await typeName(page, 'web')
+  await expect(report(page)).toContainText('There is already a service named “web”.')
+  await service(page, 'catalog').click()
+  await expect(graph(page).getByLabel('Name', { exact: true })).toBeHidden()
+  await service(page, 'cache').press('Delete')
+  await expect(service(page, 'cache')).toBeHidden()
+  await button(page, 'Arrange automatically').click()
+  await expectAt('orders', orders)
+  expect(errors).toEqual([])
+})
+
+test('a large graph finds a node, names its neighbours and shows a minimap', async ({ page }) => {
+  const services = Array.from({ length: 25 }, (_, index) => {
+    const callees = [1, 2, 3].map((child) => 3 * index + child).filter((child) => child < 25)
+    return `  s${index}: { calls: [${callees.map((child) => `s${child}`).join()}] }\n`
+  })
+  const spec = `traffic: { to: s0, rate: 5 }\nservices:\n${services.join('')}`
+  await page.goto(`./#/system?spec=${encodeURIComponent(spec)}&at=1000`)
+  await button(page, 'Find in graph').click()
+  await page.keyboard.type('s7')
+  await expectAccessible(page)
+  await page.keyboard.press('Enter')
+  await expect(service(page, 's7')).toHaveAttribute('aria-pressed', 'true')
+  await expect(graph(page).locator('.graph-neighbours > *')).toHaveText(['Callers of s7: s2', 'Callees: s22, s23, s24'])
+  const minimap = graph(page).getByRole('img', { name: 'Minimap of the graph' })
+  await expect(minimap).toBeVisible()
+  await button(page, 'Fit graph').click()
+  await expect(minimap).toBeHidden()
 })

@@ -33,6 +33,12 @@ const LATER_TIERS = [
 
 /** The modules that a lab's lesson starts from. The group is the lab's ID. */
 export const LAB_ROOT = /\/src\/labs\/([^/]+)\/(?:lab\.ts|View\.tsx|lesson\/steps\.ts)$/
+/** The modules that the builder's first picture starts from, besides those of every lesson. */
+export const BUILDER_ROOTS = [
+  'system/lab.ts',
+  'app/shell/workbench/FullColumns.tsx',
+  'app/features/system/SystemOverview.tsx',
+]
 /** A module that this many labs use is loaded with every lab. */
 const MIN_KIT_LABS = 10
 /** Below this many characters of source, a request costs more than loading the code with every lab. */
@@ -46,7 +52,7 @@ const WORKER_ENTRY = /\/src\/worker\/entry\.ts$/
  * that a lab would need 200 files.
  *
  * A tier imports only earlier tiers, so chunks form no cycle. What the worker can import gets a chunk of its own in
- * each tier, because the page's modules need a document.
+ * each tier, because the page's modules need a document. So does what the builder's first picture takes from a later tier.
  *
  * @returns {import('vite').Plugin}
  */
@@ -76,13 +82,12 @@ function assignChunks(graph, ids) {
   const names = new Map()
   const assign = (/** @type {string} */ id, /** @type {string} */ name) =>
     names.has(id) || names.set(id, inWorker.has(id) ? `${name}-shared` : name)
-  const assignTier = (/** @type {Tier} */ { name, roots }) => {
-    for (const id of reachable(graph, matching(roots), false)) assign(id, name)
-  }
-  FIRST_TIERS.forEach(assignTier)
-  for (const [id, name] of groupByLabs(graph, matching(LAB_ROOT), new Set(names.keys())))
+  for (const { name, roots } of FIRST_TIERS) for (const id of reachable(graph, matching(roots), false)) assign(id, name)
+  const inBuilder = reachable(graph, matching(new RegExp(`/src/(${BUILDER_ROOTS.join('|')})$`)), false)
+  for (const [id, name] of groupByLabs(graph, matching(LAB_ROOT), new Set(names.keys()), inBuilder))
     assign(id, inWorker.has(id) ? name : name.replace(/^lab-/, 'View-'))
-  LATER_TIERS.forEach(assignTier)
+  for (const { name, roots } of LATER_TIERS)
+    for (const id of reachable(graph, matching(roots), false)) assign(id, inBuilder.has(id) ? `${name}-base` : name)
   // The entry installs the worker's message handler, so the page must never import it.
   for (const id of matching(WORKER_ENTRY)) names.delete(id)
   return names
@@ -95,8 +100,10 @@ function assignChunks(graph, ids) {
  * @param {Graph} graph
  * @param {readonly string[]} roots
  * @param {ReadonlySet<string>} taken
+ * @param {ReadonlySet<string>} inBuilder What the builder uses. It gets chunks of its own, so that the builder does not
+ *   load the rest of each lab whose engine it runs.
  */
-function groupByLabs(graph, roots, taken) {
+function groupByLabs(graph, roots, taken, inBuilder) {
   /** @type {Map<string, Set<string>>} */
   const users = new Map()
   for (const root of roots.toSorted()) {
@@ -104,6 +111,7 @@ function groupByLabs(graph, roots, taken) {
     for (const id of reachable(graph, [root], false))
       if (!taken.has(id)) users.set(id, (users.get(id) ?? new Set()).add(lab))
   }
+  for (const id of inBuilder) users.get(id)?.add('system')
   const labsOf = (/** @type {string} */ id) => [...(users.get(id) ?? [])]
   /** @type {Map<string, number>} */
   const lengths = new Map()

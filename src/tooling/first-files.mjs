@@ -1,4 +1,4 @@
-import { LAB_ROOT } from './chunks.mjs'
+import { BUILDER_ROOTS, LAB_ROOT } from './chunks.mjs'
 
 /** The ID of the element in `index.html` that holds the list. */
 const ELEMENT_ID = 'first-files'
@@ -18,7 +18,7 @@ const HOME_ROOTS = [
  */
 
 /**
- * Lists in `index.html` the files that each lesson and the home page need for their first picture. `early.js` requests
+ * Lists in `index.html` the files that each lesson, the builder and the home page need for their first picture. `early.js` requests
  * them all at once; otherwise the page and the worker would discover them one import after another.
  *
  * @returns {import('vite').Plugin}
@@ -55,7 +55,10 @@ function listFirstFiles(bundle, html) {
     if (found.length === 0) throw new Error(`The build has no src/${root}. Update first-files.mjs.`)
     return found.map(({ fileName }) => fileName)
   }
-  const roots = new Map([['', HOME_ROOTS.flatMap(chunksOf)]])
+  const roots = new Map([
+    ['', HOME_ROOTS.flatMap(chunksOf)],
+    ['system', [...LESSON_ROOTS, ...BUILDER_ROOTS].flatMap(chunksOf)],
+  ])
   for (const { id, fileName } of modules) {
     const [, lab] = LAB_ROOT.exec(id) ?? []
     if (lab) roots.set(lab, [...(roots.get(lab) ?? LESSON_ROOTS.flatMap(chunksOf)), fileName])

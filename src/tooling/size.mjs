@@ -4,11 +4,12 @@ import { gzipSync } from 'node:zlib'
 import { readFirstFiles } from './first-files.mjs'
 
 /** The budget of a first picture. At 1.6 Mbit/s and 150 ms, the bytes take 1.75 s, and the requests 1 s on six connections. */
-const MAX_FILES = 40
-const MAX_BYTES = 350_000
+const LESSON_BUDGET = { files: 40, bytes: 350_000 }
+/** The builder also needs the whole workbench, a YAML parser, the model of a system and the graph. */
+const BUILDER = { route: '#/system', files: 80, bytes: 640_000 }
 
 /**
- * Lists what the home page and each lab's lesson request before their first picture, with its gzipped size.
+ * Lists what the home page, the builder and each lab's lesson request before their first picture, with its gzipped size.
  * `e2e/loading.spec.ts` checks that a browser requests nothing else.
  *
  * @param {string} dist the folder of the built site
@@ -35,14 +36,18 @@ export function measureFirstPictures(dist) {
  */
 export function reportSize(dist) {
   const pages = measureFirstPictures(dist)
-  const budget = formatSize(MAX_FILES, MAX_BYTES)
-  const most = formatSize(
-    Math.max(...pages.map(({ files }) => files.length)),
-    Math.max(...pages.map(({ bytes }) => bytes)),
-  )
-  console.log(`A first picture needs at most ${most} gzipped. The budget is ${budget}.`)
+  const budgetOf = (/** @type {string} */ route) => (route === BUILDER.route ? BUILDER : LESSON_BUDGET)
+  for (const budget of new Set(pages.map(({ route }) => budgetOf(route)))) {
+    const own = pages.filter(({ route }) => budgetOf(route) === budget)
+    const most = formatSize(
+      Math.max(...own.map(({ files }) => files.length)),
+      Math.max(...own.map(({ bytes }) => bytes)),
+    )
+    const subject = budget === BUILDER ? 'The builder’s graph' : 'A first picture'
+    console.log(`${subject} needs at most ${most} gzipped. The budget is ${formatSize(budget.files, budget.bytes)}.`)
+  }
   const violations = pages
-    .filter(({ files, bytes }) => files.length > MAX_FILES || bytes > MAX_BYTES)
+    .filter(({ route, files, bytes }) => files.length > budgetOf(route).files || bytes > budgetOf(route).bytes)
     .map(
       ({ route, files, bytes }) =>
         `${route} needs ${formatSize(files.length, bytes)}, which is over the budget. ` +

@@ -6,10 +6,10 @@ import { expect, onTestFinished, test } from 'vitest'
 import { measureFirstPictures, reportSize } from '../../src/tooling/size.mjs'
 
 /** Writes a site with a shell of 100 kB, and a lab whose incompressible files have the given sizes. */
-function writeSite(sizes: readonly number[]): string {
+function writeSite(sizes: readonly number[], page = 'gossip'): string {
   const dist = mkdtempSync(join(tmpdir(), 'setpoint-size-'))
   onTestFinished(() => rmSync(dist, { recursive: true }))
-  const list = { files: sizes.map((_, index) => `${index}.js`), pages: { '': [], gossip: [...sizes.keys()] } }
+  const list = { files: sizes.map((_, index) => `${index}.js`), pages: { '': [], [page]: [...sizes.keys()] } }
   const html = `<script type="application/json" id="first-files">${JSON.stringify(list)}</script>
     <script type="module" src="./shell.js"></script><link rel="stylesheet" href="./shell.css">`
   writeFileSync(join(dist, 'index.html'), html)
@@ -33,4 +33,11 @@ test('reports a page of more than 350 kB', () => {
 test('reports a page of more than 40 files', () => {
   expect(reportSize(writeSite(Array(37).fill(1)))).toEqual([])
   expect(reportSize(writeSite(Array(38).fill(1)))).toEqual([expect.stringContaining('#/gossip needs 41 files')])
+})
+
+test('the builder has a budget of its own', () => {
+  expect(reportSize(writeSite([539_000], 'system'))).toEqual([])
+  expect(reportSize(writeSite([540_000], 'system'))).toEqual([
+    expect.stringContaining('#/system needs 4 files and 640.'),
+  ])
 })

@@ -18,7 +18,9 @@ import { DEFAULT_SYSTEM_HEIGHT } from './Overview.tsx'
 import { useStepHeading } from './use-step-heading.ts'
 import { PHONE_WIDTH, TabView } from './Views.tsx'
 
-const StepGraph = lazyComponent('The graph', () => import('../system/StepGraph.tsx'))
+const StepGraph = lazyComponent('The graph', () => import('../system/StepGraph.tsx'), {
+  fallback: <div className="diagram-wait picture-wait" />,
+})
 
 /** The height of a picture other than the system view, in pixels. */
 const DEFAULT_VIEW_HEIGHT = 380

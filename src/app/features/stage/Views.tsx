@@ -19,7 +19,9 @@ import { Overview } from './Overview.tsx'
 
 const CodePanel = lazyComponent('The code', () => import('../code/CodePanel.tsx'))
 const DesignPanel = lazyComponent('The editor', () => import('../design/DesignPanel.tsx'))
-const SystemOverview = lazyComponent('The graph', () => import('../system/SystemOverview.tsx'))
+const SystemOverview = lazyComponent('The graph', () => import('../system/SystemOverview.tsx'), {
+  fallback: <div className="diagram-wait picture-wait" />,
+})
 const TracesPanel = lazyComponent('The traces', () => import('../traces/TracesPanel.tsx'))
 const YamlPanel = lazyComponent('The editor', () => import('../system/yaml/YamlPanel.tsx'))
 

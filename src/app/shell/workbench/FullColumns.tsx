@@ -1,11 +1,14 @@
 import type { AnyLab } from '../../../contract/lab.ts'
 import { Stage } from '../../features/stage/Stage.tsx'
+import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { Columns } from './Columns.tsx'
 import { LearningColumn } from './LearningColumn.tsx'
 import { ResultsColumn } from './ResultsColumn.tsx'
 
-const JourneyBar = lazyComponent('The steps', () => import('../../features/system/journey/JourneyBar.tsx'))
+const JourneyBar = lazyComponent('The steps', () =>
+  afterFirstPicture(() => import('../../features/system/journey/JourneyBar.tsx')),
+)
 
 /** The three columns of the full workbench, side by side or stacked. A system has its steps above them. */
 export default function FullColumns({ lab, stacked }: { readonly lab: AnyLab; readonly stacked: boolean }) {

@@ -6,14 +6,21 @@ import { Settings } from '../../features/parameters/Settings.tsx'
 import { useLesson } from '../../state/lesson.ts'
 import { selectLearningTab, showLearningTab, usePanels } from '../../state/panels.ts'
 import { usePreferences } from '../../state/preferences.ts'
+import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { Tabs } from '../../ui/Tabs.tsx'
 
 const Challenges = lazyComponent('The list of challenges', () => import('../../features/challenges/Challenges.tsx'))
 const CourseCard = lazyComponent('This task', () => import('../../features/course/CourseCard.tsx'))
 const Notes = lazyComponent('The notebook', () => import('../../features/notebook/Notes.tsx'))
-const Introduction = lazyComponent('The example', () => import('../../features/system/builder/Introduction.tsx'))
-const Builder = lazyComponent('The builder', () => import('../../features/system/builder/Builder.tsx'))
+const Introduction = lazyComponent('The example', () =>
+  afterFirstPicture(() => import('../../features/system/builder/Introduction.tsx')),
+)
+const Builder = lazyComponent(
+  'The builder',
+  () => afterFirstPicture(() => import('../../features/system/builder/Builder.tsx')),
+  { fallback: <div className="diagram-wait" /> },
+)
 
 /** The left column: the lesson, challenges or notes, followed by the settings or the system builder. */
 export function LearningColumn({ lab }: { readonly lab: AnyLab }) {

@@ -9,11 +9,14 @@ import { selectResultsTab, showResultsTab } from '../../state/panels.ts'
 import { usePreferences } from '../../state/preferences.ts'
 import { useSelectedScope } from '../../state/scope.ts'
 import { useSession } from '../../state/session.ts'
+import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { Tabs } from '../../ui/Tabs.tsx'
 
 const WhyPanel = lazyComponent('The explanation', () => import('../../features/inspect/WhyPanel.tsx'))
-const ServiceTable = lazyComponent('The services', () => import('../../features/system/ServiceTable.tsx'))
+const ServiceTable = lazyComponent('The services', () =>
+  afterFirstPicture(() => import('../../features/system/ServiceTable.tsx')),
+)
 const EventLog = lazyComponent('The log', () => import('../../features/inspect/EventLog.tsx'))
 
 /** The right column, with the Charts, Why, Log and Run details tabs. */

@@ -183,3 +183,9 @@ faults:
     })
   })
 })
+
+test('text that cannot be a name becomes the label, and the name stays', () => {
+  const edited = read(build(shop, rename('api', 'Order service'), rename('jobs', 'E-mail jobs')))
+  expect(edited.services.find(({ name }) => name === 'api')?.label).toBe('Order service')
+  expect(edited.queues).toMatchObject([{ name: 'jobs', label: 'E-mail jobs' }])
+})

@@ -1,103 +1,150 @@
-import ELK from 'elkjs/lib/elk.bundled.js'
-import { expect, test } from 'vitest'
-import type { Size } from '../../../../src/app/diagram/fit.ts'
-import { type Box, FONT_SIZE, type GraphLayout } from '../../../../src/app/features/system/graph/geometry.ts'
-import { layOutGraph, toTopology } from '../../../../src/app/features/system/graph/layout.ts'
+import { describe, expect, test } from 'vitest'
+import { emphasizeChain, emphasizeNeighbours } from '../../../../src/app/features/system/graph/emphasis.ts'
+import {
+  type Box,
+  centreOf,
+  contains,
+  type Direction,
+  FONT_SIZE,
+  type GraphLayout,
+  inflate,
+  overlap,
+  samplePoints,
+} from '../../../../src/app/features/system/graph/geometry.ts'
+import { layOutGraph, toTopology, withNodeAt } from '../../../../src/app/features/system/graph/layout/index.ts'
+import { placeLabels } from '../../../../src/app/features/system/graph/layout/labels.ts'
 import { graphToMermaid } from '../../../../src/app/features/system/graph/mermaid.ts'
+import { fitTitle, shortenTitles } from '../../../../src/app/features/system/graph/short-titles.ts'
 import { describeNode, fitLabel, labelSize } from '../../../../src/app/features/system/graph/status.ts'
 import { textWidth, truncate } from '../../../../src/app/features/system/graph/text-width.ts'
-import {
-  fitViewport,
-  overflows,
-  resolutionAt,
-  reveal,
-  zoomRange,
-} from '../../../../src/app/features/system/graph/viewport.ts'
-import type { GraphData } from '../../../../src/system/view-data.ts'
+import { fitViewport, isInView, resolutionAt, zoomRange } from '../../../../src/app/features/system/graph/viewport.ts'
+import { parseSystem } from '../../../../src/system/format/parse.ts'
+import { type GraphData, readIdleGraph } from '../../../../src/system/view-data.ts'
 import { compile, Run } from '../../../system/run.ts'
 
-const elk = new ELK()
 /** The graph's area in a window of 1366 × 768 and on a phone. */
-const laptop = { width: 724, height: 495 }
-const phone = { width: 390, height: 520 }
+const frames = { right: { width: 724, height: 475 }, down: { width: 390, height: 540 } }
 
 function graphOf(spec: string, time = 0): GraphData {
   const { lab, simulation } = new Run(compile(spec)).until(time)
   return lab.views![0]!.read(simulation.world, simulation.params, simulation.now) as GraphData
 }
 
-function tree(count: number, branching = 3): string {
+const idleGraphOf = (spec: string): GraphData => readIdleGraph(parseSystem(spec).spec!)
+
+function systemOf(count: number, calleesOf: (index: number) => readonly number[]): string {
   const services = Array.from({ length: count }, (_, index) => {
-    const callees = Array.from({ length: branching }, (_, child) => branching * index + child + 1)
-    return `  service-${index}: { calls: [${callees.flatMap((callee) => (callee < count ? `service-${callee}` : [])).join()}] }`
+    const callees = [...new Set(calleesOf(index))].filter((callee) => callee > index && callee < count)
+    return `  service-${index}: { route: { ${callees.map((callee) => `service-${callee}: {}`).join()} } }`.replace(
+      'route: {  }',
+      '',
+    )
   })
   return `traffic: { to: service-0, rate: 5 }\nservices:\n${services.join('\n')}`
 }
 
-const layOut = (spec: string, frame: Size): Promise<GraphLayout> =>
-  layOutGraph(toTopology(graphOf(spec)), frame, (graph) => elk.layout(graph))
+const tree = (count: number, branching: number): string =>
+  systemOf(count, (index) => Array.from({ length: branching }, (_, child) => branching * index + child + 1))
 
-const overlap = (a: Box, b: Box): boolean =>
-  a.x < b.x + b.width - 0.01 && b.x < a.x + a.width - 0.01 && a.y < b.y + b.height - 0.01 && b.y < a.y + a.height - 0.01
-
-test.each([
-  ['4 services', tree(4, 2), 'labelled', 'right'],
-  ['a chain of 4 services', tree(4, 1), 'labelled', 'right'],
-  ['25 services', tree(25), 'compact', 'right'],
-  ['100 services', tree(100), 'compact', 'grid'],
-])(
-  'nothing overlaps in the graph of %s, and its text is at least 11 px at every zoom',
-  async (_, spec, density, direction) => {
-    const layout = await layOut(spec, laptop)
-    expect(layout).toMatchObject({ density, direction })
-    const routes = [...layout.routes.values()]
-    const boxes = [...layout.nodes.values(), ...routes.flatMap(({ label }) => label ?? [])]
-    expect(boxes.filter((box) => boxes.some((other) => other !== box && overlap(box, other)))).toEqual([])
-    const { min, max } = zoomRange(layout)
-    for (const zoom of [min, fitViewport(layout, laptop).zoom, 1.5, max])
-      expect((FONT_SIZE * zoom) / resolutionAt(layout, zoom)).toBeGreaterThan(10.999)
-    if (direction !== 'grid') expect(overflows(fitViewport(layout, laptop), layout, laptop)).toBe(false)
-  },
-)
-
-test.each([
-  [13, false],
-  [100, true],
-])('on a phone, no arrow among %i services passes behind a node', async (count, isGrid) => {
-  const layout = await layOut(tree(count, count < 20 ? 2 : 3), phone)
-  expect(layout.direction === 'grid').toBe(isGrid)
-  const segments = [...layout.routes.values()].flatMap(({ points }) =>
-    points.slice(1).map(({ x, y }, i): Box => {
-      const from = points[i]!
-      return {
-        x: Math.min(x, from.x),
-        y: Math.min(y, from.y),
-        width: Math.abs(x - from.x),
-        height: Math.abs(y - from.y),
-      }
-    }),
+/** A gateway that calls every other service, above services that share their dependencies. */
+const mesh = (count: number): string =>
+  systemOf(count, (index) =>
+    index === 0
+      ? Array.from({ length: count / 2 }, (_, half) => 2 * half + 1)
+      : [index + 7, index + 5 + ((index * 7) % 13)],
   )
-  expect(segments.filter((segment) => [...layout.nodes.values()].some((box) => overlap(segment, box)))).toEqual([])
-})
 
-test('a graph that is too tall for a phone fits its width, and pans to any node', async () => {
-  const layout = await layOut(tree(100), phone)
-  const fitted = fitViewport(layout, phone)
-  expect(layout.width * fitted.zoom).toBeLessThanOrEqual(phone.width)
-  expect(overflows(fitted, layout, phone)).toBe(true)
-  for (const box of layout.nodes.values()) {
-    const { y, zoom } = reveal(fitted, box, layout, phone)
-    expect(y + box.y * zoom).toBeGreaterThanOrEqual(0)
-    expect(y + (box.y + box.height) * zoom).toBeLessThanOrEqual(phone.height)
-  }
-})
-
-test.each([laptop, { width: 200, height: 80 }])('a call from a service to itself has a route in %j', async (frame) => {
-  const spec = `traffic: { to: a, operation: x, rate: 5 }
+const cyclic = `traffic: { to: a, operation: x, rate: 5 }
 services:
-  a: { operations: { x: { calls: { y: { to: a, operation: y } } }, y: {} } }`
-  const loop = [...(await layOut(spec, frame)).routes.values()].find(({ from, to }) => from === to)
-  expect(loop?.points.length).toBeGreaterThan(2)
+  a: { operations: { x: { calls: { y: { to: a, operation: y }, b: {} } }, y: {} } }
+  b: { publishes: [jobs] }
+  c: { calls: { a: { operation: y } } }
+  alone: {}
+queues:
+  jobs: { consumer: c }`
+
+const layOut = (spec: string, direction: Direction = 'right'): GraphLayout =>
+  layOutGraph(toTopology(idleGraphOf(spec)), direction)
+
+const findOverlaps = (boxes: readonly Box[]): readonly Box[] =>
+  boxes.filter((box) => boxes.some((other) => other !== box && overlap(box, other)))
+
+function findArrowsThroughNodes({ nodes, routes }: GraphLayout): readonly string[] {
+  const boxes = [...nodes.values()].map((box) => inflate(box, -1))
+  return [...routes.values()]
+    .filter(({ curves }) => samplePoints(curves, 6).some((point) => boxes.some((box) => contains(box, point))))
+    .map(({ id }) => id)
+}
+
+describe.each(['right', 'down'] as const)('a graph that runs %s', (direction) => {
+  const frame = frames[direction]
+  const layouts = Object.entries({
+    'a chain of 5': tree(5, 1),
+    'a tree of 13': tree(13, 3),
+    'a mesh of 26': mesh(26),
+    'a mesh of 50': mesh(50),
+    'a gateway with 99 backends': tree(100, 99),
+    'cycles through a queue and an operation': cyclic,
+  }).map(([name, spec]) => [name, layOut(spec, direction)] as const)
+
+  test.each(layouts)('has no overlapping nodes or labels, and no arrow through a node: %s', (_, layout) => {
+    expect(layout.routes.size).toBe(layout.topology.edges.length)
+    expect(findOverlaps([...layout.nodes.values(), ...placeLabels(layout, 1.5).values()])).toEqual([])
+    expect(findArrowsThroughNodes(layout)).toEqual([])
+  })
+
+  test.each(layouts)('has no two arrows that share a stretch or an end: %s', (_, { routes }) => {
+    const joints = [...routes.values()].flatMap(({ curves }) => [curves[0]![0], ...curves.map((curve) => curve[3])])
+    expect(new Set(joints.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`)).size).toBe(joints.length)
+  })
+
+  test.each(layouts)('fits whole, with text of at least 11 px at every zoom: %s', (_, layout) => {
+    const fitted = fitViewport(layout.bounds, frame)
+    expect([...layout.nodes.values()].filter((box) => !isInView(box, fitted, frame))).toEqual([])
+    const { min, max } = zoomRange(layout, frame)
+    for (const zoom of [min, fitted.zoom, 1, max])
+      expect((FONT_SIZE * zoom) / resolutionAt(layout, zoom)).toBeGreaterThan(10.999)
+  })
+
+  test('draws a chain of five services in one line', () => {
+    const centres = [...layouts[0]![1].nodes.values()].map(centreOf)
+    expect(new Set(centres.map(({ x, y }) => (direction === 'right' ? y : x))).size).toBe(1)
+  })
+
+  test.each(layouts.slice(1, 4))('uses most of its frame in both dimensions: %s', (_, { bounds }) => {
+    const { zoom } = fitViewport(bounds, frame)
+    expect((bounds.width * zoom) / frame.width).toBeGreaterThan(0.7)
+    expect((bounds.height * zoom) / frame.height).toBeGreaterThan(0.7)
+  })
+})
+
+test('arrows go around a node that is moved into their way, and follow one that is moved behind its caller', () => {
+  const layout = layOut(tree(4, 3))
+  const caller = layout.nodes.get('service-0')!
+  const callee = layout.nodes.get('service-2')!
+  const far = withNodeAt(layout, 'service-2', { ...callee, x: callee.x + 400 })
+  expect(findArrowsThroughNodes(withNodeAt(far, 'service-1', { ...callee, x: callee.x + 170 }))).toEqual([])
+  for (const at of [
+    { x: caller.x - 400, y: caller.y },
+    { x: caller.x, y: caller.y + 300 },
+  ])
+    expect(findArrowsThroughNodes(withNodeAt(layout, 'service-2', { ...callee, ...at }))).toEqual([])
+})
+
+test('a node or call is emphasised with its callers and callees, and a chain with the arrows along it', () => {
+  const data = idleGraphOf(cyclic)
+  const nodesOf = (subject: string) => Object.fromEntries(emphasizeNeighbours(data, subject)!.nodes)
+  expect(nodesOf('a')).toEqual({ traffic: 'caller', c: 'caller', a: 'subject', b: 'callee' })
+  expect(nodesOf('jobs')).toEqual({ b: 'caller', jobs: 'subject', c: 'callee' })
+  expect(nodesOf('c.calls.a')).toEqual({ c: 'caller', a: 'callee' })
+  expect([...emphasizeChain(data, ['b', 'jobs', 'c'])!.calls.keys()]).toEqual(['b>jobs', 'jobs>c'])
+})
+
+test('a title that does not fit loses a common prefix and “service”, unless that would make it ambiguous', () => {
+  const short = shortenTitles(['ts-order-service', 'ts-order-mongo', 'ts-user-service', 'ts-user'])
+  expect([...short.values()]).toEqual(['order', 'order-mongo', 'ts-user-service', 'ts-user'])
+  expect(fitTitle('ts-order-mongo', 'order-mongo', 200, 2)).toEqual(['ts-order-mongo'])
+  expect(fitTitle('ts-order-mongo', 'order-mongo', 50, 2)).toEqual(['order-', 'mongo'])
 })
 
 const failing = `traffic: { to: web, rate: 50, timeout: 1s }

@@ -62,17 +62,16 @@ interface LabelProps {
   readonly resolution: number
 }
 
-/** The text keeps to the side of its room on which the arrow runs. A question mark stands for guessed values. */
+/** A question mark stands for guessed values. */
 function Label({ call, box, resolution }: LabelProps) {
   const room = { width: Math.round(box.width * resolution), height: Math.round(box.height * resolution) }
   const lines = fitLabel(call, room)
   const height = lines.length * LINE_HEIGHT
-  const top = (room.height - height) * { below: 1, above: 0, left: 0.5, right: 0.5 }[box.arrow]
+  const top = (room.height - height) * box.anchor.y
   const isCause = call.role.kind === 'cause'
-  const anchor = isCause
-    ? 'middle'
-    : ({ below: 'middle', above: 'middle', left: 'start', right: 'end' } as const)[box.arrow]
-  const x = { start: 2, middle: room.width / 2, end: room.width - 2 }[anchor]
+  const share = isCause ? 0.5 : box.anchor.x
+  const anchor = share === 0.5 ? 'middle' : share === 0 ? 'start' : 'end'
+  const x = room.width * share
   return (
     <g
       className={isCause ? 'graph-label graph-badge' : 'graph-label'}

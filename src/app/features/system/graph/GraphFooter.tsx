@@ -1,7 +1,7 @@
 import { Panel } from '@xyflow/react'
 import { LayoutGrid, type LucideIcon, Maximize, Minus, Plus } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { Box } from './geometry.ts'
+import { type Box, centreOf, enclose } from './geometry.ts'
 import { useLiveGraph } from './live-graph.ts'
 import type { GraphViewport } from './use-viewport.ts'
 
@@ -46,7 +46,7 @@ const MAX_NAMES = 14
 
 /** Names the emphasised node's neighbours in full, or else the cause of a failure, or else the colours. */
 function Key() {
-  const { calls, emphasis, hasFigures, nodes } = useLiveGraph()
+  const { calls, emphasis, hasFigures, layout, nodes } = useLiveGraph()
   const titlesOf = (...relations: readonly string[]): readonly string[] =>
     [...(emphasis?.nodes ?? [])].flatMap(
       ([id, relation]) => (relations.includes(relation) && nodes.get(id)?.title) || [],
@@ -55,9 +55,13 @@ function Key() {
     titles.slice(0, MAX_NAMES).join(', ') + (titles.length > MAX_NAMES ? ` and ${titles.length - MAX_NAMES} more` : '')
   const [subject] = titlesOf('subject')
   const [callers, callees] = [titlesOf('caller', 'both'), titlesOf('callee', 'both')]
+  const emphasised = [...(emphasis?.nodes.keys() ?? [])].flatMap((id) => layout.nodes.get(id) ?? [])
   if (subject !== undefined || callers.length > 0)
     return (
-      <p className="graph-neighbours">
+      <p
+        className="graph-neighbours"
+        data-side={centreOf(enclose(emphasised)).y > centreOf(layout.bounds).y ? 'top' : 'bottom'}
+      >
         <span data-key="caller">
           <b>{subject === undefined ? 'Caller' : `Callers of ${subject}`}:</b> {list(callers) || 'none'}
         </span>

@@ -8,7 +8,7 @@ import { Selectable } from './Selectable.tsx'
 import { describeNode, flowTone, type NodeData, serviceTone } from './status.ts'
 
 /** The least size at which a card's rows fit. */
-const MIN_CARD = { width: CARD.width - 16, height: CARD.height - 10 }
+const MIN_CARD = { width: CARD.width - 16, height: CARD.height - 4 }
 
 function nameOf({ kind, title }: NodeData): string {
   if (kind === 'clients') return title
@@ -38,7 +38,7 @@ export function GraphNode({ id, isConnectable }: NodeProps) {
         >
           <NodeFrame node={node} size={size} />
           {isCard ? (
-            <NodeCard service={node} width={size.width} shortTitle={shortTitles.get(node.title) ?? node.title} />
+            <NodeCard service={node} size={size} shortTitle={shortTitles.get(node.title) ?? node.title} />
           ) : (
             <NodeSummary node={node} size={size} />
           )}

@@ -1,7 +1,8 @@
 import { Box, Database, Inbox, Zap } from 'lucide-react'
 import { formatNumber } from '../../../../base/units.ts'
 import type { ServiceData } from '../../../../system/view-data.ts'
-import { FONT_SIZE, LINE_HEIGHT } from './geometry.ts'
+import type { Size } from '../../../diagram/fit.ts'
+import { CARD, FONT_SIZE, LINE_HEIGHT } from './geometry.ts'
 import { describeMessages, describeRole, formatErrors, formatLatency, formatRate } from './status.ts'
 import { textWidth, truncate, wrap } from './text-width.ts'
 
@@ -19,14 +20,20 @@ interface CardProps {
   readonly width: number
 }
 
+interface NodeCardProps extends Pick<CardProps, 'service'> {
+  readonly size: Size
+  /** Replaces a title that does not fit. */
+  readonly shortTitle: string
+}
+
 /** The state of a service or queue in full. */
-export function NodeCard({ service, width, shortTitle }: CardProps & { readonly shortTitle: string }) {
+export function NodeCard({ service, size: { width, height }, shortTitle }: NodeCardProps) {
   const room = width - 2 * INSET - 16
   const Icon = icons[service.kind]
   const flow =
     service.messages || service.errorRatio === 0 ? [formatRate(service)] : [formatRate(service), formatErrors(service)]
   return (
-    <>
+    <g transform={`translate(0 ${Math.round((height - CARD.height) / 2)})`}>
       <Icon className="graph-icon" x={INSET} y={ROW.title - 7} size={14} strokeWidth={2} aria-hidden />
       <text className="graph-title" x={INSET + 18} y={ROW.title} fontSize={TITLE_SIZE}>
         {textWidth(service.title, TITLE_SIZE) <= room ? service.title : truncate(shortTitle, room, TITLE_SIZE)}
@@ -36,7 +43,7 @@ export function NodeCard({ service, width, shortTitle }: CardProps & { readonly 
       </text>
       {service.messages ? <Backlog service={service} width={width} /> : <Capacity service={service} width={width} />}
       <Status service={service} width={width} />
-    </>
+    </g>
   )
 }
 

@@ -9,7 +9,7 @@ const rounded = ({ width, height }: Size, radius: number): string => {
 
 const outlines: Readonly<Record<NodeData['kind'], (size: Size) => string>> = {
   service: (size) => rounded(size, Math.min(7, size.height / 5)),
-  clients: (size) => rounded(size, Math.min(22, size.height / 2, size.width / 2)),
+  clients: (size) => rounded(size, Math.min(22, size.height / 3, size.width / 5)),
   database: ({ width, height }) => {
     const cap = Math.min(6, height / 5)
     const arc = `A${width / 2} ${cap} 0 0 1`

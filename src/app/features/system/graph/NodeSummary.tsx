@@ -66,7 +66,7 @@ export function NodeSummary({ node, size: { width, height } }: { readonly node: 
     hasFigures && 'workers' in node && !node.messages && height >= (title.length + 1) * ROW_HEIGHT + BAR_ROOM + 6
   const room = height - (hasBar ? BAR_ROOM : 0)
   const spare = hasFigures ? Math.min(3, Math.floor((room - (hasBar ? 4 : 1)) / ROW_HEIGHT) - title.length) : 0
-  const { lines, isWaiting } = fitStatus(node, width - 6, spare, shorten)
+  const { lines, isWaiting } = fitStatus(node, width - (node.kind === 'clients' ? 10 : 6), spare, shorten)
   const count = title.length + lines.length
   const pitch = Math.min(ROW_HEIGHT + 3, (room - (count > 2 ? 4 : 0)) / count)
   const rowAt = (row: number): number => room / 2 + (row - (count - 1) / 2) * pitch

@@ -14,7 +14,7 @@ import { useDirection, useGraphLayout } from './use-graph-layout.ts'
 import { naturalHeight } from './viewport.ts'
 
 /** On a page that scrolls, a graph is at most as tall as the free part of a phone’s screen. */
-const NATURAL_HEIGHT = { min: 200, loading: 320, max: 590 }
+const NATURAL_HEIGHT = { min: 200, loading: 320, max: 540 }
 
 interface SystemGraphProps {
   /** Key of the lab view that provides the data. */
@@ -29,9 +29,7 @@ export function SystemGraph({ view, natural }: SystemGraphProps) {
   if (shown) return <RunningGraph {...shown} natural={natural} />
   return (
     <div className="system-graph" style={natural ? { height: NATURAL_HEIGHT.loading, flex: 'none' } : undefined}>
-      <p className="graph-wait" role="status">
-        Starting the system…
-      </p>
+      <div className="diagram-wait picture-wait" />
     </div>
   )
 }

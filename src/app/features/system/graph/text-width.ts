@@ -20,8 +20,9 @@ export function truncate(text: string, width: number, size = FONT_SIZE): string 
   if (textWidth(text, size) <= width) return text
   const letters = [...text]
   for (let kept = Math.min(letters.length - 1, Math.floor(width / 3)); kept > 1; kept -= 1) {
-    const tail = Math.ceil(kept / 3)
-    const short = `${letters.slice(0, kept - tail).join('')}…${letters.slice(-tail).join('')}`
+    // A few letters say more in one piece.
+    const tail = kept < 7 ? 0 : Math.ceil(kept / 3)
+    const short = `${letters.slice(0, kept - tail).join('')}…${letters.slice(letters.length - tail).join('')}`
     if (textWidth(short, size) <= width) return short
   }
   return '…'

@@ -10,7 +10,7 @@ export const PADDING = { side: 8, bottom: 40 }
 const RESOLUTION_STEP = 1.04
 
 /** The resolution at which every node has room for a card. */
-const fullResolution = ({ nodeHeight }: GraphLayout): number => CARD.height / nodeHeight
+const fullResolution = ({ nodeHeight }: GraphLayout): number => Math.max(1, CARD.height / nodeHeight)
 
 /**
  * Returns the drawing units per layout pixel. Nodes keep their place at every zoom, while their text stays at least

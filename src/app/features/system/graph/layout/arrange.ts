@@ -9,8 +9,8 @@ import { listNodeHeights, NODE_GAP, sizeNodes } from './sizes.ts'
  * that resizing only zooms it.
  */
 const FRAMES: Readonly<Record<Direction, { readonly along: number; readonly across: number }>> = {
-  right: { along: 710, across: 470 },
-  down: { along: 540, across: 370 },
+  right: { along: 708, across: 430 },
+  down: { along: 490, across: 374 },
 }
 
 /** The room for an arrow that passes through a layer. */
@@ -18,7 +18,7 @@ const LANE = 8
 /** The gap after a layer grows by up to this much with the arrows that turn in it. */
 const MAX_TURNING_ROOM = 28
 /** The largest gaps, to which a graph spreads out if it has room. Between layers, that fits a call's label. */
-const MAX_GAP = { along: { right: 104, down: 84 }, across: 70 }
+const MAX_GAP = { along: { right: 104, down: 84 }, across: 100 }
 /** Smaller layers are not split, because a split layer has longer arrows. */
 const MIN_LAYER_LIMIT: Readonly<Record<Direction, number>> = { right: 5, down: 2 }
 /** How much zoom a taller node and one layer fewer are worth. */

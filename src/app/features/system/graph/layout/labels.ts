@@ -1,4 +1,13 @@
-import { type Box, contains, type GraphLayout, inflate, overlap, type Point, samplePoints } from '../geometry.ts'
+import {
+  type Box,
+  contains,
+  type Direction,
+  type GraphLayout,
+  inflate,
+  overlap,
+  type Point,
+  samplePoints,
+} from '../geometry.ts'
 
 /** Labels appear once nodes are drawn this tall. In a more distant view they would hide the arrows. */
 const MIN_NODE_HEIGHT = 80
@@ -6,23 +15,49 @@ const OFFSET = 6
 /** A label is tried beside this many points of its arrow, from the middle outwards. */
 const MAX_ANCHORS = 14
 
-/** The room for a call's label, and the side of it on which the arrow runs. */
+/** The room for a call's label. Its text keeps to the point that is closest to the arrow. */
 export interface LabelBox extends Box {
-  readonly arrow: 'below' | 'above' | 'left' | 'right'
+  /** That point, as a share of the width and of the height: 0, 0.5 or 1. */
+  readonly anchor: Point
 }
 
-function listCandidates({ x, y }: Point, width: number, height: number, isDown: boolean): readonly LabelBox[] {
-  const size = { width, height }
-  if (isDown)
-    return [
-      { ...size, x: x + OFFSET, y: y - height / 2, arrow: 'left' },
-      { ...size, x: x - OFFSET - width, y: y - height / 2, arrow: 'right' },
-    ]
-  // A label that is shifted to one side fits into the corner beside a steep arrow.
-  return [0.5, 1, 0].flatMap((shift): LabelBox[] => [
-    { ...size, x: x - shift * width, y: y - OFFSET - height, arrow: 'below' },
-    { ...size, x: x - shift * width, y: y + OFFSET, arrow: 'above' },
-  ])
+/** The anchors to try. A corner fits beside a steep arrow, where the middle of a side does not. */
+const anchors: Readonly<Record<Direction, readonly Point[]>> = {
+  right: [0.5, 1, 0].flatMap((x) => [
+    { x, y: 1 },
+    { x, y: 0 },
+  ]),
+  down: [0.5, 1, 0].flatMap((y) => [
+    { x: 0, y },
+    { x: 1, y },
+  ]),
+}
+
+const listCandidates = (at: Point, width: number, height: number, direction: Direction): readonly LabelBox[] =>
+  anchors[direction].map((anchor) => ({
+    x: at.x - anchor.x * width + (1 - 2 * anchor.x) * OFFSET,
+    y: at.y - anchor.y * height + (1 - 2 * anchor.y) * OFFSET,
+    width,
+    height,
+    anchor,
+  }))
+
+const BUCKET = 64
+
+/** Returns a test of whether a box contains any of the points. A large graph has too many to try each. */
+function indexPoints(points: readonly Point[]): (box: Box) => boolean {
+  const buckets = new Map<string, Point[]>()
+  const bucketOf = (value: number): number => Math.floor(value / BUCKET)
+  for (const point of points) {
+    const key = `${bucketOf(point.x)} ${bucketOf(point.y)}`
+    if (!buckets.get(key)?.push(point)) buckets.set(key, [point])
+  }
+  return (box) => {
+    for (let column = bucketOf(box.x); column <= bucketOf(box.x + box.width); column += 1)
+      for (let row = bucketOf(box.y); row <= bucketOf(box.y + box.height); row += 1)
+        if (buckets.get(`${column} ${row}`)?.some((point) => contains(box, point))) return true
+    return false
+  }
 }
 
 /** Finds room beside each arrow for its label, where it covers no node, arrow or label. A call without room gets none. */
@@ -32,19 +67,17 @@ export function placeLabels(layout: GraphLayout, resolution: number): ReadonlyMa
   if (nodeHeight * resolution < MIN_NODE_HEIGHT) return labels
   const taken = [...nodes.values()]
   const samples = new Map([...routes].map(([id, { curves }]) => [id, samplePoints(curves, 8)]))
-  const points = [...samples.values()].flat()
+  const coversArrow = indexPoints([...samples.values()].flat())
   for (const { id, label } of topology.edges) {
     const own = samples.get(id)!
     const distance = (index: number): number => Math.abs(index - (own.length - 1) / 2)
     const box = [...own.keys()]
       .toSorted((a, b) => distance(a) - distance(b))
       .slice(0, MAX_ANCHORS)
-      .flatMap((index) =>
-        listCandidates(own[index]!, label.width / resolution, label.height / resolution, direction === 'down'),
-      )
+      .flatMap((index) => listCandidates(own[index]!, label.width / resolution, label.height / resolution, direction))
       .find((candidate) => {
-        const room = inflate(candidate, 1)
-        return !taken.some((other) => overlap(room, other)) && !points.some((point) => contains(room, point))
+        const room = inflate(candidate, 2)
+        return !taken.some((other) => overlap(room, other)) && !coversArrow(room)
       })
     if (!box) continue
     labels.set(id, box)

@@ -3,9 +3,10 @@ import { CARD, clamp, type Direction, type Topology } from '../geometry.ts'
 
 /** The heights that nodes can have, and up to how many nodes. More nodes leave more of the space to their arrows. */
 const HEIGHTS = [
-  { height: CARD.height, maxNodes: 10 },
-  { height: 88, maxNodes: 12 },
-  { height: 70, maxNodes: Infinity },
+  // Taller than a card, which therefore still fits when the graph is zoomed out a little.
+  { height: CARD.height + 12, maxNodes: 10 },
+  { height: 96, maxNodes: 12 },
+  { height: 76, maxNodes: Infinity },
 ]
 
 /** The heights that a graph's nodes may have, largest first. It takes the largest one that it has room for. */
@@ -15,7 +16,7 @@ export const listNodeHeights = ({ nodes }: Topology): readonly number[] =>
 /** The least distance between nodes: across the flow, and along it, where arrows need room to turn. */
 export const NODE_GAP = { across: 14, along: 36 }
 
-const CLIENTS_SIZE: Size = { width: 92, height: 56 }
+const CLIENTS_SIZE: Size = { width: 100, height: 64 }
 /** Up to this many nodes, a long title widens its card. */
 const MAX_WIDENED = 8
 const TITLE_MARGIN = 50
