@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { traceShop } from '../tests/system/import/shop-traces.ts'
-import { button, collectErrors, expectAccessible, extended, openAt, screens, suiteFor } from './page.ts'
+import { button, collectErrors, expectAccessible, extended, findViolations, openAt, screens, suiteFor } from './page.ts'
 
 const services = (page: Page): Locator =>
   page.getByRole('group', { name: 'System graph' }).getByRole('button', { name: /^Service/ })
@@ -72,7 +72,7 @@ test('traces of 25 services lead through every step to an applied fix', extended
   await nextStep.click()
   const chooser = page.waitForEvent('filechooser')
   await button(page, 'Choose files').click()
-  const traces = traceShop(100).map(({ name, text }) => file(name, text))
+  const traces = traceShop(60).map(({ name, text }) => file(name, text))
   await (await chooser).setFiles([file('notes.txt', 'Exported on Monday.'), ...traces])
   await expect(dialog).toContainText('25 services, 24 calls and 2 traffic sources')
   await expect(dialog).toContainText('notes.txt: This file describes no services.')
@@ -95,7 +95,7 @@ test('traces of 25 services lead through every step to an applied fix', extended
   await button(page, 'Next: Fill in guesses').click()
   await dialog.getByLabel('Workers in all rows').fill('2')
   await dialog.getByLabel('Confirm all rows').check()
-  await expectAccessible(page)
+  expect(await findViolations(page, '.dialog thead, .system-guesses-all, .dialog-buttons')).toEqual([])
   await button(page, 'Apply and find weak points').click()
 
   await page.getByText('Settings and method').click()

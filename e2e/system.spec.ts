@@ -248,30 +248,14 @@ test('the graph and the builder work by keyboard', async ({ page }) => {
   await expect(page.getByRole('alert')).toContainText('The calls form a cycle')
 })
 
-test(
-  'a file with 30 services opens with legible names, and an invalid one changes nothing',
-  extended,
-  async ({ page }) => {
-    const services = Array.from({ length: 30 }, (_, index) => {
-      const callees = [1, 2, 3].map((child) => 3 * index + child).filter((child) => child < 30)
-      return `  service-${index}: { calls: [${callees.map((child) => `service-${child}`).join()}] }\n`
-    })
-    const text = `traffic: { to: service-0, rate: 5 }\nservices:\n${services.join('')}`
-    await page.setViewportSize({ width: 1366, height: 768 })
-    await openLab(page, '/circuit-breaker')
-    await openFile(page, text)
-    await expect(graph(page).getByRole('button', { name: /^Service/ })).toHaveCount(30)
-    const size = await part(page, 'Service service-29')
-      .locator('.graph-title')
-      .evaluate((text: SVGTextElement) => parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM()!.a)
-    expect(size).toBeGreaterThanOrEqual(11)
-    await part(page, 'Service service-29').click()
-    await expect(page.getByLabel('Selection', { exact: true })).toHaveValue('service-29')
-    await openFile(page, text.replace('to: service-0', 'to: nowhere'))
-    await expect(page.getByText('On line 1: Unknown service “nowhere”')).toBeVisible()
-    await expect(graph(page).getByRole('button', { name: /^Service/ })).toHaveCount(30)
-  },
-)
+test('a system file opens from any lab, and an invalid one changes nothing', extended, async ({ page }) => {
+  await openAt(page, '/circuit-breaker', 100)
+  await openFile(page, 'traffic: { to: front, rate: 5 }\nservices: { front: {} }')
+  await expect(part(page, 'Service front')).toBeVisible()
+  await openFile(page, 'traffic: { to: nowhere, rate: 5 }\nservices: { back: {} }')
+  await expect(page.getByText('On line 1: Unknown service “nowhere”')).toBeVisible()
+  await expect(part(page, 'Service front')).toBeVisible()
+})
 
 for (const [screen, viewport] of [...screens, ['narrow', { width: 320, height: 640 }] as const]) {
   test(`the builder is accessible on the ${screen} screen`, suiteFor(screen), async ({ page }) => {

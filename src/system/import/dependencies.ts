@@ -46,7 +46,11 @@ export class ServiceNotices {
   }
 
   list(): readonly string[] {
-    return [...this.#subjects].map(([notice, names]) => `${[...names].join(', ')}: ${notice}`)
+    // A long list of names goes last, so that the start of a notice says what it is about.
+    return [...this.#subjects].map(([notice, names]) => {
+      const list = [...names].join(', ')
+      return names.size > 3 ? `${notice} This applies to ${list}.` : `${list}: ${notice}`
+    })
   }
 }
 

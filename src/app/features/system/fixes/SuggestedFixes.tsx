@@ -37,6 +37,8 @@ function close(): void {
 function finish(): void {
   leave()
   finishStep('fix')
+  // On a page that scrolls, the graph shows the result.
+  scrollTo(0, 0)
 }
 
 /** Lists the changes that help the system through the current scenario's faults, as the search finds them. */

@@ -26,11 +26,13 @@ export function ImportPreview({ children, findings, graph, outcome, text }: Impo
     <div className="import-preview system-import-preview">
       {graph}
       <div className="import-notes">
-        <p role="status" className={failure && 'failed-text'}>
-          {failure ? `${failure.failed} Nothing was changed.` : system?.summary}
-        </p>
-        {failure?.unrecognized && text !== '' && <OtherImporters key={text} text={text} />}
-        {findings}
+        <div className="import-findings">
+          <p role="status" className={failure && 'failed-text'}>
+            {failure ? `${failure.failed} Nothing was changed.` : system?.summary}
+          </p>
+          {failure?.unrecognized && text !== '' && <OtherImporters key={text} text={text} />}
+          {findings}
+        </div>
         {system && <List title="Assumptions and changes" items={system.notices} />}
         {system && <List title="Still to supply" items={system.missing} />}
         <div>

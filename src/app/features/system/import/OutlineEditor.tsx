@@ -72,7 +72,7 @@ function BrokerTable({ onChange, titleOf, uses }: BrokerTableProps) {
 }
 
 /** Lets the user leave services out, choose the entry points, change calls and say who uses a broker in which direction. */
-export function OutlineEditor({ choices, onChange, outline: { brokerUses, offers, services } }: OutlineEditorProps) {
+export function OutlineEditor({ choices, onChange, outline: { brokerUses, services } }: OutlineEditorProps) {
   const { calls, omitted = [], removedCalls } = choices
   const [caller, setCaller] = useState<string>()
   const entryPoints = services.filter(({ isEntry }) => isEntry).map(({ name }) => name)
@@ -166,25 +166,45 @@ export function OutlineEditor({ choices, onChange, outline: { brokerUses, offers
           <BrokerTable uses={brokerUses} titleOf={titleOf} onChange={chooseUse} />
         </details>
       )}
-      {offers.length > 0 && (
-        <details>
-          <summary>{formatCount(offers.length, 'possible calls')}</summary>
-          <fieldset className="system-offers">
-            <legend>Select those that your services make.</legend>
-            {offers.map(({ from, origin, to }) => (
-              <Check
-                key={`${from} ${to}`}
-                checked={hasPair(calls, { from, to })}
-                onChange={(isAdded) => choose({ from, to }, isAdded)}
-              >
-                <span>
-                  {titleOf(from)} → {titleOf(to)} <span className="note">({origin})</span>
-                </span>
-              </Check>
-            ))}
-          </fieldset>
-        </details>
-      )}
     </>
+  )
+}
+
+/** The calls for which there is only weak evidence. None is added unless the user selects it. */
+export function PossibleCalls({ choices, onChange, outline: { offers, services } }: OutlineEditorProps) {
+  if (offers.length === 0) return null
+  const titleOf = (name: string): string => services.find((service) => service.name === name)?.title ?? name
+  const isChosen = (pair: ServicePair): boolean => hasPair(choices.calls, pair)
+  const choose = (pairs: readonly ServicePair[], isMade: boolean): void =>
+    onChange(
+      pairs
+        .filter((pair) => isChosen(pair) !== isMade)
+        .reduce((rest, { from, to }) => chooseCall(rest, { from, to }, isMade), choices),
+    )
+  return (
+    <details>
+      <summary>
+        <b>{formatCount(offers.length, 'possible calls')} to review</b>
+      </summary>
+      <fieldset className="system-offers">
+        <legend>Select those that your services make.</legend>
+        {offers.length > 1 && (
+          <Check checked={offers.every(isChosen)} onChange={(isMade) => choose(offers, isMade)}>
+            All possible calls
+          </Check>
+        )}
+        {offers.map((offer) => (
+          <Check
+            key={`${offer.from} ${offer.to}`}
+            checked={isChosen(offer)}
+            onChange={(isMade) => choose([offer], isMade)}
+          >
+            <span>
+              {titleOf(offer.from)} → {titleOf(offer.to)} <span className="note">({offer.origin})</span>
+            </span>
+          </Check>
+        ))}
+      </fieldset>
+    </details>
   )
 }

@@ -8,7 +8,7 @@ import { editSystem } from '../run-system.ts'
 import { GraphReview } from './GraphReview.tsx'
 import { ImportButtons } from './ImportButtons.tsx'
 import { ImportPreview, List } from './ImportPreview.tsx'
-import { OutlineEditor } from './OutlineEditor.tsx'
+import { OutlineEditor, PossibleCalls } from './OutlineEditor.tsx'
 import { TraceChecks } from './TraceChecks.tsx'
 import { useSources } from './use-sources.ts'
 import { useTraceCheck } from './use-trace-check.ts'
@@ -84,6 +84,7 @@ export function SourceImport({ error, files, onClose, onImported, running, text 
           <>
             <List title={`Skipped ${formatCount(skipped.length, 'files')}`} items={skipped} />
             <TraceChecks checks={checks} />
+            {built?.outline && <PossibleCalls outline={built.outline} choices={choices} onChange={setChoices} />}
           </>
         }
       >
