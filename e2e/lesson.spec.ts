@@ -240,7 +240,9 @@ test.describe('on a phone', () => {
   test('a result that arrives below Next has a button that brings it into view', extended, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 700 })
     await page.goto(addressOf('parts'))
-    await button(page, 'Read the result').tap({ timeout: 30_000 })
+    // Playwright's own tap would scroll first, which already shows the result.
+    const cue = (await button(page, 'Read the result').boundingBox({ timeout: 30_000 }))!
+    await page.touchscreen.tap(cue.x + cue.width / 2, cue.y + cue.height / 2)
     await expect(button(page, 'Read the result')).toBeHidden()
     const { y, height } = (await page.locator('.step-outcome').boundingBox())!
     expect(y + height).toBeLessThanOrEqual((await card(page).locator('footer').boundingBox())!.y + 1)

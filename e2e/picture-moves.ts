@@ -75,8 +75,10 @@ export async function dragHandleTo(pointer: Pointer, handle: Locator, value: num
   let y = box.y + box.height / 2
   let x = box.x + box.width / 2
   await pointer.down(x, y)
-  for (let stride = 64; stride >= 1 && (await readHandle(handle)) !== value; stride /= 2) {
-    const travel = Math.sign(value - (await readHandle(handle))) * stride
+  let travel = Math.sign(value - (await readHandle(handle))) * 64
+  for (let moves = 0; moves < 20 && (await readHandle(handle)) !== value; moves += 1) {
+    // After an overshoot, go back half as far.
+    if (Math.sign(value - (await readHandle(handle))) !== Math.sign(travel)) travel /= -2
     if (isVertical) y -= travel
     else x += travel
     await pointer.move(x, y)

@@ -34,7 +34,8 @@ export function ResultCue() {
   return (
     <div ref={root} className="step-result-cue">
       {isCovered && (
-        <button type="button" className="button" onClick={show}>
+        // Tab would scroll the page and remove the focused button. The keyboard scrolls to the result by itself.
+        <button type="button" className="button" tabIndex={-1} onClick={show}>
           <ArrowDown size={16} strokeWidth={1.75} aria-hidden /> Read the result
         </button>
       )}

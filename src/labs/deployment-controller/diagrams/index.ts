@@ -16,12 +16,13 @@ function nextAct({ config, rollout }: ReleaseWorld): string {
 const rare = ['failsLate', 'errs', 'timesOut', 'abortsLate', 'startsOver']
 const manual = ['pauses', 'resumes', 'aborts', 'skips']
 const stuck = ['stalls', 'recovers', 'undoes']
+const rollback = ['restores', 'retries']
 
 function unusedEdges(values: ReleaseParams, taken: (edge: string) => boolean, inStep = false): readonly string[] {
   // Without `stuck`, a lesson's rolling update has the same layout as its canary.
   const groups = hasCanaryAnalysis(values)
     ? [manual, stuck, ...rare.map((edge) => [edge])]
-    : [manual, ['fails'], rare, inStep ? stuck : []]
+    : [manual, ['fails'], rare, ...(inStep ? [stuck, rollback] : [])]
   return groups.filter((edges) => !edges.some(taken)).flat()
 }
 
@@ -39,7 +40,7 @@ export const diagrams: readonly Diagram<typeof params, ReleaseWorld>[] = [
       }
     },
     omits: unusedEdges,
-    reserves: ['fails'],
+    reserves: ['fails', ...rollback],
   },
   { key: 'judge', tab: 'Analysis', highlight: () => ({ current: [] }) },
   {
