@@ -96,6 +96,8 @@ test('a user builds four services by dragging and by keyboard, breaks them, appl
   await recipient.goto(link)
   await expect(graph(recipient).getByRole('button', { name: /^Service/ })).toHaveCount(4)
   await recipient.getByRole('tab', { name: 'YAML' }).click()
+  // The editor renders only the lines near its view.
+  await recipient.locator('.cm-content').press('Control+End')
   await expect(recipient.locator('.cm-content')).toContainText(added)
   expect(errors).toEqual([])
 })
@@ -106,12 +108,15 @@ test('nodes stay where they are moved and dropped, until the graph is arranged a
   await openAt(page, '/system/shop', 3000)
   const at = (name: string): Promise<Point> => centreOf(service(page, name).locator('.graph-frame'))
   const expectAt = (name: string, { x, y }: Point): Promise<void> =>
-    expect.poll(async () => Math.hypot((await at(name)).x - x, (await at(name)).y - y)).toBeLessThan(8)
+    expect.poll(async () => Math.hypot((await at(name)).x - x, (await at(name)).y - y)).toBeLessThan(3)
   const [web, orders] = [await at('web'), await at('orders')]
-  const target = { x: orders.x + 180, y: orders.y - 20 }
-  await service(page, 'orders').hover()
+  await page.mouse.move(orders.x, orders.y)
   await page.mouse.down()
-  await page.mouse.move(target.x, target.y, { steps: 40 })
+  // The node starts to follow once the pointer has moved too far for a click.
+  await page.mouse.move(orders.x + 20, orders.y, { steps: 4 })
+  const started = await at('orders')
+  const target = { x: started.x + 160, y: started.y - 20 }
+  await page.mouse.move(orders.x + 180, orders.y - 20)
   await page.mouse.up()
   await expect(report(page)).toHaveText('Moved orders.')
   await expectAt('orders', target)

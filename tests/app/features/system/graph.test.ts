@@ -177,3 +177,9 @@ test('truncated names keep their distinguishing ends', () => {
   expect(new Set(names).size).toBe(2)
   expect(Math.max(...names.map((name) => textWidth(name)))).toBeLessThanOrEqual(80)
 })
+
+test.each(['right', 'down'] as const)('every call of a short chain that runs %s has a label', (direction) => {
+  const layout = layOut(tree(4, 1), direction)
+  const resolution = resolutionAt(layout, fitViewport(layout.bounds, frames[direction]).zoom)
+  expect([...placeLabels(layout, resolution).keys()]).toEqual([...layout.routes.keys()])
+})

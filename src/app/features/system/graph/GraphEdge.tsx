@@ -79,6 +79,12 @@ function Label({ call, box, resolution }: LabelProps) {
       transform={`translate(${box.x} ${box.y}) scale(${1 / resolution})`}
     >
       <rect x={-2} y={top - 1} width={room.width + 4} height={height + 2} rx={4} />
+      {box.leader && (
+        <path
+          className="graph-leader"
+          d={`M${room.width * box.anchor.x} ${room.height * box.anchor.y}L${(box.leader.x - box.x) * resolution} ${(box.leader.y - box.y) * resolution}`}
+        />
+      )}
       {lines.map((line, row) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a line keeps its element while its text changes
         <text key={row} x={x} y={top + (row + 0.5) * LINE_HEIGHT}>

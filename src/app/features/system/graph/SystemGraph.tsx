@@ -5,6 +5,7 @@ import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
 import { useComparison } from '../../../state/compare.ts'
 import { useDisplayedRun } from '../../../state/displayed-run.ts'
 import { toggleScope } from '../../../state/scope.ts'
+import { YAML_VIEW } from '../../../state/system.ts'
 import { useDrawnScope } from './drawn-scope.ts'
 import { useGraphEditing } from './editing/use-graph-editing.tsx'
 import { GraphCanvas } from './GraphCanvas.tsx'
@@ -26,7 +27,7 @@ interface SystemGraphProps {
 /** The live graph of services and calls. It is laid out once per topology; frames only change what nodes show. */
 export function SystemGraph({ view, natural }: SystemGraphProps) {
   const shown = useShownSystem(view)
-  if (shown) return <RunningGraph {...shown} natural={natural} />
+  if (shown) return <RunningGraph {...shown} natural={natural} isBesideEditor={view === YAML_VIEW && !natural} />
   return (
     <div className="system-graph" style={natural ? { height: NATURAL_HEIGHT.loading, flex: 'none' } : undefined}>
       <div className="diagram-wait picture-wait" />
@@ -37,18 +38,19 @@ export function SystemGraph({ view, natural }: SystemGraphProps) {
 interface RunningGraphProps extends Pick<SystemGraphProps, 'natural'> {
   readonly data: GraphData
   readonly text: string
+  readonly isBesideEditor: boolean
 }
 
-function RunningGraph({ data, text, natural }: RunningGraphProps) {
+function RunningGraph({ data, text, natural, isBesideEditor }: RunningGraphProps) {
   const container = useRef<HTMLDivElement>(null)
   const [width, available] = useSize(container)
-  const isCompared = useComparison((state) => state.on)
-  const layout = useGraphLayout(data, text, useDirection(isCompared))
+  const isNarrow = useComparison((state) => state.on) || isBesideEditor
+  const layout = useGraphLayout(data, text, useDirection(isNarrow))
   const height = natural ? clamp(naturalHeight(layout, width), NATURAL_HEIGHT.min, NATURAL_HEIGHT.max) : available
   const playing = useDisplayedRun((state) => state.playing)
   const scope = useDrawnScope()
   const onSelect = useContext(ReadOnlyContext) ? undefined : toggleScope
-  const { editing, dialog } = useGraphEditing({ data, layout }, scope)
+  const { editing, dialog } = useGraphEditing({ data, layout }, scope, !isNarrow)
   return (
     // biome-ignore lint/a11y/useSemanticElements: this groups graphics, not form fields
     <div

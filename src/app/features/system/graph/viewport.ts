@@ -5,7 +5,7 @@ import { type Box, CARD, centreOf, clamp, type GraphLayout, LEGIBLE_ZOOM } from 
 const MAX_FITTED_ZOOM = 1.4
 export const ZOOM_STEP = 1.6
 /** Space around a fitted graph, in screen pixels. The bottom has room for the legend and the zoom buttons. */
-export const PADDING = { side: 8, bottom: 40 }
+export const PADDING = { side: 9, bottom: 40 }
 /** Content is redrawn each time the zoom has changed by this factor. */
 const RESOLUTION_STEP = 1.04
 

@@ -104,14 +104,18 @@ function ShownGraph({ layout }: { readonly layout: GraphLayout }) {
   return null
 }
 
-/** Moves and connects nodes by dragging, and edits them by key. The result is empty where the system cannot be edited. */
+/**
+ * Moves and connects nodes by dragging, and edits them by key. The result is empty where the system cannot be edited.
+ * Without `canMove`, no positions are taken from this graph, as befits one that is laid out for a narrow column.
+ */
 export function useGraphEditing(
   drawing: Drawing,
   selected: string | undefined,
+  canMove: boolean,
 ): { editing?: GraphEditing; dialog?: ReactNode } {
   const spec = useEditableSpec()
   const hasMouse = useMediaQuery('(pointer: fine)')
-  const mover = useNodeMoving(drawing.layout)
+  const mover = useNodeMoving(drawing.layout, canMove)
   const canvas = useRef<Element>(null)
   const focusNode = useNodeFocus(drawing, canvas)
   const [renamed, setRenamed] = useState<string>()
@@ -151,20 +155,20 @@ export function useGraphEditing(
   const options = {
     ...connectionOptions,
     ...mover.options,
-    nodesDraggable: hasMouse && mover.isEnabled,
+    nodesDraggable: hasMouse && canMove,
     nodesConnectable: hasMouse,
     onConnectEnd: createConnectHandler(spec, setEnds),
     onClickCapture,
   }
   const inside = (
     <>
-      <ShownGraph layout={drawing.layout} />
+      {canMove && <ShownGraph layout={drawing.layout} />}
       {exists(renamed) && <NodeName node={renamed} title={nodeTitle(spec, renamed)} onClose={closeField} />}
     </>
   )
-  const { isEnabled, moving, onArrange } = mover
+  const { moving, onArrange } = mover
   return {
-    editing: { options, moving, draggable: isEnabled ? selected : undefined, onKeyDown, onArrange, inside },
+    editing: { options, moving, draggable: canMove ? selected : undefined, onKeyDown, onArrange, inside },
     dialog: ends && <ConnectDialog spec={spec} initial={ends} onClose={() => setEnds(undefined)} />,
   }
 }

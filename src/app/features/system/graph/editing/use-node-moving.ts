@@ -3,7 +3,6 @@ import { useMemo, useState } from 'react'
 import { specOfLab } from '../../../../../contract/derive.ts'
 import { parseSystem } from '../../../../../system/format/parse.ts'
 import type { Positions } from '../../../../../system/format/positions.ts'
-import { useComparison } from '../../../../state/compare.ts'
 import { useSession } from '../../../../state/session.ts'
 import { reportEdit, reportRejection } from '../../edit-report.ts'
 import { savePositions } from '../../run-system.ts'
@@ -20,8 +19,6 @@ const steps: Readonly<Record<string, Point>> = {
 }
 
 interface NodeMoving {
-  /** False in a comparison, whose second run would have to start again. */
-  readonly isEnabled: boolean
   readonly options: ReactFlowProps
   /** The layout during a drag. */
   readonly moving: GraphLayout | undefined
@@ -37,8 +34,7 @@ function save(change: string, outcome: string, positions: Positions, separate = 
 }
 
 /** Moves nodes by dragging and by the arrow keys, and saves their positions with the system. */
-export function useNodeMoving(layout: GraphLayout): NodeMoving {
-  const isEnabled = !useComparison((state) => state.on)
+export function useNodeMoving(layout: GraphLayout, isEnabled: boolean): NodeMoving {
   const lab = useSession((state) => state.lab)
   const hasPositions = useMemo(() => lab?.derive && parseSystem(specOfLab(lab)).positions !== undefined, [lab])
   const [dragged, setDragged] = useState<{ readonly id: string; readonly box: Box }>()
@@ -50,7 +46,6 @@ export function useNodeMoving(layout: GraphLayout): NodeMoving {
   const boxOf = ({ id, position }: Node): Box => ({ ...layout.nodes.get(id)!, ...position })
 
   return {
-    isEnabled,
     options: {
       onNodeDrag: (_, node) => setDragged({ id: node.id, box: boxOf(node) }),
       onNodeDragStop(_, node) {

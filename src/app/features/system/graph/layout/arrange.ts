@@ -9,7 +9,7 @@ import { listNodeHeights, NODE_GAP, sizeNodes } from './sizes.ts'
  * that resizing only zooms it.
  */
 const FRAMES: Readonly<Record<Direction, { readonly along: number; readonly across: number }>> = {
-  right: { along: 708, across: 430 },
+  right: { along: 704, across: 430 },
   down: { along: 490, across: 374 },
 }
 

@@ -1,5 +1,6 @@
 import {
   type Box,
+  CARD,
   contains,
   type Direction,
   type GraphLayout,
@@ -19,6 +20,8 @@ const MAX_ANCHORS = 14
 export interface LabelBox extends Box {
   /** That point, as a share of the width and of the height: 0, 0.5 or 1. */
   readonly anchor: Point
+  /** For a label that is away from its arrow, the point on the arrow that a line leads to. */
+  readonly leader?: Point
 }
 
 /** The anchors to try. A corner fits beside a steep arrow, where the middle of a side does not. */
@@ -41,6 +44,21 @@ const listCandidates = (at: Point, width: number, height: number, direction: Dir
     height,
     anchor,
   }))
+
+/** In a graph with more arrows, lines to distant labels would be mistaken for arrows. */
+const MAX_LED = 10
+
+/** The places beyond the nodes on either side of an arrow, for a label that does not fit between them. */
+function listDistantCandidates(at: Point, width: number, height: number, layout: GraphLayout): readonly LabelBox[] {
+  const { direction, nodeHeight, routes } = layout
+  if (routes.size > MAX_LED) return []
+  return anchors[direction].slice(0, 2).flatMap((anchor) => {
+    const x = at.x + ((1 - 2 * anchor.x) * CARD.width) / 2
+    const y = at.y + ((1 - 2 * anchor.y) * nodeHeight) / 2
+    const box = listCandidates({ x, y }, width, height, direction).find((candidate) => candidate.anchor === anchor)!
+    return { ...box, leader: at }
+  })
+}
 
 const BUCKET = 64
 
@@ -71,14 +89,15 @@ export function placeLabels(layout: GraphLayout, resolution: number): ReadonlyMa
   for (const { id, label } of topology.edges) {
     const own = samples.get(id)!
     const distance = (index: number): number => Math.abs(index - (own.length - 1) / 2)
-    const box = [...own.keys()]
-      .toSorted((a, b) => distance(a) - distance(b))
-      .slice(0, MAX_ANCHORS)
-      .flatMap((index) => listCandidates(own[index]!, label.width / resolution, label.height / resolution, direction))
-      .find((candidate) => {
-        const room = inflate(candidate, 2)
-        return !taken.some((other) => overlap(room, other)) && !coversArrow(room)
-      })
+    const points = [...own.keys()].toSorted((a, b) => distance(a) - distance(b)).map((index) => own[index]!)
+    const [width, height] = [label.width / resolution, label.height / resolution]
+    const box = [
+      ...points.slice(0, MAX_ANCHORS).flatMap((point) => listCandidates(point, width, height, direction)),
+      ...listDistantCandidates(points[0]!, width, height, layout),
+    ].find((candidate) => {
+      const room = inflate(candidate, 2)
+      return !taken.some((other) => overlap(room, other)) && !coversArrow(room)
+    })
     if (!box) continue
     labels.set(id, box)
     taken.push(box)
