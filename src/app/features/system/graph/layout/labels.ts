@@ -10,7 +10,9 @@ import {
   samplePoints,
 } from '../geometry.ts'
 
-/** Labels appear once nodes are drawn this tall. In a more distant view they would hide the arrows. */
+/** Up to this many arrows are labelled at every zoom. Among more, a line to a label would be mistaken for an arrow. */
+const MAX_FEW = 10
+/** More arrows are labelled once nodes are drawn this tall. In a more distant view, labels would hide them. */
 const MIN_NODE_HEIGHT = 80
 const OFFSET = 6
 /** A label is tried beside this many points of its arrow, from the middle outwards. */
@@ -45,13 +47,10 @@ const listCandidates = (at: Point, width: number, height: number, direction: Dir
     anchor,
   }))
 
-/** In a graph with more arrows, lines to distant labels would be mistaken for arrows. */
-const MAX_LED = 10
-
 /** The places beyond the nodes on either side of an arrow, for a label that does not fit between them. */
 function listDistantCandidates(at: Point, width: number, height: number, layout: GraphLayout): readonly LabelBox[] {
   const { direction, nodeHeight, routes } = layout
-  if (routes.size > MAX_LED) return []
+  if (routes.size > MAX_FEW) return []
   return anchors[direction].slice(0, 2).flatMap((anchor) => {
     const x = at.x + ((1 - 2 * anchor.x) * CARD.width) / 2
     const y = at.y + ((1 - 2 * anchor.y) * nodeHeight) / 2
@@ -82,7 +81,7 @@ function indexPoints(points: readonly Point[]): (box: Box) => boolean {
 export function placeLabels(layout: GraphLayout, resolution: number): ReadonlyMap<string, LabelBox> {
   const { direction, nodeHeight, nodes, routes, topology } = layout
   const labels = new Map<string, LabelBox>()
-  if (nodeHeight * resolution < MIN_NODE_HEIGHT) return labels
+  if (routes.size > MAX_FEW && nodeHeight * resolution < MIN_NODE_HEIGHT) return labels
   const taken = [...nodes.values()]
   const samples = new Map([...routes].map(([id, { curves }]) => [id, samplePoints(curves, 8)]))
   const coversArrow = indexPoints([...samples.values()].flat())
