@@ -1,6 +1,7 @@
 import { formatDuration, formatPercent, formatRoundedDuration, type Millis } from '../../base/units.ts'
 import type { Harm } from '../../contract/harm.ts'
-import { queueNames } from '../format/operations.ts'
+import { outgoingOf, queueNames } from '../format/operations.ts'
+import { trafficKey } from '../format/settings.ts'
 import type { FaultKind, SystemSpec } from '../format/types.ts'
 import { type Change, describeChange } from './changes.ts'
 import type { Dice } from './dice.ts'
@@ -27,9 +28,13 @@ export function periodOf({ spec, until }: Pick<Incident, 'spec' | 'until'>): rea
 }
 
 export function compare(incident: Incident, scope: string): Comparison {
-  const { evidence } = incident
+  const { evidence, spec } = incident
   const [start, end] = periodOf(incident)
-  return { before: evidence.figures(scope, 0, start), during: evidence.figures(scope, start, end) }
+  const incoming = [
+    ...spec.traffic.flatMap(({ to }, index) => (to === scope ? trafficKey(index) : [])),
+    ...spec.services.flatMap(outgoingOf).flatMap(({ call, key }) => (call.to === scope ? key : [])),
+  ]
+  return { before: evidence.figures(scope, incoming, 0, start), during: evidence.figures(scope, incoming, start, end) }
 }
 
 export const symptomsAt = (incident: Incident, scope: string): readonly string[] =>

@@ -53,12 +53,17 @@ export interface Change {
   readonly scope: string
   /** Names the setting with its place: "Timeout of web → orders". */
   readonly title: string
-  /** The rest of a sentence: "from 2 s to 500 ms", "added" or "removed". */
+  /** The rest of a sentence: "from 2 s to 500 ms", "added (attempts 3)" or "removed". */
   readonly text: string
 }
 
-/** Returns the key and the name of the mechanism that a setting belongs to, if any. */
-function mechanismOf(spec: SystemSpec, key: string): { readonly key: string; readonly label: string } | undefined {
+interface Mechanism {
+  readonly key: string
+  readonly label: string
+}
+
+/** Returns the mechanism that a setting belongs to, if any. */
+function mechanismOf(spec: SystemSpec, key: string): Mechanism | undefined {
   const { address, rest } = parseKey(key, queueNames(spec))
   if (address.kind === 'pool')
     return { key: formatKey(address), label: `${poolSection.label} for ${titleOfScope(spec, address.target)}` }
@@ -77,19 +82,37 @@ const listDerived = ({ services }: SystemSpec): readonly string[] =>
 
 const uncapitalize = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1)
 
+const MAX_SUMMARIZED = 4
+
+/** Lists the main values of a mechanism: its first setting, and those that are not at their default. */
+const summarize = (
+  settings: ReadonlyMap<string, SpecSetting>,
+  mechanism: Mechanism,
+  derived: ReadonlySet<string>,
+): string =>
+  [...settings.values()]
+    .filter(({ key }) => key.startsWith(`${mechanism.key}.`) && !derived.has(key))
+    .filter(({ field, value }, index) => index === 0 || JSON.stringify(value) !== JSON.stringify(field.default))
+    .slice(0, MAX_SUMMARIZED)
+    .map(
+      (setting) => `${uncapitalize(setting.field.label.replace(`${mechanism.label} `, ''))} ${displayValue(setting)}`,
+    )
+    .join(', ')
+
 export function findChanges(from: SystemSpec, to: SystemSpec): readonly Change[] {
   const [before, after] = [indexSettings(from), indexSettings(to)]
   const [had, has] = [before, after].map((all) => new Set([...all.keys()].map((key) => mechanismOf(to, key)?.key)))
   const wasDerived = new Set(listDerived(from))
-  const derived = new Set(listDerived(to).filter((key) => wasDerived.has(key)))
+  const isDerived = new Set(listDerived(to))
   const changes = new Map<string, Change>()
   for (const [key, { field, scope }] of new Map([...before, ...after])) {
     const [old, now] = [before.get(key), after.get(key)]
-    if (JSON.stringify(old?.value) === JSON.stringify(now?.value) || derived.has(key)) continue
+    if (JSON.stringify(old?.value) === JSON.stringify(now?.value) || (wasDerived.has(key) && isDerived.has(key)))
+      continue
     const mechanism = mechanismOf(to, key)
     const place = titleOfScope(to, scope)
     if (mechanism && had!.has(mechanism.key) !== has!.has(mechanism.key)) {
-      const text = now ? 'added' : 'removed'
+      const text = now ? `added (${summarize(after, mechanism, isDerived)})` : 'removed'
       changes.set(mechanism.key, { key: mechanism.key, scope, title: `${mechanism.label} of ${place}`, text })
       continue
     }

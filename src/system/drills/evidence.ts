@@ -53,7 +53,8 @@ export class Evidence {
     return lost / (lost + this.increase(`${key}.usefulWork`, from, to))
   }
 
-  figures(scope: string, from: Millis, to: Millis): Figures {
+  /** `incoming` has the keys of the calls to a service. As in the graph, what its callers saw fail counts as its errors. */
+  figures(scope: string, incoming: readonly string[], from: Millis, to: Millis): Figures {
     const has = (name: string): boolean => this.#samples.has(`${scope}.${name}`)
     const values = (name: string): readonly number[] => this.values(`${scope}.${name}`, from, to)
     const increase = (name: string): number => this.increase(`${scope}.${name}`, from, to)
@@ -61,6 +62,10 @@ export class Evidence {
     const isQueue = has('backlog')
     // A service counts its rejections among its failures, but a call does not count what it never sent.
     const failed = increase('failed') + (has('responseTime') ? increase('rejected') : 0)
+    const seen = (name: string): number => sum(incoming.map((key) => this.increase(`${key}.${name}`, from, to)))
+    const ready = Math.min(...values('ready'))
+    const missed = seen('failed') + (ready === 0 ? seen('rejected') : 0)
+    const shares = [failed / (failed + increase('succeeded')), missed / (missed + seen('succeeded'))]
     const timed = values(has('responseTime') ? 'responseTime' : 'latency').flatMap((latency, index) => {
       const start = from + index * this.interval
       const count = this.increase(`${scope}.succeeded`, start, start + this.interval)
@@ -68,11 +73,11 @@ export class Evidence {
     })
     return {
       rate: (1000 * increase(isQueue ? 'published' : 'requests')) / (to - from),
-      errors: (isQueue ? this.lostShare(scope, from, to) : failed / (failed + increase('succeeded'))) || 0,
+      errors: Math.max(...(isQueue ? [this.lostShare(scope, from, to)] : shares).map((share) => share || 0)),
       latency: sum(timed.map(({ total }) => total)) / sum(timed.map(({ count }) => count)),
       queue: Math.max(0, ...values(isQueue ? 'backlog' : 'queue')),
       blocked: sum(values('blocked')) / sum(values('busy')) || 0,
-      ready: Math.min(...values('ready')),
+      ready,
       restarts: increase('restarts'),
     }
   }

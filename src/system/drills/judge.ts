@@ -1,4 +1,4 @@
-import { formatCount, formatPercent, type Millis } from '../../base/units.ts'
+import { formatCount, formatDuration, formatPercent, type Millis } from '../../base/units.ts'
 import { describeDiagnostic, specOfLab } from '../../contract/derive.ts'
 import { HARMED_FROM, type Harm } from '../../contract/harm.ts'
 import type { AnyLab } from '../../contract/lab.ts'
@@ -215,10 +215,13 @@ const nameOf = (spec: SystemSpec, scope: string): string =>
 const mainSymptoms = (incident: Incident, scope: string): string =>
   joinWith('and', symptomsAt(incident, scope).slice(0, 2))
 
-/** A sentence and a space, or nothing for a healthy place. */
+/** The graph shows single seconds, so a verdict says that its figures cover more. */
+const describePeriod = (incident: Incident): string => `From ${periodOf(incident).map(formatDuration).join(' to ')}`
+
+/** Two sentences and a space, or nothing for a healthy place. */
 function describeAffected(incident: Incident, scope: string): string {
   const symptoms = mainSymptoms(incident, scope)
-  return symptoms && `${nameOf(incident.spec, scope)} was affected: ${symptoms}. `
+  return symptoms && `${nameOf(incident.spec, scope)} was affected. ${describePeriod(incident)}, ${symptoms}. `
 }
 
 const rejectHealthy = (incident: Incident, scope: string): PlaceVerdict =>
@@ -239,7 +242,7 @@ function judgeOrigin({ trigger }: Judged, incident: Incident, scope: string): Pl
   if (origins.includes(scope)) {
     const symptoms = mainSymptoms(incident, origins[0]!)
     const what = trigger?.description ?? `The trouble started at ${titleOfScope(spec, scope)}.`
-    return right(`${what} ${symptoms && `During the incident, ${symptoms}.`}`)
+    return right(`${what} ${symptoms && `${describePeriod(incident)}, ${symptoms}.`}`)
   }
   const affected = describeAffected(incident, scope)
   return affected ? wrong(affected + explainVictim(incident, scope)) : rejectHealthy(incident, scope)

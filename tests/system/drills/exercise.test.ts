@@ -61,12 +61,14 @@ traffic: { to: web, rate: 8, timeout: 2s }
 services:
   web: { calls: { reviews: { optional: true, timeout: 0.2s } }, workers: 8 }
   reviews: {}
+positions: { web: [10, 20], reviews: [300, 20] }
 `
 
   test('depends only on its options, and its text gives no hint', async () => {
     const exercise = await make({ seed: 1, level: 3, base })
     expect(await make({ seed: 1, level: 3, base })).toEqual(exercise)
     expect(exercise.spec).not.toContain('#')
+    expect(parseSystem(exercise.spec).spec!.positions).toEqual(parseSystem(base).spec!.positions)
     expect(exercise.solution).toContain('reviews: { timeout: 200ms, optional: true }')
   })
 
@@ -103,7 +105,7 @@ describe('a place', () => {
   test.each([
     ['origin', 'db', true, /started at db.*rose from 60 ms to 300 ms/],
     ['origin', 'ads', false, /^ads stayed healthy .* 0% errors and a mean latency of 12 ms/],
-    ['origin', 'web', false, /^web was affected: .*waiting for calls/],
+    ['origin', 'web', false, /^web was affected\. From 5 s to 25 s, \d+% of its requests failed.*waiting for calls/],
     ['origin', 'traffic', false, /request rate was/],
     ['origin', 'nowhere', false, /no part named “nowhere”/],
     ['culprit', 'orders', true, /setting of orders/],
@@ -203,7 +205,10 @@ faults: [{ at: 5s, service: web, deploy: true }]`
 
   test('is described by labels, with one line for a whole mechanism', () => {
     const changed = writeValues(spec, { 'web.calls.ads.retry': { attempts: 2 }, 'web.calls.ads.timeout': '1s' })
-    expect(listChanges(spec, changed)).toEqual(['Timeout of web → ads: from none to 1 s', 'Retry of web → ads: added'])
+    expect(listChanges(spec, changed)).toEqual([
+      'Timeout of web → ads: from none to 1 s',
+      'Retry of web → ads: added (attempts 2)',
+    ])
   })
 })
 
