@@ -7,7 +7,6 @@ import { describeFailedRuns } from '../scenario/sweep-analysis.ts'
 import type { FixReport } from '../system/analysis/fixes/report.ts'
 import { DEFAULT_WEAK_POINT_TRIAL } from '../system/analysis/weak-points/search.ts'
 import type { AnswerSource, CheckedAnswer, CheckOptions } from './answer-types.ts'
-import { checkSources } from './answers/check.ts'
 import { loadCourse } from './answers/course.ts'
 import { fitImportedSettings, readConfig, readSystem, writeConfig } from './config.ts'
 import { SetpointError } from './error.ts'
@@ -208,6 +207,8 @@ export async function checkAnswers(
       ? source
       : validate('task' in source ? singleAnswer : answerFile, source, `sources.${index}`),
   )
+  // Reading drills needs the system format, which most programs never load.
+  const { checkSources } = await import('./answers/check.ts')
   return checkSources(await loadCourse(), read as readonly AnswerSource[], checked, execution)
 }
 

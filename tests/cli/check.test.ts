@@ -9,6 +9,7 @@ import type { CommandResult } from '../../src/cli/sim-run.ts'
 import { designOf } from '../../src/contract/design-slot.ts'
 import { checkTask } from '../../src/experiment/task-check.ts'
 import { encodeAnswerLink } from '../../src/scenario/task-link.ts'
+import { system } from '../../src/system/lab.ts'
 
 const course = await loadCourse()
 const folder = mkdtempSync(join(tmpdir(), 'setpoint-check-'))
@@ -36,7 +37,7 @@ const linkTo = (answer = right, afterReference?: boolean): string =>
   `https://example.org/setpoint/#${encodeAnswerLink('circuit-breaker', '1.3', answer, afterReference)}`
 
 async function sim(...args: readonly string[]) {
-  const { status, stdout, stderr } = await runSimCommand([...args, '--jobs', '1'], [])
+  const { status, stdout, stderr } = await runSimCommand([...args, '--jobs', '1'], [system])
   const shorten = (text: string): string => text.replaceAll(folder + sep, '')
   return { status, stdout: shorten(stdout), stderr: shorten(stderr) }
 }

@@ -5,7 +5,6 @@ import { asCode } from '../../contract/param.ts'
 import { ResourceLimitError } from '../../experiment/limit-diagnosis.ts'
 import { checkTask } from '../../experiment/task-check.ts'
 import { loadLab, loadSystemLab } from '../../labs/catalog.ts'
-import { decodeDrill } from '../../system/drills/link.ts'
 import type { CheckedAnswer } from '../answer-types.ts'
 import type { SharedWork } from '../worker-protocol.ts'
 import { type LabTask, loadLabTasks } from './course.ts'
@@ -51,7 +50,11 @@ async function judge({ lab, task }: LabTask, given: TaskAnswer): Promise<Pick<Ch
 }
 
 async function judgeDrill(packed: string): Promise<Pick<CheckOutcome, 'verdict' | 'reason'>> {
-  const [lab, { judgeAnswer }] = await Promise.all([loadSystemLab(), import('../../system/drills/judge.ts')])
+  const [lab, { judgeAnswer }, { decodeDrill }] = await Promise.all([
+    loadSystemLab(),
+    import('../../system/drills/judge.ts'),
+    import('../../system/drills/link.ts'),
+  ])
   const { answer, exercise } = decodeDrill(packed)
   try {
     const { passed, text } = await judgeAnswer(lab, exercise!, answer!)

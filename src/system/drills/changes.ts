@@ -10,7 +10,6 @@ import { listSettings, type SpecSetting } from '../format/settings.ts'
 import type { ServiceSpec, SystemSpec } from '../format/types.ts'
 import type { FieldValue } from '../format/values.ts'
 import { toYamlValue } from '../format/write.ts'
-import type { Exercise } from './exercise.ts'
 import { titleOfScope } from './places.ts'
 
 // What a fix changes, whether it may, and what that costs. None of this needs a run.
@@ -220,7 +219,7 @@ export function countCapacity(from: SystemSpec, to: SystemSpec): number {
  * The points of capacity that a fix adds, or 0 for an invalid text. Each doubling, or part of one, of a service's replicas,
  * workers, cores, memory, queue, connections or pool, or of a message queue's limits, costs one. Reductions earn nothing.
  */
-export function capacityOf({ spec }: Pick<Exercise, 'spec'>, text: string): number {
+export function capacityOf({ spec }: { readonly spec: string }, text: string): number {
   const [from, to] = [parseSystem(spec).spec, parseSystem(text).spec]
   return from && to ? countCapacity(from, to) : 0
 }
