@@ -115,9 +115,9 @@ test('moving a node, Undo and Redo neither replay the run nor change its digest,
   const frames: ((wall: number) => void)[] = []
   const sent: Command['kind'][] = []
   const session = new Session([system], () => 0)
-  const send = async (command: Command) => {
+  const send = (command: Command) => {
     sent.push(command.kind)
-    return session.handle({ ...command, id: 0 })
+    return Promise.resolve(session.handle({ ...command, id: 0 }))
   }
   connectSimulation(
     () => ({ send, run: () => Promise.reject(new Error('no jobs here')), close: () => undefined }),

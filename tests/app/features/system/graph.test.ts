@@ -17,7 +17,13 @@ import { graphToMermaid } from '../../../../src/app/features/system/graph/mermai
 import { fitTitle, shortenTitles } from '../../../../src/app/features/system/graph/short-titles.ts'
 import { describeNode, fitLabel, labelSize } from '../../../../src/app/features/system/graph/status.ts'
 import { textWidth, truncate } from '../../../../src/app/features/system/graph/text-width.ts'
-import { fitViewport, isInView, resolutionAt, zoomRange } from '../../../../src/app/features/system/graph/viewport.ts'
+import {
+  fittedArea,
+  fitViewport,
+  isInView,
+  resolutionAt,
+  zoomRange,
+} from '../../../../src/app/features/system/graph/viewport.ts'
 import { parseSystem } from '../../../../src/system/format/parse.ts'
 import { type GraphData, readIdleGraph } from '../../../../src/system/view-data.ts'
 import { compile, Run } from '../../../system/run.ts'
@@ -89,7 +95,9 @@ describe.each(['right', 'down'] as const)('a graph that runs %s', (direction) =>
 
   test.each(layouts)('has no overlapping nodes or labels, and no arrow through a node: %s', (_, layout) => {
     expect(layout.routes.size).toBe(layout.topology.edges.length)
-    expect(findOverlaps([...layout.nodes.values(), ...placeLabels(layout, 1.5).values()])).toEqual([])
+    expect(
+      findOverlaps([...layout.nodes.values(), ...placeLabels(layout, 1.5, fittedArea(layout, frame)).values()]),
+    ).toEqual([])
     expect(findArrowsThroughNodes(layout)).toEqual([])
   })
 
@@ -181,5 +189,7 @@ test('truncated names keep their distinguishing ends', () => {
 test.each(['right', 'down'] as const)('every call of a short chain that runs %s has a label', (direction) => {
   const layout = layOut(tree(4, 1), direction)
   const resolution = resolutionAt(layout, fitViewport(layout.bounds, frames[direction]).zoom)
-  expect([...placeLabels(layout, resolution).keys()]).toEqual([...layout.routes.keys()])
+  expect([...placeLabels(layout, resolution, fittedArea(layout, frames[direction])).keys()]).toEqual([
+    ...layout.routes.keys(),
+  ])
 })

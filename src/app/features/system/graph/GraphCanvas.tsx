@@ -17,7 +17,7 @@ import { shortenTitles } from './short-titles.ts'
 import { moveFocusOnTab } from './tab-order.ts'
 import type { Drawing } from './use-graph-layout.ts'
 import { type GraphViewport, useViewport } from './use-viewport.ts'
-import { isInView, resolutionAt, zoomRange } from './viewport.ts'
+import { fittedArea, isInView, resolutionAt, zoomRange } from './viewport.ts'
 
 const nodeTypes = { part: GraphNode }
 const edgeTypes = { call: GraphEdge }
@@ -107,15 +107,17 @@ interface GraphCanvasProps extends Drawing {
 
 /** Gathers what the nodes and arrows draw. `subject` is the part whose neighbours stand out. */
 function useLive(
-  { data, layout }: Drawing,
-  { scope, onSelect }: Selection,
+  { data, frame: { width, height }, hasFigures = true, selection: { scope, onSelect } }: GraphCanvasProps,
+  layout: GraphLayout,
   subject: string | undefined,
   zoom: number,
-  hasFigures: boolean,
 ): LiveGraph {
   const { chain } = useContext(GraphOptionsContext)
   const resolution = resolutionAt(layout, zoom)
-  const labels = useMemo(() => placeLabels(layout, resolution), [layout, resolution])
+  const labels = useMemo(
+    () => placeLabels(layout, resolution, fittedArea(layout, { width, height })),
+    [layout, resolution, width, height],
+  )
   const titles = data.services.map(({ title }) => title).join('\n')
   const shortTitles = useMemo(() => shortenTitles(titles.split('\n')), [titles])
   return useMemo(
@@ -143,6 +145,10 @@ function useAttention(layout: GraphLayout, camera: GraphViewport, selected: stri
     const box = boxOf(layout, id)
     if (box) camera.show(box)
   }
+  const attend = (id: string | undefined): void => {
+    setFocused(id)
+    show(id)
+  }
   const showSelected = useEffectEvent(show)
   useEffect(() => showSelected(selected), [selected])
   const handlers: ReactFlowProps = {
@@ -152,14 +158,10 @@ function useAttention(layout: GraphLayout, camera: GraphViewport, selected: stri
       setPointed(id !== undefined && layout.nodes.has(id) ? id : undefined)
     },
     onPointerLeave: () => setPointed(undefined),
-    onFocus({ target }) {
-      const id = target.matches(':focus-visible') ? partOf(target) : undefined
-      setFocused(id)
-      show(id)
-    },
+    onFocus: ({ target }) => attend(target.matches(':focus-visible') ? partOf(target) : undefined),
     onBlur: () => setFocused(undefined),
   }
-  return { subject: [pointed, focused].find((id) => boxOf(layout, id)) ?? selected, handlers, setFocused }
+  return { subject: [pointed, focused].find((id) => boxOf(layout, id)) ?? selected, handlers, attend }
 }
 
 /** A graph that is whole leaves dragging and scrolling to the page. */
@@ -198,14 +200,15 @@ function Minimap() {
 }
 
 /** The graph on React Flow's canvas. */
-export function GraphCanvas({ data, layout: settled, frame, selection, hasFigures = true, editing }: GraphCanvasProps) {
-  const { scope, onSelect } = selection
+export function GraphCanvas(props: GraphCanvasProps) {
+  const { data, layout: settled, frame, editing } = props
+  const { scope, onSelect } = props.selection
   const layout = editing?.moving ?? settled
   const nodes = useMemo(() => toNodes(layout, editing?.draggable), [layout, editing?.draggable])
   const edges = useMemo(() => toEdges(layout.topology), [layout.topology])
   const camera = useViewport(settled, frame)
-  const { subject, handlers, setFocused } = useAttention(layout, camera, scope)
-  const live = useLive({ data, layout }, selection, subject, camera.viewport.zoom, hasFigures)
+  const { subject, handlers, attend } = useAttention(layout, camera, scope)
+  const live = useLive(props, layout, subject, camera.viewport.zoom)
   const view = toViewOptions(settled, camera, frame)
   const isLarge = layout.nodes.size > MAX_SMALL
   const choose = (id: string): void => {
@@ -231,7 +234,7 @@ export function GraphCanvas({ data, layout: settled, frame, selection, hasFigure
         onKeyDown={(event) => (event.key === 'Tab' ? moveFocusOnTab(event, data) : editing?.onKeyDown(event))}
       >
         <GraphFooter camera={camera} focus={boxOf(layout, scope ?? findCause(data))} onArrange={editing?.onArrange}>
-          {isLarge && <GraphSearch onPreview={setFocused} onChoose={choose} />}
+          {isLarge && <GraphSearch onPreview={attend} onChoose={choose} />}
         </GraphFooter>
         {isLarge && view.panOnDrag && <Minimap />}
         {editing?.inside}

@@ -1,5 +1,5 @@
 import { Search } from 'lucide-react'
-import { useEffect, useId, useRef, useState } from 'react'
+import { useEffect, useEffectEvent, useId, useRef, useState } from 'react'
 import { useLiveGraph } from './live-graph.ts'
 import type { NodeData } from './status.ts'
 
@@ -50,7 +50,8 @@ function SearchField({
   const results = findNodes([...nodes.values()], query)
   const active = results[index]?.scope
   useEffect(() => input.current?.focus(), [])
-  useEffect(() => onPreview(active), [active, onPreview])
+  const preview = useEffectEvent(onPreview)
+  useEffect(() => preview(active), [active])
   const choose = (scope: string): void => {
     onChoose(scope)
     onClose(true)

@@ -13,6 +13,8 @@ const BAR_ROOM = 8
 const MIN_WIDTH = 26
 /** Widths are overestimated, so a figure may take this much of the padding. */
 const OVERHANG = 6
+/** In a node below this width, the stylesheet sets titles this much narrower. */
+const TIGHT = { below: 90, scale: 0.92 }
 const WAITING = 'waiting for '
 
 interface Status {
@@ -58,10 +60,13 @@ export function NodeSummary({ node, size: { width, height } }: { readonly node: 
   const { hasFigures, shortTitles } = useLiveGraph()
   const rows = Math.min(5, Math.floor(height / ROW_HEIGHT))
   if (rows === 0 || width < MIN_WIDTH) return <g className="graph-summary" />
+  const isTight = width < TIGHT.below
   const shorten = (title: string): string => shortTitles.get(title) ?? title
   // The clients' name is too short to break, and may touch their outline.
   const title =
-    node.kind === 'clients' ? [node.title] : fitTitle(node.title, shorten(node.title), width - 3, Math.min(3, rows))
+    node.kind === 'clients'
+      ? [node.title]
+      : fitTitle(node.title, shorten(node.title), (width - 3) / (isTight ? TIGHT.scale : 1), Math.min(3, rows))
   const hasBar =
     hasFigures && 'workers' in node && !node.messages && height >= (title.length + 1) * ROW_HEIGHT + BAR_ROOM + 6
   const room = height - (hasBar ? BAR_ROOM : 0)
@@ -71,7 +76,7 @@ export function NodeSummary({ node, size: { width, height } }: { readonly node: 
   const pitch = Math.min(ROW_HEIGHT + 3, (room - (count > 2 ? 4 : 0)) / count)
   const rowAt = (row: number): number => room / 2 + (row - (count - 1) / 2) * pitch
   return (
-    <g className="graph-summary">
+    <g className="graph-summary" data-tight={isTight || undefined}>
       {[...title, ...lines].map((line, row) => (
         <text
           // biome-ignore lint/suspicious/noArrayIndexKey: a line keeps its element while its text changes

@@ -5,7 +5,7 @@ import { type Box, CARD, centreOf, clamp, type GraphLayout, LEGIBLE_ZOOM } from 
 const MAX_FITTED_ZOOM = 1.4
 export const ZOOM_STEP = 1.6
 /** Space around a fitted graph, in screen pixels. The bottom has room for the legend and the zoom buttons. */
-export const PADDING = { side: 9, bottom: 40 }
+const PADDING = { side: 9, bottom: 40 }
 /** Content is redrawn each time the zoom has changed by this factor. */
 const RESOLUTION_STEP = 1.04
 
@@ -36,6 +36,17 @@ function centreOn(box: Box, zoom: number, frame: Size): Viewport {
 export function fitViewport(bounds: Box, frame: Size): Viewport {
   const { width, height } = roomIn(frame)
   return centreOn(bounds, Math.min(MAX_FITTED_ZOOM, width / bounds.width, height / bounds.height), frame)
+}
+
+/** The part of the layout that is in view above the buttons while the graph is fitted. */
+export function fittedArea({ bounds }: GraphLayout, frame: Size): Box {
+  const { x, y, zoom } = fitViewport(bounds, frame)
+  return {
+    x: -x / zoom,
+    y: -y / zoom,
+    width: frame.width / zoom,
+    height: (roomIn(frame).height + 2 * PADDING.side) / zoom,
+  }
 }
 
 /** The height of a frame of this width that the graph fills without being enlarged. */

@@ -77,8 +77,8 @@ function indexPoints(points: readonly Point[]): (box: Box) => boolean {
   }
 }
 
-/** Finds room beside each arrow for its label, where it covers no node, arrow or label. A call without room gets none. */
-export function placeLabels(layout: GraphLayout, resolution: number): ReadonlyMap<string, LabelBox> {
+/** Finds room within `area` for each call's label, where it covers no node, arrow or label. A call without room gets none. */
+export function placeLabels(layout: GraphLayout, resolution: number, area: Box): ReadonlyMap<string, LabelBox> {
   const { direction, nodeHeight, nodes, routes, topology } = layout
   const labels = new Map<string, LabelBox>()
   if (routes.size > MAX_FEW && nodeHeight * resolution < MIN_NODE_HEIGHT) return labels
@@ -95,7 +95,8 @@ export function placeLabels(layout: GraphLayout, resolution: number): ReadonlyMa
       ...listDistantCandidates(points[0]!, width, height, layout),
     ].find((candidate) => {
       const room = inflate(candidate, 2)
-      return !taken.some((other) => overlap(room, other)) && !coversArrow(room)
+      const isInside = contains(area, candidate) && contains(area, { x: candidate.x + width, y: candidate.y + height })
+      return isInside && !taken.some((other) => overlap(room, other)) && !coversArrow(room)
     })
     if (!box) continue
     labels.set(id, box)
