@@ -12,7 +12,7 @@ import { CONTROL_SEEDS, Controls, type DrillListener, isWell, suffers } from './
 import { Dice } from './dice.ts'
 import { observe } from './evidence.ts'
 import { type DrillLevel, type Exercise, type ExerciseResult, topicIds, type WeaknessTopic } from './exercise.ts'
-import { generateSystem } from './generate.ts'
+import { type GeneratedSystem, generateSystem } from './generate.ts'
 import {
   BUDGETS,
   choosePace,
@@ -251,6 +251,22 @@ async function plant(plan: Plan, base: Base): Promise<Exercise | undefined> {
   return undefined
 }
 
+/** Generates a system that has the key that a recipe needs, and if possible twice, so that the weakness has a sibling. */
+function generateFor(
+  dice: Dice,
+  { needs, shape = 'ordinary' }: Recipe,
+  size: readonly [number, number],
+): GeneratedSystem {
+  const generate = (): GeneratedSystem => generateSystem(dice, shape, dice.between(...size), true)
+  const count = ({ text }: GeneratedSystem): number => text.split(needs!.key).length - 1
+  let best = generate()
+  for (let more = 0; needs && more < TRIED.systems && count(best) < needs.count; more += 1) {
+    const next = generate()
+    if (count(next) > count(best)) best = next
+  }
+  return best
+}
+
 async function plantInGenerated(search: Search, level: DrillLevel, topics: readonly WeaknessTopic[]) {
   const { controls, dice } = search
   const { size, ...depth } = LEVELS[level]
@@ -260,10 +276,7 @@ async function plantInGenerated(search: Search, level: DrillLevel, topics: reado
     for (let attempt = 0; attempt < TRIED.systems && controls.used < limit; attempt += 1) {
       // Each recipe gets several systems in a row, so that the easiest one does not crowd out the others.
       const recipe = order[Math.floor(attempt / IN_A_ROW) % order.length]!
-      const generate = () => generateSystem(dice, recipe.shape ?? 'ordinary', dice.between(...size), true)
-      let system = generate()
-      for (let more = 0; more < TRIED.systems && !system.text.includes(recipe.needs ?? ''); more += 1)
-        system = generate()
+      const system = generateFor(dice, recipe, size)
       const pace = choosePace(parseSystem(system.text).spec!)
       const exercise = await plant({ search, level, topic, recipe, depth }, { ...system, pace })
       if (exercise) return { exercise }

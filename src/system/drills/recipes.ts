@@ -24,9 +24,9 @@ export interface Recipe {
   readonly raises?: true
   /** A retry on the way to the weakness would make up for it. */
   readonly isUnretried?: true
-  /** The shape of a generated system, and a key without which it is not worth parsing. */
+  /** The shape of a generated system, and a key that its text should have `count` times. */
   readonly shape?: Shape
-  readonly needs?: string
+  readonly needs?: { readonly key: string; readonly count: number }
 }
 
 export const recipes: Readonly<Record<WeaknessTopic, readonly Recipe[]>> = {
@@ -40,10 +40,10 @@ export const recipes: Readonly<Record<WeaknessTopic, readonly Recipe[]>> = {
     { triggers: ['slow'], kinds: ['workers'] },
     { triggers: ['slow', 'spike'], kinds: ['workers', 'replicas'] },
   ],
-  rateLimits: [{ triggers: ['spike'], kinds: ['rateLimit.rate'], needs: 'rateLimit' }],
+  rateLimits: [{ triggers: ['spike'], kinds: ['rateLimit.rate'], needs: { key: 'rateLimit', count: 2 } }],
   pools: [
-    { triggers: ['slow', 'spike'], kinds: ['pools.size'], needs: 'pools' },
-    { triggers: ['slow'], kinds: ['pools.size'], needs: 'pools' },
+    { triggers: ['slow', 'spike'], kinds: ['pools.size'], needs: { key: 'pools', count: 2 } },
+    { triggers: ['slow'], kinds: ['pools.size'], needs: { key: 'pools', count: 2 } },
   ],
   healthChecks: [
     { triggers: ['cut'], kinds: ['deepProbe'], shape: 'outage' },
@@ -55,10 +55,10 @@ export const recipes: Readonly<Record<WeaknessTopic, readonly Recipe[]>> = {
     { triggers: ['deploy'], kinds: ['earlyLivenessProbe'], shape: 'rollout' },
   ],
   queues: [
-    { triggers: ['slow'], kinds: ['visibilityTimeout', 'partitions'], needs: 'queues' },
-    { triggers: ['errors'], kinds: ['maxDeliveries'], needs: 'maxDeliveries' },
+    { triggers: ['slow'], kinds: ['visibilityTimeout', 'partitions'], needs: { key: 'queues', count: 1 } },
+    { triggers: ['errors'], kinds: ['maxDeliveries'], needs: { key: 'maxDeliveries', count: 1 } },
   ],
-  caches: [{ triggers: ['slow'], kinds: ['cache.ttl'], needs: 'ttl' }],
+  caches: [{ triggers: ['slow'], kinds: ['cache.ttl'], needs: { key: 'ttl', count: 2 } }],
 }
 
 const FACTORS = [20, 10, 6, 4, 3, 2]
