@@ -115,8 +115,8 @@ test('nodes stay where they are moved and dropped, until the graph is arranged a
   // The node starts to follow once the pointer has moved too far for a click.
   await page.mouse.move(orders.x + 20, orders.y, { steps: 4 })
   const started = await at('orders')
-  const target = { x: started.x + 160, y: started.y - 20 }
-  await page.mouse.move(orders.x + 180, orders.y - 20)
+  const target = { x: started.x + 30, y: started.y - 30 }
+  await page.mouse.move(orders.x + 50, orders.y - 30)
   await page.mouse.up()
   await expect(report(page)).toHaveText('Moved orders.')
   await expectAt('orders', target)

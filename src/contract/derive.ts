@@ -6,6 +6,9 @@ import { defaults, MAX_SPEC_LENGTH, type ParamValues, type SpecParam } from './p
 /** The name of the parameter that holds the text from which a lab is derived. */
 export const SPEC = 'spec'
 
+/** The top-level `positions` block of a system file. It says where nodes are drawn, and has no effect on a run. */
+export const POSITIONS_BLOCK = /^positions:.*(?:(?:\r?\n(?:#.*)?)*\r?\n[ \t].*)*(?:\r?\n)?/m
+
 /** Derived labs kept for reuse: enough for every preset, both runs of a comparison and recent edits. */
 const CACHE_SIZE = 32
 

@@ -1,8 +1,5 @@
-import { SPEC, specOf } from '../contract/derive.ts'
+import { POSITIONS_BLOCK, SPEC, specOf } from '../contract/derive.ts'
 import type { Scenario } from './scenario.ts'
-
-/** The top-level `positions` block of a system file. It says where nodes are drawn, and has no effect on a run. */
-export const POSITIONS_BLOCK = /^positions:.*(?:(?:\r?\n(?:#.*)?)*\r?\n[ \t].*)*(?:\r?\n)?/m
 
 /** Returns the part of a parameter's value that affects a run. It also serves as a replacer for `JSON.stringify`. */
 export const omitPositions = (name: string, value: unknown): unknown =>

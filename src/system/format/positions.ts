@@ -1,5 +1,5 @@
 import { isMap, stringify } from 'yaml'
-import { POSITIONS_BLOCK } from '../../scenario/spec-positions.ts'
+import { POSITIONS_BLOCK } from '../../contract/derive.ts'
 import { deletePair, edit } from './edit.ts'
 import { MAX_COORDINATE } from './limits.ts'
 import type { Entry, SpecReader } from './reader.ts'

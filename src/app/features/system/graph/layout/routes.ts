@@ -37,6 +37,8 @@ const PITCH = { port: 16, lane: 12, crowded: 7 }
 const MIN_RUN = 16
 /** The detour, in pixels, that an arrow makes for each arrow too many in a gap. */
 const CROWDING_COST = 60
+/** Among this few nodes, or nodes that form no columns, an arrow takes the direct way if it is free. */
+const MAX_SPARSE = 8
 const SPREAD_ROUNDS = 4
 
 const rightOf = ({ x, width }: Box): number => x + width
@@ -95,7 +97,7 @@ class Router {
     const columns = mergeIntervals(between, ({ x }) => x, rightOf)
     const isAligned = columns.every(({ boxes }) => boxes.every((box) => centreOf(box).x === centreOf(boxes[0]!).x))
     const direct = bend({ x: rightOf(from), y: centreOf(from).y }, { x: to.x, y: centreOf(to).y })
-    if (!isAligned && this.#isClear([direct], [from, to])) return []
+    if ((!isAligned || this.#boxes.length <= MAX_SPARSE) && this.#isClear([direct], [from, to])) return []
     return columns.map(({ from: left, to: right, boxes }) => {
       const blocks = mergeIntervals(
         boxes,
@@ -178,8 +180,10 @@ class Router {
   drawInColumn(from: Box, to: Box, count: number): readonly Curve[] {
     const [a, b] = [centreOf(from), centreOf(to)]
     const shift = PITCH.lane * Math.ceil(count / 2) * (count % 2 === 0 ? 1 : -1)
-    const start = { x: a.x + shift, y: b.y > a.y ? bottomOf(from) : from.y }
-    const end = { x: b.x + shift, y: b.y > a.y ? to.y : bottomOf(to) }
+    const shared = (Math.max(from.x, to.x) + Math.min(rightOf(from), rightOf(to))) / 2 + shift
+    const xOn = (box: Box): number => clamp(shared, box.x + MARGIN, rightOf(box) - MARGIN)
+    const start = { x: xOn(from), y: b.y > a.y ? bottomOf(from) : from.y }
+    const end = { x: xOn(to), y: b.y > a.y ? to.y : bottomOf(to) }
     const middle = (start.y + end.y) / 2
     const straight: Curve = [start, { ...start, y: middle }, { ...end, y: middle }, end]
     if (from !== to && this.#isClear([straight], [from, to])) return [straight]
