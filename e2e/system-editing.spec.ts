@@ -109,7 +109,8 @@ test('nodes stay where they are moved and dropped, until the graph is arranged a
   const at = (name: string): Promise<Point> => centreOf(service(page, name).locator('.graph-frame'))
   const expectAt = (name: string, { x, y }: Point): Promise<void> =>
     expect.poll(async () => Math.hypot((await at(name)).x - x, (await at(name)).y - y)).toBeLessThan(3)
-  const [web, orders] = [await at('web'), await at('orders')]
+  const web = await at('web')
+  const orders = await at('orders')
   await page.mouse.move(orders.x, orders.y)
   await page.mouse.down()
   // The node starts to follow once the pointer has moved too far for a click.

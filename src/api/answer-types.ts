@@ -23,7 +23,10 @@ export interface Answer {
 export type AnswerSource = string | AnswerFile | Answer
 
 export interface CheckOptions extends ExecutionOptions {
-  /** Checks only this lab. Without `tasks`, its numbered tasks are reported even if they have no answer. `'drill'` selects drills. */
+  /**
+   * Checks only this lab. Without `tasks`, its numbered tasks are reported even if they have no answer. `'drill'`
+   * selects drills.
+   */
   readonly lab?: string | undefined
   /** Checks only these tasks, and reports each missing answer: `'3.2'`, `'code'` or `'rate-limiting/code'`. */
   readonly tasks?: readonly string[] | undefined

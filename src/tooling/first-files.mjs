@@ -18,8 +18,8 @@ const HOME_ROOTS = [
  */
 
 /**
- * Lists in `index.html` the files that each lesson, the builder and the home page need for their first picture. `early.js` requests
- * them all at once; otherwise the page and the worker would discover them one import after another.
+ * Lists in `index.html` the files that each lesson, the builder and the home page need for their first picture.
+ * `early.js` requests them all at once; otherwise the page and the worker would discover them one import after another.
  *
  * @returns {import('vite').Plugin}
  */

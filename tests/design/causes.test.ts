@@ -38,7 +38,7 @@ test.each([
     'gossip',
     'return',
     stateDiagram('[*] --> Fine', 'Fine --> Odd : silent', 'Fine --> Odd : accused', 'Odd : asked / suspect'),
-    'Odd reports a running node as suspect. No arrow leaves Odd.',
+    'Odd reports running nodes as suspect for too long. No arrow leaves Odd.',
   ],
   [
     'health-checks',

@@ -1,7 +1,10 @@
 import type { Lesson } from '../../contract/lesson-step.ts'
 import { isLessonDone, type LabProgress, selectLabProgress, updateProgress, useProgress } from './progress.ts'
 
-/** Returns the index of the first step whose goal is not met, or -1. A finished lesson has none, even if it has gained a goal since. */
+/**
+ * Returns the index of the first step whose goal is not met, or -1. A finished lesson has none, even if it has gained a
+ * goal since.
+ */
 const findOpenGoal = (steps: Lesson['steps'], progress: LabProgress): number =>
   isLessonDone(progress) ? -1 : steps.findIndex(({ key, turn }) => turn && !progress.goalsMet?.[key])
 

@@ -220,7 +220,10 @@ export function setParam(name: string, value: ParamValue): void {
   } else void intervene({ set: change })
 }
 
-/** Replays the run with other settings, such as the node or client to observe. It preserves the automatic pause and the chart zoom. */
+/**
+ * Replays the run with other settings, such as the node or client to observe. It preserves the automatic pause and the
+ * chart zoom.
+ */
 function replay(frame: Frame, change: Scenario['params']): void {
   const { scenario, position } = getPendingOpenCommand() ?? frame
   const { breakpoints, pinned } = useSession.getState()

@@ -104,7 +104,8 @@ export function findAlert(incident: Incident, trigger: Trigger): Alert | undefin
     const preferred = late.length > 0 ? late : times.toReversed()
     const at = preferred.find((time) => showsTrigger(incident, trigger, time)) ?? preferred[0]
     if (at === undefined) continue
-    const [lost, recently] = [lostAt(at), `In the last ${formatDuration(span)},`]
+    const lost = lostAt(at)
+    const recently = `In the last ${formatDuration(span)},`
     const left = formatPercent(1 - lost) === formatPercent(0) ? 'none' : `only ${formatPercent(1 - lost)}`
     const text = !source
       ? describeQueue(incident, key, at - span, at)

@@ -99,13 +99,15 @@ const summarize = (
     .join(', ')
 
 export function findChanges(from: SystemSpec, to: SystemSpec): readonly Change[] {
-  const [before, after] = [indexSettings(from), indexSettings(to)]
+  const before = indexSettings(from)
+  const after = indexSettings(to)
   const [had, has] = [before, after].map((all) => new Set([...all.keys()].map((key) => mechanismOf(to, key)?.key)))
   const wasDerived = new Set(listDerived(from))
   const isDerived = new Set(listDerived(to))
   const changes = new Map<string, Change>()
   for (const [key, { field, scope }] of new Map([...before, ...after])) {
-    const [old, now] = [before.get(key), after.get(key)]
+    const old = before.get(key)
+    const now = after.get(key)
     if (JSON.stringify(old?.value) === JSON.stringify(now?.value) || (wasDerived.has(key) && isDerived.has(key)))
       continue
     const mechanism = mechanismOf(to, key)
@@ -135,7 +137,8 @@ export const describeChange = ({ text, title }: Change): string => `${title}: ${
 
 /** Describes how one system's settings differ from another's. It is empty if either text is invalid. */
 export function listChanges(fromText: string, toText: string): readonly string[] {
-  const [from, to] = [parseSystem(fromText).spec, parseSystem(toText).spec]
+  const from = parseSystem(fromText).spec
+  const to = parseSystem(toText).spec
   return from && to ? findChanges(from, to).map(describeChange) : []
 }
 
@@ -220,6 +223,7 @@ export function countCapacity(from: SystemSpec, to: SystemSpec): number {
  * workers, cores, memory, queue, connections or pool, or of a message queue's limits, costs one. Reductions earn nothing.
  */
 export function capacityOf({ spec }: { readonly spec: string }, text: string): number {
-  const [from, to] = [parseSystem(spec).spec, parseSystem(text).spec]
+  const from = parseSystem(spec).spec
+  const to = parseSystem(text).spec
   return from && to ? countCapacity(from, to) : 0
 }

@@ -159,7 +159,8 @@ async function complete(plan: Plan, base: string, trigger: Trigger, candidate: C
   if (!(await expect(search, isWell, { ...first!, system: solved }))) return undefined
   const observed = await observe(controls, system, until)
   if (!(observed && isOutage(observed.harm))) return undefined
-  const [spec, fixed] = [parseSystem(text).spec!, parseSystem(solution).spec!]
+  const spec = parseSystem(text).spec!
+  const fixed = parseSystem(solution).spec!
   const incident = { ...observed, spec, until }
   const alert = findAlert(incident, trigger)
   const changes = findChanges(spec, fixed)
@@ -196,7 +197,8 @@ async function findMildest(search: Search, survived: Survived, forms: WeaknessSe
     const run = system && { system, params, seed: CONTROL_SEEDS[0]!, until, ...(isCalm ? { isCalm } : { harmBy }) }
     return run !== undefined && (await expect(search, check, run)) !== undefined
   }
-  let [mild, strong] = [0, forms.length - 1]
+  let mild = 0
+  let strong = forms.length - 1
   if (!(await passes(forms[strong]!, isOutage))) return undefined
   while (mild < strong) {
     const middle = Math.floor((mild + strong) / 2)

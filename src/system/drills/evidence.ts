@@ -133,11 +133,13 @@ export function listSymptoms(comparison: Comparison, isQueue: boolean): readonly
 
 /** Describes a place at which nothing went wrong, as the rest of a sentence about it. */
 export function describeHealthy({ before, during }: Comparison): string {
-  const [low, high] = [Math.min(before.rate, during.rate), Math.max(before.rate, during.rate)]
+  const low = Math.min(before.rate, during.rate)
+  const high = Math.max(before.rate, during.rate)
   if (high === 0) return 'had no work before or during the incident.'
   const time = Number.isFinite(during.latency) ? ` and a mean latency of ${roundTime(during.latency)}` : ''
   const rate = ` Only its rate changed, from ${roundRate(before.rate)} to ${roundRate(during.rate)}.`
-  return `stayed healthy during the incident, with ${formatPercent(during.errors)} errors${time}.${high >= NOTICEABLE.rate * low + 2 ? rate : ''}`
+  const change = high >= NOTICEABLE.rate * low + 2 ? rate : ''
+  return `stayed healthy during the incident, with ${formatPercent(during.errors)} errors${time}.${change}`
 }
 
 /** Joins clauses or names: "a, b and c". */

@@ -94,7 +94,8 @@ export async function judgeFix(
   onProgress?: DrillListener,
 ): Promise<FixVerdict> {
   const { diagnostics, lab: fixed } = lab.derive!(text)
-  const [spec, solution] = [parseSystem(exercise.spec).spec!, parseSystem(exercise.solution).spec!]
+  const spec = parseSystem(exercise.spec).spec!
+  const solution = parseSystem(exercise.solution).spec!
   const fix = fixed && parseSystem(text).spec!
   const changes = fix ? findChanges(spec, fix).map(describeChange) : []
   const capacity = { used: fix ? countCapacity(spec, fix) : 0, budget: CAPACITY_BUDGET }
@@ -108,7 +109,8 @@ export async function judgeFix(
       `This adds ${formatCount(capacity.used, 'points')} of capacity, and the budget is ${capacity.budget}. ` +
         'Each doubling of a limit costs one point. Add capacity only where the evidence shows a shortage.',
     )
-  const [broken, solved] = [lab.derive!(exercise.spec).lab!, lab.derive!(exercise.solution).lab!]
+  const broken = lab.derive!(exercise.spec).lab!
+  const solved = lab.derive!(exercise.solution).lab!
   const boundOf = (system: AnyLab, index: number): number => responseOf(system).workloads[index]!.bound
   const slowed = responseOf(fixed).workloads.find(
     ({ bound }, index) => bound > MAX_BOUND_FACTOR * Math.max(boundOf(broken, index), boundOf(solved, index)),

@@ -60,7 +60,8 @@ const contentSchema = v.object({
 
 function toDifference(base: string, other: string): Difference {
   const shortest = Math.min(base.length, other.length)
-  let [start, end] = [0, 0]
+  let start = 0
+  let end = 0
   while (start < shortest && base[start] === other[start]) start += 1
   while (start + end < shortest && base.at(-1 - end) === other.at(-1 - end)) end += 1
   return [start, end, other.slice(start, other.length - end)]

@@ -308,7 +308,9 @@ export const systemSection: Section = {
     queues: 'The message queues by name. They share the names of the services.',
     faults: 'A list of scheduled faults.',
     positions:
-      'The centres of nodes in the graph, in pixels, such as `{ web: [240, 80] }`. `traffic` stands for the clients. They have no effect on a run. A node without one is placed automatically, and a name that no node has is ignored.',
+      'The centres of nodes in the graph, in pixels, such as `{ web: [240, 80] }`. `traffic` stands for the clients. ' +
+      'They have no effect on a run. A node without one is placed automatically, and ' +
+      'a name that no node has is ignored.',
   },
   fields: {},
 }

@@ -33,7 +33,8 @@ function normalizePart(map: unknown, base: Section): void {
   const { fields, sections = {} } = formOf(base, (key) => textOf(find(map, [key])))
   deletePair(map, 'guessed')
   for (const pair of pairsOf(map)) {
-    const [key, { value: node }] = [keyOf(pair), pair]
+    const key = keyOf(pair)
+    const node = pair.value
     if (sections[key]) normalizePart(node, sections[key])
     normalizeList(pair)
     const field = fields[key]

@@ -97,7 +97,8 @@ describe('the run of a drill', () => {
   ])('names neither the cause nor the fault %s before the debrief', async (kind, fault, marker) => {
     const exercise = plant(kind, fault)
     const analysis = [marker, /"kind":"cause"/, /Injected fault/]
-    const [concealed, revealed] = [await readEvidence(exercise, false), await readEvidence(exercise, true)]
+    const concealed = await readEvidence(exercise, false)
+    const revealed = await readEvidence(exercise, true)
     expect(analysis.filter((pattern) => pattern.test(revealed))).toEqual(analysis)
     expect(analysis.filter((pattern) => pattern.test(concealed))).toEqual([])
     expect(concealed).toContain('"outcome":"Failed"')

@@ -41,8 +41,10 @@ describe('a generated exercise', () => {
 
       const run = start(spec)
       const work = (time: number) => ['usefulWork', 'lostWork'].map((probe) => run.until(time).read(`traffic.${probe}`))
-      const [from, to] = [work(alert.at - 5000), work(alert.at)]
-      const [useful, lost] = [to[0]! - from[0]!, to[1]! - from[1]!]
+      const from = work(alert.at - 5000)
+      const to = work(alert.at)
+      const useful = to[0]! - from[0]!
+      const lost = to[1]! - from[1]!
       expect(alert.text).toContain(useful === 0 ? 'none' : `${Math.round((100 * useful) / (useful + lost))}%`)
 
       expect((await judgeFix(system, exercise, solution)).passed).toBe(true)

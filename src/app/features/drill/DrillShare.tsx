@@ -13,7 +13,8 @@ export function toDrillLink(exercise: Exercise, answer?: DrillAnswer): string | 
 }
 
 export function DrillShare({ drill: { answer, exercise }, onClose }: DrillProps & { readonly onClose: () => void }) {
-  const [bare, answered] = [toDrillLink(exercise), toDrillLink(exercise, answer)]
+  const bare = toDrillLink(exercise)
+  const answered = toDrillLink(exercise, answer)
   return (
     <Dialog title="Share this drill" onClose={onClose}>
       {bare && answered ? (

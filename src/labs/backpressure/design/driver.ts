@@ -85,7 +85,8 @@ export function listDesignThresholds(
     }
     const isRising = holdsAt(config.capacity)
     if (holdsAt(0) === isRising) continue
-    let [below, size] = [0, config.capacity]
+    let below = 0
+    let size = config.capacity
     while (size - below > 1) {
       const middle = Math.floor((below + size) / 2)
       if (holdsAt(middle) === isRising) size = middle

@@ -39,7 +39,9 @@ const correctVerdict: Pick<DesignTask, 'goals' | 'goalTitles' | 'misses'> = {
     },
     {
       when: [],
-      text: 'A good release had not been promoted after 5 min. Each step waits out its pause, unless your design decides “widen”.',
+      text:
+        'A good release had not been promoted after 5 min. ' +
+        'Each step waits out its pause, unless your design decides “widen”.',
     },
   ],
 }

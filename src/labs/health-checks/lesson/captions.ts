@@ -91,7 +91,8 @@ function restartStormCaption({ world, params: { startTime } }: HealthRunState): 
     tone: 'failed',
     text:
       `**${formatNumber(down)} of ${replicas(world.replicas.length)}** are down or terminating. Failed probes ` +
-      `have killed ${formatNumber(kills)} ${pluralize(kills, 'process', 'processes')}${killsDuringStartup > 0 ? young : healthy}.`,
+      `have killed ${formatNumber(kills)} ${pluralize(kills, 'process', 'processes')}` +
+      `${killsDuringStartup > 0 ? young : healthy}.`,
   }
 }
 

@@ -82,7 +82,10 @@ function Label({ call, box, resolution }: LabelProps) {
       {box.leader && (
         <path
           className="graph-leader"
-          d={`M${room.width * box.anchor.x} ${room.height * box.anchor.y}L${(box.leader.x - box.x) * resolution} ${(box.leader.y - box.y) * resolution}`}
+          d={
+            `M${room.width * box.anchor.x} ${room.height * box.anchor.y}` +
+            `L${(box.leader.x - box.x) * resolution} ${(box.leader.y - box.y) * resolution}`
+          }
         />
       )}
       {lines.map((line, row) => (

@@ -54,7 +54,8 @@ function Key() {
   const list = (titles: readonly string[]): string =>
     titles.slice(0, MAX_NAMES).join(', ') + (titles.length > MAX_NAMES ? ` and ${titles.length - MAX_NAMES} more` : '')
   const [subject] = titlesOf('subject')
-  const [callers, callees] = [titlesOf('caller', 'both'), titlesOf('callee', 'both')]
+  const callers = titlesOf('caller', 'both')
+  const callees = titlesOf('callee', 'both')
   const emphasised = [...(emphasis?.nodes.keys() ?? [])].flatMap((id) => layout.nodes.get(id) ?? [])
   if (subject !== undefined || callers.length > 0)
     return (

@@ -82,7 +82,8 @@ function Verdict({ rows }: { readonly rows: readonly ObservedData[] }) {
     <p role="status">
       <ToneShape tone={differing > 0 ? 'caution' : close < rows.length ? 'idle' : 'fine'} />{' '}
       {differing > 0
-        ? `The model differs from the traces for ${differing} of ${all}. Correct its rates, service times or calls, or treat those results with care. `
+        ? `The model differs from the traces for ${differing} of ${all}. ` +
+          'Correct its rates, service times or calls, or treat those results with care. '
         : close > 0 && `The model is within ${formatPercent(MAX_DIFFERENCE)} of the traces for ${close} of ${all}. `}
       {open > 0 &&
         `${formatCount(open, 'operations')} ${pluralize(open, 'has', 'have')} too few requests in this run to be judged.`}

@@ -10,7 +10,7 @@ interface NameFieldProps {
   readonly onClose: (byKey: boolean, name: string) => void
 }
 
-/** Edits a name in place. Enter or leaving the field applies it, and Escape cancels. Leaving it with a rejected name also cancels. */
+/** Edits a name in place. Enter or leaving the field applies it. Escape, or leaving with a rejected name, cancels. */
 export function NameField({ initial, onRename, onClose }: NameFieldProps) {
   const input = useRef<HTMLInputElement>(null)
   const isClosed = useRef(false)

@@ -89,7 +89,8 @@ export function placeLabels(layout: GraphLayout, resolution: number, area: Box):
     const own = samples.get(id)!
     const distance = (index: number): number => Math.abs(index - (own.length - 1) / 2)
     const points = [...own.keys()].toSorted((a, b) => distance(a) - distance(b)).map((index) => own[index]!)
-    const [width, height] = [label.width / resolution, label.height / resolution]
+    const width = label.width / resolution
+    const height = label.height / resolution
     const box = [
       ...points.slice(0, MAX_ANCHORS).flatMap((point) => listCandidates(point, width, height, direction)),
       ...listDistantCandidates(points[0]!, width, height, layout),

@@ -178,7 +178,8 @@ class Router {
 
   /** Connects a node to itself or to one above or below it. `count` arrows have been drawn at these nodes this way. */
   drawInColumn(from: Box, to: Box, count: number): readonly Curve[] {
-    const [a, b] = [centreOf(from), centreOf(to)]
+    const a = centreOf(from)
+    const b = centreOf(to)
     const shift = PITCH.lane * Math.ceil(count / 2) * (count % 2 === 0 ? 1 : -1)
     const shared = (Math.max(from.x, to.x) + Math.min(rightOf(from), rightOf(to))) / 2 + shift
     const xOn = (box: Box): number => clamp(shared, box.x + MARGIN, rightOf(box) - MARGIN)
