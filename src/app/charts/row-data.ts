@@ -9,7 +9,7 @@ import { type BarChartData, type ChartPoint, getSampleInterval, samplesToBars, s
 export interface ChartRowData {
   /** Points within the time range, plus one on each side. */
   readonly rows: readonly ChartPoint[]
-  /** Time of the latest sample, or 0 if there is none. */
+  /** Time of the latest sample of this chart's probes, or 0 if there is none. */
   readonly known: Millis
   readonly bars: BarChartData | undefined
   readonly range: AxisRange
@@ -42,7 +42,8 @@ export function prepareRowData(input: Input, before: AxisRange | undefined, at: 
   const all = extent(rows, probes, stacked)
   const high = Math.max(shown.high, chart.floor ?? 0, ...levels)
   const range = updateAxisRange(before, Math.min(shown.low, ...levels), high, at)
-  const known = samples?.time.at(-1) ?? 0
+  // A chart of a newly selected part has only the previous selection's samples until its next redraw.
+  const known = probes.some((probe) => samples?.values[probe]) ? (samples?.time.at(-1) ?? 0) : 0
   return { rows, known, bars, range, view, empty: stacked ? all.high <= 0 : !all.known }
 }
 

@@ -245,6 +245,11 @@ test('a bar chart is empty if all counts are zero, and a line chart if all value
   expect(prepareRowData({ ...input, chart: calls, samples: undefined }, undefined, 0).empty).toBe(true)
 })
 
+test('samples of other probes say nothing about a chart', () => {
+  expect(prepareRowData({ ...input, chart: calls, samples: stacked(1, 1) }, undefined, 0).known).toBe(100)
+  expect(prepareRowData({ ...input, chart: latency, samples: stacked(1, 1) }, undefined, 0).known).toBe(0)
+})
+
 test('the y-axis covers stacked totals, thresholds and the floor, but not hidden series', () => {
   const high = stacked(30, 20)
   const top = (more: Partial<typeof input>) =>
