@@ -36,7 +36,9 @@ function fitFigures(node: NodeData, width: number, rows: number): readonly strin
     const joined = `${lines.at(-1)} · ${text}`
     if (lines.length > 0 && textWidth(joined) <= width) lines[lines.length - 1] = joined
     else if (lines.length < rows && textWidth(text) <= width + OVERHANG) lines.push(text)
-    else if (lines.length === 0) return [truncate(text.replace(' err', ''), width + OVERHANG)]
+    // A percentage alone could be read as a success rate, so its noun takes the next line.
+    else if (lines.length === 0)
+      return figure.split(/ (?=errors)/, rows).map((part) => truncate(part, width + OVERHANG))
   }
   return lines
 }
