@@ -151,6 +151,17 @@ export interface Key extends Pick<Exercise, 'trigger' | 'topic' | 'origins' | 'c
   readonly changes: readonly Change[]
 }
 
+/** Open breakers explain why callers fail more, or for longer, than the service that they call. */
+function listOpenBreakers({ evidence, spec }: Incident, at: Millis): readonly ChainStep[] {
+  return spec.services
+    .flatMap(outgoingOf)
+    .filter(({ call, key }) => call.breaker && evidence.values(`${key}.openBreakers`, 0, at).at(-1)! > 0)
+    .map(({ key }) => ({
+      scope: key,
+      text: `A circuit breaker of ${titleOfScope(spec, key)} is open at the alert, and rejects calls without sending them.`,
+    }))
+}
+
 /** Lists the steps from the trigger through the weakness to the service or queue that the alert names. */
 export function writeChain(
   incident: Incident,
@@ -175,6 +186,7 @@ export function writeChain(
     { scope: origins[0]!, text: trigger.description },
     ...toSteps(between(nodeOf(origins[0]!), nodeOf(culprit)).slice(1, -1)),
     { scope: culprit, text: `${isCall ? 'The call ' : ''}${titleOfScope(spec, culprit)} ${effects[kind]}.` },
+    ...listOpenBreakers(incident, alert.at).filter(({ scope }) => scope !== culprit),
     ...toSteps(between(nodeOf(culprit), alert.node).slice(isCall ? 0 : 1)),
     {
       scope: alert.node && queueNames(spec).includes(alert.node) ? alert.node : alert.node ? TRAFFIC : culprit,

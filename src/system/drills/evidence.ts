@@ -23,7 +23,7 @@ export interface Figures {
 
 const PROBES = new RegExp(
   '[.](requests|succeeded|failed|rejected|latency|responseTime|queue|busy|blocked|ready|restarts|published|backlog|' +
-    'oldestAge|deadLettered|duplicates|killed|usefulWork|lostWork)$|^(requests|stalledReplicas)$',
+    'oldestAge|deadLettered|duplicates|killed|openBreakers|usefulWork|lostWork)$|^(requests|stalledReplicas)$',
 )
 /** A longer run is sampled less often than once per second. */
 const MAX_SAMPLES = 200
@@ -120,7 +120,7 @@ export const isSlower = ({ before, during }: Comparison): boolean =>
 /** Lists what went wrong at a place, as clauses about "it". */
 export function listSymptoms(comparison: Comparison, isQueue: boolean): readonly string[] {
   const { before, during } = comparison
-  const errors = `${formatPercent(during.errors)} of its ${isQueue ? 'work was lost' : 'requests failed'}`
+  const errors = `${formatPercent(during.errors)} of ${isQueue ? 'its work was lost' : 'the requests to it failed'}`
   return [
     during.errors >= before.errors + NOTICEABLE.errors && errors,
     during.ready < before.ready && `its ready replicas fell from ${before.ready} to ${during.ready}`,

@@ -107,7 +107,7 @@ export async function judgeFix(
   if (capacity.used > capacity.budget)
     return fail(
       `This adds ${formatCount(capacity.used, 'points')} of capacity, and the budget is ${capacity.budget}. ` +
-        'Each doubling of a limit costs one point. Add capacity only where the evidence shows a shortage.',
+        'Each doubling of a limit costs one point. Add less, and only where there is a shortage.',
     )
   const broken = lab.derive!(exercise.spec).lab!
   const solved = lab.derive!(exercise.solution).lab!
@@ -133,7 +133,8 @@ export async function judgeFix(
     const effect =
       before.stalledReplicas > 0
         ? 'The release goes ahead.'
-        : `Lost work fell from ${formatPercent(before.worst)} to ${formatPercent(measured.after)}.`
+        : 'Over the whole run, the share of work that failed or was late fell from ' +
+          `${formatPercent(before.worst)} to ${formatPercent(measured.after)}.`
     if (before.worst > (verdict?.run?.before ?? 0))
       verdict = { passed, text: `The outage is over. ${effect}`, run: measured, changes, capacity }
     passes += 1
@@ -218,7 +219,8 @@ const mainSymptoms = (incident: Incident, scope: string): string =>
   joinWith('and', symptomsAt(incident, scope).slice(0, 2))
 
 /** The graph shows single seconds, so a verdict says that its figures cover more. */
-const describePeriod = (incident: Incident): string => `From ${periodOf(incident).map(formatDuration).join(' to ')}`
+const describePeriod = (incident: Incident): string =>
+  `Over the whole incident, from ${periodOf(incident).map(formatDuration).join(' to ')}`
 
 /** Two sentences and a space, or nothing for a healthy place. */
 function describeAffected(incident: Incident, scope: string): string {

@@ -17,7 +17,7 @@ export const poolSection: Section = {
     }),
     idleTimeout: duration(
       'Pool idle timeout',
-      'Opens connections on demand, and closes those that stay unused for this long. With 0, all `size` stay open.',
+      'Opens connections on demand, and closes those that stay unused for this long. With 0, all of them stay open.',
       { default: 0, valueNames: { 0: 'Never' }, realKey: 'idleTimeoutMillis' },
     ),
   },

@@ -57,6 +57,13 @@ describe('a generated exercise', () => {
   )
 })
 
+test('a debrief names the open breaker that outlasts the weakness', async () => {
+  const { chain } = await make({ seed: 9201, level: 1 })
+  expect(chain.filter(({ text }) => /circuit breaker .* is open/.test(text))).toMatchObject([
+    { scope: 'consents.calls.sessions' },
+  ])
+}, 60_000)
+
 describe('an exercise on a user’s system', () => {
   const base = `# Keep the timeout of reviews short.
 traffic: { to: web, rate: 8, timeout: 2s }
@@ -107,7 +114,12 @@ describe('a place', () => {
   test.each([
     ['origin', 'db', true, /started at db.*rose from 60 ms to 300 ms/],
     ['origin', 'ads', false, /^ads stayed healthy .* 0% errors and a mean latency of 12 ms/],
-    ['origin', 'web', false, /^web was affected\. From 5 s to 25 s, \d+% of its requests failed.*waiting for calls/],
+    [
+      'origin',
+      'web',
+      false,
+      /^web was affected\. .*from 5 s to 25 s, \d+% of the requests to it failed.*waiting for calls/,
+    ],
     ['origin', 'traffic', false, /request rate was/],
     ['origin', 'nowhere', false, /no part named “nowhere”/],
     ['culprit', 'orders', true, /setting of orders/],

@@ -28,8 +28,8 @@ export function DrillChanges({ drill: { exercise, show }, text }: DrillProps & {
       </header>
       <ChangeList from={exercise.spec} to={text} />
       <p className="note" data-over={used > exercise.budget}>
-        Capacity: {used} of {exercise.budget} points. Doubling replicas, workers, cores, memory, a queue or a pool costs
-        one.
+        Capacity budget: {used} of {exercise.budget} points used. Each doubling of replicas, workers, cores, memory, a
+        queue or a pool costs one.
       </p>
     </section>
   )

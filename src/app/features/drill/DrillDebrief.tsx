@@ -13,7 +13,7 @@ export function DrillDebrief({ drill: { answer, exercise, isSolved, show } }: Dr
   const { lab, title } = weaknessTopics[topic]
   const fixes = [
     ...(isSolved && answer.fix !== undefined ? [{ name: 'Your fix', text: answer.fix }] : []),
-    { name: 'The planted fix', text: solution },
+    { name: 'Reference fix', text: solution },
   ]
   const showButton = (name: string, text: string) => (
     <button

@@ -3,28 +3,18 @@ import { Fragment, useMemo } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { isFixable } from '../../../system/drills/changes.ts'
 import { listHops, nodeOf, TRAFFIC, titleOfScope } from '../../../system/drills/places.ts'
-import type { Section } from '../../../system/format/field.ts'
 import type { SystemSpec } from '../../../system/format/types.ts'
 import { selectScope, useSelectedScope } from '../../state/scope.ts'
 import { PartSettings } from '../system/builder/PartSettings.tsx'
-import { listCalls, listOperations, listQueues, listServices, listSources, type Part } from '../system/builder/parts.ts'
+import { listCalls, listOperations, listQueues, listServices, listSources } from '../system/builder/parts.ts'
 import { ScopeMenu } from '../system/builder/Selection.tsx'
+import { keepFixable, withFixableSection } from './fixable.ts'
 import { PartFacts } from './PartFacts.tsx'
 
 interface DrillPartProps {
   readonly lab: AnyLab
   readonly spec: SystemSpec
   readonly isEditable: boolean
-}
-
-const keepFixable = <T,>(items: Readonly<Record<string, T>>, prefix: string): Record<string, T> =>
-  Object.fromEntries(Object.entries(items).filter(([name]) => isFixable(prefix + name)))
-
-function withFixableSection(part: Part): Part {
-  const { key, section } = part
-  const fields = keepFixable(section.fields, `${key}.`)
-  const sections: Section['sections'] = keepFixable(section.sections ?? {}, `${key}.`)
-  return { ...part, section: { ...section, fields, sections } }
 }
 
 /** The selected part: its settings, as a list or as the builder's form, and its calls. */
@@ -39,11 +29,22 @@ export function DrillPart({ lab, spec, isEditable }: DrillPartProps) {
       <div className="builder-selection">
         <ScopeMenu spec={spec} scope={scope} />
       </div>
-      {scope === undefined && <p className="note">Select a node or an arrow to see its settings and charts.</p>}
+      {scope === undefined && (
+        <p className="note">
+          Select a node or an arrow to see its settings and charts. The graph’s figures are for the last second.
+        </p>
+      )}
       {scope !== undefined && <Neighbours spec={spec} scope={scope} />}
       {parts.map((part) =>
         isEditable && scope !== TRAFFIC ? (
-          <PartSettings key={part.key} lab={fixable} spec={spec} part={withFixableSection(part)} title="Settings" />
+          <PartSettings
+            key={part.key}
+            lab={fixable}
+            spec={spec}
+            part={withFixableSection(part)}
+            title="Settings"
+            isRemovable={isFixable}
+          />
         ) : (
           <Fragment key={part.key}>
             {parts.length > 1 && <h3>{part.title}</h3>}

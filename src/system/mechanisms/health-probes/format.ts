@@ -117,7 +117,7 @@ export const startupFormat: ServiceFormat<Omit<ProbeSpec, 'successThreshold'>> =
     ...probe(
       'Startup probe',
       'The other probes wait until this one passes, and a replica that fails it is restarted. ' +
-        'Without the key, they wait for exactly the startup time.',
+        'If `startupProbe` is omitted, they wait for exactly the startup time.',
       {},
     ),
     whenFalse: 'There is no startup probe, so the other probes run while a replica starts, as in Kubernetes.',

@@ -16,9 +16,13 @@ export const queueSection: Section = {
     operation: 'The consumer’s operation that processes a message. Defaults to the service’s own settings and `calls`.',
   },
   fields: {
-    rate: rate('Message rate', 'Messages per second from producers outside the system, in addition to `publishes`.', {
-      default: 0,
-    }),
+    rate: rate(
+      'External message rate',
+      'Messages per second from producers outside the system, in addition to `publishes`.',
+      {
+        default: 0,
+      },
+    ),
     arrivals: oneOf(
       'Arrivals',
       'How the messages of `rate` are spread over time.',

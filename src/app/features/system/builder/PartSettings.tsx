@@ -18,8 +18,13 @@ interface PartProps {
   readonly part: Part
 }
 
+interface PartSettingsProps extends PartProps, Pick<GroupProps, 'title' | 'onRemove'> {
+  /** Whether the mechanism with a key can be removed. By default, each one can. */
+  readonly isRemovable?: (key: string) => boolean
+}
+
 /** The mechanisms and settings of a service, call or traffic source. */
-export function PartSettings({ lab, spec, part, title, onRemove }: PartProps & Pick<GroupProps, 'title' | 'onRemove'>) {
+export function PartSettings({ lab, spec, part, title, onRemove, isRemovable = () => true }: PartSettingsProps) {
   const absent = listPossibleMechanisms(spec, part).filter(({ values }) => !values)
   const [added, setAdded] = useState<string>()
   const items = absent.map(({ key, section, title: label }) => ({
@@ -52,7 +57,9 @@ export function PartSettings({ lab, spec, part, title, onRemove }: PartProps & P
           part={mechanism}
           title={mechanism.title}
           isNew={mechanism.key === added}
-          onRemove={() => removeMechanism(spec, mechanism.key, mechanism.section)}
+          onRemove={
+            isRemovable(mechanism.key) ? () => removeMechanism(spec, mechanism.key, mechanism.section) : undefined
+          }
         />
       ))}
     </>
