@@ -82,7 +82,10 @@ export function useDrill(builder: AnyLab, opened: OpenedDrill): Drill {
     })
   const checkFix = (text: string): void =>
     job.start({ kind: 'drill-fix', lab: builder.id, exercise, text }, (result) => {
-      if (result.kind !== 'drill-fix' || readRunningText() !== text) return
+      const running = readRunningText()
+      if (result.kind !== 'drill-fix' || running === undefined) return
+      // An edit reaches the run a moment after it is made, so it can still be pending when the check starts.
+      if (running !== text) return checkFix(running)
       const { passed, run } = result.verdict
       const verdict = { isRight: passed, text: result.verdict.text, subject: text }
       update(passed ? { fix: text } : {}, { verdict, ...(passed && { isSolved: true }) })

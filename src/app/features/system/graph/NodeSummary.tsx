@@ -23,6 +23,12 @@ interface Status {
   readonly isWaiting?: true
 }
 
+/** A percentage alone could be read as a success rate, so it is shown only if its noun gets the next line. */
+function splitFigure(figure: string, rows: number): readonly string[] {
+  const parts = figure.split(/ (?=errors)/)
+  return parts.length <= rows ? parts : []
+}
+
 /** Fills `rows` lines with a node's figures, the most telling ones first. */
 function fitFigures(node: NodeData, width: number, rows: number): readonly string[] {
   const rate = formatRate(node)
@@ -36,9 +42,7 @@ function fitFigures(node: NodeData, width: number, rows: number): readonly strin
     const joined = `${lines.at(-1)} · ${text}`
     if (lines.length > 0 && textWidth(joined) <= width) lines[lines.length - 1] = joined
     else if (lines.length < rows && textWidth(text) <= width + OVERHANG) lines.push(text)
-    // A percentage alone could be read as a success rate, so its noun takes the next line.
-    else if (lines.length === 0)
-      return figure.split(/ (?=errors)/, rows).map((part) => truncate(part, width + OVERHANG))
+    else if (lines.length === 0) return splitFigure(figure, rows).map((part) => truncate(part, width + OVERHANG))
   }
   return lines
 }
