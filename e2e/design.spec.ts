@@ -54,16 +54,33 @@ test('a pasted diagram gets the version marker, shows its rules and runs', async
   await expect(editorOf(page)).not.toContainText('%% setpoint')
   await paste(page, informal('probe fails'))
   await expect(editorOf(page)).toContainText('%% setpoint: 2')
-  await expect(page.locator('.design-rule')).toHaveText([
-    'Runs as failure [failures in a row >= 4]',
-    'Runs as after openWait',
-    'Runs as success',
-    'Runs as failure',
-  ])
+  const rules = () =>
+    page.locator('.design-rule').evaluateAll((lines) => lines.map((line) => line.getAttribute('data-rule')))
+  await expect
+    .poll(rules)
+    .toEqual([
+      'Runs as failure [failures in a row >= 4]',
+      'Runs as after openWait',
+      'Runs as success',
+      'Runs as failure',
+    ])
   await expect(page.getByText('Open has no rule of its own').first()).toBeInViewport()
   await button(page, 'Run').click()
   await expect(page.locator('.design .d-drawing')).toContainText('at least 4')
   expect(errors).toEqual([])
+})
+
+test('typing at the end of an informal label keeps the line break', async ({ page }) => {
+  await openAt(page, withDesign(tasks[0]!.solution), 1000)
+  await expect(editorOf(page)).toContainText('failures in a row')
+  await paste(page, informal('probe fails'))
+  const line = page.locator('.cm-line', { hasText: 'cooldown' })
+  await line.click({ position: { x: 20, y: 8 } })
+  // If the line wraps, the first press stops at the end of its first row.
+  await page.keyboard.press('End')
+  await page.keyboard.press('End')
+  await page.keyboard.type(' again')
+  await expect(line).toHaveText('Open --> HalfOpen : cooldown elapsed again')
 })
 
 for (const viewport of [

@@ -101,7 +101,8 @@ const tasks: readonly DesignTask[] = [
     goals: [...atMost(0.025, 0.07), { probe: 'reopens', atMost: 27 }],
     hints: [
       'Short outages need a short recovery timeout, and long outages need a long one.',
-      'Keep the wait in a variable: “/ wait = 1 s”, “after wait”. Double it when a probe fails.',
+      'Add the action “set the wait” to the arrow that opens the breaker, and “double the wait” to the arrow for a ' +
+        'failed probe. Then press the arrow that leaves Open, and choose “the wait ends”.',
     ],
     solution: stateDiagram(
       START,

@@ -39,6 +39,8 @@ export const BLANK_SENTENCE: Sentence = { trigger: undefined, conditions: [], ac
 /** The start of a trigger choice's value, if it stands for a condition. */
 export const AS_SOON_AS = 'if '
 
+const ASSIGNMENT = /^(\w+) [-+]?= /
+
 const STATE_TRIGGERS: Phrases = { entry: 'this state is entered', exit: 'this state is left' }
 
 /** Returns a slot's phrases, with those that every slot has. */
@@ -80,7 +82,7 @@ export function lacksNumber({ trigger = '', conditions, actions }: Sentence, slo
 /** Lists phrases as choices. A state machine is not offered those that read a variable which it never sets. */
 function listChoices({ slot, parts }: EditedDesign, phrases: Phrases, reads: boolean): readonly Choice[] {
   const unset = Object.keys(slot.wording.actions)
-    .flatMap((action) => /^(\w+) [-+]?= /.exec(action)?.[1] ?? [])
+    .flatMap((action) => ASSIGNMENT.exec(action)?.[1] ?? [])
     .filter((name) => reads && parts.kind === 'states' && !parts.variables.some((variable) => variable.name === name))
   return Object.entries(phrases)
     .filter(([key]) => !key.split(' ').some((word) => unset.includes(word)))
@@ -101,6 +103,17 @@ export function listTriggers(design: EditedDesign, isArrow: boolean): readonly C
     .filter(({ label }) => !label.startsWith('that '))
     .map(({ value, label }) => ({ value: AS_SOON_AS + value, label, group: 'As soon as' }))
   return [...events, ...eventless]
+}
+
+/** Returns the words for a timer on a variable that `sentence` sets, if no rule has a timer on that variable. */
+export function findUnusedTimer({ slot, parts }: EditedDesign, sentence: Sentence): string | undefined {
+  if (parts.kind !== 'states') return undefined
+  const rules = [...parts.arrows.map(({ rule }) => rule), ...parts.nodes.flatMap((node) => node.rules)]
+  const used = [sentence.trigger, ...rules.map((rule) => rule?.event)].flatMap((event) => event?.split(/\W+/) ?? [])
+  return sentence.actions
+    .flatMap((action) => ASSIGNMENT.exec(action)?.[1] ?? [])
+    .filter((name) => !used.includes(name))
+    .flatMap((name) => slot.wording.triggers[`after ${name}`] ?? [])[0]
 }
 
 const canDecide = (trigger: string | undefined, { question }: Slot): boolean =>
