@@ -45,6 +45,8 @@ test.each(labs)(
 test.each([
   ['circuit-breaker', 'outage', { openWait: 500 }, 'Failed probes account for'],
   ['circuit-breaker', 'outage', { openWait: 20_000 }, 'It waits 20 s'],
+  ['circuit-breaker', 'outage', { openWait: 15_000 }, 'a probe happened to be due'],
+  ['circuit-breaker', 'outage', { openWait: 30_000 }, 'a probe happened to be due'],
   ['health-checks', 'keep-serving', { panicThreshold: 0.72 }, 'panic threshold of 72%'],
   ['system', 'cold-cache', { 'database.rateLimit.rate': 200 }, 'cannot refill'],
 ])('%s %s explains the miss of %j', (id, key, changes, cause) => {

@@ -119,4 +119,10 @@ export const probes = {
   reopens: times('reopens', 'Times reopened'),
   extraProbes: times('extraProbes', 'Probes in excess of permits'),
   lostUpdates: { label: 'Lost updates', unit: '', kind: 'level', read: ({ threads }) => threads.lost },
+  longestWait: {
+    label: 'Longest recovery timeout',
+    unit: 'ms',
+    kind: 'level',
+    read: ({ milestones }) => milestones.longestWait,
+  },
 } as const satisfies Readonly<Record<string, BreakerProbe>>

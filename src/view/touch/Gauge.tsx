@@ -1,3 +1,4 @@
+import { formatCount } from '../../base/units.ts'
 import { usePictureControls } from './controls.ts'
 import { Grip } from './Grip.tsx'
 
@@ -9,13 +10,16 @@ interface GaugeProps {
   readonly level?: number | undefined
   /** Replaces the value 0 where that turns the setting off: "never". */
   readonly zero?: string
+  /** A plural noun that replaces the setting's unit: "failures". */
+  readonly noun?: string
 }
 
 /** A bar with a handle, for a setting that has no scale in the picture. Empty if the screen does not offer it. */
-export function Gauge({ label, level, param, zero }: GaugeProps) {
+export function Gauge({ label, level, noun, param, zero }: GaugeProps) {
   const setting = usePictureControls().number(param)
   if (!setting) return null
-  const { stops, text, value } = setting
+  const { stops, value } = setting
+  const text = noun ? formatCount(value, noun) : setting.text
   // The bar starts one stop early, so that a level below the lowest value can be told from one that reaches it.
   const place = (at: number): number => (at < stops.valueAt(0) ? 0 : (stops.indexOf(at) + 1) / (stops.last + 1))
   return (

@@ -45,7 +45,10 @@ export const breakerClaims: readonly CaptionClaim[] = [
     /(\S+) of the last (\S+) calls? (?:was|were) slow, so the breaker opened/,
     (run) => ['slow', 'seen'].map((name) => run.number('machine.opensSlow', name)),
   ],
-  [/it allows a probe at ([\d:.]+\d)/, (run) => [formatEventTime(run.last(opened(run)) + wait(run))]],
+  [
+    /it allows a probe within (.*?)\.(?!\d)/,
+    (run) => [formatDuration(Math.max(1, Math.ceil((run.last(opened(run)) + wait(run) - run.now) / 1000)) * 1000)],
+  ],
   [
     /permitted probes \((\d+)\) and minimum calls \((\d+)\)/,
     (run) => [run.setting('probes'), Math.max(1, run.setting('minimumCalls'))],

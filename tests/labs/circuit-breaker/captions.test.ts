@@ -81,12 +81,23 @@ describe('the caption of an open breaker says when it probes', () => {
   const opens = 'f'.repeat(10)
 
   test('before the timeout, after it, and with a timer', () => {
-    expect(called(opens, {})).toMatch(/Calls get the fallback at once until it allows a probe at 00:06\.0\.$/)
+    expect(called(opens, {})).toMatch(/Calls get the fallback at once, and it allows a probe within 5 s\.$/)
     expect(called(opens, {}, 9000)).toMatch(/The recovery timeout has expired, so the next call is a probe\.$/)
     expect(called(opens, { recovery: 'timer', fallback: false })).toMatch(
-      /Calls fail fast until it allows a probe at 00:06\.0\.$/,
+      /Calls fail fast, and it allows a probe within 5 s\.$/,
     )
   })
+})
+
+test('only the close that follows an outage says how long the backend had been back', () => {
+  const acts = [
+    { at: 1000, do: 'kill' },
+    { at: 3000, set: { backend: 'up' } },
+    { at: 10_000, do: 'badCall' },
+  ]
+  const at = (until: number): string => caption(play(until, { connectionErrors: 0, failuresToOpen: 1 }, acts))
+  expect(at(9000)).toContain('The backend had been back for')
+  expect(at(17_000)).toMatch(/closed and allows calls again\.$/)
 })
 
 describe('the half-open caption reports probe progress', () => {

@@ -240,7 +240,9 @@ function probesNext({ now, params, world: { breaker, config } }: BreakerRunState
   const end = openUntil(breaker, config)
   if (now >= end && config.recovery !== 'timer') return 'The recovery timeout has expired, so the next call is a probe.'
   const effect = params.fallback ? 'Calls get the fallback at once' : 'Calls fail fast'
-  return `${effect} until it allows a probe at ${formatEventTime(end)}.`
+  // Whole seconds keep the caption readable during playback.
+  const left = Math.max(1, Math.ceil((end - now) / 1000)) * 1000
+  return `${effect}, and it allows a probe within ${formatDuration(left)}.`
 }
 
 /** Describes the probe results so far and what the half-open breaker is waiting for. */

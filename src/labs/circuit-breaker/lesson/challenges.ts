@@ -8,7 +8,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     title: 'Survive a 30 s outage',
     text:
       'The backend is unresponsive for 30 s and calls time out after 800 ms. Waste at most 2% of all calls on ' +
-      'it, and close the breaker within 5 s of its recovery.',
+      'it, and close the breaker within 5 s of its recovery, whenever that comes.',
     fixed: { arrivalRate: 20, callTimeout: 800, connectionErrors: 0, downKind: 'silent' },
     acts: [
       { at: 10_000, do: 'kill' },
@@ -19,6 +19,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     goals: [
       { probe: 'wastedShare', atMost: 0.02 },
       { probe: 'timeToRecover', atMost: 5000 },
+      // The backend may recover just after a probe was sent. That probe's timeout and the next probes take about 1 s.
+      { probe: 'longestWait', atMost: 4000 },
     ],
     controls: ['failuresToOpen', 'openWait', 'probesToClose'],
     screen: { chart: 'outcomes', pictureHeight: 260 },
@@ -28,6 +30,11 @@ export const challenges: readonly Challenge<typeof params>[] = [
         return (
           '{wasted} calls went to the unresponsive backend. Failed probes account for {reopens}, and the rest were ' +
           'sent before the failure count reached {failuresToOpen}.'
+        )
+      if (missed === 'longestWait')
+        return (
+          'The breaker closed in time only because a probe happened to be due. After another outage, it can take the ' +
+          '800 ms timeout of a probe plus {openWait}.'
         )
       return (
         'The breaker kept rejecting calls after the backend had recovered. It waits {openWait} before it probes ' +

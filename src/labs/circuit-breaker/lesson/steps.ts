@@ -42,7 +42,7 @@ export const lesson: Lesson<P> = {
       screen: { diagram: false, pictureHeight: 220, metrics: ['answered', queued], chart: 'backend' },
       controls: [{ param: 'arrivalRate', min: 10, max: 400, step: 10 }],
       result:
-        '**{answered} calls succeeded** and none failed. A typical call takes {p50}, so some workers are idle and ' +
+        '**{answered} calls succeeded**, {inFlight} are in progress and none failed. A typical call takes {p50}, so ' +
         'the queue stays empty. Drag the [load](users) to see how much the backend can take.',
       claims: [
         { value: 'failed', equals: 0 },

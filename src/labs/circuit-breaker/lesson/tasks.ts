@@ -156,9 +156,10 @@ export const tasks: readonly CourseTask<P>[] = [
     key: '1.3',
     kind: 'settings',
     problem:
-      'Several threads share one breaker at 300 calls per second. Each reads its state, works for a moment and writes ' +
-      'it back: that is the **critical section**. The backend is down from 3 s to 11 s. Make the breaker correct ' +
-      'without turning it into a bottleneck.',
+      'Threads share one breaker at 300 calls per second. Each reads its state and writes it back in a **critical ' +
+      'section**. If two overlap, one write can erase the other: a **lost update**. Both can also take the one ' +
+      '**permit** to send a probe, and the extra probes are a **stampede**. The backend is down from 3 s to 11 s. ' +
+      'Make the breaker correct without turning it into a bottleneck.',
     controls: [{ param: 'lock' }, { param: 'sectionTime', min: 1, max: 10, step: 1 }, { param: 'threads', min: 2 }],
     starter: { lock: false, sectionTime: 10, threads: 8 },
     requirements: [

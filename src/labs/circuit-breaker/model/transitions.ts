@@ -27,7 +27,10 @@ export function recordTransitions(world: BreakerWorld, breaker: Breaker, ctx: Br
     const edge = edges[i] as BreakerEdge
     const part = partOf(edge)
     recordStep(breaker.trail, i, part, ctx)
-    if (isQuiet[part] === 0) handleTransition(world, edge, ctx)
+    if (isQuiet[part] === 1) continue
+    handleTransition(world, edge, ctx)
+    const { audit, milestones } = world
+    if (audit.state === 'open') milestones.longestWait = Math.max(milestones.longestWait, breaker.wait)
   }
   const { config } = world
   if (config.recovery === 'timer' || config.halfOpenLongest > 0) setTimer(world, ctx)
@@ -103,6 +106,7 @@ function handleOpened(world: BreakerWorld, slowRule: boolean, ctx: BreakerContex
 function markOpen(world: BreakerWorld, ctx: BreakerContext): void {
   world.milestones.opened = ctx.number
   world.milestones.openedAt = ctx.now
+  world.milestones.recovery = NEVER
   world.milestones.rejectedBefore = world.audit.rejected
   trackState(world, 'open')
 }

@@ -99,6 +99,8 @@ export interface BreakerMilestones {
   returnedAt: Millis
   recovery: Millis
   maxRecovery: Millis
+  /** The built-in breaker's longest recovery timeout so far, including backoff and jitter. */
+  longestWait: Millis
   /** Time of the scheduled timer event. */
   timer: Millis
 }
@@ -160,6 +162,7 @@ const createMilestones = (): BreakerMilestones => ({
   returnedAt: NEVER,
   recovery: NEVER,
   maxRecovery: NEVER,
+  longestWait: 0,
   timer: NEVER,
 })
 

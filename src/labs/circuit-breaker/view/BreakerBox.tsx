@@ -15,7 +15,7 @@ export const breakerStates: Readonly<Record<SystemViewData['state'], readonly [w
 
 /** Draws the breaker as a switch, above what its next transition depends on: recent results or the recovery timer. */
 export function BreakerBox({ system }: { readonly system: SystemViewData }) {
-  const { failures, isDesigned, leaks, results, state, waited, waits } = system
+  const { failures, hasBackoff, isDesigned, leaks, results, state, waited, waits } = system
   const [word, tone] = breakerStates[state]
   return (
     <MechanismBox title={`Breaker: ${word}`} tone={tone} note={waits} object="breaker">
@@ -35,8 +35,8 @@ export function BreakerBox({ system }: { readonly system: SystemViewData }) {
       </div>
       {!isDesigned && (
         <div className="breaker-settings">
-          <Gauge param="failuresToOpen" label="Opens at" level={failures} />
-          <Gauge param="openWait" label="Stays open" />
+          <Gauge param="failuresToOpen" label="Opens at" noun="failures" level={failures} />
+          <Gauge param="openWait" label={hasBackoff ? 'First wait' : 'Stays open'} />
         </div>
       )}
     </MechanismBox>
