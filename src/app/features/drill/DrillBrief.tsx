@@ -18,7 +18,9 @@ const steps: Readonly<Record<DrillStep, { readonly title: string; readonly text:
   },
   fix: {
     title: 'Fix the system',
-    text: 'The same trouble will return. Change the settings so that it no longer causes this alert. Extra capacity has a budget.',
+    text:
+      'The same trouble will return. Change the settings so that it no longer causes this alert. ' +
+      'Extra capacity has a budget.',
   },
   debrief: { title: 'Debrief', text: '' },
 }
