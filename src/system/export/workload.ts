@@ -111,6 +111,9 @@ function deploymentText(workload: ExportedWorkload, name = ''): string {
       '# Replace the image, and the paths and ports of any probes, with your own.',
       resources.length > 0 && `resources: { ${resources.join(', ')} }`,
       isLowered && `# ${LOWERED_REQUEST}`,
+      cores !== undefined &&
+        service.cpuRequest === undefined &&
+        '# The CPU request equals the limit, as simulated. Compare the resources with your own before you apply them.',
       autoscaler?.metric === 'backlog' &&
         '# Add RABBITMQ_URL to env. The KEDA export reads the address of the management API from it.',
       ...preStopLines(service),

@@ -150,3 +150,12 @@ test('long jobs that stay hidden for hours get a visibility timeout that still o
   const [first] = (await search(cases.hiddenJobs)).fixes
   expect(first).toMatchObject({ verdict: 'resolves', set: { 'q.visibilityTimeout': '480s' } })
 })
+
+test('a longer initial delay of a readiness probe is never proposed', () => {
+  const { propose } = remedyRules.inspect(`traffic: { to: api, rate: 10 }
+services: { api: { readinessProbe: { period: 10s, initialDelay: 10s } } }
+faults: [{ at: 5s, for: 20s, service: api, crash: 1 }]`)
+  const curves = () => Float64Array.of(1, 1)
+  const labels = propose({ healthy: curves, incident: curves, until: 60_000 }).map(({ label }) => label)
+  expect(labels.filter((label) => label.includes('initial delay'))).toEqual([expect.stringMatching(/^Lower/)])
+})

@@ -228,6 +228,12 @@ describe('a Deployment', () => {
     )
   })
 
+  test('says when the CPU request is taken from the limit', () => {
+    const text = (cpu: string) => exporterOf(compile(system('{}', `{ ${cpu} }`)))('api.deployment').text
+    expect(text('cores: 0.5')).toContain('The CPU request equals the limit')
+    expect(text('cpuRequest: 0.1, cores: 2')).not.toContain('The CPU request equals the limit')
+  })
+
   test('leaves out the placeholders of an import until they are set', () => {
     const spec = `
 traffic:

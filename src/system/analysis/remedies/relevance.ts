@@ -83,6 +83,8 @@ const conditions: Readonly<Record<Address['kind'], Conditions>> = {
     idleTimeout: [wasReset, never],
     startupProbe: [replaced],
     readinessProbe: [probed],
+    // A longer delay helps only if the fault happens to end during it, and it lengthens every other restart.
+    'readinessProbe.initialDelay': [never, probed],
     livenessProbe: [saw('probeFailures'), probed],
     preStop: [replaced],
     terminationGracePeriod: [replaced],
