@@ -24,6 +24,7 @@ import {
   type Survived,
   timingOf,
 } from './index.ts'
+import { findOtherRelease } from './other-release.ts'
 import { findPaths, listCulprits, listHops, listOrigins, nodeOf } from './places.ts'
 import { chooseDecoys, indexWeaknesses, type PlacedSeries, type Recipe, recipes } from './recipes.ts'
 import { listTriggers, suitsShape, type Trigger, withTrigger } from './triggers.ts'
@@ -57,6 +58,9 @@ const MIN_REACH = 0.45
 const MIN_SLOWED_TIME: Millis = 50
 
 const isOutage = (harm: Harm): boolean => suffers(harm) && harm.worst >= LOST.outage
+
+/** The trigger of an incident, and harmless events that happen at the same time. */
+type Triggers = readonly [Trigger, ...Trigger[]]
 
 /** A healthy system without faults. */
 interface Base {
@@ -147,11 +151,12 @@ function listPairs(
 }
 
 /** Makes the exercise if the control runs of the whole system agree, and its evidence is clear. */
-async function complete(plan: Plan, base: string, trigger: Trigger, candidate: Candidate, until: Millis) {
+async function complete(plan: Plan, base: string, triggers: Triggers, candidate: Candidate, until: Millis) {
   const { level, search, topic } = plan
+  const [trigger] = triggers
   const { controls, dice, lab } = search
   const { loosens: _, params: __, ...planted } = candidate
-  const solution = normalizeSystem(withTrigger(base, trigger))
+  const solution = normalizeSystem(withTrigger(base, ...triggers))
   const text = normalizeSystem(writeValues(solution, planted.set))
   const [solved, system] = [solution, text].map((each) => lab.derive!(each).lab)
   if (!(solved && system)) return undefined
@@ -244,7 +249,9 @@ async function plant(plan: Plan, base: Base): Promise<Exercise | undefined> {
       if (controls.used === 1) return undefined
       const weakness = await findMildest(search, survived, forms)
       if (!weakness) continue
-      const exercise = await complete(plan, withDecoys(text, decoys), survived.trigger, weakness, survived.until)
+      const whole = withDecoys(text, decoys)
+      const others = slice && kind === 'deploy' ? await findOtherRelease(search, whole, survived, weakness) : []
+      const exercise = await complete(plan, whole, [survived.trigger, ...others], weakness, survived.until)
       if (exercise) return exercise
       // The slice may differ from the whole, or a decoy may do harm.
       if (slice) break

@@ -197,12 +197,18 @@ async function endsOutage(lab: AnyLab, exercise: Judged, values: Remedy['values'
 const isCall = ({ services }: SystemSpec, scope: string): boolean =>
   services.flatMap(callsOf).some(({ key }) => key === scope)
 
+const isReleased = ({ faults }: SystemSpec, scope: string): boolean =>
+  faults.some((fault) => fault.kind === 'deploy' && fault.service === scope)
+
+const HARMLESS_RELEASE = 'It was released too, but a run with only that release stays healthy.'
+
 /** Says why the trouble did not start at a place that it reached. */
 function explainVictim(incident: Incident, scope: string): string {
   const { spec } = incident
   if (queueNames(spec).includes(scope))
     return 'A queue only stores messages, and no burst of them arrived, so the trouble did not start in the queue.'
   if (isCall(spec, scope)) return 'Its link kept working, so the trouble reached this call from somewhere else.'
+  if (isReleased(spec, scope)) return HARMLESS_RELEASE
   const { blocked } = compare(incident, scope).during
   return blocked >= 0.5
     ? `Its busy workers spent ${formatPercent(blocked)} of their time waiting for calls, and its own work did not change.`

@@ -119,7 +119,9 @@ export function decodeDrill(packed: string): DecodedDrill {
     const [first] = parseSystem(exercise[name]).diagnostics
     if (first) return damaged(`line ${first.line} of its ${name === 'spec' ? 'system' : name}: ${first.message}`)
   }
-  if (parseSystem(exercise.spec).spec!.faults.length !== 1) return damaged('its system must have exactly one fault.')
+  const [trigger, ...releases] = parseSystem(exercise.spec).spec!.faults
+  if (!trigger || releases.some(({ kind }) => kind !== 'deploy'))
+    return damaged('its system must have exactly one fault, apart from further releases.')
   if (exercise.alert.at > exercise.until) return damaged('its alert is after the end of its run.')
   if (!answer) return { exercise }
   const { fix, ...others } = answer

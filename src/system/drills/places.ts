@@ -83,3 +83,7 @@ export function listCulprits(spec: SystemSpec, changes: readonly { key: string; 
   })
   return [...new Set([...changes.map(({ scope }) => scope), ...related])]
 }
+
+/** The titles of the released services, in alphabetical order, so that the trigger's is not always the first. */
+export const listReleased = (spec: SystemSpec): readonly string[] =>
+  spec.faults.flatMap((fault) => (fault.kind === 'deploy' ? titleOfScope(spec, fault.service) : [])).sort()

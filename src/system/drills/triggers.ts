@@ -142,11 +142,13 @@ export function suitsShape({ queues, services, traffic }: SystemSpec, shape: Sha
   return fault['operation'] === operation || rare.calls.some(({ to }) => to === place)
 }
 
-/** Replaces a system's faults with a trigger, or removes them. */
-export const withTrigger = (text: string, trigger?: Trigger): string =>
+/** Replaces a system's faults with a trigger and any `others`, or removes them. */
+export const withTrigger = (text: string, trigger?: Trigger, ...others: readonly Trigger[]): string =>
   edit(text, (document) => {
     removeItems(document, 'faults', () => true)
     if (!trigger) return
-    const faults = document.createNode([document.createNode(trigger.fault, { flow: true })])
+    const faults = document.createNode(
+      [trigger, ...others].map(({ fault }) => document.createNode(fault, { flow: true })),
+    )
     setPair(document, mapAt(document, []), 'faults', faults)
   })

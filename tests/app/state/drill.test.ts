@@ -106,7 +106,7 @@ describe('the run of a drill', () => {
 
   test('keeps releases and crashed replicas as evidence', async () => {
     await readEvidence(plant('deploy', 'service: db, deploy: true'), false)
-    expect(useSession.getState().detail.flags.map(({ at }) => at)).toEqual([2000, 8000])
+    expect(useSession.getState().detail.flags).toMatchObject([{ at: 2000, text: 'release' }, { at: 8000 }])
     expect(await readEvidence(plant('crash', 'service: db, crash: 1'), false)).toContain('"crashed":1')
   })
 

@@ -5,6 +5,7 @@ import { createExercise, type ExerciseOptions } from '../../../src/system/drills
 import { type Exercise, topicIds } from '../../../src/system/drills/exercise.ts'
 import { judgeFix, judgePlace } from '../../../src/system/drills/judge.ts'
 import { decodeDrill, drillId, encodeDrill } from '../../../src/system/drills/link.ts'
+import { listReleased } from '../../../src/system/drills/places.ts'
 import { normalizeSystem } from '../../../src/system/format/normalize.ts'
 import { parseSystem } from '../../../src/system/format/parse.ts'
 import { writeValues } from '../../../src/system/format/write.ts'
@@ -57,8 +58,15 @@ describe('a generated exercise', () => {
   )
 })
 
-test('a debrief names the open breaker that outlasts the weakness', async () => {
-  const { chain } = await make({ seed: 9201, level: 1 })
+test('a harmful release comes with a harmless one, and its debrief names the breaker that stays open', async () => {
+  const exercise = await make({ seed: 9201, level: 1 })
+  const { chain, spec } = exercise
+  expect(listReleased(parseSystem(spec).spec!)).toEqual(['api', 'sessions'])
+  expect(await judgePlace(system, exercise, 'origin', 'api')).toEqual({
+    isRight: false,
+    text: expect.stringContaining('released too'),
+  })
+  expect(decodeDrill(encodeDrill(exercise))).toEqual({ exercise })
   expect(chain.filter(({ text }) => /circuit breaker .* is open/.test(text))).toMatchObject([
     { scope: 'consents.calls.sessions' },
   ])

@@ -1,6 +1,8 @@
 import { Siren } from 'lucide-react'
-import { useEffect, useRef } from 'react'
-import { formatTimestamp } from '../../../base/units.ts'
+import { useEffect, useMemo, useRef } from 'react'
+import { formatTimestamp, type Millis } from '../../../base/units.ts'
+import { listReleased } from '../../../system/drills/places.ts'
+import { parseSystem } from '../../../system/format/parse.ts'
 import type { Drill, DrillStep } from './use-drill.ts'
 
 export interface DrillProps {
@@ -25,10 +27,13 @@ const steps: Readonly<Record<DrillStep, { readonly title: string; readonly text:
   debrief: { title: 'Debrief', text: '' },
 }
 
+const formatTime = (at: Millis): string => formatTimestamp(at).replace(/\.0+$/, '')
+
 /** The alert and the current question. */
 export function DrillBrief({ drill: { exercise, isShared, step } }: DrillProps) {
   const heading = useRef<HTMLHeadingElement>(null)
   const { title, text } = steps[step]
+  const released = useMemo(() => listReleased(parseSystem(exercise.spec).spec!), [exercise])
   const number = Object.keys(steps).indexOf(step) + 1
   // biome-ignore lint/correctness/useExhaustiveDependencies: each step starts at its question
   useEffect(() => {
@@ -42,9 +47,14 @@ export function DrillBrief({ drill: { exercise, isShared, step } }: DrillProps) 
       <p className="drill-alert" data-tone="failed">
         <Siren size={18} strokeWidth={1.75} aria-hidden />
         <span>
-          <b>Alert at {formatTimestamp(exercise.alert.at).replace(/\.0+$/, '')}.</b> {exercise.alert.text}
+          <b>Alert at {formatTime(exercise.alert.at)}.</b> {exercise.alert.text}
         </span>
       </p>
+      {released.length > 0 && (
+        <p className="note">
+          Released at {formatTime(exercise.startsAt)}: {released.join(', ')}.
+        </p>
+      )}
       <h2 ref={heading} className="headline" tabIndex={-1}>
         <small>Step {number} of 4</small> {title}
       </h2>

@@ -43,10 +43,12 @@ export function withAlert({ alert }: Exercise, frame: Frame): Frame {
 /** Removes from a frame whatever names the cause: the diagnosis, and the markers of faults other than a release. */
 export function concealFrame({ trigger }: Exercise, frame: Frame): Frame {
   const { detail, trace, view } = frame
+  // One marker stands for all releases, because the first of several would be the trigger.
+  const releases = detail?.flags.slice(0, 1).map(({ at }) => ({ at, text: 'release' })) ?? []
   return {
     ...frame,
     ...(view && { view: { ...view, data: concealGraph(view.data as GraphData) } }),
-    ...(detail && trigger.kind !== 'deploy' && { detail: { ...detail, flags: [] } }),
+    ...(detail && { detail: { ...detail, flags: trigger.kind === 'deploy' ? releases : [] } }),
     ...(trace && 'trace' in trace && { trace: { ...trace, trace: concealTrace(trace.trace) } }),
   }
 }
