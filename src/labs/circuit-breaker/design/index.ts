@@ -100,7 +100,8 @@ const tasks: readonly DesignTask[] = [
     until: 400_000,
     goals: [...atMost(0.025, 0.07), { probe: 'reopens', atMost: 27 }],
     hints: [
-      'Short outages need a short recovery timeout, and long outages need a long one.',
+      'Short outages need a short wait before the next probe, and long outages need a long one. The recovery ' +
+        'timeout is constant, but an arrow’s actions can set a wait that changes.',
       'Add the action “set the wait” to the arrow that opens the breaker, and “double the wait” to the arrow for a ' +
         'failed probe. Then press the arrow that leaves Open, and choose “the wait ends”.',
     ],
