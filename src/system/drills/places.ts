@@ -86,4 +86,4 @@ export function listCulprits(spec: SystemSpec, changes: readonly { key: string; 
 
 /** The titles of the released services, in alphabetical order, so that the trigger's is not always the first. */
 export const listReleased = (spec: SystemSpec): readonly string[] =>
-  spec.faults.flatMap((fault) => (fault.kind === 'deploy' ? titleOfScope(spec, fault.service) : [])).sort()
+  spec.faults.flatMap(({ kind, service }) => (kind === 'deploy' && service ? titleOfScope(spec, service) : [])).sort()
