@@ -8,8 +8,8 @@ import type { CallSpec, ServiceSpec, SystemSpec, TrafficSpec } from './format/ty
 import {
   compareEvidence,
   durationAt,
-  type Evidence,
   type RequestRecord,
+  type RequestStatistics,
   summarizeRequests,
   type TraceEvidence,
 } from './import/trace-evidence.ts'
@@ -93,10 +93,10 @@ function simulate(spec: SystemSpec, until: Millis): readonly (readonly RequestRe
 interface Entry {
   readonly index: number
   readonly source: TrafficSpec
-  readonly traced: Evidence
+  readonly traced: RequestStatistics
 }
 
-function sampleEntries({ services, title }: SystemSpec, entries: readonly Entry[]): readonly Evidence[] {
+function sampleEntries({ services, title }: SystemSpec, entries: readonly Entry[]): readonly RequestStatistics[] {
   const counts = entries.map(({ traced }) => {
     const visits = [...traced.services.values()].reduce((sum, { calls }) => sum + calls.mean, 0)
     return Math.max(MIN_REQUESTS, Math.min(MAX_REQUESTS, VISITS / entries.length / visits))

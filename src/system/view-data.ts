@@ -1,7 +1,7 @@
 import type { Millis } from '../base/units.ts'
 import type { View } from '../contract/lab.ts'
 import type { Params, ParamValues } from '../contract/param.ts'
-import { assignRoles, FINE, type Role, type Roles } from './analysis/diagnosis/roles.ts'
+import { assignRoles, FINE, type IncidentRole, type IncidentRoles } from './analysis/diagnosis/roles.ts'
 import { findGuesses } from './format/guesses.ts'
 import { inferKinds, type ServiceKind } from './format/kinds.ts'
 import { UNLIMITED } from './format/limits.ts'
@@ -31,7 +31,7 @@ interface NodeData extends Flow {
   readonly scope: string
   readonly title: string
   readonly kind: ServiceKind | 'queue' | 'clients'
-  readonly role: Role
+  readonly role: IncidentRole
   /** The mean of the last second's successes, or NaN if there were none. */
   readonly latency: Millis
   /** Whether one of its values is a guess that the user has neither confirmed nor replaced. */
@@ -77,7 +77,7 @@ export interface CallData extends Flow {
   /** The ratio of the last second's reads that its cache served. Undefined without a cache or without reads. */
   readonly hitRatio: number | undefined
   /** A call is the cause if its link or its pool is, and a victim if it lies on the path to a cause. */
-  readonly role: Role
+  readonly role: IncidentRole
   readonly isGuessed: boolean
   /** Whether it carries messages to or from a queue, so that its sender does not wait. */
   readonly isAsync?: true
@@ -105,7 +105,7 @@ interface Reading {
   readonly plan: Plan
   readonly now: Millis
   readonly guessed: ReadonlySet<string>
-  readonly roles: Roles
+  readonly roles: IncidentRoles
 }
 
 function describeFault({

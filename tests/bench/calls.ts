@@ -1,5 +1,5 @@
 import type { SimContext } from '../../src/sim/model.ts'
-import type { Workload } from './model.ts'
+import type { BenchWorkload } from './model.ts'
 
 /** One shape for all events, as in the labs. */
 interface Event {
@@ -39,7 +39,7 @@ const RING = 4096
 const PARTS = { admits: 0, refuses: 1, succeeds: 2, fails: 3, closed: 4, open: 5, halfOpen: 6 } as const
 
 /** One caller behind a breaker: 5 consecutive failures open it, half-open after 30, a call is given up after 0.8. */
-export const calls: Workload<Settings, World, Event, Stream> = {
+export const calls: BenchWorkload<Settings, World, Event, Stream> = {
   parts: 7,
   params: () => ({ failuresToOpen: 5, openFor: 30, patience: 0.8, service: 0.4, failing: 0.3 }),
   model: {

@@ -1,4 +1,4 @@
-import type { Workload } from './model.ts'
+import type { BenchWorkload } from './model.ts'
 
 type Event =
   | { readonly kind: 'arrive'; readonly customer: number }
@@ -27,7 +27,7 @@ const BEGINS = 1
 const LEAVES = 2
 
 /** M/M/1: arrivals at rate 0.9 at one server of rate 1. */
-export const customers: Workload<Rates, World, Event, 'arrivals' | 'service'> = {
+export const customers: BenchWorkload<Rates, World, Event, 'arrivals' | 'service'> = {
   parts: 3,
   params: () => ({ arrivals: 0.9, service: 1 }),
   model: {

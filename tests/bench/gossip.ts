@@ -1,6 +1,6 @@
 import { randomIndexExcept } from '../../src/engines/rng.ts'
 import type { SimContext } from '../../src/sim/model.ts'
-import type { Workload } from './model.ts'
+import type { BenchWorkload } from './model.ts'
 
 /** One shape for all events, as in the labs. */
 interface Event {
@@ -47,7 +47,7 @@ const PARTS = { probes: 0, answers: 1, acked: 2, late: 3, fails: 4, lost: 5, hea
  * SWIM-style membership. Each node probes a random peer once per period, and the ack cancels a timeout. Both messages
  * piggyback a rumor and 1% are lost. When all nodes know the rumor, a random node starts the next.
  */
-export const gossip: Workload<Settings, World, Event, Stream> = {
+export const gossip: BenchWorkload<Settings, World, Event, Stream> = {
   parts: 8,
   params: (nodes) => ({ nodes, period: 1, patience: 0.3, shortest: 0.02, scatter: 0.02, loss: 0.01 }),
   model: {

@@ -1,6 +1,6 @@
 import { EventQueue } from '../../src/sim/event-queue.ts'
 import { namedStreams, seededStreams } from '../../src/sim/random.ts'
-import { type Extent, type Measure, perUnit, type Workload } from './model.ts'
+import { type BenchWorkload, type Extent, type Measure, perUnit } from './model.ts'
 
 interface World {
   fired: number
@@ -8,7 +8,7 @@ interface World {
 }
 
 /** The classic HOLD model: every pending timer, when it fires, is set again one exponential gap later. */
-export const hold: Workload<{ readonly timers: number }, World, { readonly timer: number }, 'gap'> = {
+export const hold: BenchWorkload<{ readonly timers: number }, World, { readonly timer: number }, 'gap'> = {
   parts: 0,
   params: (size) => ({ timers: size }),
   model: {

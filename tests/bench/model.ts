@@ -16,7 +16,7 @@ export interface Extent {
 }
 
 /** A workload of the bench as a model, with what it has done so far. */
-export interface Workload<Params, World, Event, Stream extends string> {
+export interface BenchWorkload<Params, World, Event, Stream extends string> {
   readonly model: Model<Params, World, Event, Stream>
   readonly parts: number
   readonly params: (size: number) => Params
@@ -35,7 +35,7 @@ export function perUnit(done: () => number, run: () => void): number {
 
 /** Runs a workload through the full kernel, including the context, random streams and part recording. */
 export function measureSimulation<Params, World, Event, Stream extends string>(
-  workload: Workload<Params, World, Event, Stream>,
+  workload: BenchWorkload<Params, World, Event, Stream>,
   { size, warm, events }: Extent,
 ): Measure {
   const { model, parts } = workload

@@ -5,7 +5,7 @@ import { trafficKey } from '../format/settings.ts'
 import type { FaultKind, SystemSpec } from '../format/types.ts'
 import { type Change, describeChange } from './changes.ts'
 import type { Dice } from './dice.ts'
-import { type Comparison, type Evidence, isSlower, joinWith, listSymptoms } from './evidence.ts'
+import { type Comparison, isSlower, joinWith, listSymptoms, type ProbeSamples } from './evidence.ts'
 import type { ChainStep, Exercise, WeaknessTopic } from './exercise.ts'
 import { findPaths, listHops, nodeOf, TRAFFIC, titleOfScope } from './places.ts'
 import type { Trigger } from './triggers.ts'
@@ -18,7 +18,7 @@ export interface Incident {
   readonly spec: SystemSpec
   readonly until: Millis
   readonly harm: Harm
-  readonly evidence: Evidence
+  readonly evidence: ProbeSamples
 }
 
 /** The start and the end of the trigger. One that happens only once acts until the end of the run. */

@@ -29,7 +29,7 @@ const PROBES = new RegExp(
 const MAX_SAMPLES = 200
 
 /** The samples of one run. A range includes the sample at its end, and not that at its start. */
-export class Evidence {
+export class ProbeSamples {
   readonly interval: Millis
   readonly #samples: ReadonlyMap<string, readonly number[]>
 
@@ -98,7 +98,7 @@ export async function observe(controls: Controls, system: AnyLab, until: Millis)
     until,
     watch: { interval, sample },
   })
-  return harm && { harm, evidence: new Evidence(interval, samples) }
+  return harm && { harm, evidence: new ProbeSamples(interval, samples) }
 }
 
 /** The figures of a place before the trigger, and while it lasted. */

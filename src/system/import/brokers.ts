@@ -1,6 +1,6 @@
 import { groupBy } from './dependencies.ts'
 import type { BrokerClient, ImportedBroker, ImportedCall } from './graph.ts'
-import type { Role } from './roles.ts'
+import type { WorkloadRole } from './roles.ts'
 
 /** An environment variable or a command line. */
 export interface Setting {
@@ -8,9 +8,9 @@ export interface Setting {
   readonly text: string
 }
 
-interface Workload {
+interface ConfiguredWorkload {
   readonly name: string
-  readonly role: Role
+  readonly role: WorkloadRole
   readonly configuration: readonly Setting[]
 }
 
@@ -29,7 +29,11 @@ const isEvidence = ({ key, text }: Setting): boolean =>
   !/SERVICE|SECRET|CONSUMER_KEY|PUBLISHABLE/i.test(key) && !/^(?:|false|0|no|off)$|^https?:/i.test(text)
 
 /** The name of a service that others call shows no direction: a `payment-processor` may well publish. */
-function toClient({ configuration, name }: Workload, distinctive: readonly Setting[], isCalled: boolean): BrokerClient {
+function toClient(
+  { configuration, name }: ConfiguredWorkload,
+  distinctive: readonly Setting[],
+  isCalled: boolean,
+): BrokerClient {
   const shows = (keys: RegExp, command: RegExp): boolean =>
     distinctive.some(({ key, text }) =>
       COMMANDS.includes(key) ? command.test(text.slice(0, 1000)) : keys.test(key.slice(0, 200)),
@@ -48,7 +52,10 @@ function toClient({ configuration, name }: Workload, distinctive: readonly Setti
 }
 
 /** Reads the direction of each client. A setting that all of them have is a shared default, and shows none. */
-function describeClients(workloads: readonly Workload[], calls: readonly ImportedCall[]): readonly BrokerClient[] {
+function describeClients(
+  workloads: readonly ConfiguredWorkload[],
+  calls: readonly ImportedCall[],
+): readonly BrokerClient[] {
   const idOf = ({ key, text }: Setting): string => `${key}=${text.slice(0, 1000)}`
   const all = workloads.map(({ configuration }) => new Set(configuration.map(idOf)))
   const isShared = (setting: Setting): boolean => all.length > 1 && all.every((own) => own.has(idOf(setting)))
@@ -70,7 +77,10 @@ function describeClients(workloads: readonly Workload[], calls: readonly Importe
 }
 
 /** Finds the message brokers and their clients. Brokers with the same clients are the nodes of one cluster. */
-export function findBrokers(workloads: readonly Workload[], calls: readonly ImportedCall[]): readonly ImportedBroker[] {
+export function findBrokers(
+  workloads: readonly ConfiguredWorkload[],
+  calls: readonly ImportedCall[],
+): readonly ImportedBroker[] {
   const used = workloads
     .filter(({ role }) => role === 'broker')
     .map(({ name }) => {

@@ -1,5 +1,5 @@
 import type { ImportedCall } from './graph.ts'
-import { holdsData, type Role } from './roles.ts'
+import { holdsData, type WorkloadRole } from './roles.ts'
 import type { Settings } from './topology.ts'
 
 /** One of the workloads that share the requests to an address. */
@@ -24,7 +24,7 @@ export interface Dependency {
 
 interface Party {
   readonly name: string
-  readonly role: Role
+  readonly role: WorkloadRole
 }
 
 /** Creates a dependency on one service. */

@@ -1,13 +1,13 @@
 import type { Setting } from './brokers.ts'
 import { type Dependency, groupBy, toDependency } from './dependencies.ts'
 import { findHosts, isAddressKey } from './hosts.ts'
-import { holdsData, isSupportSetting, type Role } from './roles.ts'
+import { holdsData, isSupportSetting, type WorkloadRole } from './roles.ts'
 import { listNames } from './topology.ts'
 
 /** A service of a Compose file or of manifests. */
 interface Member {
   readonly name: string
-  readonly role: Role
+  readonly role: WorkloadRole
   readonly isBackground?: boolean
   /** The settings that should hold an address, but lead to no service. */
   readonly unresolved: readonly string[]
@@ -18,7 +18,7 @@ const NOT_REMOTE = /^(?:\w+:\/\/)?(?:0\.0\.0\.0|\[?::|[*+]|:\d+$)|^(?:\.?\/|sqli
 
 /** Lists the address settings that are empty, or whose host is not known. Their values may be secret, and are not returned. */
 export function listUnresolved(
-  { configuration, role }: { readonly configuration: readonly Setting[]; readonly role: Role },
+  { configuration, role }: { readonly configuration: readonly Setting[]; readonly role: WorkloadRole },
   isKnown: (host: string) => boolean,
 ): readonly string[] {
   if (holdsData(role) || role === 'load') return []

@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { Settings } from './topology.ts'
-import type { Evidence } from './trace-evidence.ts'
+import type { RequestStatistics } from './trace-evidence.ts'
 
 /** The settings of a service that get an example value, marked as guessed, unless some source gives them. */
 export type GuessKey = 'replicas' | 'workers' | 'queue' | 'serviceTime' | 'cpuTime' | 'cores' | 'startupTime'
@@ -101,7 +101,7 @@ export interface ImportedTraffic {
   readonly settings?: Settings
   readonly observed?: Observed
   /** What the model is checked against. */
-  readonly evidence?: Evidence
+  readonly evidence?: RequestStatistics
 }
 
 /** What one source says about a system. Every reader returns one, and they merge in any order. */

@@ -1,5 +1,5 @@
 /** What a workload does, as far as its name and image show. `support` is outside the request path. */
-export type Role = 'load' | 'support' | 'broker' | 'store' | 'proxy' | 'application'
+export type WorkloadRole = 'load' | 'support' | 'broker' | 'store' | 'proxy' | 'application'
 
 /** Matches a product's name with a prefix, such as a release name, and with a suffix that leaves its meaning. */
 const product = (...names: readonly string[]): RegExp =>
@@ -8,7 +8,7 @@ const product = (...names: readonly string[]): RegExp =>
       String.raw`(?:-(?:server|master|primary|replicas?|slave|leader|follower|cluster|contrib|agent|query|ui|v?\d+))*$`,
   )
 
-const patterns: readonly (readonly [Role, RegExp])[] = [
+const patterns: readonly (readonly [WorkloadRole, RegExp])[] = [
   [
     'load',
     product(
@@ -70,7 +70,7 @@ function namesOf(name: string, image: unknown): readonly string[] {
 }
 
 /** Classifies a workload by its name and image. Evidence that it takes requests, `isUsed`, outweighs a generic name. */
-export function roleOf(name: string, image: unknown, isUsed = false): Role {
+export function roleOf(name: string, image: unknown, isUsed = false): WorkloadRole {
   const matches = (pattern: RegExp): boolean => namesOf(name, image).some((text) => pattern.test(text))
   if (!isUsed && matches(GENERIC_SUPPORT)) return 'support'
   return patterns.find(([, pattern]) => matches(pattern))?.[0] ?? 'application'
@@ -88,13 +88,13 @@ export const isBackground = (name: string, command: string): boolean =>
   BACKGROUND_NAME.test(namesOf(name, '')[0]!) || BACKGROUND_COMMAND.test(lastStepOf(command))
 
 /** Whether it is a database, cache or message broker. Clients do not call these, and they call no application. */
-export const holdsData = (role: Role): boolean => role === 'store' || role === 'broker'
+export const holdsData = (role: WorkloadRole): boolean => role === 'store' || role === 'broker'
 
 /** Whether a setting holds the address to which telemetry is sent, or at which a service registers. */
 export const isSupportSetting = (key: string): boolean =>
   /^OTEL_|OTLP|ZIPKIN|JAEGER|STATSD|EUREKA|BOOT.ADMIN|SENTRY_DSN|^DD_/i.test(key)
 
-export const roleNotices: Readonly<Partial<Record<Role, string>>> = {
+export const roleNotices: Readonly<Partial<Record<WorkloadRole, string>>> = {
   load: 'A load generator is read as traffic, not as a service.',
   support:
     'Left out, because telemetry, dashboards, sidecars, maintenance tools and service registries are not in the request path.',

@@ -9,7 +9,7 @@ import type { ImportedGraph } from './graph.ts'
 import { readSourceFiles } from './read-files.ts'
 import type { ReadOptions, SourceFile } from './reader.ts'
 import { applyRemovals } from './removals.ts'
-import { MISSING_POOLS } from './topology.ts'
+import { MISSING_POOLS_NOTICE } from './topology.ts'
 import type { TraceEvidence } from './trace-evidence.ts'
 import { fitGuesses } from './write/fit.ts'
 import { type ImportChoices, type Outline, writeSystem } from './write/index.ts'
@@ -74,7 +74,7 @@ export function buildSystem(
     return graph.missing.filter((item) => !(hasOtherCalls && item.startsWith('Calls:')))
   })
   const lacksPools = spec.traffic.some(({ observed }) => observed) && !spec.services.some(({ pools }) => pools)
-  if (lacksPools && !missing.includes(MISSING_POOLS)) missing.push(MISSING_POOLS)
+  if (lacksPools && !missing.includes(MISSING_POOLS_NOTICE)) missing.push(MISSING_POOLS_NOTICE)
   const isUnbounded =
     graphs.some(({ calls }) => calls.length > 0) &&
     spec.services.flatMap(callsOf).some(({ call }) => call.timeout === 0)

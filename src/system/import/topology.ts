@@ -6,7 +6,7 @@ import { MAX_NAME_LENGTH } from '../format/limits.ts'
 export type Settings = Readonly<Record<string, Value>>
 
 /** The entry in an import's `missing` list that tells the user to add pool sizes. */
-export const MISSING_POOLS = 'Connection pools: traces do not show their sizes, so a call has none.'
+export const MISSING_POOLS_NOTICE = 'Connection pools: traces do not show their sizes, so a call has none.'
 
 /** The title of a system from traces, which declare none. */
 export const TRACES_TITLE = 'System from traces'

@@ -21,7 +21,7 @@ interface Estimate {
 }
 
 /** The statistics of an entry operation's requests, from either the traces or the model. */
-export interface Evidence {
+export interface RequestStatistics {
   readonly requests: number
   /** In ascending order. */
   readonly durations: Float64Array
@@ -37,7 +37,7 @@ const MIN_TIME_DIFFERENCE: Millis = 1
 /** Fewer requests have no p95. */
 const MIN_FOR_TAIL = 20
 
-export function summarizeRequests(records: readonly RequestRecord[]): Evidence {
+export function summarizeRequests(records: readonly RequestRecord[]): RequestStatistics {
   const requests = records.length
   function estimate(read: (record: RequestRecord) => number | boolean): Estimate {
     const values = records.map(read).map(Number)
@@ -62,7 +62,7 @@ export function summarizeRequests(records: readonly RequestRecord[]): Evidence {
 }
 
 /** The nearest-rank percentile of the durations. */
-export const durationAt = ({ durations }: Evidence, ratio: number): Millis =>
+export const durationAt = ({ durations }: RequestStatistics, ratio: number): Millis =>
   durations[Math.max(0, Math.ceil(Math.min(1, ratio) * durations.length) - 1)] ?? Number.NaN
 
 const differs = (a: Estimate, b: Estimate, tolerance: number): boolean =>
@@ -71,7 +71,12 @@ const differs = (a: Estimate, b: Estimate, tolerance: number): boolean =>
 const contrast = (format: (value: number) => string, simulated: number, traced: number): string =>
   `${format(simulated)} in the model and ${format(traced)} in the traces`
 
-function compareLatency(traced: Evidence, simulated: Evidence, label: string, ratio: number): readonly string[] {
+function compareLatency(
+  traced: RequestStatistics,
+  simulated: RequestStatistics,
+  label: string,
+  ratio: number,
+): readonly string[] {
   const error = MIN_SCORE * Math.sqrt(ratio * (1 - ratio) * (1 / traced.durations.length + 1 / simulated.requests))
   const expected = durationAt(traced, ratio)
   const actual = durationAt(simulated, ratio)
@@ -84,9 +89,13 @@ function compareLatency(traced: Evidence, simulated: Evidence, label: string, ra
 }
 
 /** Says in which figures a model differs from its traces, the most serious first. Only `services` are compared. */
-export function compareEvidence(traced: Evidence, simulated: Evidence, services: readonly string[]): readonly string[] {
+export function compareEvidence(
+  traced: RequestStatistics,
+  simulated: RequestStatistics,
+  services: readonly string[],
+): readonly string[] {
   const pairs = services.map((name) => {
-    const read = (evidence: Evidence) =>
+    const read = (evidence: RequestStatistics) =>
       evidence.services.get(name) ?? { calls: { mean: 0, variance: 0 }, failed: evidence.failed }
     return { name, expected: read(traced), actual: read(simulated) }
   })
@@ -116,4 +125,4 @@ export function compareEvidence(traced: Evidence, simulated: Evidence, services:
 }
 
 /** What the traces show of each entry operation, by its key in the system. */
-export type TraceEvidence = ReadonlyMap<string, Evidence>
+export type TraceEvidence = ReadonlyMap<string, RequestStatistics>

@@ -6,7 +6,7 @@ import { type Dependency, groupBy, type ServiceNotices, type Share, toCalls } fr
 import type { Environment } from './environment.ts'
 import { describeUnresolved, listUnresolved, suggestDependencies } from './evidence.ts'
 import type { ImportedGraph, ImportedTraffic } from './graph.ts'
-import { holdsData, isSupportSetting, type Role, SUPPORT_SETTING_NOTICE } from './roles.ts'
+import { holdsData, isSupportSetting, SUPPORT_SETTING_NOTICE, type WorkloadRole } from './roles.ts'
 import type { Backend, Route, Rule } from './routes.ts'
 import { listNames } from './topology.ts'
 
@@ -15,7 +15,7 @@ export interface Member {
   readonly name: string
   readonly object: Fields
   readonly services: readonly Fields[]
-  readonly role: Role
+  readonly role: WorkloadRole
 }
 
 /** A member whose settings have been read. */

@@ -17,7 +17,7 @@ import type { Settings } from './topology.ts'
 import { LOW_CPU_NOTICE, MIN_CORES, readMaxConnections, SettingError, toSettings } from './values.ts'
 
 /** What a Deployment, StatefulSet or Rollout says about a service. */
-export interface Workload {
+export interface WorkloadSettings {
   readonly settings: Settings
   /** The keys of `settings` that the manifest does not state. */
   readonly defaulted: readonly string[]
@@ -175,7 +175,7 @@ function readTermination(workload: Fields, container: unknown, manifest: Manifes
  * Reads a Deployment, StatefulSet or Rollout, with Kubernetes' defaults for omitted fields. `servicePorts` are the container
  * ports that receive requests. Throws `SettingError`.
  */
-export function readWorkload(workload: Fields, servicePorts: readonly unknown[]): Workload {
+export function readWorkload(workload: Fields, servicePorts: readonly unknown[]): WorkloadSettings {
   const container = mainContainerOf(workload)
   if (container === undefined) throw new SettingError('There are no containers. Render patches and templates first.')
   const manifest = new ManifestReader()

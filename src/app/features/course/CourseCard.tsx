@@ -11,7 +11,7 @@ import type { Answer } from './answers/answer.ts'
 import { answers } from './answers/index.ts'
 import { courseLink } from './position.ts'
 import { useTaskControls } from './store.ts'
-import { type Task, tasks } from './tasks.ts'
+import { type ExerciseTask, tasks } from './tasks.ts'
 
 /** The task or worked answer that a link from the course names, shown in the lab's left column. */
 export default function CourseCard({ lab, item }: { readonly lab: AnyLab; readonly item: string }) {
@@ -36,7 +36,7 @@ export default function CourseCard({ lab, item }: { readonly lab: AnyLab; readon
 
 const keepUnitsTogether = (text: string): string => text.replace(/(?<=\d) (?=s\b)/g, '\u00a0')
 
-function TaskCard({ task }: { readonly task: Task }) {
+function TaskCard({ task }: { readonly task: ExerciseTask }) {
   useEffect(() => {
     recordShownReferences(task.lab, [task.number])
     useTaskControls.setState({ featured: { title: 'For this task', params: task.controls, acts: [] } })

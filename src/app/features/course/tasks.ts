@@ -3,7 +3,7 @@ import type { Speed } from '../../../contract/lesson.ts'
 import { withDisplayOptions } from '../../../scenario/bookmark.ts'
 
 /** A design task of one of the seven exercises, with a run that exercises the lab's solution. */
-export interface Task {
+export interface ExerciseTask {
   /** The exercise and the task within it: "3.2". Links contain it, so it must not change. */
   readonly number: string
   readonly lab: string
@@ -29,7 +29,7 @@ const shortOutage = 'outage?acts=5000:kill;13000:heal'
 const cyclicLoad = 'resonance?cooldownUp=60000&cooldownDown=60000'
 
 /** All tasks in course order. */
-export const tasks: readonly Task[] = [
+export const tasks: readonly ExerciseTask[] = [
   {
     number: '1.1',
     lab: 'circuit-breaker',
@@ -324,5 +324,5 @@ export const tasks: readonly Task[] = [
 ]
 
 /** Returns the URL fragment that plays the built-in mechanism of a task, with what to watch beside it. */
-export const referenceRunLink = ({ number, lab, scenario, view, speed }: Task): string =>
+export const referenceRunLink = ({ number, lab, scenario, view, speed }: ExerciseTask): string =>
   `#${withDisplayOptions(`/${lab}/${scenario}`, { picture: view, speed, course: number })}`

@@ -16,9 +16,9 @@ import { findCrowdingOperation, findFaultyOperation, findRetries, hasSlowNetwork
 const nameOf = ({ plan }: Observed, service: number): string => serviceName(plan, service)
 const linkOf = ({ plan }: Observed, edge: EdgePlan): string => linkName(plan, edge)
 
-/** Returns the value with the highest number, or the first in a tie. Given times instead of counts, that is the most recent. */
-export const mostFrequent = <T>(...counted: readonly (readonly [count: number, value: T])[]): T =>
-  counted.reduce((most, next) => (next[0] > most[0] ? next : most))[1]
+/** Returns the value with the highest rank, or the first in a tie. Callers rank by a count or by the time of an event. */
+export const pickHighest = <T>(...ranked: readonly (readonly [rank: number, value: T])[]): T =>
+  ranked.reduce((highest, next) => (next[0] > highest[0] ? next : highest))[1]
 
 /** Explains why a service has lost replicas, as a clause, if it is through a probe or a crash. */
 export function explainLostReplicas({ last, plan, world }: Observed, service: number): string {
@@ -27,7 +27,7 @@ export function explainLostReplicas({ last, plan, world }: Observed, service: nu
   const areRunning = countReplicas(pool, isServing) >= workload.desired
   const killedBy = (probe: string): string =>
     workload.restarts > 0 ? `, because failed ${probe} probes caused restarts` : `, because ${probe} probes failed`
-  return mostFrequent(
+  return pickHighest(
     [(autoscaler && last(autoscaler.applies)) || -1, ''],
     [last(pods.livenessKills), killedBy('liveness')],
     [last(pods.startupKills), killedBy('startup')],

@@ -7,7 +7,7 @@ import type { EdgePlan } from '../../model/plan.ts'
 import { plainTitle } from '../../model/titles.ts'
 import { CLIENTS } from '../../model/topology.ts'
 import { listWorstSteps } from '../diagnosis/worst-steps.ts'
-import { describeLostConnections, describeUnready, explainLostReplicas, mostFrequent } from './conditions.ts'
+import { describeLostConnections, describeUnready, explainLostReplicas, pickHighest } from './conditions.ts'
 
 // Says how requests fail on their way to a diagnosed cause: by a timeout, a rejection or a lost connection.
 
@@ -16,7 +16,7 @@ export const OVER_LIMIT = 'The run has reached the simulation’s limit on waiti
 export function explainUnsent(run: Observed, edge: EdgePlan): string {
   const { plan } = run
   const { call } = edge.parts
-  return mostFrequent(
+  return pickHighest(
     [run.last(call.overLimit) || -1, OVER_LIMIT],
     ...edgeMechanismsOf(plan.spec, edge).flatMap(({ rejection }) => (rejection ? [rejection(run, edge)] : [])),
     [
@@ -46,7 +46,7 @@ function describeRejections(run: Observed, service: number): string | undefined 
   const { limited, overflowed, shed } = world.health.services[service]!.recent
   const other = world.services[service]!.recent.failed - limited - overflowed - shed
   const hasErrors = isRecent(run, parts.request.errs) || isRecent(run, parts.request.callFails)
-  return mostFrequent(
+  return pickHighest(
     [other, hasErrors || other === 0 ? undefined : describeLostConnections(run, service)],
     [limited, describeRateLimit(run, service)],
     [overflowed, `The queue of ${name} was full and rejected requests.`],

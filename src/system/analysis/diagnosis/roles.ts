@@ -6,13 +6,13 @@ import { findTrigger, listCauses } from './index.ts'
 import { listWorstSteps } from './worst-steps.ts'
 
 /** The part that a node or call plays in the current failure. It changes at most once per second. */
-export interface Role {
+export interface IncidentRole {
   readonly kind: 'cause' | 'victim' | 'fine'
   /** For a cause, its reason ("overloaded"). For a node that is a victim, what it suffers ("waiting for database"). */
   readonly text: string
 }
 
-export const FINE: Role = { kind: 'fine', text: '' }
+export const FINE: IncidentRole = { kind: 'fine', text: '' }
 
 const reasons: Readonly<Record<CauseKind, string>> = {
   slow: 'slow',
@@ -65,14 +65,14 @@ function describeReason(world: SystemWorld, plan: Plan, { kind, node }: Cause): 
 }
 
 /** The roles of the nodes and calls that are not fine, by index. */
-export interface Roles {
-  readonly nodes: ReadonlyMap<number, Role>
-  readonly calls: ReadonlyMap<number, Role>
+export interface IncidentRoles {
+  readonly nodes: ReadonlyMap<number, IncidentRole>
+  readonly calls: ReadonlyMap<number, IncidentRole>
 }
 
-export function assignRoles(world: SystemWorld, plan: Plan): Roles {
-  const nodes = new Map<number, Role>()
-  const calls = new Map<number, Role>()
+export function assignRoles(world: SystemWorld, plan: Plan): IncidentRoles {
+  const nodes = new Map<number, IncidentRole>()
+  const calls = new Map<number, IncidentRole>()
   const causes = listCauses(world)
   const steps = causes.flatMap((cause) => cause.steps)
   for (const { effect, from, to } of listWorstSteps(world, plan, steps)) {
@@ -82,7 +82,10 @@ export function assignRoles(world: SystemWorld, plan: Plan): Roles {
   for (const { edge } of steps) if (edge !== undefined) calls.set(edge, { kind: 'victim', text: '' })
   const trigger = findTrigger(world)
   for (const cause of trigger ? [trigger, ...causes] : causes) {
-    const role: Role = { kind: 'cause', text: cause === trigger ? 'started here' : describeReason(world, plan, cause) }
+    const role: IncidentRole = {
+      kind: 'cause',
+      text: cause === trigger ? 'started here' : describeReason(world, plan, cause),
+    }
     if (cause.edge === undefined) nodes.set(cause.node, role)
     else calls.set(cause.edge, role)
   }

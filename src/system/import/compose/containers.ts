@@ -3,7 +3,7 @@ import type { Fields } from '../../../formats/syntax/fields.ts'
 import { fieldOf, itemsOf } from '../../../formats/syntax/source.ts'
 import type { Setting } from '../brokers.ts'
 import { findHosts } from '../hosts.ts'
-import { holdsData, isBackground, isJob, isSupportSetting, type Role, roleNotices, roleOf } from '../roles.ts'
+import { holdsData, isBackground, isJob, isSupportSetting, roleNotices, roleOf, type WorkloadRole } from '../roles.ts'
 import { createNamer } from '../topology.ts'
 import { SettingError } from '../values.ts'
 import type { ProjectFiles } from './files.ts'
@@ -26,7 +26,7 @@ interface Declared {
 
 export interface Container extends Declared {
   readonly name: string
-  readonly role: Role
+  readonly role: WorkloadRole
   readonly hasPorts: boolean
   /** It runs once, before other services start. */
   readonly isJob: boolean
@@ -83,7 +83,7 @@ const publishesPorts = ({ fields }: Declared): boolean => itemsOf(fields['ports'
 /** Decides what a service does. A generic name counts only if nothing shows that the service takes requests. */
 function classify(own: Declared, all: readonly Declared[]): Omit<Container, 'name'> {
   const { fields, hosts, key } = own
-  const namedRole = (other: Declared): Role => roleOf(other.key, other.fields['image'])
+  const namedRole = (other: Declared): WorkloadRole => roleOf(other.key, other.fields['image'])
   const references = all
     .filter((other) => other !== own && namedRole(other) !== 'support')
     .flatMap(({ mentions }) =>

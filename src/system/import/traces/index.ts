@@ -2,7 +2,7 @@ import { formatCount, formatNumber } from '../../../base/units.ts'
 import { MAX_SERVICES } from '../../format/limits.ts'
 import type { ImportedGraph } from '../graph.ts'
 import type { GraphReader, ReadOptions, SourceFile } from '../reader.ts'
-import { createNamer, MISSING_POOLS, TRACES_TITLE } from '../topology.ts'
+import { createNamer, MISSING_POOLS_NOTICE, TRACES_TITLE } from '../topology.ts'
 import { findNonUsers, leaveOut, separateBackground } from './background.ts'
 import { splitByContext } from './contexts.ts'
 import { detachCalls } from './detach.ts'
@@ -138,7 +138,7 @@ function inferSystem(
     entryPoints: [...new Set(traffic.map(({ to }) => to))],
     traffic,
     hidesPaths,
-    missing: [MISSING_POOLS],
+    missing: [MISSING_POOLS_NOTICE],
     notices,
     ignored: [],
   }

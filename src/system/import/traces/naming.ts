@@ -4,7 +4,7 @@ import type { Span } from './span.ts'
 
 const MAX_LENGTH = 60
 /** The placeholder that replaces an identifier in a name, as in `GET /items/{id}`. */
-export const ID = '{id}'
+export const ID_PLACEHOLDER = '{id}'
 const SQL = /^(?:[\w.-]+:)?\s*(select|insert|update|delete|merge|with|call|exec|begin|commit|rollback)(?:[\s;]|$)/i
 const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi
 /** A version such as `v1` or `v2beta1`, or a word with one digit such as `oauth2`. */
@@ -21,8 +21,8 @@ function removeIds(name: string): string {
   return start
     .replace(/[?#;].*/s, '')
     .replace(/\bhttps?:\/\/[^/\s]*/, '')
-    .replace(UUID, ID)
-    .replace(/[^/\s:,()]+/g, (part) => (hasId(part) ? ID : part))
+    .replace(UUID, ID_PLACEHOLDER)
+    .replace(/[^/\s:,()]+/g, (part) => (hasId(part) ? ID_PLACEHOLDER : part))
     .replace(/[\s\p{Cc}]+/gu, ' ')
     .trim()
     .slice(0, MAX_LENGTH)
@@ -87,6 +87,6 @@ export function nameDestination({ attributes: { destination = '', routingKey = '
   const name = /^(?:|<default>|amq\.default)$/.test(destination) ? routingKey : destination
   return name
     .slice(0, 2 * MAX_LENGTH)
-    .replace(UUID, ID)
-    .replace(/\d{4,}|[^\s.:/]*@.*|(?<=^amq\.gen-).*/g, ID)
+    .replace(UUID, ID_PLACEHOLDER)
+    .replace(/\d{4,}|[^\s.:/]*@.*|(?<=^amq\.gen-).*/g, ID_PLACEHOLDER)
 }

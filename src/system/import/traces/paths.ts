@@ -1,4 +1,4 @@
-import { ID } from './naming.ts'
+import { ID_PLACEHOLDER } from './naming.ts'
 import { groupBy } from './statistics.ts'
 import type { Visit } from './visits.ts'
 
@@ -74,7 +74,7 @@ function generalise(names: readonly Name[], index: number, keepsPaths: boolean):
     value !== '' &&
     !ROUTE_WORD.test(value) &&
     (separator === '/' ? isVariable || (!keepsPaths && rare.has(value)) : index > 0 && hasLongTail)
-  for (const [value, own] of values) if (isId(value)) for (const name of own) name.parts[index] = ID
+  for (const [value, own] of values) if (isId(value)) for (const name of own) name.parts[index] = ID_PLACEHOLDER
   for (const own of groupBy([...values.values()].flat(), (name) => name.parts[index]!).values())
     generalise(own, index + 1, keepsPaths)
 }

@@ -15,7 +15,7 @@ import {
 import { operationKey } from '../../format/operations.ts'
 import type { ImportedCall } from '../graph.ts'
 import { createNamer, findReachable, type Settings } from '../topology.ts'
-import { callerKey, type Draft, link, ownerPath, reach, requestedKey, serviceOf } from './draft.ts'
+import { callerKey, type Draft, link, ownerPath, reach, serviceOf, targetOperationKey } from './draft.ts'
 
 /** The keys of a call that say what is called and how often, as opposed to how the caller protects itself. */
 const SHAPE = [
@@ -144,7 +144,7 @@ export function writeCalls(
     const { from, fromOperation, isAssumed, isOffered, operation, origin, to } = call
     const between = nodes.filter((node) => node.service === from && node.to === to)
     const isSame = (node: CallNode): boolean =>
-      node.operation === fromOperation && requestedKey(to, node.settings) === calleeKey(call)
+      node.operation === fromOperation && targetOperationKey(to, node.settings) === calleeKey(call)
     const candidates = (fromOperation ?? operation) === undefined ? between : between.filter(isSame)
     const unmeasured = candidates.filter((node) => !measured.has(node))
     const matching = call.isMeasured

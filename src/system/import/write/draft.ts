@@ -26,7 +26,7 @@ export const callerKey = ({ from, fromOperation }: Caller): string =>
   operationKey({ service: from, operation: fromOperation })
 
 /** Returns the key of the operation of `service` that `node`, the YAML of a call, traffic source or queue, targets. */
-export const requestedKey = (service: string, node: unknown): string =>
+export const targetOperationKey = (service: string, node: unknown): string =>
   operationKey({ service, operation: textOf(find(node, ['operation'])) })
 
 export const serviceOf = (key: string): string => key.split('.')[0]!
@@ -109,12 +109,12 @@ export class Draft {
   links(): Links {
     const links: Links = new Map()
     for (const call of listCallNodes(this.document))
-      link(links, operationKey(call), requestedKey(call.to, call.settings))
+      link(links, operationKey(call), targetOperationKey(call.to, call.settings))
     for (const place of listOwners(this.document))
       for (const queue of itemsOf(find(place.owner, ['publishes'])))
         link(links, operationKey(place), textOf(queue) ?? '')
     for (const pair of pairsOf(this.at('queues')))
-      link(links, keyOf(pair), requestedKey(textOf(find(pair.value, ['consumer'])) ?? '', pair.value))
+      link(links, keyOf(pair), targetOperationKey(textOf(find(pair.value, ['consumer'])) ?? '', pair.value))
     return links
   }
 
@@ -125,7 +125,7 @@ export class Draft {
   /** The keys of the operations and queues that receive work from outside the system. */
   starts(): readonly string[] {
     const queues = this.names('queues').filter((name) => this.at('queues', name, 'rate'))
-    return [...this.sources().map((source) => requestedKey(targetOf(source), source)), ...queues]
+    return [...this.sources().map((source) => targetOperationKey(targetOf(source), source)), ...queues]
   }
 }
 

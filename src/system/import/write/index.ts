@@ -5,7 +5,7 @@ import { operationKey } from '../../format/operations.ts'
 import type { ImportedBroker, ImportedCall, ImportedGraph } from '../graph.ts'
 import { matchServices } from '../match.ts'
 import { TRACES_TITLE } from '../topology.ts'
-import type { Evidence, TraceEvidence } from '../trace-evidence.ts'
+import type { RequestStatistics, TraceEvidence } from '../trace-evidence.ts'
 import { type BrokerUse, writeBrokers } from './brokers.ts'
 import { describeCall, removeReplacedCalls, reportAssumedCalls, writeCalls, writeChosenCall } from './calls.ts'
 import { Draft, targetOf } from './draft.ts'
@@ -203,7 +203,7 @@ export function writeSystem(
     const aliases = new Map<string, readonly string[]>()
     if (current === undefined) document.set('title', chooseTitle(graphs, name))
     document.commentBefore &&= document.commentBefore.replace(OLD_HEADING, '')
-    const evidence = new Map<string, Evidence>()
+    const evidence = new Map<string, RequestStatistics>()
     const brokers: ImportedBroker[] = []
     const offers = graphs.flatMap((graph) => {
       const adopted = adoptNames(draft, graph, aliases)

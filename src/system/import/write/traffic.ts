@@ -5,7 +5,7 @@ import { MAX_SOURCES } from '../../format/limits.ts'
 import { operationKey } from '../../format/operations.ts'
 import type { ImportedGraph, ImportedTraffic, Observed } from '../graph.ts'
 import type { Settings } from '../topology.ts'
-import { type Draft, type Links, reach, requestedKey, serviceOf, targetOf } from './draft.ts'
+import { type Draft, type Links, reach, serviceOf, targetOf, targetOperationKey } from './draft.ts'
 
 export const GUESSED_RATE = 20
 
@@ -20,7 +20,7 @@ const toSettings = ({ median, p95, rate }: Observed): Settings => ({
   p95: `${round(p95)}ms`,
 })
 
-const keyOfSource = (source: YAMLMap): string => requestedKey(targetOf(source), source)
+const keyOfSource = (source: YAMLMap): string => targetOperationKey(targetOf(source), source)
 
 const isAssumed = (draft: Draft, source: YAMLMap): boolean =>
   draft.isGuessed(source, 'rate') && !!source.comment?.endsWith(ASSUMED_ENTRY)

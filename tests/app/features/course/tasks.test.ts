@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { findClosestSolution, listMismatches } from '../../../../src/app/features/code/matching.ts'
 import { solutionLink } from '../../../../src/app/features/course/solutions.ts'
-import { referenceRunLink, type Task, tasks } from '../../../../src/app/features/course/tasks.ts'
+import { type ExerciseTask, referenceRunLink, tasks } from '../../../../src/app/features/course/tasks.ts'
 import { findViewTab, isTabInactive } from '../../../../src/contract/layout.ts'
 import type { Params } from '../../../../src/contract/param.ts'
 import type { Solution } from '../../../../src/contract/solution.ts'
@@ -17,7 +17,7 @@ const MAX_PLAYBACK = 25_000
 const labs = await loadLabs()
 
 /** Opens a task's link and plays it for as long as the task needs. */
-function play(task: Task) {
+function play(task: ExerciseTask) {
   const lab = labs.find(({ id }) => id === task.lab)
   const read = readLink(referenceRunLink(task), labs)
   if (!lab || read.kind !== 'lab') throw new Error(`the link of task ${task.number} opens no lab`)
