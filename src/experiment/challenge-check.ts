@@ -13,7 +13,7 @@ import type { TaskVerdict } from '../scenario/task-run.ts'
 import { LAST_EVENT } from '../scenario/valid-values.ts'
 import { describeGuesses } from '../scenario/warnings.ts'
 import { runChallenge } from './challenge.ts'
-import { type AnyRun, isWithinGoal, readVerdictValue, startRun } from './condition.ts'
+import { type AnyRun, isProbeUnfinished, isWithinGoal, readVerdictValue, startRun } from './condition.ts'
 import { takeReadings } from './demonstration.ts'
 import { createRunState } from './run-state.ts'
 
@@ -29,8 +29,8 @@ const CAPTION_SAMPLES = 60
 const severities: Readonly<Record<Caption['tone'], number>> = { idle: 0, fine: 0, suspect: 1, caution: 1, failed: 2 }
 
 /**
- * Replays a run to its end, and finds the time at which the goal was decided: when the probe reached the value that
- * missed an upper bound, or when it was last outside bounds that it had to stay within.
+ * Replays a run to its end, and finds the last time at which the goal came to harm: when a probe that missed an upper
+ * bound last rose, or when it was last outside bounds that it had to stay within.
  */
 function replay(
   lab: AnyLab,
@@ -41,10 +41,12 @@ function replay(
 ): { run: AnyRun; time: Millis } {
   const run = startRun(lab, scenario)
   let decided: Millis | undefined
+  let previous = -Infinity
   const sampled = (time: Millis): void => {
     const value = readVerdictValue(lab, run, goal, time)
-    if (!goal.for) decided = value === missed.value ? (decided ?? time) : undefined
-    else if (!isWithinGoal(goal, value)) decided = time
+    const isWorse = goal.for ? !isWithinGoal(goal, value) : value > previous || isProbeUnfinished(lab, run, goal.probe)
+    if (isWorse) decided = time
+    if (!Number.isNaN(value)) previous = value
   }
   if (goal.for || missed.value > (goal.atMost ?? Infinity)) run.observer = { sampled }
   run.advance({ time: until, event: Infinity })

@@ -63,6 +63,25 @@ test('a verdict marks each goal, and opens the run where it reached the quoted v
   expect(reopensAt(position.time - 1000)).toBeLessThan(reopensAt(position.time))
 })
 
+test.each([
+  ['wasted calls', { openWait: 500 }, 10_000, 41_000],
+  ['a late recovery', { openWait: 20_000 }, 45_000, 70_000],
+])('a verdict on %s opens the run while the breaker is not closed', (_, changes, from, to) => {
+  const { lab, check } = open('circuit-breaker', 'outage')
+  const { scenario, position } = check(changes).run!
+  const run = runToCondition(lab, scenario, { at: position.time }, position.time)!
+  expect(position.time).toBeGreaterThan(from)
+  expect(position.time).toBeLessThan(to)
+  expect(run.world.audit.state).not.toBe('closed')
+})
+
+test('a drawn breaker’s recovery timeout is limited like the built-in one’s', () => {
+  const { lab, check } = open('circuit-breaker', 'outage')
+  const design = lab.designSlot.reference
+  expect(check({ design, openWait: 7000 }).met[2]).toBe(false)
+  expect(check({ design, openWait: 3500 }).met[2]).toBe(true)
+})
+
 test('a miss with other settings than the controls quotes the run instead of the challenge', () => {
   expect(open('circuit-breaker', 'outage').check({ countsTimeouts: false }).text).toMatch(/^At \d\d:/)
 })

@@ -42,6 +42,7 @@ function entered({ world, params: { backend }, now }: BreakerSight, state: Desig
   if (audit.state === 'closed') recordRecovery(world, now)
   if (audit.state === 'closed' && before !== 'closed' && backend !== 'up') incrementDesignCounter(world, 'earlyCloses')
   if (audit.state !== 'open' || before === 'open') return
+  world.milestones.designOpenedAt = now
   totals[before === 'closed' ? 'opens' : 'reopens'] += 1
   if (before === 'closed' && backend === 'up') totals.falseOpens += 1
 }
@@ -126,6 +127,9 @@ export function admitByDesign(world: BreakerWorld, ctx: BreakerContext, call: nu
   }
   if (!override) countDecision(world, answer)
   if (answer === 'reject') {
+    const { milestones } = world
+    if (audit.state === 'open')
+      milestones.longestWait = Math.max(milestones.longestWait, ctx.now - milestones.designOpenedAt)
     if (ctx.params.backend === 'up') {
       incrementDesignCounter(world, 'needless')
       designDriver.blame(world, ctx, 'needless')

@@ -99,8 +99,10 @@ export interface BreakerMilestones {
   returnedAt: Millis
   recovery: Millis
   maxRecovery: Millis
-  /** The built-in breaker's longest recovery timeout so far, including backoff and jitter. */
+  /** The longest recovery timeout so far, including backoff and jitter. For a design, how long it rejected calls while open. */
   longestWait: Millis
+  /** When the user's design last opened. */
+  designOpenedAt: Millis
   /** Time of the scheduled timer event. */
   timer: Millis
 }
@@ -163,6 +165,7 @@ const createMilestones = (): BreakerMilestones => ({
   recovery: NEVER,
   maxRecovery: NEVER,
   longestWait: 0,
+  designOpenedAt: 0,
   timer: NEVER,
 })
 
