@@ -1,5 +1,6 @@
 import { ChevronsLeft, Ellipsis, FlagTriangleRight, RotateCcw } from 'lucide-react'
 import { useState } from 'react'
+import type { Millis } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { openDialog } from '../../state/dialogs.ts'
 import { restartRun } from '../../state/run.ts'
@@ -18,10 +19,12 @@ interface PlaybackBarProps {
   readonly simple?: boolean
   /** Adds the transition buttons to a simple bar, if a diagram is shown. */
   readonly steps?: boolean
+  /** The planned end of the run. */
+  readonly until?: Millis | undefined
 }
 
 /** The bar at the bottom of a lab. */
-export function PlaybackBar({ lab, compact, simple = false, steps = false }: PlaybackBarProps) {
+export function PlaybackBar({ lab, compact, simple = false, steps = false, until }: PlaybackBarProps) {
   const hasDiagram = useVisibleDiagram((state) => state.diagram !== undefined)
   const [isUnfolded, setUnfolded] = useState(false)
   // Stepping through single events is rare with a whole system, so the builder offers those controls on request.
@@ -51,7 +54,7 @@ export function PlaybackBar({ lab, compact, simple = false, steps = false }: Pla
       <div className="playback-time">
         {!simple && <SpeedSelect />}
         <Clock />
-        <Timeline lab={lab} compact={compact} editable={!compact && !simple} />
+        <Timeline lab={lab} compact={compact} editable={!compact && !simple} until={until} />
         {isFull && (
           <TransportButton
             label="Schedule a fault"

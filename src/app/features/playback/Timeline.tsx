@@ -1,6 +1,6 @@
 import { Undo2 } from 'lucide-react'
 import { useRef } from 'react'
-import { formatTimestamp } from '../../../base/units.ts'
+import { formatTimestamp, type Millis } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { neededRunLength } from '../../../scenario/run-length.ts'
 import { useWidth } from '../../../view/use-width.ts'
@@ -20,6 +20,8 @@ interface TimelineProps {
   readonly compact: boolean
   /** Whether scheduled actions can be dragged. Otherwise the timeline only seeks. */
   readonly editable: boolean
+  /** The planned end of the run. The timeline fits it until the run passes it. */
+  readonly until?: Millis | undefined
 }
 
 /** The run's timeline, for seeking and for moving scheduled actions. */
@@ -35,7 +37,7 @@ export function Timeline(props: TimelineProps) {
   )
 }
 
-function Strip({ lab, compact, editable, width }: TimelineProps & { readonly width: number }) {
+function Strip({ lab, compact, editable, until, width }: TimelineProps & { readonly width: number }) {
   const frame = useSession((state) => state.frame)
   const detail = useSession((state) => state.detail)
   const view = useSession((state) => state.view)
@@ -45,10 +47,13 @@ function Strip({ lab, compact, editable, width }: TimelineProps & { readonly wid
   if (!frame) return <div style={{ height: getTimelineHeight(compact) }} />
   const { position, end } = frame
   const rewound = end.time > position.time
-  const total = getTimelineLength(
-    Math.max(end.time, stepEnd ?? frame.scenario.acts.at(-1)?.at ?? 0),
-    stepEnd ?? Math.max(200 * lab.sampleInterval, neededRunLength(lab, frame.params)),
-  )
+  const total =
+    until !== undefined && end.time <= until
+      ? until
+      : getTimelineLength(
+          Math.max(end.time, stepEnd ?? frame.scenario.acts.at(-1)?.at ?? 0),
+          stepEnd ?? Math.max(200 * lab.sampleInterval, neededRunLength(lab, frame.params)),
+        )
   const strip = (
     <StateStrip
       lab={lab}
@@ -59,7 +64,9 @@ function Strip({ lab, compact, editable, width }: TimelineProps & { readonly wid
       total={total}
       view={view}
       {...(stopped && { breakpoints: [position.time] })}
-      {...(rewound && !stopped && { notes: ['already played: a change replaces this part', 'already played'] })}
+      {...(editable &&
+        rewound &&
+        !stopped && { notes: ['already played: a change replaces this part', 'already played'] })}
       width={width}
       phone={compact}
       onSeek={seek}

@@ -104,7 +104,13 @@ function TaskScreen({ lab, task, item, shared, checks }: TaskScreenProps) {
       </main>
       <div className="workbench-footer">
         {running && (
-          <PlaybackBar lab={running} compact={stacked} simple steps={!stacked && task.kind !== 'challenge'} />
+          <PlaybackBar
+            lab={running}
+            compact={stacked}
+            simple
+            steps={!stacked && task.kind !== 'challenge'}
+            until={task.kind === 'challenge' ? task.challenge.until : undefined}
+          />
         )}
       </div>
       {versions.dialog}
