@@ -60,6 +60,10 @@ for (const viewport of [
     await button(page, 'Check').click()
     await expect(link(page, /^Next challenge/)).toBeInViewport({ ratio: 1 })
     await expect(button(page, /^Lab: 1 of \d+ done/)).toBeVisible()
+    await timeout.fill('9 s')
+    await timeout.press('Enter')
+    await button(page, 'Restore my passing answer').click()
+    await expect(link(page, /^Next challenge/)).toBeInViewport({ ratio: 1 })
     expect(errors).toEqual([])
   })
 }

@@ -1,10 +1,13 @@
 import { useEffect } from 'react'
-import { formatTimestamp } from '../../../../base/units.ts'
+import { formatTimestamp, type Millis } from '../../../../base/units.ts'
 import { isSameAnswer } from '../../../../scenario/same-answer.ts'
 import { readPassingAnswer } from '../../../../scenario/saved-answer.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
+import { STACKED_LAYOUT_QUERY } from '../../../state/panels.ts'
 import { useProgress } from '../../../state/progress.ts'
+import { useSession } from '../../../state/session.ts'
 import { LoadError } from '../../../ui/LoadError.tsx'
+import { useMediaQuery } from '../../../ui/use-media.ts'
 import { NextStepLink } from '../../sequence/SequenceMenu.tsx'
 import type { SequenceItem } from '../../sequence/sequence.ts'
 import type { AttemptProps } from './TaskBrief.tsx'
@@ -72,15 +75,15 @@ const focusCheck = ({ currentTarget }: React.MouseEvent): void =>
   currentTarget.parentElement?.querySelector<HTMLElement>('.task-actions > button')?.focus()
 
 /** The way back after a solved task has been edited. */
-function PassingAnswerButton({ attempt: { lab, task, answer, source, replace } }: AttemptProps) {
+function PassingAnswerButton({ attempt: { lab, task, answer, source, restore } }: AttemptProps) {
   const solution = readPassingAnswer(lab, task, useProgress(({ labs }) => labs[lab.id]) ?? {})
   if (!solution || source !== 'own' || isSameAnswer(solution, answer)) return null
-  const restore = (event: React.MouseEvent): void => {
+  const onClick = (event: React.MouseEvent): void => {
     focusCheck(event)
-    replace(solution)
+    restore(solution)
   }
   return (
-    <button type="button" className="task-moment" onClick={restore}>
+    <button type="button" className="task-moment" onClick={onClick}>
       Restore my passing answer
     </button>
   )
@@ -120,12 +123,20 @@ function Verdict({ attempt: { task, verdict, source, show } }: AttemptProps) {
       <p>{passed && source !== 'own' ? 'It counts as solved once you keep it as your answer.' : text}</p>
       {evidence && <p className="task-scenario">{evidence}</p>}
       {tested && <p className="task-scenario">The run shown tests only “{tested.title}”.</p>}
-      {!passed && run && (
-        <button type="button" className="task-moment" onClick={showFailure}>
-          Show the run at {formatTimestamp(run.position.time)}
-        </button>
-      )}
+      {!passed && run && <MomentButton time={run.position.time} onClick={showFailure} />}
     </div>
+  )
+}
+
+/** Leads back to the moment that decides a verdict. While that is on screen, there is nowhere to go. */
+function MomentButton({ time, onClick }: { readonly time: Millis; readonly onClick: () => void }) {
+  const isThere = useSession(({ frame }) => frame?.position.time === time)
+  // On a phone, the button also scrolls to the run.
+  const isShown = !useMediaQuery(STACKED_LAYOUT_QUERY) && isThere
+  return (
+    <button type="button" className="task-moment" aria-disabled={isShown} onClick={isShown ? undefined : onClick}>
+      {isShown ? 'Showing' : 'Show'} the run at {formatTimestamp(time)}
+    </button>
   )
 }
 

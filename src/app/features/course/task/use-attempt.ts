@@ -56,6 +56,8 @@ export interface Attempt {
   readonly keep: () => void
   /** Makes an answer the learner's own, and shows it. */
   readonly replace: (answer: TaskAnswer) => void
+  /** Like `replace`, and checks the answer, so that its verdict returns with it. */
+  readonly restore: (answer: TaskAnswer) => void
 }
 
 /** Marks any text of a coding task as code, so that the worker loads the sandbox for it. */
@@ -124,10 +126,18 @@ function useHelp(lab: AnyLab, task: CourseTask, source: Attempt['source'], view:
   return { hints, setHints, showsReference, toggleReference }
 }
 
-/** Calls a function once, after the first render, if it is set then. */
-function useOnOpen(action: (() => void) | undefined): void {
-  const first = useRef(action)
-  useEffect(() => first.current?.(), [])
+/** Returns a function that replaces the answer, and checks it once it is rendered. `atOnce` also checks the first answer. */
+function useRestore(replace: Attempt['replace'], check: () => void, atOnce: boolean): Attempt['restore'] {
+  const isDue = useRef(atOnce)
+  useEffect(() => {
+    if (!isDue.current) return
+    isDue.current = false
+    check()
+  })
+  return (answer) => {
+    isDue.current = true
+    replace(answer)
+  }
 }
 
 /** Holds the answer to a task, saves it, and checks it on request or if `checks` is set. `shared` is the answer from a link. */
@@ -174,7 +184,7 @@ export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | u
     replaceAnswer(lab, task, next)
     view(undefined)
   }
-  useOnOpen(checks ? check : undefined)
+  const restore = useRestore(replace, check, checks)
   const help = useHelp(lab, task, source, view)
   const keep = (): void => {
     replace(answer)
@@ -182,5 +192,6 @@ export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | u
     setChecked(checked)
   }
   const isChecking = job.running || (checked?.identity === identity && !verdict)
-  return { lab, task, answer, source, verdict, job, isChecking, change, check, view, keep, replace, ...run, ...help }
+  const actions = { change, check, view, keep, replace, restore }
+  return { lab, task, answer, source, verdict, job, isChecking, ...actions, ...run, ...help }
 }
