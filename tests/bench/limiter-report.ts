@@ -123,11 +123,9 @@ function printPeers(found: readonly Peer[], results: Results, effort: Effort): v
   ])
   console.log(
     '\nAll read the times of the arrivals in place of the wall clock (Date.now and performance.now are ' +
-      'replaced), which ' +
-      'spares them\nreading it. bottleneck’s pauses of 0 ms are made microtasks, its heartbeat is called ' +
-      'as each window ' +
-      'ends, and it decides\nfewer requests. “mismatch” marks one that does not admit as many of its ' +
-      'arrivals as Setpoint.',
+      'replaced), which spares them\nreading it. bottleneck’s pauses of 0 ms are made microtasks, ' +
+      'its heartbeat is called as each window ends, and it decides\nfewer requests. ' +
+      '“mismatch” marks one that does not admit as many of its arrivals as Setpoint.',
   )
   if (results.has('buckets')) console.log(yardstick(results))
   const missing = new Set(peers.filter((peer) => !found.includes(peer)).map(({ name }) => `- ${notInstalled(name)}`))
@@ -140,8 +138,8 @@ function yardstick(results: Results): string {
   const bare = times('bareBucket')
   const [many, one] = times('buckets').map((time, index) => `${(time / (bare[index] as number)).toFixed(1)}×`)
   return (
-    'limiter is little more than the rule itself: the bare rule, which tells neither what remains nor ' +
-    'how long to wait,' +
+    'limiter is little more than the rule itself: ' +
+    'the bare rule, which tells neither what remains nor how long to wait,' +
     `\nis ${many} (100 keys) and ${one} (one key) as fast as limiter. No token bucket can come far above that ratio.`
   )
 }

@@ -10,7 +10,7 @@ import { type Entry, roundUp, writeInline, writeTime } from './values.ts'
 
 /** Timeouts and capacity leave room for this multiple of the usual latency or load. */
 const HEADROOM = 6
-/** Service visits per second. The traffic is as low as this allows, because a drill takes many runs. */
+/** The target for requests per second, summed over all services. It is low because creating a drill takes many runs. */
 const VISITS = 25
 const RARE_RATE = 1
 /** A learner reads the figures of single seconds, which needs more traffic. These are requests per second. */

@@ -45,9 +45,9 @@ export const BUDGETS = { generated: 900_000, own: 20_000_000 }
 const RELAXED_FROM = { weakness: 0.25, size: 0.6 }
 /** The most systems of a seed, triggers of a generated system, and weaknesses of a trigger. */
 const TRIED = { systems: 40, triggers: 3, weaknesses: 10 }
-/** A system with headroom absorbs these with nearly any weakness, so they get only a few tries. */
+/** These kinds of trigger rarely cause an outage in a system with headroom, so fewer weaknesses are tried with them. */
 const MILD = { kinds: ['flush', 'burst'], weaknesses: 3 }
-/** The most triggers of a user's system, and weaknesses of each. */
+/** In a user's own system, the search tries at most this many triggers, and this many weaknesses for each trigger. */
 const TRIED_IN_OWN = 40
 
 /** The trigger starts after the first, lasts for the second, and the run lasts for the third number of paces. */

@@ -91,7 +91,10 @@ function configure(input: string, current: string, target: string): Promise<Impo
   return { failed: `The system has no service or call ${quote(target)}. ${suggest(target, keys)}` }
 }
 
-/** The importer of the CLI and the API: it merges the files without a target, and then applies the others. */
+/**
+ * Imports files for the CLI and the API. Files without a `target` are merged into one system. Each file with a `target`
+ * is then applied as configuration to that part of the system.
+ */
 export async function importFiles(
   files: readonly SpecFile[],
   { current, omit = [], ...reading }: SpecImportOptions,

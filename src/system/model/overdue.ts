@@ -5,7 +5,7 @@ import { expectedLatencies } from './expected.ts'
 import type { Plan } from './plan.ts'
 import type { SystemWorld } from './world.ts'
 
-/** No request is overdue by its age alone before this. */
+/** The minimum age at which a request counts as overdue. One that is blocked by a cut link can be overdue sooner. */
 export const MIN_OVERDUE_AGE: Millis = 5000
 
 /** The latency above which a response to a traffic source is late. */

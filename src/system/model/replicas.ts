@@ -24,7 +24,7 @@ export function dropRequests(world: SystemWorld, service: ServicePlan, slot: num
   for (let row = 0; row < calls.held.length; row += 1) {
     if (calls.service[row] !== index || (calls.held[row]! & HELD_BY_SERVICE) === 0) continue
     const phase = calls.phase[row]
-    // The last of these phases is that of a probe on a separate port.
+    // A health probe on a separate port uses no worker, and waits in the phase `AWAITING_DOWNSTREAM`.
     if (phase === PROCESSING || phase === HOLDING_WORKER || phase === AWAITING_DOWNSTREAM)
       ctx.kit.respond(world, row, CONNECTION_ERROR, ctx)
   }

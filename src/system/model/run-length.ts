@@ -14,7 +14,7 @@ const OUTCOMES = 20
 const GENERATIONS = 5
 const FIRST_SECONDS: Millis = 10_000
 const MIN_TIME: Millis = 30_000
-/** These keep a run affordable. Each simulated second is measured, even if nothing happens in it. */
+/** Limits on the cost of a run. Time needs its own limit, because even an idle simulated second must be measured. */
 const MAX_REQUESTS = 100_000
 const MAX_TIME: Millis = 24 * 3_600_000
 

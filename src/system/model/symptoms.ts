@@ -82,7 +82,7 @@ export function listUpstreamEdges({ edges }: Plan, service: number): readonly Ed
 
 interface Retries {
   readonly edge: EdgePlan
-  /** Of the edge's attempts. */
+  /** The fraction of the edge's attempts that are retries. */
   readonly ratio: number
   /** The service has no fault and completes more requests than the clients send, yet it has a queue. */
   readonly sustainsOverload: boolean

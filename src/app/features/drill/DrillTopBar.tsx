@@ -14,7 +14,7 @@ interface DrillTopBarProps {
   readonly onShare: () => void
 }
 
-/** The place in the course, the progress, and the way to another drill. */
+/** The drill page's header: a link back to the course, the learner's progress and a menu that starts another drill. */
 export function DrillTopBar({ level, compact, onShare }: DrillTopBarProps) {
   const progress = describeTopics(useProgress())
   const items = drillLevels.map((each) => ({

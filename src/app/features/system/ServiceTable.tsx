@@ -36,7 +36,7 @@ function ServiceRow({ isSelected, service }: { readonly isSelected: boolean; rea
   )
 }
 
-/** The last second's figures for every service and queue of a system, with the bottleneck first, or else all `byName`. */
+/** The last second's figures for every service and queue. The bottleneck comes first, unless `byName` sorts by name. */
 export default function ServiceTable({ byName = false }: { readonly byName?: boolean }) {
   const data = useGraphData(useSession((state) => state.labView) ?? '')
   const selected = useSelectedScope()

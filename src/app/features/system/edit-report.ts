@@ -8,7 +8,7 @@ interface Failures {
   readonly count: number
 }
 
-/** During playback, the counts are up to this much older or newer than the position. */
+/** Two failure counts this close in time cover the same period. During playback, a count can lag or lead this much. */
 const SAME_TIME: Millis = 500
 
 export const readFailures = ({ detail }: Session): Failures | undefined =>

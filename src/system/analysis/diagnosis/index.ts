@@ -12,7 +12,10 @@ import { CauseSearch } from './search.ts'
 
 // The diagnosis is part of the world, so that it is the same after a seek and changes only between seconds.
 
-/** A cause is shown from this score, then gets the maximum, and is shown until its score has fallen to 0. */
+/**
+ * A suspected cause gains a point in each second that it is found, and loses one otherwise. At this score it is shown
+ * and jumps to `MAX_SCORE`, so that it does not flicker. It is dropped at 0, or when a new cause replaces it.
+ */
 const CONFIRMED = 2
 const MAX_SCORE = 4
 /** The diagnosis is cleared after this many seconds without a symptom. */

@@ -74,7 +74,8 @@ export const countOutdated = ({ outdated }: Yardstick, run: Curves, at: number):
 /** Reads the harm that was done between two samples. */
 export function readHarmBetween(yardstick: Yardstick, run: Curves, from: number, to: number): Harm {
   const { stuckReplicas = Infinity, workloads } = yardstick
-  // Slower probes postpone the moment at which a rollout counts as stalled.
+  // Slower health probes only delay the report of a stall, so a rollout that leaves as many outdated replicas as in
+  // the incident also counts as stalled.
   const isStuck = countOutdated(yardstick, run, to) >= stuckReplicas
   const stalled = run('stalledReplicas')[to] || (isStuck ? stuckReplicas : 0)
   return readHarm(workloads, (probe) => (probe === 'stalledReplicas' ? stalled : run(probe)[to]! - run(probe)[from]!))

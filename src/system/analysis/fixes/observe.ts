@@ -11,7 +11,7 @@ const MIN_WATCH: Millis = 60_000
 /** The harm has ended once this part of it has been done. A workload is down if it loses this part of its work. */
 const NEARLY_ALL = 0.95
 
-/** With less work in all, a run cannot tell a fix from a delay of the harm. */
+/** The fewest requests and messages, useful or lost, that show whether a change prevents the harm or only delays it. */
 const MIN_WORK = 100
 
 /** The unchanged system on one seed, with and without its faults. */

@@ -105,7 +105,10 @@ function readRun({ response }: WeakPointSearch, sampled: Curves) {
 
 type Reading = ReturnType<typeof readRun>
 
-/** The work that a run lost beyond its baseline, out of the baseline's work, so that a spike cannot dilute its own harm. */
+/**
+ * Returns how much more work a run lost than its baseline. The share is relative to the baseline's total work, because
+ * a traffic spike raises the run's own total and would make its loss look smaller.
+ */
 function addedHarm({ response }: WeakPointSearch, run: Reading, baseline: Reading): Harm {
   const added = (probe: string): number => Math.max(0, run.final(probe) - baseline.final(probe))
   return readHarm(response.workloads, (probe) => {

@@ -63,7 +63,8 @@ function foldRetries(uses: readonly Use[]): void {
       ),
     )
   const guessed = chain(() => true)
-  // A loop that ignores errors also calls again after a failure, but not after that of its last call.
+  // A loop that ignores errors looks like a retry, because it also calls again after a failure. It is recognised by a
+  // failed call that is not repeated, in a caller that still succeeds.
   const ignoring = guessed.filter(
     (chains, index) =>
       chains.length > 1 &&

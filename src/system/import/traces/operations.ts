@@ -60,7 +60,7 @@ export function splitCommands(visits: readonly Visit[]): void {
   }
 }
 
-/** Renames the rare operations of each service to one. Returns how many it grouped, by service. */
+/** Merges each service's rare operations into one, `OTHER`, by changing `visits`. Returns their number by service. */
 export function groupRareOperations(visits: readonly Visit[]): ReadonlyMap<string, number> {
   const services = groupBy(visits, ({ service }) => service)
   const most = Math.max(2, Math.min(MAX_PER_SERVICE, Math.floor(MAX_TOTAL / services.size)))

@@ -7,7 +7,7 @@ import { groupBy, mean } from './statistics.ts'
 export interface PatternTimes {
   /** For each pattern: its mean time divided by that of all requests. */
   readonly factors: readonly number[]
-  /** The standard deviation between the patterns, without what chance explains. */
+  /** The standard deviation of the patterns' mean times, corrected for sampling noise. */
   readonly spread: Millis
   /** The coefficient of variation within the patterns. */
   readonly variation: number

@@ -17,7 +17,7 @@ import type { ServiceSpec, SystemSpec } from '../../format/types.ts'
 import { sourceRate } from '../../mechanisms/closed-loop/settings.ts'
 import { Draft } from './draft.ts'
 
-/** Guessed limits leave this much room, so that they cause no queueing and no autoscaling by themselves. */
+/** Guessed limits are sized for this utilisation, so that a guess alone causes neither queueing nor autoscaling. */
 const UTILISATION = 0.25
 const MAX_CPU_TIME: Millis = 1
 

@@ -124,7 +124,8 @@ export const startupFormat: ServiceFormat<Omit<ProbeSpec, 'successThreshold'>> =
   },
   warnings: (service, { getsMessages }) => [
     ...findIneffective(service, 'startupProbe'),
-    // A consumer takes messages as soon as it listens, and a stale endpoint can send requests to a restarted replica.
+    // The port does matter if work can arrive before the probe passes: a consumer takes messages as soon as it listens,
+    // and a stale endpoint can send requests to a restarted replica.
     (service.startupProbe as ProbeSpec).separatePort &&
       service.workers < UNLIMITED &&
       !getsMessages &&

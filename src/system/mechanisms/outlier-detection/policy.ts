@@ -92,7 +92,7 @@ export function reportToOutliers(
   if (Number.isNaN(outliers.sweepAt)) scheduleSweep(world, client, edge, ctx)
 }
 
-/** Ends a caller's expired ejections. The sweep of a process that has ended finds no state, or one with another sweep. */
+/** Ends a caller's expired ejections. Ignores a sweep that was scheduled by a process that has since ended. */
 export function sweepOutliers(world: SystemWorld, event: SweepEvent, ctx: SystemContext): void {
   const client = world.edges[event.edge]!.clients[event.slot]
   const outliers = client?.outliers

@@ -8,10 +8,12 @@ interface Outcomes {
   /** Messages that were processed, and those that were dead-lettered or came from outside and were rejected. */
   processed: number
   lost: number
-  /** Deliveries that began, and those that were repeats, failed, or were running when their message timed out. */
+  /** Deliveries that began. `repeated`, `failed` and `expired` also count deliveries. */
   delivered: number
+  /** Redeliveries of a message. */
   repeated: number
   failed: number
+  /** Deliveries that were still running when the visibility timeout expired. */
   expired: number
   /** Deliveries that were killed, and those that succeeded after another had. */
   killed: number

@@ -4,7 +4,7 @@ const SERVICE_SUFFIX = /(?<=.{2})[-_. ]?(?:service|svc)$/i
 /** A prefix is dropped if this share of the titles have it. */
 const COMMON_SHARE = 0.7
 
-/** Shortens titles by what says least: a prefix that most of them share, and “service”. They stay distinct. */
+/** Drops a prefix that most titles share, and the suffix “service”. Titles that would become equal are kept whole. */
 export function shortenTitles(titles: readonly string[]): ReadonlyMap<string, string> {
   const prefixes = titles.map((title) => /^[^-_. ]+[-_. ](?=\D)/.exec(title)?.[0])
   const common = prefixes.find(

@@ -103,7 +103,7 @@ export function labelSize({ breakers, from, isAsync, note }: CallData): Size {
 /** The lines of a call's label that fit its room. The label of a cause gives the reason instead of figures. */
 export function fitLabel(call: CallData, { width, height }: Size): readonly string[] {
   if (call.role.kind === 'cause') return wrap(describeRole(call), width, Math.floor(height / LINE_HEIGHT))
-  // The arrow shows a cut link.
+  // A traffic source's label is too narrow for “link cut”, which its arrow already shows.
   if (call.from === undefined && call.note === undefined)
     return [formatRate(call), ...(describeRetries(call)?.split(' ') ?? [])]
   return describeCall(call).flatMap((line) => (line === call.note ? wrap(line, width, MAX_NOTE_LINES) : line))

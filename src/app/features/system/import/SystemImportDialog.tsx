@@ -84,7 +84,10 @@ const describesServices = ({ files, text }: Input): boolean => files.length > 0 
 
 const identify = ({ name, size }: File): string => `${name} ${size}`
 
-/** Returns the change that adds files to the input. Configuration files on their own replace its text instead. */
+/**
+ * Reads files and returns a function that adds them to the dialog's input. If they describe no services and the input
+ * has no files yet, they are treated as configuration, and their contents replace the input's text.
+ */
 async function addFiles(added: readonly File[]): Promise<(input: Input) => Input> {
   const isLarge = added.reduce((sum, { size }) => sum + size, 0) > MAX_IMPORT_LENGTH
   const texts = isLarge ? [] : await Promise.all(added.map((file) => readFiles([file]))).catch(() => undefined)
