@@ -207,8 +207,7 @@ export const breakerMachine = defineMachine({
       to: 'closed',
       label: 'presumed<br/>healthy',
       description:
-        'Too few probes completed before the half-open timeout, and the breaker is configured to close in that ' +
-        'case.',
+        'Too few probes completed before the half-open timeout, and the breaker is configured to close in that case.',
       numbers: ['stayed:ms', 'longest:ms'],
       rule: 'half-open for {stayed} ≥ timeout {longest}',
       message: 'Half-open timed out after {stayed}: the breaker closed',

@@ -8,8 +8,8 @@ export const backendMachine = defineMachine({
     used: {
       label: 'Available',
       description:
-        'The load balancer may select this backend, whether or not it is healthy. A circuit breaker calls this ' +
-        'state Closed.',
+        'The load balancer may select this backend, whether or not it is healthy. ' +
+        'A circuit breaker calls this state Closed.',
       tone: 'fine',
     },
     passedOver: {
@@ -20,8 +20,7 @@ export const backendMachine = defineMachine({
     onTrial: {
       label: 'Probing',
       description:
-        'One request at a time tests whether the backend has recovered. A circuit breaker calls this state ' +
-        'Half-open.',
+        'One request at a time tests whether the backend has recovered. A circuit breaker calls this state Half-open.',
       tone: 'caution',
     },
     usedAnyway: {
@@ -71,8 +70,8 @@ export const backendMachine = defineMachine({
       to: 'used',
       label: 'ejection ends',
       description:
-        'A periodic sweep ends the ejection without probing. Changing the health check type also restores every ' +
-        'backend.',
+        'A periodic sweep ends the ejection without probing. ' +
+        'Changing the health check type also restores every backend.',
       message: 'Backend {backend} returned to the pool without a probe',
       tone: 'fine',
     },

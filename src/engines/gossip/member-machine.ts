@@ -31,8 +31,7 @@ export const memberMachine = defineMachine({
     unknown: {
       label: 'Unknown',
       description:
-        'The member is not in the observer’s list: it has not been discovered yet, or its entry was reaped ' +
-        '(deleted).',
+        'The member is not in the observer’s list: it has not been discovered yet, or its entry was reaped (deleted).',
       tone: 'plain',
     },
   },
@@ -124,8 +123,8 @@ export const memberMachine = defineMachine({
       to: 'dead',
       label: 'phi',
       description:
-        'The heartbeat is so overdue, compared with past intervals, that the suspicion level phi reached its ' +
-        'threshold.',
+        'The heartbeat is so overdue, compared with past intervals, ' +
+        'that the suspicion level phi reached its threshold.',
       numbers: ['member', 'observer', 'silent:ms', 'phi'],
       rule: 'phi {phi} ≥ threshold {phiThreshold} after {silent} without a heartbeat',
       message: 'Node {observer} declares node {member} dead: phi is {phi} after {silent} without a heartbeat',

@@ -62,8 +62,7 @@ export const mergeReasons = {
   conflict: {
     label: 'conflict',
     description:
-      'The versions are equal but the states differ. Version numbers cannot break the tie, so the local entry is ' +
-      'kept.',
+      'The versions are equal but the states differ. Version numbers cannot break the tie, so the local entry is kept.',
   },
   suspected: {
     label: 'downgraded to suspect',

@@ -8,15 +8,13 @@ export const containerMachine = defineMachine({
     waiting: {
       label: 'Waiting',
       description:
-        'No process is running. The container is waiting for its first start or for its restart backoff to ' +
-        'expire.',
+        'No process is running. The container is waiting for its first start or for its restart backoff to expire.',
       tone: 'idle',
     },
     starting: {
       label: 'Starting',
       description:
-        'The process is running, but its startup probe has not succeeded. Liveness and readiness probes are ' +
-        'suspended.',
+        'The process is running, but its startup probe has not succeeded. Liveness and readiness probes are suspended.',
       tone: 'caution',
     },
     unready: {
@@ -69,8 +67,8 @@ export const containerMachine = defineMachine({
       to: 'unready',
       label: 'not ready',
       description:
-        'The readiness probe reached its failure threshold. The container stops receiving traffic but is not ' +
-        'restarted.',
+        'The readiness probe reached its failure threshold. ' +
+        'The container stops receiving traffic but is not restarted.',
       numbers: ['container', 'inRow', 'needed'],
       rule: 'consecutive failures {inRow} ≥ failure threshold {needed}',
       message: 'Container {container} is taken out of rotation: {inRow} readiness failures in a row',

@@ -36,8 +36,7 @@ export const electionMachine = defineMachine({
         releasing: {
           label: 'Releasing',
           description:
-            'The leader releases the Lease. If it missed the renew deadline, it keeps working until the release ' +
-            'ends.',
+            'The leader releases the Lease. If it missed the renew deadline, it keeps working until the release ends.',
         },
       },
     },
@@ -146,8 +145,7 @@ export const electionMachine = defineMachine({
       numbers: ['client', 'leader', 'left:ms'],
       rule: 'client {leader} holds the Lease; {left} until the old leader’s renew deadline',
       message:
-        'Client {client} saw that client {leader} is leader, but keeps working for {left} until its renew ' +
-        'deadline',
+        'Client {client} saw that client {leader} is leader, but keeps working for {left} until its renew deadline',
       tone: 'failed',
     },
     fails: {

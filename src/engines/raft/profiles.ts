@@ -52,8 +52,8 @@ export const raftProfiles = {
   sentinelReplica: {
     label: 'Sentinel, min-replicas-to-write 1',
     help:
-      'An isolated master stops accepting writes unless it still has a replica. Real Redis stops only after 10 s ' +
-      'of lag.',
+      'An isolated master stops accepting writes unless it still has a replica. ' +
+      'Real Redis stops only after 10 s of lag.',
     impliedParams: { ...sentinel, copiesNeeded: 2 },
   },
   kafka: {
@@ -64,8 +64,8 @@ export const raftProfiles = {
   kafkaAll: {
     label: 'Kafka, acks=all',
     help:
-      'Sets min.insync.replicas to a majority. Real Kafka waits for all in-sync replicas and elects leaders only ' +
-      'among them.',
+      'Sets min.insync.replicas to a majority. ' +
+      'Real Kafka waits for all in-sync replicas and elects leaders only among them.',
     impliedParams: { ...kafka, copiesNeeded: 3 },
   },
   none: {

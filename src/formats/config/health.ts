@@ -33,8 +33,8 @@ export function activeCheckOf({ fields }: Cluster): ActiveCheck | undefined {
       ...noticeIf(second, 'There are several health checks. The first was imported.'),
       ...noticeIf(
         http && !fieldOf(http, 'retriableStatuses'),
-        'Without retriable_statuses, Envoy marks a host unhealthy after a single 503. The simulation counts it ' +
-          'as one failure.',
+        'Without retriable_statuses, Envoy marks a host unhealthy after a single 503. ' +
+          'The simulation counts it as one failure.',
       ),
     ],
   }

@@ -185,8 +185,8 @@ const overshootLimit: Theory = {
   law: 'no overshoot while k ≤ dᵈ ÷ (d + 1)ᵈ⁺¹',
   source: 'Double root of λᵈ⁺¹ = λᵈ − k; in continuous time k τ ≤ 1 ÷ e',
   pitfall:
-    'A stable loop can still overshoot. Between this gain and the critical gain, every change causes a damped ' +
-    'oscillation.',
+    'A stable loop can still overshoot. ' +
+    'Between this gain and the critical gain, every change causes a damped oscillation.',
   ...shared,
   y: { label: 'Gain k' },
   expected: (at) => maxGainWithoutOvershoot(delayOf(at)),
@@ -200,8 +200,7 @@ const tuned: Theory = {
   law: 'PID gain = 0.6 · critical gain (0.5 for P, 0.45 for PI)',
   source: 'Ziegler, Nichols, Transactions of the ASME 64, 1942',
   pitfall:
-    'This tuning targets quarter-amplitude decay, which is too aggressive for instances that take minutes to ' +
-    'start.',
+    'This tuning targets quarter-amplitude decay, which is too aggressive for instances that take minutes to start.',
   ...shared,
   y: { label: 'PID gain' },
   expected: (at) => 0.6 * gainLimit(delayOf(at)),

@@ -154,8 +154,7 @@ const controlLaw: Theory = {
   law: 'tₙ = Σ interval ÷ √k for k = 1 … n: the nth drop after the first, while waits stay above the target',
   source: 'RFC 8289, Controlled Delay Active Queue Management, 2018',
   pitfall:
-    'The drop rate grows only with the square root of the count, so CoDel is slow to control unresponsive ' +
-    'senders.',
+    'The drop rate grows only with the square root of the count, so CoDel is slow to control unresponsive senders.',
   x: { name: 'n', label: 'Drops after the first n', min: 1, max: 20, whole: true },
   y: { label: 'Time since the first drop, ms' },
   curves: [{ interval: 100 }, { interval: 50 }],

@@ -11,8 +11,8 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'Failing fast',
     watch: 'Watch the backend that fails fastest.',
     description:
-      'From 3 s, backend 3 fails in 2 ms. It always looks idle, so it attracts half the traffic. Breakers are ' +
-      'enabled at 9 s.',
+      'From 3 s, backend 3 fails in 2 ms. It always looks idle, so it attracts half the traffic. ' +
+      'Breakers are enabled at 9 s.',
     params: { ...unguarded, balance: 'leastConnections' },
     acts: [
       { at: 3000, do: 'break' },
@@ -36,8 +36,8 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'One noisy user',
     watch: 'Watch the global limit reject everyone.',
     description:
-      'From 3 s, one user sends 600 requests per second and exhausts the global limit. A per-user limit is ' +
-      'added at 12 s.',
+      'From 3 s, one user sends 600 requests per second and exhausts the global limit. ' +
+      'A per-user limit is added at 12 s.',
     params: { userRate: 0, globalRate: 480 },
     acts: [
       { at: 3000, do: 'noisy' },
@@ -78,8 +78,8 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'Forged tokens',
     watch: 'Watch forged tokens overload the token check.',
     description:
-      'From 3 s, 1,500 forged tokens arrive per second, each taking 1 ms to verify. A pre-auth IP limit is added ' +
-      'at 13 s.',
+      'From 3 s, 1,500 forged tokens arrive per second, each taking 1 ms to verify. ' +
+      'A pre-auth IP limit is added at 13 s.',
     params: { gateOrder: 'kong', verifyCost: 1 },
     acts: [
       { at: 3000, do: 'forge' },

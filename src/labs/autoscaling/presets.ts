@@ -90,8 +90,7 @@ export const presets: readonly Preset<typeof params>[] = [
     title: '10x load spike',
     watch: 'Watch requests fail while capacity lags.',
     description:
-      'The load is 10x from 1:00 to 4:00. Adding one instance every three minutes is too slow, so most requests ' +
-      'fail.',
+      'The load is 10x from 1:00 to 4:00. Adding one instance every three minutes is too slow, so most requests fail.',
     params: { loadShape: 'spike', rate: 250, peakFactor: 10, period: 60_000, spikeTime: 180_000, maxInstances: 30 },
     acts: [],
     seed: 2,

@@ -110,8 +110,8 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'Abandoned calls',
     watch: 'Watch B and C work on abandoned calls.',
     description:
-      'A times out after 1.5 s and retries once, but B waits 5 s for C. Enabling cancellation at 30 s frees ' +
-      'C’s workers.',
+      'A times out after 1.5 s and retries once, but B waits 5 s for C. ' +
+      'Enabling cancellation at 30 s frees C’s workers.',
     params: {
       arrivalRate: 6.5,
       callTimeout: 1500,

@@ -169,8 +169,8 @@ const budget = defineTheory({
   law: 'calls per second = λ(1 + b) + m while all calls fail, for a budget of b = 20% plus m = 10 retries per second',
   source: 'Derived from Finagle’s RetryBudget',
   pitfall:
-    'A storm ends only if this load is below capacity. For 300 calls per second, that means under 242 requests ' +
-    'per second.',
+    'A storm ends only if this load is below capacity. ' +
+    'For 300 calls per second, that means under 242 requests per second.',
   x: { name: 'rate', label: 'Requests per second, λ', min: 20, max: 300 },
   y: { label: 'Calls per second at C' },
   curves: [{ retries: 3 }],

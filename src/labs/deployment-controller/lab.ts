@@ -63,8 +63,8 @@ const lab = defineLab({
     'Requests are aggregated per second, one per user. Clients do not retry, and the analysis does not see ' +
       'rejected requests.',
     'Pods have no warm-up effects, so the stable version serves as the baseline. Cluster capacity is unlimited.',
-    'A process stops accepting requests at SIGTERM and always finishes those in flight. New endpoints are added ' +
-      'without lag.',
+    'A process stops accepting requests at SIGTERM and always finishes those in flight. ' +
+      'New endpoints are added without lag.',
     'The endpoint removal lag is the same for every pod. A real load balancer’s varies, so rare 502s can remain.',
     'All pods are scraped at the same time, counts are not extrapolated, and queries never fail partially.',
     'Weight changes and Flagger’s detection of a release are instant. Unlike Argo, the model does not wait ' +

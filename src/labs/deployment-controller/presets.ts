@@ -168,8 +168,8 @@ export const rollbackProbabilityCurve: OutcomeCurve<typeof params> = {
   key: 'verdicts',
   title: 'Verdicts',
   message:
-    'Your settings roll back {rolledBack} of good releases (far left). All other points are bad releases that ' +
-    'should not pass.',
+    'Your settings roll back {rolledBack} of good releases (far left). ' +
+    'All other points are bad releases that should not pass.',
   param: 'newErrors',
   values: ({ oldErrors }) => [0, 0.01, 0.02, 0.03, 0.04, 0.05, 0.07, 0.1].map((extra) => oldErrors + extra),
   set: { leakAfter: 0, surprise: false, neverReady: false, crashAfter: 0, slowdown: 1 },

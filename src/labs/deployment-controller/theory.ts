@@ -76,8 +76,7 @@ const peeking = defineTheory({
   law: 'a two-sided test at 5%, repeated after each of k equal batches; the line joins the published values',
   source: 'Armitage, McPherson and Rowe 1969',
   pitfall:
-    'The 5% level holds for one check planned in advance. Repeated indefinitely, the test rejects every good ' +
-    'version.',
+    'The 5% level holds for one check planned in advance. Repeated indefinitely, the test rejects every good version.',
   x: { name: 'k', label: 'Checks', min: 1, max: 10, whole: true },
   y: { label: 'Fraction of good versions rejected' },
   curves: [{}],
@@ -102,8 +101,8 @@ const sprt = defineTheory({
   key: 'sprt',
   title: 'Samples that SPRT needs to reject a bad version',
   law:
-    '((1 − β) ln((1 − β) ÷ α) + β ln(β ÷ (1 − α))) ÷ mean log-likelihood ratio per sample, at twice the good ' +
-    'error rate',
+    '((1 − β) ln((1 − β) ÷ α) + β ln(β ÷ (1 − α))) ÷ mean log-likelihood ratio per sample, ' +
+    'at twice the good error rate',
   source: 'Wald 1945',
   pitfall: 'Real runs take about a tenth longer, because the last error overshoots the bound.',
   x: { name: 'p', label: 'Good error rate', min: 0.01, max: 0.2, log: true },
@@ -158,12 +157,11 @@ const late = defineTheory({
   key: 'late',
   title: 'A fault that begins late: SPRT and CUSUM',
   law:
-    '(bound − sum at onset) ÷ mean log-likelihood ratio per sample, as errors rise from 1% to 4%; CUSUM’s sum is ' +
-    'never negative',
+    '(bound − sum at onset) ÷ mean log-likelihood ratio per sample, as errors rise from 1% to 4%; ' +
+    'CUSUM’s sum is never negative',
   source: 'Page 1954',
   pitfall:
-    'An SPRT that keeps running must first cancel out the evidence from the healthy period. Restart it, or use ' +
-    'CUSUM.',
+    'An SPRT that keeps running must first cancel out the evidence from the healthy period. Restart it, or use CUSUM.',
   x: { name: 'before', label: 'Samples before the fault', min: 0, max: 12_000, whole: true },
   y: { label: 'Samples until detection' },
   curves: [{ cusum: 0 }, { cusum: 1 }],

@@ -72,8 +72,8 @@ const lab = defineLab({
     'Lock services and storage process requests instantly. Only network latency is modelled.',
     'All locks are exclusive. Read locks and semaphores are not modelled.',
     'etcd’s leader changes are modelled, but its consensus protocol is not.',
-    'etcd checkpoints the remaining TTL of long leases every 5 minutes. Here a new leader always restarts the ' +
-      'full TTL.',
+    'etcd checkpoints the remaining TTL of long leases every 5 minutes. ' +
+      'Here a new leader always restarts the full TTL.',
     'A queued client measures its TTL from when it is notified. Its first heartbeat corrects this.',
     'Data values are not modelled. Any write accepted after a newer holder starts working counts as a conflict.',
     'A release is sent once. Real clients may retry it or close their session instead.',

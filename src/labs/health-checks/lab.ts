@@ -66,8 +66,7 @@ const lab = defineLab({
     'Users do not retry, and errors do not affect the arrival rate.',
     'All replicas have the same settings. Rollouts of new versions are not modeled.',
     'The orchestrator detects process exits immediately. Node failures are not modeled.',
-    'Each dependency processes one call at a time. It fails for all services, or for one that is disconnected ' +
-      'from it.',
+    'Each dependency processes one call at a time. It fails for all services, or for one that is disconnected from it.',
   ],
   describeEvent,
 })

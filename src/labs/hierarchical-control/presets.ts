@@ -58,8 +58,8 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'Slow rebalancing',
     watch: 'Watch the quota lag behind the hotspot.',
     description:
-      'Cells report every 8 s and the hotspot moves every 10 s. Quota arrives so late that static quotas ' +
-      'perform better.',
+      'Cells report every 8 s and the hotspot moves every 10 s. ' +
+      'Quota arrives so late that static quotas perform better.',
     params: { reportEvery: 8000 },
     acts: [initialHotspotMove],
     seed: 1,

@@ -15,8 +15,7 @@ const fixed = defineTheory({
   law: 'served = (3 × min(r, B ÷ 4) + min(r × m, B ÷ 4)) ÷ min(B, total load), for base load r, multiplier m, budget B',
   source: 'Derived: quota left unused by one cell is unavailable to the others',
   pitfall:
-    'Once total load exceeds the budget, a larger hotspot changes nothing. The loss is the other cells’ unused ' +
-    'quota.',
+    'Once total load exceeds the budget, a larger hotspot changes nothing. The loss is the other cells’ unused quota.',
   x: { name: 'crowd', label: 'Hotspot multiplier', min: 1, max: 8 },
   y: { label: 'Fraction of achievable throughput' },
   curves: [{}],

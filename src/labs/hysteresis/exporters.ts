@@ -52,8 +52,8 @@ function netty(values: SwitchingParams): string {
   const bytes = (share: number): number => Math.max(1, Math.round(share * 64 * 1024))
   return fileText([
     ...formatComments('//', [
-      'Assumes a 64 KiB buffer. The channel becomes unwritable above the high watermark and writable below the ' +
-        'low one.',
+      'Assumes a 64 KiB buffer. The channel becomes unwritable above the high watermark ' +
+        'and writable below the low one.',
     ]),
     'bootstrap.childOption(ChannelOption.WRITE_BUFFER_WATER_MARK,',
     `    new WriteBufferWaterMark(${bytes(low)}, ${bytes(high)}));`,

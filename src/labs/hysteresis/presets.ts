@@ -104,8 +104,8 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'Hysteresis loop',
     watch: 'Watch where the switch turns on and off.',
     description:
-      'Without noise, utilization rises to 100% and falls again. The switch turns on above 90%, but turns off ' +
-      'only below 70%.',
+      'Without noise, utilization rises to 100% and falls again. ' +
+      'The switch turns on above 90%, but turns off only below 70%.',
     params: { noise: 0, level: 0.6 },
     acts: utilizationSteps(
       1000,

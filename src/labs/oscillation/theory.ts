@@ -43,12 +43,12 @@ const resting = defineTheory({
   key: 'resting',
   title: 'Oscillation amplitude with a dead band',
   law:
-    'amplitude = 0 if 2 ⌊h ÷ r⌋ ≥ d, else r (d − ⌊h ÷ r⌋), for steps of r, thresholds at ±h and a delay of d ' +
-    'evaluations',
+    'amplitude = 0 if 2 ⌊h ÷ r⌋ ≥ d, else r (d − ⌊h ÷ r⌋), for steps of r, ' +
+    'thresholds at ±h and a delay of d evaluations',
   source: 'Relay with dead zone and delay, counted in whole evaluations',
   pitfall:
-    'The dead band must cover all adjustments made during one delay. Exact without noise, if demand changes by ' +
-    'whole steps.',
+    'The dead band must cover all adjustments made during one delay. ' +
+    'Exact without noise, if demand changes by whole steps.',
   x: { name: 'd', label: 'Delay d, in evaluations', min: 0, max: 12, whole: true },
   y: { label: 'Amplitude, in instances' },
   curves: [

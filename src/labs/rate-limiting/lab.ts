@@ -72,8 +72,8 @@ const lab = defineLab({
     'The shared server is one machine: it has no replicas that could disagree.',
     'Gateways do not cache counts between round trips to the shared server.',
     'The statistics in each row restart when the limits change.',
-    'Rejected calls do not count toward a limit. Some products count them, which locks out a client that keeps ' +
-      'retrying.',
+    'Rejected calls do not count toward a limit. ' +
+      'Some products count them, which locks out a client that keeps retrying.',
     'Some bugs of the naive limiters are not shown: a retry delay rounded down, a rate of 0, a capacity below 1 or ' +
       'raised later, an always-truthy return value, and an unprefixed key.',
   ],

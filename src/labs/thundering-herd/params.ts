@@ -35,8 +35,8 @@ const profiles = {
   },
   xfetch: [
     'XFetch',
-    'Each reader may refresh the value early, with a probability that rises towards expiry. This does not protect an ' +
-      'empty cache.',
+    'Each reader may refresh the value early, with a probability that rises towards expiry. ' +
+      'This does not protect an empty cache.',
   ],
   symfony: {
     label: 'Symfony Cache',

@@ -106,8 +106,8 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'Write during a refresh',
     watch: 'Watch the version after two quick writes.',
     description:
-      'At 3 s a write races with a refresh, which caches an outdated value for a full TTL. At 12 s a lease ' +
-      'prevents this.',
+      'At 3 s a write races with a refresh, which caches an outdated value for a full TTL. ' +
+      'At 12 s a lease prevents this.',
     params: { scope: 'shared', clients: 5000 },
     acts: [...writes(3000), { at: 11_000, set: { scope: 'lease' } }, ...writes(12_000)],
     seed: 1,

@@ -61,12 +61,12 @@ export const trafficShaper = defineLab({
   exporters,
   omissions: [
     'Only one direction is a bottleneck, and its rate does not fluctuate like a wireless link’s.',
-    'Senders halve their window on loss. CUBIC, BBR, ECN, pacing, delayed ACKs and the receive window are not ' +
-      'modelled.',
+    'Senders halve their window on loss. ' +
+      'CUBIC, BBR, ECN, pacing, delayed ACKs and the receive window are not modelled.',
     'Spurious timeouts are not undone, so a long queue can slow a sender without any loss.',
     'There are no fq_codel hash collisions and no segmentation offload.',
-    'Changing router settings refills all buckets and requeues waiting packets. Linux drops them when a qdisc ' +
-      'is replaced.',
+    'Changing router settings refills all buckets and requeues waiting packets. ' +
+      'Linux drops them when a qdisc is replaced.',
     'At most 32 pages load at once, or 3.2 for each page per second. A window has at most 2,000 packets, and the ' +
       'router holds 20,000 unless the queue capacity is larger.',
     'Every packet is simulated, so links of several Gbit/s run far slower than real time.',

@@ -61,8 +61,8 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'The queue is in the modem',
     watch: 'Watch where the queue forms.',
     description:
-      'The router’s queues are empty while the modem’s is full. Shaping to 100% at 6 s does not help, but 90% ' +
-      'at 12 s does.',
+      'The router’s queues are empty while the modem’s is full. ' +
+      'Shaping to 100% at 6 s does not help, but 90% at 12 s does.',
     params: { scheduler: 'fqCodel', modem: true },
     acts: [
       { at: 6000, set: { shapedTo: 1 } },
@@ -143,8 +143,8 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'Three-colour marking',
     watch: 'Watch a sender fall back to its committed rate.',
     description:
-      'A camera sends 8 Mbit/s: 3 green, 3 yellow and 2 red. When more video starts at 5 s, yellow packets are ' +
-      'dropped first.',
+      'A camera sends 8 Mbit/s: 3 green, 3 yellow and 2 red. ' +
+      'When more video starts at 5 s, yellow packets are dropped first.',
     params: {
       ...quiet,
       films: 1,

@@ -36,8 +36,7 @@ const conservation = defineTheory({
   law: 'Σ ρₖ Wₖ = ρ W₀ ÷ (1 − ρ) for every work-conserving scheduler; here ρ = 0.8 and W₀ = 0.4 ms',
   source: 'Kleinrock, A Conservation Law for a Wide Class of Queueing Disciplines, 1965',
   pitfall:
-    'This assumes unresponsive senders. Uploads in this lab react to loss, so dropping packets shortens their ' +
-    'queue.',
+    'This assumes unresponsive senders. Uploads in this lab react to loss, so dropping packets shortens their queue.',
   x: { name: 'scheduler', label: 'FIFO, priority, round robin, DRR, WF2Q+, fq', min: 1, max: 6, whole: true },
   y: { label: 'Σ load × wait, ms' },
   curves: [{}],
@@ -68,8 +67,8 @@ const maxMin = defineTheory({
   key: 'maxmin',
   title: 'Max-min fair shares',
   law:
-    'Allocations grow in proportion to weight until each demand is met. Here demands of 1, 2.5, 9 and 12 share a ' +
-    'capacity of 10',
+    'Allocations grow in proportion to weight until each demand is met. ' +
+    'Here demands of 1, 2.5, 9 and 12 share a capacity of 10',
   source: 'Bertsekas and Gallager, Data Networks, 1992',
   pitfall: 'A weight does not fix a rate: the result depends on the other active flows. Measured with DRR and WF2Q+.',
   x: { name: 'weight', label: 'Weight of flow 4 (others have 1)', min: 1, max: 8 },

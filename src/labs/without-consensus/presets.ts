@@ -16,8 +16,7 @@ export const presets: readonly Preset<typeof params>[] = [
     title: '60 tickets',
     watch: 'Watch five shops keep selling during a partition.',
     description:
-      'Five shops sell from one stock of 60 tickets. From 2 s to 12 s, two shops are partitioned from the other ' +
-      'three.',
+      'Five shops sell from one stock of 60 tickets. From 2 s to 12 s, two shops are partitioned from the other three.',
     params: {},
     acts: partitionBetween(2000, 12_000),
     seed: 1,
@@ -39,8 +38,8 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'Likes',
     watch: 'Watch which likes are lost.',
     description:
-      'Likes have no limit to enforce, so a partition is harmless. With a CRDT, all replicas converge 2 s after ' +
-      'the last like.',
+      'Likes have no limit to enforce, so a partition is harmless. ' +
+      'With a CRDT, all replicas converge 2 s after the last like.',
     params: { shared: 'likes', rate: 20 },
     acts: [...partitionBetween(3000, 13_000), { at: 22_000, set: { rate: 0 } }],
     seed: 1,
@@ -62,8 +61,8 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'One seat',
     watch: 'Watch five buyers per second compete for one seat.',
     description:
-      'The seat is sold twice even on a healthy network, because the next buyer arrives before gossip spreads ' +
-      'the first sale.',
+      'The seat is sold twice even on a healthy network, ' +
+      'because the next buyer arrives before gossip spreads the first sale.',
     params: { stock: 1, rate: 5 },
     acts: [],
     seed: 4,

@@ -13,12 +13,11 @@ const stale = defineTheory({
   key: 'stale',
   title: 'Stale read probability',
   law:
-    'P(stale) = C(3 − W, R) ÷ C(3, R) × λT ÷ (R + λT), for λ writes per second and replication delay T; 0 when R ' +
-    '+ W > 3',
+    'P(stale) = C(3 − W, R) ÷ C(3, R) × λT ÷ (R + λT), ' +
+    'for λ writes per second and replication delay T; 0 when R + W > 3',
   source: 'Gifford 1979 for R + W > N; Bailis et al., VLDB 2012, for partial quorums',
   pitfall:
-    'This only applies to strict quorums. During a partition, a sloppy quorum can return stale data even if R + ' +
-    'W > 3.',
+    'This only applies to strict quorums. During a partition, a sloppy quorum can return stale data even if R + W > 3.',
   x: { name: 'time', label: 'Replication delay, ms', min: 20, max: 500 },
   y: { label: 'Fraction of reads' },
   curves: [

@@ -206,8 +206,8 @@ const fix: LessonStep<ShopParams> = {
   turn: {
     goal: 'Make the system recover: at least 95% of requests must succeed at 25 s.',
     hint:
-      'The database serves 100 queries per second. Send it fewer than that, or keep the wait in its queue below the ' +
-      'timeout.',
+      'The database serves 100 queries per second. ' +
+      'Send it fewer than that, or keep the wait in its queue below the timeout.',
     solution: { set: { 'database.queue': 20 } },
     misses: [
       {
@@ -223,8 +223,8 @@ const fix: LessonStep<ShopParams> = {
       {
         when: [{ value: 'param.database.queue', below: 200 }],
         text:
-          'The success rate is {recentSuccessRate}. The queue is shorter, but queries still time out in it and are ' +
-          'retried.',
+          'The success rate is {recentSuccessRate}. ' +
+          'The queue is shorter, but queries still time out in it and are retried.',
         example: { set: { 'database.queue': 150 } },
       },
     ],
@@ -254,7 +254,7 @@ const suggestions: LessonStep<ShopParams> = {
 
 export const lesson: Lesson<ShopParams> = {
   goal:
-    'Build a system, break it, tell the cause of its failure from the victims, and choose a fix that ends the ' +
-    'outage.',
+    'Build a system, break it, tell the cause of its failure from the victims, ' +
+    'and choose a fix that ends the outage.',
   steps: [graph, build, breakIt, cause, victim, fix, suggestions],
 }

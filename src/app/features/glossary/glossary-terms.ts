@@ -39,8 +39,8 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
   {
     term: 'backpressure',
     text:
-      'A signal from an overloaded consumer that makes producers slow down, instead of having their messages ' +
-      'dropped.',
+      'A signal from an overloaded consumer that makes producers slow down, ' +
+      'instead of having their messages dropped.',
     labs: ['backpressure'],
   },
   {
@@ -58,31 +58,31 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
     term: 'circuit breaker',
     also: ['breaker'],
     text:
-      'A client-side mechanism that stops calling a failing service for a while, then probes whether it has ' +
-      'recovered.',
+      'A client-side mechanism that stops calling a failing service for a while, ' +
+      'then probes whether it has recovered.',
     labs: ['circuit-breaker', 'api-gateway'],
   },
   {
     term: 'cooldown',
     text:
-      'A period after an action during which a controller takes no further action, so that the first can take ' +
-      'effect.',
+      'A period after an action during which a controller takes no further action, ' +
+      'so that the first can take effect.',
     labs: ['autoscaling', 'oscillation'],
   },
   {
     term: 'CRDT',
     also: ['CRDTs'],
     text:
-      'Conflict-free replicated data type: replicas are updated independently and converge when merged in any ' +
-      'order.',
+      'Conflict-free replicated data type: ' +
+      'replicas are updated independently and converge when merged in any order.',
     labs: ['without-consensus'],
   },
   {
     term: 'deadline',
     also: ['deadlines'],
     text:
-      'The time after which a response is no longer useful. Propagating it lets downstream services cancel ' +
-      'wasted work.',
+      'The time after which a response is no longer useful. ' +
+      'Propagating it lets downstream services cancel wasted work.',
     labs: ['cascading-timeouts'],
   },
   {
@@ -148,8 +148,8 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
   {
     term: 'hysteresis',
     text:
-      'Using two thresholds to prevent flapping: switch on above the upper one, off below the lower one, and ' +
-      'hold in between.',
+      'Using two thresholds to prevent flapping: switch on above the upper one, ' +
+      'off below the lower one, and hold in between.',
     labs: ['hysteresis', 'backpressure'],
   },
   {
@@ -204,15 +204,15 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
     term: 'percentile',
     also: ['p50', 'p95', 'p99', 'percentiles'],
     text:
-      'The value below which a given percentage of measurements fall. One request in 100 is slower than the p99 ' +
-      'latency.',
+      'The value below which a given percentage of measurements fall. ' +
+      'One request in 100 is slower than the p99 latency.',
     labs: ['circuit-breaker'],
   },
   {
     term: 'pre-vote',
     text:
-      'A Raft extension: a node checks that it could win before incrementing its term, so it cannot disrupt a ' +
-      'healthy leader.',
+      'A Raft extension: a node checks that it could win before incrementing its term, ' +
+      'so it cannot disrupt a healthy leader.',
     labs: ['split-brain'],
   },
   {
@@ -225,8 +225,8 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
     term: 'quorum',
     also: ['majority'],
     text:
-      'The number of nodes that must agree. Any two majority quorums overlap, so only one side of a partition ' +
-      'can commit.',
+      'The number of nodes that must agree. ' +
+      'Any two majority quorums overlap, so only one side of a partition can commit.',
     labs: ['split-brain', 'distributed-lock', 'without-consensus'],
   },
   {
@@ -268,8 +268,8 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
     term: 'single flight',
     also: ['singleflight'],
     text:
-      'Request coalescing: concurrent calls for one key within a process share a single execution and its result ' +
-      'or error.',
+      'Request coalescing: concurrent calls ' +
+      'for one key within a process share a single execution and its result or error.',
     labs: ['thundering-herd'],
   },
   {
@@ -297,8 +297,8 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
     term: 'stampede',
     also: ['thundering herd'],
     text:
-      'Many clients making the same request at once, for example when a cache entry expires. Also called a ' +
-      'thundering herd.',
+      'Many clients making the same request at once, for example when a cache entry expires. ' +
+      'Also called a thundering herd.',
     labs: ['thundering-herd', 'circuit-breaker'],
   },
   {
@@ -316,8 +316,8 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
   {
     term: 'token bucket',
     text:
-      'A rate limiter that adds tokens at a steady rate up to a capacity. Each request takes a token or is ' +
-      'rejected.',
+      'A rate limiter that adds tokens at a steady rate up to a capacity. ' +
+      'Each request takes a token or is rejected.',
     labs: ['rate-limiting', 'traffic-shaper'],
   },
   {
@@ -344,8 +344,8 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
   {
     term: 'XFetch',
     text:
-      'Probabilistic early expiration: readers refresh a cached value with a probability that rises as its ' +
-      'expiry nears.',
+      'Probabilistic early expiration: ' +
+      'readers refresh a cached value with a probability that rises as its expiry nears.',
     labs: ['thundering-herd'],
   },
   ...scenarioTerms,

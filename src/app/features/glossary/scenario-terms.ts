@@ -44,8 +44,8 @@ export const scenarioTerms = [
   {
     term: 'HTB',
     text:
-      'Hierarchical token bucket, a Linux packet scheduler. Each class has a guaranteed rate and can borrow up ' +
-      'to a ceiling.',
+      'Hierarchical token bucket, a Linux packet scheduler. ' +
+      'Each class has a guaranteed rate and can borrow up to a ceiling.',
     labs: ['traffic-shaper'],
   },
   {
@@ -72,8 +72,8 @@ export const scenarioTerms = [
     term: 'policing',
     also: ['policer'],
     text:
-      'Dropping packets that exceed a rate. It adds no delay, but senders that back off on loss may get far less ' +
-      'than that rate.',
+      'Dropping packets that exceed a rate. ' +
+      'It adds no delay, but senders that back off on loss may get far less than that rate.',
     labs: ['traffic-shaper'],
   },
   {
@@ -89,8 +89,8 @@ export const scenarioTerms = [
   {
     term: 'shaping',
     text:
-      'Delaying packets to enforce a rate. Shaping just below the link rate moves the queue to a device that you ' +
-      'control.',
+      'Delaying packets to enforce a rate. ' +
+      'Shaping just below the link rate moves the queue to a device that you control.',
     labs: ['traffic-shaper'],
   },
   {
@@ -101,8 +101,8 @@ export const scenarioTerms = [
   {
     term: 'two choices',
     text:
-      'Power of two choices: a load balancing policy that samples two random backends and selects the less ' +
-      'loaded one.',
+      'Power of two choices: a load balancing policy that samples two random backends ' +
+      'and selects the less loaded one.',
     labs: ['api-gateway'],
   },
 ] as const

@@ -245,8 +245,8 @@ function conflicts(lab: AnyLab, set: ParamValues): readonly string[] {
     const param = params[name]
     if (!param || value === wanted[name]) return []
     return [
-      `${param.label} will be adjusted to ${formatParamValue(param, value)} to stay within the range that other ` +
-        'settings allow.',
+      `${param.label} will be adjusted to ${formatParamValue(param, value)} to stay within the range ` +
+        'that other settings allow.',
     ]
   })
   return [...formatActiveWarnings(lab, values), ...moved]

@@ -101,8 +101,7 @@ function readMetrics(specs: readonly unknown[], notices: Notice[]): ReleasePlan 
   }
   if (!errors)
     notices.push(
-      'No Prometheus metric with an error or success rate threshold was found, so the analysis settings are ' +
-        'unchanged.',
+      'No Prometheus metric with an error or success rate threshold was found, so the analysis settings are unchanged.',
     )
   return {
     analysis: true,

@@ -51,8 +51,7 @@ function bucketOf(settings: LimiterSettings): { depth: number; fill: number; int
 
 const localNotes = (settings: LimiterSettings): readonly (string | undefined)[] => [
   divisionNote(settings) ?? 'Each process has its own bucket, so n replicas allow n times the limit.',
-  'Envoy refills on demand (envoyproxy/envoy#35207, 2024). Older versions refill every fill_interval (at least ' +
-    '50 ms).',
+  'Envoy refills on demand (envoyproxy/envoy#35207, 2024). Older versions refill every fill_interval (at least 50 ms).',
   settings.ratePerSecond === 0 && hasBucket(settings)
     ? 'A rate of 0 is not supported, so one token per day is used.'
     : undefined,

@@ -96,8 +96,8 @@ function envoy(values: GatewayParams, name = 'backends'): string {
               endpoint: { address: { socket_address: { address: ${host}, port_value: 8080 } } }`
   return fileText([
     ...formatComments('#', [
-      'Envoy 1.34 or later: filters, route and cluster. Replace the issuer, its cluster and the addresses with ' +
-        'your own.',
+      'Envoy 1.34 or later: filters, route and cluster. ' +
+        'Replace the issuer, its cluster and the addresses with your own.',
       textIf(
         values.tries > 1,
         'The retry conditions are for HTTP. For gRPC, add statuses such as unavailable to retry_on.',

@@ -20,8 +20,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     key: 'three',
     title: 'Survive three faulty backends',
     text:
-      'Of eight backends, one fails, one hangs and one slows down. Keep errors within 0.1% and p99 latency ' +
-      'within 250 ms.',
+      'Of eight backends, one fails, one hangs and one slows down. ' +
+      'Keep errors within 0.1% and p99 latency within 250 ms.',
     fixed: { ...usual, arrivalRate: 420, users: 60, backends: 8, flaky: 0.005, slowFactor: 8 },
     acts: [
       { at: 8000, do: 'break' },
@@ -37,21 +37,21 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explain(missed, { tries, tryTimeout, guard, balance }) {
       if (missed === 'hurtShare' && tries === 1)
         return (
-          'With a single attempt, every request that meets a faulty backend or a failed connection reaches its user ' +
-          'as an error.'
+          'With a single attempt, every request ' +
+          'that meets a faulty backend or a failed connection reaches its user as an error.'
         )
       if (missed === 'hurtShare' && tryTimeout < 200)
         return 'A per-try timeout of {tryTimeout} also cancels attempts that a healthy backend would have completed.'
       if (missed === 'hurtShare' && guard === 'none')
         return (
-          'Without a passive health check, the faulty backends keep getting requests, and retries cannot rescue ' +
-          'them all.'
+          'Without a passive health check, the faulty backends keep getting requests, ' +
+          'and retries cannot rescue them all.'
         )
       if (missed === 'hurtShare') return undefined
       if (balance !== 'peakEwma' && balance !== 'latency')
         return (
-          'This load balancer ignores response times, so it keeps choosing the backend that is slow but does not ' +
-          'fail.'
+          'This load balancer ignores response times, ' +
+          'so it keeps choosing the backend that is slow but does not fail.'
         )
       return 'Too many requests waited at a slow, hung or busy backend. An attempt can wait there for {tryTimeout}.'
     },

@@ -167,8 +167,8 @@ function periodNotes({ evaluatePeriod }: ScalingParams): readonly string[] {
     ...(period * 1000 === evaluatePeriod
       ? []
       : [
-          `Alarm period rounded from ${toWholeSeconds(evaluatePeriod)} s to ${period} s. Periods of 10 and 30 s need ` +
-            'custom metrics.',
+          `Alarm period rounded from ${toWholeSeconds(evaluatePeriod)} s to ${period} s. ` +
+            'Periods of 10 and 30 s need custom metrics.',
         ]),
   ]
 }

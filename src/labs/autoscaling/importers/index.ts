@@ -7,8 +7,7 @@ const recordedLoad: Importer<typeof params> = {
   label: 'Import a recorded load',
   help:
     'Accepts a table of timestamps and request rates from Locust, k6, JMeter, Grafana or a spreadsheet, or a ' +
-    'range query result from Prometheus or promtool. Columns are detected by name, and multiple series are ' +
-    'summed.',
+    'range query result from Prometheus or promtool. Columns are detected by name, and multiple series are summed.',
   group: 'load',
   accept: '.csv,.txt,.json',
   example: 'seconds,rps\n0,300\n60,520\n120,910\n180,640\n240,310\n',

@@ -83,8 +83,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
         )
       if (missed === 'fastShare')
         return (
-          'The first four instances have no spare capacity. The autoscaler added more too late or not at all, so ' +
-          'requests queued.'
+          'The first four instances have no spare capacity. ' +
+          'The autoscaler added more too late or not at all, so requests queued.'
         )
       return 'The observed CPU kept exceeding {upper}, so the autoscaler added more instances than this load needs.'
     },

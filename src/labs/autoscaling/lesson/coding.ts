@@ -58,8 +58,8 @@ export const codingTask: CodingTask<typeof params> = {
   hints: [
     'Compare the CPU with both thresholds to choose a step. Every comparison with NaN is false.',
     'Clamp current + step to the limits first. If that equals current, nothing has happened.',
-    'You need no timer. When the count changes, store now + cooldownUp or now + cooldownDown, and return current ' +
-      'until then.',
+    'You need no timer. When the count changes, store now + cooldownUp or now + cooldownDown, ' +
+      'and return current until then.',
   ],
   reference: { design: solution },
   explanation:

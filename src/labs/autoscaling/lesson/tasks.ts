@@ -76,12 +76,11 @@ export const tasks: readonly CourseTask<P>[] = [
     starter: { design: stateDiagram(...states) },
     requirements: [{ ...scalesUp, key: 'rise' }, { ...scalesDown, key: 'follow' }, waits, toleratesLag, scalesAgain],
     hints: [
-      'If the autoscaler returns to Stable before its action shows in the metrics, it reacts to the same problem ' +
-        'again.',
-      'An arrow can wait until the scaling action completes. Late metrics show its effect only some time after ' +
-        'that.',
-      'Lead both scaling states to Cooldown when the action completes. Return from Cooldown to Stable with a timer ' +
-        'of about 60 s.',
+      'If the autoscaler returns to Stable before its action shows in the metrics, ' +
+        'it reacts to the same problem again.',
+      'An arrow can wait until the scaling action completes. Late metrics show its effect only some time after that.',
+      'Lead both scaling states to Cooldown when the action completes. ' +
+        'Return from Cooldown to Stable with a timer of about 60 s.',
     ],
     reference: {
       design: stateDiagram(
@@ -93,8 +92,8 @@ export const tasks: readonly CourseTask<P>[] = [
     },
     explanation:
       'Waiting for the action to complete covers the startup time, however long it is. The cooldown then covers the ' +
-      'metric lag. Only after both does a CPU reading describe the new instance count, so each action is judged ' +
-      'before the next.',
+      'metric lag. Only after both does a CPU reading describe the new instance count, ' +
+      'so each action is judged before the next.',
     screen: fleet,
     speed: 20,
   },
@@ -112,8 +111,8 @@ export const tasks: readonly CourseTask<P>[] = [
     ],
     explanation:
       'High memory and a high request rate confirm an overload and earn a larger step. A moderate CPU reading ' +
-      'removes an instance only if the other metrics agree. The cooldown is a separate check: it skips the action at ' +
-      '4 min.',
+      'removes an instance only if the other metrics agree. ' +
+      'The cooldown is a separate check: it skips the action at 4 min.',
     screen: { picture: 'matrix', metrics: [], chart: 'instances' },
     speed: 20,
   }),

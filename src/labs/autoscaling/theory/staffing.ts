@@ -53,8 +53,8 @@ const waiting: Theory = {
   law: 'P(wait) = B ÷ (1 − ρ + ρB), where B is the Erlang B blocking probability for c instances and load cρ',
   source,
   pitfall:
-    'At equal utilization, two instances queue far more than fifty. A safe utilization target depends on the ' +
-    'pool size.',
+    'At equal utilization, two instances queue far more than fifty. ' +
+    'A safe utilization target depends on the pool size.',
   x,
   y: { label: 'Probability of waiting' },
   curves: [{ rho: 0.8 }, { rho: 0.9 }],
@@ -77,8 +77,8 @@ const pooled: Theory = {
   law: 'Wq = P(wait) ÷ (c (1 − ρ)) service times, versus ρ ÷ (1 − ρ) with separate queues',
   source,
   pitfall:
-    'This requires idle instances to pull from one queue. With random load balancing, the wait is that of a ' +
-    'single instance.',
+    'This requires idle instances to pull from one queue. ' +
+    'With random load balancing, the wait is that of a single instance.',
   x,
   y: { label: 'Mean wait in service times', log: true },
   curves: [{ rho: 0.8 }, { rho: 0.9 }],
@@ -101,8 +101,7 @@ const staffing: Theory = {
   law: 'P(wait) of c instances under load R: Erlang C at ρ = R ÷ c',
   source,
   pitfall:
-    'Headroom has diminishing returns. At a load of 100, 52% of requests wait with 105 instances and 24% with ' +
-    '110.',
+    'Headroom has diminishing returns. At a load of 100, 52% of requests wait with 105 instances and 24% with 110.',
   x: { name: 'c', label: 'Instances c', min: 102, max: 130, whole: true },
   y: { label: 'Probability of waiting' },
   curves: [{ R: 100 }],

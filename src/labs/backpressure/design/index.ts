@@ -35,8 +35,8 @@ const tasks: readonly DesignTask[] = [
     key: 'lossless',
     title: 'Lose nothing',
     text:
-      'Producers send faster than the consumer can process. The queue holds 100 items, and its signal arrives ' +
-      'instantly.',
+      'Producers send faster than the consumer can process. ' +
+      'The queue holds 100 items, and its signal arrives instantly.',
     ...overload,
     fixed: { ...overload.fixed, feedbackDelay: 0 },
     goals: lossless,
@@ -117,8 +117,7 @@ const lossUnder: Readonly<Record<string, string>> = {
 export const designSlot: DesignSlotDeclaration<PressureWorld, PressureParams> = {
   driver: designDriver,
   about:
-    'Your state machine chooses the signal sent to producers. A full queue accepts no items, regardless of the ' +
-    'signal.',
+    'Your state machine chooses the signal sent to producers. A full queue accepts no items, regardless of the signal.',
   replaces: 'machine',
   hides: [],
   unchecked: ['marks'],

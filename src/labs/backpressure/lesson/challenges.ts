@@ -21,8 +21,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explain(missed, { reaction }) {
       if (missed === 'lost' && reaction === 'credit')
         return (
-          'With {prefetch} credits each, the producers together may send more than the 200 items that the queue ' +
-          'holds.'
+          'With {prefetch} credits each, the producers together may send more ' +
+          'than the 200 items that the queue holds.'
         )
       if (missed === 'lost')
         return 'All 300 items were sent before a signal could slow the producers, and the queue holds only 200.'
@@ -30,8 +30,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     },
     hint:
       'A signal cannot stop a burst that has already been sent. Choose a “Producer strategy” that makes ' +
-      'the burst wait at the producers. Give them enough credit to keep the consumer busy, but no more than the ' +
-      'queue holds.',
+      'the burst wait at the producers. ' +
+      'Give them enough credit to keep the consumer busy, but no more than the queue holds.',
     solution: { reaction: 'credit', prefetch: 32 },
   },
   {
@@ -63,8 +63,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
           'shares towards each other.'
         )
       return (
-        'The shares are fair, but the producers were held back while the queue was empty, so the consumer sat ' +
-        'idle.'
+        'The shares are fair, but the producers were held back while the queue was empty, ' +
+        'so the consumer sat idle.'
       )
     },
     hint:
@@ -99,8 +99,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
       return 'With a capacity of {param.capacity}, the queue ran empty between arrivals, so the consumer sat idle.'
     },
     hint:
-      'The excess load must be shed, and a longer queue only adds delay. How deep can the queue be if each ' +
-      'item adds 10 ms?',
+      'The excess load must be shed, and a longer queue only adds delay. ' +
+      'How deep can the queue be if each item adds 10 ms?',
     solution: { capacity: 8 },
   },
 ]

@@ -229,8 +229,7 @@ export const tasks: readonly CourseTask<P>[] = [
     hints: [
       'Three bands need two questions. Press the arrow that leads to green, and insert a question. Its Yes arrow ' +
         'then leads to green, and it still needs a No arrow.',
-      'Green must cover the burst of 500. Yellow must start well before red, because items keep arriving for 200 ' +
-        'ms.',
+      'Green must cover the burst of 500. Yellow must start well before red, because items keep arriving for 200 ms.',
       'Ask whether the queue holds fewer than 600 items: Yes leads to green. No leads to a second question, whether ' +
         'it holds fewer than 800: Yes is yellow, and No is red.',
     ],
@@ -288,8 +287,8 @@ export const tasks: readonly CourseTask<P>[] = [
               { value: 'lost', atLeast: 1 },
             ],
             text:
-              'The backpressure reached the queue, but the producers ignore its signal, so it overflowed. Items ' +
-              'lost: {lost}.',
+              'The backpressure reached the queue, but the producers ignore its signal, ' +
+              'so it overflowed. Items lost: {lost}.',
             showAt: { probe: 'lost', atLeast: 1 },
           },
           {
@@ -335,8 +334,8 @@ export const tasks: readonly CourseTask<P>[] = [
     hints: [
       'Backpressure is a chain: OS, TCP, application, queue, producers. It ends at the first layer that ignores it, ' +
         'and items are lost there.',
-      'Each buffer must propagate backpressure, and the producers must pause. They pause 200 ms late, so the queue ' +
-        'needs headroom.',
+      'Each buffer must propagate backpressure, and the producers must pause. ' +
+        'They pause 200 ms late, so the queue needs headroom.',
       'At 40 items per second, 80 queued items wait 2 s. Lower the high watermark to about 50%.',
     ],
     reference: { obeys: true, reaction: 'pause', high: 0.5 },

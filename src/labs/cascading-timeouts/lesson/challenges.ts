@@ -26,8 +26,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
         )
       if (queueRoom < 5)
         return (
-          'With so little queue, C rejects calls while it is busy, and then has idle workers until the next ones ' +
-          'arrive.'
+          'With so little queue, C rejects calls while it is busy, ' +
+          'and then has idle workers until the next ones arrive.'
         )
       return undefined
     },
@@ -85,8 +85,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
         return 'Without hedging, a request that meets a slow call waits for all of it, and 3% of calls are slow.'
       if (!cancels && extraCalls > 0.08)
         return (
-          'The losing attempt is not cancelled, so it keeps a worker at C busy. Other calls then queue, and are ' +
-          'hedged too.'
+          'The losing attempt is not cancelled, so it keeps a worker at C busy. ' +
+          'Other calls then queue, and are hedged too.'
         )
       if (extraCalls > 0.08)
         return (

@@ -62,8 +62,7 @@ export const deadlineParams = (callTimeout: Millis) =>
         notOver: ['Reject expired calls', 'Rejects calls whose deadline has passed.'],
         canFinish: [
           'Reject calls that cannot finish',
-          'Rejects calls with less time left than the estimated duration, by default the median of the last ' +
-            '100 calls.',
+          'Rejects calls with less time left than the estimated duration, by default the median of the last 100 calls.',
         ],
       },
       { as: 'menu' },

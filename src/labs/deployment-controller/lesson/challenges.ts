@@ -28,8 +28,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
         return 'The faulty release kept its traffic for too long before the analysis rolled it back.'
       if (rolledBack === 1)
         return (
-          'This release is as good as version 1, but the analysis took its ordinary 3% of errors for a fault and ' +
-          'rolled it back.'
+          'This release is as good as version 1, ' +
+          'but the analysis took its ordinary 3% of errors for a fault and rolled it back.'
         )
       // A rollout that outlasts the delayed fault has seen it.
       const hasSeenFault = promoted === 1 && untilDone > 360_000

@@ -136,8 +136,8 @@ const checks = group(
         ],
         kayenta: [
           'Kayenta',
-          'Runs a Mann–Whitney test on at least 50 data points. More errors fail the check; higher latency is ' +
-            'inconclusive.',
+          'Runs a Mann–Whitney test on at least 50 data points. ' +
+            'More errors fail the check; higher latency is inconclusive.',
         ],
       },
       { as: 'menu' },
@@ -334,8 +334,7 @@ const details = group(
     scaleDownDelay: durationParam(
       30_000,
       'Scale-down delay',
-      'How long old pods run after a promotion (scaleDownDelaySeconds). A blue-green undo is instant during ' +
-        'this time.',
+      'How long old pods run after a promotion (scaleDownDelaySeconds). A blue-green undo is instant during this time.',
       secondsRange(0, 600, hasScaleDownDelay),
     ),
   },

@@ -66,8 +66,8 @@ const tasks: readonly DesignTask[] = [
     key: 'alone',
     title: 'Client checks are not enough',
     text:
-      'Some writes are delayed by 3.5 s in the network. First try any client design, and then the setting “Fencing ' +
-      'token check”.',
+      'Some writes are delayed by 3.5 s in the network. ' +
+      'First try any client design, and then the setting “Fencing token check”.',
     ...withRepeatedFault('delayWrite'),
     hints: [
       'The lock can expire between the client’s check and the arrival of its write.',

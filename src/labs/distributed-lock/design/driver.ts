@@ -27,8 +27,8 @@ export const designDriver = new DesignDriver<LockWorld, LockParams>(params, {
     deny: { description: 'Deny the request. The client must retry.', tone: 'caution' },
     grant: {
       description:
-        'Grant the lock with a new token, replacing any current holder. A transition on “acquire” grants it ' +
-        'implicitly.',
+        'Grant the lock with a new token, replacing any current holder. ' +
+        'A transition on “acquire” grants it implicitly.',
       tone: 'fine',
     },
   },

@@ -89,8 +89,7 @@ export const designSlot: DesignSlotDeclaration<LockWorld, LockParams> = {
   driver: designDriver,
   about:
     'Your state machine controls one lock on a single node with an accurate clock. The holder loses the lock ' +
-    'when you grant it to another client or enter a state that always grants. The lab handles tokens and ' +
-    'clients.',
+    'when you grant it to another client or enter a state that always grants. The lab handles tokens and clients.',
   replaces: 'life',
   needs: { service: 'single', resources: 1, waiting: 'none', repeated: 'refused', releaseBy: 'owner' },
   hides: ['election'],

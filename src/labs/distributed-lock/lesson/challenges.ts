@@ -7,8 +7,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     key: 'pauses',
     title: 'Prevent stale writes',
     text:
-      'Clients pause at random for 1.5 s on average. Store at least 120 writes in 3 minutes without accepting ' +
-      'a stale one.',
+      'Clients pause at random for 1.5 s on average. ' +
+      'Store at least 120 writes in 3 minutes without accepting a stale one.',
     fixed: {
       clients: 4,
       resources: 1,
@@ -35,8 +35,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
         )
       if (fencing === 'none')
         return (
-          'A client’s lock expired before its write arrived. The storage checks no fencing token, so it accepted ' +
-          'the write.'
+          'A client’s lock expired before its write arrived. ' +
+          'The storage checks no fencing token, so it accepted the write.'
         )
       return (
         'A former holder’s write arrived before the storage had learned the next token, so its old token still ' +

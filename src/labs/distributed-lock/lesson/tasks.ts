@@ -67,8 +67,8 @@ export const tasks: readonly CourseTask<P>[] = [
           {
             when: [{ value: 'acquireTimeout', equals: 0 }],
             text:
-              'Clients gave up {gaveUp} times. Each makes a single attempt, which fails whenever another client ' +
-              'holds the lock.',
+              'Clients gave up {gaveUp} times. ' +
+              'Each makes a single attempt, which fails whenever another client holds the lock.',
             showAt: { probe: 'gaveUp', atLeast: 1 },
           },
           {
@@ -112,10 +112,10 @@ export const tasks: readonly CourseTask<P>[] = [
       },
     ],
     hints: [
-      'The lock is held most of the time, so a single attempt usually fails. An unlucky client needs many turns of ' +
-        '300 ms.',
-      'A retry after a few milliseconds meets the same holder. A retry after much more than 300 ms leaves the lock ' +
-        'unused.',
+      'The lock is held most of the time, so a single attempt usually fails. ' +
+        'An unlucky client needs many turns of 300 ms.',
+      'A retry after a few milliseconds meets the same holder. ' +
+        'A retry after much more than 300 ms leaves the lock unused.',
       'Try an acquire timeout of 10 s or more, and a backoff of about 200 ms.',
     ],
     reference: { acquireTimeout: 12_000, backoff: 'fullJitter', backoffBase: 200 },
@@ -141,8 +141,8 @@ export const tasks: readonly CourseTask<P>[] = [
     starter: { design: stateDiagram(...lockStates) },
     requirements,
     hints: [
-      'Held needs two arrows back to Available: one for a holder that finishes, and one for a holder that sends ' +
-        'nothing more.',
+      'Held needs two arrows back to Available: one for a holder that finishes, ' +
+        'and one for a holder that sends nothing more.',
       'A crashed holder is noticed only when the time to live ends. An arrow from Held to Held restarts that timer: ' +
         'drag out of Held and back into it.',
       'Take that loop when a client asks to extend. Give the extend and release arrows the condition that the ' +
@@ -205,8 +205,8 @@ export const tasks: readonly CourseTask<P>[] = [
           {
             when: [],
             text:
-              'The crashed holder blocked every client for {orphanTime}, because only the TTL of {ttl} frees its ' +
-              'lock.',
+              'The crashed holder blocked every client for {orphanTime}, ' +
+              'because only the TTL of {ttl} frees its lock.',
             showAt: { probe: 'orphanTime', atLeast: 3000 },
           },
         ],
@@ -215,15 +215,15 @@ export const tasks: readonly CourseTask<P>[] = [
     hints: [
       'A pause or delay can outlast any TTL, and can begin right after any check in the client. Only the storage ' +
         'sees the write arrive.',
-      'With fencing, the storage rejects a token that is lower than the highest it knows. Consider when it learns a ' +
-        'new token.',
+      'With fencing, the storage rejects a token that is lower than the highest it knows. ' +
+        'Consider when it learns a new token.',
       'Have the new token registered with the storage before its holder starts to work, and keep the TTL short.',
     ],
     reference: { fencing: 'published', guard: 'none', ttl: 1500 },
     explanation:
       'Each grant has a higher token, and the storage learns it before the new holder starts. From then on it ' +
-      'rejects every older token, however late that write arrives. Safety no longer depends on timing, so the TTL ' +
-      'can be short.',
+      'rejects every older token, however late that write arrives. ' +
+      'Safety no longer depends on timing, so the TTL can be short.',
     screen: { pictureHeight: 260, metrics: [validWrites, 'conflictsSoFar', 'rejected'], chart: 'writes' },
   },
 ]

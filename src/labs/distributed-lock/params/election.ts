@@ -24,8 +24,8 @@ export const electionParams = {
     renewDeadline: durationParam(
       kubernetesElection.renewDeadline,
       'Renew deadline',
-      'How long the leader retries a failing renewal before it stops (RenewDeadline). Must be less than the ' +
-        'lease duration.',
+      'How long the leader retries a failing renewal before it stops (RenewDeadline). ' +
+        'Must be less than the lease duration.',
       {
         min: 200,
         limits: { min: 2, reason: 'it must exceed the retry period' },

@@ -59,8 +59,8 @@ export const loadParams = group('load', {
     1,
     '',
     'Traced client',
-    'The client shown in the sequence diagrams and Messages view. Values above the client count select the ' +
-      'last client.',
+    'The client shown in the sequence diagrams and Messages view. ' +
+      'Values above the client count select the last client.',
     { min: 1, max: 16, limits: sizeLimits, advanced: true },
   ),
 })

@@ -98,8 +98,7 @@ const staleAttempts = pauseTheory(
     title: 'Pauses that outlast the lock',
     law: 'P(pause > validity) = e^(−validity ÷ θ), for pauses that are exponential with mean θ',
     pitfall:
-      'A longer TTL makes this rarer but never impossible, and a crashed holder then blocks other clients for ' +
-      'longer.',
+      'A longer TTL makes this rarer but never impossible, and a crashed holder then blocks other clients for longer.',
     rows: [{ at: points.usual, printed: 0.00674, relative: 0.2 }, { at: points.long }],
   },
   'none',

@@ -22,20 +22,20 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explain(_missed, { late, tries, budget }, { work = 0, lately = 0 }) {
       if (late === 'less')
         return (
-          'Clients respond to failures by sending less instead of retrying, so no failed attempt is ever made up ' +
-          'for.'
+          'Clients respond to failures by sending less instead of retrying, ' +
+          'so no failed attempt is ever made up for.'
         )
       if (late === 'none' || tries === 0)
         return 'Clients do not retry, so the 5% of attempts that fail at random all reach users.'
       if (work > 1000)
         return (
-          'The queue never drained after the pause. Requests time out in it, and their retries keep the load too ' +
-          'high.'
+          'The queue never drained after the pause. ' +
+          'Requests time out in it, and their retries keep the load too high.'
         )
       if (lately > 0.93 && budget > 0 && budget <= 0.05)
         return (
-          'The service recovered, but a budget of {budget} is too small to retry all the attempts that fail at ' +
-          'random.'
+          'The service recovered, but a budget of {budget} is too small ' +
+          'to retry all the attempts that fail at random.'
         )
       return 'Retries added load while the queue was draining, so requests were still failing after 60 s.'
     },
@@ -67,8 +67,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
           'overshot to {most}.'
         )
       return (
-        'With a gain of {strength}, enough capacity is added only while the queue is so long that requests time ' +
-        'out.'
+        'With a gain of {strength}, enough capacity is added only while the queue is ' +
+        'so long that requests time out.'
       )
     },
     hint: 'A high gain overshoots because of the delay. A low gain leaves the queue too long.',

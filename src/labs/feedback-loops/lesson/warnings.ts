@@ -12,8 +12,8 @@ export const warnings: readonly Warning<typeof params>[] = [
       arrivalRate * (1 + tries) > NOMINAL_CAPACITY &&
       queueCapacity > (NOMINAL_CAPACITY * timeout) / 1000,
     text:
-      'Including retries, a load of {arrivalRate} exceeds the capacity. One long pause can overload the service ' +
-      'permanently.',
+      'Including retries, a load of {arrivalRate} exceeds the capacity. ' +
+      'One long pause can overload the service permanently.',
     acts: [{ at: 3000, do: 'pause', with: { lasts: 4000 } }],
     failure: { probe: 'lately', atMost: 0.05 },
     until: 90_000,

@@ -55,8 +55,8 @@ export const designDriver = new DesignDriver<GossipWorld, GossipParams>(params, 
   readings: {
     accusers: {
       description:
-        'Number of nodes that suspect the member, including yours. As in memberlist, counting stops at the ' +
-        'minimum timeout.',
+        'Number of nodes that suspect the member, including yours. ' +
+        'As in memberlist, counting stops at the minimum timeout.',
       read: ({ member, world: { swim } }) => swim!.updates.accuserCount[suspicionOf(swim!, member)] ?? 0,
     },
     members: { description: 'The cluster size.', read: ({ world }) => world.swim!.members },

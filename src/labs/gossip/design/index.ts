@@ -84,8 +84,8 @@ const tasks: readonly DesignTask[] = [
     key: 'suspect',
     title: 'Avoid false positives',
     text:
-      'Node 1 is slow for 3 s and crashes later. React to the crash just as quickly, but never declare a running ' +
-      'node dead.',
+      'Node 1 is slow for 3 s and crashes later. ' +
+      'React to the crash just as quickly, but never declare a running node dead.',
     fixed,
     chart,
     draw: stallThenCrash,
@@ -118,16 +118,16 @@ const tasks: readonly DesignTask[] = [
     key: 'group',
     title: 'Scale the timeout with cluster size',
     text:
-      'The cluster has 3 or 32 nodes, and updates are only piggybacked on probes. Refutation takes longer in the ' +
-      'large cluster.',
+      'The cluster has 3 or 32 nodes, and updates are only piggybacked on probes. ' +
+      'Refutation takes longer in the large cluster.',
     fixed,
     chart,
     draw: smallOrLarge,
     until: 80_000,
     goals: [{ probe: 'waitedPerDoubling', atMost: 2600 }, NO_FALSE_POSITIVES],
     hints: [
-      'The suspicion must reach the suspect, and its refutation must reach you. Both take longer each time the ' +
-        'cluster doubles.',
+      'The suspicion must reach the suspect, and its refutation must reach you. ' +
+        'Both take longer each time the cluster doubles.',
       'Calculate the timeout from “members”.',
     ],
     solution: waiting('3 s + members * 250 ms'),

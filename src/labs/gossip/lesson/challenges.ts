@@ -21,8 +21,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explain(missed, { antiEntropy, interest, response }) {
       if (missed === 'informed' && antiEntropy === 0)
         return (
-          'Every informed node stopped spreading the rumor before it had reached the rest, and no anti-entropy ' +
-          'repairs that.'
+          'Every informed node stopped spreading the rumor before it had reached the rest, ' +
+          'and no anti-entropy repairs that.'
         )
       if (missed === 'informed')
         return (
@@ -33,8 +33,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
         return 'Without a stop rule, nodes keep sending the rumor long after all of them know it.'
       if (response === 'feedback')
         return (
-          'Most messages went to nodes that already knew the rumor, and their feedback replies count as messages ' +
-          'too.'
+          'Most messages went to nodes that already knew the rumor, ' +
+          'and their feedback replies count as messages too.'
         )
       return (
         'Most messages went to nodes that already knew the rumor. A higher k sends more of them, and so does each ' +
@@ -82,8 +82,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
           '{probeInterval} per interval, that took too long.'
         )
       return (
-        'Lost or late probe replies made running nodes suspect, and a suspicion expired before its refutation ' +
-        'arrived.'
+        'Lost or late probe replies made running nodes suspect, ' +
+        'and a suspicion expired before its refutation arrived.'
       )
     },
     hint:

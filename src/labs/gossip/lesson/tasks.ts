@@ -69,10 +69,10 @@ export const tasks: readonly CourseTask<P>[] = [
       { key: 'large', title: 'Inform 5,000 nodes in 12 rounds', ...rumor(5000, 12, [1]), ...reachesAll },
     ],
     hints: [
-      'With push and a fan-out of 1, the informed group at best doubles per round. Reaching the last nodes takes as ' +
-        'long again.',
-      'Push is efficient while few nodes are informed. Pull is efficient at the end, when almost any peer has the ' +
-        'update.',
+      'With push and a fan-out of 1, the informed group at best doubles per round. ' +
+        'Reaching the last nodes takes as long again.',
+      'Push is efficient while few nodes are informed. ' +
+        'Pull is efficient at the end, when almost any peer has the update.',
       'Combine push and pull with the smallest fan-out, or push to a few peers per round.',
     ],
     reference: { way: 'pushPull', fanout: 1 },
@@ -98,25 +98,25 @@ export const tasks: readonly CourseTask<P>[] = [
     hints: [
       'Neither table is more trustworthy than the other. Decide each row from its two entries alone.',
       'A higher version is newer information, whatever its state. A member that only one table has is kept.',
-      'At equal versions, the member has not refuted the report yet. Dead then overrides suspect, and suspect ' +
-        'overrides alive.',
+      'At equal versions, the member has not refuted the report yet. ' +
+        'Dead then overrides suspect, and suspect overrides alive.',
     ],
     explanation:
       'The higher version wins, and at equal versions the more severe state wins. Neither rule asks which table is ' +
-      'local, so both nodes get the same result. A member that is wrongly marked dead refutes that with a higher ' +
-      'version.',
+      'local, so both nodes get the same result. ' +
+      'A member that is wrongly marked dead refutes that with a higher version.',
     screen: { picture: 'merge', metrics: [] },
   }),
   defineTableTask({
     key: '6.3',
     problem:
       'No node can see a crash. Each peer only notices that heartbeats have stopped, and messages reach some peers ' +
-      'later than others. Complete the **timeline**: enter when each peer first marks node 0 as alive, as suspect ' +
-      'and as dead.',
+      'later than others. Complete the **timeline**: ' +
+      'enter when each peer first marks node 0 as alive, as suspect and as dead.',
     table: detectionTable,
     hints: [
-      'List the times at which node 0 sends a heartbeat. The first makes it known, and the last starts the suspect ' +
-        'timeout.',
+      'List the times at which node 0 sends a heartbeat. ' +
+        'The first makes it known, and the last starts the suspect timeout.',
       'A heartbeat carries the time at which it was sent, so a delay does not change when a peer starts to suspect.',
       'Add the dead timeout to node 1’s suspect time. Its announcement then takes each other peer’s delay to arrive.',
     ],

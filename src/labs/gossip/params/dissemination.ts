@@ -75,8 +75,8 @@ export const disseminationParams = group('mechanism', {
   antiEntropy: durationParam(
     0,
     'Anti-entropy interval',
-    'How often each node syncs its full state with a random peer, which repairs nodes that the rumor missed. 0 ' +
-      'disables it.',
+    'How often each node syncs its full state with a random peer, ' +
+      'which repairs nodes that the rumor missed. 0 disables it.',
     { valueNames: { 0: 'Off' }, min: 0, max: 3_600_000, step: 100, advanced: true, shownWhen: hasRumors },
   ),
   clocks: choice(

@@ -19,8 +19,8 @@ export const loadParams = group('load', {
   rumors: toggle(
     true,
     'Automatic rumors',
-    'Spreads rumors in addition to membership updates. When off, rumors start only manually and their charts ' +
-      'are hidden.',
+    'Spreads rumors in addition to membership updates. ' +
+      'When off, rumors start only manually and their charts are hidden.',
     { restarts: true },
   ),
   rumorEvery: durationParam(

@@ -89,8 +89,7 @@ export const swimParams = group('mechanism', {
   gossipInterval: durationParam(
     200,
     'Gossip interval',
-    'Time between dedicated gossip messages (GossipInterval). With 0, updates are only piggybacked on probes ' +
-      'and acks.',
+    'Time between dedicated gossip messages (GossipInterval). With 0, updates are only piggybacked on probes and acks.',
     { min: 0, max: 60_000, step: 20, advanced: true, shownWhen: usesSwim },
   ),
   gossipFanout: numberParam(

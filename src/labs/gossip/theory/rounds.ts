@@ -68,8 +68,8 @@ const push: Theory = {
   title: 'Rounds to converge with push',
   law: 'log₂ n + ln n + about 1.1; the curve is the mean-field estimate',
   source:
-    'Frieze and Grimmett 1985; Pittel 1987; Doerr and Künnemann 2014: ⌊log₂ n⌋ + ln n − 1.116 ≤ mean ≤ ⌈log₂ n⌉ + ln ' +
-    'n + 2.765',
+    'Frieze and Grimmett 1985; Pittel 1987; Doerr and Künnemann 2014: ' +
+    '⌊log₂ n⌋ + ln n − 1.116 ≤ mean ≤ ⌈log₂ n⌉ + ln n + 2.765',
   pitfall: 'The mean is not log₂ n + ln n, but 0.6 (n = 16) to 1.2 rounds more.',
   x: byNodes,
   y: rounds,

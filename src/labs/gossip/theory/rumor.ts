@@ -220,8 +220,8 @@ const thirdTable = lawsOf({
   law: "recurrence for n → ∞: s' = s − s · I, m = ΣI, with one counter update per cycle",
   table: 3,
   pitfall:
-    'Pull requests do not count as traffic. The counter is updated once per cycle and resets if any response ' +
-    'was useful.',
+    'Pull requests do not count as traffic. ' +
+    'The counter is updated once per cycle and resets if any response was useful.',
   config: { ...FIRST_TABLE, way: 'pull', moves: 'oncePerCycle' },
   predict: pullWithCounter,
   rows: {

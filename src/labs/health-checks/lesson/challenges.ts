@@ -31,8 +31,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
         )
       if (missed === 'falseRemovals')
         return (
-          'A lost or late probe counts as a failure. With a threshold of {readyFall}, that was enough to remove a ' +
-          'healthy replica.'
+          'A lost or late probe counts as a failure. ' +
+          'With a threshold of {readyFall}, that was enough to remove a healthy replica.'
         )
       return undefined
     },
@@ -81,8 +81,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
       )
     },
     hint:
-      'A database outage affects all replicas equally. Either exclude the database from readiness, or set a ' +
-      'panic threshold.',
+      'A database outage affects all replicas equally. ' +
+      'Either exclude the database from readiness, or set a panic threshold.',
     solution: { panicThreshold: 0.5, readyPeriod: 2000, readyFall: 2 },
   },
   {

@@ -133,8 +133,8 @@ export const tasks: readonly CourseTask<P>[] = [
     starter: { design: stateDiagram(...states) },
     requirements,
     hints: [
-      'A crashed process rejects the connection, so its check fails. A hung one never responds, so its check times ' +
-        'out.',
+      'A crashed process rejects the connection, so its check fails. ' +
+        'A hung one never responds, so its check times out.',
       'A lost probe times out too. A condition on how many times in a row that happened tells one lost probe from a ' +
         'replica that stays silent.',
       'Draw two arrows to Unhealthy: when a check fails, and when it times out, each if that happened at least 3 ' +

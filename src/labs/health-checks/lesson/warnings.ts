@@ -8,8 +8,8 @@ export const warnings: readonly Warning<typeof params>[] = [
     when: ({ startTime, startupDelay, startupFall, startupPeriod }) =>
       startupDelay + startupFall * startupPeriod < startTime,
     text:
-      'Startup takes {startTime}, longer than this probe allows, so containers are killed before they finish ' +
-      'starting.',
+      'Startup takes {startTime}, longer than this probe allows, ' +
+      'so containers are killed before they finish starting.',
     acts: [{ at: 1000, do: 'restartAll' }],
     failure: { part: 'container.startupKills' },
     until: 120_000,

@@ -49,8 +49,7 @@ export const balancerParams = group('mechanism', {
   lbRules: choice(
     'document',
     'Load balancer profile',
-    'Sets a new host’s initial status, whether its first result applies immediately, and how the interval is ' +
-      'measured.',
+    'Sets a new host’s initial status, whether its first result applies immediately, and how the interval is measured.',
     {
       document: ['Generic', 'Hosts start as unknown, thresholds always apply, and checks run at a fixed rate.'],
       haproxy: profileOption(
@@ -115,8 +114,8 @@ export const balancerParams = group('mechanism', {
   outliers: toggle(
     false,
     'Outlier ejection',
-    'Temporarily removes replicas that fail real requests, even if their health checks pass (outlier_detection ' +
-      'in Envoy).',
+    'Temporarily removes replicas that fail real requests, ' +
+      'even if their health checks pass (outlier_detection in Envoy).',
   ),
   outlierErrors: numberParam(
     5,

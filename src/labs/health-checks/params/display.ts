@@ -6,8 +6,8 @@ export const displayParams = group('mechanism', {
   watchPeriod: durationParam(
     5000,
     'Dashboard poll interval',
-    'How often a dashboard polls /health/detailed on each replica. It does not affect routing or restarts. 0 ' +
-      'disables it.',
+    'How often a dashboard polls /health/detailed on each replica. ' +
+      'It does not affect routing or restarts. 0 disables it.',
     { min: 0, max: 60_000, step: 500, advanced: true },
   ),
   follow: choice(

@@ -22,8 +22,8 @@ export const loadParams = group('load', {
   cacheHits: ratioParam(
     0.6,
     'Cache hit rate',
-    'Percentage of requests served from the cache. The rest need the database, as do all requests while the ' +
-      'cache is down.',
+    'Percentage of requests served from the cache. ' +
+      'The rest need the database, as do all requests while the cache is down.',
     { step: 0.05 },
   ),
   needsApi: ratioParam(0.2, 'Requests using the API', 'Percentage of requests that also call the API.', { step: 0.05 }),

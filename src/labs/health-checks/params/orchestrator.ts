@@ -140,8 +140,8 @@ export const orchestratorParams = {
       backOffFirst: durationParam(
         10_000,
         'Initial restart backoff',
-        'Delay before the second restart (CrashLoopBackOff). The first restart is immediate, and each later ' +
-          'delay doubles.',
+        'Delay before the second restart (CrashLoopBackOff). ' +
+          'The first restart is immediate, and each later delay doubles.',
         { min: 0, max: MINUTE, step: 500 },
       ),
       backOffLongest: durationParam(

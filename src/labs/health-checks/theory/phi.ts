@@ -157,8 +157,8 @@ export const phiTheory: readonly Theory[] = [
     law: 'mean + deviation · y, where a standard normal exceeds y with probability 10⁻ᵠ',
     source,
     pitfall:
-      'Real heartbeat intervals have heavier tails than a normal distribution, so the false positive rate is far ' +
-      'above 10⁻ᵠ.',
+      'Real heartbeat intervals have heavier tails than a normal distribution, ' +
+      'so the false positive rate is far above 10⁻ᵠ.',
   }),
   bell('logistic', {
     title: 'Phi accrual detection time, logistic approximation',

@@ -34,8 +34,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
       if (missed === 'messages') return 'The cells exchange eight messages with the parent every {reportEvery}.'
       if (missed === 'over')
         return (
-          'A disconnected cell kept using quota that the parent had given to other cells, so together they exceeded ' +
-          'the budget.'
+          'A disconnected cell kept using quota that the parent had given to other cells, ' +
+          'so together they exceeded the budget.'
         )
       if (alone === 'stop')
         return 'A disconnected cell rejects everything once its lease expires, even while budget is unused.'
@@ -67,8 +67,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
           'cell’s quota does not grow fast enough.'
         )
       return (
-        'With {extra} of headroom, quiet cells hold quota that they do not use, while the busy cell rejects ' +
-        'requests.'
+        'With {extra} of headroom, quiet cells hold quota that they do not use, ' +
+        'while the busy cell rejects requests.'
       )
     },
     hint: 'Too little headroom hides demand, and too much wastes budget.',

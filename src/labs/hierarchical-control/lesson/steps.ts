@@ -132,8 +132,7 @@ export const lesson: Lesson<P> = {
             label: 'Lower',
             claims: [{ value: 'gain', below: -0.01 }],
             feedback:
-              'The previous hotspot holds quota that it cannot use, while the new one ' +
-              'has less than an equal part.',
+              'The previous hotspot holds quota that it cannot use, while the new one has less than an equal part.',
           },
           {
             label: 'The same, because the quotas hardly change',

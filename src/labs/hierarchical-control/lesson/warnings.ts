@@ -8,8 +8,8 @@ export const warnings: readonly Warning<typeof params>[] = [
     when: ({ crowd, moveEvery, reportEvery, way }) =>
       way === 'handed' && crowd > 1 && moveEvery > 0 && reportEvery >= moveEvery,
     text:
-      'The hotspot moves every {moveEvery}, at least as often as cells report, so the allocation is always out ' +
-      'of date.',
+      'The hotspot moves every {moveEvery}, at least as often as cells report, ' +
+      'so the allocation is always out of date.',
     acts: [],
     failure: { probe: 'served', atMost: 0.85, for: 30_000 },
     until: 90_000,

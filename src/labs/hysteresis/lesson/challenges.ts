@@ -50,12 +50,12 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explain(missed) {
       if (missed === 'changes')
         return (
-          'Enough noise gets through to cross both thresholds, so the switch also changes state while the load ' +
-          'stays the same.'
+          'Enough noise gets through to cross both thresholds, ' +
+          'so the switch also changes state while the load stays the same.'
         )
       return (
-        'The switch is stable, but it follows real changes too late. It spent {wrong} of the run in the wrong ' +
-        'state.'
+        'The switch is stable, but it follows real changes too late. ' +
+        'It spent {wrong} of the run in the wrong state.'
       )
     },
     hint:
@@ -91,8 +91,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
       )
     },
     hint:
-      'Average the readings until the noise is smaller than the change. Then size the hysteresis for the ' +
-      'remaining noise.',
+      'Average the readings until the noise is smaller than the change. ' +
+      'Then size the hysteresis for the remaining noise.',
     solution: { averaged: 5, band: 0.06 },
   },
 ]

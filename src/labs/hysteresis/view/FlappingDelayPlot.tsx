@@ -51,7 +51,7 @@ export function FlappingDelayPlot({ values }: { readonly values: SwitchingParams
     return measured(userSwitchRules(rule), rule, errors)
   }, [averaged, band, errors, hold, inARow, keeps, noise, threshold])
   const note =
-    `Your switch (dot): ${formatNumber(power(10, own[1]))} changes per minute, delay of ${formatNumber(own[0])} ` +
-    'readings.'
+    `Your switch (dot): ${formatNumber(power(10, own[1]))} changes per minute, ` +
+    `delay of ${formatNumber(own[0])} readings.`
   return <PlanePlot plane={{ x, y, curves, here: own, note }} />
 }

@@ -48,8 +48,7 @@ const balance = defineMachine({
       to: 'many',
       label: 'overshoots',
       description:
-        'The controller added too many instances because its earlier additions were not yet visible in the ' +
-        'metrics.',
+        'The controller added too many instances because its earlier additions were not yet visible in the metrics.',
       numbers: ['idle:instances', 'since:ms'],
       message: 'Capacity overshot demand by {idle}; the load changed {since} earlier',
       tone: 'caution',
@@ -59,8 +58,7 @@ const balance = defineMachine({
       to: 'few',
       label: 'undershoots',
       description:
-        'The controller removed too many instances because its earlier removals were not yet visible in the ' +
-        'metrics.',
+        'The controller removed too many instances because its earlier removals were not yet visible in the metrics.',
       numbers: ['missing:instances', 'since:ms'],
       message: 'Capacity undershot demand by {missing}; the load changed {since} earlier',
       tone: 'failed',

@@ -33,13 +33,13 @@ export const challenges: readonly Challenge<typeof params>[] = [
       if (way === 'pull') return 'All 500 agents poll every {pullEvery}, even when nothing has changed.'
       if (resyncEvery === 0)
         return (
-          'A watch reports only changes of the desired state. Without a resync, a lost worker is not replaced until ' +
-          'the next one.'
+          'A watch reports only changes of the desired state. ' +
+          'Without a resync, a lost worker is not replaced until the next one.'
         )
       if (missed === 'wrongShare')
         return (
-          'A watch delivers changes at once, but a lost worker waits for the next resync, which comes every ' +
-          '{resyncEvery}.'
+          'A watch delivers changes at once, but a lost worker waits for the next resync, ' +
+          'which comes every {resyncEvery}.'
         )
       return undefined
     },
@@ -65,12 +65,12 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explain(missed) {
       if (missed === 'peak')
         return (
-          'All 1,000 agents lost their watch together, and a jitter of {spread} does not spread their reconnects ' +
-          'widely enough.'
+          'All 1,000 agents lost their watch together, ' +
+          'and a jitter of {spread} does not spread their reconnects widely enough.'
         )
       return (
-        'An agent learns of the change only after it reconnects, and with a jitter of {spread} the last ones ' +
-        'waited too long.'
+        'An agent learns of the change only after it reconnects, ' +
+        'and with a jitter of {spread} the last ones waited too long.'
       )
     },
     hint: 'The request rate is about the number of agents divided by the mean reconnect delay.',

@@ -8,8 +8,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     title: 'Contain a noisy neighbour',
     text:
       'User 1 floods every 15 s while 99 others each send four calls per 10 s. The global limit is 70 per ' +
-      'second. Reject at most 0.1% of the other users’ calls, and still allow user 1 at least 60 calls per ' +
-      'minute.',
+      'second. Reject at most 0.1% of the other users’ calls, and still allow user 1 at least 60 calls per minute.',
     fixed: {
       focus: 'gates',
       users: 100,
@@ -36,8 +35,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explain(missed, _settings, { refusedByAll = 0 }) {
       if (missed === 'firstAdmitted')
         return (
-          'A burst of {userBurst} and a rate of {userRate} protect the others, but allow too little of each of user ' +
-          '1’s floods.'
+          'A burst of {userBurst} and a rate of {userRate} protect the others, ' +
+          'but allow too little of each of user 1’s floods.'
         )
       if (refusedByAll > 0)
         return (
@@ -83,8 +82,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explain(missed) {
       if (missed === 'hybridMost')
         return (
-          'The sustained limit of {hybridLimit} and the IP limit of {hybridAddress} both let the extra bursts ' +
-          'through.'
+          'The sustained limit of {hybridLimit} ' +
+          'and the IP limit of {hybridAddress} both let the extra bursts through.'
         )
       return (
         'The tightest limit decides. The burst limit rejected {refusedByUser} calls, the sustained limit ' +
@@ -99,8 +98,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     title: 'Share one limit across four gateways',
     text:
       'User 1 sends 60 calls per second, plus a burst of 300 every 4 s. Four gateways are each 20 ms from ' +
-      'the shared server, and one clock is 800 ms ahead. Allow at most 202 calls in any 10 s, and 1,200 ± 1% ' +
-      'in one minute.',
+      'the shared server, and one clock is 800 ms ahead. ' +
+      'Allow at most 202 calls in any 10 s, and 1,200 ± 1% in one minute.',
     fixed: {
       focus: 'distributed',
       users: 1,

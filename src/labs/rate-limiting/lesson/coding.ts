@@ -48,8 +48,8 @@ export const codingTask: CodingTask<typeof params> = {
   reference: { design: solution },
   explanation:
     'It stores two numbers per key, and computes the refill when a request arrives. A rejection changes nothing, so ' +
-    'retrying does not extend the wait. Its other methods serve Retry-After and multi-tier limits, which this task ' +
-    'does not need.',
+    'retrying does not extend the wait. ' +
+    'Its other methods serve Retry-After and multi-tier limits, which this task does not need.',
   screen: {
     metrics: [metric('Allowed', 'admitted', 'calls', { tone: 'fine' }), metric('Rejected', 'refused', 'calls')],
     chart: 'outcomes',

@@ -126,8 +126,8 @@ export const tasks: readonly CourseTask<P>[] = [
       requireScripts('refill', 'Regain two tokens per second, and spend only whole ones', partialRefills),
     ],
     hints: [
-      'A request that reaches no decision is allowed. Add a step that rejects the request, and draw the question’s ' +
-        'No arrow to it.',
+      'A request that reaches no decision is allowed. ' +
+        'Add a step that rejects the request, and draw the question’s No arrow to it.',
       'Nothing returns tokens yet. Press the arrow that leads to the question, and insert a box that adds the ' +
         'tokens earned since the last request.',
       'An idle bucket would now fill without limit. Insert a box that discards tokens above the capacity, after the ' +
@@ -144,8 +144,8 @@ export const tasks: readonly CourseTask<P>[] = [
     },
     explanation:
       'The bucket needs no timer: each request adds the tokens that were earned since the previous one. The refill ' +
-      'rate limits sustained traffic. The cap comes after the refill, and limits the burst that an idle user can ' +
-      'save up.',
+      'rate limits sustained traffic. ' +
+      'The cap comes after the refill, and limits the burst that an idle user can save up.',
     screen: {
       metrics: [
         metric('Allowed', 'admitted', 'calls', { tone: 'fine' }),
@@ -188,8 +188,8 @@ export const tasks: readonly CourseTask<P>[] = [
           {
             when: [],
             text:
-              'Only {count.gates.allows} calls were allowed in 20 s, so the limits leave part of the backend’s ' +
-              'capacity unused.',
+              'Only {count.gates.allows} calls were allowed in 20 s, ' +
+              'so the limits leave part of the backend’s capacity unused.',
             showAt: { part: 'gates.denies' },
           },
         ],
@@ -204,8 +204,8 @@ export const tasks: readonly CourseTask<P>[] = [
           {
             when: [{ value: 'refusedByAll', above: 'refusedByAddress' }],
             text:
-              'The per-user limit lets user 1 use up the global quota, so {droppedOthers} calls from other users ' +
-              'were rejected.',
+              'The per-user limit lets user 1 use up the global quota, ' +
+              'so {droppedOthers} calls from other users were rejected.',
             showAt: { probe: 'droppedOthers', atLeast: 1 },
           },
           {
@@ -249,8 +249,8 @@ export const tasks: readonly CourseTask<P>[] = [
       },
     ],
     hints: [
-      'Each limit has one job. The global limit protects the backend, so start by setting it to the backend’s ' +
-        'capacity.',
+      'Each limit has one job. The global limit protects the backend, ' +
+        'so start by setting it to the backend’s capacity.',
       'One attacker can own many accounts. The per-IP rate bounds their sum, whatever the per-user rate is.',
       'The per-user rate must exceed the busy user’s 4 per second, and stay well below the per-IP rate. Try about 6.',
     ],

@@ -86,8 +86,8 @@ export const worstCases: readonly Theory[] = [
     key: 'tokenBucketWorst',
     title: 'A token bucket allows its capacity plus one window of refill',
     law:
-      'peak in an interval T ≤ b + rT (Cruz); with b = rW = N, that is 2N in a closed window and 2N − 1 in a ' +
-      'half-open one',
+      'peak in an interval T ≤ b + rT (Cruz); with b = rW = N, ' +
+      'that is 2N in a closed window and 2N − 1 in a half-open one',
     source: 'R. L. Cruz 1991, (σ, ρ) traffic',
     pitfall: 'A capacity of N with a refill of N per window does not enforce “N per window”.',
     ...worstCase(

@@ -43,8 +43,8 @@ export function caption({ now, params: values, world }: RunState<typeof params, 
     return {
       tone: 'failed',
       text:
-        `${leading}, but **cannot commit**: it reaches only ${reached} of the ${values.copiesNeeded} nodes ` +
-        'required.',
+        `${leading}, but **cannot commit**: ` +
+        `it reaches only ${reached} of the ${values.copiesNeeded} nodes required.`,
     }
   if (world.replicas.partitioned)
     return {

@@ -66,13 +66,13 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explain(missed, { reads }) {
       if (missed === 'stale' && reads === 'lease')
         return (
-          'On A’s slow clock, a lease lasts twice as long. A was still serving reads after the others had elected a ' +
-          'new leader.'
+          'On A’s slow clock, a lease lasts twice as long. ' +
+          'A was still serving reads after the others had elected a new leader.'
         )
       if (missed === 'stale')
         return (
-          'In this mode, a node serves reads without proof that it still leads, so a partitioned node returned ' +
-          'outdated values.'
+          'In this mode, a node serves reads without proof that it still leads, ' +
+          'so a partitioned node returned outdated values.'
         )
       if (reads === 'lease')
         return 'The lease is so short that it often expires between heartbeats, so reads cannot rely on it.'
@@ -125,8 +125,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
       if (electionTimeout < 300)
         return 'On this slow network, an election timeout of {electionTimeout} often expires before the votes arrive.'
       return (
-        'After each crash, the followers wait at least {electionTimeout} before an election, and as long again if ' +
-        'it fails.'
+        'After each crash, the followers wait at least {electionTimeout} before an election, ' +
+        'and as long again if it fails.'
       )
     },
     hint: 'The election timeout must outlast a few lost heartbeats. More frequent heartbeats increase traffic.',

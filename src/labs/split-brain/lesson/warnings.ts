@@ -33,8 +33,8 @@ export const warnings: readonly Warning<typeof params>[] = [
     param: 'heartbeat',
     when: ({ electionTimeout, heartbeat }) => heartbeat >= electionTimeout,
     text:
-      'The {electionTimeout} election timeout can expire between heartbeats, so an idle cluster may replace a ' +
-      'healthy leader.',
+      'The {electionTimeout} election timeout can expire between heartbeats, ' +
+      'so an idle cluster may replace a healthy leader.',
     acts: [{ at: 0, set: { writeRate: 0, readRate: 0 } }],
     failure: { probe: 'needless', atLeast: 1 },
     until: 30_000,

@@ -23,8 +23,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     key: 'fresh',
     title: 'Fresh and fast',
     text:
-      'For 40 s, serve every read with a value at most 5 s old, and 99.9% of reads within 50 ms. Use at most 14 ' +
-      'queries.',
+      'For 40 s, serve every read with a value at most 5 s old, ' +
+      'and 99.9% of reads within 50 ms. Use at most 14 queries.',
     ...challengeSetup(slowQuery),
     until: 40_000,
     goals: upperBounds({ oldest: 5000, p999: 50, queries: 14, failed: 0 }),
@@ -73,8 +73,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
         )
       if (missed === 'queries' && duplicates > 5)
         return (
-          '{duplicates} queries duplicated one that was already running, because no shared lock covered it to its ' +
-          'end.'
+          '{duplicates} queries duplicated one that was already running, ' +
+          'because no shared lock covered it to its end.'
         )
       if (missed === 'queries')
         return 'The value is refreshed earlier than it needs to be, and each refresh costs a query.'

@@ -18,8 +18,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     key: 'full-line',
     title: 'High utilization, low delay',
     text:
-      'A modem feeds the link. At 15 s, five calls become fifty. Keep voice and video delay low without wasting ' +
-      'bandwidth.',
+      'A modem feeds the link. At 15 s, five calls become fifty. ' +
+      'Keep voice and video delay low without wasting bandwidth.',
     fixed: { ...baseParams, calls: 5, uploads: 4, modem: true, modemRoom: 500_000 },
     acts: [{ at: 15_000, set: { calls: 50 } }],
     seeds,
@@ -34,8 +34,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explain(missed, { scheduler, shapedTo }, { inModem = 0 }) {
       if (missed === 'used')
         return (
-          'A rate of {shapedTo}, with {overhead} bytes of overhead counted per packet, leaves part of the link ' +
-          'idle.'
+          'A rate of {shapedTo}, with {overhead} bytes of overhead counted per packet, ' +
+          'leaves part of the link idle.'
         )
       if (inModem > 10)
         return (
@@ -47,8 +47,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
         return 'At {shapedTo} of the link rate, too little bandwidth remains for fifty calls and the video.'
       if (scheduler !== 'priority')
         return (
-          'This scheduler shares the link with the uploads, so voice and video queue whenever they need more than ' +
-          'their share.'
+          'This scheduler shares the link with the uploads, ' +
+          'so voice and video queue whenever they need more than their share.'
         )
       return undefined
     },
@@ -78,8 +78,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     explain(missed, { scheduler, between }) {
       if (missed === 'callP99' || missed === 'filmP99')
         return (
-          'The households share the link equally, but within B’s half, voice and video do not go ahead of B’s own ' +
-          'upload.'
+          'The households share the link equally, but within B’s half, ' +
+          'voice and video do not go ahead of B’s own upload.'
         )
       if (scheduler === 'fifo' || scheduler === 'fqCodel' || between !== 'household')
         return (
@@ -87,8 +87,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
           '{homeA} Mbit/s and B {homeB} Mbit/s.'
         )
       return (
-        'This scheduler does not give both households the same number of bytes: A gets {homeA} Mbit/s and B ' +
-        '{homeB} Mbit/s.'
+        'This scheduler does not give both households the same number of bytes: ' +
+        'A gets {homeA} Mbit/s and B {homeB} Mbit/s.'
       )
     },
     hint: 'Use two scheduling levels: one between households and one within each.',

@@ -188,8 +188,8 @@ export const practicalScenarios: readonly Answer[] = [
     question: 'How do you prioritize one type of traffic?',
     explanation:
       'Classify packets into one queue per class. With **strict priority**, the scheduler always sends from the ' +
-      'highest class that has a packet, so voice never waits behind an upload. Cap the top class, or it can starve ' +
-      'all the others.',
+      'highest class that has a packet, so voice never waits behind an upload. ' +
+      'Cap the top class, or it can starve all the others.',
     title: 'with priority queues',
     scenario: { preset: 'upload', set: { scheduler: 'priority' }, keepActs: false, acts: [{ at: 2000, do: 'upload' }] },
     baseline: { title: 'with one queue', set: { scheduler: 'fifo' } },

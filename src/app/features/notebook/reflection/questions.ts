@@ -159,8 +159,7 @@ export const exampleRuns = {
     until: 2_400_000,
     chart: 'load',
     result:
-      'With fresh metrics the surge took 3 actions. With stale metrics it took over 25, and scaling has not ' +
-      'settled.',
+      'With fresh metrics the surge took 3 actions. With stale metrics it took over 25, and scaling has not settled.',
   },
   content: {
     title: 'Throttling hides demand',
