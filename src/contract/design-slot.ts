@@ -28,6 +28,8 @@ export interface Diagnostic {
   readonly runsAs?: string
   /** Set if the user must choose the rule for an unclear label. */
   readonly question?: RuleQuestion
+  /** The variable that a note is about, which nothing uses or which never changes. */
+  readonly variable?: string
 }
 
 /** Asks for the rule of an unclear label. The answer replaces the line with `before`, the rule and `after`. */

@@ -94,3 +94,12 @@ export function groupActions(actions: readonly string[], phrases: Phrases): read
   }
   return grouped
 }
+
+/** Returns the words for a timer on a variable, and the actions that set it and that change its current value. */
+export function findVariablePhrases(name: string, { actions, triggers }: DesignWording) {
+  const findAction = (readsItself: boolean) =>
+    Object.entries(actions)
+      .filter(([key]) => key.startsWith(`${name} = `) && key.split(/\W+/).includes(name, 1) === readsItself)
+      .map(([key, words]) => ({ key, words: inflect(words).replace('{}', '…') }))[0]
+  return { timer: triggers[`after ${name}`], set: findAction(false), change: findAction(true) }
+}

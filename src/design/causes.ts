@@ -21,7 +21,7 @@ export interface CauseDeclaration {
   readonly below?: readonly string[]
   /** A sentence that is true of every occurrence. */
   readonly text: (culprit: Culprit) => string
-  /** True if the usual fix is to leave the state, so that a missing arrow is worth pointing out. */
+  /** True if the usual fix is to leave the state, so that its only exit, or the lack of one, is worth pointing out. */
   readonly needsExit?: boolean
 }
 
@@ -59,9 +59,15 @@ function describeBranch({ arrows, states }: Design, { branch }: Blame): string {
   return oneLine(` That path is taken when the answer to “${states[arrow.from]!.label}” is “${arrow.label}”.`)
 }
 
-function canLeave({ arrows, states }: Design, state: number): boolean {
+/** Says that a state has no way out, or names its only one. */
+function describeExit(design: Design, state: number, name: string): string {
+  const { arrows, states } = design
   const isInside = (other: number): boolean => states[other]!.outer === states[state]!.outer
-  return arrows.some(({ from, to, trigger }) => trigger !== NEVER && isInside(from) && !isInside(to!))
+  const [exit, ...others] = arrows.filter(
+    ({ from, to, trigger }) => trigger !== NEVER && isInside(from) && !isInside(to!),
+  )
+  if (!exit) return ` No arrow leaves ${name}.`
+  return others.length === 0 ? ` Its only exit is the arrow ${nameArrow(design, exit)}.` : ''
 }
 
 /** Returns the most frequent harm that explains a missed goal, with the position of its first occurrence. */
@@ -81,9 +87,10 @@ export function findMainCause(
   if (!main) return undefined
   const { needsExit, text } = causes[main.cause]!
   const culprit = nameCulprit(design, main)
-  const isStuck = needsExit && !design.flowchart && !canLeave(design, main.state)
+  const reason =
+    needsExit && !design.flowchart ? describeExit(design, main.state, culprit.state) : describeBranch(design, main)
   return {
-    text: `${text(culprit)}${isStuck ? ` No arrow leaves ${culprit.state}.` : describeBranch(design, main)}`,
+    text: text(culprit) + reason,
     position: { time: main.time, event: main.event },
   }
 }

@@ -136,7 +136,7 @@ function mergeTransitions(first: RuleBehavior, second: RuleBehavior): RuleBehavi
     ...(second.guard ? second : first),
     trigger: second.trigger === ALWAYS ? first.trigger : NEVER,
     delay: first.delay,
-    guard: a && b ? applyOperator('and', a, b) : (a ?? b),
+    guard: a && b ? { ...applyOperator('and', a, b), names: [a, b].flatMap(({ names = [] }) => names) } : (a ?? b),
     actions: [...first.actions, ...second.actions],
     label: `${first.label},<br/>${second.label}`,
   }

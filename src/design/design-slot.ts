@@ -102,7 +102,11 @@ export function withDesignSlot<Lab extends AnyLab, World extends HasDesignSlot, 
       selectedBy: (text) => designSlots[indexFor(text)]!,
       findCause(world, missed) {
         const { designSlot } = world as HasDesignSlot
-        return designSlot && findMainCause(driver.read(designSlot.text).design!, causes, designSlot.blamed, missed)
+        if (!designSlot) return undefined
+        const { design, diagnostics } = driver.read(designSlot.text)
+        const cause = findMainCause(design!, causes, designSlot.blamed, missed)
+        const fault = diagnostics.find(({ variable }) => variable)
+        return cause && fault ? { ...cause, text: `${cause.text} ${fault.message}` } : cause
       },
       findLoop: (world) => (world as HasDesignSlot).designSlot?.loop,
       review: (text) => review(declared[indexFor(text)]!.driver, text, suggestSlotDirective(declared, text)),

@@ -90,6 +90,8 @@ export interface CompiledValue {
   /** Undefined is compatible with any unit: the literal 0, or a variable that was only assigned 0. */
   readonly unit: Unit | undefined
   readonly read: (context: EvalContext) => number
+  /** The values that a whole expression refers to. */
+  readonly names?: readonly NamedValue[]
 }
 
 /** A value that a design can refer to by name: a lab metric, a parameter or one of its own variables. */

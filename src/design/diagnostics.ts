@@ -84,6 +84,11 @@ export class DiagnosticCollector {
     this.#note({ ...this.#create('note', line, message, words, replacement), runsAs })
   }
 
+  /** Adds a note about one of the design's variables. */
+  addVariableNote(line: number, message: string, variable: string): void {
+    this.#note({ ...this.#create('note', line, message, variable), variable })
+  }
+
   /** Asks for a rule to replace an unclear label. */
   ask(line: number, message: string, label: string, isCondition = false): void {
     const source = (this.#lines[line - 1] ?? '').trimEnd()

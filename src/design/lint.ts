@@ -25,14 +25,18 @@ export function lintStateDiagram(
   const reached = findReachableStates(design)
   const [decisionEvent] = Object.keys(events)
   const [defaultDecision] = Object.keys(answers)
+  const unreachable = states.filter(({ outer }, index) => outer === index && !reached.has(index))
+  if (unreachable[0]) {
+    const subject = `${joinWithAnd(unreachable.map(({ name }) => name))} ${unreachable.length > 1 ? 'are' : 'is'}`
+    diagnostics.add('note', unreachable[0].line, `${subject} unreachable from the initial state.`, unreachable[0].name)
+  }
   for (const [index, state] of states.entries()) {
     if (state.outer !== index) continue
     const { line, name } = state
     const inside = (other: number | undefined): boolean => states[other ?? -1]?.outer === index
     const leaves = arrows.some(({ from, to, trigger }) => trigger !== NEVER && inside(from) && !inside(to))
     const isOnlyState = states.every(({ outer }) => outer === index)
-    if (!reached.has(index)) diagnostics.add('note', line, `${name} is unreachable from the initial state.`, name)
-    else if (!leaves && !isOnlyState)
+    if (reached.has(index) && !leaves && !isOnlyState)
       diagnostics.add('note', line, `${name} has no outgoing transition, so the machine can never leave it.`, name)
     const suggestedRule = conventions.states[findConventionalState(conventions, name) ?? '']?.rule
     const rules = states.filter(({ outer }) => outer === index).flatMap((item) => [...item.arrows, ...item.rules])

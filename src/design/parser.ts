@@ -16,6 +16,7 @@ import {
   splitSourceLines,
 } from './outline.ts'
 import { listFlowchartParts, listStateParts } from './parts.ts'
+import { lintVariables } from './variables.ts'
 
 /** The result of parsing a design. `design` is undefined after a fatal error. */
 export interface ParsedDesign {
@@ -70,6 +71,7 @@ function parseAs(isInformal: boolean, text: string, vocabulary: DesignVocabulary
   const toNode = (state: DesignState): DesignState => asNode(state, outline, vocabulary, isInformal)
   const design = tables && outline.flowchart ? { ...tables, states: tables.states.map(toNode) } : tables
   if (design) (outline.flowchart ? lintFlowchart : lintStateDiagram)(design, vocabulary, diagnostics)
+  if (design) lintVariables(design, vocabulary.wording, diagnostics)
   diagnostics.all.sort((a, b) => getPriority(a) - getPriority(b) || a.line - b.line)
   const parts =
     design &&

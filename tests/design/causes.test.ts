@@ -20,7 +20,10 @@ test('a state that allows calls during an outage is named, with the first call t
     'Testing --> Blocked : call fails',
   )
   const { cause, failsAt, scenario } = check('circuit-breaker', 'stop', design)
-  expect(cause).toBe('Blocked allows calls, so the backend still receives them while it is down.')
+  expect(cause).toBe(
+    'Blocked allows calls, so the backend still receives them while it is down. Its only exit is the arrow from ' +
+      'Blocked to Testing (the recovery timeout ends).',
+  )
   expect(failsAt).toBeGreaterThan(scenario.acts[0]!.at)
   expect(failsAt).toBeLessThan(scenario.acts[0]!.at + 5000)
 })
@@ -64,7 +67,8 @@ test.each([
     'distributed-lock',
     'crash',
     stateDiagram(...lock, 'Taken --> Open : release [valid]'),
-    'Taken keeps denying the lock after its holder has crashed.',
+    'Taken keeps denying the lock after its holder has crashed. Its only exit is the arrow from Taken to Open (a ' +
+      'client asks to release, if the sender holds the lock).',
   ],
   [
     'distributed-lock',

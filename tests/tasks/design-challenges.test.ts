@@ -30,8 +30,21 @@ test('each goal has its own status, and the verdict gives the cause and the valu
 test('the goal that most runs miss decides, although an earlier one is missed too', async () => {
   expect(await check('circuit-breaker', 'backoff', 'starter')).toMatchObject({
     met: [false, true, false],
-    text: 'HalfOpen probes too often while the backend is down.',
+    text: 'The arrow from Open to HalfOpen (after 2 s) starts a probe too often while the backend is down.',
   })
+})
+
+test('a breaker that opens on chance errors is told which arrow fired, and on what', async () => {
+  expect((await check('circuit-breaker', 'forgive', 'starter')).text).toContain(
+    'The arrow from Closed to Open (a call fails, if at least 3 failed in a row) fired on an occasional error',
+  )
+})
+
+test.each([
+  [' / wait = 1 s', '', 'The variable “wait” starts at zero and stays there, so its timer ends at once.'],
+  ['after wait', 'after 2 s', 'The variable “wait” has no effect, because no timer or condition uses it.'],
+])('the verdict on a backoff with “%s” changed to “%s” names the variable', async (from, to, cause) => {
+  expect((await check('circuit-breaker', 'backoff', 'reference', from, to)).text).toContain(cause)
 })
 
 test('a design that passes meets every goal', async () => {

@@ -132,7 +132,8 @@ export function admitByDesign(world: BreakerWorld, ctx: BreakerContext, call: nu
       milestones.longestWait = Math.max(milestones.longestWait, ctx.now - milestones.designOpenedAt)
     if (ctx.params.backend === 'up') {
       incrementDesignCounter(world, 'needless')
-      designDriver.blame(world, ctx, 'needless')
+      const isByChance = audit.state === 'open' && audit.term === getDesignCounter(world, 'chanceTerm')
+      designDriver.blame(world, ctx, isByChance ? 'chance' : 'needless')
     }
     return 'refused'
   }
@@ -164,7 +165,11 @@ export function reportToDesign(world: BreakerWorld, ctx: BreakerContext, row: nu
   if (term[row] !== audit.term) return
   if (outcome === 'ignored' || manualOverride(world)) return
   appendResult(history, number[row]!, ctx.number, ctx.now, took[row]!, outcome === 'failure' ? FAILED : 0)
+  const wasClosed = audit.state === 'closed'
   designDriver.notify(world, ctx, outcome)
+  // A timeout may be left over from an outage, but an error from a backend that is up is not.
+  const isChanceError = outcome === 'failure' && ctx.params.backend === 'up' && took[row]! < ctx.params.callTimeout
+  if (isChanceError && wasClosed && audit.state === 'open') world.designSlot!.tally.chanceTerm = audit.term
   if (audit.state === 'halfOpen' && term[row] === audit.term)
     incrementDesignCounter(world, outcome === 'failure' ? 'ignoredFailures' : 'ignoredSuccesses')
 }

@@ -88,8 +88,9 @@ const tasks: readonly DesignTask[] = [
     key: 'backoff',
     title: 'Exponential backoff',
     text:
-      'Eight short outages are followed by a three-minute one. Send fewer probes without detecting recovery too ' +
-      'late.',
+      'Eight short outages are followed by a three-minute one. A fixed timer probes too often in the long outage, or ' +
+      'too late after the short ones. Exponential backoff uses a variable wait instead: an arrow’s action sets or ' +
+      'doubles it, and Open is left when the wait ends.',
     fixed: { arrivalRate: 20, connectionErrors: 0 },
     draw: (between) => [
       ...Array.from({ length: 8 }, (_, blip) =>
@@ -100,10 +101,10 @@ const tasks: readonly DesignTask[] = [
     until: 400_000,
     goals: [...atMost(0.025, 0.07), { probe: 'reopens', atMost: 27 }],
     hints: [
-      'Short outages need a short wait before the next probe, and long outages need a long one. The recovery ' +
-        'timeout is constant, but an arrow’s actions can set a wait that changes.',
-      'Add the action “set the wait” to the arrow that opens the breaker, and “double the wait” to the arrow for a ' +
-        'failed probe. Then press the arrow that leaves Open, and choose “the wait ends”.',
+      'Short outages need a short wait before the next probe, and long outages need a long one. Each failed probe is ' +
+        'a sign that the outage is a long one.',
+      'Press the arrow that leaves Open, and choose “the wait ends”. The arrow that opens the breaker needs the action ' +
+        '“set the wait”, and the arrow for a failed probe needs “double the wait”.',
     ],
     solution: stateDiagram(
       START,
@@ -186,7 +187,16 @@ export const designSlot: DesignSlotDeclaration<BreakerWorld, BreakerParams> = {
       text: ({ state }) => `${state} rejects calls although the backend is up.`,
       needsExit: true,
     },
-    probed: { above: ['reopens'], text: ({ state }) => `${state} probes too often while the backend is down.` },
+    chance: {
+      above: ['needlessShare'],
+      text: ({ arrow, state }) =>
+        `${arrow} fired on an occasional error while the backend was up, so ${state} rejected calls needlessly. ` +
+        'Its condition must tell such errors from an outage.',
+    },
+    probed: {
+      above: ['reopens'],
+      text: ({ arrow }) => `${arrow} starts a probe too often while the backend is down.`,
+    },
   },
   search: { acts: ['kill', 'heal', 'burst', 'badCall'], until: 30_000 },
   empty: stateDiagram(START),

@@ -87,3 +87,18 @@ test('a popover stays where it is while it fits, and has no place if it would co
   expect(placePopover(scene, subject, { width: 372, height: 120 }, { x: 20, y: 270 })).toEqual({ x: 20, y: 270 })
   expect(placePopover(scene, subject, { width: 500, height: 200 })).toBeUndefined()
 })
+
+test('a popover leaves its place, and reaches past the canvas, rather than hide another state', () => {
+  const other = { name: 'D', box: box(300, 250), isComposite: false }
+  const crowded = { ...scene, bounds: box(0, 0, 540, 400), nodes: [...scene.nodes, other] }
+  const size = { width: 500, height: 150 }
+  const placed = placePopover(crowded, subject, size, { x: 20, y: 260 }, 26)!
+  expect(gapBetween(other.box, { ...placed, ...size })).toBeGreaterThan(0)
+  expect(placed.y).toBeLessThan(4)
+})
+
+test('an arrow whose label reaches almost to its head still has both handles, beside the label', () => {
+  const label = box(270, 160, 120, 80)
+  const gaps = findHandles({ ...arrow, label }).map((handle) => gapBetween(label, boxAt(handle)))
+  expect(gaps.map((gap) => gap > 0)).toEqual([true, true])
+})

@@ -1,7 +1,5 @@
 import { expect, test } from 'vitest'
-import { findUnusedTimer } from '../../../../src/app/features/design/drawing/sentence.ts'
 import { designOf } from '../../../../src/contract/design-slot.ts'
-import { runDesignTask } from '../../../../src/experiment/task.ts'
 import { checkTask } from '../../../../src/experiment/task-check.ts'
 import { loadLab } from '../../../../src/labs/catalog.ts'
 import { loadTasks } from '../../../../src/labs/task-catalog.ts'
@@ -119,19 +117,4 @@ test.each(solutions)('%s task %s is solved by drawing, and shows no rule syntax'
     ]
     expect(labels.join(' ').replaceAll('<br/>', ' ')).not.toMatch(/[<>=≥≤[\]/]/)
   }
-})
-
-test('the backoff task is solved by drawing, with a timer on the wait that the design sets', async () => {
-  const lab = (await loadLab('circuit-breaker'))!
-  const task = lab.designSlot!.tasks.find(({ key }) => key === 'backoff')!
-  const learner = new Learner(lab, lab.designSlot!.tasks.find(({ key }) => key === 'forgive')!.solution)
-  const unusedTimer = () =>
-    findUnusedTimer(learner.design, { trigger: 'failure', conditions: [], actions: ['wait = 1 s'] })
-  expect(() => learner.press('Open', 'HalfOpen').when('the wait ends')).toThrow()
-  learner.press('Closed', 'Open').do('set the wait to …').done()
-  learner.press('HalfOpen', 'Open').do('double the wait, up to 16 s').done()
-  expect(unusedTimer()).toBe('the wait ends')
-  learner.press('Open', 'HalfOpen').when('the wait ends').done()
-  expect(unusedTimer()).toBeUndefined()
-  expect(runDesignTask(lab, task, { design: learner.design.text }, 0).passed).toBe(true)
 })

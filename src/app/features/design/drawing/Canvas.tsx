@@ -3,6 +3,7 @@ import { type RefObject, useEffect, useId, useMemo, useRef, useState } from 'rea
 import { DESIGN } from '../../../../contract/design-slot.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { DiagramEditor } from '../../../diagram/diagram-props.ts'
+import type { DiagramHeights } from '../../../diagram/fit.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
 import { applyIntent, removeElement } from './edits.ts'
 import { createDesignFrames } from './frames.ts'
@@ -52,14 +53,20 @@ function handleKey(event: React.KeyboardEvent<HTMLElement>, editor: Editor, isDr
   event.stopPropagation()
 }
 
+/** Returns the lab with a design installed, and the source of that design's frames. */
+function useInstalled({ designSlot }: AnyLab, text: string) {
+  const { install } = designSlot!
+  const installed = useMemo(() => install(text), [install, text])
+  return [installed, useMemo(() => createDesignFrames(installed, text), [installed, text])] as const
+}
+
 /** A design's live diagram, on which states, boxes and arrows are drawn and edited. */
 export function Canvas({ lab, text, editor, isEditable }: Props) {
-  const { install } = lab.designSlot!
-  const installed = useMemo(() => install(text), [install, text])
-  const subscribe = useMemo(() => createDesignFrames(installed, text), [installed, text])
+  const [installed, subscribe] = useInstalled(lab, text)
   const canvas = useRef<HTMLDivElement>(null)
   const help = useId()
   const [drawn, setDrawn] = useState<{ readonly lab: AnyLab }>()
+  const [heights, setHeights] = useState<DiagramHeights>()
   const design = isEditable && editor.design?.text === text ? editor.design : undefined
   const scene = useScene(canvas, design?.parts, drawn?.lab === installed ? drawn : undefined)
   const act = (intent: Intent): void => design && scene && editor.apply(applyIntent(design, intent))
@@ -85,12 +92,19 @@ export function Canvas({ lab, text, editor, isEditable }: Props) {
         aria-describedby={help}
         aria-busy={design !== undefined && !scene}
         tabIndex={-1}
+        style={{ '--legible-height': `${heights?.min ?? 0}px` } as React.CSSProperties}
         data-grip={gesture?.isDragging ? 'dragging' : hovered?.kind}
         data-direction={installed.partRegistry.diagrams[DESIGN]?.direction}
         onKeyDown={(event) => handleKey(event, editor, scene !== undefined)}
         {...handlers}
       >
-        <LiveDiagram lab={installed} name={DESIGN} editor={diagramEditor} subscribe={subscribe} />
+        <LiveDiagram
+          lab={installed}
+          name={DESIGN}
+          editor={diagramEditor}
+          subscribe={subscribe}
+          onHeights={setHeights}
+        />
         {scene && design && (
           <Overlay scene={scene} gesture={gesture} hovered={hovered} subject={subject} parts={design.parts} />
         )}

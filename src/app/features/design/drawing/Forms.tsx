@@ -14,14 +14,7 @@ import {
   withSource,
 } from './drafts.ts'
 import { findRival } from './flowchart-edits.ts'
-import {
-  BLANK_SENTENCE,
-  type EditedDesign,
-  findUnusedTimer,
-  isDecision,
-  listActions,
-  type Sentence,
-} from './sentence.ts'
+import { BLANK_SENTENCE, type EditedDesign, isDecision, listActions, type Sentence } from './sentence.ts'
 import { ClauseList, ClauseWords, RuleWords, WordMenu } from './Words.tsx'
 
 interface FormProps<Edited> {
@@ -67,7 +60,6 @@ const Toggle = <Value extends string>({ name, value, options, onChange }: Toggle
 
 function TransitionForm({ design, draft, onChange }: FormProps<TransitionDraft>) {
   const { old, from, to, sentence } = draft
-  const unusedTimer = findUnusedTimer(design, sentence)
   return (
     <>
       <div className="design-ends">
@@ -85,9 +77,6 @@ function TransitionForm({ design, draft, onChange }: FormProps<TransitionDraft>)
       </div>
       {from === to && (
         <p className="design-remark">A loop enters its state again, which restarts the state’s timers.</p>
-      )}
-      {unusedTimer && (
-        <p className="design-remark">No timer uses this value yet. On another arrow, choose “When {unusedTimer}”.</p>
       )}
       {old?.label && !old.rule && <p className="design-remark">Your choice replaces the label “{old.label}”.</p>}
     </>

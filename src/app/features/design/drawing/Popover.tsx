@@ -13,6 +13,7 @@ import type { Point, Scene } from './geometry.ts'
 import { placePopover, type Subject } from './placement.ts'
 import type { EditedDesign } from './sentence.ts'
 import type { Editor } from './use-editor.ts'
+import { describeVariable } from './variable-timer.ts'
 
 interface Props {
   readonly editor: Editor
@@ -28,6 +29,9 @@ type Root = RefObject<HTMLDivElement | null>
 /** A canvas narrower than this, in pixels, has its popover below it. */
 const FLOATING_WIDTH = 560
 
+/** How far a popover may reach over the toolbar above the canvas and the note below it, in pixels. */
+const OVERHANG = 26
+
 const NOUNS = { transition: 'arrow', edge: 'arrow', label: 'arrow', state: 'state', box: 'box' } as const
 
 /** Places the popover beside its subject. If it would have to cover that, it stays below the canvas from then on. */
@@ -40,7 +44,7 @@ function usePlace(root: Root, scene: Scene | undefined, subject: Subject | undef
     setPlace((current) =>
       current === 'below' || scene.bounds.width < FLOATING_WIDTH
         ? 'below'
-        : (placePopover(scene, subject, size, current) ?? 'below'),
+        : (placePopover(scene, subject, size, current, OVERHANG) ?? 'below'),
     )
   }, [root, scene, subject, height])
   useEffect(() => {
@@ -165,6 +169,7 @@ export function Popover({ editor, design, draft, scene, subject }: Props) {
   const place = usePlace(root, scene, subject)
   const outcome = applyDraft(design, draft)
   const isRefused = 'problem' in outcome
+  const remark = !isRefused && draft.kind === 'transition' && describeVariable(design, draft, outcome.design)
   useFieldFocus(root, draft.kind === 'state' && !draft.old)
   useOutsidePress(root, () => (isRefused ? editor.cancel() : editor.apply(outcome)))
   const submit = (event: React.SyntheticEvent): void => {
@@ -189,6 +194,7 @@ export function Popover({ editor, design, draft, scene, subject }: Props) {
     >
       <form onSubmit={submit}>
         <DraftForm design={design} draft={draft} onChange={editor.revise} />
+        {remark && <p className="design-remark">{remark}</p>}
         <p role="status">{isRefused && (wasSubmitted || !outcome.isIncomplete) && outcome.problem}</p>
         <Buttons design={design} draft={draft} editor={editor} outcome={outcome} />
       </form>

@@ -21,6 +21,7 @@ import { addNode, nameNewNode, relabelNode, removeNode, setEdge } from './flowch
 import type { Intent } from './gesture.ts'
 import { type EditedDesign, isDecision, lacksNumber, writeRule } from './sentence.ts'
 import { removeState, renameState, setInitialState, setRules, setTransition, toStateName } from './state-edits.ts'
+import { draftSetter, findMissingSetter } from './variable-timer.ts'
 
 /** The result of a gesture or a popover. */
 export interface Edit {
@@ -68,6 +69,15 @@ function applyTransition(design: EditedDesign, draft: TransitionDraft, label?: s
   const next = { from, to, label: label ?? writeRule(sentence) }
   const element = elementOf(design, draft) ?? { kind: 'arrow', index: design.parts.arrows.length }
   return withText(design, setTransition(design.text, design.parts as StateParts, old, next), element)
+}
+
+/** Applies an arrow with a variable timer, after the arrow that sets its variable. */
+function applyWithSetter(design: EditedDesign, draft: TransitionDraft, setter: TransitionDraft): Outcome {
+  const prepared = applyTransition(design, setter)
+  if ('problem' in prepared) return prepared
+  const element = elementOf(design, draft)
+  const old = element?.kind === 'arrow' ? prepared.design.parts.arrows[element.index] : undefined
+  return applyTransition(prepared.design, { ...draft, old })
 }
 
 function applyEdge(design: EditedDesign, { old, from, to, branch }: EdgeDraft): Outcome {
@@ -145,6 +155,13 @@ export function applyDraft(design: EditedDesign, draft: Draft): Outcome {
       ? [...draft.rules, { trigger: '', conditions: [], actions: [draft.decision ?? 'none'] }]
       : [draft.sentence]
   if (sentences.some((sentence) => lacksNumber(sentence, design.slot))) return ask('Enter a number.')
+  const setter = draft.kind === 'transition' && draftSetter(design, draft)
+  if (setter) return applyWithSetter(design, draft, setter.draft)
+  const [missing] = sentences.flatMap((sentence) => findMissingSetter(design, sentence) ?? [])
+  if (missing)
+    return {
+      problem: `First add the action “${missing.words}” to an arrow that leads to this state. This timer needs it.`,
+    }
   if (draft.kind === 'transition') return applyTransition(design, draft)
   if (draft.kind === 'state') return applyState(design, draft)
   return draft.kind === 'box' ? applyBox(design, draft) : applyLabel(design, draft)

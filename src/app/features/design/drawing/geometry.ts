@@ -84,9 +84,12 @@ export function sketchArrow(from: Box, to: Box, isBent = false): readonly Point[
 const TAIL_INSET = 6
 const HEAD_INSET = 16
 
-/** Returns the positions of the handles by which an arrow's tail and head are dragged. None covers its label. */
+/** Returns the positions of the handles by which an arrow's tail and head are dragged. Each stops short of the label. */
 export function findHandles({ points, label }: SceneArrow): readonly Point[] {
-  const tail = points.find((point) => distance(point, points[0]!) >= TAIL_INSET)
-  const head = points.findLast((point) => distance(point, points.at(-1)!) >= HEAD_INSET)
-  return [tail, head].flatMap((point) => (point && !(label && gapBetween(label, boxAt(point)) === 0) ? point : []))
+  const findFrom = (line: readonly Point[], inset: number): Point => {
+    const isCovered = (point: Point | undefined): boolean =>
+      !point || (!!label && gapBetween(label, boxAt(point)) === 0)
+    return line.find((point, index) => distance(point, line[0]!) >= inset || isCovered(line[index + 1]))!
+  }
+  return [findFrom(points, TAIL_INSET), findFrom(points.toReversed(), HEAD_INSET)]
 }

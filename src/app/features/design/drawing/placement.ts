@@ -37,39 +37,49 @@ export function findSubject(scene: Scene, design: EditedDesign, draft: Draft): S
 const CLEARANCE = 8
 const MARGIN = 4
 const STEP = 6
-/** Covering another state or label is as bad as being this many pixels further away. */
-const COVER_COST = 100
+/** Covering another state, label or point of an arrow is as bad as being this many pixels further away. */
+const COVER_COST = { node: 2000, label: 600, point: 5 }
 
 const boxesOf = (arrow: SceneArrow | undefined): readonly Box[] =>
   arrow ? [...(arrow.label ? [arrow.label] : []), ...arrow.points.map(boxAt)] : []
 
 /**
- * Returns the position for a popover inside the canvas, close to its subject without covering it. It stays at `current`
- * while that is possible. Undefined if there is no such position.
+ * Returns the position for a popover that covers the least of the diagram and none of its subject, and is close to that.
+ * It lies inside the canvas, or up to `overhang` above or below it. It stays at `current` unless it would hide a state
+ * or label there that it need not. Undefined if there is no such position.
  */
 export function placePopover(
   scene: Scene,
   { boxes, arrow, sketch }: Subject,
   { width, height }: Pick<Box, 'width' | 'height'>,
   current?: Point,
+  overhang = 0,
 ): Point | undefined {
   const kept = [...boxes, ...boxesOf(arrow), ...(sketch ?? []).map(boxAt)]
-  const others = [...scene.nodes.map(({ box }) => box), ...scene.arrows.flatMap(({ label }) => label ?? [])]
+  const nodes = scene.nodes.map(({ box }) => box)
+  const labels = scene.arrows.flatMap(({ label }) => label ?? [])
+  const points = scene.arrows.flatMap((each) => each.points.map(boxAt))
   const line = sketch ?? arrow?.points
   const anchor = line ? boxAt(line[line.length >> 1]!) : (boxes[0] ?? boxAt({ x: 0, y: 0 }))
   const right = scene.bounds.width - width - MARGIN
-  const bottom = scene.bounds.height - height - MARGIN
+  const bottom = scene.bounds.height + overhang - height - MARGIN
   const isFree = ({ x, y }: Point): boolean =>
     x <= right && y <= bottom && kept.every((box) => gapBetween(box, { x, y, width, height }) >= CLEARANCE)
-  if (current && isFree(current)) return current
+  const countCovered = (others: readonly Box[], { x, y }: Point): number =>
+    others.filter(
+      (box) => box.x <= x + width && x <= box.x + box.width && box.y <= y + height && y <= box.y + box.height,
+    ).length
+  const hidingCost = (point: Point): number =>
+    COVER_COST.node * countCovered(nodes, point) + COVER_COST.label * countCovered(labels, point)
   let best: { readonly point: Point; readonly cost: number } | undefined
-  for (let y = MARGIN; y <= bottom; y += STEP)
+  for (let y = bottom; y >= MARGIN - overhang; y -= STEP)
     for (let x = MARGIN; x <= right; x += STEP) {
-      const box = { x, y, width, height }
-      const covered = others.filter((other) => gapBetween(other, box) === 0).length
+      const point = { x, y }
       const offCenter = Math.abs(x + width / 2 - anchor.x) + Math.abs(y + height / 2 - anchor.y)
-      const cost = gapBetween(anchor, box) + COVER_COST * covered + offCenter / 10
-      if (cost < (best?.cost ?? Infinity) && isFree(box)) best = { point: { x, y }, cost }
+      const least = gapBetween(anchor, { x, y, width, height }) + offCenter / 10 + hidingCost(point)
+      if (best && least >= best.cost) continue
+      const cost = least + COVER_COST.point * countCovered(points, point)
+      if (cost < (best?.cost ?? Infinity) && isFree(point)) best = { point, cost }
     }
-  return best?.point
+  return current && isFree(current) && (!best || hidingCost(current) <= hidingCost(best.point)) ? current : best?.point
 }

@@ -1,6 +1,7 @@
 import type { DesignParts, RuleText } from '../../../../contract/design-parts.ts'
 import type { DesignSlot } from '../../../../contract/design-slot.ts'
 import {
+  findVariablePhrases,
   groupActions,
   inflect,
   type Phrases,
@@ -92,28 +93,29 @@ function listChoices({ slot, parts }: EditedDesign, phrases: Phrases, reads: boo
 export const listConditions = (design: EditedDesign): readonly Choice[] =>
   listChoices(design, design.slot.wording.conditions, true)
 
+/** Returns the variable of a timer among the slot's triggers, if one of the slot's actions sets it. */
+export function findTimerVariable(trigger: string, { wording }: Slot): string | undefined {
+  const name = trigger.replace(/^after /, '')
+  const { timer, set } = findVariablePhrases(name, wording)
+  return name !== trigger && timer && set ? name : undefined
+}
+
+function groupTrigger(trigger: string, slot: Slot): string {
+  if (!trigger.startsWith('after ')) return 'Event'
+  return findTimerVariable(trigger, slot) ? 'Variable time, set by actions' : 'Fixed time in this state'
+}
+
 /** Lists what can trigger an arrow, or a rule inside a state. */
 export function listTriggers(design: EditedDesign, isArrow: boolean): readonly Choice[] {
   const { triggers, conditions } = phrasesOf(design.slot)
-  const events = listChoices(design, triggers, true)
+  const events = listChoices(design, triggers, false)
     .filter(({ value }) => !(isArrow && value in STATE_TRIGGERS))
-    .map((choice) => ({ ...choice, group: choice.value.startsWith('after ') ? 'Time in this state' : 'Event' }))
+    .map((choice) => ({ ...choice, group: groupTrigger(choice.value, design.slot) }))
   const eventless = listChoices(design, isArrow ? conditions : {}, true)
     // Such a condition refers to the event before it.
     .filter(({ label }) => !label.startsWith('that '))
     .map(({ value, label }) => ({ value: AS_SOON_AS + value, label, group: 'As soon as' }))
   return [...events, ...eventless]
-}
-
-/** Returns the words for a timer on a variable that `sentence` sets, if no rule has a timer on that variable. */
-export function findUnusedTimer({ slot, parts }: EditedDesign, sentence: Sentence): string | undefined {
-  if (parts.kind !== 'states') return undefined
-  const rules = [...parts.arrows.map(({ rule }) => rule), ...parts.nodes.flatMap((node) => node.rules)]
-  const used = [sentence.trigger, ...rules.map((rule) => rule?.event)].flatMap((event) => event?.split(/\W+/) ?? [])
-  return sentence.actions
-    .flatMap((action) => ASSIGNMENT.exec(action)?.[1] ?? [])
-    .filter((name) => !used.includes(name))
-    .flatMap((name) => slot.wording.triggers[`after ${name}`] ?? [])[0]
 }
 
 const canDecide = (trigger: string | undefined, { question }: Slot): boolean =>
