@@ -47,10 +47,11 @@ export function buildFrame(
   done: CommandOutcome,
   underway: CommandProgress | undefined,
 ): Frame {
-  const { lab, scenario, run } = running
+  const { lab, recorder, scenario, run } = running
   const { simulation } = run
   const { tally, position } = simulation
   const isShown: ScopeFilter = ({ scope }) => scope === undefined || (request.scopes?.includes(scope) ?? true)
+  const probes = shownProbes(lab, isShown)
   return {
     id: request.id,
     scenario: { ...scenario, acts },
@@ -64,11 +65,12 @@ export function buildFrame(
     highlight: highlightOf(running, isShown),
     latest: latest(running),
     caption: readCaption(lab, simulation),
+    readings: recorder.history.read(simulation.now, simulation.world, simulation.params, probes),
     behind: done.behind ?? false,
     ...(underway ? { underway } : {}),
-    ...(request.detail ? { detail: detailOf(running, acts, request.detail, isShown) } : {}),
+    ...(request.detail ? { detail: detailOf(running, acts, request.detail, probes) } : {}),
     ...(request.view === undefined ? {} : viewOf(running, request.view)),
-    ...(request.kind === 'inspect' && request.log ? { log: running.recorder.log(position, Infinity) } : {}),
+    ...(request.kind === 'inspect' && request.log ? { log: recorder.log(position, Infinity) } : {}),
     ...(done.stop ? { stop: done.stop } : {}),
     ...(done.why ? { why: done.why } : {}),
     ...(done.requests ? { requests: done.requests } : {}),
@@ -84,7 +86,7 @@ function highlightOf({ lab, run }: ActiveRun, isShown: ScopeFilter): Record<stri
   return Object.fromEntries(shown.map(({ key, highlight }) => [key, highlight(world, params as never, now)]))
 }
 
-/** Returns the probes whose series a frame includes: those of the shown scopes and their charts. */
+/** Returns the probes whose values and series a frame includes: those of the shown scopes and their charts. */
 const shownProbes = ({ probes, charts }: AnyLab, isShown: ScopeFilter): ReadonlySet<string> =>
   new Set([
     ...Object.entries(probes).flatMap(([name, probe]) => (isShown(probe) ? [name] : [])),
@@ -120,7 +122,7 @@ function detailOf(
   { lab, recorder, run }: ActiveRun,
   acts: readonly PlannedAct[],
   window: ChartWindow,
-  isShown: ScopeFilter,
+  probes: ReadonlySet<string>,
 ): FrameDetail {
   const { position, params, world, now } = run.simulation
   return {
@@ -130,7 +132,7 @@ function detailOf(
     ...recorder.spans(run.end.time, window.from, window.to),
     // The states of a mechanism that is not selected would contradict the picture.
     ...(isTabInactive(lab, lab.main ?? '', params as never) && { spans: [] }),
-    samples: recorder.history.samples(window, now, world, params, shownProbes(lab, isShown)),
+    samples: recorder.history.samples(window, now, world, params, probes),
     overdue: countOverdue(lab, { world, params, now }),
     paths: recorder.paths(position),
     window,

@@ -1,7 +1,7 @@
 import type { Millis } from '../base/units.ts'
 import { type Probe, UNFINISHED } from '../contract/chart.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { ChartWindow, Samples } from './protocol.ts'
+import type { ChartWindow, Readings, Samples } from './protocol.ts'
 
 /**
  * The resolution is halved when the history reaches this size: about 100 minutes at 100 ms per row, and 0.5 MB per
@@ -110,21 +110,28 @@ export class SampleHistory {
     // The sample at the current time may not have been recorded yet.
     const newest = Math.min(now / (this.#every * this.#stride), this.#rows - 1)
     const since = Math.floor(newest / step) * step
+    const readings = this.read(now, world, params, only)
+    const grown: Record<string, number> = {}
+    this.#names.forEach((name, p) => {
+      const total = readings.totals[name]
+      if (total !== undefined) grown[name] = total - ((this.#columns[p] as Float64Array)[since] as number)
+    })
+    return { ...readings, time: now, grown }
+  }
+
+  /** Reads the current probe values without recording them. `only` selects the probes. */
+  read(now: Millis, world: unknown, params: unknown, only?: ReadonlySet<string>): Readings {
     const levels: Record<string, number> = {}
     const totals: Record<string, number> = {}
-    const grown: Record<string, number> = {}
     const pending: Record<string, number> = {}
     this.#probes.forEach(({ kind, read, unfinished }, p) => {
       const name = this.#names[p] as string
       if (only?.has(name) === false) return
-      const value = read(world, params as never, now)
+      const values = kind === 'count' ? totals : levels
+      values[name] = read(world, params as never, now)
       if (unfinished?.(world, params as never)) pending[name] = UNFINISHED
-      if (kind === 'count') {
-        totals[name] = value
-        grown[name] = value - ((this.#columns[p] as Float64Array)[since] as number)
-      } else levels[name] = value
     })
-    return { time: now, levels, pending, totals, grown }
+    return { levels, pending, totals }
   }
 }
 

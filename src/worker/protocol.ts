@@ -122,22 +122,26 @@ export interface FlowPath {
   readonly time: Millis
 }
 
+/** Probe values at one position. */
+export interface Readings {
+  readonly levels: Readonly<Record<string, number>>
+  /**
+   * `UNFINISHED` for each duration metric that is still waiting for its end event. It is displayed instead of the
+   * value.
+   */
+  readonly pending?: Readonly<Record<string, number>>
+  /** Cumulative counter values. */
+  readonly totals: Readonly<Record<string, number>>
+}
+
 /** Chart data, with one value per probe and entry of `time`. After a rewind it extends beyond the current position. */
 export interface Samples {
   readonly time: Float64Array
   /** Gauge values and per-second counter rates, by probe. Missing values are NaN. */
   readonly values: Readonly<Record<string, Float64Array>>
   /** Probe values at the current position, which is usually between two samples. */
-  readonly here: {
+  readonly here: Readings & {
     readonly time: Millis
-    readonly levels: Readonly<Record<string, number>>
-    /**
-     * `UNFINISHED` for each duration metric that is still waiting for its end event. It is displayed instead of the
-     * value.
-     */
-    readonly pending?: Readonly<Record<string, number>>
-    /** Cumulative counter values. */
-    readonly totals: Readonly<Record<string, number>>
     /** Each counter's increase since the last sample at or before `time`. */
     readonly grown: Readonly<Record<string, number>>
   }
@@ -216,6 +220,8 @@ export interface Frame {
   /** The part index of the main diagram's latest top-level transition, or −1 if there has been none. */
   readonly latest: number
   readonly caption: Caption
+  /** The values of the shown probes, so that metrics and legends describe the same instant as the picture. */
+  readonly readings: Readings
   /** The data of the requested view. */
   readonly view?: { readonly key: string; readonly data: unknown }
   /** Chart, log and invariant data. Present only if the request asked for it. */

@@ -232,6 +232,15 @@ describe('what a frame shows', () => {
     }
   })
 
+  test('a frame without chart data has the readings of its own instant', () => {
+    const session = new Session([doorLab], () => 0)
+    session.handle({ id: 1, kind: 'open', scenario })
+    for (const time of [40, 5030, 9099]) {
+      const { caption, detail, readings } = session.handle({ id: time, kind: 'go', to: { time, event: Infinity } })
+      expect([detail, `**${readings.totals['inside']}** are inside`]).toEqual([undefined, caption.text])
+    }
+  })
+
   test('counters are shown as rates per second that integrate to the count', () => {
     const { go } = opened()
     const { samples } = go(20_001).detail ?? { samples: undefined }

@@ -2,7 +2,7 @@ import { memo, type RefObject, useMemo, useRef } from 'react'
 import { formatTimestamp, type Millis } from '../../base/units.ts'
 import type { Chart } from '../../contract/chart.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { Samples } from '../../worker/protocol.ts'
+import type { Readings, Samples } from '../../worker/protocol.ts'
 import { hasSameSpan, type TimeRange } from '../state/time-range.ts'
 import type { RowLayout } from './column-layout.ts'
 import { Legend } from './Legend.tsx'
@@ -34,8 +34,10 @@ interface ChartRowProps {
   readonly left: number
   readonly width: number
   readonly newest: RefObject<LatestChartData>
-  /** The latest samples. A change schedules a redraw. */
-  readonly samples: Samples | undefined
+  /** The latest samples of this run and of the one beside it. A change schedules a redraw. */
+  readonly samples: readonly (Samples | undefined)[] | undefined
+  /** Gauge values that the legend shows instead of those last drawn. */
+  readonly gauges: Readings['levels'] | undefined
   readonly marks: readonly Threshold[]
   /** Extra values that the y-axis must include, such as thresholds. */
   readonly levels: readonly number[]
@@ -50,7 +52,7 @@ interface ChartRowProps {
  * One chart with its legend and axes. Between scheduled redraws, a CSS transform keeps it aligned with the time axis.
  */
 export const ChartRow = memo(function ChartRow(props: ChartRowProps) {
-  const { lab, chart, row, left, width, at, hidden, onToggle } = props
+  const { lab, chart, row, left, width, at, gauges, hidden, onToggle } = props
   const element = useRef<HTMLDivElement>(null)
   const data = useRowData(props, element)
   const factor = getChartUnitMultiplier(chart, lab.probes)
@@ -65,11 +67,15 @@ export const ChartRow = memo(function ChartRow(props: ChartRowProps) {
       ),
     [chart, data, time, factor],
   )
+  const current = chart.series.map(({ probe }, i) => {
+    const value = gauges?.[probe]
+    return value === undefined ? (values[i] ?? '') : formatChartValue(value, factor)
+  })
   const summary = chart.series.map((series, i) => `${series.label} ${values[i]}`).join(', ')
   return (
     <div ref={element} className="chart-row" data-chart={chart.key} style={{ top: row.top, height: row.height }}>
       <div className="chart-label" style={{ top: -row.header }}>
-        <Legend chart={chart} values={values} time={at} hidden={hidden} onToggle={onToggle} />
+        <Legend chart={chart} values={current} time={at} hidden={hidden} onToggle={onToggle} />
       </div>
       <div
         className="chart-plot"

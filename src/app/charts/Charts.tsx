@@ -40,7 +40,11 @@ export default function Charts(props: ChartsProps) {
     [marks, marksBeside],
   )
   const [scheduler] = useState(() => new RedrawScheduler())
-  useRedrawWhenIdle(scheduler, playing, detail?.samples)
+  const samples = useMemo(
+    () => detail?.samples && [detail.samples, beside?.samples],
+    [detail?.samples, beside?.samples],
+  )
+  useRedrawWhenIdle(scheduler, playing, samples)
   const [hidden, toggle] = useHidden()
   return (
     <figure ref={figure} className="charts" style={{ width: props.width, height: layout.total }} aria-label="Charts">
@@ -55,7 +59,8 @@ export default function Charts(props: ChartsProps) {
             left={layout.left}
             width={width}
             newest={newest}
-            samples={detail?.samples}
+            samples={samples}
+            gauges={cursor === undefined ? props.gauges : undefined}
             marks={marks[i] ?? NO_MARKS}
             levels={levels[i] ?? NO_LEVELS}
             at={cursor ?? (playing ? undefined : position)}

@@ -2,7 +2,7 @@ import type { Millis } from '../../base/units.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import type { Machine } from '../../machine/machine.ts'
-import type { FrameDetail, Samples, StateSpan, TimelineMarker } from '../../worker/protocol.ts'
+import type { FrameDetail, Readings, Samples, StateSpan, TimelineMarker } from '../../worker/protocol.ts'
 import type { TimeRange } from '../state/time-range.ts'
 
 /** The other run in a comparison. Its values are included in the y-axis ranges, so that both runs share a scale. */
@@ -28,6 +28,8 @@ export interface ChartsProps {
   readonly params: ParamValues
   /** The latest chart data. Without it, only the axes are drawn. */
   readonly detail: FrameDetail | undefined
+  /** Gauge values at `position`. With them, legends follow every frame instead of the less frequent redraws. */
+  readonly gauges?: Readings['levels'] | undefined
   readonly beside?: ComparedRun | undefined
   /** States of the built-in machine that the user's design replaces, from a separate run. */
   readonly reference?: StateHistory | undefined

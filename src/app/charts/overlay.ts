@@ -1,6 +1,8 @@
 import type { Chart } from '../../contract/chart.ts'
-import type { Samples } from '../../worker/protocol.ts'
+import type { Readings, Samples } from '../../worker/protocol.ts'
 import { gaugeValueAt } from './samples.ts'
+
+type Gauges = Readings['levels']
 
 /** The name under which the other run's values are added to the samples. */
 const OTHER = 'against'
@@ -19,6 +21,12 @@ export function overlayChart(chart: Chart, own: string, other: string): Chart {
       { probe: OTHER, label: toLegendLabel(other), tone: 'idle' },
     ],
   }
+}
+
+/** Adds the other run's current value of a chart's line to the gauge values, for `overlayChart`. */
+export function overlayGauges(chart: Chart, own: Gauges | undefined, other: Gauges | undefined): Gauges {
+  const value = other?.[chart.series[0]?.probe ?? '']
+  return { ...own, ...(value !== undefined && { [OTHER]: value }) }
 }
 
 /** Adds the other run's values of a chart's line to the samples, for `overlayChart`. */

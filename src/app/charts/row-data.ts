@@ -41,7 +41,8 @@ export function prepareRowData(input: Input, before: AxisRange | undefined, at: 
   const shown = extent([...rows, ...toRows(input, input.beside, probes).rows], visible, stacked)
   const all = extent(rows, probes, stacked)
   const high = Math.max(shown.high, chart.floor ?? 0, ...levels)
-  const range = updateAxisRange(before, Math.min(shown.low, ...levels), high, at)
+  // Two compared charts have different histories, so their common scale must depend on the data alone.
+  const range = updateAxisRange(input.beside ? undefined : before, Math.min(shown.low, ...levels), high, at)
   // A chart of a newly selected part has only the previous selection's samples until its next redraw.
   const known = probes.some((probe) => samples?.values[probe]) ? (samples?.time.at(-1) ?? 0) : 0
   return { rows, known, bars, range, view, empty: stacked ? all.high <= 0 : !all.known }

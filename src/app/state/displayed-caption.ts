@@ -14,7 +14,7 @@ export interface FrameCaption extends Caption {
 
 /** The caption on screen. */
 export interface DisplayedCaption extends FrameCaption {
-  /** Wall-clock times at which the caption appeared and its figures were last updated. */
+  /** Wall-clock times at which the caption appeared and its wording last changed. */
   readonly shownAt: Millis
   readonly updatedAt: Millis
   /** Wall-clock time before which playback cannot replace the caption. */
@@ -24,7 +24,7 @@ export interface DisplayedCaption extends FrameCaption {
 }
 
 const READING_TIME: Millis = 3000
-/** Minimum interval between updates to a caption's figures. The metrics update at the same rate. */
+/** Minimum interval between changes to the wording of a live caption. */
 const UPDATE_INTERVAL: Millis = 250
 
 const severity: Readonly<Record<Caption['tone'], number>> = { idle: 0, fine: 0, caution: 1, suspect: 2, failed: 3 }
@@ -67,9 +67,10 @@ export function updateCaption(
   if (!shown || !playing || latest.time < shown.time) return replacement
   if (wall < (shown.pinnedUntil ?? 0)) return shown
   if (latest.state !== shown.state || severity[latest.tone] > severity[shown.tone]) return replacement
-  if (latest.isLive || stripNumbers(latest.text) === stripNumbers(shown.text)) {
-    return wall - shown.updatedAt < UPDATE_INTERVAL ? shown : { ...replacement, shownAt: shown.shownAt }
-  }
+  const updated = { ...replacement, shownAt: shown.shownAt }
+  // The picture shows the same figures, so they follow every frame.
+  if (stripNumbers(latest.text) === stripNumbers(shown.text)) return { ...updated, updatedAt: shown.updatedAt }
+  if (latest.isLive) return wall - shown.updatedAt < UPDATE_INTERVAL ? shown : updated
   if (wall - shown.shownAt >= READING_TIME) return replacement
   return shown.outdated ? shown : { ...shown, outdated: true }
 }

@@ -157,3 +157,26 @@ test('legend values do not depend on the width', () => {
   charts({ width: 120, cursor: 250 })
   expect(summaries()).toEqual(wide)
 })
+
+test('during playback a legend shows the current gauge values, unless the user points at another time', () => {
+  const legend = () => page.querySelectorAll('.chart-legend')[1]?.textContent
+  charts({ playing: true, gauges: { load: 7 } })
+  charts({ playing: true, gauges: { load: 8 } })
+  expect(legend()).toBe('load8')
+  charts({ playing: true, gauges: { load: 8 }, cursor: 450 })
+  expect(legend()).toBe('load3')
+})
+
+test('a compared chart’s y-axis follows the other run’s data, whatever it showed before', () => {
+  const { samples } = shown
+  const beside = (load: number) => ({
+    params: { limit: 5 },
+    samples: { ...samples, values: { ...samples.values, load: samples.time.map(() => load) } },
+  })
+  const axis = () => page.querySelectorAll('.chart-plot[role=img]')[1]?.textContent
+  charts({ beside: beside(120) })
+  expect(axis()).toContain('120')
+  charts({ beside: beside(40) })
+  expect(axis()).toContain('40')
+  expect(axis()).not.toContain('120')
+})

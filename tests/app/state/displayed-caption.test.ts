@@ -38,9 +38,9 @@ test('otherwise a caption stays for three seconds, marked with its time, and the
   expect(shown[2]?.outdated).toBeUndefined()
 })
 
-test('figures update four times per second, including from singular to plural', () => {
+test('figures follow every frame, including from singular to plural', () => {
   const single = { ...healthy(1), text: '1 call was allowed.' }
-  expect(play({ 0: single, 249: healthy(2), 250: healthy(3) })).toMatchObject([single, single, healthy(3)])
+  expect(play({ 0: single, 16: healthy(2), 32: healthy(3) })).toMatchObject([single, healthy(2), healthy(3)])
 })
 
 test('a system’s caption keeps up with its metrics, whatever it says', () => {

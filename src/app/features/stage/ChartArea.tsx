@@ -62,7 +62,7 @@ export function FittedChart({ lab, chart }: { readonly lab: AnyLab; readonly cha
   )
 }
 
-interface LiveChartsProps extends ChartAreaProps, Partial<Pick<ChartsProps, 'beside' | 'detail' | 'flags'>> {
+interface LiveChartsProps extends ChartAreaProps, Partial<Pick<ChartsProps, 'beside' | 'detail' | 'flags' | 'gauges'>> {
   readonly width: number
   readonly height?: number
 }

@@ -1,5 +1,3 @@
-import { useRef } from 'react'
-import type { Millis } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { formatMetrics, formatProbes } from '../../../contract/text.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
@@ -10,22 +8,11 @@ import { isAtPausePoint, usePresetPlayback } from '../../state/preset-playback.t
 import { useReferenceRun } from '../../state/reference.ts'
 import { useSession } from '../../state/session.ts'
 
-/** Minimum time between metric updates during playback. */
-const UPDATE_INTERVAL: Millis = 250
-
 type Readings = Readonly<Record<string, number>>
 
-const nothing: Readings = {}
-
-/** Returns a run's probe values, throttled so that they stay readable. */
+/** Returns the probe values of the frame that a run's picture shows. */
 function useReadings(useRun: typeof useDisplayedRun): Readings {
-  const here = useRun((state) => state.detail?.samples.here)
-  const playing = useRun((state) => state.playing)
-  const throttled = useRef({ here, at: 0 })
-  const now = performance.now()
-  if (here !== throttled.current.here && (!playing || now - throttled.current.at >= UPDATE_INTERVAL))
-    throttled.current = { here, at: now }
-  const { levels = nothing, totals = nothing, pending } = throttled.current.here ?? {}
+  const { levels, totals, pending } = useRun((state) => state.frame?.readings) ?? {}
   return { ...levels, ...totals, ...pending }
 }
 
@@ -48,9 +35,9 @@ function useBaseline(): BaselineReadings | undefined {
   const stepTitle = useLesson((state) => state.active?.step.baseline?.title)
   const measured = useLesson((state) => selectStepResult(state)?.against?.probes)
   const live = useReadings(useBaselineRun)
-  const isLive = useBaselineRun((state) => state.detail !== undefined)
+  const isLive = useBaselineRun((state) => state.frame !== undefined)
   const isBehind = useBaselineRun((state) => state.catchingUp)
-  const stepReadings = measured ?? (isLive ? live : undefined)
+  const stepReadings = isLive ? live : measured
   const judged = useSession(({ frame, judged }) => (frame?.position.time === judged?.time ? undefined : judged))
   if (judged) return { title: 'when the run is judged', readings: judged.readings }
   if (designing) return { title: 'with the reference design', readings: reference }

@@ -5,10 +5,10 @@ import type { StepDisplay } from '../../../contract/lesson-step.ts'
 import { findStepChart, listStepMetrics } from '../../../contract/step-screen.ts'
 import { useWidth } from '../../../view/use-width.ts'
 import type { ComparedRun } from '../../charts/chart-props.ts'
-import { overlayChart, overlaySamples } from '../../charts/overlay.ts'
+import { overlayChart, overlayGauges, overlaySamples } from '../../charts/overlay.ts'
 import { useBaselineRun } from '../../state/baseline-run.ts'
-import { DisplayedRunContext } from '../../state/displayed-run.ts'
-import { useSession } from '../../state/session.ts'
+import { DisplayedRunContext, useDisplayedRun } from '../../state/displayed-run.ts'
+import { type Session, useSession } from '../../state/session.ts'
 import { useWatchedScope } from '../../state/watched-scopes.ts'
 import { LiveCharts } from './ChartArea.tsx'
 import { Metrics } from './Metrics.tsx'
@@ -58,12 +58,15 @@ interface ChartProps {
 
 type StepChartProps = ChartProps & Omit<React.ComponentProps<typeof LiveCharts>, 'only'>
 
+const selectGauges = ({ frame }: Session) => frame?.readings.levels
+
 function StepChart({ lab, chart, hasStrip, ...rest }: StepChartProps) {
   const withChart = useMemo(() => {
     const { main: _, ...withoutStrip } = lab
     return { ...(hasStrip ? lab : withoutStrip), charts: [chart] }
   }, [lab, chart, hasStrip])
-  return <LiveCharts key={chart.key} lab={withChart} {...rest} />
+  const gauges = useDisplayedRun(selectGauges)
+  return <LiveCharts key={chart.key} lab={withChart} gauges={gauges} {...rest} />
 }
 
 interface ComparedProps extends ChartProps {
@@ -80,7 +83,8 @@ function Overlay({ chart, own, other, ...rest }: ComparedProps) {
     () => detail && { ...detail, samples: overlaySamples(chart, detail.samples, baseline) },
     [chart, detail, baseline],
   )
-  return <StepChart {...rest} chart={both} detail={merged} height={CHART_HEIGHT} />
+  const gauges = overlayGauges(chart, useSession(selectGauges), useBaselineRun(selectGauges))
+  return <StepChart {...rest} chart={both} detail={merged} gauges={gauges} height={CHART_HEIGHT} />
 }
 
 function useRunSamples(useRun: typeof useSession): ComparedRun | undefined {
