@@ -248,6 +248,22 @@ test.describe('on a phone', () => {
     expect(y + height).toBeLessThanOrEqual((await card(page).locator('footer').boundingBox())!.y + 1)
   })
 
+  test('a covered verdict has a button, and a drag does not move its own handle', extended, async ({ page }) => {
+    await page.goto(addressOf('tipping-point'))
+    await expect(button(page, 'See verdict')).toBeInViewport({ timeout: 30_000 })
+    const handle = page.locator('#view .grip')
+    const before = (await handle.boundingBox())!
+    const touch = await page.context().newCDPSession(page)
+    const at = (dx: number) => [{ x: before.x + before.width / 2 + dx, y: before.y + before.height / 2 }]
+    await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: at(0) })
+    for (const dx of [20, 40, 60])
+      await touch.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: at(dx) })
+    await expect(verdict(page)).toContainText('120/s')
+    expect((await handle.boundingBox())!.y).toBe(before.y)
+    await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
+    await expect(button(page, 'See verdict')).toBeHidden()
+  })
+
   test(
     'a finger meets every goal on the picture, which stays in view with the verdict and Next',
     extended,

@@ -12,6 +12,9 @@ import { narrowParam } from '../../scenario/step-move.ts'
 import type { PictureControls, PictureNumber } from '../../view/touch/controls.ts'
 import { sliderStops } from '../ui/controls/slider-stops.ts'
 
+/** A slider can have thousands of stops. The longest text is among the highest ones. */
+const MEASURED_STOPS = 100
+
 interface Offer {
   /** The settings that may be changed. Defaults to all. */
   readonly settings?: readonly StepControl[]
@@ -33,7 +36,10 @@ export function createPictureControls(lab: AnyLab, { settings, values, onSet, on
     if (param?.kind !== 'number') return undefined
     const value = Number(values[name])
     const stops = sliderStops(withDependentBounds(param, values), [value])
-    return { value, stops, text: formatParamValue(param, value), set: (next) => onSet(name, next) }
+    const count = Math.min(stops.last + 1, MEASURED_STOPS)
+    const texts = Array.from({ length: count }, (_, i) => formatParamValue(param, stops.valueAt(stops.last - i)))
+    const longestText = texts.reduce((longest, text) => (text.length > longest.length ? text : longest))
+    return { value, stops, text: formatParamValue(param, value), longestText, set: (next) => onSet(name, next) }
   }
   // A picture asks again on every frame.
   const numbers = new Map<string, PictureNumber | undefined>()

@@ -20,12 +20,13 @@ export function Gauge({ label, level, noun, param, zero }: GaugeProps) {
   if (!setting) return null
   const { stops, value } = setting
   const text = noun ? formatCount(value, noun) : setting.text
+  const longest = noun ? formatCount(stops.valueAt(stops.last), noun) : setting.longestText
   // The bar starts one stop early, so that a level below the lowest value can be told from one that reaches it.
   const place = (at: number): number => (at < stops.valueAt(0) ? 0 : (stops.indexOf(at) + 1) / (stops.last + 1))
   return (
     <div className="picture-gauge" data-level={level === undefined ? undefined : true}>
       <span aria-hidden>
-        {label} <b>{(value === 0 && zero) || text}</b>
+        {label} <b data-longest={longest}>{(value === 0 && zero) || text}</b>
       </span>
       <div>
         <i style={{ width: `${place(level ?? value) * 100}%` }} />

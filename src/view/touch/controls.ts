@@ -7,6 +7,8 @@ export interface PictureNumber {
   readonly value: number
   /** The value with its unit. */
   readonly text: string
+  /** The longest text among the slider's values. */
+  readonly longestText: string
   /** The values of the setting's slider, in ascending order. */
   readonly stops: { readonly last: number; valueAt(index: number): number; indexOf(value: number): number }
   readonly set: (value: number) => void

@@ -4,8 +4,11 @@ import { useEffect, useRef, useState } from 'react'
 /** How much of a result must show above the step's buttons for the learner to notice it, in pixels. */
 const MIN_VISIBLE = 44
 
-/** A button above the step's own buttons, shown while they cover the start of the result. It scrolls to the result. */
-export function ResultCue() {
+/**
+ * A button that scrolls to the result, shown while the step's own buttons cover its start, or any part of a goal's
+ * verdict. For a verdict it stands among those buttons, because above them it would cover the goal's controls.
+ */
+export function ResultCue({ isVerdict }: { readonly isVerdict: boolean }) {
   const root = useRef<HTMLDivElement>(null)
   const [isCovered, setCovered] = useState(false)
   const findResult = () => root.current?.closest('.lesson-step')?.querySelector('.step-outcome')
@@ -16,7 +19,7 @@ export function ResultCue() {
     if (!result || !footer) return undefined
     const measure = (): void => {
       const { top, height } = result.getBoundingClientRect()
-      setCovered(top + Math.min(height, MIN_VISIBLE) > footer.getBoundingClientRect().top + 1)
+      setCovered(top + (isVerdict ? height : Math.min(height, MIN_VISIBLE)) > footer.getBoundingClientRect().top + 1)
     }
     const observer = new ResizeObserver(measure)
     for (const element of [result, document.body]) observer.observe(element)
@@ -25,18 +28,18 @@ export function ResultCue() {
       observer.disconnect()
       removeEventListener('scroll', measure, true)
     }
-  }, [])
+  }, [isVerdict])
   const show = (): void => {
     // This button is about to disappear.
     root.current?.parentElement?.querySelector<HTMLElement>('.step-action')?.focus({ preventScroll: true })
     findResult()?.scrollIntoView({ block: 'nearest' })
   }
   return (
-    <div ref={root} className="step-result-cue">
+    <div ref={root} className="step-result-cue" data-inline={isVerdict}>
       {isCovered && (
         // Tab would scroll the page and remove the focused button. The keyboard scrolls to the result by itself.
         <button type="button" className="button" tabIndex={-1} onClick={show}>
-          <ArrowDown size={16} strokeWidth={1.75} aria-hidden /> Read the result
+          <ArrowDown size={16} strokeWidth={1.75} aria-hidden /> {isVerdict ? 'See verdict' : 'Read the result'}
         </button>
       )}
     </div>

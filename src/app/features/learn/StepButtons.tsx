@@ -58,10 +58,10 @@ export function StepButtons(props: StepProps) {
   const nextLab = findNextLab(lab.id)
   return (
     <footer>
-      {active.reached && !active.step.turn && <ResultCue key={active.step.key} />}
       <button type="button" className={primary ? 'button primary step-action' : 'button step-action'} onClick={run}>
         {label}
       </button>
+      {active.reached && <ResultCue key={active.step.key} isVerdict={active.step.turn !== undefined} />}
       <IconButton
         label="Previous step"
         icon={ChevronLeft}

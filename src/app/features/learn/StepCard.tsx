@@ -8,7 +8,7 @@ import { nextTransition, previousTransition } from '../../state/playback.ts'
 import { isLessonDone, selectLabProgress, useProgress } from '../../state/progress.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
 import { Menu } from '../../ui/Menu.tsx'
-import { afterRelease } from './after-release.ts'
+import { useAfterRelease } from './after-release.ts'
 import { focusAfterRender } from './focus.ts'
 import { goToStep, StepButtons, type StepProps } from './StepButtons.tsx'
 import { StepControls } from './StepControls.tsx'
@@ -25,12 +25,14 @@ export function StepCard({ tool, ...props }: StepProps & { readonly tool: ReactN
   const position = `Step ${index + 1} of ${lesson.steps.length}`
   const hasMoved = active.move !== NO_MOVE
   const goals = useGoals(props)
+  const afterRelease = useAfterRelease()
   useEffect(() => {
     // A result that the learner asked for is brought into view. One that arrives by itself must not move the text.
-    if (reached && (hasMoved || body.current?.parentElement?.matches(':has(:is(button, select):focus)')))
+    // A move scrolls at once: by the time its result arrives, the learner may be reaching for the next control.
+    if (hasMoved || (reached && body.current?.parentElement?.matches(':has(:is(button, select):focus)')))
       return afterRelease(() => body.current?.querySelector('.step-outcome')?.scrollIntoView({ block: 'nearest' }))
     return undefined
-  }, [reached, hasMoved])
+  }, [reached, hasMoved, afterRelease])
   return (
     <section className="lesson-step" aria-label="Lesson step" data-step={step.key} data-phase={phase}>
       <header>
