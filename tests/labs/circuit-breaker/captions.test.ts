@@ -126,3 +126,9 @@ describe('the half-open caption reports probe progress', () => {
     expect(probing({ slow: true, slowAfter: 10 }, 1)).toContain('A probe was slow, so the breaker reopened')
   })
 })
+
+test('the open caption explains more failures than the threshold by the minimum number of calls', () => {
+  const explanation = 'Its threshold of 5 applies only after 10 calls.'
+  expect(called('ssffffffff', {})).toContain(`8 of the last 10 calls failed, so the breaker opened. ${explanation}`)
+  expect(called('sssssfffff', {})).not.toContain(explanation)
+})

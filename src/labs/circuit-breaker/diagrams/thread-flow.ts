@@ -7,12 +7,12 @@ export const threadFlow = defineFlow({
   title: 'Thread safety',
   direction: 'LR',
   subject: 'Call',
-  groups: { client: { label: 'Client threads' }, section: { label: 'Critical section: check and update' } },
+  groups: { section: { label: 'Critical section' } },
   nodes: {
-    first: { label: 'Thread 1', description: 'A thread that runs calls.', shape: 'start', group: 'client' },
-    second: { label: 'Thread 2', description: 'A thread that runs calls.', shape: 'start', group: 'client' },
-    third: { label: 'Thread 3', description: 'A thread that runs calls.', shape: 'start', group: 'client' },
-    others: { label: 'Other threads', description: 'All further threads.', shape: 'start', group: 'client' },
+    first: { label: 'Thread 1', description: 'A thread that runs calls.', shape: 'start' },
+    second: { label: 'Thread 2', description: 'A thread that runs calls.', shape: 'start' },
+    third: { label: 'Thread 3', description: 'A thread that runs calls.', shape: 'start' },
+    others: { label: 'Other threads', description: 'All further threads.', shape: 'start' },
     lock: {
       label: 'Acquire lock',
       description: 'One lock guards the breaker, if it is switched on.',

@@ -9,7 +9,7 @@ import {
   pluralize,
 } from '../../../base/units.ts'
 import type { Caption, DecisionEvidence, RunState } from '../../../contract/lab.ts'
-import { type BreakerConfig, requiredProbeCount } from '../../../engines/circuit-breaker/policy.ts'
+import { type BreakerConfig, minCallsToTrip, requiredProbeCount } from '../../../engines/circuit-breaker/policy.ts'
 import { hasFreePermit } from '../../../engines/circuit-breaker/probing.ts'
 import { measureTripProgress, openUntil, type TripProgress } from '../../../engines/circuit-breaker/statistics.ts'
 import { nextTimerAt } from '../../../engines/circuit-breaker/timer.ts'
@@ -188,7 +188,7 @@ function describeThreshold(config: BreakerConfig, limit: number | string, reache
   )
 }
 
-/** Returns the opening clause of the caption: why the breaker opened. */
+/** Returns the start of the caption: why the breaker opened. */
 function opened(state: BreakerRunState): string {
   const part = latest(state, [machine.opens, machine.opensSlow, machine.reopens, machine.givesUp])
   if (part === undefined) return 'The breaker is **open**'
@@ -197,7 +197,7 @@ function opened(state: BreakerRunState): string {
   const effect = 'so the breaker **opened**'
   switch (part) {
     case machine.opens:
-      return `${failedCalls(state, numbers['failures'] ?? NaN, seen)}, ${effect}`
+      return `${failedCalls(state, numbers['failures'] ?? NaN, seen)}, ${effect}${explainExcess(state, numbers)}`
     case machine.opensSlow:
       return `${formatOptional(slow)} of the last ${calls(seen)} ${pluralize(slow, 'was', 'were')} slow, ${effect}`
     case machine.reopens:
@@ -205,6 +205,13 @@ function opened(state: BreakerRunState): string {
     default:
       return `Half-open timed out after ${formatDuration(numbers['stayed'] ?? NaN)}, so the breaker **reopened**`
   }
+}
+
+/** Explains why more calls failed than the threshold, if the breaker had to wait for its minimum number of calls. */
+function explainExcess({ world: { config } }: BreakerRunState, numbers: Readonly<Record<string, number>>): string {
+  const { failures = NaN, limit = NaN, seen = NaN } = numbers
+  const hasWaited = config.trip === 'count' && failures > limit && seen === minCallsToTrip(config)
+  return hasWaited ? `. Its threshold of ${formatNumber(limit)} applies only after ${calls(seen)}` : ''
 }
 
 function failedCalls({ world }: BreakerRunState, failures: number, seen: number): string {

@@ -36,8 +36,8 @@ export const lesson: Lesson<P> = {
       text:
         '[Users](users) send calls to a [backend](backend). Each call occupies one of its {workers} ' +
         '[workers](workers), or waits in the [queue](queue) until one is free. A call fails if it gets no response ' +
-        'within the {callTimeout} **timeout**.',
-      scenario: { preset: 'overload', keepActs: false, acts: [disable] },
+        'within the {callTimeout} **timeout**. If it is still queued then, it has **expired**.',
+      scenario: { preset: 'overload', set: { retryAttempts: 0 }, keepActs: false, acts: [disable] },
       pauseAt: { at: 6000 },
       screen: { diagram: false, pictureHeight: 220, metrics: ['answered', queued], chart: 'backend' },
       controls: [{ param: 'arrivalRate', min: 10, max: 400, step: 10 }],

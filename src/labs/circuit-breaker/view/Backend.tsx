@@ -6,6 +6,9 @@ import { Workers } from '../../../view/system/Workers.tsx'
 import { Press } from '../../../view/touch/Press.tsx'
 import type { SystemViewData } from './data.ts'
 
+/** Up to this many workers have a tile each. */
+const MAX_TILES = 40
+
 /** Returns the backend's status. A backend that runs at full speed is still overloaded while its queue holds expired calls. */
 export function describeBackend({ backend, expired, wasted }: SystemViewData): readonly [Tone, string] {
   if (backend === 'down') return ['failed', 'down']
@@ -22,6 +25,7 @@ function describeWork({ backend, busy, wasted, workers }: SystemViewData): strin
 /** The backend's queue and its workers. */
 export function Backend({ system }: { readonly system: SystemViewData }) {
   const { backend, busy, expired, queueCapacity, queued, wasted, workers } = system
+  const workersPerTile = Math.ceil(workers / MAX_TILES)
   return (
     <>
       <Queue
@@ -39,7 +43,14 @@ export function Backend({ system }: { readonly system: SystemViewData }) {
         tone={expired > 0 ? 'failed' : undefined}
       />
       <ServiceBox title="Backend" state={describeBackend(system)} note={describeWork(system)} object="backend">
-        <Workers total={workers} working={busy - wasted} wasted={wasted} down={backend === 'down'} />
+        <Workers
+          total={workers}
+          working={busy - wasted}
+          wasted={wasted}
+          down={backend === 'down'}
+          max={Math.ceil(workers / workersPerTile)}
+        />
+        {workersPerTile > 1 && <span aria-hidden>{workersPerTile} per square</span>}
         <Press
           object="backend"
           name="Backend"

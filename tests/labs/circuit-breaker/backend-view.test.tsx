@@ -1,0 +1,20 @@
+import { renderToStaticMarkup } from 'react-dom/server'
+import { expect, test } from 'vitest'
+import { Backend } from '../../../src/labs/circuit-breaker/view/Backend.tsx'
+import { readSystem } from '../../../src/labs/circuit-breaker/view/data.ts'
+import { play } from './run.ts'
+
+function draw(workers: number, busy: number) {
+  const { world, params, now } = play(0, { workers })
+  const markup = renderToStaticMarkup(<Backend system={{ ...readSystem(world, params, now), busy }} />)
+  const count = (look: string): number => markup.split(`<i data-look="${look}"`).length - 1
+  return { works: count('works'), idle: count('idle'), key: markup.match(/\d+ per square/)?.[0] }
+}
+
+test('each worker has its own square', () => {
+  expect(draw(40, 8)).toEqual({ works: 8, idle: 32, key: undefined })
+})
+
+test('a larger pool says how many workers a square stands for', () => {
+  expect(draw(200, 50)).toEqual({ works: 10, idle: 30, key: '5 per square' })
+})
