@@ -169,7 +169,7 @@ export function reportToDesign(world: BreakerWorld, ctx: BreakerContext, row: nu
   designDriver.notify(world, ctx, outcome)
   // A timeout may be left over from an outage, but an error from a backend that is up is not.
   const isChanceError = outcome === 'failure' && ctx.params.backend === 'up' && took[row]! < ctx.params.callTimeout
-  if (isChanceError && wasClosed && audit.state === 'open') world.designSlot!.tally.chanceTerm = audit.term
+  if (isChanceError && wasClosed && audit.state === 'open') world.designSlot!.tally['chanceTerm'] = audit.term
   if (audit.state === 'halfOpen' && term[row] === audit.term)
     incrementDesignCounter(world, outcome === 'failure' ? 'ignoredFailures' : 'ignoredSuccesses')
 }

@@ -24,6 +24,7 @@ function ManualWeight({ onAct, value }: Pick<LabViewProps, 'onAct'> & { readonly
     number: () => ({
       value,
       text: `${value}%`,
+      longestText: '100%',
       stops: WEIGHT_STOPS,
       set: (to) => onAct('weigh', { weight: to / 100 }),
     }),
