@@ -30,13 +30,13 @@ function describeFault(design: Design, rules: readonly DesignRule[], index: numb
   if (!isUsed) {
     // A counter may exist only to be watched.
     if (variable.unit !== 'ms') return undefined
-    const advice = timer && !design.flowchart ? ` On the arrow that should wait, choose “When ${timer}”.` : ''
+    const advice = timer ? ` On the arrow that should wait, choose “When ${timer}”.` : ''
     return `${name} has no effect, because no timer or condition uses it.${advice}`
   }
   const values = own.map(({ value }) => value)
   const only = findOnlyValue(design, variable, values)
   if (only === 0) {
-    const advice = set ? ` Add the action “${set.words}” to an earlier ${design.flowchart ? 'step' : 'arrow'}.` : ''
+    const advice = set ? ` Add the action “${set.words}” to an earlier arrow.` : ''
     return `${name} starts at zero and stays there${isTimer ? ', so its timer ends at once' : ''}.${advice}`
   }
   if (only === undefined || !isTimer || !change) return undefined
@@ -48,6 +48,8 @@ function describeFault(design: Design, rules: readonly DesignRule[], index: numb
 
 /** Reports the variables that rules assign in vain: a time that nothing uses, or a value that never changes. */
 export function lintVariables(design: Design, wording: DesignWording, diagnostics: DiagnosticCollector): void {
+  // In a flowchart, a question that has no arrows yet reads its variable without being a rule.
+  if (design.flowchart) return
   // An ignored line may be the one that sets or uses it.
   if (diagnostics.all.some(({ severity }) => severity !== 'note')) return
   const rules = [...design.arrows, ...design.states.flatMap((state) => state.rules)]

@@ -21,3 +21,9 @@ test.each([
   const notes = review(stateDiagram('[*] --> A', ...lines)).diagnostics.filter(({ variable }) => variable)
   expect(notes.map(({ message }) => message)).toEqual(note ? [expect.stringContaining(note)] : [])
 })
+
+test('a flowchart’s variable is not called unused while its question has no arrows', () => {
+  const lines = ['Request --> Call[allow]', 'Waited{now - lastProbe >= 2 s?}', 'Probe[lastProbe = now] --> Call']
+  const { diagnostics, runs } = review(['flowchart TD', ...lines].join('\n'))
+  expect([runs, diagnostics.filter(({ variable }) => variable)]).toEqual([true, []])
+})
