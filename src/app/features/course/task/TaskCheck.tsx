@@ -123,13 +123,13 @@ function Verdict({ attempt: { task, verdict, source, show } }: AttemptProps) {
       <p>{passed && source !== 'own' ? 'It counts as solved once you keep it as your answer.' : text}</p>
       {evidence && <p className="task-scenario">{evidence}</p>}
       {tested && <p className="task-scenario">The run shown tests only “{tested.title}”.</p>}
-      {!passed && run && <MomentButton time={run.position.time} onClick={showFailure} />}
+      {!passed && run && <ShowRunButton time={run.position.time} onClick={showFailure} />}
     </div>
   )
 }
 
 /** Leads back to the moment that decides a verdict. While that is on screen, there is nowhere to go. */
-function MomentButton({ time, onClick }: { readonly time: Millis; readonly onClick: () => void }) {
+function ShowRunButton({ time, onClick }: { readonly time: Millis; readonly onClick: () => void }) {
   const isThere = useSession(({ frame }) => frame?.position.time === time)
   // On a phone, the button also scrolls to the run.
   const isShown = !useMediaQuery(STACKED_LAYOUT_QUERY) && isThere
