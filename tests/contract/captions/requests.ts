@@ -46,7 +46,7 @@ export const breakerClaims: readonly CaptionClaim[] = [
     (run) => ['slow', 'seen'].map((name) => run.number('machine.opensSlow', name)),
   ],
   [
-    /it allows a probe within (.*?)\.(?!\d)/,
+    /a probe is allowed within (.*?)\.(?!\d)/,
     (run) => [formatDuration(Math.max(1, Math.ceil((run.last(opened(run)) + wait(run) - run.now) / 1000)) * 1000)],
   ],
   [

@@ -81,10 +81,10 @@ describe('the caption of an open breaker says when it probes', () => {
   const opens = 'f'.repeat(10)
 
   test('before the timeout, after it, and with a timer', () => {
-    expect(called(opens, {})).toMatch(/Calls get the fallback at once, and it allows a probe within 5 s\.$/)
+    expect(called(opens, {})).toMatch(/Calls get the fallback at once, and a probe is allowed within 5 s\.$/)
     expect(called(opens, {}, 9000)).toMatch(/The recovery timeout has expired, so the next call is a probe\.$/)
     expect(called(opens, { recovery: 'timer', fallback: false })).toMatch(
-      /Calls fail fast, and it allows a probe within 5 s\.$/,
+      /Calls fail fast, and a probe is allowed within 5 s\.$/,
     )
   })
 })

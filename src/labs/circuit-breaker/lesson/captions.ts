@@ -249,7 +249,7 @@ function probesNext({ now, params, world: { breaker, config } }: BreakerRunState
   const effect = params.fallback ? 'Calls get the fallback at once' : 'Calls fail fast'
   // Whole seconds keep the caption readable during playback.
   const left = Math.max(1, Math.ceil((end - now) / 1000)) * 1000
-  return `${effect}, and it allows a probe within ${formatDuration(left)}.`
+  return `${effect}, and a probe is allowed within ${formatDuration(left)}.`
 }
 
 /** Describes the probe results so far and what the half-open breaker is waiting for. */
