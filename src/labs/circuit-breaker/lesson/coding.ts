@@ -57,7 +57,7 @@ export const codingTask: CodingTask<typeof params> = {
   title: 'Circuit breaker',
   problem:
     'Write a **circuit breaker**. The simulation asks your class before every call, and reports how each allowed call ' +
-    'ended. The skeleton never opens: fill in **allow()** and **record()**.',
+    'ended. The skeleton never opens: fill in **allow()**, **record()** and **override()**.',
   starter: { design: skeleton },
   scenario: { preset: 'outage' },
   requirements: rules,
