@@ -200,6 +200,8 @@ export interface LessonStep<P extends Params = Params> extends Demonstration<P> 
   readonly turn?: Turn<P>
   /** An instruction to use Next transition. The step then waits at `from`, and must pause at a part of its diagram. */
   readonly stepThrough?: string
+  /** Set if the lab's caption gives the reason for each transition, so that stepping does not repeat it. */
+  readonly captionExplains?: true
   /** A button below the result that opens Why for a part of the diagram. */
   readonly why?: { readonly question: string; readonly part: string }
 }

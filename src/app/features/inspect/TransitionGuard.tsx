@@ -21,7 +21,8 @@ export function TransitionGuard({ diagram }: { readonly diagram: string | undefi
   if (!lab || !frame?.lastTime.includes(frame.position.time)) return null
   const transition = findCurrentTransition(lab, frame, visible)
   if (!transition) return null
-  const reason = isStepScreen ? transition.message : transition.reason
+  const message = step?.captionExplains ? '' : transition.message
+  const reason = isStepScreen ? message : transition.reason
   const explain = (): void => {
     showResultsTab('why')
     explainTransition(transition.part)

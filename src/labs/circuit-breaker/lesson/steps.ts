@@ -148,7 +148,7 @@ export const lesson: Lesson<P> = {
       text:
         'A **[circuit breaker](breaker)** counts failures while it is [Closed](machine.closed). When ' +
         '{failuresToOpen} of the last {windowCalls} calls have failed, it [opens](machine.opens) and rejects calls ' +
-        'without contacting the backend. Users get a **fallback** at once, such as a cached value.',
+        'until it sends a trial call, a **probe**. Users get a **fallback** at once, such as a cached value.',
       scenario: { preset: 'overload' },
       from: 3000,
       pauseAt: { at: 9500 },
@@ -206,7 +206,7 @@ export const lesson: Lesson<P> = {
       title: 'Half-open: test for recovery',
       text:
         'An [open](machine.open) breaker cannot see the backend. After the {openWait} **recovery timeout** it ' +
-        'becomes [Half-open](machine.halfOpen) and allows one trial call at a time, called a **probe**. A failed probe ' +
+        'becomes [Half-open](machine.halfOpen) and allows one probe at a time. A failed probe ' +
         'reopens it, and {probesToClose} successful probes close it.',
       scenario: { preset: 'overload' },
       from: 9500,
@@ -214,6 +214,7 @@ export const lesson: Lesson<P> = {
       baseline: withoutBreaker,
       screen: { ...bothBackends, metrics: ['failed', queued] },
       stepThrough: 'Step through the breaker’s transitions, from Open back to Closed.',
+      captionExplains: true,
       result:
         'The queue had drained, so the probes succeeded and the breaker [closed](machine.closes) at ' +
         '{last.machine.closes}. **{failed} calls have failed instead of {against.failed}.**',
@@ -308,8 +309,8 @@ export const lesson: Lesson<P> = {
       key: 'tuning',
       title: 'Tune the trade-off',
       text:
-        'The backend is down from 10 s to 30 s. Every call sent to it then is **wasted**: those before the breaker ' +
-        'opens, and each [failed probe](machine.reopens).',
+        'The backend is down from 10 s to 30 s. Every call sent to it then times out after {callTimeout} and is ' +
+        '**wasted**: those before the breaker opens, and each [failed probe](machine.reopens).',
       scenario: {
         set: { arrivalRate: 20, callTimeout: 800, failuresToOpen: 1, openWait: 5000 },
         keepActs: false,
@@ -356,7 +357,7 @@ export const lesson: Lesson<P> = {
           {
             when: [{ value: 'openWait', above: 2000 }],
             text:
-              'It closed after {timeToRecover} only because a probe happened to be due. It can take the 800 ms ' +
+              'It closed after {timeToRecover} only because a probe happened to be due. It can take the {callTimeout} ' +
               'timeout of a probe plus {openWait}.',
             example: { set: { failuresToOpen: 3, openWait: 6000 } },
           },

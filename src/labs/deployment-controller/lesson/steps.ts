@@ -93,6 +93,7 @@ export const lesson: Lesson<P> = {
       baseline: rollingUpdate,
       screen: { ...beside('With a canary'), metrics: ['hurt', 'untilBack'], chart: 'hurt', series: ['hurt'] },
       stepThrough: 'The same bug is released at 10 s. Step through the transitions until it is rolled back.',
+      captionExplains: true,
       result:
         'After {badChecks} failed checks, the controller [rolled back](machine.degraded) by itself. **{hurt} users ' +
         'were affected instead of {against.hurt}**, because most requests never reached version 2.',

@@ -242,6 +242,7 @@ export const lesson: Lesson<P> = {
       pauseAt: { part: 'members.confirms' },
       screen: { metrics: [], chart: 'members' },
       stepThrough: 'Press Next transition to follow what node n0 believes about n3.',
+      captionExplains: true,
       why: { question: 'Why did n0 declare n3 dead?', part: 'members.confirms' },
       result:
         'A live suspect can [refute](members.refutes) the report before its timeout. The [crashed node](down) could ' +

@@ -154,6 +154,7 @@ export const lesson: Lesson<P> = {
       pauseAt: { part: 'container.livenessKills' },
       screen: { metrics: ['failed'], chart: 'rotation', series: ['orders'] },
       stepThrough: 'Press Next transition to follow the hung pod through the diagram, until it is killed.',
+      captionExplains: true,
       why: { question: 'Why was the container killed?', part: 'container.livenessKills' },
       result:
         'Readiness took the pod out of rotation, and **[liveness](container.livenessKills) killed it at ' +
