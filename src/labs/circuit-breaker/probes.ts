@@ -123,6 +123,6 @@ export const probes = {
     label: 'Longest recovery timeout',
     unit: 'ms',
     kind: 'level',
-    read: ({ milestones }) => milestones.longestWait,
+    read: ({ milestones, totals }) => (totals.opens > 0 ? milestones.longestWait : NaN),
   },
 } as const satisfies Readonly<Record<string, BreakerProbe>>

@@ -132,3 +132,18 @@ test('the open caption explains more failures than the threshold by the minimum 
   expect(called('ssffffffff', {})).toContain(`8 of the last 10 calls failed, so the breaker opened. ${explanation}`)
   expect(called('sssssfffff', {})).not.toContain(explanation)
 })
+
+test.each([
+  [true, 'its lock'],
+  [false, 'a thread'],
+])('with lock = %s, a closed breaker explains the rejections of a full queue', (lock, awaited) => {
+  const run = play(10_000, { arrivalRate: 400, connectionErrors: 0, lock, threads: 2, sectionTime: 10 }, [])
+  expect(caption(run)).toBe(
+    `The breaker is closed, but calls are rejected because the queue for ${awaited} is overflowing.`,
+  )
+})
+
+test('a recent failure that has left the window does not contradict a count of zero', () => {
+  expect(called('fssssssssss', {})).toMatch(/A recent failure is not in its current count\.$/)
+  expect(called('sssssssssfs', {})).toMatch(/A call failed a moment ago\.$/)
+})

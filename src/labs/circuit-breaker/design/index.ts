@@ -99,7 +99,7 @@ const tasks: readonly DesignTask[] = [
       ...down(between(170_000, 180_000), between(170_000, 190_000)),
     ],
     until: 400_000,
-    goals: [...atMost(0.025, 0.07), { probe: 'reopens', atMost: 27 }],
+    goals: [{ probe: 'reopens', atMost: 27 }, ...atMost(0.025, 0.07)],
     hints: [
       'Short outages need a short wait before the next probe, and long outages need a long one. Each failed probe is ' +
         'a sign that the outage is a long one.',

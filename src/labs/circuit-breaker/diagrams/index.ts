@@ -1,4 +1,4 @@
-import { formatDuration, formatNumber, formatQuantity, formatTimestamp } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity, formatTimestamp } from '../../../base/units.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import { countedFailures } from '../../../engines/circuit-breaker/breaker.ts'
 import { breakerMachine } from '../../../engines/circuit-breaker/machine.ts'
@@ -12,14 +12,16 @@ const machineHighlight = ({ breaker }: BreakerWorld): Highlight => ({ current: [
 
 const flowHighlight = (): Highlight => ({ current: [] })
 
-function threadsHighlight({ breaker, config, threads, totals }: BreakerWorld): Highlight {
+function threadsHighlight({ breaker, config, threads, totals }: BreakerWorld, { lock }: BreakerParams): Highlight {
   return {
     current: threads.inside > 0 ? ['lock'] : [],
     notes: {
       state: breakerMachine.states[topLevelState(breaker.state)]?.label ?? breaker.state,
       failures: formatNumber(countedFailures(breaker, config)),
       lastFailure: breaker.hasFailed ? formatTimestamp(breaker.lastFailure) : '–',
-      line: `${threads.queue.size} waiting`,
+      lock: lock ? 'acquire lock' : 'no lock',
+      release: lock ? 'release lock' : 'no lock',
+      line: formatCount(threads.queue.size, 'calls'),
       wiped: formatNumber(threads.lost),
       stampede: formatNumber(totals.extraProbes),
     },
@@ -96,6 +98,11 @@ function flowOmits(params: BreakerParams, taken: Taken): readonly string[] {
   ]
 }
 
+/** Says why a call is queued. Without the lock, it can only be waiting for a thread. */
+const threadsLabels = ({ lock }: BreakerParams): Readonly<Record<string, string>> => ({
+  waits: lock ? 'lock<br/>held' : 'no free<br/>thread',
+})
+
 /** Hides unused threads, edges of the other locking mode, and queue overflow until it occurs. */
 function threadsOmit({ lock, threads }: BreakerParams, taken: Taken): readonly string[] {
   return [
@@ -111,5 +118,5 @@ function threadsOmit({ lock, threads }: BreakerParams, taken: Taken): readonly s
 export const diagrams: readonly Diagram<typeof params, BreakerWorld>[] = [
   { key: 'machine', tab: 'State machine', highlight: machineHighlight, labels: machineLabels, omits: machineOmits },
   { key: 'flow', tab: 'Request flow', highlight: flowHighlight, omits: flowOmits },
-  { key: 'threads', tab: 'Threads', highlight: threadsHighlight, omits: threadsOmit },
+  { key: 'threads', tab: 'Threads', highlight: threadsHighlight, labels: threadsLabels, omits: threadsOmit },
 ]

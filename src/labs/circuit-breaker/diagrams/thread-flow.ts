@@ -14,13 +14,13 @@ export const threadFlow = defineFlow({
     third: { label: 'Thread 3', description: 'A thread that runs calls.', shape: 'start' },
     others: { label: 'Other threads', description: 'All further threads.', shape: 'start' },
     lock: {
-      label: 'Acquire lock',
-      description: 'One lock guards the breaker, if it is switched on.',
+      label: 'Enter section',
+      description: 'With the lock, one thread enters the critical section at a time. Without it, all threads can.',
       shape: 'question',
     },
     line: {
-      label: 'Wait for lock',
-      description: 'Another thread is in the critical section.',
+      label: 'Queue',
+      description: 'Calls that wait for the lock or for a free thread.',
       shape: 'step',
       tone: 'caution',
     },
@@ -49,7 +49,7 @@ export const threadFlow = defineFlow({
       group: 'section',
     },
     release: {
-      label: 'Release lock',
+      label: 'Leave section',
       description:
         'The thread leaves the critical section and the next one enters. The call itself runs outside the lock.',
       shape: 'end',
@@ -63,10 +63,10 @@ export const threadFlow = defineFlow({
     stampede: { label: 'Stampede', description: 'More probes in flight than permitted.', shape: 'end', tone: 'failed' },
   },
   edges: {
-    first: { from: 'first', to: 'lock', description: 'Thread 1 requests the lock.', ...quiet },
-    second: { from: 'second', to: 'lock', description: 'Thread 2 requests the lock.', ...quiet },
-    third: { from: 'third', to: 'lock', description: 'Thread 3 requests the lock.', ...quiet },
-    others: { from: 'others', to: 'lock', description: 'Another thread requests the lock.', ...quiet },
+    first: { from: 'first', to: 'lock', description: 'Thread 1 reaches the critical section.', ...quiet },
+    second: { from: 'second', to: 'lock', description: 'Thread 2 reaches the critical section.', ...quiet },
+    third: { from: 'third', to: 'lock', description: 'Thread 3 reaches the critical section.', ...quiet },
+    others: { from: 'others', to: 'lock', description: 'Another thread reaches the critical section.', ...quiet },
     checks: {
       from: 'lock',
       to: 'state',
@@ -84,7 +84,7 @@ export const threadFlow = defineFlow({
     walksIn: {
       from: 'lock',
       to: 'state',
-      label: 'no lock,<br/>before a call',
+      label: 'before<br/>a call',
       description: 'Without the lock, the thread works on a snapshot while other threads may change the shared state.',
       tone: 'caution',
       ...quiet,
@@ -92,7 +92,7 @@ export const threadFlow = defineFlow({
     walksOver: {
       from: 'lock',
       to: 'failures',
-      label: 'no lock,<br/>after a call',
+      label: 'after<br/>a call',
       description: 'Without the lock, the thread works on a snapshot while other threads may change the shared state.',
       tone: 'caution',
       ...quiet,
@@ -116,10 +116,10 @@ export const threadFlow = defineFlow({
       from: 'lock',
       to: 'turnedAway',
       label: 'queue full',
-      description: '1,024 threads are already waiting, so the call is rejected before it reaches the breaker.',
+      description: '1,024 calls are already waiting, so the call is rejected before it reaches the breaker.',
       numbers: ['call', 'waiting'],
-      rule: 'waiting threads {waiting} ≥ 1,024',
-      message: 'Call {call} was rejected with {waiting} threads already waiting',
+      rule: 'waiting calls {waiting} ≥ 1,024',
+      message: 'Call {call} was rejected with {waiting} calls already waiting',
       tone: 'refused',
       quiet: true,
     },
@@ -127,7 +127,7 @@ export const threadFlow = defineFlow({
       from: 'line',
       to: 'lock',
       label: 'next',
-      description: 'The critical section is free, so the first waiting thread enters.',
+      description: 'The critical section is free, so a thread enters with the first waiting call.',
       ...quiet,
     },
     asked: {

@@ -13,7 +13,7 @@ import { type BreakerConfig, minCallsToTrip, requiredProbeCount } from '../../..
 import { hasFreePermit } from '../../../engines/circuit-breaker/probing.ts'
 import { measureTripProgress, openUntil, type TripProgress } from '../../../engines/circuit-breaker/statistics.ts'
 import { nextTimerAt } from '../../../engines/circuit-breaker/timer.ts'
-import { addFailureNotice } from '../../../kits/failure-notice.ts'
+import { addFailureNotice, isRecentFailure } from '../../../kits/failure-notice.ts'
 import { CLIENT_ERROR, REFUSED, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
 import type { Part } from '../../../machine/part.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -42,7 +42,7 @@ export function caption(state: BreakerRunState): Caption {
   const instead = state.params.fallback ? ', using the fallback' : ''
   switch (audit.state) {
     case 'closed':
-      return warnOfFailures(justClosed(state) ?? closed(state), state)
+      return overflowing(state) ?? warnOfFailures(justClosed(state) ?? closed(state), state)
     case 'open': {
       const hasReopened =
         latest(state, [machine.opens, machine.opensSlow, machine.reopens, machine.givesUp]) === machine.reopens
@@ -86,13 +86,23 @@ function unprotected({ now, params, world }: BreakerRunState): Caption {
   return { tone: 'idle', text: `${start}, so every call goes straight to the backend.` }
 }
 
+/** Explains rejections that come from the queue of the critical section, and not from the breaker's state. */
+function overflowing({ last, now, params }: BreakerRunState): Caption | undefined {
+  if (!isRecentFailure(now - last(partRegistry.parts.threads.overflows))) return undefined
+  const awaited = params.lock ? 'its lock' : 'a thread'
+  return {
+    tone: 'caution',
+    text: `The breaker is **closed**, but calls are rejected because the queue for ${awaited} is overflowing.`,
+  }
+}
+
 /** Adds the failures that a closed breaker tolerates or does not count. */
 function warnOfFailures(summary: Caption, { last, now, world }: BreakerRunState): Caption {
-  const sinceOverflow = now - last(partRegistry.parts.threads.overflows)
-  const withOverflow = addFailureNotice(summary, sinceOverflow, 'Its lock queue is overflowing.')
   const sinceLoss = now - last(partRegistry.parts.threads.loses)
-  const withLoss = addFailureNotice(withOverflow, sinceLoss, 'An update was just lost.')
-  return addFailureNotice(withLoss, now - world.failedAt, 'Calls did fail in the last few seconds.')
+  const withLoss = addFailureNotice(summary, sinceLoss, 'An update was just lost.')
+  const isCounted = measureTripProgress(world.breaker, world.config, now).failures > 0
+  const notice = isCounted ? 'A call failed a moment ago.' : 'A recent failure is not in its current count.'
+  return addFailureNotice(withLoss, now - world.failedAt, notice)
 }
 
 /** Returns the most recently taken of the given transitions. */
@@ -136,11 +146,9 @@ function closed(state: BreakerRunState): Caption {
   if (warning !== undefined) return { tone: 'caution', text: `${warning}.` }
   const { succeeded } = world.requests.served
   const { failed } = world.totals
-  if (succeeded + failed === 0) {
-    return { tone: 'fine', text: 'The breaker is **closed** and allows every call. None has completed yet.' }
-  }
   const sentence = 'The breaker is **closed** and allows every call'
-  if (seen.calls === 0) return { tone: 'fine', text: `${sentence}. No result currently counts toward the threshold.` }
+  if (seen.calls === 0 && succeeded + failed > 0)
+    return { tone: 'fine', text: `${sentence}. No result currently counts toward the threshold.` }
   const reason = seen.failures > 0 ? ', since failures are below its threshold' : ''
   return { tone: 'fine', text: `${sentence}${reason}.` }
 }

@@ -50,8 +50,8 @@ export const challenges: readonly Challenge<typeof params>[] = [
     key: 'client-errors',
     title: 'Never trip on 4xx',
     text:
-      'Half of all requests are invalid and return 4xx. The backend is healthy until it goes down at 40 s. ' +
-      'Open the breaker only for that outage.',
+      'An HTTP status of 4xx means that the request was invalid, and 5xx that the server failed. Here, half ' +
+      'of all requests get a 4xx. The backend is healthy until it goes down at 40 s. Open the breaker only for that outage.',
     fixed: { arrivalRate: 20, clientErrors: 0.5, serverErrors: 0.02 },
     acts: [
       { at: 40_000, do: 'kill' },
@@ -89,7 +89,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     title: 'Limit failed probes',
     text:
       'The backend is down for 90 s. Reopen the breaker at most 7 times, and still close it within 15 s of the ' +
-      'backend’s recovery.',
+      'backend’s recovery. Each failed probe multiplies the recovery timeout by the backoff multiplier.',
     fixed: { arrivalRate: 20, connectionErrors: 0 },
     acts: [
       { at: 10_000, do: 'kill' },

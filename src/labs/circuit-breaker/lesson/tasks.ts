@@ -193,7 +193,7 @@ export const tasks: readonly CourseTask<P>[] = [
             when: [],
             text:
               'Only {answered} calls succeeded. The lock admits one thread at a time for {sectionTime} each, so calls ' +
-              'queue for it, however many threads there are.',
+              'queue for it, however many threads there are. A full queue rejects calls even while the breaker is Closed.',
             showAt: { part: 'threads.waits', times: 50 },
           },
         ],
