@@ -10,13 +10,10 @@ import { nodeInfo } from './topology.ts'
 /** Updates the highlights and notes of nodes. */
 export interface LiveStates {
   /** Updates the SVG at wall-clock time `now`. Returns the milliseconds until a delayed change is due, or 0. */
-  show(highlight: Highlight, time: Millis, playing: boolean, now: number): number
+  show(highlight: Highlight, time: Millis, now: number): number
   /** The states that were active at the chart cursor. They get a dashed ring. */
   mark(cursor: readonly string[]): void
 }
-
-/** Milliseconds between text updates during playback. */
-const textPeriod = 100
 
 /** Formats the timer in a composite state's header, with two decimals below one minute. */
 export const formatTimeInState = (time: Millis): string =>
@@ -29,7 +26,6 @@ export function createLiveStates(graphics: DiagramGraphics, definition: DiagramD
   const occupied = new NodeClassToggle(graphics, 'd-occupied')
   const unreachable = new NodeClassToggle(graphics, 'd-unreachable')
   let shown: string | undefined
-  let written = Number.NEGATIVE_INFINITY
   const setActive = (keys: readonly string[]) => {
     for (const key of current.keys) graphics.nodes.get(key)?.time?.replaceChildren()
     current.set(withOuter(keys))
@@ -53,17 +49,14 @@ export function createLiveStates(graphics: DiagramGraphics, definition: DiagramD
   }
   return {
     mark: (keys) => cursor.set(withOuter(keys)),
-    show(highlight, time, playing, now) {
+    show(highlight, time, now) {
       const wanted = highlight.population ? [] : highlight.current
       const signature = wanted.join(' ')
       const admitted = signature === shown || limiter.tryShow(signature, now)
       if (admitted && signature !== shown) setActive(wanted)
       if (admitted) shown = signature
       unreachable.set(highlight.unreachable ?? [])
-      if (!playing || now - written >= textPeriod || !admitted) {
-        written = now
-        write(highlight, time)
-      }
+      write(highlight, time)
       return admitted ? 0 : limiter.wait(now)
     },
   }

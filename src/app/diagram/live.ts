@@ -40,10 +40,9 @@ export function createLiveDrawing(
     const now = performance.now()
     const highlight = next.highlight[settings.diagram] ?? { current: [] }
     if (labels.show(next.params)) onLabelsChange(labels.of)
-    const waits = [
-      states.show(highlight, next.position.time, settings.playing, now),
-      edges.show(next, settings, now),
-    ].filter((wait) => wait > 0)
+    const waits = [states.show(highlight, next.position.time, now), edges.show(next, settings, now)].filter(
+      (wait) => wait > 0,
+    )
     highlightBranches(graphics.branches, edges.latest())
     for (const { keys, group } of graphics.lines)
       group.classList.toggle('d-lost', highlight.lost?.some((key) => keys.includes(key)) ?? false)

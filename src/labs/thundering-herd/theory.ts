@@ -61,7 +61,7 @@ export const theory: readonly Theory[] = [
     law: 'queries = e^(1 ÷ β), whatever the traffic',
     source: XFETCH,
     pitfall: 'XFetch needs traffic: with probability e^(−λβδ), no reader refreshes before expiry.',
-    x: { name: 'beta', label: 'β', min: 0.7, max: 2 },
+    x: { name: 'beta', label: 'Early refresh factor β', min: 0.7, max: 2 },
     y: { label: 'Queries per refresh' },
     curves: [{ rate: 150 }, { rate: 300 }],
     expected: ({ beta }) => exp(1 / beta),

@@ -35,11 +35,12 @@ test('drawings are keyed by the installed Mermaid version', () => {
   expect(MERMAID_VERSION).toBe(version)
 })
 
-test.each(diagrams.filter(({ diagram }) => diagram.reserves))(
+// The switch gains two states in the step that is about them. Reserving their space would halve the earlier pictures.
+test.each(diagrams.filter(({ file }) => file !== 'hysteresis.own.json'))(
   '$file keeps its layout through the lesson, also when a reserved part appears',
   async ({ file, lab, diagram }) => {
     const drawings: PrerenderedDrawing[] = JSON.parse(readFileSync(`${FOLDER}/${file}`, 'utf8'))
-    const reserved = diagram.reserves!
+    const reserved = diagram.reserves ?? []
     const { lesson }: { lesson: Lesson } = await import(`../../../src/labs/${lab.id}/lesson/steps.ts`)
     const keys = lesson.steps.flatMap(({ scenario, screen }) => {
       const { params } = buildScenario(lab, scenario)
@@ -49,7 +50,7 @@ test.each(diagrams.filter(({ diagram }) => diagram.reserves))(
         return selectPrerendered(drawings, lab, diagram, { compact: !screen.nested, omit, reserved })[0]!.key
       })
     })
-    expect(new Set(keys).size).toBe(1)
+    expect(new Set(keys).size).toBe(keys.length > 0 || diagram.reserves ? 1 : 0)
   },
 )
 

@@ -41,6 +41,7 @@ export const diagrams: readonly Diagram<typeof params, FleetWorld>[] = [
     }),
     // Only a watching agent has a resync timer.
     unselected: ({ way }) => (way === 'watch' ? [] : ['passed']),
+    reserves: ['passed'],
   },
   { key: 'watch', tab: 'Watch', highlight: (world) => countByState(states, statesOf(world)) },
   { key: 'messages', tab: 'Messages', highlight: () => ({ current: [] }) },

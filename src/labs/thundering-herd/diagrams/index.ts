@@ -29,6 +29,7 @@ export const diagrams: readonly Diagram<typeof params, HerdWorld>[] = [
       ...(cache.state.length > 1 && { population: populationOf(cache) }),
     }),
     omits: (values, taken) => (resolveCacheSettings(values).grace > 0 || graceParts.some(taken) ? [] : graceParts),
+    reserves: graceParts,
   },
   {
     key: 'read',

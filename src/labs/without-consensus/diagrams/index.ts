@@ -42,6 +42,7 @@ export const diagrams: readonly Diagram<typeof params, ShopWorld>[] = [
     highlight: replicaHighlight,
     labels: ({ way }) => ({ merges: way === 'overwrite' ? 'overwrite' : 'merge' }),
     omits: ({ shared }) => (shared === 'tickets' ? [] : ['rejects', 'oversells']),
+    reserves: ['rejects', 'oversells'],
   },
   { key: 'buyer', tab: 'Request path', highlight: () => ({ current: [] }), omits: unusedRequestEdges },
   { key: 'meet', tab: 'Gossip', highlight: () => ({ current: [] }) },
