@@ -106,7 +106,7 @@ export function withDesignSlot<Lab extends AnyLab, World extends HasDesignSlot, 
         const { design, diagnostics } = driver.read(designSlot.text)
         const cause = findMainCause(design!, causes, designSlot.blamed, missed)
         const fault = diagnostics.find(({ variable }) => variable)
-        return cause && fault ? { ...cause, text: `${cause.text} ${fault.message}` } : cause
+        return cause && fault ? { ...cause, text: `${fault.message} ${cause.text}` } : cause
       },
       findLoop: (world) => (world as HasDesignSlot).designSlot?.loop,
       review: (text) => review(declared[indexFor(text)]!.driver, text, suggestSlotDirective(declared, text)),

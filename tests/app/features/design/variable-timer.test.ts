@@ -21,7 +21,8 @@ const passes = ({ design }: Learner): boolean => runDesignTask(lab, backoff!, { 
 test('the menu tells a variable timer from the fixed ones before any arrow sets it', () => {
   const triggers = listTriggers(new Learner(lab, forgive!.solution).design, true)
   expect(Object.fromEntries(triggers.map(({ label, group }) => [label, group]))).toMatchObject({
-    'the recovery timeout ends': 'Fixed time in this state',
+    'a timer of … ends': 'Time that you enter',
+    'the recovery timeout ends': 'Time from the lab’s settings',
     'the wait ends': 'Variable time, set by actions',
   })
 })

@@ -102,7 +102,8 @@ export function findTimerVariable(trigger: string, { wording }: Slot): string | 
 
 function groupTrigger(trigger: string, slot: Slot): string {
   if (!trigger.startsWith('after ')) return 'Event'
-  return findTimerVariable(trigger, slot) ? 'Variable time, set by actions' : 'Fixed time in this state'
+  if (trigger.includes('{')) return 'Time that you enter'
+  return findTimerVariable(trigger, slot) ? 'Variable time, set by actions' : 'Time from the lab’s settings'
 }
 
 /** Lists what can trigger an arrow, or a rule inside a state. */
