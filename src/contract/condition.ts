@@ -29,6 +29,18 @@ export function formatResult(lab: AnyLab, { atLeast, atMost }: Goal, measurement
   return text
 }
 
+/**
+ * Formats a goal's results in several runs as a range: "4.1 s to 5.4 s". Returns an empty string for a goal that held
+ * over a period, because its final values do not describe that period.
+ */
+export function formatResultRange(lab: AnyLab, goal: Goal, results: readonly Measurement[]): string {
+  const shown = goal.for ? results.filter(({ passed }) => !passed) : results
+  const open = shown.filter(({ unfinished, value }) => unfinished || !Number.isFinite(value))
+  if (open.length > 0) return `no result in ${open.length} of ${results.length} runs`
+  const texts = shown.toSorted((a, b) => a.value - b.value).map((result) => formatResult(lab, goal, result))
+  return [...new Set([texts[0], texts.at(-1)])].join(' to ')
+}
+
 const AMOUNT = String.raw`\d+(?:\.\d+)?(?:e-?\d+)?`
 const TIME = new RegExp(`^at:(${AMOUNT})$`)
 const PART = /^([^:]+)(?::([1-9]\d{0,14}))?$/

@@ -1,7 +1,7 @@
 import { formatDuration, formatTimestamp, type Millis } from '../base/units.ts'
 import type { ChallengeTask } from '../contract/challenge-task.ts'
 import { fillResultText } from '../contract/claim.ts'
-import { describeBounds, formatResult, type Measurement } from '../contract/condition.ts'
+import { describeBounds, formatResult, formatResultRange, type Measurement } from '../contract/condition.ts'
 import type { TaskAnswer } from '../contract/course-task.ts'
 import { labOf } from '../contract/derive.ts'
 import { describeViolatedInvariant } from '../contract/design-slot.ts'
@@ -12,7 +12,7 @@ import type { Scenario } from '../scenario/scenario.ts'
 import type { TaskVerdict } from '../scenario/task-run.ts'
 import { LAST_EVENT } from '../scenario/valid-values.ts'
 import { describeGuesses } from '../scenario/warnings.ts'
-import { runChallenge } from './challenge.ts'
+import { type ChallengeResult, runChallenge } from './challenge.ts'
 import { type AnyRun, isProbeUnfinished, isWithinGoal, readVerdictValue, startRun } from './condition.ts'
 import { takeReadings } from './demonstration.ts'
 import { createRunState } from './run-state.ts'
@@ -95,6 +95,20 @@ export function describeMiss(lab: AnyLab, goal: Goal, missed: Measurement): stri
   return `${label}: ${formatResult(lab, goal, missed)}, but it must be ${bounds}.`
 }
 
+/** Gives each goal's range of values over the test runs. */
+export const describeResults = (
+  lab: AnyLab,
+  goals: readonly Goal[],
+  runs: readonly ChallengeResult[],
+): readonly string[] =>
+  goals.map((goal, index) =>
+    formatResultRange(
+      lab,
+      goal,
+      runs.flatMap((run) => run.goals[index] ?? []),
+    ),
+  )
+
 /** Judges an answer on all of a challenge's seeds. The first run that misses the first missed goal decides. */
 export function checkChallenge(base: AnyLab, task: ChallengeTask, answer: TaskAnswer): TaskVerdict {
   const { challenge } = task
@@ -107,10 +121,11 @@ export function checkChallenge(base: AnyLab, task: ChallengeTask, answer: TaskAn
   const scenario = challengeScenario(base, challenge, answer, deciding?.seed)
   const lab = labOf(base, scenario.params)
   const run = { scenario, position: { time: until, event: LAST_EVENT } }
+  const measured = describeResults(lab, goals, results)
   if (!deciding) {
     const guesses = describeGuesses(lab, scenario.params)
     const text = `Your settings met every goal in all ${seeds.length} test runs.${guesses ? ` ${guesses}` : ''}`
-    return { passed: true, text, met, run }
+    return { passed: true, text, met, measured, run }
   }
   if (deciding.broken !== undefined)
     return { passed: false, text: describeViolatedInvariant(deciding.broken), met, run }
@@ -123,6 +138,7 @@ export function checkChallenge(base: AnyLab, task: ChallengeTask, answer: TaskAn
     passed: false,
     text,
     met,
+    measured,
     evidence: `${describeMiss(lab, goals[index]!, missed)} ${count}${judged}`,
     run: { scenario, position: { time, event: LAST_EVENT }, end: until },
   }

@@ -23,7 +23,7 @@ import { buildScenario } from '../scenario/recipe.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { recipeWithAnswer, type TaskVerdict, toRunnableDiagram } from '../scenario/task-run.ts'
 import { LAST_EVENT } from '../scenario/valid-values.ts'
-import { checkChallenge, describeMiss } from './challenge-check.ts'
+import { checkChallenge, describeMiss, describeResults } from './challenge-check.ts'
 import { checkCode } from './code-check.ts'
 import { type AnyRun, readProbe, runToCondition, startRun } from './condition.ts'
 import { takeReadings } from './demonstration.ts'
@@ -185,10 +185,11 @@ function judgeGoals(base: AnyLab, requirement: DiagramRequirement, answer: TaskA
   if (broken) return { passed: false, text: describeMissedGoal(lab, requirement, broken), run: runOf(broken) }
   const counts = goals.map((_, index) => results.filter((result) => !result.goals[index]!.passed).length)
   const met = counts.map((count) => count === 0)
+  const measured = describeResults(lab, goals, results)
   const worst = Math.max(...counts)
   if (worst === 0) {
     const run = { scenario: results.at(-1)!.scenario, position: endOf(until) }
-    return { passed: true, text: `Your design met every goal in all ${runs} test runs.`, met, run }
+    return { passed: true, text: `Your design met every goal in all ${runs} test runs.`, met, measured, run }
   }
   const index = counts.indexOf(worst)
   const goal = goals[index]!
@@ -199,11 +200,11 @@ function judgeGoals(base: AnyLab, requirement: DiagramRequirement, answer: TaskA
   const run = explained?.run ?? runOf(deciding)
   const cause = explained?.cause ?? deciding.cause
   // A miss of the task's own states its values.
-  const measured = explained ? '' : describeMiss(lab, goal, deciding.goals[0]!)
+  const miss = explained ? '' : describeMiss(lab, goal, deciding.goals[0]!)
   const count = `${worst} of ${runs} test runs missed this goal, including the one shown.`
   const judged = run.position.time < until ? ` Goals are judged at ${formatDuration(until)}.` : ''
-  const evidence = `${cause && measured ? `${measured} ` : ''}${count}${judged}`
-  return { passed: false, text: cause ?? measured, met, evidence, run }
+  const evidence = `${cause && miss ? `${miss} ` : ''}${count}${judged}`
+  return { passed: false, text: cause ?? miss, met, measured, evidence, run }
 }
 
 /** Leads a verdict with the first line that did not run. A cause would describe another diagram than the learner drew. */

@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest'
+import { formatQuantity } from '../../src/base/units.ts'
 import { findChallengeTask, toChallengeTask } from '../../src/contract/challenge-task.ts'
+import { formatResultRange } from '../../src/contract/condition.ts'
 import { labOf, specOf } from '../../src/contract/derive.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { defaults, type ParamValues } from '../../src/contract/param.ts'
 import { findStepChart } from '../../src/contract/step-screen.ts'
+import { runChallenge } from '../../src/experiment/challenge.ts'
 import { readProbe, runToCondition } from '../../src/experiment/condition.ts'
 import { checkTask } from '../../src/experiment/task-check.ts'
 import { loadAllLabs } from '../../src/labs/catalog.ts'
@@ -121,4 +124,26 @@ test('a miss blames the setting that caused it, and not one that the reference s
   const { check } = open('deployment-controller', 'three-kinds')
   expect(check({ judge: 'sprt', limit: 0.143, failureLimit: 2 }).text).toContain('The error limit of 14.3%')
   expect(check({ pause: 30_000 }).text).toContain('With pauses of 30 s')
+})
+
+test('a verdict gives the range of every goal over the test runs, also for goals that are met', () => {
+  const { lab, task, check } = open('circuit-breaker', 'outage')
+  const { challenge, starter } = task
+  const shares = challenge.seeds.map((seed) => runChallenge(lab, challenge, starter, seed).goals[0]!.value)
+  const range = [Math.min(...shares), Math.max(...shares)].map((share) => formatQuantity(share, 'share')).join(' to ')
+  expect(check(starter)).toMatchObject({ met: [true, false, false], measured: [range, expect.any(String), '5 s'] })
+})
+
+test('a goal that is unfinished, or never measured, gets no value', () => {
+  const { check } = open('circuit-breaker', 'outage')
+  expect(check({ openWait: 600_000 }).measured?.[1]).toBe('no result in 5 of 5 runs')
+  expect(check({ trip: 'consecutive', failuresToOpen: 1000 }).measured?.[2]).toBe('no result in 5 of 5 runs')
+})
+
+test('a goal that holds over a period is not described by its final value', () => {
+  const { lab } = open('circuit-breaker', 'outage')
+  const goal = { probe: 'p99', atMost: 100, for: 5000 }
+  const held = { probe: 'p99', value: 20, passed: true }
+  expect(formatResultRange(lab, goal, [held])).toBe('')
+  expect(formatResultRange(lab, goal, [held, { probe: 'p99', value: 300, passed: false }])).toBe('300 ms')
 })

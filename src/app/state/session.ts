@@ -37,7 +37,13 @@ export interface Session {
   /** The latest chart and log data. It may lag `frame` by a few frames. */
   readonly detail: FrameDetail | undefined
   /** The readings at the end of a checked run, which its verdict quotes while an earlier moment is on screen. */
-  readonly judged: { readonly time: Millis; readonly readings: Readonly<Record<string, number>> } | undefined
+  readonly judged:
+    | {
+        readonly time: Millis
+        readonly readings: Readonly<Record<string, number>>
+        readonly overdue: number | undefined
+      }
+    | undefined
   /** The displayed caption, held long enough to be read. */
   readonly caption: DisplayedCaption | undefined
   /** A custom message from a shared link, which replaces the preset's description. */

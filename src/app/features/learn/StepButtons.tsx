@@ -42,8 +42,10 @@ function getMainAction(
   if (!reached && !step.turn && move === NO_MOVE) return { label: 'Skip to result', run: () => void skipToResult() }
   // An open goal does not block the lesson, but the button stands out only once it is met.
   const primary = !step.turn || (reached && result && reportStep(lab, step, move, result)?.solved)
-  if (isLastStep(active)) return { ...getFollowUp(lab, isFullWorkbench), primary }
-  return { label: 'Next', run: () => goToStep(props, active.index + 1), primary }
+  if (!isLastStep(active)) return { label: 'Next', run: () => goToStep(props, active.index + 1), primary }
+  const { label, run } = getFollowUp(lab, isFullWorkbench)
+  // On a phone, the next task's long title would cover the controls of an open goal.
+  return { label: primary || lab.derive ? label : 'Next', run, primary }
 }
 
 const isLastStep = ({ index, lesson }: ActiveStep): boolean => index === lesson.steps.length - 1
@@ -69,7 +71,7 @@ export function StepButtons(props: StepProps) {
         onClick={() => goToStep(props, active.index - 1)}
       />
       <IconButton label="Replay step" icon={RotateCcw} onClick={replayStep} />
-      {isLastStep(active) && (active.reached || active.step.turn) && (
+      {isLastStep(active) && active.reached && primary && (
         <nav aria-label="Course">
           {label !== nextLab.label && (
             <a className="button" href={nextLab.link}>

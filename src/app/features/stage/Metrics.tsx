@@ -24,8 +24,8 @@ interface BaselineReadings {
 }
 
 /**
- * Returns the metrics to compare with: a checked run's final ones, the built-in mechanism's while a design is edited, or
- * else the baseline of the lesson step, or of the preset at its pause point.
+ * Returns the metrics to compare with: the built-in mechanism's while a design is edited, or else the
+ * baseline of the lesson step, or of the preset at its pause point.
  */
 function useBaseline(): BaselineReadings | undefined {
   const playback = usePresetPlayback()
@@ -38,8 +38,6 @@ function useBaseline(): BaselineReadings | undefined {
   const isLive = useBaselineRun((state) => state.frame !== undefined)
   const isBehind = useBaselineRun((state) => state.catchingUp)
   const stepReadings = isLive ? live : measured
-  const judged = useSession(({ frame, judged }) => (frame?.position.time === judged?.time ? undefined : judged))
-  if (judged) return { title: 'when the run is judged', readings: judged.readings }
   if (designing) return { title: 'with the reference design', readings: reference }
   if (stepTitle !== undefined && stepReadings) return { title: stepTitle, readings: stepReadings, isBehind }
   const { preset, result } = playback
@@ -50,17 +48,24 @@ function useBaseline(): BaselineReadings | undefined {
 const hasValue = (reading = NaN, optional = false): boolean =>
   optional ? Number.isFinite(reading) : !Number.isNaN(reading)
 
-/** The lab's headline metrics. A metric is hidden until it or its baseline has a value. */
+/**
+ * The lab's headline metrics. A metric is hidden until it or its baseline has a value. A checked run leads with the final
+ * values, on which its verdict rests, and compares them with those of the moment shown.
+ */
 export function Metrics({ lab }: { readonly lab: AnyLab }) {
   const params = useDisplayedRun((state) => state.frame?.params)
-  const readings = useReadings(useDisplayedRun)
+  const current = useReadings(useDisplayedRun)
   const overdue = useDisplayedRun((state) => state.detail?.overdue)
-  const baseline = useBaseline()
+  const compared = useBaseline()
+  const judged = useSession(({ frame, judged }) => (frame?.position.time === judged?.time ? undefined : judged))
+  const readings = { ...current, ...judged?.readings }
+  const baseline: BaselineReadings | undefined = judged ? { title: 'at the moment shown', readings: current } : compared
+  const isFinal = (probe: string): boolean => judged !== undefined && probe in judged.readings
   if (!params) return <dl className="metrics" />
   const baselineTexts = baseline ? formatProbes(lab.probes, baseline.readings) : {}
   return (
     <dl className="metrics">
-      {formatMetrics(lab, params, readings, overdue)
+      {formatMetrics(lab, params, readings, judged ? judged.overdue : overdue)
         .filter(
           ({ probe, optional }) => hasValue(readings[probe], optional) || hasValue(baseline?.readings[probe], optional),
         )
@@ -71,8 +76,8 @@ export function Metrics({ lab }: { readonly lab: AnyLab }) {
               {label}
             </dt>
             <dd>
-              <strong>{value}</strong> <span>{note}</span>
-              {baseline && hasValue(baseline.readings[probe], optional) && (
+              <strong>{value}</strong> <span>{isFinal(probe) ? `${note} at the end` : note}</span>
+              {baseline && (!judged || isFinal(probe)) && hasValue(baseline.readings[probe], optional) && (
                 <small>
                   <b>{baseline.isBehind ? '…' : baselineTexts[probe]}</b> {baseline.title}
                 </small>

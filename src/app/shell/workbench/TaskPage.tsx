@@ -4,6 +4,7 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import type { CourseTask } from '../../../contract/task-kinds.ts'
 import { type OpenedTask, openTask } from '../../features/course/task/open-task.ts'
 import { TaskShare } from '../../features/course/task/TaskShare.tsx'
+import { findRunEnd } from '../../features/course/task/task-run.ts'
 import { useAttempt } from '../../features/course/task/use-attempt.ts'
 import { PageBar } from '../../features/navigation/PageBar.tsx'
 import { PlaybackBar } from '../../features/playback/PlaybackBar.tsx'
@@ -109,7 +110,7 @@ function TaskScreen({ lab, task, item, shared, checks }: TaskScreenProps) {
             compact={stacked}
             simple
             steps={!stacked && task.kind !== 'challenge'}
-            until={task.kind === 'challenge' ? task.challenge.until : undefined}
+            until={findRunEnd(task, attempt.verdict?.run)}
           />
         )}
       </div>

@@ -1,4 +1,5 @@
 import './task.css'
+import { useState } from 'react'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import { StepText } from '../../learn/StepText.tsx'
 import type { SequenceItem } from '../../sequence/sequence.ts'
@@ -32,9 +33,15 @@ export function TaskBrief({ attempt, item, children }: BriefProps) {
   )
 }
 
+/** A long verdict takes space from the goals above it. On a phone, the page scrolls to the work instead. */
+const revealBesideRun = (element: HTMLElement | null): void => reveal(element?.closest('.task-side') ? element : null)
+
 const outcomes = { fine: 'met', failed: 'missed', idle: 'not checked' } as const
 
 function Requirements({ attempt: { task, verdict } }: AttemptProps) {
+  // Outdated values are hidden but keep their space, so that a slider below them does not move during a drag.
+  const [measured, setMeasured] = useState(verdict?.measured)
+  if (verdict && verdict.measured !== measured) setMeasured(verdict.measured)
   if (!('requirements' in task)) return null
   const titles = (task.kind === 'diagram' && task.goalTitles) || task.requirements.map(({ title }) => title)
   const toneOf = (index: number): keyof typeof outcomes => {
@@ -42,12 +49,19 @@ function Requirements({ attempt: { task, verdict } }: AttemptProps) {
     return verdict?.passed || index < (verdict?.failed ?? 0) ? 'fine' : index === verdict?.failed ? 'failed' : 'idle'
   }
   return (
-    <ul className="task-requirements" aria-label={task.kind === 'code' ? 'Rules' : 'Requirements'}>
+    <ul
+      ref={verdict?.met && revealBesideRun}
+      className="task-requirements"
+      aria-label={task.kind === 'code' ? 'Rules' : 'Requirements'}
+    >
       {titles.map((title, index) => (
         <li key={title} data-tone={toneOf(index)}>
           <ToneShape tone={toneOf(index)} />
-          {title}
-          <span className="unseen">: {outcomes[toneOf(index)]}</span>
+          <span>
+            {title}
+            <span className="unseen">: {outcomes[toneOf(index)]}</span>{' '}
+            {measured?.[index] && <small data-outdated={!verdict}>Test runs: {measured[index]}</small>}
+          </span>
         </li>
       ))}
     </ul>
@@ -66,7 +80,7 @@ export function TaskHints({ attempt }: AttemptProps) {
           <strong>Hint{task.hints.length > 1 && ` ${index + 1}`}.</strong> <StepText text={hint} />
         </p>
       ))}
-      {(showsReference || verdict?.passed) && <Explanation attempt={attempt} />}
+      {(showsReference || verdict?.passed) && <Explanation key={String(verdict?.passed)} attempt={attempt} />}
     </div>
   )
 }

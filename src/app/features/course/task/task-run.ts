@@ -17,6 +17,17 @@ import { sendCommand } from '../../../state/simulation-connection.ts'
 /** A scenario and a moment in it. */
 export type TaskRun = NonNullable<TaskVerdict['run']>
 
+/** False if the probe has a goal that must hold over a period, which its final value does not decide. */
+const isJudgedAtEnd = (task: CourseTask, probe: string): boolean =>
+  task.kind !== 'challenge' || !task.challenge.goals.some((goal) => goal.probe === probe && goal.for)
+
+/** Returns the planned end of the run on screen: the verdict's run, or else the preview. Code and tables have none. */
+export function findRunEnd(task: CourseTask, run: TaskRun | undefined): Millis | undefined {
+  if (task.kind === 'code' || task.kind === 'table') return undefined
+  if (run) return run.end ?? run.position.time
+  return task.kind === 'challenge' ? task.challenge.until : task.requirements[0]?.until
+}
+
 /** Opens a run paused at its moment. It first runs to its end, so that the chart also shows what follows. */
 export async function showRun(lab: AnyLab, task: CourseTask, { scenario, position, end }: TaskRun): Promise<void> {
   const opening = openSession({
@@ -30,10 +41,13 @@ export async function showRun(lab: AnyLab, task: CourseTask, { scenario, positio
   const { detail } = await opening
   if (end === undefined) return
   // A long run opens in chunks, whose last frame may come without readings.
-  const final = (detail ?? (await sendCommand({ kind: 'inspect' })).detail)?.samples.here
+  const final = detail ?? (await sendCommand({ kind: 'inspect' })).detail
   if (useSession.getState().opened !== opened) return
-  if (final)
-    useSession.setState({ judged: { time: end, readings: { ...final.levels, ...final.totals, ...final.pending } } })
+  if (final) {
+    const { levels, totals, pending } = final.samples.here
+    const judged = Object.entries({ ...levels, ...totals, ...pending }).filter(([probe]) => isJudgedAtEnd(task, probe))
+    useSession.setState({ judged: { time: end, readings: Object.fromEntries(judged), overdue: final.overdue } })
+  }
   seekPosition(position)
 }
 
