@@ -65,7 +65,8 @@ function continueVaried(world: SystemWorld, caller: number, operation: Operation
       finishRequest(world, caller, ctx)
       return
     }
-    // The extra count keeps calls that end at once, such as a thousand cache hits, in this loop and off the stack.
+    // Counting one extra pending call prevents recursion. Calls that end synchronously, such as cache hits, cannot
+    // bring the count to 0 and re-enter `continueRequest`, so this loop continues the request instead.
     calls.callsPending[caller] = edges.length + 1
     for (const edge of edges) startCall(world, caller, ctx.plan.edges[edge]!, ctx)
     calls.callsPending[caller]! -= 1
@@ -80,7 +81,7 @@ function finishRequest(world: SystemWorld, row: number, ctx: SystemContext): voi
   ctx.kit.respond(world, row, failedBy > 0 ? SERVER_ERROR : OK, ctx)
 }
 
-/** Starts a call on behalf of a request. With a cache server, its lookup comes first. */
+/** Starts a call on behalf of a request. If the call's cache is on a cache server, a lookup is sent there first. */
 export function startCall(world: SystemWorld, caller: number, edge: EdgePlan, ctx: SystemContext): void {
   if (!edge.cache) beginCall(world, createCall(world, caller, edge, 0), edge, ctx)
   else if (edge.lookups === undefined) readThenCall(world, caller, edge, drawKey(edge, ctx), true, ctx)
@@ -129,7 +130,7 @@ export function beginCall(world: SystemWorld, call: number, edge: EdgePlan, ctx:
   startAttempt(world, call, edge, ctx)
 }
 
-/** Checks whether a call may make its next attempt. */
+/** Starts a call's next attempt if the deadline, the simulation's call limit, the breaker and the pool allow it. */
 function startAttempt(world: SystemWorld, call: number, edge: EdgePlan, ctx: SystemContext): void {
   const { calls } = world.requests
   const state = world.edges[edge.index]!
@@ -258,7 +259,7 @@ function failUnsent(
   retryOrFail(world, call, edge, CONNECTION_ERROR, ctx)
 }
 
-/** Continues a call that has waited for a connection. One that has a permit by now ignores its timeout. */
+/** Resumes a call that waited for a pooled connection. The pool timeout is ignored if the call already has a permit. */
 export function endPoolWait(world: SystemWorld, event: WaitEvent, ctx: SystemContext): void {
   const { call } = event
   const hasTimedOut = event.type === 'poolTimeout'
@@ -353,7 +354,10 @@ export function retryCall(world: SystemWorld, event: RetryEvent, ctx: SystemCont
   startAttempt(world, call, edge, ctx)
 }
 
-/** Gives the result of a call to its request, or that of a lookup to its call. */
+/**
+ * Ends a call and returns the outcome to the calling request. If the call was a lookup on a cache server, the call that
+ * the cache belongs to continues instead.
+ */
 export function endCall(world: SystemWorld, call: number, edge: EdgePlan, outcome: Outcome, ctx: SystemContext): void {
   const caller = world.logicalCalls.caller[call]!
   const key = world.logicalCalls.cacheKey[call]!

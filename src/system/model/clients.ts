@@ -16,7 +16,7 @@ function createClient(world: SystemWorld, edge: EdgePlan, slot: number, ctx: Sys
     slot,
     ...createBreakerState(edge.breaker, startedAt),
     budget: createRetryBudget(edge.budget),
-    // As in Envoy and gRPC, processes start at different replicas, or they would all select the same one at a time.
+    // As in Envoy and gRPC, round robin starts at a random offset, so that callers do not select replicas in lockstep.
     position: slot === 0 ? 0 : ctx.edgeRandom[edge.index]!.balancer.below(1 << 20),
     peers: [],
     outliers: undefined,
@@ -26,13 +26,16 @@ function createClient(world: SystemWorld, edge: EdgePlan, slot: number, ctx: Sys
   return client
 }
 
-/** Returns the state with which the request in row `caller` makes a call. */
+/**
+ * Returns the client-side state (circuit breaker, retry budget, load balancer) that the replica handling row `caller`
+ * keeps for this edge. The state is created on first use.
+ */
 export function clientOf(world: SystemWorld, edge: EdgePlan, caller: number, ctx: SystemContext): ClientState {
   const slot = callerSlot(world, edge, caller)
   return world.edges[edge.index]!.clients[slot] ?? createClient(world, edge, slot, ctx)
 }
 
-/** Discards the state of a process that has ended. It must have no attempt in flight. */
+/** Discards the client-side state of a replica whose process has ended. None of its attempts may be in flight. */
 export function resetClients(world: SystemWorld, { edges }: ServicePlan, slot: number): void {
   for (const edge of edges) {
     const { clients } = world.edges[edge]!

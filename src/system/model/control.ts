@@ -41,7 +41,10 @@ function sendProbe(world: SystemWorld, service: ServicePlan, run: ProbeRun, ctx:
   else continueRequest(world, row, ctx)
 }
 
-/** Reports a probe's response in an event of its own, because a controller may be what ended the probe. */
+/**
+ * Schedules a health probe's response as a separate event. A controller can end the probe by killing its process, and a
+ * direct call would then re-enter that controller.
+ */
 export function completeProbe(world: SystemWorld, row: number, outcome: Outcome, ctx: SystemContext): void {
   const { calls } = world.requests
   const { firstSlot, index } = ctx.plan.bySlot[calls.service[row]!]!
@@ -78,7 +81,10 @@ export function controlOf(world: SystemWorld, service: ServicePlan, ctx: SystemC
   }
 }
 
-/** Names what can block a service's workers: slowdowns, missing replicas and cut links, in it or anything it calls. */
+/**
+ * Records, as causes of the current event, the faults that can block a service's workers: slowdowns, missing replicas
+ * and cut links, in the service or in any of its transitive dependencies.
+ */
 function blameFaults(world: SystemWorld, index: number, ctx: SystemContext): void {
   const reached = new Set([index])
   for (const service of reached) {

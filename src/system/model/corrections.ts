@@ -14,7 +14,7 @@ export const corrections: readonly Correction<Params>[] = [
   {
     semantics: 2,
     description: 'Each calling replica now has its own circuit breakers, retry budgets and load balancers.',
-    // A release gives even a single replica a second one to balance over.
+    // Single-replica services are affected too, because a rolling update temporarily adds a second replica.
     affects: () => true,
   },
   {

@@ -17,10 +17,16 @@ import type { SystemWorld } from './world.ts'
 
 // Connects the requests of a service that has `cores` to its replicas' run queues.
 
-/** Linux's base time slice. A probe that needs one waits as long as it would for a turn of every other thread. */
+/**
+ * Linux's base time slice, used as a health probe's CPU time. Under processor sharing, the probe then takes as long as
+ * if every other runnable thread ran for one slice first.
+ */
 const TIME_SLICE: Millis = 3
 
-/** Offsets each replica's quota periods from those of the previous one. The golden ratio spreads any number evenly. */
+/**
+ * The offset between the CPU quota periods of consecutive replicas. It is the period divided by the golden ratio, which
+ * staggers any number of replicas evenly.
+ */
 const PERIOD_OFFSET: Millis = 61.8
 
 /** Returns the CPU time of a health probe. It never exceeds that of the default operation. */
@@ -44,7 +50,7 @@ function scheduleWake(world: SystemWorld, service: ServicePlan, slot: number, ct
   ctx.at(due, { type: 'cpu', service: service.index, slot })
 }
 
-/** Gives a request `work` of CPU time. Its processing ends `wait` after that. */
+/** Adds a request to its replica's run queue for `work` ms of CPU time, followed by `wait` ms that need no CPU. */
 export function startCpuWork(world: SystemWorld, row: number, work: Millis, wait: Millis, ctx: SystemContext): void {
   const { calls } = world.requests
   const service = ctx.plan.bySlot[calls.service[row]!]!

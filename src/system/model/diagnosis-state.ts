@@ -2,7 +2,7 @@ import type { Millis } from '../../base/units.ts'
 
 // A node is the index of a service, or the number of services plus the index of a queue. The clients are `CLIENTS`.
 
-/** Why a node is a cause, or for the last seven, why a call is. */
+/** The kinds of root cause. Those from `cut` onwards apply to a call, and the others to a node. */
 export type CauseKind =
   | 'slow'
   | 'errors'
@@ -34,14 +34,16 @@ export type CauseKind =
   | 'resets'
   | 'unevenConnections'
 
-/** One link in the chain from a symptom to its cause: the node `from` suffers because of the node `to`. */
+/** One link in the chain from a symptom to its cause: the node `from` is affected by a problem in the node `to`. */
 export interface CausalStep {
   readonly from: number
   readonly to: number
-  /** Index of the call or traffic source. Absent for a queue, and where a service suffers from its caller or cache. */
+  /**
+   * Index of the call or traffic source. Absent for a queue, and where a service is affected by its caller or cache.
+   */
   readonly edge?: number
   readonly effect: 'waits' | 'errors' | 'unreachable' | 'misses' | 'connections'
-  /** When it was last found. */
+  /** When the diagnosis last found this step. */
   readonly foundAt: Millis
 }
 
@@ -59,7 +61,7 @@ export interface Cause extends Origin {
   readonly steps: readonly CausalStep[]
 }
 
-/** A cause that has been found lately. See `updateDiagnosis`. */
+/** A candidate cause that the diagnosis has found recently. See `updateDiagnosis`. */
 export interface Suspect {
   cause: Cause
   isConfirmed: boolean
@@ -70,7 +72,7 @@ export interface Suspect {
   foundAt: Millis
 }
 
-/** An edge's counts of the last second, topped up with earlier ones if there were few. */
+/** An edge's counts for the last second. If the sample is small, counts from earlier seconds are included. */
 export interface CallEvidence {
   succeeded: number
   /** Attempts that got an error, that timed out, and that were not sent. */
@@ -108,7 +110,10 @@ export interface DiagnosisState {
   firstCause: Cause | undefined
   /** Consecutive seconds without a symptom. */
   calmSeconds: number
-  /** For how long each node and each edge has been a cause, and each edge has led from a symptom to one. */
+  /**
+   * Cumulative times: how long each node and each edge has been diagnosed as a cause, and (`affectedTime`) how long
+   * each edge has been on the path from a symptom to a cause.
+   */
   readonly nodeCauseTime: Float64Array
   readonly edgeCauseTime: Float64Array
   readonly affectedTime: Float64Array

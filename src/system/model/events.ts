@@ -22,7 +22,10 @@ export interface RetryEvent extends Located {
   readonly attempt: number
 }
 
-/** The wait of a suspended call for a connection or for its leader ends. `call` is a row of `logicalCalls`. */
+/**
+ * Resumes a call that waits for a pooled connection, or for the leader of a coalesced cache miss. `call` is a row of
+ * `logicalCalls`.
+ */
 export interface WaitEvent extends Located {
   readonly type: 'permit' | 'poolTimeout' | 'sharedSuccess' | 'sharedFailure' | 'leaderLost'
   readonly call: number
@@ -45,11 +48,11 @@ export type FaultEvent =
   | ({ readonly type: 'errors'; readonly rate: number; readonly replicas?: number } & FaultTarget)
   | ({ readonly type: 'recover'; readonly fault: (typeof recoverable)[number] } & FaultTarget)
   | { readonly type: 'cut' | 'restore' | 'flush'; readonly edge: number }
-  /** `edge` limits it to one traffic source. */
+  /** A traffic spike. If `edge` is set, only that traffic source is affected. */
   | { readonly type: 'spike'; readonly factor: number; readonly edge?: number }
 
 export type QueueEvent =
-  /** A message arrives from outside. `generation` is the queue's, which changes with its rate. */
+  /** An external producer publishes a message. `generation` identifies events made stale by a change of rate. */
   | { readonly type: 'publish'; readonly queue: number; readonly generation: number }
   | { readonly type: 'burst'; readonly queue: number; readonly messages: number }
   /** A service's free workers look for messages. */
@@ -64,9 +67,9 @@ export type SystemEvent =
   | SweepEvent
   | WaitEvent
   | FaultEvent
-  /** A client request arrives. `generation` is the source's, which changes with its rate. */
+  /** A client request arrives. `generation` identifies events made stale by a change of the source's rate. */
   | { readonly type: 'arrive'; readonly edge: number; readonly generation: number }
-  /** `slot` is the calling replica's. */
+  /** A circuit breaker's timer fires. `slot` identifies the calling replica, which owns the breaker. */
   | { readonly type: 'breakerTimer'; readonly edge: number; readonly slot: number }
   /** The pool of the replica in `slot` may have connections to close or to open. */
   | { readonly type: 'poolTimer'; readonly service: number; readonly pool: number; readonly slot: number }
@@ -75,6 +78,6 @@ export type SystemEvent =
   /** The oldest request in a replica's queue may have waited longer than the `max-wait` target. */
   | { readonly type: 'waitLimit'; readonly service: number; readonly slot: number }
   | { readonly type: 'control'; readonly service: number; readonly step: ControlStep }
-  /** A closed-loop client has finished thinking. */
+  /** A closed-loop client's think time has elapsed. */
   | { readonly type: 'wake'; readonly edge: number }
   | { readonly type: 'measure' }

@@ -4,20 +4,23 @@ import { callsPerRequest, countRounds, mostRepeats, usualRepeats } from '../form
 import type { OperationPlan } from './operation-plan.ts'
 import type { EdgePlan, Plan, ServicePlan } from './plan.ts'
 
-// What the settings say about the latency of a request when nothing is wrong. Caches are assumed to miss.
+// The latency of a request in a healthy system, estimated from the settings. Caches are assumed to miss.
 
 export interface ExpectedLatency {
   /** The mean without queueing. */
   readonly usual: Millis
-  /** A mean that ordinary queueing, up to about 90% utilisation, stays below. */
+  /** An upper bound on the mean latency with normal queueing, at up to about 90% utilisation. */
   readonly slow: Millis
-  /** A time that no single request exceeds under such a load. */
+  /** An upper bound on the latency of a single request, at up to about 90% utilisation. */
   readonly longest: Millis
   /** Further time that a request can spend on timeouts and backoffs, and still succeed. */
   readonly retrying: Millis
 }
 
-/** Multiples of the service time, and of the time between two completions on a busy replica. */
+/**
+ * Coefficients of the `slow` and `longest` bounds. `service` multiplies the service time, and `queue` multiplies the
+ * time between two completions on a saturated replica.
+ */
 const SLOW = { service: 5, queue: 15 }
 const OVERDUE = { service: TAIL_FACTOR, queue: 60 }
 

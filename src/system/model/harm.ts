@@ -11,30 +11,40 @@ import { lateAfter } from './overdue.ts'
 import type { Plan } from './plan.ts'
 import type { SystemWorld } from './world.ts'
 
-// Harm is useful work that is lost. It is counted for each workload, which is a traffic source or a queue, so that a
-// busy one cannot hide a rare one. The status, the diagnosis, weak points and fixes all judge by it.
+// Harm is the amount of useful work lost. It is counted separately for each workload (a traffic source or a queue), so
+// that a high-volume workload cannot mask the failure of a low-volume one. The status, the diagnosis and the searches
+// for weak points and fixes all use this measure.
 
-/** A shorter latency is never slow, however fast the system usually is. */
+/** Latencies up to this value never count as slow, however fast the system usually is. */
 export const MIN_SLOW_LATENCY: Millis = 250
 
-/** This many new outcomes halve the weight of the earlier ones, so a rare workload is judged by its last few. */
+/**
+ * Controls the decay of `Ledger.latest`: this many outcomes in one second halve the weight of earlier outcomes. Decay
+ * depends on the count instead of on time, so a low-volume workload is judged by its last few outcomes.
+ */
 const MEMORY = 3
-/** They are forgotten after a silence of this many of the workload's mean gaps, or seconds if that is longer. */
+/** `Ledger.latest` is reset after this many mean inter-arrival times (at least 1 s each) without an outcome. */
 const IDLE_MEMORY = 10
-/** A workload is down from this share of its latest work. One failure is not enough. */
+/** A workload is down if it lost at least this share of its recent work. `MIN_LOST` excludes a single failure. */
 const DOWN_FROM = 1 / 3
 const MIN_LOST = 1.5
 
-/** A series of losses counts from this length. It ends after this many successes, or this many times its spacing. */
+/**
+ * Thresholds for recurring losses. A series needs `MIN_SERIES` losses to count. It ends after `MAX_SPACING` consecutive
+ * successes, or after `SPACINGS_TO_END` times the mean number of successes between its losses.
+ */
 const MIN_SERIES = 3
 const MAX_SPACING = 15
 const SPACINGS_TO_END = 4
 
-/** Whether the successes since the last loss are too few to tell a recovery from the pause before the next loss. */
+/** Whether a series of losses is still in progress: too few requests have succeeded since to indicate a recovery. */
 const keepsLosing = ({ losses, since, spacing }: Ledger['series']): boolean =>
   losses >= MIN_SERIES && since < SPACINGS_TO_END * spacing
 
-/** Only for a traffic source. A queue's losses are forecast and revised, so their spacing means nothing. */
+/**
+ * Adds the last second to a traffic source's series of losses. This does not apply to queues, whose losses include
+ * forecasts that are revised later, so the spacing between them is meaningless.
+ */
 function extendSeries({ lastSecond: { lost, useful }, latest, series }: Ledger): void {
   const isForgotten = latest.lost + latest.useful === 0
   series.since += useful
@@ -57,7 +67,10 @@ export function latencyBound(plan: Plan, source: number): Millis {
   return attempts > 1 ? Math.max(timeout, lateAfter(plan, source)) : timeout
 }
 
-/** The requests that one which takes `took` stands for. A closed-loop client could have sent others in that time. */
+/**
+ * Returns the weight, in requests, of a request with latency `took`. It is 1 for open-loop traffic. For a closed-loop
+ * client, it is the number of requests that the client would normally have completed in that time.
+ */
 function weigh({ health }: SystemWorld, { spec }: Plan, source: number, took: Millis): number {
   const traffic = spec.traffic[source]!
   if (!('clients' in traffic)) return 1
@@ -78,7 +91,7 @@ export function countRequest(world: SystemWorld, plan: Plan, source: number, isS
   if (isSlow && took > 2 * world.health.expected[source]!.slow) ended.lost += weigh(world, plan, source, took) - 1
 }
 
-/** Returns, for each traffic source, the work lost in requests that are past their bound and have not ended. */
+/** Returns, for each traffic source, the work lost to in-flight requests that have exceeded `latencyBound`. */
 function weighHanging(world: SystemWorld, plan: Plan, now: Millis): readonly number[] {
   const { caller, held, sentAt, source } = world.requests.calls
   const bounds = plan.spec.traffic.map((_, index) => latencyBound(plan, index) + MIN_CYCLE)

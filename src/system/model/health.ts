@@ -7,7 +7,9 @@ import type { Plan } from './plan.ts'
 const edgeCounters = ['retries', 'timeouts', 'rejected', 'cacheHits', 'cacheMisses'] as const
 const serviceCounters = ['limited', 'overflowed', 'shed'] as const
 
-/** How much each counter grew in the last full second, and its value at the end of that second. */
+/**
+ * For each counter, `recent` is the increase in the last full second, and `mark` is the total when that second ended.
+ */
 export interface Increases<Key extends string> {
   readonly keys: readonly Key[]
   readonly recent: Record<Key, number>
@@ -16,23 +18,23 @@ export interface Increases<Key extends string> {
 
 /** The measurements behind the system's status, its captions and the whole-run percentiles. */
 export interface Health {
-  /** Of all completed client requests. */
+  /** The latency histogram of all completed client requests. */
   readonly latencies: LogHistogram
   /** Client requests that succeeded only after they were overdue. */
   late: number
-  /** By traffic source. */
+  /** The highest latency of a successful request so far, indexed by traffic source. */
   readonly longestSuccess: Float64Array
   lastSuccessAt: Millis
   /** The mean latency of the last second's successes, smoothed over earlier ones if there were few. */
   latency: Millis
-  /** By edge, with the settings that the run started with: its expected latency and its network delay. */
+  /** Each edge's expected latency and network delay, computed from the settings at the start of the run. */
   readonly expected: readonly ExpectedLatency[]
   readonly networkDelays: readonly Millis[]
   /** For how many consecutive seconds the latency or the backlog has been far above the usual. */
   slowSeconds: number
   /** The status that client requests alone would give. */
   requestStatus: Status
-  /** Whether too little work has ended to call the system healthy. */
+  /** Whether too few requests or messages have completed to report the system as healthy. */
   lacksEvidence: boolean
   /** Number of the event in which the status last stopped being healthy. */
   unhealthySince: number

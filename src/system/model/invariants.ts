@@ -2,7 +2,7 @@ import type { Invariant } from '../../contract/lesson.ts'
 import type { Params } from '../../contract/param.ts'
 import type { SystemWorld } from './world.ts'
 
-/** These run after every event, so the model counts violations instead of having them search the state. */
+/** Invariants are checked after every event. To stay cheap, they read counters instead of scanning the state. */
 export const invariants: readonly Invariant<Params, SystemWorld>[] = [
   {
     key: 'conservation',

@@ -2,15 +2,21 @@ import type { Millis } from '../../base/units.ts'
 import type { Work } from '../../contract/harm.ts'
 import type { Plan } from './plan.ts'
 
-/** The work of one workload. Its own totals, like `lastSecond` and `latest`, are updated once per second. */
+/**
+ * The useful and lost work of one workload (a traffic source or a queue). The inherited totals, `lastSecond` and
+ * `latest` are updated once per second.
+ */
 export interface Ledger extends Work {
-  /** Of the requests that have ended, at any moment. A queue keeps its own counts. */
+  /** Totals for completed requests, updated as each request ends. Unused for a queue, which keeps its own counts. */
   readonly ended: Work
   readonly lastSecond: Work
-  /** The latest outcomes. See `MEMORY` in `harm.ts`. */
+  /** Decaying sums of recent outcomes. See `MEMORY` in `harm.ts`. */
   readonly latest: Work
   latestAt: Millis
-  /** Losses that follow each other closely: their number, the usual successes between two, and those since the last. */
+  /**
+   * The current series of closely spaced losses. `spacing` is the moving average of the number of successes between two
+   * losses, and `since` counts the successes since the last loss.
+   */
   readonly series: { losses: number; spacing: number; since: number }
 }
 

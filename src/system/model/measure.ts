@@ -50,7 +50,7 @@ function isAccountedFor({ requests, services }: SystemWorld, { firstSlot, index,
   return isConserved && busy === processing + calling && waiting === queued
 }
 
-/** Whether a service's named operations count no more than the service does. */
+/** Whether the busy and queued requests of a service's named operations add up to at most the service's totals. */
 function areOperationsAccountedFor(world: SystemWorld, { index, operations }: ServicePlan): boolean {
   const { calling, processing, queued } = world.services[index]!
   let busy = 0

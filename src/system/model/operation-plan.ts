@@ -19,11 +19,11 @@ export interface OperationPlan extends OperationNode {
   readonly limiter: TokenBucketConfig | undefined
   /** The settings of each of `edges`. */
   readonly calls: readonly CallSpec[]
-  /** How many of `edges` are listed in `calls`. The others are the route's entries. */
+  /** How many of `edges` come from the `calls` list in the YAML. The remaining edges are the entries of `route`. */
   readonly listed: number
   /** The positions of the listed calls, in the groups that a request makes one after another. */
   readonly stages: readonly (readonly number[])[]
-  /** The same positions in one list. */
+  /** `stages`, flattened into one list. */
   readonly order: readonly number[]
   readonly totalWeight: number
   readonly hasPatterns: boolean
@@ -31,7 +31,7 @@ export interface OperationPlan extends OperationNode {
   readonly varies: boolean
 }
 
-/** Weights are multiples of the inverse of this, so that adding and subtracting them is exact. */
+/** CPU weights are rounded to multiples of 1 / `WEIGHT_STEPS`, so that their floating-point sums are exact. */
 const WEIGHT_STEPS = 0x10000
 
 function planOperation(node: OperationNode, spec: Operation): OperationPlan {

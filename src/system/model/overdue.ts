@@ -12,13 +12,19 @@ export const MIN_OVERDUE_AGE: Millis = 5000
 export const lateAfter = (plan: Plan, source: number): Millis =>
   Math.max(MIN_OVERDUE_AGE, expectedLatencies(plan)[source]!.longest)
 
-/** Timeouts and backoffs excuse a longer wait only as far as requests have been seen to succeed after one. */
+/**
+ * Returns the age at which a source's in-flight request is overdue. Time for timeouts and backoffs raises this
+ * threshold, but only up to twice the highest latency of any successful request so far.
+ */
 function overdueAfter({ health }: SystemWorld, plan: Plan, source: number): Millis {
   const { longest, retrying } = expectedLatencies(plan)[source]!
   return Math.max(lateAfter(plan, source), Math.min(longest + retrying, 2 * health.longestSuccess[source]!))
 }
 
-/** Whether a client waits for an attempt on a cut link, and no timeout of an optional call will let it succeed. */
+/**
+ * Whether an attempt on a cut link prevents a client request from succeeding. It does not if the attempt belongs to an
+ * optional call that a timeout will end.
+ */
 function blocksClient({ requests: { calls } }: SystemWorld, plan: Plan, attempt: number): boolean {
   if (calls.orphan[attempt] === 1) return false
   let canTimeOut = false

@@ -50,7 +50,7 @@ export interface EdgePlan extends Edge {
   readonly passesDeadline: boolean
   /** Whether the called service learns an attempt's deadline. */
   readonly sendsDeadline: boolean
-  /** Time that deadline propagation keeps back for the response. */
+  /** Time subtracted from a propagated deadline to allow for sending the response. */
   readonly reserve: Millis
   readonly attempts: number
   readonly backoff: BackoffConfig
@@ -59,11 +59,14 @@ export interface EdgePlan extends Edge {
   readonly outliers: OutlierPlan | undefined
   readonly breaker: BreakerConfig | undefined
   readonly pool: PoolPlan | undefined
-  /** Whether its attempts take a connection that is counted, from a pool or of their own. */
+  /** Whether the model tracks the connections that this edge's attempts use, pooled or not. */
   readonly countsConnections: boolean
   readonly transaction: CallSpec['transaction']
   readonly balancesConnections: boolean
-  /** Index of the caller's first call to the same service, whose state holds the channels of all of them. */
+  /**
+   * Index of the caller's first edge to the same service. All of its edges to that service share the channels
+   * (long-lived connections) stored in that edge's state.
+   */
   readonly channelOwner: number
   readonly cache: CachePlan | undefined
 }
@@ -77,7 +80,7 @@ export interface QueuePlan extends QueueNode {
 export interface Plan {
   readonly spec: SystemSpec
   readonly services: readonly ServicePlan[]
-  /** Those of the topology, and then one for each service's health probes. */
+  /** The topology's operations, followed by one operation for each service's health probes. */
   readonly operations: readonly OperationPlan[]
   readonly edges: readonly EdgePlan[]
   readonly pools: readonly PoolPlan[]
@@ -128,7 +131,7 @@ function planService(node: ServiceNode, system: SystemSpec, parts: ServiceParts,
 
 type Share = <Config extends object>(config: Config) => Config
 
-/** Gives equal configurations one object, so that the requests of a large system need less of the CPU's cache. */
+/** Returns a function that interns equal configuration objects, which improves CPU cache locality in large systems. */
 function createShare(): Share {
   const known = new Map<string, object>()
   return (config) => {

@@ -15,9 +15,9 @@ import { ALONE, FOLLOWER, LEADER } from './rows.ts'
 import { unsuspendCall } from './suspension.ts'
 import type { ClientState, SystemWorld } from './world.ts'
 
-// Gives back what attempts and calls hold, however they end.
+// Releases the resources of attempts and calls, whether they succeed, fail or are abandoned.
 
-/** Releases an attempt's connection and what it holds in the load balancer, and returns its duration. */
+/** Releases an attempt's connection, updates the load balancer's in-flight count and returns the attempt's duration. */
 export function releaseAttempt(
   world: SystemWorld,
   row: number,
@@ -44,8 +44,8 @@ export function releaseAttempt(
 }
 
 /**
- * Frees a call's row and everything that it holds between attempts. Every call ends here, exactly once.
- * `news` is what its followers learn, if it has any.
+ * Frees a call's row and everything that it holds between attempts. Every call ends here, exactly once. If the call is
+ * the leader of coalesced cache misses, its followers receive an event of type `news`.
  */
 export function releaseCall(
   world: SystemWorld,

@@ -19,7 +19,7 @@ export function dropRequests(world: SystemWorld, service: ServicePlan, slot: num
   const index = service.firstSlot + slot
   loseEntries(world, service.index, slot, ctx)
   closeConnections(world, service.index, slot, ctx)
-  // The queue goes first, so that a freed worker has nothing to take.
+  // Fail the queued requests first, so that the workers freed below cannot start them.
   while (services.waiting[index]! > 0) ctx.kit.respond(world, services.queues.first[index]!, CONNECTION_ERROR, ctx)
   for (let row = 0; row < calls.held.length; row += 1) {
     if (calls.service[row] !== index || (calls.held[row]! & HELD_BY_SERVICE) === 0) continue

@@ -21,10 +21,13 @@ export const NO_EDGE = -1
 /** Value of `request` in a health probe and in every call that it causes. */
 export const NO_REQUEST = 0
 
-/** In a recorded step: no row of the request table is concerned. */
+/** The row recorded for a step that does not belong to any row of the request table. */
 export const NO_ROW = -1
 
-/** No request or delivery starts above this many live calls, which leaves room for admitted requests to make theirs. */
+/**
+ * No request or delivery starts above this many live calls. The rest of the table is reserved for the downstream calls
+ * of requests that were already admitted.
+ */
 export const ADMISSION_LIMIT = 0.9 * MAX_CALLS
 
 /** Columns added to the request kit's table. */
@@ -41,7 +44,7 @@ export const rowColumns = {
   source: new Uint8Array(),
   /** 1 if the deadline was sent with the attempt, so that the called service knows it. */
   hasDeadline: new Uint8Array(),
-  /** With a deadline: 1 if `propagateDeadline` sent it, so that any service drops the attempt once it has expired. */
+  /** 1 if the deadline was sent by `propagateDeadline`, in which case any service drops the expired attempt. */
   expires: new Uint8Array(),
   /** 1 if a load-aware balancer counts the attempt as in flight. */
   isBalanced: new Uint8Array(),
@@ -62,7 +65,7 @@ export const rowColumns = {
   /** How many more times the request makes its current call, and the position of that call. */
   repeatsLeft: new Int32Array(),
   repeatedCall: new Int32Array(),
-  /** Its index in its operation's `patterns`. */
+  /** Index of the request's call pattern in its operation's `patterns`. */
   pattern: new Uint8Array(),
   /** What the request has added to the CPU meter while it is processed without a run queue. */
   cpuWeight: new Float64Array(),
@@ -84,7 +87,7 @@ export const rowColumns = {
   messageGeneration: new Int32Array(),
 }
 
-/** A call's part in the coalescing of cache misses. */
+/** A call's role in request coalescing: a leader fetches a missed cache key, and followers wait for its result. */
 export const ALONE = 0
 export const LEADER = 1
 export const FOLLOWER = 2
@@ -101,7 +104,7 @@ export const logicalCallColumns = {
   breakerGeneration: new Int32Array(),
   /** The cache key that it missed, or that a lookup asks for. */
   cacheKey: new Int32Array(),
-  /** 1 if it refreshes the key's entry. After a failed lookup it does not. */
+  /** 1 if the call's response will be stored in the cache. It is 0 if the lookup on the cache server failed. */
   refreshes: new Uint8Array(),
   role: codeColumn<typeof ALONE | typeof LEADER | typeof FOLLOWER>(),
   /** A leader's key in its edge's `flights`. */

@@ -9,7 +9,10 @@ import { latencyBound, stallTime } from './harm.ts'
 import type { Plan } from './plan.ts'
 import { operationTitle, plainTitle } from './titles.ts'
 
-/** A workload should have this many outcomes, and time for this many of its requests in a row. */
+/**
+ * A run should be long enough for each workload to produce `OUTCOMES` outcomes, plus `GENERATIONS` times the workload's
+ * usual latency.
+ */
 const OUTCOMES = 20
 const GENERATIONS = 5
 const FIRST_SECONDS: Millis = 10_000
@@ -20,9 +23,9 @@ const MAX_TIME: Millis = 24 * 3_600_000
 
 /** Mean arrivals per second, if nothing fails or is cached. */
 interface Rates {
-  /** Of each traffic source, and then of each queue. */
+  /** The rate of each traffic source, followed by the rate of each queue. */
   readonly workloads: readonly number[]
-  /** Over all operations. */
+  /** The sum of the arrival rates of all operations. */
   readonly visits: number
 }
 
@@ -70,7 +73,7 @@ const listLatencies = (plan: Plan): readonly Millis[] => [
   ...plan.queues.map(({ operation }) => operationLatency(plan, operation).usual),
 ]
 
-/** Whether work is so rare or so long that the first seconds of a run say nothing about a system. */
+/** Whether too few requests and messages are expected to complete in `FIRST_SECONDS` to assess the system's health. */
 export function isSlowToJudge(plan: Plan): boolean {
   const rates = ratesOf(plan).workloads
   const outcomes = listLatencies(plan).map(
@@ -97,8 +100,9 @@ export function listWorkloads(plan: Plan): readonly WorkSource[] {
 }
 
 /**
- * How long to watch a system, after its last fault if it has any, to measure the harm: rare workloads have enough
- * outcomes, long jobs finish, hanging work passes its bound, and a scheduled rollout has time to stall.
+ * Returns how long to run a system after its last fault, if any, to measure the harm. The time allows low-volume
+ * workloads to produce enough outcomes, long jobs to finish, stuck requests to exceed their latency bound, and a
+ * scheduled rollout to stall.
  */
 export function observationTime(plan: Plan): Millis {
   const { services, spec } = plan

@@ -48,7 +48,7 @@ export function admitRequest(world: SystemWorld, row: number, ctx: SystemContext
     ctx.recordStep(parts.down, row, calls.request[row]!)
     return CONNECTION_ERROR
   }
-  // A worker pulls a message, so no rate limit rejects it.
+  // Rate limits do not apply to message deliveries, because workers pull messages from the queue.
   if (
     calls.kind[row] !== DELIVERY &&
     ((own && !operationAllows(own, ctx.plan.operations[operation]!, ctx.now)) ||

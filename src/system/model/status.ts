@@ -11,9 +11,12 @@ import { isSlowToJudge } from './run-length.ts'
 import { highestSpike } from './symptoms.ts'
 import type { SystemWorld } from './world.ts'
 
-/** With fewer arrivals per second, a healthy system also has seconds in which no request completes. */
+/**
+ * The minimum arrival rate, per second, at which a second without completions suggests that the system is stuck. At
+ * lower rates, a healthy system has such seconds too.
+ */
 const MIN_STUCK_REQUESTS = 5
-/** The latency and the backlog are judged by at least this many requests. */
+/** The minimum sample size for the mean latency, and the lowest threshold for the backlog, both in requests. */
 const MIN_SAMPLE = 20
 const MIN_SLOW_SECONDS = 3
 /** A slow system must fall below this ratio of the threshold to recover, so that the status does not flap. */
@@ -85,7 +88,10 @@ function lacksEvidence({ ledgers }: SystemWorld, plan: Plan): boolean {
   return lost + useful < MIN_OUTCOMES && isSlowToJudge(plan)
 }
 
-/** Updates the status from the harm: that of all clients in the last second, and that of each workload and rollout. */
+/**
+ * Updates the system status from the last second's client requests, the losses of each traffic source and queue, and
+ * any stalled rollouts.
+ */
 export function updateStatus(world: SystemWorld, ctx: SystemContext): void {
   const { now, plan } = ctx
   const { health, ledgers, messaging } = world

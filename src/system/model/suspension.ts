@@ -3,8 +3,8 @@ import type { SystemContext } from './context.ts'
 import type { WaitEvent } from './events.ts'
 import type { SystemWorld } from './world.ts'
 
-// A suspended call waits for another call instead of for a response or a timer of its own. Its request keeps a list of
-// them, so that a crash or cancellation releases them at once.
+// A call is suspended while it waits for a pooled connection or for the leader of a coalesced cache miss. Each request
+// keeps a linked list of its suspended calls, so that a crash or cancellation can release them immediately.
 
 /** Suspends a call, and records the step `part`. */
 export function suspendCall(world: SystemWorld, call: number, part: number, ctx: SystemContext): void {

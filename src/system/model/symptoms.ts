@@ -6,7 +6,7 @@ import type { SystemWorld } from './world.ts'
 
 // Conditions that captions, the diagnosis and the Why panel report, judged by the last second.
 
-/** Retries are reported from this ratio of a call's attempts, and from this number per second. */
+/** Retries are reported if they are at least this ratio of a call's attempts and at least `MIN_RETRIES` per second. */
 const MIN_RETRY_RATIO = 0.25
 const MIN_RETRIES = 3
 const SATURATED = 0.95
@@ -35,10 +35,10 @@ export function findBlockingCall(world: SystemWorld, plan: Plan, service: number
 export const listDraining = ({ services }: SystemWorld, service: number): readonly Replica[] =>
   services[service]!.pool.replicas.filter(({ isListening, phase }) => phase === 'running' && !isListening)
 
-/** An operation crowds out the others of its service from this ratio of the busy workers. */
+/** The minimum share of a service's busy workers that one operation must hold to count as starving the others. */
 const MIN_CROWDING = 0.6
 
-/** Finds a named operation that holds most of a service's workers with a far smaller part of its requests. */
+/** Finds a named operation that holds most of a service's busy workers but has a much smaller share of its requests. */
 export function findCrowdingOperation(world: SystemWorld, plan: Plan, service: number): OperationPlan | undefined {
   const { calling, processing, total } = world.services[service]!
   const index = plan.services[service]!.operations.find((operation) => {

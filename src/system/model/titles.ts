@@ -1,7 +1,7 @@
 import type { Scoped } from '../../contract/param.ts'
 import { CLIENTS, type OperationNode, type ServiceNode, type Topology } from './topology.ts'
 
-/** Names a service in a caption or template. A label that would be read as markup there gives way to the name. */
+/** Returns a service's title for a caption or template, or its name if the title contains markup characters. */
 export const plainTitle = ({ name, title }: Pick<ServiceNode, 'name' | 'title'>): string =>
   /[*{}]/.test(title) ? name : title
 

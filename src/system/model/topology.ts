@@ -81,7 +81,10 @@ export interface Edge {
   readonly position: number
   /** For a call with a cache server, the edge of its lookups. */
   readonly lookups?: number | undefined
-  /** For such an edge, that of the call. It has the call's scope and position, and is not among its operation's edges. */
+  /**
+   * For a cache lookup edge, the index of the call that the cache belongs to. A lookup edge shares that call's scope
+   * and position, and is not listed in its operation's `edges`.
+   */
   readonly lookupFor?: number | undefined
 }
 
@@ -97,7 +100,7 @@ export interface Topology {
 
 const declaredReplicas = ({ autoscaler, replicas }: ServiceSpec): number => Math.max(replicas, autoscaler?.max ?? 0)
 
-/** Appends an edge for the lookups of each cache server. The edges of `calls` must be the last so far. */
+/** Appends a lookup edge for each call that uses a cache server. `edges` must end with the edges of `calls`. */
 function addLookups(
   calls: readonly LocatedCall[],
   edges: Edge[],
@@ -180,7 +183,10 @@ function connectOperations({
   return { operations, edges, queues: queues.map((queue, index) => createQueueNode(queue, index, indices)) }
 }
 
-/** Numbers a system. Each service gets room to grow, within its part of the system-wide replica limit. */
+/**
+ * Assigns indices to a system's services, operations, edges and replica slots. Each service gets spare slots for
+ * scaling up, within its share of the system-wide replica limit.
+ */
 export function createTopology(spec: SystemSpec): Topology {
   const { edges, operations, queues } = connectOperations(spec)
   const total = spec.services.reduce((sum, service) => sum + declaredReplicas(service), 0)

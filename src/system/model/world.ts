@@ -59,11 +59,11 @@ export interface ServiceState extends Measured {
   /** Absent unless the service limits its connections or a caller has a pool for it. */
   readonly connections: ServerState | undefined
   readonly bucket: TokenBucket | undefined
-  /** By slot, created on first use. */
+  /** Each replica's CoDel state, indexed by slot and created on first use. */
   readonly codels: Codel[]
-  /** By slot, when the timer of `max-wait` fires, or Infinity. Empty without load shedding. */
+  /** When each replica's `max-wait` timer fires, or Infinity, indexed by slot. Empty without load shedding. */
   readonly waitLimitAt: Float64Array
-  /** By slot, created on first use. Empty without `cores`. */
+  /** Each replica's CPU run queue, indexed by slot and created on first use. Empty without `cores`. */
   readonly runQueues: RunQueue[]
   /** The active faults, each with the number of the event that caused it. */
   slowdown: number
@@ -76,13 +76,13 @@ export interface ServiceState extends Measured {
   /** Numbers of the events that started the last release and that last took a replica out of rotation. */
   releasedBy: number
   lostReplicaBy: number
-  /** Health probes that are queued or hold a worker. They count by phase, but not as traffic. */
+  /** Health probes that are queued or hold a worker. The phase counts below include them, but `total` does not. */
   probing: number
   /** Requests by phase, over all replicas. */
   queued: number
   processing: number
   calling: number
-  /** Requests rejected by the rate limit, by a full queue, and from the queue. */
+  /** Requests rejected by the rate limit, rejected because the queue was full, and shed while they were queued. */
   limited: number
   overflowed: number
   shed: number
@@ -106,12 +106,12 @@ export interface ClientState extends BreakerState {
 }
 
 export interface EdgeState extends Measured {
-  /** By calling slot. A process has none until its first call. */
+  /** Client-side state, indexed by the calling replica's slot. An entry is created on the process's first call. */
   readonly clients: (ClientState | undefined)[]
   readonly cache: Cache | undefined
   /** With a cache server: by key, the slot of the replica that holds the entry. */
   readonly holders: Int32Array | undefined
-  /** By calling slot and cache key, the calls that wait for the one in progress. See `coalesce.ts`. */
+  /** The coalesced calls that wait for each in-flight fetch, by calling slot and cache key. See `coalesce.ts`. */
   readonly flights: Record<number, { readonly call: number; readonly generation: number }[]>
   flushedBy: number
   /** Number of the event that cut the link, or 0 while it is connected. */
@@ -127,10 +127,13 @@ export interface EdgeState extends Measured {
   /** Attempts in flight without a connection of their own, and connections that this call's transactions hold. */
   sharing: number
   held: number
-  /** By calling slot. See `balancer/connections.ts`. */
+  /** The long-lived connection of each calling replica, keyed by slot. See `balancer/connections.ts`. */
   readonly channels: Record<number, Connection>
   backingOff: number
-  /** Calls that wait for a connection or for a leader, and those of them that wait for a leader. */
+  /**
+   * `suspended` counts calls that wait for a pooled connection or for the leader of a coalesced cache miss. `following`
+   * counts only the latter.
+   */
   suspended: number
   following: number
   /** Attempts whose caller crashed or was cancelled. */
@@ -139,7 +142,7 @@ export interface EdgeState extends Measured {
   timeouts: number
   /** Attempts that were not sent, for example because the breaker was open. */
   rejected: number
-  /** By outlier detection, over all callers. */
+  /** The number of ejections by outlier detection, summed over all calling replicas. */
   ejections: number
   cacheHits: number
   cacheMisses: number
@@ -155,7 +158,7 @@ export interface SystemWorld {
   readonly operations: readonly (OperationState | undefined)[]
   readonly edges: readonly EdgeState[]
   readonly pools: readonly PoolState[]
-  /** By the row of their request. */
+  /** Open transactions, keyed by the row of the request that began them. */
   readonly transactions: Record<number, readonly Transaction[]>
   readonly clients: Measured
   readonly messaging: Messaging

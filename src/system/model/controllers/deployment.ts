@@ -96,7 +96,10 @@ export function reconcileDeployment(control: Control): void {
   control.schedule(workload.rolloutTick, { kind: 'rolloutTick' })
 }
 
-/** Records the engine's transitions. It numbers its two replica sets, so their revisions are substituted. */
+/**
+ * Records the rollout engine's transitions. The engine identifies its replica sets as 1 and 2, so each of these keys is
+ * first replaced with the set's revision number.
+ */
 function recordRollout(control: Control): void {
   const { rollout, templates } = control.workload
   const { count, numbers } = rollout.trail
@@ -111,7 +114,7 @@ export function startRelease(control: Control, defects: Omit<Release, 'version'>
   for (const pod of listPods(control.workload)) pod.set = stable.version
   stable.desired += canary.desired
   canary.desired = 0
-  // A rollback has no release transition, and is complete once the canary set is empty.
+  // The engine cannot start a release from `rollingBack`. The canary set is now empty, so end the rollback first.
   if (rollout.state === 'rollingBack') rollout.state = 'degraded'
   templates[canary.version] = { ...defects, version: Math.max(templates[1].version, templates[2].version) + 1 }
   applyCommand(rollout, rolloutConfig(control), { verb: 'release', version: canary.version }, control.now)

@@ -120,7 +120,8 @@ export function finishStartup(control: Control, pod: Pod): void {
 export function exitProcess(control: Control, pod: Pod): void {
   exitContainer(pod.container, control.config.container, control.now)
   const { numbers } = pod.container.trail
-  // The uptime counts from the start of the run, and the fourth value selects the message for a pod that is held down.
+  // Adjust the values for the log: cap the uptime (index 1) at the elapsed run time, and set the flag (index 3) that
+  // selects the message for a pod that a crash fault keeps down.
   numbers[1] = Math.min(numbers[1]!, control.now)
   numbers[3] = Number(pod.heldDown)
   control.record('pods', pod.container.trail)

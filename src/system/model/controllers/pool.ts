@@ -10,11 +10,11 @@ export type ReplicaPhase = 'absent' | 'starting' | 'running' | 'crashed' | 'term
 export interface Replica {
   readonly slot: number
   phase: ReplicaPhase
-  /** Kubernetes' view. Without a probe, a replica that is still starting can be ready. */
+  /** The pod's Ready condition in Kubernetes. Without a probe, a replica that is still starting can be ready. */
   ready: boolean
   /** Whether the process accepts connections. */
   isListening: boolean
-  /** Whether load balancers select it. With an endpoint delay, they do so for a while after it was ready. */
+  /** Whether load balancers can select the replica. This stays true for the endpoint delay after readiness is lost. */
   isRouted: boolean
   /** When a replica that is no longer ready stops being routed. */
   routedUntil: Millis

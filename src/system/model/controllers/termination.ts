@@ -12,7 +12,7 @@ const DRAIN_INTERVAL: Millis = 250
 const sigtermAt = (control: Control, pod: Pod, deadline: Millis): Millis =>
   Math.min(deadline, control.now + (replicaOf(control, pod).isListening ? control.config.preStop : 0))
 
-/** Returns when to look at a process again that has had SIGTERM, or undefined if it exits now. */
+/** Returns when to check a draining process again after SIGTERM, or undefined if the process exits now. */
 const nextCheck = (control: Control, { slot }: Pod, deadline: Millis): Millis | undefined =>
   control.isBusy(slot) && control.now < deadline ? Math.min(deadline, control.now + DRAIN_INTERVAL) : undefined
 

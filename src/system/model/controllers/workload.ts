@@ -32,7 +32,7 @@ export interface Pod {
   wasKilledStarting: boolean
   /** The autoscaler's last reading of the pod's usage counters, unless the process has restarted since. */
   lastReading: { readonly at: Millis; readonly cpu: Millis; readonly workers: Millis } | undefined
-  /** With a metric delay: the samples that the autoscaler has yet to see, oldest first, after the last that it saw. */
+  /** Used only with a metric delay: the last sample that the autoscaler read, then the unread ones, oldest first. */
   readonly samples: PodSample[]
 }
 
@@ -80,7 +80,7 @@ export interface WorkloadConfig {
   readonly container: ContainerConfig
   readonly rollingUpdate: Omit<ReplicaLimits, 'replicas'>
   readonly autoscaler: ServiceSpec['autoscaler']
-  /** A replica's CPU capacity divided by its request, against which the autoscaler measures. */
+  /** A replica's CPU capacity divided by its CPU request. The HPA measures utilisation relative to the CPU request. */
   readonly capacityPerRequest: number
 }
 

@@ -92,7 +92,9 @@ export const statusMachine = defineMachine({
   },
 })
 
-/** A judgement. While it is healthy for lack of evidence, the diagram shows `unknown` instead. */
+/**
+ * The status that the model computes. The diagram shows `unknown` in place of `healthy` if there is too little data.
+ */
 export type Status = Exclude<typeof statusMachine.initial, 'unknown'>
 
 /** The transition that enters each status. */
@@ -105,7 +107,7 @@ const queueCauses: Readonly<Record<string, string>> = {
   recovers: 'Every queue keeps up.',
 }
 
-/** The status of a system with queues. Its last number counts messages. */
+/** The status diagram of a system with queues, in which the value `inFlight` counts messages instead of requests. */
 export const queuedStatusMachine: typeof statusMachine = {
   ...statusMachine,
   partText(key) {
@@ -121,7 +123,7 @@ export const queuedStatusMachine: typeof statusMachine = {
   },
 }
 
-/** Qualifies the healthy state for a system with guessed values. */
+/** Relabels the healthy state to warn that the result depends on values that an import guessed. */
 export const withGuessedInputs = (machine: typeof statusMachine): typeof statusMachine => ({
   ...machine,
   states: {
