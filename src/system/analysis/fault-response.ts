@@ -50,7 +50,7 @@ function findReached({ edges, operations, queues, services, spec }: Plan) {
     ...checking.map(({ probeOperation }) => probeOperation),
   ])
   const used = new Set(spec.traffic.keys())
-  // A set also iterates over the members that are added meanwhile.
+  // Iteration over a Set includes members added during the loop, so this is a breadth-first search.
   for (const index of reached) {
     const { calls, edges: own } = operations[index]!
     const made = own.filter((_, position) => callsPerRequest(calls[position]!, calls) > 0)
@@ -86,10 +86,16 @@ const lifecycleKeys = [
   'pools',
   'warmup',
 ]
-/** From this many replicas, the default rolling update takes some away before their successors are ready. */
+/**
+ * With at least this many replicas, the default `maxUnavailable` (25%, rounded down) is 1 or more, so a rolling update
+ * removes old replicas before their replacements are ready.
+ */
 const UNAVAILABLE_FROM = 4
 
-/** Without any of these, a rolling update adds each replica before it drains another, and no request notices. */
+/**
+ * Whether a healthy release could affect requests. If none of these conditions holds, a rolling update adds each new
+ * replica before it drains an old one, and no request fails.
+ */
 const hasRiskyRelease = (plan: Plan, { index, operations, spec }: ServicePlan): boolean =>
   lifecycleKeys.some((key) => key in spec) ||
   spec.replicas >= UNAVAILABLE_FROM ||

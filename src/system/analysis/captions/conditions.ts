@@ -20,7 +20,7 @@ const linkOf = ({ plan }: Observed, edge: EdgePlan): string => linkName(plan, ed
 export const pickHighest = <T>(...ranked: readonly (readonly [rank: number, value: T])[]): T =>
   ranked.reduce((highest, next) => (next[0] > highest[0] ? next : highest))[1]
 
-/** Explains why a service has lost replicas, as a clause, if it is through a probe or a crash. */
+/** Returns a ", because …" clause if a service lost replicas to a probe, an OOM kill or a crash, and otherwise "". */
 export function explainLostReplicas({ last, plan, world }: Observed, service: number): string {
   const { autoscaler, pods } = plan.services[service]!.parts
   const { pool, workload } = world.services[service]!
@@ -127,7 +127,10 @@ export function describeInjectedErrors(run: Observed, service: number): string |
   return failing && describeErrors(run, service, failing.operation.index)
 }
 
-/** Adds what callers do about a fault of some replicas, which explains why its effect differs from their share. */
+/**
+ * If a fault affects only some replicas, appends how callers react to it, such as by ejecting them. This explains why
+ * the share of affected requests differs from the share of faulty replicas.
+ */
 export function withCallers(run: Observed, service: number, fault: string | undefined): string | undefined {
   const { failingPods, slowedPods } = run.world.services[service]!
   if (!fault || !(failingPods ?? slowedPods)) return fault
@@ -135,7 +138,10 @@ export function withCallers(run: Observed, service: number, fault: string | unde
   return [fault, ...links.slice(0, 1)].join(' ')
 }
 
-/** Describes a fault or an unusual state while nothing is diagnosed. Injected faults come first, and none is blamed. */
+/**
+ * Describes a fault or an unusual state when there is no diagnosis, without presenting it as a cause. Injected faults
+ * take priority.
+ */
 export function describeCondition(run: Observed): string | undefined {
   const { edges, services } = run.plan
   const first = <Item>(items: readonly Item[], textOf: (item: Item) => string | undefined): string | undefined =>

@@ -46,7 +46,7 @@ function describeOverload(run: Observed, service: number): string {
   return queued > 0 ? `${subject}, with ${formatCount(queued, 'requests')} queued.` : `${subject}.`
 }
 
-/** The service that suffers from a cause which is its cache or its caller. */
+/** Returns the downstream service that a cause overloads with cache misses or whose connections it exhausts. */
 const findDownstream = ({ node, steps }: Cause): number | undefined =>
   steps.find(({ effect, to }) => to === node && (effect === 'misses' || effect === 'connections'))?.from
 
@@ -70,7 +70,7 @@ function describePool(run: Observed, service: number): string | undefined {
   return rejecting ? explainUnsent(run, rejecting) : describeMechanisms(run, service)
 }
 
-/** Names the transactions that use up connections, if a cause runs them or keeps them waiting. */
+/** Describes transactions that exhaust connections, if they run in the diagnosed service or wait for a call to it. */
 function describeTransactions({ now, plan, world }: Observed, { node, steps }: Cause): string | undefined {
   const isShort = ({ pool, to }: EdgePlan): boolean =>
     (world.pools[pool?.index ?? -1]?.waiting ?? 0) > 0 || isRefusing(world.services[to]!.connections, now)
@@ -105,7 +105,7 @@ function describeStall({ now, plan, world }: Observed, service: number): string 
     : undefined
 }
 
-/** Puts a cause into words. It has none if it has just ended. */
+/** Returns a sentence that describes a cause. It can be undefined, for example if the cause has just ended. */
 function describeCause(run: Observed, cause: Cause): string | undefined {
   const { plan } = run
   const { kind, node } = cause
@@ -154,7 +154,10 @@ function describeConfiguredErrors(run: Observed, { node }: Cause): string | unde
   return operation === undefined ? undefined : describeErrors(run, node, operation)
 }
 
-/** Names the nearest caller whose own workers have run out, because they wait for a cause that has workers to spare. */
+/**
+ * Describes the nearest caller whose requests queue because its workers are blocked on the path to the cause. Applies
+ * only if the diagnosed service has no queued requests itself.
+ */
 function describeBlocked({ plan, world }: Observed, { node, steps }: Cause): string | undefined {
   if ((world.services[node]?.queued ?? 0) > 0) return undefined
   const step = listWorstSteps(world, plan, steps).find(
@@ -233,7 +236,7 @@ export interface Account {
   readonly factors?: readonly (string | undefined)[]
 }
 
-/** Describes the diagnosed causes, how the first fails requests, and what sustains it. */
+/** Describes the diagnosed causes. For the first cause, it adds how requests fail and what sustains the failure. */
 export function describeDiagnosis(run: Observed): Account | undefined {
   const { calmSeconds, suspects } = run.world.diagnosis
   const confirmed = listCauses(run.world)

@@ -35,7 +35,10 @@ export function describeRateLimit({ now, plan, world }: Observed, service: numbe
   return `The rate limit of ${operationName(plan, own ?? service)} rejected requests.`
 }
 
-/** Says why a service failed requests, unless most got its own errors or those of its calls. */
+/**
+ * Explains why a service rejected or dropped requests. Returns undefined if most failures were errors from its own
+ * processing or from its dependencies.
+ */
 function describeRejections(run: Observed, service: number): string | undefined {
   const { plan, world } = run
   const name = serviceName(plan, service)

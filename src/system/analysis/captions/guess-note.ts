@@ -3,7 +3,10 @@ import type { ParamValues } from '../../../contract/param.ts'
 import { findGuesses, findMismatches } from '../../format/guesses.ts'
 import type { SystemSpec } from '../../format/types.ts'
 
-/** Qualifies the captions that report success while some value is still guessed, and all after a mismatch with traces. */
+/**
+ * Wraps `captionOf` to append a caveat: to captions that report success while any value is still an import's guess, and
+ * to every caption if the model did not match the imported traces.
+ */
 export function withGuessNote<Run extends { readonly params: ParamValues }>(
   spec: SystemSpec,
   captionOf: (run: Run) => Caption,

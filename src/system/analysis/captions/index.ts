@@ -37,7 +37,7 @@ function describeDownSource(run: Observed, overdue: number): string | undefined 
   return source < 0 ? undefined : `**Many recent requests to ${sourceName(run, source)} failed or were late.**`
 }
 
-/** Names a traffic source of which the run has seen nothing, beside those that succeed. */
+/** Names a traffic source that has not completed any request yet, although requests from other sources succeed. */
 function describeUnseenSource(run: Observed): string | undefined {
   const source = run.plan.spec.traffic.findIndex((spec, index) => {
     const { lost, useful } = run.world.ledgers[index]!.ended
@@ -81,7 +81,7 @@ function summarize(run: Observed, overdue: number, hasOtherTrouble: boolean): st
   return `**Requests are slow:** they took ${mean} on average ${period}, instead of about ${usual}.`
 }
 
-/** A caption has one bold span. */
+/** Removes all bold markers after the first pair, because a caption may have only one bold span. */
 const keepFirstEmphasis = (text: string): string =>
   text.split('**').reduce((joined, piece, index) => joined + (index <= 2 ? '**' : '') + piece)
 

@@ -7,20 +7,20 @@ import type { Plan } from '../../model/plan.ts'
 import { countPending } from '../../model/symptoms.ts'
 import type { ServiceState, SystemWorld } from '../../model/world.ts'
 
-/** A call is judged by at least this many attempts, so a busy one by the last second alone. */
+/** The target sample size, in attempts. Evidence from earlier seconds is kept only if the last second had fewer. */
 const MIN_SAMPLE = 20
-/** Earlier attempts fade over at most this many seconds, or mean gaps between attempts if the call is rare. */
+/** The longest time constant with which old evidence decays, in mean inter-arrival times of at least 1 s each. */
 const MEMORY = 5
 const SECOND: Millis = 1000
-/** Pending calls are counted once per second, so this much of their time can be chance. */
+/** The allowance for sampling error in `CallEvidence.pending`, since pending calls are counted only once per second. */
 const CHANCE: Millis = 2 * SECOND
-/** Evidence has faded once less than this part of an attempt is left of it. */
+/** A decayed count below this value is treated as 0. */
 export const FADED = 0.5
 
 export const countFailures = ({ errors, rejected, timeouts }: CallEvidence): number => errors + timeouts + rejected
 export const countAttempts = (call: CallEvidence): number => call.succeeded + countFailures(call)
 
-/** The ratio of `count` to a call's attempts, or 0 if it has faded. */
+/** Returns the ratio of `count` to a call's attempts, or 0 if `count` has decayed below `FADED`. */
 export const ratioOf = (call: CallEvidence, count: number): number => (count < FADED ? 0 : count / countAttempts(call))
 
 /** The time that an attempt takes: as measured, or as the pending calls imply (Little's law) if that is longer. */
@@ -50,7 +50,7 @@ function sampleCall(world: SystemWorld, edge: number, now: Millis): void {
   call.pending = kept * call.pending + SECOND * countPending(world, edge)
 }
 
-/** Finds why a service lacks replicas. A new replica that is still starting is not lacking. */
+/** Finds why a service has lost replicas. A new replica that is starting for the first time does not count as lost. */
 function findLoss({ pool, workload }: ServiceState, before: ServiceEvidence): ServiceEvidence['loss'] {
   if (workload.oomKills > before.oomKills) return 'outOfMemory'
   const lost = listPods(workload).filter(({ container, slot }) => {

@@ -6,24 +6,27 @@ import type { Plan } from '../../model/plan.ts'
 import { findFaultyOperation, isOutOfCpu } from '../../model/symptoms.ts'
 import type { SystemWorld } from '../../model/world.ts'
 
-// What can be wrong with a service itself, whatever the services that it calls do.
+// Detects causes inside a service, as opposed to problems that propagate from its dependencies.
 
-/** What a caller or a queue sees of one of a service's operations. */
+/** The symptoms that a caller or a queue observes in one operation of a service. */
 export interface Complaint {
   readonly operation: number
   /** The ratio of attempts that fail in any way, and of those that get an error. */
   readonly failures: number
   readonly errors: number
   readonly isLate: boolean
-  /** Messages wait for a worker, which the service's own queue does not show. */
+  /** Whether messages wait in a broker for this service. They do not appear in the service's own request queue. */
   readonly hasBacklog?: boolean
-  /** Hardly any attempt arrives, so only a standing fault can explain the complaint. */
+  /** Whether too few attempts reach the service to measure it. Active faults are then blamed without measurements. */
   readonly isBlind: boolean
 }
 
-/** Below this ratio of the attempts, failures are not followed. It is lower than the status's, so that they can add up. */
+/**
+ * The search ignores calls with a failure ratio below this. It is lower than the threshold for the degraded status,
+ * because the failures of several calls can add up to that threshold.
+ */
 export const MIN_FAILURES = DEGRADED_FROM / 2
-/** A contribution counts from this ratio of the whole, or of the largest. */
+/** A contribution is significant if it is at least this ratio of the total, or of the largest contribution. */
 export const MIN_SHARE = 0.25
 const MIN_QUEUED = 3
 
@@ -46,7 +49,7 @@ export const hasSlowerSettings = ({ health }: SystemWorld, plan: Plan, operation
       edge.operation === operation && operationLatency(plan, operation).usual >= 2 * health.expected[edge.index]!.usual,
   )
 
-/** Finds errors that a service produces itself, if they are a noticeable part of the complaint. */
+/** Finds errors that originate in the service itself, if they are a significant share of the observed failures. */
 export function findOwnErrors(world: SystemWorld, plan: Plan, complaint: Complaint): CauseKind | undefined {
   const { errors, failures, isBlind, operation } = complaint
   const { edges, errorRate, listed, service, totalWeight } = plan.operations[operation]!
@@ -64,7 +67,7 @@ export function findOwnErrors(world: SystemWorld, plan: Plan, complaint: Complai
     : undefined
 }
 
-/** Finds why a service cannot keep up, given that the services which it calls do not hold it up. */
+/** Finds why a service lacks capacity, assuming that it is not blocked on its dependencies. */
 export function findShortage(world: SystemWorld, plan: Plan, complaint: Complaint): CauseKind | undefined {
   const { errors, hasBacklog, isBlind, isLate, operation } = complaint
   const { service } = plan.operations[operation]!

@@ -22,9 +22,9 @@ const MAX_SCORE = 4
 const CALM_SECONDS = 2
 /** While the system as a whole is healthy, a traffic source needs this many failures to have a symptom. */
 const MIN_FAILED = 3
-/** For this long, a step outlasts the evidence for it. */
+/** How long a causal step is kept after the search last found it. */
 const STEP_MEMORY: Millis = 4000
-/** For this long, a breaker that has opened does not replace the cause that it hides. */
+/** For this long after an overload was last found, it remains the cause instead of the breaker that it opened. */
 const BREAKER_MEMORY: Millis = 10_000
 
 /** Whether the clients of a traffic source see failures or delays. */
@@ -38,7 +38,10 @@ function hasSymptom({ diagnosis, health, ledgers }: SystemWorld, { index }: Edge
 
 const isSamePlace = (a: Cause, b: Cause): boolean => a.node === b.node && a.edge === b.edge
 
-/** Replaces an open breaker with the overload behind it, which returns whenever the breaker closes. */
+/**
+ * If the cause is an open breaker, returns the recently suspected overload downstream of it. The breaker only masks
+ * that overload, which recurs whenever the breaker closes.
+ */
 function lookBehindBreaker(cause: Cause, suspects: readonly Suspect[], now: Millis): Suspect | undefined {
   if (cause.kind !== 'openBreaker') return undefined
   return suspects.find(
@@ -49,7 +52,10 @@ function lookBehindBreaker(cause: Cause, suspects: readonly Suspect[], now: Mill
   )
 }
 
-/** Timeouts are remembered for a few seconds after their cause has ended, which does not make the timeout too short. */
+/**
+ * If the cause is `shortTimeout`, returns an earlier suspect that explains the same timeouts. Timeout counts take a few
+ * seconds to decay after their real cause ends, and must not be mistaken for a timeout that is set too low.
+ */
 function lookBehindTimeout({ diagnosis, health }: SystemWorld, cause: Cause, now: Millis): Suspect | undefined {
   if (cause.kind !== 'shortTimeout') return undefined
   const hasEnded = health.edges[cause.edge!]!.recent.timeouts === 0
@@ -73,7 +79,10 @@ function mergeSteps(earlier: readonly CausalStep[], found: readonly CausalStep[]
   return [...kept, ...fresh.values()]
 }
 
-/** Counts one more second for a cause. Its kind changes once another has been found twice in a row. */
+/**
+ * Creates or updates the suspect for a cause found in this second. A confirmed suspect changes its kind only after the
+ * new kind has been found twice in a row.
+ */
 function support(world: SystemWorld, cause: Cause, now: Millis): Suspect {
   const { suspects } = world.diagnosis
   const hidden = lookBehindBreaker(cause, suspects, now) ?? lookBehindTimeout(world, cause, now)
@@ -117,7 +126,7 @@ function updateFirstCause(world: SystemWorld): void {
   world.diagnosis.firstCause = again ?? causes[0] ?? firstCause
 }
 
-/** Returns a cause that has ended, while its victims keep the trouble going. */
+/** Returns the incident's original cause if it has ended but the nodes or calls that it affected are still failing. */
 export function findTrigger(world: SystemWorld): Cause | undefined {
   const { firstCause } = world.diagnosis
   const causes = listCauses(world)
@@ -158,6 +167,6 @@ export function updateDiagnosis(world: SystemWorld, plan: Plan, now: Millis): vo
   addCauseTimes(world)
 }
 
-/** Lists the causes of what clients and queues suffer now, the longest-standing first. A harmless fault is none. */
+/** Lists the confirmed causes of the current symptoms, oldest first. Faults that produce no symptom are not listed. */
 export const listCauses = ({ diagnosis }: SystemWorld): readonly Cause[] =>
   diagnosis.suspects.filter(({ isConfirmed }) => isConfirmed).map(({ cause }) => cause)

@@ -8,7 +8,7 @@ import { listWorstSteps } from './worst-steps.ts'
 /** The part that a node or call plays in the current failure. It changes at most once per second. */
 export interface IncidentRole {
   readonly kind: 'cause' | 'victim' | 'fine'
-  /** For a cause, its reason ("overloaded"). For a node that is a victim, what it suffers ("waiting for database"). */
+  /** For a cause, its reason ("overloaded"). For a node that is a victim, its symptom ("waiting for database"). */
   readonly text: string
 }
 

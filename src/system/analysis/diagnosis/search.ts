@@ -27,15 +27,15 @@ import {
   MIN_SHARE,
 } from './faults.ts'
 
-/** A call is late from this multiple of its latency without queueing. */
+/** A call counts as late if its latency exceeds this multiple of its expected latency without queueing. */
 const LATE = 2
-/** A full queue counts for this long after it rejected a message. */
+/** A queue is treated as full for this long after it rejected a message. */
 const RECENT: Millis = 2000
 
 type Link = Omit<CausalStep, 'foundAt'>
 
 const loadKinds: readonly CauseKind[] = ['overloaded', 'outOfCpu', 'rateLimit']
-/** What uneven connections do to the replicas that have most. */
+/** The conditions that an uneven distribution of connections can cause in the replicas with the most connections. */
 const unevenKinds: readonly CauseKind[] = ['overloaded', 'outOfCpu', 'failedProbes']
 
 /**
@@ -96,7 +96,7 @@ export class CauseSearch {
     return this.#once(`queue ${node}`, () => {
       const state = this.#world.messaging.queues[queue.index]!
       const errors = state.recent.failed < 1 ? 0 : state.recent.failed / Math.max(1, state.recent.delivered)
-      // Hidden messages are not the fault of a short, ordinary backlog.
+      // If messages stay invisible too long or jobs are killed, a short backlog is incidental, so require a long wait.
       const isWaiting =
         hidesTooLong(state) || killsJobs(state)
           ? waitsLong(state, this.#plan, queue, this.#now)
@@ -131,7 +131,10 @@ export class CauseSearch {
     })
   }
 
-  /** New replicas stay unready through a defect, a dependency that their probes check, or the probes' own settings. */
+  /**
+   * Finds why a rollout's new replicas stay unready: a bad release, a failing dependency that their probes check, or
+   * otherwise the rollout itself.
+   */
   followRollout(service: number): boolean {
     const { edges, operations, services } = this.#plan
     if (isDefective(currentRelease(this.#world.services[service]!.workload)))
@@ -145,7 +148,7 @@ export class CauseSearch {
     )
   }
 
-  /** A cycle of calls ends at the first call that is visited again. */
+  /** Memoises `follow` by key. A key that is still being visited returns false, which breaks cycles of calls. */
   #once(key: string, follow: () => boolean): boolean {
     if (!this.#visited.has(key)) this.#visited.set(key, false).set(key, follow())
     return this.#visited.get(key)!
@@ -187,7 +190,10 @@ export class CauseSearch {
     }
   }
 
-  /** Blames a caller whose idle connections fill the called service's limit, or else what keeps them in use. */
+  /**
+   * Finds why the called service is at its connection limit. If at least half of the largest holder's connections are
+   * idle, that caller is the cause. Otherwise the search follows whatever keeps the connections busy.
+   */
   #followConnections(edge: EdgePlan, complaint: Complaint): boolean {
     const { index, to } = edge
     const world = this.#world
@@ -204,7 +210,10 @@ export class CauseSearch {
     return this.#blame({ kind: 'holdsConnections', node: holder.from })
   }
 
-  /** Blames a late call for which transactions keep their connections, or else the service that runs them. */
+  /**
+   * Finds the cause of connections that are idle in a transaction: the slow call that the transactions wait for, or
+   * otherwise the service that runs them.
+   */
   #followTransactions(edge: EdgePlan, isRefused: boolean): boolean {
     const awaited = findIdleTransactions(this.#world, this.#plan, edge)?.awaited
     if (!awaited) return false
@@ -251,7 +260,7 @@ export class CauseSearch {
     const passesOn = this.#followFailures(complaint)
     const isAlsoSlow = isSlowed(world, plan, service) && processing >= MIN_SHARE * (calling + processing)
     const shortage = isHeldUp ? (isAlsoSlow ? 'slow' : undefined) : findShortage(world, plan, complaint)
-    // Probes that check a dependency fail with it.
+    // If a dependency is failing, failed probes are treated as a symptom, because they may check that dependency.
     const own = passesOn && shortage === 'failedProbes' ? undefined : shortage
     const kind = findOwnErrors(world, plan, complaint) ?? own
     if (kind === undefined || (kind === loss && isHeldUp)) return isHeldUp || passesOn
@@ -278,13 +287,13 @@ export class CauseSearch {
     const lostIn = (edge: EdgePlan): Millis => (this.#isLate(edge) ? Math.max(1, timeLostIn(world, edge.index)) : 0)
     const most = Math.max(1, ...calls.map(lostIn))
     const found = calls.filter((edge) => lostIn(edge) >= MIN_SHARE * most && this.followCall(edge))
-    // A replica that is out of rotation makes no calls, and is overwhelmed again as soon as it does.
+    // Replicas that are out of rotation make no calls to measure, so check the required dependencies for faults.
     return (
       found.length > 0 || (isStarved && isBlind && calls.some((edge) => !edge.optional && this.followCall(edge, true)))
     )
   }
 
-  /** Follows the required calls and the queues whose failures an operation passes on. */
+  /** Follows the failed required calls and the full queues whose errors an operation propagates to its callers. */
   #followFailures({ errors, isBlind, operation }: Complaint): boolean {
     if (errors < MIN_FAILURES && !isBlind) return false
     const { diagnosis, messaging } = this.#world

@@ -4,7 +4,7 @@ import type { Plan } from '../../model/plan.ts'
 import type { SystemWorld } from '../../model/world.ts'
 import { countFailures, ratioOf, timeLostIn } from './evidence.ts'
 
-/** A call must do this multiple of another's harm to replace it, so that similar calls do not take turns. */
+/** A call replaces the worst one so far only if its harm is this many times greater, which prevents flapping. */
 const MARGIN = 1.5
 
 /** The requests that a call fails despite its retries, or 0 if they are few or the call is optional. */

@@ -6,20 +6,23 @@ import { findHorizon, type Observation } from './observe.ts'
 import { POINTS, type Simulate } from './runs.ts'
 
 // These limits bound the number of screening runs.
-/** Single changes run in batches, until one is enough. */
+/** Single changes are simulated in up to `BATCHES` batches of `BATCH`, stopping early if one is good enough. */
 const BATCH = 16
 const BATCHES = 3
-/** The changes whose values are adjusted, and the factor of each round. */
+/** `ADJUSTED` is how many candidates have their values tuned. `STEPS` holds the scale factor for each tuning round. */
 const ADJUSTED = 3
 const STEPS = [3, 3, 1.7, 1.3]
-/** The best single changes that get a second one, and how many are tried on each. */
+/** Each of the best `PAIR_BASES` single changes is combined with up to `PARTNERS` other changes to form pairs. */
 const PAIR_BASES = 2
 const PARTNERS = 7
 export const MAX_TRIALS = BATCH * BATCHES + (ADJUSTED + 1) * STEPS.length + PAIR_BASES * (1 + PARTNERS)
 
 /** Differences between scores below this are not worth a further change. */
 const MARGIN = 0.05
-/** A change that resolves the incident with this score ends the search. No added capacity scores as low. */
+/**
+ * The search stops early if a change resolves the incident with at most this score. Adding replicas, cores, memory or
+ * workers always costs more than this.
+ */
 const ENOUGH = 0.18
 
 /** A remedy or a pair of them, applied and simulated on the seed of the incident. */
@@ -40,7 +43,7 @@ const overlaps = (a: string, b: string): boolean => `${a}.`.startsWith(`${b}.`) 
 const touches = ({ set }: Remedy, keys: readonly string[]): boolean =>
   Object.keys(set).some((key) => keys.some((other) => overlaps(key, other)))
 
-/** Equal for remedies that differ only in their values. */
+/** Identifies a remedy by the keys that it sets, so remedies that differ only in their values have the same name. */
 const nameOf = ({ set }: Remedy): string => Object.keys(set).toSorted().join()
 
 /** Keeps the first of the candidates that differ only in their values. */
@@ -119,7 +122,7 @@ class Screen {
       if (this.#tried.has(id) || touches(remedy, fixed)) continue
       this.#tried.add(id)
       const edit = incident.rules.apply(incident.spec, remedy.set)
-      // A first value can overshoot into a warning, where a more moderate one does not.
+      // If the proposed value is rejected, for example because it causes a new warning, try scaled versions of it.
       const valid = edit ? ([remedy, edit] as const) : limit < Infinity && this.#moderate(remedy)
       if (valid) edits.push(valid)
       await pause?.()
@@ -136,14 +139,16 @@ class Screen {
     return found
   }
 
-  /** Moves the value of each candidate in ever smaller steps, for as long as it has something left to gain. */
+  /**
+   * Tunes each candidate's value by hill climbing with decreasing step sizes, until changes stop making a difference.
+   */
   async adjust(start: readonly Candidate[]): Promise<void> {
     let best = start
     for (const step of STEPS) {
       const options = best.map((candidate) => {
         const factors = isEnough(candidate) && candidate.score < 2 * MARGIN ? [] : [1 / step, step]
         const isComplete = remainingHarm(candidate) < MARGIN
-        // A change that leaves no harm can only become cheaper.
+        // If almost no harm remains, only the cost can improve, so try only the smaller value.
         return factors.slice(0, isComplete ? 1 : 2).flatMap((factor) => candidate.remedy.scale?.(factor) ?? [])
       })
       const found = await this.try(options.flat())
@@ -177,7 +182,7 @@ class Screen {
   }
 }
 
-/** Whether a candidate only adds settings to one that is about as good. */
+/** Whether a candidate is redundant: another one changes a strict subset of its settings and is about as good. */
 function isPadded(candidate: Candidate, others: readonly Candidate[]): boolean {
   const keys = Object.keys(candidate.remedy.set)
   return others.some((other) => {
@@ -195,7 +200,7 @@ export async function screenRemedies(screening: Screening) {
   const remedies = incident.inspection.propose({ healthy, incident: observed, until: incident.until })
   for (let batch = 0; batch < BATCHES; batch += 1) {
     await screen.try(remedies, BATCH)
-    // The last batch is for incidents that nothing has resolved.
+    // After the first batch, stop only for a low-scoring resolution. After the second, stop for any resolution.
     if (candidates.some(batch === 0 ? isEnough : resolves)) break
   }
   const promising = candidates.filter((candidate) => candidate.remedy.scale && remainingHarm(candidate) < 1 - MARGIN)

@@ -17,15 +17,18 @@ import type { Fix, FixReport } from './report.ts'
 import type { Simulate } from './runs.ts'
 
 export const MAX_FIXES = 3
-/** Candidates that may be judged, because some do not help on other seeds. */
+/** The maximum number of candidates to confirm. It exceeds `MAX_FIXES` because some do not help on other seeds. */
 const MAX_FINALISTS = 5
-/** Harm below this part of another is far less. */
+/** A candidate is promoted if its remaining harm is below this fraction of the leading candidates' lowest. */
 const FAR_LESS = 0.25
 
 /** The most runs that `confirmFixes` needs. */
 export const countConfirmations = (seeds: number): number => seeds + MAX_FINALISTS * (seeds + 1)
 
-/** Runs the unchanged system on the seeds. The result judges a candidate on the same seeds, and without the fault. */
+/**
+ * Simulates the unchanged system on `seeds` as a baseline. The returned `confirm` evaluates a candidate on the same
+ * seeds, and also runs it without faults to detect regressions.
+ */
 async function createJudge({ healthy, incident, seed }: Observation, seeds: readonly number[], simulate: Simulate) {
   const { acts } = incident
   const plansOf = (spec: string) => seeds.map((other) => ({ spec, seed: other, acts }))
@@ -72,7 +75,7 @@ function pickFinalists(candidates: readonly Candidate[]): readonly Candidate[] {
   return [...new Set([...leading, ...strongest, ...different])].slice(0, MAX_FINALISTS)
 }
 
-/** Judges the best candidates on seeds that did not choose them. Yields the fixes so far, best first. */
+/** Validates the best candidates on seeds that were not used to select them. Yields the fixes so far, best first. */
 export async function* confirmFixes(
   observation: Observation,
   candidates: readonly Candidate[],

@@ -14,19 +14,19 @@ import type { Yardstick } from './measure.ts'
 const MIN_WATCH: Millis = 90_000
 const MAX_WATCH: Millis = 300_000
 
-/** A scenario as a single text, which states its settings and faults. */
+/** A scenario whose parameter overrides and faults have all been written into the system's YAML text. */
 export interface Incident extends Yardstick {
   readonly lab: AnyLab
   readonly rules: RemedyRules
   readonly spec: string
   readonly acts: readonly PlannedAct[]
   readonly inspection: Inspection
-  /** A length at which rare and long work shows, if that exceeds `until`. */
+  /** The run length needed to observe infrequent or long-running work, if that exceeds `until`. */
   readonly longerUntil: Millis | undefined
   readonly notices: readonly string[]
 }
 
-/** Writes a scenario into its text. Settings that were changed during the run apply from the start. */
+/** Writes a scenario's settings and faults into its YAML. Settings changed during the run apply from the start. */
 export async function describeIncident(
   named: AnyLab,
   scenario: Scenario,

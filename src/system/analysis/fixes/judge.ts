@@ -6,35 +6,46 @@ import { exceedsNoise } from '../weak-points/recovery.ts'
 import { type Measured, MIN_LOSS } from './measure.ts'
 import type { Fix, Outcome } from './report.ts'
 
-/** A change helps if at most this part of the harm remains. */
+/** A change helps if at most this fraction of the harm remains. */
 const HELPS = 0.9
-/** It can resolve the incident if at most this part remains, or `ENDS_OUTAGE` if the system did not recover by itself. */
+/**
+ * To resolve an incident, a change may leave at most this fraction of the harm. The limit is `ENDS_OUTAGE` if the
+ * unchanged system does not recover.
+ */
 const RESOLVES = 0.2
 const ENDS_OUTAGE = 0.5
-/** A workload that loses less than this part of its work has no incident. */
+/** A workload that loses less than this fraction of its work counts as unaffected. */
 const MIN_LOSS_RATIO = 0.001
-/** A request that hangs is lost, and also holds its client and a worker. This is the part that it counts in addition. */
+/** The extra weight of a hung request over a failed one, because a hung request also blocks its client and a worker. */
 const HANG_WEIGHT = 0.25
 /** A change that avoids this many restarts helps, even if as much work is lost. */
 const MIN_RESTARTS = 2
 
-// Costs, as parts of the incident's harm that a change must save to be worth them.
-/** Capacity is paid for every day, and a larger fault exhausts it again. Each doubling adds to that. */
+// The following costs are score penalties. Each is the fraction of the harm that a change must prevent to offset it.
+/**
+ * The penalty for adding capacity, which is an ongoing expense and which a larger fault can still exhaust. Each
+ * doubling of capacity adds `DOUBLING_COST`.
+ */
 const CAPACITY_COST = 0.35
 const DOUBLING_COST = 0.05
-/** For losses in every workload rather than in one: the blast radius. */
+/**
+ * The penalty for the blast radius. It applies in full if every workload loses work, and not at all if only one does.
+ */
 const SPREAD_COST = 0.05
-/** For one retry per request: a system that survives a retry storm still has one. */
+/** The penalty for retry load. It applies in full at one retry per request, even if the system survives that load. */
 const RETRY_COST = 0.1
-/** For a conflict with another setting. */
+/** The penalty for a change that conflicts with another setting. */
 const RISK_COST = 0.1
-/** For each changed setting, and for a large move. A new mechanism adds two, and following a warning saves four. */
+/**
+ * The penalty for each changed setting, and for a large change of a value. Adding a mechanism costs twice this amount,
+ * and a change that follows a warning's advice is credited four times this amount.
+ */
 const SETTING_COST = 0.005
 
 /** A change that resolves the incident ranks as if it left this much less harm. Only a lot of capacity outweighs that. */
 const RESOLVING_BONUS = 0.25
 
-/** A latency counts as worse from this multiple, and this much more. */
+/** The mean latency has regressed if it grows both by more than `factor` times and by more than `by` milliseconds. */
 const SLOWER = { factor: 1.5, by: 20 }
 
 const whole = (count: number): string => formatNumber(Math.round(count))
@@ -53,14 +64,14 @@ const burdenOf = ({ harm, hung, lostWork }: Measured): number =>
 export interface Comparison {
   readonly run: Measured
   readonly before: Measured
-  /** The part of the incident's harm that these runs cover, if they are shorter. */
+  /** The fraction of the incident's lost work that falls within these runs, if they end before the incident does. */
   readonly coverage?: number
 }
 
-/** A system that has recovered loses nothing in the rest of the incident. */
+/** Scales the harm ratio of a shortened run to the whole incident, assuming no more losses once it has recovered. */
 const scaleOf = ({ coverage = 1, run }: Comparison): number => (hasRecovered(run) ? coverage : 1)
 
-/** The part of the harm that remains. */
+/** The harm with the change, as a fraction of the harm without it. */
 export const remainingHarm = (comparison: Comparison): number =>
   (scaleOf(comparison) * burdenOf(comparison.run)) / burdenOf(comparison.before)
 
@@ -95,14 +106,14 @@ export function judge(comparison: Comparison): Fix['verdict'] | undefined {
   const endsHangs = before.hung >= before.lostWork / 2 && before.hung >= MIN_LOSS && run.hung <= RESOLVES * before.hung
   const isEnough = remaining <= (hasRecovered(before) ? RESOLVES : ENDS_OUTAGE)
   const hangsMore = run.hung > before.hung && (before.hung >= MIN_LOSS || run.hung >= MIN_LOSS)
-  // A stall within a long client timeout loses no work, but no user would call the incident over.
+  // Very slow requests that succeed within a long client timeout are not lost work, but still rule out `resolves`.
   const stalls = run.late >= MIN_LOSS && run.late > RESOLVES * Math.max(before.lostWork, before.late)
   if (isEnough && hasRecovered(run) && run.unfinished < MIN_LOSS && !hangsMore && !stalls) return 'resolves'
   if (endsRestarts(run, before)) return 'improves'
   return remaining <= HELPS || (endsHangs && remaining <= 1 + HANG_WEIGHT) ? 'improves' : undefined
 }
 
-/** Lower is better. */
+/** Returns a candidate's sort key: its score, minus a bonus if it resolves the incident. Lower is better. */
 export const rankOf = (score: number, verdict: Fix['verdict'] | undefined): number =>
   score - (verdict === 'resolves' ? RESOLVING_BONUS : 0)
 
@@ -118,11 +129,13 @@ export function describeHarm(run: Outcome, before: Outcome): string | undefined 
       : `${whole(run.lostWork)} requests fail or hang instead of ${whole(before.lostWork)}`
   if (hasRecovered(before) && !hasRecovered(run)) return 'the system no longer recovers before the run ends'
   const isSlower = run.meanLatency > Math.max(SLOWER.factor * before.meanLatency, before.meanLatency + SLOWER.by)
-  // Requests that used to fail quickly may well take longer to succeed.
+  // Higher latency is not a regression if less work is lost, because successes can take longer than fast failures.
   return isSlower && !losesMore(before, run) ? 'the mean latency rises by more than half' : undefined
 }
 
-/** Names the workloads that a fix rescues while others still suffer. */
+/**
+ * Names the workloads whose losses a fix mostly prevents. The list is empty if that applies to all harmed workloads.
+ */
 export function listProtected({ before, run }: Comparison): readonly string[] {
   const harmed = before.harm.workloads.flatMap(({ lost, name }, i) =>
     lost >= MIN_LOSS ? { name, isRescued: run.harm.workloads[i]!.lost <= RESOLVES * lost } : [],
@@ -131,7 +144,7 @@ export function listProtected({ before, run }: Comparison): readonly string[] {
   return rescued.length < harmed.length ? [...new Set(rescued.map(({ name }) => name))] : []
 }
 
-/** Names the workloads that pay for a fix in the incident itself. */
+/** Describes the workloads that complete less useful work during the incident with the fix than without it. */
 export const describeSacrifices = ({ before, run }: Comparison): readonly string[] =>
   before.harm.workloads.flatMap(({ name, useful: then }, i) => {
     const now = run.harm.workloads[i]!.useful

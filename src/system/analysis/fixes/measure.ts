@@ -5,18 +5,20 @@ import type { Inspection } from '../../../contract/remedies.ts'
 import { exceedsNoise, measureRecovery, recoveryProbes } from '../weak-points/recovery.ts'
 import type { Outcome } from './report.ts'
 
-/** Recovery is judged in the last of this many equal parts of the time after the fault. */
+/** The time after the fault is divided into this many equal intervals, and recovery is assessed in the last one. */
 const PARTS = 4
-/** Fewer lost requests can be chance. */
+/** Fewer lost requests than this are treated as random noise. */
 export const MIN_LOSS = 3
 
-/** What is needed to read the runs of one system and its variants. */
+/** The probe keys, workloads and times needed to measure the runs of one system and its variants. */
 export interface Yardstick
   extends Pick<Inspection, 'openSources' | 'replicas' | 'outdated' | 'restarts' | 'retries'>,
     Pick<FaultResponse, 'workloads' | 'queues' | 'addends'> {
   readonly faultEnd: Millis
   readonly until: Millis
-  /** The outdated replicas that the incident's stalled rollout leaves. Only a change that replaces some ends the stall. */
+  /**
+   * The number of outdated replicas left by the incident's stalled rollout. A fix must leave fewer to end the stall.
+   */
   readonly stuckReplicas?: number | undefined
 }
 
@@ -54,8 +56,8 @@ const sum = (values: readonly number[]): number => values.reduce((total, value) 
 const mean = (values: readonly number[]): number => sum(values) / values.length
 
 /**
- * What a run should look like once it has recovered: its own requests, served as well as without a fault. Comparing with
- * the healthy run's requests would mistake a chance difference in arrivals for an outage.
+ * Builds the baseline for recovery: the run's own arrivals at the success rate of the fault-free run. Using the
+ * fault-free run's counts directly would mistake a random difference in arrivals for an outage.
  */
 function createTarget(run: Curves, healthy: Curves): Curves {
   const usual = (probe: string): number => healthy(probe).at(-1)!

@@ -5,10 +5,16 @@ import { hasRecovered, isProblem } from './judge.ts'
 import { countOutdated, type Measured, MIN_LOSS, measure, readHarmBetween } from './measure.ts'
 import { POINTS, type Simulate } from './runs.ts'
 
-/** Screening watches for this long after the harm has ended, or for this long after the faults if it does not end. */
+/**
+ * Screening runs continue for `MARGIN` after the harm has ended. If the system does not recover, they continue for at
+ * least `MIN_WATCH` after the last fault event.
+ */
 const MARGIN: Millis = 15_000
 const MIN_WATCH: Millis = 60_000
-/** The harm has ended once this part of it has been done. A workload is down if it loses this part of its work. */
+/**
+ * The harm counts as over once this fraction of its total has accumulated. A workload counts as down if it loses this
+ * fraction of its work.
+ */
 const NEARLY_ALL = 0.95
 
 /** The fewest requests and messages, useful or lost, that show whether a change prevents the harm or only delays it. */
@@ -23,7 +29,10 @@ export interface Observation {
   readonly before: Measured
 }
 
-/** Runs the incident. If that shows too little, and the length is free, it runs again for as long as the system needs. */
+/**
+ * Simulates the unchanged system with and without its faults. If the result is inconclusive and `mayExtend` is set, the
+ * runs are repeated up to `longerUntil`.
+ */
 export async function observe(
   incident: Incident,
   seed: number,
@@ -64,7 +73,10 @@ export function findHorizon({ before, healthy, incident, observed }: Observation
     : POINTS
 }
 
-/** Names the workloads that a total outage stops in the incident and with every change. All runs have the same interval. */
+/**
+ * Names the workloads that a total outage stops both in the unchanged system and with every change tried. All runs must
+ * have the same sampling interval.
+ */
 export function listUnservable({ incident, observed }: Observation, runs: readonly Curves[]): readonly string[] {
   const interval = incident.until / POINTS
   const finished = [observed, ...runs].filter((run) => run('requests').length > 1)

@@ -44,7 +44,7 @@ export interface Fix {
   readonly addedReplicas: number
   /** The capacity that it needs: "3× the workers of api". */
   readonly needs: readonly string[]
-  /** The traffic sources and queues that it keeps working while others still suffer: "requests to checkout". */
+  /** The traffic sources and queues that the fix protects while others still lose work: "requests to checkout". */
   readonly protects: readonly string[]
   /** What it makes worse in the incident, without a fault and under other faults, as sentences. */
   readonly worse: readonly string[]
@@ -70,9 +70,9 @@ export interface FixReport {
   readonly hasProblem: boolean | undefined
   /** What the system's work consists of. */
   readonly work: 'requests' | 'messages' | 'both'
-  /** The traffic sources and queues of which the runs saw too little to judge them. */
+  /** The traffic sources and queues that completed too little work during the runs to be assessed. */
   readonly unobserved: readonly string[]
-  /** The length that a run needs for rare work and rollouts to show, if that exceeds `until`. */
+  /** The run length needed to observe infrequent work and stalled rollouts, if that exceeds `until`. */
   readonly neededUntil?: Millis | undefined
   /** Work that no change can serve during a fault: "requests to web while db is down". */
   readonly unservable: readonly string[]
@@ -80,6 +80,6 @@ export interface FixReport {
   readonly tried: number
   /** Best first. */
   readonly fixes: readonly Fix[]
-  /** What limits the result, such as guessed values. */
+  /** Caveats about the result, such as its dependence on guessed values. */
   readonly notices: readonly string[]
 }

@@ -12,17 +12,17 @@ import { createSimulate, type SweepRunner } from './runs.ts'
 import { createFaultCheck, planChecks, selectFaults } from './side-effects.ts'
 
 const DEFAULT_SEEDS = 3
-/** About as many faults as act on a service, its calls and the traffic. */
+/** The estimated number of faults checked per fix with `screen`. It is used only for the progress total. */
 const NEAR_FAULTS = 10
 
 export interface FixOptions {
-  /** The number of seeds on which fixes are judged. They follow the scenario's, on which they are chosen. */
+  /** The number of seeds used to validate fixes. They follow the scenario's seed, which is used to select the fixes. */
   readonly seeds?: number | undefined
-  /** The length of a run, and the most that a check lasts. Default: until the system has had time to recover. */
+  /** The length of an incident run, which also caps the side-effect checks. Default: long enough for recovery. */
   readonly until?: Millis | undefined
   /** Checks each fix only under the faults of the parts that it changes, instead of under every single fault. */
   readonly screen?: boolean | undefined
-  /** Parameters that no fix may set, such as those that a challenge holds. */
+  /** Parameters that no fix may set, such as those that a challenge locks. */
   readonly fixed?: readonly string[] | undefined
   /** Awaited between two edits of the text, which take a while in a large system. */
   readonly pause?: () => Promise<void>

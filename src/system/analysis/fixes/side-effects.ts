@@ -10,7 +10,10 @@ import type { Simulate } from './runs.ts'
 /** A fix names this many of the faults that it makes worse. */
 const MAX_NAMED = 3
 
-/** Plans the single faults under which a fix is checked. They follow the slowest mechanism, but end by `until`. */
+/**
+ * Plans the single-fault runs that check a fix for side effects. Their length is derived from the reaction time of the
+ * slowest mechanism, and is capped at `until`.
+ */
 export function planChecks({ lab }: Incident, seed: number, until: Millis | undefined): WeakPointSearch {
   const scenario = { ...specScenario(lab), seed }
   const derived = createWeakPointSearch(lab, scenario, { seeds: 1 })
@@ -24,7 +27,10 @@ export function selectFaults({ inspection }: Incident, { faults }: WeakPointSear
   return faults.flatMap(({ target }, index) => (!screen || near.includes(target) ? index : []))
 }
 
-/** Runs the unchanged system under the `needed` faults. The result lists those of them that another text makes worse. */
+/**
+ * Runs the unchanged system under the `needed` faults. Returns a function that takes a changed system's YAML and
+ * describes the faults under which that system does worse.
+ */
 export async function createFaultCheck(
   incident: Incident,
   { faults, sweep }: WeakPointSearch,

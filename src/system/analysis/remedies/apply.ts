@@ -44,7 +44,7 @@ const listNewAutoscalers = ({ services }: SystemSpec, before: ReadonlyMap<string
       : [],
   )
 
-/** Beyond this many doublings, one value is as far from the present one as another. */
+/** The cap on the distance between a setting's old and new value, measured in doublings. */
 const MAX_DISTANCE = 1
 
 function measureDistance(spec: SystemSpec, before: ReadonlyMap<string, unknown>, keys: readonly string[]): number {
@@ -57,7 +57,9 @@ function measureDistance(spec: SystemSpec, before: ReadonlyMap<string, unknown>,
   )
 }
 
-/** Lists the warnings by the part of the system that they are about. One stays the same when its numbers change. */
+/**
+ * Lists each warning's scope and its message without numbers, so that a warning still matches after a value changes.
+ */
 const listWarned = (text: string, spec: SystemSpec) =>
   listWarnings(text, spec).map(({ message, scope }) => ({
     scope,
@@ -68,8 +70,9 @@ const onlyIn = (own: ReturnType<typeof listWarned>, others: ReturnType<typeof li
   own.filter(({ kind }) => others.every((other) => other.kind !== kind))
 
 /**
- * A fault that crashes all of several replicas stands for an outage of the service, which one more would not escape.
- * The crash of a sole replica is the failure of one machine.
+ * Whether a change merely sidesteps a crash fault by adding replicas. A fault that crashes all of several replicas
+ * represents a service-wide outage, which would hit extra replicas too. The crash of a sole replica represents a
+ * machine failure, so adding replicas is a valid fix for it.
  */
 const evadesCrash = (before: SystemSpec, after: SystemSpec): boolean =>
   before.faults.some(({ kind, service, value }) => {
@@ -87,7 +90,8 @@ export function applyRemedy(text: string, set: Remedy['set']): Edit | undefined 
   const now = listWarned(edited, spec)
   const added = onlyIn(now, then)
   const removed = onlyIn(then, now)
-  // A change can replace a warning: a liveness probe that no longer kills starting replicas may have nothing left to do.
+  // Reject a change that adds a warning, unless it replaces one in the same scope. For example, a liveness probe that
+  // no longer kills starting replicas may get a different warning instead.
   if (added.length > removed.length || added.some(({ scope }) => removed.every((other) => other.scope !== scope)))
     return undefined
   const values = new Map(listSettings(before).map(({ key, value }) => [key, value]))

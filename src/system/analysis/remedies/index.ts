@@ -16,8 +16,8 @@ import { writeActs } from './write-acts.ts'
 const planOf = (text: string): Plan => createSystem(parseSystem(text).spec!).planOf({})
 
 /**
- * Merges the kinds of remedy, so that a long path cannot crowd out any of them. The settings that the user chose lead,
- * and further mechanisms, capacity and the settings that have their defaults follow.
+ * Interleaves the kinds of remedy, so that each kind is tried even if the path to the cause is long. Changes to
+ * non-default settings start first, followed by new mechanisms, added capacity and changes to default settings.
  */
 function propose(plan: Plan, observations: Observations): readonly Remedy[] {
   const evidence = readEvidence(plan, observations)

@@ -14,7 +14,7 @@ function describeOutage({ services }: Plan, fault: FaultSpec): string | undefine
   return isTotal ? `${title} fails every ${operation === undefined ? '' : `${operation} `}request` : undefined
 }
 
-/** Lists the faults that take a service or call away completely. */
+/** Lists the faults that make a service or a call completely unavailable. */
 export const listOutages = (plan: Plan): readonly Outage[] =>
   plan.spec.faults.flatMap((fault) => {
     const condition = describeOutage(plan, fault)

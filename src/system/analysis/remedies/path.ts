@@ -52,12 +52,12 @@ export function readPath(plan: Plan, incident: Readings): Pick<RemedyEvidence, '
   const known = [...diagnosed, ...rankBy('affectedTime'), ...faulty]
   const callees = (service: number): readonly number[] => services[service]!.edges.map((edge) => edges[edge]!.to)
   const start = known.length > 0 ? known : spread(rankBy('lostWork'), callees)
-  // A caller that suffers nothing can still be the one that overloads a service.
+  // Include unaffected callers too, because they can be the source of a service's overload.
   const path = spread(start, (service) => callers(service, () => true))
   return { services: path.map((index) => services[index]!), edges: path.flatMap(inbound) }
 }
 
-/** Lists the scopes of the settings with these keys, with the calls and services right behind them. */
+/** Lists the scopes that own these settings, plus the target of each call or pool and the consumer of each queue. */
 export function listScopesNear({ edges, queues, services, spec }: Plan, keys: readonly string[]): readonly string[] {
   const scopes = keys.flatMap((key) => {
     const { address } = parseKey(key, queueNames(spec))

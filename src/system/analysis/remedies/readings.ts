@@ -39,7 +39,7 @@ const queueProbes = [
   'lostWork',
 ]
 
-/** Fewer queued requests or messages are ordinary variation. */
+/** A queue with fewer requests or messages than this is normal variation and does not indicate saturation. */
 const MIN_QUEUE = 3
 /** A replica's CPU is the bottleneck above this utilisation. */
 const FULL_CPU = 0.95

@@ -65,7 +65,7 @@ const clientConditions: Conditions = {
  */
 const conditions: Readonly<Record<Address['kind'], Conditions>> = {
   service: {
-    // Their own remedy keeps the autoscaler's limits and the partitions in step.
+    // Replica counts have a dedicated remedy, which also adjusts the autoscaler's limits and the queue partitions.
     replicas: [never],
     'autoscaler.min': [never],
     workers: [
@@ -91,9 +91,9 @@ const conditions: Readonly<Record<Address['kind'], Conditions>> = {
     rollingUpdate: [saw('outdated')],
   },
   operation: { rateLimit: [saw('limited'), either(saturated, callsSaturated)] },
-  // The clients' timeout defines what a failure is.
+  // The client timeout is never tuned, because it defines which requests count as failed.
   traffic: { ...clientConditions, timeout: [never] },
-  // The remedy for timeouts derives a shorter one from the usual latency. `balancePer` has a remedy too.
+  // Lowering `timeout` and changing `balancePer` are left to their dedicated remedies.
   call: {
     ...clientConditions,
     timeout: [saw('timeouts'), never],

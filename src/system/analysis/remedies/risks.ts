@@ -4,7 +4,7 @@ import { callsOf } from '../../format/operations.ts'
 import { poolKey } from '../../format/settings.ts'
 import type { SystemSpec } from '../../format/types.ts'
 
-// What is unsound about a change, although the incident's runs may not show it.
+// Static checks for configuration conflicts that a change introduces but that the incident's runs may not reveal.
 
 function listLongTimeouts(spec: SystemSpec, keys: readonly string[]): readonly string[] {
   return spec.services.flatMap((service) =>
@@ -46,7 +46,7 @@ function listLargePools({ services }: SystemSpec, keys: readonly string[]): read
   })
 }
 
-/** Lists, as sentences, the conflicts of the settings with these keys with the rest of the changed system. */
+/** Returns a sentence for each conflict between the changed settings (`keys`) and the rest of the system. */
 export const listRisks = (spec: SystemSpec, keys: readonly string[]): readonly string[] => [
   ...new Set([...listLongTimeouts(spec, keys), ...listLargePools(spec, keys)]),
 ]

@@ -47,7 +47,7 @@ const magnitudeOf = ({ kind, valueNames }: NumberField, value: number): number =
 const describeValue = ({ unit, valueNames }: NumberField, value: number): string =>
   valueNames?.[value]?.toLowerCase() ?? formatSetting(value, ['ms', 'share', '/s', 'MiB'].includes(unit) ? unit : '')
 
-/** The durations that make sense at a place: from a multiple of the time that its work takes to the length of the run. */
+/** The useful range of a duration setting: from twice the service's usual latency (`work`) to the run length. */
 interface Times {
   readonly work: Millis
   readonly until: Millis
@@ -58,7 +58,10 @@ const timesAt = ({ plan, until }: RemedyEvidence, { service }: Place): Times => 
   until,
 })
 
-/** The value to try first: the usual one if that is clearly in this direction, and otherwise a step. */
+/**
+ * Returns the first value to try. A duration changes by at least the factor `STEP`. Any other number takes its
+ * recommended or default value if that is at least a factor of 2 away in `direction`, and otherwise changes by `STEP`.
+ */
 function firstValue(field: NumberField, value: number, direction: Direction, { until, work }: Times): number {
   const declared = field.recommended ?? field.default ?? NaN
   const usual = field.valueNames?.[declared] === undefined ? declared || NaN : NaN
@@ -67,7 +70,7 @@ function firstValue(field: NumberField, value: number, direction: Direction, { u
     const step = STEP * (value || field.step)
     return isDuration ? Math.max(step, usual || 0, work) : usual >= 2 * value ? usual : step
   }
-  // A duration that outlasts the run acts like any other that does.
+  // All durations longer than the run behave alike, so cap the value at the run length before reducing it.
   return isDuration
     ? Math.min(Math.min(value, until) / STEP, usual || Infinity)
     : usual <= value / 2
@@ -78,7 +81,7 @@ function firstValue(field: NumberField, value: number, direction: Direction, { u
 function tuneNumber(setting: SpecSetting, field: NumberField, title: string, direction: Direction, times: Times) {
   const { key } = setting
   const present = magnitudeOf(field, Number(setting.value))
-  // An operator would not replace a limit with none.
+  // Skip special values such as "unlimited", except that a disabled timeout can be lowered to a finite one.
   if (field.valueNames?.[Number(setting.value)] !== undefined && (direction === 'up' || present < Infinity))
     return false
   const round = (value: number): number =>
@@ -133,7 +136,10 @@ function tune(setting: SpecSetting, title: string, direction: Direction, times: 
   }
 }
 
-/** Lists changes to the settings on the path. The user has `chosen` some, and the `others` have their defaults. */
+/**
+ * Lists changes to the settings on the path to the cause. `chosen` covers settings with a non-default value, and
+ * `others` covers the rest.
+ */
 export function listTunings(evidence: RemedyEvidence): Record<'chosen' | 'others', readonly Remedy[]> {
   const { spec } = evidence.plan
   const queues = queueNames(spec)

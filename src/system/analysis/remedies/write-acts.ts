@@ -63,7 +63,7 @@ function toEntry(plan: Plan, start: PlannedAct, end: PlannedAct | undefined): En
   }
 }
 
-/** Rewrites `faults` so that the text schedules these acts. The entries that already do keep their place and comments. */
+/** Rewrites the YAML's `faults` to schedule these acts. Entries that already match keep their position and comments. */
 export function writeActs(text: string, plan: Plan, given: readonly PlannedAct[]) {
   const declared = createActs(createSystem(plan.spec))
   const complete = (act: PlannedAct): PlannedAct => {

@@ -10,7 +10,7 @@ import type { History } from './steps.ts'
 export interface EventRecord {
   readonly time: Millis
   readonly event: SystemEvent | undefined
-  /** In order. `request` and `row` are meaningful only for steps. */
+  /** The diagram parts recorded in the event, in order. `request` and `row` apply only to those from `recordStep`. */
   readonly parts: readonly Occurrence[]
   /** The earlier events that the model named as causes. */
   readonly causes: readonly number[]

@@ -103,7 +103,7 @@ function explainMessage(topology: Topology, span: SpanRecord, now: Millis): Expl
   }
   const bad = children.findLast((child) => child.hasExpired || child.result?.step === 'fails')
   const waited = (children[0]?.start.time ?? end) - start.time
-  // The wait is no explanation for a delivery that has just gone wrong.
+  // If a delivery has just failed or expired, explain that delivery instead of the wait in the queue.
   const isAboutDelivery = result?.step === 'deadLetters' || span.phases.at(-1)!.from === now
   if (children.length === 0) return prepend(state, overload)
   if (!bad || (2 * waited > end - start.time && !isAboutDelivery))
@@ -206,7 +206,7 @@ function explainWaiting(topology: Topology, span: SpanRecord, until: Millis): Ex
   const lengthOf = ({ result, start }: SpanRecord): Millis => Math.min(result?.time ?? until, until) - start.time
   const started = span.children.filter(({ message, start }) => !message && start.time < until)
   const edges = [...new Set(started.map(({ edge }) => edge.index))]
-  // Parallel repeats overlap.
+  // Use the elapsed time instead of the sum of the spans, because parallel repeats of a call overlap.
   const totalOf = (spans: readonly SpanRecord[]): Millis =>
     Math.max(...spans.map((child) => child.start.time + lengthOf(child))) - spans[0]!.start.time
   const calls = edges.map((index) => started.filter(({ edge }) => edge.index === index))

@@ -8,7 +8,7 @@ import { explainBacklog } from './messages.ts'
 import type { SpanEdge, SpanRecord } from './span-record.ts'
 import type { MessageStep, SystemReplay } from './steps.ts'
 
-/** What the recorder of a request lets its messages do. */
+/** The operations of `SpanRecorder` that `MessageSpans` needs. */
 interface Spans {
   readonly replay: SystemReplay
   plan(): Plan
@@ -19,7 +19,7 @@ interface Spans {
   endPhase(span: SpanRecord): void
 }
 
-/** A queue, as the link to its consumer. */
+/** Represents a queue as an edge to its consumer, so that messages can use the same span type as calls. */
 const edgeOf = ({ consumer, name, operation }: QueuePlan): SpanEdge => ({
   index: NO_EDGE,
   key: name,
@@ -113,7 +113,7 @@ export class MessageSpans {
     return span
   }
 
-  /** Looks for the cause of a message's first wait, until it has found a definite one. */
+  /** Records why a message waits for its first delivery. Later calls replace an explanation that is only tentative. */
   #noteBacklog(span: SpanRecord): void {
     if (span.children.length > 0 || (span.overload && span.overload.lead?.kind !== 'trigger')) return
     span.overload = explainBacklog(this.#spans.replay.world, this.#spans.plan(), span.message!.queue, this.#here)

@@ -9,7 +9,10 @@ import { type Explanation, explainOverload, type Lead, leadTo } from './overload
 
 // Explains the state of a queue. `failure.ts` follows a single message.
 
-/** Returns the request whose message shows why a queue made the system unhealthy, unless client requests did. */
+/**
+ * Returns the number of a request whose message illustrates a queue's problem. Returns undefined if client requests
+ * alone account for the system's status.
+ */
 export function findTroubledRequest({ health, ledgers, messaging, status }: SystemWorld): number | undefined {
   const first = ledgers.length - messaging.queues.length
   const state = messaging.queues.find((queue, index) => queue.status === status || isDown(ledgers[first + index]!))
@@ -53,7 +56,9 @@ export function explainBacklog(world: SystemWorld, plan: Plan, queue: QueuePlan,
   }
 }
 
-/** Says how a message stands after `age`. `step` is the one that removed it from the queue. */
+/**
+ * Describes the state of a message of the given age. `step` is the transition that removed it from the queue, if any.
+ */
 export function describeMessage(name: string, step: string | undefined, deliveries: number, age: Millis): string {
   const after = `${formatDuration(age)} and ${formatNumber(deliveries)} ${deliveries === 1 ? 'delivery' : 'deliveries'}`
   if (step === 'deadLetters') return `${name} was dead-lettered after ${after}.`

@@ -22,7 +22,7 @@ import {
 import { CLIENTS } from '../../model/topology.ts'
 import type { SystemWorld } from '../../model/world.ts'
 
-/** Where an explanation continues once the trace of one request has no more to say. */
+/** A pointer to the next cause to look up in the run's history, where the trace of a single request ends. */
 export type Lead =
   /** The event that caused the last hop: an act, a controller step or the opening of the breaker on `edge`. */
   | { readonly kind: 'event'; readonly event: number; readonly edge?: number }
@@ -40,7 +40,7 @@ export interface Hop extends Position {
   readonly text: string
 }
 
-/** Statements that each explain the one before. */
+/** A causal chain, in which each hop explains the previous one and `lead` points to the cause of the last. */
 export interface Explanation {
   readonly hops: readonly Hop[]
   readonly lead?: Lead | undefined
@@ -49,7 +49,7 @@ export interface Explanation {
 /** Returns the lead to an event, where 0 stands for none. */
 export const leadTo = (event: number): Lead | undefined => (event > 0 ? { kind: 'event', event } : undefined)
 
-/** The keys of the settings that decide the load, or their common beginnings. */
+/** Returns the keys, or key prefixes, of the settings that determine the offered load. */
 export const rateKeys = ({ queues, spec }: Plan): readonly string[] => [
   ...spec.traffic.flatMap((_, index) => ['rate', 'clients', 'think'].map((key) => `${trafficKey(index)}.${key}`)),
   ...queues.map(({ name }) => `${name}.rate`),

@@ -5,13 +5,13 @@ import { CLIENTS, type Topology } from '../../model/topology.ts'
 import type { SystemWorld } from '../../model/world.ts'
 import { finalFailures, type History, type TraceStep } from './steps.ts'
 
-/** The lists select from the requests that completed in at most this many events, which replay in a moment. */
+/** How many recent events are searched for completed requests. The limit keeps the replay fast. */
 const LOOKBACK_EVENTS = 20_000
 const LIST_LENGTH = 50
 
 /**
- * Lists the client requests that completed shortly before the current position, with the messages that were lost then and
- * those from outside that were processed.
+ * Lists the client requests that completed shortly before the current position. The lists also include lost messages,
+ * and processed messages from external producers.
  */
 export function* listRecentRequests(
   { edges, operations }: Topology,

@@ -223,7 +223,7 @@ export class SpanRecorder implements Observer<SystemEvent> {
     return this.#failCall(span, step)
   }
 
-  /** Adds the span of a call that waits or has ended in its caller. */
+  /** Records the span of a call that was not sent: it is waiting, was served from the cache or failed in the caller. */
   #onUnsent(step: CallStep, edge: EdgePlan, row: number, attempt: number, took: Millis): SpanRecord {
     if (step === 'waits' || step === 'joins') return this.#beginWait(step, edge, row, attempt)
     if (waitEnds.has(step)) return this.#endWait(step, edge, row, took)
@@ -283,7 +283,10 @@ export class SpanRecorder implements Observer<SystemEvent> {
     return span
   }
 
-  /** Looks for the cause of a queue at each step in it, until it has found a fault or nobody is waiting. */
+  /**
+   * Records why a request is queued or rejected. The explanation is refreshed at each step until it identifies a
+   * causing event or the caller stops waiting.
+   */
   #noteOverload(span: SpanRecord, isRejected = false): void {
     if (!isRejected && span.phases.at(-1)?.activity !== 'queue') return
     if (span.overload && (span.overload.lead?.kind === 'event' || abandonedAt(span) < this.replay.now)) return

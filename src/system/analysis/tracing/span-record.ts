@@ -42,7 +42,7 @@ export interface SpanRecord {
   readonly attempt: number
   readonly start: Position
   readonly phases: Phase[]
-  /** Numbered from 1. */
+  /** The replica that received the attempt, numbered from 1. */
   replica?: number
   /** How and when it ended for the caller. `dropped` means that the caller itself crashed or was cancelled. */
   result?: Position & { readonly step: CallStep | MessageStep | 'dropped'; readonly lead?: Lead | undefined }

@@ -11,13 +11,13 @@ export type CallStep = keyof SystemParts['edges'][number]['call']
 export type ServiceStep = keyof SystemParts['services'][number]['request']
 export type MessageStep = keyof SystemParts['queues'][number]
 
-/** The meaning of a part that concerns one request. */
+/** Identifies the call, request or message transition that a recorded diagram part represents. */
 export type TraceStep =
   | { readonly side: 'call'; readonly key: CallStep; readonly edge: number }
   | { readonly side: 'service'; readonly key: ServiceStep; readonly service: number }
   | { readonly side: 'message'; readonly key: MessageStep; readonly queue: number }
 
-/** The steps with which a call fails for good. */
+/** The steps with which a call fails without any further retry. */
 export const finalFailures: ReadonlySet<string> = new Set<CallStep>([
   'open',
   'expired',

@@ -9,9 +9,9 @@ export const recoveryProbes = ['requests', 'succeeded', 'inFlight']
 const RECOVERED_RATIO = 0.9
 /** Differences between request counts within this many Poisson standard deviations are noise. */
 const NOISE = 3
-/** At a low rate, serving nothing is no noise once the baseline serves this many requests. */
+/** Serving no requests is significant if the baseline serves at least this many, even when within Poisson noise. */
 const MIN_MISSING = 5
-/** The verdict is based on the last of this many equal parts of the time after the fault. */
+/** The time after the fault is divided into this many equal intervals, and recovery is assessed in the last one. */
 const PARTS = 4
 
 /** The time from the end of a fault to recovery, or whether a system that has not recovered is improving. */
@@ -23,7 +23,7 @@ export const readCurves =
   (probe) =>
     curves?.[sampled.indexOf(probe)] ?? Float64Array.of(NaN)
 
-/** Counts each message as one more request. */
+/** Adds each message probe to its corresponding request probe, so that messages count as requests. */
 export const withAddends =
   (sampled: Curves, { addends }: Pick<FaultResponse, 'addends'>): Curves =>
   (probe) => {

@@ -19,7 +19,7 @@ export interface WeakPoint extends Fault {
   readonly mostHarmed?: string
   /** Mean number of client requests that failed beyond those of the baseline. */
   readonly additionalFailed: number
-  /** Likewise for requests that hung: they succeeded late, or were overdue when the run ended. */
+  /** Mean number of additional hung requests: those that succeeded late or were overdue when the run ended. */
   readonly additionalHung: number
   /** Mean increase of the clients' mean latency over the whole run. */
   readonly additionalLatency: Millis
@@ -71,7 +71,7 @@ const descending =
   (a: Item, b: Item): number =>
     scores.map((score) => (score(b) || 0) - (score(a) || 0)).find((difference) => difference !== 0) ?? 0
 
-/** Continues the curves of a run that settled early, as the baseline continues. */
+/** Extrapolates the curves of a run that was stopped early, assuming that it follows the baseline from then on. */
 const continueCurves =
   (run: Curves, baseline: Curves, cumulative: readonly string[]): Curves =>
   (probe) => {
@@ -217,9 +217,12 @@ export function rankWeakPoints(
   }
 }
 
-/** A screened search confirms at least this many faults, and at most the larger of this and a quarter of all. */
+/**
+ * A screened search repeats this many of the worst faults on more seeds. Faults with similar harm are added, up to a
+ * quarter of all faults.
+ */
 const CONFIRMED = 6
-/** Harm that differs by less than this ratio can be in either order on another seed. */
+/** Harm scores within this relative difference count as similar, because another seed could reverse their order. */
 const SIMILAR = 0.1
 
 /** Plans the runs that repeat the worst faults of a screened search on its other seeds, if there are any. */

@@ -16,7 +16,10 @@ export interface WeakPointTrial {
   readonly seeds: number
   readonly duration?: Millis | undefined
   readonly until?: Millis | undefined
-  /** Tries only faults and releases that can matter, ends runs that have settled, and repeats only the worst. */
+  /**
+   * Enables screening, a faster search. It tries only faults and releases that can affect requests, stops each run once
+   * it has settled, and repeats only the worst faults on further seeds.
+   */
   readonly screen?: boolean | undefined
 }
 
@@ -32,7 +35,9 @@ const ROUNDING: Millis = 10_000
 /** The kubelet's longest restart backoff. No restart that a fault caused is delayed for longer. */
 const MAX_BACKOFF: Millis = 300_000
 const MIN_WATCH: Millis = 90_000
-/** A screened run ends once it has been calm for this part of the time that the system needs to react or be judged. */
+/**
+ * A screened run ends once it has been stable for this fraction of the longer of its reaction and observation times.
+ */
 const QUIET = 1 / 3
 /** The number of samples of each probe after time 0. */
 const POINTS = 60
@@ -70,9 +75,12 @@ export function watchTime({ reactionTime }: FaultResponse, duration: Millis): Mi
 const defaultDuration = (reactionTime: Millis): Millis =>
   Math.min(MAX_DURATION, Math.max(MIN_DURATION, Math.ceil(reactionTime / ROUNDING) * ROUNDING))
 
-/** Fills in the times that the trial leaves open. In a run of a given length, a fault ends in time to watch the recovery. */
+/**
+ * Derives the times that the trial omits. With a fixed run length, a derived fault duration leaves half of the time
+ * after the warm-up for observing the recovery.
+ */
 function chooseTimes(response: FaultResponse, { duration: wanted, screen, until }: WeakPointTrial) {
-  // Screening can afford the time that rare or long work needs.
+  // Screened runs stop early once they settle, so they can allow the extra time that infrequent or long jobs need.
   const observed = screen ? response.observationTime : 0
   const derived = Math.max(defaultDuration(response.reactionTime), Math.floor(observed / 2 / ROUNDING) * ROUNDING)
   if (until === undefined) {
@@ -142,7 +150,7 @@ export function createWeakPointSearch(named: AnyLab, scenario: Scenario, trial: 
 const VISIT_COST: Millis = 0.006
 const SERVICE_COST: Millis = 0.02
 
-/** Roughly estimates the CPU time of a search, if every fault is over once it ends. */
+/** Roughly estimates the CPU time of a search, assuming that the system recovers promptly from every fault. */
 export function estimateCpuTime({ duration, faults, laterSeeds, response, sweep }: WeakPointSearch): Millis {
   const runs = sweep.scenarios.length + (laterSeeds.length * faults.length) / 4
   const simulated = sweep.settling ? duration + 2 * sweep.settling.quiet : sweep.until
