@@ -1,4 +1,6 @@
-/** A mechanism must be able to act this many times, so that its reaction has consequences while the fault lasts. */
+/**
+ * A fault should last for this many of a mechanism's reaction cycles, so that the reaction's effects become visible.
+ */
 export const CYCLES = 2
 /** Fewer attempts or reads between two samples are too noisy to compare. */
 export const MIN_SAMPLE = 30

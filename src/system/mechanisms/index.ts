@@ -19,7 +19,7 @@ import { shedding } from './shedding/index.ts'
 import { termination } from './termination/index.ts'
 import { warmup } from './warmup/index.ts'
 
-// The order is that of a service's or edge's probes, charts, diagrams and exports.
+// The order of these lists determines the order of a service's or edge's probes, charts, diagrams and exports.
 
 export const serviceMechanisms: readonly ServiceMechanism[] = [
   operations,

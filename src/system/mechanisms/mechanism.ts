@@ -22,7 +22,7 @@ export type Reaction = readonly [time: Millis, mechanism: string]
  * mechanism's `policy.ts` directly, because its order matters and a list would cost time in every request.
  */
 interface Mechanism<Spec, Node, Planned> {
-  /** Whether a service or edge has the mechanism. Without this, all do. */
+  /** Whether a service or edge has the mechanism. If this is omitted, every service or edge has it. */
   readonly isIn?: (spec: Spec) => boolean
   readonly probes?: (system: System, owner: Node) => Readonly<Record<string, Probe<Params, SystemWorld>>>
   readonly charts?: (system: System, owner: Node) => readonly Chart[]

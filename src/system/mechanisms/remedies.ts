@@ -19,7 +19,8 @@ import { sheddingRemedies } from './shedding/remedies.ts'
 import { terminationRemedies } from './termination/remedies.ts'
 import { transactionRemedies } from './transaction/remedies.ts'
 
-// They load on demand, so they are listed apart from the mechanisms. Of two equally good remedies, the earlier one wins.
+// Remedies are loaded on demand, so they are listed separately from the mechanisms in `index.ts`. If two remedies are
+// equally good, the earlier one wins.
 const protections: readonly Remedies[] = [
   probeRemedies,
   terminationRemedies,

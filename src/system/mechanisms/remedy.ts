@@ -41,12 +41,12 @@ export interface Remedies {
   readonly edge?: (evidence: RemedyEvidence, edge: EdgePlan) => Proposals
 }
 
-/** A measured latency above this multiple of the expected one is queueing, so that run was not healthy. */
+/** Caps a measured latency at this multiple of the expected one. Anything higher means the baseline was overloaded. */
 const MAX_QUEUEING = 3
 /** A timeout is this multiple of the mean latency. Fewer than 1 in 400 exponential service times are longer. */
 const TIMEOUT_FACTOR = 6
 const MIN_TIMEOUT: Millis = 20
-/** It takes at most this part of the clients' timeout, so that it expires while they still wait. */
+/** A proposed timeout is at most this fraction of the client timeout, so that it expires before clients give up. */
 const CLIENT_SHARE = 0.9
 /** A queue absorbs a burst, so its consumer only has to clear the backlog in this time. */
 const DRAIN_TIME: Millis = 45_000
@@ -54,7 +54,7 @@ const DRAIN_TIME: Millis = 45_000
 /** Rounds to two significant digits, as a person would choose a setting. */
 export const tidy = (value: number): number => Number(value.toPrecision(2))
 
-/** Rounds a count in the same way. */
+/** Rounds a count to an integer of at least 1 with two significant digits. */
 export const tidyCount = (value: number): number => Math.max(1, Math.round(tidy(value)))
 
 /** Creates a remedy whose value the search may adjust. `create` returns `false` for a value that makes no sense. */
@@ -83,7 +83,10 @@ export function usualLatency({ healthy, plan }: RemedyEvidence, { index, key }: 
   return Math.max(1, Math.min(healthy.mean(`${key}.responseTime`) || usual, MAX_QUEUEING * usual))
 }
 
-/** A timeout that healthy attempts almost never reach. A cache makes the mean too short, so it allows for a miss. */
+/**
+ * Returns a timeout that healthy attempts almost never reach. Cache hits lower the measured mean latency, so the
+ * expected latency of a cache miss is used if that is higher.
+ */
 export function safeTimeout(evidence: RemedyEvidence, edge: EdgePlan): Millis {
   const usual = Math.max(usualLatency(evidence, edge), expectedLatencies(evidence.plan)[edge.index]!.usual)
   const caller = evidence.plan.operations[edge.fromOperation]
@@ -118,7 +121,7 @@ export function peakDemand({ healthy, incident, plan }: RemedyEvidence, service:
     return Math.min(incident.peakRate(`${name}.published`), draining)
   })
   const seen = [...edgesTo(plan, service).map(firstAttempts), ...messages].reduce((sum, rate) => sum + rate, 0)
-  // Blocked callers send less than their clients ask for.
+  // The measured rate understates demand when upstream callers are blocked, so also estimate it from traffic spikes.
   const spikes = plan.spec.faults.flatMap(({ kind, targets, value }) =>
     kind === 'spike' && targets.length === 0 ? value : [],
   )

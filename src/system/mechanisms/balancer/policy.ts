@@ -29,7 +29,7 @@ export function pickReplica(client: ClientState, edge: EdgePlan, endpoints: numb
   return pickBackend(candidates, edge.balancer, ctx.now, random, maths).index
 }
 
-/** Returns the slot that an open connection dictates. A load-aware balancer still counts the attempt. */
+/** Selects `target` because an open connection leads to it. A load-aware balancer still counts the attempt. */
 export const keepReplica = (client: ClientState, edge: EdgePlan, target: number, ctx: SystemContext): number =>
   isLoadAware(edge) ? pickReplica(client, edge, [target], ctx) : target
 

@@ -3,7 +3,7 @@ import type { EdgePlan, Plan } from '../../model/plan.ts'
 import type { SystemWorld } from '../../model/world.ts'
 import { linkName } from '../names.ts'
 
-/** A replica is underused with at most this ratio of the connections of a full one. */
+/** A replica is underused if it has at most this fraction of the connections of a saturated replica. */
 const FEW = 2 / 3
 
 /** The busiest call that is balanced per connection, and how many of its service's ready replicas are underused. */

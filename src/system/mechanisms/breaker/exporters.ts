@@ -47,7 +47,7 @@ function listExpressed({ profile, window }: BreakerExportSettings, format: strin
   if (format === 'istio') return [...common, 'balancer']
   const rule = [...common, 'breaker.failureRate']
   if (format === 'envoy') return [...rule, 'balancer']
-  // A count window that becomes a time window gets a minimum of at most half its size.
+  // When a count-based window is exported as a time-based one, `minimumCalls` is capped at half the window size.
   const keepsMinimum = format === 'resilience4j' || profile !== 'resilience4j' || window === 'time'
   return applicable(
     ...rule,

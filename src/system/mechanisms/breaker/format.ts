@@ -84,7 +84,7 @@ function check(reader: SpecReader, { entries, values }: Declared, call: CallSpec
 /** The timeout that a library applies to every call unless it is configured otherwise. */
 const libraryTimeouts: Partial<Record<BreakerSpec['profile'], Millis>> = { hystrix: 1000, opossum: 10_000 }
 
-/** Chance can bring a window this far above its mean number of calls, in standard deviations of Poisson arrivals. */
+/** The allowance for random variation in a window's call count, in standard deviations of Poisson arrivals. */
 const CHANCE = 3
 
 function warnings(call: CallSpec, { caller, inbound }: CallSurroundings): Finding[] {

@@ -46,7 +46,10 @@ export function reportToBreaker(
   publish(client, breaker, edge, generation, ctx)
 }
 
-/** The timer of a process that has ended finds no breaker, or one whose own timer is not due. */
+/**
+ * Handles a breaker's timer. A stale timer from an ended process is harmless, because the slot then has either no
+ * breaker or a new one whose timer is not due.
+ */
 export function runBreakerTimer({ clients }: EdgeState, slot: number, edge: EdgePlan, ctx: SystemContext): void {
   const client = clients[slot]
   if (!client?.breaker) return

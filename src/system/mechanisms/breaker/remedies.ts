@@ -8,7 +8,7 @@ export const breakerRemedies: Remedies = {
     const { key } = edge
     if (!isCall(edge) || edge.breaker) return []
     const link = linkName(plan, edge)
-    // A breaker counts only the calls that end.
+    // A breaker never counts a call that hangs, so add a timeout if the call has none.
     const timeout = edge.timeout === Infinity ? safeTimeout(evidence, edge) : undefined
     return [
       (timeout !== undefined || incident.total(`${key}.failed`) > 0) && {

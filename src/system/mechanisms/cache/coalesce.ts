@@ -27,7 +27,7 @@ export function joinLeader(world: SystemWorld, call: number, edge: EdgePlan, ctx
   return true
 }
 
-/** Tells the followers of a leader that are still waiting how it ended. Each continues in an event of its own. */
+/** Notifies a leader's waiting followers of its outcome. Each follower resumes in a separate event. */
 export function wakeFollowers(
   world: SystemWorld,
   leader: number,

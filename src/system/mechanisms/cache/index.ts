@@ -10,7 +10,7 @@ import type { EdgeMechanism } from '../mechanism.ts'
 import { linkName, serviceName } from '../names.ts'
 import { warmCache } from './policy.ts'
 
-/** A fault is not held until a longer TTL expires. Flushing the cache shows the effect of losing it. */
+/** The longest TTL whose expiry the weak-point search waits for. The flush fault covers caches with a longer one. */
 const MAX_AWAITED_TTL: Millis = 300_000
 /** A cache-aside cache has no stale entries and does not refresh early. */
 const unusedCacheParts = ['renews', 'keeps', 'replaces', 'staysOld', 'replaced', 'ages', 'graceEnds', 'dropsStale']

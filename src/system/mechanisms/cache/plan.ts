@@ -4,7 +4,7 @@ import { power } from '../../../sim/exact.ts'
 import type { CacheSpec } from '../../format/types.ts'
 
 export interface CachePlan extends CacheConfig, Pick<CacheSpec, 'keys' | 'warm' | 'coalesce'> {
-  /** For each key, the weight of it and all keys before it. Undefined if all are equally popular. */
+  /** The cumulative Zipf weights of the keys, for sampling. Undefined if all keys are equally popular. */
   readonly popularity: Float64Array | undefined
 }
 

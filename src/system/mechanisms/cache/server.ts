@@ -2,9 +2,9 @@ import { formatPercent } from '../../../base/units.ts'
 import type { EdgePlan, Plan } from '../../model/plan.ts'
 import type { SystemWorld } from '../../model/world.ts'
 
-/** How a cache server sends reads on to the service behind it. */
+/** Describes reads that fall back to the origin service because their cache server is failing or has lost entries. */
 interface Fallback {
-  /** The lookups. */
+  /** The edge that carries the lookups to the cache server. */
   readonly edge: EdgePlan
   readonly kind: 'failing' | 'emptied'
   /** The ratio of the last second's reads that missed, as a percentage. */

@@ -2,12 +2,14 @@ import { formatDuration } from '../../../base/units.ts'
 import type { ClosedLoopSpec, TrafficSpec } from '../../format/types.ts'
 import type { Observed } from '../observed.ts'
 
-/** Clients are a herd if this multiple of their mean number, and at least this many, act in the same second. */
+/** A thundering herd is reported if a second has at least `clients` requests and `factor` times the mean rate. */
 const HERD = { factor: 2, clients: 10 }
-/** A second without a request is no chance if evenly spread clients would have sent this many. */
+/**
+ * A second without requests indicates synchronised clients if evenly spread ones would have sent at least this many.
+ */
 const MIN_MISSING = 6
 
-/** Whether clients that get a result together also return together. */
+/** Whether think times vary so little that clients stay synchronised after receiving responses together. */
 export const canSynchronize = (source: TrafficSpec): source is TrafficSpec & ClosedLoopSpec =>
   'clients' in source && source.thinkDistribution === 'constant' && source.thinkJitter < source.thinkTime / 2
 

@@ -7,7 +7,7 @@ import type { EdgeMechanism } from '../mechanism.ts'
 import { serviceName } from '../names.ts'
 import type { Observed } from '../observed.ts'
 
-/** A fault that slows clients down does its harm without failing their requests. */
+/** Reports reduced throughput. Slow responses make closed-loop clients send fewer requests, even if none fails. */
 function lostThroughput(plan: Plan, edge: EdgePlan): SideEffect {
   const probe = `${edge.key}.requests`
   return {

@@ -24,7 +24,7 @@ export function addClients(world: SystemWorld, source: number, spec: ClosedLoopS
   }
 }
 
-/** Lets a client think after the result of the request that it sent at `sentAt`. */
+/** Starts a client's think time after its request, sent at `sentAt`, has completed. */
 export function think(
   world: SystemWorld,
   source: number,

@@ -1,7 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import type { TrafficSpec } from '../../format/types.ts'
 
-/** A client sends at most one request in this time, or immediate failures would stop the clock. */
+/** The minimum time between a client's requests. Without it, instant failures could loop without advancing time. */
 export const MIN_CYCLE: Millis = 1
 
 /** A source's requests per second. For closed-loop clients it depends on the latency, and is an upper bound without one. */

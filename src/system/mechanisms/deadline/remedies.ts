@@ -5,10 +5,11 @@ export const deadlineRemedies: Remedies = {
   path({ edges, incident, plan }) {
     const calls = edges.filter(({ lookupFor }) => lookupFor === undefined)
     const expired = calls.filter(({ key }) => incident.total(`${key}.timeouts`) > 0)
-    // A call passes on the deadline of a caller that has one.
+    // Include the calls downstream of those that timed out, so that they propagate the deadline.
     const carriers = new Set(expired)
     for (const { to } of carriers) for (const call of calls) if (call.from === to) carriers.add(call)
-    // The callers' own timeouts would otherwise be implied, and the remedy should name everything that must change.
+    // Include upstream calls with a timeout too. The model would send their deadlines implicitly (see `format.ts`), but
+    // the remedy should list every call that must change in a real system.
     for (const { from } of carriers)
       for (const call of calls) if (call.to === from && call.timeout < Infinity) carriers.add(call)
     const missing = [...carriers].filter(({ passesDeadline }) => !passesDeadline)

@@ -85,7 +85,7 @@ function findIneffective(service: ServiceSpec, key: ProbeKey): Finding[] {
     (checkDependencies && calls.length > 0)
   return [
     checkStartupKill(service, key),
-    // A bad release can fail a readiness probe.
+    // Only liveness probes get this warning, because a bad release can always fail a readiness probe.
     key === 'livenessProbe' &&
       !canFail && [
         key,

@@ -27,7 +27,7 @@ export const probeRemedies: Remedies = {
           'A failing dependency affects all replicas alike, so removing or restarting them only adds to the outage.',
         set: shallow,
       },
-      // Without its dependency check, such a probe could never fail, which is a warning.
+      // Remove the probe entirely. Without its dependency check it could never fail, which would cause a warning.
       hasRestarted &&
         spec.livenessProbe?.checkDependencies === true &&
         spec.workers === UNLIMITED &&

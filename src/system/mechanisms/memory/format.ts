@@ -23,7 +23,7 @@ const section: SectionOf<MemorySpec> = {
   },
 }
 
-/** Returns how many requests fit in a replica. The format's precision absorbs the error of the division. */
+/** Returns how many requests fit in a replica's memory. The epsilon compensates for floating-point error. */
 export const countFitting = ({ base, limit, perRequest }: MemorySpec): number =>
   base > limit ? 0 : perRequest === 0 ? Infinity : Math.floor((limit - base) / perRequest + 1e-9)
 

@@ -2,7 +2,7 @@ import { formatNumber } from '../../../base/units.ts'
 import { plainTitle } from '../../model/titles.ts'
 import type { Remedies } from '../remedy.ts'
 
-/** Requests may fill this part of the free memory. */
+/** The fraction of the memory above `base` that queued and running requests may use. */
 const FILL = 0.9
 
 export const memoryRemedies: Remedies = {

@@ -56,7 +56,7 @@ export function operationCharts({ topology }: System, { key, service }: Operatio
   ].map((chart) => ({ ...chart, scope: key }))
 }
 
-/** Returns the chart that leads those of a service with operations. */
+/** Returns the chart of busy workers by operation, which precedes the service's standard charts. */
 export function compareOperations(system: System, node: ServiceNode): readonly Chart[] {
   const named = namedOperations(system, node)
   if (named.length === 0 || named.length > lineStyles.length) return []

@@ -13,7 +13,7 @@ export interface ObservedData {
   readonly simulated: Figures
   /** The simulated requests so far, without retries. */
   readonly requests: number
-  /** By which ratio each simulated figure exceeds the observed one. NaN if either is missing. */
+  /** The relative difference of each figure: simulated / observed − 1. NaN if either is missing. */
   readonly differences: Figures
   readonly mismatches: readonly Figure[]
   /** `incomplete` means that the run lacks an observed figure, and that the others are close. */
@@ -43,7 +43,7 @@ export function readObserved(world: SystemWorld, { spec, topology }: System, now
     if (!observed) return []
     const { key, operation } = topology.edges[index]!
     const { retries, total } = world.edges[index]!
-    // A default operation has no histogram, but that of all clients describes a single source.
+    // A default operation has no histogram. With a single traffic source, use the histogram of all client requests.
     const latencies =
       world.operations[operation]?.latencies ?? (spec.traffic.length === 1 ? world.health.latencies : undefined)
     const quantile = (fraction: number): Millis => (latencies ? logQuantile(latencies, fraction) : NaN)

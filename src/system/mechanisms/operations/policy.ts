@@ -2,8 +2,9 @@ import type { SystemContext } from '../../model/context.ts'
 import type { OperationPlan } from '../../model/operation-plan.ts'
 import type { SystemWorld } from '../../model/world.ts'
 
-// Decides which calls a request makes when its operation has patterns, probabilities, repeats, stages or a route.
-// A call's `arrivals` stream decides which requests make it. That of a route's first entry also chooses the entry.
+// Decides which calls a request makes when its operation has patterns, probabilities, repeats, stages or a route. Each
+// call's probability is sampled from its own `arrivals` random stream. The route entry is sampled from the stream of
+// the route's first entry.
 
 /** Returns the position of the route entry that a request takes, or −1 if every weight is 0. */
 function chooseRoute({ calls, edges, listed, totalWeight }: OperationPlan, ctx: SystemContext): number {
@@ -17,7 +18,7 @@ function chooseRoute({ calls, edges, listed, totalWeight }: OperationPlan, ctx: 
   return chosen
 }
 
-/** Draws the pattern of a request whose operation has some. Returns the factor on its service time. */
+/** Draws one of the operation's call patterns for a request, and returns that pattern's service time multiplier. */
 export function drawPattern(
   world: SystemWorld,
   row: number,

@@ -10,7 +10,7 @@ export interface OperationState {
   failed: number
   /** Sum over the successful requests. */
   latency: Millis
-  /** Of the admitted requests that have ended. Every checkpoint copies it, so only entry operations have one. */
+  /** The latency histogram of completed requests. Only entry operations have one, to keep checkpoints small. */
   readonly latencies: LogHistogram | undefined
   /** Workers that its requests hold, over all replicas. */
   busy: number

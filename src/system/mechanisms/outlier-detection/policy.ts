@@ -12,7 +12,7 @@ import type { EdgePlan } from '../../model/plan.ts'
 import type { ClientState, SystemWorld } from '../../model/world.ts'
 import type { Outliers, SweepEvent } from './state.ts'
 
-/** Whether a slot has left the endpoints since the caller last looked. As in Envoy, it then loses its history. */
+/** Whether a replica has left the endpoints since the caller's last refresh. As in Envoy, this resets its history. */
 export function isForgotten({ routeChanges }: Outliers, { replicas }: ReplicaPool, slot: number): boolean {
   const { isRouted, routedFrom } = replicas[slot]!
   return !isRouted || routedFrom > routeChanges

@@ -16,11 +16,11 @@ export const planOutliers = (spec: OutlierDetectionSpec): OutlierPlan => ({
   panicThreshold: spec.panicThreshold,
 })
 
-/** What one calling process knows about the replicas that it calls. It has none before its first error. */
+/** The outlier detection state of one calling process. It is created when the process first sees an error. */
 export interface Outliers {
   /** Indexed by the called service's slots. */
   readonly detector: OutlierDetector
-  /** The slots that the load balancer may select, as of this `routeChanges` of the called service. */
+  /** The slots that the load balancer may select. It is recomputed when the called service's `routeChanges` changes. */
   selectable: number[]
   routeChanges: number
   isInPanic: boolean
@@ -33,6 +33,6 @@ export interface Outliers {
 export interface SweepEvent {
   readonly type: 'outlierSweep'
   readonly edge: number
-  /** The calling replica's. */
+  /** The slot of the calling replica. */
   readonly slot: number
 }

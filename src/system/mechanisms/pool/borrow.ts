@@ -19,7 +19,10 @@ const MIN_CLOSING_TIME: Millis = 1
 const slotOf = (world: SystemWorld, call: number, edge: EdgePlan): number =>
   callerSlot(world, edge, world.logicalCalls.caller[call]!)
 
-/** As in HikariCP, callers wait for the connections of a pool that cannot grow. If it has none, each tries to connect. */
+/**
+ * Whether a call may take a permit. As in HikariCP, a pool that the server's connection limit keeps from growing makes
+ * calls wait for its existing connections. If it has no connections at all, up to `size` calls try to connect.
+ */
 const hasFreePermit = ({ idleTo, inUse, isCapped, permits }: ProcessPool, { size }: PoolPlan): boolean =>
   permits < ((isCapped && idleTo.length + inUse) || size)
 
@@ -77,7 +80,10 @@ export function releasePermit(world: SystemWorld, call: number, edge: EdgePlan, 
   grantPermits(world, edge.pool!, slot, ctx)
 }
 
-/** Returns those of the `ready` slots that a call has an idle connection to or can connect to. None means a refusal. */
+/**
+ * Returns the `ready` slots that have an idle pooled connection or can accept a new one. An empty result is counted as
+ * a refused connection.
+ */
 export function filterConnectable(
   world: SystemWorld,
   call: number,
@@ -98,8 +104,8 @@ export function filterConnectable(
 }
 
 /**
- * Gives a call a connection to the replica in slot `target`. Returns false if it reuses one that the server has closed
- * by the time the request arrives, which is so in the last round trip before the caller would learn of that.
+ * Gives a call a connection to the replica in slot `target`. Returns false on a connection reset: the pool reused a
+ * connection within one round trip of the server's idle timeout, before it could learn that the server had closed it.
  */
 export function connect(world: SystemWorld, call: number, edge: EdgePlan, target: number, ctx: SystemContext): boolean {
   const server = world.services[edge.to]!

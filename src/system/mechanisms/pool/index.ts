@@ -49,7 +49,7 @@ function poolCharts({ spec, topology }: System, { key, to }: PoolNode): readonly
   ]
 }
 
-/** Waiting calls are worth mentioning once a replica has as many as it has connections. */
+/** Describes an exhausted pool once the number of waiting calls reaches the pool size, and is at least 10. */
 function describeExhaustion({ plan, world }: Observed, pool: PoolPlan): string | undefined {
   const { processes, waiting } = world.pools[pool.index]!
   if (waiting < Math.max(10, pool.size) || !processes.some(({ permits }) => permits >= pool.size)) return undefined

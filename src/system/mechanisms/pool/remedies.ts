@@ -17,11 +17,11 @@ import {
 } from '../remedy.ts'
 import type { PoolPlan } from './plan.ts'
 
-/** A bulkhead lets one caller occupy this part of the called service's workers. */
+/** The fraction of the called service's workers that a proposed bulkhead lets one calling service occupy. */
 const SERVER_SHARE = 0.75
-/** A pool holds this multiple of the connections that are usually in use. */
+/** A proposed pool size is this multiple of the number of connections that are usually in use. */
 const HEADROOM = 3
-/** Pools may take this part of a connection limit. */
+/** The fraction of a server's connection limit that all proposed pools together may use. */
 const LIMIT_SHARE = 0.9
 /** A release with the default surge runs this multiple of an autoscaler's maximum. */
 const SURGE = 1.25

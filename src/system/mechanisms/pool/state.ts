@@ -15,7 +15,7 @@ export interface ProcessPool {
   /** Calls and transactions that hold a connection or have been promised one. */
   permits: number
   inUse: number
-  /** Whether the server refused its last try to reach its size. */
+  /** Whether the server's connection limit stopped the last attempt to fill the pool to its size. */
   isCapped: boolean
   /** How many connections it has ever opened. */
   opened: number
@@ -27,7 +27,7 @@ export interface ProcessPool {
 }
 
 export interface PoolState {
-  /** By the caller's slot. */
+  /** The pool instance of each calling replica, indexed by slot. */
   readonly processes: readonly ProcessPool[]
   /** The rows of `logicalCalls` that wait for a connection, in one list per slot. */
   readonly waiters: LinkedLists
@@ -39,7 +39,7 @@ export interface PoolState {
 
 /** The connections to one service. */
 export interface ServerState {
-  /** By slot. */
+  /** The number of open connections to each replica, indexed by slot. */
   readonly open: Int32Array
   refused: number
   refusedAt: Millis
@@ -81,7 +81,7 @@ export function countPooled({ processes }: PoolState): { idle: number; inUse: nu
   return sum
 }
 
-/** A refusal is reported for this long. Pools that lack connections try again sooner. */
+/** How long a refused connection is reported. It exceeds the pools' reconnect interval, so the report does not flap. */
 const RECENT: Millis = 2000
 
 export const isRefusing = (server: ServerState | undefined, now: Millis): boolean =>

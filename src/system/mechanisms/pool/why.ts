@@ -20,7 +20,7 @@ export function describeExhaustedPool(
   return `${pool} was exhausted, with ${formatCount(world.pools[index]!.waiting, 'calls')} waiting${spare}.`
 }
 
-/** Says who holds the connections of a service that is at its limit. `holder` is the index of that service. */
+/** Describes which caller holds the most connections to a service at its limit. `holder` is that caller's index. */
 export function describeHolder(world: SystemWorld, plan: Plan, server: number): { text: string; holder?: number } {
   const { spec, title } = plan.services[server]!
   const limit = `${title} was at its limit of ${formatNumber(spec.maxConnections ?? 0)} connections`

@@ -156,7 +156,10 @@ export function oldestStored(broker: Broker): number {
   return oldest
 }
 
-/** Counts the fresh messages that were published before `time`. Each is visited once, so a long backlog costs nothing. */
+/**
+ * Counts the never-delivered messages published before `time`. The `uncounted` cursor visits each message only once
+ * across all calls, so a long backlog is not rescanned.
+ */
 export function countLongWaits(broker: Broker, time: Millis): number {
   const { lists, messages } = broker
   const first = lists.first[FRESH]!
@@ -169,8 +172,8 @@ export function countLongWaits(broker: Broker, time: Millis): number {
 }
 
 /**
- * Counts the delivered messages that were published before `time`. It also counts invisible ones that have had at least
- * `deliveries`, or whose last delivery began at an age above `lastChance`.
+ * Counts the previously delivered messages that were published before `time`. It also counts messages whose latest
+ * delivery failed, if they have had at least `deliveries` deliveries or were older than `lastChance` when it began.
  */
 export function countStuckDelivered(broker: Broker, time: Millis, deliveries: number, lastChance = Infinity): number {
   const { messages } = broker

@@ -20,7 +20,7 @@ import { noteDuration } from './load.ts'
 import { requestPoll } from './publish.ts'
 import { isConsuming, type QueueState } from './state.ts'
 
-// The consumers' side of a queue. A delivery is a row of the request table that nothing waits for except its message.
+// The consumer side of a queue. A delivery is a row of the request table that has no waiting caller.
 
 /** Returns the queue with the oldest message that the service may take now. */
 function chooseQueue({ messaging }: SystemWorld, { consumes }: ServicePlan, ctx: SystemContext): QueuePlan | undefined {
@@ -162,7 +162,7 @@ export function completeDelivery(world: SystemWorld, row: number, outcome: Outco
 /** Returns or dead-letters every message whose visibility timeout has expired. */
 export function expireMessages(world: SystemWorld, queue: QueuePlan, ctx: SystemContext): void {
   const state = world.messaging.queues[queue.index]!
-  // A shorter timeout has replaced this timer.
+  // Ignore a stale timer, which was replaced when the visibility timeout was shortened.
   if (state.timerAt !== ctx.now) return
   state.timerAt = Infinity
   const { broker } = state

@@ -15,7 +15,7 @@ import { isConsuming, type QueueState, storedIn, sumQueues } from './state.ts'
 
 /** A backlog is worth mentioning once its oldest message has waited this long. */
 const LONG_WAIT: Millis = 5000
-/** Expired deliveries are worth mentioning from this ratio of the recent ones. */
+/** Expired deliveries are reported once they are at least this fraction of the recent deliveries. */
 const MIN_EXPIRED_RATIO = 0.2
 
 /** Whether a queue's first message has waited for longer than ordinary queueing explains. */
@@ -46,7 +46,7 @@ export const hidesTooLong = ({ broker, stranded }: QueueState): boolean => stran
 export const repeatRatio = ({ recent: { delivered, repeated } }: QueueState): number =>
   repeated >= 1 ? repeated / delivered : 0
 
-/** Why free capacity does not take a queue's messages, if something other than busy workers prevents it. */
+/** Returns what prevents a queue's messages from being delivered, other than all workers being busy. */
 export function findObstacle(
   world: SystemWorld,
   queue: QueuePlan,

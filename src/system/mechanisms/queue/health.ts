@@ -7,24 +7,27 @@ import { type Broker, countLongWaits, countStuckDelivered, longestWaitIn } from 
 import { measureLoad } from './load.ts'
 import { noActivity, type QueueState, storedIn } from './state.ts'
 
-/** A queue exists to absorb bursts, so no message is overdue sooner. */
+/** The minimum age at which a message is overdue. It is generous because queues are meant to absorb bursts. */
 const MIN_OVERDUE_AGE: Millis = 60_000
 /** A message that has been delivered gets this many more visibility timeouts before it is overdue. */
 const ALLOWED_TIMEOUTS = 3
-/** At most this multiple of the usual age is added, so that a long visibility timeout cannot hide failed deliveries. */
+/** Caps that extension at this multiple of the base overdue age, so a long visibility timeout cannot mask failures. */
 const MAX_EXTENSION = 2
-/** The weight that the latest deliveries keep when another ends. */
+/** The decay factor applied to `QueueState.latest` each time a delivery ends. */
 const FADING = 0.9
-/** The recent outcomes span this many seconds, or mean gaps between messages if that is longer. */
+/** The time constant of `QueueState.recent`: the longer of `seconds` and `gaps` mean inter-arrival times. */
 const SPAN = { seconds: 10, gaps: 5 }
-/** One lost message counts for most of that span. Failed deliveries are repeated, so it takes several of them. */
+/**
+ * Thresholds for the decayed counts. One lost message stays above `MIN_LOST` for most of `SPAN`. `MIN_FAILED` is higher
+ * because failed deliveries are retried.
+ */
 const MIN_LOST = 0.5
 const MIN_FAILED = 3
-/** Well below one half, which is the ratio when every message is delivered twice. */
+/** The failure ratio that degrades a queue. It is well below 0.5, the ratio if every message needs two deliveries. */
 const MIN_FAILED_RATIO = 0.25
-/** The faded count of three failures in a row is just above this. */
+/** Three consecutive failures give a decayed count of 2.71, just above this threshold. */
 const MIN_LATEST_FAILED = 2.5
-/** The rate at which a backlog drains is judged after this wait, which is the shortest span of the recent outcomes. */
+/** A backlog's drain rate is assessed only after a message has waited this long, which matches `SPAN.seconds`. */
 const MIN_BACKLOG_WAIT: Millis = 10_000
 
 const spanOf = ({ published }: Broker, now: Millis): number =>
@@ -74,7 +77,7 @@ function fallsBehind({ broker, recent }: QueueState, plan: Plan, queue: QueuePla
   return longestWaitIn(broker, now) > usualWait && broker.waiting * 1000 > perSecond * overdueAge(plan, queue, false)
 }
 
-/** Whether an overload has lasted too long to be a burst, and messages wait for longer than they take. */
+/** Whether an overload has lasted too long to be a burst, and the queueing delay exceeds the processing time. */
 function fallsBehindForGood(state: QueueState, plan: Plan, queue: QueuePlan, now: Millis): boolean {
   const { usual } = operationLatency(plan, queue.operation)
   return (
@@ -96,7 +99,7 @@ export function measureQueue(world: SystemWorld, plan: Plan, queue: QueuePlan, n
   const { broker, recent } = state
   state.lastSecond = state.thisSecond
   state.thisSecond = noActivity()
-  // A failed message is excused for a while, unless it has no delivery left or the next one would probably fail too.
+  // A failed message is overdue immediately if it has no deliveries left or its redelivery would probably fail too.
   const hopelessAfter = failsMostly(state) ? 1 : (queue.spec.maxDeliveries ?? Infinity)
   const limit = overdueAge(plan, queue, true)
   const longWaits = countLongWaits(broker, now - overdueAge(plan, queue, false))

@@ -4,13 +4,13 @@ import type { Plan, QueuePlan } from '../../model/plan.ts'
 import type { SystemWorld } from '../../model/world.ts'
 import { isConsuming, type QueueState } from './state.ts'
 
-// Compares a queue's arrivals with its consumer's capacity. Measured values count only as far as chance cannot explain
-// them, because a queue of long jobs has few samples and a long backlog now and then even at a modest load.
+// Compares a queue's arrival rate with its consumer's capacity. Measurements are reduced to lower confidence bounds,
+// because a queue of long jobs yields few samples and occasionally has a long backlog even at moderate load.
 
 /** The estimates cover about this many deliveries, and the rate of arrivals at least this many seconds. */
 const SAMPLE = 100
 const MIN_SECONDS = 30
-/** Standard errors that are taken off a measured value. */
+/** The number of standard errors subtracted from a measurement to obtain its lower confidence bound. */
 const NOISE = 2
 
 export function noteDuration({ durations }: QueueState, took: Millis): void {
@@ -27,7 +27,10 @@ function leastDuration({ durations: { count, squares, sum } }: QueueState, servi
   return Math.max(serviceTime, mean - NOISE * Math.sqrt(Math.max(0, squares / count - mean * mean) / (count - 1)))
 }
 
-/** The deliveries that could run at once. While messages wait, all that can are running, but an autoscaler can add more. */
+/**
+ * Estimates the maximum number of concurrent deliveries. A consumer with a backlog is saturated, so this scales the
+ * running deliveries up to the maximum replica count, and caps the result at the number of partitions.
+ */
 function maxConcurrency(world: SystemWorld, plan: Plan, { consumer, index, spec }: QueuePlan): number {
   const { pool, workload } = world.services[consumer]!
   const most = Math.max(workload.desired, plan.services[consumer]!.spec.autoscaler?.max ?? 0)
@@ -35,7 +38,7 @@ function maxConcurrency(world: SystemWorld, plan: Plan, { consumer, index, spec 
   return Math.min(spec.partitions ?? Infinity, growth * Math.max(1, world.messaging.queues[index]!.running))
 }
 
-/** Counts the second that has just ended, if the queue was overloaded in it. */
+/** Updates the estimated arrival rate and the count of consecutive seconds in which it exceeded the capacity. */
 export function measureLoad(world: SystemWorld, plan: Plan, queue: QueuePlan): void {
   const state = world.messaging.queues[queue.index]!
   const { broker, lastSecond, produced } = state

@@ -9,8 +9,8 @@ import { storedIn, sumQueues } from './state.ts'
 // The producers' side of a queue.
 
 /**
- * Lets a service's free workers look for messages. That is an event of its own, so a worker is free by then, and a request
- * that was waiting for it goes first.
+ * Schedules a poll for messages by a service's free workers. The poll is a separate event, so that a finishing worker
+ * has been released by then and queued requests take priority over messages.
  */
 export function requestPoll({ messaging }: SystemWorld, service: number, ctx: SystemContext): void {
   if (messaging.isPolling[service] === 1) return

@@ -3,7 +3,7 @@ import type { Replica } from '../../model/controllers/pool.ts'
 import type { Status } from '../../model/machines/status.ts'
 import { type Broker, createBroker } from './broker.ts'
 
-/** Outcomes of the last seconds, or of the last few messages if they are rare. Older ones fade. */
+/** Exponentially decaying counts that cover the last seconds, or the last few messages if messages are infrequent. */
 interface Outcomes {
   /** Messages that were processed, and those that were dead-lettered or came from outside and were rejected. */
   processed: number
@@ -24,7 +24,7 @@ interface Outcomes {
 interface Activity {
   published: number
   delivered: number
-  /** By service. */
+  /** The number of messages published, keyed by the index of the producing service. */
   readonly byProducer: Record<number, number>
 }
 
@@ -38,7 +38,7 @@ export interface QueueState {
   generation: number
   /** Deliveries that hold a worker, including expired ones. */
   running: number
-  /** Messages. */
+  /** Message counts over the whole run, by outcome. */
   rejected: number
   processed: number
   deadLettered: number
@@ -47,29 +47,32 @@ export interface QueueState {
   /** Sum of the ages at which messages were processed, and the number of those that were overdue by then. */
   latency: Millis
   late: number
-  /** Deliveries: those after a message's first, and those that succeeded after another had. */
+  /** `redelivered` counts deliveries after a message's first, and `duplicates` counts successes after its first. */
   redelivered: number
   duplicates: number
   /** Deliveries whose process ended before they did. */
   killed: number
   /** Whether the latest delivery that failed was killed. */
   wasLastKilled: boolean
-  /** Durations of the latest deliveries: their faded count, sum and sum of squares. */
+  /** The exponentially weighted count, sum and sum of squares of delivery durations. */
   readonly durations: { count: number; sum: number; squares: number }
-  /** The messages that services published lately, and the seconds that this covers. Both fade. */
+  /** Decaying sums of messages published by services and of elapsed seconds. Their ratio estimates the publish rate. */
   readonly produced: { count: number; seconds: number }
   /** For how many consecutive seconds messages have waited while more arrived than the consumer can process. */
   overloadedSeconds: number
-  /** The running deliveries of each dead-lettered message that none has completed yet, by its row and generation. */
+  /**
+   * For each dead-lettered message without a successful delivery, the number of its deliveries that are still running.
+   * The key is the message's row and generation.
+   */
   readonly unfinished: Record<string, number>
   readonly recent: Outcomes
-  /** The latest deliveries that ended, and those that failed. They fade by count, so a rare message weighs the same. */
+  /** Counts of ended and failed deliveries. They decay per delivery, so they do not depend on the message rate. */
   readonly latest: { ended: number; failed: number }
   thisSecond: Activity
   lastSecond: Activity
-  /** Updated every second. */
+  /** The number of stored messages that are overdue, updated every second. */
   overdue: number
-  /** Stored messages that are overdue or are bound to be: hidden for too long, or in a backlog that grows for good. */
+  /** Stored messages that are or will become overdue: invisible for too long, or in a backlog that keeps growing. */
   stranded: number
   status: Status
   lastProcessedAt: Millis

@@ -26,7 +26,7 @@ export function operationAllows(state: OperationState, operation: OperationPlan,
   return false
 }
 
-/** Credits the time so far at the old rate. */
+/** Refills the token bucket up to `now` at the old rate before the new settings apply. */
 export function reconfigureLimiter({ bucket }: Limited, before: Limit, after: Limit, now: Millis): void {
   if (bucket && before.limiter && after.limiter) tokenBucket.reconfigure(before.limiter, after.limiter, bucket, now)
 }

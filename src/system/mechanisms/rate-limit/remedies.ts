@@ -12,9 +12,9 @@ import {
   tidy,
 } from '../remedy.ts'
 
-/** A limit admits this part of the capacity, which keeps the queue short. */
+/** A proposed rate limit admits this fraction of the service's capacity, which keeps its queue short. */
 const UTILISATION = 0.85
-/** One operation may hold this part of its service's workers. */
+/** The fraction of its service's workers that an operation may occupy under a proposed rate limit. */
 const OPERATION_SHARE = 0.5
 
 function limitOperations({ healthy, incident, plan }: RemedyEvidence, service: ServicePlan): Proposals {

@@ -17,7 +17,7 @@ import {
 
 /** Added capacity is planned for this utilisation. */
 const UTILISATION = 0.8
-/** More than this multiple of the present capacity is no realistic advice. */
+/** Remedies never propose more than this multiple of the current capacity. */
 const MAX_GROWTH = 10
 
 const REDUNDANCY =
@@ -28,7 +28,7 @@ const slowdownOf = ({ faultsOf }: RemedyEvidence, service: ServicePlan): number 
 
 function addReplicas({ plan }: RemedyEvidence, service: ServicePlan, replicas: number, reason: string): Remedy {
   const { name, spec } = service
-  // The autoscaler keeps its room above the minimum.
+  // Raise the autoscaler's maximum along with its minimum, to preserve its scaling headroom.
   const bounds = spec.autoscaler && {
     [`${name}.autoscaler.min`]: replicas,
     [`${name}.autoscaler.max`]: Math.max(
@@ -36,7 +36,8 @@ function addReplicas({ plan }: RemedyEvidence, service: ServicePlan, replicas: n
       replicas + Math.max(1, spec.autoscaler.max - spec.autoscaler.min),
     ),
   }
-  // Workers beyond the number of partitions would stay idle. With one fewer, the partitions still have an effect.
+  // Workers beyond the number of partitions would stay idle, so raise the partitions too. Use one fewer than the
+  // workers to avoid the warning that `partitions` has no effect.
   const workers = hasWorkerLimit(service) ? replicas * service.workers - 1 : 0
   const partitioned = service.consumes
     .map((index) => plan.queues[index]!)
@@ -66,7 +67,7 @@ function enlarge(service: ServicePlan, growth: number, reason: string): Remedy {
   }
 }
 
-/** The workers that the peak demand holds while the services that it calls are as slow as in the incident. */
+/** Estimates the workers needed for the peak demand (Little's law), with dependencies as slow as in the incident. */
 function neededWorkers(evidence: RemedyEvidence, service: ServicePlan): number {
   const { healthy, incident, plan } = evidence
   const delays = service.edges.map((index) => {

@@ -119,7 +119,7 @@ function keepsBackoff({ backoff, retries }: RetryPolicy, format: string): boolea
   return backoff.low === 0 && totalBackoff(exported, retries) === totalBackoff(backoff, retries)
 }
 
-/** Lists what a proxy's export loses about the choice of a replica and about the service's other callers. */
+/** Lists where an exported proxy configuration differs from the simulation in load balancing and in its scope. */
 export function routingLimitations(plan: Plan, edge: Edge, format: string): readonly string[] {
   const { spec } = plan
   const { balancePer, balancer }: Client = edgeSpec(spec, edge)

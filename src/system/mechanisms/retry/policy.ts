@@ -5,7 +5,7 @@ import type { SystemContext } from '../../model/context.ts'
 import type { EdgePlan } from '../../model/plan.ts'
 import type { ClientState } from '../../model/world.ts'
 
-/** Returned by `planRetry` when the call has failed for good. */
+/** Returned by `planRetry` when the call will not be retried. */
 export const NO_RETRY = -1
 
 /**

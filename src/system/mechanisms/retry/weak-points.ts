@@ -7,7 +7,10 @@ import { linkName } from '../names.ts'
 /** Retries that multiply a call's attempts by less than this are not reported. */
 const MIN_AMPLIFICATION = 1.5
 
-/** Returns the median of an edge's attempts while they are often retries, as a multiple of the baseline's, or 0. */
+/**
+ * Returns the retry amplification of an edge: its median attempts per sampling interval, divided by the baseline's
+ * mean. Only intervals in which over a quarter of the attempts are retries count. Without any, the result is 0.
+ */
 function measureAmplification({ key }: EdgePlan, run: Curves, baseline: Curves): number {
   const retries = increases(run(`${key}.retries`))
   const attempts = increases(run(`${key}.requests`))

@@ -77,7 +77,7 @@ export function armWaitLimit(world: SystemWorld, service: ServicePlan, slot: num
 /** Rejects the requests that have waited too long, whether or not a worker is free. */
 export function enforceWaitLimit(world: SystemWorld, service: ServicePlan, slot: number, ctx: SystemContext): void {
   const { waitLimitAt } = world.services[service.index]!
-  // A shorter target has replaced this timer.
+  // Ignore a stale timer, which was replaced when the target was lowered.
   if (waitLimitAt[slot] !== ctx.now) return
   waitLimitAt[slot] = Infinity
   shedQueued(world, service.firstSlot + slot, ctx)

@@ -14,9 +14,11 @@ import {
   tidyCount,
 } from '../remedy.ts'
 
-/** A queue may take this part of the shortest timeout, so that an admitted request still succeeds. */
+/**
+ * The queueing delay may be this fraction of the callers' shortest timeout, so that admitted requests still succeed.
+ */
 const WAIT_RATIO = 0.4
-/** Without a timeout, it may take this many service times. */
+/** If no caller has a timeout, the queueing delay may be this many service times. */
 const SERVICE_TIMES = 10
 
 const acceptableWait = (evidence: RemedyEvidence, service: ServicePlan): Millis => {

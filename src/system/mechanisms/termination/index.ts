@@ -21,7 +21,7 @@ function describeRefusals({ world }: Observed, service: ServicePlan): string | u
   return `${subject(closed.length)} that stopped, because removing an endpoint takes ${delay}.`
 }
 
-/** The gaps between a replica's process and the callers' view of it. */
+/** Reports the periods during startup and shutdown in which callers route to a replica that is not listening. */
 export const termination: ServiceMechanism = {
   isIn: ({ endpointDelay, startupProbe, terminationGracePeriod }) =>
     startupProbe === false || (endpointDelay ?? terminationGracePeriod) !== undefined,

@@ -13,7 +13,10 @@ export interface IdleTransactions {
   readonly awaited: EdgePlan
 }
 
-/** Finds such transactions if they hold at least half of a call's pool, or without one, of the server's connections. */
+/**
+ * Finds idle transactions that hold at least half of the in-use connections of a call's pool. Without a pool, they are
+ * compared with the server's open connections.
+ */
 export function findIdleTransactions(
   world: SystemWorld,
   plan: Plan,

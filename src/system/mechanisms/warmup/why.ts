@@ -16,7 +16,7 @@ export function describeWarmup(world: SystemWorld, service: ServicePlan, now: Mi
     : `warming up in ${warming} of ${formatCount(serving, 'replicas')}, and ${factor}× slower than usual there`
 }
 
-/** Returns a warming pod, unless the service's load of the last second would have been too high for warm replicas too. */
+/** Returns a pod that is warming up, provided that warm replicas could have handled the last second's load. */
 export function blameWarmup(world: SystemWorld, plan: Plan, index: number, now: Millis): Pod | undefined {
   const service = plan.services[index]!
   const [pod] = service.warmup ? listWarming(world, service, now) : []
