@@ -45,7 +45,7 @@ function unsentSeries({ topology }: System, node: ServiceNode): readonly Series[
     )
 }
 
-/** The mean of each second's successes. The chart has the key of its probe. */
+/** Creates a chart of the mean latency of each second's successes. `key` identifies both the chart and its probe. */
 const meanLatencyChart = (key: string, title: string, marks: Chart['marks'] = []): Chart =>
   lines(key, title, 'ms', 'No attempt succeeded in the last second.', [series(key, 'mean', 'solid')], {
     floor: 10,

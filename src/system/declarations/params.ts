@@ -97,7 +97,7 @@ function createParam(system: System, setting: SpecSetting): Param {
     case 'switch':
       return { ...common, kind: 'switch', default: value === true }
     case 'choice': {
-      // The backlog metric has other settings, so only the text can choose it.
+      // The backlog metric needs a different set of parameters, so it can be selected only in the YAML.
       const options = Object.fromEntries(Object.entries(field.options).filter(([option]) => option !== 'backlog'))
       return { ...choice(String(value), label, help, options, { as: 'menu' }), ...common }
     }
