@@ -5,7 +5,7 @@ import { expectedLatencies } from '../model/expected.ts'
 import type { Plan } from '../model/plan.ts'
 import { CLIENTS, type Edge, edgeSpec } from '../model/topology.ts'
 
-/** The replicas that a service starts with. An autoscaler keeps the load of each near its value at this count. */
+/** The initial replica count, used to size exports. An autoscaler keeps the load per replica near its initial value. */
 export const replicasOf = ({ autoscaler, replicas }: ServiceSpec): number =>
   autoscaler ? Math.min(autoscaler.max, Math.max(1, autoscaler.min, replicas)) : replicas
 

@@ -33,7 +33,10 @@ function listNeighbours({ edges }: Plan, edge: Edge): Readonly<Record<'own' | 'f
   }
 }
 
-/** The operations whose paths tell a call apart: its own, or else the others that its caller requests. */
+/**
+ * Lists the operations whose paths a route needs to identify a call: the called operation or, for a call to the default
+ * operation, the named operations that the same caller requests and that the route must exclude.
+ */
 function listMatched(plan: Plan, edge: Edge): readonly OperationSpec[] {
   const edges = operationOf(plan, edge) ? [edge] : listNeighbours(plan, edge).own
   return [...new Set(edges.flatMap((each) => operationOf(plan, each) ?? []))]
@@ -46,7 +49,10 @@ export function clusterScopeOf(plan: Plan, edge: Edge): Pick<Cluster, 'caller' |
   return { caller: foreign[0] && callerOf(plan, edge), connectTimeout: Math.max(...timeouts) }
 }
 
-/** Limits a route to the requests of one call. Clients have no label, and a default operation has no path. */
+/**
+ * Builds the match rules that limit a proxy route to one call. External clients have no workload label and a default
+ * operation has no path, so those are matched by excluding the other callers or operations.
+ */
 export function routeScopeOf(plan: Plan, edge: Edge): Pick<RetryPolicy, 'match' | 'except'> {
   const { foreign } = listNeighbours(plan, edge)
   const caller = callerOf(plan, edge)

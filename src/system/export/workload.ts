@@ -174,7 +174,7 @@ function listExpressed({ guessed, service }: ExportedWorkload, format: string): 
   ]
 }
 
-/** An autoscaler that follows a backlog exports itself, for KEDA. */
+/** Whether to export an HPA. A backlog autoscaler is exported separately, as a KEDA ScaledObject. */
 const hasHpa = ({ autoscaler }: ServiceSpec): boolean => autoscaler !== undefined && autoscaler.metric !== 'backlog'
 
 /** Exports a service's Deployment, and its autoscaler if it has one. */
