@@ -50,7 +50,7 @@ export function setProducer(
   })
 }
 
-/** An autoscaler goes with the last backlog that it follows. */
+/** Removes a service's backlog autoscaler if the service no longer consumes any queue. */
 function removeIdleAutoscaler({ contents }: Document, consumer: string): void {
   const service = find(contents, ['services', consumer])
   const consumes = pairsOf(find(contents, ['queues'])).some(

@@ -81,7 +81,7 @@ export function edit(text: string, change: (document: Document) => void): string
 const isPlain = (value: Value): value is string | number | boolean =>
   typeof value !== 'object' && /^[\w.%-]+$/.test(String(value)) && parseDocument(String(value)).toJS() === value
 
-/** The comment with which release 0.3 marked a guessed value. It stops being true when the value is set. */
+/** Matches the YAML comment with which release 0.3 marked a guessed value. It is removed when the value is set. */
 const PLACEHOLDER_COMMENT = /^( \})? # placeholder(?:, assumed entry point)?(?=\n|$)/
 
 /** Records that a setting of a mapping is no longer guessed. */
@@ -91,7 +91,10 @@ export function forgetGuess(map: unknown, key: string): void {
   if (pairsOf(guessed).length === 0) deletePair(map, 'guessed')
 }
 
-/** Sets values, which are then no longer guessed. Replacing only plain scalars leaves the rest of the text as it is. */
+/**
+ * Sets values and clears their `guessed` marks. If every change replaces a plain scalar, the text is patched in place
+ * and keeps its formatting.
+ */
 export function setValues(text: string, changes: readonly (readonly [path: Path, value: Value])[]): string {
   if (changes.length === 0) return text
   const parsed = parseDocument(text)
@@ -220,7 +223,7 @@ function removeStaleFaults(document: Document): void {
   })
 }
 
-/** Removes a setting or mechanism. The scheduled flushes of a cache go with it. */
+/** Removes a setting or mechanism. Removing a cache also removes its scheduled `flush` faults. */
 export function removeValue(text: string, path: Path): string {
   return edit(text, (document) => {
     const parent = find(document.contents, path.slice(0, -1))
@@ -248,7 +251,7 @@ export function replaceName(nodes: readonly unknown[], from: string, to: string)
   for (const node of nodes) if (isScalar(node) && textOf(node) === from) Object.assign(node, { value: to, source: to })
 }
 
-/** Gives a node's position to its new name, in place of any that a removed node has left there. */
+/** Renames a node's entry in `positions`, replacing any stale entry that already has the new name. */
 export function renamePosition({ contents }: Document, from: string, to: string): void {
   const positions = find(contents, ['positions'])
   if (from !== to) deletePair(positions, to)

@@ -51,7 +51,7 @@ export function listGuesses(text: string): readonly Guess[] {
   })
 }
 
-/** A system with the user's values, or what is wrong with them and the `id` of the guess, if one is to blame. */
+/** The YAML with the user's values applied, or an error message with the `id` of the invalid entry, if known. */
 export type SettledGuesses = { readonly text: string } | { readonly failed: string; readonly id?: string }
 
 /** Replaces guesses with what the user has entered for their `id`. Entering the same value confirms it. */

@@ -10,7 +10,10 @@ const DATABASE = anyWord(
   '[a-z]*db database postgres(?:ql)? postgis mysql mssql sqlserver mongo cassandra elasticsearch opensearch clickhouse',
 )
 
-/** Returns each service's kind. If undeclared, a cache server is a cache, and one without calls is what its name says. */
+/**
+ * Returns each service's kind. Without a declared `kind`, a cache server is a cache, and the kind of a service that
+ * makes no calls is inferred from its name and label.
+ */
 export function inferKinds({ services }: SystemSpec): readonly ServiceKind[] {
   const callsOf = (service: SystemSpec['services'][number]) =>
     [service, ...(service.operations ?? [])].flatMap(({ calls }) => calls)

@@ -8,7 +8,7 @@ export const MAX_EDGES = 500
 export const MAX_OPERATIONS = 500
 /** Times that one request makes the same call. */
 export const MAX_REPEAT = 1000
-/** Per operation. Each request searches them in order. */
+/** The maximum number of call patterns per operation. Each request selects one by linear search. */
 export const MAX_PATTERNS = 100
 /** Each operation that receives traffic keeps a histogram of 10 kB. */
 export const MAX_SOURCES = 100
@@ -33,7 +33,7 @@ export const MAX_POOL_SIZE = 1000
 export const MAX_QUEUES = 50
 /** Messages that all queues together can hold. Every checkpoint copies them. */
 export const MAX_MESSAGES = 250_000
-/** Per traffic source, also during a spike. Each client is a pending event. */
+/** Closed-loop clients per traffic source, even during a spike. Each client keeps an event in the event queue. */
 export const MAX_CLIENTS = 100_000
-/** Of a node's position, in pixels. A fitted graph that is any larger would show nothing. */
+/** The largest absolute coordinate of a node, in pixels. A larger graph would be unreadable when zoomed to fit. */
 export const MAX_COORDINATE = 50_000

@@ -8,7 +8,7 @@ import { poolSection } from './pool-fields.ts'
 import { readValue } from './values.ts'
 import { toYamlValue } from './write.ts'
 
-/** The mappings from names to parts with settings. Their own order has a meaning, so it stays. */
+/** The keys whose values map names to sections. The order of their entries is significant and is preserved. */
 const lists: Readonly<Record<string, Section>> = {
   services: serviceSection,
   queues: queueSection,
@@ -18,7 +18,7 @@ const lists: Readonly<Record<string, Section>> = {
   operations: operationSection,
 }
 
-/** Whether a part has a line for each of its keys. */
+/** Whether a section is written in YAML block style, with one key per line. */
 const isBlock = (section: Section): boolean => [serviceSection, queueSection, operationSection].includes(section)
 
 function normalizeList(pair: Pair): void {
@@ -62,7 +62,7 @@ export const normalizeSystem = (text: string): string =>
     visit(document, {
       Scalar: (_, node) => void (typeof node.value === 'string' && Object.assign(node, { type: undefined })),
     })
-    // An edit turns a list of calls into a mapping.
+    // Convert every list of calls to a mapping. Edits do the same, so a mix of styles would reveal the edited calls.
     for (const { list, operation, service } of listCallNodes(document))
       mapAt(document, ['services', service, ...(operation === undefined ? [] : ['operations', operation]), list])
     const { contents } = document

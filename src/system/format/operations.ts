@@ -84,8 +84,9 @@ export const callsOfOperation = (operation: Operation): readonly LocatedCall[] =
 export const callsOf = (service: ServiceSpec): readonly LocatedCall[] => operationsOf(service).flatMap(callsOfOperation)
 
 /**
- * Returns the positions of an operation's `calls`, without its route, in the groups that a request makes one after another.
- * Without `parallel`, each call is a group. So is a call with a `batch`, which follows the others of its stage.
+ * Groups the positions of an operation's `calls`, excluding its route, into stages that run one after another. Without
+ * `parallel`, each call is its own group. A call with `batch` also gets its own group, after the other calls of its
+ * stage.
  */
 export function listStages({ calls, parallel }: Pick<Operation, 'calls' | 'parallel'>): readonly (readonly number[])[] {
   const stages = new Map<number, number[]>()
@@ -117,7 +118,7 @@ export function lookupOf({ cache, counts, probability, repeat, weight }: CallSpe
   }
 }
 
-/** Lists the lookups of some calls' cache servers. The key of each is that of the cache. */
+/** Lists the cache server lookups that these calls make. A lookup's key is `<call key>.cache`. */
 export const listLookups = (calls: readonly LocatedCall[]): readonly LocatedCall[] =>
   calls.flatMap(({ call, key, operation }) => {
     const lookup = lookupOf(call)
@@ -148,7 +149,7 @@ export const usualRepeats = ({ counts, repeat }: CallSpec): number =>
 
 export const mostRepeats = ({ counts, repeat }: CallSpec): number => repeat * Math.max(1, ...(counts?.byPattern ?? []))
 
-/** How many times in a row a request waits for a call that it makes `repeats` times. */
+/** Returns the number of sequential rounds needed to make a call `repeats` times, given batching and parallelism. */
 export const countRounds = ({ batch }: CallSpec, parallel: boolean, repeats: number): number =>
   batch !== undefined && batch > 1 ? Math.ceil(repeats / batch) : parallel && batch === undefined ? 1 : repeats
 

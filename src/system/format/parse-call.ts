@@ -13,7 +13,7 @@ import type { Entry, Mapping, SpecReader } from './reader.ts'
 import type { CallSpec } from './types.ts'
 import { quote } from './values.ts'
 
-/** A call with the positions that checks across services report. */
+/** A parsed call with its source locations, for errors found by cross-service validation. */
 export interface ParsedCall {
   readonly spec: CallSpec
   readonly entry: Entry

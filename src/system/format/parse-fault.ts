@@ -93,7 +93,7 @@ function findQueue(
   return name === undefined ? [] : [name]
 }
 
-/** Finds the traffic sources that a spike multiplies. If they are all of them, it is a spike of all traffic. */
+/** Returns the keys of the traffic sources that a spike multiplies. An empty list stands for all traffic. */
 function findSources(
   reader: SpecReader,
   entry: Entry,

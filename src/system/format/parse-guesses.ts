@@ -22,7 +22,7 @@ export function isCommentedGuess(owner: unknown, key: string, node: unknown): bo
   return /^ placeholder(?:, assumed entry point)?$/.test(comment ?? '')
 }
 
-/** Sets a mapping's `guessed` to the keys that still have the value that the text records for them, if there are any. */
+/** Sets a mapping's `guessed` to the keys whose value still equals the recorded guess. Omits it if there are none. */
 export function readGuesses(reader: SpecReader, owner: Entry, { fields }: Section, mapping: Mapping): void {
   const { entries, values } = mapping
   const declared = entries.get('guessed')

@@ -10,18 +10,18 @@ import type { Entry, Mapping, SpecReader } from './reader.ts'
 import type { OperationSpec, ServiceSpec } from './types.ts'
 import { quote } from './values.ts'
 
-/** An operation with the positions that checks across services report. */
+/** A parsed operation with its source locations, for errors found by cross-service validation. */
 export interface ParsedOperation {
   readonly key: string
   readonly entry: Entry
   readonly calls: readonly ParsedCall[]
-  /** The key of each is the name of a queue. */
+  /** The items of `publishes`. Each entry's `key` is the name of a queue. */
   readonly publishes: readonly Entry[]
 }
 
 type Timing = Pick<ServiceSpec, 'serviceTime' | 'cpuTime' | 'distribution'>
 
-/** Reports declared timings of a service or operation that contradict its others. */
+/** Reports a `cpuTime` above `serviceTime`, and a `variation` that the distribution does not use. */
 export function checkTiming(reader: SpecReader, timing: Timing, entries: Mapping['entries']): void {
   const { cpuTime = 0, distribution, serviceTime } = timing
   const cpu = entries.get('cpuTime')

@@ -11,7 +11,7 @@ import type { Entry, Mapping, SpecReader } from './reader.ts'
 import type { OperationSpec, ServiceSpec } from './types.ts'
 import { quote } from './values.ts'
 
-/** A service with the positions that checks across services report. */
+/** A parsed service with its source locations, for errors found by cross-service validation. */
 export interface ParsedService {
   readonly spec: ServiceSpec
   readonly entry: Entry

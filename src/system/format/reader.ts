@@ -25,7 +25,10 @@ export interface Mapping {
 /** Further problems are usually consequences of the first ones. */
 const MAX_DIAGNOSTICS = 20
 
-/** Above what the other limits allow. Aliases of services and operations multiply before those limits are checked. */
+/**
+ * Bounds the parser's work. YAML aliases can multiply the number of mappings before the size limits are checked. The
+ * value is above what those limits allow.
+ */
 const MAX_SECTIONS = 10_000
 
 class TooManyProblems extends Error {}
@@ -33,7 +36,7 @@ class TooManyProblems extends Error {}
 const offsetOf = (node: unknown, fallback: number): number => (isNode(node) ? node.range?.[0] : undefined) ?? fallback
 const isEmpty = (node: unknown): boolean => node === null || (isScalar(node) && node.value === null)
 
-/** Names the quotes around a number or a switch if they are all that is wrong with it. */
+/** Returns a specific error message if a number or boolean is invalid only because it is quoted. */
 function describeQuotes(field: Section['fields'][string], node: unknown): string | undefined {
   const text = isScalar(node) ? node.value : undefined
   if (typeof text !== 'string' || !/^(?:true|false|(?:0|[1-9]\d*)(?:\.\d+)?)$/.test(text)) return undefined
@@ -58,7 +61,7 @@ export class SpecReader {
   readonly #found: SpecDiagnostic[] = []
   readonly #lines = new LineCounter()
   readonly #targets = new Map<unknown, unknown>()
-  /** The names of the declared queues, to explain a reference that takes one for a service. */
+  /** The names of the declared queues, for a specific error when a queue is named where a service is expected. */
   queueNames: readonly string[] = []
   #sections = 0
   #document: Document | undefined
@@ -79,7 +82,7 @@ export class SpecReader {
     if (this.#found.length >= MAX_DIAGNOSTICS) throw new TooManyProblems()
   }
 
-  /** Runs `read` until it has reported as many problems as are kept. Returns undefined if it was stopped. */
+  /** Runs `read`. Returns undefined if it was aborted by `MAX_DIAGNOSTICS` or `MAX_SECTIONS`. */
   untilFull<T>(read: () => T): T | undefined {
     try {
       return read()

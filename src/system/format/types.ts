@@ -76,7 +76,7 @@ export interface CallSpec extends ClientSpec {
   /** The ratio of requests that make the call, and how often each of those makes it. */
   readonly probability: number
   readonly repeat: number
-  /** Multiplies `repeat` by a number that depends on the request's pattern. */
+  /** Per-pattern multipliers of `repeat`. Each request uses the one for its call pattern. */
   readonly counts?: CallCounts | undefined
   /** How many of the repeats are made at once. Absent means all with `parallel`, and otherwise one. */
   readonly batch?: number
@@ -91,9 +91,9 @@ export interface CallSpec extends ClientSpec {
 }
 
 export interface CallCounts {
-  /** In the order of the caller's `patterns`. */
+  /** The call count for each pattern, in the order of the caller's `patterns`. */
   readonly byPattern: readonly number[]
-  /** Over all requests. */
+  /** The mean call count over all requests. */
   readonly mean: number
   /** The ratio of requests with a count above 0. */
   readonly share: number
@@ -161,7 +161,7 @@ export interface ServiceSpec extends Guessable {
   readonly cpuTime?: Millis
   /** The CPU limit of a replica. Absent means one core per worker. */
   readonly cores?: number
-  /** The cores per replica that are 100% to the autoscaler. Absent means `cores`. */
+  /** The CPU request per replica, in cores. The autoscaler measures utilisation against it. Absent means `cores`. */
   readonly cpuRequest?: number
   readonly errorRate: number
   readonly parallel: boolean
@@ -189,7 +189,7 @@ export interface ServiceSpec extends Guessable {
   readonly rollingUpdate?: RollingUpdateSpec
   /** The keys, such as `rateLimit.burst`, that are not declared and follow other settings. */
   readonly derived?: readonly string[]
-  /** Of the default operation, in declaration order, which is the order of sequential calls. Route entries come last. */
+  /** The default operation's calls in declaration order, which sequential calls follow. Route entries come last. */
   readonly calls: readonly CallSpec[]
   /** The ratio of requests that follow each pattern of calls. Absent if there are none. */
   readonly patterns?: readonly number[]
@@ -307,7 +307,7 @@ export interface FaultSpec {
   readonly service?: string
   /** Limits the fault to one of the service's operations. */
   readonly operation?: string
-  /** The keys of the services, operations, calls or traffic sources whose act it is. Empty for a spike of all traffic. */
+  /** The keys of the affected services, operations, calls, queues or sources. Empty for a spike of all traffic. */
   readonly targets: readonly string[]
   /** The called service, for `cut` and `flush`. */
   readonly callee?: string

@@ -19,7 +19,7 @@ export interface Inbound {
   readonly latestCancel: Millis
 }
 
-/** What a traffic source has before it sends its own requests. */
+/** Returns the `Inbound` of a traffic source, which has no caller to set a deadline or cancel its requests. */
 export const inboundOfClients = (rate: number): Inbound => ({
   isReached: true,
   getsRequests: true,

@@ -27,7 +27,7 @@ import { checkService } from './service.ts'
 
 /** A valid setting that cannot have an effect. Its message names the service, call or traffic source. */
 export interface SpecWarning extends SpecDiagnostic {
-  /** The selection that shows the setting, if one does. */
+  /** The scope (service, call, queue or traffic) to select in the UI to show the setting, if there is one. */
   readonly scope: string | undefined
 }
 
