@@ -21,7 +21,7 @@ export interface Incident {
   readonly evidence: ProbeSamples
 }
 
-/** The start and the end of the trigger. One that happens only once acts until the end of the run. */
+/** Returns the trigger's start and end times. A one-off trigger, such as a release, lasts until the end of the run. */
 export function periodOf({ spec, until }: Pick<Incident, 'spec' | 'until'>): readonly [Millis, Millis] {
   const { at, for: duration = Infinity } = spec.faults[0]!
   return [at, Math.min(until, at + duration)]
@@ -40,7 +40,10 @@ export function compare(incident: Incident, scope: string): Comparison {
 export const symptomsAt = (incident: Incident, scope: string): readonly string[] =>
   listSymptoms(compare(incident, scope), queueNames(incident.spec).includes(scope))
 
-/** Whether the trigger shows where it starts. Releases are events, and the other kinds change a figure at once. */
+/**
+ * Whether the trigger is visible in its target's metrics. Only slowdowns and errors need checking: releases appear on
+ * the timeline, and the other kinds change a metric immediately.
+ */
 export function isTriggerVisible(incident: Incident, { kind, target }: Trigger): boolean {
   if (kind === 'slow') return isSlower(compare(incident, target))
   return kind !== 'errors' || incident.evidence.increase(`${target}.failed`, ...periodOf(incident)) >= 3
@@ -51,10 +54,13 @@ const showsTrigger = ({ evidence }: Incident, { kind, target }: Trigger, at: Mil
   (kind !== 'slow' && kind !== 'errors') ||
   evidence.increase(`${target}.${kind === 'slow' ? 'succeeded' : 'failed'}`, at - evidence.interval, at) > 0
 
-/** An alert averages over this many samples, and fires from this share of lost work. */
+/** An alert averages over `WINDOW` samples, and requires a share of lost work of at least `ALERT_FROM`. */
 const WINDOW = 5
 const ALERT_FROM = 0.2
-/** Like a rule with `for`, it fires this many samples after the trigger if it can, so that the charts show the incident. */
+/**
+ * The preferred delay from the trigger to the alert, in samples, like `for` in a Prometheus alerting rule. It gives the
+ * charts time to show the incident.
+ */
 const ALERT_AFTER = 22
 
 export type Alert = Exercise['alert'] & {
@@ -81,7 +87,10 @@ function describeQueue({ evidence, spec }: Incident, key: string, from: Millis, 
   return `Messages of ${queue} are late. The oldest one has waited for ${formatRoundedDuration(age)}.`
 }
 
-/** Finds a moment at which users clearly suffer, also in the last sample, which the graph shows. */
+/**
+ * Chooses the alert's time and text. The share of lost work must be high both over the alert's window and in the last
+ * sample, because the graph shows only the latest figures.
+ */
 export function findAlert(incident: Incident, trigger: Trigger): Alert | undefined {
   const { evidence, harm, spec, until } = incident
   const { interval } = evidence
@@ -91,7 +100,7 @@ export function findAlert(incident: Incident, trigger: Trigger): Alert | undefin
     Array.from({ length: Math.floor(last / interval) }, (_, index) => (index + 1) * interval).filter(
       (at) => at >= start + span,
     )
-  // Users of a traffic source notice first, so a queue is named only if they are spared.
+  // Traffic sources precede queues in this list, so the alert names a queue only if no source qualifies.
   for (const [index, { key, name, share }] of harm.workloads.entries()) {
     if (share < Math.min(harm.worst, ALERT_FROM) / 2) continue
     const source = spec.traffic[index]
@@ -145,7 +154,7 @@ const effects: Readonly<Record<string, string>> = {
   'cache.ttl': 'caches responses so briefly that most reads reach the called service, which cannot keep up',
 }
 
-/** What the planted fix is known to be. `changes` lead from the incident to its solution. */
+/** The answer key of an exercise. `changes` turn the incident's system into its solution. */
 export interface Key extends Pick<Exercise, 'trigger' | 'topic' | 'origins' | 'culprits'> {
   readonly weakness: Weakness & { readonly loosens?: boolean }
   readonly changes: readonly Change[]
@@ -250,14 +259,14 @@ const topicHints: Readonly<Record<WeaknessTopic, readonly [culprit: string, fix:
   ],
 }
 
-/** A shortlist has the right place and this many others. */
+/** The number of wrong candidates that a hint lists alongside the correct service or queue. */
 const DISTRACTORS = 2
 
 export function writeHints(dice: Dice, incident: Incident, key: Key): Exercise['hints'] {
   const { spec } = incident
   const { changes, culprits, origins, topic, trigger } = key
   const nodes = dice.shuffle([...spec.services.map(({ name }) => name), ...queueNames(spec)])
-  // A place whose rate merely fell is too easy to rule out.
+  // Prefer distractors with higher latency or errors. A node whose request rate merely fell is too easy to rule out.
   const affected = nodes.filter(
     (node) => isSlower(compare(incident, node)) || compare(incident, node).during.errors > 0,
   )

@@ -12,7 +12,7 @@ import type { FieldValue } from '../format/values.ts'
 import { toYamlValue } from '../format/write.ts'
 import { titleOfScope } from './places.ts'
 
-// What a fix changes, whether it may, and what that costs. None of this needs a run.
+// Static checks of a fix: which settings it changes, whether those changes are allowed, and their capacity cost.
 
 /** These describe the work or the hardware, which an operator cannot configure. So does all of `warmup`. */
 const FACTS = new Set(
@@ -25,7 +25,7 @@ const FACTS = new Set(
 /** `kind` is a key without its place, such as `retry.attempts`. */
 export const isFact = (kind: string): boolean => FACTS.has(kind) || kind.split('.')[0] === 'warmup'
 
-/** Adding or removing these would make a claim about the application: that it can do without a call, or cache it. */
+/** A fix may not change these, because they are properties of the application, such as whether a call is cacheable. */
 const APPLICATION = ['optional', 'cache', 'cache.server', 'memory']
 
 /** Whether a fix may change a setting, or add and remove a mechanism such as `web.calls.orders.retry`. */
@@ -162,7 +162,7 @@ const MAX_TTL = 120_000
 const longestTtl = ({ services }: SystemSpec): number =>
   Math.max(0, ...services.flatMap(callsOf).map(({ call }) => call.cache?.ttl ?? 0))
 
-/** Says why a change to the system is no fix, however its run would end. */
+/** Returns why a change is not allowed as a fix regardless of its simulated result, or undefined if it is allowed. */
 export function findObjection(spec: SystemSpec, solution: SystemSpec, fix: SystemSpec): string | undefined {
   if (JSON.stringify(fix.faults) !== JSON.stringify(spec.faults))
     return 'Removing or changing the trigger is not a fix. The system must survive it.'
@@ -179,7 +179,10 @@ export function findObjection(spec: SystemSpec, solution: SystemSpec, fix: Syste
   return undefined
 }
 
-/** The same in every drill, so that it says nothing about the weakness. It is below the smallest number of services. */
+/**
+ * The capacity points that a fix may spend (see `capacityOf`). The budget is the same in every drill, so it gives no
+ * hint about the weakness. It is below the minimum number of services, so a fix cannot scale up all of them.
+ */
 export const CAPACITY_BUDGET = 3
 
 /** The amounts of capacity by place and kind. A missing limit is an unlimited one. */
@@ -204,7 +207,7 @@ function listCapacities({ queues = [], services }: SystemSpec): ReadonlyMap<stri
   ])
 }
 
-/** Counts the doublings, or parts of one, from one amount to another. */
+/** Returns how many times `from` must be doubled to reach at least `to`. */
 export function countDoublings(from: number, to: number): number {
   if (from >= to) return 0
   return 1 + countDoublings(from === 0 ? 1 : 2 * from, to)
@@ -219,8 +222,9 @@ export function countCapacity(from: SystemSpec, to: SystemSpec): number {
 }
 
 /**
- * The points of capacity that a fix adds, or 0 for an invalid text. Each doubling, or part of one, of a service's replicas,
- * workers, cores, memory, queue, connections or pool, or of a message queue's limits, costs one. Reductions earn nothing.
+ * Returns the capacity points that a fix spends, or 0 for invalid YAML. Each doubling, rounded up, costs one point.
+ * This applies to a service's replicas, workers, cores, memory, queue, connection limit and pools, and to a message
+ * queue's capacity and partitions. Reductions are not refunded.
  */
 export function capacityOf({ spec }: { readonly spec: string }, text: string): number {
   const from = parseSystem(spec).spec

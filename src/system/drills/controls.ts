@@ -45,7 +45,7 @@ export interface ControlRun {
 /** Receives the share of the budget that is used, and is awaited. To cancel the search for a drill, it throws. */
 export type DrillListener = (used: number) => void | Promise<void>
 
-/** The work for each service, in events that take as long: compiling it, starting a run, and measuring one second. */
+/** The overhead per service of compiling, starting a run and measuring one second, in equivalent simulation events. */
 const COSTS = { compile: 600, start: 300, second: 2 }
 const EVENTS_PER_REPORT = 10_000
 /** One run may use this share of the budget, so that a retry storm cannot exhaust it. */

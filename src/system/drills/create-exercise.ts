@@ -30,7 +30,10 @@ import { chooseDecoys, indexWeaknesses, type PlacedSeries, type Recipe, recipes 
 import { listTriggers, suitsShape, type Trigger, withTrigger } from './triggers.ts'
 import type { Candidate, Weakness, WeaknessSeries } from './weaknesses.ts'
 
-/** The numbers of services, and the fewest calls from a service that receives traffic to the trigger and to the weakness. */
+/**
+ * For each level: the range of the number of services (`size`), and the minimum call depth from an entry service to the
+ * trigger (`origin`) and to the weakness (`culprit`).
+ */
 const LEVELS: Readonly<Record<DrillLevel, { size: readonly [number, number]; origin: number; culprit: number }>> = {
   1: { size: [4, 6], origin: 0, culprit: 0 },
   2: { size: [7, 12], origin: 1, culprit: 1 },
@@ -40,20 +43,24 @@ const LEVELS: Readonly<Record<DrillLevel, { size: readonly [number, number]; ori
 /** The budget in events for a generated system, and the share of it after which the next topic is tried. */
 const BUDGET = 2_500_000
 const TOPIC_SHARE = 0.12
-/** The progress is one half after this many events. */
+/** The number of simulated events at which the reported progress reaches 50%. */
 const HALFWAY = 50_000
-/** The most systems for a topic, triggers of a system, and weaknesses of a trigger. */
+/** Search limits: systems tried per topic, triggers per system and weaknesses per trigger. */
 const TRIED = { systems: 15, triggers: 2, weaknesses: 2 }
 const IN_A_ROW = 4
 const TRIED_IN_OWN = { triggers: 4, weaknesses: 4 }
-/** The trigger lasts for half of a run of this many paces. */
+/** The minimum run length in paces (see `choosePace`). The trigger lasts for half of it. */
 const PACES = 60
 /**
- * Shares of a workload's work that are lost over the whole run. An outage is plain in the figures of a second. A number
- * is made more extreme until the outage is severe, because one near its threshold does no harm on other seeds.
+ * Thresholds for the share of a workload's work lost over the whole run. A loss of `outage` is obvious in per-second
+ * metrics. A numeric weakness is strengthened until the loss reaches `severe`, because a borderline value may do no
+ * harm on other seeds.
  */
 const LOST = { outage: 0.11, severe: 0.25 }
-/** A fault that fewer of the requests meet is rarely an outage, nor is a slowdown of less work than this. */
+/**
+ * A fault rarely causes an outage if less than this share of the requests reach it, or if it slows down a service whose
+ * service time is below `MIN_SLOWED_TIME`.
+ */
 const MIN_REACH = 0.45
 const MIN_SLOWED_TIME: Millis = 50
 
@@ -66,7 +73,7 @@ type Triggers = readonly [Trigger, ...Trigger[]]
 interface Base {
   readonly text: string
   readonly pace: Millis
-  /** Only for a generated system, which also gets decoys. */
+  /** See `GeneratedSystem.slice`. Present only for generated systems, which are also the only ones that get decoys. */
   readonly slice?: (focus: string) => string
 }
 
@@ -75,13 +82,13 @@ interface Plan {
   readonly level: DrillLevel
   readonly topic: WeaknessTopic
   readonly recipe: Recipe
-  /** The fewest calls to the trigger and to the weakness. */
+  /** The minimum call depth of the trigger (`origin`) and of the weakness (`culprit`). */
   readonly depth: { readonly origin: number; readonly culprit: number }
 }
 
 /** Where a service or queue is, as seen from the places at which work enters the system. */
 interface Position {
-  /** The fewest calls to it. A queue counts as its consumer's caller. */
+  /** The number of calls on the shortest path from an entry point. A queue counts as its consumer's caller. */
   readonly depth: number
   /** The highest share of a source's requests or a queue's messages that need it, on one path. */
   readonly reach: number
@@ -194,7 +201,10 @@ async function complete(plan: Plan, base: string, triggers: Triggers, candidate:
   } satisfies Exercise
 }
 
-/** Finds the mildest form of a weakness that makes a severe outage of a trigger, or else the strongest, by bisection. */
+/**
+ * Bisects for the mildest form of a weakness that turns the trigger into a severe outage, falling back to the strongest
+ * form. Returns undefined if there is no outage, or if the weakness does harm without the trigger.
+ */
 async function findMildest(search: Search, survived: Survived, forms: WeaknessSeries) {
   const { harmBy, solution, until } = survived
   async function passes({ params, set }: Candidate, check: (harm: Harm) => boolean, isCalm = false): Promise<boolean> {
@@ -234,7 +244,7 @@ async function plant(plan: Plan, base: Base): Promise<Exercise | undefined> {
         const decoys = slice ? chooseDecoys(dice, spec, select, strongest, weakness.forms[0]!, level) : []
         return decoys ? { ...weakness, decoys } : []
       })
-      // A spike reaches every service, so its slice leads to one weakness.
+      // A spike has no target service, so the slice is built around one weakness and can test only that one.
       .slice(0, slice && kind === 'spike' ? 1 : tried.weaknesses)
     if (!chosen[0]) continue
     const sliced = slice?.(kind === 'spike' ? chosen[0].subject : (callee ?? target))
@@ -260,7 +270,10 @@ async function plant(plan: Plan, base: Base): Promise<Exercise | undefined> {
   return undefined
 }
 
-/** Generates a system that has the key that a recipe needs, and if possible twice, so that the weakness has a sibling. */
+/**
+ * Generates systems until one contains the YAML key that the recipe needs `needs.count` times, and returns the best
+ * attempt. A second occurrence keeps the weakened setting from being the only one of its kind.
+ */
 function generateFor(
   dice: Dice,
   { needs, shape = 'ordinary' }: Recipe,
@@ -298,7 +311,7 @@ async function plantInOwn(search: Search, level: DrillLevel, topics: readonly We
   const { controls, dice } = search
   const examined = await examineOwn(search, text)
   if ('reason' in examined) return examined
-  // The size is given, and a shallow system cannot have a distant cause.
+  // The user's system may be too shallow for the level's call depth, so fall back to the depth of level 1.
   for (const depth of new Set([LEVELS[level], LEVELS[1]]))
     for (const topic of topics)
       for (const recipe of dice.shuffle(recipes[topic])) {
@@ -332,7 +345,7 @@ export function createExercise(
 ): Promise<ExerciseResult> {
   const dice = new Dice(seed, `exercise ${level}`)
   const budget = base === undefined ? BUDGET : BUDGETS.own
-  // Most searches use a small part of their budget, so the progress approaches 1 instead of measuring that part.
+  // Most searches use little of their budget, so report progress on a saturating curve instead of linearly.
   const report: DrillListener = (used) => onProgress?.(used / (used + HALFWAY / budget))
   const search = { lab, dice, paces: PACES, controls: new Controls(budget, report) }
   const isSolved = (topic: WeaknessTopic): number => Number(solvedTopics.includes(topic))

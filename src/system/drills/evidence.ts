@@ -53,14 +53,17 @@ export class ProbeSamples {
     return lost / (lost + this.increase(`${key}.usefulWork`, from, to))
   }
 
-  /** `incoming` has the keys of the calls to a service. As in the graph, what its callers saw fail counts as its errors. */
+  /**
+   * Computes the figures of a scope over a time range. `incoming` holds the keys of the calls to a service. As in the
+   * graph, failures seen by those callers count as the service's errors.
+   */
   figures(scope: string, incoming: readonly string[], from: Millis, to: Millis): Figures {
     const has = (name: string): boolean => this.#samples.has(`${scope}.${name}`)
     const values = (name: string): readonly number[] => this.values(`${scope}.${name}`, from, to)
     const increase = (name: string): number => this.increase(`${scope}.${name}`, from, to)
     const sum = (all: readonly number[]): number => all.reduce((total, value) => total + value, 0)
     const isQueue = has('backlog')
-    // A service counts its rejections among its failures, but a call does not count what it never sent.
+    // A service's `failed` probe includes rejections. A call's excludes unsent attempts, so add those.
     const failed = increase('failed') + (has('responseTime') ? increase('rejected') : 0)
     const seen = (name: string): number => sum(incoming.map((key) => this.increase(`${key}.${name}`, from, to)))
     const ready = Math.min(...values('ready'))

@@ -82,7 +82,7 @@ export interface PlaceVerdict {
 export interface FixVerdict {
   readonly passed: boolean
   readonly text: string
-  /** The run that decided, with the highest share of its work that a source or queue lost without and with the fix. */
+  /** The deciding run's seed, and the worst workload's share of lost work before and after the fix. */
   readonly run?: { readonly seed: number; readonly before: number; readonly after: number }
   readonly changes: readonly string[]
   readonly capacity: { readonly used: number; readonly budget: number }

@@ -13,7 +13,10 @@ const HEADROOM = 6
 /** The target for requests per second, summed over all services. It is low because creating a drill takes many runs. */
 const VISITS = 25
 const RARE_RATE = 1
-/** A learner reads the figures of single seconds, which needs more traffic. These are requests per second. */
+/**
+ * Request rates per second for learners' drills, which need more traffic to keep per-second metrics readable. `visits`
+ * replaces `VISITS`, and `min` and `max` bound the rate at the entry service.
+ */
 const READABLE = { visits: 80, min: 8, max: 20 }
 const CACHE_MISSES = 0.2
 
@@ -30,7 +33,7 @@ interface Draft extends Topology {
   readonly dice: Dice
   readonly domain: Domain
   readonly shape: Shape
-  /** Chooses between values that are all sound. Without variety, it returns the first. */
+  /** Picks one of several safe values: at random for a learner's drill, and otherwise always the first. */
   readonly vary: <Item>(items: readonly Item[]) => Item
   readonly loads: ReadonlyMap<Node, Load>
   readonly replicas: ReadonlyMap<Node, number>

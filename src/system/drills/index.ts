@@ -41,16 +41,16 @@ export type DrillResult = { readonly drill: Drill } | { readonly drill?: undefin
 
 /** Budgets in events. A user's system cannot be replaced or sliced, and its traffic is usually far higher. */
 export const BUDGETS = { generated: 900_000, own: 20_000_000 }
-/** From these shares of the budget, any weakness is accepted, and then the smallest system. */
+/** The shares of the budget after which the search accepts any weakness, and falls back to the smallest system size. */
 const RELAXED_FROM = { weakness: 0.25, size: 0.6 }
-/** The most systems of a seed, triggers of a generated system, and weaknesses of a trigger. */
+/** Search limits: systems tried per seed, triggers per generated system and weaknesses per trigger. */
 const TRIED = { systems: 40, triggers: 3, weaknesses: 10 }
 /** These kinds of trigger rarely cause an outage in a system with headroom, so fewer weaknesses are tried with them. */
 const MILD = { kinds: ['flush', 'burst'], weaknesses: 3 }
 /** In a user's own system, the search tries at most this many triggers, and this many weaknesses for each trigger. */
 const TRIED_IN_OWN = 40
 
-/** The trigger starts after the first, lasts for the second, and the run lasts for the third number of paces. */
+/** The trigger's start time, its duration and the minimum run length, all in paces (see `choosePace`). */
 const PACES = { at: 10, duration: 30, until: 80 }
 
 export interface Search {
@@ -71,7 +71,10 @@ export interface Survived {
   readonly harmBy: Millis
 }
 
-/** A pace is a second, or longer in a system with long jobs, slow starts or a low `rate` of work per second. */
+/**
+ * Returns the pace, which is the time unit of a drill's schedule. It is one second, or longer in a system with long
+ * jobs, slow startup or a low `rate` of requests and messages per second.
+ */
 export function choosePace({ services }: SystemSpec, rate = Infinity): Millis {
   const times = services.flatMap((service) => [
     service.startupTime / 20,
@@ -204,7 +207,7 @@ async function plantInOwn(search: Search, base: string): Promise<DrillResult> {
   }
 }
 
-/** The service or queue whose slice a trigger is tried on. A spike reaches many, so it gets one of those. */
+/** Chooses the service or queue to build a trigger's slice around. For a spike, it is a random affected service. */
 function chooseFocus(dice: Dice, { services }: SystemSpec, { callee, fault, kind, target }: Trigger): string {
   if (kind !== 'spike') return callee ?? target
   const operation = fault['operation'] && operationsOf(services[0]!).find(({ name }) => name === fault['operation'])
@@ -253,7 +256,7 @@ export async function createDrill(
   const controls = new Controls(base === undefined ? BUDGETS.generated : BUDGETS.own, onProgress)
   const search = { lab, controls, dice }
   if (base !== undefined) return plantInOwn(search, withTrigger(base))
-  // The seed alone decides these, so that the incidents that are easy to plant do not crowd out the others.
+  // Choose these once, before any attempt, so that retrying does not bias drills towards easily planted incidents.
   const shape = dice.pick(['ordinary', ...shapes] as const)
   const size = dice.between(MIN_SERVICES, shape === 'longJobs' ? 6 : dice.pick([7, 12, MAX_SERVICES]))
   const preferred = chooseWeaknesses(dice)

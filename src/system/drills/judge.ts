@@ -18,19 +18,25 @@ import { listCulprits, listOrigins, listScopes, nodeOf, TRAFFIC, titleOfScope } 
 import { writeTime } from './values.ts'
 import type { Weakness } from './weaknesses.ts'
 
-// Verdicts depend only on an exercise's two systems and its length, so editing the key in a link changes none.
+// Verdicts depend only on an exercise's two systems and run length, so editing a link's answer key has no effect.
 
 type Judged = Pick<Exercise, 'spec' | 'solution' | 'until'> & Partial<Pick<Exercise, 'trigger'>>
 
-/** An outage is over up to this share of lost work. A trigger lasts for about half of the run. */
+/**
+ * An outage counts as fixed if at most this share of the run's work is lost. The threshold is halved because a trigger
+ * lasts for about half of the run.
+ */
 const OVER_UP_TO = HARMED_FROM / 2
-/** A fix must work on this many of the seeds, none of which made the exercise. The others replace those that prove nothing. */
+/**
+ * A fix must pass on this many of `JUDGING_SEEDS`, none of which was used to generate the exercise. The spare seeds
+ * replace those on which there is no outage or the reference solution fails too.
+ */
 const RUNS = 2
 const JUDGING_SEEDS = [101, 102, 103, 104, 105]
 /** Without a client timeout, the settings decide when a response is late. A fix may raise that bound by this factor. */
 const MAX_BOUND_FACTOR = 2
 
-/** A verdict on a whole answer counts the changes if there are more. */
+/** A verdict lists up to this many changes individually. Beyond that, it gives only their number. */
 const MAX_LISTED = 3
 const UNFIT = 'This drill cannot be judged, because it has no outage that its own solution ends.'
 
@@ -46,7 +52,7 @@ interface Outcome {
 
 const results = new WeakMap<AnyLab, Map<string, unknown>>()
 
-/** Every guess and every fix is compared with the same runs, so their results last as long as their compiled system. */
+/** Caches a result for the lifetime of a compiled system, because every answer is compared with the same runs. */
 async function remember<Result>(system: AnyLab, name: string, work: () => Promise<Result>): Promise<Result> {
   const known = results.get(system) ?? new Map<string, unknown>()
   results.set(system, known)
@@ -126,7 +132,7 @@ export async function judgeFix(
     if (!before || before.worst < HARMED_FROM) continue
     const after = await runOf(fixed, 1)
     const passed = isOver(after.harm) && !after.isHeldBack
-    // A fix need not work on a seed on which the planted one does not.
+    // Skip a seed on which the reference solution fails too.
     if (!passed && !isOver((await runOf(solved, 1)).harm)) continue
     const measured = { seed, before: before.worst, after: after.harm?.worst ?? 1 }
     if (!passed) return { ...fail(describeLoss(before, after, changes.length > 0)), run: measured }
@@ -224,11 +230,11 @@ const nameOf = (spec: SystemSpec, scope: string): string =>
 const mainSymptoms = (incident: Incident, scope: string): string =>
   joinWith('and', symptomsAt(incident, scope).slice(0, 2))
 
-/** The graph shows single seconds, so a verdict says that its figures cover more. */
+/** States the period that a verdict's figures cover, because they differ from the graph's per-second figures. */
 const describePeriod = (incident: Incident): string =>
   `Over the whole incident, from ${periodOf(incident).map(formatDuration).join(' to ')}`
 
-/** Two sentences and a space, or nothing for a healthy place. */
+/** Describes a scope's symptoms, with a trailing space for concatenation. Returns "" if it stayed healthy. */
 function describeAffected(incident: Incident, scope: string): string {
   const symptoms = mainSymptoms(incident, scope)
   return symptoms && `${nameOf(incident.spec, scope)} was affected. ${describePeriod(incident)}, ${symptoms}. `

@@ -18,7 +18,7 @@ const texts = v.array(text)
 const scalar = v.union([text, v.number(), v.boolean()])
 const value = v.union([scalar, v.record(text, scalar)])
 
-/** Another text, as the lengths of the start and the end that it shares with the system, and what lies between. */
+/** A diff against the system's YAML: the lengths of the common prefix and suffix, and the text between them. */
 const differenceSchema = v.tuple([count, count, text])
 
 type Difference = v.InferOutput<typeof differenceSchema>

@@ -11,8 +11,9 @@ import type { Weakness } from './weaknesses.ts'
 const TRIED = 3
 
 /**
- * The timeline marks releases, so a single one would name the origin. This finds another service whose release at the
- * same time does no harm, even with the weakness. It prefers callers, which the incident affects too.
+ * Finds a decoy release, because a single release on the timeline would give away the origin. The decoy is a
+ * simultaneous release of another service that does no harm, even with the weakness. Callers of the origin are
+ * preferred, because they also show symptoms.
  */
 export async function findOtherRelease(
   search: Search,

@@ -22,7 +22,7 @@ export interface Recipe {
   /** The kinds of weakness. Numbers are lowered, unless `raises` is set. */
   readonly kinds: readonly string[]
   readonly raises?: true
-  /** A retry on the way to the weakness would make up for it. */
+  /** Requires that no call upstream of the weakness is retried, because a retry would mask the weakness. */
   readonly isUnretried?: true
   /** The shape of a generated system, and a key that its text should have `count` times. */
   readonly shape?: Shape
@@ -63,7 +63,7 @@ export const recipes: Readonly<Record<WeaknessTopic, readonly Recipe[]>> = {
 
 const FACTORS = [20, 10, 6, 4, 3, 2]
 
-/** These are weaknesses as a whole, whichever way they point. */
+/** These kinds add or remove a whole mechanism, so a recipe's `raises` does not apply to them. */
 const MECHANISMS = ['retry', 'deepProbe', 'eagerBreaker', 'eagerEjection', 'earlyLivenessProbe']
 const CAPACITY = ['workers', 'replicas', 'pools.size', 'partitions']
 
@@ -77,7 +77,10 @@ export interface PlacedSeries {
   readonly subject: string
 }
 
-/** Returns a function that lists a system's possible weaknesses of some kinds. The budget allows undoing each. */
+/**
+ * Returns a function that lists a system's possible weaknesses of the selected kinds. It includes only those that a fix
+ * can undo within `CAPACITY_BUDGET`.
+ */
 export function indexWeaknesses(spec: SystemSpec): (selection: Selection) => readonly PlacedSeries[] {
   const everywhere = new Set([...spec.services.map(({ name }) => name), ...queueNames(spec)])
   const all = [...listFieldWeaknesses(spec, everywhere, FACTORS), ...listKnownWeaknesses(spec, everywhere)]
@@ -92,7 +95,7 @@ export function indexWeaknesses(spec: SystemSpec): (selection: Selection) => rea
         .filter(({ kind, loosens }) => kinds.includes(kind) && (MECHANISMS.includes(kind) || loosens === raises))
         .filter(isAffordable)
         .toReversed()
-        // Misses feed on themselves, so a milder TTL makes an outage on some seeds and none on others.
+        // Keep only the shortest TTL. Cache misses are self-reinforcing, so milder values fail only on some seeds.
         .slice(series[0]?.kind === 'cache.ttl' ? -1 : 0)
       if (!forms[0]) return []
       const scope = forms[0].scopes[0]!
@@ -101,7 +104,7 @@ export function indexWeaknesses(spec: SystemSpec): (selection: Selection) => rea
     })
 }
 
-/** Oddities that do nothing until errors, a slowdown or a release reach them. */
+/** Decoy candidates: suspicious settings that are harmless unless errors, a slowdown or a release reach them. */
 const DORMANT: readonly Selection[] = [
   { kinds: ['eagerBreaker'] },
   { kinds: ['eagerEjection'] },
@@ -112,10 +115,10 @@ const DORMANT: readonly Selection[] = [
   { kinds: ['rollingUpdate.maxUnavailable'] },
   { kinds: ['deepProbe'] },
 ]
-/** So are these, but a system often has only one cache or queue. */
+/** Further decoy candidates. `needsTwin` excludes them, because a system often has only one cache or queue. */
 const SINGLE: readonly Selection[] = [{ kinds: ['cache.ttl'] }, { kinds: ['maxDeliveries'] }]
 
-/** Without another of its kind in the system, such a weakness could be found by reading the settings alone. */
+/** Whether a weakness needs a decoy of the same kind, because it could otherwise be spotted from the settings alone. */
 const needsTwin = ({ kind, loosens }: Candidate): boolean =>
   kind === 'timeout' ? loosens === true : DORMANT.some(({ kinds }) => kinds.includes(kind))
 

@@ -13,7 +13,9 @@ export interface Parts {
   readonly queues?: Entry
 }
 
-/** Lists a service or a queue's consumer with everything that sends it work, so that each keeps its load. */
+/**
+ * Lists the `focus` service, or the consumer of the `focus` queue, and everything upstream that determines its load.
+ */
 function listUpstream({ nodes, queue }: Topology, focus: string): ReadonlySet<Node> {
   const first = focus === queue?.name ? queue.consumer : nodes.find(({ name }) => name === focus)!
   const cached = nodes.flatMap(({ links }) => links.filter(({ cache }) => cache?.server === first))

@@ -2,7 +2,10 @@ import type { Millis } from '../../base/units.ts'
 import type { Dice } from './dice.ts'
 import type { Domain } from './domains.ts'
 
-/** What makes an incident hard to judge. `ordinary` has short requests from open-loop clients with a timeout. */
+/**
+ * The kinds of generated system. `ordinary` has short requests from open-loop clients with a timeout, and each other
+ * shape adds a feature that makes incidents harder to assess.
+ */
 export const shapes = [
   'ordinary',
   'noTimeouts',

@@ -36,12 +36,12 @@ export type WeaknessSeries = readonly Candidate[]
 
 // Each candidate costs a run, so the next patterns leave out those that are known to do no harm.
 
-/** More of these, or no limit at all, is no weakness. */
+/** Capacity settings. Raising or removing one is never treated as a weakness. */
 const CAPACITIES = /^(replicas|cores|maxConnections|capacity|partitions|autoscaler\.max|rateLimit|memory)/
 const ONLY_IN_RELEASES = /^(rollingUpdate|preStop|terminationGracePeriod|earlyLivenessProbe)/
 const NOT_IN_RELEASES = /^(autoscaler|breaker|cache|layeredRetries|loadShedding|outlierDetection|rateLimit)/
 
-// These seldom matter, so they are skipped where another system is cheap to generate.
+// Settings that seldom matter under extra load. They are skipped for generated systems, which are cheap to replace.
 const UNDER_LOAD =
   /^(retry|breaker|outlier|eager|balancer|maxDeliveries|\w+ssProbe|autoscaler|cache\.|loadShedding\.[^t])/
 const SELDOM: Partial<Record<FaultKind, RegExp>> = {
@@ -227,7 +227,10 @@ export interface Choice {
 
 export const ANY_WEAKNESS: Choice = { distance: Infinity, skipped: [], withKnown: true }
 
-/** These, and the known combinations, work so often that they would make up most drills if each could have them. */
+/**
+ * These kinds, like the known combinations, cause outages so reliably that they would dominate the drills. Each drill
+ * therefore excludes them at random.
+ */
 const EASY_KINDS = ['replicas', 'cores', 'optional', 'maxDeliveries']
 
 export const chooseWeaknesses = (dice: Dice): Choice => ({
