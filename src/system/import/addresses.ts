@@ -10,7 +10,7 @@ export interface Address {
 
 export const namespaceOf = (object: unknown): string | undefined => scalarText(fieldOf(object, 'metadata', 'namespace'))
 
-/** A manifest without a namespace can be applied to any. */
+/** Whether an object can be in a namespace. A manifest without a namespace matches every namespace. */
 export const isInNamespace = (object: unknown, namespace: string | undefined): boolean =>
   namespace === undefined || (namespaceOf(object) ?? namespace) === namespace
 

@@ -24,11 +24,17 @@ const PUBLISHER_COMMAND = /(?:^|[ /:-])(?:producer|publisher)(?:\.\w+)?(?: |$)/
 const TOPIC_KEY = /(?:TOPIC|QUEUE|SUBJECT)S?(?:.?NAME)?$/i
 const COMMANDS = ['command', 'args', 'entrypoint']
 
-/** The key `CONSUMER_SERVICE_URL` is about another service, and an `ENABLED` that is false says the opposite. */
+/**
+ * Whether a setting can indicate a producer or consumer. This excludes other services' addresses, such as
+ * `CONSUMER_SERVICE_URL`, as well as credentials and disabled flags.
+ */
 const isEvidence = ({ key, text }: Setting): boolean =>
   !/SERVICE|SECRET|CONSUMER_KEY|PUBLISHABLE/i.test(key) && !/^(?:|false|0|no|off)$|^https?:/i.test(text)
 
-/** The name of a service that others call shows no direction: a `payment-processor` may well publish. */
+/**
+ * Infers whether a workload publishes or consumes messages. Its name is ignored if other services call it, because a
+ * service named `payment-processor` may well be a publisher.
+ */
 function toClient(
   { configuration, name }: ConfiguredWorkload,
   distinctive: readonly Setting[],
@@ -51,7 +57,7 @@ function toClient(
   }
 }
 
-/** Reads the direction of each client. A setting that all of them have is a shared default, and shows none. */
+/** Classifies a broker's clients as publishers or consumers. Settings that all of them share are ignored. */
 function describeClients(
   workloads: readonly ConfiguredWorkload[],
   calls: readonly ImportedCall[],
@@ -68,7 +74,7 @@ function describeClients(
   )
   const unknown = clients.filter(({ consumes, publishes }) => !consumes && !publishes)
   if (unknown.length !== 1 || clients.length === 1) return clients
-  // Messages need both ends, so the only remaining client is the missing one.
+  // A broker needs a publisher and a consumer, so give the one unclassified client whichever role is missing.
   const missing = {
     publishes: !clients.some(({ publishes }) => publishes),
     consumes: !clients.some(({ consumes }) => consumes),

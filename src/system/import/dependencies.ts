@@ -16,7 +16,7 @@ export interface Dependency {
   /** The setting that has the address. */
   readonly key: string
   readonly settings: Settings
-  /** The address comes from a list that several services have. */
+  /** Whether the evidence is weak, such as an address in shared configuration. The call is then only suggested. */
   readonly isWeak: boolean
   /** The caller is a proxy, which sends each request to only one of its backends. */
   readonly isBackend: boolean
@@ -73,7 +73,7 @@ function callsOfService(all: readonly Dependency[], notices: ServiceNotices): re
   const certain = distinct.filter(({ isWeak }) => !isWeak)
   const backends = certain.filter(({ isBackend }) => isBackend)
   const isProxy = backends.length > 1
-  // A service has one route.
+  // The format allows only one `route` per operation, so any further traffic splits become call probabilities.
   const routed = isProxy ? backends : certain.filter(({ shares }) => shares.length > 1).slice(0, 1)
   return distinct.flatMap((dependency) => {
     const { from, isBackend, isWeak, key, settings, shares } = dependency

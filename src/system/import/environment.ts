@@ -12,13 +12,13 @@ const MAX_VALUE_LENGTH = 5000
 
 /** An environment variable, a command line or a mounted file. */
 interface Entry extends Setting {
-  /** The ConfigMap that it comes from, if the container takes that as a whole. */
+  /** The source ConfigMap, if the container imports all of its keys through `envFrom` or a volume. */
   readonly list?: Fields | undefined
 }
 
 /** An address in the configuration of a container. */
 export interface Mention extends Address, Omit<Entry, 'text'> {
-  /** It is in the configuration of a reverse proxy. */
+  /** Whether the address appears in the configuration of a reverse proxy. */
   readonly isProxied: boolean
 }
 
@@ -35,7 +35,7 @@ const NAMESPACE_PLACEHOLDER = new RegExp(
 export interface Environment {
   readonly configuration: readonly Setting[]
   readonly mentions: readonly Mention[]
-  /** The ConfigMaps that are not among the manifests, and the Secrets that give a whole environment. */
+  /** The referenced ConfigMaps that are missing from the manifests, and the Secrets referenced by `envFrom`. */
   readonly unread: readonly string[]
   /** The settings whose address has a placeholder as its namespace, which is read as the workload's own. */
   readonly assumed: readonly string[]

@@ -13,7 +13,7 @@ interface Member {
   readonly unresolved: readonly string[]
 }
 
-/** An address to listen on, a path or a switch. */
+/** Matches values that are not remote addresses: listen addresses, file paths, booleans and numbers. */
 const NOT_REMOTE = /^(?:\w+:\/\/)?(?:0\.0\.0\.0|\[?::|[*+]|:\d+$)|^(?:\.?\/|sqlite|file:|unix:)|^(?:true|false|\d+)$/i
 
 /** Lists the address settings that are empty, or whose host is not known. Their values may be secret, and are not returned. */
@@ -45,7 +45,10 @@ const wordsOf = (name: string): readonly string[] =>
     .map((word) => word.replace(/(?:service|svc|s)$/, ''))
     .filter(Boolean)
 
-/** Whether `rooms-mongo` or `ROOMS_URL` is named after `rooms-api`, without the first `prefix` words of that name. */
+/**
+ * Whether `text` contains the words of a service's `name`, ignoring the first `prefix` words and generic suffixes. For
+ * example, `rooms-mongo` and `ROOMS_URL` are both named after `rooms-api`.
+ */
 function isNamedAfter(text: string, name: string, prefix: number): boolean {
   const words = wordsOf(name)
     .slice(prefix)
@@ -57,7 +60,7 @@ function isNamedAfter(text: string, name: string, prefix: number): boolean {
 export function suggestDependencies(members: readonly Member[], found: readonly Dependency[]): readonly Dependency[] {
   const certain = found.filter(({ isWeak }) => !isWeak)
   const called = new Set(certain.flatMap(({ shares }) => shares.map(({ to }) => to)))
-  // All names may start with that of the project.
+  // Ignore a first word that all service names share, such as the project's name.
   const prefix = Number(
     members.every(({ name }) => wordsOf(name)[1] && wordsOf(name)[0] === wordsOf(members[0]!.name)[0]),
   )

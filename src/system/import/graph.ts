@@ -46,9 +46,12 @@ export interface ImportedCall extends Caller {
   readonly comment: string
   /** Makes it an entry of the caller's `route`. `guessed` stands for an equal share that the user must confirm. */
   readonly weight?: number | 'guessed'
-  /** Likely, but not declared. It is added unless a better source gives the caller's calls, and is offered otherwise. */
+  /**
+   * Marks a call that is inferred instead of declared. If another source already gives the caller's calls, it is only
+   * offered in the preview. Otherwise it is added.
+   */
   readonly isAssumed?: true
-  /** Traces show it, with how often it is made. */
+  /** Marks a call that was observed in traces, which also give its frequency. */
   readonly isMeasured?: true
   /** Weak evidence. The preview offers it, and it is added only if the user accepts it. */
   readonly isOffered?: true
@@ -78,7 +81,7 @@ export interface BrokerClient {
 }
 
 export interface ImportedBroker {
-  /** The services that form it. At least one. */
+  /** The names of the services that form the broker's cluster. There is at least one. */
   readonly nodes: readonly string[]
   readonly clients: readonly BrokerClient[]
 }
@@ -100,7 +103,7 @@ export interface ImportedTraffic {
   /** Other keys of a traffic source, such as `timeout` and `retry`. */
   readonly settings?: Settings
   readonly observed?: Observed
-  /** What the model is checked against. */
+  /** Statistics of the traced requests, against which the imported model is validated. */
   readonly evidence?: RequestStatistics
 }
 

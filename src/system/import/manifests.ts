@@ -203,7 +203,7 @@ class ClusterReader {
       ...(original !== undefined && original !== name && { label: original }),
       aliases: services.flatMap((service) => getObjectName(service) ?? []),
       settings,
-      // An HPA states the range of the replicas.
+      // With an HPA, the replica count follows from its range, so it no longer counts as a default.
       defaulted: workload.defaulted.filter((key) => !(autoscaler && key === 'replicas')),
       placeholders: [
         'replicas',

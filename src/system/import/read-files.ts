@@ -12,7 +12,7 @@ import { sources } from './sources.ts'
 import { listNames } from './topology.ts'
 import { describeUnsupported, nameUnsupported } from './unsupported.ts'
 
-/** The graphs of some files, in ascending order of authority. */
+/** The graphs read from a set of files, in ascending order of precedence. */
 export interface ReadFiles {
   readonly graphs: readonly ImportedGraph[]
   readonly kinds: readonly string[]
@@ -103,7 +103,7 @@ export async function readSourceFiles(
       continue
     }
     const refusal = await refuse(file, kind)
-    // The other manifests or Compose files would give a wrong system without one of their kind.
+    // A recognised file cannot be skipped, because the remaining files of its kind would give an incomplete system.
     if (!options.onSkip || kind !== undefined) return { ...refusal, failed: inFile(file, refusal.failed) }
     options.onSkip(file.name, refusal.failed)
   }

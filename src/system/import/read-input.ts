@@ -15,9 +15,9 @@ export interface ReadRequest {
 
 /** What the files give, without those that could not be read. */
 interface ReadInput extends ReadFiles {
-  /** The name of each such file, with the reason. */
+  /** The name of each file that could not be read, with the reason. */
   readonly skipped?: readonly string[]
-  /** What the files that were read have in common in their names. */
+  /** A title derived from the names of the files that were read. See `nameAfterFiles`. */
   readonly name?: string | undefined
 }
 

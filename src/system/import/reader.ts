@@ -13,7 +13,7 @@ export interface SourceFile extends Pick<SpecFile, 'isInFolder'> {
 export interface ReadOptions extends Pick<SpecImportOptions, 'readFile'> {
   /** The ratio of requests that were traced. Absent means that the user has not given it. */
   readonly samplingRate?: number | undefined
-  /** Keeps the words of traced paths that could be the names of users or things. */
+  /** Keeps URL path segments that could be user names or other identifiers, instead of replacing them with `{id}`. */
   readonly keepPaths?: boolean | undefined
   /** Receives each file that cannot be read, which then does not fail the import of the others. */
   readonly onSkip?: ((name: string, reason: string) => void) | undefined

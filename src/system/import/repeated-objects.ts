@@ -9,7 +9,10 @@ import { listNames } from './topology.ts'
 export const kindAndName = (object: Fields): string =>
   `${scalarText(object['kind']) ?? 'Object'} ${getObjectName(object) ?? 'without a name'}`
 
-/** Only the groups of custom resources tell objects apart: Istio and the Gateway API both have a Gateway. */
+/**
+ * Returns an object's identity: its namespace, kind and name, plus its API group if that is a domain name. The group is
+ * needed because Istio and the Gateway API both define a Gateway.
+ */
 function identify(object: Fields): unknown {
   const [group] = /^\w+\.[^/]+/.exec(scalarText(object['apiVersion']) ?? '') ?? []
   return getObjectName(object) === undefined

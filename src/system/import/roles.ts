@@ -1,7 +1,7 @@
 /** What a workload does, as far as its name and image show. `support` is outside the request path. */
 export type WorkloadRole = 'load' | 'support' | 'broker' | 'store' | 'proxy' | 'application'
 
-/** Matches a product's name with a prefix, such as a release name, and with a suffix that leaves its meaning. */
+/** Builds a pattern for product names that allows any prefix, such as a Helm release, and suffixes like `-primary`. */
 const product = (...names: readonly string[]): RegExp =>
   new RegExp(
     `(?:^|-)(?:${names.join(' ').replaceAll(' ', '|')})` +

@@ -8,7 +8,7 @@ interface Source {
   readonly load: () => Promise<GraphReader>
 }
 
-/** In ascending order of authority: where two sources give the same setting, the later one wins. */
+/** The kinds of source in ascending order of precedence: if two give the same setting, the later one wins. */
 export const sources: Readonly<Record<SourceKind, Source>> = {
   diagram: {
     isSeparate: true,

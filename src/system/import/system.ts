@@ -27,7 +27,7 @@ interface ImportedSystem {
   readonly ignored: readonly string[]
 }
 
-/** A failure still has what the user can choose from: the services of a system, or the entries of a configuration file. */
+/** The result of an import. Even a failure can list the services or configuration entries for the user to pick from. */
 export type ImportOutcome = (ImportedSystem | ImportFailure) & {
   readonly outline?: Outline
   readonly names?: readonly string[] | undefined
@@ -56,7 +56,7 @@ function summarize(spec: SystemSpec): string {
   return `The system will have ${parts.join(', ')} and ${count(traffic.length, 'traffic source')}.`
 }
 
-/** Merges graphs, in ascending order of authority, into a valid system. Never throws. */
+/** Merges graphs, in ascending order of precedence, into a valid system. Never throws. */
 export function buildSystem(
   graphs: readonly ImportedGraph[],
   { choices = {}, current, name }: BuildOptions,

@@ -1,7 +1,7 @@
 import { formatDuration, formatPercent, formatSignificant, type Millis } from '../../base/units.ts'
 import { MAX_DIFFERENCE } from '../format/observed-limits.ts'
 
-// The questions that both the traces and the imported model answer about an entry operation.
+// Computes and compares the same statistics for an entry operation's traced and simulated requests.
 
 /** One request, traced or simulated, without the work that it did not wait for. */
 export interface RequestRecord {
@@ -34,7 +34,7 @@ const MAX_SHARE_DIFFERENCE = 0.05
 /** Each operation has dozens of figures, so a difference must exceed this many standard errors. */
 const MIN_SCORE = 3
 const MIN_TIME_DIFFERENCE: Millis = 1
-/** Fewer requests have no p95. */
+/** The minimum number of traced durations for comparing the p95. */
 const MIN_FOR_TAIL = 20
 
 export function summarizeRequests(records: readonly RequestRecord[]): RequestStatistics {
@@ -81,7 +81,7 @@ function compareLatency(
   const expected = durationAt(traced, ratio)
   const actual = durationAt(simulated, ratio)
   const isClose = Math.abs(actual - expected) <= Math.max(MIN_TIME_DIFFERENCE, MAX_DIFFERENCE * expected)
-  // A percentile between two clusters of times can fall into either.
+  // Also accept a value within the percentile's confidence interval, which is wide if the latencies are multimodal.
   const isChance =
     actual >= (1 - MAX_SHARE_DIFFERENCE) * durationAt(traced, ratio - error) &&
     actual <= (1 + MAX_SHARE_DIFFERENCE) * durationAt(traced, ratio + error)

@@ -127,7 +127,7 @@ export class Wiring {
     return groupBy([...routed, ...direct], ({ to }) => to).map(([first]) => first!)
   }
 
-  /** Finds the ConfigMaps that give several workloads several addresses. They do not show who calls which. */
+  /** Finds ConfigMaps that share several addresses among several workloads, and so do not reveal who calls whom. */
   #findSharedLists(): ReadonlySet<Fields | undefined> {
     const uses = this.#members.flatMap(({ mentions, name }) =>
       mentions.flatMap((mention) =>

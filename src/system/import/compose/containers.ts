@@ -80,7 +80,7 @@ function declare(key: string, fields: Fields, files: ProjectFiles): Declared {
 
 const publishesPorts = ({ fields }: Declared): boolean => itemsOf(fields['ports']).length > 0
 
-/** Decides what a service does. A generic name counts only if nothing shows that the service takes requests. */
+/** Classifies a service's role. A generic name determines the role only if nothing suggests that it serves requests. */
 function classify(own: Declared, all: readonly Declared[]): Omit<Container, 'name'> {
   const { fields, hosts, key } = own
   const namedRole = (other: Declared): WorkloadRole => roleOf(other.key, other.fields['image'])
@@ -101,7 +101,8 @@ function classify(own: Declared, all: readonly Declared[]): Omit<Container, 'nam
       (other) => fieldOf(mappingOf(other.fields[START_ORDER])[key], 'condition') === 'service_completed_successfully',
     ) ||
     (!hasPorts && !isAddressed && isJob(key, fields['image'], command))
-  // It runs another command of an application that it waits for, and nothing leads to it.
+  // Detect a background worker that runs the image of a service in its `depends_on` with a different command, and that
+  // nothing refers to.
   const isCompanion =
     !hasPorts &&
     references.length === 0 &&

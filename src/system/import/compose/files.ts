@@ -27,7 +27,10 @@ export class ProjectFiles {
     this.#readFile = readFile
   }
 
-  /** Finds a file by its path. A browser gives chosen files no folder, so these match by name, except for `from`. */
+  /**
+   * Finds a file by its path. Files picked in a browser have no folder, so they also match by base name. That fallback
+   * excludes `from`, the file that contains the reference.
+   */
   find(path: string, from?: SourceFile): SourceFile | undefined {
     const file =
       this.all.find(({ name }) => resolvePath('', name) === path) ??
@@ -50,7 +53,10 @@ export class ProjectFiles {
     return [...new Set(roots.flatMap((file) => [...roots.filter((base) => isVariantOf(file, base)), file]))]
   }
 
-  /** Whether a file was given only because another refers to it. That is needless if such files can be read directly. */
+  /**
+   * Whether a file was supplied only to satisfy another file's reference, and so must not be merged as an override. If
+   * `readFile` can load references by itself, an explicitly supplied file is never an attachment.
+   */
   isAttachment(file: SourceFile): boolean {
     if (!this.referenced.has(file) || (this.#readFile && !file.isInFolder)) return false
     return !this.all.some((other) => hasServices(other) && isVariantOf(other, file))

@@ -154,7 +154,10 @@ export class ProjectLoader {
     return this.#merge(files, this.#scopeOf(files, find(fieldOf(entry, 'envFile')), lookup), depth + 1)
   }
 
-  /** Returns a service with `extends` applied and its paths resolved. Unlike in Compose, it may extend an `earlier` file's. */
+  /**
+   * Returns a service with `extends` applied and its paths resolved. Unlike in Compose, the base service may also come
+   * from a previously merged file (`earlier`).
+   */
   async #resolve(name: string, layer: Layer, earlier: Fields, depth: number): Promise<Fields> {
     const tagged = mappingOf(layer.services['!override'] ?? layer.services)[name]
     const written = untag(tagged) ?? {}
@@ -209,7 +212,7 @@ function withPaths(service: Fields, folder: string): Fields {
   })
 }
 
-/** Says what became of each file. Call it once everything has been read. */
+/** Reports which files were merged, read or ignored. Call it once everything has been read. */
 export function describeFiles({ envFiles, roots }: Project, files: ProjectFiles): readonly string[] {
   const merged = roots.map(titleOf)
   const read = [...new Set([...envFiles, ...files.referenced].map(titleOf))].filter((name) => !merged.includes(name))

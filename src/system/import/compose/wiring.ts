@@ -78,7 +78,7 @@ export class Wiring {
     }
   }
 
-  /** A key or an alias takes precedence over the same name on a container that is left out. */
+  /** Finds the container with a host name, preferring imported containers to those that are left out. */
   #resolve(host: string): Container | undefined {
     const matches = ({ hosts }: Container): boolean => hosts.includes(host)
     return this.#kept.find(matches) ?? this.#all.find(matches)
@@ -93,7 +93,7 @@ export class Wiring {
     )
   }
 
-  /** Waiting for a migration shows a use of its database, and waiting for a worker a use of its broker. */
+  /** Returns the dependencies implied by a `depends_on` entry: a migration job's data stores, or a worker's brokers. */
   #findIndirect({ isBackground, isJob, mentions }: Container): readonly Container[] {
     return this.#kept.filter(
       ({ hosts, role }) =>
@@ -120,7 +120,7 @@ export class Wiring {
       }
       const hasSame = (other: Container): boolean =>
         other !== caller && other.mentions.some((own) => own.key === key && own.host === host)
-      // A service that is given its own address has it from a list that all of them share.
+      // An address is weak evidence of a call if it comes from shared configuration, as when the callee has it too.
       const isShared = holdsData(callee.role)
         ? caller.role === 'proxy' && !/gateway/i.test(caller.key) && this.#kept.some(hasSame)
         : !isOnlyEntry && hasSame(callee)
@@ -157,7 +157,7 @@ export class Wiring {
       .sort((a, b) => Number(b.role === 'proxy') - Number(a.role === 'proxy'))
     const edges = toEdges(dependencies)
     const reach = published.map(({ name }) => findReachable(edges, [name]))
-    // Of services that lead to each other, the first is in front.
+    // Keep the services that no other published service reaches. Within a cycle, keep the first.
     const roots = published.filter(
       ({ name }, own) =>
         !published.some((other, at) => reach[at]!.includes(name) && (at < own || !reach[own]!.includes(other.name))),

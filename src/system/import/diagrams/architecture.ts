@@ -14,11 +14,14 @@ import {
 const DECLARATION = /^(service|group|junction)\s+([\w-]+) ?(?:\(([^)]*)\)|"[^"]*")? ?(?:\[(.*)\])?(?:\s+in\s+[\w-]+)?$/
 const EDGE = /^([\w-]+)(?:\{group\})?\s*:\s*[LRTB]\s*(<)?-(?:\[(.*)\])?-(>)?\s*[LRTB]\s*:\s*([\w-]+)(?:\{group\})?$/
 
-/** Servers call databases, and both use disks. */
+/** Ranks a node to orient undirected edges, which go from lower to higher tiers: server (0), database (1), disk (2). */
 const tierOf = (text: string): number =>
   /\b(?:disk|storage|bucket)\d*$/i.test(text) ? 2 : /\b(?:database|db)\d*$/i.test(text) ? 1 : 0
 
-/** Connects the services that meet at junctions. Arrowheads give the direction, or else storage or the order of writing. */
+/**
+ * Replaces junctions with direct edges between the services that they join. Arrowheads determine the direction. Without
+ * them, edges point to storage nodes, or else follow the order in which they are written.
+ */
 function dissolveJunctions(
   edges: readonly DiagramEdge[],
   junctions: ReadonlySet<string>,

@@ -7,9 +7,9 @@ const DEVICE =
   /\b(?:browser|client|phone|device|internet|mobile|user)s?$|\b(?:mobile|ios|android|native|desktop|client) app(?:lication)?s?\b/
 const GENERATOR = /\bload ?(?:gen|generator|test|tester)s?\b|\b(?:locust|jmeter|gatling|internet)\b/
 const SERVER = /\b(?:service|svc|api|bff|db|database|server|backend|store|cache|queue|gateway|manager|table|data)s?\b/
-/** Only clients call these, so an edge that later leads to their caller is a response or a notification. */
+/** Entry points that only clients call. A later edge back to such a client is a response or a notification. */
 const FRONT_DOOR = /\b(?:load ?balancer|api gateway|cdn|ingress)s?\b/
-/** Their edges stand for scraping, deployment or configuration, not for requests. */
+/** Operational tools, whose edges represent scraping, deployment or configuration instead of requests. */
 const TOOL =
   /\b(?:prometheus|grafana|monitoring|metrics|ci|cd|jenkins|github|gitlab|argo|terraform|config|registry|vault|dns)\b/
 
@@ -21,8 +21,8 @@ function isNamedLikeClient(node: DiagramNode): boolean {
 }
 
 /**
- * Finds the nodes that stand for users. One that a service calls, other than in response, is a service itself. So is
- * one that a client calls, unless it is a device.
+ * Finds the nodes that represent clients. A node with a client-like name is treated as a service if a service calls it
+ * (responses excluded), or if another client calls it and it is not a `DEVICE`.
  */
 export function findClients(nodes: readonly DiagramNode[], edges: readonly DiagramEdge[]): ReadonlySet<string> {
   const named = nodes.filter(isNamedLikeClient)
@@ -59,7 +59,7 @@ export function orientEdges(nodes: readonly DiagramNode[], edges: readonly Diagr
   const clients = new Set(nodes.filter(isNamedLikeClient).map(({ id }) => id))
   return edges.map((edge) => {
     const { arrowheads, from, to } = edge
-    // `gateway <--> users` may also be a call to a service, so that plural keeps its direction.
+    // In `gateway <--> users`, `users` may be a service, so an edge to a node with that id is never reversed.
     const isReversed = arrowheads !== 1 && clients.has(to) && !clients.has(from) && !/^users$/i.test(to) && isLeaf(to)
     return isReversed ? { ...edge, from: to, to: from } : edge
   })

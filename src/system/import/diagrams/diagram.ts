@@ -23,7 +23,9 @@ export interface Diagram {
   readonly title: string | undefined
   readonly nodes: readonly DiagramNode[]
   readonly edges: readonly DiagramEdge[]
-  /** It follows one request, so a gateway makes all of its calls. */
+  /**
+   * Whether the diagram traces a single request. A gateway then calls all of its backends instead of routing to one.
+   */
   readonly isOneRequest?: true
   readonly notices: readonly string[]
 }

@@ -71,7 +71,7 @@ function toService(node: DiagramNode, nameOf: (text: string) => string): Importe
   return {
     name,
     ...(label !== name && { label: label.slice(0, MAX_LABEL_LENGTH).replace(/\p{Cs}$/u, '') }),
-    // Two unrelated charts both have a node A.
+    // Short ids such as `A` are not aliases, because they would match unrelated nodes when diagrams are merged.
     aliases: [heading, ...(SHORT_ID.test(node.id) ? [] : [node.id])],
     settings: {},
     placeholders: ['replicas', 'workers', 'queue', 'serviceTime'],
@@ -113,7 +113,7 @@ function interpret(
   const routers = new Set(routed.map(({ from }) => from))
   const queues = toQueues(messaging, named, nameOf)
   const entries = edges.filter(({ from, to }) => clients.has(from) && services.has(to)).map(({ to }) => to)
-  // Without any other load, the writer sends traffic to these services.
+  // Add uncalled services as entry points only if there is other load. Otherwise `import/write/` adds them itself.
   const hasLoad = entries.length > 0 || queues.queues.some(({ publishers }) => publishers.length === 0)
   const sources = hasLoad
     ? findSources(inner, edges).filter((id) => services.has(id) && !messaging.consumers.has(id))

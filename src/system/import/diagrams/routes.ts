@@ -22,7 +22,7 @@ export function findRoutes(nodes: readonly DiagramNode[], calls: readonly Diagra
         calls.slice(0, index + 1).some((earlier) => earlier.from === to && earlier.to === id)
       const own = calls.filter(({ from, to }, index) => from === id && !isResponse(to, index))
       const backends = own.filter(({ to }) => !supporting.has(to))
-      // A proxy may have only databases, or only dotted edges.
+      // Prefer solid edges to backends. Fall back to dotted edges, and then to any call, as for a database proxy.
       const entries = [backends.filter(({ isDotted }) => !isDotted), backends, own].find(({ length }) => length > 0)
       return entries && entries.length > 1 ? entries : []
     })

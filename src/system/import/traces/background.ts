@@ -19,7 +19,10 @@ const SCRAPER = /^(?:Prometheus|vm_promscrape|vmagent|GrafanaAgent|Alloy)\b/i
 const STREAM = /stream|watch|subscribe|listen|socket|poll|\b(?:ws|sse|events)\b/i
 const PERIODIC = /\b(?:poll(?:er|ing)?|cron|scheduled|heartbeat)\b/i
 
-/** A stream lasts this long if its name says what it is, and otherwise also far longer than the usual request. */
+/**
+ * The minimum median durations of a stream. `NAMED_STREAM` applies if the operation's name matches `STREAM`. Any other
+ * operation must last `UNNAMED_STREAM`, and `STREAM_FACTOR` times as long as the median request.
+ */
 const NAMED_STREAM: Millis = 5000
 const UNNAMED_STREAM: Millis = 30_000
 const STREAM_FACTOR = 100

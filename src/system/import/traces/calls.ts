@@ -9,16 +9,25 @@ import { attemptsOf, type Call, callKey, type Use, type Visit } from './visits.t
 /** Receives the end of a sentence that starts with the name of a call. */
 type Notify = (text: string) => void
 
-/** A gap between client and server spans is queueing if its variable part is this long, and this much of the call. */
+/**
+ * The gap between client and server spans counts as queueing if its variable part exceeds both this duration and
+ * `MIN_QUEUEING_RATIO` of the call's mean duration.
+ */
 const MIN_QUEUEING: Millis = 5
 const MIN_QUEUEING_RATIO = 0.2
 const MIN_GAPS = 10
-/** If no call ran out of attempts, it gets enough of them for this failure ratio, up to the assumed maximum. */
+/**
+ * If no traced call exhausted its retries, the attempt limit is unknown. The import then assumes enough attempts to
+ * reduce the failure ratio to this value, up to `MAX_ASSUMED_ATTEMPTS`.
+ */
 const UNSEEN_FAILURES = 0.01
 const MAX_ASSUMED_ATTEMPTS = 5
 const MAX_ATTEMPTS = 100
 
-/** Half of what a client span takes beyond its server span. Durations, unlike timestamps, are free of clock skew. */
+/**
+ * Estimates the one-way network latency as half the difference between the client and server span durations. Durations,
+ * unlike timestamps, are unaffected by clock skew.
+ */
 function measureLatency(attempts: readonly Call[], notify: Notify): Settings {
   const timed = attempts.filter(
     ({ span, target }) =>

@@ -4,24 +4,28 @@ import { MAX_EDGES } from '../../format/limits.ts'
 import { groupBy, mean } from './statistics.ts'
 import { attemptsOf, callKey, targetKey, type Visit } from './visits.ts'
 
-// Spans with one name can be different work, depending on who asked for it. These become operations of their own.
+// Spans with the same name can behave differently depending on their caller. This module splits them into separate
+// operations.
 
-/** Deeper recursion stays a cycle, whose last call the import leaves out. */
+/** The number of recursion levels to unroll. Deeper recursion remains a cycle, whose closing call the import omits. */
 const MAX_NESTING = 8
-/** A caller's requests differ from the others from this many standard errors. */
+/** The difference between two means, in standard errors, above which it counts as significant. */
 const MIN_SCORE = 3.5
 const MIN_SHARE_DIFFERENCE = 0.05
 const MIN_RATIO = 1.25
-/** Later repeats of a call count as one call site, and a site needs this many requests to be told from the others. */
+/**
+ * Repeats of a call from the `MAX_CALL_SITES`th onwards count as one call site. A site needs `MIN_PER_SITE` requests to
+ * be compared with the others.
+ */
 const MAX_CALL_SITES = 4
 const MIN_PER_SITE = 20
-/** A difference in time matters from this ratio of the caller's own duration. */
+/** A latency difference is ignored below this fraction of the caller's mean duration per call. */
 const MIN_TIME_RATIO = 0.05
 
 /** The operations that each one calls, by key. */
 type Links = Map<string, Set<string>>
 
-/** Renames each operation that would be called from below itself, as a gateway is that all requests pass. */
+/** Breaks call cycles by renaming each re-entered operation, such as a gateway that internal calls also go through. */
 function breakCycles(visits: readonly Visit[]): Links {
   const links: Links = new Map()
   const closesCycle = (from: string, to: string): boolean =>
@@ -113,7 +117,7 @@ function respondDifferently(own: readonly Visit[], others: readonly Visit[]): bo
   )
 }
 
-/** Groups one caller's requests by their number in its request and by the call before them, the largest group first. */
+/** Groups one caller's visits by call site (repeat number and preceding call), with the largest group first. */
 function groupByCallSite(visits: readonly Visit[]): readonly Visit[][] {
   const members = new Set(visits)
   const sites = new Map<Visit, string>()
@@ -130,7 +134,7 @@ function groupByCallSite(visits: readonly Visit[]): readonly Visit[][] {
   return [...groupBy(visits, (visit) => sites.get(visit)).values()].sort((a, b) => b.length - a.length)
 }
 
-/** Returns the requests from the call sites that lead to other calls than the busiest one does, with like sites together. */
+/** Clusters call sites by their downstream calls. Returns the visits of each cluster except the busiest site's. */
 function findVariants(visits: readonly Visit[], below: () => Below): readonly (readonly Visit[])[] {
   if (visits.every(({ calls }) => calls.length === 0)) return []
   const variants: Visit[][] = []
@@ -142,7 +146,10 @@ function findVariants(visits: readonly Visit[], below: () => Below): readonly (r
   return variants.slice(1)
 }
 
-/** Gives a caller or call site its own copy of an operation whose behaviour depends on it, while the format has room. */
+/**
+ * Gives a caller or call site its own copy of an operation that behaves differently for it, as long as the system stays
+ * within the format's limit on calls.
+ */
 export function splitByContext(visits: readonly Visit[]): void {
   const links = breakCycles(visits)
   const operations = groupBy(visits, targetKey)
@@ -161,7 +168,7 @@ export function splitByContext(visits: readonly Visit[]): void {
     for (const visit of own) visit.operation += suffix
   }
   for (const key of sortTopologically(links)) {
-    // The name stays with the traffic, or else with the busiest caller.
+    // The first group keeps the operation's original name: external traffic if there is any, or the busiest caller.
     const groups = [...groupBy(operations.get(key)!, ({ caller }) => caller && targetKey(caller)).values()].sort(
       (a, b) => Number(!b[0]!.caller) - Number(!a[0]!.caller) || b.length - a.length,
     )

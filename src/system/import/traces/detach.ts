@@ -5,7 +5,10 @@ import { groupUses, type Message, type Use, type Visit } from './visits.ts'
 const ROUNDING: Millis = 1
 /** A call may outlast its caller by this ratio, because a span can end some time after its response. */
 const OVERRUN = 0.2
-/** If this ratio of the same calls is certainly detached, so are those that seem to be. From `NEARLY_ALL`, all are. */
+/**
+ * Thresholds for the share of calls between two operations that are certainly detached (not awaited). At `SOME`,
+ * ambiguous calls count as detached too. At `NEARLY_ALL`, all do, unless a request repeats the call.
+ */
 const SOME = 0.1
 const NEARLY_ALL = 0.8
 
@@ -21,7 +24,7 @@ function isDetached(use: Use): boolean {
   } = use
   const end = caller.start + caller.duration
   if (client?.service === caller.span.service && client.start > end) return true
-  // A caller that gave up did wait.
+  // After an error, the caller may have timed out, so a call that outlasts it is not evidence of being asynchronous.
   if (caller.span.isError || client?.isError) return false
   if (target.duration > 2 * span.duration + ROUNDING) return true
   const slack = OVERRUN * caller.duration + ROUNDING

@@ -3,12 +3,15 @@ import { attemptsOf, type Call, groupUses, targetKey, type Use, type Visit } fro
 
 // What callers do about failures: timeouts, retries and optional calls.
 
-/** Timers of one timeout fire within this ratio of each other. */
+/** The relative tolerance within which the durations of abandoned calls are attributed to the same timeout. */
 const TIMER_ERROR = 0.1
-/** Repeats are not retries if more than this ratio of the callers with a failure leave one alone and succeed. */
+/**
+ * Repeated calls are a loop instead of retries if more than this share of the callers that saw a failure succeeded
+ * without repeating the failed call.
+ */
 const MIN_IGNORED = 0.02
 
-/** A failure that only the client saw, such as a 404, is not one that the model passes on. */
+/** Whether the server failed or the call timed out. Errors on the client span alone, such as a 404, do not count. */
 export const hasFailed = ({ target, timeout }: Call): boolean => target.span.isError || timeout !== undefined
 
 /** Whether a visit failed because of a call. */
@@ -26,7 +29,7 @@ function markTimeouts(uses: readonly Use[]): void {
     for (const call of abandoned) call.timeout = timeout
 }
 
-/** A client error other than a timeout or rate limit would only recur. */
+/** Whether a call failed in a retriable way. HTTP 4xx responses other than 408 and 429 are not retriable. */
 const isRetriable = (call: Call): boolean =>
   hasFailed(call) || (call.span.isError && !/^4(?!08|29)/.test(call.span.attributes['httpStatus'] ?? ''))
 
@@ -34,7 +37,7 @@ const isResent = ({ span }: Call): boolean => Number(span.attributes['resends'])
 
 const endOf = ({ span }: Call): number => span.start + span.duration
 
-/** Allows for timestamps that are rounded to a millisecond. */
+/** Whether a call starts after an earlier one has ended, allowing for timestamps rounded to a millisecond. */
 const follows = ({ span }: Call, { span: earlier }: Call): boolean =>
   !(span.start < earlier.start + earlier.duration - Math.min(1, earlier.duration / 2))
 
@@ -92,7 +95,10 @@ function joinAttempts(attempts: readonly Call[]): Call {
   return { ...last, attempts, span: { ...last.span, start, duration: last.span.start + last.span.duration - start } }
 }
 
-/** A call is optional if its caller usually survives its failure. A caller with another failed call proves nothing. */
+/**
+ * Marks a call as optional if its caller usually succeeds when it fails. Failed callers that also had another failed
+ * call are ignored, because either call could be the cause.
+ */
 function markOptional(uses: readonly Use[]): void {
   const key = targetKey(uses[0]!.call.target)
   const callers = [...new Set(uses.filter(({ call }) => hasFailed(call)).map(({ caller }) => caller))]

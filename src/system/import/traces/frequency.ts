@@ -12,7 +12,7 @@ import { callKey, type Visit } from './visits.ts'
 /** Which requests make a call, and how often. */
 interface Frequency {
   readonly settings: Settings
-  /** Makes it an entry of the route. */
+  /** If present, the call is an entry of the operation's `route` with this weight. */
   readonly weight?: number
 }
 
@@ -21,13 +21,13 @@ export interface Frequencies {
   readonly calls: readonly Frequency[]
   /** The operation's `patterns` and `patternTimes`, if it needs them. */
   readonly settings: Settings
-  /** Of the service time within a pattern, if each has its own time. */
+  /** The coefficient of variation of the service time within a pattern. Present only with `patternTimes`. */
   readonly variation?: number
 }
 
-/** Patterns get their own service times if those vary by this ratio of the latency. */
+/** Patterns get separate service times if the standard deviation of those exceeds this fraction of the mean latency. */
 const MIN_TIME_SPREAD = 0.03
-/** From this ratio, the times alone are a reason for patterns. */
+/** Above this fraction, differing service times justify patterns even if the calls are independent. */
 const LARGE_TIME_SPREAD = 0.15
 
 /** Returns the pattern of each request of a visit. A batch divides its calls evenly among its messages. */
@@ -56,7 +56,8 @@ function observePatterns(
     select(isAborted),
     [...positions.keys()].map((key) => (isParallel && !batches.has(key) ? (stages.get(key) ?? 1) : undefined)),
   )
-  // The model's own errors come before its calls, so such requests count only if they show a call that no other makes.
+  // In the model, a request that fails locally makes no calls. Include such traced requests only if they contain a call
+  // that no other request makes.
   const unseen = [...positions.values()].filter((call) => patterns.every(({ counts }) => counts[call] === 0))
   const failed = select((visit) => visit.span.isError && !isAborted(visit))
   return [...patterns, ...failed.filter(({ counts }) => unseen.some((call) => counts[call]! > 0))]

@@ -85,7 +85,7 @@ function selectVisits(all: readonly Visit[], keepPaths: boolean, notices: string
   resolveLostServers(all)
   identifyPeers(all, notices)
   const visits = leaveOut(all, nonUsers, notices)
-  // Probes show how long the recording lasted, but a stream may have begun long before it.
+  // Include health probes in the recording period, but not streams, which may have begun long before the recording.
   const probes = [...nonUsers].flatMap(([visit, kind]) => (kind === 'Streams and long polls' ? [] : visit))
   return { visits, hidesPaths: generalised.length > 0, recorded: [...visits, ...probes] }
 }

@@ -39,7 +39,7 @@ export function createOperationNamer(): (span: Span) => string {
   }
 }
 
-/** Names what a client asks of a service without spans: only the command or method, since the rest can be a query. */
+/** Names an operation of an uninstrumented service. It uses only the command or method, as the rest may be a query. */
 export function nameRequest({ attributes: { dbOperation, dbStatement = '', method, rpcService }, name }: Span): string {
   const command =
     dbOperation ||

@@ -46,7 +46,10 @@ export function resolveLostServers(visits: readonly Visit[]): void {
     }
 }
 
-/** Span names hide a query's text, so a slow report and a quick lookup are both SELECT. Their callers tell them apart. */
+/**
+ * Splits an uninstrumented service's operations by caller if their mean durations differ. Operation names omit the
+ * query text, so a slow report and a quick lookup would otherwise both be SELECT.
+ */
 export function splitCommands(visits: readonly Visit[]): void {
   const traced = new Set(visits.filter(({ isInferred }) => !isInferred).map(({ service }) => service))
   const commands = visits

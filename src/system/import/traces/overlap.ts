@@ -12,7 +12,7 @@ export interface Overlap {
   readonly stages: ReadonlyMap<string, number>
   /** The batch size of the calls whose repeats overlap only in part. */
   readonly batches: ReadonlyMap<string, number>
-  /** By which ratio this order misstates the time spent in calls. It is negative if the model is faster. */
+  /** The relative error of the modelled time spent in calls. It is negative if the model is faster than the traces. */
   readonly error: number
 }
 
@@ -88,7 +88,7 @@ function timeStages(
   return { batches, time }
 }
 
-/** Chooses the closest of calls in order, all at once and in stages. `timings` are those of `visits`. */
+/** Chooses whichever of sequential, parallel and staged calls fits the traces best. `timings` belong to `visits`. */
 export function measureOverlap(
   visits: readonly Visit[],
   timings: readonly Timing[],

@@ -2,7 +2,8 @@ import { ID_PLACEHOLDER } from './naming.ts'
 import { groupBy } from './statistics.ts'
 import type { Visit } from './visits.ts'
 
-// No pattern tells a user name or slug from a fixed part of a path, so a segment needs evidence that it is fixed.
+// Replaces identifiers in URL paths with a placeholder. User names and slugs look like fixed segments, so a segment is
+// kept only if there is evidence that it is fixed.
 
 /** A segment in fewer traces than this is rare. */
 const MIN_TRACES = 5
@@ -60,7 +61,7 @@ function isRare(names: readonly Name[]): boolean {
   return true
 }
 
-/** Replaces the ids at one position of names that agree before it, and continues with the next position. */
+/** Replaces ids at segment `index` in names that share all earlier segments, then recurses into the next segment. */
 function generalise(names: readonly Name[], index: number, keepsPaths: boolean): void {
   const values = groupBy(
     names.filter(({ parts }) => index < parts.length),

@@ -29,9 +29,10 @@ export function mergePatterns(patterns: readonly Pattern[], classOf = (count: nu
 }
 
 /**
- * A request that a failed call aborted shows only the start of its pattern. As in the Kaplan-Meier estimator, its weight
- * goes to the patterns that start in the same way. Without any, it is a pattern of its own.
- * `stages` has the stage of each call that starts together with the rest of it, which a failure cannot cut short.
+ * Corrects the pattern weights for requests aborted by a failed call, which show only a prefix of their pattern. As in
+ * the Kaplan-Meier estimator, their weight is redistributed to the patterns with that prefix. If there are none, the
+ * prefix becomes a pattern itself. `stages` gives each parallel call's stage. The calls of a stage start together, so a
+ * failure cannot truncate it.
  */
 export function completePatterns(
   complete: readonly Pattern[],
@@ -55,7 +56,7 @@ export function completePatterns(
   return all
 }
 
-/** Whether making a call says nothing about any of the `others`, or about making none of them. */
+/** Whether making `call` is uncorrelated with the count of each of the `others`, and with making any of them at all. */
 export function isIndependent(patterns: readonly Pattern[], call: number, others: readonly number[]): boolean {
   const limit = Math.min(MAX_CORRELATION, 3 / Math.sqrt(totalWeight(patterns)))
   const share = meanOf(patterns, (counts) => counts[call]! > 0)

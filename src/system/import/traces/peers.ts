@@ -54,7 +54,7 @@ function joinAliases(called: readonly Visit[], aliasesOf: (visit: Visit) => read
   }
 }
 
-/** Joins the names of one service without spans, and separates the servers that share a name. */
+/** Merges the aliases of each uninstrumented service, and splits distinct servers that share a name. */
 export function identifyPeers(visits: readonly Visit[], notices: string[]): void {
   const called = visits.filter(({ client }) => client)
   const aliases = new Map(called.map((visit) => [visit, listAliases(visit.client!)]))

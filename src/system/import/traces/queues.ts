@@ -6,7 +6,7 @@ import { groupBy } from './statistics.ts'
 import type { RateOf } from './traffic.ts'
 import type { Message, Visit } from './visits.ts'
 
-/** How far the messages per request may be from one, and those consumed from those published. */
+/** The relative tolerance for assuming one message per request, and for matching consumed and published counts. */
 const TOLERANCE = 0.1
 
 interface QueueContext {

@@ -13,14 +13,16 @@ import { callKey, isEntry, listUses, type Visit } from './visits.ts'
 /** An operation under its names in the YAML, with its visits. */
 export interface Place {
   readonly service: string
-  /** Absent for a service's only operation, which becomes its default one unless it has traffic to compare. */
+  /**
+   * Absent if this is the service's only operation and it has no external traffic. It is then the default operation.
+   */
   readonly operation: string | undefined
   /** The operation as the traces name it. */
   readonly label: string
   /** For notices. */
   readonly title: string
   readonly visits: readonly Visit[]
-  /** Those of the visits that measure it. */
+  /** The timings of the visits that `selectMeasured` returns. */
   readonly timings: readonly Timing[]
   readonly overlap: Overlap
   /** The keys of its calls. */
@@ -85,7 +87,7 @@ function measureOperation({ frequencies, overlap, timings, title, visits }: Plac
       `${title} makes only some of its calls at once. The model makes them ${order}, which takes ` +
         `${formatPercent(Math.abs(error))} ${error < 0 ? 'less' : 'more'} time than observed.`,
     )
-  // The model passes on the failures of calls by itself.
+  // Exclude failures caused by failed calls from `errorRate`, because the simulation already propagates those.
   const failures = visits.filter((visit) => visit.span.isError && !isAborted(visit)).length
   return {
     ...time,

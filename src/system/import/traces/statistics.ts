@@ -13,7 +13,7 @@ export function variation(values: readonly number[]): number {
 /** The nearest-rank percentile of ascending values. */
 export const percentile = (sorted: Float64Array, ratio: number): number => sorted[Math.ceil(ratio * sorted.length) - 1]!
 
-/** NaN without values. */
+/** Returns NaN for an empty list. */
 export const median = (values: readonly number[]): number =>
   percentile(Float64Array.from(values).sort(), 0.5) ?? Number.NaN
 

@@ -5,11 +5,11 @@ import type { Call, Visit } from './visits.ts'
 
 /** How a visit spent its time. */
 export interface Timing {
-  /** Outside its calls, for each message of a batch. NaN without a duration. */
+  /** Self time: the duration outside any call, divided by the batch size for messages. NaN without a duration. */
   readonly own: Millis
-  /** With at least one call in progress. */
+  /** The time during which at least one call was in progress. */
   readonly waiting: Millis
-  /** What `waiting` would be with the calls in order, and all at once. */
+  /** What `waiting` would be if all calls were sequential (`serial`) or all concurrent (`parallel`). */
   readonly serial: Millis
   readonly parallel: Millis
 }
@@ -23,7 +23,10 @@ export interface Period {
 const MIN_VARIATION = 0.1
 const MAX_VARIATION = 10
 
-/** Returns when a call began and ended, from the start of its visit. Another host's span is moved inside, against clock skew. */
+/**
+ * Returns a call's start and end relative to the start of its visit. A span from another service is shifted to lie
+ * within the visit, to compensate for clock skew.
+ */
 export function placeCall(visit: Visit, { span }: Call): Period {
   const offset = span.start - visit.start || 0
   const duration = span.duration || 0

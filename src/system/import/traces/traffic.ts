@@ -15,9 +15,9 @@ const FEW_ARRIVALS = 25
 const MAX_MEAN_GAP = 7_200_000
 /** The smallest rate of the format. */
 const MIN_RATE = 0.000_001
-/** Spans are lost now and then, but a larger part of an operation's requests without a caller is traffic from outside. */
+/** Orphan spans count as external traffic, not as lost parents, above this share of an operation's requests. */
 const MAX_LOST_RATIO = 0.2
-/** An error rate from which the user must expect an unhealthy system. */
+/** The traced error rate at which the import warns that the model has errors without any fault. */
 const NOTABLE_ERRORS = 0.05
 
 /** Returns the visits of an operation that come from outside the system. */

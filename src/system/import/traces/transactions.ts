@@ -1,6 +1,6 @@
 import type { Call, Visit } from './visits.ts'
 
-/** A request's further transactions count as repeats of the last one that is kept apart. */
+/** The number of transactions distinguished per request. Any further ones count as repeats of the last. */
 const MAX_TRANSACTIONS = 3
 
 function boundaryOf({ span: { attributes, name }, target }: Call): Call['transaction'] {
@@ -14,7 +14,7 @@ function boundaryOf({ span: { attributes, name }, target }: Call): Call['transac
 export function markTransactions(visits: readonly Visit[]): void {
   for (const { calls, span } of visits) {
     const boundaries = calls.map(boundaryOf)
-    // A block of PL/SQL starts with BEGIN too.
+    // Require a commit, a rollback or a failed request as well, because a PL/SQL block also starts with BEGIN.
     if (!boundaries.includes('begin') || !(span.isError || boundaries.includes('commit'))) continue
     let phase = 0
     for (const [index, call] of calls.entries()) {

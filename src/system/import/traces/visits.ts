@@ -16,11 +16,11 @@ export interface Visit {
   readonly caller: Visit | undefined
   /** The span that sent the request. */
   readonly client: Span | undefined
-  /** The service has no span of its own here, so `span` is its client's. */
+  /** Whether the visit is inferred from a client span because there is no server span. `span` is then the client's. */
   isInferred: boolean
-  /** In the order of their starts. */
+  /** The visit's outgoing calls, ordered by start time. */
   calls: Call[]
-  /** Those that it consumes. A batch has several. */
+  /** The messages that the visit consumes. A batch has several. */
   readonly consumed: Message[]
 }
 
@@ -29,13 +29,13 @@ export interface Call {
   /** The span that shows how long the caller waited: its own client span, or else the target's. */
   span: Span
   readonly client: Span | undefined
-  /** Of a call that was retried. Its `target` is that of the last, and its `span` covers them all. */
+  /** The attempts of a retried call. `target` is then the last attempt's, and `span` covers all attempts. */
   readonly attempts?: readonly Call[]
-  /** After which the caller gave up. */
+  /** The inferred timeout, if this call timed out. */
   timeout?: Millis
   isOptional?: true
   transaction?: 'begin' | 'commit' | undefined
-  /** How many starts and ends of transactions its visit has passed. */
+  /** The number of transaction boundaries that the calling visit has passed. It is odd inside a transaction. */
   phase?: number
 }
 
@@ -50,7 +50,7 @@ export const attemptsOf = (call: Call): readonly Call[] => call.attempts ?? [cal
 
 export const targetKey = ({ operation, service }: Visit): string => `${service}\n${operation}`
 
-/** Is the same for the calls of an operation that become one entry of its `calls`. */
+/** Returns a grouping key. Traced calls with the same key become one entry of the operation's `calls`. */
 export const callKey = ({ phase, target, transaction }: Call): string =>
   phase ? `${targetKey(target)}\n${phase} ${transaction}` : targetKey(target)
 
@@ -95,7 +95,10 @@ const isPolling = ({ attributes: { messaging } }: Span): boolean => messaging ==
 /** Brave records one such span below a consumer span for each message that it processes. */
 const isListener = ({ span }: SpanNode): boolean => span.name === 'on-message'
 
-/** Returns the nodes below which a request is sent or received, so that a client span among them is not the last word. */
+/**
+ * Returns the nodes with a descendant that sends or receives a request. A client span among them only wraps the real
+ * call, so no uninstrumented service is inferred from it.
+ */
 function findWrappers(nodes: readonly SpanNode[]): ReadonlySet<SpanNode> {
   const wrappers = new Set<SpanNode>()
   for (let index = nodes.length - 1; index >= 0; index -= 1) {
@@ -122,7 +125,7 @@ interface Walk {
   readonly nameOperation: (span: Span) => string
   readonly wrappers: ReadonlySet<SpanNode>
   readonly services: ReadonlySet<string>
-  /** The services with spans for processing messages, whose spans for polling add nothing. */
+  /** The services that emit message processing spans. Their polling spans are redundant and are ignored. */
   readonly processors: ReadonlySet<string>
   readonly contexts: Map<SpanNode, Context>
   readonly visits: Visit[]
@@ -180,7 +183,7 @@ function enter(walk: Walk, node: SpanNode, above: Context): Context {
   // What a producer's library does to send the message is part of publishing it.
   if (context.message) return context
   if (role === 'producer') {
-    // Each message has a span that creates it, and this one only sends them.
+    // Skip a send span whose messages have their own creation spans, so that they are not counted twice.
     const isCreation = (other: SpanNode | undefined): boolean =>
       other?.span.kind === 'producer' &&
       (other.span.attributes['messaging'] === 'create' ||
@@ -225,7 +228,7 @@ function joinProducers({ contexts }: Walk, { find }: Forest, node: SpanNode, vis
   while (visit.consumed.length < size) visit.consumed.push({ destination: visit.operation, publisher: undefined })
 }
 
-/** Sorts calls by time. A client span with several server spans, as after a proxy's retry, times none of them. */
+/** Sorts calls by start time. Calls that share a client span, as after a proxy's retry, use their server spans. */
 function arrange(calls: Call[]): void {
   for (const shared of groupBy(calls, ({ span }) => span).values())
     if (shared.length > 1) for (const call of shared) call.span = call.target.span
@@ -257,7 +260,10 @@ export function findVisits(forest: Forest): Activity {
   return { visits: walk.visits, published: walk.published }
 }
 
-/** Brave's consumer span ends when the message has arrived, and its children do the processing. */
+/**
+ * Extends a visit to the end of a child span. Brave's consumer span ends when the message arrives, and its children
+ * cover the processing.
+ */
 function extend(visit: Visit, { duration, start }: Span): void {
   const end = start + duration
   if (!(end >= 0)) return

@@ -16,7 +16,7 @@ export interface BrokerUse {
 export const isSameUse = (a: BrokerUse, b: Pick<BrokerUse, 'broker' | 'service'>): boolean =>
   a.broker === b.broker && a.service === b.service
 
-/** Only two clients that both name their topics can be known not to exchange messages. */
+/** Whether a publisher's messages may reach a consumer. This is assumed unless both name topics and none match. */
 const canReach = ({ name, outputs }: BrokerClient, consumer: BrokerClient): boolean =>
   name !== consumer.name &&
   (outputs.length === 0 || consumer.inputs.length === 0 || outputs.some((topic) => consumer.inputs.includes(topic)))

@@ -34,7 +34,7 @@ const SHAPE = [
 const withoutShape = (settings: Settings): Settings =>
   Object.fromEntries(Object.entries(settings).filter(([key]) => !SHAPE.includes(key)))
 
-/** Traces show only part of a timeout or retry policy, so a declared one stays. */
+/** Drops a measured `timeout` or `retry` if one is already declared, because traces show only part of a policy. */
 const yieldTo = (declared: Settings, { isMeasured }: ImportedCall, settings: Settings): Settings =>
   Object.fromEntries(
     Object.entries(settings).filter(([key]) => !(isMeasured && ['timeout', 'retry'].includes(key) && key in declared)),
@@ -87,8 +87,8 @@ function addCall(draft: Draft, call: ImportedCall, inherited: Settings): CallNod
 }
 
 /**
- * Gives a call that is already there the imported settings.
- * A route takes over an assumed call, and a measured call a guessed route entry.
+ * Applies imported settings to an existing call. An imported route entry can move the call from `calls` to `route`, and
+ * a measured call can move an entry with a guessed weight back to `calls`.
  */
 function updateCall(draft: Draft, node: CallNode, call: ImportedCall, isSame: boolean): CallNode {
   const isAssumed = isMap(node.settings) && !!node.settings.comment?.startsWith(' assumed')
@@ -116,7 +116,7 @@ function updateCall(draft: Draft, node: CallNode, call: ImportedCall, isSame: bo
   return node
 }
 
-/** Calls nearer to the traffic come first, so that a cycle loses the call that leads back. */
+/** Sorts calls by their distance from the entry points, so that the call dropped from a cycle is its back edge. */
 function sortByDistance(calls: readonly ImportedCall[], starts: readonly string[]): readonly ImportedCall[] {
   const called = new Set(calls.map(({ to }) => to))
   const roots = calls.map(({ from }) => from).filter((name) => !called.has(name))

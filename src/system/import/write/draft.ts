@@ -19,7 +19,7 @@ import { isCommentedGuess } from '../../format/parse-guesses.ts'
 import type { Caller } from '../graph.ts'
 import type { Settings } from '../topology.ts'
 
-/** What each operation and queue leads to, by key. */
+/** An adjacency list: the keys of the operations and queues to which each operation or queue sends work. */
 export type Links = Map<string, string[]>
 
 export const callerKey = ({ from, fromOperation }: Caller): string =>

@@ -44,7 +44,7 @@ function estimateLoad(spec: SystemSpec) {
   const add = (key: string, rate = 0): void => void rates.set(key, (rates.get(key) ?? 0) + rate)
   for (const source of spec.traffic) add(targetKey(source), sourceRate(source))
   for (const queue of spec.queues ?? []) add(consumerKey(queue), queue.rate)
-  // An operation gets its latency after all that it leads to, so the reverse order has callers first.
+  // `latencies` was filled in post-order, so reversing it gives a topological order with callers first.
   for (const key of [...latencies.keys()].reverse()) {
     const { calls, publishes = [] } = operations.get(key)!
     const rate = rates.get(key) ?? 0

@@ -53,7 +53,9 @@ interface WrittenSystem {
   readonly notices: readonly string[]
 }
 
-/** The list that release 0.3 wrote at the top of a file. A merge makes it untrue. */
+/**
+ * Matches the to-do comment that release 0.3 wrote at the top of a file. A merge removes it, as it becomes outdated.
+ */
 const OLD_HEADING = /\n? Still to supply when this was imported:(?:\n - .*)*/
 
 export const isSamePair = (a: ServicePair, b: ServicePair): boolean => a.from === b.from && a.to === b.to
@@ -119,7 +121,7 @@ function omitService(draft: Draft, name: string): void {
   deleteService(draft.document, name)
 }
 
-/** What the sources leave open. */
+/** The suggested calls and the brokers that the user's choices still have to resolve. */
 interface Findings {
   readonly offers: readonly ImportedCall[]
   readonly brokers: readonly ImportedBroker[]
@@ -189,7 +191,7 @@ function chooseTitle(graphs: readonly ImportedGraph[], name: string | undefined)
   return declared ?? name ?? first ?? (titles.length > 1 ? 'Imported system' : titles[0])
 }
 
-/** Writes graphs, in ascending order of authority, as a new system or into the valid system `current`. */
+/** Writes graphs, in ascending order of precedence, as a new system or into the valid system `current`. */
 export function writeSystem(
   graphs: readonly ImportedGraph[],
   current: string | undefined,

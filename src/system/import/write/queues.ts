@@ -12,7 +12,7 @@ const publishesOf = (owner: unknown): readonly string[] =>
 const listPublishers = (draft: Draft, queue: string) =>
   listOwners(draft.document).filter(({ owner }) => publishesOf(owner).includes(queue))
 
-/** Finds the `earlier` queue with the same consumer and a similar name, or else one with the same publisher too. */
+/** Finds an `earlier` queue with the same consumer and either a similar name or, failing that, a common publisher. */
 function matchQueue(draft: Draft, { consumer, name, publishers }: ImportedQueue, earlier: readonly string[]) {
   const consumed = earlier.filter((other) => textOf(draft.at('queues', other, 'consumer')) === consumer)
   const sharesPublisher = (other: string): boolean =>

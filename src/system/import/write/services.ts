@@ -4,7 +4,10 @@ import { clusterTiming } from '../../mechanisms/termination/settings.ts'
 import type { GuessKey, ImportedService } from '../graph.ts'
 import { type Draft, describeValue, reach, targetOf } from './draft.ts'
 
-/** `fitGuesses` adapts the workers and the CPU time to the load. Until then, the CPU time fits any service time. */
+/**
+ * The initial guesses, of which `fitGuesses` later adapts `workers` and `cpuTime` to the load. `cpuTime` starts at 0 so
+ * that it cannot exceed any service time.
+ */
 const guesses: Readonly<Record<GuessKey, Value>> = {
   replicas: 1,
   workers: 64,

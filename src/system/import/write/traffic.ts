@@ -9,7 +9,7 @@ import { type Draft, type Links, reach, serviceOf, targetOf, targetOperationKey 
 
 export const GUESSED_RATE = 20
 
-/** Marks traffic whose destination is a guess too. A later merge that knows better removes it. */
+/** The YAML comment on traffic to a guessed entry point. A later merge that finds the real one removes that traffic. */
 const ASSUMED_ENTRY = ' assumed entry point'
 
 const round = (value: number): number => Number(Number(value.toPrecision(3)).toFixed(6))
@@ -64,7 +64,7 @@ function writeSource(
     draft.notices.push(`Replaced in the traffic to ${draft.titles([to])}: ${replaced.join(', ')}.`)
 }
 
-/** Merges the traffic of one source. Guessed traffic gives way to observed traffic, which it would double. */
+/** Merges the traffic of one imported graph. Observed traffic replaces guessed traffic, to avoid counting it twice. */
 export function writeTraffic(draft: Draft, { entryPoints, traffic = [] }: ImportedGraph): void {
   const links = draft.links()
   const measured = traffic.filter(({ observed, rate }) => observed ?? rate !== undefined)
@@ -118,7 +118,7 @@ const findCalled = (links: Links, ignored: ReadonlySet<string>): ReadonlySet<str
     ),
   )
 
-/** Returns the services without a caller. Internal ones count, as targets and as callers, only if there is no other. */
+/** Returns the services without a caller. Internal services and their calls are ignored, unless that leaves none. */
 function assumeEntryPoints(draft: Draft, links: Links): readonly string[] {
   const findRoots = (ignored: ReadonlySet<string>): readonly string[] => {
     const called = findCalled(links, ignored)
@@ -129,8 +129,8 @@ function assumeEntryPoints(draft: Draft, links: Links): readonly string[] {
 }
 
 /**
- * Sends traffic to the services that the user chose. Without a choice, any traffic or a rate on one of the
- * `declaredQueues`, those without a caller get it.
+ * Sends traffic to the entry points that the user chose. If there is no choice, no existing traffic and no `rate` on
+ * any of the `declaredQueues`, the services without a caller receive it.
  */
 export function settleTraffic(
   draft: Draft,
