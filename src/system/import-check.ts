@@ -17,15 +17,16 @@ import { CLIENT_REQUEST } from './model/rows.ts'
 import { createSystem } from './model/system.ts'
 import { createModel } from './simulation.ts'
 
-// Runs an imported system, and compares each entry operation with its traces. Requests are so far apart that they rarely
-// meet, so a rare operation is sampled as well as a busy one, and guessed rates and capacities do not decide the result.
+// Runs an imported system, and compares each entry operation with its traces. Requests are spaced so that they rarely
+// overlap, which keeps guessed rates and capacities from affecting the result. Each operation's sample size is
+// independent of its real traffic.
 
 /** The service visits to simulate, which all entry operations share equally. */
 const VISITS = 40_000
 const MIN_REQUESTS = 50
 const MAX_REQUESTS = 1000
 const MAX_EVENTS = 1_000_000
-/** The ratio of the time in which some request is in progress. */
+/** The target fraction of the time in which any request is in flight. */
 const UTILISATION = 0.02
 /** The YAML keeps only the most serious differences. */
 const MAX_RECORDED = 2
@@ -46,7 +47,7 @@ function isolate(service: ServiceSpec): ServiceSpec {
   }
 }
 
-/** Returns the requests of each traffic source that arrive before `until`, if they end. */
+/** Simulates arrivals up to `until`, and returns the completed requests of each traffic source. */
 function simulate(spec: SystemSpec, until: Millis): readonly (readonly RequestRecord[])[] {
   const system = createSystem(spec)
   const model = createModel(system)
@@ -104,7 +105,7 @@ function sampleEntries({ services, title }: SystemSpec, entries: readonly Entry[
   const until =
     entries.reduce((sum, { traced }, i) => sum + counts[i]! * Math.max(20, durationAt(traced, 0.95) || 0), 0) /
     UTILISATION
-  // A server span includes none of the client's own settings.
+  // Server spans exclude the client's timeout, retries and network latency, so remove those from the traffic.
   const traffic = entries.map(
     ({ source }, i): TrafficSpec => ({
       ...omit(source as TrafficSpec & { clients?: number }, 'clients', 'retry', 'outlierDetection'),

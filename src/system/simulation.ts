@@ -102,7 +102,10 @@ function start(ctx: SystemContext): SystemWorld {
   return world
 }
 
-/** Applies changed parameters. All state is adjusted before any worker starts, because that can reach every service. */
+/**
+ * Applies changed parameters. All state is updated before any queued request is started, because that request's calls
+ * can reach any service.
+ */
 function reconfigure(world: SystemWorld, before: Plan, ctx: SystemContext): void {
   const { now, plan } = ctx
   for (const [index, edge] of plan.edges.entries())

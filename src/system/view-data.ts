@@ -47,9 +47,9 @@ export interface ServiceData extends NodeData {
   /** Busy workers: those that process a request, and those that wait for a call. The rest are idle. */
   readonly working: number
   readonly blocked: number
-  /** Of its workers or its CPU, whichever is higher, over the last seconds. NaN if it has no limit on either. */
+  /** The higher of recent worker and CPU utilisation. NaN if neither workers nor CPU are limited. */
   readonly utilisation: number
-  /** The replicas that are not ready, starting or crashed are running, but fail their readiness probe. */
+  /** The total number of replicas. Any that the three counts below omit are running but fail their readiness probe. */
   readonly replicas: number
   readonly ready: number
   readonly starting: number
@@ -99,7 +99,7 @@ const flowOf = ({ recent: { failed, requests, succeeded } }: Measured): Flow => 
 
 const latencyOf = ({ recent }: Measured): Millis => recent.latency / recent.succeeded
 
-/** What reading the graph needs. `guessed` holds the scopes that have a guessed value. */
+/** The inputs for building `GraphData`. `guessed` holds the scopes that have a guessed value. */
 interface Reading {
   readonly world: SystemWorld
   readonly plan: Plan
@@ -186,8 +186,8 @@ function readQueueLinks({ messaging }: SystemWorld, { spec, topology }: System, 
 }
 
 /**
- * By service, its traffic as its callers saw it. Attempts also fail by a timeout or for lack of a replica, and then count
- * towards the rate even if they never arrived.
+ * Returns each service's request rate and error ratio as its callers saw them. These include attempts that timed out or
+ * found no ready replica, even if they never reached the service.
  */
 function listFlows({ plan, world }: Reading): readonly Flow[] {
   const seen = plan.services.map(() => ({ attempts: 0, failed: 0, succeeded: 0 }))
