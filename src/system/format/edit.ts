@@ -356,7 +356,9 @@ export function removeOperation(text: string, service: string, name: string): st
   return edit(text, (document) => {
     const { contents } = document
     const operations = find(contents, ['services', service, 'operations'])
+    const calls = listCallNodes(document).filter((call) => call.service === service && call.operation === name)
     deletePair(operations, name)
+    for (const { to } of calls) removeUnusedPools(document, to)
     if (pairsOf(operations).length === 0) deletePair(find(contents, ['services', service]), 'operations')
     for (const settings of listRequesters(document, service))
       if (textOf(find(settings, ['operation'])) === name) deletePair(settings, 'operation')

@@ -144,3 +144,18 @@ test('a service keeps its kind under another name, and an unknown kind is an err
     { line: 3, message: 'Unknown kind “queue”. Write “service”, “database” or “cache”.' },
   ])
 })
+
+test('removing an operation removes the pools that only it used', () => {
+  const text = `version: 1
+traffic: { to: web, rate: 5 }
+services:
+  web:
+    calls: [db]
+    pools: { db: { size: 2 }, pay: { size: 3 } }
+    operations:
+      buy: { calls: [db, pay] }
+  db: {}
+  pay: {}
+`
+  expect(removeOperation(text, 'web', 'buy')).toContain('pools: { db: { size: 2 } }')
+})
