@@ -2,8 +2,8 @@ import { formatDuration, type Millis } from '../../../base/units.ts'
 import { operationLatency } from '../../model/expected.ts'
 import { plainTitle } from '../../model/titles.ts'
 import { duration, type Remedies, tidy } from '../remedy.ts'
+import { DEFAULT_GRACE_PERIOD } from './settings.ts'
 
-const DEFAULT_GRACE_PERIOD: Millis = 30_000
 const MARGIN: Millis = 1000
 /** A stopping replica gets this many mean latencies to finish its work. */
 const DRAIN_FACTOR = 6
