@@ -296,7 +296,7 @@ export const lesson: Lesson<P> = {
       speed: 5,
       pauseAt: { at: 30_000 },
       screen: {
-        pictureHeight: 290,
+        pictureHeight: 300,
         metrics: ['needless', 'served'],
         chart: 'requests',
         series: ['served', 'dependencyErrors', 'refused'],
