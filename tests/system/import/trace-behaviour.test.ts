@@ -333,3 +333,12 @@ test.each([
     parseSystem(`traffic: { to: web, rate: 1 }\nservices: { web: { ${own} }, db: {} }`).diagnostics[0]!.message,
   ).toContain(message)
 })
+
+test('spans that are named only by their method get a notice if their paths differ', async () => {
+  const posted = (paths: readonly string[]) =>
+    traced((i) => door([], { name: 'POST', tags: { 'http.method': 'POST', 'http.target': paths[i % 2]! } }))
+  const { report, system } = await posted(['/capture', '/refund'])
+  expect(report).toContain('Spans of door are named only by their HTTP method')
+  expect(report + system).not.toContain('refund')
+  expect((await posted(['/refund?id=1', '/refund?id=2'])).report).not.toContain('HTTP method')
+})

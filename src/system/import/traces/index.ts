@@ -9,7 +9,7 @@ import { detachCalls } from './detach.ts'
 import { readFailures } from './failures.ts'
 import { readSpans } from './files.ts'
 import { groupRareOperations, resolveLostServers, splitCommands } from './operations.ts'
-import { generalisePaths } from './paths.ts'
+import { findMergedPaths, generalisePaths } from './paths.ts'
 import { identifyPeers, qualifyServices } from './peers.ts'
 import { describeQueues } from './queues.ts'
 import { describeCalls, describeServices, findPlaces } from './services.ts'
@@ -85,6 +85,12 @@ function selectVisits(all: readonly Visit[], keepPaths: boolean, notices: string
   resolveLostServers(all)
   identifyPeers(all, notices)
   const visits = leaveOut(all, nonUsers, notices)
+  const merged = findMergedPaths(visits)
+  if (merged.length > 0)
+    notices.push(
+      `Spans of ${merged.join(', ')} are named only by their HTTP method, so different paths became one operation. ` +
+        'Set http.route to separate them.',
+    )
   // Include health probes in the recording period, but not streams, which may have begun long before the recording.
   const probes = [...nonUsers].flatMap(([visit, kind]) => (kind === 'Streams and long polls' ? [] : visit))
   return { visits, hidesPaths: generalised.length > 0, recorded: [...visits, ...probes] }

@@ -80,6 +80,18 @@ function generalise(names: readonly Name[], index: number, keepsPaths: boolean):
     generalise(own, index + 1, keepsPaths)
 }
 
+/** Lists the services with spans that are named only by their HTTP method, although they requested different paths. */
+export function findMergedPaths(visits: readonly Visit[]): readonly string[] {
+  const unnamed = visits.filter(
+    ({ isInferred, operation, span: { attributes } }) =>
+      !isInferred && attributes['path'] && operation.toUpperCase().replace(/^HTTP /, '') === attributes['method'],
+  )
+  const merged = [...groupBy(unnamed, ({ service, operation }) => `${service} ${operation}`).values()].filter(
+    (own) => new Set(own.map(({ span }) => span.attributes['path']!.split('?')[0])).size > 1,
+  )
+  return [...new Set(merged.map((own) => own[0]!.service))]
+}
+
 /** Removes what may be an id from the names of operations that have no route. Returns the services that had such names. */
 export function generalisePaths(visits: readonly Visit[], keepsPaths: boolean): readonly string[] {
   const handled = visits.filter((visit) => !visit.isInferred && visit.origin !== 'message')
