@@ -95,6 +95,9 @@ test('traces of 25 services lead through every step to an applied fix', extended
   await button(page, 'Next: Fill in guesses').click()
   await dialog.getByLabel('Workers in all rows').fill('2')
   await dialog.getByLabel('Confirm all rows').check()
+  await page.keyboard.press('Escape')
+  await button(page, 'Fill in guesses').click()
+  await expect(dialog.getByLabel('Confirm all rows')).toBeChecked()
   expect(await findViolations(page, '.dialog thead, .system-guesses-all, .dialog-buttons')).toEqual([])
   await button(page, 'Apply and find weak points').click()
 

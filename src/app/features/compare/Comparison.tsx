@@ -92,7 +92,7 @@ function Differences({ lab }: { readonly lab: AnyLab }) {
   const first = useSession((state) => state.frame?.params)
   const isShared = (name: string): boolean => !lab.derive || (name !== SPEC && Object.hasOwn(lab.params, name))
   const names = Object.keys(other).filter((name) => isShared(name) && other[name] !== first?.[name])
-  const structure = SPEC in other ? listStructureChanges(lab, labOf(lab, other)).join(', ') || 'another system' : ''
+  const structure = SPEC in other ? listStructureChanges(lab, labOf(lab, other)).join(', ') || 'edited system' : ''
   if (names.length === 0 && structure === '') return <p>Same as A. Change a setting.</p>
   const text = (name: string, value: ParamValue | undefined): string => {
     const param = settableParamsOf(lab)[name]

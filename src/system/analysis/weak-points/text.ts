@@ -95,7 +95,8 @@ export function summarizeWeakPoints(search: WeakPointSearch, { baseline, points 
   if (Number.isNaN(requests)) return 'No run without a fault finished, so there is nothing to compare with.'
   if (requests === 0 && unobserved.length === 0)
     return 'The system received no requests, so no fault could have an effect.'
-  const counts = `${whole(failed)} of ${whole(requests)} requests failed${hung >= 1 ? ` and ${whole(hung)} hung` : ''}`
+  const noun = search.response.addends ? 'requests and messages' : 'requests'
+  const counts = `${whole(failed)} of ${whole(requests)} ${noun} failed${hung >= 1 ? ` and ${whole(hung)} hung` : ''}`
   const weaknesses = describeWeaknesses(points)
   const worst = points.slice(0, 1).flatMap(describeWorst)
   const unseen = `The runs saw too few ${unobserved.join(' or ')} to judge them. Choose a longer run.`

@@ -1,5 +1,6 @@
 import '../../import/import.css'
-import { useMemo, useState } from 'react'
+import { useMemo } from 'react'
+import { create } from 'zustand'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { listGuesses, settleGuesses } from '../../../../system/format/guesses.ts'
 import { finishStep } from '../../../state/journey.ts'
@@ -14,16 +15,28 @@ interface GuessDialogProps {
   readonly onClose: () => void
 }
 
+type Entries = ReadonlyMap<string, string>
+
+const NO_ENTRIES: Entries = new Map()
+
+/** The entries that have not been applied, and the system text that they belong to. They outlast the dialog. */
+const useUnapplied = create<{ readonly text: string; readonly entered: Entries }>(() => ({
+  text: '',
+  entered: NO_ENTRIES,
+}))
+
 /** Replaces or confirms the values that an import guessed. */
 export default function GuessDialog({ lab, onClose, onNext }: GuessDialogProps) {
   const text = useSystemText(lab)
   const guesses = useMemo(() => listGuesses(text), [text])
-  const [entered, setEntered] = useState<ReadonlyMap<string, string>>(new Map())
+  const entered = useUnapplied((state) => (state.text === text ? state.entered : NO_ENTRIES))
+  const setEntered = (next: Entries): void => useUnapplied.setState({ text, entered: next })
   const settled = useMemo(() => settleGuesses(text, entered), [text, entered])
   const apply = (then: () => void) => (): void => {
     if (!('text' in settled)) return
     if (entered.size > 0) {
       editSystem('replacing guessed values', () => settled.text)
+      setEntered(NO_ENTRIES)
       finishStep('guesses')
     }
     then()
