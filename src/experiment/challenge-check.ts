@@ -26,11 +26,15 @@ interface Cause {
 /** The number of captions that are compared to find the worst part of a run. */
 const CAPTION_SAMPLES = 60
 
+/** A ratio that falls by less between two samples shows no harm that the picture could display. */
+const MIN_FALL = 0.0001
+
 const severities: Readonly<Record<Caption['tone'], number>> = { idle: 0, fine: 0, suspect: 1, caution: 1, failed: 2 }
 
 /**
  * Replays a run to its end, and finds the last time at which the goal came to harm: when a probe that missed an upper
- * bound last rose, or when it was last outside bounds that it had to stay within.
+ * bound last rose, when a ratio that missed a lower bound last fell, or when a probe was last outside bounds that it had
+ * to stay within.
  */
 function replay(
   lab: AnyLab,
@@ -41,14 +45,16 @@ function replay(
 ): { run: AnyRun; time: Millis } {
   const run = startRun(lab, scenario)
   let decided: Millis | undefined
+  const isTooHigh = missed.value > (goal.atMost ?? Infinity)
   let previous = -Infinity
   const sampled = (time: Millis): void => {
     const value = readVerdictValue(lab, run, goal, time)
-    const isWorse = goal.for ? !isWithinGoal(goal, value) : value > previous || isProbeUnfinished(lab, run, goal.probe)
+    const hasWorsened = isTooHigh ? value > previous : value < previous - MIN_FALL
+    const isWorse = goal.for ? !isWithinGoal(goal, value) : hasWorsened || isProbeUnfinished(lab, run, goal.probe)
     if (isWorse) decided = time
     if (!Number.isNaN(value)) previous = value
   }
-  if (goal.for || missed.value > (goal.atMost ?? Infinity)) run.observer = { sampled }
+  if (goal.for || isTooHigh || lab.probes[goal.probe]?.unit === 'share') run.observer = { sampled }
   run.advance({ time: until, event: Infinity })
   // The last sample precedes the end of the run.
   if (goal.for) sampled(until)
