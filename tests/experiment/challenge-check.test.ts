@@ -50,6 +50,7 @@ test.each([
   ['circuit-breaker', 'outage', { openWait: 20_000 }, 'It waits 20 s'],
   ['circuit-breaker', 'outage', { openWait: 15_000 }, 'a probe happened to be due'],
   ['circuit-breaker', 'outage', { openWait: 30_000 }, 'a probe happened to be due'],
+  ['circuit-breaker', 'storm', { openWaitLongest: 30_000 }, 'a probe happened to be due'],
   ['health-checks', 'keep-serving', { panicThreshold: 0.72 }, 'panic threshold of 72%'],
   ['system', 'cold-cache', { 'database.rateLimit.rate': 200 }, 'cannot refill'],
 ])('%s %s explains the miss of %j', (id, key, changes, cause) => {
@@ -61,7 +62,7 @@ test('a verdict marks each goal, and opens the run where it reached the quoted v
   const { met, evidence, run } = check(task.starter)
   const { scenario, position } = run!
   const reopensAt = (at: number): number => readProbe(lab, runToCondition(lab, scenario, { at }, at)!, 'reopens')
-  expect(met).toEqual([false, true])
+  expect(met).toEqual([false, true, true])
   expect(evidence).toContain(`: ${reopensAt(position.time)}, but it must be at most 7`)
   expect(reopensAt(position.time - 1000)).toBeLessThan(reopensAt(position.time))
 })
@@ -146,4 +147,11 @@ test('a goal that holds over a period is not described by its final value', () =
   const held = { probe: 'p99', value: 20, passed: true }
   expect(formatResultRange(lab, goal, [held])).toBe('')
   expect(formatResultRange(lab, goal, [held, { probe: 'p99', value: 300, passed: false }])).toBe('300 ms')
+})
+
+test('a verdict on a ratio that is too low opens the run while that ratio falls', () => {
+  const { lab, task, check } = open('autoscaling', 'day')
+  const { scenario, position } = check({ ...task.starter, lower: 0.65 }).run!
+  const shareAt = (at: number): number => readProbe(lab, runToCondition(lab, scenario, { at }, at)!, 'fastShare')
+  expect(shareAt(position.time)).toBeLessThan(shareAt(position.time - 10_000))
 })

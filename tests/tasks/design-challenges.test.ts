@@ -6,7 +6,7 @@ import { checkTask } from '../../src/experiment/task-check.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 
 /** Checks a design challenge's starter or reference, after an optional replacement. */
-async function check(id: string, key: string, answer: 'starter' | 'reference', from = '', to = '') {
+async function check(id: string, key: string, answer: 'starter' | 'reference', from: string | RegExp = '', to = '') {
   const lab = (await loadLab(id))!
   const task = withDesignChallenges(lab, []).find((each) => each.key === key) as DiagramTask
   const design = designOf(task[answer]).replace(from, to)
@@ -28,8 +28,24 @@ test('each goal has its own status, and the verdict gives the cause and the valu
 })
 
 test('the goal that most runs miss decides, although an earlier one is missed too', async () => {
-  expect(await check('circuit-breaker', 'backoff', 'starter')).toMatchObject({
+  const slow = [/recent failures >= 8(.*)after 2 s/s, 'failures in a row >= 4$1after 60 s'] as const
+  expect(await check('circuit-breaker', 'forgive', 'reference', ...slow)).toMatchObject({
     met: [false, true, false],
+    evidence: expect.stringMatching(/^Calls rejected while the backend was up/),
+  })
+})
+
+test('a short recovery timeout does not excuse false trips', async () => {
+  expect(await check('circuit-breaker', 'forgive', 'starter', 'after 2 s', 'after 0.3 s')).toMatchObject({
+    met: [false, true, true],
+    text: expect.stringContaining('fired on an occasional error'),
+  })
+})
+
+test('a fixed timer is told that it probes too often, and every goal has its values', async () => {
+  expect(await check('circuit-breaker', 'backoff', 'starter')).toMatchObject({
+    met: [false, false, true],
+    measured: [/^\d+ to \d+$/, /% to .*%$/, /% to .*%$/].map((range) => expect.stringMatching(range)),
     text: 'The arrow from Open to HalfOpen (after 2 s) starts a probe too often while the backend is down.',
   })
 })
@@ -43,8 +59,8 @@ test('a breaker that opens on chance errors is told which arrow fired, and on wh
 test.each([
   [' / wait = 1 s', '', 'The variable “wait” starts at zero and stays there, so its timer ends at once.'],
   ['after wait', 'after 2 s', 'The variable “wait” has no effect, because no timer or condition uses it.'],
-])('the verdict on a backoff with “%s” changed to “%s” names the variable', async (from, to, cause) => {
-  expect((await check('circuit-breaker', 'backoff', 'reference', from, to)).text).toContain(cause)
+])('the verdict on a backoff with “%s” changed to “%s” leads with the variable', async (from, to, cause) => {
+  expect((await check('circuit-breaker', 'backoff', 'reference', from, to)).text.slice(0, cause.length)).toBe(cause)
 })
 
 test('a design that passes meets every goal', async () => {

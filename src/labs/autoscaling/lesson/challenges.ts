@@ -34,7 +34,10 @@ export const challenges: readonly Challenge<typeof params>[] = [
           '250/s, and look {lead} ahead for one that takes 90 s to start.'
         )
       if (missed === 'fastShare')
-        return 'Capacity fell behind the load, so requests queued. A new instance takes 90 s to start.'
+        return (
+          'Capacity fell behind the load, so requests queued. A new instance takes 90 s to start, so keep more spare ' +
+          'capacity, or choose a policy that predicts the load.'
+        )
       return (
         'Requests were fast enough, but too much capacity was idle. In the chart, you pay for the gap between ' +
         'capacity and load.'

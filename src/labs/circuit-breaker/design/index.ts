@@ -77,7 +77,7 @@ const tasks: readonly DesignTask[] = [
     text: 'The backend returns 10% server errors even when healthy. Open the breaker only for the outage.',
     fixed: { arrivalRate: 200, workers: 40, connectionErrors: 0, serverErrors: 0.1 },
     ...outage,
-    goals: atMost(0.01, 0.08),
+    goals: [{ probe: 'falseOpens', atMost: 0 }, ...atMost(0.01, 0.08)],
     hints: [
       'At this call rate, a few consecutive errors happen by chance.',
       '“recent failures” counts the failures in the last ten results.',
@@ -103,7 +103,7 @@ const tasks: readonly DesignTask[] = [
     hints: [
       'Short outages need a short wait before the next probe, and long outages need a long one. Each failed probe is ' +
         'a sign that the outage is a long one.',
-      'Press the arrow that leaves Open, and choose “the wait ends”. The arrow that opens the breaker needs the action ' +
+      'Press the arrow that leaves Open, and choose “the variable wait ends”. The arrow that opens the breaker needs the action ' +
         '“set the wait”, and the arrow for a failed probe needs “double the wait”.',
     ],
     solution: stateDiagram(
@@ -188,7 +188,7 @@ export const designSlot: DesignSlotDeclaration<BreakerWorld, BreakerParams> = {
       needsExit: true,
     },
     chance: {
-      above: ['needlessShare'],
+      above: ['needlessShare', 'falseOpens'],
       text: ({ arrow, state }) =>
         `${arrow} fired on an occasional error while the backend was up, so ${state} rejected calls needlessly. ` +
         'Its condition must tell such errors from an outage.',

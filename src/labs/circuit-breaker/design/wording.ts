@@ -8,7 +8,7 @@ export const wording: DesignWording = {
     failure: 'a call fails',
     reset: 'the breaker is reset',
     'after openWait': 'the recovery timeout ends',
-    'after wait': 'the wait ends',
+    'after wait': 'the variable wait ends',
   },
   conditions: {
     'failures in a row >= {3}': '{} failed in a row',

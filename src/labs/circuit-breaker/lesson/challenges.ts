@@ -89,7 +89,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     title: 'Limit failed probes',
     text:
       'The backend is down for 90 s. Reopen the breaker at most 7 times, and still close it within 15 s of the ' +
-      'backend’s recovery. Each failed probe multiplies the recovery timeout by the backoff multiplier.',
+      'backend’s recovery, whenever that comes. Each failed probe multiplies the recovery timeout by the backoff multiplier.',
     fixed: { arrivalRate: 20, connectionErrors: 0 },
     acts: [
       { at: 10_000, do: 'kill' },
@@ -100,6 +100,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     goals: [
       { probe: 'reopens', atMost: 7 },
       { probe: 'timeToRecover', atMost: 15_000 },
+      { probe: 'longestWait', atMost: 15_000 },
     ],
     controls: ['openWait', 'openWaitGrowth', 'openWaitLongest'],
     screen: { chart: 'outcomes' },
@@ -110,6 +111,11 @@ export const challenges: readonly Challenge<typeof params>[] = [
         return (
           'The recovery timeout starts at {openWait} and is limited to {openWaitLongest}. It stayed short enough ' +
           'for {reopens} probes to fail.'
+        )
+      if (missed === 'longestWait')
+        return (
+          'The breaker closed in time only because a probe happened to be due. Its recovery timeout reached ' +
+          '{longestWait}, so it can overlook a recovery for that long.'
         )
       return (
         'The backend recovered while the breaker was waiting out a long recovery timeout, so no probe noticed in ' +

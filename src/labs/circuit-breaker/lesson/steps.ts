@@ -8,12 +8,13 @@ const disable = { at: 0, do: 'disable' }
 const withoutBreaker: Baseline<P> = { title: 'without a breaker', acts: [disable] }
 
 const queued = { label: 'Queued at the backend', probe: 'waiting', note: 'calls' }
+const failedAttempts = { label: 'Failed', probe: 'failed', note: 'calls, including retries', tone: 'failed' } as const
 
 /** The backend's queue, before the breaker has been introduced. */
 const backendOnly: StepScreen<P> = {
   diagram: false,
   pictureHeight: 220,
-  metrics: [queued, 'failed'],
+  metrics: [queued, failedAttempts],
   chart: 'backend',
   series: ['waiting'],
 }
@@ -212,7 +213,7 @@ export const lesson: Lesson<P> = {
       from: 9500,
       pauseAt: { part: 'machine.closes' },
       baseline: withoutBreaker,
-      screen: { ...bothBackends, metrics: ['failed', queued] },
+      screen: { ...bothBackends, metrics: [failedAttempts, queued] },
       stepThrough: 'Step through the breaker’s transitions, from Open back to Closed.',
       captionExplains: true,
       result:
@@ -372,7 +373,7 @@ export const lesson: Lesson<P> = {
       },
       result:
         'No false trips, {wasted} wasted calls, and closed after {timeToRecover}. **A shorter recovery timeout ' +
-        'closes sooner but wastes more probes.**',
+        'lowers the worst-case recovery time but wastes more probes.**',
       claims: [
         { value: 'falseOpens', equals: 0 },
         { value: 'wasted', atMost: 34 },

@@ -107,7 +107,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'A backend goes down and later recovers. Even while it is up, a call fails now and then. ' +
       'The breaker has three states: **Closed** allows calls, **Open** ' +
       'rejects them, and **HalfOpen** allows one at a time. Nothing connects them yet. Draw an arrow for each ' +
-      'transition, and say when it is taken.',
+      'transition, and say when it is taken. To wait, use the lab’s recovery timeout of 5 s or a timer of your own.',
     starter: { design: stateDiagram(...states) },
     requirements: requirements.map((each) => withMisses(each, stateMisses)),
     hints: [
@@ -135,7 +135,7 @@ export const tasks: readonly CourseTask<P>[] = [
     kind: 'diagram',
     problem:
       'This flowchart runs once for every request. At first it only handles a healthy backend. Draw arrows to the ' +
-      'three loose boxes, so that during an outage a request is either **rejected** and gets the fallback, or goes ' +
+      'three boxes that none leads to, so that during an outage a request is either **rejected** and gets the fallback, or goes ' +
       'to the backend as a **probe**.',
     starter: { design: flowchart() },
     // With keys of their own, so that a state machine that met them does not solve this task.

@@ -292,7 +292,7 @@ export const lesson: Lesson<P> = {
       screen: { diagram: 'storage', metrics: ['conflictsSoFar', 'rejected'], pictureHeight: 250 },
       controls: ['fencing'],
       turn: {
-        goal: 'Below the [storage](storage), choose how it learns tokens so that it rejects the former holder’s write.',
+        goal: 'Below the [storage](storage), choose a token check that rejects the former holder’s write.',
         hint: 'The storage must know the new token before the old write arrives.',
         solution: { set: { fencing: 'stamped' } },
         misses: [

@@ -22,7 +22,12 @@ const NOTE_HEIGHT = 17
 const NAME_WIDTH = 62
 const RULER_HEIGHT = 44
 
-const fencingOptions = { none: 'never', maxSeen: 'from writes', stamped: 'from holders', published: 'from the service' }
+const fencingOptions = {
+  none: 'off',
+  maxSeen: 'highest seen',
+  stamped: 'registered by holder',
+  published: 'registered by service',
+}
 
 /** Places the rows, below `reserved` pixels for the TTL. */
 function layOut({ clients, from, locks, to }: HoldersTimeline, width: number, height: number, reserved: number) {
@@ -67,7 +72,7 @@ export function Holders({ compact = false, data, params, playing }: LabViewProps
       {compact ? (
         <Options
           param="fencing"
-          label="Storage learns tokens"
+          label="Fencing token check"
           current={String(params['fencing'])}
           options={fencingOptions}
         />

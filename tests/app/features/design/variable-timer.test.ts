@@ -23,13 +23,13 @@ test('the menu tells a variable timer from the fixed ones before any arrow sets 
   expect(Object.fromEntries(triggers.map(({ label, group }) => [label, group]))).toMatchObject({
     'a timer of … ends': 'Time that you enter',
     'the recovery timeout ends': 'Time from the lab’s settings',
-    'the wait ends': 'Variable time, set by actions',
+    'the variable wait ends': 'Variable time, set by actions',
   })
 })
 
 test('backoff can be drawn from its timer, which sets the wait on the way into the state', () => {
   const learner = new Learner(lab, forgive!.solution)
-  expect(finish(learner.press('Open', 'HalfOpen').when('the wait ends'))).toContain(
+  expect(finish(learner.press('Open', 'HalfOpen').when('the variable wait ends'))).toContain(
     'adds “set the wait to 1 s” to the arrow from Closed to Open',
   )
   expect(finish(learner.press('Open', 'HalfOpen'))).toContain('add the action “double the wait, up to 16 s”')
@@ -39,13 +39,17 @@ test('backoff can be drawn from its timer, which sets the wait on the way into t
 
 test('backoff can be drawn from its doubling, and each popover names the next edit', () => {
   const learner = new Learner(lab, forgive!.solution)
-  expect(finish(learner.press('HalfOpen', 'Open').do('double the wait, up to 16 s'))).toContain('“When the wait ends”')
-  expect(finish(learner.press('Open', 'HalfOpen').when('the wait ends'))).toContain('“set the wait to …”')
+  expect(finish(learner.press('HalfOpen', 'Open').do('double the wait, up to 16 s'))).toContain(
+    '“When the variable wait ends”',
+  )
+  expect(finish(learner.press('Open', 'HalfOpen').when('the variable wait ends'))).toContain('“set the wait to …”')
   expect(finish(learner.press('Closed', 'Open').do('set the wait to …'))).toBeUndefined()
   expect(passes(learner)).toBe(true)
 })
 
 test('a variable timer in a state that no arrow enters asks for the action that sets it', () => {
   const learner = new Learner(lab, stateDiagram('[*] --> Closed', 'Open : call / reject'))
-  expect(learner.drag('Open', 'Closed').when('the wait ends').done().problem).toContain('“set the wait to 1 s”')
+  expect(learner.drag('Open', 'Closed').when('the variable wait ends').done().problem).toContain(
+    '“set the wait to 1 s”',
+  )
 })
