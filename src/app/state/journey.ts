@@ -19,3 +19,17 @@ export function useFinishedSteps(): readonly JourneyStep[] {
   const system = useSession((state) => state.system)
   return useJourneys((all) => all[system ?? '']) ?? none
 }
+
+type Entries = ReadonlyMap<string, string>
+
+const noEntries: Entries = new Map()
+const useEntries = create<{ readonly text: string; readonly entered: Entries }>()(() => ({
+  text: '',
+  entered: noEntries,
+}))
+
+/** Holds the values entered for the guesses of the system `text`, so that closing their dialog does not discard them. */
+export function useUnappliedGuesses(text: string): readonly [Entries, (entered: Entries) => void] {
+  const current = useEntries((state) => (state.text === text ? state.entered : noEntries))
+  return [current, (entered) => useEntries.setState({ text, entered })]
+}

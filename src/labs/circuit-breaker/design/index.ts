@@ -103,8 +103,8 @@ const tasks: readonly DesignTask[] = [
     hints: [
       'Short outages need a short wait before the next probe, and long outages need a long one. Each failed probe is ' +
         'a sign that the outage is a long one.',
-      'Press the arrow that leaves Open, and choose “the variable wait ends”. The arrow that opens the breaker needs the action ' +
-        '“set the wait”, and the arrow for a failed probe needs “double the wait”.',
+      'Press the arrow that leaves Open, and choose “the variable wait ends”. The arrow that opens the breaker ' +
+        'needs the action “set the wait”, and the arrow for a failed probe needs “double the wait”.',
     ],
     solution: stateDiagram(
       START,

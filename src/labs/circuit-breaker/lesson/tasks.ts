@@ -135,8 +135,8 @@ export const tasks: readonly CourseTask<P>[] = [
     kind: 'diagram',
     problem:
       'This flowchart runs once for every request. At first it only handles a healthy backend. Draw arrows to the ' +
-      'three boxes that none leads to, so that during an outage a request is either **rejected** and gets the fallback, or goes ' +
-      'to the backend as a **probe**.',
+      'three boxes that no request reaches yet, so that during an outage a request is either **rejected** ' +
+      'and gets the fallback, or goes to the backend as a **probe**.',
     starter: { design: flowchart() },
     // With keys of their own, so that a state machine that met them does not solve this task.
     requirements: requirements.map((each) => withMisses({ ...each, key: `flow-${each.key}` }, flowMisses)),

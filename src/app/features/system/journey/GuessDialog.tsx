@@ -1,9 +1,8 @@
 import '../../import/import.css'
 import { useMemo } from 'react'
-import { create } from 'zustand'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { listGuesses, settleGuesses } from '../../../../system/format/guesses.ts'
-import { finishStep } from '../../../state/journey.ts'
+import { finishStep, useUnappliedGuesses } from '../../../state/journey.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { editSystem } from '../run-system.ts'
 import { useSystemText } from '../system-text.ts'
@@ -15,28 +14,17 @@ interface GuessDialogProps {
   readonly onClose: () => void
 }
 
-type Entries = ReadonlyMap<string, string>
-
-const NO_ENTRIES: Entries = new Map()
-
-/** The entries that have not been applied, and the system text that they belong to. They outlast the dialog. */
-const useUnapplied = create<{ readonly text: string; readonly entered: Entries }>(() => ({
-  text: '',
-  entered: NO_ENTRIES,
-}))
-
 /** Replaces or confirms the values that an import guessed. */
 export default function GuessDialog({ lab, onClose, onNext }: GuessDialogProps) {
   const text = useSystemText(lab)
   const guesses = useMemo(() => listGuesses(text), [text])
-  const entered = useUnapplied((state) => (state.text === text ? state.entered : NO_ENTRIES))
-  const setEntered = (next: Entries): void => useUnapplied.setState({ text, entered: next })
+  const [entered, setEntered] = useUnappliedGuesses(text)
   const settled = useMemo(() => settleGuesses(text, entered), [text, entered])
   const apply = (then: () => void) => (): void => {
     if (!('text' in settled)) return
     if (entered.size > 0) {
       editSystem('replacing guessed values', () => settled.text)
-      setEntered(NO_ENTRIES)
+      setEntered(new Map())
       finishStep('guesses')
     }
     then()
