@@ -21,10 +21,23 @@ const layers = {
   design: ['base', 'machine', 'sim', 'contract', 'formats/syntax'],
   kits: ['base', 'machine', 'sim', 'engines', 'contract', 'formats'],
   view: ['base', 'machine', 'contract'],
-  labs: ['base', 'machine', 'sim', 'engines', 'contract', 'formats', 'design', 'kits', 'view', 'system/lab.ts'],
+  labs: [
+    'base',
+    'machine',
+    'sim',
+    'engines',
+    'contract',
+    'formats',
+    'design',
+    'kits',
+    'view',
+    'course/model',
+    'system/lab.ts',
+  ],
   system: ['base', 'machine', 'sim', 'engines', 'contract', 'formats', 'kits', 'scenario'],
   scenario: ['base', 'sim', 'contract', 'formats/syntax'],
-  experiment: ['base', 'sim', 'contract', 'scenario'],
+  experiment: ['base', 'sim', 'contract', 'scenario', 'course/model'],
+  course: ['base', 'sim', 'contract', 'scenario', 'experiment'],
   worker: [
     'base',
     'machine',
@@ -32,6 +45,7 @@ const layers = {
     'contract',
     'scenario',
     'experiment',
+    'course',
     'labs/catalog.ts',
     'labs/task-catalog.ts',
     'system/import/read-input.ts',
@@ -45,6 +59,7 @@ const layers = {
     'contract',
     'view',
     'scenario',
+    'course/(model|answers)',
     'labs/catalog.ts',
     'labs/task-catalog.ts',
     systemSearches,
@@ -62,6 +77,7 @@ const layers = {
     'contract',
     'scenario',
     'experiment',
+    'course',
     'worker/caption.ts',
     'labs/catalog.ts',
     'labs/task-catalog.ts',
@@ -77,6 +93,7 @@ const layers = {
     'formats',
     'scenario',
     'experiment',
+    'course/answers',
     'worker',
     'labs/catalog.ts',
     systemSearches,
@@ -94,6 +111,14 @@ const appLayers = {
   features: ['ui', 'state', 'charts', 'diagram'],
   shell: ['ui', 'state', 'charts', 'diagram', 'features'],
 }
+
+/** The folders of src/app/state, lowest first. Each may import those before it. */
+const stateLayers = ['session', 'storage', 'page', 'run', 'jobs', 'lesson', 'routing']
+
+/** The folders of src/course, in the same order. */
+const courseLayers = ['model', 'answers', 'check']
+
+const stacked = (folders) => Object.fromEntries(folders.map((folder, index) => [folder, folders.slice(0, index)]))
 
 /** Allowed imports between features. Keep this graph acyclic. An unlisted feature may not import any other. */
 const featureImports = {
@@ -139,12 +164,12 @@ const libraryImporters = {
   'qrcode.react': '^src/app/features/present/',
   minisearch: '^src/app/features/search/',
   diff: '^src/app/ui/diff-lines[.]ts$',
-  fflate: '^src/(scenario/packing[.]ts|tooling/site[.]mjs)$',
+  fflate: '^src/(scenario/sharing/packing[.]ts|tooling/site[.]mjs)$',
   'react-resizable-panels': '^src/app/shell/workbench/',
   'lucide-react': '^src/app/',
   '@fontsource-variable': '^src/app/',
   'react-dom': '^src/app/',
-  valibot: '^src/((api|app|base|scenario)/|system/drills/link[.]ts$)',
+  valibot: '^src/((api|app|base|course/answers|scenario)/|system/drills/link[.]ts$)',
   yaml: '^src/(formats/syntax/yaml[.]ts$|system/(format|import)/)',
   react: '^src/(app/|view/|labs/[^/]+/(View[.]tsx$|view/(?!data[./])))',
 }
@@ -192,6 +217,26 @@ function importRules(prefix, root, table) {
 const rules = [
   ...importRules('layer', 'src', layers),
   ...importRules('app', 'src/app', appLayers),
+  ...importRules('state', 'src/app/state', stacked(stateLayers)),
+  ...importRules('course', 'src/course', stacked(courseLayers)),
+  {
+    name: 'no-runs-in-course-data',
+    comment: 'The page loads the course’s model and answers, so only its checkers may run simulations',
+    from: { path: '^src/course/(?!check/)' },
+    to: { path: '^src/experiment/' },
+  },
+  {
+    name: 'scenario-folders',
+    comment: 'The folders of src/scenario build on its top-level files, and not on each other',
+    from: { path: '^src/scenario/([^/]+)' },
+    to: { path: '^src/scenario/[^/]+/', pathNot: '^src/scenario/$1/' },
+  },
+  {
+    name: 'contract-declarations',
+    comment: 'What a lab declares does not depend on how it is displayed',
+    from: { path: '^src/contract/(?!display/)' },
+    to: { path: '^src/contract/display/' },
+  },
   ...importRules('feature', 'src/app/features', featureImports),
   {
     name: 'feature-unlisted',

@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { listViewTabs } from '../src/contract/layout.ts'
-import { encodeSequenceLink } from '../src/scenario/sequence.ts'
+import { listViewTabs } from '../src/contract/display/layout.ts'
+import { encodeSequenceLink } from '../src/scenario/sharing/sequence.ts'
 import { findDiagramDefects } from './diagram-geometry.ts'
 import {
   button,

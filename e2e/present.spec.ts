@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test'
 import jsQR from 'jsqr'
-import { encodeSequenceLink, serializeSequenceFile } from '../src/scenario/sequence.ts'
+import { encodeSequenceLink, serializeSequenceFile } from '../src/scenario/sharing/sequence.ts'
 import {
   button,
   clockOf,

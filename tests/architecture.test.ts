@@ -182,26 +182,18 @@ function powers(report: (offence: string) => void): VisitorObject {
 
 /** Contract modules that may be imported at runtime: they only read declarations, and parse and format values. */
 const runtimeModules = [
-  '/contract/challenge-key.ts',
-  '/contract/challenge-params.ts',
-  '/contract/challenge-task.ts',
-  '/contract/claim.ts',
-  '/contract/layout.ts',
+  '/contract/display/layout.ts',
   '/contract/condition.ts',
   '/contract/param.ts',
   '/contract/range.ts',
   '/contract/derive.ts',
-  '/contract/design-challenge.ts',
-  '/contract/table-cells.ts',
-  '/contract/design-slot.ts',
-  '/contract/design-wording.ts',
-  '/contract/spec-import.ts',
-  '/contract/step-screen.ts',
-  '/contract/step-text.ts',
+  '/contract/design/design-slot.ts',
+  '/contract/design/design-wording.ts',
+  '/contract/system/spec-import.ts',
   '/contract/structure-changes.ts',
-  '/contract/text.ts',
+  '/contract/display/text.ts',
   '/contract/trace.ts',
-  '/contract/visible-parts.ts',
+  '/contract/display/visible-parts.ts',
 ]
 
 function runtimeImports(source: Source): readonly string[] {

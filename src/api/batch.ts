@@ -6,7 +6,7 @@ import type { Millis } from '../base/units.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { measureRunResumably } from '../experiment/sweep.ts'
 import { loadLab } from '../labs/catalog.ts'
-import type { Sweep, SweepRunResult } from '../scenario/sweep.ts'
+import type { Sweep, SweepRunResult } from '../scenario/sweep/sweep.ts'
 import type { Execution } from './execution.ts'
 import {
   claimRun,

@@ -1,6 +1,6 @@
 import type { AnyLab } from '../contract/lab.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import type { Sweep } from '../scenario/sweep.ts'
+import type { Sweep } from '../scenario/sweep/sweep.ts'
 import type { FixReport } from '../system/analysis/fixes/report.ts'
 import { type FixOptions, searchFixes } from '../system/analysis/fixes/search.ts'
 import { describeCosts, describeGain, summarizeFixes } from '../system/analysis/fixes/text.ts'

@@ -1,8 +1,8 @@
 import type { AnyLab } from '../contract/lab.ts'
-import { encodeShortLink } from '../scenario/codec.ts'
-import { MAX_LINK_LENGTH } from '../scenario/link-text.ts'
 import type { SharedScenario } from '../scenario/scenario.ts'
-import { getSweepRunScenario, type Sweep } from '../scenario/sweep.ts'
+import { encodeShortLink } from '../scenario/sharing/codec.ts'
+import { MAX_LINK_LENGTH } from '../scenario/sharing/link-text.ts'
+import { getSweepRunScenario, type Sweep } from '../scenario/sweep/sweep.ts'
 import { LAST_EVENT } from '../scenario/valid-values.ts'
 import type { RunRequest } from './request.ts'
 

@@ -1,8 +1,8 @@
 import type { AnyLab } from '../contract/lab.ts'
-import type { LinkTarget } from '../scenario/codec.ts'
-import type { FileReadResult } from '../scenario/file.ts'
 import { quoteUntrusted } from '../scenario/notice.ts'
 import { presetScenario, type SharedScenario, specScenario } from '../scenario/scenario.ts'
+import type { LinkTarget } from '../scenario/sharing/codec.ts'
+import type { FileReadResult } from '../scenario/sharing/file.ts'
 import { SetpointError } from './error.ts'
 import { suggestionSuffix } from './notation.ts'
 

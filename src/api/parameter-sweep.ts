@@ -8,10 +8,10 @@ import {
   type SweepSpec,
   spreadAxisValues,
   sweepableParams,
-} from '../scenario/question.ts'
-import type { SweepAxis } from '../scenario/sweep.ts'
-import { analyzeSweep, sweepToTable } from '../scenario/sweep-analysis.ts'
-import { createTrialSweep, trialScenario, visibleMetrics } from '../scenario/trial.ts'
+} from '../scenario/sweep/question.ts'
+import type { SweepAxis } from '../scenario/sweep/sweep.ts'
+import { analyzeSweep, sweepToTable } from '../scenario/sweep/sweep-analysis.ts'
+import { createTrialSweep, trialScenario, visibleMetrics } from '../scenario/sweep/trial.ts'
 import { runBatch } from './batch.ts'
 import { SetpointError } from './error.ts'
 import type { Execution } from './execution.ts'

@@ -1,7 +1,7 @@
 import type { Millis } from '../base/units.ts'
 import { parseGoal } from '../contract/condition.ts'
 import { labOf, specDifferences } from '../contract/derive.ts'
-import { DESIGN, designOf, settableParamsOf } from '../contract/design-slot.ts'
+import { DESIGN, designOf, settableParamsOf } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
 import {
@@ -25,7 +25,7 @@ import {
   type TrialConfig,
   withSettings,
 } from '../scenario/scenario.ts'
-import { defaultTrial, listUserSettingChanges, trialScenario } from '../scenario/trial.ts'
+import { defaultTrial, listUserSettingChanges, trialScenario } from '../scenario/sweep/trial.ts'
 import { LAST_EVENT, toExactParamValue } from '../scenario/valid-values.ts'
 import { validateScenario } from '../scenario/validate.ts'
 import { describeGuesses, formatActiveWarnings } from '../scenario/warnings.ts'

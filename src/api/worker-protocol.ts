@@ -1,4 +1,4 @@
-import type { Sweep, SweepRunResult } from '../scenario/sweep.ts'
+import type { Sweep, SweepRunResult } from '../scenario/sweep/sweep.ts'
 
 /** Numbered runs that several threads work on. */
 export interface SharedWork {

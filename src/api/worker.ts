@@ -1,5 +1,5 @@
 import workerpool from 'workerpool'
-import { loadSandboxFor } from '../contract/code-slot.ts'
+import { loadSandboxFor } from '../contract/design/code-slot.ts'
 import { measureRun } from '../experiment/sweep.ts'
 import { loadLab } from '../labs/catalog.ts'
 import { executeCheck, type SharedChecks } from './answers/judge.ts'

@@ -1,7 +1,7 @@
 import type { Execution } from '../api/execution.ts'
 import { findFixes, toFixesJson } from '../api/fixes.ts'
 import type { RunRequest } from '../api/request.ts'
-import type { WrittenValue } from '../contract/remedies.ts'
+import type { WrittenValue } from '../contract/system/remedies.ts'
 import type { Fix, FixReport } from '../system/analysis/fixes/report.ts'
 import { describeCosts, describeFixMethod, describeGain, summarizeFixes } from '../system/analysis/fixes/text.ts'
 import { type CliArguments, UsageError } from './sim-arguments.ts'

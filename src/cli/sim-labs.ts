@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
 import type { AnyLab } from '../contract/lab.ts'
 import { loadAllLabs, loadLabsFor } from '../labs/catalog.ts'
-import { labIdInLink } from '../scenario/codec.ts'
-import { MAX_FILE_LENGTH } from '../scenario/file.ts'
+import { labIdInLink } from '../scenario/sharing/codec.ts'
+import { MAX_FILE_LENGTH } from '../scenario/sharing/file.ts'
 import type { CliArguments } from './sim-arguments.ts'
 import { readTextFile } from './sim-files.ts'
 

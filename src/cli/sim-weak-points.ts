@@ -3,7 +3,7 @@ import type { RunRequest } from '../api/request.ts'
 import { type Findings, linkOf, searchWeakPoints, toWeakPointsJson } from '../api/weak-points.ts'
 import { formatCount } from '../base/units.ts'
 import type { CsvField } from '../scenario/csv.ts'
-import { describeFailedRuns } from '../scenario/sweep-analysis.ts'
+import { describeFailedRuns } from '../scenario/sweep/sweep-analysis.ts'
 import { groupWeakPoints } from '../system/analysis/weak-points/report.ts'
 import { DEFAULT_WEAK_POINT_TRIAL } from '../system/analysis/weak-points/search.ts'
 import {

@@ -1,4 +1,4 @@
-import { designOf } from './design-slot.ts'
+import { designOf } from './design/design-slot.ts'
 import { isCode, type Params, type Values } from './param.ts'
 
 /** What is known about a run before it is simulated. */

@@ -1,5 +1,5 @@
 import { withLazy } from '../base/lazy.ts'
-import { designOf } from './design-slot.ts'
+import { designOf } from './design/design-slot.ts'
 import type { AnyLab, Derivation, SpecDiagnostic } from './lab.ts'
 import { defaults, MAX_SPEC_LENGTH, type ParamValues, type SpecParam } from './param.ts'
 

@@ -1,5 +1,5 @@
 import { formatQuantity } from '../base/units.ts'
-import type { DesignCause, MissedGoal } from '../contract/design-slot.ts'
+import type { DesignCause, MissedGoal } from '../contract/design/design-slot.ts'
 import { labelLines } from '../machine/mermaid-text.ts'
 import type { Position } from '../sim/model.ts'
 import { DESIGN_LIMITS, type Design, type DesignRule, type EvalContext, NEVER } from './design.ts'

@@ -8,7 +8,7 @@ import {
   type DesignTerm,
   DIFFERS,
   type Diagnostic,
-} from '../contract/design-slot.ts'
+} from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { isCode, type Params, type ParamValues } from '../contract/param.ts'
 import { createPartRegistry } from '../machine/part.ts'

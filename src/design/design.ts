@@ -1,5 +1,5 @@
 import type { Millis, Unit } from '../base/units.ts'
-import type { DesignWording } from '../contract/design-wording.ts'
+import type { DesignWording } from '../contract/design/design-wording.ts'
 import type { Flow, NodeShape } from '../machine/flow.ts'
 import type { Tone } from '../machine/part.ts'
 import type { Conventions } from './conventions.ts'

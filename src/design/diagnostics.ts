@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../contract/design-slot.ts'
+import type { Diagnostic } from '../contract/design/design-slot.ts'
 import { editDistance, similarNames } from '../contract/similar-names.ts'
 
 /** The mistakes that the reader of informal labels treats differently from other invalid rules. */

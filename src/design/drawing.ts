@@ -1,4 +1,4 @@
-import type { DesignParts } from '../contract/design-parts.ts'
+import type { DesignParts } from '../contract/design/design-parts.ts'
 import { defineFlow, type Flow, type FlowEdge, type FlowNode } from '../machine/flow.ts'
 import { defineMachine, type Machine, type OuterState } from '../machine/machine.ts'
 import type { Tone } from '../machine/part.ts'

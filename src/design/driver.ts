@@ -1,5 +1,5 @@
 import type { Millis, Unit } from '../base/units.ts'
-import type { DesignCause, Disagreement } from '../contract/design-slot.ts'
+import type { DesignCause, Disagreement } from '../contract/design/design-slot.ts'
 import { isCode, type Params } from '../contract/param.ts'
 import type { SimContext } from '../sim/model.ts'
 import { type Blame, describeLoop } from './causes.ts'

@@ -1,4 +1,4 @@
-import type { RuleText } from '../contract/design-parts.ts'
+import type { RuleText } from '../contract/design/design-parts.ts'
 import {
   type DesignWording,
   groupActions,
@@ -7,7 +7,7 @@ import {
   sayClause,
   splitGuard,
   splitQuantity,
-} from '../contract/design-wording.ts'
+} from '../contract/design/design-wording.ts'
 import { labelLines } from '../machine/mermaid-text.ts'
 import { normalizeName } from './design.ts'
 import { toPlaceholder, type ValueScope } from './expression.ts'

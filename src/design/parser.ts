@@ -1,5 +1,5 @@
-import type { DesignParts } from '../contract/design-parts.ts'
-import { type Diagnostic, declaredVersionOf, VERSION_MARKER } from '../contract/design-slot.ts'
+import type { DesignParts } from '../contract/design/design-parts.ts'
+import { type Diagnostic, declaredVersionOf, VERSION_MARKER } from '../contract/design/design-slot.ts'
 import { MAX_DESIGN_LENGTH } from '../contract/param.ts'
 import { compileOutline, truncateLabel } from './compiler.ts'
 import { DESIGN_LIMITS, type Design, type DesignState, type DesignVocabulary } from './design.ts'

@@ -1,5 +1,5 @@
-import type { DesignArrow, FlowchartParts, RuleText, StateNode, StateParts } from '../contract/design-parts.ts'
-import { DESIGN } from '../contract/design-slot.ts'
+import type { DesignArrow, FlowchartParts, RuleText, StateNode, StateParts } from '../contract/design/design-parts.ts'
+import { DESIGN } from '../contract/design/design-slot.ts'
 import { labelLines } from '../machine/mermaid-text.ts'
 import { DECISION_EVENT, type Design, type DesignVocabulary, NEVER } from './design.ts'
 import { DiagnosticCollector, RuleError } from './diagnostics.ts'

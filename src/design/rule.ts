@@ -1,4 +1,4 @@
-import type { RuleText } from '../contract/design-parts.ts'
+import type { RuleText } from '../contract/design/design-parts.ts'
 import {
   AFTER,
   ALWAYS,

@@ -1,5 +1,5 @@
 import { formatQuantity } from '../base/units.ts'
-import { type DesignWording, findVariablePhrases } from '../contract/design-wording.ts'
+import { type DesignWording, findVariablePhrases } from '../contract/design/design-wording.ts'
 import type { CompiledValue, Design, DesignRule, EvalContext, NamedValue } from './design.ts'
 import type { DiagnosticCollector } from './diagnostics.ts'
 

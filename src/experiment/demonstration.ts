@@ -1,9 +1,9 @@
 import type { Millis } from '../base/units.ts'
-import type { DemonstrationResult, RunReadings } from '../contract/claim.ts'
 import { labOf } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { DemonstrationRun } from '../contract/lesson-step.ts'
-import { buildScenario, withBaseline } from '../scenario/recipe.ts'
+import type { DemonstrationResult, RunReadings } from '../course/model/claim.ts'
+import { buildScenario, withBaseline } from '../course/model/recipe.ts'
 import { type AnyRun, readAllProbes, runToCondition, startRun } from './condition.ts'
 
 /** Default for the maximum virtual time to wait for a pause point. */

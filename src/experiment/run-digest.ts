@@ -1,5 +1,5 @@
 import { labOf } from '../contract/derive.ts'
-import { DESIGN } from '../contract/design-slot.ts'
+import { DESIGN } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import { Digest } from '../sim/digest.ts'

@@ -1,5 +1,5 @@
+import { valuesByName } from '../contract/display/text.ts'
 import type { AnyLab, RunState } from '../contract/lab.ts'
-import { valuesByName } from '../contract/text.ts'
 import { type Simulation, VALUES_PER_PART } from '../sim/simulation.ts'
 
 /** Creates the read-only run state that captions and evidence use. */

@@ -1,6 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import { labOf } from '../contract/derive.ts'
-import { DESIGN } from '../contract/design-slot.ts'
+import { DESIGN } from '../contract/design/design-slot.ts'
 import type { Act, AnyLab } from '../contract/lab.ts'
 import type { PlannedAct, Search } from '../contract/lesson.ts'
 import { defaults, type NumberParam, type Params, type ParamValues, roundToGrid } from '../contract/param.ts'

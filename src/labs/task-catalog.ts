@@ -1,5 +1,5 @@
-import type { CodingTask } from '../contract/coding-task.ts'
-import type { CourseTask } from '../contract/task-kinds.ts'
+import type { CodingTask } from '../course/model/coding-task.ts'
+import type { CourseTask } from '../course/model/task-kinds.ts'
 
 /** The labs of the course's exercises. Only they have `lesson/tasks.ts` and `lesson/coding.ts`. */
 const EXERCISES: readonly string[] = [

@@ -1,5 +1,5 @@
 import type { RunInputs } from '../contract/correction.ts'
-import { designOf } from '../contract/design-slot.ts'
+import { designOf } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { applyDependentBounds, type Params, roundToGrid } from '../contract/param.ts'
 import { toIntervention } from './run.ts'

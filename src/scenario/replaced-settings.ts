@@ -1,4 +1,4 @@
-import { designOf } from '../contract/design-slot.ts'
+import { designOf } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { isCode, type ParamValue, type ParamValues } from '../contract/param.ts'
 

@@ -1,6 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import { labOf, specOf } from '../contract/derive.ts'
-import { DESIGN } from '../contract/design-slot.ts'
+import { DESIGN } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
 import { defaults, type ParamValues } from '../contract/param.ts'

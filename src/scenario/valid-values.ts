@@ -1,5 +1,5 @@
 import type { Millis } from '../base/units.ts'
-import { settableParamsOf } from '../contract/design-slot.ts'
+import { settableParamsOf } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { maxLengthOf, type Params, type ParamValue, type Setting, validValue } from '../contract/param.ts'
 import { describeLimit } from '../contract/range.ts'

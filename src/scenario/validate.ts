@@ -1,6 +1,6 @@
 import { parseCondition, parseGoal } from '../contract/condition.ts'
 import { labOf, SPEC, specDifferences, specOf, specOfLab } from '../contract/derive.ts'
-import { DESIGN, designOf } from '../contract/design-slot.ts'
+import { DESIGN, designOf } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { defaults, type ParamValue } from '../contract/param.ts'
 import { similarNames } from '../contract/similar-names.ts'

@@ -1,7 +1,7 @@
 import { formatCount } from '../base/units.ts'
+import { fillTemplate, formatParams } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Params, ParamValues } from '../contract/param.ts'
-import { fillTemplate, formatParams } from '../contract/text.ts'
 
 const NAMED_MISMATCHES = 2
 

@@ -1,5 +1,5 @@
 import type { Millis } from '../base/units.ts'
-import type { CheckedImport, TraceCheck } from '../contract/spec-import.ts'
+import type { CheckedImport, TraceCheck } from '../contract/system/spec-import.ts'
 import { Simulation } from '../sim/simulation.ts'
 import { setValues } from './format/edit.ts'
 import { indexOperations, targetKey, titleOf } from './format/operations.ts'

@@ -12,7 +12,7 @@ const FIRST_TIERS = [
   { name: 'shell', roots: /\/src\/app\/main\.tsx$/ },
   {
     name: 'stage',
-    roots: /\/src\/(app\/shell\/workbench\/Workbench\.tsx|app\/state\/lesson-route\.ts|worker\/entry\.ts)$/,
+    roots: /\/src\/(app\/shell\/workbench\/Workbench\.tsx|app\/state\/lesson\/lesson-route\.ts|worker\/entry\.ts)$/,
   },
 ]
 

@@ -3,7 +3,7 @@ import { BUILDER_ROOTS, LAB_ROOT } from './chunks.mjs'
 /** The ID of the element in `index.html` that holds the list. */
 const ELEMENT_ID = 'first-files'
 const ELEMENT = new RegExp(`(?<=id="${ELEMENT_ID}">)[^<]*`)
-const LESSON_ROOTS = ['app/shell/workbench/Workbench.tsx', 'app/state/lesson-route.ts', 'worker/entry.ts']
+const LESSON_ROOTS = ['app/shell/workbench/Workbench.tsx', 'app/state/lesson/lesson-route.ts', 'worker/entry.ts']
 const HOME_ROOTS = [
   'app/shell/pages/Showcase.tsx',
   'worker/entry.ts',

@@ -1,4 +1,4 @@
-import { loadSandboxFor, SandboxBlockedError } from '../contract/code-slot.ts'
+import { loadSandboxFor, SandboxBlockedError } from '../contract/design/code-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { loadLab } from '../labs/catalog.ts'
 import { decodeText } from '../scenario/encoding.ts'

@@ -1,7 +1,14 @@
 import type { Millis } from '../base/units.ts'
+import {
+  formatGuard,
+  formatParams,
+  markerLabel,
+  partMessage,
+  partTextFor,
+  valuesByName,
+} from '../contract/display/text.ts'
 import type { AnyLab, DecisionEvidence } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
-import { formatGuard, formatParams, markerLabel, partMessage, partTextFor, valuesByName } from '../contract/text.ts'
 import { createRunState } from '../experiment/run-state.ts'
 import type { PartText, Tone } from '../machine/part.ts'
 import type { Budget } from '../sim/budget.ts'

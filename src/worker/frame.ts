@@ -1,5 +1,5 @@
+import { CODE, isTabInactive } from '../contract/display/layout.ts'
 import type { AnyLab, Diagram, Highlight, View } from '../contract/lab.ts'
-import { CODE, isTabInactive } from '../contract/layout.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
 import type { ParamValues, Scoped } from '../contract/param.ts'
 import { countOverdue } from '../experiment/condition.ts'

@@ -1,12 +1,19 @@
 import type { Millis } from '../base/units.ts'
-import type { DemonstrationResult } from '../contract/claim.ts'
+import type { VisibleDiagram } from '../contract/display/visible-parts.ts'
 import type { Caption, DecisionEvidence, Highlight } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
 import type { DemonstrationRun } from '../contract/lesson-step.ts'
 import type { ParamValues } from '../contract/param.ts'
-import type { SolvedTable } from '../contract/table-task.ts'
-import type { CausalChainEntry, RecentRequests, TracedCause, TraceQuery, TraceResult } from '../contract/tracing.ts'
-import type { VisibleDiagram } from '../contract/visible-parts.ts'
+import type {
+  CausalChainEntry,
+  RecentRequests,
+  TracedCause,
+  TraceQuery,
+  TraceResult,
+} from '../contract/system/tracing.ts'
+import type { DemonstrationResult } from '../course/model/claim.ts'
+import type { SolvedTable } from '../course/model/table-task.ts'
+import type { TaskVerdict } from '../course/model/task-run.ts'
 import type { RunDifferences, RunPair } from '../experiment/difference.ts'
 import type { PresetResult } from '../experiment/preset-result.ts'
 import type { WarningDemonstration } from '../experiment/proof.ts'
@@ -14,13 +21,12 @@ import type { SearchProgress } from '../experiment/search.ts'
 import type { TheoryPoint } from '../experiment/theory-check.ts'
 import type { Tone } from '../machine/part.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import type { Sweep, SweepRunResult } from '../scenario/sweep.ts'
-import type { TaskVerdict } from '../scenario/task-run.ts'
+import type { Sweep, SweepRunResult } from '../scenario/sweep/sweep.ts'
 import type { Position } from '../sim/model.ts'
 import type { ExerciseOptions } from '../system/drills/create-exercise.ts'
 import type { Exercise, ExerciseResult, FixVerdict, PlaceQuestion, PlaceVerdict } from '../system/drills/exercise.ts'
 
-export type { CausalChainEntry } from '../contract/tracing.ts'
+export type { CausalChainEntry } from '../contract/system/tracing.ts'
 export type { RunDifference, RunPair } from '../experiment/difference.ts'
 export type { PresetResult } from '../experiment/preset-result.ts'
 export type { Position } from '../sim/model.ts'

@@ -1,6 +1,6 @@
+import { markerLabel } from '../contract/display/text.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
-import { markerLabel } from '../contract/text.ts'
-import type { RunHistory } from '../contract/tracing.ts'
+import type { RunHistory } from '../contract/system/tracing.ts'
 import type { Budget } from '../sim/budget.ts'
 import type { ActiveRun } from './frame.ts'
 

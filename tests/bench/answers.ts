@@ -1,13 +1,13 @@
 import { availableParallelism, cpus } from 'node:os'
 import { type LabTask, loadCourse } from '../../src/api/answers/course.ts'
 import { checkAnswers } from '../../src/api/index.ts'
-import type { TaskAnswer } from '../../src/contract/course-task.ts'
-import { designOf } from '../../src/contract/design-slot.ts'
+import { designOf } from '../../src/contract/design/design-slot.ts'
 import type { Param, ParamValue } from '../../src/contract/param.ts'
 import { validRange } from '../../src/contract/range.ts'
-import { formatAnswer, listInputCells } from '../../src/contract/table-cells.ts'
-import { solveTable } from '../../src/experiment/table-check.ts'
-import { getTaskParam } from '../../src/scenario/task-link.ts'
+import { getTaskParam } from '../../src/course/answers/task-link.ts'
+import { solveTable } from '../../src/course/check/table-check.ts'
+import type { TaskAnswer } from '../../src/course/model/course-task.ts'
+import { formatAnswer, listInputCells } from '../../src/course/model/table-cells.ts'
 import { plain, printTable } from './table.ts'
 
 const CLASS_SIZE = 30

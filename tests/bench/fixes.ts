@@ -1,6 +1,6 @@
 import { cpus } from 'node:os'
 import { presetScenario, type Scenario } from '../../src/scenario/scenario.ts'
-import type { Sweep, SweepRunResult } from '../../src/scenario/sweep.ts'
+import type { Sweep, SweepRunResult } from '../../src/scenario/sweep/sweep.ts'
 import { searchFixes } from '../../src/system/analysis/fixes/search.ts'
 import { rankWeakPoints } from '../../src/system/analysis/weak-points/report.ts'
 import { createWeakPointSearch, DEFAULT_WEAK_POINT_TRIAL } from '../../src/system/analysis/weak-points/search.ts'

@@ -1,7 +1,7 @@
 import { GCProfiler, getHeapStatistics } from 'node:v8'
 import { sum } from '../../src/base/math.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
-import { importersOf, importText } from '../../src/scenario/import.ts'
+import { importersOf, importText } from '../../src/scenario/config/import.ts'
 import { importSamples } from './import-samples.ts'
 import { median, plain, printTable } from './table.ts'
 

@@ -1,6 +1,6 @@
 import type { AnyLab } from '../../src/contract/lab.ts'
-import type { CourseTask } from '../../src/contract/task-kinds.ts'
-import { checkTask } from '../../src/experiment/task-check.ts'
+import { checkTask } from '../../src/course/check/task-check.ts'
+import type { CourseTask } from '../../src/course/model/task-kinds.ts'
 import { codingLabs, loadCodingSubject, mutateCode } from '../tasks/code/mutate.ts'
 import { soundCode } from '../tasks/code/sound.ts'
 import { mutateDiagrams } from '../tasks/diagram/mutate.ts'

@@ -1,5 +1,5 @@
 import { formatPercent } from '../../src/base/units.ts'
-import { describeCheck } from '../../src/contract/spec-import.ts'
+import { describeCheck } from '../../src/contract/system/spec-import.ts'
 import { MAX_GAP, makeRoundTrip } from '../system/import/round-trip.ts'
 import { parseSeeds } from './planted.ts'
 import { median, plain, printTable } from './table.ts'

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os'
 import type { Page } from '@playwright/test'
-import { symptomKeys } from '../../src/app/state/symptom-routes.ts'
+import { symptomKeys } from '../../src/app/state/routing/symptom-routes.ts'
 import { onSite } from './site.ts'
 import { median, plain, printTable } from './table.ts'
 

@@ -6,9 +6,9 @@ import { loadCourse, requireTask } from '../../src/api/answers/course.ts'
 import { type CheckedAnswer, checkAnswers, type Progress } from '../../src/api/index.ts'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
 import type { CommandResult } from '../../src/cli/sim-run.ts'
-import { designOf } from '../../src/contract/design-slot.ts'
-import { checkTask } from '../../src/experiment/task-check.ts'
-import { encodeAnswerLink } from '../../src/scenario/task-link.ts'
+import { designOf } from '../../src/contract/design/design-slot.ts'
+import { encodeAnswerLink } from '../../src/course/answers/task-link.ts'
+import { checkTask } from '../../src/course/check/task-check.ts'
 import { system } from '../../src/system/lab.ts'
 
 const course = await loadCourse()

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
-import { importersOf } from '../../src/scenario/import.ts'
+import { importersOf } from '../../src/scenario/config/import.ts'
 
 const labs = await loadLabs()
 const folder = mkdtempSync(join(tmpdir(), 'import-errors-'))

@@ -2,8 +2,8 @@ import { expect, onTestFinished, test } from 'vitest'
 import { loadCourse } from '../../src/api/answers/course.ts'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
 import { createProgressLine } from '../../src/cli/sim-progress.ts'
+import { encodeAnswerLink } from '../../src/course/answers/task-link.ts'
 import { loadLabs, loadSystemLab } from '../../src/labs/catalog.ts'
-import { encodeAnswerLink } from '../../src/scenario/task-link.ts'
 
 const labs = [...(await loadLabs()), await loadSystemLab()]
 const BREAKER = '--lab circuit-breaker --preset outage'

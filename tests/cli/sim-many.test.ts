@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../src/cli/sim-run.ts'
-import { encodeLink, readLink } from '../../src/scenario/codec.ts'
-import { parseScenarioFile, serializeScenarioFile } from '../../src/scenario/file.ts'
 import { presetScenario, type SharedScenario } from '../../src/scenario/scenario.ts'
+import { encodeLink, readLink } from '../../src/scenario/sharing/codec.ts'
+import { parseScenarioFile, serializeScenarioFile } from '../../src/scenario/sharing/file.ts'
 import { toyLab } from '../contract/toy-lab.ts'
 
 const labs = [toyLab]

@@ -4,7 +4,7 @@ import { runSimCommand } from '../../src/cli/sim-command.ts'
 import { requestOf } from '../../src/cli/sim-scenario.ts'
 import type { Params } from '../../src/contract/param.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
-import { parseScenarioFile } from '../../src/scenario/file.ts'
+import { parseScenarioFile } from '../../src/scenario/sharing/file.ts'
 
 const labs = await loadLabs()
 

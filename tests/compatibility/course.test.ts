@@ -4,14 +4,14 @@ import { restoreBackup, serializeBackup } from '../../src/app/features/backup/ba
 import { getLabStatus } from '../../src/app/features/course/progress.ts'
 import { saveAnswer, saveSolution } from '../../src/app/features/sequence/saved-work.ts'
 import { listSequence } from '../../src/app/features/sequence/sequence.ts'
-import { selectLabProgress, updateProgress, useProgress } from '../../src/app/state/progress.ts'
-import type { CourseTask } from '../../src/contract/task-kinds.ts'
+import { selectLabProgress, updateProgress, useProgress } from '../../src/app/state/storage/progress.ts'
+import { readOwnAnswer } from '../../src/course/answers/saved-answer.ts'
+import type { CourseTask } from '../../src/course/model/task-kinds.ts'
 import { autoscaling } from '../../src/labs/autoscaling/lab.ts'
 import { labIds } from '../../src/labs/catalog.ts'
 import { circuitBreaker as lab } from '../../src/labs/circuit-breaker/lab.ts'
 import { rateLimiting } from '../../src/labs/rate-limiting/lab.ts'
 import { loadCodingTask, loadTasks } from '../../src/labs/task-catalog.ts'
-import { readOwnAnswer } from '../../src/scenario/saved-answer.ts'
 import names3 from './releases/91b75473/names.json' with { type: 'json' }
 import storage3 from './releases/91b75473/storage.json' with { type: 'json' }
 import names2 from './releases/3913a87/names.json' with { type: 'json' }

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { designOf } from '../../src/contract/design-slot.ts'
+import { designOf } from '../../src/contract/design/design-slot.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
-import { readLink } from '../../src/scenario/codec.ts'
+import { readLink } from '../../src/scenario/sharing/codec.ts'
 import { loadFixtures } from './fixtures.ts'
 
 const labs = await loadLabs()

@@ -2,16 +2,16 @@
 import { describe, expect, test } from 'vitest'
 import { reflectionQuestions } from '../../src/app/features/notebook/reflection/questions.ts'
 import { symptoms } from '../../src/app/features/symptoms/catalog.ts'
-import { EMBED_PREFIX } from '../../src/app/state/embedded.ts'
-import { guideTabs, themes } from '../../src/app/state/preferences.ts'
-import { parseDisplayOptions, withDisplayOptions } from '../../src/scenario/bookmark.ts'
-import { readLink } from '../../src/scenario/codec.ts'
+import { EMBED_PREFIX } from '../../src/app/state/session/embedded.ts'
+import { guideTabs, themes } from '../../src/app/state/storage/preferences.ts'
+import { parseDisplayOptions, withDisplayOptions } from '../../src/scenario/sharing/bookmark.ts'
+import { readLink } from '../../src/scenario/sharing/codec.ts'
 import {
   encodeSequenceLink,
   readSequenceFile,
   readSequenceLink,
   serializeSequenceFile,
-} from '../../src/scenario/sequence.ts'
+} from '../../src/scenario/sharing/sequence.ts'
 import { loadFixtures, missingLeaves } from './fixtures.ts'
 import { sampleDisplay, sampleSequence } from './samples.ts'
 

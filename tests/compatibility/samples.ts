@@ -1,11 +1,11 @@
 // These samples use the application's types. Renaming a field forces the same rename here, and the tests then fail
 // unless the serialised name is preserved. Add values for new fields, but do not change existing values.
 import type { Note } from '../../src/app/features/notebook/notebook.ts'
-import type { SavedRun } from '../../src/app/state/history.ts'
-import type { Preferences } from '../../src/app/state/preferences.ts'
-import type { LabProgress, Progress } from '../../src/app/state/progress.ts'
-import type { Bookmark, DisplayOptions } from '../../src/scenario/bookmark.ts'
-import type { Sequence } from '../../src/scenario/sequence.ts'
+import type { SavedRun } from '../../src/app/state/page/history.ts'
+import type { Preferences } from '../../src/app/state/storage/preferences.ts'
+import type { LabProgress, Progress } from '../../src/app/state/storage/progress.ts'
+import type { Bookmark, DisplayOptions } from '../../src/scenario/sharing/bookmark.ts'
+import type { Sequence } from '../../src/scenario/sharing/sequence.ts'
 
 const LINK = '/circuit-breaker?at=9000'
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
-import { encodeLink, encodeShortLink, type LinkTarget, readLink } from '../../src/scenario/codec.ts'
-import { type FileReadResult, parseScenarioFile, serializeScenarioFile } from '../../src/scenario/file.ts'
 import { presetScenario, type SharedScenario, withDesign } from '../../src/scenario/scenario.ts'
+import { encodeLink, encodeShortLink, type LinkTarget, readLink } from '../../src/scenario/sharing/codec.ts'
+import { type FileReadResult, parseScenarioFile, serializeScenarioFile } from '../../src/scenario/sharing/file.ts'
 import { loadFixtures, missingLeaves } from './fixtures.ts'
 import { readInput } from './system-files.ts'
 

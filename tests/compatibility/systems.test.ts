@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { specOf } from '../../src/contract/derive.ts'
-import { encodeLink, encodeShortLink, readLink } from '../../src/scenario/codec.ts'
-import { parseScenarioFile, serializeScenarioFile } from '../../src/scenario/file.ts'
 import { presetScenario, type Scenario, specScenario } from '../../src/scenario/scenario.ts'
+import { encodeLink, encodeShortLink, readLink } from '../../src/scenario/sharing/codec.ts'
+import { parseScenarioFile, serializeScenarioFile } from '../../src/scenario/sharing/file.ts'
 import { loadFixtures } from './fixtures.ts'
 import { deriveSystem, readInput, SYSTEM_FILES, system } from './system-files.ts'
 

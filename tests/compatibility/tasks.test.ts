@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { loadSandboxFor } from '../../src/contract/code-slot.ts'
-import type { TaskAnswer } from '../../src/contract/course-task.ts'
-import { withDesignChallenges } from '../../src/contract/design-challenge.ts'
-import { designOf } from '../../src/contract/design-slot.ts'
-import { checkTask } from '../../src/experiment/task-check.ts'
+import { loadSandboxFor } from '../../src/contract/design/code-slot.ts'
+import { designOf } from '../../src/contract/design/design-slot.ts'
+import { decodeAnswer, encodeAnswerLink } from '../../src/course/answers/task-link.ts'
+import { checkTask } from '../../src/course/check/task-check.ts'
+import type { TaskAnswer } from '../../src/course/model/course-task.ts'
+import { withDesignChallenges } from '../../src/course/model/design-challenge.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { loadAllTasks } from '../../src/labs/task-catalog.ts'
-import { decodeAnswer, encodeAnswerLink } from '../../src/scenario/task-link.ts'
 import { loadFixtures } from './fixtures.ts'
 
 /** A task's reference solution stands for a learner's. */

@@ -4,18 +4,18 @@ import { importNotes, useNotes } from '../../src/app/features/notebook/store.ts'
 import { editSequence, useSequences } from '../../src/app/features/present/store.ts'
 import { saveAnswer, saveSolution } from '../../src/app/features/sequence/saved-work.ts'
 import { savedSymptomInputs } from '../../src/app/features/symptoms/store.ts'
-import { getHistoryEntryId, getSavedRun, saveRunForEntry } from '../../src/app/state/history.ts'
-import { persistPreferences, setPreferences, usePreferences } from '../../src/app/state/preferences.ts'
+import { getHistoryEntryId, getSavedRun, saveRunForEntry } from '../../src/app/state/page/history.ts'
+import { persistPreferences, setPreferences, usePreferences } from '../../src/app/state/storage/preferences.ts'
 import {
   persistProgress,
   recordLastRun,
   selectLabProgress,
   updateProgress,
   useProgress,
-} from '../../src/app/state/progress.ts'
+} from '../../src/app/state/storage/progress.ts'
+import { readOwnAnswer } from '../../src/course/answers/saved-answer.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { loadAllTasks } from '../../src/labs/task-catalog.ts'
-import { readOwnAnswer } from '../../src/scenario/saved-answer.ts'
 import {
   sampleLastRun,
   sampleLayout,

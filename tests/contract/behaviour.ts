@@ -3,7 +3,7 @@ import type { Probe } from '../../src/contract/chart.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { Invariant, Preset } from '../../src/contract/lesson.ts'
 import type { Params } from '../../src/contract/param.ts'
-import { runChallenge } from '../../src/experiment/challenge.ts'
+import { runChallenge } from '../../src/course/check/challenge.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import type { ContractRule } from './rule.ts'
 import {

@@ -1,7 +1,7 @@
 import type { Act, AnyLab } from '../../src/contract/lab.ts'
 import type { Preset } from '../../src/contract/lesson.ts'
 import { type Param, type Params, validValue } from '../../src/contract/param.ts'
-import { RESERVED_LINK_KEYS } from '../../src/scenario/link-text.ts'
+import { RESERVED_LINK_KEYS } from '../../src/scenario/sharing/link-text.ts'
 import type { ContractRule } from './rule.ts'
 
 /** Keys appear in links and lessons, so they start with a letter and contain only letters, digits and dashes. */

@@ -1,5 +1,5 @@
-import { encodeLink, readLink } from '../../src/scenario/codec.ts'
 import { simulationSetup, toInterventions } from '../../src/scenario/run.ts'
+import { encodeLink, readLink } from '../../src/scenario/sharing/codec.ts'
 import { Digest } from '../../src/sim/digest.ts'
 import type { Snapshot } from '../../src/sim/simulation.ts'
 import { Simulation } from '../../src/sim/simulation.ts'

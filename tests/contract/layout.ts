@@ -1,4 +1,4 @@
-import { listMainSettings } from '../../src/contract/layout.ts'
+import { listMainSettings } from '../../src/contract/display/layout.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import type { ContractRule } from './rule.ts'
 

@@ -1,6 +1,6 @@
 import type { AnyLab } from '../../src/contract/lab.ts'
-import { type AnySweepMap, cellScenario } from '../../src/scenario/cell.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
+import { type AnySweepMap, cellScenario } from '../../src/scenario/sweep/cell.ts'
 import { validateScenario } from '../../src/scenario/validate.ts'
 import { mapCoordinates, measureMapCell } from '../experiment/map-cells.ts'
 import { findDuplicates, findInvalidValues } from './declarations.ts'

@@ -7,7 +7,7 @@ import {
   formatPartValues,
   markerLabel,
   valuesByName,
-} from '../../src/contract/text.ts'
+} from '../../src/contract/display/text.ts'
 import { params } from './toy-diagrams.ts'
 import { toyLab } from './toy-lab.ts'
 

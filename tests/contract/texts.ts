@@ -1,7 +1,7 @@
 import type { Chart, ReferenceLine } from '../../src/contract/chart.ts'
+import { parseValueDeclaration } from '../../src/contract/display/text.ts'
 import type { Act, AnyLab } from '../../src/contract/lab.ts'
 import type { Params } from '../../src/contract/param.ts'
-import { parseValueDeclaration } from '../../src/contract/text.ts'
 import type { PartText } from '../../src/machine/part.ts'
 import type { ContractRule } from './rule.ts'
 

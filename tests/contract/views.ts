@@ -1,3 +1,4 @@
+import { fillTemplate, formatParams, formatPartValues, markerLabel } from '../../src/contract/display/text.ts'
 import {
   type Act,
   type AnyLab,
@@ -8,7 +9,6 @@ import {
 } from '../../src/contract/lab.ts'
 import type { Exporter } from '../../src/contract/lesson.ts'
 import type { Params } from '../../src/contract/param.ts'
-import { fillTemplate, formatParams, formatPartValues, markerLabel } from '../../src/contract/text.ts'
 import type { Flow } from '../../src/machine/flow.ts'
 import { leafStates, type Machine } from '../../src/machine/machine.ts'
 import type { PartText } from '../../src/machine/part.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { runDesignTask } from '../../src/course/check/task.ts'
 import { stateDiagram } from '../../src/design/design-slot.ts'
-import { runDesignTask } from '../../src/experiment/task.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 
 const labs = await loadLabs()

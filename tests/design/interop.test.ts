@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { simulate } from '../../src/cli/sim-run.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { toMermaid } from '../../src/machine/mermaid.ts'
-import { parseScenarioFile, serializeScenarioFile } from '../../src/scenario/file.ts'
+import { parseScenarioFile, serializeScenarioFile } from '../../src/scenario/sharing/file.ts'
 import { designed, exerciseOf } from './running.ts'
 
 const labs = (await loadLabs()).filter(({ designSlot }) => designSlot)

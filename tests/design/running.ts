@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
-import { TASK_SCENARIO_COUNT } from '../../src/contract/design-challenge.ts'
-import { applyQuickFix } from '../../src/contract/design-slot.ts'
+import { applyQuickFix } from '../../src/contract/design/design-slot.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
+import { runDesignTask } from '../../src/course/check/task.ts'
+import { TASK_SCENARIO_COUNT } from '../../src/course/model/design-challenge.ts'
 import type { HasDesignSlot } from '../../src/design/driver.ts'
 import { startRun } from '../../src/experiment/condition.ts'
-import { runDesignTask } from '../../src/experiment/task.ts'
 import { presetScenario, type Scenario, withDesign } from '../../src/scenario/scenario.ts'
 
 /** Builds a preset's scenario with a design installed. */

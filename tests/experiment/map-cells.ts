@@ -1,14 +1,14 @@
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { measureRun } from '../../src/experiment/sweep.ts'
+import type { Scenario } from '../../src/scenario/scenario.ts'
 import {
   type AnySweepMap,
   createMapSweep,
   type MapCoordinate,
   type SweepMapCell,
   summarizeMapCells,
-} from '../../src/scenario/cell.ts'
-import type { Scenario } from '../../src/scenario/scenario.ts'
-import { listRunIndexes } from '../../src/scenario/sweep.ts'
+} from '../../src/scenario/sweep/cell.ts'
+import { listRunIndexes } from '../../src/scenario/sweep/sweep.ts'
 
 /** Runs all seeds at one map coordinate, which need not be on the map's grid. */
 export function measureMapCell(

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { type Act, run, type Settings, sweep } from '../../src/api/index.ts'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
-import { formatMetrics } from '../../src/contract/text.ts'
+import { formatMetrics } from '../../src/contract/display/text.ts'
 import { loadLabs, loadSystemLab } from '../../src/labs/catalog.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 

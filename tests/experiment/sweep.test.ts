@@ -4,16 +4,16 @@ import type { AnyLab } from '../../src/contract/lab.ts'
 import { measureRun } from '../../src/experiment/sweep.ts'
 import { gainLimit } from '../../src/kits/control/delay-theory.ts'
 import { oscillation } from '../../src/labs/oscillation/lab.ts'
+import { formatCsv } from '../../src/scenario/csv.ts'
+import { presetScenario } from '../../src/scenario/scenario.ts'
 import {
   type AnySweepMap,
   cellScenario,
   createMapSweep,
   mapCellsToTable,
   summarizeMapCells,
-} from '../../src/scenario/cell.ts'
-import { formatCsv } from '../../src/scenario/csv.ts'
-import { presetScenario } from '../../src/scenario/scenario.ts'
-import { getSweepRunScenario, listRunIndexes } from '../../src/scenario/sweep.ts'
+} from '../../src/scenario/sweep/cell.ts'
+import { getSweepRunScenario, listRunIndexes } from '../../src/scenario/sweep/sweep.ts'
 import { validateScenario } from '../../src/scenario/validate.ts'
 import { toyLab } from '../contract/toy-lab.ts'
 import { map as toyMap } from '../contract/toy-lesson.ts'

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
-import { formatMetrics } from '../../src/contract/text.ts'
+import { formatMetrics } from '../../src/contract/display/text.ts'
+import { challengeScenario } from '../../src/course/answers/challenge-answer.ts'
 import { isProbeUnfinished, readAllProbes, readProbe, startRun } from '../../src/experiment/condition.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
-import { challengeScenario } from '../../src/scenario/challenge-answer.ts'
 import { presetScenario, withSettings } from '../../src/scenario/scenario.ts'
-import { isSignificantAdvantage } from '../../src/scenario/seed-noise.ts'
-import { summarizeCells } from '../../src/scenario/sweep-analysis.ts'
+import { isSignificantAdvantage } from '../../src/scenario/sweep/seed-noise.ts'
+import { summarizeCells } from '../../src/scenario/sweep/sweep-analysis.ts'
 
 const labs = await loadLabs()
 const run = (command: string) => runSimCommand(command.split(' '), labs)

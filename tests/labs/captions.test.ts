@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Caption } from '../../src/contract/lab.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
-import { readLink } from '../../src/scenario/codec.ts'
+import { readLink } from '../../src/scenario/sharing/codec.ts'
 import { createRunState } from '../../src/worker/explain.ts'
 import { startRun } from '../contract/running.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { defaults, type ParamValues } from '../../src/contract/param.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
-import { renderExport } from '../../src/scenario/export.ts'
+import { renderExport } from '../../src/scenario/config/export.ts'
 
 const labs = await loadLabs()
 const labOf = (target: string) => labs.find(({ id }) => target.startsWith(`${id}/`))!

@@ -1,6 +1,6 @@
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { defaults, type ParamValues } from '../../src/contract/param.ts'
-import { type RenderedExport, renderExport } from '../../src/scenario/export.ts'
+import { type RenderedExport, renderExport } from '../../src/scenario/config/export.ts'
 
 /** Returns a function that exports a lab's default settings, overridden by `set`. */
 export const exporterOf =

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { listMainSettings } from '../../src/contract/display/layout.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
-import { listMainSettings } from '../../src/contract/layout.ts'
 import { apiGateway } from '../../src/labs/api-gateway/lab.ts'
 import { deploymentController } from '../../src/labs/deployment-controller/lab.ts'
 import { healthChecks } from '../../src/labs/health-checks/lab.ts'

@@ -10,7 +10,7 @@ import { rateLimiting } from '../../src/labs/rate-limiting/lab.ts'
 import { limiterIndex } from '../../src/labs/rate-limiting/model/lanes.ts'
 import type { LimiterWorld } from '../../src/labs/rate-limiting/model/world.ts'
 import { thunderingHerd } from '../../src/labs/thundering-herd/lab.ts'
-import { importersOf } from '../../src/scenario/import.ts'
+import { importersOf } from '../../src/scenario/config/import.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import { startRun, violatedInvariant } from '../contract/running.ts'
 

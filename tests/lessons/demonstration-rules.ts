@@ -1,12 +1,12 @@
-import { claimHolds, type DemonstrationResult, listBounds, listValues } from '../../src/contract/claim.ts'
 import { labOf } from '../../src/contract/derive.ts'
-import { settableParamsOf } from '../../src/contract/design-slot.ts'
+import { settableParamsOf } from '../../src/contract/design/design-slot.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { PlannedAct } from '../../src/contract/lesson.ts'
 import type { Claim, Demonstration } from '../../src/contract/lesson-step.ts'
 import { applyDependentBounds, type Setting, validValue } from '../../src/contract/param.ts'
+import { claimHolds, type DemonstrationResult, listBounds, listValues } from '../../src/course/model/claim.ts'
+import { buildScenario, withBaseline } from '../../src/course/model/recipe.ts'
 import type { DiagramDefinition } from '../../src/machine/mermaid.ts'
-import { buildScenario, withBaseline } from '../../src/scenario/recipe.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 
 /** Returns the names in a text's `{name}` placeholders. */

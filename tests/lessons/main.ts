@@ -1,18 +1,18 @@
 // Prints a lab's lesson with measured numbers, and what is wrong with it: npm run lesson -- <lab> [step] [--values]
 import { parseArgs } from 'node:util'
+import { fillTemplate, formatMetrics, formatProbes } from '../../src/contract/display/text.ts'
+import type { AnyLab } from '../../src/contract/lab.ts'
+import type { LessonStep, Turn } from '../../src/contract/lesson-step.ts'
 import {
   type DemonstrationResult,
   fillResultText,
   findCorrectOptions,
   formatSettings,
-} from '../../src/contract/claim.ts'
-import type { AnyLab } from '../../src/contract/lab.ts'
-import type { LessonStep, Turn } from '../../src/contract/lesson-step.ts'
-import { listStepMetrics } from '../../src/contract/step-screen.ts'
-import { reportStep } from '../../src/contract/step-text.ts'
-import { fillTemplate, formatMetrics, formatProbes } from '../../src/contract/text.ts'
+} from '../../src/course/model/claim.ts'
+import { buildScenario } from '../../src/course/model/recipe.ts'
+import { listStepMetrics } from '../../src/course/model/step-screen.ts'
+import { reportStep } from '../../src/course/model/step-text.ts'
 import { labIds, loadLab } from '../../src/labs/catalog.ts'
-import { buildScenario } from '../../src/scenario/recipe.ts'
 import { checkSetup } from './demonstration-rules.ts'
 import { loadLesson } from './load.ts'
 import { checkOutline, checkStep, getPlaybackTime, labOfStep, runStep } from './step-rules.ts'

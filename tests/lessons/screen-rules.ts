@@ -1,13 +1,13 @@
 import { diagramSource, listHiddenEdges } from '../../src/app/diagram/source.ts'
-import type { DemonstrationResult } from '../../src/contract/claim.ts'
+import { isTabInactive } from '../../src/contract/display/layout.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
-import { isTabInactive } from '../../src/contract/layout.ts'
 import type { LessonStep } from '../../src/contract/lesson-step.ts'
 import type { Params } from '../../src/contract/param.ts'
-import { findStepDiagram, findStepPicture, listStepMetrics } from '../../src/contract/step-screen.ts'
-import { TERM_MARK } from '../../src/contract/step-text.ts'
-import { buildScenario } from '../../src/scenario/recipe.ts'
-import { listStepControls } from '../../src/scenario/step-move.ts'
+import type { DemonstrationResult } from '../../src/course/model/claim.ts'
+import { buildScenario } from '../../src/course/model/recipe.ts'
+import { listStepControls } from '../../src/course/model/step-move.ts'
+import { findStepDiagram, findStepPicture, listStepMetrics } from '../../src/course/model/step-screen.ts'
+import { TERM_MARK } from '../../src/course/model/step-text.ts'
 
 const MAX_CONTROLS = 3
 const MAX_METRICS = 3

@@ -1,4 +1,4 @@
-import { withoutTermMarks } from '../../src/contract/step-text.ts'
+import { withoutTermMarks } from '../../src/course/model/step-text.ts'
 
 /** Maximum lengths in characters. With these, a step and its controls fit the left column at 1366 x 768. */
 const MAX_LENGTH = {

@@ -1,13 +1,19 @@
 import { sliderStops } from '../../src/app/ui/controls/slider-stops.ts'
-import type { DemonstrationResult } from '../../src/contract/claim.ts'
 import { labOf, SPEC } from '../../src/contract/derive.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { LessonStep, StepControl, StepMove, Turn } from '../../src/contract/lesson-step.ts'
 import type { ParamValue } from '../../src/contract/param.ts'
-import { reportStep, type StepReport } from '../../src/contract/step-text.ts'
+import type { DemonstrationResult } from '../../src/course/model/claim.ts'
+import { buildScenario } from '../../src/course/model/recipe.ts'
+import {
+  findMove,
+  listStepControls,
+  narrowParam,
+  recipeAfterMove,
+  runAfterMove,
+} from '../../src/course/model/step-move.ts'
+import { reportStep, type StepReport } from '../../src/course/model/step-text.ts'
 import { runDemonstration } from '../../src/experiment/demonstration.ts'
-import { buildScenario } from '../../src/scenario/recipe.ts'
-import { findMove, listStepControls, narrowParam, recipeAfterMove, runAfterMove } from '../../src/scenario/step-move.ts'
 import { checkClaimNames, checkPlaceholders, checkSetup } from './demonstration-rules.ts'
 import { checkLength } from './text-limits.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { loadLabs } from '../../src/labs/catalog.ts'
-import { readLink } from '../../src/scenario/codec.ts'
+import { readLink } from '../../src/scenario/sharing/codec.ts'
 import changedRuns from './changed-runs.json' with { type: 'json' }
 
 const labs = await loadLabs()

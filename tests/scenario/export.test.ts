@@ -3,7 +3,7 @@ import { parseAllDocuments } from 'yaml'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
 import type { Exporter } from '../../src/contract/lesson.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
-import { LIMITATIONS_WARNING, renderExport } from '../../src/scenario/export.ts'
+import { LIMITATIONS_WARNING, renderExport } from '../../src/scenario/config/export.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 
 const labs = await loadLabs()

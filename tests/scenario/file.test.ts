@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { loadLabs } from '../../src/labs/catalog.ts'
-import { MAX_FILE_LENGTH, parseScenarioFile, serializeScenarioFile } from '../../src/scenario/file.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
+import { MAX_FILE_LENGTH, parseScenarioFile, serializeScenarioFile } from '../../src/scenario/sharing/file.ts'
 import { toyLab } from '../contract/toy-lab.ts'
 import { validShared } from './arbitrary.ts'
 

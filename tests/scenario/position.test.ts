@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { simulate } from '../../src/cli/sim-run.ts'
-import { encodeLink } from '../../src/scenario/codec.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
+import { encodeLink } from '../../src/scenario/sharing/codec.ts'
 import type { Position } from '../../src/sim/model.ts'
 import { Session } from '../../src/worker/session.ts'
 import { toyLab } from '../contract/toy-lab.ts'

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs'
 import { Validator } from '@cfworker/json-schema'
 import { expect, test } from 'vitest'
 import { loadLabs } from '../../src/labs/catalog.ts'
-import { readLink } from '../../src/scenario/codec.ts'
-import { parseScenarioFile, serializeScenarioFile } from '../../src/scenario/file.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
-import { scenarioSchema } from '../../src/scenario/schema.ts'
+import { readLink } from '../../src/scenario/sharing/codec.ts'
+import { parseScenarioFile, serializeScenarioFile } from '../../src/scenario/sharing/file.ts'
+import { scenarioSchema } from '../../src/scenario/sharing/schema.ts'
 
 const labs = await loadLabs()
 const validator = new Validator(JSON.parse(JSON.stringify(scenarioSchema(labs))), '7')

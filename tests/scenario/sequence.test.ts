@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { parseDisplayOptions, withDisplayOptions } from '../../src/scenario/bookmark.ts'
-import { parseLink } from '../../src/scenario/link-text.ts'
+import { parseDisplayOptions, withDisplayOptions } from '../../src/scenario/sharing/bookmark.ts'
+import { parseLink } from '../../src/scenario/sharing/link-text.ts'
 import {
   encodeSequenceLink,
   MAX_BOOKMARKS,
@@ -8,7 +8,7 @@ import {
   readSequenceFile,
   readSequenceLink,
   serializeSequenceFile,
-} from '../../src/scenario/sequence.ts'
+} from '../../src/scenario/sharing/sequence.ts'
 
 const moments = ['Größe & “Zeit”?', '合意 #2 🙂', 'Who has not heard the news yet, and why not?'].map(
   (caption, index) => ({

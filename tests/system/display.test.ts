@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest'
-import { formatGuard, formatParamValue, formatScope, markerLabel, qualifiedLabel } from '../../src/contract/text.ts'
+import {
+  formatGuard,
+  formatParamValue,
+  formatScope,
+  markerLabel,
+  qualifiedLabel,
+} from '../../src/contract/display/text.ts'
 import { statusMachine } from '../../src/system/model/machines/status.ts'
 import { compile, start } from './run.ts'
 

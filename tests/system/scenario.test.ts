@@ -4,8 +4,6 @@ import { expect, test } from 'vitest'
 import { labOf, specDifferences, specOfLab } from '../../src/contract/derive.ts'
 import { MAX_SPEC_LENGTH } from '../../src/contract/param.ts'
 import { labIds } from '../../src/labs/catalog.ts'
-import { encodeLink, encodeShortLink, readLink } from '../../src/scenario/codec.ts'
-import { parseScenarioFile, serializeScenarioFile } from '../../src/scenario/file.ts'
 import {
   findMatchingPreset,
   presetScenario,
@@ -13,7 +11,9 @@ import {
   specScenario,
   withSettings,
 } from '../../src/scenario/scenario.ts'
-import { scenarioSchema } from '../../src/scenario/schema.ts'
+import { encodeLink, encodeShortLink, readLink } from '../../src/scenario/sharing/codec.ts'
+import { parseScenarioFile, serializeScenarioFile } from '../../src/scenario/sharing/file.ts'
+import { scenarioSchema } from '../../src/scenario/sharing/schema.ts'
 import { changeSpec } from '../../src/scenario/spec-change.ts'
 import { derive, shop, shopText, smallShopText, system } from './shop.ts'
 

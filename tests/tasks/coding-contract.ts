@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { DESIGN, designOf } from '../../src/contract/design-slot.ts'
+import { DESIGN, designOf } from '../../src/contract/design/design-slot.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
+import { checkTask } from '../../src/course/check/task-check.ts'
+import { findUnknownSetting } from '../../src/course/model/code-outline.ts'
+import { codeScenario } from '../../src/course/model/task-run.ts'
 import { startRun } from '../../src/experiment/condition.ts'
 import { runDigest } from '../../src/experiment/run-digest.ts'
-import { checkTask } from '../../src/experiment/task-check.ts'
 import { loadCodingTask } from '../../src/labs/task-catalog.ts'
-import { findUnknownSetting } from '../../src/scenario/code-outline.ts'
-import { codeScenario } from '../../src/scenario/task-run.ts'
 import { checkDeclaration } from './task-contract.ts'
 
 /** A typical bug: one replacement in the alternative implementation. */

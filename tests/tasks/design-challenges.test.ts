@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { DiagramTask } from '../../src/contract/course-task.ts'
-import { withDesignChallenges } from '../../src/contract/design-challenge.ts'
-import { designOf } from '../../src/contract/design-slot.ts'
-import { checkTask } from '../../src/experiment/task-check.ts'
+import { designOf } from '../../src/contract/design/design-slot.ts'
+import { checkTask } from '../../src/course/check/task-check.ts'
+import type { DiagramTask } from '../../src/course/model/course-task.ts'
+import { withDesignChallenges } from '../../src/course/model/design-challenge.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 
 /** Checks a design challenge's starter or reference, after an optional replacement. */

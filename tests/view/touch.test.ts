@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { createPictureControls } from '../../src/app/state/picture-controls.ts'
+import { createPictureControls } from '../../src/app/state/page/picture-controls.ts'
+import { buildScenario } from '../../src/course/model/recipe.ts'
 import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
-import { buildScenario } from '../../src/scenario/recipe.ts'
 import { findNearestStop, findStopAfterKey } from '../../src/view/touch/stops.ts'
 
 const values = buildScenario(circuitBreaker, {}).params

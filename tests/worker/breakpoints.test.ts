@@ -4,8 +4,8 @@ import { parseCondition, serializeCondition } from '../../src/contract/condition
 import type { Condition } from '../../src/contract/lesson.ts'
 import { readProbe, runToCondition, startRun, watchGoals } from '../../src/experiment/condition.ts'
 import { circuitBreaker as lab } from '../../src/labs/circuit-breaker/lab.ts'
-import { encodeLink, readLink } from '../../src/scenario/codec.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
+import { encodeLink, readLink } from '../../src/scenario/sharing/codec.ts'
 import { Session } from '../../src/worker/session.ts'
 
 const scenario = presetScenario(lab)

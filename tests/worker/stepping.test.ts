@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { VisibleDiagram } from '../../src/contract/visible-parts.ts'
+import type { VisibleDiagram } from '../../src/contract/display/visible-parts.ts'
 import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import type { Frame } from '../../src/worker/protocol.ts'

@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises'
-import { DESIGN, designOf } from '../../contract/design-slot.ts'
-import { MAX_NAME_LENGTH } from '../../scenario/task-work.ts'
+import { DESIGN, designOf } from '../../contract/design/design-slot.ts'
+import { MAX_NAME_LENGTH } from '../../course/answers/task-work.ts'
 import type { AnswerFile, AnswerSource, CheckedAnswer, CheckOptions } from '../answer-types.ts'
 import { POLL_INTERVAL, WorkerTeam } from '../batch.ts'
 import type { Execution } from '../execution.ts'

@@ -1,6 +1,6 @@
-import { withDesignChallenges } from '../../contract/design-challenge.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { CourseTask } from '../../contract/task-kinds.ts'
+import { withDesignChallenges } from '../../course/model/design-challenge.ts'
+import type { CourseTask } from '../../course/model/task-kinds.ts'
 import { loadLabs } from '../../labs/catalog.ts'
 import { loadAllTasks } from '../../labs/task-catalog.ts'
 import { quoteUntrusted } from '../../scenario/notice.ts'

@@ -1,5 +1,5 @@
-import { decodeAnswer, isAfterReference } from '../../scenario/task-link.ts'
-import { MAX_NAME_LENGTH } from '../../scenario/task-work.ts'
+import { decodeAnswer, isAfterReference } from '../../course/answers/task-link.ts'
+import { MAX_NAME_LENGTH } from '../../course/answers/task-work.ts'
 import type { AnswerFile } from '../answer-types.ts'
 import type { Course } from './course.ts'
 import { readDrill } from './drills.ts'

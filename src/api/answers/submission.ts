@@ -1,7 +1,7 @@
-import type { TaskAnswer } from '../../contract/course-task.ts'
-import { DESIGN, declaredVersionOf, VERSION_MARKER } from '../../contract/design-slot.ts'
+import { DESIGN, declaredVersionOf, VERSION_MARKER } from '../../contract/design/design-slot.ts'
+import { readSavedValues } from '../../course/answers/saved-answer.ts'
+import type { TaskAnswer } from '../../course/model/course-task.ts'
 import { quoteUntrusted } from '../../scenario/notice.ts'
-import { readSavedValues } from '../../scenario/saved-answer.ts'
 import type { CheckedAnswer } from '../answer-types.ts'
 import type { LabTask } from './course.ts'
 

@@ -12,10 +12,10 @@ import {
   YAxis,
 } from 'recharts'
 import { formatQuantity, type Unit } from '../../base/units.ts'
+import { formatTemplateValue } from '../../contract/display/text.ts'
 import type { NumberParam } from '../../contract/param.ts'
-import { formatTemplateValue } from '../../contract/text.ts'
-import type { SweepAxis } from '../../scenario/sweep.ts'
-import { goalBoundaries, type SweepAnalysis, type SweepCellSummary } from '../../scenario/sweep-analysis.ts'
+import type { SweepAxis } from '../../scenario/sweep/sweep.ts'
+import { goalBoundaries, type SweepAnalysis, type SweepCellSummary } from '../../scenario/sweep/sweep-analysis.ts'
 import { axisLabel, resultChartStyle } from './result-style.ts'
 import type { Threshold } from './thresholds.ts'
 

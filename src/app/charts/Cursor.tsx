@@ -1,7 +1,7 @@
 import './cursor.css'
 import type { Millis } from '../../base/units.ts'
 import type { TimelineMarker } from '../../worker/protocol.ts'
-import type { TimeRange } from '../state/time-range.ts'
+import type { TimeRange } from '../state/session/time-range.ts'
 import { type ChartColumnLayout, FLAG_LANE_HEIGHT } from './column-layout.ts'
 import { TimelineFlag } from './FlagMark.tsx'
 import { layoutFlags, overlapsFlag, type PositionedFlag } from './segments.ts'

@@ -2,7 +2,7 @@ import { CartesianGrid, Legend, Line, LineChart, Tooltip, XAxis, YAxis } from 'r
 import { formatQuantity } from '../../base/units.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { NumberParam } from '../../contract/param.ts'
-import type { AnyOutcomeCurve } from '../../scenario/outcomes.ts'
+import type { AnyOutcomeCurve } from '../../scenario/sweep/outcomes.ts'
 import { axisLabel, resultChartStyle } from './result-style.ts'
 
 interface OutcomeChartProps {

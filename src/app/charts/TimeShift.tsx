@@ -1,5 +1,5 @@
 import { createContext, type ReactNode, useContext } from 'react'
-import { getPlotTransform, type TimeRange } from '../state/time-range.ts'
+import { getPlotTransform, type TimeRange } from '../state/session/time-range.ts'
 
 /** The time range currently shown by the charts. */
 export const TimeRangeContext = createContext<TimeRange>({ from: 0, to: 1 })

@@ -3,7 +3,7 @@ import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import type { Machine } from '../../machine/machine.ts'
 import type { FrameDetail, Readings, Samples, StateSpan, TimelineMarker } from '../../worker/protocol.ts'
-import type { TimeRange } from '../state/time-range.ts'
+import type { TimeRange } from '../state/session/time-range.ts'
 
 /** The other run in a comparison. Its values are included in the y-axis ranges, so that both runs share a scale. */
 export interface ComparedRun {

@@ -1,10 +1,10 @@
 import type { Chart } from '../../contract/chart.ts'
-import { DESIGN } from '../../contract/design-slot.ts'
+import { DESIGN } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { type CsvField, formatCsv } from '../../scenario/csv.ts'
 import type { FrameDetail } from '../../worker/protocol.ts'
-import { stateAt } from '../state/spans.ts'
-import type { TimeRange } from '../state/time-range.ts'
+import { stateAt } from '../state/page/spans.ts'
+import type { TimeRange } from '../state/session/time-range.ts'
 import { getMainStateMachine, stateLabel } from './tones.ts'
 
 /** Names a column for each series, after its service or call if it has one. Equal names are told apart by their probes. */

@@ -1,7 +1,7 @@
 import type { Millis } from '../../base/units.ts'
 import type { Chart } from '../../contract/chart.ts'
 import type { Samples } from '../../worker/protocol.ts'
-import type { TimeRange } from '../state/time-range.ts'
+import type { TimeRange } from '../state/session/time-range.ts'
 import { type AxisRange, updateAxisRange } from './range.ts'
 import { type BarChartData, type ChartPoint, getSampleInterval, samplesToBars, samplesToPoints } from './samples.ts'
 

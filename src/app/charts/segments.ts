@@ -1,7 +1,7 @@
 import type { Millis } from '../../base/units.ts'
 import type { Tone } from '../../machine/part.ts'
 import type { StateSpan, TimelineMarker } from '../../worker/protocol.ts'
-import type { TimeRange } from '../state/time-range.ts'
+import type { TimeRange } from '../state/session/time-range.ts'
 
 /** When several states share a pixel, the most severe one is shown. */
 const SEVERITY: Readonly<Record<Tone, number>> = {

@@ -1,5 +1,5 @@
 import type { Chart } from '../../contract/chart.ts'
-import type { TimeRange } from '../state/time-range.ts'
+import type { TimeRange } from '../state/session/time-range.ts'
 import type { AxisRange } from './range.ts'
 import type { ChartPoint } from './samples.ts'
 

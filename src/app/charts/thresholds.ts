@@ -1,10 +1,10 @@
 import { formatNumber, formatQuantity, type Unit } from '../../base/units.ts'
 import type { Chart } from '../../contract/chart.ts'
 import { describeGoal } from '../../contract/condition.ts'
+import { PLACEHOLDER } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Goal } from '../../contract/lesson.ts'
 import type { Params, ParamValues } from '../../contract/param.ts'
-import { PLACEHOLDER } from '../../contract/text.ts'
 
 /** A threshold line with its current value and label. */
 export interface Threshold {

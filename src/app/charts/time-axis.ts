@@ -1,6 +1,6 @@
 import { CHARACTER_WIDTH, formatTickDuration, tickStep, tickTimes } from '../../base/time-ticks.ts'
 import { formatTimestamp, type Millis } from '../../base/units.ts'
-import type { TimeRange } from '../state/time-range.ts'
+import type { TimeRange } from '../state/session/time-range.ts'
 
 export interface TimeTick {
   readonly at: Millis

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from 'react'
 import type { Millis } from '../../base/units.ts'
-import { rangeBetween, type TimeRange } from '../state/time-range.ts'
+import { rangeBetween, type TimeRange } from '../state/session/time-range.ts'
 
 interface PointerOptions {
   readonly view: TimeRange

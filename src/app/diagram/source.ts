@@ -1,7 +1,7 @@
 import { formatQuantity } from '../../base/units.ts'
+import { PLACEHOLDER } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Param, ParamValues } from '../../contract/param.ts'
-import { PLACEHOLDER } from '../../contract/text.ts'
 import { type DiagramDefinition, type MermaidOptions, type MermaidSource, toMermaid } from '../../machine/mermaid.ts'
 import type { Frame } from '../../worker/protocol.ts'
 import { fingerprint, MERMAID_VERSION, RENDERER_REVISION } from './drawing-options.ts'

@@ -1,5 +1,5 @@
 import { TriangleAlert, X } from 'lucide-react'
-import { dismissNotice, useSession } from '../state/session.ts'
+import { dismissNotice, useSession } from '../state/session/session.ts'
 import { ActionButtons } from '../ui/ActionButtons.tsx'
 import type { NoticeAction } from '../ui/recovery.ts'
 

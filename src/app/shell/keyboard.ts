@@ -1,8 +1,8 @@
-import { openDialog, useDialogs } from '../state/dialogs.ts'
-import { isEmbedded } from '../state/embedded.ts'
-import { toggleBreakpoint } from '../state/inspection.ts'
-import { usePage } from '../state/navigation.ts'
-import { showLearningTab, togglePanels } from '../state/panels.ts'
+import { openDialog, useDialogs } from '../state/page/dialogs.ts'
+import { showLearningTab, togglePanels } from '../state/page/panels.ts'
+import { getPageShortcuts, type KeyBindings } from '../state/page/shortcuts.ts'
+import { usePage } from '../state/routing/navigation.ts'
+import { toggleBreakpoint } from '../state/run/inspection.ts'
 import {
   goToEnd,
   goToStart,
@@ -12,11 +12,11 @@ import {
   setSpeed,
   stepEvents,
   togglePlayback,
-} from '../state/playback.ts'
-import { usePreferences } from '../state/preferences.ts'
-import { redo, restartRun, triggerAction, undo } from '../state/run.ts'
-import { showNotice, useSession } from '../state/session.ts'
-import { getPageShortcuts, type KeyBindings } from '../state/shortcuts.ts'
+} from '../state/run/playback.ts'
+import { redo, restartRun, triggerAction, undo } from '../state/run/run.ts'
+import { isEmbedded } from '../state/session/embedded.ts'
+import { showNotice, useSession } from '../state/session/session.ts'
+import { usePreferences } from '../state/storage/preferences.ts'
 import { loadModule } from '../ui/module-loading.ts'
 
 /** Playback shortcuts, shared by labs, slides and embeds. */

@@ -1,4 +1,4 @@
-import { useSession } from '../state/session.ts'
+import { useSession } from '../state/session/session.ts'
 import { isPicturePending, releaseDownloads } from '../ui/first-picture.ts'
 
 /** Releases the other downloads once the run is drawn, or as soon as the user acts and may need them. */

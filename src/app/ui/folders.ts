@@ -1,4 +1,4 @@
-import { isFolderSource, isSearchedFolder } from '../../contract/spec-import.ts'
+import { isFolderSource, isSearchedFolder } from '../../contract/system/spec-import.ts'
 
 /** A file from a folder is named by its path, which tells it apart from one that the user chose. */
 const withPath = (file: File, path: string): File => new File([file], path.replace(/^\//, ''))

@@ -1,5 +1,5 @@
 import type { Millis } from '../../base/units.ts'
-import type { CodeConfig, CodeObject } from '../../contract/code-slot.ts'
+import type { CodeConfig, CodeObject } from '../../contract/design/code-slot.ts'
 
 /** Numbers that identify an event's subject, such as a call or a client. Diagrams ignore them. */
 export type EventDetail = Readonly<Record<string, number>>

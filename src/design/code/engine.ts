@@ -1,5 +1,5 @@
 import build from '@jitl/quickjs-wasmfile-release-sync/wasm'
-import { SandboxBlockedError } from '../../contract/code-slot.ts'
+import { SandboxBlockedError } from '../../contract/design/code-slot.ts'
 import { GUEST_SCRIPT } from './guest.ts'
 import { CODE_LIMITS } from './limits.ts'
 

@@ -1,4 +1,4 @@
-import { CodeError, type CodeValue } from '../../contract/code-slot.ts'
+import { CodeError, type CodeValue } from '../../contract/design/code-slot.ts'
 import { type EngineOutcome, SOURCE_NAME } from './engine.ts'
 import { CODE_LIMITS } from './limits.ts'
 

@@ -1,4 +1,4 @@
-import { CodeError, type CodeSlot } from '../../contract/code-slot.ts'
+import { CodeError, type CodeSlot } from '../../contract/design/code-slot.ts'
 import type { Sandbox } from './program.ts'
 
 let sandbox: Sandbox | undefined

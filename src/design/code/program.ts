@@ -7,7 +7,7 @@ import {
   type CodeValue,
   type Returns,
   returns,
-} from '../../contract/code-slot.ts'
+} from '../../contract/design/code-slot.ts'
 import { createEngine, type Engine, type MemoryImage } from './engine.ts'
 import { shorten, TOP_LEVEL, toCodeError } from './failure.ts'
 import { CODE_LIMITS } from './limits.ts'

@@ -1,6 +1,12 @@
 import type { Millis } from '../../base/units.ts'
-import { type CodeConfig, CodeError, type CodeObject, type CodeValue, returns } from '../../contract/code-slot.ts'
-import type { SettingChange } from '../../contract/design-slot.ts'
+import {
+  type CodeConfig,
+  CodeError,
+  type CodeObject,
+  type CodeValue,
+  returns,
+} from '../../contract/design/code-slot.ts'
+import type { SettingChange } from '../../contract/design/design-slot.ts'
 import type { SimContext } from '../../sim/model.ts'
 import type { Execution } from '../interpreter.ts'
 import type { CodeBinding, CodeEvent, EventDetail } from './binding.ts'

@@ -1,5 +1,5 @@
 import { transform } from 'sucrase'
-import { CodeError } from '../../contract/code-slot.ts'
+import { CodeError } from '../../contract/design/code-slot.ts'
 import { MAX_CODE_LENGTH } from '../../contract/param.ts'
 import { detectOtherLanguage } from './language.ts'
 

@@ -1,6 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
-import { designOf } from '../../contract/design-slot.ts'
+import { designOf } from '../../contract/design/design-slot.ts'
 import type { PressureParams, params } from './params/index.ts'
 import { mm1kOf } from './theory/formulas.ts'
 

@@ -1,4 +1,4 @@
-import type { Curves, FaultResponse, SideEffect } from '../../contract/fault-response.ts'
+import type { Curves, FaultResponse, SideEffect } from '../../contract/system/fault-response.ts'
 import { callsPerRequest } from '../format/operations.ts'
 import { CYCLES, last } from '../mechanisms/curves.ts'
 import { edgeMechanismsOf, serviceMechanismsOf } from '../mechanisms/index.ts'

@@ -1,7 +1,7 @@
 import type { Probe } from '../../contract/chart.ts'
 import { counter, gauge } from '../../contract/declare.ts'
-import { sumWork } from '../../contract/harm.ts'
 import type { Params } from '../../contract/param.ts'
+import { sumWork } from '../../contract/system/harm.ts'
 import { countStalled, latencyBound } from '../model/harm.ts'
 import type { System } from '../model/system.ts'
 import type { SystemWorld } from '../model/world.ts'

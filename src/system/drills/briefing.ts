@@ -1,5 +1,5 @@
 import { formatDuration, formatPercent, formatRoundedDuration, type Millis } from '../../base/units.ts'
-import type { Harm } from '../../contract/harm.ts'
+import type { Harm } from '../../contract/system/harm.ts'
 import { outgoingOf, queueNames } from '../format/operations.ts'
 import { trafficKey } from '../format/settings.ts'
 import type { FaultKind, SystemSpec } from '../format/types.ts'

@@ -1,6 +1,6 @@
 import { formatCount, type Millis } from '../../base/units.ts'
-import type { Harm } from '../../contract/harm.ts'
 import type { AnyLab } from '../../contract/lab.ts'
+import type { Harm } from '../../contract/system/harm.ts'
 import { normalizeSystem } from '../format/normalize.ts'
 import { callsOf, callsPerRequest, queueNames } from '../format/operations.ts'
 import { parseSystem } from '../format/parse.ts'

@@ -1,6 +1,6 @@
 import { formatDuration, formatNumber, formatPercent, type Millis } from '../../base/units.ts'
-import type { Harm } from '../../contract/harm.ts'
 import type { AnyLab } from '../../contract/lab.ts'
+import type { Harm } from '../../contract/system/harm.ts'
 import { CONTROL_SEEDS, type Controls } from './controls.ts'
 
 // Measures the run that the learner sees, for the sentences of the alert, the verdicts and the debrief.

@@ -1,7 +1,7 @@
 import { formatCount, formatDuration, formatPercent, type Millis } from '../../base/units.ts'
 import { describeDiagnostic, specOfLab } from '../../contract/derive.ts'
-import type { Harm } from '../../contract/harm.ts'
 import type { AnyLab } from '../../contract/lab.ts'
+import type { Harm } from '../../contract/system/harm.ts'
 import { operationsOf } from '../format/operations.ts'
 import { parseSystem } from '../format/parse.ts'
 import type { SystemSpec } from '../format/types.ts'

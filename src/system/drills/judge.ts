@@ -1,7 +1,7 @@
 import { formatCount, formatDuration, formatPercent, type Millis } from '../../base/units.ts'
 import { describeDiagnostic, specOfLab } from '../../contract/derive.ts'
-import { HARMED_FROM, type Harm } from '../../contract/harm.ts'
 import type { AnyLab } from '../../contract/lab.ts'
+import { HARMED_FROM, type Harm } from '../../contract/system/harm.ts'
 import { UNLIMITED } from '../format/limits.ts'
 import { callsOf, queueNames } from '../format/operations.ts'
 import { parseSystem } from '../format/parse.ts'

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
-import { MAX_LINK_LENGTH } from '../../scenario/link-text.ts'
-import { compressText, decompressText } from '../../scenario/packing.ts'
+import { MAX_LINK_LENGTH } from '../../scenario/sharing/link-text.ts'
+import { compressText, decompressText } from '../../scenario/sharing/packing.ts'
 import { hashText } from '../../sim/random.ts'
 import { MAX_DURATION } from '../format/limits.ts'
 import { parseSystem } from '../format/parse.ts'

@@ -6,7 +6,7 @@ import {
   type SpecImporter,
   type SpecImportOptions,
   summarizeChecks,
-} from '../../contract/spec-import.ts'
+} from '../../contract/system/spec-import.ts'
 import { diagnoseText } from '../../formats/syntax/diagnosis.ts'
 import { lineAt } from '../../formats/syntax/json-error.ts'
 import { capNotices, isIgnoredKeys, noticeTexts } from '../../formats/syntax/notice.ts'

@@ -1,5 +1,5 @@
 import type { ImportFailure } from '../../contract/lesson.ts'
-import { MAX_SOURCE_LENGTH } from '../../contract/spec-import.ts'
+import { MAX_SOURCE_LENGTH } from '../../contract/system/spec-import.ts'
 import { nameAfterFiles } from './file-names.ts'
 import { describeTooLong, type ReadFiles, readSourceFiles } from './read-files.ts'
 import type { SourceFile } from './reader.ts'

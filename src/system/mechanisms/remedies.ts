@@ -1,4 +1,4 @@
-import type { Remedy } from '../../contract/remedies.ts'
+import type { Remedy } from '../../contract/system/remedies.ts'
 import { autoscalerRemedies } from './autoscaler/remedies.ts'
 import { balancerRemedies } from './balancer/remedies.ts'
 import { breakerRemedies } from './breaker/remedies.ts'

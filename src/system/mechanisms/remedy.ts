@@ -1,5 +1,5 @@
 import type { Millis } from '../../base/units.ts'
-import type { Remedy } from '../../contract/remedies.ts'
+import type { Remedy } from '../../contract/system/remedies.ts'
 import { clientTimeout } from '../format/client-timeout.ts'
 import { UNLIMITED } from '../format/limits.ts'
 import type { FaultSpec } from '../format/types.ts'

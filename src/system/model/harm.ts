@@ -1,5 +1,5 @@
 import type { Millis } from '../../base/units.ts'
-import { lostShare, type Work } from '../../contract/harm.ts'
+import { lostShare, type Work } from '../../contract/system/harm.ts'
 import { isReleasing } from '../../engines/rollout/rollout.ts'
 import { HELD_BY_CALLER, USER } from '../../kits/requests/calls.ts'
 import type { ServiceSpec } from '../format/types.ts'

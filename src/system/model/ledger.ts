@@ -1,5 +1,5 @@
 import type { Millis } from '../../base/units.ts'
-import type { Work } from '../../contract/harm.ts'
+import type { Work } from '../../contract/system/harm.ts'
 import type { Plan } from './plan.ts'
 
 /**

@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
-import type { WorkSource } from '../../contract/fault-response.ts'
-import { MIN_OUTCOMES } from '../../contract/harm.ts'
+import type { WorkSource } from '../../contract/system/fault-response.ts'
+import { MIN_OUTCOMES } from '../../contract/system/harm.ts'
 import { callsPerRequest } from '../format/operations.ts'
 import { sourceRate } from '../mechanisms/closed-loop/settings.ts'
 import { overdueAge } from '../mechanisms/queue/health.ts'

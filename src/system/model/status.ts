@@ -1,5 +1,5 @@
 import type { Millis } from '../../base/units.ts'
-import { lostShare, MIN_OUTCOMES, sumWork, type Work } from '../../contract/harm.ts'
+import { lostShare, MIN_OUTCOMES, sumWork, type Work } from '../../contract/system/harm.ts'
 import { sourceRate } from '../mechanisms/closed-loop/settings.ts'
 import { storedIn, sumQueues } from '../mechanisms/queue/state.ts'
 import type { SystemContext } from './context.ts'

@@ -7,7 +7,7 @@ import {
   transientSegments,
   transitionPositions,
 } from '../../../src/app/charts/segments.ts'
-import { stateAt } from '../../../src/app/state/spans.ts'
+import { stateAt } from '../../../src/app/state/page/spans.ts'
 import type { Tone } from '../../../src/machine/part.ts'
 import type { StateSpan } from '../../../src/worker/protocol.ts'
 

@@ -9,7 +9,7 @@ import {
   slidingRange,
   toChartWindow,
   zoomRange,
-} from '../../../src/app/state/time-range.ts'
+} from '../../../src/app/state/session/time-range.ts'
 
 test('ticks fall on round times', () => {
   const labels = timeTicks({ from: 14_000, to: 34_000 }, 588).map(({ label }) => label)

@@ -8,9 +8,9 @@ import { listSharedDrawings, toSampleSystem } from '../../../src/app/diagram/pre
 import { listDiagramVariants, presetSettings } from '../../../src/app/diagram/prerender/variants.ts'
 import { getDrawingName, listHiddenEdges, variantKey } from '../../../src/app/diagram/source.ts'
 import type { Lesson } from '../../../src/contract/lesson-step.ts'
-import { findStepDiagram } from '../../../src/contract/step-screen.ts'
+import { buildScenario } from '../../../src/course/model/recipe.ts'
+import { findStepDiagram } from '../../../src/course/model/step-screen.ts'
 import { loadLab, loadLabs } from '../../../src/labs/catalog.ts'
-import { buildScenario } from '../../../src/scenario/recipe.ts'
 
 const FOLDER = 'public/drawings'
 const diagrams = (await loadLabs()).flatMap((lab) =>

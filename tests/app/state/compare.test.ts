@@ -1,4 +1,5 @@
 import { beforeEach, expect, test } from 'vitest'
+import { toSharedScenario } from '../../../src/app/state/page/history.ts'
 import {
   promoteSecondRun,
   setSecondRunParam,
@@ -6,13 +7,12 @@ import {
   stopComparing,
   useComparison,
   useSecondRun,
-} from '../../../src/app/state/compare.ts'
-import type { SimulationClient } from '../../../src/app/state/frame-scheduler.ts'
-import { toSharedScenario } from '../../../src/app/state/history.ts'
-import { pause, play, seek, zoomTo } from '../../../src/app/state/playback.ts'
-import { openPreset, setParam, triggerAction } from '../../../src/app/state/run.ts'
-import { useSession } from '../../../src/app/state/session.ts'
-import { connectSimulation } from '../../../src/app/state/simulation-connection.ts'
+} from '../../../src/app/state/run/compare.ts'
+import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
+import { pause, play, seek, zoomTo } from '../../../src/app/state/run/playback.ts'
+import { openPreset, setParam, triggerAction } from '../../../src/app/state/run/run.ts'
+import { connectSimulation } from '../../../src/app/state/run/simulation-connection.ts'
+import { useSession } from '../../../src/app/state/session/session.ts'
 import type { Params } from '../../../src/contract/param.ts'
 import type { Command, Frame } from '../../../src/worker/protocol.ts'
 import { Session } from '../../../src/worker/session.ts'

@@ -5,7 +5,7 @@ import {
   type FrameCaption,
   pinCaption,
   updateCaption,
-} from '../../../src/app/state/displayed-caption.ts'
+} from '../../../src/app/state/session/displayed-caption.ts'
 
 type Content = Omit<FrameCaption, 'time'>
 

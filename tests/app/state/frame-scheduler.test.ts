@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { FrameScheduler, type SchedulerHost } from '../../../src/app/state/frame-scheduler.ts'
+import { FrameScheduler, type SchedulerHost } from '../../../src/app/state/run/frame-scheduler.ts'
 import type { ChartWindow, Command, Frame } from '../../../src/worker/protocol.ts'
 
 const window: ChartWindow = { from: 0, to: 1000, points: 10 }

@@ -13,14 +13,14 @@ let closePreviousPage = () => {}
 async function page() {
   closePreviousPage()
   vi.resetModules()
-  const address = await import('../../../src/app/state/navigation.ts')
-  const places = await import('../../../src/app/state/history.ts')
-  const run = await import('../../../src/app/state/run.ts')
-  const connection = await import('../../../src/app/state/simulation-connection.ts')
-  const time = await import('../../../src/app/state/playback.ts')
-  const { useSession } = await import('../../../src/app/state/session.ts')
-  const { useProgress } = await import('../../../src/app/state/progress.ts')
-  const { fetchLab } = await import('../../../src/app/state/loaded-labs.ts')
+  const address = await import('../../../src/app/state/routing/navigation.ts')
+  const places = await import('../../../src/app/state/page/history.ts')
+  const run = await import('../../../src/app/state/run/run.ts')
+  const connection = await import('../../../src/app/state/run/simulation-connection.ts')
+  const time = await import('../../../src/app/state/run/playback.ts')
+  const { useSession } = await import('../../../src/app/state/session/session.ts')
+  const { useProgress } = await import('../../../src/app/state/storage/progress.ts')
+  const { fetchLab } = await import('../../../src/app/state/session/loaded-labs.ts')
   const labs: AnyLab[] = []
   let id = 0
   const connect = () => {

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest'
-import { selectLearningTab, selectResultsTab, showLearningTab } from '../../../src/app/state/panels.ts'
-import { setPreferences, usePreferences } from '../../../src/app/state/preferences.ts'
+import { selectLearningTab, selectResultsTab, showLearningTab } from '../../../src/app/state/page/panels.ts'
+import { setPreferences, usePreferences } from '../../../src/app/state/storage/preferences.ts'
 
 const openTabs = () => [selectLearningTab, selectResultsTab].map((select) => select(usePreferences.getState()))
 

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest'
 import { addActs, removeAct, replaceAct } from '../../../src/app/features/plan/actions.ts'
-import type { SimulationClient } from '../../../src/app/state/frame-scheduler.ts'
+import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
 import {
   goToEnd,
   pause,
@@ -10,11 +10,11 @@ import {
   seek,
   setSpeed,
   stepEvents,
-} from '../../../src/app/state/playback.ts'
-import { startPresetPlayback, usePresetPlayback } from '../../../src/app/state/preset-playback.ts'
-import { openPreset, redo, restartRun, setParam, triggerAction, undo } from '../../../src/app/state/run.ts'
-import { useSession } from '../../../src/app/state/session.ts'
-import { connectSimulation, refreshFrameDetail } from '../../../src/app/state/simulation-connection.ts'
+} from '../../../src/app/state/run/playback.ts'
+import { startPresetPlayback, usePresetPlayback } from '../../../src/app/state/run/preset-playback.ts'
+import { openPreset, redo, restartRun, setParam, triggerAction, undo } from '../../../src/app/state/run/run.ts'
+import { connectSimulation, refreshFrameDetail } from '../../../src/app/state/run/simulation-connection.ts'
+import { useSession } from '../../../src/app/state/session/session.ts'
 import type { Command, Frame } from '../../../src/worker/protocol.ts'
 import { Session } from '../../../src/worker/session.ts'
 import { doorLab as lab } from '../../worker/door.ts'

@@ -5,9 +5,9 @@ import {
   findChangedParams,
   getPresetParams,
   pickDifferentSeed,
-} from '../../../src/app/state/scenario-edits.ts'
+} from '../../../src/app/state/session/scenario-edits.ts'
+import { challengeScenario } from '../../../src/course/answers/challenge-answer.ts'
 import { circuitBreaker as lab } from '../../../src/labs/circuit-breaker/lab.ts'
-import { challengeScenario } from '../../../src/scenario/challenge-answer.ts'
 import { findMatchingPreset, presetScenario, withSettings } from '../../../src/scenario/scenario.ts'
 
 const outage = presetScenario(lab, 'outage')

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest'
-import { connectSimulation, refreshFrameDetail } from '../../../src/app/state/simulation-connection.ts'
+import { connectSimulation, refreshFrameDetail } from '../../../src/app/state/run/simulation-connection.ts'
 import type { Command } from '../../../src/worker/protocol.ts'
 
 test('a refresh before the first run sends nothing, because the worker would reject it', () => {

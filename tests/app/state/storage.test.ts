@@ -5,9 +5,9 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 /** Simulates a browser tab: fresh modules with shared storage. */
 async function tab() {
   vi.resetModules()
-  const progress = await import('../../../src/app/state/progress.ts')
-  const preferences = await import('../../../src/app/state/preferences.ts')
-  const { useSession } = await import('../../../src/app/state/session.ts')
+  const progress = await import('../../../src/app/state/storage/progress.ts')
+  const preferences = await import('../../../src/app/state/storage/preferences.ts')
+  const { useSession } = await import('../../../src/app/state/session/session.ts')
   preferences.persistPreferences()
   progress.persistProgress()
   return {

@@ -8,12 +8,12 @@ import {
   stopComparing,
   useComparison,
   useSecondRun,
-} from '../../../src/app/state/compare.ts'
-import type { SimulationClient } from '../../../src/app/state/frame-scheduler.ts'
-import { pause, seek } from '../../../src/app/state/playback.ts'
-import { openSession, redo, restartRun, triggerAction, undo } from '../../../src/app/state/run.ts'
-import { updateExperimentConfig, useSession } from '../../../src/app/state/session.ts'
-import { connectSimulation, refreshFrameDetail, sendCommand } from '../../../src/app/state/simulation-connection.ts'
+} from '../../../src/app/state/run/compare.ts'
+import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
+import { pause, seek } from '../../../src/app/state/run/playback.ts'
+import { openSession, redo, restartRun, triggerAction, undo } from '../../../src/app/state/run/run.ts'
+import { connectSimulation, refreshFrameDetail, sendCommand } from '../../../src/app/state/run/simulation-connection.ts'
+import { updateExperimentConfig, useSession } from '../../../src/app/state/session/session.ts'
 import { specDifferences } from '../../../src/contract/derive.ts'
 import { specScenario } from '../../../src/scenario/scenario.ts'
 import { Session } from '../../../src/worker/session.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { getTimelineLength } from '../../../src/app/state/timeline-length.ts'
+import { getTimelineLength } from '../../../src/app/state/session/timeline-length.ts'
 
 test.each([
   [0, 20_000, 30_000],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { SimulationClient } from '../../../src/app/state/frame-scheduler.ts'
-import { withWatchdog } from '../../../src/app/state/watchdog.ts'
+import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
+import { withWatchdog } from '../../../src/app/state/run/watchdog.ts'
 import type { Frame, JobProgress } from '../../../src/worker/protocol.ts'
 
 const frame = { position: { time: 0, event: 0 } } as Frame

@@ -5,12 +5,12 @@ import {
   stopComparing,
   useComparison,
   useSecondRun,
-} from '../../../src/app/state/compare.ts'
-import type { SimulationClient } from '../../../src/app/state/frame-scheduler.ts'
-import { pause, seek } from '../../../src/app/state/playback.ts'
-import { openPreset, setParam, triggerAction } from '../../../src/app/state/run.ts'
-import { useSession } from '../../../src/app/state/session.ts'
-import { connectSimulation } from '../../../src/app/state/simulation-connection.ts'
+} from '../../../src/app/state/run/compare.ts'
+import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
+import { pause, seek } from '../../../src/app/state/run/playback.ts'
+import { openPreset, setParam, triggerAction } from '../../../src/app/state/run/run.ts'
+import { connectSimulation } from '../../../src/app/state/run/simulation-connection.ts'
+import { useSession } from '../../../src/app/state/session/session.ts'
 import { thunderingHerd as lab } from '../../../src/labs/thundering-herd/lab.ts'
 import { findMatchingPreset } from '../../../src/scenario/scenario.ts'
 import { Session } from '../../../src/worker/session.ts'

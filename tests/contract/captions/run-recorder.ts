@@ -1,8 +1,8 @@
 import { formatEventTime, type Millis } from '../../../src/base/units.ts'
 import type { Probe } from '../../../src/contract/chart.ts'
+import { parseValueDeclaration } from '../../../src/contract/display/text.ts'
 import type { AnyLab, Diagram } from '../../../src/contract/lab.ts'
 import type { Params } from '../../../src/contract/param.ts'
-import { parseValueDeclaration } from '../../../src/contract/text.ts'
 import type { PartText } from '../../../src/machine/part.ts'
 import type { AnyRun } from '../running.ts'
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { SandboxBlockedError } from '../../../src/contract/code-slot.ts'
+import { SandboxBlockedError } from '../../../src/contract/design/code-slot.ts'
 import { createEngine } from '../../../src/design/code/engine.ts'
 import { quickJsModule } from '../../../src/tooling/quickjs.mjs'
 

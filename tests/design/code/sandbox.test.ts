@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { CodeError, type CodeObject, returns } from '../../../src/contract/code-slot.ts'
+import { CodeError, type CodeObject, returns } from '../../../src/contract/design/code-slot.ts'
 import { MAX_CODE_LENGTH } from '../../../src/contract/param.ts'
 import { CODE_LIMITS } from '../../../src/design/code/limits.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'

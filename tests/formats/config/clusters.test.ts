@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { distributedLock } from '../../../src/labs/distributed-lock/lab.ts'
-import { importText as importInto } from '../../../src/scenario/import.ts'
+import { importText as importInto } from '../../../src/scenario/config/import.ts'
 import { importText } from './import.ts'
 
 const notice = (words: string) => expect.arrayContaining([expect.stringContaining(words)])

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { loadLabs } from '../../../src/labs/catalog.ts'
-import { findImporters } from '../../../src/scenario/import.ts'
+import { findImporters } from '../../../src/scenario/config/import.ts'
 import { casesOf } from './cases.ts'
 
 const labs = await loadLabs()

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
-import { importersOf, importText as importForLab } from '../../../src/scenario/import.ts'
+import { importersOf, importText as importForLab } from '../../../src/scenario/config/import.ts'
 import { importText } from './import.ts'
 
 type Target = Parameters<typeof importText>[0]

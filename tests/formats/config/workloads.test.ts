@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { autoscaling } from '../../../src/labs/autoscaling/lab.ts'
 import { deploymentController } from '../../../src/labs/deployment-controller/lab.ts'
-import { importersOf, importText as importWithLine } from '../../../src/scenario/import.ts'
+import { importersOf, importText as importWithLine } from '../../../src/scenario/config/import.ts'
 import { type ImporterName, importText } from './import.ts'
 
 async function imported(importer: Parameters<typeof importText>[0], text: string) {

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { defaults } from '../../../src/contract/param.ts'
+import { runChallenge } from '../../../src/course/check/challenge.ts'
 import { createLimitChain } from '../../../src/engines/gateway/limits.ts'
-import { runChallenge } from '../../../src/experiment/challenge.ts'
 import { apiGateway as lab } from '../../../src/labs/api-gateway/lab.ts'
 import {
   auditAttempt,

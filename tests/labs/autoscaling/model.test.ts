@@ -4,8 +4,8 @@ import { countByPhase } from '../../../src/engines/autoscaling/fleet.ts'
 import { autoscaling } from '../../../src/labs/autoscaling/lab.ts'
 import { lastDecision } from '../../../src/labs/autoscaling/model/decision-log.ts'
 import type { ScalingParams } from '../../../src/labs/autoscaling/params/index.ts'
-import { encodeLink, readLink } from '../../../src/scenario/codec.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
+import { encodeLink, readLink } from '../../../src/scenario/sharing/codec.ts'
 import { begin, play, playPreset, read, taken } from './run.ts'
 
 const MINUTE = 60_000

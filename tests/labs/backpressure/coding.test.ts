@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import { codeScenario } from '../../../src/course/model/task-run.ts'
 import { itemAt } from '../../../src/engines/backpressure/timed-queue.ts'
 import { startRun } from '../../../src/experiment/condition.ts'
 import { backpressure } from '../../../src/labs/backpressure/lab.ts'
 import { codingTask } from '../../../src/labs/backpressure/lesson/coding.ts'
 import { type PressureWorld, totalLost } from '../../../src/labs/backpressure/model/world.ts'
-import { codeScenario } from '../../../src/scenario/task-run.ts'
 import { answers } from '../../tasks/code/answers/backpressure.ts'
 import { describeCodingTask } from '../../tasks/coding-contract.ts'
 

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import { readProbe, startRun } from '../../../src/experiment/condition.ts'
 import { loadLabs } from '../../../src/labs/catalog.ts'
-import { readLink } from '../../../src/scenario/codec.ts'
-import { importersOf, importText } from '../../../src/scenario/import.ts'
+import { importersOf, importText } from '../../../src/scenario/config/import.ts'
 import { neededRunLength } from '../../../src/scenario/run-length.ts'
-import { defaultTrial } from '../../../src/scenario/trial.ts'
+import { readLink } from '../../../src/scenario/sharing/codec.ts'
+import { defaultTrial } from '../../../src/scenario/sweep/trial.ts'
 
 const lab = (await loadLabs()).find(({ id }) => id === 'backpressure') as AnyLab
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Challenge } from '../../../src/contract/challenge.ts'
 import { defaults } from '../../../src/contract/param.ts'
-import { runChallenge } from '../../../src/experiment/challenge.ts'
+import { runChallenge } from '../../../src/course/check/challenge.ts'
 import { readProbe, startRun } from '../../../src/experiment/condition.ts'
 import { findDifferences } from '../../../src/experiment/difference.ts'
 import { resolveCallSettings, retryDelay } from '../../../src/kits/requests/settings.ts'

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import type { PlannedAct } from '../../../src/contract/lesson.ts'
+import { codeScenario } from '../../../src/course/model/task-run.ts'
 import { startRun } from '../../../src/experiment/condition.ts'
 import { circuitBreaker } from '../../../src/labs/circuit-breaker/lab.ts'
 import type { BreakerWorld } from '../../../src/labs/circuit-breaker/model/world.ts'
 import { readSystem } from '../../../src/labs/circuit-breaker/view/data.ts'
-import { codeScenario } from '../../../src/scenario/task-run.ts'
 import { answers } from '../../tasks/code/answers/circuit-breaker.ts'
 import { describeCodingTask } from '../../tasks/coding-contract.ts'
 

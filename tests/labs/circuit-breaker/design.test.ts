@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { runDesignTask } from '../../../src/course/check/task.ts'
 import { findDifferences } from '../../../src/experiment/difference.ts'
-import { runDesignTask } from '../../../src/experiment/task.ts'
 import { circuitBreaker as lab } from '../../../src/labs/circuit-breaker/lab.ts'
 import { Session } from '../../../src/worker/session.ts'
 import { designSlotContract } from '../../design/design-slot-contract.ts'

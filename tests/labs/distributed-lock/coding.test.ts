@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import type { PlannedAct } from '../../../src/contract/lesson.ts'
 import type { ScenarioRecipe } from '../../../src/contract/lesson-step.ts'
+import { codeScenario } from '../../../src/course/model/task-run.ts'
 import { startRun } from '../../../src/experiment/condition.ts'
 import { distributedLock } from '../../../src/labs/distributed-lock/lab.ts'
 import type { LockWorld } from '../../../src/labs/distributed-lock/model/world.ts'
 import type { params } from '../../../src/labs/distributed-lock/params/index.ts'
-import { codeScenario } from '../../../src/scenario/task-run.ts'
 import { answers } from '../../tasks/code/answers/distributed-lock.ts'
 import { describeCodingTask } from '../../tasks/coding-contract.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { runChallenge } from '../../../src/course/check/challenge.ts'
 import { ALIVE } from '../../../src/engines/gossip/member.ts'
 import { viewOf } from '../../../src/engines/gossip/swim.ts'
-import { runChallenge } from '../../../src/experiment/challenge.ts'
 import { gossip as lab } from '../../../src/labs/gossip/lab.ts'
 import type { GossipWorld } from '../../../src/labs/gossip/model/world.ts'
 import { type Scenario, withSettings } from '../../../src/scenario/scenario.ts'

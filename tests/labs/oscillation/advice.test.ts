@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { findChallengeTask } from '../../../src/contract/challenge-task.ts'
-import { checkTask } from '../../../src/experiment/task-check.ts'
+import { checkTask } from '../../../src/course/check/task-check.ts'
+import { findChallengeTask } from '../../../src/course/model/challenge-task.ts'
 import { oscillation } from '../../../src/labs/oscillation/lab.ts'
 
 const task = findChallengeTask(oscillation, 'challenge-quick')

@@ -3,9 +3,9 @@ import type { ParamValues } from '../../../src/contract/param.ts'
 import { measureRun } from '../../../src/experiment/sweep.ts'
 import { oscillation } from '../../../src/labs/oscillation/lab.ts'
 import { stabilityMap } from '../../../src/labs/oscillation/presets.ts'
-import { type AnySweepMap, createMapSweep, summarizeMapCells } from '../../../src/scenario/cell.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
-import { listRunIndexes } from '../../../src/scenario/sweep.ts'
+import { type AnySweepMap, createMapSweep, summarizeMapCells } from '../../../src/scenario/sweep/cell.ts'
+import { listRunIndexes } from '../../../src/scenario/sweep/sweep.ts'
 
 const { x, y } = stabilityMap
 const extremes = { ...stabilityMap, x: { ...x, values: [0.05, 1.9] }, y: { ...y, values: [0] } } as AnySweepMap

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Challenge } from '../../../src/contract/challenge.ts'
-import { runChallenge } from '../../../src/experiment/challenge.ts'
+import { runChallenge } from '../../../src/course/check/challenge.ts'
 import { pushOrPull as lab } from '../../../src/labs/push-or-pull/lab.ts'
 import { ACK, type FleetWorld, PULL, PUSH, WATCH } from '../../../src/labs/push-or-pull/model/world.ts'
 import type { FleetParams } from '../../../src/labs/push-or-pull/params.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { runChallenge } from '../../../src/experiment/challenge.ts'
+import { runChallenge } from '../../../src/course/check/challenge.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
 import type { LimiterParams } from '../../../src/labs/rate-limiting/params/index.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Challenge } from '../../../src/contract/challenge.ts'
 import type { XYPlot } from '../../../src/contract/chart.ts'
-import { runChallenge } from '../../../src/experiment/challenge.ts'
+import { runChallenge } from '../../../src/course/check/challenge.ts'
 import { withoutConsensus as lab } from '../../../src/labs/without-consensus/lab.ts'
 import {
   evaluateStrategy,

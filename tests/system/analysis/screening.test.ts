@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { measureRun } from '../../../src/experiment/sweep.ts'
 import { specScenario } from '../../../src/scenario/scenario.ts'
-import { listRunIndexes, type Sweep } from '../../../src/scenario/sweep.ts'
+import { listRunIndexes, type Sweep } from '../../../src/scenario/sweep/sweep.ts'
 import { groupWeakPoints, planConfirmation, rankWeakPoints } from '../../../src/system/analysis/weak-points/report.ts'
 import { createWeakPointSearch, type WeakPointTrial } from '../../../src/system/analysis/weak-points/search.ts'
 import { describeGroup, summarizeWeakPoints } from '../../../src/system/analysis/weak-points/text.ts'

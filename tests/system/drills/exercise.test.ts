@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { compressText, decompressText } from '../../../src/scenario/packing.ts'
+import { compressText, decompressText } from '../../../src/scenario/sharing/packing.ts'
 import { capacityOf, isFixable, listChanges } from '../../../src/system/drills/changes.ts'
 import { createExercise, type ExerciseOptions } from '../../../src/system/drills/create-exercise.ts'
 import { type Exercise, topicIds } from '../../../src/system/drills/exercise.ts'

@@ -1,5 +1,5 @@
 import { formatPercent } from '../../../src/base/units.ts'
-import { HARMED_FROM } from '../../../src/contract/harm.ts'
+import { HARMED_FROM } from '../../../src/contract/system/harm.ts'
 import { measureRun } from '../../../src/experiment/sweep.ts'
 import { specScenario } from '../../../src/scenario/scenario.ts'
 import { listCauses } from '../../../src/system/analysis/diagnosis/index.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { canGrade, challengeParams } from '../../../src/contract/challenge-params.ts'
 import { specOf, specOfLab } from '../../../src/contract/derive.ts'
 import type { ParamValues } from '../../../src/contract/param.ts'
+import { canGrade, challengeParams } from '../../../src/course/model/challenge-params.ts'
 import { removeCall, removeValue, setValue } from '../../../src/system/format/edit.ts'
 import { pathOf } from '../../../src/system/format/write.ts'
 import { system } from '../../../src/system/lab.ts'

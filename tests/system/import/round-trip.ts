@@ -1,5 +1,5 @@
 import type { AnyLab } from '../../../src/contract/lab.ts'
-import type { TraceCheck } from '../../../src/contract/spec-import.ts'
+import type { TraceCheck } from '../../../src/contract/system/spec-import.ts'
 import { Dice } from '../../../src/system/drills/dice.ts'
 import { parseSystem } from '../../../src/system/format/parse.ts'
 import { system } from '../../../src/system/lab.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { harmProbes, readHarm } from '../../../src/contract/harm.ts'
 import { defaults } from '../../../src/contract/param.ts'
+import { harmProbes, readHarm } from '../../../src/contract/system/harm.ts'
 import { duplicatedJobs, killedJobs, longJobs, smallSourceDown, stalledRollout } from '../harm-cases.ts'
 import { type Run, start } from '../run.ts'
 

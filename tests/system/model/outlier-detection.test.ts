@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { describeAct } from '../../../src/contract/text.ts'
+import { describeAct } from '../../../src/contract/display/text.ts'
 import { parseSystem } from '../../../src/system/format/parse.ts'
 import { importMechanisms } from '../../../src/system/import/index.ts'
 import { system } from '../../../src/system/lab.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { checkTask } from '../../../src/experiment/task-check.ts'
+import { checkTask } from '../../../src/course/check/task-check.ts'
 import { createRandom, findReason, shuffle } from '../mutant.ts'
 import { codingLabs, loadCodingSubject, mutateCode } from './mutate.ts'
 import { soundCode } from './sound.ts'

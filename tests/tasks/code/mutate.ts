@@ -1,7 +1,7 @@
 import { searchBreadthFirst } from '../../../src/base/graph.ts'
-import type { CodingTask } from '../../../src/contract/coding-task.ts'
-import { designOf } from '../../../src/contract/design-slot.ts'
+import { designOf } from '../../../src/contract/design/design-slot.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
+import type { CodingTask } from '../../../src/course/model/coding-task.ts'
 import { loadLab } from '../../../src/labs/catalog.ts'
 import { type Mutant, type Mutation, mutateLines, replaceEach } from '../mutant.ts'
 

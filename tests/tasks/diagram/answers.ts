@@ -1,4 +1,4 @@
-import { VERSION_MARKER } from '../../../src/contract/design-slot.ts'
+import { VERSION_MARKER } from '../../../src/contract/design/design-slot.ts'
 
 /** Builds a state diagram. */
 export const states = (...lines: readonly string[]): string => ['stateDiagram-v2', VERSION_MARKER, ...lines].join('\n')

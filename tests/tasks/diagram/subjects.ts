@@ -1,7 +1,7 @@
-import type { DiagramTask } from '../../../src/contract/course-task.ts'
-import { designOf } from '../../../src/contract/design-slot.ts'
+import { designOf } from '../../../src/contract/design/design-slot.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
-import type { CourseTask } from '../../../src/contract/task-kinds.ts'
+import type { DiagramTask } from '../../../src/course/model/course-task.ts'
+import type { CourseTask } from '../../../src/course/model/task-kinds.ts'
 import { loadLab } from '../../../src/labs/catalog.ts'
 import { correctDiagrams } from './answers.ts'
 

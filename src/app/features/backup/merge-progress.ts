@@ -1,8 +1,8 @@
-import type { TaskAnswer } from '../../../contract/course-task.ts'
-import { DESIGN } from '../../../contract/design-slot.ts'
-import { isSameAnswer } from '../../../scenario/same-answer.ts'
-import type { TaskWork } from '../../../scenario/task-work.ts'
-import { mergeVersions } from '../../state/earlier-versions.ts'
+import { DESIGN } from '../../../contract/design/design-slot.ts'
+import { isSameAnswer } from '../../../course/answers/same-answer.ts'
+import type { TaskWork } from '../../../course/answers/task-work.ts'
+import type { TaskAnswer } from '../../../course/model/course-task.ts'
+import { mergeVersions } from '../../state/storage/earlier-versions.ts'
 import {
   isLessonDone,
   type LabProgress,
@@ -12,7 +12,7 @@ import {
   selectLabProgress,
   updateProgress,
   useProgress,
-} from '../../state/progress.ts'
+} from '../../state/storage/progress.ts'
 
 /** What a merge added. `rivals` are the answers and designs that became earlier versions of this browser's own. */
 export interface ProgressCounts {

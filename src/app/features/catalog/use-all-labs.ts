@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { fetchLabs, useLoadedLabs } from '../../state/loaded-labs.ts'
+import { fetchLabs, useLoadedLabs } from '../../state/session/loaded-labs.ts'
 import { whenIdle } from '../../ui/when-idle.ts'
 
 /** Returns the loaded labs, and loads the rest when the browser is idle. */

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
-import { canGrade } from '../../../contract/challenge-params.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { usePanels } from '../../state/panels.ts'
+import { canGrade } from '../../../course/model/challenge-params.ts'
+import { usePanels } from '../../state/page/panels.ts'
 
 /** Returns the challenges that can judge the running lab or system. */
 export const useGradingChallenges = (lab: AnyLab): AnyLab['challenges'] =>

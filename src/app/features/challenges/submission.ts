@@ -1,11 +1,11 @@
-import type { ChallengeTask } from '../../../contract/challenge-task.ts'
-import type { TaskAnswer } from '../../../contract/course-task.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { ParamValues } from '../../../contract/param.ts'
-import { toChallengeAnswer } from '../../../scenario/challenge-answer.ts'
+import { toChallengeAnswer } from '../../../course/answers/challenge-answer.ts'
+import type { ChallengeTask } from '../../../course/model/challenge-task.ts'
+import type { TaskAnswer } from '../../../course/model/course-task.ts'
 import { isSameAct } from '../../../scenario/scenario.ts'
 import type { Frame } from '../../../worker/protocol.ts'
-import { getUserSettings } from '../../state/scenario-edits.ts'
+import { getUserSettings } from '../../state/session/scenario-edits.ts'
 
 /** Returns the workbench's settings as an answer, without the changes that the challenge's own faults have made. */
 export function readWorkbenchAnswer(lab: AnyLab, task: ChallengeTask, { scenario, params }: Frame): TaskAnswer {

@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
+import { CODE } from '../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { CODE } from '../../../contract/layout.ts'
 import type { Anchor, Solution, SolutionDecision } from '../../../contract/solution.ts'
 import type { Frame } from '../../../worker/protocol.ts'
 import { getPartLabels, listSources } from '../inspect/part-labels.ts'

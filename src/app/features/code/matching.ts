@@ -1,8 +1,8 @@
-import { DESIGN, designOf } from '../../../contract/design-slot.ts'
+import { DESIGN, designOf } from '../../../contract/design/design-slot.ts'
+import { formatParamValue } from '../../../contract/display/text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { applyDependentBounds, isCode, type ParamValue, type ParamValues } from '../../../contract/param.ts'
 import type { Solution } from '../../../contract/solution.ts'
-import { formatParamValue } from '../../../contract/text.ts'
 import { presetScenario, type Scenario, withDesign, withSettings } from '../../../scenario/scenario.ts'
 
 /** Returns the changes that would make the settings match a solution. It is empty if they already do. */

@@ -2,8 +2,8 @@ import { useEffect, useState } from 'react'
 import { formatNumber, type Millis } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { asCode, MAX_CODE_LENGTH } from '../../../contract/param.ts'
-import { findUnknownSetting } from '../../../scenario/code-outline.ts'
-import { useSession } from '../../state/session.ts'
+import { findUnknownSetting } from '../../../course/model/code-outline.ts'
+import { useSession } from '../../state/session/session.ts'
 
 /** The pause in typing after which the text is parsed. */
 const PARSE_DELAY: Millis = 700

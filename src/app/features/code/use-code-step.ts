@@ -1,7 +1,7 @@
 import { useContext, useEffect, useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Solution } from '../../../contract/solution.ts'
-import { DisplayedRunContext } from '../../state/displayed-run.ts'
+import { DisplayedRunContext } from '../../state/session/displayed-run.ts'
 import { type CodeStep, findLatestStep } from './latest-step.ts'
 
 /** Minimum time between highlights during playback, in milliseconds. Faster changes would flash and be unreadable. */

@@ -1,13 +1,19 @@
 import { X } from 'lucide-react'
 import { labOf, SPEC } from '../../../contract/derive.ts'
-import { settableParamsOf } from '../../../contract/design-slot.ts'
+import { settableParamsOf } from '../../../contract/design/design-slot.ts'
+import { formatParamValue, qualifiedLabel } from '../../../contract/display/text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { ParamValue } from '../../../contract/param.ts'
 import { listStructureChanges } from '../../../contract/structure-changes.ts'
-import { formatParamValue, qualifiedLabel } from '../../../contract/text.ts'
-import { promoteSecondRun, selectEditedRun, stopComparing, useComparison, useSecondRun } from '../../state/compare.ts'
-import { DisplayedRunContext } from '../../state/displayed-run.ts'
-import { useSession } from '../../state/session.ts'
+import {
+  promoteSecondRun,
+  selectEditedRun,
+  stopComparing,
+  useComparison,
+  useSecondRun,
+} from '../../state/run/compare.ts'
+import { DisplayedRunContext } from '../../state/session/displayed-run.ts'
+import { useSession } from '../../state/session/session.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { labelFirstRun } from './run-label.ts'
 

@@ -1,4 +1,4 @@
-import { DESIGN } from '../../../contract/design-slot.ts'
+import { DESIGN } from '../../../contract/design/design-slot.ts'
 import { isCode, type ParamValues } from '../../../contract/param.ts'
 
 /** Names run A, which runs `design`. It is the user's own work if run B's `overrides` restore the built-in mechanism. */

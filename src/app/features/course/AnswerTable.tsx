@@ -1,8 +1,8 @@
 import { Fragment, useId } from 'react'
-import type { TaskAnswer } from '../../../contract/course-task.ts'
-import { cellAt, formatAnswer, type InputCell, MAX_ENTRY_LENGTH } from '../../../contract/table-cells.ts'
-import type { SolvedTable } from '../../../contract/table-task.ts'
-import type { TaskVerdict } from '../../../scenario/task-run.ts'
+import type { TaskAnswer } from '../../../course/model/course-task.ts'
+import { cellAt, formatAnswer, type InputCell, MAX_ENTRY_LENGTH } from '../../../course/model/table-cells.ts'
+import type { SolvedTable } from '../../../course/model/table-task.ts'
+import type { TaskVerdict } from '../../../course/model/task-run.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import './answer-table.css'
 

@@ -1,5 +1,5 @@
-import { CODE } from '../../../contract/layout.ts'
-import { presetLink } from '../../../scenario/codec.ts'
+import { CODE } from '../../../contract/display/layout.ts'
+import { presetLink } from '../../../scenario/sharing/codec.ts'
 
 /** For each exercise, a preset whose settings its solution code supports. */
 const presets: Readonly<Record<string, string>> = {

@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import type { Speed } from '../../../contract/lesson.ts'
-import { withDisplayOptions } from '../../../scenario/bookmark.ts'
+import { withDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
 
 /** A design task of one of the seven exercises, with a run that exercises the lab's solution. */
 export interface ExerciseTask {

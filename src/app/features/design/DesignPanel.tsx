@@ -1,12 +1,18 @@
 import { ChevronDown, Play } from 'lucide-react'
-import { DESIGN, type DesignSlot, designOf, VERSION_MARKER, withVersionMarker } from '../../../contract/design-slot.ts'
+import {
+  DESIGN,
+  type DesignSlot,
+  designOf,
+  VERSION_MARKER,
+  withVersionMarker,
+} from '../../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { isCode } from '../../../contract/param.ts'
 import { LiveDiagram } from '../../diagram/LiveDiagram.tsx'
-import { STACKED_LAYOUT_QUERY } from '../../state/panels.ts'
-import { setPreferences, usePreferences } from '../../state/preferences.ts'
-import { selectLabProgress, useProgress } from '../../state/progress.ts'
-import { useSession } from '../../state/session.ts'
+import { STACKED_LAYOUT_QUERY } from '../../state/page/panels.ts'
+import { useSession } from '../../state/session/session.ts'
+import { setPreferences, usePreferences } from '../../state/storage/preferences.ts'
+import { selectLabProgress, useProgress } from '../../state/storage/progress.ts'
 import { Menu } from '../../ui/Menu.tsx'
 import { useMediaQuery } from '../../ui/use-media.ts'
 import { useEarlierVersions } from '../sequence/use-earlier-versions.tsx'

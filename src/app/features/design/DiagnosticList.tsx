@@ -1,6 +1,6 @@
 import { useRef } from 'react'
 import { formatCount } from '../../../base/units.ts'
-import { applyQuickFix, type Diagnostic } from '../../../contract/design-slot.ts'
+import { applyQuickFix, type Diagnostic } from '../../../contract/design/design-slot.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 
 const severityStyles = {

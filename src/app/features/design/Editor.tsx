@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import { withVersionMarker } from '../../../contract/design-slot.ts'
+import { withVersionMarker } from '../../../contract/design/design-slot.ts'
 import { loadModule } from '../../ui/module-loading.ts'
 import type { CodeEditor, EditorProps } from './code-mirror.ts'
 

@@ -1,4 +1,4 @@
-import type { DesignSlot, DesignTerm } from '../../../contract/design-slot.ts'
+import type { DesignSlot, DesignTerm } from '../../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { Dialog } from '../../ui/Dialog.tsx'
 

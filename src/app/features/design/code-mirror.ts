@@ -2,10 +2,10 @@ import type { CompletionContext, CompletionResult } from '@codemirror/autocomple
 import { type Diagnostic, linter } from '@codemirror/lint'
 import { Compartment, EditorState, type Extension } from '@codemirror/state'
 import { Decoration, EditorView, keymap, MatchDecorator } from '@codemirror/view'
-import { applyQuickFix, type DesignSlot, planVersionMarker } from '../../../contract/design-slot.ts'
+import { applyQuickFix, type DesignSlot, planVersionMarker } from '../../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { selectDesignReport } from '../../state/reference.ts'
-import { useSession } from '../../state/session.ts'
+import { selectDesignReport } from '../../state/session/reference.ts'
+import { useSession } from '../../state/session/session.ts'
 import { editorSetup, highlightMatches, onUserUpdate, programmatic } from '../../ui/code-mirror.ts'
 
 export interface EditorProps {

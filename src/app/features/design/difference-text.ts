@@ -1,5 +1,5 @@
 import { formatTimestamp } from '../../../base/units.ts'
-import type { Disagreement } from '../../../contract/design-slot.ts'
+import type { Disagreement } from '../../../contract/design/design-slot.ts'
 import { isCode } from '../../../contract/param.ts'
 
 /** Describes the first decision on which `design`, a diagram or code, differs from the reference. */

@@ -1,21 +1,21 @@
-import { DESIGN, type DesignSlot, designOf, withVersionMarker } from '../../../contract/design-slot.ts'
+import { DESIGN, type DesignSlot, designOf, withVersionMarker } from '../../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { isCode } from '../../../contract/param.ts'
 import { type Scenario, withDesign, withSettings } from '../../../scenario/scenario.ts'
-import { saveReplaced } from '../../state/earlier-versions.ts'
+import { openScenario } from '../../state/run/run.ts'
+import { SecondaryRun } from '../../state/run/secondary-run.ts'
+import { currentScenario } from '../../state/run/simulation-connection.ts'
+import { useReferenceRun } from '../../state/session/reference.ts'
+import { reportReplacedSettings } from '../../state/session/replaced-settings.ts'
+import { showNotice, useSession } from '../../state/session/session.ts'
+import { saveReplaced } from '../../state/storage/earlier-versions.ts'
 import {
   type Progress,
   recordShownReferences,
   selectLabProgress,
   updateProgress,
   useProgress,
-} from '../../state/progress.ts'
-import { useReferenceRun } from '../../state/reference.ts'
-import { reportReplacedSettings } from '../../state/replaced-settings.ts'
-import { openScenario } from '../../state/run.ts'
-import { SecondaryRun } from '../../state/secondary-run.ts'
-import { showNotice, useSession } from '../../state/session.ts'
-import { currentScenario } from '../../state/simulation-connection.ts'
+} from '../../state/storage/progress.ts'
 import { listSequence } from '../sequence/sequence.ts'
 
 /**

@@ -1,6 +1,6 @@
 import { Check } from 'lucide-react'
 import { drillLevels, topicIds, weaknessTopics } from '../../../system/drills/exercise.ts'
-import { useProgress } from '../../state/progress.ts'
+import { useProgress } from '../../state/storage/progress.ts'
 import { describeTopics, levelNotes, listSolvedTopics } from './progress.ts'
 
 /** The drills' card on the course page: the levels, and the kinds of weakness that the user has solved. */

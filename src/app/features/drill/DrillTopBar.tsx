@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronLeft } from 'lucide-react'
 import { type DrillLevel, drillLevels } from '../../../system/drills/exercise.ts'
-import { useProgress } from '../../state/progress.ts'
+import { useProgress } from '../../state/storage/progress.ts'
 import { Menu } from '../../ui/Menu.tsx'
 import { Brand } from '../navigation/Brand.tsx'
 import { ThemeButton } from '../navigation/ThemeButton.tsx'

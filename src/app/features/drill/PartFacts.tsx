@@ -1,6 +1,6 @@
+import { formatParamValue } from '../../../contract/display/text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { defaults, type Params } from '../../../contract/param.ts'
-import { formatParamValue } from '../../../contract/text.ts'
 import type { Field } from '../../../system/format/field.ts'
 import type { SystemSpec } from '../../../system/format/types.ts'
 import { isSettingVisible } from '../parameters/use-settings.ts'

@@ -1,4 +1,4 @@
-import type { RequestTrace } from '../../../contract/tracing.ts'
+import type { RequestTrace } from '../../../contract/system/tracing.ts'
 import type { Exercise } from '../../../system/drills/exercise.ts'
 import type { GraphData } from '../../../system/view-data.ts'
 import type { Frame, TimelineMarker } from '../../../worker/protocol.ts'

@@ -1,8 +1,8 @@
 import { type DrillAnswer, type DrillLevel, drillLevels, type Exercise } from '../../../system/drills/exercise.ts'
 import { decodeDrill, drillId } from '../../../system/drills/link.ts'
 import type { DrillJob } from '../../../worker/protocol.ts'
-import { type Progress, useProgress } from '../../state/progress.ts'
-import { showNotice } from '../../state/session.ts'
+import { showNotice } from '../../state/session/session.ts'
+import { type Progress, useProgress } from '../../state/storage/progress.ts'
 import { findSystem } from '../system/store.ts'
 import { findLatestRecord, listSolvedTopics } from './progress.ts'
 

@@ -1,6 +1,6 @@
-import type { DrillRecord } from '../../../scenario/drill-work.ts'
+import type { DrillRecord } from '../../../course/answers/drill-work.ts'
 import { type DrillLevel, topicIds } from '../../../system/drills/exercise.ts'
-import type { Progress } from '../../state/progress.ts'
+import type { Progress } from '../../state/storage/progress.ts'
 
 const listRecords = ({ drills }: Progress): readonly DrillRecord[] => Object.values(drills?.records ?? {})
 

@@ -4,7 +4,7 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import { titleOfScope } from '../../../system/drills/places.ts'
 import { parseSystem } from '../../../system/format/parse.ts'
 import type { SystemSpec } from '../../../system/format/types.ts'
-import { useSelectedScope } from '../../state/scope.ts'
+import { useSelectedScope } from '../../state/page/scope.ts'
 import { useSystemText } from '../system/system-text.ts'
 import type { Drill } from './use-drill.ts'
 

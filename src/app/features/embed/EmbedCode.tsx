@@ -1,9 +1,9 @@
 import { Code } from 'lucide-react'
 import { useState } from 'react'
-import { withDisplayOptions } from '../../../scenario/bookmark.ts'
-import { createRunLink, getDisplayOptions, toAbsoluteUrl } from '../../state/bookmark.ts'
-import { EMBED_PREFIX } from '../../state/embedded.ts'
-import { useSession } from '../../state/session.ts'
+import { withDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
+import { createRunLink, getDisplayOptions, toAbsoluteUrl } from '../../state/page/bookmark.ts'
+import { EMBED_PREFIX } from '../../state/session/embedded.ts'
+import { useSession } from '../../state/session/session.ts'
 import { CopyField } from '../../ui/CopyField.tsx'
 
 /** The worker needs `allow-same-origin`. The popup permissions are for "Open in Setpoint". */

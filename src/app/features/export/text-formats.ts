@@ -1,7 +1,7 @@
 import { codeBlock, escapeText, inlineLink } from '../../../base/markdown.ts'
 import { formatNumber, formatRoundedDuration, formatTimestamp } from '../../../base/units.ts'
+import { describeAct, formatMetrics } from '../../../contract/display/text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { describeAct, formatMetrics } from '../../../contract/text.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import { toMermaid } from '../../../machine/mermaid.ts'
 import { formatCsv } from '../../../scenario/csv.ts'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { getHashQuery } from '../../state/navigation.ts'
+import { getHashQuery } from '../../state/routing/navigation.ts'
 import { listLabs } from '../catalog/lab-list.ts'
 import { useAllLabs } from '../catalog/use-all-labs.ts'
 import { PageBar } from '../navigation/PageBar.tsx'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { clearUserData } from '../../state/storage.ts'
+import { clearUserData } from '../../state/storage/storage.ts'
 
 /** Describes the stored user data and deletes it after confirmation. */
 export function ClearStorage() {

@@ -1,5 +1,5 @@
-import { setPreferences, usePreferences } from '../../state/preferences.ts'
-import { useSession } from '../../state/session.ts'
+import { useSession } from '../../state/session/session.ts'
+import { setPreferences, usePreferences } from '../../state/storage/preferences.ts'
 import { SwitchControl } from '../../ui/controls/SwitchControl.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { ClearStorage } from './ClearStorage.tsx'

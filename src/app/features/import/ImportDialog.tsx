@@ -1,5 +1,6 @@
 import { FileUp } from 'lucide-react'
 import { useEffect, useId, useRef, useState } from 'react'
+import { formatParamValue } from '../../../contract/display/text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Importer } from '../../../contract/lesson.ts'
 import {
@@ -9,8 +10,6 @@ import {
   type ParamValue,
   type ParamValues,
 } from '../../../contract/param.ts'
-import { formatParamValue } from '../../../contract/text.ts'
-import { MAX_FILE_LENGTH } from '../../../scenario/file.ts'
 import {
   type ImportError,
   type ImportSuccess,
@@ -18,14 +17,15 @@ import {
   importText,
   maxImportLength,
   mayBelongElsewhere,
-} from '../../../scenario/import.ts'
+} from '../../../scenario/config/import.ts'
 import { sizeLimitNotice } from '../../../scenario/notice.ts'
 import { neededRunLength } from '../../../scenario/run-length.ts'
+import { MAX_FILE_LENGTH } from '../../../scenario/sharing/file.ts'
 import { formatActiveWarnings } from '../../../scenario/warnings.ts'
-import { useImportedNames } from '../../state/imported-names.ts'
-import { PLAYBACK_SPEEDS, setSpeed } from '../../state/playback.ts'
-import { restartWithSettings } from '../../state/run.ts'
-import { useSession } from '../../state/session.ts'
+import { useImportedNames } from '../../state/page/imported-names.ts'
+import { PLAYBACK_SPEEDS, setSpeed } from '../../state/run/playback.ts'
+import { restartWithSettings } from '../../state/run/run.ts'
+import { useSession } from '../../state/session/session.ts'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { readFileText } from '../../ui/file-text.ts'
 import { LoadError } from '../../ui/LoadError.tsx'

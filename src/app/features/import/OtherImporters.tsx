@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { ImporterMatch } from '../../../scenario/import.ts'
+import type { ImporterMatch } from '../../../scenario/config/import.ts'
 import { findMatchingImporters, openImport } from './find-importers.ts'
 
 /** Debounce delay in milliseconds before other labs' importers are tried. */

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { toggleBreakpoint } from '../../state/inspection.ts'
-import { useSession } from '../../state/session.ts'
+import { toggleBreakpoint } from '../../state/run/inspection.ts'
+import { useSession } from '../../state/session/session.ts'
 import { ConditionForm } from './ConditionForm.tsx'
 import { describeBreakpoint } from './part-labels.ts'
 

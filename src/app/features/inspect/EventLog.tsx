@@ -5,10 +5,10 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import type { Tone } from '../../../machine/part.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import type { LogEntry } from '../../../worker/protocol.ts'
-import { explainTransition } from '../../state/inspection.ts'
-import { seekEvent } from '../../state/playback.ts'
-import { useSession } from '../../state/session.ts'
-import { openTrace } from '../../state/traces.ts'
+import { openTrace } from '../../state/page/traces.ts'
+import { explainTransition } from '../../state/run/inspection.ts'
+import { seekEvent } from '../../state/run/playback.ts'
+import { useSession } from '../../state/session/session.ts'
 
 /** Maximum number of log rows shown. The filter also searches older entries. */
 const MAX_ROWS = 200

@@ -1,5 +1,5 @@
 import { ToneShape } from '../../../view/ToneShape.tsx'
-import { useSession } from '../../state/session.ts'
+import { useSession } from '../../state/session/session.ts'
 import { TimeLink } from './TimeLink.tsx'
 
 const labels = { holds: 'Holds', broken: 'Violated', unchecked: 'Not checked' }

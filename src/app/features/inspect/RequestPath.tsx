@@ -5,9 +5,9 @@ import type { Flow, FlowNode } from '../../../machine/flow.ts'
 import type { Drawable } from '../../../machine/part.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import type { FlowPath } from '../../../worker/protocol.ts'
-import { explainTransition } from '../../state/inspection.ts'
-import { showResultsTab } from '../../state/panels.ts'
-import { useSession } from '../../state/session.ts'
+import { showResultsTab } from '../../state/page/panels.ts'
+import { explainTransition } from '../../state/run/inspection.ts'
+import { useSession } from '../../state/session/session.ts'
 
 /** Returns the visible flowchart, or else the first one with a recorded path. */
 function flowOf(lab: AnyLab, paths: readonly FlowPath[], shown: string | undefined): string | undefined {

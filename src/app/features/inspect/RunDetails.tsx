@@ -1,9 +1,9 @@
 import './run-details.css'
 import { useEffect, useState } from 'react'
 import { formatTimestamp } from '../../../base/units.ts'
-import { restartWithSeed } from '../../state/run.ts'
-import { useSession } from '../../state/session.ts'
-import { sendCommand } from '../../state/simulation-connection.ts'
+import { restartWithSeed } from '../../state/run/run.ts'
+import { sendCommand } from '../../state/run/simulation-connection.ts'
+import { useSession } from '../../state/session/session.ts'
 import { InvariantList } from './InvariantStatus.tsx'
 
 /** The values that identify a run, and the status of its invariants. */

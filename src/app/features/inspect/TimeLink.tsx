@@ -1,5 +1,5 @@
 import { formatTimestamp } from '../../../base/units.ts'
-import { seekEvent } from '../../state/playback.ts'
+import { seekEvent } from '../../state/run/playback.ts'
 
 /** A timestamp that seeks to its event when clicked. */
 export function TimeLink({ time, event }: { readonly time: number; readonly event: number }) {

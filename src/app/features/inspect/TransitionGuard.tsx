@@ -1,11 +1,11 @@
 import { useContext } from 'react'
 import { ReadOnlyContext } from '../../diagram/LiveDiagram.tsx'
-import { explainTransition } from '../../state/inspection.ts'
-import { useLesson } from '../../state/lesson.ts'
-import { useIsStepScreen } from '../../state/lesson-layout.ts'
-import { showResultsTab } from '../../state/panels.ts'
-import { useSession } from '../../state/session.ts'
-import { useVisibleDiagram } from '../../state/visible-diagram.ts'
+import { useIsStepScreen } from '../../state/lesson/lesson-layout.ts'
+import { showResultsTab } from '../../state/page/panels.ts'
+import { explainTransition } from '../../state/run/inspection.ts'
+import { useLesson } from '../../state/session/lesson.ts'
+import { useSession } from '../../state/session/session.ts'
+import { useVisibleDiagram } from '../../state/session/visible-diagram.ts'
 import { findCurrentTransition } from './current-transition.ts'
 
 /** Shows the transition that has just occurred and its guard, when the run is paused exactly on it. */

@@ -1,9 +1,9 @@
-import { designOf } from '../../../contract/design-slot.ts'
+import { designOf } from '../../../contract/design/design-slot.ts'
+import { listViewTabs } from '../../../contract/display/layout.ts'
+import { formatGuard, formatParams, partMessage } from '../../../contract/display/text.ts'
+import { listVisibleParts, type VisibleDiagram } from '../../../contract/display/visible-parts.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { listViewTabs } from '../../../contract/layout.ts'
 import { isCode } from '../../../contract/param.ts'
-import { formatGuard, formatParams, partMessage } from '../../../contract/text.ts'
-import { listVisibleParts, type VisibleDiagram } from '../../../contract/visible-parts.ts'
 import type { Frame } from '../../../worker/protocol.ts'
 import { getPartLabels } from './part-labels.ts'
 

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Exporter } from '../../../contract/lesson.ts'
 import type { Theory } from '../../../contract/theory.ts'
-import { openDialog } from '../../state/dialogs.ts'
+import { openDialog } from '../../state/page/dialogs.ts'
 import { LessonText } from './LessonText.tsx'
 
 const lessons = import.meta.glob<string>('../../../labs/*/lesson.md', { import: 'default' })

@@ -1,12 +1,12 @@
 import { CircleHelp } from 'lucide-react'
-import { type DemonstrationResult, fillResultText, findCorrectOptions } from '../../../contract/claim.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { LessonStep } from '../../../contract/lesson-step.ts'
-import { reportStep } from '../../../contract/step-text.ts'
-import { explainTransition } from '../../state/inspection.ts'
-import { type ActiveStep, NO_MOVE } from '../../state/lesson.ts'
-import { makeMove } from '../../state/lesson-player.ts'
-import { showResultsTab } from '../../state/panels.ts'
+import { type DemonstrationResult, fillResultText, findCorrectOptions } from '../../../course/model/claim.ts'
+import { reportStep } from '../../../course/model/step-text.ts'
+import { makeMove } from '../../state/lesson/lesson-player.ts'
+import { showResultsTab } from '../../state/page/panels.ts'
+import { explainTransition } from '../../state/run/inspection.ts'
+import { type ActiveStep, NO_MOVE } from '../../state/session/lesson.ts'
 import { StepText } from './StepText.tsx'
 
 interface StepOutcomeProps {

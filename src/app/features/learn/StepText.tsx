@@ -1,6 +1,6 @@
 import { Fragment, useEffect } from 'react'
-import { TERM_MARK } from '../../../contract/step-text.ts'
-import { useLesson } from '../../state/lesson.ts'
+import { TERM_MARK } from '../../../course/model/step-text.ts'
+import { useLesson } from '../../state/session/lesson.ts'
 
 const pointAt = (pointed: string | undefined): void => useLesson.setState({ pointed })
 

@@ -1,5 +1,5 @@
 import { CircleQuestionMark } from 'lucide-react'
-import { openDialog } from '../../state/dialogs.ts'
+import { openDialog } from '../../state/page/dialogs.ts'
 
 export function HelpButton() {
   return (

@@ -1,4 +1,4 @@
-import { usePage } from '../../state/navigation.ts'
+import { usePage } from '../../state/routing/navigation.ts'
 import { Brand } from './Brand.tsx'
 import { HelpButton } from './HelpButton.tsx'
 import { ThemeButton } from './ThemeButton.tsx'

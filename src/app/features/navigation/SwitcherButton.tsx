@@ -1,5 +1,5 @@
 import { Search } from 'lucide-react'
-import { openDialog } from '../../state/dialogs.ts'
+import { openDialog } from '../../state/page/dialogs.ts'
 
 /** Shows the current lab and opens the command palette. */
 export function SwitcherButton({ number, title }: { readonly number: number | undefined; readonly title: string }) {

@@ -1,5 +1,5 @@
 import { Moon, Sun } from 'lucide-react'
-import { isDarkTheme, setPreferences, usePreferences } from '../../state/preferences.ts'
+import { isDarkTheme, setPreferences, usePreferences } from '../../state/storage/preferences.ts'
 
 /** Toggles the theme. Selecting the system's theme resumes following the system. */
 export function switchTheme(): void {

@@ -9,8 +9,8 @@ import {
 } from '../../../base/markdown.ts'
 import { salvage } from '../../../base/salvage.ts'
 import type { Millis } from '../../../base/units.ts'
-import { type Bookmark, isBookmark } from '../../../scenario/bookmark.ts'
-import { tryParseJson } from '../../state/storage.ts'
+import { type Bookmark, isBookmark } from '../../../scenario/sharing/bookmark.ts'
+import { tryParseJson } from '../../state/storage/storage.ts'
 import {
   entriesForQuestion,
   isBlankNote,

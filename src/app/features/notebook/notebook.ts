@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import type { Bookmark } from '../../../scenario/bookmark.ts'
+import type { Bookmark } from '../../../scenario/sharing/bookmark.ts'
 
 /** Headings indexed by an entry's `question`. The Markdown importer matches them, so their text must not change. */
 export const NOTEBOOK_HEADINGS = [

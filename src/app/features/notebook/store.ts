@@ -1,9 +1,9 @@
 import { create } from 'zustand'
 import { formatNumber, type Millis, pluralize } from '../../../base/units.ts'
-import type { Bookmark } from '../../../scenario/bookmark.ts'
-import { createBookmark } from '../../state/bookmark.ts'
-import { type Session, showNotice } from '../../state/session.ts'
-import { isUserDataCleared, readStoredText, storeText, toScopedKey } from '../../state/storage.ts'
+import type { Bookmark } from '../../../scenario/sharing/bookmark.ts'
+import { createBookmark } from '../../state/page/bookmark.ts'
+import { type Session, showNotice } from '../../state/session/session.ts'
+import { isUserDataCleared, readStoredText, storeText, toScopedKey } from '../../state/storage/storage.ts'
 import { downloadText } from '../../ui/clipboard.ts'
 import {
   applyEntryEdit,

@@ -1,6 +1,6 @@
 import { useRef } from 'react'
+import { listMainSettings } from '../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { listMainSettings } from '../../../contract/layout.ts'
 import { FaultButton } from '../playback/FaultButton.tsx'
 import { AllSettings } from './AllSettings.tsx'
 import { SettingsGroup } from './SettingsGroup.tsx'

@@ -1,13 +1,13 @@
 import { useId } from 'react'
+import { fillTemplate, formatParams } from '../../../contract/display/text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { ParamValues } from '../../../contract/param.ts'
-import { fillTemplate, formatParams } from '../../../contract/text.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import type { JobResult } from '../../../worker/protocol.ts'
-import { openComparison } from '../../state/compare.ts'
-import { getUserSettings } from '../../state/scenario-edits.ts'
-import { showNotice } from '../../state/session.ts'
-import { useBackgroundJob } from '../../state/use-job.ts'
+import { useBackgroundJob } from '../../state/jobs/use-job.ts'
+import { openComparison } from '../../state/run/compare.ts'
+import { getUserSettings } from '../../state/session/scenario-edits.ts'
+import { showNotice } from '../../state/session/session.ts'
 import { LoadError } from '../../ui/LoadError.tsx'
 
 interface WarningNoteProps {

@@ -1,10 +1,10 @@
 import { rememberLast } from '../../../base/remember.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Params, ParamValues } from '../../../contract/param.ts'
-import { useComparison } from '../../state/compare.ts'
-import { useLesson } from '../../state/lesson.ts'
-import { getPresetParams } from '../../state/scenario-edits.ts'
-import { useSession } from '../../state/session.ts'
+import { useComparison } from '../../state/run/compare.ts'
+import { useLesson } from '../../state/session/lesson.ts'
+import { getPresetParams } from '../../state/session/scenario-edits.ts'
+import { useSession } from '../../state/session/session.ts'
 
 interface EditedSettings {
   readonly values: ParamValues

@@ -1,12 +1,12 @@
 import { memo, useRef, useState } from 'react'
 import { formatTimestamp, type Millis } from '../../../base/units.ts'
+import { describeAct } from '../../../contract/display/text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { PlannedAct } from '../../../contract/lesson.ts'
-import { describeAct } from '../../../contract/text.ts'
 import { TIMELINE_PADDING } from '../../charts/StateStrip.tsx'
-import { openDialog } from '../../state/dialogs.ts'
-import { createTargetedAction } from '../../state/scenario-edits.ts'
-import { useSession } from '../../state/session.ts'
+import { openDialog } from '../../state/page/dialogs.ts'
+import { createTargetedAction } from '../../state/session/scenario-edits.ts'
+import { useSession } from '../../state/session/session.ts'
 import { addActs, removeAct, replaceAct } from './actions.ts'
 
 /** Drag-and-drop data type that carries an action's name. */

@@ -3,8 +3,8 @@ import type { PlannedAct } from '../../../contract/lesson.ts'
 import { MAX_ACTS } from '../../../scenario/acts.ts'
 import { isSameAct, sortActs } from '../../../scenario/scenario.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
-import { openSession, pushUndoStep } from '../../state/run.ts'
-import { showTextNotice, useSession } from '../../state/session.ts'
+import { openSession, pushUndoStep } from '../../state/run/run.ts'
+import { showTextNotice, useSession } from '../../state/session/session.ts'
 
 /** Adds actions to the current run, after any existing actions with the same time. */
 export const addActs = (added: readonly PlannedAct[]): void => replan('scheduling an action', undefined, added)

@@ -1,6 +1,6 @@
 import { formatTimeRemaining } from '../../../base/time-remaining.ts'
-import { pause } from '../../state/playback.ts'
-import { useSession } from '../../state/session.ts'
+import { pause } from '../../state/run/playback.ts'
+import { useSession } from '../../state/session/session.ts'
 
 /** Progress of a slow seek or replay, with the estimated time remaining and a stop button. */
 export function RunProgress() {

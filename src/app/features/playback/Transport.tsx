@@ -7,8 +7,8 @@ import {
   setSpeed,
   stepEvents,
   togglePlayback,
-} from '../../state/playback.ts'
-import { useSession } from '../../state/session.ts'
+} from '../../state/run/playback.ts'
+import { useSession } from '../../state/session/session.ts'
 
 interface TransportButtonProps {
   readonly label: string

@@ -1,10 +1,10 @@
 import { FileDown } from 'lucide-react'
 import { QRCodeSVG } from 'qrcode.react'
 import { memo, useState } from 'react'
-import { withDisplayOptions } from '../../../scenario/bookmark.ts'
-import { createRunLink, downloadRun, getDisplayOptions, toAbsoluteUrl } from '../../state/bookmark.ts'
-import { usePreferences } from '../../state/preferences.ts'
-import { type Session, useSession } from '../../state/session.ts'
+import { withDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
+import { createRunLink, downloadRun, getDisplayOptions, toAbsoluteUrl } from '../../state/page/bookmark.ts'
+import { type Session, useSession } from '../../state/session/session.ts'
+import { usePreferences } from '../../state/storage/preferences.ts'
 import { Dialog } from '../../ui/Dialog.tsx'
 
 /** A longer URL produces a QR code that is too dense to scan across a room. */

@@ -2,16 +2,16 @@ import './sequence.css'
 import { FileDown, FileUp, Plus, Presentation, Trash2 } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { formatCount } from '../../../base/units.ts'
-import type { Bookmark } from '../../../scenario/bookmark.ts'
-import { MAX_LINK_LENGTH } from '../../../scenario/link-text.ts'
+import type { Bookmark } from '../../../scenario/sharing/bookmark.ts'
+import { MAX_LINK_LENGTH } from '../../../scenario/sharing/link-text.ts'
 import {
   encodeSequenceLink,
   readSequenceFile,
   type Sequence,
   serializeSequenceFile,
-} from '../../../scenario/sequence.ts'
-import { toAbsoluteUrl } from '../../state/bookmark.ts'
-import { usePage } from '../../state/navigation.ts'
+} from '../../../scenario/sharing/sequence.ts'
+import { toAbsoluteUrl } from '../../state/page/bookmark.ts'
+import { usePage } from '../../state/routing/navigation.ts'
 import { CopyField } from '../../ui/CopyField.tsx'
 import { downloadText } from '../../ui/clipboard.ts'
 import { Dialog } from '../../ui/Dialog.tsx'

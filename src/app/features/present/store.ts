@@ -1,9 +1,9 @@
 import * as v from 'valibot'
 import { create } from 'zustand'
 import { dictionary, optionalFields, salvage } from '../../../base/salvage.ts'
-import type { Bookmark } from '../../../scenario/bookmark.ts'
-import { MAX_BOOKMARKS, type Sequence, sequenceSchema } from '../../../scenario/sequence.ts'
-import { persistStore } from '../../state/storage.ts'
+import type { Bookmark } from '../../../scenario/sharing/bookmark.ts'
+import { MAX_BOOKMARKS, type Sequence, sequenceSchema } from '../../../scenario/sharing/sequence.ts'
+import { persistStore } from '../../state/storage/storage.ts'
 
 interface Sequences {
   /** Sequences by ID. IDs are unique across tabs. */

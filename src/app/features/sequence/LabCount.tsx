@@ -1,4 +1,4 @@
-import { useProgress } from '../../state/progress.ts'
+import { useProgress } from '../../state/storage/progress.ts'
 import { describeSequence, listSequence } from './sequence.ts'
 
 /** A lab's progress count, for pages that load the course's outline only when they need it. */

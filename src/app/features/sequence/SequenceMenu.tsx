@@ -1,7 +1,7 @@
 import './sequence.css'
 import { ChevronDown } from 'lucide-react'
 import { ToneShape } from '../../../view/ToneShape.tsx'
-import { useProgress } from '../../state/progress.ts'
+import { useProgress } from '../../state/storage/progress.ts'
 import { Menu } from '../../ui/Menu.tsx'
 import {
   describeItem,

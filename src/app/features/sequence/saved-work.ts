@@ -1,11 +1,12 @@
-import type { TaskAnswer } from '../../../contract/course-task.ts'
-import { designOf } from '../../../contract/design-slot.ts'
+import { designOf } from '../../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import type { CourseTask } from '../../../contract/task-kinds.ts'
-import { isSameAnswer } from '../../../scenario/same-answer.ts'
-import { readOwnAnswer } from '../../../scenario/saved-answer.ts'
-import { TASK_WORK_VERSION, type TaskWork } from '../../../scenario/task-work.ts'
-import { saveReplaced } from '../../state/earlier-versions.ts'
+import { isSameAnswer } from '../../../course/answers/same-answer.ts'
+import { readOwnAnswer } from '../../../course/answers/saved-answer.ts'
+import { TASK_WORK_VERSION, type TaskWork } from '../../../course/answers/task-work.ts'
+import type { TaskAnswer } from '../../../course/model/course-task.ts'
+import type { CourseTask } from '../../../course/model/task-kinds.ts'
+import { showNotice } from '../../state/session/session.ts'
+import { saveReplaced } from '../../state/storage/earlier-versions.ts'
 import {
   isProgressSaved,
   type LabProgress,
@@ -13,8 +14,7 @@ import {
   selectLabProgress,
   updateProgress,
   useProgress,
-} from '../../state/progress.ts'
-import { showNotice } from '../../state/session.ts'
+} from '../../state/storage/progress.ts'
 
 const isReferenceShown = (lab: string, task: CourseTask): boolean =>
   useProgress.getState().labs[lab]?.referenceShown?.[task.key] === true

@@ -1,7 +1,7 @@
-import { challengeTaskKey, toTaskQuery } from '../../../contract/challenge-key.ts'
+import { challengeTaskKey, toTaskQuery } from '../../../course/model/challenge-key.ts'
 import { labIds } from '../../../labs/catalog.ts'
-import { isLessonDone, type LabProgress, type Progress, selectLabProgress } from '../../state/progress.ts'
-import { SYSTEM } from '../../state/system.ts'
+import { SYSTEM } from '../../state/session/system.ts'
+import { isLessonDone, type LabProgress, type Progress, selectLabProgress } from '../../state/storage/progress.ts'
 import recorded from './outline.json' with { type: 'json' }
 
 /** A task or challenge of a lab. The outline is recorded from the labs, so that listing it loads none of them. */

@@ -1,8 +1,8 @@
-import { withDisplayOptions } from '../../../scenario/bookmark.ts'
-import { toAbsoluteUrl } from '../../state/bookmark.ts'
-import { encodeLinkIfShort, toSharedScenario } from '../../state/history.ts'
-import { useLesson } from '../../state/lesson.ts'
-import { useSession } from '../../state/session.ts'
+import { withDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
+import { toAbsoluteUrl } from '../../state/page/bookmark.ts'
+import { encodeLinkIfShort, toSharedScenario } from '../../state/page/history.ts'
+import { useLesson } from '../../state/session/lesson.ts'
+import { useSession } from '../../state/session/session.ts'
 
 /**
  * Returns the current run's URL. It is empty before the first frame, and undefined if the run is too long for a link.

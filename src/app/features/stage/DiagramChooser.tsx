@@ -1,6 +1,6 @@
 import type { AnyLab } from '../../../contract/lab.ts'
-import { setParam } from '../../state/run.ts'
-import { useSession } from '../../state/session.ts'
+import { setParam } from '../../state/run/run.ts'
+import { useSession } from '../../state/session/session.ts'
 import { ChoiceControl } from '../../ui/controls/ChoiceControl.tsx'
 
 /** Selects the node or client that a diagram follows, if the diagram declares a selector. */

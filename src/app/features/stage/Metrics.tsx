@@ -1,12 +1,12 @@
+import { formatMetrics, formatProbes } from '../../../contract/display/text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { formatMetrics, formatProbes } from '../../../contract/text.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
-import { useBaselineRun } from '../../state/baseline-run.ts'
-import { useDisplayedRun } from '../../state/displayed-run.ts'
-import { selectStepResult, useLesson } from '../../state/lesson.ts'
-import { isAtPausePoint, usePresetPlayback } from '../../state/preset-playback.ts'
-import { useReferenceRun } from '../../state/reference.ts'
-import { useSession } from '../../state/session.ts'
+import { useBaselineRun } from '../../state/lesson/baseline-run.ts'
+import { isAtPausePoint, usePresetPlayback } from '../../state/run/preset-playback.ts'
+import { useDisplayedRun } from '../../state/session/displayed-run.ts'
+import { selectStepResult, useLesson } from '../../state/session/lesson.ts'
+import { useReferenceRun } from '../../state/session/reference.ts'
+import { useSession } from '../../state/session/session.ts'
 
 type Readings = Readonly<Record<string, number>>
 

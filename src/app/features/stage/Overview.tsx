@@ -1,11 +1,11 @@
 import { ChevronRight, ChevronUp } from 'lucide-react'
 import { useContext, useRef, useState } from 'react'
+import { findTabDiagram, type ViewTab } from '../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { findTabDiagram, type ViewTab } from '../../../contract/layout.ts'
 import { useSize } from '../../../view/use-width.ts'
 import { LiveDiagram } from '../../diagram/LiveDiagram.tsx'
-import { DisplayedRunContext, useDisplayedRun } from '../../state/displayed-run.ts'
-import { useSession } from '../../state/session.ts'
+import { DisplayedRunContext, useDisplayedRun } from '../../state/session/displayed-run.ts'
+import { useSession } from '../../state/session/session.ts'
 import { LabView } from './LabView.tsx'
 
 export const DEFAULT_SYSTEM_HEIGHT = 200

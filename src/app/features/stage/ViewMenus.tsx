@@ -1,9 +1,9 @@
 import { ChevronDown, Settings2 } from 'lucide-react'
+import { isTabInactive, listViewTabs } from '../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { isTabInactive, listViewTabs } from '../../../contract/layout.ts'
-import { selectView, setPreferences, usePreferences } from '../../state/preferences.ts'
-import { useSession } from '../../state/session.ts'
-import { useSelectedTab } from '../../state/use-view-tab.ts'
+import { useSelectedTab } from '../../state/run/use-view-tab.ts'
+import { useSession } from '../../state/session/session.ts'
+import { selectView, setPreferences, usePreferences } from '../../state/storage/preferences.ts'
 import { setFullScreen } from '../../ui/full-screen.ts'
 import { Menu } from '../../ui/Menu.tsx'
 

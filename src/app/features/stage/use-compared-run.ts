@@ -1,10 +1,10 @@
 import { useContext, useMemo } from 'react'
 import type { ComparedRun, StateHistory } from '../../charts/chart-props.ts'
 import { getMainStateMachine } from '../../charts/tones.ts'
-import { useComparison, useSecondRun } from '../../state/compare.ts'
-import { DisplayedRunContext } from '../../state/displayed-run.ts'
-import { useReferenceRun } from '../../state/reference.ts'
-import { useSession } from '../../state/session.ts'
+import { useComparison, useSecondRun } from '../../state/run/compare.ts'
+import { DisplayedRunContext } from '../../state/session/displayed-run.ts'
+import { useReferenceRun } from '../../state/session/reference.ts'
+import { useSession } from '../../state/session/session.ts'
 
 /** Returns the other run of a comparison, if there is one. */
 export function useComparedRun(): ComparedRun | undefined {

@@ -1,8 +1,8 @@
-import { formatSettings } from '../../../contract/claim.ts'
+import { fillTemplate } from '../../../contract/display/text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { StepScreen } from '../../../contract/lesson-step.ts'
-import { fillTemplate } from '../../../contract/text.ts'
-import { useLesson } from '../../state/lesson.ts'
+import { formatSettings } from '../../../course/model/claim.ts'
+import { useLesson } from '../../state/session/lesson.ts'
 
 /** Returns the heading of a step's own run, with the settings that the learner has chosen. */
 export function useStepHeading(lab: AnyLab, { compare }: StepScreen): string | undefined {

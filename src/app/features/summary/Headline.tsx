@@ -1,10 +1,10 @@
-import { DESIGN } from '../../../contract/design-slot.ts'
-import { reportStep, withoutTermMarks } from '../../../contract/step-text.ts'
-import { fillTemplate, summaryValues } from '../../../contract/text.ts'
-import { selectStepResult, useLesson, useRunningStep } from '../../state/lesson.ts'
-import { isAtPausePoint, usePresetPlayback } from '../../state/preset-playback.ts'
-import { findPreset } from '../../state/scenario-edits.ts'
-import { useSession } from '../../state/session.ts'
+import { DESIGN } from '../../../contract/design/design-slot.ts'
+import { fillTemplate, summaryValues } from '../../../contract/display/text.ts'
+import { reportStep, withoutTermMarks } from '../../../course/model/step-text.ts'
+import { isAtPausePoint, usePresetPlayback } from '../../state/run/preset-playback.ts'
+import { selectStepResult, useLesson, useRunningStep } from '../../state/session/lesson.ts'
+import { findPreset } from '../../state/session/scenario-edits.ts'
+import { useSession } from '../../state/session/session.ts'
 
 /** Returns the result of the lesson step or preset, with measured values, while the run is at its pause point. */
 export function useScenarioSummary(): readonly [headline: string, result: string] | undefined {

@@ -1,12 +1,12 @@
 import { useEffect } from 'react'
-import { showSettings } from '../../state/panels.ts'
+import { showSettings } from '../../state/page/panels.ts'
 import {
   isAtPausePoint,
   replayPreset,
   takeControl as takeOver,
   usePresetPlayback,
-} from '../../state/preset-playback.ts'
-import { useSession } from '../../state/session.ts'
+} from '../../state/run/preset-playback.ts'
+import { useSession } from '../../state/session/session.ts'
 
 /** Buttons to replay the scenario or take control, shown at its pause point. */
 export function PausePointActions() {

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { describeGuesses } from '../../../scenario/warnings.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
-import { useExperimentConfig } from '../../state/study.ts'
+import { useExperimentConfig } from '../../state/run/study.ts'
 
 /** Qualifies a result while the system has values that an import guessed. */
 export function GuessNote({ lab }: { readonly lab: AnyLab }) {

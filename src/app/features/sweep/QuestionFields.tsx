@@ -1,7 +1,7 @@
 import { useId } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { NumberParam } from '../../../contract/param.ts'
-import { defaultObjective, MAX_AXIS_VALUES } from '../../../scenario/question.ts'
+import { defaultObjective, MAX_AXIS_VALUES } from '../../../scenario/sweep/question.ts'
 import { ProbeOptions } from '../inspect/ConditionForm.tsx'
 import { defaultSweepRange, type SweepDraft, type SweepRange } from './store.ts'
 import { LabelledNumber } from './TrialFields.tsx'

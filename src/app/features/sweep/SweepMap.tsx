@@ -1,19 +1,19 @@
 import { useMemo, useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { NumberParam, Params, ParamValues } from '../../../contract/param.ts'
+import { formatCsv } from '../../../scenario/csv.ts'
 import {
   type AnySweepMap,
   createMapSweep,
   mapCellsToTable,
   type SweepMapCell,
   summarizeMapCells,
-} from '../../../scenario/cell.ts'
-import { formatCsv } from '../../../scenario/csv.ts'
-import { getSweepRunScenario } from '../../../scenario/sweep.ts'
+} from '../../../scenario/sweep/cell.ts'
+import { getSweepRunScenario } from '../../../scenario/sweep/sweep.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
-import { useDisplayedRun } from '../../state/displayed-run.ts'
-import { openScenario } from '../../state/run.ts'
-import { useAutoSweep } from '../../state/sweep.ts'
+import { useAutoSweep } from '../../state/jobs/sweep.ts'
+import { openScenario } from '../../state/run/run.ts'
+import { useDisplayedRun } from '../../state/session/displayed-run.ts'
 import type { HeatMapCell, HeatMapData } from './grid.ts'
 import { HeatMapGrid, HeatMapTable } from './MapGrid.tsx'
 import { CopyButton, SweepProgress } from './SweepProgress.tsx'

@@ -1,9 +1,9 @@
 import { useState } from 'react'
 import { formatTimeRemaining } from '../../../base/time-remaining.ts'
 import { formatCount, formatNumber } from '../../../base/units.ts'
-import { listRunIndexes } from '../../../scenario/sweep.ts'
-import { describeFailedRuns } from '../../../scenario/sweep-analysis.ts'
-import type { SweepState } from '../../state/sweep.ts'
+import { listRunIndexes } from '../../../scenario/sweep/sweep.ts'
+import { describeFailedRuns } from '../../../scenario/sweep/sweep-analysis.ts'
+import type { SweepState } from '../../state/jobs/sweep.ts'
 import { copyText } from '../../ui/clipboard.ts'
 import { LoadError } from '../../ui/LoadError.tsx'
 

@@ -1,9 +1,9 @@
 import { useState } from 'react'
 import { serializeCondition } from '../../../contract/condition.ts'
-import { encodeLink } from '../../../scenario/codec.ts'
 import { formatCsv } from '../../../scenario/csv.ts'
-import { listTheoryBoundaries, sweepableParams, theorySeriesFor } from '../../../scenario/question.ts'
-import { listRunIndexes, type SweepRunResult } from '../../../scenario/sweep.ts'
+import { encodeLink } from '../../../scenario/sharing/codec.ts'
+import { listTheoryBoundaries, sweepableParams, theorySeriesFor } from '../../../scenario/sweep/question.ts'
+import { listRunIndexes, type SweepRunResult } from '../../../scenario/sweep/sweep.ts'
 import {
   analyzeSweep,
   createCellLabeler,
@@ -11,11 +11,11 @@ import {
   type SweepCellSummary,
   summarizeCells,
   sweepToTable,
-} from '../../../scenario/sweep-analysis.ts'
+} from '../../../scenario/sweep/sweep-analysis.ts'
 import { BandChart } from '../../charts/BandChart.tsx'
 import { goalThresholds } from '../../charts/thresholds.ts'
-import { closeDialog } from '../../state/dialogs.ts'
-import { openSweepRun } from '../../state/study.ts'
+import { closeDialog } from '../../state/page/dialogs.ts'
+import { openSweepRun } from '../../state/run/study.ts'
 import { ResultMap, type SweepViewProps } from './ResultMap.tsx'
 import { CopyButton } from './SweepProgress.tsx'
 

@@ -2,10 +2,10 @@ import { useId, useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { NumberParam } from '../../../contract/param.ts'
 import type { TrialConfig } from '../../../scenario/scenario.ts'
-import { listUserSettingChanges } from '../../../scenario/trial.ts'
+import { listUserSettingChanges } from '../../../scenario/sweep/trial.ts'
 import { MAX_RUN_DURATION, MAX_SEEDS } from '../../../scenario/valid-values.ts'
-import { updateExperimentConfig } from '../../state/session.ts'
-import { useExperimentConfig } from '../../state/study.ts'
+import { useExperimentConfig } from '../../state/run/study.ts'
+import { updateExperimentConfig } from '../../state/session/session.ts'
 import { NumberField } from '../../ui/controls/NumberControl.tsx'
 
 const HOUR = 3_600_000

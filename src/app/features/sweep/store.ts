@@ -2,16 +2,16 @@ import { create } from 'zustand'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { type NumberParam, roundToGrid } from '../../../contract/param.ts'
 import { clampToValid } from '../../../contract/range.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
 import {
   DEFAULT_AXIS_VALUES,
   defaultObjective,
   type SweepSpec,
   spreadAxisValues,
   sweepableParams,
-} from '../../../scenario/question.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
-import { visibleMetrics } from '../../../scenario/trial.ts'
-import { createSweepStore } from '../../state/sweep.ts'
+} from '../../../scenario/sweep/question.ts'
+import { visibleMetrics } from '../../../scenario/sweep/trial.ts'
+import { createSweepStore } from '../../state/jobs/sweep.ts'
 
 /** The form values for one sweep axis. */
 export interface SweepRange {

@@ -1,7 +1,7 @@
 import { ArrowRight, Check, Copy } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import { ToneShape } from '../../../view/ToneShape.tsx'
-import { showNotice } from '../../state/session.ts'
+import { showNotice } from '../../state/session/session.ts'
 import { copyText } from '../../ui/clipboard.ts'
 import { Diff } from '../../ui/Diff.tsx'
 import { buildLabLink, type Diagnosis, describeCapacityNeed, describeEffect } from './diagnosis.ts'

@@ -1,5 +1,5 @@
 import { ChevronRight } from 'lucide-react'
-import { symptomKeys, symptomTitles } from '../../state/symptom-routes.ts'
+import { symptomKeys, symptomTitles } from '../../state/routing/symptom-routes.ts'
 
 /** Links to the pages of all symptoms. */
 export function SymptomList() {

@@ -1,4 +1,4 @@
-import type { SymptomKey } from '../../state/symptom-routes.ts'
+import type { SymptomKey } from '../../state/routing/symptom-routes.ts'
 import { duplicateJob, falseFailureDetection, splitBrain } from './cases/coordination.ts'
 import { boundaryBurst, noisyNeighbor, queueGrowth } from './cases/limits.ts'
 import { autoscalerFlapping, badRelease, podRestarts } from './cases/operations.ts'

@@ -1,4 +1,4 @@
-import { type RenderedExport, renderExport } from '../../../scenario/export.ts'
+import { type RenderedExport, renderExport } from '../../../scenario/config/export.ts'
 import { type DiffLine, diffLines } from '../../ui/diff-lines.ts'
 import { buildScenario, type SymptomCase } from './scenarios.ts'
 import type { SymptomFix } from './symptom.ts'

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { labOf } from '../../../contract/derive.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { useComparison } from '../../state/compare.ts'
-import { useSession } from '../../state/session.ts'
+import { useComparison } from '../../state/run/compare.ts'
+import { useSession } from '../../state/session/session.ts'
 import { useSystemText, withChanges } from './system-text.ts'
 
 interface SystemExportProps {

@@ -1,5 +1,5 @@
 import { formatCount, formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
-import { type Session, useSession } from '../../state/session.ts'
+import { type Session, useSession } from '../../state/session/session.ts'
 import { useEditReport } from './store.ts'
 
 /** How many requests had failed by a time. */

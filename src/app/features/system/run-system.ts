@@ -7,9 +7,9 @@ import { findMatchingPreset, isSameAct, specScenario } from '../../../scenario/s
 import { changeSpec } from '../../../scenario/spec-change.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import { type Positions, setPositions } from '../../../system/format/positions.ts'
-import { compareWith, useComparison } from '../../state/compare.ts'
-import { openSession, pushUndoStep, replacePositions } from '../../state/run.ts'
-import { showNotice, useSession } from '../../state/session.ts'
+import { compareWith, useComparison } from '../../state/run/compare.ts'
+import { openSession, pushUndoStep, replacePositions } from '../../state/run/run.ts'
+import { showNotice, useSession } from '../../state/session/session.ts'
 import { readFailures, reportReplay } from './edit-report.ts'
 import { type CurrentRun, getCurrentRun, toSystemText, withChanges } from './system-text.ts'
 

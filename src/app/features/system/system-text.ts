@@ -6,9 +6,9 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import { defaults, type Params, type ParamValues } from '../../../contract/param.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { writeParams } from '../../../system/format/write.ts'
-import { createRestartScenario } from '../../state/scenario-edits.ts'
-import { type Session, useSession } from '../../state/session.ts'
-import { getPendingOpenCommand } from '../../state/simulation-connection.ts'
+import { getPendingOpenCommand } from '../../state/run/simulation-connection.ts'
+import { createRestartScenario } from '../../state/session/scenario-edits.ts'
+import { type Session, useSession } from '../../state/session/session.ts'
 
 export interface CurrentRun {
   readonly scenario: Scenario

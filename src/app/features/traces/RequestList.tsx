@@ -1,7 +1,7 @@
 import { formatCount, formatDuration, formatTimestamp } from '../../../base/units.ts'
-import type { RecentRequests } from '../../../contract/tracing.ts'
-import { useSession } from '../../state/session.ts'
-import { openTrace } from '../../state/traces.ts'
+import type { RecentRequests } from '../../../contract/system/tracing.ts'
+import { openTrace } from '../../state/page/traces.ts'
+import { useSession } from '../../state/session/session.ts'
 import { useReplay } from './use-replay.ts'
 import { Outcome } from './Waterfall.tsx'
 

@@ -1,6 +1,6 @@
 import { type CSSProperties, useState } from 'react'
 import { capitalize, formatDuration, type Millis } from '../../../base/units.ts'
-import type { Activity, Segment, Span } from '../../../contract/tracing.ts'
+import type { Activity, Segment, Span } from '../../../contract/system/tracing.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 
 /** Retries in several layers can produce thousands of rows, which are shown this many at a time. */

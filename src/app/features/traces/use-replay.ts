@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import type { Command, Frame } from '../../../worker/protocol.ts'
-import { useSession } from '../../state/session.ts'
-import { sendCommand } from '../../state/simulation-connection.ts'
+import { sendCommand } from '../../state/run/simulation-connection.ts'
+import { useSession } from '../../state/session/session.ts'
 
 /** Time between requests during playback while a result is unfinished, in milliseconds. */
 const RETRY_INTERVAL = 1000

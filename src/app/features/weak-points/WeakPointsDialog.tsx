@@ -2,7 +2,7 @@ import { useEffect, useMemo } from 'react'
 import { formatCount, formatDuration } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import type { Sweep } from '../../../scenario/sweep.ts'
+import type { Sweep } from '../../../scenario/sweep/sweep.ts'
 import type { WeakPoint } from '../../../system/analysis/weak-points/report.ts'
 import {
   createWeakPointSearch,
@@ -15,12 +15,12 @@ import {
   listTimingWarnings,
   summarizeWeakPoints,
 } from '../../../system/analysis/weak-points/text.ts'
-import { useFixSearch } from '../../state/fix-search.ts'
-import { finishStep } from '../../state/journey.ts'
-import { showSettings } from '../../state/panels.ts'
-import { pause } from '../../state/playback.ts'
-import { openScenario } from '../../state/run.ts'
-import { useExperimentConfig } from '../../state/study.ts'
+import { useFixSearch } from '../../state/jobs/fix-search.ts'
+import { finishStep } from '../../state/page/journey.ts'
+import { showSettings } from '../../state/page/panels.ts'
+import { pause } from '../../state/run/playback.ts'
+import { openScenario } from '../../state/run/run.ts'
+import { useExperimentConfig } from '../../state/run/study.ts'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { GuessNote } from '../sweep/GuessNote.tsx'
 import { SweepProgress } from '../sweep/SweepProgress.tsx'

@@ -1,13 +1,13 @@
 import { useEffect, useMemo } from 'react'
 import { create } from 'zustand'
-import { isSameSweep } from '../../../scenario/sweep.ts'
+import { isSameSweep } from '../../../scenario/sweep/sweep.ts'
 import { planConfirmation, rankWeakPoints } from '../../../system/analysis/weak-points/report.ts'
 import {
   DEFAULT_WEAK_POINT_TRIAL,
   type WeakPointSearch,
   type WeakPointTrial,
 } from '../../../system/analysis/weak-points/search.ts'
-import { createSweepStore } from '../../state/sweep.ts'
+import { createSweepStore } from '../../state/jobs/sweep.ts'
 
 /** The search's runs. They outlive the dialog, so that the user can open a run and return to the results. */
 export const useWeakPointRuns = createSweepStore()

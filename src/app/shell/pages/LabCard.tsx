@@ -1,5 +1,5 @@
 import type { ListedLab } from '../../features/catalog/lab-list.ts'
-import { selectLabProgress, useProgress } from '../../state/progress.ts'
+import { selectLabProgress, useProgress } from '../../state/storage/progress.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 

@@ -1,7 +1,7 @@
 import { Pointer } from 'lucide-react'
 import { useRef } from 'react'
+import { findViewTab } from '../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { findViewTab } from '../../../contract/layout.ts'
 import type { PictureControls } from '../../../view/touch/controls.ts'
 import { useWidth } from '../../../view/use-width.ts'
 import { LiveDiagram, ReadOnlyContext } from '../../diagram/LiveDiagram.tsx'
@@ -9,10 +9,10 @@ import { PlayButton } from '../../features/playback/Transport.tsx'
 import { CaptionBar } from '../../features/stage/CaptionBar.tsx'
 import { LabView } from '../../features/stage/LabView.tsx'
 import { PHONE_WIDTH } from '../../features/stage/Views.tsx'
-import { play } from '../../state/playback.ts'
-import { triggerAction } from '../../state/run.ts'
-import { type Session, useSession } from '../../state/session.ts'
-import { useViewData } from '../../state/use-view-tab.ts'
+import { play } from '../../state/run/playback.ts'
+import { triggerAction } from '../../state/run/run.ts'
+import { useViewData } from '../../state/run/use-view-tab.ts'
+import { type Session, useSession } from '../../state/session/session.ts'
 
 /** The backend is the picture's only control. Pressing it also resumes a paused run, so that its effect shows. */
 const backendOnly: PictureControls = {

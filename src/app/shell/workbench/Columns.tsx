@@ -1,7 +1,7 @@
 import { ChevronsLeft, ChevronsRight } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
 import { Group, type Layout, type LayoutChangedMeta, Panel, Separator, usePanelRef } from 'react-resizable-panels'
-import { setPreferences, usePreferences } from '../../state/preferences.ts'
+import { setPreferences, usePreferences } from '../../state/storage/preferences.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
 
 const SEPARATOR_WIDTH = 1

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
+import type { ViewTab } from '../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import type { ViewTab } from '../../../contract/layout.ts'
 import type { LessonStep } from '../../../contract/lesson-step.ts'
 import type { PictureControls } from '../../../view/touch/controls.ts'
 import { useSize } from '../../../view/use-width.ts'

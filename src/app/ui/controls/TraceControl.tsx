@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
+import { formatParamValue } from '../../../contract/display/text.ts'
 import type { TraceParam } from '../../../contract/param.ts'
-import { formatParamValue } from '../../../contract/text.ts'
 import { parseTrace } from '../../../contract/trace.ts'
 
 const WIDTH = 240

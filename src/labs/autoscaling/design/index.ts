@@ -1,4 +1,4 @@
-import type { DesignTask } from '../../../contract/design-slot.ts'
+import type { DesignTask } from '../../../contract/design/design-slot.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe } from '../../../design/driver.ts'
 import type { ScalingWorld } from '../model/world.ts'

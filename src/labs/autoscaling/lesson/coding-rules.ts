@@ -1,6 +1,6 @@
 import { formatCount, formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
-import type { CodeCall, CodeRule, RuleViolation } from '../../../contract/coding-task.ts'
 import type { PlannedAct } from '../../../contract/lesson.ts'
+import type { CodeCall, CodeRule, RuleViolation } from '../../../course/model/coding-task.ts'
 import type { params, ScalingParams } from '../params/index.ts'
 
 const percent = (share: number): string => `${formatNumber(Math.round(share * 1000) / 10)}%`

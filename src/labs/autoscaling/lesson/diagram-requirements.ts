@@ -3,7 +3,7 @@ import {
   requireDesignTask,
   requireScripts,
   type Script,
-} from '../../../contract/course-task.ts'
+} from '../../../course/model/course-task.ts'
 import { designSlot } from '../design/index.ts'
 
 const MINUTE = 60_000

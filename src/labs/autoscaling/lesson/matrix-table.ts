@@ -1,5 +1,5 @@
 import { formatCount, formatDuration, formatNumber, formatPercent, type Millis } from '../../../base/units.ts'
-import type { TableDeclaration, TableRow } from '../../../contract/table-task.ts'
+import type { TableDeclaration, TableRow } from '../../../course/model/table-task.ts'
 import { defaultMatrixConfig, type MatrixRow, matrixChange, matrixRows } from '../../../engines/autoscaling/matrix.ts'
 import { type DecisionRecord, lastDecision } from '../model/decision-log.ts'
 import type { ScalingWorld } from '../model/world.ts'

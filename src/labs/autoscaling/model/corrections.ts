@@ -4,7 +4,7 @@ import {
   dependentLimitCorrection,
   flowchartCorrection,
 } from '../../../contract/correction.ts'
-import { designOf } from '../../../contract/design-slot.ts'
+import { designOf } from '../../../contract/design/design-slot.ts'
 import type { params } from '../params/index.ts'
 
 /** Model changes that can alter the results of older links, oldest first. */

@@ -1,4 +1,4 @@
-import { type Returns, returns } from '../../../contract/code-slot.ts'
+import { type Returns, returns } from '../../../contract/design/code-slot.ts'
 import type { CodeBinding, CodeEvent } from '../../../design/code/binding.ts'
 import { indexOfItem, itemAt } from '../../../engines/backpressure/timed-queue.ts'
 import type { PressureWorld } from '../model/world.ts'

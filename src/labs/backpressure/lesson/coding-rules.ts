@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
-import type { CodeRule } from '../../../contract/coding-task.ts'
 import type { PlannedAct } from '../../../contract/lesson.ts'
+import type { CodeRule } from '../../../course/model/coding-task.ts'
 import { queueConfigOf } from '../model/config.ts'
 import type { PressureParams, params } from '../params/index.ts'
 import { findWrongResult, type Zone } from './coding-judge.ts'

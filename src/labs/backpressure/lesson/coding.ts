@@ -1,5 +1,5 @@
-import type { CodingTask } from '../../../contract/coding-task.ts'
 import { metric } from '../../../contract/declare.ts'
+import type { CodingTask } from '../../../course/model/coding-task.ts'
 import type { params } from '../params/index.ts'
 import solution from '../solution/bounded-queue.ts?raw'
 import { rules } from './coding-rules.ts'

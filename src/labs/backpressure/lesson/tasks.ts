@@ -1,15 +1,15 @@
+import { metric } from '../../../contract/declare.ts'
+import { VERSION_MARKER } from '../../../contract/design/design-slot.ts'
+import type { TaskMiss } from '../../../contract/design/task-miss.ts'
+import type { StepScreen } from '../../../contract/lesson-step.ts'
 import {
   type DiagramRequirement,
   requireDesignTask,
   requireScripts,
   type Script,
   type SettingsRequirement,
-} from '../../../contract/course-task.ts'
-import { metric } from '../../../contract/declare.ts'
-import { VERSION_MARKER } from '../../../contract/design-slot.ts'
-import type { StepScreen } from '../../../contract/lesson-step.ts'
-import type { CourseTask } from '../../../contract/task-kinds.ts'
-import type { TaskMiss } from '../../../contract/task-miss.ts'
+} from '../../../course/model/course-task.ts'
+import type { CourseTask } from '../../../course/model/task-kinds.ts'
 import { stateDiagram } from '../../../design/design-slot.ts'
 import { designSlot } from '../design/index.ts'
 import type { params } from '../params/index.ts'

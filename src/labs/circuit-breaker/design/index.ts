@@ -1,4 +1,4 @@
-import type { DesignTask } from '../../../contract/design-slot.ts'
+import type { DesignTask } from '../../../contract/design/design-slot.ts'
 import type { PlannedAct } from '../../../contract/lesson.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe, getDesignCounter } from '../../../design/driver.ts'

@@ -1,4 +1,4 @@
-import type { CodingTask } from '../../../contract/coding-task.ts'
+import type { CodingTask } from '../../../course/model/coding-task.ts'
 import type { params } from '../params/index.ts'
 import solution from '../solution/circuit-breaker.ts?raw'
 import { rules } from './coding-rules.ts'

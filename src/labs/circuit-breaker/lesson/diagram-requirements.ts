@@ -1,12 +1,12 @@
 import type { Millis } from '../../../base/units.ts'
+import type { PlannedAct } from '../../../contract/lesson.ts'
 import {
   type DiagramRequirement,
   type Expectation,
   requireDesignTask,
   requireScripts,
   type Script,
-} from '../../../contract/course-task.ts'
-import type { PlannedAct } from '../../../contract/lesson.ts'
+} from '../../../course/model/course-task.ts'
 import { designSlot } from '../design/index.ts'
 
 /** While the backend is up, no call fails or times out by chance. */

@@ -1,4 +1,4 @@
-import type { DesignWording } from '../../../contract/design-wording.ts'
+import type { DesignWording } from '../../../contract/design/design-wording.ts'
 
 /** The controller's vocabulary in plain words. */
 export const wording: DesignWording = {

@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import { type CodeValue, type Returns, returns } from '../../../contract/code-slot.ts'
+import { type CodeValue, type Returns, returns } from '../../../contract/design/code-slot.ts'
 import type { CodeBinding, CodeEvent } from '../../../design/code/binding.ts'
 import type { LockWorld } from '../model/world.ts'
 import type { LockParams } from '../params/index.ts'

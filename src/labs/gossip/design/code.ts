@@ -1,4 +1,4 @@
-import { returns } from '../../../contract/code-slot.ts'
+import { returns } from '../../../contract/design/code-slot.ts'
 import type { CodeBinding, CodeEvent } from '../../../design/code/binding.ts'
 import type { GossipWorld } from '../model/world.ts'
 import type { GossipParams } from '../params/index.ts'

@@ -1,6 +1,6 @@
 import { formatDuration, type Millis } from '../../../base/units.ts'
-import type { CodeCall, CodeRule, RuleViolation } from '../../../contract/coding-task.ts'
 import type { PlannedAct } from '../../../contract/lesson.ts'
+import type { CodeCall, CodeRule, RuleViolation } from '../../../course/model/coding-task.ts'
 import type { GossipParams, params } from '../params/index.ts'
 
 /** Within this time of the end of a suspicion timeout, a member may be suspect or dead. */

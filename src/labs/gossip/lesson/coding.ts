@@ -1,4 +1,4 @@
-import type { CodingTask } from '../../../contract/coding-task.ts'
+import type { CodingTask } from '../../../course/model/coding-task.ts'
 import { codeMetrics } from '../charts.ts'
 import type { params } from '../params/index.ts'
 import solution from '../solution/suspicion.ts?raw'

@@ -1,5 +1,5 @@
 import { formatDuration, formatRoundedDuration, type Millis } from '../../../base/units.ts'
-import type { TableDeclaration, TableRow, TableRun } from '../../../contract/table-task.ts'
+import type { TableDeclaration, TableRow, TableRun } from '../../../course/model/table-task.ts'
 import { ALIVE, DEAD, SUSPECT, stateOf } from '../../../engines/gossip/member.ts'
 import type { GossipWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'

@@ -1,4 +1,4 @@
-import { returns } from '../../../contract/code-slot.ts'
+import { returns } from '../../../contract/design/code-slot.ts'
 import type { CodeBinding, CodeEvent } from '../../../design/code/binding.ts'
 import type { HealthWorld } from '../model/world.ts'
 import type { HealthParams } from '../params/index.ts'

@@ -1,6 +1,6 @@
 import { formatCount, type Millis } from '../../../base/units.ts'
-import type { CodeCall, CodeRule, RuleViolation } from '../../../contract/coding-task.ts'
 import type { PlannedAct } from '../../../contract/lesson.ts'
+import type { CodeCall, CodeRule, RuleViolation } from '../../../course/model/coding-task.ts'
 import { hostName } from '../model/topology.ts'
 import type { HealthParams, params } from '../params/index.ts'
 

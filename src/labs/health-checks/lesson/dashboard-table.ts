@@ -1,5 +1,5 @@
 import { capitalize, formatDuration, type Millis } from '../../../base/units.ts'
-import type { CellAnswer, TableDeclaration, TableRow } from '../../../contract/table-task.ts'
+import type { CellAnswer, TableDeclaration, TableRow } from '../../../course/model/table-task.ts'
 import { verdictAt } from '../../../engines/health/check.ts'
 import { type EndpointResponse, endpointPath, evaluateEndpoint } from '../../../engines/health/endpoint.ts'
 import { toEndpointService } from '../model/responses.ts'

@@ -1,11 +1,11 @@
 import type { Millis } from '../../../base/units.ts'
+import type { PlannedAct } from '../../../contract/lesson.ts'
 import {
   type DiagramRequirement,
   type Expectation,
   requireDesignTask,
   type Script,
-} from '../../../contract/course-task.ts'
-import type { PlannedAct } from '../../../contract/lesson.ts'
+} from '../../../course/model/course-task.ts'
 import { designSlot } from '../design/index.ts'
 
 /** Only the checks matter in the scripts, so they have little traffic. */

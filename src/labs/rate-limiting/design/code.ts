@@ -1,4 +1,4 @@
-import { returns } from '../../../contract/code-slot.ts'
+import { returns } from '../../../contract/design/code-slot.ts'
 import type { CodeBinding } from '../../../design/code/binding.ts'
 import type { LimiterWorld } from '../model/world.ts'
 import type { LimiterParams } from '../params/index.ts'

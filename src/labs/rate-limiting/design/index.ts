@@ -1,5 +1,5 @@
 import { lines, metric, referenceLine, series } from '../../../contract/declare.ts'
-import { type DesignTask, designOf } from '../../../contract/design-slot.ts'
+import { type DesignTask, designOf } from '../../../contract/design/design-slot.ts'
 import { isCode, type ParamValues } from '../../../contract/param.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe } from '../../../design/driver.ts'

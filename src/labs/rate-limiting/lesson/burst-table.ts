@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import type { TableDeclaration, TableRow } from '../../../contract/table-task.ts'
+import type { TableDeclaration, TableRow } from '../../../course/model/table-task.ts'
 import { type LaneKey, limiterIndex } from '../model/lanes.ts'
 import type { LimiterWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'

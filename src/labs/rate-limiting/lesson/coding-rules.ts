@@ -1,6 +1,6 @@
 import { formatNumber, type Millis } from '../../../base/units.ts'
-import type { CodeCall, CodeRule, RuleViolation } from '../../../contract/coding-task.ts'
 import type { PlannedAct } from '../../../contract/lesson.ts'
+import type { CodeCall, CodeRule, RuleViolation } from '../../../course/model/coding-task.ts'
 import type { LimiterParams, params } from '../params/index.ts'
 
 /** Within this many tokens of the cost, rounding may decide either way, unless the number of tokens is whole. */

@@ -1,5 +1,5 @@
-import type { Curves } from '../../../contract/fault-response.ts'
-import type { Edit, Remedy } from '../../../contract/remedies.ts'
+import type { Curves } from '../../../contract/system/fault-response.ts'
+import type { Edit, Remedy } from '../../../contract/system/remedies.ts'
 import { type Comparison, hasRecovered, judge, rankOf, remainingHarm, scoreOf } from './judge.ts'
 import { type Measured, measure, type Yardstick } from './measure.ts'
 import { findHorizon, type Observation } from './observe.ts'

@@ -1,5 +1,5 @@
 import { formatNumber } from '../../../base/units.ts'
-import type { Curves } from '../../../contract/fault-response.ts'
+import type { Curves } from '../../../contract/system/fault-response.ts'
 import { type Candidate, distinct } from './candidates.ts'
 import {
   describeHarm,

@@ -1,6 +1,6 @@
 import { formatNumber } from '../../../base/units.ts'
-import { HARMED_FROM } from '../../../contract/harm.ts'
-import type { Edit, Remedy } from '../../../contract/remedies.ts'
+import { HARMED_FROM } from '../../../contract/system/harm.ts'
+import type { Edit, Remedy } from '../../../contract/system/remedies.ts'
 import { log2 } from '../../../sim/exact.ts'
 import { exceedsNoise } from '../weak-points/recovery.ts'
 import { type Measured, MIN_LOSS } from './measure.ts'

@@ -1,7 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
-import type { Curves, FaultResponse } from '../../../contract/fault-response.ts'
-import { HARMED_FROM, type Harm, harmProbes, readHarm } from '../../../contract/harm.ts'
-import type { Inspection } from '../../../contract/remedies.ts'
+import type { Curves, FaultResponse } from '../../../contract/system/fault-response.ts'
+import { HARMED_FROM, type Harm, harmProbes, readHarm } from '../../../contract/system/harm.ts'
+import type { Inspection } from '../../../contract/system/remedies.ts'
 import { exceedsNoise, measureRecovery, recoveryProbes } from '../weak-points/recovery.ts'
 import type { Outcome } from './report.ts'
 

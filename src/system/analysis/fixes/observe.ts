@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import type { Curves } from '../../../contract/fault-response.ts'
+import type { Curves } from '../../../contract/system/fault-response.ts'
 import type { Incident } from './incident.ts'
 import { hasRecovered, isProblem } from './judge.ts'
 import { countOutdated, type Measured, MIN_LOSS, measure, readHarmBetween } from './measure.ts'

@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import type { Remedy } from '../../../contract/remedies.ts'
+import type { Remedy } from '../../../contract/system/remedies.ts'
 
 // The field names of these types appear in the CLI's JSON and in the API.
 

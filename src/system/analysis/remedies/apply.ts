@@ -1,4 +1,4 @@
-import type { Edit, Growth, Remedy } from '../../../contract/remedies.ts'
+import type { Edit, Growth, Remedy } from '../../../contract/system/remedies.ts'
 import { log2 } from '../../../sim/exact.ts'
 import { parseKey } from '../../format/address.ts'
 import { queueNames } from '../../format/operations.ts'

@@ -1,4 +1,4 @@
-import type { Inspection, Observations, Remedy, RemedyRules } from '../../../contract/remedies.ts'
+import type { Inspection, Observations, Remedy, RemedyRules } from '../../../contract/system/remedies.ts'
 import { planFaults } from '../../declarations/acts.ts'
 import { parseSystem } from '../../format/parse.ts'
 import { writeParams } from '../../format/write.ts'

@@ -1,4 +1,4 @@
-import type { Outage } from '../../../contract/remedies.ts'
+import type { Outage } from '../../../contract/system/remedies.ts'
 import type { FaultSpec } from '../../format/types.ts'
 import type { Plan } from '../../model/plan.ts'
 import { plainTitle } from '../../model/titles.ts'

@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
-import type { Curves } from '../../../contract/fault-response.ts'
-import type { Observations } from '../../../contract/remedies.ts'
+import type { Curves } from '../../../contract/system/fault-response.ts'
+import type { Observations } from '../../../contract/system/remedies.ts'
 import { last } from '../../mechanisms/curves.ts'
 import type { Readings, RemedyEvidence } from '../../mechanisms/remedy.ts'
 import type { Plan } from '../../model/plan.ts'

@@ -1,5 +1,5 @@
 import { formatSetting, type Millis } from '../../../base/units.ts'
-import type { Remedy } from '../../../contract/remedies.ts'
+import type { Remedy } from '../../../contract/system/remedies.ts'
 import { type Address, formatKey, parseKey } from '../../format/address.ts'
 import { listDerivedDefaults } from '../../format/derived-defaults.ts'
 import type { NumberField } from '../../format/field.ts'

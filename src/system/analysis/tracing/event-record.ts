@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import type { Resumable } from '../../../contract/tracing.ts'
+import type { Resumable } from '../../../contract/system/tracing.ts'
 import type { SystemEvent } from '../../model/events.ts'
 import { CLIENT_REQUEST } from '../../model/rows.ts'
 import type { SystemWorld } from '../../model/world.ts'

@@ -1,4 +1,4 @@
-import type { Activity, Span } from '../../../contract/tracing.ts'
+import type { Activity, Span } from '../../../contract/system/tracing.ts'
 import type { Position } from '../../../sim/model.ts'
 import { findObstacle } from '../../mechanisms/queue/describe.ts'
 import type { Plan, QueuePlan } from '../../model/plan.ts'

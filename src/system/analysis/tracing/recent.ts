@@ -1,4 +1,4 @@
-import type { RecentRequests, RequestSummary, Resumable } from '../../../contract/tracing.ts'
+import type { RecentRequests, RequestSummary, Resumable } from '../../../contract/system/tracing.ts'
 import { nextToExpire } from '../../mechanisms/queue/broker.ts'
 import { NO_ROW } from '../../model/rows.ts'
 import { CLIENTS, type Topology } from '../../model/topology.ts'

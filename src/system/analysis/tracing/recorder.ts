@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import type { Activity, Span } from '../../../contract/tracing.ts'
+import type { Activity, Span } from '../../../contract/system/tracing.ts'
 import type { Observer, Position } from '../../../sim/model.ts'
 import { describeRejection } from '../../mechanisms/breaker/why.ts'
 import { describeRefusal } from '../../mechanisms/termination/why.ts'

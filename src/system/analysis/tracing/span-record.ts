@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import type { Activity, Span } from '../../../contract/tracing.ts'
+import type { Activity, Span } from '../../../contract/system/tracing.ts'
 import type { Position } from '../../../sim/model.ts'
 import type { EdgePlan, QueuePlan } from '../../model/plan.ts'
 import type { Explanation, Lead } from './overload.ts'

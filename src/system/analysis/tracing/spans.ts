@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import type { Segment, Span } from '../../../contract/tracing.ts'
+import type { Segment, Span } from '../../../contract/system/tracing.ts'
 import type { Tone } from '../../../machine/part.ts'
 import type { Topology } from '../../model/topology.ts'
 import { abandonedAt } from './recorder.ts'

@@ -1,5 +1,5 @@
 import type { ParamValues } from '../../../contract/param.ts'
-import type { Replay, RunHistory } from '../../../contract/tracing.ts'
+import type { Replay, RunHistory } from '../../../contract/system/tracing.ts'
 import type { SystemEvent } from '../../model/events.ts'
 import type { SystemParts } from '../../model/machines/parts.ts'
 import type { SystemWorld } from '../../model/world.ts'

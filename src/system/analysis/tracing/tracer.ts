@@ -8,7 +8,7 @@ import type {
   TraceQuery,
   TraceResult,
   Tracer,
-} from '../../../contract/tracing.ts'
+} from '../../../contract/system/tracing.ts'
 import type { Position } from '../../../sim/model.ts'
 import type { SystemEvent } from '../../model/events.ts'
 import type { System } from '../../model/system.ts'

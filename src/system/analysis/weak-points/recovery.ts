@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
-import type { Curves, FaultResponse } from '../../../contract/fault-response.ts'
-import type { Sweep, SweepRunResult } from '../../../scenario/sweep.ts'
+import type { Curves, FaultResponse } from '../../../contract/system/fault-response.ts'
+import type { Sweep, SweepRunResult } from '../../../scenario/sweep/sweep.ts'
 
 /** The probes that `measureRecovery` reads, apart from the queues. */
 export const recoveryProbes = ['requests', 'succeeded', 'inFlight']

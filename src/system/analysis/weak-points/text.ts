@@ -1,5 +1,5 @@
 import { formatCount, formatDuration, formatNumber, formatPercent, type Millis } from '../../../base/units.ts'
-import { HARMED_FROM } from '../../../contract/harm.ts'
+import { HARMED_FROM } from '../../../contract/system/harm.ts'
 import { isHarmless, type WeakPoint, type WeakPointReport } from './report.ts'
 import { type WeakPointSearch, watchTime } from './search.ts'
 

@@ -1,4 +1,4 @@
-import { isEnvFile } from '../../../contract/spec-import.ts'
+import { isEnvFile } from '../../../contract/system/spec-import.ts'
 import { baseNameOf, depthOf, folderOf, resolvePath } from '../file-names.ts'
 import type { ReadOptions, SourceFile } from '../reader.ts'
 

@@ -1,4 +1,4 @@
-import { isEnvFile } from '../../../contract/spec-import.ts'
+import { isEnvFile } from '../../../contract/system/spec-import.ts'
 import { noticeIf } from '../../../formats/config/config.ts'
 import { type Fields, isFields } from '../../../formats/syntax/fields.ts'
 import { fieldOf, itemsOf } from '../../../formats/syntax/source.ts'

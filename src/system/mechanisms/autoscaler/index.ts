@@ -1,7 +1,7 @@
 import { formatCount, formatNumber, formatPercent } from '../../../base/units.ts'
 import { gauge, lines, referenceLine, series } from '../../../contract/declare.ts'
-import type { SideEffect } from '../../../contract/fault-response.ts'
 import type { Params } from '../../../contract/param.ts'
+import type { SideEffect } from '../../../contract/system/fault-response.ts'
 import { serviceDiagramKey } from '../../model/machines/parts.ts'
 import type { Plan, ServicePlan } from '../../model/plan.ts'
 import type { System } from '../../model/system.ts'

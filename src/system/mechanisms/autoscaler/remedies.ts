@@ -1,5 +1,5 @@
 import { formatCount } from '../../../base/units.ts'
-import type { Remedy } from '../../../contract/remedies.ts'
+import type { Remedy } from '../../../contract/system/remedies.ts'
 import type { ServicePlan } from '../../model/plan.ts'
 import { plainTitle } from '../../model/titles.ts'
 import { hasWorkerLimit, isBlocked, type Remedies } from '../remedy.ts'

@@ -1,6 +1,6 @@
 import { formatPercent, type Millis } from '../../../base/units.ts'
 import { act, bars, counter, series } from '../../../contract/declare.ts'
-import type { Curves, SideEffect } from '../../../contract/fault-response.ts'
+import type { Curves, SideEffect } from '../../../contract/system/fault-response.ts'
 import { populationOf } from '../../../engines/cache/cache.ts'
 import { edgeDiagramKey } from '../../model/machines/parts.ts'
 import type { EdgePlan, Plan } from '../../model/plan.ts'

@@ -1,6 +1,6 @@
 import { formatCount, formatNumber, formatPercent } from '../../../base/units.ts'
 import { gauge, lines, series } from '../../../contract/declare.ts'
-import type { SideEffect } from '../../../contract/fault-response.ts'
+import type { SideEffect } from '../../../contract/system/fault-response.ts'
 import type { EdgePlan, Plan } from '../../model/plan.ts'
 import { increases, MIN_SAMPLE } from '../curves.ts'
 import type { EdgeMechanism } from '../mechanism.ts'

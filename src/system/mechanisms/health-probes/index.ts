@@ -1,6 +1,6 @@
 import { formatCount, type Millis } from '../../../base/units.ts'
 import { bars, counter, series } from '../../../contract/declare.ts'
-import type { Curves, SideEffect } from '../../../contract/fault-response.ts'
+import type { Curves, SideEffect } from '../../../contract/system/fault-response.ts'
 import type { ProbeSpec } from '../../format/types.ts'
 import { listPods } from '../../model/controllers/workload.ts'
 import type { Plan, ServicePlan } from '../../model/plan.ts'

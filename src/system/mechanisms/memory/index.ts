@@ -1,7 +1,7 @@
 import { formatCount, formatNumber } from '../../../base/units.ts'
 import { counter, gauge, lines, referenceLine, series } from '../../../contract/declare.ts'
-import type { SideEffect } from '../../../contract/fault-response.ts'
 import type { Params } from '../../../contract/param.ts'
+import type { SideEffect } from '../../../contract/system/fault-response.ts'
 import { isServing } from '../../model/controllers/pool.ts'
 import type { Plan, ServicePlan } from '../../model/plan.ts'
 import { plainTitle } from '../../model/titles.ts'

@@ -1,6 +1,6 @@
 import { formatCount } from '../../../base/units.ts'
 import { counter, gauge, lines, series } from '../../../contract/declare.ts'
-import type { SideEffect } from '../../../contract/fault-response.ts'
+import type { SideEffect } from '../../../contract/system/fault-response.ts'
 import { isServing } from '../../model/controllers/pool.ts'
 import { edgeDiagramKey } from '../../model/machines/parts.ts'
 import type { EdgePlan, Plan } from '../../model/plan.ts'

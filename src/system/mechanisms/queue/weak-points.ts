@@ -1,5 +1,5 @@
 import { formatCount } from '../../../base/units.ts'
-import type { Curves, FaultResponse, SideEffect } from '../../../contract/fault-response.ts'
+import type { Curves, FaultResponse, SideEffect } from '../../../contract/system/fault-response.ts'
 import { operationLatency } from '../../model/expected.ts'
 import type { Plan, QueuePlan } from '../../model/plan.ts'
 import { plainTitle } from '../../model/titles.ts'

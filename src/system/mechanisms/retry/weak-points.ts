@@ -1,5 +1,5 @@
 import { formatNumber } from '../../../base/units.ts'
-import type { Curves, SideEffect } from '../../../contract/fault-response.ts'
+import type { Curves, SideEffect } from '../../../contract/system/fault-response.ts'
 import type { EdgePlan, Plan } from '../../model/plan.ts'
 import { increases, last, MIN_SAMPLE } from '../curves.ts'
 import { linkName } from '../names.ts'

@@ -1,4 +1,4 @@
-import type { Remedy } from '../../../contract/remedies.ts'
+import type { Remedy } from '../../../contract/system/remedies.ts'
 import type { EdgePlan } from '../../model/plan.ts'
 import { operationName, serviceName } from '../names.ts'
 import type { Remedies, RemedyEvidence } from '../remedy.ts'

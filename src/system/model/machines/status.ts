@@ -1,4 +1,4 @@
-import { HARMED_FROM } from '../../../contract/harm.ts'
+import { HARMED_FROM } from '../../../contract/system/harm.ts'
 import { defineMachine } from '../../../machine/machine.ts'
 
 /** Shares of lost work over one second at which the system counts as degraded and as failing. */

@@ -10,7 +10,7 @@ import {
   recordSolvedChallenge,
   updateProgress,
   useProgress,
-} from '../../../../src/app/state/progress.ts'
+} from '../../../../src/app/state/storage/progress.ts'
 
 const moment = { link: '/gossip?at=500', title: 'Gossip', caption: 'All know.', speed: 1 }
 const left = { lab: 'gossip', link: '/gossip?at=900', at: 900 }

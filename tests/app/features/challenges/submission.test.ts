@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { readWorkbenchAnswer } from '../../../../src/app/features/challenges/submission.ts'
-import { toChallengeTask } from '../../../../src/contract/challenge-task.ts'
 import type { AnyLab } from '../../../../src/contract/lab.ts'
+import { challengeScenario } from '../../../../src/course/answers/challenge-answer.ts'
+import { toChallengeTask } from '../../../../src/course/model/challenge-task.ts'
 import { circuitBreaker } from '../../../../src/labs/circuit-breaker/lab.ts'
-import { challengeScenario } from '../../../../src/scenario/challenge-answer.ts'
 import { Session } from '../../../../src/worker/session.ts'
 
 const lab: AnyLab = circuitBreaker

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest'
 import { findClosestSolution, listMismatches } from '../../../../src/app/features/code/matching.ts'
 import { solutionLink } from '../../../../src/app/features/course/solutions.ts'
 import { type ExerciseTask, referenceRunLink, tasks } from '../../../../src/app/features/course/tasks.ts'
-import { findViewTab, isTabInactive } from '../../../../src/contract/layout.ts'
+import { findViewTab, isTabInactive } from '../../../../src/contract/display/layout.ts'
 import type { Params } from '../../../../src/contract/param.ts'
 import type { Solution } from '../../../../src/contract/solution.ts'
 import { startRun } from '../../../../src/experiment/condition.ts'
 import { labIds, loadLabs } from '../../../../src/labs/catalog.ts'
-import { parseDisplayOptions } from '../../../../src/scenario/bookmark.ts'
-import { readLink } from '../../../../src/scenario/codec.ts'
 import { findMatchingPreset } from '../../../../src/scenario/scenario.ts'
+import { parseDisplayOptions } from '../../../../src/scenario/sharing/bookmark.ts'
+import { readLink } from '../../../../src/scenario/sharing/codec.ts'
 
 /** A task's transitions must occur within this much wall-clock playback. */
 const MAX_PLAYBACK = 25_000

@@ -23,7 +23,7 @@ import {
   readClause,
   splitQuantity,
   writeClause,
-} from '../../../../src/contract/design-wording.ts'
+} from '../../../../src/contract/design/design-wording.ts'
 import type { AnyLab } from '../../../../src/contract/lab.ts'
 
 /** The words of a menu entry, then the number to type and the comparison to choose, if they are to change. */

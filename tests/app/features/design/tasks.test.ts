@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { designOf } from '../../../../src/contract/design-slot.ts'
-import { checkTask } from '../../../../src/experiment/task-check.ts'
+import { designOf } from '../../../../src/contract/design/design-slot.ts'
+import { checkTask } from '../../../../src/course/check/task-check.ts'
 import { loadLab } from '../../../../src/labs/catalog.ts'
 import { loadTasks } from '../../../../src/labs/task-catalog.ts'
 import { Learner } from './learner.ts'

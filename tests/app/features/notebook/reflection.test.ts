@@ -7,8 +7,8 @@ import {
 } from '../../../../src/app/features/notebook/reflection/questions.ts'
 import { type AnyRun, readAllProbes } from '../../../../src/experiment/condition.ts'
 import { loadLab } from '../../../../src/labs/catalog.ts'
-import { labIdInLink, readLink } from '../../../../src/scenario/codec.ts'
 import { simulationSetup, toInterventions } from '../../../../src/scenario/run.ts'
+import { labIdInLink, readLink } from '../../../../src/scenario/sharing/codec.ts'
 import { Simulation } from '../../../../src/sim/simulation.ts'
 
 /** Times in seconds at which probes are read, besides the end of a run. */

@@ -5,11 +5,11 @@ import {
   listActFields,
   withImpliedSettings,
 } from '../../../../src/app/features/plan/act-fields.ts'
-import { describeAct } from '../../../../src/contract/text.ts'
+import { describeAct } from '../../../../src/contract/display/text.ts'
 import { loadLabs } from '../../../../src/labs/catalog.ts'
-import { encodeShortLink, readLink } from '../../../../src/scenario/codec.ts'
 import { paramsAt, simulationSetup, toInterventions } from '../../../../src/scenario/run.ts'
 import { presetScenario } from '../../../../src/scenario/scenario.ts'
+import { encodeShortLink, readLink } from '../../../../src/scenario/sharing/codec.ts'
 import { Simulation } from '../../../../src/sim/simulation.ts'
 
 const labs = await loadLabs()

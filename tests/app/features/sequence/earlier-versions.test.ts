@@ -15,21 +15,21 @@ import {
   saveAnswer,
   saveSolution,
 } from '../../../../src/app/features/sequence/saved-work.ts'
-import { saveEdited } from '../../../../src/app/state/earlier-versions.ts'
+import { useSession } from '../../../../src/app/state/session/session.ts'
+import { saveEdited } from '../../../../src/app/state/storage/earlier-versions.ts'
 import {
   persistProgress,
   progressSchema,
   recordShownReferences,
   selectLabProgress,
   useProgress,
-} from '../../../../src/app/state/progress.ts'
-import { useSession } from '../../../../src/app/state/session.ts'
+} from '../../../../src/app/state/storage/progress.ts'
 import { salvage } from '../../../../src/base/salvage.ts'
+import { readOwnAnswer } from '../../../../src/course/answers/saved-answer.ts'
+import { encodeAnswerLink } from '../../../../src/course/answers/task-link.ts'
 import { circuitBreaker } from '../../../../src/labs/circuit-breaker/lab.ts'
 import { distributedLock as lab } from '../../../../src/labs/distributed-lock/lab.ts'
 import { loadAllTasks } from '../../../../src/labs/task-catalog.ts'
-import { readOwnAnswer } from '../../../../src/scenario/saved-answer.ts'
-import { encodeAnswerLink } from '../../../../src/scenario/task-link.ts'
 
 const tasks = await loadAllTasks(lab.id)
 const code = tasks.find(({ kind }) => kind === 'code')!

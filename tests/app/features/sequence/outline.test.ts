@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { tasks as titles } from '../../../../src/app/features/course/tasks.ts'
 import type { OutlineEntry } from '../../../../src/app/features/sequence/sequence.ts'
-import { withDesignChallenges } from '../../../../src/contract/design-challenge.ts'
-import { designOf } from '../../../../src/contract/design-slot.ts'
+import { designOf } from '../../../../src/contract/design/design-slot.ts'
 import type { AnyLab } from '../../../../src/contract/lab.ts'
-import { checkTask } from '../../../../src/experiment/task-check.ts'
+import { checkTask } from '../../../../src/course/check/task-check.ts'
+import { withDesignChallenges } from '../../../../src/course/model/design-challenge.ts'
 import { loadAllLabs } from '../../../../src/labs/catalog.ts'
 import { loadAllTasks } from '../../../../src/labs/task-catalog.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findViewTab, listViewTabs } from '../../../../src/contract/layout.ts'
+import { findViewTab, listViewTabs } from '../../../../src/contract/display/layout.ts'
 import { loadLabs } from '../../../../src/labs/catalog.ts'
 
 const labs = await loadLabs()

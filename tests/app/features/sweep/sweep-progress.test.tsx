@@ -2,10 +2,10 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
 import { SweepProgress } from '../../../../src/app/features/sweep/SweepProgress.tsx'
-import { createSweepStore } from '../../../../src/app/state/sweep.ts'
+import { createSweepStore } from '../../../../src/app/state/jobs/sweep.ts'
 import { measureRun } from '../../../../src/experiment/sweep.ts'
 import { presetScenario } from '../../../../src/scenario/scenario.ts'
-import { listRunIndexes, type Sweep } from '../../../../src/scenario/sweep.ts'
+import { listRunIndexes, type Sweep } from '../../../../src/scenario/sweep/sweep.ts'
 import { crowdingLab as lab } from '../../../worker/door.ts'
 
 test('a finished sweep reports how many runs exceeded a resource limit, and names the setting', () => {

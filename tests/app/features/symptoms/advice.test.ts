@@ -8,7 +8,7 @@ import {
 } from '../../../../src/app/features/symptoms/diagnosis.ts'
 import { listFixes } from '../../../../src/app/features/symptoms/fixes.ts'
 import type { SymptomInputs } from '../../../../src/app/features/symptoms/symptom.ts'
-import type { SymptomKey } from '../../../../src/app/state/symptom-routes.ts'
+import type { SymptomKey } from '../../../../src/app/state/routing/symptom-routes.ts'
 import type { ParamValues } from '../../../../src/contract/param.ts'
 import { createCase, diagnose, runAllSeeds, runOneSeed } from './cases.ts'
 

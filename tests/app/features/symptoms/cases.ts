@@ -3,11 +3,11 @@ import { measureFix, measureVariant, type SweepRunner } from '../../../../src/ap
 import { parseInputs, readFieldTexts } from '../../../../src/app/features/symptoms/inputs.ts'
 import type { SymptomCase } from '../../../../src/app/features/symptoms/scenarios.ts'
 import type { SymptomInputs } from '../../../../src/app/features/symptoms/symptom.ts'
-import type { SymptomKey } from '../../../../src/app/state/symptom-routes.ts'
+import type { SymptomKey } from '../../../../src/app/state/routing/symptom-routes.ts'
 import type { AnyLab } from '../../../../src/contract/lab.ts'
 import { measureRun } from '../../../../src/experiment/sweep.ts'
 import { loadLabs } from '../../../../src/labs/catalog.ts'
-import { listRunIndexes } from '../../../../src/scenario/sweep.ts'
+import { listRunIndexes } from '../../../../src/scenario/sweep/sweep.ts'
 
 export const labs = await loadLabs()
 const findLab = (name: string | undefined) => labs.find(({ id }) => id === name) as AnyLab

@@ -9,8 +9,8 @@ import {
 } from '../../../../src/app/features/symptoms/inputs.ts'
 import { buildScenario } from '../../../../src/app/features/symptoms/scenarios.ts'
 import type { SymptomField } from '../../../../src/app/features/symptoms/symptom.ts'
-import type { SymptomKey } from '../../../../src/app/state/symptom-routes.ts'
-import { readLink } from '../../../../src/scenario/codec.ts'
+import type { SymptomKey } from '../../../../src/app/state/routing/symptom-routes.ts'
+import { readLink } from '../../../../src/scenario/sharing/codec.ts'
 import { createCase } from './cases.ts'
 
 const parseQuery = (key: SymptomKey, query: string) => parseInputs(symptoms[key], readFieldTexts(symptoms[key], query))

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { measureVariant } from '../../../../src/app/features/symptoms/diagnosis.ts'
 import type { SymptomInputs } from '../../../../src/app/features/symptoms/symptom.ts'
 import { describeThreshold, findThreshold } from '../../../../src/app/features/symptoms/threshold.ts'
-import type { SymptomKey } from '../../../../src/app/state/symptom-routes.ts'
+import type { SymptomKey } from '../../../../src/app/state/routing/symptom-routes.ts'
 import { createCase, diagnose, runOneSeed } from './cases.ts'
 
 test.each<[SymptomKey, SymptomInputs]>([

@@ -15,10 +15,15 @@ import {
   useSavedSystems,
 } from '../../../../src/app/features/system/store.ts'
 import { discardDraft, editDraft } from '../../../../src/app/features/system/yaml/draft.ts'
-import { choosePreset } from '../../../../src/app/state/choose-preset.ts'
-import { getSavedRun, parseSavedRun, saveCurrentRun, setActiveHistoryEntry } from '../../../../src/app/state/history.ts'
-import { usePage } from '../../../../src/app/state/navigation.ts'
-import { seek } from '../../../../src/app/state/playback.ts'
+import {
+  getSavedRun,
+  parseSavedRun,
+  saveCurrentRun,
+  setActiveHistoryEntry,
+} from '../../../../src/app/state/page/history.ts'
+import { choosePreset } from '../../../../src/app/state/routing/choose-preset.ts'
+import { usePage } from '../../../../src/app/state/routing/navigation.ts'
+import { seek } from '../../../../src/app/state/run/playback.ts'
 import {
   openScenario,
   redo,
@@ -27,9 +32,9 @@ import {
   setParam,
   triggerAction,
   undo,
-} from '../../../../src/app/state/run.ts'
-import { useSession } from '../../../../src/app/state/session.ts'
-import { connectSimulation } from '../../../../src/app/state/simulation-connection.ts'
+} from '../../../../src/app/state/run/run.ts'
+import { connectSimulation } from '../../../../src/app/state/run/simulation-connection.ts'
+import { useSession } from '../../../../src/app/state/session/session.ts'
 import { presetScenario, withSettings } from '../../../../src/scenario/scenario.ts'
 import { Session } from '../../../../src/worker/session.ts'
 import { system as builder } from '../../../system/shop.ts'

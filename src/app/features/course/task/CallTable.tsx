@@ -1,5 +1,5 @@
 import { formatTimestamp } from '../../../../base/units.ts'
-import type { ShownCall } from '../../../../contract/course-task.ts'
+import type { ShownCall } from '../../../../course/model/course-task.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 
 const reveal = (row: HTMLElement | null): void => {

@@ -1,20 +1,25 @@
 import { summarizeProblems } from '../../../../base/salvage.ts'
-import { challengeTaskKey } from '../../../../contract/challenge-key.ts'
-import { findChallengeTask } from '../../../../contract/challenge-task.ts'
-import type { TaskAnswer } from '../../../../contract/course-task.ts'
-import { withDesignChallenges } from '../../../../contract/design-challenge.ts'
-import { DESIGN } from '../../../../contract/design-slot.ts'
+import { DESIGN } from '../../../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import type { CourseTask } from '../../../../contract/task-kinds.ts'
+import { isSameAnswer } from '../../../../course/answers/same-answer.ts'
+import { readOwnAnswer } from '../../../../course/answers/saved-answer.ts'
+import { decodeAnswer, isAfterReference } from '../../../../course/answers/task-link.ts'
+import { challengeTaskKey } from '../../../../course/model/challenge-key.ts'
+import { findChallengeTask } from '../../../../course/model/challenge-task.ts'
+import type { TaskAnswer } from '../../../../course/model/course-task.ts'
+import { withDesignChallenges } from '../../../../course/model/design-challenge.ts'
+import type { CourseTask } from '../../../../course/model/task-kinds.ts'
 import { loadAllTasks } from '../../../../labs/task-catalog.ts'
-import { isSameAnswer } from '../../../../scenario/same-answer.ts'
-import { readOwnAnswer } from '../../../../scenario/saved-answer.ts'
-import { decodeAnswer, isAfterReference } from '../../../../scenario/task-link.ts'
-import { stopComparing } from '../../../state/compare.ts'
-import { clearExplanation } from '../../../state/inspection.ts'
-import { leaveLesson } from '../../../state/lesson.ts'
-import { recordShownReferences, selectLabProgress, updateProgress, useProgress } from '../../../state/progress.ts'
-import { showNotice, useSession } from '../../../state/session.ts'
+import { stopComparing } from '../../../state/run/compare.ts'
+import { clearExplanation } from '../../../state/run/inspection.ts'
+import { leaveLesson } from '../../../state/session/lesson.ts'
+import { showNotice, useSession } from '../../../state/session/session.ts'
+import {
+  recordShownReferences,
+  selectLabProgress,
+  updateProgress,
+  useProgress,
+} from '../../../state/storage/progress.ts'
 import { loadModule } from '../../../ui/module-loading.ts'
 
 /** What a task's address names. */

@@ -1,6 +1,6 @@
 import './drawing.css'
 import { type RefObject, useEffect, useId, useMemo, useRef, useState } from 'react'
-import { DESIGN } from '../../../../contract/design-slot.ts'
+import { DESIGN } from '../../../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { DiagramEditor } from '../../../diagram/diagram-props.ts'
 import type { DiagramHeights } from '../../../diagram/fit.ts'

@@ -1,5 +1,5 @@
 import { ArrowRight, X } from 'lucide-react'
-import { startPhrase } from '../../../../contract/design-wording.ts'
+import { startPhrase } from '../../../../contract/design/design-wording.ts'
 import { IconButton } from '../../../ui/IconButton.tsx'
 import {
   type BoxDraft,

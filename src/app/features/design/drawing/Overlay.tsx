@@ -1,4 +1,4 @@
-import type { DesignParts } from '../../../../contract/design-parts.ts'
+import type { DesignParts } from '../../../../contract/design/design-parts.ts'
 import { type Box, boxAt, findHandles, type Point, type Scene, sketchArrow } from './geometry.ts'
 import { endGesture, findDropTarget, type Gesture, type Grip } from './gesture.ts'
 import type { Subject } from './placement.ts'

@@ -7,7 +7,7 @@ import {
   readClause,
   splitQuantity,
   writeClause,
-} from '../../../../contract/design-wording.ts'
+} from '../../../../contract/design/design-wording.ts'
 import {
   AS_SOON_AS,
   type Choice,

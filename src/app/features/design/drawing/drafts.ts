@@ -1,6 +1,6 @@
-import type { DesignArrow, FlowchartNode, StateNode } from '../../../../contract/design-parts.ts'
-import type { Diagnostic } from '../../../../contract/design-slot.ts'
-import { splitGuard } from '../../../../contract/design-wording.ts'
+import type { DesignArrow, FlowchartNode, StateNode } from '../../../../contract/design/design-parts.ts'
+import type { Diagnostic } from '../../../../contract/design/design-slot.ts'
+import { splitGuard } from '../../../../contract/design/design-wording.ts'
 import { labelLines } from '../../../../machine/mermaid-text.ts'
 import { BLANK_SENTENCE, type EditedDesign, isDecision, readActions, readSentence, type Sentence } from './sentence.ts'
 

@@ -1,5 +1,5 @@
-import type { FlowchartParts, StateParts } from '../../../../contract/design-parts.ts'
-import { applyQuickFix, declaredVersionOf } from '../../../../contract/design-slot.ts'
+import type { FlowchartParts, StateParts } from '../../../../contract/design/design-parts.ts'
+import { applyQuickFix, declaredVersionOf } from '../../../../contract/design/design-slot.ts'
 import {
   type BoxDraft,
   type Draft,

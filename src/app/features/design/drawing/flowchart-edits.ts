@@ -1,4 +1,4 @@
-import type { DesignArrow, FlowchartNode, FlowchartParts } from '../../../../contract/design-parts.ts'
+import type { DesignArrow, FlowchartNode, FlowchartParts } from '../../../../contract/design/design-parts.ts'
 import { changeLines } from './source-lines.ts'
 
 /** Nodes and edges without a line are new. */

@@ -1,9 +1,9 @@
-import { DESIGN, designOf } from '../../../../contract/design-slot.ts'
+import { DESIGN, designOf } from '../../../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { defaults } from '../../../../contract/param.ts'
 import type { DiagramFrame } from '../../../diagram/diagram-frame.ts'
 import type { DiagramProps } from '../../../diagram/diagram-props.ts'
-import { useSession } from '../../../state/session.ts'
+import { useSession } from '../../../state/session/session.ts'
 
 /** Returns a frame in which nothing has happened, and each state shows its decision. */
 function createStillFrame(lab: AnyLab, text: string): DiagramFrame {

@@ -1,5 +1,5 @@
-import type { DesignParts, RuleText } from '../../../../contract/design-parts.ts'
-import type { DesignSlot } from '../../../../contract/design-slot.ts'
+import type { DesignParts, RuleText } from '../../../../contract/design/design-parts.ts'
+import type { DesignSlot } from '../../../../contract/design/design-slot.ts'
 import {
   findVariablePhrases,
   groupActions,
@@ -9,7 +9,7 @@ import {
   splitGuard,
   splitQuantity,
   startPhrase,
-} from '../../../../contract/design-wording.ts'
+} from '../../../../contract/design/design-wording.ts'
 
 /** A design that can run, with its slot and its elements. */
 export interface EditedDesign<Parts = DesignParts> {

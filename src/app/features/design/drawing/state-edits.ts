@@ -1,4 +1,4 @@
-import type { DesignArrow, StateNode, StateParts } from '../../../../contract/design-parts.ts'
+import type { DesignArrow, StateNode, StateParts } from '../../../../contract/design/design-parts.ts'
 import { changeLines } from './source-lines.ts'
 
 /** Turns what the user typed into a state name: "half open" becomes "halfOpen". */

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import type { DesignSlot } from '../../../../contract/design-slot.ts'
+import type { DesignSlot } from '../../../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { type Draft, type Element, elementOf } from './drafts.ts'
 import type { Outcome } from './edits.ts'

@@ -1,6 +1,6 @@
 import { type RefObject, useLayoutEffect, useState } from 'react'
-import type { DesignParts } from '../../../../contract/design-parts.ts'
-import { DESIGN } from '../../../../contract/design-slot.ts'
+import type { DesignParts } from '../../../../contract/design/design-parts.ts'
+import { DESIGN } from '../../../../contract/design/design-slot.ts'
 import type { DiagramTarget } from '../../../diagram/interaction.ts'
 import type { Element } from './drafts.ts'
 import type { Box, Scene, SceneArrow } from './geometry.ts'

@@ -1,5 +1,5 @@
 import { searchBreadthFirst } from '../../../../base/graph.ts'
-import { findVariablePhrases, readClause, sayClause, startPhrase } from '../../../../contract/design-wording.ts'
+import { findVariablePhrases, readClause, sayClause, startPhrase } from '../../../../contract/design/design-wording.ts'
 import { draftArrow, type TransitionDraft, titleOf } from './drafts.ts'
 import { type EditedDesign, findTimerVariable, type Sentence } from './sentence.ts'
 

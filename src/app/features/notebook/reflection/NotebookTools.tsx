@@ -1,7 +1,7 @@
 import { Copy, Download, Printer, Upload } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { summarizeProblems } from '../../../../base/salvage.ts'
-import { showNotice } from '../../../state/session.ts'
+import { showNotice } from '../../../state/session/session.ts'
 import { copyText } from '../../../ui/clipboard.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { readFileText } from '../../../ui/file-text.ts'

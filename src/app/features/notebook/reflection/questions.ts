@@ -1,5 +1,5 @@
 import type { Millis } from '../../../../base/units.ts'
-import type { Bookmark } from '../../../../scenario/bookmark.ts'
+import type { Bookmark } from '../../../../scenario/sharing/bookmark.ts'
 
 /** An example run for a reflection question. Its caption says what to watch for. */
 export interface ExampleRun extends Bookmark {

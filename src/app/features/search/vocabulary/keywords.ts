@@ -1,4 +1,4 @@
-import type { SymptomKey } from '../../../state/symptom-routes.ts'
+import type { SymptomKey } from '../../../state/routing/symptom-routes.ts'
 
 /** Comma-separated search phrases for each symptom. */
 export const symptomKeywords: Readonly<Record<SymptomKey, string>> = {

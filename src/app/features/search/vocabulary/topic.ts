@@ -1,4 +1,4 @@
-import type { SymptomKey } from '../../../state/symptom-routes.ts'
+import type { SymptomKey } from '../../../state/routing/symptom-routes.ts'
 
 /** A symptom page or a lab id. */
 type Topic = `why/${SymptomKey}` | (string & {})

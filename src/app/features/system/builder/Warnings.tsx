@@ -3,9 +3,9 @@ import { formatCount } from '../../../../base/units.ts'
 import { parseSystem } from '../../../../system/format/parse.ts'
 import { listWarnings, type SpecWarning } from '../../../../system/format/warnings/index.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
-import { selectScope, useSelectedScope } from '../../../state/scope.ts'
-import { useSession } from '../../../state/session.ts'
-import { YAML_VIEW } from '../../../state/system.ts'
+import { selectScope, useSelectedScope } from '../../../state/page/scope.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { YAML_VIEW } from '../../../state/session/system.ts'
 import type { Part } from './parts.ts'
 
 /** More warnings than this are folded. */

@@ -2,7 +2,7 @@ import { useContext, useEffect, useState } from 'react'
 import type { Millis } from '../../../../base/units.ts'
 import { specOf } from '../../../../contract/derive.ts'
 import type { GraphData } from '../../../../system/view-data.ts'
-import { DisplayedRunContext } from '../../../state/displayed-run.ts'
+import { DisplayedRunContext } from '../../../state/session/displayed-run.ts'
 
 /** Minimum time between updates during playback, so that the figures can be read. */
 const UPDATE_INTERVAL: Millis = 200

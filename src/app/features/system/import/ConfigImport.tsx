@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 import { parseSystem } from '../../../../system/format/parse.ts'
-import { useSelectedScope } from '../../../state/scope.ts'
+import { useSelectedScope } from '../../../state/page/scope.ts'
 import { listCalls, listServices } from '../builder/parts.ts'
 import { editSystem } from '../run-system.ts'
 import { ImportButtons } from './ImportButtons.tsx'

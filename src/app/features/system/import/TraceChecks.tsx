@@ -1,4 +1,4 @@
-import { describeCheck, summarizeChecks, type TraceCheck } from '../../../../contract/spec-import.ts'
+import { describeCheck, summarizeChecks, type TraceCheck } from '../../../../contract/system/spec-import.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 
 /** Says whether each entry operation behaves like its traces. Those that do not come first. */

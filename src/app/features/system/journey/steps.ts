@@ -1,4 +1,4 @@
-import type { JourneyStep } from '../../../state/journey.ts'
+import type { JourneyStep } from '../../../state/page/journey.ts'
 
 interface StepText {
   readonly label: string

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { describeGuesses } from '../../../../scenario/warnings.ts'
-import { useDisplayedRun } from '../../../state/displayed-run.ts'
+import { useDisplayedRun } from '../../../state/session/displayed-run.ts'
 
 /** Says whether the displayed run rests on guessed values. The notice also names mismatches with the traces. */
 export function useDoubts(lab: AnyLab): { readonly hasGuesses: boolean; readonly notice: string | undefined } {

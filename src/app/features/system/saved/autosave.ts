@@ -5,10 +5,10 @@ import { specOfLab } from '../../../../contract/derive.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { ParamValues } from '../../../../contract/param.ts'
 import { parseSystem } from '../../../../system/format/parse.ts'
-import { isEmbedded } from '../../../state/embedded.ts'
-import { getHistoryEntryId } from '../../../state/history.ts'
-import { type Session, showNotice, type UndoStep, useSession } from '../../../state/session.ts'
-import { currentScenario } from '../../../state/simulation-connection.ts'
+import { getHistoryEntryId } from '../../../state/page/history.ts'
+import { currentScenario } from '../../../state/run/simulation-connection.ts'
+import { isEmbedded } from '../../../state/session/embedded.ts'
+import { type Session, showNotice, type UndoStep, useSession } from '../../../state/session/session.ts'
 import {
   addSystem,
   createSystemId,

@@ -1,9 +1,9 @@
 import { specOf } from '../../../../contract/derive.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { presetScenario } from '../../../../scenario/scenario.ts'
-import { selectView } from '../../../state/preferences.ts'
-import { showNotice } from '../../../state/session.ts'
-import { SYSTEM, YAML_VIEW } from '../../../state/system.ts'
+import { showNotice } from '../../../state/session/session.ts'
+import { SYSTEM, YAML_VIEW } from '../../../state/session/system.ts'
+import { selectView } from '../../../state/storage/preferences.ts'
 import { showSystem } from '../files.ts'
 import { addSystem, hasSameContent, loadSystems, type SavedSystem } from '../store.ts'
 

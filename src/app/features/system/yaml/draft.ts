@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { Millis } from '../../../../base/units.ts'
 import type { AnyLab, SpecDiagnostic } from '../../../../contract/lab.ts'
-import { useSession } from '../../../state/session.ts'
+import { useSession } from '../../../state/session/session.ts'
 import { runSystem } from '../run-system.ts'
 import { saveDraft } from '../saved/autosave.ts'
 import { useOpenSystem } from '../store.ts'

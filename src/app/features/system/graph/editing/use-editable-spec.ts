@@ -3,9 +3,9 @@ import { specOfLab } from '../../../../../contract/derive.ts'
 import { parseSystem } from '../../../../../system/format/parse.ts'
 import type { SystemSpec } from '../../../../../system/format/types.ts'
 import { ReadOnlyContext } from '../../../../diagram/LiveDiagram.tsx'
-import { DisplayedRunContext } from '../../../../state/displayed-run.ts'
-import { isEmbedded } from '../../../../state/embedded.ts'
-import { useSession } from '../../../../state/session.ts'
+import { DisplayedRunContext } from '../../../../state/session/displayed-run.ts'
+import { isEmbedded } from '../../../../state/session/embedded.ts'
+import { useSession } from '../../../../state/session/session.ts'
 import { GraphOptionsContext } from '../graph-options.ts'
 
 /** Returns the running system, unless it is shown where it cannot be edited: in an embed, a slide or a second run. */

@@ -1,0 +1,23 @@
+import { create } from 'zustand'
+import { withBaseline } from '../../../course/model/recipe.ts'
+import { SecondaryRun } from '../run/secondary-run.ts'
+import { useLesson } from '../session/lesson.ts'
+import { type Session, showNotice, useSession } from '../session/session.ts'
+
+/** The lesson step's baseline, at the time of the current run. Empty unless the step's screen shows it. */
+export const useBaselineRun = create<Session>()(() => ({ ...useSession.getInitialState() }))
+
+/** Runs the active step's baseline alongside the current run. Returns a function that stops it. */
+export function startBaselineRun(): () => void {
+  const run = new SecondaryRun(useBaselineRun, {
+    name: 'The run for comparison',
+    vary(scenario) {
+      const baseline = useLesson.getState().active?.step.baseline
+      return baseline ? withBaseline(scenario, baseline) : scenario
+    },
+    ended(failure) {
+      if (failure !== undefined) showNotice('The run for comparison failed, so it is not shown.', [failure])
+    },
+  })
+  return () => run.close()
+}

@@ -1,0 +1,262 @@
+import { labOf } from '../../../contract/derive.ts'
+import type { AnyLab } from '../../../contract/lab.ts'
+import type { Lesson, StepMove } from '../../../contract/lesson-step.ts'
+import { buildScenario } from '../../../course/model/recipe.ts'
+import { findMove, isSameScenario, recipeAfterMove } from '../../../course/model/step-move.ts'
+import { hasMoved } from '../../../course/model/step-text.ts'
+import { labFolder } from '../../../labs/catalog.ts'
+import type { SharedScenario } from '../../../scenario/scenario.ts'
+import { LAST_EVENT } from '../../../scenario/valid-values.ts'
+import type { Frame } from '../../../worker/protocol.ts'
+import { loadModule } from '../../ui/module-loading.ts'
+import { showCourseItem } from '../page/panels.ts'
+import { applyExperimentConfig } from '../run/compare.ts'
+import { clearExplanation } from '../run/inspection.ts'
+import { pause, play, seekPosition, setSpeed } from '../run/playback.ts'
+import { openSession, pushUndoStep } from '../run/run.ts'
+import { getPendingOpenCommand } from '../run/simulation-connection.ts'
+import { type ActiveStep, isAwaitingAnswer, NO_MOVE, type StepPhase, useLesson } from '../session/lesson.ts'
+import { getLoadedLab } from '../session/loaded-labs.ts'
+import { type Session, useSession } from '../session/session.ts'
+import { recordStepVisit } from '../storage/lesson-progress.ts'
+import { selectView, setPreferences } from '../storage/preferences.ts'
+import { selectLabProgress, useProgress } from '../storage/progress.ts'
+import { measureStep } from './step-results.ts'
+
+type Position = Frame['position']
+
+const lessons = import.meta.glob<Lesson>('../../../{labs/*,system}/lesson/steps.ts', { import: 'lesson' })
+
+/** Loads a lab's lesson. Resolves to undefined for an unknown lab. */
+export function fetchLesson(id: string): Promise<Lesson | undefined> {
+  const load = lessons[`../../${labFolder(id)}/lesson/steps.ts`]
+  return load ? loadModule(load) : Promise.resolve(undefined)
+}
+
+function labOfStep({ scenario }: ActiveStep): AnyLab {
+  const lab = getLoadedLab(scenario.lab)
+  if (!lab) throw new Error(`The lab ${scenario.lab} is not loaded`)
+  return lab.derive ? labOf(lab, scenario.params) : lab
+}
+
+function updateStep(change: Partial<ActiveStep>): void {
+  useLesson.setState(({ active }) => ({ active: active && { ...active, ...change } }))
+}
+
+/** A run from a link or a history entry, which replaces the step's own. */
+interface RestoredRun {
+  readonly shared: SharedScenario
+  readonly playing: boolean | undefined
+}
+
+/** Opens a lesson at a step, which defaults to the user's saved step. An index outside the lesson is clamped. */
+export function startLesson(lab: AnyLab, lesson: Lesson, index?: number, restored?: RestoredRun): Promise<Frame> {
+  const wanted = index ?? selectLabProgress(useProgress.getState(), lab.id).tourStep
+  showCourseItem(undefined)
+  setPreferences({ guideTab: 'learn', controlsOpen: true })
+  return openStep(lab, lesson, Math.max(0, Math.min(Math.floor(wanted), lesson.steps.length - 1)), restored)
+}
+
+/** Opens a step from its start. It plays at once unless it waits for the learner. */
+export function openStep(lab: AnyLab, lesson: Lesson, index: number, restored?: RestoredRun): Promise<Frame> {
+  const step = lesson.steps[index]
+  if (!step) throw new RangeError(`The lesson of ${lab.id} has no step ${index + 1}`)
+  recordStepVisit(lab.id, lesson, index)
+  if (!restored) history.replaceState(history.state, '', `#/${lab.id}?lesson=${index + 1}`)
+  useLesson.setState({ pointed: undefined })
+  clearExplanation()
+  const { picture, diagram } = step.screen
+  selectView(lab.id, (picture === false ? diagram : picture) || '')
+  const scenario = buildScenario(lab, step.scenario)
+  const start = { lesson, index, step, scenario, initial: scenario.params, move: NO_MOVE }
+  return openRun({ ...start, phase: 'before', reached: false }, restored?.shared.position, restored)
+}
+
+/** Opens a step's run at its start, or paused at `position`. */
+function openRun(active: ActiveStep, position?: Position, restored?: RestoredRun): Promise<Frame> {
+  const { step } = active
+  const lab = labOfStep(active)
+  // Undo can restore a run that the user has changed. Unchanged steps are reached with Back instead.
+  if (!useLesson.getState().active || useLesson.getState().active?.phase === 'changed')
+    pushUndoStep('lesson step', { lab })
+  useLesson.setState({ active: { ...active, phase: 'before', error: undefined, movePending: false } })
+  const opened = openSession({
+    lab,
+    scenario: active.scenario,
+    ...restored?.shared,
+    preset: step.scenario.preset ?? (lab.derive ? undefined : lab.presets[0]?.key),
+    position: position ?? { time: step.from ?? 0, event: LAST_EVENT },
+    play: false,
+  })
+  applyExperimentConfig(restored?.shared ?? {})
+  setSpeed(step.speed ?? 1)
+  const waits = isAwaitingAnswer(active) || step.stepThrough !== undefined
+  if (restored?.playing ?? (!position && !waits)) play()
+  void loadResult(active)
+  return opened
+}
+
+async function loadResult(active: ActiveStep): Promise<void> {
+  const { lesson, index, step, move } = active
+  const lab = labOfStep(active)
+  const isCurrent = (): boolean => useLesson.getState().active?.scenario === active.scenario
+  try {
+    const result = active.result ?? (await measureStep(lab, step, move))
+    if (!isCurrent()) return
+    updateStep({ result })
+    const { frame, playing } = useSession.getState()
+    // On a slow device, playback can pass the pause point before it is known.
+    if (frame && playing && !getPendingOpenCommand() && getPhase(frame, active, result.position) === 'after')
+      seekPosition(result.position)
+    else followRun()
+  } catch (failure) {
+    if (isCurrent()) updateStep({ error: failure instanceof Error ? failure.message : String(failure) })
+    return
+  }
+  const next = lesson.steps[index + 1]
+  // A failure is reported when the user opens that step.
+  if (next) measureStep(lab, next).catch(() => undefined)
+}
+
+/** Returns the step after a move. The previous result is withdrawn. */
+function withMove(active: ActiveStep, wanted: StepMove): ActiveStep {
+  const set = Object.entries(wanted.set ?? {}).filter(([name, value]) => value !== active.initial[name])
+  const move = { ...wanted, set: Object.fromEntries(set) }
+  const lab = labOfStep(active)
+  const scenario = buildScenario(lab, recipeAfterMove(lab, active.step, move))
+  return { ...active, move: hasMoved(move) ? move : NO_MOVE, scenario, result: undefined, reached: false }
+}
+
+/** True while the run of a move is being measured. Later moves then only replace the wanted one. */
+let applyingMove = false
+
+/** Reruns the active step with the learner's settings and faults. It shows the outcome at once, unless it is `played`. */
+export function makeMove(move: StepMove, { played = false } = {}): void {
+  const { active } = useLesson.getState()
+  if (!active) return
+  pushUndoStep('your move')
+  const next = { ...withMove(active, move), phase: 'before', movePending: true } as const
+  useLesson.setState({ active: next })
+  if (useSession.getState().playing) pause()
+  if (played) void openRun(next)
+  else if (!applyingMove) void showOutcome()
+}
+
+/** Opens the active step at its pause point, and again if the learner has moved on in the meantime. */
+async function showOutcome(): Promise<void> {
+  const { active } = useLesson.getState()
+  if (!active) return
+  applyingMove = true
+  const result = await measureStep(labOfStep(active), active.step, active.move).catch(() => undefined)
+  const latest = useLesson.getState().active
+  applyingMove = false
+  if (!latest?.movePending) return
+  if (latest.scenario === active.scenario) {
+    void openRun({ ...latest, result }, result?.position)
+    return
+  }
+  // During a drag, the picture follows each value that has been measured. The verdict waits for the last one.
+  if (result && latest.step === active.step) {
+    const { preset } = useSession.getState()
+    void openSession({
+      lab: labOfStep(active),
+      scenario: active.scenario,
+      preset,
+      position: result.position,
+      play: false,
+    })
+  }
+  void showOutcome()
+}
+
+/** Records the user's prediction and plays the step. */
+export function answerPrediction(answer: number | 'skipped'): void {
+  updateStep({ answer })
+  play()
+}
+
+/** Plays the active step again from its start. The prediction keeps its answer, and the controls their values. */
+export function replayStep(): void {
+  const { active } = useLesson.getState()
+  if (active) void openRun({ ...active, reached: false })
+}
+
+/** Returns to the active step: to its result if the user has seen it, or else to its start. */
+export function resumeStep(): void {
+  const { active } = useLesson.getState()
+  if (active) void openRun(active, active.reached ? active.result?.position : undefined)
+}
+
+/** Jumps to the active step's pause point, as soon as it is known. */
+export async function skipToResult(): Promise<void> {
+  const before = useLesson.getState().active
+  if (!before) return
+  // `loadResult` reports a failure.
+  const result =
+    before.result ?? (await measureStep(labOfStep(before), before.step, before.move).catch(() => undefined))
+  const { active } = useLesson.getState()
+  if (result && active?.scenario === before.scenario && active.phase !== 'changed') seekPosition(result.position)
+}
+
+function getPhase({ scenario, position }: Frame, expected: ActiveStep, target: Position | undefined): StepPhase {
+  if (!isSameScenario(scenario, expected.scenario)) return 'changed'
+  const order = target ? position.time - target.time || position.event - target.event : -1
+  if (order === 0) return 'at'
+  return order < 0 ? 'before' : 'after'
+}
+
+/** Takes over a run from Undo or a link if the step's controls can produce it. Returns false if they cannot. */
+function adoptMove(active: ActiveStep, frame: Frame): boolean {
+  const move = findMove(labOfStep(active), active.step, frame.scenario)
+  if (!move) return false
+  const next = { ...withMove(active, move), phase: 'before' } as const
+  useLesson.setState({ active: next })
+  void loadResult(next)
+  return true
+}
+
+/** Updates the step's phase for the latest frame, and stops playback at its pause point. */
+function followRun(): void {
+  const { active } = useLesson.getState()
+  const { frame, pauseAt, playing } = useSession.getState()
+  // While a run is being opened, frames still belong to the previous one.
+  if (!active || !frame || active.movePending || getPendingOpenCommand()) return
+  const target = active.result?.position
+  const phase = getPhase(frame, active, target)
+  if (phase === 'changed' && adoptMove(active, frame)) return
+  const reached = active.reached || phase === 'at' || phase === 'after'
+  if (phase !== active.phase || reached !== active.reached) updateStep({ phase, reached })
+  const nextPause = phase === 'before' ? target : undefined
+  if (nextPause === pauseAt) return
+  useSession.setState({ pauseAt: nextPause })
+  if (phase === 'at') pause()
+  // A playback command that was already in flight when the pause point was set can overshoot it.
+  else if (phase === 'after' && playing && target) seekPosition(target)
+}
+
+function handleSessionChange(session: Session, before: Session): void {
+  const { active } = useLesson.getState()
+  if (!active) return
+  // Playing the previous run would present it as the result of the move.
+  if (active.movePending) {
+    if (session.playing) pause()
+    return
+  }
+  if (session.playing && !before.playing && active.phase !== 'changed' && isAwaitingAnswer(active))
+    updateStep({ answer: 'skipped' })
+  if (session.frame === before.frame) return
+  // The first frame of a run arrives just before its `open` command completes.
+  if (getPendingOpenCommand()) {
+    setTimeout(followRun)
+    return
+  }
+  followRun()
+  const { phase } = useLesson.getState().active ?? {}
+  const wasHeld = active.phase === 'at' || (active.phase === 'before' && isAwaitingAnswer(active))
+  // The lesson paused the run, so it also resumes it to show the effect of the user's change.
+  if (wasHeld && phase === 'changed' && !session.playing) play()
+  // Steps that demonstrate a violated invariant play on to their own pause point.
+  else if (phase === 'before' && before.playing && session.frame?.stop?.by === 'violation') play()
+}
+
+useSession.subscribe(handleSessionChange)

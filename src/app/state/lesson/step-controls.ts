@@ -1,0 +1,37 @@
+import type { AnyLab } from '../../../contract/lab.ts'
+import type { StepMove } from '../../../contract/lesson-step.ts'
+import type { ParamValue } from '../../../contract/param.ts'
+import { listStepControls } from '../../../course/model/step-move.ts'
+import type { PictureControls } from '../../../view/touch/controls.ts'
+import { createPictureControls } from '../page/picture-controls.ts'
+import type { ActiveStep } from '../session/lesson.ts'
+import { makeMove } from './lesson-player.ts'
+
+export const hasFault = ({ faults = [] }: StepMove, key: string): boolean => faults.includes(key)
+
+export const changeStepSetting = (move: StepMove, name: string, value: ParamValue): void =>
+  makeMove({ ...move, set: { ...move.set, [name]: value } })
+
+/** Adds a fault and plays the step, or removes it. */
+export function toggleStepFault(move: StepMove, key: string): void {
+  const others = (move.faults ?? []).filter((other) => other !== key)
+  const adds = !hasFault(move, key)
+  makeMove({ ...move, faults: adds ? [...others, key] : others }, { played: adds })
+}
+
+/** Offers a step's settings and faults on its picture. */
+export function createStepControls(lab: AnyLab, { step, move, scenario }: ActiveStep): PictureControls {
+  const settings = createPictureControls(lab, {
+    settings: listStepControls(step),
+    values: scenario.params,
+    onSet: (name, value) => changeStepSetting(move, name, value),
+  })
+  return {
+    ...settings,
+    action(request) {
+      const fault = step.turn?.faults?.find(({ on }) => on !== undefined && on.object === request.object)
+      if (!fault?.on) return settings.action(request)
+      return { label: fault.on.label, pressed: hasFault(move, fault.key), run: () => toggleStepFault(move, fault.key) }
+    },
+  }
+}

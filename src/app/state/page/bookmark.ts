@@ -1,0 +1,41 @@
+import { formatRoundedDuration } from '../../../base/units.ts'
+import type { Bookmark, DisplayOptions } from '../../../scenario/sharing/bookmark.ts'
+import { serializeScenarioFile } from '../../../scenario/sharing/file.ts'
+import { downloadText } from '../../ui/clipboard.ts'
+import { findPreset } from '../session/scenario-edits.ts'
+import { type Session, useSession } from '../session/session.ts'
+import { usePreferences } from '../storage/preferences.ts'
+import { encodeLinkIfShort, toSharedScenario } from './history.ts'
+
+/** Converts a link fragment to an absolute URL. */
+export const toAbsoluteUrl = (link: string): string => `${location.href.split('#')[0]}#${link}`
+
+/** Returns a link to the run's current position or start, without breakpoints. Undefined if it is too long. */
+export function createRunLink(session: Session, where: 'position' | 'start' = 'position'): string | undefined {
+  const shared = toSharedScenario({ ...session, breakpoints: [] })
+  if (!shared) return undefined
+  const { position: _, ...fromStart } = shared
+  return encodeLinkIfShort(where === 'start' ? fromStart : shared)
+}
+
+/** Returns the display options to share. The speed is omitted if it is the preset's default. */
+export const getDisplayOptions = ({ lab, preset, speed, sentence }: Session): DisplayOptions => ({
+  say: sentence,
+  picture: usePreferences.getState().diagram[lab?.id ?? ''],
+  speed: speed === (findPreset(lab, preset)?.speed ?? 1) ? undefined : speed,
+})
+
+/** Bookmarks the current position with its caption. Returns undefined if the run does not fit in a link. */
+export function createBookmark(session: Session, viewKey: string | undefined): Bookmark | undefined {
+  const { lab, frame, speed } = session
+  const link = createRunLink(session)
+  if (!lab || !frame || link === undefined) return undefined
+  const title = `${lab.title}, ${formatRoundedDuration(frame.position.time)}`
+  return { link, title, caption: frame.caption.text.replaceAll('**', ''), speed, ...(viewKey && { picture: viewKey }) }
+}
+
+/** Downloads the current run as a scenario file. */
+export function downloadRun(): void {
+  const shared = toSharedScenario(useSession.getState())
+  if (shared) downloadText(`setpoint-${shared.scenario.lab}.json`, serializeScenarioFile(shared), 'application/json')
+}

@@ -1,0 +1,18 @@
+import { create } from 'zustand'
+import type { PlannedAct } from '../../../contract/lesson.ts'
+
+/** The open dialog and its initial selection. */
+export type DialogState =
+  | { readonly shown: 'help' | 'switcher' | 'share' | 'sequence' | 'sweep' | 'weak-points' | 'none' }
+  | { readonly shown: 'export'; readonly target?: string }
+  | { readonly shown: 'plan'; readonly act?: PlannedAct | string }
+  | { readonly shown: 'theory'; readonly law: string }
+  | { readonly shown: 'system-import'; readonly text?: string; readonly files?: readonly File[] }
+  | { readonly shown: 'import'; readonly source: string; readonly text?: string }
+
+export const useDialogs = create<DialogState>()((): DialogState => ({ shown: 'none' }))
+
+/** Opens a dialog, replacing any other. */
+export const openDialog = (dialog: DialogState): void => useDialogs.setState(dialog, true)
+
+export const closeDialog = (): void => openDialog({ shown: 'none' })

@@ -1,0 +1,62 @@
+import { formatParamValue } from '../../../contract/display/text.ts'
+import type { AnyLab } from '../../../contract/lab.ts'
+import type { StepControl } from '../../../contract/lesson-step.ts'
+import {
+  type Param,
+  type Params,
+  type ParamValue,
+  type ParamValues,
+  withDependentBounds,
+} from '../../../contract/param.ts'
+import { narrowParam } from '../../../course/model/step-move.ts'
+import type { PictureControls, PictureNumber } from '../../../view/touch/controls.ts'
+import { sliderStops } from '../../ui/controls/slider-stops.ts'
+
+/** A slider can have thousands of stops. The longest text is among the highest ones. */
+const MEASURED_STOPS = 100
+
+interface Offer {
+  /** The settings that may be changed. Defaults to all. */
+  readonly settings?: readonly StepControl[]
+  readonly values: ParamValues
+  readonly onSet: (name: string, value: ParamValue) => void
+  /** Without it, the lab's acts are not offered. */
+  readonly onAct?: (name: string, args?: Readonly<Record<string, number>>) => void
+}
+
+/** Connects a picture's objects to the same changes as the sliders and buttons beside it. */
+export function createPictureControls(lab: AnyLab, { settings, values, onSet, onAct }: Offer): PictureControls {
+  const findParam = (name: string): Param | undefined => {
+    const param = (lab.params as Params)[name]
+    const control = settings ? settings.find((each) => each.param === name) : { param: name }
+    return param && control && param.shownWhen?.(values) !== false ? narrowParam(param, control) : undefined
+  }
+  const createNumber = (name: string): PictureNumber | undefined => {
+    const param = findParam(name)
+    if (param?.kind !== 'number') return undefined
+    const value = Number(values[name])
+    const stops = sliderStops(withDependentBounds(param, values), [value])
+    const count = Math.min(stops.last + 1, MEASURED_STOPS)
+    const texts = Array.from({ length: count }, (_, i) => formatParamValue(param, stops.valueAt(stops.last - i)))
+    const longestText = texts.reduce((longest, text) => (text.length > longest.length ? text : longest))
+    return { value, stops, text: formatParamValue(param, value), longestText, set: (next) => onSet(name, next) }
+  }
+  // A picture asks again on every frame.
+  const numbers = new Map<string, PictureNumber | undefined>()
+  return {
+    number(name) {
+      if (!numbers.has(name)) numbers.set(name, createNumber(name))
+      return numbers.get(name)
+    },
+    action(request) {
+      const { label } = request
+      if ('param' in request) {
+        const param = findParam(request.param)
+        const isOffered = param && (param.kind !== 'choice' || String(request.value) in param.options)
+        return isOffered ? { label, run: () => onSet(request.param, request.value) } : undefined
+      }
+      const { act, args } = request
+      return onAct && act !== undefined ? { label, run: () => onAct(act, args) } : undefined
+    },
+  }
+}

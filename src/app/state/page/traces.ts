@@ -1,0 +1,28 @@
+import { create } from 'zustand'
+import type { TraceQuery } from '../../../contract/system/tracing.ts'
+import { useSession } from '../session/session.ts'
+import { selectView } from '../storage/preferences.ts'
+import { STACKED_LAYOUT_QUERY } from './panels.ts'
+
+/** Key of the view that shows request traces. */
+export const TRACES_VIEW = 'traces'
+
+/** The request whose trace is open. Without one, the view lists requests. */
+export const useTraceQuery = create<{ readonly query: TraceQuery | undefined }>()(() => ({ query: undefined }))
+
+/** Shows the trace of a request in the Traces tab. */
+export function openTrace(query: TraceQuery): void {
+  const { drill, lab } = useSession.getState()
+  if (!lab?.tracer) return
+  useTraceQuery.setState({ query })
+  // A drill has its own tabs.
+  if (!drill) selectView(lab.id, TRACES_VIEW)
+  if (matchMedia(STACKED_LAYOUT_QUERY).matches) document.getElementById('main')?.scrollIntoView()
+}
+
+export const closeTrace = (): void => useTraceQuery.setState({ query: undefined })
+
+// Request numbers belong to one system.
+useSession.subscribe(({ lab }, before) => {
+  if (lab !== before.lab) closeTrace()
+})

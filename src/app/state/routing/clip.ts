@@ -1,0 +1,60 @@
+import type { Millis } from '../../../base/units.ts'
+import type { Bookmark, DisplayOptions } from '../../../scenario/sharing/bookmark.ts'
+import { labIdInLink } from '../../../scenario/sharing/codec.ts'
+import { parseSavedRun, type SavedRun } from '../page/history.ts'
+import { applyExperimentConfig } from '../run/compare.ts'
+import { PLAYBACK_SPEEDS, seek, setSpeed, zoomTo } from '../run/playback.ts'
+import { openSharedScenario } from '../run/run.ts'
+import { preloadLab } from '../run/simulation-connection.ts'
+import { fetchLab } from '../session/loaded-labs.ts'
+import { showTextNotice, useSession } from '../session/session.ts'
+import { applyDisplayOptions } from './navigation.ts'
+
+/** A segment of a run that starts at its link's position. Every bookmark is a valid clip. */
+export interface RunClip extends Pick<Bookmark, 'link' | 'speed'> {
+  /** Virtual time at which playback pauses. Charts extend to this time. */
+  readonly until?: Millis
+  /** Opens the clip paused. */
+  readonly paused?: boolean
+  /** Display options for a presentation slide. If set, the link's comparison is opened too. */
+  readonly display?: DisplayOptions
+  /** A saved run to resume instead of starting the clip again. */
+  readonly left?: SavedRun | undefined
+}
+
+/** The virtual time at which a clip begins. */
+export const getClipStart = ({ link }: RunClip): Millis => Number(/[?&]at=([\d.]+)/.exec(link)?.[1] ?? 0)
+
+/**
+ * Opens a clip as the current run and pauses at its end, unless `signal` aborts. Rejects if its lab is unknown or
+ * fails to load.
+ */
+export async function openClip(clip: RunClip, signal: AbortSignal): Promise<void> {
+  const { link, speed, until, paused = false, left } = clip
+  const name = labIdInLink(link) ?? ''
+  preloadLab(name)
+  const lab = await fetchLab(name)
+  if (signal.aborted) return
+  const run = left ?? { run: link, speed, playing: !paused }
+  const read = lab && parseSavedRun(run, [lab])
+  if (!lab || read?.kind !== 'lab') throw new Error('the link refers to an unknown lab')
+  const opened = openSharedScenario(lab, read.shared, run.playing)
+  if (!left) useSession.setState({ past: [], future: [] })
+  setSpeed(PLAYBACK_SPEEDS.find((known) => known === speed) ?? 1)
+  if (clip.display) {
+    applyDisplayOptions(clip.display)
+    applyExperimentConfig(read.shared)
+  }
+  for (const text of read.notices) showTextNotice(text)
+  if (until === undefined) return
+  zoomTo({ from: getClipStart(clip), to: until })
+  void opened.then(() => signal.aborted || signal.addEventListener('abort', pauseAt(until)))
+}
+
+/** Pauses playback at a time, and resets the zoom if playback continues. Returns an unsubscribe function. */
+const pauseAt = (until: Millis): (() => void) =>
+  useSession.subscribe(({ frame, playing, zoomed }, before) => {
+    if (!playing || !frame || !before.frame || frame === before.frame || frame.position.time < until) return
+    if (before.frame.position.time < until) seek(until)
+    else if (zoomed) zoomTo(undefined)
+  })

@@ -1,0 +1,220 @@
+import { create } from 'zustand'
+import { labIds } from '../../../labs/catalog.ts'
+import { presetScenario } from '../../../scenario/scenario.ts'
+import { type DisplayOptions, parseDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
+import { labIdInLink, readLink } from '../../../scenario/sharing/codec.ts'
+import { parseScenarioFile } from '../../../scenario/sharing/file.ts'
+import type { ScenarioReadResult } from '../../../scenario/sharing/read.ts'
+import { LAST_EVENT } from '../../../scenario/valid-values.ts'
+import { readFileText } from '../../ui/file-text.ts'
+import { loadModule } from '../../ui/module-loading.ts'
+import type { LessonOpener } from '../lesson/lesson-route.ts'
+import { closeDialog, useDialogs } from '../page/dialogs.ts'
+import {
+  createRetryActions,
+  getHistoryEntryId,
+  getSavedRun,
+  getUndoHistory,
+  parseSavedRun,
+  persistCurrentRun,
+  type SavedRun,
+  saveCurrentRun,
+  saveRunForEntry,
+  setActiveHistoryEntry,
+} from '../page/history.ts'
+import { showCourseItem } from '../page/panels.ts'
+import { applyExperimentConfig, stopComparing } from '../run/compare.ts'
+import { PLAYBACK_SPEEDS, setSpeed } from '../run/playback.ts'
+import { openSharedScenario } from '../run/run.ts'
+import { preloadLab } from '../run/simulation-connection.ts'
+import { EMBED_PREFIX, isEmbedded, isEmbedUrl } from '../session/embedded.ts'
+import { fetchLab, fetchLabs, useLoadedLabs } from '../session/loaded-labs.ts'
+import { showNotice, showTextNotice, useSession } from '../session/session.ts'
+import { SYSTEM } from '../session/system.ts'
+import { selectView } from '../storage/preferences.ts'
+import { updateProgress } from '../storage/progress.ts'
+import { type SymptomKey, symptomKeys } from './symptom-routes.ts'
+
+/** The page that the URL resolves to. */
+export type Page =
+  | { readonly kind: 'starting' }
+  | { readonly kind: 'home' }
+  | { readonly kind: 'lab'; readonly presented?: true }
+  | { readonly kind: 'task'; readonly lab: string }
+  | { readonly kind: 'present' }
+  | { readonly kind: 'glossary' }
+  | { readonly kind: 'about' }
+  | { readonly kind: 'course' }
+  | { readonly kind: 'drill' }
+  | { readonly kind: 'symptom'; readonly name: SymptomKey | undefined }
+  | { readonly kind: 'reflection' }
+  | { readonly kind: 'missing'; readonly failure: unknown }
+  | { readonly kind: 'unknown'; readonly name: string; readonly near: readonly string[] }
+
+type ReadLab = Extract<ScenarioReadResult, { kind: 'lab' }>
+
+export const usePage = create<{ readonly page: Page }>()(() => ({ page: { kind: 'starting' } }))
+
+/** Incremented on each navigation, so that a slow load cannot overwrite a newer page. */
+let navigationCount = 0
+/** The history entry that the page shows. */
+let shownEntryId: string | undefined
+
+/** Shows the page for the URL now and on every change. Going back restores that history entry's run. */
+export function startRouter(): void {
+  shownEntryId = getHistoryEntryId()
+  void showCurrentRoute()
+  persistCurrentRun()
+  addEventListener('popstate', () => {
+    if (getHistoryEntryId() === shownEntryId) return
+    shownEntryId = getHistoryEntryId()
+    saveCurrentRun()
+    if (isEmbedUrl() !== isEmbedded) return location.reload()
+    // Dismiss notices about the previous run.
+    useSession.setState({ notices: [] })
+    if (useDialogs.getState().shown === 'share') closeDialog()
+    void showCurrentRoute()
+  })
+}
+
+/** Leaves the current run in its history entry and continues in a new one, so that Back returns to it. */
+export function pushHistoryEntry(): void {
+  saveCurrentRun()
+  history.pushState(null, '')
+  shownEntryId = getHistoryEntryId()
+  setActiveHistoryEntry(shownEntryId)
+}
+
+/** Resumes a saved run in a new history entry. */
+export function resumeRun(lab: string, run: SavedRun): void {
+  history.pushState(null, '', `#/${lab}`)
+  saveRunForEntry(getHistoryEntryId(), run)
+  dispatchEvent(new PopStateEvent('popstate'))
+}
+
+/** Shows the page for the current URL, restoring its saved run if there is one. */
+export async function showCurrentRoute(): Promise<void> {
+  navigationCount += 1
+  const navigationId = navigationCount
+  const entryId = getHistoryEntryId()
+  const link = isEmbedded ? location.hash.slice(EMBED_PREFIX.length) : location.hash
+  const name = labIdInLink(link)
+  setActiveHistoryEntry(undefined)
+  if (name !== undefined) preloadLab(name)
+  const saved = name === undefined ? undefined : getSavedRun(entryId)
+  const namesLesson = saved
+    ? saved.lessonStep !== undefined
+    : name === SYSTEM
+      ? /[?&]lesson=/.test(link)
+      : link === `#/${name}` || /[?&]lesson=/.test(link)
+  const wantsLesson = namesLesson && !isEmbedded
+  let openLesson: LessonOpener | undefined
+  try {
+    if (name !== undefined) {
+      const [lab, opener] = await Promise.all([fetchLab(name), wantsLesson ? loadLessonOpener(name) : undefined])
+      openLesson = opener
+      if (!lab) await fetchLabs()
+    }
+  } catch (failure) {
+    if (navigationId === navigationCount) usePage.setState({ page: { kind: 'missing', failure } })
+    return
+  }
+  if (navigationId !== navigationCount) return
+  const { labs } = useLoadedLabs.getState()
+  const before = saved && parseSavedRun(saved, labs)
+  const opened = before?.kind === 'lab' ? before : readLink(link, labs)
+  const activate = (): unknown => navigationId === navigationCount && !isEmbedded && setActiveHistoryEntry(entryId)
+  if (openLesson) {
+    usePage.setState({ page: { kind: 'lab' } })
+    void openLesson({ link, saved, opened }).then(activate)
+  } else if (opened.kind === 'lab' && !isEmbedded && /[?&](task|challenge)=/.test(link)) {
+    usePage.setState({ page: { kind: 'task', lab: opened.shared.scenario.lab } })
+  } else if (opened.kind === 'lab') {
+    void showLab(opened, saved?.playing).then(activate)
+    applyDisplayOptions({ ...parseDisplayOptions(link), ...(saved && { speed: saved.speed }) })
+    if (saved) useSession.setState(getUndoHistory(opened.shared.scenario.lab, saved) ?? {})
+  } else if (isEmbedded) usePage.setState({ page: { kind: 'unknown', name: link, near: [] } })
+  else if (opened.kind === 'home') void showHome()
+  else if (opened.kind === 'symptom') showSymptom(opened.name)
+  else if (opened.kind === 'page') usePage.setState({ page: { kind: opened.page } })
+  else usePage.setState({ page: opened })
+}
+
+const loadLessonOpener = async (id: string): Promise<LessonOpener | undefined> =>
+  (await loadModule(() => import('../lesson/lesson-route.ts'))).loadLessonOpener(id)
+
+/** Applies the display options of a shared link. Unsupported speeds are ignored. */
+export function applyDisplayOptions({ say, picture: viewKey, speed, course }: DisplayOptions): void {
+  const { lab } = useSession.getState()
+  const known = PLAYBACK_SPEEDS.find((item) => item === speed)
+  useSession.setState({ sentence: say })
+  showCourseItem(course)
+  if (lab && viewKey !== undefined) selectView(lab.id, viewKey)
+  if (known !== undefined) setSpeed(known)
+}
+
+/** Returns the query string of the URL fragment. */
+export const getHashQuery = (): string => location.hash.split('?')[1] ?? ''
+
+function showSymptom(name: string): void {
+  // Pause the previous run to free a CPU core for the symptom's simulations.
+  useSession.setState({ playing: false })
+  usePage.setState({ page: { kind: 'symptom', name: symptomKeys.find((key) => key === name) } })
+  scrollTo(0, 0)
+}
+
+/** The home page's run opens with calls already flowing. */
+const HOME_START = { time: 3000, event: LAST_EVENT }
+
+async function showHome(): Promise<void> {
+  usePage.setState({ page: { kind: 'home' } })
+  stopComparing()
+  useSession.setState({ study: {} })
+  try {
+    const [id = ''] = labIds
+    preloadLab(id)
+    const first = await fetchLab(id)
+    if (!first || usePage.getState().page.kind !== 'home') return
+    // The visitor causes the outage, so the preset's own is left out.
+    const scenario = { ...presetScenario(first, undefined), acts: [] }
+    void openSharedScenario(first, { scenario, position: HOME_START, breakpoints: [] }, true)
+    setSpeed(1)
+  } catch {
+    showNotice(
+      'The lab that runs on this page could not be loaded.',
+      [],
+      createRetryActions(() => void showCurrentRoute()),
+    )
+  }
+}
+
+/** Opens a scenario from a link or file and shows its warnings as notices. */
+function showLab({ shared, notices }: ReadLab, playing?: boolean, undoable = false): Promise<unknown> {
+  const lab = useLoadedLabs.getState().labs.find(({ id }) => id === shared.scenario.lab)
+  if (!lab) throw new Error(`the link refers to a lab that is not loaded: ${shared.scenario.lab}`)
+  updateProgress(lab.id, { opened: true })
+  usePage.setState({ page: { kind: 'lab' } })
+  const opened = openSharedScenario(lab, shared, playing ?? shared.position === undefined, undoable)
+  applyExperimentConfig(shared)
+  for (const text of notices) showTextNotice(text)
+  return opened
+}
+
+/** Opens a scenario file. Undo or Back restores the previous state. Returns an error message on failure. */
+export async function openFile(file: Blob): Promise<string | undefined> {
+  const text = await readFileText(file).catch(() => undefined)
+  if (text === undefined) return 'This file could not be read. Nothing was changed.'
+  const named = parseScenarioFile(text, [])
+  if (named.kind === 'unreadable') return named.notice
+  const { name } = named as Extract<ScenarioReadResult, { kind: 'unknown' }>
+  try {
+    await fetchLab(name)
+  } catch {
+    return 'The lab for this file could not be loaded. Nothing was changed.'
+  }
+  const read = parseScenarioFile(text, useLoadedLabs.getState().labs)
+  if (read.kind !== 'lab') return `This file is for an unknown lab, “${name}”. Nothing was changed.`
+  if (usePage.getState().page.kind === 'lab') void showLab(read, undefined, true)
+  else resumeRun(name, { run: text.trim(), playing: read.shared.position === undefined, speed: 1 })
+  return undefined
+}

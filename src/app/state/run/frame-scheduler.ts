@@ -1,0 +1,215 @@
+import type { Millis } from '../../../base/units.ts'
+import type { ChartWindow, Command, Frame, Job, JobProgress } from '../../../worker/protocol.ts'
+
+/** Executes simulation commands, either in a worker or in the same thread. */
+export interface SimulationClient {
+  send(command: Command, detail?: ChartWindow, view?: string, scopes?: readonly string[]): Promise<Frame>
+  /** Preloads a lab. */
+  prepare?(lab: string): void
+  /** Returns true while a command is being processed. Assumed true if not implemented. */
+  isBusy?(): boolean
+  /** Runs a background job and resolves with its final progress. */
+  run(job: Job, onProgress: (progress: JobProgress) => void, signal?: AbortSignal): Promise<JobProgress>
+  close(): void
+}
+
+/** The callbacks through which the scheduler reads and updates the page. */
+export interface SchedulerHost {
+  /** Opens a connection; called again after a failure. */
+  readonly connect: () => SimulationClient
+  /** Requests an animation frame. It does not fire in a hidden tab. */
+  readonly nextFrame: (call: (wall: Millis) => void) => void
+  readonly wall: () => Millis
+  /** Returns the command that advances playback by `elapsed` wall-clock time, or undefined if paused. */
+  readonly playTo: (elapsed: Millis) => Command | undefined
+  /** The time window to request chart data for. */
+  readonly window: () => ChartWindow
+  /** Key of the displayed lab view, if any. */
+  readonly view: () => string | undefined
+  /** The scopes whose diagrams and charts are displayed. Defaults to all. */
+  readonly scopes?: () => readonly string[]
+  readonly onFrame: (frame: Frame) => void
+  /** Called when the connection fails. Queued commands are dropped, and the next command reconnects. */
+  readonly onDisconnect: (failure: unknown) => void
+}
+
+interface QueuedCommand {
+  readonly command: Command
+  readonly done?: (frame: Frame) => void
+  /** The wall-clock time that this playback step covers. */
+  readonly elapsed?: Millis
+}
+
+/**
+ * Caps the time counted between animation frames, for playback and timeouts. A longer gap means that the tab was
+ * suspended.
+ */
+export const MAX_FRAME_GAP: Millis = 100
+const DETAIL_INTERVAL = 125
+
+/**
+ * Sends commands one at a time, at most one per animation frame during playback. A long command is resumed until it
+ * completes or another is queued. If a response misses a frame, the next command is sent immediately so that the
+ * worker computes while the page renders.
+ */
+export class FrameScheduler {
+  /** The latest `go` command that was queued, until it has arrived or was dropped. */
+  pendingSeek: Extract<Command, { kind: 'go' }> | undefined
+  readonly #host: SchedulerHost
+  #client: SimulationClient | undefined
+  #queue: QueuedCommand[] = []
+  #busy = false
+  #waiting = false
+  /** Timestamp of the latest animation frame that fired while a command was in flight. */
+  #missed: Millis | undefined
+  /** Wall-clock time up to which playback has advanced. `#reached` is the matching virtual time. */
+  #played: Millis | undefined
+  #reached: Millis = 0
+  #detailed: Millis = -Infinity
+  #detailDue = false
+  /** True while the last command is incomplete. `#awaited` holds its completion callbacks. */
+  #underway = false
+  #awaited: ((frame: Frame) => void)[] = []
+
+  constructor(host: SchedulerHost) {
+    this.#host = host
+    this.#client = host.connect()
+  }
+
+  /**
+   * Queues a command. Consecutive setting changes are merged, and a newer seek replaces an older one. An `open`
+   * command is sent immediately if idle, so that the worker starts while the page is still rendering.
+   */
+  enqueue(command: Command): Promise<Frame> {
+    if (command.kind === 'go') this.pendingSeek = command
+    return new Promise((resolve) => {
+      const done = (frame: Frame): void => {
+        if (this.pendingSeek === command) this.pendingSeek = undefined
+        resolve(frame)
+      }
+      const last = this.#queue.at(-1)
+      const merged = last && merge(last.command, command)
+      if (last && merged) {
+        this.#queue[this.#queue.length - 1] = {
+          command: merged,
+          done: (frame) => {
+            last.done?.(frame)
+            done(frame)
+          },
+        }
+      } else this.#queue.push({ command, done })
+      if (command.kind === 'open' && !this.#busy) this.#next(this.#host.wall())
+      else this.wake()
+    })
+  }
+
+  /** Preloads a lab in the worker. */
+  prepare(lab: string): void {
+    this.#client?.prepare?.(lab)
+  }
+
+  /** Runs a background job, independent of the current run. */
+  run(job: Job, onProgress: (progress: JobProgress) => void, signal: AbortSignal): Promise<JobProgress> {
+    this.#client ??= this.#host.connect()
+    return this.#client.run(job, onProgress, signal)
+  }
+
+  /** Requests fresh chart and log data, such as after a zoom or a pause. */
+  refresh(): void {
+    this.#detailDue = true
+    this.wake()
+  }
+
+  /** Checks for pending work on the next animation frame. */
+  wake(): void {
+    if (this.#waiting) return
+    this.#waiting = true
+    this.#host.nextFrame((wall) => {
+      this.#waiting = false
+      this.#next(wall)
+    })
+  }
+
+  #next(wall: Millis): void {
+    if (this.#busy) {
+      this.#missed = wall
+      this.wake()
+      return
+    }
+    const queued = this.#queue.shift()
+    if (queued) {
+      this.#played = undefined
+      this.#send(queued, this.#host.window())
+      return
+    }
+    const due = wall - this.#detailed >= DETAIL_INTERVAL
+    if (this.#underway) {
+      this.#played = undefined
+      this.#send({ command: { kind: 'resume' } }, due ? this.#host.window() : undefined)
+      return
+    }
+    const elapsed = this.#played === undefined ? 16 : Math.min(Math.max(0, wall - this.#played), MAX_FRAME_GAP)
+    const command = this.#host.playTo(elapsed)
+    this.#played = command ? wall : undefined
+    if (command) this.#send({ command, elapsed }, due ? this.#host.window() : undefined)
+    // After a failure there is no run to inspect until one is opened.
+    else if (this.#detailDue && this.#client) this.#send({ command: { kind: 'inspect' } }, this.#host.window())
+  }
+
+  #send(queued: QueuedCommand, detail: ChartWindow | undefined): void {
+    const { command, done } = queued
+    this.#busy = true
+    this.#missed = undefined
+    this.wake()
+    if (detail) this.#detailed = this.#host.wall()
+    this.#detailDue = !detail
+    this.#client ??= this.#host.connect()
+    const client = this.#client
+    client.send(command, detail, this.#host.view(), this.#host.scopes?.()).then(
+      (frame) => {
+        if (client !== this.#client) return
+        this.#busy = false
+        this.#underway = frame.underway !== undefined
+        this.#carryOver(queued, frame)
+        this.#host.onFrame(frame)
+        // The time range may have scrolled beyond the data just received.
+        if (detail && !isSameWindow(detail, this.#host.window())) this.#detailDue = true
+        if (done) this.#awaited.push(done)
+        if (!this.#underway) for (const call of this.#awaited.splice(0)) call(frame)
+        // If an animation frame was missed, continue playback or an unfinished command immediately. Other commands
+        // wait for the next frame, so that their caller can queue a follow-up.
+        if (this.#missed !== undefined && (this.#underway || queued.elapsed !== undefined)) this.#next(this.#missed)
+      },
+      (failure: unknown) => client === this.#client && this.#recover(failure),
+    )
+  }
+
+  /** Carries time that a step could not simulate within its budget into the next step, up to `MAX_FRAME_GAP`. */
+  #carryOver({ command, elapsed = 0 }: QueuedCommand, { behind, position }: Frame): void {
+    if (behind && command.kind === 'go' && this.#played !== undefined && command.to.time > position.time) {
+      this.#played -= (elapsed * (command.to.time - position.time)) / (command.to.time - this.#reached)
+    }
+    this.#reached = position.time
+  }
+
+  #recover(failure: unknown): void {
+    this.#client?.close()
+    this.#client = undefined
+    this.#busy = false
+    this.#underway = false
+    this.#awaited = []
+    this.#queue = []
+    this.pendingSeek = undefined
+    this.#host.onDisconnect(failure)
+    this.wake()
+  }
+}
+
+export const isSameWindow = (a: ChartWindow, b: ChartWindow): boolean => a.from === b.from && a.to === b.to
+
+function merge(before: Command, after: Command): Command | undefined {
+  if (before.kind === 'go' && after.kind === 'go') return after
+  if (before.kind !== 'act' || after.kind !== 'act') return undefined
+  if (before.act.do !== undefined || after.act.do !== undefined) return undefined
+  return { kind: 'act', act: { set: { ...before.act.set, ...after.act.set } } }
+}

@@ -1,0 +1,112 @@
+import type { Millis } from '../../../base/units.ts'
+import type { Speed } from '../../../contract/lesson.ts'
+import type { Frame } from '../../../worker/protocol.ts'
+import { useSession } from '../session/session.ts'
+import type { TimeRange } from '../session/time-range.ts'
+import { useVisibleDiagram } from '../session/visible-diagram.ts'
+import { getPendingSeek, refreshFrameDetail, sendCommand, wakeScheduler } from './simulation-connection.ts'
+
+/** Selectable playback speeds, in virtual time per wall-clock time. */
+export const PLAYBACK_SPEEDS: readonly Speed[] = [0.1, 0.25, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 3600]
+
+/** Wall-clock time that a seek may run before it reports progress. */
+const JUMP_BUDGET: Millis = 50
+
+/** Resumes playback. */
+export function play(): void {
+  useSession.setState({ playing: true, stop: undefined, cursor: undefined })
+  wakeScheduler()
+}
+
+/** Pauses playback. A seek in progress stops at the position that it has reached. */
+export function pause(): void {
+  useSession.setState({ playing: false })
+  if (useSession.getState().frame?.underway) void sendCommand({ kind: 'cancel' })
+  else refreshFrameDetail()
+}
+
+/** Pauses and resolves with the final frame, including its digest. */
+export function pauseAndWait(): Promise<Frame> {
+  pause()
+  return sendCommand({ kind: 'cancel' })
+}
+
+export const togglePlayback = (): void => (useSession.getState().playing ? pause() : play())
+
+function hold(): void {
+  useSession.setState({ playing: false, stop: undefined })
+}
+
+/** Steps forward by `count` events, or backward if it is negative. Steps in quick succession add up. */
+export function stepEvents(count: number): void {
+  const { frame } = useSession.getState()
+  if (!frame) return
+  hold()
+  // A step back replays from a checkpoint, so until it arrives the run can be far behind its target.
+  const pending = getPendingSeek()
+  const event = Math.max(0, (pending?.to.time === Infinity ? pending.to : frame.position).event + count)
+  const jump = count < 0 || pending?.jump === true
+  void sendCommand({ kind: 'go', to: { time: Infinity, event }, jump, budget: JUMP_BUDGET })
+}
+
+function stepTransition(back: boolean): void {
+  // Withdraw the notice of an earlier search that found nothing.
+  useSession.setState(({ notices, stop }) => ({
+    notices: notices.filter(({ title }) => !stop?.what.startsWith(title)),
+  }))
+  hold()
+  void sendCommand({ kind: 'transition', back, diagram: useVisibleDiagram.getState().diagram, budget: JUMP_BUDGET })
+}
+
+/** Goes to the visible diagram's next transition. */
+export const nextTransition = (): void => stepTransition(false)
+
+/** Goes to the visible diagram's previous transition. */
+export const previousTransition = (): void => stepTransition(true)
+
+/** Seeks to a time and pauses. Events due at exactly that time are processed. */
+export function seek(time: Millis): void {
+  hold()
+  void sendCommand({ kind: 'go', to: { time: Math.max(0, time), event: Infinity }, jump: true, budget: JUMP_BUDGET })
+}
+
+/** Seeks to just after an event and pauses. */
+export function seekEvent(event: number): void {
+  hold()
+  void sendCommand({ kind: 'go', to: { time: Infinity, event }, jump: true, budget: JUMP_BUDGET })
+}
+
+/** Seeks to a position and pauses. */
+export function seekPosition(to: Frame['position']): void {
+  hold()
+  void sendCommand({ kind: 'go', to, jump: true, budget: JUMP_BUDGET })
+}
+
+export const goToStart = (): void => seekPosition({ time: 0, event: 0 })
+
+/** Seeks to the furthest position played so far. */
+export function goToEnd(): void {
+  const { frame } = useSession.getState()
+  if (frame) seekPosition(frame.end)
+}
+
+export function setSpeed(speed: number): void {
+  useSession.setState({ speed })
+  refreshFrameDetail()
+}
+
+/** Returns the next faster or slower speed, clamped at both ends. */
+export function nextSpeed(speed: number, direction: 1 | -1): number {
+  const faster = PLAYBACK_SPEEDS.find((candidate) => candidate > speed)
+  const slower = PLAYBACK_SPEEDS.findLast((candidate) => candidate < speed)
+  return (direction === 1 ? faster : slower) ?? speed
+}
+
+/** Zooms the charts to a time range. Pass undefined to follow playback again. */
+export function zoomTo(view: TimeRange | undefined): void {
+  useSession.setState(view ? { view, zoomed: true } : { zoomed: false })
+  refreshFrameDetail()
+}
+
+/** Restores the branch that was discarded by making a change in the past. */
+export const restoreBranch = (): Promise<Frame> => sendCommand({ kind: 'restore' })

@@ -1,0 +1,173 @@
+import { create } from 'zustand'
+import type { Millis } from '../../../base/units.ts'
+import type { Preset } from '../../../contract/lesson.ts'
+import type { Params } from '../../../contract/param.ts'
+import { serializeActs } from '../../../scenario/act-text.ts'
+import type { PresetResult } from '../../../worker/protocol.ts'
+import { pinCaption } from '../session/displayed-caption.ts'
+import { useLesson } from '../session/lesson.ts'
+import { findMissingAction, findPreset } from '../session/scenario-edits.ts'
+import { type Session, useSession } from '../session/session.ts'
+import { selectLabProgress, updateProgress, useProgress } from '../storage/progress.ts'
+import { seekEvent, setSpeed } from './playback.ts'
+import { openPreset, openPresetWithoutActions } from './run.ts'
+import { refreshFrameDetail, runBackgroundJob } from './simulation-connection.ts'
+
+interface PresetPlaybackState {
+  /** The preset being played. */
+  readonly preset: Preset<Params> | undefined
+  /** The preset's precomputed results, once available. */
+  readonly result: PresetResult | undefined
+  /** True once the user has taken control. The results remain as a baseline. */
+  readonly over: boolean
+}
+
+const noPresetPlayback: PresetPlaybackState = { preset: undefined, result: undefined, over: false }
+
+/** State of the current or most recent guided playback of a preset. */
+export const usePresetPlayback = create<PresetPlaybackState>()(() => noPresetPlayback)
+
+/** Delay before precomputing results, so that visible playback starts smoothly. */
+const PRECOMPUTE_DELAY: Millis = 1500
+
+/** Delay between the user interrupting guided playback and the hint about the next action. */
+const REMINDER: Millis = 10_000
+
+/** Returns true if the run has no design and still has exactly the preset's actions. */
+const isUnmodified = ({ design, frame }: Session, preset: Preset<Params>): boolean =>
+  design === '' &&
+  frame?.scenario.acts.length === preset.acts.length &&
+  serializeActs(frame.scenario.acts) === serializeActs(preset.acts)
+
+/** Returns true if the current run is at its preset's pause point. */
+export const isAtPausePoint = (session: Session, { preset, result, over }: PresetPlaybackState): boolean =>
+  !over &&
+  preset !== undefined &&
+  preset.key === session.preset &&
+  session.frame?.position.event === result?.position.event &&
+  isUnmodified(session, preset)
+
+/** Selects the time of the preset's pause point, while the run can still reach it. */
+export const selectPausePointTime = (
+  session: Session,
+  { preset, result, over }: PresetPlaybackState,
+): Millis | undefined =>
+  !over && preset && preset.key === session.preset && isUnmodified(session, preset) ? result?.position.time : undefined
+
+/**
+ * Enables guided playback. Each opened preset and its baseline are precomputed in the background, and playback stops
+ * at the pause point unless the user has seen it or changed the run. Returns a cleanup function.
+ */
+export function startPresetPlayback(): () => void {
+  let controller: AbortController | undefined
+  let waiting: ReturnType<typeof setTimeout> | undefined
+  const begin = (session: Session): void => {
+    controller?.abort()
+    clearTimeout(waiting)
+    // Preset summaries describe the built-in mechanism, so skip them for designs.
+    const preset = session.design === '' ? findPreset(session.lab, session.preset) : undefined
+    if (!session.opened.guided || !preset?.summary || !session.lab) {
+      if (useLesson.getState().active || preset?.key !== usePresetPlayback.getState().preset?.key)
+        usePresetPlayback.setState(noPresetPlayback)
+      // Undoing a takeover restores the pause point.
+      else if (session.opened.undone) usePresetPlayback.setState({ over: false })
+      return
+    }
+    const { id } = session.lab
+    usePresetPlayback.setState({ ...noPresetPlayback, preset })
+    const own = new AbortController()
+    controller = own
+    const job = { kind: 'preset', lab: id, preset: preset.key } as const
+    waiting = setTimeout(() => {
+      runBackgroundJob(job, () => undefined, own.signal).then(
+        ({ result }) => {
+          if (!own.signal.aborted && result.kind === 'preset') applyPresetResult(id, preset, result.outcome)
+        },
+        // If precomputing fails, the preset plays without pausing.
+        () => undefined,
+      )
+    }, PRECOMPUTE_DELAY)
+  }
+  begin(useSession.getState())
+  const unsubscribe = useSession.subscribe((session, before) => {
+    if (session.opened !== before.opened) begin(session)
+    else if (useLesson.getState().active) return
+    else if (session.frame !== before.frame && session.pauseAt) {
+      changeSpeed(session, before)
+      checkPausePoint(session, session.pauseAt.event)
+    } else if (before.pauseAt && !session.pauseAt) waiting = setTimeout(remind, REMINDER)
+  })
+  return () => {
+    unsubscribe()
+    controller?.abort()
+    clearTimeout(waiting)
+    usePresetPlayback.setState(noPresetPlayback)
+  }
+}
+
+/** Stores a preset's results and sets its pause point, unless the user has already seen it. */
+function applyPresetResult(lab: string, preset: Preset<Params>, result: PresetResult | undefined): void {
+  usePresetPlayback.setState({ result })
+  if (!result || selectLabProgress(useProgress.getState(), lab).seen[preset.key] === true) return
+  useSession.setState({ pauseAt: result.position })
+  const session = useSession.getState()
+  // Rewind if playback passed the pause point before it had been computed.
+  if (result.position.event < (session.frame?.position.event ?? 0) && isUnmodified(session, preset))
+    seekEvent(result.position.event)
+}
+
+/** Applies the preset's scheduled speed change when playback reaches its time. */
+function changeSpeed({ frame, playing, speed }: Session, before: Session): void {
+  const { later, speed: first = 1 } = usePresetPlayback.getState().preset ?? {}
+  if (!later || !frame || !before.frame || !playing || speed !== first) return
+  if (before.frame.position.time < later.from && frame.position.time >= later.from) setSpeed(later.speed)
+}
+
+/** Shows a caption that names the preset's next action, which the user now has to trigger. */
+function remind(): void {
+  const { frame, lab, playing } = useSession.getState()
+  const { preset } = usePresetPlayback.getState()
+  const missing = preset && frame && findMissingAction(preset, frame.scenario)
+  if (!missing || !playing) return
+  const text =
+    'You took control, so the scheduled actions were cancelled. To continue the scenario, press ' +
+    `**${lab?.acts[missing]?.label}**.`
+  useSession.setState({ caption: pinCaption(text, performance.now()) })
+}
+
+/** Pauses at the pause point, or clears it if the run no longer matches the preset. */
+function checkPausePoint(session: Session, pauseEvent: number): void {
+  const { preset } = usePresetPlayback.getState()
+  const event = session.frame?.position.event ?? 0
+  if (!session.lab || !preset || event < pauseEvent) {
+    if (preset && !isUnmodified(session, preset)) useSession.setState({ pauseAt: undefined })
+    return
+  }
+  // Playback overshot the pause point, because a step was already in flight when it was set. Seek back to it.
+  if (event > pauseEvent && session.playing && isUnmodified(session, preset)) {
+    seekEvent(pauseEvent)
+    return
+  }
+  const hasArrived = event === pauseEvent && isUnmodified(session, preset)
+  useSession.setState({ pauseAt: undefined, ...(hasArrived && { playing: false }) })
+  if (!hasArrived) return
+  const { seen } = selectLabProgress(useProgress.getState(), session.lab.id)
+  updateProgress(session.lab.id, { seen: { ...seen, [preset.key]: true } })
+  refreshFrameDetail()
+}
+
+/** Replays the preset and stops at its pause point again. */
+export function replayPreset(): void {
+  const { lab, preset } = useSession.getState()
+  if (!lab || preset === undefined) return
+  const { seen } = selectLabProgress(useProgress.getState(), lab.id)
+  updateProgress(lab.id, { seen: { ...seen, [preset]: false } })
+  void openPreset(lab, preset)
+}
+
+/** Restarts the preset without its scheduled actions, so that the user controls it. */
+export function takeControl(): void {
+  const { preset, result } = usePresetPlayback.getState()
+  void openPresetWithoutActions()
+  usePresetPlayback.setState({ preset, result, over: true })
+}

@@ -1,0 +1,183 @@
+import { labOf } from '../../../contract/derive.ts'
+import { designOf } from '../../../contract/design/design-slot.ts'
+import type { PlannedAct } from '../../../contract/lesson.ts'
+import { isSameAct, type Scenario } from '../../../scenario/scenario.ts'
+import type { Command, Frame } from '../../../worker/protocol.ts'
+import { readCaption, updateCaption } from '../session/displayed-caption.ts'
+import { initialRunState, type Session, showTextNotice, useSession } from '../session/session.ts'
+import { toChartWindow } from '../session/time-range.ts'
+import { isSameWindow } from './frame-scheduler.ts'
+import { createSecondaryClient } from './simulation-connection.ts'
+
+/** Wall-clock budget of one step of the secondary run, in milliseconds. */
+const BUDGET = 8
+/** Minimum wall-clock interval between requests for chart data, in milliseconds. */
+const DETAIL_INTERVAL = 125
+
+/** How far the run may trail during playback before it says so, in wall-clock milliseconds. */
+const TOLERATED_LAG = 400
+
+const atTime = ({ position }: Pick<Frame, 'position'>) => ({ time: position.time, event: Number.MAX_SAFE_INTEGER })
+
+const goTo = (to: Pick<Frame, 'position'>): Command => ({ kind: 'go', to: atTime(to), jump: true, budget: BUDGET })
+
+const isActPrefix = (prefix: readonly PlannedAct[], other: readonly PlannedAct[]): boolean =>
+  prefix.every((act, i) => {
+    const twin = other[i]
+    return twin !== undefined && isSameAct(act, twin)
+  })
+
+function isScenarioPrefix(known: Scenario, wanted: Scenario): boolean {
+  return (
+    known.lab === wanted.lab &&
+    designOf(known.params) === designOf(wanted.params) &&
+    known.seed === wanted.seed &&
+    Object.entries(wanted.params).every(([name, value]) => known.params[name] === value) &&
+    isActPrefix(known.acts, wanted.acts)
+  )
+}
+
+interface SecondaryRunOptions {
+  /** The run's name in notices. */
+  readonly name: string
+  /** Derives this run's scenario from the primary run's. */
+  vary(scenario: Scenario): Scenario
+  /** Called when the run closes itself because another lab was opened or it failed. */
+  ended(failure?: string): void
+}
+
+/** Runs a variation of the current scenario in its own worker, synchronized with the primary run. */
+export class SecondaryRun {
+  readonly #store: typeof useSession
+  readonly #options: SecondaryRunOptions
+  readonly #client = createSecondaryClient()
+  readonly #unsubscribe = useSession.subscribe((first) => this.#follow(first))
+  #busy = false
+  #closed = false
+  /** The scenario of the displayed frame. */
+  #displayed: Scenario | undefined
+  /** The scenario that the worker currently has. */
+  #shown: Scenario | undefined
+  #detailed = Number.NEGATIVE_INFINITY
+  /** The scopes that the latest frame covers. */
+  #scopes: Session['scopes'] | undefined
+
+  constructor(store: typeof useSession, options: SecondaryRunOptions) {
+    this.#store = store
+    this.#options = options
+    this.#follow(useSession.getState())
+  }
+
+  /** Terminates the worker and resets the store. */
+  close(): void {
+    if (this.#closed) return
+    this.#closed = true
+    this.#unsubscribe()
+    this.#client.close()
+    this.#store.setState({ ...initialRunState, lab: undefined })
+  }
+
+  #end(failure?: string): void {
+    if (this.#closed) return
+    this.close()
+    this.#options.ended(failure)
+  }
+
+  #follow({ lab: first, preset, playing, speed, view, zoomed, labView, cursor, study }: Session): void {
+    const { lab = first } = this.#store.getState()
+    if (lab?.id !== first?.id) {
+      this.#end()
+      return
+    }
+    this.#store.setState({
+      lab,
+      preset,
+      playing,
+      speed,
+      view,
+      zoomed,
+      labView,
+      cursor,
+      study,
+      catchingUp: this.#isBehind(),
+    })
+    this.#pump()
+  }
+
+  #isBehind(second = this.#store.getState().frame): boolean {
+    const { frame: first, playing, speed } = useSession.getState()
+    if (!first || !second || !this.#displayed) return true
+    const lag = first.position.time - second.position.time
+    if (second.stop?.by === 'limit' && lag >= 0) return false
+    if (playing) return Math.abs(lag) > TOLERATED_LAG * speed
+    return lag !== 0 || !isScenarioPrefix(this.#displayed, this.#options.vary(first.scenario))
+  }
+
+  /** Returns the next command needed to catch up with the primary run, or undefined if in sync. */
+  #due({ frame: first, playing, view, scopes }: Session): Command | undefined {
+    if (!first) return undefined
+    const wanted = this.#options.vary(first.scenario)
+    const { frame: second } = this.#store.getState()
+    if (!this.#shown || !second || !isScenarioPrefix(this.#shown, wanted)) {
+      this.#shown = wanted
+      return { kind: 'open', scenario: wanted, position: atTime(first) }
+    }
+    if (second.underway) return { kind: 'resume' }
+    // A run that hit a limit waits until the settings change or the primary run is rewound.
+    if (second.stop?.by === 'limit' && second.position.time <= first.position.time) return undefined
+    const act = wanted.acts[this.#shown.acts.length]
+    if (act) {
+      // Replay actions in order. One outside the catch-up interval means that the schedule changed, so reopen the run.
+      if (act.at < second.position.time || act.at > first.position.time) {
+        this.#shown = wanted
+        return { kind: 'open', scenario: wanted, position: atTime(first) }
+      }
+      if (act.at > second.position.time) return goTo({ ...first, position: { time: act.at, event: 0 } })
+      const { at: _, ...action } = act
+      this.#shown = { ...this.#shown, acts: wanted.acts.slice(0, this.#shown.acts.length + 1) }
+      return { kind: 'act', act: action }
+    }
+    if (first.position.time !== second.position.time) return goTo(first)
+    // During playback, refresh only if the window moved. When paused, all data must match the exact position.
+    const known = this.#store.getState().detail?.window
+    const moved = !known || !isSameWindow(known, toChartWindow(view))
+    const stale = playing ? !second.detail && moved : !second.detail || moved
+    return stale || scopes !== this.#scopes ? { kind: 'inspect' } : undefined
+  }
+
+  /** Sends commands one at a time until the runs are in sync. */
+  #pump(): void {
+    if (this.#busy || this.#closed) return
+    const first = useSession.getState()
+    const command = this.#due(first)
+    if (!command) return
+    this.#busy = true
+    this.#scopes = first.scopes
+    const now = performance.now()
+    const detail = !first.playing || now - this.#detailed >= DETAIL_INTERVAL ? toChartWindow(first.view) : undefined
+    if (detail) this.#detailed = now
+    this.#client.send(command, detail, first.labView, first.scopes).then(
+      (frame) => {
+        if (this.#closed) return
+        this.#arrived(frame)
+        this.#busy = false
+        this.#pump()
+      },
+      (failure: unknown) => this.#end(failure instanceof Error ? failure.message : String(failure)),
+    )
+  }
+
+  #arrived(frame: Frame): void {
+    const { caption, lab: named } = this.#store.getState()
+    const lab = named && labOf(named, frame.scenario.params)
+    if (frame.stop?.by === 'limit') showTextNotice(`${this.#options.name} stopped. ${frame.stop.what}`)
+    this.#displayed = this.#shown
+    this.#store.setState({
+      frame,
+      catchingUp: this.#isBehind(frame),
+      lab,
+      ...(frame.detail && { detail: frame.detail }),
+      caption: updateCaption(caption, readCaption(lab, frame), performance.now(), this.#store.getState().playing),
+    })
+  }
+}

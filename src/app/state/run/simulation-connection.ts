@@ -1,0 +1,183 @@
+import type { Millis } from '../../../base/units.ts'
+import { specOf, specOfLab } from '../../../contract/derive.ts'
+import { designOf } from '../../../contract/design/design-slot.ts'
+import { neededRunLength } from '../../../scenario/run-length.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
+import type { Command, Frame, Job, JobProgress } from '../../../worker/protocol.ts'
+import { afterFirstPicture, isPicturePending } from '../../ui/first-picture.ts'
+import { createRetryActions } from '../page/history.ts'
+import { readCaption, updateCaption } from '../session/displayed-caption.ts'
+import { type OpenCommand, pendingOpen } from '../session/pending-open.ts'
+import { dismissNoticesByTitle, type Session, showNotice, showTextNotice, useSession } from '../session/session.ts'
+import { elapsedRange, maxAutoChartSpan, slidingRange, toChartWindow } from '../session/time-range.ts'
+import { FrameScheduler, type SimulationClient } from './frame-scheduler.ts'
+import { getPresetSpeed, measurePlaybackSpeed, trackSlowOperation } from './playback-rate.ts'
+import { withWatchdog } from './watchdog.ts'
+
+/** Wall-clock budget of one playback step. It bounds the latency of a pause or an action. */
+const PLAY_BUDGET: Millis = 32
+/** The worker is not restarted after this many consecutive failures. */
+const MAX_FAILURES = 3
+const NOT_STARTED = 'The simulation could not be started.'
+
+let scheduler: FrameScheduler | undefined
+let createClient: (() => SimulationClient) | undefined
+let failures = 0
+
+const now = (): Millis => performance.now()
+
+/** Returns the `open` command that is still waiting for its first frame, if any. */
+export const getPendingOpenCommand = (): OpenCommand | undefined => pendingOpen.current?.command
+
+/** The scenario of the current run, available before its first frame arrives. */
+export const currentScenario = (): Scenario | undefined =>
+  (pendingOpen.current?.command ?? useSession.getState().frame)?.scenario
+
+/** Connects the session store to the simulation. Call once, before opening a run. */
+export function connectSimulation(
+  connect: () => SimulationClient,
+  nextFrame: (call: (wall: Millis) => void) => void,
+): void {
+  createClient = () => withWatchdog(connect(), nextFrame)
+  scheduler = new FrameScheduler({
+    connect: createClient,
+    nextFrame,
+    wall: now,
+    playTo,
+    onFrame: (frame) => handleFrame(useSession.getState().drill?.filter(frame) ?? frame),
+    onDisconnect: handleDisconnect,
+    view: () => useSession.getState().labView,
+    scopes: () => useSession.getState().scopes,
+    window: () => toChartWindow(useSession.getState().view),
+  })
+}
+
+/** Opens a connection for a secondary run. The caller must close it. */
+export function createSecondaryClient(): SimulationClient {
+  if (!createClient) throw new Error('the simulation is not connected yet')
+  return createClient()
+}
+
+/** Queues a command and resolves with its frame. Throws if called before `connectSimulation`. */
+export function sendCommand(command: Command): Promise<Frame> {
+  if (!scheduler) throw new Error('the simulation is not connected yet')
+  return scheduler.enqueue(command)
+}
+
+/** Returns the latest step or seek, until it has arrived. */
+export const getPendingSeek = (): FrameScheduler['pendingSeek'] => scheduler?.pendingSeek
+
+/** Runs a background job. Rejects if it is cancelled or fails. */
+export function runBackgroundJob(
+  job: Job,
+  onProgress: (progress: JobProgress) => void,
+  signal: AbortSignal,
+): Promise<JobProgress> {
+  if (!scheduler) throw new Error('the simulation is not connected yet')
+  if (!isPicturePending()) return scheduler.run(job, onProgress, signal)
+  return afterFirstPicture(() => {
+    signal.throwIfAborted()
+    return runBackgroundJob(job, onProgress, signal)
+  })
+}
+
+/** Starts loading a lab in the worker, in parallel with the page. */
+export const preloadLab = (lab: string): void => scheduler?.prepare(lab)
+
+/** Wakes the scheduler after the playback state has changed. */
+export const wakeScheduler = (): void => scheduler?.wake()
+
+/** Requests fresh chart, log and invariant data. Does nothing before the first run, whose first frame includes it. */
+export function refreshFrameDetail(): void {
+  if (currentScenario()) scheduler?.refresh()
+}
+
+function playTo(elapsed: Millis): Command | undefined {
+  const { playing, frame, speed, pauseAt } = useSession.getState()
+  if (!playing || !frame) return undefined
+  // Round to microseconds, because links store action and pause times at full precision.
+  const time = Math.max(frame.position.time, Math.round((frame.position.time + elapsed * speed) * 1000) / 1000)
+  const to = pauseAt && time >= pauseAt.time ? pauseAt : { time, event: Infinity }
+  return { kind: 'go', to, budget: PLAY_BUDGET }
+}
+
+function handleFrame(frame: Frame): void {
+  failures = 0
+  dismissNoticesByTitle(NOT_STARTED)
+  const before = useSession.getState()
+  if (frame.error !== undefined) {
+    showNotice(frame.error)
+    useSession.setState({ playing: false })
+    return
+  }
+  // Drop a stale frame from the previous lab, design or system, whose parameters and parts no longer match.
+  if (frame.scenario.lab !== before.lab?.id || designOf(frame.scenario.params) !== before.design) return
+  if (specOf(frame.scenario.params) !== specOfLab(before.lab)) return
+  useSession.setState({
+    frame,
+    actualSpeed: measurePlaybackSpeed(frame, before),
+    since: trackSlowOperation(frame),
+    view: viewAt(frame, before),
+    ...(frame.detail && { detail: frame.detail }),
+    caption: updateCaption(before.caption, readCaption(before.lab, frame), now(), before.playing && !frame.stop),
+    ...(frame.why && { why: frame.why }),
+    ...(frame.stop && { stop: frame.stop, playing: false }),
+  })
+  if (frame.stop?.by === 'limit' && !frame.stop.isCodeFailure) showTextNotice(frame.stop.what)
+}
+
+function viewAt({ position, end, underway, params }: Frame, before: Session): Session['view'] {
+  const { zoomed, view, speed, actualSpeed, lab, since, whole } = before
+  const now = position.time
+  // During a short seek, hold the time range until the seek completes.
+  if (zoomed || !lab || (underway && since === undefined)) return view
+  const slow = actualSpeed === undefined ? speed : 10 ** Math.ceil(Math.log10(actualSpeed))
+  const span = maxAutoChartSpan(
+    lab.sampleInterval,
+    Math.max(Math.min(speed, slow), getPresetSpeed(before)),
+    neededRunLength(lab, params),
+  )
+  const all = elapsedRange(Math.max(now, end.time), lab.sampleInterval)
+  const next = underway || whole || all.to <= span ? all : slidingRange(view, now, span)
+  return next.from === view.from && next.to === view.to ? view : next
+}
+
+function handleDisconnect(failure: unknown): void {
+  const { frame, breakpoints, playing } = useSession.getState()
+  useSession.setState({ playing: false })
+  failures += 1
+  const before = pendingOpen.current
+  const last: Command | undefined =
+    before?.command ?? (frame && { kind: 'open', scenario: frame.scenario, position: frame.position, breakpoints })
+  const again = (): void => {
+    if (last) void sendCommand(last).then((next) => before?.done(next))
+  }
+  const reason = failure instanceof Error ? failure.message : String(failure)
+  if (frame && failures <= MAX_FAILURES) {
+    showNotice('The simulation failed and was restarted from its last position.', [reason])
+    again()
+    return
+  }
+  const retry = (): void => {
+    failures = 0
+    useSession.setState({ playing })
+    again()
+  }
+  // Dismiss any earlier startup error.
+  dismissNoticesByTitle(NOT_STARTED)
+  showNotice(NOT_STARTED, [reason], createRetryActions(retry))
+}
+
+/** Opens a run in the worker and resolves with its first frame, even if the worker has to be restarted. */
+export const sendOpenCommand = (command: OpenCommand): Promise<Frame> =>
+  new Promise((resolve) => {
+    const pending = {
+      command,
+      done: (frame: Frame): void => {
+        if (pendingOpen.current === pending) pendingOpen.current = undefined
+        resolve(frame)
+      },
+    }
+    pendingOpen.current = pending
+    void sendCommand(command).then(pending.done)
+  })

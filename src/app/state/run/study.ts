@@ -1,0 +1,31 @@
+import { useMemo } from 'react'
+import type { AnyLab } from '../../../contract/lab.ts'
+import { presetScenario, type Scenario, specScenario, type TrialConfig } from '../../../scenario/scenario.ts'
+import { getSweepRunScenario, type Sweep } from '../../../scenario/sweep/sweep.ts'
+import { defaultTrial } from '../../../scenario/sweep/trial.ts'
+import { LAST_EVENT } from '../../../scenario/valid-values.ts'
+import { useSession } from '../session/session.ts'
+import { openScenario } from './run.ts'
+
+interface ResolvedExperimentConfig {
+  readonly scenario: Scenario
+  readonly trial: TrialConfig
+  readonly goals: readonly string[]
+}
+
+/** Returns the current scenario, its goals, and the seed count and run length with which to check them. */
+export function useExperimentConfig(lab: AnyLab): ResolvedExperimentConfig {
+  const shown = useSession((state) => state.frame?.scenario)
+  const preset = useSession((state) => state.preset)
+  const { goals, trial } = useSession((state) => state.study)
+  return useMemo(() => {
+    const scenario = shown ?? (lab.derive ? specScenario(lab) : presetScenario(lab, preset))
+    return { scenario, goals: goals ?? [], trial: trial ?? defaultTrial(lab, scenario, preset) }
+  }, [lab, shown, preset, goals, trial])
+}
+
+/** Opens one run of a sweep at its end, where its metrics were read. Can be undone. */
+export function openSweepRun(sweep: Sweep, run: number): void {
+  const { preset } = useSession.getState()
+  openScenario(getSweepRunScenario(sweep, run), false, { preset, position: { time: sweep.until, event: LAST_EVENT } })
+}

@@ -1,0 +1,26 @@
+import { useMemo } from 'react'
+import type { TimelineMarker } from '../../../worker/protocol.ts'
+import { useDisplayedRun } from '../session/displayed-run.ts'
+import { useRunningStep } from '../session/lesson.ts'
+import { selectDesignReport, useReferenceRun } from '../session/reference.ts'
+import { useSession } from '../session/session.ts'
+import { selectPausePointTime, usePresetPlayback } from './preset-playback.ts'
+
+const none: readonly TimelineMarker[] = []
+
+/** Returns timeline markers for the run's actions, plus the pause point or a design's first difference. */
+export function useTimelineMarkers(): readonly TimelineMarker[] {
+  const flags = useDisplayedRun((state) => state.detail?.flags ?? none)
+  const playback = usePresetPlayback()
+  const presetTime = useSession((session) => selectPausePointTime(session, playback))
+  const pauseTime = useRunningStep()?.result?.position.time ?? presetTime
+  // Comparisons mark their own first difference.
+  const designing = useReferenceRun((state) => state.lab !== undefined)
+  const differs = useSession((session) => (designing ? selectDesignReport(session)?.difference?.time : undefined))
+  return useMemo(() => {
+    const at = pauseTime ?? differs
+    if (at === undefined) return flags
+    const text = pauseTime === undefined ? 'first difference' : 'key moment'
+    return [...flags, { at, text, isPausePoint: true as const }].sort((a, b) => a.at - b.at)
+  }, [flags, pauseTime, differs])
+}

@@ -1,0 +1,16 @@
+import { createContext, useContext } from 'react'
+import { useShallow } from 'zustand/react/shallow'
+import type { ParamValues } from '../../../contract/param.ts'
+import { type Session, useSession } from './session.ts'
+
+/** The store of the run that a subtree displays. A comparison overrides it for run B. */
+export const DisplayedRunContext = createContext<typeof useSession>(useSession)
+
+/** Selects from the run that this subtree displays. */
+export function useDisplayedRun<Value>(selector: (state: Session) => Value): Value {
+  return useContext(DisplayedRunContext)(selector)
+}
+
+/** The displayed run's settings. The object stays the same from frame to frame until a value changes. */
+export const useDisplayedParams = (): ParamValues | undefined =>
+  useDisplayedRun(useShallow((state) => state.frame?.params))

@@ -1,0 +1,180 @@
+import { create } from 'zustand'
+import type { Millis } from '../../../base/units.ts'
+import type { AnyLab } from '../../../contract/lab.ts'
+import type { ParamValues } from '../../../contract/param.ts'
+import type { ExperimentConfig, Scenario } from '../../../scenario/scenario.ts'
+import type { Frame, FrameDetail, StopReason, WhyExplanation } from '../../../worker/protocol.ts'
+import type { NoticeAction } from '../../ui/recovery.ts'
+import type { DisplayedCaption } from './displayed-caption.ts'
+import type { TimeRange } from './time-range.ts'
+
+/** A message shown until the user dismisses it. */
+export interface Notice {
+  readonly id: number
+  readonly title: string
+  readonly lines: readonly string[]
+  readonly actions: readonly NoticeAction[]
+}
+
+/** The state needed to undo or redo a change. */
+export interface UndoStep {
+  readonly scenario: Scenario
+  readonly position: Frame['position']
+  readonly preset: string | undefined
+  readonly system?: string | undefined
+  /** Label of the change, such as "Arrival rate" or "Burst". */
+  readonly change: string
+}
+
+/** UI state of a run: the latest frame and the user's selections. */
+export interface Session {
+  /** Source of the running design, or an empty string. Available before the first frame. */
+  readonly design: string
+  readonly lab: AnyLab | undefined
+  /** Key of the preset that the scenario started from. */
+  readonly preset: string | undefined
+  readonly frame: Frame | undefined
+  /** The latest chart and log data. It may lag `frame` by a few frames. */
+  readonly detail: FrameDetail | undefined
+  /** The readings at the end of a checked run, which its verdict quotes while an earlier moment is on screen. */
+  readonly judged:
+    | {
+        readonly time: Millis
+        readonly readings: Readonly<Record<string, number>>
+        readonly overdue: number | undefined
+      }
+    | undefined
+  /** The displayed caption, held long enough to be read. */
+  readonly caption: DisplayedCaption | undefined
+  /** A custom message from a shared link, which replaces the preset's description. */
+  readonly sentence: string | undefined
+  readonly playing: boolean
+  /** True while a run that follows the main one shows another time or scenario. */
+  readonly catchingUp: boolean
+  /** The actual playback speed, if it is below the selected speed. */
+  readonly actualSpeed: number | undefined
+  /** Wall-clock start time of a slow operation in progress. */
+  readonly since: Millis | undefined
+  /** Virtual time per wall time. */
+  readonly speed: number
+  /** The pause point of the preset or lesson step, at which playback stops automatically. */
+  readonly pauseAt: Frame['position'] | undefined
+  /** Replaced each time a run opens, so subscribers can detect it. `guided` marks a preset opened from its start. */
+  readonly opened: { readonly guided: boolean; readonly undone?: boolean; readonly system?: string | undefined }
+  /** In the builder, the ID under which edits are saved. `opened` has it too if the run was opened by an edit. */
+  readonly system?: string
+  /** Set while the run belongs to a drill. It is not saved, its settings apply from time 0, and its frames pass `filter`. */
+  readonly drill?: { readonly filter: (frame: Frame) => Frame } | undefined
+  /** The settings that the user changed last, before the simulation has confirmed them. */
+  readonly requested?: ParamValues
+  /** The time range of the charts. */
+  readonly view: TimeRange
+  /** Charts show the whole run rather than its newest part. */
+  readonly whole: boolean
+  /** True if the user zoomed. Otherwise the time range follows playback. */
+  readonly zoomed: boolean
+  /** The node shown in the state strip instead of the main state machine. */
+  readonly followed: number | undefined
+  /** Key of the displayed lab view, if any. */
+  readonly labView: string | undefined
+  /** The scopes of the displayed diagrams and charts, once for each component that shows one. */
+  readonly scopes: readonly string[]
+  /** The time under the pointer in the charts and timeline. */
+  readonly cursor: Millis | undefined
+  /** The transition explained in the Why panel. */
+  readonly pinned: string | undefined
+  /** The event explained in the Why panel. If unset, the panel follows the part's latest occurrence. */
+  readonly pinnedEvent: number | undefined
+  readonly why: WhyExplanation | undefined
+  readonly breakpoints: readonly string[]
+  /** Goals, seed count, run length and comparison. Preserved across scenarios of the same lab. */
+  readonly study: ExperimentConfig
+  /** Why the run paused. Cleared on resume. */
+  readonly stop: StopReason | undefined
+  readonly notices: readonly Notice[]
+  readonly past: readonly UndoStep[]
+  readonly future: readonly UndoStep[]
+}
+
+/** The fields that are reset when another scenario opens. */
+export const initialRunState = {
+  design: '',
+  preset: undefined,
+  frame: undefined,
+  detail: undefined,
+  judged: undefined,
+  caption: undefined,
+  sentence: undefined,
+  playing: false,
+  catchingUp: false,
+  actualSpeed: undefined,
+  since: undefined,
+  pauseAt: undefined,
+  opened: { guided: false },
+  view: { from: 0, to: 20_000 },
+  zoomed: false,
+  cursor: undefined,
+  pinned: undefined,
+  followed: undefined,
+  pinnedEvent: undefined,
+  why: undefined,
+  breakpoints: [],
+  stop: undefined,
+} satisfies Partial<Session>
+
+export const useSession = create<Session>()(() => ({
+  ...initialRunState,
+  lab: undefined,
+  study: {},
+  labView: undefined,
+  scopes: [],
+  speed: 1,
+  whole: false,
+  notices: [],
+  past: [],
+  future: [],
+}))
+
+/** Updates the goals, trial or comparison. */
+export const updateExperimentConfig = (change: ExperimentConfig): void =>
+  useSession.setState(({ study }) => ({ study: { ...study, ...change } }))
+
+let lastNoticeId = 0
+
+/** Shows a notice until it is dismissed. */
+export function showNotice(title: string, lines: readonly string[] = [], actions: readonly NoticeAction[] = []): void {
+  const { notices } = useSession.getState()
+  if (notices.some((shown) => shown.title === title && shown.lines.join() === lines.join())) return
+  lastNoticeId += 1
+  useSession.setState({ notices: [...notices.slice(-2), { id: lastNoticeId, title, lines, actions }] })
+}
+
+/** Shows a notice, using the first sentence of the text as its title. */
+export function showTextNotice(text: string): void {
+  const end = text.indexOf('. ') + 1
+  if (end === 0) showNotice(text)
+  else showNotice(text.slice(0, end), [text.slice(end + 1)])
+}
+
+export function dismissNotice(id: number): void {
+  useSession.setState(({ notices }) => ({ notices: notices.filter((shown) => shown.id !== id) }))
+}
+
+/** Dismisses all notices with this title. */
+export function dismissNoticesByTitle(title: string): void {
+  const { notices } = useSession.getState()
+  if (notices.some((shown) => shown.title === title)) {
+    useSession.setState({ notices: notices.filter((shown) => shown.title !== title) })
+  }
+}
+
+/** Creates a subscribe function that emits a run's current frame and every later one. */
+export const createFrameSubscriber =
+  (run: typeof useSession) =>
+  (listener: (frame: Frame) => void): (() => void) => {
+    const { frame } = run.getState()
+    if (frame) listener(frame)
+    return run.subscribe((state, before) => {
+      if (state.frame && state.frame !== before.frame) listener(state.frame)
+    })
+  }

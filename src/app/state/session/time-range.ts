@@ -1,0 +1,71 @@
+import type { Millis } from '../../../base/units.ts'
+import type { ChartWindow } from '../../../worker/protocol.ts'
+
+/** A range of simulated time, with `from` < `to`. */
+export interface TimeRange {
+  readonly from: Millis
+  readonly to: Millis
+}
+
+/** Maximum number of points per chart series. More would slow down rendering without adding visible detail. */
+const MAX_POINTS = 150
+/** The zoom limit, in samples. */
+const MIN_SAMPLES = 10
+/** Round axis lengths within a minute or an hour. Consecutive steps keep the plot at least half full. */
+const AXIS_STEPS = [1, 2, 3, 4, 6, 8, 10, 15, 20, 30, 40, 60]
+
+/** The shortest round duration that is at least `time`. */
+function roundUpDuration(time: Millis): Millis {
+  let unit = 1000
+  while (unit * 60 < time) unit *= 60
+  return (AXIS_STEPS.find((step) => step * unit >= time) ?? 60) * unit
+}
+
+/**
+ * The longest automatic time range: 1,200 samples, or 30 s of playback at high speed. In a longer one, the effect of
+ * moving a slider would be too narrow to see. Long durations in the settings extend it to `needed`.
+ */
+export const maxAutoChartSpan = (sampleInterval: Millis, speed: number, needed: Millis = 0): Millis =>
+  roundUpDuration(Math.max(1200 * sampleInterval, 30_000 * speed, needed))
+
+/** The range from 0 that fits a run of length `end`. It grows in steps. */
+export const elapsedRange = (end: Millis, sampleInterval: Millis): TimeRange => ({
+  from: 0,
+  to: roundUpDuration(Math.max(end, 2 * MIN_SAMPLES * sampleInterval)),
+})
+
+/** A range of length `span` that contains `position`. It moves in quarters, and only when the position leaves it. */
+export function slidingRange(previous: TimeRange, position: Millis, span: Millis): TimeRange {
+  if (previous.to - previous.from === span && position >= previous.from && position <= previous.to) return previous
+  const from = Math.max(0, (Math.floor((4 * position) / span) - 3) * (span / 4))
+  return { from, to: from + span }
+}
+
+/** Scales a range by `factor` around `center`. The result spans at least ten samples and starts at 0 or later. */
+export function zoomRange(view: TimeRange, factor: number, center: Millis, every: Millis): TimeRange {
+  const span = Math.max((view.to - view.from) * factor, MIN_SAMPLES * every)
+  const share = (center - view.from) / (view.to - view.from)
+  const from = Math.max(0, center - span * share)
+  return { from, to: from + span }
+}
+
+/** The range between two times in either order, at least ten samples long. */
+export function rangeBetween(a: Millis, b: Millis, every: Millis): TimeRange {
+  const from = Math.max(0, Math.min(a, b))
+  return { from, to: Math.max(Math.max(a, b), from + MIN_SAMPLES * every) }
+}
+
+/** The data to request for a range. The margins let curves reach both edges of the plot. */
+export function toChartWindow(view: TimeRange): ChartWindow {
+  const margin = (view.to - view.from) / 16
+  return { from: Math.max(0, view.from - margin), to: view.to + margin, points: MAX_POINTS }
+}
+
+export const hasSameSpan = (a: TimeRange, b: TimeRange): boolean => Math.abs(a.to - a.from - (b.to - b.from)) < 1e-6
+
+/** The CSS transform that aligns a plot rendered for one range with another range. */
+export function getPlotTransform(drawn: TimeRange, view: TimeRange, width: number): string {
+  const scale = width / (view.to - view.from)
+  const x = `translateX(${((drawn.from - view.from) * scale).toFixed(2)}px)`
+  return hasSameSpan(drawn, view) ? x : `${x} scaleX(${((drawn.to - drawn.from) / (view.to - view.from)).toFixed(4)})`
+}

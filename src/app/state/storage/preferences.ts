@@ -1,0 +1,87 @@
+import * as v from 'valibot'
+import { create } from 'zustand'
+import { dictionary, optionalFields } from '../../../base/salvage.ts'
+import { persistStore } from './storage.ts'
+
+export const themes = ['system', 'light', 'dark'] as const
+export type Theme = (typeof themes)[number]
+
+export const guideTabs = ['learn', 'challenges', 'why', 'log', 'notes'] as const
+type GuideTab = (typeof guideTabs)[number]
+
+const resultsTabs = ['charts', 'why', 'log', 'details'] as const
+/** A tab of the right column. */
+export type ResultsTab = (typeof resultsTabs)[number]
+
+/** User preferences. Field names are part of the storage format. */
+export interface Preferences {
+  readonly theme: Theme
+  /** Whether the left column is expanded. */
+  readonly controlsOpen: boolean
+  /** Whether the right column is expanded. */
+  readonly guideOpen: boolean
+  /** Expanded column widths in pixels. */
+  readonly leftWidth: number
+  readonly rightWidth: number
+  readonly resultsTab?: ResultsTab
+  readonly guideTab: GuideTab
+  /** Whether lessons show all controls, instead of only those of the current step. */
+  readonly fullWorkbench?: boolean
+  readonly sideBySide: boolean
+  readonly counts: boolean
+  /** Whether single-key shortcuts are enabled. */
+  readonly singleKeys: boolean
+  /** The last selected view, by lab ID. */
+  readonly diagram: Readonly<Record<string, string>>
+}
+
+export const usePreferences = create<Preferences>()(() => ({
+  theme: 'system',
+  controlsOpen: true,
+  guideOpen: true,
+  leftWidth: 290,
+  rightWidth: 350,
+  guideTab: 'learn',
+  sideBySide: false,
+  counts: false,
+  singleKeys: true,
+  diagram: {},
+}))
+
+const stored = optionalFields<Preferences>({
+  theme: v.picklist(themes),
+  controlsOpen: v.boolean(),
+  guideOpen: v.boolean(),
+  leftWidth: v.number(),
+  rightWidth: v.number(),
+  resultsTab: v.picklist(resultsTabs),
+  guideTab: v.picklist(guideTabs),
+  fullWorkbench: v.boolean(),
+  sideBySide: v.boolean(),
+  counts: v.boolean(),
+  singleKeys: v.boolean(),
+  diagram: dictionary(v.string()),
+})
+
+export const setPreferences = (change: Partial<Preferences>): void => usePreferences.setState(change)
+
+/** Selects a view and remembers it for this lab. */
+export const selectView = (lab: string, key: string): void =>
+  usePreferences.setState(({ diagram }) => ({ diagram: { ...diagram, [lab]: key } }))
+
+const dark = (theme: Theme): boolean =>
+  theme === 'dark' || (theme === 'system' && matchMedia('(prefers-color-scheme: dark)').matches)
+
+function applyTheme({ theme }: Preferences): void {
+  document.documentElement.dataset['theme'] = dark(theme) ? 'dark' : 'light'
+}
+
+/** Loads and persists preferences, and applies the theme whenever it or the system theme changes. */
+export function persistPreferences(): void {
+  persistStore(usePreferences, 'setpoint.preferences', stored)
+  applyTheme(usePreferences.getState())
+  usePreferences.subscribe(applyTheme)
+  matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => applyTheme(usePreferences.getState()))
+}
+
+export const isDarkTheme = (): boolean => document.documentElement.dataset['theme'] === 'dark'

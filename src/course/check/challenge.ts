@@ -1,0 +1,47 @@
+import type { Challenge } from '../../contract/challenge.ts'
+import type { Measurement } from '../../contract/condition.ts'
+import { labOf } from '../../contract/derive.ts'
+import { designOf } from '../../contract/design/design-slot.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import type { ParamValues } from '../../contract/param.ts'
+import { type AnyRun, startRun, watchGoals } from '../../experiment/condition.ts'
+import { advanceOrThrow } from '../../experiment/limit-diagnosis.ts'
+import { challengeScenario } from '../answers/challenge-answer.ts'
+
+/** The result of a challenge on one seed. */
+export interface ChallengeResult {
+  readonly seed: number
+  readonly passed: boolean
+  readonly goals: readonly Measurement[]
+  /** The label of an invariant that a design violated. */
+  readonly broken?: string | undefined
+}
+
+/** Returns the label of the first invariant that is violated at the current position. */
+export const findViolatedInvariant = (lab: AnyLab, { world, params, now }: AnyRun): string | undefined =>
+  labOf(lab, params).invariants.find(({ holds }) => holds(world, params as never, now) === false)?.label
+
+/**
+ * Runs a challenge on one seed. Throws if the run exceeds a resource limit or the challenge is incompatible with the
+ * design.
+ */
+export function runChallenge(
+  lab: AnyLab,
+  challenge: Challenge<never>,
+  params: ParamValues,
+  seed: number,
+): ChallengeResult {
+  const scenario = challengeScenario(lab, challenge, params, seed)
+  const run = startRun(lab, scenario)
+  const held = Object.keys(labOf(lab, params).designSlot?.needs ?? {}).find(
+    (name) => name in challenge.fixed && run.params[name] !== scenario.params[name],
+  )
+  if (held && designOf(params) !== '')
+    throw new Error(`A design cannot run with this challenge’s “${lab.params[held].label}”.`)
+  const measured = watchGoals(labOf(lab, scenario.params), run, challenge.goals)
+  advanceOrThrow(lab, scenario, run, { time: challenge.until, event: Infinity })
+  const goals = measured()
+  const broken = designOf(params) === '' ? undefined : findViolatedInvariant(lab, run)
+  if (broken !== undefined) return { seed, passed: false, goals, broken }
+  return { seed, passed: goals.every((goal) => goal.passed), goals }
+}

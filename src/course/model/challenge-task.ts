@@ -1,0 +1,62 @@
+import { formatDuration, type Millis } from '../../base/units.ts'
+import type { Challenge } from '../../contract/challenge.ts'
+import { describeGoalBriefly } from '../../contract/condition.ts'
+import { labOf } from '../../contract/derive.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import type { Speed } from '../../contract/lesson.ts'
+import type { StepControl } from '../../contract/lesson-step.ts'
+import type { ParamValues } from '../../contract/param.ts'
+import { challengeTaskKey } from './challenge-key.ts'
+import type { TaskBase } from './course-task.ts'
+
+/** A challenge in the form of a task. Its answer may also have settings that were changed in the workbench. */
+export interface ChallengeTask extends TaskBase {
+  readonly kind: 'challenge'
+  readonly challenge: Challenge<never>
+  readonly controls: readonly StepControl[]
+  /** One for each goal. */
+  readonly requirements: readonly { readonly key: string; readonly title: string }[]
+}
+
+const MAX_METRICS = 3
+/** A challenge plays at the lowest of these speeds at which it ends within `MAX_PLAYBACK`. */
+const SPEEDS: readonly Speed[] = [1, 2, 5, 10, 20, 50, 100, 1000]
+const MAX_PLAYBACK: Millis = 30_000
+
+export function toChallengeTask(base: AnyLab, challenge: Challenge<never>): ChallengeTask {
+  const { goals, until, solution, controls = Object.keys(solution) } = challenge
+  const lab = labOf(base, challenge.fixed as ParamValues)
+  const starter = Object.fromEntries(controls.map((name) => [name, lab.params[name].default]))
+  const labelOf = (probe: string): string => lab.probes[probe]?.label ?? probe
+  const metrics = goals
+    .slice(0, MAX_METRICS)
+    .map(({ probe }) => ({ probe, label: labelOf(probe), note: lab.probes[probe]?.unit === 'Mbit/s' ? 'Mbit/s' : '' }))
+  return {
+    kind: 'challenge',
+    key: challengeTaskKey(challenge.key),
+    challenge,
+    problem: challenge.text,
+    starter,
+    controls: controls.map((param) => ({ param })),
+    requirements: goals.map((goal) => {
+      const period = goal.for === until ? ' throughout' : goal.for ? ` from ${formatDuration(until - goal.for)} on` : ''
+      return { key: goal.probe, title: describeGoalBriefly(lab, goal) + period }
+    }),
+    hints: [challenge.hint],
+    reference: { ...starter, ...(solution as ParamValues) },
+    explanation: '',
+    screen: {
+      metrics,
+      chart: lab.charts[0]?.key ?? '',
+      ...(lab.derive && { diagram: false, pictureHeight: 340 }),
+      ...challenge.screen,
+    },
+    speed: SPEEDS.find((speed) => until / speed <= MAX_PLAYBACK) ?? 3600,
+  }
+}
+
+/** Returns the challenge that has this key as a task. */
+export function findChallengeTask(lab: AnyLab, taskKey: string): ChallengeTask | undefined {
+  const challenge = lab.challenges.find(({ key }) => challengeTaskKey(key) === taskKey)
+  return challenge && toChallengeTask(lab, challenge as Challenge<never>)
+}

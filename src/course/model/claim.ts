@@ -1,0 +1,107 @@
+import { formatNumber, formatQuantity, formatRoundedDuration, type Millis } from '../../base/units.ts'
+import { fillTemplate, formatParams, formatProbes } from '../../contract/display/text.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import type { Bound, Claim, Prediction, ValueClaim, ValueName } from '../../contract/lesson-step.ts'
+import type { ParamValues } from '../../contract/param.ts'
+import type { Position } from '../../sim/model.ts'
+
+/** The measurements of one run at one position. */
+export interface RunReadings {
+  readonly params: ParamValues
+  readonly probes: Readonly<Record<string, number>>
+  /** Number of occurrences by part name. */
+  readonly counts: Readonly<Record<string, number>>
+  /** Time of the latest occurrence by part name, or NaN. */
+  readonly lastTimes: Readonly<Record<string, Millis>>
+  /** Active states of all diagrams, such as `machine.open.rejecting`. */
+  readonly states: readonly string[]
+}
+
+/** A demonstration's run at its pause point, and its baseline at the same time. */
+export interface DemonstrationResult {
+  readonly position: Position
+  readonly here: RunReadings
+  readonly against?: RunReadings
+}
+
+const AGAINST = 'against.'
+
+const withPrefix = <T>(prefix: string, values: Readonly<Record<string, T>>): Record<string, T> =>
+  Object.fromEntries(Object.entries(values).map(([name, value]) => [prefix + name, value]))
+
+const formatEach = (values: Readonly<Record<string, number>>, format: (value: number) => string) =>
+  Object.fromEntries(Object.entries(values).map(([name, value]) => [name, format(value)]))
+
+/** Truncates to a tenth of a second, as captions do, so that both name the same time for an event. */
+const formatTime = (time: Millis): string =>
+  time >= 1000 ? formatRoundedDuration(Math.floor(time / 100) * 100) : formatQuantity(time, 'ms')
+
+/** Returns every value of a result by its `ValueName`. */
+export function listValues({ position, here, against }: DemonstrationResult): ParamValues {
+  const valuesOf = ({ params, probes, counts, lastTimes }: RunReadings): ParamValues => ({
+    ...params,
+    ...probes,
+    ...withPrefix('param.', params),
+    ...withPrefix('count.', counts),
+    ...withPrefix('last.', lastTimes),
+  })
+  return { ...valuesOf(here), ...(against && withPrefix(AGAINST, valuesOf(against))), 'pause.time': position.time }
+}
+
+/** Formats parameter values for text that is shown before a run has been measured. */
+export function formatSettings(lab: AnyLab, params: ParamValues): Record<string, string> {
+  const texts = formatParams(lab.params, params)
+  return { ...texts, ...withPrefix('param.', texts) }
+}
+
+/** Replaces the `{name}` placeholders of a text with the values of a result. */
+export function fillResultText(lab: AnyLab, text: string, { position, here, against }: DemonstrationResult): string {
+  const textsOf = ({ params, probes, counts, lastTimes }: RunReadings): Record<string, string> => ({
+    ...formatSettings(lab, params),
+    ...formatProbes(lab.probes, probes),
+    ...withPrefix('count.', formatEach(counts, formatNumber)),
+    ...withPrefix('last.', formatEach(lastTimes, formatTime)),
+  })
+  return fillTemplate(text, {
+    ...textsOf(here),
+    ...(against && withPrefix(AGAINST, textsOf(against))),
+    'pause.time': formatTime(position.time),
+  })
+}
+
+const comparisons = {
+  equals: (value, bound) => value === bound,
+  atLeast: (value, bound) => value >= bound,
+  atMost: (value, bound) => value <= bound,
+  above: (value, bound) => value > bound,
+  below: (value, bound) => value < bound,
+} as const satisfies Readonly<Record<string, (value: number, bound: number) => boolean>>
+
+type Comparison = keyof typeof comparisons
+
+/** Returns the comparisons that a claim makes. */
+export const listBounds = (claim: ValueClaim): readonly (readonly [Comparison, Bound])[] =>
+  (Object.keys(comparisons) as Comparison[]).flatMap((name) =>
+    claim[name] === undefined ? [] : [[name, claim[name]] as const],
+  )
+
+/** Whether a claim is true of a result. A claim without bounds never is. */
+export function claimHolds(claim: Claim, result: DemonstrationResult): boolean {
+  if ('state' in claim) {
+    const active = [...result.here.states, ...(result.against?.states ?? []).map((state) => AGAINST + state)]
+    return active.some((state) => state === claim.state || state.startsWith(`${claim.state}.`))
+  }
+  const values = listValues(result)
+  const read = (name: ValueName): number => Number(values[name])
+  const bounds = listBounds(claim)
+  return (
+    bounds.length > 0 &&
+    bounds.every(([name, bound]) =>
+      comparisons[name](read(claim.value), typeof bound === 'number' ? bound : read(bound) * (claim.factor ?? 1)),
+    )
+  )
+}
+
+/** Returns the indices of the options whose claims all hold. */
+export const findCorrectOptions = ({ options }: Prediction, result: DemonstrationResult): readonly number[] =>
+  options.flatMap(({ claims }, index) => (claims.every((claim) => claimHolds(claim, result)) ? [index] : []))

@@ -1,0 +1,59 @@
+import type { Millis } from '../../base/units.ts'
+import type { CodeValue } from '../../contract/design/code-slot.ts'
+import type { ScenarioRecipe } from '../../contract/lesson-step.ts'
+import type { Params, Values } from '../../contract/param.ts'
+import type { Position } from '../../sim/model.ts'
+import type { TaskBase } from './course-task.ts'
+
+/** One call into the learner's class, at the event that made it. */
+export interface CodeCall extends Position {
+  /** The member whose instance was called, or 0 if all share one. */
+  readonly instance: number
+  /** `constructor` and `configure` stand for the first settings and for later ones. */
+  readonly method: string
+  readonly args: readonly CodeValue[]
+  readonly result: CodeValue
+  /** Set if `method` names a property that was read. */
+  readonly isProperty?: boolean
+  /** Set if the lab acts on the method's result, even if that is undefined. */
+  readonly isDecision?: boolean
+}
+
+/** The first call at which a class broke a rule. */
+export interface RuleViolation {
+  /** An element of the list that the rule was given. */
+  readonly call: CodeCall
+  /** What the call had to return: "false", or "a permit". The verdict adds what it did return. */
+  readonly expected: string
+  /** Why, in one or two sentences with the run's numbers: "The bucket holds 0.2 tokens, and the request costs 1." */
+  readonly reason: string
+  /** Selects the earlier calls that are shown with it. Defaults to those of the same instance. */
+  readonly isRelated?: (call: CodeCall) => boolean
+}
+
+/** A behaviour that every correct implementation has. */
+export interface CodeRule<P extends Params = Params> {
+  readonly key: string
+  /** A short statement: "A rejected request takes no tokens". */
+  readonly title: string
+  /** A short run that tests this rule, and relies on no later one. The learner's code is installed in it. */
+  readonly scenario: ScenarioRecipe<P>
+  readonly until: Millis
+  /** Judges the calls that the run made, in order. `params` are the scenario's settings at time 0. */
+  findViolation(calls: readonly CodeCall[], params: Values<P>): RuleViolation | undefined
+}
+
+/**
+ * The learner writes a class, which runs in a design slot. An exercise exports it as `codingTask` from `lesson/coding.ts`.
+ * `starter.design` is the skeleton, and `reference.design` the source of a solution.
+ */
+export interface CodingTask<P extends Params = Params> extends TaskBase<P> {
+  readonly kind: 'code'
+  readonly key: 'code'
+  /** What the learner writes: "Token bucket". */
+  readonly title: string
+  /** The traffic that Run plays. */
+  readonly scenario: ScenarioRecipe<P>
+  /** Checked in order, up to the first that fails, so list the basic rules first. */
+  readonly requirements: readonly CodeRule<P>[]
+}

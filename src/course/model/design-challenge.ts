@@ -1,0 +1,49 @@
+import { describeGoalBriefly } from '../../contract/condition.ts'
+import { DESIGN, type DesignSlot, type DesignTask, withVersionMarker } from '../../contract/design/design-slot.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import { defaults, type Params } from '../../contract/param.ts'
+import { type DiagramTask, requireDesignTask } from './course-task.ts'
+import type { CourseTask } from './task-kinds.ts'
+
+/** Number of test scenarios that a design must pass to solve a design challenge. */
+export const TASK_SCENARIO_COUNT = 10
+
+/** A slot's tasks build on each other, so each starts from the solution of the one before it. */
+function toDiagramTask(lab: AnyLab, slot: DesignSlot<AnyLab>, task: DesignTask): DiagramTask {
+  const { key, text, hints, goals, fixed, solution, solvedWith = {}, misses = [] } = task
+  // Some probes exist only while a design is installed.
+  const designed = slot.install(solution)
+  const initial = defaults(lab.params as Params)
+  const settings = Object.keys(solvedWith)
+  const { chart = designed.charts.find(({ shownWhen }) => shownWhen?.({ ...initial, ...fixed }) !== false)?.key } = task
+  const goalTitles = goals.map((goal) => task.goalTitles?.[goal.probe] ?? describeGoalBriefly(designed, goal))
+  return {
+    kind: 'diagram',
+    key,
+    problem:
+      `${text} ${settings.length > 0 ? 'Meet' : 'Change the diagram until it meets'} ` +
+      `${goals.length > 1 ? 'these goals' : 'this goal'}:`,
+    starter: {
+      [DESIGN]: slot.tasks[slot.tasks.indexOf(task) - 1]?.solution ?? withVersionMarker(slot.empty),
+      ...Object.fromEntries(settings.map((name) => [name, initial[name]])),
+    },
+    controls: settings.map((param) => ({ param })),
+    requirements: [requireDesignTask(slot, key, { title: goalTitles.join('. '), runs: TASK_SCENARIO_COUNT, misses })],
+    goalTitles,
+    hints,
+    reference: { [DESIGN]: solution, ...solvedWith },
+    explanation: '',
+    // Above the editor, there is no room for both a chart and metrics.
+    screen: chart ? { metrics: [], chart } : { metrics: goals.map(({ probe }) => probe) },
+    speed: lab.presets[0]?.speed ?? 1,
+  }
+}
+
+/** Returns a lab's numbered tasks, followed by its design challenges: the slots' tasks that none of them requires. */
+export function withDesignChallenges(lab: AnyLab, tasks: readonly CourseTask[]): readonly CourseTask[] {
+  const required = tasks.flatMap((task) => (task.kind === 'diagram' ? task.requirements.map(({ key }) => key) : []))
+  const challenges = (lab.designSlot?.all() ?? []).flatMap((slot) =>
+    slot.tasks.filter(({ key }) => !required.includes(key)).map((task) => toDiagramTask(lab, slot, task)),
+  )
+  return [...tasks, ...challenges]
+}

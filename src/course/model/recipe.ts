@@ -1,0 +1,20 @@
+import { completeParams, withSpecDefaults } from '../../contract/derive.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import type { Baseline } from '../../contract/lesson.ts'
+import type { ScenarioRecipe } from '../../contract/lesson-step.ts'
+import type { Params } from '../../contract/param.ts'
+import { presetScenario, type Scenario, sortActs } from '../../scenario/scenario.ts'
+
+/** Builds the scenario that a lesson step or worked answer describes. */
+export function buildScenario(lab: AnyLab, recipe: ScenarioRecipe): Scenario {
+  const preset = presetScenario(lab, recipe.preset)
+  const { set, acts = [], keepActs = true, seed = preset.seed } = recipe
+  const params = completeParams(lab, { ...preset.params, ...withSpecDefaults(lab, set as never) })
+  return { ...preset, seed, params, acts: sortActs([...(keepActs ? preset.acts : []), ...acts]) }
+}
+
+/** Applies a baseline to a scenario. At equal times, the baseline's acts run first. */
+export function withBaseline(scenario: Scenario, { set, acts = [], keepActs = true }: Baseline<Params>): Scenario {
+  const params = { ...scenario.params, ...set } as Scenario['params']
+  return { ...scenario, params, acts: sortActs([...acts, ...(keepActs ? scenario.acts : [])]) }
+}

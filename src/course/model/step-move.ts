@@ -1,0 +1,82 @@
+import type { Millis } from '../../base/units.ts'
+import { SPEC } from '../../contract/derive.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import type { DemonstrationRun, LessonStep, ScenarioRecipe, StepControl, StepMove } from '../../contract/lesson-step.ts'
+import {
+  applyDependentBounds,
+  type Param,
+  type ParamValues,
+  paramsImpliedBy,
+  withImpliedChanges,
+} from '../../contract/param.ts'
+import { isSameAct, type Scenario } from '../../scenario/scenario.ts'
+import { isSameValue } from '../../scenario/spec-positions.ts'
+import { buildScenario } from './recipe.ts'
+
+/** Returns the parameters that a step offers. */
+export const listStepControls = ({ controls = [] }: Pick<LessonStep, 'controls'>): readonly StepControl[] =>
+  controls.map((control) => (typeof control === 'string' ? { param: control } : control))
+
+/** Returns a parameter with the slider range or the options that a step offers. */
+export function narrowParam(param: Param, { min, max, step, options }: StepControl): Param {
+  if (param.kind === 'number')
+    return { ...param, min: min ?? param.min, max: max ?? param.max, step: step ?? param.step }
+  if (param.kind !== 'choice' || !options) return param
+  const { as: _, ...rest } = param
+  return {
+    ...rest,
+    options: Object.fromEntries(Object.entries(param.options).filter(([key]) => options.includes(key))),
+  }
+}
+
+/** Returns a step's scenario after a move, including the settings that the moved ones imply. */
+export function recipeAfterMove(
+  lab: AnyLab,
+  step: Pick<LessonStep, 'scenario' | 'controls' | 'turn'>,
+  { set = {}, faults = [] }: StepMove,
+): ScenarioRecipe {
+  if (step.turn?.editsSystem && SPEC in set) return { ...step.scenario, set: { [SPEC]: set[SPEC] } as never }
+  let values: ParamValues = buildScenario(lab, step.scenario).params
+  for (const { param: name } of listStepControls(step)) {
+    const value = set[name]
+    const param: Param = lab.params[name]
+    if (value === undefined) continue
+    const implied = param.kind === 'choice' && paramsImpliedBy(param, String(value), values)
+    values = { ...values, ...implied, ...withImpliedChanges(lab.params, name, value, values) }
+  }
+  const added = (step.turn?.faults ?? []).flatMap(({ key, acts }) => (faults.includes(key) ? acts : []))
+  return {
+    ...step.scenario,
+    set: applyDependentBounds(lab.params, values) as never,
+    acts: [...(step.scenario.acts ?? []), ...added],
+  }
+}
+
+/** Returns the run that measures a move. It pauses at a fixed time, because a move can prevent the step's own event. */
+export const runAfterMove = (lab: AnyLab, step: LessonStep, move: StepMove, at: Millis): DemonstrationRun => ({
+  scenario: recipeAfterMove(lab, step, move),
+  pauseAt: { at },
+  ...(step.baseline && { baseline: step.baseline }),
+})
+
+/** Whether two scenarios have the same seed, parameters and acts. The positions of a system's nodes may differ. */
+export const isSameScenario = (a: Scenario, b: Scenario): boolean =>
+  a.seed === b.seed &&
+  Object.keys({ ...a.params, ...b.params }).every((name) => isSameValue(name, a.params[name], b.params[name])) &&
+  a.acts.length === b.acts.length &&
+  a.acts.every((act, i) => isSameAct(act, b.acts[i] ?? act))
+
+/** Returns the move that turns a step's scenario into this one, or undefined if the step's controls cannot. */
+export function findMove(lab: AnyLab, step: LessonStep, scenario: Scenario): StepMove | undefined {
+  const initial = buildScenario(lab, step.scenario).params
+  const offered = step.turn?.editsSystem ? [{ param: SPEC }] : listStepControls(step)
+  const changed = offered.filter(({ param }) => scenario.params[param] !== initial[param])
+  const added = (step.turn?.faults ?? []).filter(({ acts }) =>
+    acts.every((act) => scenario.acts.some((other) => isSameAct(act, other))),
+  )
+  const move = {
+    set: Object.fromEntries(changed.map(({ param }) => [param, scenario.params[param]])),
+    faults: added.map(({ key }) => key),
+  }
+  return isSameScenario(buildScenario(lab, recipeAfterMove(lab, step, move)), scenario) ? move : undefined
+}

@@ -1,0 +1,146 @@
+import type { AnyLab } from '../../contract/lab.ts'
+import type { Importer, ImportFailure, ImportResult } from '../../contract/lesson.ts'
+import type { Params } from '../../contract/param.ts'
+import { outOfRange, roundToValid } from '../../contract/range.ts'
+import { lineAt } from '../../formats/syntax/json-error.ts'
+import { capNotices, type NoticeLimit } from '../../formats/syntax/notice.ts'
+import { sizeLimitNotice } from '../notice.ts'
+import { findValueOffset } from './import-line.ts'
+
+/** The input limit in characters of an importer that declares none. */
+const DEFAULT_MAX_LENGTH = 2_000_000
+/** Adjusted values are reported last, so both ends of a long list are kept. */
+const NOTICE_LIMIT: NoticeLimit = {
+  max: 31,
+  first: 20,
+  last: 10,
+  describeOmitted: (count) => `${count} more notices are not shown. Import a smaller part of the file to see them.`,
+}
+const MAX_NOTICE_LENGTH = 1000
+
+type AnyImporter = Importer<Params>
+
+/** Settings that one importer extracted. */
+export type ImportSuccess = Exclude<ImportResult<Params>, ImportFailure>
+
+/** Why nothing was imported. */
+export interface ImportError {
+  readonly failed: string
+  /**
+   * `size`: the text is too long. `content`: an importer recognised the format and rejected the content. `syntax`: the
+   * text is malformed or in a format that no lab supports. `format`: none of these importers recognised it.
+   */
+  readonly cause: 'size' | 'content' | 'syntax' | 'format'
+}
+
+/** An importer that can read a given text, and its lab. */
+export interface ImporterMatch {
+  readonly lab: AnyLab
+  /** The importer's key. */
+  readonly source: string
+  /** The detected content: "a HorizontalPodAutoscaler". */
+  readonly what: string
+}
+
+const checkedImporters = new WeakMap<AnyLab, readonly AnyImporter[]>()
+
+/** Returns a lab's importers, if it has any. They fail on a number outside its valid range, however they produced it. */
+export function importersOf(lab: AnyLab): readonly AnyImporter[] {
+  const importers =
+    checkedImporters.get(lab) ??
+    ((lab.importers ?? []) as readonly AnyImporter[]).map((importer) => ({
+      ...importer,
+      read: async (text: string, wanted?: string) => withinLimits(lab.params, await importer.read(text, wanted)),
+    }))
+  checkedImporters.set(lab, importers)
+  return importers
+}
+
+function withinLimits(params: Params, result: ImportResult<Params>): ImportResult<Params> {
+  for (const [name, value] of Object.entries('set' in result ? result.set : {})) {
+    const param = params[name]
+    if (param?.kind === 'number' && typeof value === 'number' && roundToValid(param, value) === undefined)
+      return outOfRange(param, value)
+  }
+  return result
+}
+
+const limitOf = ({ maxLength = DEFAULT_MAX_LENGTH }: AnyImporter): number => maxLength
+const contentOf = ({ label }: AnyImporter): string => label.replace(/^Import /, '')
+
+/** Returns the length of the longest text that one of the importers accepts. */
+export const maxImportLength = (importers: readonly AnyImporter[]): number =>
+  Math.max(DEFAULT_MAX_LENGTH, ...importers.map(limitOf))
+
+/** Whether the text could belong to another lab, because no importer that was tried recognised it. */
+export const mayBelongElsewhere = ({ cause }: ImportError): boolean => cause === 'format' || cause === 'syntax'
+
+/**
+ * Runs the importers whose size limit the text meets. Returns the results of those that succeed, with their notices
+ * capped, or else one error. The page and the CLI import only through this function.
+ */
+export async function importText(
+  importers: readonly AnyImporter[],
+  text: string,
+  wanted?: string,
+): Promise<readonly ImportSuccess[] | ImportError> {
+  const exceeded = importers.map(limitOf).filter((limit) => text.length > limit)
+  const results = await Promise.all(
+    importers
+      .filter((importer) => text.length <= limitOf(importer))
+      .map((importer) => readAndLocate(importer, text, wanted)),
+  )
+  const imported = results.filter((result) => 'set' in result)
+  const isPastLimit = results.some((result) => 'failed' in result && result.value !== undefined)
+  if (imported.length > 0 && !isPastLimit)
+    return imported.map((result) => ({ ...result, notices: capNotices(result.notices.map(shortened), NOTICE_LIMIT) }))
+  const failures = results.filter((result) => 'failed' in result)
+  const rejection =
+    failures.find(({ value }) => value !== undefined) ?? failures.find(({ unrecognized }) => !unrecognized)
+  if (rejection) return { failed: shortened(withLine(rejection, text)), cause: 'content' }
+  if (exceeded.length > 0) return { failed: sizeLimitNotice(Math.max(...exceeded)), cause: 'size' }
+  const diagnosis = await (await import('../../formats/syntax/diagnosis.ts')).diagnoseText(text)
+  if (diagnosis) return { failed: diagnosis, cause: 'syntax' }
+  const [only] = failures.length === 1 ? failures : []
+  // A YAML reader reports a syntax error for any other language, which the diagnosis has just ruled out as the cause.
+  if (only && only.code !== 'invalidYaml') return { failed: shortened(only.failed), cause: 'format' }
+  const expected = importers.map(contentOf).join(' or ')
+  return { failed: `The format was not recognised. Expected ${expected}.`, cause: 'format' }
+}
+
+/** Runs an importer. If a value is out of range, the error names the line that it came from. */
+async function readAndLocate({ read }: AnyImporter, text: string, wanted?: string): Promise<ImportResult<Params>> {
+  const result = await read(text, wanted)
+  if (!('failed' in result) || result.value === undefined || result.near) return result
+  const offset = await findValueOffset(text, result.value, (changed) => read(changed, wanted))
+  return offset === undefined ? result : { ...result, failed: `Line ${lineAt(text, offset)}: ${result.failed}` }
+}
+
+/** Tries every importer whose size limit the text meets and returns those that extract settings, in lab order. */
+export async function findImporters(text: string, labs: readonly AnyLab[]): Promise<readonly ImporterMatch[]> {
+  const tried = labs.flatMap((lab) =>
+    importersOf(lab)
+      .filter((importer) => text.length <= limitOf(importer))
+      .map(async (importer) => {
+        const result = await importer.read(text)
+        return 'set' in result && Object.keys(result.set).length > 0
+          ? [{ lab, source: importer.key, what: contentOf(importer) }]
+          : []
+      }),
+  )
+  return (await Promise.all(tried)).flat()
+}
+
+/** Prefixes an error with the line that its `near` strings lead to. Comment lines are skipped. */
+function withLine({ failed, near = [] }: ImportFailure, text: string): string {
+  const code = text.replace(/^[ \t]*(?:#|\/\/).*/gm, '')
+  let offset = -1
+  for (const part of near) {
+    offset = code.indexOf(part, offset + 1)
+    if (offset < 0) break
+  }
+  return offset < 0 ? failed : `Line ${lineAt(code, offset)}: ${failed}`
+}
+
+const shortened = (notice: string): string =>
+  notice.length > MAX_NOTICE_LENGTH ? `${notice.slice(0, MAX_NOTICE_LENGTH)}…` : notice

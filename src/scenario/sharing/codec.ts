@@ -1,0 +1,127 @@
+import { labOf, SPEC, specOf } from '../../contract/derive.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import type { Position } from '../../sim/model.ts'
+import { serializeActs } from '../act-text.ts'
+import { FORMAT_VERSION, type Migration, migrations } from '../migration.ts'
+import { presetScenario, type Scenario, type SharedScenario, sortActs } from '../scenario.ts'
+import { LAST_EVENT } from '../valid-values.ts'
+import { serializeNumber, serializeRecord, serializeValue } from '../value-text.ts'
+import { parseLink } from './link-text.ts'
+import { compressText, withPackedText } from './packing.ts'
+import { readScenario, type ScenarioReadResult } from './read.ts'
+
+/** Serialised acts longer than this are compressed. */
+const MAX_ACTS_LENGTH = 1_500
+
+/** The pages besides the home page and the labs. */
+export const pages = ['glossary', 'about', 'reflection', 'present', 'course', 'drill'] as const
+
+/** Matches the path prefix of symptom pages. */
+const SYMPTOM = /^why(\/|$)/
+
+/** What a link opens. */
+export type LinkTarget =
+  | ScenarioReadResult
+  | { readonly kind: 'home' }
+  | { readonly kind: 'symptom'; readonly name: string }
+  | { readonly kind: 'page'; readonly page: (typeof pages)[number] }
+
+type Pairs = readonly (readonly [key: string, text: string])[]
+
+/**
+ * Encodes the whole scenario as a URL fragment without the `#`. Long act lists are compressed. Given the scenario's
+ * lab, it omits the values that a specification in the link already states.
+ */
+export function encodeLink(shared: SharedScenario, named?: AnyLab): string {
+  const { lab, semantics, seed, acts } = shared.scenario
+  const params = named ? withoutSpecValues(named, shared.scenario.params) : shared.scenario.params
+  const pairs = pairsOf({ v: FORMAT_VERSION, s: semantics, seed, ...withPackedText(params) })
+  return `/${encodeComponent(lab)}${queryOf([...pairs, ...(acts.length > 0 ? actPairs(acts) : []), ...studyPairs(shared)])}`
+}
+
+function withoutSpecValues(lab: AnyLab, params: Scenario['params']): Scenario['params'] {
+  if (!lab.derive) return params
+  const declared = labOf(lab, params).params
+  return Object.fromEntries(
+    Object.entries(params).filter(([name, value]) => name === SPEC || value !== declared[name]?.default),
+  )
+}
+
+/**
+ * A link to the same run that names the nearest preset, `/circuit-breaker/outage`, and only what differs from it. It
+ * relies on released presets being immutable, and always includes `semantics` so that later corrections are reported.
+ */
+export function encodeShortLink(shared: SharedScenario, lab: AnyLab): string {
+  const { semantics, seed, params, acts } = shared.scenario
+  const presets = lab.presets.filter((preset) => specOf(preset.params as Scenario['params']) === specOf(params))
+  if (presets.length === 0) return encodeLink(shared, lab)
+  const { [SPEC]: _, ...settings } = params
+  const values = Object.entries({ seed, ...withPackedText(settings) })
+  const allActs = actPairs(acts)
+  const study = studyPairs(shared)
+  const links = presets.map(({ key }) => {
+    const preset = presetScenario(lab, key)
+    const input: Scenario['params'] = { seed: preset.seed, ...preset.params }
+    const changed = pairsOf(Object.fromEntries(values.filter(([name, value]) => input[name] !== value)))
+    const pairs = [...changed, ...(addedActs(preset.acts, acts) ?? allActs), ...study]
+    return { key, query: queryOf([...pairsOf({ s: semantics }), ...pairs]) }
+  })
+  const { key, query } = links.reduce((best, next) => (next.query.length < best.query.length ? next : best))
+  return presetLink(lab.id, key) + query
+}
+
+/** Returns the URL fragment of an unmodified preset, without the `#`. */
+export const presetLink = (lab: string, preset: string): string => `/${encodeComponent(lab)}/${encodeComponent(preset)}`
+
+/** Encodes the acts added to a preset's own. Returns undefined if a preset act was removed or the list is too long. */
+function addedActs(input: Scenario['acts'], acts: Scenario['acts']): Pairs | undefined {
+  const known = new Set(input.map((act) => serializeActs([act])))
+  const added = acts.filter((act) => !known.has(serializeActs([act])))
+  const text = serializeActs(added)
+  if (text.length > MAX_ACTS_LENGTH || serializeActs(sortActs([...input, ...added])) !== serializeActs(acts))
+    return undefined
+  return text === '' ? [] : [[input.length === 0 ? 'acts' : 'plus', text]]
+}
+
+function actPairs(acts: Scenario['acts']): Pairs {
+  const text = serializeActs(acts)
+  return [text.length > MAX_ACTS_LENGTH ? ['packed', compressText(text)] : ['acts', text]]
+}
+
+const studyPairs = ({ position, breakpoints, goals = [], trial, versus }: SharedScenario): Pairs =>
+  pairsOf({
+    ...(position && { at: positionText(position) }),
+    ...(breakpoints.length > 0 && { stop: breakpoints.join(',') }),
+    ...(goals.length > 0 && { goals: goals.join(',') }),
+    ...(trial && { trial: serializeRecord({ ...trial }) }),
+    ...(versus && { versus: serializeRecord(withPackedText(versus)) }),
+  })
+
+const pairsOf = (values: Scenario['params']): Pairs =>
+  Object.entries(values).map(([name, value]) => [name, serializeValue(value)])
+
+const queryOf = (pairs: Pairs): string =>
+  `?${pairs.map(([key, text]) => `${encodeComponent(key)}=${encodeComponent(text)}`).join('&')}&end`
+
+const positionText = ({ time, event }: Position): string =>
+  event === LAST_EVENT ? serializeNumber(time) : `${serializeNumber(time)}~${serializeNumber(event)}`
+
+/** Percent-encodes everything except separators, so that acts stay readable. */
+const encodeComponent = (text: string): string =>
+  encodeURIComponent(text).replaceAll('%3A', ':').replaceAll('%3B', ';').replaceAll('%2C', ',').replaceAll('%3D', '=')
+
+/** Returns a link's lab ID without validating the rest, or undefined for other pages. */
+export function labIdInLink(text: string): string | undefined {
+  const { path, raw } = parseLink(text)
+  const elsewhere = path === '' || SYMPTOM.test(path) || pages.some((name) => name === path)
+  return elsewhere || typeof raw.lab !== 'string' ? undefined : raw.lab
+}
+
+/** Resolves a full URL or a fragment, with or without its `#`. Never throws. */
+export function readLink(text: string, labs: readonly AnyLab[], steps: readonly Migration[] = migrations): LinkTarget {
+  const { path, raw, errors, problems } = parseLink(text)
+  if (path === '') return { kind: 'home' }
+  if (SYMPTOM.test(path)) return { kind: 'symptom', name: path.replace(SYMPTOM, '') }
+  const page = pages.find((name) => name === path)
+  return page ? { kind: 'page', page } : readScenario(raw, labs, 'link', steps, { errors, problems })
+}

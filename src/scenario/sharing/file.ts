@@ -1,0 +1,127 @@
+import type { AnyLab } from '../../contract/lab.ts'
+import { editDistance } from '../../contract/similar-names.ts'
+import { describeJsonError } from '../../formats/syntax/json-error.ts'
+import { cleanPastedText } from '../../formats/syntax/pasted.ts'
+import { FORMAT_VERSION, type Migration, migrations, type RawScenario } from '../migration.ts'
+import { ignoredFieldsNotice, quoteUntrusted, sizeLimitNotice } from '../notice.ts'
+import type { SharedScenario } from '../scenario.ts'
+import { readScenario, type ScenarioReadResult } from './read.ts'
+
+/** Maximum file length in characters. */
+export const MAX_FILE_LENGTH = 4_000_000
+
+const fields = [
+  '$schema',
+  'setpoint',
+  'lab',
+  'semantics',
+  'preset',
+  'seed',
+  'params',
+  'acts',
+  'position',
+  'breakpoints',
+  'goals',
+  'trial',
+  'versus',
+] as const
+
+/** The top-level fields of a scenario file. */
+export type ScenarioFileField = (typeof fields)[number]
+
+/** A parsed scenario file, or the reason why it is unreadable. */
+export type FileReadResult = ScenarioReadResult | { readonly kind: 'unreadable'; readonly notice: string }
+
+/** Serialises a scenario as indented JSON with the same content as a link. */
+export function serializeScenarioFile({
+  scenario,
+  position,
+  breakpoints,
+  goals,
+  trial,
+  versus,
+}: SharedScenario): string {
+  const { lab, semantics, seed, params, acts } = scenario
+  const file = {
+    setpoint: FORMAT_VERSION,
+    lab,
+    semantics,
+    seed,
+    params,
+    acts,
+    position,
+    breakpoints,
+    goals,
+    trial,
+    versus,
+  }
+  return `${JSON.stringify(file, undefined, 2)}\n`
+}
+
+/** Parses and validates a scenario file with the same rules as a link. Never throws. */
+export function parseScenarioFile(
+  text: string,
+  labs: readonly AnyLab[],
+  steps: readonly Migration[] = migrations,
+): FileReadResult {
+  if (text.length > MAX_FILE_LENGTH) return unreadable(sizeLimitNotice(MAX_FILE_LENGTH))
+  const whole = cleanPastedText(text)
+  if (whole.trim() === '') return unreadable('This file is empty.')
+  const value = tryParseJson(whole)
+  if (value === undefined)
+    return unreadable((/^\s*\{/.test(whole) && describeJsonError(whole)) || 'This file is not JSON.')
+  if (typeof value !== 'object' || value === null || !('lab' in value)) {
+    if (whole.includes('"setpointBackup"')) return unreadable('This file is a backup: restore it on the About page.')
+    return unreadable('This file is not a scenario because it has no “lab” field.')
+  }
+  const { setpoint, ...raw } = value as RawScenario & { readonly setpoint?: unknown }
+  const names = (setpoint ?? FORMAT_VERSION) === FORMAT_VERSION ? Object.keys(raw) : []
+  const errors: string[] = []
+  const ignored: string[] = []
+  for (const name of names) {
+    const intended = intendedField(name)
+    if (intended === undefined) ignored.push(name)
+    else if (intended !== name)
+      errors.push(`the field ${quoteUntrusted(name)} is unknown (did you mean “${intended}”?)`)
+  }
+  const warnings = ignored.length > 0 ? [ignoredFieldsNotice(ignored)] : []
+  return readScenario({ ...raw, format: setpoint, plus: undefined }, labs, 'file', steps, {
+    errors,
+    problems: errors,
+    warnings,
+  })
+}
+
+const longForms: ReadonlyMap<string, ScenarioFileField> = new Map([
+  ['parameters', 'params'],
+  ['actions', 'acts'],
+])
+
+const sortedLetters = (text: string): string => [...text].sort().join('')
+
+/**
+ * Returns the field that a name spells or misspells. A misspelling is an error because goals under a wrong name would
+ * pass unchecked. The match is stricter than `similarNames`, so that annotations such as `label` and `tag` stay usable.
+ */
+function intendedField(name: string): ScenarioFileField | undefined {
+  const lower = name.toLowerCase()
+  const resembles = (field: ScenarioFileField): boolean => {
+    if (Math.abs(field.length - lower.length) > 2) return false
+    const maxEdits = field.length >= 8 || sortedLetters(field) === sortedLetters(lower) ? 2 : 1
+    return editDistance(lower, field) <= maxEdits
+  }
+  return longForms.get(lower) ?? fields.find(resembles)
+}
+
+const unreadable = (reason: string): FileReadResult => ({
+  kind: 'unreadable',
+  notice: `${reason} Nothing was changed.`,
+})
+
+function tryParseJson(text: string): unknown {
+  try {
+    return JSON.parse(text) as unknown
+  } catch {
+    return undefined
+  }
+}

@@ -1,0 +1,69 @@
+import type { AnyLab } from '../../contract/lab.ts'
+import { similarNames } from '../../contract/similar-names.ts'
+import { type Migration, migrateScenario, type RawScenario } from '../migration.ts'
+import { correctionsNotice, newerFormatNotice, type ScenarioSource, validationNotice } from '../notice.ts'
+import type { SharedScenario } from '../scenario.ts'
+import type { ScenarioErrors } from '../valid-values.ts'
+import { validateScenario } from '../validate.ts'
+
+/** Untrusted names are truncated to this length for display. */
+const MAX_NAME_LENGTH = 40
+
+/** A validated scenario, or an unknown lab name with suggestions. */
+export type ScenarioReadResult =
+  | (ScenarioErrors & {
+      readonly kind: 'lab'
+      readonly shared: SharedScenario
+      /** At most one plain-text notice, whose first sentence is its title. */
+      readonly notices: readonly string[]
+    })
+  | { readonly kind: 'unknown'; readonly name: string; readonly near: readonly string[] }
+
+/** Problems found while parsing. Errors make the CLI reject the scenario; warnings do not. */
+interface ParseProblems extends ScenarioErrors {
+  readonly warnings?: readonly string[]
+}
+
+/** Migrates a parsed link or file to the current format and validates it. */
+export function readScenario(
+  raw: RawScenario,
+  labs: readonly AnyLab[],
+  source: ScenarioSource,
+  steps: readonly Migration[],
+  { errors, problems, warnings = [] }: ParseProblems,
+): ScenarioReadResult {
+  const current = migrateScenario(raw, steps)
+  const lab = labs.find(({ id }) => id === current.lab)
+  if (!lab) return unknown(current.lab, labs)
+  const checked = validateScenario(current, lab)
+  const all = [...errors, ...checked.errors]
+  const messages = [
+    ...(checked.newer ? [newerFormatNotice(source)] : []),
+    ...(all.length > 0 ? [validationNotice(all, source)] : []),
+    ...(checked.corrections.length > 0 ? [correctionsNotice(checked.corrections, source)] : []),
+    ...checked.formerlyClamped,
+    ...checked.adjustments,
+    ...warnings,
+  ]
+  const notices = messages.length > 0 ? [messages.join(' ')] : []
+  const newer = checked.newer ? ['its format is newer than this version'] : []
+  return {
+    kind: 'lab',
+    shared: checked.shared,
+    notices,
+    errors: [...newer, ...all],
+    problems: [...newer, ...problems, ...checked.problems],
+  }
+}
+
+function unknown(raw: unknown, labs: readonly AnyLab[]): ScenarioReadResult {
+  const name = typeof raw === 'string' ? raw.replace(/\p{C}/gu, '').slice(0, MAX_NAME_LENGTH) : ''
+  return {
+    kind: 'unknown',
+    name,
+    near: similarNames(
+      name,
+      labs.map(({ id }) => id),
+    ),
+  }
+}
