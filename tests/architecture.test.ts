@@ -185,6 +185,8 @@ const runtimeModules = [
   '/contract/display/layout.ts',
   '/contract/condition.ts',
   '/contract/param.ts',
+  '/contract/play.ts',
+  '/contract/display/first-screen.ts',
   '/contract/range.ts',
   '/contract/derive.ts',
   '/contract/design/design-slot.ts',

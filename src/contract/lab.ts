@@ -9,6 +9,7 @@ import type { Exporter, Importer, Invariant, PlannedAct, Preset, Search, Warning
 import type { OutcomeCurve, SweepMap } from './map.ts'
 import type { Overdue } from './overdue.ts'
 import type { Argument, Params, Scoped, Values } from './param.ts'
+import type { Playground } from './play.ts'
 import type { Solution } from './solution.ts'
 import type { FaultResponse } from './system/fault-response.ts'
 import type { RemedyRules } from './system/remedies.ts'
@@ -195,6 +196,8 @@ export interface Lab<
   readonly diagrams: readonly Diagram<P, World>[]
   readonly views?: readonly View<P, World>[]
   readonly layout: LabLayout<NoInfer<P>, NoInfer<keyof D & string>>
+  /** What Play shows first. The system builder has none. */
+  readonly play?: Playground<NoInfer<P>, NoInfer<World>>
   /** Key of the main state machine, whose top-level state colours the state strip and timeline. */
   readonly main?: keyof D & string
   /**
@@ -208,7 +211,7 @@ export interface Lab<
   readonly charts: readonly Chart<P>[]
   /** Headline metrics, success first and failure second. Two to four may be visible in any preset. */
   readonly metrics: readonly Metric<P>[]
-  /** The main load parameter and the main fault parameter, shown under the main settings and in embeds. */
+  /** The load slider and the fault slider, which come first in Play and in embeds. */
   readonly dials: readonly [load: keyof P & string, fault: keyof P & string]
   /** The default sweep. If omitted, the failure metric is swept over a parameter from a challenge solution. */
   readonly firstSweep?: { readonly param: keyof P & string; readonly probe?: string }

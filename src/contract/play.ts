@@ -1,0 +1,55 @@
+import type { Millis } from '../base/units.ts'
+import type { Tone } from '../machine/part.ts'
+import type { Params, Values } from './param.ts'
+
+/** The key of the preset that Play opens. It starts healthy, schedules no fault and never pauses by itself. */
+export const PLAY = 'play'
+
+/** A place that the tracked request or message has reached. */
+export interface TrackedStop {
+  readonly at: Millis
+  /** The `data-object` in the picture at which it is. */
+  readonly object: string
+  /** The diagram parts that it took to get there, as indices in the part registry. */
+  readonly parts: readonly number[]
+  /** What happened to it, as a short phrase: "took a token". */
+  readonly text: string
+  /** Set on the last stop. */
+  readonly outcome?: Tone | undefined
+}
+
+/** Sends a single request or message, which the page marks in the picture and the diagram. */
+interface SendOne<World> {
+  /** The key of the act that sends it. */
+  readonly act: string
+  /** What is sent: "request", "packet". */
+  readonly noun: string
+  /** The stops of the latest one so far. `kits/tracking.ts` records them. */
+  readonly stops: (world: World) => readonly TrackedStop[]
+}
+
+/** Says that the mechanism is off, and how to turn it on. */
+interface MechanismOff<P extends Params> {
+  /** A sentence: "The breaker is disabled, so it never opens." */
+  readonly text: string
+  /** The button's label: "Enable breaker". */
+  readonly label: string
+  readonly set: Partial<Values<P>>
+}
+
+/**
+ * What Play shows first, besides the lab's `dials`, its main settings and the preset's `fault` button.
+ * `tests/contract/play.ts` checks that all of them act.
+ */
+export interface Playground<P extends Params, World> {
+  /** At most two further buttons, each with the act that reverts it. */
+  readonly buttons?: readonly (readonly [act: string, back?: string])[]
+  /** Chart keys in order of importance, starting with the lab's own quantity. The first two visible ones are shown. */
+  readonly charts: readonly string[]
+  /** The probes of metrics in order of importance. The first two visible ones are shown. */
+  readonly metrics: readonly string[]
+  /** Required if the lab has requests or messages. */
+  readonly sendOne?: SendOne<World>
+  /** Returns undefined while the mechanism is on. */
+  readonly off?: (params: Values<P>) => MechanismOff<P> | undefined
+}

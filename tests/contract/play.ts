@@ -1,0 +1,186 @@
+import { isTabInactive, listMainSettings } from '../../src/contract/display/layout.ts'
+import type { AnyLab } from '../../src/contract/lab.ts'
+import type { ParamValues } from '../../src/contract/param.ts'
+import { readCaption } from '../../src/worker/caption.ts'
+import {
+  changeOf,
+  drag,
+  type Gesture,
+  openPlay,
+  playParams,
+  playPreset,
+  playUntil,
+  press,
+  watchDiagram,
+  watchOutcome,
+} from './play-session.ts'
+import type { ContractRule } from './rule.ts'
+import { violatedInvariant } from './running.ts'
+
+// All times are seconds of playback at the opening speed.
+const HEALTHY_FOR = 600
+/** When a user might first act. Several moments keep a periodic lab from passing by luck. */
+const MOMENTS = [2, 7.3, 13.7] as const
+const [FIRST_MOMENT] = MOMENTS
+const REACTION_TIME = 5
+/** How long a user watches for the outcome of a setting, or for a recovery. */
+const OUTCOME_TIME = 30
+/** A user rarely drags a slider to its very end. */
+const FAR = 0.8
+/** The relative change of a figure that a user can notice. */
+const NOTICEABLE = 0.05
+/** Bounds the cost of a run at the end of a slider. */
+const MAX_EVENTS = 50_000
+
+const listButtons = (lab: AnyLab) => [playPreset(lab).fault!, ...(lab.play?.buttons ?? [])]
+
+const listStresses = (lab: AnyLab): readonly Gesture[] => [
+  ...lab.dials.toReversed().map((dial) => drag(lab, dial, FAR)),
+  ...listButtons(lab).map(([act]) => press(lab, act)),
+]
+
+const listShown = (lab: AnyLab, values: ParamValues) =>
+  listMainSettings(lab, values).filter((name) => lab.params[name].shownWhen?.(values) ?? true)
+
+const listSliders = (lab: AnyLab, values: ParamValues) =>
+  listShown(lab, values).filter((name) => lab.params[name].kind === 'number')
+
+/** The opening settings, and every other option of each choice or switch on the first screen. */
+function listVariants(lab: AnyLab): readonly { name: string; set: ParamValues }[] {
+  const values = playParams(lab)
+  const others = listShown(lab, values).flatMap((name) => {
+    const { kind, options = {} } = lab.params[name]
+    return (kind === 'switch' ? [true, false] : Object.keys(options))
+      .filter((value) => value !== values[name])
+      .map((value) => ({ name: `${name}=${value}`, set: changeOf(lab, name, value, values) }))
+  })
+  return [{ name: 'the opening settings', set: {} }, ...others]
+}
+
+const findOff = (lab: AnyLab, set: ParamValues) => lab.play?.off?.(playParams(lab, set) as never)
+
+/** Whether the gesture lights something new in the diagram, or at least doubles or halves the use of an arrow. */
+function diagramReacts(lab: AnyLab, set: ParamValues, gesture: Gesture, at: number, within: number): boolean {
+  const calm = watchDiagram(lab, openPlay(lab, set), at, at + within)
+  const stressed = watchDiagram(lab, openPlay(lab, set, [at, gesture]), at, at + within)
+  return [...calm.keys(), ...stressed.keys()].some((key) => {
+    const counts = [calm.get(key) ?? 0, stressed.get(key) ?? 0]
+    return !calm.has(key) || Math.max(...counts) >= 2 * Math.min(...counts) + 2
+  })
+}
+
+/** Whether the two ends of a slider give different figures while a stress comes and goes. */
+function sliderMatters(lab: AnyLab, set: ParamValues, slider: string, stress: Gesture): boolean {
+  const [low, high] = [0, 1].map((end) => {
+    const moved = { ...set, ...drag(lab, slider, end, playParams(lab, set)).set }
+    const run = openPlay(lab, moved, [FIRST_MOMENT, stress], [OUTCOME_TIME / 2, undo(lab, stress)])
+    return watchOutcome(lab, run, OUTCOME_TIME)
+  })
+  return [...low!].some(([probe, sum]) => Math.abs(sum - (high!.get(probe) ?? sum)) > NOTICEABLE * Math.abs(sum))
+}
+
+/** Moves a slider back, or presses the button that reverts a fault. */
+function undo(lab: AnyLab, gesture: Gesture): Gesture {
+  const back = listButtons(lab).find(([act]) => act === gesture.do)?.[1]
+  const values = playParams(lab)
+  const set = Object.fromEntries(Object.keys(gesture.set ?? {}).map((name) => [name, values[name]!]))
+  return back === undefined ? { name: 'back', set } : press(lab, back)
+}
+
+export const playRules: readonly ContractRule[] = [
+  {
+    name: 'Play opens with the mechanism on, shows each control once and never pauses',
+    *violations({ lab }) {
+      const preset = playPreset(lab)
+      if (!preset?.fault || !lab.play) {
+        yield 'the lab needs `play`, and a preset play with a fault button'
+        return
+      }
+      const values = playParams(lab)
+      if (preset.pauseAt || preset.later) yield 'play pauses or changes speed by itself'
+      if (preset.acts.length > 0) yield 'play schedules acts'
+      if (findOff(lab, {})) yield 'the mechanism is off'
+      for (const { name, set } of listVariants(lab))
+        for (const dial of lab.dials) {
+          if (lab.params[dial].shownWhen?.({ ...values, ...set }) === false) yield `${dial} is hidden with ${name}`
+          if (listMainSettings(lab, { ...values, ...set }).includes(dial)) yield `${dial} appears twice with ${name}`
+        }
+      for (const key of lab.play.charts)
+        if (!lab.charts.some((chart) => chart.key === key)) yield `no chart is called ${key}`
+      for (const key of lab.play.metrics)
+        if (!lab.metrics.some(({ probe }) => probe === key)) yield `no metric reads ${key}`
+    },
+  },
+  {
+    name: 'Play stays healthy for ten minutes when it is left alone',
+    *violations({ lab }) {
+      const run = openPlay(lab)
+      for (let second = 1; second <= HEALTHY_FOR; second += 1) {
+        const { tone, text } = readCaption(lab, playUntil(lab, run, second))
+        const trouble =
+          run.excess ?? violatedInvariant(lab, run) ?? (tone === 'fine' || tone === 'idle' ? undefined : text)
+        if (trouble !== undefined) yield `after ${second} s: ${trouble}`
+      }
+    },
+  },
+  {
+    name: 'Play’s diagram reacts to the load slider, the fault slider and each button within five seconds',
+    *violations({ lab }) {
+      for (const stress of listStresses(lab))
+        for (const at of MOMENTS)
+          if (!diagramReacts(lab, {}, stress, at, REACTION_TIME)) yield `the diagram ignores ${stress.name} at ${at} s`
+    },
+  },
+  {
+    name: 'Play’s other sliders each change the outcome under some load or fault',
+    *violations({ lab }) {
+      for (const { name, set } of listVariants(lab).filter((variant) => !findOff(lab, variant.set)))
+        for (const slider of listSliders(lab, playParams(lab, set)))
+          if (!listStresses(lab).some((stress) => sliderMatters(lab, set, slider, stress)))
+            yield `${slider} changes no chart or metric with ${name}`
+    },
+  },
+  {
+    name: 'Play’s choices each have a diagram that reacts, or say that the mechanism is off',
+    *violations({ lab }) {
+      for (const { name, set } of listVariants(lab)) {
+        const values = playParams(lab, set)
+        const off = findOff(lab, set)
+        if (off && findOff(lab, { ...set, ...off.set } as ParamValues)) yield `“${off.label}” leaves the mechanism off`
+        if (off) continue
+        const key = lab.layout.overviewDiagram(values as never)
+        const reacts = listStresses(lab).some((stress) =>
+          diagramReacts(lab, set, stress, FIRST_MOMENT, OUTCOME_TIME / 2),
+        )
+        if (isTabInactive(lab, key, values) || !reacts) yield `the diagram ${key} does not react with ${name}`
+      }
+    },
+  },
+  {
+    name: 'Play’s sliders keep the model valid at their ends',
+    *violations({ lab }) {
+      const live = [...lab.dials, ...listSliders(lab, playParams(lab))].filter((name) => !lab.params[name].restarts)
+      for (const gesture of live.flatMap((name) => [drag(lab, name, 0), drag(lab, name, 1)])) {
+        const run = playUntil(lab, openPlay(lab, {}, [FIRST_MOMENT, gesture]), OUTCOME_TIME, MAX_EVENTS)
+        const trouble = run.excess === 'instant' ? 'time stops' : violatedInvariant(lab, run)
+        if (trouble !== undefined) yield `with ${gesture.name}: ${trouble}`
+      }
+    },
+  },
+  {
+    name: 'Play follows one request to its outcome, with every choice and also without load',
+    *violations({ lab }) {
+      const { act, stops } = lab.play?.sendOne ?? {}
+      if (!act || !stops) return
+      for (const { name, set } of [...listVariants(lab), drag(lab, lab.dials[0], 0)]) {
+        const run = openPlay(lab, set, [FIRST_MOMENT, press(lab, act)])
+        if (stops(playUntil(lab, run, FIRST_MOMENT / 2).world).length > 0) yield 'a path exists before anything is sent'
+        const path = stops(playUntil(lab, run, OUTCOME_TIME).world)
+        if (path.length < 2 || path.at(-1)?.outcome === undefined) yield `it has no outcome with ${name}`
+        for (const part of path.flatMap(({ parts }) => parts))
+          if (!(run.tally.lastTime[part]! >= path[0]!.at))
+            yield `${lab.partRegistry.names[part]} did not occur with ${name}`
+      }
+    },
+  },
+]
