@@ -9,7 +9,17 @@ type Files = Readonly<Record<string, string>>
 
 /** Each module is either `name.ts` or a folder with `name/index.ts`. */
 const requiredModules = ['params', 'acts', 'model', 'probes', 'charts', 'diagrams', 'presets']
-const modules = [...requiredModules, 'overdue', 'theory', 'importers', 'exporters', 'design', 'solution', 'view/data']
+const modules = [
+  ...requiredModules,
+  'play',
+  'overdue',
+  'theory',
+  'importers',
+  'exporters',
+  'design',
+  'solution',
+  'view/data',
+]
 const requiredFiles = ['lab.ts', 'lesson.md', 'lesson/steps.ts']
 const otherEntries = [...requiredFiles, 'lesson', 'View.tsx', 'view']
 
@@ -27,6 +37,7 @@ const fieldModules: Partial<Record<keyof AnyLab, string>> = {
   diagrams: 'diagrams',
   partRegistry: 'diagrams/parts',
   presets: 'presets',
+  play: 'play',
   maps: 'presets',
   curves: 'presets',
   searches: 'presets',
