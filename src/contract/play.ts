@@ -35,6 +35,8 @@ interface MechanismOff<P extends Params> {
   /** The button's label: "Enable breaker". */
   readonly label: string
   readonly set: Partial<Values<P>>
+  /** The act that the button runs instead, if an act has turned the mechanism off. */
+  readonly act?: string
 }
 
 /**
@@ -50,6 +52,6 @@ export interface Playground<P extends Params, World> {
   readonly metrics: readonly string[]
   /** Required if the lab has requests or messages. */
   readonly sendOne?: SendOne<World>
-  /** Returns undefined while the mechanism is on. */
-  readonly off?: (params: Values<P>) => MechanismOff<P> | undefined
+  /** Returns undefined while the mechanism is on. `state` is the top-level state of the lab's main state machine. */
+  readonly off?: (params: Values<P>, state?: string) => MechanismOff<P> | undefined
 }

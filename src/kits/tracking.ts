@@ -1,4 +1,5 @@
 import type { TrackedStop } from '../contract/play.ts'
+import type { SimContext } from '../sim/model.ts'
 
 /** The path of the latest request or message that the user sent by hand. It has no effect on the run. */
 export interface Tracking {
@@ -23,3 +24,26 @@ export function recordStop(tracking: Tracking, stop: TrackedStop): void {
   if (stop.outcome !== undefined) tracking.id = undefined
   if (stop.outcome !== undefined || tracking.stops.length < MAX_STOPS) tracking.stops.push(stop)
 }
+
+/** Returns a context for the current event that also appends each part that it records to `parts`. */
+export const collectParts = <Params, Event, Stream extends string>(
+  ctx: SimContext<Params, Event, Stream>,
+  parts: number[],
+): SimContext<Params, Event, Stream> => ({
+  now: ctx.now,
+  params: ctx.params,
+  number: ctx.number,
+  random: ctx.random,
+  get excess() {
+    return ctx.excess
+  },
+  at: (due, event) => ctx.at(due, event),
+  after: (delay, event) => ctx.after(delay, event),
+  because: (number) => ctx.because(number),
+  halt: (reason) => ctx.halt?.(reason),
+  note: (note) => ctx.note?.(note),
+  recordPart(part, ...values) {
+    parts.push(part)
+    ctx.recordPart(part, ...values)
+  },
+})

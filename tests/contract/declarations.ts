@@ -1,6 +1,7 @@
 import type { Act, AnyLab } from '../../src/contract/lab.ts'
 import type { Preset } from '../../src/contract/lesson.ts'
 import { type Param, type Params, validValue } from '../../src/contract/param.ts'
+import { PLAY } from '../../src/contract/play.ts'
 import { RESERVED_LINK_KEYS } from '../../src/scenario/sharing/link-text.ts'
 import type { ContractRule } from './rule.ts'
 
@@ -100,7 +101,7 @@ export const declarationRules: readonly ContractRule[] = [
     name: 'the lab has all required content',
     *violations({ lab }) {
       const counts: readonly (readonly [string, number, number, number])[] = [
-        ['presets', lab.presets.length, 3, 10],
+        ['presets', lab.presets.filter(({ key }) => key !== PLAY).length, 3, 10],
         ['challenges', lab.challenges.length, 2, 4],
         ['diagrams', lab.diagrams.length, 1, 6],
         ['charts at once', Math.max(...lab.presets.map((preset) => chartsShown(lab, preset))), 1, 9],

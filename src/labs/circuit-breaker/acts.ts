@@ -112,4 +112,13 @@ export const acts = {
     endedBy: 'reset',
     event: () => ({ type: 'disable' }),
   },
+  sendOne: {
+    label: 'Send one',
+    help: 'Sends one call and marks its path. It meets the same faults as any other call, and is not retried.',
+    group: 'load',
+    icon: 'step-forward',
+    key: '4',
+    flag: 'one call',
+    event: () => ({ type: 'tracked' }),
+  },
 } as const satisfies Readonly<Record<string, BreakerAct>>

@@ -16,6 +16,7 @@ import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { overdue } from './overdue.ts'
 import { params } from './params/index.ts'
+import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes, SAMPLE_INTERVAL } from './probes.ts'
 import { solutions } from './solution/index.ts'
@@ -45,6 +46,7 @@ const lab = defineLab({
     overviewDiagram: () => 'machine',
     systemHeight: 172,
   },
+  play,
   dials: ['arrivalRate', 'connectionErrors'],
   sampleInterval: SAMPLE_INTERVAL,
   caption,

@@ -1,4 +1,5 @@
 import type { PlannedAct, Preset } from '../../contract/lesson.ts'
+import { PLAY } from '../../contract/play.ts'
 import type { params } from './params/index.ts'
 
 type BreakerPreset = Preset<typeof params>
@@ -181,5 +182,27 @@ export const presets: readonly BreakerPreset[] = [
     ],
     seed: 41,
     shows: { by: 20_000, parts: { 'machine.opens': 1, 'machine.closes': 1, 'flow.standsIn': 100 } },
+  },
+  {
+    key: PLAY,
+    title: 'Play',
+    watch: 'Raise Connection errors until the breaker opens.',
+    description: 'A healthy backend that can serve 25 calls per second, behind a breaker that opens at five failures.',
+    params: {
+      arrivalRate: 4,
+      arrivals: 'even',
+      connectionErrors: 0,
+      minimumCalls: 5,
+      callTimeout: 1500,
+      serviceTime: 400,
+      serviceDistribution: 'lognormal',
+      serviceVariation: 0.2,
+      queueRoom: 50,
+    },
+    acts: [],
+    seed: 41,
+    from: 2000,
+    fault: ['kill', 'heal'],
+    shows: { by: 10_000, parts: { 'machine.succeeds': 30 } },
   },
 ]

@@ -381,6 +381,7 @@ export function describeEvent(event: BreakerEvent): string | undefined {
     case 'burst':
       return `A burst of ${formatCount(event.calls, 'calls')} arrived`
     case 'single':
+    case 'tracked':
       return 'One call was sent manually'
     default:
       return undefined

@@ -5,8 +5,10 @@ import { CLIENT_ERROR, CONNECTION_ERROR, drawFault, OK, type Outcome, REFUSED, T
 import { CREATED, HELD_BY_CALLER, HELD_BY_SERVICE, USER } from '../../../kits/requests/calls.ts'
 import { ADMITTED } from '../../../kits/requests/hooks.ts'
 import { RequestKit } from '../../../kits/requests/kit.ts'
+import { isTracked, trackCall, trackNextCall } from '../../../kits/requests/tracked-call.ts'
 import { retryWait } from '../../../kits/retries.ts'
 import { drawServiceTime } from '../../../kits/service-time.ts'
+import { collectParts } from '../../../kits/tracking.ts'
 import { admitByDesign } from '../design/driver.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { requestAdmission } from './admission.ts'
@@ -20,6 +22,7 @@ import {
   recordInstantSection,
 } from './critical-section.ts'
 import { reportResult } from './results.ts'
+import { trackAdmission, trackResult } from './tracked-call.ts'
 import { type BreakerContext, type BreakerWorld, FALLBACK, REJECTED_BY_BREAKER, RETRIED, SENT } from './world.ts'
 
 const { flow } = partRegistry.parts
@@ -48,16 +51,18 @@ export const requestKit: RequestKit<BreakerWorld, BreakerContext> = new RequestK
   },
   workers: (_, { params }) => (params.backend === 'down' ? 0 : params.workers),
   queueCapacity: (_, { params }) => params.queueRoom,
-  startWork: (world, row, { params }) =>
-    world.requests.calls.work[row]! * (params.backend === 'slow' ? params.slowFactor : 1),
+  onQueue: (world, row, ctx) => trackCall(world, row, ctx, 'queue', 'waited for a worker'),
+  startWork(world, row, ctx) {
+    trackCall(world, row, ctx, 'backend', 'reached a worker')
+    return world.requests.calls.work[row]! * (ctx.params.backend === 'slow' ? ctx.params.slowFactor : 1)
+  },
   onWorkDone(world, row, ctx) {
     const { calls } = world.requests
     if ((calls.held[row]! & HELD_BY_CALLER) === 0) world.totals.late += 1
     requestKit.respond(world, row, calls.outcome[row]!, ctx)
   },
   onComplete(world, row, outcome, ctx) {
-    const { attempt, number, phase } = world.requests.calls
-    if (phase[row] === CREATED) rejectCall(world, ctx, number[row]!, attempt[row]!)
+    if (world.requests.calls.phase[row] === CREATED) rejectCall(world, ctx, row)
     else completeCall(world, ctx, row, outcome)
   },
 })
@@ -78,6 +83,12 @@ export function startManualCall(world: BreakerWorld, ctx: BreakerContext, fault:
   send(world, ctx, 0, fault, ctx.params.serviceTime)
 }
 
+/** Starts a call whose path is recorded. */
+export function startTrackedCall(world: BreakerWorld, ctx: BreakerContext): void {
+  trackNextCall(world, ctx, 'users')
+  startManualCall(world, ctx, drawFault(ctx.params, ctx.random.faults))
+}
+
 /** Starts an attempt. `attempt` counts from 1; 0 marks a client that never retries. */
 function send(world: BreakerWorld, ctx: BreakerContext, attempt: number, fault: Outcome, work: Millis): void {
   const { calls } = world.requests
@@ -93,9 +104,12 @@ function send(world: BreakerWorld, ctx: BreakerContext, attempt: number, fault: 
 
 function admitAndSend(world: BreakerWorld, breaker: Breaker, ctx: BreakerContext, row: number): void {
   const { calls } = world.requests
+  const parts = isTracked(world, row) ? [] : undefined
+  const callCtx = parts ? collectParts(ctx, parts) : ctx
   const admission = world.designSlot
-    ? admitByDesign(world, ctx, calls.number[row]!)
-    : requestAdmission(world, breaker, ctx, calls.number[row]!)
+    ? admitByDesign(world, callCtx, calls.number[row]!)
+    : requestAdmission(world, breaker, callCtx, calls.number[row]!)
+  if (parts) trackAdmission(world, ctx, row, admission, parts)
   if (admission === 'refused') {
     requestKit.end(world, row, REFUSED, ctx)
     return
@@ -108,15 +122,19 @@ function admitAndSend(world: BreakerWorld, breaker: Breaker, ctx: BreakerContext
 }
 
 /** Handles a call rejected by the breaker or by a full lock queue. */
-function rejectCall(world: BreakerWorld, ctx: BreakerContext, call: number, attempt: number): void {
+function rejectCall(world: BreakerWorld, ctx: BreakerContext, row: number): void {
+  const { attempt, number } = world.requests.calls
+  const call = number[row]!
   recordActivity(world.passing, ctx.params.fallback ? FALLBACK : REJECTED_BY_BREAKER, ctx.now)
   if (ctx.params.fallback) {
     world.totals.fallback += 1
     ctx.recordPart(flow.standsIn, call)
+    trackCall(world, row, ctx, 'users', 'got the fallback at once', [flow.standsIn], 'caution')
   } else {
     world.totals.rejected += 1
     ctx.recordPart(flow.turnsAway, call)
-    scheduleRetry(world, ctx, call, attempt)
+    trackCall(world, row, ctx, 'users', 'failed fast', [flow.turnsAway], 'refused')
+    scheduleRetry(world, ctx, call, attempt[row]!)
   }
 }
 
@@ -158,7 +176,9 @@ function attributeFailure(world: BreakerWorld, ctx: BreakerContext, row: number,
 
 function reportAndRetry(world: BreakerWorld, breaker: Breaker, ctx: BreakerContext, row: number): void {
   const { attempt, number, outcome } = world.requests.calls
-  reportResult(world, breaker, ctx, row)
+  const parts = isTracked(world, row) ? [] : undefined
+  reportResult(world, breaker, parts ? collectParts(ctx, parts) : ctx, row)
+  if (parts) trackResult(world, ctx, row, parts)
   if (outcome[row] === OK) return
   recordFailureTimeWrite(ctx, number[row]!)
   if (outcome[row] !== CLIENT_ERROR) scheduleRetry(world, ctx, number[row]!, attempt[row]!)

@@ -9,6 +9,8 @@ export type BreakerEvent =
   | { readonly type: 'burst'; readonly calls: number }
   /** A manual call with an injected fault. */
   | { readonly type: 'single'; readonly fault: Outcome }
+  /** A call whose path is recorded. */
+  | { readonly type: 'tracked' }
   /** The breaker's timer and the manual overrides. */
   | { readonly type: 'timer' | 'reset' | 'force' | 'disable' }
 

@@ -6,7 +6,14 @@ import { createDispatcher } from '../../../kits/events.ts'
 import type { Model } from '../../../sim/model.ts'
 import { overrideDesign } from '../design/driver.ts'
 import type { BreakerParams } from '../params/index.ts'
-import { failBackendCalls, finishCriticalSection, requestKit, startCall, startManualCall } from './calls.ts'
+import {
+  failBackendCalls,
+  finishCriticalSection,
+  requestKit,
+  startCall,
+  startManualCall,
+  startTrackedCall,
+} from './calls.ts'
 import { breakerConfigOf } from './config.ts'
 import { type BreakerEvent, type BreakerRandomStream, streams } from './events.ts'
 import { clearHistoryCounts } from './history.ts'
@@ -107,6 +114,7 @@ export const model: Model<BreakerParams, BreakerWorld, BreakerEvent, BreakerRand
       for (let n = 0; n < calls && !ctx.excess; n += 1) startCall(world, ctx)
     },
     single: (world, { fault }, ctx) => startManualCall(world, ctx, fault),
+    tracked: (world, _, ctx) => startTrackedCall(world, ctx),
     timer(world, _, ctx) {
       world.milestones.timer = -1
       handleBreakerTimer(world.breaker, world.config, ctx.now, drawJitter(world.config, ctx))

@@ -4,6 +4,7 @@ import { type Breaker, createBreaker } from '../../../engines/circuit-breaker/br
 import type { BreakerConfig } from '../../../engines/circuit-breaker/policy.ts'
 import { type ActivityLog, createActivityLog } from '../../../kits/activity-log.ts'
 import { createRequests } from '../../../kits/requests/calls.ts'
+import { createTracking, type Tracking } from '../../../kits/tracking.ts'
 import type { SimContext } from '../../../sim/model.ts'
 import type { BreakerParams } from '../params/index.ts'
 import { breakerConfigOf } from './config.ts'
@@ -117,6 +118,7 @@ export interface BreakerWorld extends HasDesignSlot {
   readonly history: ResultHistory
   /** Recent admissions, rejections and outcomes, for the animation. */
   readonly passing: ActivityLog
+  readonly tracking: Tracking
   readonly totals: BreakerTotals
   /** When a call last failed, or NaN if none has. */
   failedAt: Millis
@@ -180,6 +182,7 @@ export function createWorld(params: BreakerParams, now: Millis): BreakerWorld {
     snapshots: [],
     history: createResultHistory(),
     passing: createActivityLog(),
+    tracking: createTracking(),
     totals: createTotals(),
     failedAt: NaN,
     audit: createAudit(!params.lock),

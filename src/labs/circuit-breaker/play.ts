@@ -1,0 +1,13 @@
+import type { Playground } from '../../contract/play.ts'
+import type { BreakerWorld } from './model/world.ts'
+import type { params } from './params/index.ts'
+
+export const play: Playground<typeof params, BreakerWorld> = {
+  charts: ['outcomes', 'failures', 'rates'],
+  metrics: ['answered', 'failed'],
+  sendOne: { act: 'sendOne', noun: 'call', stops: ({ tracking }) => tracking.stops },
+  off: (_, state) =>
+    state === 'disabled'
+      ? { text: 'The breaker is disabled, so it never opens.', label: 'Enable breaker', set: {}, act: 'reset' }
+      : undefined,
+}
