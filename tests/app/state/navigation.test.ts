@@ -95,6 +95,35 @@ beforeEach(() => {
 })
 afterEach(() => vi.restoreAllMocks())
 
+test('the address follows a change while the run plays, without a history entry', async () => {
+  const here = await busy('#/circuit-breaker/overload')
+  const entries = history.length
+  here.setParam('connectionErrors', 1)
+  await until(() => expect(location.hash).toContain('connectionErrors'))
+  expect(here.state().playing).toBe(true)
+  expect(history.length).toBe(entries)
+})
+
+test('a long drag updates the address as it goes, within Safari’s 100 times in 30 s', async () => {
+  const here = await busy('#/circuit-breaker/overload')
+  const replaceState = vi.spyOn(history, 'replaceState')
+  const started = performance.now()
+  for (let move = 0; replaceState.mock.calls.length < 4; move += 1)
+    await vi.waitUntil(
+      () => here.state().frame?.params['arrivalRate'] === 1 + move || here.setParam('arrivalRate', 1 + move),
+    )
+  expect((performance.now() - started) / 3).toBeGreaterThan(30_000 / 100)
+})
+
+test('the address names the system that was opened while the builder plays', async () => {
+  history.pushState(null, '', '#/system/scratch')
+  const here = await page()
+  await until(() => expect(here.state().frame?.position.time).toBeGreaterThan(0))
+  await here.openPreset(here.state().lab!, 'cold-cache')
+  await until(() => expect(location.hash).toMatch(/^#\/system\/cold-cache/))
+  expect(here.state().playing).toBe(true)
+})
+
 test('Back restores the run with its actions', async () => {
   const here = await busy()
   here.setSpeed(5)

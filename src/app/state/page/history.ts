@@ -28,8 +28,8 @@ export interface SavedRun {
   readonly lessonStep?: number | undefined
 }
 
-/** Debounce delay before a paused run is written to the URL. */
-const URL_DEBOUNCE: Millis = 400
+/** The shortest time between two updates of the URL. Safari throws after 100 calls of `replaceState` in 30 s. */
+const URL_INTERVAL: Millis = 400
 /** Maximum number of history entries with a saved run. */
 const MAX_SAVED_RUNS = 20
 
@@ -96,19 +96,34 @@ export function setActiveHistoryEntry(entryId: string | undefined): void {
   activeEntry = entryId
 }
 
-/** Saves the current run whenever it pauses or the page is hidden. */
+/** Keeps the URL and the saved run up to date: after each change, when the run pauses and when the page is hidden. */
 export function persistCurrentRun(): void {
   let timer: ReturnType<typeof setTimeout> | undefined
   // The URL preserves the run even when browser storage is unavailable.
   onBeforeReload(updateUrl)
   addEventListener('pagehide', saveCurrentRun)
   document.addEventListener('visibilitychange', () => document.hidden && saveCurrentRun())
-  useSession.subscribe(({ frame, playing, study }, before) => {
-    if (frame === before.frame && playing === before.playing && study === before.study) return
-    clearTimeout(timer)
-    if (!playing) timer = setTimeout(updateUrl, URL_DEBOUNCE)
+  const write = (): void => {
+    // Until a run has opened, the frame is that of the previous one.
+    timer = pendingOpen.current ? setTimeout(write, URL_INTERVAL) : undefined
+    if (timer === undefined) updateUrl()
+  }
+  useSession.subscribe((session, before) => {
+    const hasMoved = !session.playing && (before.playing || session.frame !== before.frame)
+    if (hasMoved || (activeEntry !== undefined && wasEdited(session, before))) timer ??= setTimeout(write, URL_INTERVAL)
+    else if (activeEntry === undefined && session.playing) {
+      // A link that opens and plays keeps its own address.
+      clearTimeout(timer)
+      timer = undefined
+    }
   })
 }
+
+/** Whether the link's content changed, apart from its position. This runs for every frame, so it compares no scenarios. */
+const wasEdited = (session: Session, before: Session): boolean =>
+  (['opened', 'past', 'requested', 'study', 'breakpoints'] as const).some(
+    (field) => session[field] !== before[field],
+  ) || session.frame?.scenario.acts.length !== before.frame?.scenario.acts.length
 
 /** Saves the current run so that returning to its history entry restores it. */
 export function saveCurrentRun(): void {
@@ -138,7 +153,10 @@ export function saveCurrentRun(): void {
 function updateUrl(): void {
   const shared = toSharedScenario(useSession.getState())
   if (!shared || activeEntry === undefined) return
-  const link = encodeLinkIfShort(shared)
+  const { position, ...fromStart } = shared
+  // A link with a position opens paused there. A playing run needs none until something has been done to it.
+  const isUntouched = shared.scenario.acts.every(({ at }) => at > (position?.time ?? 0))
+  const link = encodeLinkIfShort(useSession.getState().playing && isUntouched ? fromStart : shared)
   const { active } = useLesson.getState()
   const lesson = active && active.index + 1
   const options = { say: useSession.getState().sentence, course: usePanels.getState().course, lesson }
