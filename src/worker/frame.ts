@@ -52,6 +52,7 @@ export function buildFrame(
   const { tally, position } = simulation
   const isShown: ScopeFilter = ({ scope }) => scope === undefined || (request.scopes?.includes(scope) ?? true)
   const probes = shownProbes(lab, isShown)
+  const tracked = lab.play?.sendOne?.stops(simulation.world) ?? []
   return {
     id: request.id,
     scenario: { ...scenario, acts },
@@ -67,6 +68,7 @@ export function buildFrame(
     caption: readCaption(lab, simulation),
     readings: recorder.history.read(simulation.now, simulation.world, simulation.params, probes),
     behind: done.behind ?? false,
+    ...(tracked.length > 0 ? { tracked: [...tracked] } : {}),
     ...(underway ? { underway } : {}),
     ...(request.detail ? { detail: detailOf(running, acts, request.detail, probes) } : {}),
     ...(request.view === undefined ? {} : viewOf(running, request.view)),

@@ -4,6 +4,7 @@ import type { Caption, DecisionEvidence, Highlight } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/lesson.ts'
 import type { DemonstrationRun } from '../contract/lesson-step.ts'
 import type { ParamValues } from '../contract/param.ts'
+import type { TrackedStop } from '../contract/play.ts'
 import type {
   CausalChainEntry,
   RecentRequests,
@@ -226,6 +227,8 @@ export interface Frame {
   /** The part index of the main diagram's latest top-level transition, or −1 if there has been none. */
   readonly latest: number
   readonly caption: Caption
+  /** The path so far of the latest request or message that the user sent by hand. */
+  readonly tracked?: readonly TrackedStop[]
   /** The values of the shown probes, so that metrics and legends describe the same instant as the picture. */
   readonly readings: Readings
   /** The data of the requested view. */

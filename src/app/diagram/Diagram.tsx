@@ -164,6 +164,7 @@ function settingsOf(props: DiagramProps): LiveDiagramSettings {
     breakpoints: (props.breakpoints ?? none).flatMap(own),
     stopped: own(props.stopped ?? '')[0],
     pinned: own(props.pinned ?? '')[0],
+    tracked: props.tracked?.flatMap(own) ?? [],
     featured: own(props.featured ?? '')[0],
   }
 }

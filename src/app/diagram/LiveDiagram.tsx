@@ -8,6 +8,7 @@ import { useWatchedScope } from '../state/run/watched-scopes.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../state/session/displayed-run.ts'
 import { useLesson } from '../state/session/lesson.ts'
 import { createFrameSubscriber, useSession } from '../state/session/session.ts'
+import { useTrackedPath } from '../state/session/tracked-path.ts'
 import { useVisibleDiagram } from '../state/session/visible-diagram.ts'
 import { usePreferences } from '../state/storage/preferences.ts'
 import { afterFirstPicture } from '../ui/first-picture.ts'
@@ -80,6 +81,8 @@ export function LiveDiagram({ lab, name: requested, compact = false, idle = fals
   const isReadOnly = useContext(ReadOnlyContext)
   const run = useContext(DisplayedRunContext)
   const subscribe = useMemo(() => createFrameSubscriber(run), [run])
+  const stops = useTrackedPath((path) => (run === useSession ? path.stops : undefined))
+  const tracked = stops?.flatMap(({ parts }) => parts.map((part) => lab.partRegistry.names[part] ?? '')) ?? []
   useStepping(run === useSession ? diagram?.key : undefined, compact)
   if (!diagram) return null
   // Wait for the first frame, which determines the transitions to hide.
@@ -100,6 +103,7 @@ export function LiveDiagram({ lab, name: requested, compact = false, idle = fals
       stopped={stopped}
       pinned={pinned}
       featured={featured}
+      tracked={tracked}
       {...(!idle && !isReadOnly && { onPick: inspect, onToggleBreakpoint: toggleBreakpoint })}
     />
   )

@@ -21,6 +21,8 @@ export interface LiveDiagramSettings {
   readonly pinned: string | undefined
   /** The state or transition that the learner points at in a lesson's text. */
   readonly featured: string | undefined
+  /** The transitions that the user's own request has taken. */
+  readonly tracked: readonly string[]
 }
 
 export interface LiveDiagramOptions {

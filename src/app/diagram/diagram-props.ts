@@ -43,6 +43,8 @@ export interface DiagramProps {
   readonly pinned?: string | undefined
   /** The state or part that the learner points at in a lesson's text, such as `machine.open`. */
   readonly featured?: string | undefined
+  /** The parts that the user's own request has taken. */
+  readonly tracked?: readonly string[]
   /** Called with `diagram.part` on click or Enter. Without it, the diagram is read-only. */
   readonly onPick?: (part: string) => void
   readonly editor?: DiagramEditor | undefined

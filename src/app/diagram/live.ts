@@ -57,6 +57,7 @@ export function createLiveDrawing(
   const apply = () => {
     states.mark(settings.atCursor)
     markSelections(graphics, settings)
+    markTrackedPath(graphics, definition, settings.tracked)
   }
   apply()
   return {
@@ -89,6 +90,17 @@ function markSelections(graphics: DiagramGraphics, settings: LiveDiagramSettings
     }
   }
   for (const [key, { group }] of graphics.nodes) group.classList.toggle('d-featured', settings.featured === key)
+}
+
+/** Marks the arrows that the user's own request took, and their targets. A hidden nested state marks its parent. */
+function markTrackedPath(graphics: DiagramGraphics, definition: DiagramDefinition, parts: readonly string[]): void {
+  const reached = parts.map((part) => topLevelState(getEdgeEndpoints(definition, part).to))
+  for (const { keys, group } of graphics.lines)
+    group.classList.toggle(
+      'd-tracked',
+      keys.some((key) => parts.includes(key)),
+    )
+  for (const [key, { group }] of graphics.nodes) group.classList.toggle('d-tracked', reached.includes(key))
 }
 
 /** Returns the current state or, if the diagram counts instances per state, the state with the most instances. */
