@@ -56,6 +56,16 @@ test('the figures of a fix come from its own text, on seeds that did not choose 
   expect(run?.values).toEqual([outcome.requests, outcome.failed])
 })
 
+test('each run is compared with the healthy run of its own seed', async () => {
+  const { incident } = await findFixes(
+    `traffic: { to: api, rate: 4, timeout: 5s, retry: { attempts: 3 } }
+services: { api: { workers: 1, queue: 500, serviceTime: 200ms } }
+faults: [{ at: 10s, for: 20s, service: api, slow: 10 }]`,
+    { seeds: 1, until: 150_000 },
+  )
+  expect(incident?.unfinished).toBe(17)
+})
+
 test('a fix that rejects requests without a fault says so, and does not count as resolving', async () => {
   const fixed = ['traffic', 'api.workers', 'api.replicas', 'api.queue', 'api.rateLimit']
   const { fixes } = await findFixes(retryStorm, { seeds: 1, fixed })

@@ -23,7 +23,7 @@ const MAX_FINALISTS = 5
 const FAR_LESS = 0.25
 
 /** The most runs that `confirmFixes` needs. */
-export const countConfirmations = (seeds: number): number => seeds + MAX_FINALISTS * (seeds + 1)
+export const countConfirmations = (seeds: number): number => 2 * seeds + MAX_FINALISTS * (seeds + 1)
 
 /**
  * Simulates the unchanged system on `seeds` as a baseline. The returned `confirm` evaluates a candidate on the same
@@ -32,16 +32,19 @@ export const countConfirmations = (seeds: number): number => seeds + MAX_FINALIS
 async function createJudge({ healthy, incident, seed }: Observation, seeds: readonly number[], simulate: Simulate) {
   const { acts } = incident
   const plansOf = (spec: string) => seeds.map((other) => ({ spec, seed: other, acts }))
-  const read = (runs: readonly Curves[]) => average(runs.map((run) => measure(incident, run, healthy)))
-  const before = read(await simulate(plansOf(incident.spec)))
-  const calmBefore = read([healthy])
+  const unchanged = await simulate(plansOf(incident.spec))
+  const calmPlans = plansOf(incident.spec).map((plan) => ({ ...plan, acts: [] }))
+  const calmRuns = acts.length > 0 ? await simulate(calmPlans) : unchanged
+  const read = (runs: readonly Curves[]) => average(runs.map((run, i) => measure(incident, run, calmRuns[i]!)))
+  const before = read(unchanged)
+  const calmBefore = measure(incident, healthy, healthy)
   async function confirm({ edit, remedy }: Candidate) {
     const { spec } = edit
     const runs = await simulate([...plansOf(spec), ...(acts.length > 0 ? [{ spec, seed, acts: [] }] : [])])
     const comparison = { run: read(runs.slice(0, seeds.length)), before }
     const verdict = judge(comparison)
     if (!verdict) return undefined
-    const calm = acts.length > 0 ? read(runs.slice(-1)) : calmBefore
+    const calm = acts.length > 0 ? measure(incident, runs.at(-1)!, healthy) : calmBefore
     const harm = describeHarm(calm, calmBefore)
     const fix: Fix = {
       label: remedy.label,
