@@ -11,7 +11,10 @@ const SYSTEM = `--system ${INPUTS}/system.yaml --until 2s`
 const IMPORT = `--lab system --import ${INPUTS}`
 const CODE = `--lab rate-limiting --until 2s --design ${INPUTS}`
 const HANGING = `${SYSTEM} --set traffic.timeout=0 --set web.calls.db.timeout=0 --act 0:web.calls.db.cut`
+const DRILL = `--drill 1 --system ${INPUTS}/drill-base.yaml`
+const CHECK = `--check ${INPUTS}/backup.json --jobs 1`
 const TABLES = [
+  CHECK,
   `--system ${INPUTS}/system.yaml --weak-points --seeds 1 --jobs 1`,
   `${SYSTEM} --seeds 2 --sweep web.workers=1,2`,
   `${RUN} --series`,
@@ -84,12 +87,29 @@ const CALLS = [
   `${CODE}/limiter.ts --save`,
   `${CODE}/limiter.ts --link`,
   `${CODE}/throwing.ts`,
+  `--system ${INPUTS}/system.yaml --weak-points --screen --seeds 1 --jobs 1 --json`,
+  `--system ${INPUTS}/incident.yaml --suggest-fixes --screen --seeds 1 --jobs 1 --until 20s --json`,
+  `--system ${INPUTS}/traced-concepts.yaml --until 2s --seeds 1 --goal successRate:atLeast:0.1 --json`,
+  `${IMPORT}/traces.json --keep-paths --yaml`,
+  `${CHECK} --task 1.1,rate-limiting/code --json`,
+  `--check ${INPUTS}/comment.json`,
+  '--task 1.3 --set lock=true --set sectionTime=1ms --json',
+  `--task 1.1 --design ${INPUTS}/design.mmd`,
+  `--lab rate-limiting --task code --design ${INPUTS}/throwing.ts`,
+  '--drill 7 --json',
+  '--drill 1 --within 0',
+  `${DRILL} --json`,
+  `${DRILL} --level 1 --site https://example.org/ --json`,
   ...TABLES.flatMap((call) => [call, `${call} --json`, `${call} --csv`, `${call} --jsonl`]),
 ]
 
+/** These fields depend on the drill that a seed generates, which may change between releases. */
+const GENERATED_FIELDS = /^\.(weakness\.set\.|trigger\.(callee|fault\.(?!at=)))/
+
 /** Field paths and types of JSON output, or the columns of CSV output. Prose has no shape. */
 function shapeOf(call: string, output: string): string[] {
-  const typesOf = (value: unknown): string[] => leaves(value, (leaf) => typeof leaf)
+  const typesOf = (value: unknown): string[] =>
+    leaves(value, (leaf) => typeof leaf).filter((field) => !GENERATED_FIELDS.test(field))
   if (output === '') return []
   const lines = output.trim().split(/\r?\n/)
   if (call.endsWith('--jsonl')) return typesOf(lines.map((line) => JSON.parse(line)))

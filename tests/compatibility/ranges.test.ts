@@ -12,7 +12,7 @@ import { pathOf, toYamlValue } from '../../src/system/format/write.ts'
 import { loadFixtures } from './fixtures.ts'
 import { deriveSystem, readInput } from './system-files.ts'
 
-const FILES = ['every-mechanism.yaml', 'every-concept.yaml']
+const FILES = ['every-mechanism.yaml', 'every-concept.yaml', 'traced-concepts.yaml']
 
 const labs = new Map<string, AnyLab>([
   ...(await loadLabs()).map((lab) => [lab.id, lab] as const),

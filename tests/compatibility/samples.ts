@@ -67,3 +67,20 @@ export const sampleOtherSystem = { text: 'traffic: { to: api, rate: 5 }\nservice
 export const sampleVisits: Partial<LabProgress> = { tourStep: 1, visited: { first: true, second: true } }
 export const sampleLayout: Partial<Preferences> = { fullWorkbench: true }
 export const sampleLessonRun: SavedRun = { ...sampleTabRun, lessonStep: 1 }
+
+/** A lesson whose steps have all been visited, with one goal met and one still open. */
+export const sampleGoals = { tourDone: true, goalsMet: { first: true }, openGoal: 2 }
+
+/** Answers that are no longer in a task's editor or the design editor, with each reason for that. */
+export const sampleEarlierVersions = {
+  '1.1': [
+    {
+      answer: { design: 'stateDiagram-v2\n  [*] --> Replaced' },
+      time: 1_700_000_003_000,
+      reason: 'replaced',
+      afterReference: true,
+    },
+    { answer: { design: 'stateDiagram-v2\n  [*] --> Restored' }, time: 1_700_000_002_000, reason: 'backup' },
+  ],
+  design: [{ answer: { design: 'stateDiagram-v2\n  [*] --> Edited' }, time: 1_700_000_001_000, reason: 'edited' }],
+} as const

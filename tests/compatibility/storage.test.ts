@@ -16,6 +16,7 @@ import {
   sampleTabRun,
   sampleVisits,
 } from './samples.ts'
+import { readInput } from './system-files.ts'
 
 /** Parsed contents of `localStorage`, `sessionStorage` and `history.state`. */
 interface BrowserData {
@@ -142,6 +143,27 @@ describe.each(await loadFixtures('own-work', writeOwnWork))('systems and answers
     expect(await page.loadedOwnWork()).toMatchObject(expected)
   })
 })
+
+async function writeClassWork(): Promise<{ local: object; backup: object }> {
+  const page = await loadPage()
+  await page.saveClassWork(readInput('traced-concepts.yaml'))
+  flushWrites()
+  return { local: dump(localStorage), backup: page.exportBackupFile() }
+}
+
+describe.each(await loadFixtures('class-work', writeClassWork))(
+  'name, drills, earlier versions and node positions of %s',
+  (_, released) => {
+    test('they are loaded from storage', async () => {
+      expect((await loadPage(released)).exportBackupFile()).toMatchObject(released.backup)
+    })
+
+    test('they are restored from a backup, and survive a reload', async () => {
+      expect((await loadPage()).importBackupFile(released.backup)).not.toHaveProperty('skipped')
+      expect((await loadPage({ local: dump(localStorage) })).exportBackupFile()).toMatchObject(released.backup)
+    })
+  },
+)
 
 test('records of cfa346f, whose keys have no site path, are loaded', async () => {
   const page = await loadPage({ local: legacy })

@@ -5,7 +5,13 @@ import { loadSystemLab } from '../../src/labs/catalog.ts'
 export const system = await loadSystemLab()
 
 /** Files in `inputs/` that together use every key of the system format, and every mechanism's defaults. */
-export const SYSTEM_FILES = ['every-mechanism.yaml', 'defaults.yaml', 'every-concept.yaml', 'concept-defaults.yaml']
+export const SYSTEM_FILES = [
+  'every-mechanism.yaml',
+  'defaults.yaml',
+  'every-concept.yaml',
+  'concept-defaults.yaml',
+  'traced-concepts.yaml',
+]
 
 export const readInput = (name: string): string => readFileSync(`tests/compatibility/inputs/${name}`, 'utf8')
 

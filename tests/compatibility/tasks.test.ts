@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { loadSandboxFor } from '../../src/contract/design/code-slot.ts'
 import { designOf } from '../../src/contract/design/design-slot.ts'
-import { decodeAnswer, encodeAnswerLink } from '../../src/course/answers/task-link.ts'
+import { decodeAnswer, encodeAnswerLink, isAfterReference } from '../../src/course/answers/task-link.ts'
 import { checkTask } from '../../src/course/check/task-check.ts'
 import type { TaskAnswer } from '../../src/course/model/course-task.ts'
 import { withDesignChallenges } from '../../src/course/model/design-challenge.ts'
@@ -13,6 +13,7 @@ import { loadFixtures } from './fixtures.ts'
 interface SolvedTask {
   readonly kind: string
   readonly answer: TaskAnswer
+  readonly afterReference?: boolean
   readonly link: string
 }
 
@@ -27,7 +28,7 @@ const solve = (lab: string): Record<string, SolvedTask> =>
       .get(lab)!
       .map(({ key, kind, reference }) => [
         key,
-        { kind, answer: reference, link: encodeAnswerLink(lab, key, reference) },
+        { kind, answer: reference, afterReference: true, link: encodeAnswerLink(lab, key, reference, true) },
       ]),
   )
 
@@ -41,11 +42,12 @@ describe.each(releases)('tasks of %s', (_, fixture) => {
     const taskOf = (key: string | null) => tasks.get(id)!.find((task) => task.key === key)!
 
     test('the link to each answer opens whole', () => {
-      for (const { kind, answer, link } of Object.values(solved)) {
+      for (const { kind, answer, afterReference, link } of Object.values(solved)) {
         const query = new URLSearchParams(link.split('?')[1])
         const task = taskOf(query.get('task'))
         expect(task?.kind, link.slice(0, 60)).toBe(kind)
         expect(decodeAnswer(lab, task, query.get('answer')!)).toMatchObject({ answer, problems: [] })
+        expect(isAfterReference(query)).toBe(afterReference)
       }
     })
 

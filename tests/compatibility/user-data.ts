@@ -8,7 +8,9 @@ import { getHistoryEntryId, getSavedRun, saveRunForEntry } from '../../src/app/s
 import { persistPreferences, setPreferences, usePreferences } from '../../src/app/state/storage/preferences.ts'
 import {
   persistProgress,
+  recordDrill,
   recordLastRun,
+  recordShownReferences,
   selectLabProgress,
   updateProgress,
   useProgress,
@@ -16,7 +18,10 @@ import {
 import { readOwnAnswer } from '../../src/course/answers/saved-answer.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { loadAllTasks } from '../../src/labs/task-catalog.ts'
+import drills from './releases/96526b0e/drills.json' with { type: 'json' }
 import {
+  sampleEarlierVersions,
+  sampleGoals,
   sampleLastRun,
   sampleLayout,
   sampleLesson,
@@ -102,6 +107,21 @@ export async function loadedOwnWork(): Promise<Record<string, unknown>> {
     answers: Object.fromEntries(answers),
     lesson: useProgress.getState().labs['gossip'],
   }
+}
+
+/** Saves a name, a solved, an unfinished and an abandoned drill, a lesson's goals, an answer's history and a system. */
+export async function saveClassWork(system: string): Promise<void> {
+  useProgress.setState({ name: 'Ada Lovelace' })
+  for (const [index, { id, exercise, answers }] of Object.values(drills).slice(0, 3).entries()) {
+    const packed = answers[index]!.link.split('?d=')[1]!
+    recordDrill(id, { packed, time: 1_700_000_000_000 + index, ...(index === 0 && { solved: exercise.topic }) })
+  }
+  const { lab, task } = (await listTasks())[0]!
+  saveSolution(lab, task, task.reference)
+  recordShownReferences(lab.id, [task.key])
+  saveAnswer(lab.id, task, { design: 'stateDiagram-v2\n  [*] --> Later' })
+  updateProgress(lab.id, { ...sampleGoals, earlier: sampleEarlierVersions })
+  addSystem('Arranged', { text: system })
 }
 
 /** The data that the application currently holds. */

@@ -113,3 +113,28 @@ capacity:
   traffic: { to: web, rate: 30 }
   services: { web: { publishes: [jobs] }, worker: { workers: 1, serviceTime: 100ms } }
   queues: { jobs: { consumer: worker, capacity: 50 } }
+patterns:
+  traffic: { to: web, rate: 30 }
+  services: { web: { patterns: { hit: 1, miss: 1 }, calls: { db: { counts: { miss: 2 } } } }, db: { errorRate: 50% } }
+patternTimes:
+  traffic: { to: web, rate: 30, timeout: 150ms }
+  services:
+    { web: { serviceTime: 100ms, distribution: constant, patterns: { hit: 3, miss: 1 }, patternTimes: { miss: 5 } } }
+batch:
+  traffic: { to: web, rate: 30, timeout: 120ms }
+  services: { web: { calls: { db: { repeat: 6, batch: 3 } } }, db: { serviceTime: 30ms } }
+transaction:
+  traffic: { to: web, rate: 30 }
+  services:
+    web: { pools: { db: { size: 2, timeout: 100ms } }, calls: { db: { transaction: begin }, pay: {} } }
+    db: {}
+    pay: { serviceTime: 120ms }
+balancePer:
+  traffic: { to: web, rate: 30 }
+  services:
+    web: { calls: { api: { balancePer: connection } } }
+    api: { replicas: 4, workers: 1, queue: 2, serviceTime: 60ms }
+warmup:
+  traffic: { to: web, rate: 30, timeout: 100ms }
+  services: { web: { warmup: { duration: 10s, slowdown: 30 } } }
+  faults: [{ at: 2s, for: 1s, service: web, crash: 1 }]
