@@ -17,7 +17,7 @@ const user = {
 /** Actions that the user can trigger during a run. */
 export const acts = {
   burst: {
-    label: 'Burst of calls',
+    label: 'Send a burst',
     help: 'User 1 sends 25 calls simultaneously, on top of the traffic pattern.',
     group: 'load',
     icon: 'zap',
@@ -111,5 +111,14 @@ export const acts = {
     key: 'h',
     flag: 'server restored',
     sets: { server: 'up' },
+  },
+  sendOne: {
+    label: 'Send one',
+    help: 'The selected user sends one call, and its path is marked.',
+    group: 'load',
+    icon: 'step-forward',
+    key: '3',
+    flag: 'one call',
+    event: () => ({ type: 'tracked' }),
   },
 } as const satisfies Readonly<Record<string, LimiterAct>>

@@ -1,6 +1,7 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
 import type { LimiterParams, params } from './params/index.ts'
+import { showsOnlySelected } from './params/limits.ts'
 import { hasRejectionFormula } from './theory/expected.ts'
 
 const several = ({ users }: LimiterParams): boolean => users > 1
@@ -14,15 +15,14 @@ const tiered = ({ focus }: LimiterParams): boolean => focus === 'hybrid' || focu
 export const isWindowLimiter = ({ focus }: LimiterParams): boolean =>
   ['slidingLog', 'slidingCounter', 'fixedWindow', 'distributed'].includes(focus)
 
-const hasBucket = (settings: LimiterParams): boolean =>
-  settings.showTokenBucket || !(isWindowLimiter(settings) || tiered(settings))
+const hasBucket = (settings: LimiterParams): boolean => settings.showTokenBucket || settings.focus === 'tokenBucket'
 
 const windowed = (settings: LimiterParams): boolean =>
   settings.showSlidingLog ||
   settings.showSlidingCounter ||
   settings.showFixedWindow ||
   settings.showDistributed ||
-  isWindowLimiter(settings)
+  (isWindowLimiter(settings) && !showsOnlySelected(settings))
 
 /** Headline metrics for the charted limiter. */
 export const metrics: readonly Metric<typeof params>[] = [
@@ -74,6 +74,25 @@ export const charts: readonly Chart<typeof params>[] = [
     ],
     { stepped: true, floor: 10, shownWhen: windowed, marks: [referenceLine('limit', ({ limit }) => limit)] },
   ),
+  lines('count', 'Window count', 'calls', 'The window is empty.', [series('selectedLevel', 'counted')], {
+    tall: true,
+    stepped: true,
+    floor: 10,
+    shownWhen: (settings) => isWindowLimiter(settings) && showsOnlySelected(settings),
+    marks: [referenceLine('limit', ({ limit }) => limit)],
+  }),
+  lines('meter', 'Bucket level', 'calls', 'The bucket is empty.', [series('selectedLevel', 'level')], {
+    tall: true,
+    floor: 10,
+    shownWhen: ({ focus }) => focus === 'leakyMeter',
+    marks: [referenceLine('capacity', ({ capacity }) => capacity)],
+  }),
+  lines('ahead', 'Theoretical arrival time', 'intervals ahead', 'No calls yet.', [series('selectedLevel', 'ahead')], {
+    tall: true,
+    floor: 10,
+    shownWhen: ({ focus }) => focus === 'gcra',
+    marks: [referenceLine('tolerance', ({ capacity }) => capacity)],
+  }),
   bars(
     'outcomes',
     'Calls',

@@ -3,6 +3,7 @@ import { withDesignSlot } from '../../design/design-slot.ts'
 import { acts } from './acts.ts'
 import { charts, isWindowLimiter, metrics } from './charts.ts'
 import { designSlot } from './design/index.ts'
+import { selectedBranch } from './diagrams/algorithm-flow.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { exporters } from './exporters.ts'
@@ -15,6 +16,7 @@ import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { limitNumbers } from './params/custom-limits.ts'
 import { params } from './params/index.ts'
+import { play } from './play.ts'
 import { presets, sweepMaps } from './presets.ts'
 import { probes } from './probes.ts'
 import { solutions } from './solution/index.ts'
@@ -47,10 +49,14 @@ const lab = defineLab({
       if (values.focus === 'distributed') return ['focus', 'limit', 'window', 'order']
       return isWindowLimiter(values) ? ['focus', 'limit', 'window'] : ['focus', 'capacity', 'refill']
     },
-    overviewDiagram: ({ focus }) => (focus === 'gates' ? 'gates' : 'bucket'),
+    overviewDiagram: ({ focus }) => (focus === 'gates' ? 'gates' : focus === 'tokenBucket' ? 'bucket' : 'algorithm'),
     systemHeight: 118,
-    inactive: { gates: { when: ({ focus, showGates }) => !showGates && focus !== 'gates', preset: 'noisy' } },
+    inactive: {
+      gates: { when: ({ focus, showGates }) => !showGates && focus !== 'gates', preset: 'noisy' },
+      algorithm: { when: (values) => !selectedBranch(values), preset: 'boundary' },
+    },
   },
+  play,
   dials: ['background', 'patternCalls'],
   sampleInterval: 100,
   caption,

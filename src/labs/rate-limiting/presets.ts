@@ -1,5 +1,6 @@
 import type { PlannedAct, Preset } from '../../contract/lesson.ts'
 import type { SweepMap } from '../../contract/map.ts'
+import { PLAY } from '../../contract/play.ts'
 import type { LimiterParams, params } from './params/index.ts'
 
 type LimiterPreset = Preset<typeof params>
@@ -25,6 +26,22 @@ const racing = {
   background: 0,
   focus: 'distributed',
 } as const satisfies Partial<LimiterParams>
+
+/** About four calls per second with bursts of 12, for every algorithm. */
+export const playLimits: Partial<LimiterParams> = {
+  capacity: 12,
+  refill: 4,
+  limit: 12,
+  window: 3000,
+  userRate: 4,
+  userBurst: 12,
+  addressRate: 20,
+  globalRate: 50,
+  hybridRate: 4,
+  hybridBurst: 12,
+  hybridLimit: 36,
+  hybridWindow: 10_000,
+}
 
 /** Built-in scenarios. The first is the default. */
 export const presets: readonly LimiterPreset[] = [
@@ -226,6 +243,30 @@ export const presets: readonly LimiterPreset[] = [
         'and its refill rate limits sustained traffic.',
     ],
     shows: { by: 20_000, parts: { 'bucket.allows': 20, 'bucket.refuses': 12 } },
+  },
+  {
+    key: PLAY,
+    title: 'Play',
+    watch: 'Raise Request rate until calls are rejected.',
+    description:
+      'Two calls per second meet a limit of four per second, with bursts of up to 12. Select another limiter to compare.',
+    params: {
+      ...onlyRows(),
+      focus: 'tokenBucket',
+      background: 2,
+      gaps: 'even',
+      pattern: 'bursts',
+      patternCalls: 0,
+      patternEvery: 4000,
+      order: 'atomic',
+      clock: 'server',
+      ...playLimits,
+    },
+    acts: [],
+    seed: 7,
+    from: 2000,
+    fault: ['burst'],
+    shows: { by: 10_000, parts: { 'bucket.allows': 19 } },
   },
 ]
 

@@ -4,7 +4,7 @@ import { type KeyedStore, peekState } from '../../engines/rate-limit/keyed-store
 import type { LimiterConfig, LimiterState } from '../../engines/rate-limit/limiter.ts'
 import { nominalLimit } from './model/bounds.ts'
 import { type LaneKey, limiterIndex } from './model/lanes.ts'
-import { distributedLevel, limiterLevel } from './model/levels.ts'
+import { distributedLevel, levelNow, limiterLevel } from './model/levels.ts'
 import { keyOf, type LimiterTotals, type LimiterWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 import { expectedRejectionRate } from './theory/expected.ts'
@@ -205,4 +205,11 @@ export const probes = {
   hybridRefused: ofLane('refused', 'hybrid', 'Rejected by the hybrid limiter'),
   hybridMost: max('hybrid', 'Hybrid limiter’s peak in any window'),
   fixedMost: max('fixedWindow', 'Fixed window’s peak in any window'),
+  selectedLevel: {
+    label: 'Level of the charted limiter',
+    unit: '',
+    kind: 'level',
+    read: (world, { focus }, now) =>
+      focus === 'hybrid' || focus === 'gates' ? NaN : levelNow(world, limiterIndex[focus], now),
+  },
 } as const satisfies Readonly<Record<string, LimiterProbe>>

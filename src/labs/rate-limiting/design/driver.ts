@@ -2,6 +2,7 @@ import { DesignDriver, incrementDesignCounter } from '../../../design/driver.ts'
 import { storeDecision } from '../model/history.ts'
 import { LIMITER_COUNT } from '../model/lanes.ts'
 import { createLimiterStats, recordAllowedUnits } from '../model/metrics.ts'
+import { trackDecision } from '../model/tracked-call.ts'
 import { keyOf, type LimiterContext, type LimiterWorld } from '../model/world.ts'
 import { type LimiterParams, params } from '../params/index.ts'
 import { code } from './code.ts'
@@ -52,6 +53,7 @@ export function decideByDesign(
 ): void {
   const { answer } = designDriver.decide(world, ctx, Math.max(0, keyOf(ctx.params, user) - 1))
   designDriver.compare(world, ctx, world.lastCallNumber, answer, allowed ? 'allow' : 'reject')
+  if (world.tracking.id === world.lastCallNumber) trackDecision(world, ctx.now, answer === 'allow', 0)
   // The default that follows a failure of the user's code is not counted as its decision.
   if (world.designSlot?.code?.failure) return
   const admitted = answer === 'allow'

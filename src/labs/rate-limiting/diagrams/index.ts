@@ -2,12 +2,16 @@ import { formatEventTime, formatNumber, type Millis } from '../../../base/units.
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import { type KeyedStore, peekState } from '../../../engines/rate-limit/keyed-store.ts'
 import { type TokenBucket, type TokenBucketConfig, tokensAt } from '../../../engines/rate-limit/token-bucket.ts'
+import { gaugeMax } from '../model/bounds.ts'
 import { bucketOf, flowchartLimiter } from '../model/buckets.ts'
+import { limiterIndex } from '../model/lanes.ts'
+import { levelNow } from '../model/levels.ts'
 import { listTierLimits, type TierLimit } from '../model/tier-limits.ts'
 import { addressOf, type LimiterWorld, selectedUser } from '../model/world.ts'
 import type { LimiterParams, params } from '../params/index.ts'
 import { formatLevel } from '../view/level.ts'
 import { getTierStatuses } from '../view/quota-status.ts'
+import { algorithmFlow, selectedBranch } from './algorithm-flow.ts'
 
 const of = (tokens: number, capacity: number): string => `${formatLevel(tokens)} / ${formatNumber(capacity)}`
 
@@ -87,8 +91,29 @@ function gatesOmits(settings: LimiterParams): readonly string[] {
   return ['denies', ...Object.values(earlyRejections).filter((edge) => !reachable.includes(edge))]
 }
 
-/** The token bucket and multi-tier flowcharts. */
+/** The branches whose state is a single level. */
+const levelled = [
+  'fixedWindow',
+  'slidingLog',
+  'slidingCounter',
+  'leakyQueue',
+  'leakyMeter',
+  'gcra',
+  'distributed',
+] as const
+
+function algorithmHighlight(world: LimiterWorld, settings: LimiterParams, now: Millis): Highlight {
+  const note = (lane: number): string => of(levelNow(world, lane, now), gaugeMax(settings, lane))
+  return { current: [], notes: Object.fromEntries(levelled.map((key) => [key, note(limiterIndex[key])])) }
+}
+
+function listOtherBranches(settings: LimiterParams): readonly string[] {
+  const branch = selectedBranch(settings) ?? 'fixedWindow'
+  return algorithmFlow.partKeys.filter((part) => !part.startsWith(branch))
+}
+
 export const diagrams: readonly Diagram<typeof params, LimiterWorld>[] = [
   { key: 'bucket', tab: 'Token bucket', highlight: bucketHighlight, omits: bucketOmits },
   { key: 'gates', tab: 'Multi-tier limits', highlight: gatesHighlight, omits: gatesOmits },
+  { key: 'algorithm', tab: 'Selected limiter', highlight: algorithmHighlight, unselected: listOtherBranches },
 ]

@@ -20,16 +20,21 @@ import { listTierLimits } from '../model/tier-limits.ts'
 import type { LimiterWorld } from '../model/world.ts'
 import { isLocalCounting } from '../params/distributed.ts'
 import type { LimiterParams, params } from '../params/index.ts'
+import { showsOnlySelected } from '../params/limits.ts'
 import { expectedRejectionRate } from '../theory/expected.ts'
 import { nextWindowBoundary } from '../view/curve.ts'
 import { describeSource, visibleLimiters } from '../view/data.ts'
 import { getQuotaStatus } from '../view/quota-status.ts'
 import { backendCapacity, isUnlimited } from '../view/traffic.ts'
+import { describeSelected } from './selected-limiter.ts'
 
 type LimiterRunState = RunState<typeof params, LimiterWorld>
 
 /** How long the caption reports a manual burst, and the minimum for a limit violation. */
 const CAPTION_DURATION: Millis = 6000
+
+/** How long a violation displaces the explanation of the only limiter that is shown. */
+const BRIEF_DURATION: Millis = 3000
 
 /** How long the caption reports a manually set token balance. */
 const SET_TOKENS_CAPTION_DURATION: Millis = 15_000
@@ -56,9 +61,9 @@ export function caption(state: LimiterRunState): Caption {
     failing(state) ??
     tooLarge(state) ??
     describeGcraBacklog(state) ??
-    waiting(state) ??
-    burst(state)
-  return recentEvent ?? describeFairness(state) ?? loss(state) ?? summary(state)
+    waiting(state)
+  if (showsOnlySelected(state.params)) return recentEvent ?? describeFairness(state) ?? describeSelected(state)
+  return recentEvent ?? burst(state) ?? describeFairness(state) ?? loss(state) ?? summary(state)
 }
 
 function describeOutage({ params: settings }: LimiterRunState): Caption | undefined {
@@ -87,7 +92,7 @@ function describeBackendLoad({ world: { stats }, params: settings, now }: Limite
 /** Reports the limiter that recently exceeded its limit by the largest factor. */
 function describeViolation({ world, params: settings, now }: LimiterRunState): Caption | undefined {
   const { peak: max, peakAt } = world.stats
-  const displayTime = Math.max(CAPTION_DURATION, 2 * settings.window)
+  const displayTime = showsOnlySelected(settings) ? BRIEF_DURATION : Math.max(CAPTION_DURATION, 2 * settings.window)
   let worst = -1
   let factor = 1
   for (const lane of visibleLimiters(settings)) {
@@ -143,7 +148,7 @@ function failing({ world, params: settings }: LimiterRunState): Caption | undefi
 
 /** Explains why GCRA still rejects after a rate increase: its theoretical arrival time was computed at the old rate. */
 function describeGcraBacklog({ world, params: settings, now }: LimiterRunState): Caption | undefined {
-  if (!settings.showGcra) return undefined
+  if (!(settings.showGcra || settings.focus === 'gcra')) return undefined
   const { config } = world.configs.single.find(
     ({ lane }) => lane === limiterIndex.gcra,
   ) as LimiterConfigs['single'][number]
@@ -169,7 +174,7 @@ function tooLarge({ params: settings }: LimiterRunState): Caption | undefined {
 
 /** Reports calls that are waiting for tokens. */
 function waiting({ world, params: settings }: LimiterRunState): Caption | undefined {
-  if (world.waiting === 0 || !settings.showTokenBucket) return undefined
+  if (world.waiting === 0 || !(settings.showTokenBucket || settings.focus === 'tokenBucket')) return undefined
   const who =
     world.waiting === 1 ? '1 call **waits** for its tokens' : `${calls(world.waiting)} **wait** for their tokens`
   const max = `calls that would wait longer than ${formatDuration(settings.longestWait)} are rejected immediately`
@@ -201,7 +206,6 @@ function burst({ world, params: settings, now }: LimiterRunState): Caption | und
   const admitted = (lane: number): number =>
     Math.min(sent, (world.stats.admitted[lane] as number) - (before[lane] as number))
   const shown = visibleLimiters(settings).slice(0, 4)
-  if (shown.length === 0) return undefined
   const parts = shown.map((lane) => `${nameInSentence(lane)} allowed ${formatNumber(admitted(lane))}`)
   return {
     tone: 'caution',
@@ -256,7 +260,7 @@ function loss({ world, params: settings }: LimiterRunState): Caption | undefined
 function summary({ world, params: settings }: LimiterRunState): Caption {
   const { admitted, arrived, since } = world.stats
   const shown = listCaptionLimiters(settings)
-  if (arrived === 0 || shown.length === 0) {
+  if (arrived === 0) {
     const text =
       since > 0
         ? `**No call** has arrived since ${formatEventTime(since)}.`
@@ -296,6 +300,7 @@ export function evidence(
   part: number,
   { world, params: settings, now }: LimiterRunState,
 ): DecisionEvidence | undefined {
+  if (partRegistry.names[part]?.startsWith('algorithm.')) return undefined
   const own = bucket.has(part)
   const lane = own ? flowchartLimiter(settings.code) : limiterIndex.gates
   // Tokens consumed before this span have already been refilled.
@@ -362,6 +367,8 @@ export function describeEvent(event: LimiterEvent): string {
       return event.calls === 1
         ? `User ${event.user} sent a call`
         : `User ${event.user} sent ${formatNumber(event.calls)} calls at once`
+    case 'tracked':
+      return 'The selected user sent a call'
     case 'setTokens':
       return `The bucket was set to ${formatNumber(event.tokens)} tokens`
     case 'forget':

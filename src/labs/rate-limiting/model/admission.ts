@@ -62,7 +62,7 @@ function decideSingles(
       auditCharge(world.audit.leakyMeter, key, now, params.cost, params.refill / 1000, params.capacity)
     }
     const later = scheduleRelease(world, ctx, lane, call, index)
-    recordDecision(world, ctx, lane, user, index, decision.allowed, later ? 0 : params.cost)
+    recordDecision(world, ctx, lane, call, user, index, decision, later ? 0 : params.cost)
   }
 }
 
@@ -120,7 +120,7 @@ function decideSeveral(world: LimiterWorld, ctx: LimiterContext, call: number, u
   const { reasons } = world.totals
   const ask = (lane: number, config: TiersConfig, tiers: Tiers): void => {
     decideByTiers(config, tiers, ctx.now + world.offset, user, address, params.cost, decision)
-    recordDecision(world, ctx, lane, user, index, decision.allowed, params.cost)
+    recordDecision(world, ctx, lane, call, user, index, decision, params.cost)
   }
   ask(limiterIndex.hybrid, configs.hybrid, limiters.hybrid)
   const { reason } = decision
@@ -138,7 +138,7 @@ function decideSeveral(world: LimiterWorld, ctx: LimiterContext, call: number, u
     gateSteps,
   )
   recordTrail(gateSteps, partRegistry.parts.gates, ctx)
-  recordDecision(world, ctx, limiterIndex.gates, user, index, decision.allowed, params.cost)
+  recordDecision(world, ctx, limiterIndex.gates, call, user, index, decision, params.cost)
   if (decision.reason === 'user') reasons.gateUser += 1
   if (decision.reason === 'address') reasons.gateAddress += 1
   if (decision.reason === 'global') reasons.gateGlobal += 1

@@ -23,6 +23,8 @@ export type ActionEvent =
   | { readonly type: 'burst'; readonly calls: number; readonly user: number }
   /** Sets the selected key's bucket. */
   | { readonly type: 'setTokens'; readonly tokens: number }
+  /** A call whose path is recorded. */
+  | { readonly type: 'tracked' }
   /** Resets all limiters. */
   | { readonly type: 'forget' }
   /** Sets the limiters' clock back. */

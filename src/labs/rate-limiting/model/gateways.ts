@@ -52,7 +52,7 @@ export function sendToGateway(
     // A local limit needs no round trip, so the decision is immediate.
     const store = world.limiters.alone[gateway] as KeyedStore<SlidingLog>
     tryAcquireForKey(alone, store, key, ctx.now + world.offset, ctx.params.cost, decision)
-    recordDecision(world, ctx, limiterIndex.distributed, user, index, decision.allowed, ctx.params.cost)
+    recordDecision(world, ctx, limiterIndex.distributed, call, user, index, decision, ctx.params.cost)
   }
   for (const lane of alone
     ? [limiterIndex.referenceShared]
@@ -90,7 +90,7 @@ export function handleFirstRoundTrip(world: LimiterWorld, event: RoundTripEvent,
   }
   // Exclude the call from the statistics if they were reset while it was in flight.
   const index = event.generation === world.statsGeneration ? pending.index : -1
-  recordDecision(world, ctx, pending.lane, pending.user, index, decision.allowed, cost)
+  recordDecision(world, ctx, pending.lane, pending.call, pending.user, index, decision, cost)
   if (pending.second === 'none') freeInFlight(world.trips, event.slot)
   else
     ctx.after(pending.followUpDelay, {

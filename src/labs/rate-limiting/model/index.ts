@@ -16,6 +16,7 @@ import { recordLevels } from './level-history.ts'
 import { createLimiterStats, recordAllowedUnits } from './metrics.ts'
 import { reconfigureAudit, reconfigureLimiters } from './reconfiguration.ts'
 import { beginPattern, computeUserWeights, drawUser, scheduleBackground, scheduleNextPatternCall } from './schedule.ts'
+import { isTracked, trackDecision, trackNextCall } from './tracked-call.ts'
 import { createLimiters, createWorld, keyOf, type LimiterContext, type LimiterWorld, selectedUser } from './world.ts'
 
 /** Number of past settings retained for drawing level curves. */
@@ -63,8 +64,10 @@ function handle(world: LimiterWorld, event: LimiterEvent, ctx: LimiterContext): 
 function releaseWaitingCall(world: LimiterWorld, { call, cost, generation }: ReleaseEvent, ctx: LimiterContext): void {
   world.waiting -= 1
   if (generation < 0) return
-  if (flowchartLimiter(ctx.params.code) === limiterIndex.tokenBucket)
-    ctx.recordPart(partRegistry.parts.bucket.goesOn, call)
+  const { goesOn } = partRegistry.parts.bucket
+  const isDrawn = flowchartLimiter(ctx.params.code) === limiterIndex.tokenBucket
+  if (isDrawn) ctx.recordPart(goesOn, call)
+  if (isTracked(world, limiterIndex.tokenBucket, call)) trackDecision(world, ctx.now, true, 0, isDrawn ? [goesOn] : [])
   if (generation === world.statsGeneration)
     recordAllowedUnits(world.stats, limiterIndex.tokenBucket, ctx.now, ctx.params.window, cost)
 }
@@ -72,6 +75,7 @@ function releaseWaitingCall(world: LimiterWorld, { call, cost, generation }: Rel
 /** Releases a call from the selected key's leaky queue. */
 function release(world: LimiterWorld, event: ReleaseEvent, ctx: LimiterContext): void {
   world.totals.released += 1
+  if (isTracked(world, limiterIndex.leakyQueue, event.call)) trackDecision(world, ctx.now, true, 0)
   if (event.generation !== world.statsGeneration) return
   auditRelease(world.audit, ctx.now, (event.cost * 1000) / ctx.params.refill)
   recordAllowedUnits(world.stats, limiterIndex.leakyQueue, ctx.now, ctx.params.window, event.cost)
@@ -81,6 +85,9 @@ function handleAction(world: LimiterWorld, event: ActionEvent, ctx: LimiterConte
   switch (event.type) {
     case 'burst':
       burst(world, event.calls, event.user, ctx)
+      break
+    case 'tracked':
+      handleCall(world, trackNextCall(world, ctx), selectedUser(ctx.params))
       break
     case 'setTokens':
       setTokens(world, event.tokens, ctx)

@@ -10,6 +10,7 @@ import type { LimiterConfig, LimiterState } from '../../../engines/rate-limit/li
 import { estimateAt, type SlidingCounter } from '../../../engines/rate-limit/sliding-counter.ts'
 import type { SlidingLog } from '../../../engines/rate-limit/sliding-log.ts'
 import { type TokenBucket, type TokenBucketConfig, tokensAt } from '../../../engines/rate-limit/token-bucket.ts'
+import { limiterIndex } from './lanes.ts'
 import type { LimiterWorld } from './world.ts'
 
 /** Counts sorted timestamps that are before `time`, or also equal to it if `orEqual` is set. */
@@ -85,4 +86,14 @@ export function distributedLevel(world: LimiterWorld, reference: boolean, key: n
   let sum = 0
   for (const store of limiters.alone) sum += levelOfState(configs.alone, peekState(store, key), now + offset)
   return sum
+}
+
+/** Returns the selected key's level in any limiter that has no tiers. */
+export function levelNow(world: LimiterWorld, lane: number, now: Millis): number {
+  const single = world.configs.single.find((item) => item.lane === lane) as
+    | { readonly config: LimiterConfig }
+    | undefined
+  return single
+    ? limiterLevel(world, single.config, lane, world.key, now)
+    : distributedLevel(world, lane === limiterIndex.referenceShared, world.key, now)
 }

@@ -1,31 +1,58 @@
+import type { RateLimitDecision } from '../../../engines/rate-limit/decision.ts'
 import { recordActivity } from '../../../kits/activity-log.ts'
+import { branchKeys, selectedBranch } from '../diagrams/algorithm-flow.ts'
+import { partRegistry } from '../diagrams/parts.ts'
 import { storeDecision } from './history.ts'
 import { limiterIndex } from './lanes.ts'
 import { recordAllowedUnits } from './metrics.ts'
+import { isTracked, trackDecision } from './tracked-call.ts'
 import type { LimiterContext, LimiterWorld } from './world.ts'
 
 /** The activity code of a decision about a call from user 1 or from another user. */
 export const decisionCode = (isFirst: boolean, admitted: boolean): number => (isFirst ? 0 : 2) + (admitted ? 0 : 1)
+
+const pathOf = (branch: string, last: string): readonly number[] =>
+  ['Asks', 'Checks', last].map((edge) => partRegistry.parts.algorithm[branch + edge]!)
+
+/** The parts that a call takes through each algorithm's branch of the flowchart. */
+const paths = new Map(
+  branchKeys.map((key) => [key, { allowed: pathOf(key, 'Allows'), rejected: pathOf(key, 'Rejects') }]),
+)
+
+function recordPath(ctx: LimiterContext, call: number, decision: RateLimitDecision): readonly number[] | undefined {
+  const branch = selectedBranch(ctx.params)
+  if (!branch) return undefined
+  const path = paths.get(branch)![decision.allowed ? 'allowed' : 'rejected']
+  // A gateway that cannot reach its server knows neither value.
+  for (const part of path) ctx.recordPart(part, call, decision.remaining || 0, decision.retryAfter || 0)
+  return path
+}
 
 /** Records a limiter's decision in the totals, statistics and history. `units` is 0 if the call is released later. */
 export function recordDecision(
   world: LimiterWorld,
   ctx: LimiterContext,
   lane: number,
+  call: number,
   user: number,
   index: number,
-  admitted: boolean,
+  decision: RateLimitDecision,
   units: number,
 ): void {
   const { stats, totals, history } = world
   const { now, params } = ctx
+  const admitted = decision.allowed
+  const isSelected = lane === limiterIndex[params.focus]
+  const path = isSelected && index >= 0 ? recordPath(ctx, call, decision) : undefined
+  if (isTracked(world, lane, call)) trackDecision(world, now, admitted, decision.delay, path?.slice())
+  if (!admitted) world.rejectedAt[lane] = now
   const column = admitted ? totals.admitted : totals.refused
   column[lane] = (column[lane] as number) + 1
   if (user === 1) {
     const first = admitted ? totals.admittedFirst : totals.refusedFirst
     first[lane] = (first[lane] as number) + 1
   }
-  if (lane === limiterIndex[params.focus]) {
+  if (isSelected) {
     recordActivity(world.passing, decisionCode(user === 1, admitted), now)
     if (user === 1) totals[admitted ? 'followedFirst' : 'droppedFirst'] += 1
     else totals[admitted ? 'followedOthers' : 'droppedOthers'] += 1

@@ -39,6 +39,7 @@ export function beginPattern(world: LimiterWorld, ctx: LimiterContext): void {
   }
   const length = roundLength(params)
   const calls = burstCalls(params)
+  if (calls === 0) return
   let round = Math.max(0, Math.floor((now + world.offset) / length) - 1)
   let index = 0
   while (burstTime(params, round, index, world.offset) <= now) {

@@ -6,6 +6,7 @@ import { algorithmOf, type LimiterConfig, type LimiterState } from '../../../eng
 import type { SlidingLog } from '../../../engines/rate-limit/sliding-log.ts'
 import { createTiers, type Tiers } from '../../../engines/rate-limit/tiers.ts'
 import { type ActivityLog, createActivityLog } from '../../../kits/activity-log.ts'
+import { createTracking, type Tracking } from '../../../kits/tracking.ts'
 import type { SimContext } from '../../../sim/model.ts'
 import type { LimiterParams } from '../params/index.ts'
 import { createAudit, type LimiterAudit } from './audit.ts'
@@ -67,6 +68,11 @@ export interface LimiterWorld extends HasDesignSlot {
   readonly history: CallHistory
   /** The charted limiter's recent decisions for all users, for the animation. See `decisionCode`. */
   readonly passing: ActivityLog
+  /** The call sent by hand, and the limiter that was selected when it was sent. */
+  readonly tracking: Tracking
+  trackedLane: number
+  /** When each limiter last rejected a call, or NaN. */
+  readonly rejectedAt: Float64Array
   stats: LimiterStats
   readonly audit: LimiterAudit
   readonly totals: LimiterTotals
@@ -146,6 +152,9 @@ export function createWorld(params: LimiterParams, now: Millis): LimiterWorld {
     trips: createInFlightPool(),
     history: createCallHistory(),
     passing: createActivityLog(),
+    tracking: createTracking(),
+    trackedLane: 0,
+    rejectedAt: new Float64Array(LIMITER_COUNT).fill(NaN),
     stats: createLimiterStats(now),
     audit: createAudit(params.users + 1),
     totals: totals(),

@@ -1,6 +1,6 @@
 import { choice, durationParam, group, numberParam, toggle } from '../../../contract/declare.ts'
 import type { ParamValues } from '../../../contract/param.ts'
-import type { selectableLimiters } from '../model/lanes.ts'
+import { selectableLimiters } from '../model/lanes.ts'
 
 const many = (params: ParamValues): boolean => (params['users'] as number) > 1
 
@@ -92,8 +92,8 @@ export const limitParams = group('mechanism', {
   }),
   focus: choice(
     'fixedWindow',
-    'Charted limiter',
-    'The limiter used for the charts, metrics and export.',
+    'Rate limiter',
+    'The limiter used for the picture, diagram, charts, metrics and export.',
     {
       tokenBucket: ['Token bucket', 'Tokens refill at a constant rate, and each call consumes them.'],
       slidingLog: ['Sliding log', 'Stores the timestamp of every allowed call.'],
@@ -137,3 +137,7 @@ export const visibilityParamName = (
   lane: (typeof selectableLimiters)[number],
 ): `show${Capitalize<(typeof selectableLimiters)[number]>}` =>
   `show${lane.charAt(0).toUpperCase()}${lane.slice(1)}` as `show${Capitalize<(typeof selectableLimiters)[number]>}`
+
+/** Whether no limiter is switched on for comparison, so that every view shows only the selected one. */
+export const showsOnlySelected = (params: ParamValues): boolean =>
+  !selectableLimiters.some((lane) => params[visibilityParamName(lane)])

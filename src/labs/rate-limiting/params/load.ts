@@ -35,10 +35,10 @@ export const trafficParams = group('load', {
   patternCalls: numberParam(
     11,
     'calls',
-    'Recurring burst size',
+    'Recurring burst',
     'Calls in each burst of the traffic pattern. The straddling pattern sends this many on each side of the boundary. ' +
-      'The action “Burst of calls” has its own size.',
-    { min: 1, max: 1000, scale: 'log', shownWhen: is('bursts', 'straddler') },
+      'The action “Send a burst” has its own size.',
+    { min: 0, max: 1000, scale: 'log', valueNames: { 0: 'Off' }, shownWhen: is('bursts', 'straddler') },
   ),
   patternSpread: numberParam(
     900,
@@ -53,12 +53,18 @@ export const trafficParams = group('load', {
     step: 500,
     shownWhen: is('bursts'),
   }),
-  background: numberParam(1.25, '/s', 'Background rate', 'Combined calls per second from all users.', {
-    min: 0,
-    max: 1000,
-    step: 0.05,
-    scale: 'log',
-  }),
+  background: numberParam(
+    1.25,
+    '/s',
+    'Request rate',
+    'Background traffic: the combined calls per second from all users.',
+    {
+      min: 0,
+      max: 1000,
+      step: 0.05,
+      scale: 'log',
+    },
+  ),
   backendLimit: numberParam(
     0,
     'calls',

@@ -1,6 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
 import type { View } from '../../../contract/lab.ts'
-import type { LimiterConfig } from '../../../engines/rate-limit/limiter.ts'
 import { gaugeMax, nominalLimit } from '../model/bounds.ts'
 import { flowchartLimiter } from '../model/buckets.ts'
 import type { LevelCurveSettings } from '../model/config.ts'
@@ -13,11 +12,11 @@ import {
   limiterName,
   selectableLimiters,
 } from '../model/lanes.ts'
-import { distributedLevel, limiterLevel } from '../model/levels.ts'
+import { levelNow } from '../model/levels.ts'
 import { describeTierLimit } from '../model/tier-limits.ts'
 import { type LimiterWorld, selectedUser } from '../model/world.ts'
 import type { LimiterParams, params } from '../params/index.ts'
-import { visibilityParamName } from '../params/limits.ts'
+import { showsOnlySelected, visibilityParamName } from '../params/limits.ts'
 import { buildLevelCurve, nextWindowBoundary } from './curve.ts'
 import { getQuotaStatus, getTierStatuses } from './quota-status.ts'
 import { backendCapacity, isUnlimited, readDesignStats, readSenders } from './traffic.ts'
@@ -63,15 +62,6 @@ export interface SideBySideData {
 const WINDOWS = 1.6
 const MIN: Millis = 4000
 
-function levelNow(world: LimiterWorld, lane: number, now: Millis): number {
-  const single = world.configs.single.find((item) => item.lane === lane) as
-    | { readonly config: LimiterConfig }
-    | undefined
-  return single
-    ? limiterLevel(world, single.config, lane, world.key, now)
-    : distributedLevel(world, lane === limiterIndex.referenceShared, world.key, now)
-}
-
 /** Says whose calls the statistics count: "from user 6". */
 export const describeSource = ({ countBy, users, watched }: LimiterParams): string => {
   if (users === 1) return 'same for each limiter'
@@ -83,8 +73,9 @@ export const describeSource = ({ countBy, users, watched }: LimiterParams): stri
 
 /** Returns the visible limiters in display order. Naive versions replace or follow the correct ones. */
 export function visibleLimiters(params: LimiterParams): readonly number[] {
+  const only = showsOnlySelected(params) ? params.focus : undefined
   return selectableLimiters.flatMap((key) => {
-    if (!params[visibilityParamName(key)]) return []
+    if (key !== only && !params[visibilityParamName(key)]) return []
     const own = limiterIndex[key]
     const { twin } = lanes[own] as LimiterLane
     if (twin === undefined || params.code === 'correct') return [own]
@@ -206,7 +197,7 @@ const SYSTEM_ROWS = 3
  */
 export function readSystem(world: LimiterWorld, params: LimiterParams, now: Millis) {
   const charted = limiterIndex[params.focus]
-  const drawn = params.focus === 'gates' ? charted : flowchartLimiter(params.code)
+  const drawn = params.focus === 'tokenBucket' ? flowchartLimiter(params.code) : charted
   const others = visibleLimiters(params).filter((lane) => lane !== charted && lane !== drawn)
   const shown = [...new Set([charted, drawn, ...others])].slice(0, SYSTEM_ROWS)
   const builtIn = shown.map((lane) => rowOf(world, params, lane, [], now, now))

@@ -1,0 +1,71 @@
+import type { Millis } from '../../../base/units.ts'
+import type { Caption, RunState } from '../../../contract/lab.ts'
+import { selectedBranch } from '../diagrams/algorithm-flow.ts'
+import { limiterIndex } from '../model/lanes.ts'
+import { levelNow } from '../model/levels.ts'
+import type { LimiterWorld } from '../model/world.ts'
+import type { LimiterParams, params } from '../params/index.ts'
+import { getQuotaStatus } from '../view/quota-status.ts'
+
+/** How long the caption explains a rejection. */
+const NOTICE_DURATION: Millis = 3500
+
+/** Why each limiter allows calls, and why it rejects them. */
+const reasons: Readonly<Record<LimiterParams['focus'] | 'local', readonly [allows: string, rejects: string]>> = {
+  tokenBucket: [
+    'Each call finds a token in the bucket',
+    'The bucket ran **empty**, so calls beyond the refill rate were rejected.',
+  ],
+  fixedWindow: [
+    'The window’s count is within the limit',
+    'The count reached the **limit**, so calls were rejected for the rest of that window.',
+  ],
+  slidingLog: [
+    'The log has room for each call’s timestamp',
+    'The log became **full**, so calls were rejected unless an old timestamp had expired.',
+  ],
+  slidingCounter: [
+    'The estimated count is within the limit',
+    'The estimate from this window and the previous one reached the **limit**, so calls were rejected.',
+  ],
+  leakyQueue: [
+    'The queue is empty',
+    'The queue became **full**, so further calls were rejected. Queued calls leave at a constant rate.',
+  ],
+  leakyMeter: [
+    'Each call fits in the draining bucket',
+    'The bucket became **full**, so calls beyond the rate at which it drains were rejected.',
+  ],
+  gcra: [
+    'Each call is within the burst tolerance',
+    'Calls came **too early** for their theoretical arrival time, so they were rejected.',
+  ],
+  distributed: [
+    'The gateways’ shared count is within the limit',
+    'The shared count reached the **limit**, so the gateways rejected calls.',
+  ],
+  local: [
+    'Each gateway’s own count is within its limit',
+    'A gateway reached its **local limit** and rejected calls, whatever the others had left.',
+  ],
+  hybrid: [
+    'The burst, sustained and IP limits all have quota',
+    'One of the burst, sustained and IP limits ran **out of quota**, so calls were rejected.',
+  ],
+  gates: [
+    'Every tier has quota',
+    'One tier ran **out of quota**, so calls were rejected, whatever the other tiers had left.',
+  ],
+}
+
+/** Explains what the selected limiter is doing now. */
+export function describeSelected({ now, params: settings, world }: RunState<typeof params, LimiterWorld>): Caption {
+  const [allows, rejects] = reasons[selectedBranch(settings) === 'local' ? 'local' : settings.focus]
+  const lane = limiterIndex[settings.focus]
+  if (now - world.rejectedAt[lane]! < NOTICE_DURATION) return { tone: 'caution', text: rejects }
+  if (getQuotaStatus(world, settings, lane, now).wait > NOTICE_DURATION)
+    return { tone: 'caution', text: 'The quota is **used up**, so a call would be rejected now.' }
+  if (settings.focus === 'leakyQueue' && levelNow(world, lane, now) > 0)
+    return { tone: 'caution', text: 'Calls **wait** in the queue, which releases them at a constant rate.' }
+  return { tone: 'fine', text: `${allows}, so every call is **allowed**.` }
+}
