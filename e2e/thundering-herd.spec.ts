@@ -4,7 +4,7 @@ import { button, clockOf, collectErrors, openAllSettings, openAt, playPast } fro
 test('request coalescing reduces an expiry to one query', async ({ page }) => {
   const errors = collectErrors(page)
   await openAt(page, '/thundering-herd', 4900)
-  await page.locator('.herd').getByLabel('Request coalescing').selectOption('shared')
+  await page.getByRole('combobox', { name: 'Request coalescing' }).selectOption('shared')
   await button(page, 'Play').click()
   await playPast(page, 5300, '1')
   await page.getByRole('tab', { name: 'Query timeline' }).click()

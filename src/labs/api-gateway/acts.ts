@@ -47,4 +47,10 @@ export const acts: Readonly<Record<string, Act<typeof params, GatewayEvent>>> = 
     flag: 'floods end',
     sets: { noisyRate: 0, forgedRate: 0, accountsRate: 0 },
   }),
+  sendOne: act('load', 'Send one', 'Sends one request from user 1 and marks its path.', {
+    icon: 'step-forward',
+    key: '2',
+    flag: 'one request',
+    event: () => ({ type: 'tracked' }),
+  }),
 }

@@ -13,6 +13,7 @@ import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { overdue } from './overdue.ts'
 import { params } from './params/index.ts'
+import { play } from './play.ts'
 import { presets, violationSearches } from './presets.ts'
 import { probes } from './probes.ts'
 import { theory } from './theory.ts'
@@ -48,6 +49,7 @@ export const apiGateway = defineLab({
       backend: { when: ({ guard }) => guard === 'none' || guard === 'breaker', preset: 'ejection' },
     },
   },
+  play,
   dials: ['arrivalRate', 'flaky'],
   sampleInterval: 250,
   caption,

@@ -1,4 +1,5 @@
 import type { Preset, Search } from '../../contract/lesson.ts'
+import { PLAY } from '../../contract/play.ts'
 import type { params } from './params/index.ts'
 
 const unguarded = { guard: 'none', tries: 1 } as const
@@ -173,6 +174,38 @@ export const presets: readonly Preset<typeof params>[] = [
     ],
     seed: 1,
     shows: { by: 20_000, parts: { 'tries.succeeds': 4000 } },
+  },
+  {
+    key: PLAY,
+    title: 'Play',
+    watch: 'Raise Connection errors until retries and breakers can no longer hide them.',
+    description:
+      'Four healthy backends that can serve 40 requests per second, with breakers, one retry and a per-user limit.',
+    params: {
+      arrivalRate: 8,
+      arrivals: 'even',
+      badTokens: 0,
+      noScope: 0,
+      posts: 0,
+      balance: 'roundRobin',
+      backends: 4,
+      workers: 2,
+      serviceTime: 200,
+      serviceDistribution: 'constant',
+      userRate: 10,
+      userBurst: 10,
+      errorsInRow: 3,
+      openWait: 3000,
+      openWaitLongest: 6000,
+      baseEjection: 5000,
+      mostEjected: 0.5,
+      failTimeout: 5000,
+    },
+    acts: [],
+    seed: 1,
+    from: 2000,
+    fault: ['break', 'heal'],
+    shows: { by: 10_000, parts: { 'tries.succeeds': 70 } },
   },
 ]
 

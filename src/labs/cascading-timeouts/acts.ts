@@ -56,4 +56,10 @@ export const acts: Readonly<Record<string, Act<typeof params, ChainEvent>>> = {
     flag: 'queues flushed',
     event: () => ({ type: 'empty' }),
   }),
+  sendOne: act('load', 'Send one', 'Sends one user request and marks its path.', {
+    icon: 'step-forward',
+    key: '2',
+    flag: 'one request',
+    event: () => ({ type: 'tracked' }),
+  }),
 }

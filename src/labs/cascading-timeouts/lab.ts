@@ -13,6 +13,7 @@ import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { overdue } from './overdue.ts'
 import { params } from './params/index.ts'
+import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { theory } from './theory.ts'
@@ -39,12 +40,13 @@ export const cascadingTimeouts = defineLab({
   metrics,
   firstSweep: { param: 'retryAttempts' },
   layout: {
-    mainSettings: ['callTimeout', 'retryAttempts', 'passesDeadline', 'cancels'],
+    mainSettings: ['callTimeout', 'retryAttempts', 'begins', 'cancels'],
     overviewDiagram: () => 'call',
     systemHeight: 200,
     statusOnly: ['use'],
   },
-  dials: ['arrivalRate', 'serviceTime'],
+  play,
+  dials: ['arrivalRate', 'slowShare'],
   sampleInterval: 100,
   caption,
   evidence,

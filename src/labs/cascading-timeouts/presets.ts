@@ -1,4 +1,5 @@
 import type { PlannedAct, Preset } from '../../contract/lesson.ts'
+import { PLAY } from '../../contract/play.ts'
 import type { ChainParams, params } from './params/index.ts'
 
 /** A calls C, which handles 300 calls per second. A times out after 1 s and retries once. */
@@ -166,5 +167,31 @@ export const presets: readonly Preset<typeof params>[] = [
     seed: 1,
     speed: 5,
     shows: { by: 60_000, parts: { 'retry.sent': 40, 'call.forNobody': 80 } },
+  },
+  {
+    key: PLAY,
+    title: 'Play',
+    watch: 'Raise Slow calls until callers time out, then switch Cancellation off.',
+    description:
+      'C can serve six calls per second and receives two. Deadlines are propagated and checked, and abandoned calls are cancelled.',
+    params: {
+      arrivalRate: 2,
+      arrivals: 'even',
+      workers: 3,
+      wider: 10,
+      serviceTime: 500,
+      callTimeout: 2000,
+      patience: 5000,
+      retryAttempts: 1,
+      retriesAt: 'first',
+      begins: 'canFinish',
+      cancels: true,
+      passesDeadline: true,
+    },
+    acts: [],
+    seed: 1,
+    from: 4000,
+    fault: ['stop', 'start'],
+    shows: { by: 10_000, parts: { 'call.answers': 15 } },
   },
 ]

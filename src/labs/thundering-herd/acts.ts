@@ -45,4 +45,10 @@ export const acts: Readonly<Record<string, Act<typeof params, HerdEvent>>> = {
     args: { spread: durationParam(2000, 'Duration', 'The reads are spread over this time.', { min: 0, max: 60_000 }) },
     event: ({ spread = 2000 }) => ({ type: 'crowd', arrived: 0, spread }),
   }),
+  sendOne: act('load', 'Send one', 'Sends one read of the key that is shown, and marks its path.', {
+    icon: 'step-forward',
+    key: '2',
+    flag: 'one read',
+    event: () => ({ type: 'tracked' }),
+  }),
 }

@@ -13,6 +13,7 @@ import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { overdue } from './overdue.ts'
 import { params } from './params.ts'
+import { play } from './play.ts'
 import { presets, violationSearches } from './presets.ts'
 import { probes } from './probes.ts'
 import { theory } from './theory.ts'
@@ -42,6 +43,7 @@ export const thunderingHerd = defineLab({
     overviewDiagram: () => 'read',
     systemHeight: 176,
   },
+  play,
   dials: ['clients', 'recomputeTime'],
   sampleInterval: 100,
   caption,

@@ -1,4 +1,5 @@
 import type { Preset, Search } from '../../contract/lesson.ts'
+import { PLAY } from '../../contract/play.ts'
 import type { params } from './params.ts'
 
 export const manyKeysParams = { keys: 500, clients: 20_000, cores: 20, recomputeTime: 100, scope: 'shared' } as const
@@ -136,6 +137,31 @@ export const presets: readonly Preset<typeof params>[] = [
     acts: [...down(3000, 10_000), ...down(13_000, 18_000), { at: 16_000, do: 'purge' }].sort((a, b) => a.at - b.at),
     seed: 1,
     shows: { by: 19_000, parts: { 'entry.keeps': 2, 'entry.graceEnds': 1, 'entry.dropsStale': 1, 'read.bypasses': 1 } },
+  },
+  {
+    key: PLAY,
+    title: 'Play',
+    watch: 'Raise Clients until refreshes overload the database, then try a shared lock.',
+    description:
+      'Twenty servers read one key and refresh it shortly before it expires. Each server runs at most one query for it.',
+    params: {
+      ...refreshAheadParams,
+      scope: 'process',
+      clients: 40,
+      readEvery: 5000,
+      arrivals: 'even',
+      ttl: 1500,
+      refreshAfter: 1200,
+      recomputeTime: 100,
+      cores: 3,
+      patience: 3000,
+    },
+    acts: [],
+    seed: 1,
+    from: 500,
+    speed: 0.5,
+    fault: ['expire'],
+    shows: { by: 10_000, parts: { 'entry.renews': 5 } },
   },
 ]
 

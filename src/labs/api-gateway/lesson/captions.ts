@@ -33,6 +33,21 @@ const noRetryLabels: Readonly<Record<NoRetryReason, string>> = {
   nobody: 'no other backend is left',
 }
 
+const ejectionCauses = {
+  overload: 'overload',
+  full: 'full queues',
+  timeout: 'timeouts',
+  refused: 'connection errors',
+  reset: 'crashes',
+  error: 'server errors',
+}
+
+/** Says why the first ejected backend was ejected, or returns an empty string. */
+function describeEjectionCause(world: GatewayWorld): string {
+  const ejected = pooledBackends(world).find(({ state }) => state !== 'used')
+  return ejected ? ` because of ${ejectionCauses[ejected.lastFailure]}` : ''
+}
+
 /** Explains why long-lived connections leave some backends idle, or returns an empty string. */
 function describeUnconnected({ world, params: values }: GatewayRunState): string {
   const idle = countUnconnectedBackends(world)
@@ -74,23 +89,29 @@ function describeBackends(state: GatewayRunState): string {
     const share = trafficShares(world)[watched]!
     const traffic = Number.isNaN(share) ? '' : ` “${rule}” sends it ${percent(share)} of all attempts.`
     const capped = health.outliers.overflows > 0 && !canEject(health.outliers, health.outlierRules)
-    const effect = condition === 'fails' && !capped ? ', so it looks idle' : ''
+    const effect =
+      condition === 'fails' && !capped && values.balance !== 'roundRobin' && values.balance !== 'random'
+        ? ', so it looks idle'
+        : ''
     const detail = `Backend ${watched + 1} ${faults[condition]}${effect}.${traffic}`
     return capped ? `${detail} The ejection limit keeps it in the pool.` : detail
   }
   const checks = values.guard === 'breaker' ? 'Circuit breakers' : 'Health checks'
-  if (out > 0) return `${checks} have ejected ${out} of ${formatCount(backends.length, 'backends')}.`
+  if (out > 0)
+    return `${checks} have ejected ${out} of ${formatCount(backends.length, 'backends')}${describeEjectionCause(world)}.`
   const unconnected = describeUnconnected(state)
   if (unconnected) return unconnected
   const queued = world.requests.services.waiting.reduce((sum, waiting) => sum + waiting)
   if (queued > values.workers * backends.length) return `${formatNumber(queued)} attempts are queued at the backends.`
-  return values.flaky > 0 ? 'Some connections are refused.' : ''
+  if (values.flaky === 0) return ''
+  const isRetrying = countInLastSecond(world, ({ attempts, firstAttempts }) => attempts - firstAttempts) > 0
+  return `Some connections are refused${isRetrying ? ' and retried on another backend' : ''}.`
 }
 
 /** Explains why legitimate requests failed at a stage. */
 function causeAt(gate: GatewayStage, state: GatewayRunState): string {
   if (gate === 'backend') return describeBackends(state) || 'Attempts failed or timed out.'
-  if (gate === 'balancer') return 'No backend is available.'
+  if (gate === 'balancer') return `No backend is available${describeEjectionCause(state.world)}.`
   if (gate !== 'token') return `The ${gate} limit is rejecting legitimate users.`
   if (state.now - state.last(partRegistry.parts.gates.overloaded) <= 1000 + TICK_INTERVAL)
     return state.world.recent.failed.some(({ steps }) => steps.at(-1)?.result === 'crowded')

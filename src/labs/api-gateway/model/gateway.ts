@@ -2,14 +2,7 @@ import type { Millis } from '../../../base/units.ts'
 import { exponentialDelay } from '../../../engines/backoff.ts'
 import { pickBackend, releaseBackend } from '../../../engines/balance.ts'
 import { type LimitPhase, limitHeaders } from '../../../engines/gateway/limits.ts'
-import { backendMachine } from '../../../engines/gateway/machine.ts'
-import {
-  beginAttempt,
-  canRouteTo,
-  endAttempt,
-  getBackendState,
-  nextBackendTransition,
-} from '../../../engines/gateway/passive-health.ts'
+import { beginAttempt, canRouteTo, endAttempt } from '../../../engines/gateway/passive-health.ts'
 import { type AttemptFailure, failureStatus, noRetryReason } from '../../../engines/gateway/retry.ts'
 import { createDecision } from '../../../engines/rate-limit/decision.ts'
 import { decideByTiers } from '../../../engines/rate-limit/tiers.ts'
@@ -22,9 +15,9 @@ import { ADMITTED } from '../../../kits/requests/hooks.ts'
 import { RequestKit } from '../../../kits/requests/kit.ts'
 import { drawServiceTime } from '../../../kits/service-time.ts'
 import { exp, log } from '../../../sim/exact.ts'
-import { isBreakerEdge } from '../diagrams/breaker.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { auditAttempt, auditEnvoyRetryBudget, auditFinagleRetryBudget, auditRateLimits } from './audit.ts'
+import { syncAfterAttempt, syncBackendStates } from './backend-states.ts'
 import { closeConnection, closeConnectionsTo, routeOverConnection } from './connections.ts'
 import {
   type AbusiveClient,
@@ -99,6 +92,7 @@ export const requestKit: RequestKit<GatewayWorld, GatewayContext> = new RequestK
 
 function recordEdge(request: GatewayRequest, edge: number, ctx: GatewayContext, detail = 0): void {
   request.edges |= 1 << edge
+  request.path?.push({ step: request.steps.length, part: edge })
   ctx.recordPart(edge, request.number, detail)
 }
 
@@ -113,7 +107,12 @@ function addTraceStep(
 }
 
 /** Accepts a request, applies the pre-authentication limits and queues it for token verification. */
-export function receiveRequest(world: GatewayWorld, from: number | AbusiveClient, ctx: GatewayContext): void {
+export function receiveRequest(
+  world: GatewayWorld,
+  from: number | AbusiveClient,
+  ctx: GatewayContext,
+  isTracked = false,
+): void {
   const { now, params, random } = ctx
   const { counts, open, verifier } = world
   const row = requestKit.call(world, USER, 1, ctx)
@@ -127,6 +126,10 @@ export function receiveRequest(world: GatewayWorld, from: number | AbusiveClient
   )
   while (open.length < row) open.push(null)
   open[row] = request
+  if (isTracked) {
+    request.path = []
+    world.tracked = { row, finished: null }
+  }
   world.requests.calls.number[row] = request.number
   ctx.recordPart(messages.asks)
   if (!applyLimits(world, row, 'before', ctx)) return
@@ -270,10 +273,13 @@ function handleAttemptEnd(
     endAttempt(world.health, params, peer, calls.guardGeneration[call]!, failure, retryable, now)
   if (failure === 'refused' && world.connections[request.user]?.backend === peer.index)
     closeConnection(world, request.user)
-  syncBackendStates(world, ctx)
   addTraceStep(request, 'backend', failure ?? 'ok', now, peer.index + 1, took)
+  syncAfterAttempt(world, request, ctx)
   if (failure) {
-    ctx.because(world.backends[peer.index]!.changedBy)
+    const backend = world.backends[peer.index]!
+    const isBacklogged = backend.condition === 'healthy' && world.requests.services.waiting[peer.index]! > 0
+    backend.lastFailure = isBacklogged && (failure === 'timeout' || failure === 'full') ? 'overload' : failure
+    ctx.because(backend.changedBy)
     recordEdge(request, failure === 'timeout' ? tries.timesOut : tries.fails, ctx)
     retryOrGiveUp(world, row, failure, ctx)
     return
@@ -323,25 +329,6 @@ function crash(world: GatewayWorld, call: number, ctx: GatewayContext): void {
     if (service === backend) requestKit.respond(world, row, RESET, ctx)
 }
 
-/** Advances each backend's state machine to match its health check. */
-export function syncBackendStates({ backends, health }: GatewayWorld, ctx: GatewayContext): void {
-  const { now, params } = ctx
-  for (let index = 0; index < params.backends; index += 1) {
-    const backend = backends[index]!
-    const state = getBackendState(health, params, index, now)
-    while (backend.state !== state) {
-      const edge = nextBackendTransition(backend.state, state)
-      backend.state = backendMachine.next(backend.state, edge)
-      ctx.recordPart(
-        partRegistry.parts.backend[edge],
-        index + 1,
-        params.guard === 'nginx' ? params.maxFails : params.errorsInRow,
-      )
-      if (params.guard === 'breaker' && isBreakerEdge(edge)) ctx.recordPart(partRegistry.parts.breaker[edge], index + 1)
-    }
-  }
-}
-
 function kindOf(status: number, gate: GatewayStage): keyof GatewayWorld['recent'] {
   if (status === 200) return 'ok'
   if (status === 401 || status === 403) return 'denied'
@@ -355,6 +342,7 @@ function respond(world: GatewayWorld, row: number, status: number, gate: Gateway
   const request = world.open[row]!
   const kind = kindOf(status, gate)
   world.open[row] = null
+  if (row === world.tracked.row) world.tracked = { row: -1, finished: request }
   request.status = status
   request.event = ctx.number
   world.recent[kind][counts.responses[kind] % RECENT_REQUESTS] = request

@@ -11,8 +11,9 @@ import type { Model } from '../../../sim/model.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { backendValues, type GatewayParams } from '../params/index.ts'
 import { createInvariantAudit } from './audit.ts'
+import { syncBackendStates } from './backend-states.ts'
 import { closeExpiredConnections } from './connections.ts'
-import { handleTokenVerified, receiveRequest, requestKit, syncBackendStates } from './gateway.ts'
+import { handleTokenVerified, receiveRequest, requestKit } from './gateway.ts'
 import { resizePool } from './pool.ts'
 import { type AbusiveClient, abusiveClients } from './request.ts'
 import {
@@ -82,6 +83,7 @@ export const model: Model<GatewayParams, GatewayWorld, GatewayEvent, (typeof str
     },
     tick: (world, _event, ctx) => tick(world, ctx),
     poison: (world, _event, ctx) => receiveRequest(world, 'poison', ctx),
+    tracked: (world, _event, ctx) => receiveRequest(world, 1, ctx, true),
     newKey({ verifier }, _event, { now }) {
       verifier.unknownKeyFrom = Math.min(verifier.unknownKeyFrom, now)
     },

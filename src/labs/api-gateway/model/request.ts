@@ -73,6 +73,8 @@ export function createRequest(
     tried: [] as number[],
     /** Bit mask of the flowchart edges that the request took. */
     edges: 0,
+    /** Only for a request sent by hand: its diagram parts, each with the number of steps up to it. */
+    path: null as { step: number; part: number }[] | null,
     crashes: 0,
     deadline: Infinity,
     status: 0,

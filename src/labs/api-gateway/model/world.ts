@@ -3,6 +3,7 @@ import { createPeers } from '../../../engines/balance.ts'
 import { createLimitChain } from '../../../engines/gateway/limits.ts'
 import { backendMachine } from '../../../engines/gateway/machine.ts'
 import { createPassiveHealth } from '../../../engines/gateway/passive-health.ts'
+import type { AttemptFailure } from '../../../engines/gateway/retry.ts'
 import { createRetryBudget, type RetryBudgetPolicy, retryBudgetPolicies } from '../../../engines/retry-budget.ts'
 import { createRequests } from '../../../kits/requests/calls.ts'
 import type { RequestEvent } from '../../../kits/requests/hooks.ts'
@@ -28,7 +29,7 @@ export type GatewayEvent =
   | RequestEvent
   | { readonly type: 'verified'; readonly row: number; readonly call: number }
   | { readonly type: 'offend'; readonly who: AbusiveClient; readonly generation: number }
-  | { readonly type: 'tick' | 'poison' | 'newKey' }
+  | { readonly type: 'tick' | 'poison' | 'newKey' | 'tracked' }
 
 export type GatewayContext = SimContext<GatewayParams, GatewayEvent, (typeof streams)[number]>
 
@@ -81,6 +82,8 @@ export const createBackend = (condition: GatewayParams['backend1']) => ({
   state: backendMachine.initial,
   crashedUntil: 0,
   changedBy: 0,
+  /** Why its latest attempt failed. `overload` is a timeout or a rejection by a healthy backend with a queue. */
+  lastFailure: 'error' as AttemptFailure | 'overload',
 })
 
 /** Creates an idle gateway. In the request kit, each request is a parent call and each attempt is a child call. */
@@ -94,6 +97,8 @@ export const createWorld = (params: GatewayParams) => ({
     GatewayRequest[]
   >,
   sample: [] as GatewayRequest[],
+  /** The latest request sent by hand: its row while it is pending, and then the request itself. */
+  tracked: { row: -1, finished: null as GatewayRequest | null },
   limitChains: { before: createLimitChain(params, 'before', 0), after: createLimitChain(params, 'after', 0) },
   /** Tokens issued from `unknownKeyFrom` on are signed with a key that the gateway has not fetched. */
   verifier: { freeAt: 0, fetchedAt: 0, unknownKeyFrom: Infinity },

@@ -214,7 +214,9 @@ const details = {
     4096,
     'requests',
     'Max concurrent requests',
-    'Requests that the gateway holds at once. It returns 503 for further ones (NGINX: worker_connections).',
+    'Requests that the gateway holds at once. This model returns 503 for further ones. ' +
+      'NGINX’s worker_connections differs: each proxied request needs two connections, and excess ones are closed ' +
+      'without a response.',
     { ...upTo(20_000, 1), limits: { max: 20_000, reason: 'the simulation keeps the trace of every pending request' } },
   ),
   errorsInRow: numberParam(

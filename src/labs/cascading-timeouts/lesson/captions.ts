@@ -8,7 +8,7 @@ import {
   pluralize,
 } from '../../../base/units.ts'
 import type { Caption, DecisionEvidence, RunState } from '../../../contract/lab.ts'
-import { addFailureNotice } from '../../../kits/failure-notice.ts'
+import { addFailureNotice, isRecentFailure } from '../../../kits/failure-notice.ts'
 import { describeRequestEvent } from '../../../kits/requests/probes.ts'
 import { resolveCallSettings } from '../../../kits/requests/settings.ts'
 import { serviceCapacity } from '../charts.ts'
@@ -80,20 +80,34 @@ function describeService({ now, params, world }: ChainRunState): Caption {
       tone: 'failed',
       text:
         `C ${verb} ${calls(recent.length)} in the last ${last}, ` +
-        `**${formatNumber(wasted.length)} of them wasted** because the caller had given up.`,
+        `**${formatNumber(wasted.length)} of them wasted** because the caller had given up.` +
+        (params.slowShare > 0 && 10 * params.serviceTime > world.rules.callTimeout
+          ? ' A slow call takes longer than the timeout.'
+          : ''),
     }
   }
+  if (isRecentFailure(now - world.stats.deadlineRejectedAt))
+    return recent.length + busy.at(-1)! === 0
+      ? {
+          tone: 'failed',
+          text: 'C is idle, because the **deadline check** expects no call to finish in time. Its estimate changes only when a call finishes, so raise the timeout or relax the check.',
+        }
+      : {
+          tone: 'caution',
+          text: 'The **deadline check** rejects calls that have too little time left, which keeps C’s workers for the others.',
+        }
   if (recent.length === 0)
     return {
       tone: 'idle',
       text: `C is processing **${calls(busy.at(-1)!)}** and finished none in the last ${last}.`,
     }
+  const freed = wasted.length > 0 && world.rules.cancels ? ' Cancellation frees the workers of abandoned calls.' : ''
   return {
     tone: line > 0 ? 'caution' : 'fine',
     text:
       `C finished **${calls(recent.length)}** in the last ${last}, ` +
       `${wasted.length === 0 ? 'none' : wasted.length} of them wasted. Its capacity is ` +
-      `${formatNumber(serviceCapacity(params) / slow)} per second.`,
+      `${formatNumber(serviceCapacity(params) / slow)} per second.${freed}`,
   }
 }
 
@@ -116,6 +130,8 @@ export function describeEvent(event: ChainEvent): string | undefined {
   switch (event.type) {
     case 'burst':
       return `A burst of ${formatCount(event.users, 'requests')} arrived`
+    case 'tracked':
+      return 'One request was sent manually'
     case 'trace':
       return undefined
     case 'empty':

@@ -9,6 +9,7 @@ import { ADMITTED, NOT_STARTED } from '../../../kits/requests/hooks.ts'
 import { RequestKit } from '../../../kits/requests/kit.ts'
 import { resolveCallSettings } from '../../../kits/requests/settings.ts'
 import { drawServiceTime } from '../../../kits/service-time.ts'
+import { startTracking } from '../../../kits/tracking.ts'
 import type { Model } from '../../../sim/model.ts'
 import { exitTransition } from '../diagrams/call-machine.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -23,6 +24,7 @@ import {
   traceCallStarted,
   traceNextRequest,
 } from './trace.ts'
+import { trackAtService, trackExit, trackOutcome } from './tracked-request.ts'
 import {
   type ChainContext,
   type ChainEvent,
@@ -60,6 +62,7 @@ const kit: RequestKit<ChainWorld, ChainContext> = new RequestKit<ChainWorld, Cha
   queueCapacity: (service, { params }) =>
     service === params.depth - 1 && params.queueRoom !== UNLIMITED ? params.queueRoom : Infinity,
   newestFirst: ({ params }) => params.order === 'last',
+  onQueue: (world, row, ctx) => trackAtService(world, row, ctx, 'queued'),
   startWork,
   onWorkDone(world, row, ctx) {
     if (isC(world, row)) kit.respond(world, row, OK, ctx)
@@ -71,6 +74,7 @@ const kit: RequestKit<ChainWorld, ChainContext> = new RequestKit<ChainWorld, Cha
   onComplete(world, row, outcome, ctx) {
     const { calls } = world.requests
     traceCallOutcome(world, row, outcome, ctx)
+    trackOutcome(world, row, outcome, ctx)
     if (calls.caller[row] === USER) recordUserOutcome(world, outcome === OK, age(world, row, ctx), ctx)
     chain.handleComplete(world, row, outcome, ctx)
   },
@@ -79,9 +83,11 @@ const kit: RequestKit<ChainWorld, ChainContext> = new RequestKit<ChainWorld, Cha
     traceCallAbandoned(world, row, ctx)
     chain.handleOrphan(world, row, ctx.now)
     if (!isWatched(world, row, ctx)) return
-    if (calls.phase[row] === QUEUED) ctx.recordPart(call.forsakenInLine, calls.number[row], age(world, row, ctx))
-    else if (calls.startedAt[row]! > 0)
-      ctx.recordPart(call.forsakenAtWork, calls.number[row], ctx.now - calls.startedAt[row]!)
+    const isQueued = calls.phase[row] === QUEUED
+    if (!isQueued && calls.startedAt[row] === 0) return
+    const part = isQueued ? call.forsakenInLine : call.forsakenAtWork
+    ctx.recordPart(part, calls.number[row], isQueued ? age(world, row, ctx) : ctx.now - calls.startedAt[row]!)
+    trackAtService(world, row, ctx, 'was abandoned', part)
   },
   onLeave: handleLeave,
 })
@@ -122,11 +128,15 @@ function startWork(world: ChainWorld, row: number, ctx: ChainContext): Millis {
   const service = calls.service[row]!
   const waited = now - calls.sentAt[row]!
   const estimate = rules.begins === 'canFinish' ? readRollingPercentile(world.times[service]!, params.estimate) : 0
-  if (!passesDeadlineCheck(rules.begins, calls.deadline[row]!, estimate, now)) return NOT_STARTED
+  if (!passesDeadlineCheck(rules.begins, calls.deadline[row]!, estimate, now)) {
+    world.stats.deadlineRejectedAt = now
+    return NOT_STARTED
+  }
   traceCallStarted(world, row, ctx)
   const number = calls.number[row]!
   const taken = calls.orphan[row] === 1 ? call.takenAllTheSame : call.begins
   if (isWatched(world, row, ctx)) ctx.recordPart(taken, number, waited, Math.max(0, calls.deadline[row]! - now))
+  trackAtService(world, row, ctx, 'started', isWatched(world, row, ctx) ? taken : undefined)
   if (!isC(world, row)) return params.ownWork
   const worker = world.workerCalls.indexOf(0)
   calls.worker[row] = worker
@@ -148,6 +158,7 @@ function handleLeave(world: ChainWorld, row: number, phase: Phase, outcome: Outc
   const number = calls.number[row]!
   const exit = isWatched(world, row, ctx) && exitTransition(world.requests, row, outcome)
   if (exit) ctx.recordPart(call[exit], number, exit === 'forNobody' ? now - begunAt : age(world, row, ctx))
+  trackExit(world, row, outcome, ctx, exit ? call[exit] : undefined)
   if (!isC(world, row)) return
   const worker = calls.worker[row]!
   if (worker >= 0) world.workerCalls[worker] = 0
@@ -252,6 +263,16 @@ export const model: Model<ChainParams, ChainWorld, ChainEvent, (typeof streams)[
     ...kit.handlers,
     burst(world, { users }, ctx) {
       for (let n = 0; n < users; n += 1) chain.startAttempt(world, USER, 1, ctx)
+    },
+    tracked(world, _, ctx) {
+      startTracking(world.tracking, world.requests.served.offered + 1, {
+        at: ctx.now,
+        object: 'users',
+        parts: [],
+        text: 'was sent',
+      })
+      traceNextRequest(world)
+      chain.startAttempt(world, USER, 1, ctx)
     },
     trace: (world) => traceNextRequest(world),
     empty: (world, _, ctx) => flushQueues(world, ctx),

@@ -4,6 +4,7 @@ import type { Outcome } from '../../../kits/faults.ts'
 import { createRequests } from '../../../kits/requests/calls.ts'
 import type { RequestEvent } from '../../../kits/requests/hooks.ts'
 import { resolveCallSettings } from '../../../kits/requests/settings.ts'
+import { createTracking } from '../../../kits/tracking.ts'
 import type { SimContext } from '../../../sim/model.ts'
 import type { ChainParams } from '../params/index.ts'
 import { callerColumns, createCallers } from './callers.ts'
@@ -13,7 +14,7 @@ import { createRollingPercentile } from './rolling-percentile.ts'
 export type ChainEvent =
   | RequestEvent
   | { readonly type: 'burst'; readonly users: number }
-  | { readonly type: 'trace' }
+  | { readonly type: 'trace' | 'tracked' }
   | { readonly type: 'empty' }
 
 export const streams = ['arrivals', 'service', 'faults', 'backoff', 'throttle'] as const
@@ -70,6 +71,8 @@ export function createWorld(params: ChainParams, now: Millis) {
     /** Durations of successful calls, per service. */
     times: Array.from({ length: params.depth }, () => createRollingPercentile(ESTIMATE_WINDOW)),
     trace: { wanted: true, user: 0, endedAt: 0, open: 0, calls: 0, spans: [] as TraceSpan[] },
+    /** The request sent by hand. Its id is the `request` of its calls. */
+    tracking: createTracking(),
     /** Current call number of each displayed worker at C, or 0 if idle. */
     workerCalls: new Int32Array(SHOWN_WORKERS),
     /** Log of the calls that C finished most recently. */
@@ -96,6 +99,8 @@ export function createWorld(params: ChainParams, now: Millis) {
       slow: 0,
       /** When a request last failed, or NaN if none has. */
       failedAt: NaN,
+      /** When a deadline check last rejected a call, or NaN. */
+      deadlineRejectedAt: NaN,
       /** Total worker time at C for finished calls. `wasted` is the part spent on abandoned calls. */
       worked: 0,
       wasted: 0,

@@ -313,7 +313,7 @@ export const faultParams = (name: string) =>
       advanced: true,
     }),
     loss: ratioParam(0, 'Lost calls', 'Percentage of calls between services that never arrive.', { advanced: true }),
-    slowShare: ratioParam(0, 'Slow calls', 'Percentage of calls that take ten times as long.', { advanced: true }),
+    slowShare: ratioParam(0, 'Slow calls', 'Percentage of calls that take ten times as long.'),
     hopTime: durationParam(1, 'Network delay', 'One-way latency between two services.', {
       min: 1,
       max: 1000,

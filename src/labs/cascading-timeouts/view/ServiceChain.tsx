@@ -71,7 +71,7 @@ export function ServiceChain(props: Props) {
               }
               object="callers"
             >
-              <Workers {...load} total={load.workers} max={9} columns={3} object="caller-workers" />
+              <Workers {...load} total={load.workers} max={9} columns={3} object={`workers-${load.name}`} />
             </ServiceBox>
           </Fragment>
         ))}

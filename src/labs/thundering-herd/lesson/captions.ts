@@ -1,8 +1,11 @@
-import { formatCount, formatNumber, formatRoundedDuration, pluralize } from '../../../base/units.ts'
+import { formatCount, formatNumber, formatRoundedDuration, type Millis, pluralize } from '../../../base/units.ts'
 import type { Caption, RunState } from '../../../contract/lab.ts'
 import { addFailureNotice } from '../../../kits/failure-notice.ts'
 import type { HerdEvent, HerdWorld } from '../model/world.ts'
 import { params } from '../params.ts'
+
+/** How long the caption reports a refill, which can be over too quickly to see. */
+const REFILL_NOTICE: Millis = 1200
 
 /** Formats a count, such as “1 query” or “857 queries”. */
 export const formatQueries = (count: number): string => `${formatNumber(count)} ${pluralize(count, 'query', 'queries')}`
@@ -36,13 +39,27 @@ function describeCache({ now, world }: RunState<typeof params, HerdWorld>): Capt
       : { tone: 'caution', text: 'The database is **down**, but readers still get cached values.' }
   if (cache.state.length > 1) return { tone, text: load }
   if (state === 'stale') return { tone: 'caution', text: `The key is stale, but may be served. ${load}` }
-  if (state === 'fresh' && queries.used > 0) return { tone, text: `New readers get a fresh value. ${load}` }
+  const perServer = rules.scope === 'process' && queries.used > 1 ? ' Coalescing allows one query per server.' : ''
+  // A routine early refresh is too brief for a caption of its own.
+  const isRoutine = rules.early !== 'never' && queries.used === 1 && readers.used === 0
+  if (state === 'fresh' && queries.used > 0 && !isRoutine)
+    return { tone, text: `New readers get a fresh value. ${load}${perServer}` }
+  if (state === 'fresh' && trace.history.at(-2)?.state === 'absent' && now - from < REFILL_NOTICE)
+    return {
+      tone,
+      text: `The key was missing, and **${trace.herd.size > 1 ? 'duplicate queries' : 'one query'}** refilled it. Every read is a hit again.`,
+    }
   const hint = rules.ttl > params.ttl.max ? ' The TTL is long: use “Expire the key” to see the expiry now.' : ''
+  if (state === 'fresh' && rules.early !== 'never')
+    return { tone, text: `Every read is a **hit**. Early refresh tries to renew the key before it expires.${hint}` }
   if (state === 'fresh') return { tone, text: `Every read is a **hit**, and the database is idle.${hint}` }
   const gone = `The key has been missing since ${formatRoundedDuration(from)}.`
   const copies = cache.running[0]!
   if (copies > 1)
-    return { tone, text: `${gone} **${formatNumber(copies)} readers** are recomputing it, although one is enough.` }
+    return {
+      tone,
+      text: `${gone} **${formatNumber(copies)} readers** are recomputing it, although one is enough.${perServer}`,
+    }
   const locked = world.audit.until[0]! - now
   if (copies > 0 || locked <= 0) return { tone, text: `${gone} ${load}` }
   return {
@@ -67,6 +84,7 @@ export const eventDescriptions: Readonly<Record<HerdEvent['type'], string>> = {
   purge: 'Cache purged',
   write: 'Data written',
   kill: 'Refresher killed',
+  tracked: 'One read was sent manually',
   killAll: 'All queries killed',
 }
 

@@ -4,6 +4,7 @@ import { expireIfDue, expireNow, invalidate, store } from '../../../engines/cach
 import { invalidateLease } from '../../../engines/cache/refresh-locks.ts'
 import { createDispatcher } from '../../../kits/events.ts'
 import { nextArrival } from '../../../kits/load.ts'
+import { startTracking } from '../../../kits/tracking.ts'
 import { clearTrail } from '../../../machine/trail.ts'
 import { power } from '../../../sim/exact.ts'
 import type { Model } from '../../../sim/model.ts'
@@ -128,6 +129,15 @@ export const model: Model<HerdParams, HerdWorld, HerdEvent, (typeof streams)[num
       const oldest = rowsOf(world.running, 0).find((row) => world.queries.orphan[row] === 0)
       if (oldest === undefined) world.killsNext = true
       else endRefresh(world, oldest, 'died', ctx)
+    },
+    tracked(world, _, ctx) {
+      startTracking(world.tracking, world.reads.all + 1, {
+        at: ctx.now,
+        object: 'clients',
+        parts: [],
+        text: 'was sent',
+      })
+      startCacheRead(world, world.watched % world.rules.keys, 1, ctx)
     },
     killAll: (world, _, ctx) => killAll(world, ctx),
   }),

@@ -13,6 +13,7 @@ import { setAlarm } from './alarms.ts'
 import { failRead, serveCached } from './responses.ts'
 import { addJob, nextCompletionTime } from './shared-service.ts'
 import { traceEntryState, traceQueryStart } from './trace.ts'
+import { recordReadStep } from './tracked-read.ts'
 import type { HerdContext, HerdWorld } from './world.ts'
 
 const { entry: machine, read: flow, refresh } = partRegistry.parts
@@ -79,9 +80,9 @@ export function lookUpKey(world: HerdWorld, row: number, ctx: HerdContext): numb
   const found = lookup(cache, rules, entry, ctx.random.early.exponential(1), now)
   const servable = found !== 'expired' && found !== 'nothing'
   if (cache.trail.count > 0) syncEntry(world, entry, ctx)
-  if (readers.follows[row] === 1) ctx.recordPart(flow.looksAgain, readers.read[row])
+  if (readers.follows[row] === 1) recordReadStep(world, ctx, flow.looksAgain, readers.read[row]!)
   if (readers.follows[row] === 1 && entry === world.watched) ctx.recordPart(refresh.again)
-  ctx.recordPart(lookupParts[found], readers.read[row])
+  recordReadStep(world, ctx, lookupParts[found], readers.read[row]!)
   if (found !== 'fresh') {
     const key = readers.key[row]!
     const server = readers.server[row]!
@@ -95,7 +96,7 @@ export function lookUpKey(world: HerdWorld, row: number, ctx: HerdContext): numb
       startQuery(world, row, lock, true, ctx)
       if (!servable || !rules.background) return lock
     } else if (!servable) return waitForRefresh(world, row, lock, ctx)
-    ctx.recordPart(flow.getsOld, readers.read[row])
+    recordReadStep(world, ctx, flow.getsOld, readers.read[row]!)
     if (entry === world.watched) ctx.recordPart(refresh.old)
   }
   if (now > cache.storedAt[entry]! + world.audit.maxTtl + rules.grace) world.violations.age += 1
@@ -106,7 +107,7 @@ export function lookUpKey(world: HerdWorld, row: number, ctx: HerdContext): numb
 function waitForRefresh(world: HerdWorld, row: number, lock: number, ctx: HerdContext): number {
   const { readers, rules } = world
   const generation = readers.generation[row]!
-  ctx.recordPart(flow.waits, readers.read[row])
+  recordReadStep(world, ctx, flow.waits, readers.read[row]!)
   if (readers.entry[row] === world.watched) ctx.recordPart(refresh.wait)
   if (readers.follows[row] === 0 && rules.followerPatience > 0)
     ctx.after(rules.followerPatience, { type: 'bypass', row, generation })
@@ -141,7 +142,7 @@ export function startQuery(world: HerdWorld, reader: number, lock: number, store
   readers.follows[reader] = 0
   unlink(world.followers, reader)
   append(world.running, 0, row)
-  ctx.recordPart(stores ? flow.queries : flow.bypasses, queries.read[row])
+  recordReadStep(world, ctx, stores ? flow.queries : flow.bypasses, queries.read[row]!)
   countQuery(world, row, ctx)
   recordRefreshStart(cache, rules, queries.entry[row]!, now)
   syncEntry(world, queries.entry[row]!, ctx)

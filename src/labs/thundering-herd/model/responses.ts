@@ -6,6 +6,7 @@ import { recordLatency } from '../../../kits/latencies.ts'
 import { MAX_PENDING_RETRIES, retryWait } from '../../../kits/retries.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { addToHistogram, widenHistogram } from './histogram.ts'
+import { recordReadStep, trackOutcome } from './tracked-read.ts'
 import { type HerdContext, type HerdWorld, SLOW_THRESHOLD } from './world.ts'
 
 function completeRead(world: HerdWorld, row: number, failed: boolean, now: Millis): void {
@@ -40,6 +41,7 @@ export function serveRead(
     ctx.recordPart(partRegistry.parts.refresh.wakes)
   stats.oldest = Math.max(stats.oldest, now - readAt)
   recordLatency(world.recent.ages, now, now - readAt)
+  trackOutcome(world, row, ctx, stale ? 'got a stale value' : 'got its value', stale ? 'caution' : 'fine')
   completeRead(world, row, false, now)
 }
 
@@ -60,9 +62,10 @@ export function failRead(world: HerdWorld, row: number, ctx: HerdContext): void 
     reads.returning += 1
     ctx.after(wait, { type: 'retry', key: readers.key[row]!, attempt: attempt + 1 })
   }
-  if (readers.follows[row] === 1) ctx.recordPart(partRegistry.parts.read.givesUp, readers.read[row])
+  if (readers.follows[row] === 1) recordReadStep(world, ctx, partRegistry.parts.read.givesUp, readers.read[row]!)
   reads.failed += 1
   world.failedAt = ctx.now
+  trackOutcome(world, row, ctx, 'failed', 'failed')
   completeRead(world, row, true, ctx.now)
 }
 

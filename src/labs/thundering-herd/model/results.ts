@@ -7,6 +7,7 @@ import { partRegistry } from '../diagrams/parts.ts'
 import { lookUpKey, syncEntry } from './reads.ts'
 import { serveRead, serveStaleOrFail } from './responses.ts'
 import { traceQueryEnd } from './trace.ts'
+import { recordReadStep } from './tracked-read.ts'
 import type { HerdContext, HerdWorld } from './world.ts'
 
 const { read: flow, refresh } = partRegistry.parts
@@ -31,7 +32,7 @@ export function endRefresh(world: HerdWorld, row: number, result: 'value' | 'err
   const stored = succeeded && storeResult(world, row, ctx)
   const respond = (to: number): void =>
     succeeded ? serveRead(world, to, queries.version[row]!, queries.since[row]!, ctx) : serveStaleOrFail(world, to, ctx)
-  if (!stored) ctx.recordPart(succeeded ? flow.discards : flow.fails, queries.read[row])
+  if (!stored) recordReadStep(world, ctx, succeeded ? flow.discards : flow.fails, queries.read[row]!)
   if (result === 'error') world.pausedUntil[entry] = now + rules.refreshPause
   if (entry === world.watched) traceQueryEnd(world.trace, queries.number[row]!, queries.since[row]!, stored, now)
   recordRefreshEnd(cache, rules, entry, now)
@@ -50,7 +51,7 @@ export function endRefresh(world: HerdWorld, row: number, result: 'value' | 'err
     // Waiting readers still get a result that could not be cached, unless they started after a write. Go's
     // singleflight behaves this way after Forget.
     if (succeeded && !stored && readers.version[follower]! > queries.version[row]!) continue
-    if (succeeded) ctx.recordPart(flow.woken, readers.read[follower])
+    if (succeeded) recordReadStep(world, ctx, flow.woken, readers.read[follower]!)
     respond(follower)
   }
   wakeWaiters(world, lock, ctx)
@@ -74,7 +75,7 @@ function storeResult(world: HerdWorld, row: number, ctx: HerdContext): boolean {
     world.audit.until[key] = 0
   }
   const outdated = version < versions[key]!
-  ctx.recordPart(outdated ? flow.storesOutdated : flow.stores, queries.read[row], version, versions[key])
+  recordReadStep(world, ctx, outdated ? flow.storesOutdated : flow.stores, queries.read[row]!, version, versions[key])
   if (outdated && rules.scope === 'lease') world.violations.outdated += 1
   if (entry === world.watched) ctx.recordPart(refresh.stores)
   return true

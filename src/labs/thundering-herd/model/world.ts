@@ -5,6 +5,7 @@ import type { Millis } from '../../../base/units.ts'
 import { createCache } from '../../../engines/cache/cache.ts'
 import { createRefreshLocks } from '../../../engines/cache/refresh-locks.ts'
 import { createLatencies } from '../../../kits/latencies.ts'
+import { createTracking } from '../../../kits/tracking.ts'
 import type { SimContext } from '../../../sim/model.ts'
 import { type HerdParams, params, resolveCacheSettings } from '../params.ts'
 import { createAlarms } from './alarms.ts'
@@ -21,7 +22,7 @@ export type HerdEvent =
   | { readonly type: 'age'; readonly entry: number }
   | { readonly type: 'unlocked'; readonly lock: number }
   | { readonly type: 'write'; readonly key: number }
-  | { readonly type: 'done' | 'timeout' | 'expire' | 'purge' | 'kill' | 'killAll' }
+  | { readonly type: 'done' | 'timeout' | 'expire' | 'purge' | 'kill' | 'killAll' | 'tracked' }
 
 /** Names of the random streams. */
 export const streams = [
@@ -109,6 +110,7 @@ export function createWorld(values: HerdParams) {
     audit: { holder: new Int32Array(locks), until: new Float64Array(locks), maxTtl: 0 },
     violations: { exclusion: 0, outdated: 0, age: 0 },
     watched: selectedEntryIndex(values),
+    tracking: createTracking(),
     trace: createTrace(),
   }
 }

@@ -3,20 +3,15 @@ import type { LabViewProps } from '../../../view/lab-view.ts'
 import { MechanismBox } from '../../../view/system/Boxes.tsx'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { Press } from '../../../view/touch/Press.tsx'
-import { params as declared } from '../params.ts'
 import type { CacheViewProps } from './data.ts'
 
 const lockLabels = { free: 'Lock free', held: 'Lock held', crashed: 'Lock holder crashed' } as const
 const lockTones = { free: 'idle', held: 'caution', crashed: 'failed' } as const
 
 /** The watched cache entry, and its lock if requests are coalesced. */
-export function CacheBox({ compact, onAct, onSet, params, system }: LabViewProps & CacheViewProps) {
-  const { lock, lockLeft, name, scope, state, time, value, waiting } = system
+export function CacheBox({ compact, onAct, system }: LabViewProps & CacheViewProps) {
+  const { lock, lockLeft, name, state, time, value, waiting } = system
   const tone = state === 'fresh' ? 'fine' : state === 'stale' ? 'caution' : waiting > 0 ? 'failed' : 'idle'
-  const choose = (next: string): void => {
-    if (params['profile'] !== 'own') onSet('profile', 'own')
-    onSet('scope', next)
-  }
   const note = lock === 'crashed' ? `unlocks in ${formatRoundedDuration(lockLeft)}` : time
   return (
     <MechanismBox title={`${name}: ${state}`} tone={tone} note={note} object="cache">
@@ -27,22 +22,12 @@ export function CacheBox({ compact, onAct, onSet, params, system }: LabViewProps
             <Press object="value" name="cached value" act="expire" label="Expire" />
           </b>
         ) : (
-          <>
-            <select className="menu" aria-label="Cache actions" value="" onChange={({ target }) => onAct(target.value)}>
-              <option value="" label={value} hidden />
-              <option value="expire" label="Expire" />
-              <option value="purge" label="Purge" />
-              <option value="write" label="Write" />
-            </select>
-            <label>
-              Request coalescing
-              <select className="menu" value={scope} onChange={({ target }) => choose(target.value)}>
-                {Object.entries(declared.scope.options).map(([key, { label }]) => (
-                  <option key={key} value={key} label={label} />
-                ))}
-              </select>
-            </label>
-          </>
+          <select className="menu" aria-label="Cache actions" value="" onChange={({ target }) => onAct(target.value)}>
+            <option value="" label={value} hidden />
+            <option value="expire" label="Expire" />
+            <option value="purge" label="Purge" />
+            <option value="write" label="Write" />
+          </select>
         )}
         {lock && (
           <span className="herd-lock" data-tone={lockTones[lock]} data-object="lock">

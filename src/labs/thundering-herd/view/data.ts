@@ -71,7 +71,6 @@ export function readSystemView(world: HerdWorld, _: HerdParams, now: Millis) {
     freshness: state === 'fresh' ? Math.min(1, (cache.expiresAt[watched]! - now) / (rules.ttl || 1)) : 0,
     lock: readLockState(world, now),
     lockLeft: world.audit.until[watched % rules.keys]! - now,
-    scope: rules.scope,
     waiting: readers.used,
     slow: countSlowReaders(world, now),
     failed: world.reads.failed,

@@ -1,0 +1,26 @@
+import type { Playground } from '../../contract/play.ts'
+import type { GatewayWorld } from './model/world.ts'
+import type { params } from './params/index.ts'
+import { listTrackedStops } from './view/tracked-request.ts'
+
+export const play: Playground<typeof params, GatewayWorld> = {
+  buttons: [['noisy', 'calm']],
+  charts: ['answers', 'usable'],
+  metrics: ['answered', 'hurt'],
+  sendOne: { act: 'sendOne', noun: 'request', stops: listTrackedStops },
+  off({ addressRate, globalRate, guard, userRate }) {
+    if (guard === 'none')
+      return {
+        text: 'Health checks are off, so a failing backend keeps its traffic.',
+        label: 'Enable breakers',
+        set: { guard: 'breaker' },
+      }
+    if (addressRate + globalRate + userRate === 0)
+      return {
+        text: 'There is no rate limit, so one user can overload the backends.',
+        label: 'Limit each user',
+        set: { gateOrder: 'twoWalls', userRate: 20 },
+      }
+    return undefined
+  },
+}

@@ -1,0 +1,19 @@
+import type { Playground } from '../../contract/play.ts'
+import { resolveCallSettings } from '../../kits/requests/settings.ts'
+import type { ChainWorld } from './model/world.ts'
+import type { params } from './params/index.ts'
+
+export const play: Playground<typeof params, ChainWorld> = {
+  charts: ['line', 'users'],
+  metrics: ['answered', 'wasted'],
+  sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracking }) => tracking.stops },
+  off(values) {
+    const { begins, cancels } = resolveCallSettings(values)
+    if (cancels || begins !== 'anything') return undefined
+    return {
+      text: 'Deadline checks and cancellation are off, so C also works on abandoned calls.',
+      label: 'Check deadlines',
+      set: { begins: 'canFinish' },
+    }
+  },
+}

@@ -1,0 +1,17 @@
+import type { Playground } from '../../contract/play.ts'
+import type { HerdWorld } from './model/world.ts'
+import { type params, resolveCacheSettings } from './params.ts'
+
+export const play: Playground<typeof params, HerdWorld> = {
+  charts: ['running', 'reads'],
+  metrics: ['queries', 'slow'],
+  sendOne: { act: 'sendOne', noun: 'read', stops: ({ tracking }) => tracking.stops },
+  off: (values) =>
+    resolveCacheSettings(values).scope === 'none'
+      ? {
+          text: 'Request coalescing is off, so every reader that misses queries the database.',
+          label: 'Use a shared lock',
+          set: { profile: 'own', scope: 'shared' },
+        }
+      : undefined,
+}
