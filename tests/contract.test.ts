@@ -2,17 +2,17 @@ import { existsSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { labIds } from '../src/labs/catalog.ts'
 import { brokenDeclarations, brokenViews } from './contract/broken-declarations.ts'
+import { brokenPlays, playableToyLab } from './contract/broken-play.ts'
 import { brokenRuns } from './contract/broken-runs.ts'
 import { contractRules, testContract } from './contract/contract.ts'
 import { findViolations, type LabUnderTest } from './contract/rule.ts'
-import { toyLab } from './contract/toy-lab.ts'
 
 const toy: LabUnderTest = {
-  lab: toyLab,
+  lab: playableToyLab,
   lesson: 'A gate. See [calm](#/toy-gate?preset=calm) and [more](https://example.org/gate).',
 }
 /** At least one lab for every rule. */
-const broken = [...brokenDeclarations, ...brokenRuns, ...brokenViews]
+const broken = [...brokenDeclarations, ...brokenRuns, ...brokenViews, ...brokenPlays]
 
 testContract(toy)
 

@@ -10,6 +10,7 @@ import { fuzzRules } from './fuzzing.ts'
 import { layoutRules } from './layout.ts'
 import { mapRules } from './maps.ts'
 import { openingRules } from './opening.ts'
+import { quickPlayRules, slowPlayRules } from './play.ts'
 import { reachabilityRules } from './reachability.ts'
 import { type ContractRule, findViolations, type LabUnderTest } from './rule.ts'
 import { searchAndImportRules } from './searches-and-importers.ts'
@@ -34,6 +35,7 @@ const quickRules: readonly ContractRule[] = [
   ...openingRules,
   ...layoutRules,
   ...textRules,
+  ...quickPlayRules,
 ]
 
 /** Rules that simulate many scenarios. */
@@ -49,6 +51,7 @@ const slowRules: readonly ContractRule[] = [
   ...viewRules,
   ...presetCaptionRules,
   ...randomCaptionRules,
+  ...slowPlayRules,
 ]
 
 /** The rules that every lab must satisfy. */

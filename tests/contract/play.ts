@@ -87,7 +87,8 @@ function undo(lab: AnyLab, gesture: Gesture): Gesture {
   return back === undefined ? { name: 'back', set } : press(lab, back)
 }
 
-export const playRules: readonly ContractRule[] = [
+/** Rules that read Play's declarations or run it for a few seconds. */
+export const quickPlayRules: readonly ContractRule[] = [
   {
     name: 'Play opens with the mechanism on, shows each control once and never pauses',
     *violations({ lab }) {
@@ -112,6 +113,17 @@ export const playRules: readonly ContractRule[] = [
     },
   },
   {
+    name: 'Play’s diagram reacts to the load slider, the fault slider and each button within five seconds',
+    *violations({ lab }) {
+      for (const stress of listStresses(lab))
+        for (const at of MOMENTS)
+          if (!diagramReacts(lab, {}, stress, at, REACTION_TIME)) yield `the diagram ignores ${stress.name} at ${at} s`
+    },
+  },
+]
+
+export const slowPlayRules: readonly ContractRule[] = [
+  {
     name: 'Play stays healthy for ten minutes when it is left alone',
     *violations({ lab }) {
       const run = openPlay(lab)
@@ -121,14 +133,6 @@ export const playRules: readonly ContractRule[] = [
           run.excess ?? violatedInvariant(lab, run) ?? (tone === 'fine' || tone === 'idle' ? undefined : text)
         if (trouble !== undefined) yield `after ${second} s: ${trouble}`
       }
-    },
-  },
-  {
-    name: 'Play’s diagram reacts to the load slider, the fault slider and each button within five seconds',
-    *violations({ lab }) {
-      for (const stress of listStresses(lab))
-        for (const at of MOMENTS)
-          if (!diagramReacts(lab, {}, stress, at, REACTION_TIME)) yield `the diagram ignores ${stress.name} at ${at} s`
     },
   },
   {
@@ -180,6 +184,24 @@ export const playRules: readonly ContractRule[] = [
         for (const part of path.flatMap(({ parts }) => parts))
           if (!(run.tally.lastTime[part]! >= path[0]!.at))
             yield `${lab.partRegistry.names[part]} did not occur with ${name}`
+      }
+    },
+  },
+  {
+    name: 'Play follows one request to its outcome when it is sent during a fault',
+    *violations({ lab }) {
+      const { act, stops } = lab.play?.sendOne ?? {}
+      if (!act || !stops) return
+      for (const stress of listStresses(lab)) {
+        const run = openPlay(
+          lab,
+          {},
+          [FIRST_MOMENT, stress],
+          [REACTION_TIME, press(lab, act)],
+          [2 * REACTION_TIME, undo(lab, stress)],
+        )
+        if (stops(playUntil(lab, run, 2 * OUTCOME_TIME).world).at(-1)?.outcome === undefined)
+          yield `it has no outcome after ${stress.name}`
       }
     },
   },

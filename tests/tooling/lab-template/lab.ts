@@ -9,6 +9,7 @@ import { challenges } from './lesson/challenges.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { params } from './params.ts'
+import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 
@@ -29,6 +30,7 @@ export const templateLab = defineLab({
   charts,
   metrics,
   layout: { mainSettings: ['limit'], overviewDiagram: () => 'machine' },
+  play,
   dials: ['rate', 'serviceTime'],
   sampleInterval: 100,
   caption,

@@ -1,4 +1,5 @@
 import type { Preset } from '../../../src/contract/lesson.ts'
+import { PLAY } from '../../../src/contract/play.ts'
 import type { params } from './params.ts'
 
 /** The built-in scenarios. The lab opens on the first. */
@@ -39,5 +40,16 @@ export const presets: readonly Preset<typeof params>[] = [
     seed: 1,
     acts: [],
     shows: { by: 5000, parts: { 'machine.fills': 10 } },
+  },
+  {
+    key: PLAY,
+    title: 'Play',
+    watch: 'Raise Service time until the bulkhead is full.',
+    description: 'A fast service that stays well below its concurrency limit.',
+    params: { serviceTime: 80, limit: 8 },
+    seed: 1,
+    acts: [],
+    fault: ['burst'],
+    shows: { by: 5000, parts: {} },
   },
 ]

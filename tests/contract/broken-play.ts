@@ -1,0 +1,82 @@
+import type { AnyLab } from '../../src/contract/lab.ts'
+import { PLAY, type TrackedStop } from '../../src/contract/play.ts'
+import { overAdmittingLab, type RuleViolationCase } from './broken.ts'
+import { type ToyParams, type ToyWorld, toyLab } from './toy-lab.ts'
+
+const preset = {
+  key: PLAY,
+  title: 'Play',
+  watch: 'Raise Rate.',
+  description: 'A gate with slots to spare.',
+  params: { rate: 2, load: 'even', breaks: 0 },
+  acts: [],
+  seed: 1,
+  fault: ['burst'],
+  shows: { by: 5000, parts: { 'way.yes': 5 } },
+} as const
+
+const play = { charts: ['refused'], metrics: ['refused'] }
+
+/** The toy lab with a Play that satisfies every rule. */
+export const playableToyLab: AnyLab = {
+  ...toyLab,
+  layout: { ...toyLab.layout, mainSettings: ['strict', 'hold'] },
+  presets: [...toyLab.presets, preset],
+  play: {
+    ...play,
+    off: ({ strict }) =>
+      strict ? undefined : { text: 'The gate is off.', label: 'Enable gate', set: { strict: true } },
+  },
+}
+
+const withPreset = (change: object): AnyLab => ({ ...playableToyLab, presets: [{ ...preset, ...change }] })
+const withPlay = (change: object): AnyLab => ({ ...playableToyLab, play: { ...play, ...change } })
+
+const sent: TrackedStop = { at: 0, object: 'gate', parts: [], text: 'was sent' }
+const losesTrack = withPlay({
+  sendOne: { act: 'burst', noun: 'call', stops: ({ refused }: ToyWorld) => (refused > 0 ? [sent] : []) },
+})
+
+/** Labs whose Play breaks a rule. */
+export const brokenPlays: readonly RuleViolationCase[] = [
+  {
+    rule: 'Play opens with the mechanism on, shows each control once and never pauses',
+    message: /pauses.*\n.*mechanism is off/,
+    lab: withPreset({ pauseAt: { at: 1000 }, params: { strict: false } }),
+  },
+  {
+    rule: 'Play stays healthy for ten minutes when it is left alone',
+    message: /after \d+ s: .*refused/,
+    lab: withPreset({ params: { ...preset.params, load: 'random' } }),
+  },
+  {
+    rule: 'Play’s diagram reacts to the load slider, the fault slider and each button within five seconds',
+    message: /ignores the button calm/,
+    lab: withPlay({ buttons: [['calm']] }),
+  },
+  {
+    rule: 'Play’s other sliders each change the outcome under some load or fault',
+    message: /hold changes no chart or metric with strict=false/,
+    lab: withPlay({}),
+  },
+  {
+    rule: 'Play’s choices each have a diagram that reacts, or say that the mechanism is off',
+    message: /“Enable gate” leaves the mechanism off/,
+    lab: withPlay({ off: ({ strict }: ToyParams) => (strict ? undefined : { label: 'Enable gate', set: {} }) }),
+  },
+  {
+    rule: 'Play’s sliders keep the model valid at their ends',
+    message: /with rate=50: fits/,
+    lab: { ...playableToyLab, model: overAdmittingLab.model },
+  },
+  {
+    rule: 'Play follows one request to its outcome, with every choice and also without load',
+    message: /no outcome with the opening settings/,
+    lab: losesTrack,
+  },
+  {
+    rule: 'Play follows one request to its outcome when it is sent during a fault',
+    message: /no outcome after breaks=/,
+    lab: losesTrack,
+  },
+]
