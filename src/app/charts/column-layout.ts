@@ -37,7 +37,9 @@ interface ColumnOptions {
 export const FLAG_LANE_HEIGHT = 22
 export const AXIS_HEIGHT = 20
 const STRIP_HEIGHT = 18
-const LINE_HEIGHT = 18
+const TITLE_HEIGHT = 18
+/** A legend's entries are buttons, so they have the minimum target size of WCAG 2.2. */
+const LEGEND_LINE_HEIGHT = 24
 const PADDING = 12
 const ROW_GAP = 10
 const MIN_PLOT_HEIGHT = 24
@@ -48,7 +50,7 @@ const MIN_HEIGHT_FOR_STRIP = 190
 export const legendEntryWidth = ({ label }: Series): number => Math.max(30, label.length * 6) + 58
 
 function headerHeight({ series }: Chart, width: number): number {
-  let lines = 1
+  let lines = 0
   let remaining = 0
   for (const entry of series.map(legendEntryWidth)) {
     if (entry > remaining) {
@@ -57,7 +59,7 @@ function headerHeight({ series }: Chart, width: number): number {
     }
     remaining -= entry
   }
-  return lines * LINE_HEIGHT + ROW_GAP
+  return TITLE_HEIGHT + lines * LEGEND_LINE_HEIGHT + ROW_GAP
 }
 
 /** The charts that apply with the given parameters, which default to the lab's defaults. `only` selects and orders them. */

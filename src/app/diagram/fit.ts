@@ -18,6 +18,9 @@ export const PREFERRED_SCALE = 13 / FONT_SIZE
 /** Space between a drawing and the edge of its viewport, in pixels. */
 export const VIEWPORT_MARGIN = 4
 const SCROLLBAR_WIDTH = 12
+/** In a wider viewport, in pixels, a drawing may grow beyond its natural size. */
+const ENLARGE_FROM = 1000
+const MAX_FIT_SCALE = 1.4
 
 const scaleForWidth = (drawing: Size, width: number): number => Math.max(1, width - 2 * VIEWPORT_MARGIN) / drawing.width
 
@@ -28,7 +31,7 @@ const heightAt = (drawing: Size, scale: number): number => Math.ceil(drawing.hei
 
 /** The scale that shows the whole drawing. A drawing that can scroll does so instead of shrinking below 11 px text. */
 export function fitScale(drawing: Size, viewport: Size, canScroll = false): number {
-  const whole = Math.min(scaleToContain(drawing, viewport), 1)
+  const whole = Math.min(scaleToContain(drawing, viewport), Math.max(1, viewport.width / ENLARGE_FROM), MAX_FIT_SCALE)
   if (!canScroll || whole >= MIN_SCALE) return whole
   return Math.max(whole, Math.min(scaleForWidth(drawing, viewport.width - SCROLLBAR_WIDTH), PREFERRED_SCALE))
 }

@@ -1,6 +1,7 @@
 import { openDialog, useDialogs } from '../state/page/dialogs.ts'
-import { showLearningTab, togglePanels } from '../state/page/panels.ts'
+import { showSideTool, togglePanels } from '../state/page/panels.ts'
 import { getPageShortcuts, type KeyBindings } from '../state/page/shortcuts.ts'
+import { continueInPlay } from '../state/routing/lab-tabs.ts'
 import { usePage } from '../state/routing/navigation.ts'
 import { toggleBreakpoint } from '../state/run/inspection.ts'
 import {
@@ -44,7 +45,8 @@ const labKeys: KeyBindings = {
 function bookmarkInNotes(): void {
   // Capture the position now, because playback continues while the notebook loads.
   const session = useSession.getState()
-  showLearningTab('notes')
+  continueInPlay()
+  showSideTool('notes')
   loadModule(() => import('../features/notebook/store.ts')).then(
     ({ addBookmark }) => addBookmark(session, usePreferences.getState().diagram[session.lab?.id ?? '']),
     () => showNotice('The notebook could not be loaded.', ['The bookmark was not added.']),
@@ -74,7 +76,7 @@ function isHandledByTarget(target: EventTarget | null, key: string): boolean {
     const ticking = input.type === 'checkbox' || input.type === 'radio'
     return !(sliding || ticking) || key === ' ' || key === 'Home' || key === 'End'
   }
-  return key === ' ' && target.closest('button, a, summary, [role="button"], [role="tab"]') !== null
+  return key === ' ' && target.closest('button, a:not(.lab-tab), summary, [role="button"], [role="tab"]') !== null
 }
 
 /** Listens for the page's shortcuts until the returned function is called. */

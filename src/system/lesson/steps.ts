@@ -247,7 +247,7 @@ const suggestions: LessonStep<ShopParams> = {
   speed: 10,
   screen,
   result:
-    '{failed} requests have failed. Open the full workbench and press **Suggest fixes** to see what each remedy ' +
+    '{failed} requests have failed. Open this run in the builder and press **Suggest fixes** to see what each remedy ' +
     'gains and what it makes worse. Then build or import a system of your own.',
   claims: [isFailing],
 }

@@ -16,7 +16,8 @@ interface GaugeProps {
 
 /** A bar with a handle, for a setting that has no scale in the picture. Empty if the screen does not offer it. */
 export function Gauge({ label, level, noun, param, zero }: GaugeProps) {
-  const setting = usePictureControls().number(param)
+  const controls = usePictureControls()
+  const setting = controls.number(param)
   if (!setting) return null
   const { stops, value } = setting
   const text = noun ? formatCount(value, noun) : setting.text
@@ -28,10 +29,12 @@ export function Gauge({ label, level, noun, param, zero }: GaugeProps) {
       <span aria-hidden>
         {label} <b data-longest={longest}>{(value === 0 && zero) || text}</b>
       </span>
-      <div>
-        <i style={{ width: `${place(level ?? value) * 100}%` }} />
-        <Grip param={param} label={label} place={place} />
-      </div>
+      {(level !== undefined || !controls.hasSliders) && (
+        <div>
+          <i style={{ width: `${place(level ?? value) * 100}%` }} />
+          <Grip param={param} label={label} place={place} />
+        </div>
+      )}
     </div>
   )
 }

@@ -33,8 +33,10 @@ export interface PictureAction {
   readonly run: () => void
 }
 
-/** Decides which objects of a picture are controls. The workbench offers all, and a lesson step only its own moves. */
+/** Decides which objects of a picture are controls. Play offers all, and a lesson step only its own moves. */
 export interface PictureControls {
+  /** The settings have sliders beside the picture, which a gauge does not repeat. */
+  readonly hasSliders?: boolean
   number(param: string): PictureNumber | undefined
   action(request: PressRequest): PictureAction | undefined
 }

@@ -3,7 +3,6 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import { toChallengeTask } from '../../../course/model/challenge-task.ts'
 import { usePanels } from '../../state/page/panels.ts'
 import { sendCommand } from '../../state/run/simulation-connection.ts'
-import { SequenceLinks } from '../sequence/SequenceMenu.tsx'
 import { replaceAnswer } from '../sequence/saved-work.ts'
 import { taskLink } from '../sequence/sequence.ts'
 import { CustomGoals } from '../sweep/CustomGoals.tsx'
@@ -11,12 +10,11 @@ import { CounterexampleSearches } from './CounterexampleSearch.tsx'
 import { useGradingChallenges, useSelectedChallenge } from './selection.ts'
 import { readWorkbenchAnswer } from './submission.ts'
 
-/** The Challenges tab: the way to each challenge's page, custom goals and counterexample searches. */
+/** The Goals tool: checks Play's settings against a challenge or custom goals, and searches for counterexamples. */
 export default function Challenges({ lab }: { readonly lab: AnyLab }) {
   return (
     <div className="challenges">
       <Submission lab={lab} />
-      <SequenceLinks lab={lab.id} />
       <CustomGoals lab={lab} />
       <CounterexampleSearches lab={lab} />
     </div>
@@ -30,7 +28,7 @@ async function submit(lab: AnyLab, challenge: Challenge<never>): Promise<void> {
   location.assign(`${taskLink(lab.id, task.key)}&check`)
 }
 
-/** Takes the workbench's settings to a challenge's page, which checks them. */
+/** Takes Play's settings to a challenge's page, which checks them. */
 function Submission({ lab }: { readonly lab: AnyLab }) {
   const challenges = useGradingChallenges(lab)
   const selected = useSelectedChallenge(lab)

@@ -7,7 +7,7 @@ import { usePanels } from '../../state/page/panels.ts'
 export const useGradingChallenges = (lab: AnyLab): AnyLab['challenges'] =>
   useMemo(() => lab.challenges.filter((challenge) => canGrade(lab, challenge)), [lab])
 
-/** Returns the challenge that the Challenges tab checks. Defaults to the first that applies. */
+/** Returns the challenge that the Goals tool checks. Defaults to the first that applies. */
 export function useSelectedChallenge(lab: AnyLab): AnyLab['challenges'][number] | undefined {
   const challenges = useGradingChallenges(lab)
   return usePanels(({ challenge }) => challenges.find(({ key }) => key === challenge) ?? challenges[0])

@@ -3,6 +3,7 @@ import { useEffect } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { encodeLink, readLink } from '../../../scenario/sharing/codec.ts'
+import { lessonLink } from '../../state/page/lab-links.ts'
 import { useSession } from '../../state/session/session.ts'
 import { recordShownReferences } from '../../state/storage/progress.ts'
 import { taskLink } from '../sequence/sequence.ts'
@@ -28,7 +29,7 @@ export default function CourseCard({ lab, item }: { readonly lab: AnyLab; readon
       )}
       <p className="course-card-links">
         <a href={courseLink(task || answer ? item : lab.id)}>Back to the course</a>
-        <a href={`#/${lab.id}`}>Open the lesson</a>
+        <a href={lessonLink(lab.id)}>Open the lesson</a>
       </p>
     </div>
   )

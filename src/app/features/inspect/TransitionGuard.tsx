@@ -1,6 +1,5 @@
 import { useContext } from 'react'
 import { ReadOnlyContext } from '../../diagram/LiveDiagram.tsx'
-import { useIsStepScreen } from '../../state/lesson/lesson-layout.ts'
 import { showResultsTab } from '../../state/page/panels.ts'
 import { explainTransition } from '../../state/run/inspection.ts'
 import { useLesson } from '../../state/session/lesson.ts'
@@ -15,7 +14,7 @@ export function TransitionGuard({ diagram }: { readonly diagram: string | undefi
   const frame = useSession((state) => (state.playing ? undefined : state.frame))
   const readOnly = useContext(ReadOnlyContext)
   const step = useLesson((state) => state.active?.step)
-  const isStepScreen = useIsStepScreen()
+  const isStepScreen = step !== undefined
   // A lesson names transitions only while the learner steps through them, and leaves the guard to Why.
   if (isStepScreen && step?.stepThrough === undefined) return null
   if (!lab || !frame?.lastTime.includes(frame.position.time)) return null

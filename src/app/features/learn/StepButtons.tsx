@@ -1,10 +1,9 @@
 import { ChevronLeft, RotateCcw } from 'lucide-react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { reportStep } from '../../../course/model/step-text.ts'
-import { openFullWorkbench } from '../../state/lesson/lesson-layout.ts'
 import { answerPrediction, openStep, replayStep, resumeStep, skipToResult } from '../../state/lesson/lesson-player.ts'
+import { continueInPlay } from '../../state/routing/lab-tabs.ts'
 import { type ActiveStep, isAwaitingAnswer, NO_MOVE } from '../../state/session/lesson.ts'
-import { usePreferences } from '../../state/storage/preferences.ts'
 import { useProgress } from '../../state/storage/progress.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
 import { findNextLab, findNextStep, LESSON } from '../sequence/sequence.ts'
@@ -23,17 +22,14 @@ export function goToStep({ lab, active }: StepProps, index: number): void {
 }
 
 /** Returns the action that follows the lesson: the first open task or challenge, or the builder's own tools. */
-function getFollowUp(lab: AnyLab, isFullWorkbench: boolean): { label: string; run: () => void } {
-  if (lab.derive && !isFullWorkbench) return { label: 'Open the full workbench', run: openFullWorkbench }
+function getFollowUp(lab: AnyLab): { label: string; run: () => void } {
+  if (lab.derive) return { label: 'Open in the builder', run: continueInPlay }
   const { label, link } = findNextStep(lab.id, useProgress.getState(), LESSON)
   return { label, run: () => location.assign(link) }
 }
 
 /** Returns the action that continues the lesson. One button performs all of them, so it keeps focus. */
-function getMainAction(
-  props: StepProps,
-  isFullWorkbench: boolean,
-): { label: string; run: () => void; primary?: boolean | undefined } {
+function getMainAction(props: StepProps): { label: string; run: () => void; primary?: boolean | undefined } {
   const { lab, active } = props
   if (active.phase === 'changed') return { label: 'Resume lesson', run: resumeStep, primary: true }
   if (active.error !== undefined) return { label: 'Retry', run: replayStep, primary: true }
@@ -43,7 +39,7 @@ function getMainAction(
   // An open goal does not block the lesson, but the button stands out only once it is met.
   const primary = !step.turn || (reached && result && reportStep(lab, step, move, result)?.solved)
   if (!isLastStep(active)) return { label: 'Next', run: () => goToStep(props, active.index + 1), primary }
-  const { label, run } = getFollowUp(lab, isFullWorkbench)
+  const { label, run } = getFollowUp(lab)
   // On a phone, the next task's long title would cover the controls of an open goal.
   return { label: primary || lab.derive ? label : 'Next', run, primary }
 }
@@ -53,10 +49,7 @@ const isLastStep = ({ index, lesson }: ActiveStep): boolean => index === lesson.
 /** The buttons that continue, go back or replay. */
 export function StepButtons(props: StepProps) {
   const { lab, active } = props
-  const { label, run, primary } = getMainAction(
-    props,
-    usePreferences((state) => state.fullWorkbench === true),
-  )
+  const { label, run, primary } = getMainAction(props)
   const nextLab = findNextLab(lab.id)
   return (
     <footer>

@@ -1,4 +1,4 @@
-import { Search } from 'lucide-react'
+import { ChevronDown } from 'lucide-react'
 import { openDialog } from '../../state/page/dialogs.ts'
 
 /** Shows the current lab and opens the command palette. */
@@ -6,13 +6,13 @@ export function SwitcherButton({ number, title }: { readonly number: number | un
   return (
     <button
       type="button"
-      className="button switcher"
+      className="button plain switcher"
       onClick={() => openDialog({ shown: 'switcher' })}
       aria-keyshortcuts="Control+K"
+      data-hint={`Switch lab or search (${navigator.platform.startsWith('Mac') ? '⌘K' : 'Ctrl K'})`}
     >
-      <Search size={16} strokeWidth={1.75} aria-hidden />
       <span className="switcher-name">{number === undefined ? title : `${number} · ${title}`}</span>
-      <kbd aria-hidden>{navigator.platform.startsWith('Mac') ? '⌘K' : 'Ctrl K'}</kbd>
+      <ChevronDown size={14} strokeWidth={1.75} aria-hidden />
     </button>
   )
 }

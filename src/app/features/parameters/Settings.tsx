@@ -1,8 +1,10 @@
 import { useRef } from 'react'
 import { listMainSettings } from '../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { FaultButton } from '../playback/FaultButton.tsx'
+import { FaultButtons } from '../playback/FaultButton.tsx'
 import { AllSettings } from './AllSettings.tsx'
+import { OffNotice } from './OffNotice.tsx'
+import { Scenarios } from './Scenarios.tsx'
 import { SettingsGroup } from './SettingsGroup.tsx'
 import { useSettings } from './use-settings.ts'
 
@@ -28,19 +30,24 @@ function useMainSettings(lab: AnyLab): readonly string[] {
   return shown.current.names
 }
 
-/** Featured controls, the mechanism's main settings, load and faults, and the remaining settings. */
+/** Featured controls, load and faults, the mechanism's main settings, and the way to all others. Each appears once. */
 export function Settings({ lab, featured }: SettingsProps) {
-  const { params = [], acts = [] } = featured ?? {}
-  const main = useMainSettings(lab).filter((name) => !params.includes(name))
+  const { params = [] } = featured ?? {}
+  const main = useMainSettings(lab).filter((name) => !params.includes(name) && !lab.dials.includes(name))
   const load = lab.dials.filter((name) => !params.includes(name))
   return (
     <section className="settings" aria-label="Settings">
       {featured && <SettingsGroup lab={lab} {...featured} />}
-      <SettingsGroup lab={lab} title={lab.title} params={main} />
       <SettingsGroup lab={lab} title="Load and faults" params={load}>
-        <FaultButton lab={lab} except={acts} />
+        <div className="acts">
+          <FaultButtons lab={lab} />
+        </div>
       </SettingsGroup>
+      <SettingsGroup lab={lab} title={lab.title} params={main} />
+      {/* Below the sliders, so that it never moves one that is being dragged. */}
+      <OffNotice lab={lab} />
       <AllSettings lab={lab} listed={[...params, ...main, ...load]} />
+      <Scenarios lab={lab} />
     </section>
   )
 }

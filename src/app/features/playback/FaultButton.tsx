@@ -16,16 +16,21 @@ function forSelection(lab: AnyLab, name: string, selection: string | undefined):
   return Object.hasOwn(lab.acts, selected) ? selected : name
 }
 
-/** Returns the preset's main fault action, or the action that reverts it while the fault is active. */
+/** An action, and the one that reverts it. */
+type Fault = readonly (string | undefined)[]
+
+function findMainFault(lab: AnyLab, preset: string | undefined): Fault {
+  const presets: readonly Preset<Params>[] = lab.presets
+  return presets.find(({ key }) => key === preset)?.fault ?? presets[0]?.fault ?? []
+}
+
+/** Returns a fault's action, or the action that reverts it while the fault is active. */
 function currentFaultAction(
   lab: AnyLab,
-  preset: string | undefined,
+  fault: Fault,
   frame: Frame | undefined,
   selection: string | undefined,
 ): string | undefined {
-  const presets: readonly Preset<Params>[] = lab.presets
-  const fault: readonly (string | undefined)[] =
-    presets.find(({ key }) => key === preset)?.fault ?? presets[0]?.fault ?? []
   const [inject, revert] = fault.map((name) => name && forSelection(lab, name, selection))
   const sets = Object.entries(inject === undefined ? {} : ((lab.acts[inject]?.sets ?? {}) as ParamValues))
   // A fault that sets no parameter, such as a partition, is active from its injection until it is reverted.
@@ -39,14 +44,29 @@ function currentFaultAction(
   return isActive && revert !== undefined ? revert : inject
 }
 
-/** Injects or reverts the scenario's main fault. Renders nothing if that action is listed in `except`. */
-export function FaultButton({ lab, except }: { readonly lab: AnyLab; readonly except?: readonly string[] }) {
-  const selection = useSelectedScope()
-  const name = useSession(
-    ({ preset, frame }) => frame?.highlight[lab.main ?? '']?.act ?? currentFaultAction(lab, preset, frame, selection),
+/** The scenario's main fault, followed by Play's further buttons. */
+export function FaultButtons({ lab }: { readonly lab: AnyLab }) {
+  const main = useSession(({ preset }) => findMainFault(lab, preset)[0])
+  const others = lab.play?.buttons?.filter(([act]) => act !== main) ?? []
+  return (
+    <>
+      <FaultButton lab={lab} />
+      {others.map((fault) => (
+        <FaultButton key={fault[0]} lab={lab} fault={fault} />
+      ))}
+    </>
   )
+}
+
+/** Injects or reverts a fault, by default the scenario's main one. */
+export function FaultButton({ lab, fault }: { readonly lab: AnyLab; readonly fault?: Fault }) {
+  const selection = useSelectedScope()
+  const name = useSession(({ preset, frame }) => {
+    const offered = fault ? undefined : frame?.highlight[lab.main ?? '']?.act
+    return offered ?? currentFaultAction(lab, fault ?? findMainFault(lab, preset), frame, selection)
+  })
   const declared = name === undefined ? undefined : (lab.acts[name] as Act<Params, unknown> | undefined)
-  if (name === undefined || !declared || except?.includes(name)) return null
+  if (name === undefined || !declared) return null
   const { help, icon, key } = declared
   const Icon = getActionIcon(icon)
   return (

@@ -13,7 +13,7 @@ import { Clock, PlayButton, SpeedSelect, StepButtons, TransportButton } from './
 
 interface PlaybackBarProps {
   readonly lab: AnyLab
-  /** For small windows. The bar includes the fault button, because the settings scroll away. */
+  /** For small windows. The builder's bar then includes the fault button, because its settings scroll away. */
   readonly compact: boolean
   /** For lessons: only Play, the clock and the timeline. */
   readonly simple?: boolean
@@ -27,15 +27,23 @@ interface PlaybackBarProps {
 export function PlaybackBar({ lab, compact, simple = false, steps = false, until }: PlaybackBarProps) {
   const hasDiagram = useVisibleDiagram((state) => state.diagram !== undefined)
   const [isUnfolded, setUnfolded] = useState(false)
-  // Stepping through single events is rare with a whole system, so the builder offers those controls on request.
-  const folds = lab.derive !== undefined && !simple && !compact
-  const isFull = !simple && (!folds || isUnfolded)
+  const isFull = !simple && isUnfolded
+  const hasSteps = simple ? hasDiagram && steps : isFull || !lab.derive
+  const hasFault = !simple && compact && lab.derive !== undefined
   return (
-    <section className="playback" data-simple={simple || undefined} aria-label="Playback">
+    <section
+      className="playback"
+      data-simple={simple || undefined}
+      data-folded={(!simple && !isFull && !hasFault) || undefined}
+      aria-label="Playback"
+    >
       <RunProgress />
       <div className="playback-buttons">
         <PlayButton />
-        {folds && (
+        {hasSteps && <StepButtons simple={!isFull} />}
+        {hasFault && !isFull && <FaultButton lab={lab} />}
+        {isFull && <IconButton label="Restart run" icon={RotateCcw} onClick={restartRun} />}
+        {!simple && (
           <IconButton
             label="Step, restart and schedule"
             icon={isUnfolded ? ChevronsLeft : Ellipsis}
@@ -43,16 +51,9 @@ export function PlaybackBar({ lab, compact, simple = false, steps = false, until
             onClick={() => setUnfolded(!isUnfolded)}
           />
         )}
-        {(isFull || (simple && hasDiagram && steps)) && <StepButtons simple={simple} />}
-        {isFull &&
-          (compact ? (
-            <FaultButton lab={lab} />
-          ) : (
-            <IconButton label="Restart run" icon={RotateCcw} onClick={restartRun} />
-          ))}
       </div>
       <div className="playback-time">
-        {!simple && <SpeedSelect />}
+        {!simple && (!compact || isFull || hasFault) && <SpeedSelect />}
         <Clock />
         <Timeline lab={lab} compact={compact} editable={!compact && !simple} until={until} />
         {isFull && (

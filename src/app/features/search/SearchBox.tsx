@@ -4,6 +4,7 @@ import type { Millis } from '../../../base/units.ts'
 import { focusSetting } from '../../state/lesson/setting-focus.ts'
 import { closeDialog } from '../../state/page/dialogs.ts'
 import { setPageShortcuts } from '../../state/page/shortcuts.ts'
+import { continueInPlay } from '../../state/routing/lab-tabs.ts'
 import { usePage } from '../../state/routing/navigation.ts'
 import { useSession } from '../../state/session/session.ts'
 import { listLabs } from '../catalog/lab-list.ts'
@@ -16,6 +17,7 @@ const openLab = () => (usePage.getState().page.kind === 'lab' ? useSession.getSt
 
 function choose({ lab, setting, target }: SearchEntry): void {
   closeDialog()
+  if (setting && lab?.id === openLab()?.id) continueInPlay()
   if (lab && setting) focusSetting(lab, setting)
   if (typeof target !== 'string') target()
   // A setting of the open lab leaves its run as it is.

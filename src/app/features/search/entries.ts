@@ -2,6 +2,7 @@ import { CODE } from '../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { defaults, type Params } from '../../../contract/param.ts'
 import { presetLink } from '../../../scenario/sharing/codec.ts'
+import { playLink } from '../../state/page/lab-links.ts'
 import { symptomKeys, symptomTitles } from '../../state/routing/symptom-routes.ts'
 import type { ListedLab } from '../catalog/lab-list.ts'
 import { tasks } from '../course/tasks.ts'
@@ -74,7 +75,7 @@ function partsOf(lab: AnyLab): readonly SearchEntry[] {
         lab,
         setting: name,
         configKeys: [...keysFor(id, name), ...extractKeys(help).filter((key) => !topicNames.has(key))],
-        target: `#/${id}`,
+        target: playLink(id),
       }),
     ),
   ]
@@ -110,7 +111,7 @@ function labEntry({ id, number, title, question, lab }: ListedLab): SearchEntry 
     words: [number, labKeywords[id], ...exports].join(),
     topic: id,
     keys: () => (lab ? keysOf(lab) : ''),
-    target: `#/${id}`,
+    target: playLink(id),
   }
 }
 

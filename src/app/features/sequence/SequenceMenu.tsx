@@ -1,17 +1,6 @@
 import './sequence.css'
-import { ChevronDown } from 'lucide-react'
-import { ToneShape } from '../../../view/ToneShape.tsx'
 import { useProgress } from '../../state/storage/progress.ts'
-import { Menu } from '../../ui/Menu.tsx'
-import {
-  describeItem,
-  describeSequence,
-  findNextStep,
-  isAt,
-  listSequence,
-  type SequenceItem,
-  type SequencePlace,
-} from './sequence.ts'
+import { describeItem, findNextStep, type SequenceItem, type SequencePlace } from './sequence.ts'
 
 interface SequenceProps {
   readonly lab: string
@@ -19,48 +8,13 @@ interface SequenceProps {
 }
 
 /** One segment for each item of a sequence, half filled once it is started and filled once it is done. */
-export function SequenceBar({
-  items,
-  place,
-}: {
-  readonly items: readonly SequenceItem[]
-  readonly place?: SequencePlace
-}) {
+export function SequenceBar({ items }: { readonly items: readonly SequenceItem[] }) {
   return (
     <span className="sequence-bar" aria-hidden>
       {items.map((item) => (
-        <span
-          key={item.link}
-          data-state={describeItem(item)}
-          data-current={(place && isAt(item, place)) || undefined}
-        />
+        <span key={item.link} data-state={describeItem(item)} />
       ))}
     </span>
-  )
-}
-
-/** The progress through a lab's lesson, tasks and challenges, with a menu that opens any of them. */
-export function SequenceMenu({ lab, place }: SequenceProps) {
-  const items = listSequence(lab, useProgress())
-  const status = `Lab: ${describeSequence(items)}`
-  return (
-    <Menu
-      label={`${status}. Lesson, tasks and challenges`}
-      className="button plain sequence-button"
-      align="end"
-      button={
-        <>
-          {/* A lesson has its own strip of steps. */}
-          {place.kind !== 'lesson' && <SequenceBar items={items} place={place} />}
-          {status}
-          <ChevronDown size={14} strokeWidth={1.75} aria-hidden />
-        </>
-      }
-      items={items.map((item) => {
-        const note = [isAt(item, place) && 'You are here', describeItem(item)].filter(Boolean).join(' · ')
-        return { key: item.link, label: item.label, ...(note && { note }), onSelect: () => location.assign(item.link) }
-      })}
-    />
   )
 }
 
@@ -71,23 +25,5 @@ export function NextStepLink({ lab, place }: SequenceProps) {
     <a className="button primary sequence-next" href={link}>
       {label}
     </a>
-  )
-}
-
-/** A lab's sequence as links, with its count. */
-export function SequenceLinks({ lab }: { readonly lab: string }) {
-  const items = listSequence(lab, useProgress())
-  return (
-    <nav className="card sequence-links" aria-label="Lesson, tasks and challenges">
-      <h3>Lab: {describeSequence(items)}</h3>
-      {items.map((item) => (
-        <a key={item.link} href={item.link}>
-          {item.label}{' '}
-          <small>
-            {item.done && <ToneShape tone="fine" />} {describeItem(item)}
-          </small>
-        </a>
-      ))}
-    </nav>
   )
 }

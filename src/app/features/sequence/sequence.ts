@@ -1,5 +1,6 @@
 import { challengeTaskKey, toTaskQuery } from '../../../course/model/challenge-key.ts'
 import { labIds } from '../../../labs/catalog.ts'
+import { lessonLink } from '../../state/page/lab-links.ts'
 import { SYSTEM } from '../../state/session/system.ts'
 import { isLessonDone, type LabProgress, type Progress, selectLabProgress } from '../../state/storage/progress.ts'
 import recorded from './outline.json' with { type: 'json' }
@@ -52,7 +53,7 @@ function toLessonItem(lab: string, progress: LabProgress): SequenceItem {
     heading: 'Lesson',
     title: done ? 'All steps completed' : `${action} step ${step}`,
     label: 'Lesson',
-    link: hasOpenGoal || lab === SYSTEM ? `#/${lab}?lesson=${step}` : `#/${lab}`,
+    link: hasOpenGoal || lab === SYSTEM ? `#/${lab}?lesson=${step}` : lessonLink(lab),
     done,
     started: tourStep >= 0,
   }

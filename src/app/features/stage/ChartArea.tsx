@@ -10,7 +10,6 @@ import { seek, zoomTo } from '../../state/run/playback.ts'
 import { useTimelineMarkers } from '../../state/run/timeline-markers.ts'
 import { useWatchedScope } from '../../state/run/watched-scopes.ts'
 import { useDisplayedRun } from '../../state/session/displayed-run.ts'
-import { useLesson } from '../../state/session/lesson.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { useComparedRun, useReferenceStateHistory } from './use-compared-run.ts'
@@ -30,14 +29,12 @@ export function ChartArea({ lab, only }: ChartAreaProps) {
   const area = useRef<HTMLElement>(null)
   const width = useWidth(area)
   const hasReference = useReferenceStateHistory() !== undefined
-  const featured = useLesson((state) => state.active?.step.screen.chart)
   const scope = useSelectedScope()
   // Selected as a string, so that the column is laid out again only when the set of charts changes.
   const keys = useDisplayedRun(({ frame }) =>
     listVisibleCharts(lab, frame?.params, only)
       .filter((chart) => only !== undefined || chart.scope === scope || (scope === 'traffic' && !chart.scope))
       .map(({ key }) => key)
-      .sort((a, b) => Number(b === featured) - Number(a === featured))
       .join(),
   )
   const shown = useMemo(() => keys.split(','), [keys])
@@ -50,13 +47,14 @@ export function ChartArea({ lab, only }: ChartAreaProps) {
   )
 }
 
-/** One chart that fills its parent. */
-export function FittedChart({ lab, chart }: { readonly lab: AnyLab; readonly chart: Chart }) {
+/** Charts that share the height of their parent. */
+export function FittedCharts({ lab, charts }: { readonly lab: AnyLab; readonly charts: readonly Chart[] }) {
   const area = useRef<HTMLElement>(null)
   const [width, height] = useSize(area)
-  const only = useMemo(() => [chart.key], [chart])
+  const keys = charts.map(({ key }) => key).join()
+  const only = useMemo(() => keys.split(','), [keys])
   return (
-    <section ref={area} className="chart-area chart-fitted" aria-label="Main chart">
+    <section ref={area} className="chart-area chart-fitted" aria-label={charts.length > 1 ? 'Charts' : 'Main chart'}>
       {width > 0 && <LiveCharts lab={lab} only={only} width={width} height={height} />}
     </section>
   )

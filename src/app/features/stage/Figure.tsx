@@ -12,7 +12,7 @@ import { ComparedRuns } from '../compare/Comparison.tsx'
 import { Headline } from '../summary/Headline.tsx'
 import { PausePointActions } from '../summary/PausePointActions.tsx'
 import { CaptionBar } from './CaptionBar.tsx'
-import { FittedChart } from './ChartArea.tsx'
+import { FittedCharts } from './ChartArea.tsx'
 import { Metrics } from './Metrics.tsx'
 import { TabView } from './Views.tsx'
 
@@ -53,7 +53,7 @@ export function RunFigure({ lab, children }: { readonly lab: AnyLab; readonly ch
             </div>
             <div className="figure-results">
               <Metrics lab={lab} />
-              {chart && <FittedChart lab={lab} chart={chart} />}
+              {chart && <FittedCharts lab={lab} charts={[chart]} />}
             </div>
           </div>
         )}

@@ -36,7 +36,7 @@ interface Props {
   readonly compact?: boolean
   /** Whether a lesson step draws the run and its baseline together. */
   readonly paired?: boolean
-  /** Replaces the workbench's controls, which change the run at its current time. */
+  /** Replaces Play's controls, which change the run at its current time. */
   readonly controls?: PictureControls
 }
 
@@ -61,7 +61,10 @@ export function LabView({ lab, view, maps, compact = false, paired = false, cont
   const readOnly = useContext(ReadOnlyContext)
   const onSet = run === useSecondRun ? setSecondRunParam : setParam
   const values = useDisplayedParams()
-  const live = useMemo(() => values && createPictureControls(lab, { values, onSet, onAct }), [lab, values, onSet])
+  const live = useMemo(
+    () => values && { ...createPictureControls(lab, { values, onSet, onAct }), hasSliders: !readOnly },
+    [lab, values, onSet, readOnly],
+  )
   const Component = components[lab.id]
   if (frame?.view?.key !== view) return waiting
   if (lab.views?.find(({ key }) => key === view)?.plane) return <PlanePlot plane={frame.view.data as XYPlot} />

@@ -10,6 +10,10 @@ import { LabView } from './LabView.tsx'
 
 export const DEFAULT_SYSTEM_HEIGHT = 200
 
+/** On a wider stage, in pixels, the system view is enlarged instead of stretched. */
+const PICTURE_WIDTH = 840
+const MAX_PICTURE_SCALE = 1.5
+
 interface OverviewProps {
   readonly lab: AnyLab
   readonly tab: ViewTab
@@ -24,7 +28,7 @@ interface OverviewProps {
  */
 export function Overview({ lab, tab, natural, maps, caption }: OverviewProps) {
   const root = useRef<HTMLDivElement>(null)
-  const [, height] = useSize(root)
+  const [width, height] = useSize(root)
   const [needed, setNeeded] = useState({ min: 0, preferred: 0 })
   const [override, setOverride] = useState<boolean>()
   const diagram = useDisplayedRun(({ frame }) => findTabDiagram(lab, tab, frame?.params))
@@ -32,20 +36,28 @@ export function Overview({ lab, tab, natural, maps, caption }: OverviewProps) {
   const { systemHeight = DEFAULT_SYSTEM_HEIGHT } = lab.layout
   const hasSystemView = lab.views?.some(({ key }) => key === tab.key)
   const open = hasSystemView && (override ?? (natural || height >= systemHeight + needed.min))
-  // The system view takes half of the spare height, and grows by at most a third.
-  const extra = natural ? 0 : Math.min(systemHeight / 3, Math.max(0, height - systemHeight - needed.preferred) / 2)
+  const spare = natural ? 0 : Math.max(0, height - systemHeight - needed.preferred)
+  const scale = Math.max(1, Math.min(width / PICTURE_WIDTH, 1 + spare / 2 / systemHeight, MAX_PICTURE_SCALE))
+  // The system view takes half of the spare height, and its content grows by at most a half.
+  const pictureHeight = Math.floor(Math.min(systemHeight + spare / 2, 1.5 * scale * systemHeight))
+  const pictureStyle = {
+    height: Math.floor(pictureHeight / scale),
+    ...(scale > 1 && { width: width / scale, scale: String(scale) }),
+  }
   const Chevron = open ? ChevronUp : ChevronRight
   return (
     <div ref={root} className="overview" style={{ '--diagram-height': `${needed.min}px` } as React.CSSProperties}>
       {hasSystemView && (
-        <div className="overview-system">
-          <button type="button" className="disclosure" aria-expanded={open} onClick={() => setOverride(!open)}>
-            <Chevron size={15} strokeWidth={1.75} aria-hidden />
-            <span className={open ? 'unseen' : undefined}>System view</span>
-          </button>
+        <div className="overview-system" style={open ? { height: pictureHeight } : undefined}>
+          {(!open || override) && (
+            <button type="button" className="disclosure" aria-expanded={open} onClick={() => setOverride(!open)}>
+              <Chevron size={15} strokeWidth={1.75} aria-hidden />
+              <span className={open ? 'unseen' : undefined}>System view</span>
+            </button>
+          )}
           {open && (
             // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
-            <div className="view-pane" tabIndex={0} style={{ height: Math.floor(systemHeight + extra) }}>
+            <div className="view-pane" tabIndex={0} style={pictureStyle}>
               <LabView lab={lab} view={tab.key} maps={maps} />
             </div>
           )}

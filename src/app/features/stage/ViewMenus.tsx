@@ -1,6 +1,7 @@
 import { ChevronDown, Settings2 } from 'lucide-react'
 import { isTabInactive, listViewTabs } from '../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { togglePanels } from '../../state/page/panels.ts'
 import { useSelectedTab } from '../../state/run/use-view-tab.ts'
 import { useSession } from '../../state/session/session.ts'
 import { selectView, setPreferences, usePreferences } from '../../state/storage/preferences.ts'
@@ -8,7 +9,7 @@ import { setFullScreen } from '../../ui/full-screen.ts'
 import { Menu } from '../../ui/Menu.tsx'
 
 /** Lists every view, including those that have no tab because they are inactive. */
-export function AllViewsMenu({ lab }: { readonly lab: AnyLab }) {
+export function AllViewsMenu({ lab, labelled = false }: { readonly lab: AnyLab; readonly labelled?: boolean }) {
   const selected = useSelectedTab(lab)
   const params = useSession((state) => state.frame?.params)
   const items = listViewTabs(lab).map(({ key, label }) => ({
@@ -19,6 +20,8 @@ export function AllViewsMenu({ lab }: { readonly lab: AnyLab }) {
     onSelect: () => selectView(lab.id, key),
   }))
   const icon = <ChevronDown size={16} strokeWidth={1.75} aria-hidden />
+  if (labelled)
+    return <Menu label="More views" className="button plain" button={<>More views {icon}</>} items={items} />
   return <Menu label="All views" className="icon-button" align="end" button={icon} items={items} />
 }
 
@@ -38,6 +41,7 @@ export function ViewOptionsMenu() {
       checked: sideBySide,
       onSelect: () => setPreferences({ sideBySide: !sideBySide }),
     },
+    { key: 'columns', label: 'Toggle side columns', onSelect: togglePanels },
     { key: 'screen', label: 'Toggle full screen', onSelect: () => void setFullScreen(!document.fullscreenElement) },
   ]
   const icon = <Settings2 size={16} strokeWidth={1.75} aria-hidden />

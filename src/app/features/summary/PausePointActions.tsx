@@ -18,8 +18,7 @@ export function PausePointActions() {
 function takeControl(): void {
   takeOver()
   showSettings()
-  // The stacked layout hides one of two fault buttons, and a hidden button ignores focus().
-  for (const button of document.querySelectorAll<HTMLElement>('.fault-button')) button.focus()
+  document.querySelector<HTMLElement>('.fault-button')?.focus()
 }
 
 function PausePointButtons() {

@@ -1,4 +1,5 @@
 import type { ListedLab } from '../../features/catalog/lab-list.ts'
+import { playLink } from '../../state/page/lab-links.ts'
 import { selectLabProgress, useProgress } from '../../state/storage/progress.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
@@ -19,7 +20,7 @@ const LabCount = lazyComponent(
 export function LabCard({ listed: { id, number, title, question } }: { readonly listed: ListedLab }) {
   const opened = useProgress((state) => selectLabProgress(state, id).opened)
   return (
-    <a className="lab-card" href={`#/${id}`}>
+    <a className="lab-card" href={playLink(id)}>
       <span className="card-thumbnail">
         <LabThumbnail id={id} />
       </span>

@@ -1,6 +1,7 @@
 import { listLabs } from '../../features/catalog/lab-list.ts'
 import { useAllLabs } from '../../features/catalog/use-all-labs.ts'
 import { PageBar } from '../../features/navigation/PageBar.tsx'
+import { playLink } from '../../state/page/lab-links.ts'
 
 interface LabNotFoundProps {
   readonly name: string
@@ -25,7 +26,7 @@ export function LabNotFound({ name, near }: LabNotFoundProps) {
             <ul className="sentences">
               {found.map(({ id, title, question }) => (
                 <li key={id}>
-                  <a href={`#/${id}`}>{title}</a>. {question}
+                  <a href={playLink(id)}>{title}</a>. {question}
                 </li>
               ))}
             </ul>

@@ -11,7 +11,7 @@ const MIN_CENTRE_WIDTH = 360
 
 /** `open` and `width` name the preferences that store each column's state. */
 const sides = {
-  left: { label: 'Lesson and settings', open: 'controlsOpen', width: 'leftWidth' },
+  left: { label: 'Settings', open: 'controlsOpen', width: 'leftWidth' },
   right: { label: 'Results', open: 'guideOpen', width: 'rightWidth' },
 } as const
 
@@ -30,7 +30,7 @@ export function Columns({ left, centre, right }: Readonly<Record<'left' | 'centr
   return (
     <Group onLayoutChanged={saveLayout}>
       <SideColumn id="left">{left}</SideColumn>
-      <Separator className="column-separator" aria-label="Resize lesson and settings" />
+      <Separator className="column-separator" aria-label="Resize settings" />
       <Panel id="centre" minSize={MIN_CENTRE_WIDTH}>
         {centre}
       </Panel>
@@ -62,12 +62,18 @@ function SideColumn({ id, children }: { readonly id: keyof typeof sides; readonl
       groupResizeBehavior="preserve-pixel-size"
     >
       <div className="side-column">
-        <IconButton
-          label={`${open ? 'Collapse' : 'Expand'} ${side.label.toLowerCase()}`}
-          icon={open === (id === 'left') ? ChevronsLeft : ChevronsRight}
-          onClick={() => setPreferences({ [side.open]: !open })}
-        />
-        {open ? children : <p className="collapsed-label">{side.label}</p>}
+        {open ? (
+          children
+        ) : (
+          <>
+            <IconButton
+              label={`Expand ${side.label.toLowerCase()}`}
+              icon={id === 'left' ? ChevronsRight : ChevronsLeft}
+              onClick={() => setPreferences({ [side.open]: true })}
+            />
+            <p className="collapsed-label">{side.label}</p>
+          </>
+        )}
       </div>
     </Panel>
   )

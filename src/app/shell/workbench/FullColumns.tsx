@@ -3,22 +3,24 @@ import { Stage } from '../../features/stage/Stage.tsx'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { Columns } from './Columns.tsx'
-import { LearningColumn } from './LearningColumn.tsx'
 import { ResultsColumn } from './ResultsColumn.tsx'
+import { SettingsColumn } from './SettingsColumn.tsx'
 
 const JourneyBar = lazyComponent('The steps', () =>
   afterFirstPicture(() => import('../../features/system/journey/JourneyBar.tsx')),
 )
 
-/** The three columns of the full workbench, side by side or stacked. A system has its steps above them. */
+/** The three columns of Play, side by side or stacked. A system has its steps above them. */
 export default function FullColumns({ lab, stacked }: { readonly lab: AnyLab; readonly stacked: boolean }) {
-  const left = <LearningColumn lab={lab} />
+  const left = <SettingsColumn lab={lab} />
   const centre = <Stage lab={lab} stacked={stacked} />
   const right = <ResultsColumn lab={lab} />
   const columns = stacked ? (
     <div className="column-stack">
-      {centre}
-      {left}
+      <div>
+        {centre}
+        {left}
+      </div>
       {right}
     </div>
   ) : (

@@ -4,6 +4,7 @@ import { RunDetails } from '../../features/inspect/RunDetails.tsx'
 import { ChartArea } from '../../features/stage/ChartArea.tsx'
 import { ComparedCharts } from '../../features/stage/ComparedCharts.tsx'
 import { Metrics } from '../../features/stage/Metrics.tsx'
+import { PlayResults } from '../../features/stage/PlayResults.tsx'
 import { selectResultsTab, showResultsTab } from '../../state/page/panels.ts'
 import { useSelectedScope } from '../../state/page/scope.ts'
 import { useComparison } from '../../state/run/compare.ts'
@@ -42,10 +43,11 @@ export function ResultsColumn({ lab }: { readonly lab: AnyLab }) {
       {comparing && tab !== 'charts' && <p className="run-label">Run A</p>}
       <div key={tab} id="results" className="column-body" role="tabpanel" aria-labelledby={`results-${tab}`}>
         {tab === 'charts' && comparing && <ComparedCharts lab={lab} />}
-        {tab === 'charts' && !comparing && (
+        {tab === 'charts' && !comparing && !lab.derive && <PlayResults lab={lab} />}
+        {tab === 'charts' && !comparing && lab.derive && (
           <>
             <Metrics lab={lab} />
-            {lab.derive && <ServiceTable />}
+            <ServiceTable />
             {scope !== undefined && <h3 className="run-label">{formatScope(lab, scope)}</h3>}
             <ChartArea lab={lab} />
           </>

@@ -3,10 +3,10 @@ import type { ViewTab } from '../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { LessonStep } from '../../../contract/lesson-step.ts'
 import type { PictureControls } from '../../../view/touch/controls.ts'
-import { useSize } from '../../../view/use-width.ts'
 import { getPictureHeight, StepDiagram, StepPictures } from '../../features/stage/StepStage.tsx'
 import { SharedCaption } from '../../features/summary/Headline.tsx'
 import { Tabs } from '../../ui/Tabs.tsx'
+import { usePinned } from '../../ui/use-pinned.ts'
 
 /** The largest part of the window's height that a figure may cover while the step's text scrolls below it. */
 const MAX_PINNED_SHARE = 0.48
@@ -76,15 +76,9 @@ export function StepStack({ lab, step, tab, compared, controls, text, caption, c
 /** The figure above a step's text. It stays in view while the learner uses the step's controls. */
 export function PinnedFigure({ step, children }: { readonly step: string; readonly children: ReactNode }) {
   const root = useRef<HTMLElement>(null)
-  const [, height] = useSize(root)
-  const pinned = height <= innerHeight * MAX_PINNED_SHARE
+  const pinned = usePinned(root, MAX_PINNED_SHARE)
   // biome-ignore lint/correctness/useExhaustiveDependencies: each new step starts at the top of the page
   useEffect(() => void scrollTo(0, 0), [step])
-  useEffect(() => {
-    const { style } = document.documentElement
-    style.setProperty('--pinned-height', `${pinned ? height : 0}px`)
-    return () => void style.removeProperty('--pinned-height')
-  }, [pinned, height])
   return (
     <section ref={root} id="main" className="step-stage" data-pinned={pinned} tabIndex={-1} aria-label="Simulation">
       <SharedCaption />

@@ -11,7 +11,7 @@ import { PlaybackBar } from '../../features/playback/PlaybackBar.tsx'
 import { listSequence, type SequenceItem, taskLink } from '../../features/sequence/sequence.ts'
 import { useEarlierVersions } from '../../features/sequence/use-earlier-versions.tsx'
 import { createRunLink } from '../../state/page/bookmark.ts'
-import { STACKED_LAYOUT_QUERY, showLearningTab, usePanels } from '../../state/page/panels.ts'
+import { STACKED_LAYOUT_QUERY, showSideTool, usePanels } from '../../state/page/panels.ts'
 import { setPageShortcuts } from '../../state/page/shortcuts.ts'
 import { getHashQuery } from '../../state/routing/navigation.ts'
 import { nextTransition, pauseAndWait, previousTransition, togglePlayback } from '../../state/run/playback.ts'
@@ -19,7 +19,7 @@ import { getLoadedLab } from '../../state/session/loaded-labs.ts'
 import { useSession } from '../../state/session/session.ts'
 import { useProgress } from '../../state/storage/progress.ts'
 import { useMediaQuery } from '../../ui/use-media.ts'
-import { StepTopBar } from './StepTopBar.tsx'
+import { LabBar, openInPlayItem } from './LabBar.tsx'
 import { TaskColumns } from './TaskColumns.tsx'
 
 /** The page of a task or challenge. */
@@ -57,13 +57,13 @@ interface TaskScreenProps {
   readonly checks: boolean
 }
 
-async function openWorkbench(task: CourseTask): Promise<void> {
+async function openInPlay(task: CourseTask): Promise<void> {
   // A run that has only just been opened has no position yet.
   await pauseAndWait()
   const link = createRunLink(useSession.getState())
   if (task.kind === 'challenge') {
     usePanels.setState({ challenge: task.challenge.key })
-    showLearningTab('challenges')
+    showSideTool('goals')
   }
   if (link !== undefined) location.assign(`#${link}`)
 }
@@ -88,17 +88,21 @@ function TaskScreen({ lab, task, item, shared, checks }: TaskScreenProps) {
   const startOver = (): void => attempt.view({ source: 'starter', answer: task.starter })
   const versions = useEarlierVersions(lab, task.key, attempt.answer, ({ answer }) => attempt.replace(answer))
   const tools = [
-    { key: 'share', label: 'Share', onSelect: () => setSharing(true) },
     // The code editor has its own reset.
     ...(task.kind === 'code' ? [] : [{ key: 'restart', label: 'Start over', onSelect: startOver }]),
     ...versions.commands,
-    ...(running
-      ? [{ key: 'workbench', label: 'Open the full workbench', onSelect: () => void openWorkbench(task) }]
-      : []),
   ]
   return (
     <div className={stacked ? 'workbench stacked' : 'workbench'} data-step-screen>
-      <StepTopBar lab={lab} compact={stacked} place={item} tools={tools} />
+      <LabBar
+        tab="practice"
+        lab={lab}
+        compact={stacked}
+        place={item}
+        buttons={running ? [openInPlayItem(lab, () => void openInPlay(task))] : []}
+        tools={tools}
+        onShare={() => setSharing(true)}
+      />
       <main aria-label={lab.title}>
         <h1 className="unseen">{lab.title}</h1>
         <TaskColumns attempt={attempt} item={item} running={running} stacked={stacked} />

@@ -1,17 +1,18 @@
 import { useEffect } from 'react'
 import { PlaybackBar } from '../../features/playback/PlaybackBar.tsx'
-import { useIsStepScreen } from '../../state/lesson/lesson-layout.ts'
-import { useSettingFocus } from '../../state/lesson/setting-focus.ts'
 import { STACKED_LAYOUT_QUERY } from '../../state/page/panels.ts'
+import { continueInPlay, detachFromLesson } from '../../state/routing/lab-tabs.ts'
 import { usePage } from '../../state/routing/navigation.ts'
+import { useComparison } from '../../state/run/compare.ts'
 import { startPresetPlayback } from '../../state/run/preset-playback.ts'
+import { useLesson } from '../../state/session/lesson.ts'
 import { useSession } from '../../state/session/session.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { useMediaQuery } from '../../ui/use-media.ts'
+import { LabBar, openInPlayItem } from './LabBar.tsx'
 import { FullColumns } from './lazy-columns.tsx'
+import { PlayBar } from './PlayBar.tsx'
 import { StepColumns } from './StepColumns.tsx'
-import { StepTopBar } from './StepTopBar.tsx'
-import { TopBar } from './TopBar.tsx'
 
 const Slide = lazyComponent('The presentation', () => import('../../features/present/Slide.tsx'))
 
@@ -21,9 +22,13 @@ const stopPresenting = (): void => usePage.setState({ page: { kind: 'lab' } })
 export default function Workbench({ presented }: { readonly presented: boolean }) {
   const lab = useSession((state) => state.lab)
   const stacked = useMediaQuery(STACKED_LAYOUT_QUERY)
-  const isStepScreen = useIsStepScreen()
+  const isStepScreen = useLesson((state) => state.active !== undefined)
+  const comparing = useComparison((state) => state.on)
   useEffect(startPresetPlayback, [])
-  useSettingFocus()
+  // Only Play has room for a comparison.
+  useEffect(() => {
+    if (isStepScreen && comparing) detachFromLesson()
+  }, [isStepScreen, comparing])
   if (!lab) return null
   if (presented) return <Slide onLeave={stopPresenting} />
   return (
@@ -32,7 +37,11 @@ export default function Workbench({ presented }: { readonly presented: boolean }
       className={stacked ? 'workbench stacked' : 'workbench'}
       data-step-screen={isStepScreen || undefined}
     >
-      {isStepScreen ? <StepTopBar lab={lab} compact={stacked} /> : <TopBar lab={lab} compact={stacked} />}
+      {isStepScreen ? (
+        <LabBar lab={lab} tab="lesson" compact={stacked} buttons={[openInPlayItem(lab, continueInPlay)]} />
+      ) : (
+        <PlayBar lab={lab} compact={stacked} />
+      )}
       <main aria-label={lab.title}>
         <h1 className="unseen">{lab.title}</h1>
         {isStepScreen ? <StepColumns lab={lab} stacked={stacked} /> : <FullColumns lab={lab} stacked={stacked} />}

@@ -9,7 +9,7 @@ import type { SharedScenario } from '../../../scenario/scenario.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import type { Frame } from '../../../worker/protocol.ts'
 import { loadModule } from '../../ui/module-loading.ts'
-import { showCourseItem } from '../page/panels.ts'
+import { closeSideTool, showCourseItem } from '../page/panels.ts'
 import { applyExperimentConfig } from '../run/compare.ts'
 import { clearExplanation } from '../run/inspection.ts'
 import { pause, play, seekPosition, setSpeed } from '../run/playback.ts'
@@ -19,7 +19,7 @@ import { type ActiveStep, isAwaitingAnswer, NO_MOVE, type StepPhase, useLesson }
 import { getLoadedLab } from '../session/loaded-labs.ts'
 import { type Session, useSession } from '../session/session.ts'
 import { recordStepVisit } from '../storage/lesson-progress.ts'
-import { selectView, setPreferences } from '../storage/preferences.ts'
+import { selectView, setPreferences, usePreferences } from '../storage/preferences.ts'
 import { selectLabProgress, useProgress } from '../storage/progress.ts'
 import { measureStep } from './step-results.ts'
 
@@ -53,7 +53,8 @@ interface RestoredRun {
 export function startLesson(lab: AnyLab, lesson: Lesson, index?: number, restored?: RestoredRun): Promise<Frame> {
   const wanted = index ?? selectLabProgress(useProgress.getState(), lab.id).tourStep
   showCourseItem(undefined)
-  setPreferences({ guideTab: 'learn', controlsOpen: true })
+  closeSideTool()
+  if (usePreferences.getState().fullWorkbench) setPreferences({ fullWorkbench: false })
   return openStep(lab, lesson, Math.max(0, Math.min(Math.floor(wanted), lesson.steps.length - 1)), restored)
 }
 

@@ -5,7 +5,6 @@ import type { Param, Params } from '../../../contract/param.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { showSettings } from '../page/panels.ts'
 import { showNotice, useSession } from '../session/session.ts'
-import { openFullWorkbench, useIsStepScreen } from './lesson-layout.ts'
 
 /** A pending request from search to focus a setting. */
 export const useFocusRequest = create<{ readonly lab?: string; readonly name?: string }>()(() => ({}))
@@ -36,15 +35,10 @@ function explainHidden(lab: AnyLab, hidden: Param, values: Scenario['params']): 
   if (change) focusSetting(lab, change.name)
 }
 
-/** Fulfils pending focus requests on the lab page. */
+/** Fulfils pending focus requests once the settings are shown. */
 export function useSettingFocus(): void {
   const { lab: id, name } = useFocusRequest()
-  const isOpen = useSession(({ lab, frame }) => lab?.id === id && frame !== undefined)
-  const isStepScreen = useIsStepScreen()
-  const ready = isOpen && !isStepScreen
-  useEffect(() => {
-    if (isOpen && isStepScreen) openFullWorkbench()
-  }, [isOpen, isStepScreen])
+  const ready = useSession(({ lab, frame }) => lab?.id === id && frame !== undefined)
   useEffect(() => {
     const { lab, frame } = useSession.getState()
     if (!ready || !lab || !frame || name === undefined) return

@@ -68,6 +68,9 @@ export function getHistoryEntryId(): string {
 /** Returns the run saved for a history entry. */
 export const getSavedRun = (entryId: string): SavedRun | undefined => loadSavedRuns()[entryId]
 
+/** Lists this browser tab's saved runs, oldest first. */
+export const listSavedRuns = (): readonly SavedRun[] => Object.values(loadSavedRuns())
+
 function loadSavedRuns(): Readonly<Record<string, SavedRun>> {
   runs ??= salvage(runsSchema, tryParseJson(readStoredText(toScopedKey(KEY), tab) ?? '{}')).value ?? {}
   return runs

@@ -1,15 +1,16 @@
 import { create } from 'zustand'
 import { type Preferences, type ResultsTab, setPreferences, usePreferences } from '../storage/preferences.ts'
 
-/** A tab of the left column. */
-export type LearningTab = 'learn' | 'challenges' | 'notes'
+/** A tool that opens above Play's settings. */
+export type SideTool = 'goals' | 'notes' | 'about'
 
 interface PanelState {
+  readonly tool?: SideTool | undefined
   /** The lab whose "Read more" section is expanded. */
   readonly readMore?: string | undefined
-  /** Key of the challenge that the Challenges tab checks. */
+  /** Key of the challenge that the Goals tool checks. */
   readonly challenge?: string
-  /** The task or answer of the course that replaces the lesson. It is part of the URL. */
+  /** The task or answer of the course that Play shows above its settings. It is part of the URL. */
   readonly course?: string | undefined
 }
 
@@ -19,9 +20,6 @@ export const usePanels = create<PanelState>()(() => ({}))
 /** Windows that are too small for three columns stack them instead. */
 export const STACKED_LAYOUT_QUERY = '(max-width: 1023px), (max-height: 479px)'
 
-export const selectLearningTab = ({ guideTab }: Preferences): LearningTab =>
-  guideTab === 'why' || guideTab === 'log' ? 'learn' : guideTab
-
 /** Returns the right column's tab. Falls back to `guideTab`, where earlier releases stored the Why and Log tabs. */
 export const selectResultsTab = ({ resultsTab, guideTab }: Preferences): ResultsTab =>
   resultsTab ?? (guideTab === 'why' || guideTab === 'log' ? guideTab : 'charts')
@@ -30,17 +28,19 @@ function scrollToColumn(id: string): void {
   if (matchMedia(STACKED_LAYOUT_QUERY).matches) document.getElementById(id)?.scrollIntoView()
 }
 
-/** Reveals a tab of the left column. */
-export function showLearningTab(guideTab: LearningTab): void {
-  setPreferences({ guideTab, resultsTab: selectResultsTab(usePreferences.getState()), controlsOpen: true })
-  scrollToColumn('learning-column')
+export function showSideTool(tool: SideTool): void {
+  usePanels.setState({ tool })
+  showSettings()
 }
 
-/** Shows a task or answer of the course in place of the lesson, or the lesson again. */
+export const closeSideTool = (): void => usePanels.setState({ tool: undefined })
+
+/** Shows a task or answer of the course in place of the scenario's introduction, or removes it. */
 export function showCourseItem(course: string | undefined): void {
   usePanels.setState({ course })
   if (course === undefined) return
-  showLearningTab('learn')
+  closeSideTool()
+  showSettings()
   // The stacked layout starts with the diagram.
   scrollTo(0, 0)
 }

@@ -1,4 +1,5 @@
 import { create } from 'zustand'
+import { PLAY } from '../../../contract/play.ts'
 import { labIds } from '../../../labs/catalog.ts'
 import { presetScenario } from '../../../scenario/scenario.ts'
 import { type DisplayOptions, parseDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
@@ -22,7 +23,8 @@ import {
   saveRunForEntry,
   setActiveHistoryEntry,
 } from '../page/history.ts'
-import { showCourseItem } from '../page/panels.ts'
+import { playLink } from '../page/lab-links.ts'
+import { closeSideTool, showCourseItem } from '../page/panels.ts'
 import { applyExperimentConfig, stopComparing } from '../run/compare.ts'
 import { PLAYBACK_SPEEDS, setSpeed } from '../run/playback.ts'
 import { openSharedScenario } from '../run/run.ts'
@@ -31,7 +33,7 @@ import { EMBED_PREFIX, isEmbedded, isEmbedUrl } from '../session/embedded.ts'
 import { fetchLab, fetchLabs, useLoadedLabs } from '../session/loaded-labs.ts'
 import { showNotice, showTextNotice, useSession } from '../session/session.ts'
 import { SYSTEM } from '../session/system.ts'
-import { selectView } from '../storage/preferences.ts'
+import { selectView, usePreferences } from '../storage/preferences.ts'
 import { updateProgress } from '../storage/progress.ts'
 import { type SymptomKey, symptomKeys } from './symptom-routes.ts'
 
@@ -97,6 +99,7 @@ export async function showCurrentRoute(): Promise<void> {
   navigationCount += 1
   const navigationId = navigationCount
   const entryId = getHistoryEntryId()
+  if (!getSavedRun(entryId)) redirectToPlay()
   const link = isEmbedded ? location.hash.slice(EMBED_PREFIX.length) : location.hash
   const name = labIdInLink(link)
   setActiveHistoryEntry(undefined)
@@ -130,14 +133,26 @@ export async function showCurrentRoute(): Promise<void> {
   } else if (opened.kind === 'lab' && !isEmbedded && /[?&](task|challenge)=/.test(link)) {
     usePage.setState({ page: { kind: 'task', lab: opened.shared.scenario.lab } })
   } else if (opened.kind === 'lab') {
-    void showLab(opened, saved?.playing).then(activate)
+    const { lab } = opened.shared.scenario
+    const isPlay = (saved ? `#${saved.run}` : link).split('?')[0] === `#/${lab}/${PLAY}`
+    if (isPlay && !saved && !link.includes('?')) {
+      selectView(lab, '')
+      closeSideTool()
+    }
+    void showLab(opened, saved?.playing, false, isPlay ? PLAY : undefined).then(activate)
     applyDisplayOptions({ ...parseDisplayOptions(link), ...(saved && { speed: saved.speed }) })
-    if (saved) useSession.setState(getUndoHistory(opened.shared.scenario.lab, saved) ?? {})
+    if (saved) useSession.setState(getUndoHistory(lab, saved) ?? {})
   } else if (isEmbedded) usePage.setState({ page: { kind: 'unknown', name: link, near: [] } })
   else if (opened.kind === 'home') void showHome()
   else if (opened.kind === 'symptom') showSymptom(opened.name)
   else if (opened.kind === 'page') usePage.setState({ page: { kind: opened.page } })
   else usePage.setState({ page: opened })
+}
+
+/** A user who chose the workbench in an earlier release gets Play at a lab's bare address. */
+function redirectToPlay(): void {
+  const lab = labIds.find((id) => location.hash === `#/${id}`)
+  if (lab && usePreferences.getState().fullWorkbench) history.replaceState(history.state, '', playLink(lab))
 }
 
 const loadLessonOpener = async (id: string): Promise<LessonOpener | undefined> =>
@@ -189,12 +204,12 @@ async function showHome(): Promise<void> {
 }
 
 /** Opens a scenario from a link or file and shows its warnings as notices. */
-function showLab({ shared, notices }: ReadLab, playing?: boolean, undoable = false): Promise<unknown> {
+function showLab({ shared, notices }: ReadLab, playing?: boolean, undoable = false, preset?: string): Promise<unknown> {
   const lab = useLoadedLabs.getState().labs.find(({ id }) => id === shared.scenario.lab)
   if (!lab) throw new Error(`the link refers to a lab that is not loaded: ${shared.scenario.lab}`)
   updateProgress(lab.id, { opened: true })
   usePage.setState({ page: { kind: 'lab' } })
-  const opened = openSharedScenario(lab, shared, playing ?? shared.position === undefined, undoable)
+  const opened = openSharedScenario(lab, shared, playing ?? shared.position === undefined, undoable, preset)
   applyExperimentConfig(shared)
   for (const text of notices) showTextNotice(text)
   return opened

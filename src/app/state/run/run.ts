@@ -110,15 +110,16 @@ const withSupportedGoals = (lab: AnyLab, study: ExperimentConfig): ExperimentCon
     ? { ...study, goals: study.goals.filter((goal) => parseGoal(lab, goal)) }
     : study
 
-/** Opens a scenario from a link or file. Files are opened as an undoable step. */
+/** Opens a scenario from a link or file. Files are opened as an undoable step. `origin` is its preset if none matches. */
 export function openSharedScenario(
   lab: AnyLab,
   shared: SharedScenario,
   play: boolean,
   undoable = false,
+  origin?: string,
 ): Promise<Frame> {
   if (undoable) pushUndoStep('opening the file')
-  const preset = findMatchingPreset(lab, shared.scenario)
+  const preset = findMatchingPreset(lab, shared.scenario) ?? origin
   leaveLesson()
   return openSession({ lab, ...shared, preset, play, guided: shared.position === undefined, undoable })
 }
@@ -204,6 +205,9 @@ export function triggerAction(name: string, args?: Readonly<Record<string, numbe
 export function setParam(name: string, value: ParamValue): void {
   const { lab, frame, preset, breakpoints, playing, system, drill } = useSession.getState()
   const param = lab?.params[name]
+  // The controls appear before the run's first frame, so an early change waits for it.
+  if (!frame && getPendingOpenCommand())
+    void sendCommand({ kind: 'inspect' }).then(() => useSession.getState().lab === lab && setParam(name, value))
   if (!lab || !param || !frame || frame.params[name] === value) return
   pushUndoStep(param.label)
   const change = withImpliedChanges(lab.params, name, value, frame.params)

@@ -25,7 +25,7 @@ export interface Preferences {
   readonly rightWidth: number
   readonly resultsTab?: ResultsTab
   readonly guideTab: GuideTab
-  /** Whether lessons show all controls, instead of only those of the current step. */
+  /** Stored by earlier releases. A lab's bare address then opens Play, until the user opens a lesson. */
   readonly fullWorkbench?: boolean
   readonly sideBySide: boolean
   readonly counts: boolean
@@ -40,7 +40,7 @@ export const usePreferences = create<Preferences>()(() => ({
   controlsOpen: true,
   guideOpen: true,
   leftWidth: 290,
-  rightWidth: 350,
+  rightWidth: 310,
   guideTab: 'learn',
   sideBySide: false,
   counts: false,

@@ -1,6 +1,6 @@
 import { type ParsedInput, parseQuantity } from '../../../base/quantity-text.ts'
 import { capitalize, formatSetting, singular, type Unit } from '../../../base/units.ts'
-import { type NumberParam, roundToGrid } from '../../../contract/param.ts'
+import type { NumberParam } from '../../../contract/param.ts'
 import { describeLimit, roundToValid } from '../../../contract/range.ts'
 
 /** Durations whose maximum is at least this many milliseconds are shown in seconds. */
@@ -8,7 +8,7 @@ const SECONDS_FROM = 10_000
 /** Durations below this many milliseconds are hard to read in seconds. */
 const SHORT_DURATION = 100
 
-/** Whether a duration's slider is so fine that each value chooses its own unit and precision. */
+/** Whether a duration's slider is so fine that each value chooses its own unit. */
 const isFineDuration = ({ unit, step }: NumberParam): boolean => unit === 'ms' && step < SHORT_DURATION
 
 /** A display unit, and its size in the parameter's own unit. */
@@ -48,22 +48,19 @@ export function formatFieldUnit(param: NumberParam, value: number): string {
   return value === 1 && unit !== 'ms' ? singular(unit) : unit
 }
 
-/** Returns the number of decimals, up to `max`, that shows all of the values exactly. */
-function decimals(values: readonly number[], max: number): number {
+/** Returns the number of decimals, up to `max`, that shows the value exactly. */
+function decimals(value: number, max: number): number {
   for (let digits = 0; digits < max; digits += 1)
-    if (values.every((value) => Math.abs(value - Number(value.toFixed(digits))) < 1e-9)) return digits
+    if (Math.abs(value - Number(value.toFixed(digits))) < 1e-9) return digits
   return max
 }
 
-/** Formats a value without its unit, with thousands separators and the precision of the slider's step or its own. */
+/** Formats a value without its unit, with thousands separators and no trailing zeros. */
 export function formatFieldValue(param: NumberParam, value: number): string {
   const name = param.valueNames?.[value]
   if (name !== undefined) return name
   const { factor } = displayUnit(param, value)
-  const digits =
-    roundToGrid(param, value) === value && !isFineDuration(param)
-      ? decimals([param.step / factor, param.min / factor], 3)
-      : decimals([value / factor], 6)
+  const digits = decimals(value / factor, 6)
   const [whole = '', fraction] = (value / factor).toFixed(digits).split('.')
   const grouped = whole.replace(/\B(?=(\d{3})+(?!\d))/g, ',')
   return fraction === undefined ? grouped : `${grouped}.${fraction}`

@@ -77,7 +77,7 @@ interface OtherSettingsProps {
   readonly attempt: Attempt
 }
 
-/** The part of a challenge's answer that came from the workbench and has no control here. */
+/** The part of a challenge's answer that came from Play and has no control here. */
 function OtherSettings({ lab, task, attempt: { answer } }: OtherSettingsProps) {
   const changes = listOtherSettings(task, answer).map((name) => {
     if (name === DESIGN) return 'your own design'
@@ -85,5 +85,11 @@ function OtherSettings({ lab, task, attempt: { answer } }: OtherSettingsProps) {
       return `${qualifiedLabel(lab.params[name])}: ${formatParamValue(lab.params[name], answer[name]!)}`
     return listStructureChanges(labOf(lab, task.challenge.fixed as ParamValues), lab).join('; ') || 'an edited system'
   })
-  return changes.length > 0 && <p className="note">From the workbench: {changes.join('; ')}.</p>
+  return (
+    changes.length > 0 && (
+      <p className="note">
+        From {lab.derive ? 'the builder' : 'Play'}: {changes.join('; ')}.
+      </p>
+    )
+  )
 }

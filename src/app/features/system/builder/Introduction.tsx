@@ -8,7 +8,7 @@ import type { ParamValues } from '../../../../contract/param.ts'
 import { canGrade } from '../../../../course/model/challenge-params.ts'
 import { callsOf } from '../../../../system/format/operations.ts'
 import { parseSystem } from '../../../../system/format/parse.ts'
-import { showLearningTab, usePanels } from '../../../state/page/panels.ts'
+import { showSideTool, usePanels } from '../../../state/page/panels.ts'
 import { useSelectedScope } from '../../../state/page/scope.ts'
 import { choosePreset } from '../../../state/routing/choose-preset.ts'
 import { replayPreset } from '../../../state/run/preset-playback.ts'
@@ -45,7 +45,7 @@ function describeSize(lab: AnyLab): string {
 
 function showChallenge(challenge: string): void {
   usePanels.setState({ challenge })
-  showLearningTab('challenges')
+  showSideTool('goals')
 }
 
 /** Explains the example that is running, and leads to its challenge or to other examples. A selection hides it. */
@@ -59,7 +59,7 @@ export default function Introduction({ lab }: { readonly lab: AnyLab }) {
   const heading = running?.title ?? (incident ? `${incident.title} (edited)` : (saved ?? title))
   const [headline, text] = result ?? [heading, (running ?? incident)?.description ?? describeSize(lab)]
   return (
-    <div className="lesson-summary system-introduction">
+    <div className="scenario-summary system-introduction">
       <h3 className="headline">{headline}</h3>
       <p>
         <Emphasis text={text} />

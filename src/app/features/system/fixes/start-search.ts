@@ -1,9 +1,8 @@
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { useFixSearch } from '../../../state/jobs/fix-search.ts'
-import { selectLearningTab, showSettings } from '../../../state/page/panels.ts'
+import { showSettings, usePanels } from '../../../state/page/panels.ts'
 import { pause } from '../../../state/run/playback.ts'
 import { useSession } from '../../../state/session/session.ts'
-import { usePreferences } from '../../../state/storage/preferences.ts'
 import { useSelectedChallenge } from '../../challenges/selection.ts'
 import { getCurrentRun } from '../system-text.ts'
 
@@ -11,7 +10,7 @@ type Challenge = AnyLab['challenges'][number]
 
 /** The challenge that the user is working on, if it applies to this system. */
 export function useOpenChallenge(lab: AnyLab): Challenge | undefined {
-  const isOpen = usePreferences(selectLearningTab) === 'challenges'
+  const isOpen = usePanels((state) => state.tool === 'goals')
   const challenge = useSelectedChallenge(lab)
   return isOpen ? challenge : undefined
 }

@@ -1,0 +1,37 @@
+import { DESIGN } from '../../../contract/design/design-slot.ts'
+import type { AnyLab } from '../../../contract/lab.ts'
+import type { ParamValues } from '../../../contract/param.ts'
+import { ToneShape } from '../../../view/ToneShape.tsx'
+import { setSecondRunParam, useComparison } from '../../state/run/compare.ts'
+import { play } from '../../state/run/playback.ts'
+import { restartWithSettings, setParams } from '../../state/run/run.ts'
+import { useSettings } from './use-settings.ts'
+
+/** Says that the lab's mechanism is off, with a button that turns it on. */
+export function OffNotice({ lab }: { readonly lab: AnyLab }) {
+  const { values } = useSettings(lab)
+  const editsRunB = useComparison(({ on, editing }) => on && editing === 'second')
+  // A user's design takes the place of the mechanism.
+  const off = lab.main === DESIGN ? undefined : lab.play?.off?.(values as never)
+  if (!off) return null
+  const set = off.set as ParamValues
+  const turnOn = (): void => {
+    if (editsRunB) for (const entry of Object.entries(set)) setSecondRunParam(...entry)
+    else if (Object.keys(set).some((name) => set[name] !== values[name] && lab.params[name]?.restarts))
+      restartWithSettings(set, off.label)
+    else
+      void setParams(Object.fromEntries(Object.entries(set).filter(([name, value]) => value !== values[name]))).then(
+        play,
+      )
+  }
+  return (
+    <div className="off-notice">
+      <p role="status">
+        <ToneShape tone="caution" /> {off.text}
+      </p>
+      <button type="button" className="button primary" onClick={turnOn}>
+        {off.label}
+      </button>
+    </div>
+  )
+}

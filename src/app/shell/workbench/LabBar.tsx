@@ -1,0 +1,150 @@
+import { ChevronDown } from 'lucide-react'
+import { type ReactNode, useEffect, useRef } from 'react'
+import type { AnyLab } from '../../../contract/lab.ts'
+import { Brand } from '../../features/navigation/Brand.tsx'
+import { SwitcherButton } from '../../features/navigation/SwitcherButton.tsx'
+import { switchTheme, ThemeButton } from '../../features/navigation/ThemeButton.tsx'
+import type { SequencePlace } from '../../features/sequence/sequence.ts'
+import { openDialog } from '../../state/page/dialogs.ts'
+import { lessonLink, playLink } from '../../state/page/lab-links.ts'
+import { type LabTab, resumeTab } from '../../state/routing/lab-tabs.ts'
+import { isDarkTheme, usePreferences } from '../../state/storage/preferences.ts'
+import { afterFirstPicture } from '../../ui/first-picture.ts'
+import { lazyComponent } from '../../ui/lazy.tsx'
+import { Menu, type MenuItem } from '../../ui/Menu.tsx'
+
+const PracticeTab = lazyComponent(
+  'Practice',
+  () => afterFirstPicture(() => import('../../features/sequence/PracticeTab.tsx')),
+  {
+    fallback: <span className="lab-tab">Practice</span>,
+    frame: () => (
+      <a className="lab-tab" href="#/course">
+        Practice
+      </a>
+    ),
+  },
+)
+
+interface LabBarProps {
+  readonly lab: AnyLab
+  readonly tab: LabTab
+  /** Puts the tabs on a row of their own. */
+  readonly compact: boolean
+  /** The open task, in Practice. */
+  readonly place?: SequencePlace
+  /** Follows the lab's name. */
+  readonly beside?: ReactNode
+  /** Tools with a button of their own, where there is space. */
+  readonly buttons?: readonly MenuItem[]
+  readonly tools?: readonly MenuItem[]
+  readonly onShare?: () => void
+}
+
+const shareRun = (): void => openDialog({ shown: 'share' })
+
+/** The tool that takes a lesson step's or an answer's run into Play. */
+export const openInPlayItem = (lab: AnyLab, onSelect: () => void): MenuItem => ({
+  key: 'play',
+  label: lab.derive ? 'Open in the builder' : 'Open in Play',
+  onSelect,
+})
+
+/** The top bar of a lab: the lab menu, its three tabs, Share and the tools. */
+export function LabBar({
+  lab,
+  tab,
+  compact,
+  place,
+  beside,
+  buttons = [],
+  tools = [],
+  onShare = shareRun,
+}: LabBarProps) {
+  usePreferences((state) => state.theme)
+  const theme = { key: 'theme', label: isDarkTheme() ? 'Light theme' : 'Dark theme', onSelect: switchTheme }
+  const items = [
+    ...(compact ? [...buttons, ...tools, theme] : tools),
+    {
+      key: 'course',
+      label: 'Course',
+      onSelect: () => location.assign(`#/course?item=${place?.kind === 'task' ? place.key : lab.id}`),
+    },
+    { key: 'help', label: 'Help', onSelect: () => openDialog({ shown: 'help' }) },
+  ]
+  return (
+    <header className="top-bar lab-bar">
+      <div className="lab-bar-start">
+        <Brand />
+        <SwitcherButton number={lab.derive ? undefined : lab.number} title={lab.title} />
+        {!compact && beside}
+      </div>
+      <nav className="lab-tabs" aria-label="Lab">
+        <RunTab lab={lab} tab="play" current={tab} href={playLink(lab.id)}>
+          {lab.derive ? 'Build' : 'Play'}
+        </RunTab>
+        <RunTab lab={lab} tab="lesson" current={tab} href={lessonLink(lab.id)}>
+          Lesson
+        </RunTab>
+        <PracticeTab lab={lab.id} place={place} />
+      </nav>
+      <div className="lab-bar-end">
+        {!compact &&
+          buttons.map(({ key, label, checked, onSelect }) => (
+            <button key={key} type="button" className="button plain" aria-pressed={checked} onClick={onSelect}>
+              {label}
+            </button>
+          ))}
+        <button type="button" className="button plain" onClick={onShare}>
+          Share
+        </button>
+        <Menu
+          label="Tools"
+          className="button plain"
+          align="end"
+          multiple
+          button={
+            <>
+              Tools <ChevronDown size={14} strokeWidth={1.75} aria-hidden />
+            </>
+          }
+          items={items}
+        />
+        {!compact && <ThemeButton />}
+      </div>
+      {compact && beside && <div className="lab-bar-row">{beside}</div>}
+    </header>
+  )
+}
+
+interface RunTabProps {
+  readonly lab: AnyLab
+  readonly tab: 'play' | 'lesson'
+  readonly current: LabTab
+  readonly href: string
+  readonly children: ReactNode
+}
+
+/** The tab whose bar was shown last. */
+let previousTab: LabTab | undefined
+
+function RunTab({ lab, tab, current, href, children }: RunTabProps) {
+  const link = useRef<HTMLAnchorElement>(null)
+  // Each tab has its own bar, so the control that switched tabs is gone.
+  useEffect(() => {
+    if (tab === current && previousTab && previousTab !== tab && document.activeElement === document.body)
+      link.current?.focus()
+    return () => {
+      previousTab = current
+    }
+  }, [tab, current])
+  const open = (event: React.MouseEvent): void => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return
+    if (tab === current || resumeTab(lab, tab)) event.preventDefault()
+  }
+  return (
+    <a ref={link} className="lab-tab" href={href} aria-current={tab === current ? 'page' : undefined} onClick={open}>
+      {children}
+    </a>
+  )
+}

@@ -1,0 +1,107 @@
+import { Redo2, Undo2 } from 'lucide-react'
+import type { AnyLab } from '../../../contract/lab.ts'
+import { presentRun } from '../../features/present/actions.ts'
+import { selectCurrentSequence, useSequences } from '../../features/present/store.ts'
+import { openDialog } from '../../state/page/dialogs.ts'
+import { showSideTool } from '../../state/page/panels.ts'
+import { startComparison, stopComparing, useComparison } from '../../state/run/compare.ts'
+import { redo, undo } from '../../state/run/run.ts'
+import { useSession } from '../../state/session/session.ts'
+import { pickFile } from '../../ui/file-text.ts'
+import { afterFirstPicture } from '../../ui/first-picture.ts'
+import { IconButton } from '../../ui/IconButton.tsx'
+import { lazyComponent } from '../../ui/lazy.tsx'
+import type { MenuItem } from '../../ui/Menu.tsx'
+import { openDroppedFile } from '../file-drop.ts'
+import { LabBar } from './LabBar.tsx'
+
+const SystemMenu = lazyComponent('The examples', () => afterFirstPicture(() => import('./SystemMenu.tsx')))
+
+/** The top bar of Play and the builder. A tool that is switched on gets a button, and so do Undo and Redo after a change. */
+export function PlayBar({ lab, compact }: { readonly lab: AnyLab; readonly compact: boolean }) {
+  const tools = useTools(lab)
+  const history = useHistoryItems()
+  const undoButtons =
+    !compact &&
+    history.some(({ disabled }) => !disabled) &&
+    history.map(({ key, label, disabled, onSelect }) => (
+      <IconButton
+        key={key}
+        label={label}
+        icon={key === 'undo' ? Undo2 : Redo2}
+        disabled={disabled}
+        onClick={onSelect}
+      />
+    ))
+  return (
+    <LabBar
+      lab={lab}
+      tab="play"
+      compact={compact}
+      beside={
+        lab.derive ? (
+          <>
+            <SystemMenu lab={lab} />
+            {undoButtons}
+          </>
+        ) : (
+          undoButtons
+        )
+      }
+      buttons={tools.filter(({ checked }) => checked)}
+      tools={[...(compact ? history : []), ...tools.filter(({ checked }) => !checked), ...listImports(lab)]}
+    />
+  )
+}
+
+const systemImport: MenuItem = {
+  key: 'import-system',
+  label: 'Traces, manifests or diagrams',
+  note: 'OpenTelemetry, Kubernetes, Compose, Mermaid, Envoy and others',
+  onSelect: () => openDialog({ shown: 'system-import' }),
+}
+
+function listImports({ derive, importers = [] }: AnyLab): readonly MenuItem[] {
+  return [
+    ...(derive ? [systemImport] : []),
+    ...importers.map(({ key, label }) => ({
+      key: `import-${key}`,
+      label,
+      onSelect: () => openDialog({ shown: 'import', source: key }),
+    })),
+    {
+      key: 'file',
+      label: 'Open a file',
+      note: 'A saved run, a sequence, a system or configuration for any lab',
+      onSelect: () => pickFile(openDroppedFile),
+    },
+  ]
+}
+
+function useTools(lab: AnyLab): readonly MenuItem[] {
+  const comparing = useComparison((state) => state.on)
+  return [
+    { key: 'compare', label: 'Compare', checked: comparing, onSelect: comparing ? stopComparing : startComparison },
+    { key: 'sweep', label: 'Sweep', onSelect: () => openDialog({ shown: 'sweep' }) },
+    { key: 'goals', label: 'Goals', onSelect: () => showSideTool('goals') },
+    { key: 'notes', label: 'Notes', onSelect: () => showSideTool('notes') },
+    ...(lab.derive ? [] : [{ key: 'about', label: 'About this lab', onSelect: () => showSideTool('about') }]),
+    { key: 'present', label: 'Present', onSelect: present },
+    { key: 'export', label: 'Export', onSelect: () => openDialog({ shown: 'export' }) },
+  ]
+}
+
+function useHistoryItems(): readonly MenuItem[] {
+  const past = useSession((state) => state.past.at(-1)?.change)
+  const future = useSession((state) => state.future.at(-1)?.change)
+  return [
+    { key: 'undo', label: past ? `Undo ${past}` : 'Undo', disabled: !past, onSelect: undo },
+    { key: 'redo', label: future ? `Redo ${future}` : 'Redo', disabled: !future, onSelect: redo },
+  ]
+}
+
+/** Presents the current run, or offers a choice if the user has a saved sequence. */
+function present(): void {
+  if (selectCurrentSequence(useSequences.getState()).moments.length > 0) openDialog({ shown: 'sequence' })
+  else presentRun()
+}

@@ -1,0 +1,87 @@
+import { X } from 'lucide-react'
+import type { AnyLab } from '../../../contract/lab.ts'
+import { EditedRunSelector } from '../../features/compare/Comparison.tsx'
+import { useTaskControls } from '../../features/course/store.ts'
+import { Settings } from '../../features/parameters/Settings.tsx'
+import { ScenarioSummary } from '../../features/summary/ScenarioSummary.tsx'
+import { useSettingFocus } from '../../state/lesson/setting-focus.ts'
+import { closeSideTool, type SideTool, usePanels } from '../../state/page/panels.ts'
+import { afterFirstPicture } from '../../ui/first-picture.ts'
+import { IconButton } from '../../ui/IconButton.tsx'
+import { lazyComponent } from '../../ui/lazy.tsx'
+
+const Challenges = lazyComponent('The goals', () => import('../../features/challenges/Challenges.tsx'))
+const CourseCard = lazyComponent('This task', () => import('../../features/course/CourseCard.tsx'))
+const ReadMore = lazyComponent('The text', () => import('../../features/learn/ReadMore.tsx'))
+const Notes = lazyComponent('The notebook', () => import('../../features/notebook/Notes.tsx'))
+const Introduction = lazyComponent('The example', () =>
+  afterFirstPicture(() => import('../../features/system/builder/Introduction.tsx')),
+)
+const Builder = lazyComponent(
+  'The builder',
+  () => afterFirstPicture(() => import('../../features/system/builder/Builder.tsx')),
+  { fallback: <div className="diagram-wait" /> },
+)
+
+const tools = {
+  goals: { title: 'Goals', Content: Challenges },
+  notes: { title: 'Notes', Content: Notes },
+  about: { title: 'About this lab', Content: ReadMore },
+}
+
+/** The left column: what to try or an open tool, followed by the settings or the system builder. */
+export function SettingsColumn({ lab }: { readonly lab: AnyLab }) {
+  const tool = usePanels((state) => state.tool)
+  const item = usePanels((state) => state.course)
+  const taskControls = useTaskControls((state) => state.featured)
+  const shared = lab.derive ? 'Faults, services and calls' : 'Action buttons'
+  useSettingFocus()
+  return (
+    <section id="learning-column" className="column" aria-label="Controls">
+      <h2 className="unseen">Controls</h2>
+      <div className="column-body">
+        <div id="learning" className="learning-panel" data-tool={tool}>
+          {tool ? (
+            <Tool key={tool} lab={lab} tool={tool} />
+          ) : lab.derive ? (
+            <Introduction lab={lab} />
+          ) : item ? (
+            <CourseCard lab={lab} item={item} />
+          ) : (
+            <ScenarioSummary lab={lab} />
+          )}
+        </div>
+        <EditedRunSelector
+          label="Editing"
+          note={tool === 'goals' ? 'Goals check run A.' : `${shared} apply to both runs.`}
+        />
+        {lab.derive ? <Builder lab={lab} /> : <Settings lab={lab} featured={taskControls} />}
+      </div>
+    </section>
+  )
+}
+
+function reveal(heading: HTMLElement | null): void {
+  heading?.focus({ preventScroll: true })
+  heading?.scrollIntoView({ block: 'nearest' })
+}
+
+function close(): void {
+  closeSideTool()
+  document.querySelector<HTMLElement>('.lab-bar [aria-label="Tools"]')?.focus({ preventScroll: true })
+}
+
+function Tool({ lab, tool }: { readonly lab: AnyLab; readonly tool: SideTool }) {
+  const { title, Content } = tools[tool]
+  return (
+    <>
+      <header className="column-head">
+        <h3 ref={reveal} tabIndex={-1}>
+          {title}
+        </h3>
+        <IconButton label={`Close ${title}`} icon={X} onClick={close} />
+      </header>
+      <Content lab={lab} />
+    </>
+  )
+}

@@ -1,0 +1,13 @@
+import { PLAY } from '../../../contract/play.ts'
+import { SYSTEM } from '../session/system.ts'
+import { usePreferences } from '../storage/preferences.ts'
+import { selectLabProgress, useProgress } from '../storage/progress.ts'
+
+/** The address of a lab's Play tab, or of the builder. */
+export const playLink = (lab: string): string => (lab === SYSTEM ? `#/${lab}` : `#/${lab}/${PLAY}`)
+
+/** The address of a lesson at its saved step. It names the step where the lab's bare address would open Play. */
+export function lessonLink(lab: string): string {
+  if (lab !== SYSTEM && !usePreferences.getState().fullWorkbench) return `#/${lab}`
+  return `#/${lab}?lesson=${Math.max(0, selectLabProgress(useProgress.getState(), lab).tourStep) + 1}`
+}

@@ -1,0 +1,44 @@
+import type { AnyLab } from '../../../contract/lab.ts'
+import { findMatchingPreset } from '../../../scenario/scenario.ts'
+import { createRunLink } from '../page/bookmark.ts'
+import { listSavedRuns, parseSavedRun } from '../page/history.ts'
+import { currentScenario } from '../run/simulation-connection.ts'
+import { leaveLesson, useLesson } from '../session/lesson.ts'
+import { useSession } from '../session/session.ts'
+import { selectView } from '../storage/preferences.ts'
+import { pushHistoryEntry, resumeRun } from './navigation.ts'
+
+export type LabTab = 'play' | 'lesson' | 'practice'
+
+/** Play's view in each lab. Lessons and tasks select views of their own. */
+const playViews = new Map<string, string>()
+
+export const rememberPlayView = (lab: string, view: string): void => void playViews.set(lab, view)
+
+/** Returns to the run that the user left in Play or in the lesson. Returns false if there is none. */
+export function resumeTab(lab: AnyLab, tab: 'play' | 'lesson'): boolean {
+  const saved = listSavedRuns().findLast(
+    (run) => (run.lessonStep === undefined) === (tab === 'play') && parseSavedRun(run, [lab]).kind === 'lab',
+  )
+  if (tab === 'play') selectView(lab.id, playViews.get(lab.id) ?? '')
+  if (saved) resumeRun(lab.id, saved)
+  return saved !== undefined
+}
+
+/** Takes the lesson step's run into Play. Back, or the Lesson tab, returns to the step. */
+export function continueInPlay(): void {
+  if (!useLesson.getState().active) return
+  pushHistoryEntry()
+  detachFromLesson()
+}
+
+/** Makes the lesson step's run an ordinary one, in the same history entry. */
+export function detachFromLesson(): void {
+  const { lab } = useSession.getState()
+  const scenario = currentScenario()
+  leaveLesson()
+  // A step can differ so much from its preset that the preset's text would mislead.
+  useSession.setState({ pauseAt: undefined, preset: lab && scenario && findMatchingPreset(lab, scenario) })
+  const link = createRunLink(useSession.getState())
+  if (link !== undefined) history.replaceState(history.state, '', `#${link}`)
+}
