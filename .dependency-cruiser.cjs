@@ -165,7 +165,6 @@ const libraryImporters = {
   minisearch: '^src/app/features/search/',
   diff: '^src/app/ui/diff-lines[.]ts$',
   fflate: '^src/(scenario/sharing/packing[.]ts|tooling/site[.]mjs)$',
-  'react-resizable-panels': '^src/app/shell/workbench/',
   'lucide-react': '^src/app/',
   '@fontsource-variable': '^src/app/',
   'react-dom': '^src/app/',

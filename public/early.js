@@ -12,15 +12,20 @@ document.documentElement.dataset.theme = dark ? 'dark' : 'light'
 // Request everything that this address needs for its first picture at once. The build writes the list.
 const { files = [], pages = {} } = JSON.parse(document.getElementById('first-files')?.textContent ?? '{}')
 const [, lab, rest] = /^#?\/?([^/?]*)(.*)/.exec(location.hash)
-if (Object.hasOwn(pages, lab)) {
-  for (const href of pages[lab].map((index) => files[index])) {
-    const kind = href.endsWith('.css') ? { rel: 'preload', as: 'style' } : { rel: 'modulepreload' }
+const isPlay = /^\/play(\?|$)/.test(rest) && !/[?&]lesson=/.test(rest)
+const page = isPlay ? `${lab}/play` : lab
+if (Object.hasOwn(pages, page)) {
+  const needed = pages[page].map((index) => files[index])
+  for (const href of needed) {
+    const kind = href.endsWith('.js')
+      ? { rel: 'modulepreload' }
+      : { rel: 'preload', as: href.endsWith('.css') ? 'style' : 'fetch' }
     document.head.append(Object.assign(document.createElement('link'), kind, { href, crossOrigin: '' }))
   }
   if (lab) document.documentElement.dataset.frame = 'columns'
-  // Other downloads wait for the picture of a lesson or the home page, unless they come from the offline cache.
-  if ((rest === '' || /[?&]lesson=/.test(rest)) && !navigator.serviceWorker?.controller)
-    document.documentElement.dataset.pictureFirst = ''
+  // Other downloads wait for the picture of Play, a lesson or the home page, unless they come from the offline cache.
+  if ((isPlay || rest === '' || /[?&]lesson=/.test(rest)) && !navigator.serviceWorker?.controller)
+    document.documentElement.dataset.pictureFirst = needed.find((href) => href.endsWith('.json')) ?? ''
 }
 
 // A cached page may refer to scripts that no longer exist. Show an error instead of waiting forever.

@@ -4,7 +4,7 @@ import { createWorkerClient } from '../worker/client.ts'
 import { App } from './shell/App.tsx'
 import { handleDroppedFiles } from './shell/file-drop.ts'
 import { watchFirstPicture } from './shell/startup.ts'
-import { FullColumns } from './shell/workbench/lazy-columns.tsx'
+import { preloadSideColumns } from './shell/workbench/lazy-columns.tsx'
 import { startRouter } from './state/routing/navigation.ts'
 import { connectSimulation } from './state/run/simulation-connection.ts'
 import { isEmbedded } from './state/session/embedded.ts'
@@ -30,7 +30,7 @@ function start(): void {
   startRouter()
   if (isEmbedded) return
   preloadModule(() => import('./shell/workbench/Workbench.tsx'))
-  preloadModule(() => afterFirstPicture(FullColumns.preload))
+  preloadModule(preloadSideColumns)
   listenForDataClear()
   handleDroppedFiles()
   whenIdle(() => idlePreloads.forEach(preloadModule))

@@ -3,7 +3,7 @@
 /** @typedef {{ name: string, roots: RegExp }} Tier */
 
 /**
- * What every lesson needs for its first picture. A tier takes the modules that its roots import statically, and that
+ * What every lab needs for its first picture. A tier takes the modules that its roots import statically, and that
  * no earlier tier has taken.
  *
  * @type {readonly Tier[]}
@@ -12,7 +12,7 @@ const FIRST_TIERS = [
   { name: 'shell', roots: /\/src\/app\/main\.tsx$/ },
   {
     name: 'stage',
-    roots: /\/src\/(app\/shell\/workbench\/Workbench\.tsx|app\/state\/lesson\/lesson-route\.ts|worker\/entry\.ts)$/,
+    roots: /\/src\/(app\/shell\/workbench\/Workbench\.tsx|worker\/entry\.ts)$/,
   },
 ]
 
@@ -22,23 +22,20 @@ const FIRST_TIERS = [
  * @type {readonly Tier[]}
  */
 const LATER_TIERS = [
+  { name: 'lesson', roots: /\/src\/app\/(shell\/workbench\/StepColumns\.tsx|state\/lesson\/lesson-route\.ts)$/ },
   { name: 'showcase', roots: /\/src\/app\/shell\/pages\/Showcase\.tsx$/ },
   { name: 'diagram', roots: /\/src\/app\/diagram\/Diagram\.tsx$/ },
   { name: 'jobs', roots: /\/src\/(worker\/job|labs\/task-catalog)\.ts$/ },
   { name: 'charts', roots: /\/src\/app\/charts\/Charts\.tsx$/ },
-  { name: 'workbench', roots: /\/src\/app\/shell\/workbench\/FullColumns\.tsx$/ },
+  { name: 'workbench', roots: /\/src\/app\/.*\/(SettingsColumn|ResultsColumn|Timeline|PracticeTab)\.tsx$/ },
   // `main.tsx` preloads these when the page is idle.
   { name: 'panels', roots: /\/(CommandPalette|HelpDialog|ShareDialog|WhyPanel|EventLog|Challenges)\.tsx$/ },
 ]
 
 /** The modules that a lab's lesson starts from. The group is the lab's ID. */
 export const LAB_ROOT = /\/src\/labs\/([^/]+)\/(?:lab\.ts|View\.tsx|lesson\/steps\.ts)$/
-/** The modules that the builder's first picture starts from, besides those of every lesson. */
-export const BUILDER_ROOTS = [
-  'system/lab.ts',
-  'app/shell/workbench/FullColumns.tsx',
-  'app/features/system/SystemOverview.tsx',
-]
+/** The modules that the builder's first picture starts from, besides those of every lab. */
+export const BUILDER_ROOTS = ['system/lab.ts', 'app/features/system/SystemOverview.tsx']
 /** A module that this many labs use is loaded with every lab. */
 const MIN_KIT_LABS = 10
 /** Below this many characters of source, a request costs more than loading the code with every lab. */

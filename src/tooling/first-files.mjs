@@ -1,9 +1,12 @@
+import { execFileSync } from 'node:child_process'
 import { BUILDER_ROOTS, LAB_ROOT } from './chunks.mjs'
 
 /** The ID of the element in `index.html` that holds the list. */
 const ELEMENT_ID = 'first-files'
 const ELEMENT = new RegExp(`(?<=id="${ELEMENT_ID}">)[^<]*`)
-const LESSON_ROOTS = ['app/shell/workbench/Workbench.tsx', 'app/state/lesson/lesson-route.ts', 'worker/entry.ts']
+const STAGE_ROOTS = ['app/shell/workbench/Workbench.tsx', 'worker/entry.ts']
+const LESSON_ROOTS = [...STAGE_ROOTS, 'app/shell/workbench/StepColumns.tsx', 'app/state/lesson/lesson-route.ts']
+const PLAY_ROOTS = [...STAGE_ROOTS, 'app/diagram/Diagram.tsx']
 const HOME_ROOTS = [
   'app/shell/pages/Showcase.tsx',
   'worker/entry.ts',
@@ -14,11 +17,11 @@ const HOME_ROOTS = [
 /**
  * @typedef {object} FirstFiles
  * @property {string[]} files
- * @property {Record<string, number[]>} pages Indexes into `files` by lab ID. The home page has the empty ID.
+ * @property {Record<string, number[]>} pages Indexes into `files` by route, such as `gossip/play`. The home page's is empty.
  */
 
 /**
- * Lists in `index.html` the files that each lesson, the builder and the home page need for their first picture.
+ * Lists in `index.html` the files that Play, each lesson, the builder and the home page need for their first picture.
  * `early.js` requests them all at once; otherwise the page and the worker would discover them one import after another.
  *
  * @returns {import('vite').Plugin}
@@ -27,6 +30,12 @@ export function firstFiles() {
   return {
     name: 'setpoint:first-files',
     apply: 'build',
+    buildStart() {
+      const args = ['--import', './src/tooling/source-hook.mjs', 'src/tooling/diagrams-first.ts']
+      const drawings = JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8', maxBuffer: Infinity }))
+      for (const [lab, first] of Object.entries(drawings))
+        this.emitFile({ type: 'asset', name: `${lab}.first.json`, source: JSON.stringify(first) })
+    },
     transformIndexHtml: {
       order: 'post',
       handler: (html, { bundle = {} }) => html.replace(ELEMENT, () => JSON.stringify(listFirstFiles(bundle, html))),
@@ -57,11 +66,15 @@ function listFirstFiles(bundle, html) {
   }
   const roots = new Map([
     ['', HOME_ROOTS.flatMap(chunksOf)],
-    ['system', [...LESSON_ROOTS, ...BUILDER_ROOTS].flatMap(chunksOf)],
+    ['system', [...STAGE_ROOTS, ...BUILDER_ROOTS].flatMap(chunksOf)],
   ])
   for (const { id, fileName } of modules) {
     const [, lab] = LAB_ROOT.exec(id) ?? []
-    if (lab) roots.set(lab, [...(roots.get(lab) ?? LESSON_ROOTS.flatMap(chunksOf)), fileName])
+    if (!lab) continue
+    roots.set(lab, [...(roots.get(lab) ?? LESSON_ROOTS.flatMap(chunksOf)), fileName])
+    if (id.endsWith('/lesson/steps.ts')) continue
+    const drawing = Object.keys(bundle).filter((name) => name.startsWith(`assets/${lab}.first-`))
+    roots.set(`${lab}/play`, [...(roots.get(`${lab}/play`) ?? [...PLAY_ROOTS.flatMap(chunksOf), ...drawing]), fileName])
   }
   const needs = [...roots].map(([page, names]) => ({
     page,

@@ -5,11 +5,11 @@ import { readFirstFiles } from './first-files.mjs'
 
 /** The budget of a first picture. At 1.6 Mbit/s and 150 ms, the bytes take 1.75 s, and the requests 1 s on six connections. */
 const LESSON_BUDGET = { files: 40, bytes: 350_000 }
-/** The builder also needs the whole workbench, a YAML parser, the model of a system and the graph. */
+/** The builder also needs a YAML parser, the model of a system and the graph. */
 const BUILDER = { route: '#/system', files: 80, bytes: 640_000 }
 
 /**
- * Lists what the home page, the builder and each lab's lesson request before their first picture, with its gzipped size.
+ * Lists what the home page, the builder and each lab's Play and lesson request before their first picture, with its gzipped size.
  * `e2e/loading.spec.ts` checks that a browser requests nothing else.
  *
  * @param {string} dist the folder of the built site

@@ -11,14 +11,15 @@ import { createFrameSubscriber, useSession } from '../state/session/session.ts'
 import { useTrackedPath } from '../state/session/tracked-path.ts'
 import { useVisibleDiagram } from '../state/session/visible-diagram.ts'
 import { usePreferences } from '../state/storage/preferences.ts'
-import { afterFirstPicture } from '../ui/first-picture.ts'
+import { afterFirstPicture, getFirstDrawingUrl } from '../ui/first-picture.ts'
 import { lazyComponent } from '../ui/lazy.tsx'
 import type { DiagramProps } from './diagram-props.ts'
 import type { DiagramHeights } from './fit.ts'
 import { listHiddenEdgesAt } from './source.ts'
 
 const waiting = <div className="diagram-wait" />
-const Diagram = lazyComponent('This diagram', () => afterFirstPicture(() => import('./Diagram.tsx')), {
+const load = () => import('./Diagram.tsx')
+const Diagram = lazyComponent('This diagram', () => (getFirstDrawingUrl() ? load() : afterFirstPicture(load)), {
   fallback: waiting,
 })
 

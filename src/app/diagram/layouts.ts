@@ -1,5 +1,6 @@
 import type { AnyLab } from '../../contract/lab.ts'
 import type { MermaidSource } from '../../machine/mermaid.ts'
+import { getFirstDrawingUrl } from '../ui/first-picture.ts'
 import { loadDiagramFont, type RenderedSvg, renderSvg } from './draw.ts'
 import { LAYOUTS, type LayoutName } from './drawing-options.ts'
 import {
@@ -66,6 +67,16 @@ export function selectPrerendered(
   const drawing = diagramSource(lab, diagram, { ...variant, omit: match.omit })
   const visible = diagramSource(lab, diagram, variant)
   return drawings.filter(({ key }) => key === match.key).map((entry) => ({ ...entry, drawing, visible }))
+}
+
+/** Loads the layouts that come with Play's first picture. They do not wait for the font, and may lack this variant. */
+export async function loadFirstLayouts(
+  lab: AnyLab,
+  diagram: LabDiagram,
+  variant: DiagramVariant,
+): Promise<readonly DiagramLayout[]> {
+  const url = getFirstDrawingUrl()
+  return url ? selectPrerendered(await fetchDrawings(url).catch(() => []), lab, diagram, variant) : []
 }
 
 /**

@@ -1,4 +1,5 @@
-import { DIAGRAM_FONT } from './drawing-options.ts'
+import { isPicturePending } from '../ui/first-picture.ts'
+import { DIAGRAM_FONT, FONT_SIZE } from './drawing-options.ts'
 
 let context: CanvasRenderingContext2D | null | undefined
 
@@ -6,7 +7,8 @@ let context: CanvasRenderingContext2D | null | undefined
 export function measureText(text: string, weight = 400): number {
   context ??= document.createElement('canvas').getContext('2d')
   if (!context) return text.length * 9
-  context.font = `${weight} ${DIAGRAM_FONT}`
+  // Naming the web font would start its download.
+  context.font = `${weight} ${isPicturePending() ? `${FONT_SIZE}px system-ui, sans-serif` : DIAGRAM_FONT}`
   context.textRendering = 'geometricPrecision'
   return context.measureText(text).width
 }

@@ -1,8 +1,9 @@
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react'
 import { useSize } from '../../view/use-width.ts'
+import { afterFirstPicture } from '../ui/first-picture.ts'
 import type { DiagramProps } from './diagram-props.ts'
 import { chooseLayout, chooseShortestLayout, type DiagramHeights, requiredHeights } from './fit.ts'
-import { type DiagramLayout, loadLayouts } from './layouts.ts'
+import { type DiagramLayout, loadFirstLayouts, loadLayouts } from './layouts.ts'
 import { formatNodeNotes } from './notes.ts'
 import { getDiagramDefinition } from './source.ts'
 
@@ -48,15 +49,23 @@ function useLoadedLayouts({ lab, diagram, compact = false, omitted = [], steady,
     })
     unsubscribe()
     const reserved = steady ? diagram.reserves : undefined
-    loadLayouts(lab, diagram, { compact, omit: omittedKeys.split(' '), reserved }, notes).then(
-      (loaded) => isCancelled || setLayouts(loaded.map((layout) => ({ ...layout, lab, diagram }))),
-      // Throwing from an updater passes the error to the nearest error boundary.
-      (error: unknown) =>
-        isCancelled ||
-        setLayouts(() => {
-          throw error
-        }),
-    )
+    const variant = { compact, omit: omittedKeys.split(' '), reserved }
+    const show = (loaded: readonly DiagramLayout[]): void => {
+      if (!isCancelled && loaded.length > 0) setLayouts(loaded.map((layout) => ({ ...layout, lab, diagram })))
+    }
+    // A first drawing is replaced once the font has arrived, because its text was measured in the fallback font.
+    loadFirstLayouts(lab, diagram, variant)
+      .then(show)
+      .then(() => afterFirstPicture(() => loadLayouts(lab, diagram, variant, notes)))
+      .then(
+        show,
+        // Throwing from an updater passes the error to the nearest error boundary.
+        (error: unknown) =>
+          isCancelled ||
+          setLayouts(() => {
+            throw error
+          }),
+      )
     return () => {
       isCancelled = true
     }

@@ -18,7 +18,7 @@ import { Notices } from './Notices.tsx'
 import { Home } from './pages/Home.tsx'
 import { LabNotFound } from './pages/LabNotFound.tsx'
 import { LoadingPage } from './pages/LoadingPage.tsx'
-import { FullColumns } from './workbench/lazy-columns.tsx'
+import { preloadSideColumns } from './workbench/lazy-columns.tsx'
 
 /** Wraps an error that replaces the whole page. */
 const errorPage = (failure: ReactNode): ReactNode => (
@@ -30,9 +30,9 @@ const errorPage = (failure: ReactNode): ReactNode => (
   </div>
 )
 
-/** Loads the lab page. Unless a lesson is starting, its columns load with it, so that it appears whole. */
+/** Loads the lab page. Unless a first picture is pending, its columns load with it, so that it appears whole. */
 async function loadWorkbench() {
-  const [module] = await Promise.all([import('./workbench/Workbench.tsx'), isPicturePending() || FullColumns.preload()])
+  const [module] = await Promise.all([import('./workbench/Workbench.tsx'), isPicturePending() || preloadSideColumns()])
   return module
 }
 

@@ -15,3 +15,7 @@ export function releaseDownloads(): void {
   document.documentElement.removeAttribute('data-picture-first')
   for (const start of waiting.splice(0)) start()
 }
+
+/** The URL of the drawing that `public/early.js` has requested with Play's first picture, while that is pending. */
+export const getFirstDrawingUrl = (): string | undefined =>
+  globalThis.document?.documentElement.dataset['pictureFirst'] || undefined

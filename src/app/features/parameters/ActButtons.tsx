@@ -5,7 +5,7 @@ import { openDialog } from '../../state/page/dialogs.ts'
 import { triggerAction } from '../../state/run/run.ts'
 import { getActionIcon } from '../../ui/controls/icons.ts'
 import { listActFields } from '../plan/act-fields.ts'
-import { ACTION_DRAG_TYPE } from '../plan/PlanTimeline.tsx'
+import { ACTION_DRAG_TYPE } from '../plan/drag-type.ts'
 
 type AnyAct = Act<never, unknown>
 

@@ -4,19 +4,22 @@ import type { ParamValues } from '../../../contract/param.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import { setSecondRunParam, useComparison } from '../../state/run/compare.ts'
 import { play } from '../../state/run/playback.ts'
-import { restartWithSettings, setParams } from '../../state/run/run.ts'
+import { restartWithSettings, setParams, triggerAction } from '../../state/run/run.ts'
+import { useSession } from '../../state/session/session.ts'
 import { useSettings } from './use-settings.ts'
 
 /** Says that the lab's mechanism is off, with a button that turns it on. */
 export function OffNotice({ lab }: { readonly lab: AnyLab }) {
   const { values } = useSettings(lab)
   const editsRunB = useComparison(({ on, editing }) => on && editing === 'second')
+  const state = useSession(({ frame }) => frame?.highlight[lab.main ?? '']?.current[0]?.split('.')[0])
   // A user's design takes the place of the mechanism.
-  const off = lab.main === DESIGN ? undefined : lab.play?.off?.(values as never)
+  const off = lab.main === DESIGN ? undefined : lab.play?.off?.(values as never, state)
   if (!off) return null
   const set = off.set as ParamValues
   const turnOn = (): void => {
-    if (editsRunB) for (const entry of Object.entries(set)) setSecondRunParam(...entry)
+    if (off.act) void triggerAction(off.act).then(play)
+    else if (editsRunB) for (const entry of Object.entries(set)) setSecondRunParam(...entry)
     else if (Object.keys(set).some((name) => set[name] !== values[name] && lab.params[name]?.restarts))
       restartWithSettings(set, off.label)
     else

@@ -2,6 +2,7 @@ import { useRef } from 'react'
 import { listMainSettings } from '../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { FaultButtons } from '../playback/FaultButton.tsx'
+import { SendOne } from '../tracking/SendOne.tsx'
 import { AllSettings } from './AllSettings.tsx'
 import { OffNotice } from './OffNotice.tsx'
 import { Scenarios } from './Scenarios.tsx'
@@ -41,6 +42,7 @@ export function Settings({ lab, featured }: SettingsProps) {
       <SettingsGroup lab={lab} title="Load and faults" params={load}>
         <div className="acts">
           <FaultButtons lab={lab} />
+          <SendOne lab={lab} />
         </div>
       </SettingsGroup>
       <SettingsGroup lab={lab} title={lab.title} params={main} />

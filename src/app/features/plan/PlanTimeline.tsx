@@ -8,9 +8,8 @@ import { openDialog } from '../../state/page/dialogs.ts'
 import { createTargetedAction } from '../../state/session/scenario-edits.ts'
 import { useSession } from '../../state/session/session.ts'
 import { addActs, removeAct, replaceAct } from './actions.ts'
+import { ACTION_DRAG_TYPE } from './drag-type.ts'
 
-/** Drag-and-drop data type that carries an action's name. */
-export const ACTION_DRAG_TYPE = 'application/x-setpoint-act'
 /** Handle width in pixels. Of markers closer than this, only the last gets a handle. The dialog lists them all. */
 const HANDLE = 24
 /** Pointer movement below this many pixels counts as a click. */

@@ -7,7 +7,7 @@ import { useSelectedScope } from '../../state/page/scope.ts'
 import { triggerAction } from '../../state/run/run.ts'
 import { useSession } from '../../state/session/session.ts'
 import { getActionIcon } from '../../ui/controls/icons.ts'
-import { ACTION_DRAG_TYPE } from '../plan/PlanTimeline.tsx'
+import { ACTION_DRAG_TYPE } from '../plan/drag-type.ts'
 
 /** Returns the same action for the selected service of a system, if it has one. */
 function forSelection(lab: AnyLab, name: string, selection: string | undefined): string {

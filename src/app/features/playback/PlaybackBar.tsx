@@ -5,11 +5,14 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import { openDialog } from '../../state/page/dialogs.ts'
 import { restartRun } from '../../state/run/run.ts'
 import { useVisibleDiagram } from '../../state/session/visible-diagram.ts'
+import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
+import { lazyComponent } from '../../ui/lazy.tsx'
 import { FaultButton } from './FaultButton.tsx'
 import { RunProgress } from './RunProgress.tsx'
-import { Timeline } from './Timeline.tsx'
 import { Clock, PlayButton, SpeedSelect, StepButtons, TransportButton } from './Transport.tsx'
+
+const Timeline = lazyComponent('The timeline', () => afterFirstPicture(() => import('./Timeline.tsx')))
 
 interface PlaybackBarProps {
   readonly lab: AnyLab

@@ -25,7 +25,7 @@ interface TimelineProps {
 }
 
 /** The run's timeline, for seeking and for moving scheduled actions. */
-export function Timeline(props: TimelineProps) {
+export default function Timeline(props: TimelineProps) {
   const area = useRef<HTMLDivElement>(null)
   const width = useWidth(area)
   return (

@@ -7,7 +7,7 @@ import { useSelectedScope } from '../../state/page/scope.ts'
 import { useSecondRun } from '../../state/run/compare.ts'
 import { DisplayedRunContext } from '../../state/session/displayed-run.ts'
 import { useSession } from '../../state/session/session.ts'
-import { FittedChart } from './ChartArea.tsx'
+import { FittedCharts } from './ChartArea.tsx'
 import { Metrics } from './Metrics.tsx'
 
 interface ComparedChartsProps {
@@ -28,7 +28,7 @@ export function ComparedCharts({ lab }: ComparedChartsProps) {
     <section className="run-results" aria-label={`Results of run ${name}`}>
       <h3 className="run-label">Run {name}</h3>
       <Metrics lab={runLab} />
-      {chart && <FittedChart lab={runLab} chart={chart} />}
+      {chart && <FittedCharts lab={runLab} charts={[chart]} />}
     </section>
   )
   return (

@@ -6,6 +6,7 @@ import { useSize } from '../../../view/use-width.ts'
 import { LiveDiagram } from '../../diagram/LiveDiagram.tsx'
 import { DisplayedRunContext, useDisplayedRun } from '../../state/session/displayed-run.ts'
 import { useSession } from '../../state/session/session.ts'
+import { TrackedMarker } from '../tracking/TrackedMarker.tsx'
 import { LabView } from './LabView.tsx'
 
 export const DEFAULT_SYSTEM_HEIGHT = 200
@@ -37,13 +38,7 @@ export function Overview({ lab, tab, natural, maps, caption }: OverviewProps) {
   const hasSystemView = lab.views?.some(({ key }) => key === tab.key)
   const open = hasSystemView && (override ?? (natural || height >= systemHeight + needed.min))
   const spare = natural ? 0 : Math.max(0, height - systemHeight - needed.preferred)
-  const scale = Math.max(1, Math.min(width / PICTURE_WIDTH, 1 + spare / 2 / systemHeight, MAX_PICTURE_SCALE))
-  // The system view takes half of the spare height, and its content grows by at most a half.
-  const pictureHeight = Math.floor(Math.min(systemHeight + spare / 2, 1.5 * scale * systemHeight))
-  const pictureStyle = {
-    height: Math.floor(pictureHeight / scale),
-    ...(scale > 1 && { width: width / scale, scale: String(scale) }),
-  }
+  const { pictureHeight, pictureStyle } = fitPicture(systemHeight, width, spare)
   const Chevron = open ? ChevronUp : ChevronRight
   return (
     <div ref={root} className="overview" style={{ '--diagram-height': `${needed.min}px` } as React.CSSProperties}>
@@ -61,6 +56,7 @@ export function Overview({ lab, tab, natural, maps, caption }: OverviewProps) {
               <LabView lab={lab} view={tab.key} maps={maps} />
             </div>
           )}
+          {!isRunB && lab.play?.sendOne && <TrackedMarker noun={lab.play.sendOne.noun} />}
         </div>
       )}
       <div className="view-pane overview-diagram" data-kind="diagram" style={{ minHeight: open ? needed.min : 0 }}>
@@ -71,4 +67,19 @@ export function Overview({ lab, tab, natural, maps, caption }: OverviewProps) {
       {caption}
     </div>
   )
+}
+
+function fitPicture(
+  systemHeight: number,
+  width: number,
+  spare: number,
+): { pictureHeight: number; pictureStyle: React.CSSProperties } {
+  const scale = Math.max(1, Math.min(width / PICTURE_WIDTH, 1 + spare / 2 / systemHeight, MAX_PICTURE_SCALE))
+  // The system view takes half of the spare height, and its content grows by at most a half.
+  const pictureHeight = Math.floor(Math.min(systemHeight + spare / 2, 1.5 * scale * systemHeight))
+  const pictureStyle = {
+    height: Math.floor(pictureHeight / scale),
+    ...(scale > 1 && { width: width / scale, scale: String(scale) }),
+  }
+  return { pictureHeight, pictureStyle }
 }

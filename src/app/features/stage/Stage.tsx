@@ -84,16 +84,7 @@ export function Stage({ lab, stacked }: { readonly lab: AnyLab; readonly stacked
       </header>
       <SharedCaption />
       <div id="view" className="stage-body" role="tabpanel" aria-label={tab.label}>
-        {comparing && (
-          <ComparedRuns lab={lab}>
-            {(runLab) => (
-              <>
-                <TabView lab={runLab} tab={tab} natural={stacked || tab.kind === 'diagram'} compact />
-                <CaptionBar tab={tab} />
-              </>
-            )}
-          </ComparedRuns>
-        )}
+        {comparing && <ComparedViews lab={lab} tab={tab} stacked={stacked} />}
         {!comparing && showAll && (
           <ViewGrid lab={lab} tabs={[tab, ...tabs.filter(({ key, kind }) => kind === 'diagram' && key !== tab.key)]} />
         )}
@@ -102,6 +93,27 @@ export function Stage({ lab, stacked }: { readonly lab: AnyLab; readonly stacked
       </div>
       {!comparing && !inlineCaption && caption}
     </section>
+  )
+}
+
+function ComparedViews({
+  lab,
+  tab,
+  stacked,
+}: {
+  readonly lab: AnyLab
+  readonly tab: ViewTab
+  readonly stacked: boolean
+}) {
+  return (
+    <ComparedRuns lab={lab}>
+      {(runLab) => (
+        <>
+          <TabView lab={runLab} tab={tab} natural={stacked || tab.kind === 'diagram'} compact />
+          <CaptionBar tab={tab} />
+        </>
+      )}
+    </ComparedRuns>
   )
 }
 

@@ -7,7 +7,6 @@ declare const SITE: { readonly version: string; readonly source: string }
 const libraries = [
   { name: 'React', what: 'user interface' },
   { name: 'zustand', what: 'state management' },
-  { name: 'react-resizable-panels', what: 'resizable columns' },
   { name: 'Mermaid', what: 'diagrams' },
   { name: 'dagre', what: 'diagram layout in the browser, as part of Mermaid' },
   { name: 'React Flow', what: 'the system builder’s graph' },

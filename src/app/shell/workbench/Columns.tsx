@@ -1,13 +1,13 @@
 import { ChevronsLeft, ChevronsRight } from 'lucide-react'
-import { type ReactNode, useEffect, useState } from 'react'
-import { Group, type Layout, type LayoutChangedMeta, Panel, Separator, usePanelRef } from 'react-resizable-panels'
+import type { ReactNode } from 'react'
 import { setPreferences, usePreferences } from '../../state/storage/preferences.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
 
-const SEPARATOR_WIDTH = 1
 const COLLAPSED_WIDTH = 36
 const MIN_SIDE_WIDTH = 280
-const MIN_CENTRE_WIDTH = 360
+/** The largest part of the window's width that a side column takes. */
+const MAX_SIDE_SHARE = 0.32
+const KEY_STEP = 40
 
 /** `open` and `width` name the preferences that store each column's state. */
 const sides = {
@@ -15,66 +15,70 @@ const sides = {
   right: { label: 'Results', open: 'guideOpen', width: 'rightWidth' },
 } as const
 
-/** Saves column widths after a user's resize. Automatic resizes, such as in a small window, are not saved. */
-function saveLayout(layout: Layout, { isUserInteraction }: LayoutChangedMeta): void {
-  if (!isUserInteraction) return
-  for (const [id, side] of Object.entries(sides)) {
-    const width = Math.round(((layout[id] ?? 0) / 100) * (innerWidth - 2 * SEPARATOR_WIDTH))
-    const open = width > MIN_SIDE_WIDTH / 2
-    setPreferences({ [side.open]: open, ...(open && { [side.width]: width }) })
-  }
-}
+type Side = keyof typeof sides
 
 /** Three resizable columns. The side columns can be collapsed. */
-export function Columns({ left, centre, right }: Readonly<Record<'left' | 'centre' | 'right', ReactNode>>) {
+export function Columns({ left, centre, right }: Readonly<Record<Side | 'centre', ReactNode>>) {
   return (
-    <Group onLayoutChanged={saveLayout}>
+    <div className="columns">
       <SideColumn id="left">{left}</SideColumn>
-      <Separator className="column-separator" aria-label="Resize settings" />
-      <Panel id="centre" minSize={MIN_CENTRE_WIDTH}>
-        {centre}
-      </Panel>
-      <Separator className="column-separator" aria-label="Resize results" />
+      {centre}
       <SideColumn id="right">{right}</SideColumn>
-    </Group>
+    </div>
   )
 }
 
-function SideColumn({ id, children }: { readonly id: keyof typeof sides; readonly children: ReactNode }) {
+function SideColumn({ id, children }: { readonly id: Side; readonly children: ReactNode }) {
   const side = sides[id]
-  const panel = usePanelRef()
   const open = usePreferences((state) => state[side.open])
-  const width = usePreferences((state) => Math.max(MIN_SIDE_WIDTH, state[side.width]))
-  const size = open ? width : COLLAPSED_WIDTH
-  const [initialSize] = useState(size)
-  useEffect(() => {
-    if (panel.current?.isCollapsed() === open) panel.current.resize(size)
-  }, [open, size, panel])
+  const width = usePreferences((state) => (open ? Math.max(MIN_SIDE_WIDTH, state[side.width]) : COLLAPSED_WIDTH))
   return (
-    <Panel
-      id={id}
-      panelRef={panel}
-      collapsible
-      collapsedSize={COLLAPSED_WIDTH}
-      defaultSize={initialSize}
-      minSize={MIN_SIDE_WIDTH}
-      maxSize="45%"
-      groupResizeBehavior="preserve-pixel-size"
-    >
-      <div className="side-column">
-        {open ? (
-          children
-        ) : (
-          <>
-            <IconButton
-              label={`Expand ${side.label.toLowerCase()}`}
-              icon={id === 'left' ? ChevronsRight : ChevronsLeft}
-              onClick={() => setPreferences({ [side.open]: true })}
-            />
-            <p className="collapsed-label">{side.label}</p>
-          </>
-        )}
-      </div>
-    </Panel>
+    <div id={id} className="side-column" style={{ width, maxWidth: `${MAX_SIDE_SHARE * 100}%` }}>
+      {open ? (
+        children
+      ) : (
+        <>
+          <IconButton
+            label={`Expand ${side.label.toLowerCase()}`}
+            icon={id === 'left' ? ChevronsRight : ChevronsLeft}
+            onClick={() => setPreferences({ [side.open]: true })}
+          />
+          <p className="collapsed-label">{side.label}</p>
+        </>
+      )}
+      <Separator id={id} width={width} />
+    </div>
+  )
+}
+
+/** Resizes a column by pointer or arrow keys. Enter, or dragging it to the edge, collapses the column. */
+function Separator({ id, width }: { readonly id: Side; readonly width: number }) {
+  const side = sides[id]
+  const max = Math.round(innerWidth * MAX_SIDE_SHARE)
+  const resize = (wanted: number): void => {
+    const open = wanted > MIN_SIDE_WIDTH / 2
+    setPreferences({ [side.open]: open, ...(open && { [side.width]: Math.min(max, Math.round(wanted)) }) })
+  }
+  const drag = ({ currentTarget, pointerId, clientX }: React.PointerEvent): void => {
+    if (currentTarget.hasPointerCapture(pointerId)) resize(id === 'left' ? clientX : innerWidth - clientX)
+  }
+  const step = (event: React.KeyboardEvent): void => {
+    const by = { ArrowRight: KEY_STEP, ArrowLeft: -KEY_STEP }[event.key]
+    if (by) resize(Math.max(MIN_SIDE_WIDTH, width + (id === 'left' ? by : -by)))
+    else if (event.key === 'Enter') setPreferences({ [side.open]: width === COLLAPSED_WIDTH })
+  }
+  return (
+    <hr
+      className="column-separator"
+      tabIndex={0}
+      aria-label={`Resize ${side.label.toLowerCase()}`}
+      aria-orientation="vertical"
+      aria-valuemin={COLLAPSED_WIDTH}
+      aria-valuemax={max}
+      aria-valuenow={Math.min(width, max)}
+      onPointerDown={({ currentTarget, pointerId }) => currentTarget.setPointerCapture(pointerId)}
+      onPointerMove={drag}
+      onKeyDown={step}
+    />
   )
 }

@@ -21,7 +21,7 @@ const ServiceTable = lazyComponent('The services', () =>
 const EventLog = lazyComponent('The log', () => import('../../features/inspect/EventLog.tsx'))
 
 /** The right column, with the Charts, Why, Log and Run details tabs. */
-export function ResultsColumn({ lab }: { readonly lab: AnyLab }) {
+export default function ResultsColumn({ lab }: { readonly lab: AnyLab }) {
   const tab = usePreferences(selectResultsTab)
   const comparing = useComparison((state) => state.on)
   const scope = useSelectedScope()

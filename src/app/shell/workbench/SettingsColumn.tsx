@@ -30,7 +30,7 @@ const tools = {
 }
 
 /** The left column: what to try or an open tool, followed by the settings or the system builder. */
-export function SettingsColumn({ lab }: { readonly lab: AnyLab }) {
+export default function SettingsColumn({ lab }: { readonly lab: AnyLab }) {
   const tool = usePanels((state) => state.tool)
   const item = usePanels((state) => state.course)
   const taskControls = useTaskControls((state) => state.featured)

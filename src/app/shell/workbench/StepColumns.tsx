@@ -24,7 +24,7 @@ interface StepColumnsProps {
 }
 
 /** The workbench's three columns, with only what the lesson step declares. */
-export function StepColumns(props: StepColumnsProps) {
+export default function StepColumns(props: StepColumnsProps) {
   const active = useLesson((state) => state.active)
   return active && <Columns {...props} active={active} />
 }

@@ -10,10 +10,12 @@ import { useSession } from '../../state/session/session.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { useMediaQuery } from '../../ui/use-media.ts'
 import { LabBar, openInPlayItem } from './LabBar.tsx'
-import { FullColumns } from './lazy-columns.tsx'
 import { PlayBar } from './PlayBar.tsx'
-import { StepColumns } from './StepColumns.tsx'
+import { PlayColumns } from './PlayColumns.tsx'
 
+const StepColumns = lazyComponent('The lesson', () => import('./StepColumns.tsx'), {
+  fallback: <p className="starting">Loading…</p>,
+})
 const Slide = lazyComponent('The presentation', () => import('../../features/present/Slide.tsx'))
 
 const stopPresenting = (): void => usePage.setState({ page: { kind: 'lab' } })
@@ -44,7 +46,7 @@ export default function Workbench({ presented }: { readonly presented: boolean }
       )}
       <main aria-label={lab.title}>
         <h1 className="unseen">{lab.title}</h1>
-        {isStepScreen ? <StepColumns lab={lab} stacked={stacked} /> : <FullColumns lab={lab} stacked={stacked} />}
+        {isStepScreen ? <StepColumns lab={lab} stacked={stacked} /> : <PlayColumns lab={lab} stacked={stacked} />}
       </main>
       <div className="workbench-footer">
         <PlaybackBar lab={lab} compact={stacked} simple={isStepScreen} />

@@ -1,6 +1,19 @@
+import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 
-/** The full workbench's columns, which a lesson does not need for its first picture. */
-export const FullColumns = lazyComponent('The workbench', () => import('./FullColumns.tsx'), {
-  fallback: <p className="starting">Loading…</p>,
-})
+const side = { fallback: <p className="panel-section note">Loading…</p> }
+
+/** Play's side columns follow its picture and diagram. */
+export const SettingsColumn = lazyComponent(
+  'The settings',
+  () => afterFirstPicture(() => import('./SettingsColumn.tsx')),
+  side,
+)
+export const ResultsColumn = lazyComponent(
+  'The results',
+  () => afterFirstPicture(() => import('./ResultsColumn.tsx')),
+  side,
+)
+
+export const preloadSideColumns = (): Promise<unknown> =>
+  Promise.all([SettingsColumn.preload(), ResultsColumn.preload()])

@@ -3,15 +3,14 @@ import { Stage } from '../../features/stage/Stage.tsx'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { Columns } from './Columns.tsx'
-import { ResultsColumn } from './ResultsColumn.tsx'
-import { SettingsColumn } from './SettingsColumn.tsx'
+import { ResultsColumn, SettingsColumn } from './lazy-columns.tsx'
 
 const JourneyBar = lazyComponent('The steps', () =>
   afterFirstPicture(() => import('../../features/system/journey/JourneyBar.tsx')),
 )
 
 /** The three columns of Play, side by side or stacked. A system has its steps above them. */
-export default function FullColumns({ lab, stacked }: { readonly lab: AnyLab; readonly stacked: boolean }) {
+export function PlayColumns({ lab, stacked }: { readonly lab: AnyLab; readonly stacked: boolean }) {
   const left = <SettingsColumn lab={lab} />
   const centre = <Stage lab={lab} stacked={stacked} />
   const right = <ResultsColumn lab={lab} />

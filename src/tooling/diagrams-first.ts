@@ -1,0 +1,22 @@
+// Prints, as JSON by lab ID, the pre-rendered drawings with which each lab's Play opens. `first-files.mjs` runs it.
+import { readFileSync } from 'node:fs'
+import { type PrerenderedDrawing, selectPrerendered } from '../app/diagram/layouts.ts'
+import { getDrawingName, listHiddenEdges } from '../app/diagram/source.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import { PLAY } from '../contract/play.ts'
+import { loadLabs } from '../labs/catalog.ts'
+import { presetScenario } from '../scenario/scenario.ts'
+
+function listFirstDrawings(lab: AnyLab): readonly PrerenderedDrawing[] {
+  const { params } = presetScenario(lab, PLAY)
+  const diagram = lab.diagrams.find(({ key }) => key === lab.layout.overviewDiagram(params as never))
+  if (!diagram) return []
+  const drawings: PrerenderedDrawing[] = JSON.parse(
+    readFileSync(`public/drawings/${getDrawingName(lab, diagram)}.json`, 'utf8'),
+  )
+  const omit = listHiddenEdges(diagram, params, () => false)
+  const layouts = selectPrerendered(drawings, lab, diagram, { compact: true, omit })
+  return drawings.filter(({ key }) => layouts.some((layout) => 'key' in layout && layout.key === key))
+}
+
+console.log(JSON.stringify(Object.fromEntries((await loadLabs()).map((lab) => [lab.id, listFirstDrawings(lab)]))))
