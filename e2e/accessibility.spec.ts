@@ -84,7 +84,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
         await page.keyboard.press('Escape')
         await expect(page.getByRole('dialog')).toHaveCount(0)
       }
-      await page.keyboard.press('Control+k')
+      await page.keyboard.press('ControlOrMeta+k')
       await expect(page.getByRole('dialog')).toBeVisible()
       expect(await findViolations(page)).toEqual([])
     })
@@ -94,7 +94,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
 test('a keyboard user can find a lab, pause, step, change speed, act and read Why', async ({ page }) => {
   await page.goto('./')
   await expect(page.locator('.showcase .d-drawing')).toBeVisible()
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused()
   await page.keyboard.type('circuit')
   await page.keyboard.press('Enter')

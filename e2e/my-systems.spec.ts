@@ -25,7 +25,7 @@ test('a system survives examples, Reload and Back, and can be renamed, duplicate
   await page.getByRole('tab', { name: 'YAML' }).click()
   await setRate(page, '38')
   await expect(editor(page)).toContainText('rate: 38')
-  await editor(page).press('Control+End')
+  await editor(page).press('ControlOrMeta+End')
   await page.keyboard.type('oops')
   await page.reload()
   await expect(editor(page)).toContainText(/rate: 38.*oops/)

@@ -3,7 +3,7 @@ import { clockOf, collectErrors, openAt, screens, suiteFor } from './page.ts'
 
 /** Searches with Ctrl-K and selects the first result once it has the given title. */
 async function find(page: Page, title: string): Promise<void> {
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.getByRole('dialog').getByRole('combobox').fill(title)
   await expect(page.locator('[aria-selected="true"] > .finder-title')).toHaveText(title)
   await page.keyboard.press('Enter')

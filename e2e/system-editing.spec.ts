@@ -70,7 +70,7 @@ test('a user builds four services by dragging and by keyboard, breaks them, appl
   await expect(report(page)).toContainText('catalog now calls database.')
   await service(page, 'orders').press('Delete')
   await expect(service(page, 'orders')).toBeHidden()
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expect(report(page)).toHaveText('Undid removing orders.')
   await expect(graph(page).getByRole('button', { name: /^Service/ })).toHaveCount(4)
 
@@ -97,7 +97,7 @@ test('a user builds four services by dragging and by keyboard, breaks them, appl
   await expect(graph(recipient).getByRole('button', { name: /^Service/ })).toHaveCount(4)
   await recipient.getByRole('tab', { name: 'YAML' }).click()
   // The editor renders only the lines near its view.
-  await recipient.locator('.cm-content').press('Control+End')
+  await recipient.locator('.cm-content').press('ControlOrMeta+End')
   await expect(recipient.locator('.cm-content')).toContainText(added)
   expect(errors).toEqual([])
 })

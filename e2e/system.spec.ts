@@ -134,7 +134,7 @@ test('the YAML and the controls stay in sync, and a bad edit leaves the system r
   await front.click()
   await button(page, 'Play').click()
 
-  await editor(page).press('Control+End')
+  await editor(page).press('ControlOrMeta+End')
   await page.keyboard.type('    servi')
   await expect(page.getByRole('option', { name: /serviceTime/ })).toBeVisible()
   // The choice follows the last key at once.
@@ -218,7 +218,7 @@ test('the builder explains unreached services and set-aside YAML, and suggests a
   await connect(page)
   await expect(page.getByText('No traffic reaches b.')).toBeHidden()
   await expect(page.getByText('Your unfinished YAML is in My systems as')).toBeVisible()
-  await page.getByLabel('Selection', { exact: true }).press('Control+z')
+  await page.getByLabel('Selection', { exact: true }).press('ControlOrMeta+z')
   await expect(editor(page)).toContainText('unfinished')
 
   await page.getByLabel('Selection', { exact: true }).selectOption('b')
