@@ -173,7 +173,7 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'Play',
     watch: 'Raise Slow calls until callers time out, then switch Cancellation off.',
     description:
-      'C can serve six calls per second and receives two. Deadlines are propagated and checked, and abandoned calls are cancelled.',
+      'C can serve six calls per second and receives two. Deadlines are checked, and abandoned calls are cancelled.',
     params: {
       arrivalRate: 2,
       arrivals: 'even',

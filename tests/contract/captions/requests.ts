@@ -90,6 +90,11 @@ const windowStart = (run: RunRecorder): Millis => {
 const serviceTime = (run: RunRecorder): Millis =>
   run.setting('serviceTime') * (run.params['service'] === 'slow' ? run.setting('slowFactor') : 1)
 const finished = ['call.answers', 'call.forNobody']
+/** Counts in C's own log, for runs whose diagram records the calls of another service. */
+function countLogged(run: RunRecorder, onlyWasted: boolean, from: Millis): number {
+  const { orphan, to, total } = (run.world as ChainWorld).done
+  return to.filter((at, row) => row < total && at >= from && (!onlyWasted || orphan[row] === 1)).length
+}
 /** Accepts a value between two counts, because a cancelled call may have been queued or running. */
 const allowForCancelled = (
   run: RunRecorder,
@@ -97,6 +102,7 @@ const allowForCancelled = (
   parts: string | readonly string[],
   from: Millis,
 ): string => {
+  if (run.params['watched'] !== 'c') return String(countLogged(run, parts !== finished, from) || 'none')
   // The log may have evicted some of the calls that ended at `from`.
   const min = run.times(parts, from + 0.001)
   const max = run.times(parts, from) + run.times('call.cancelled', from)

@@ -90,7 +90,9 @@ function describeService({ now, params, world }: ChainRunState): Caption {
     return recent.length + busy.at(-1)! === 0
       ? {
           tone: 'failed',
-          text: 'C is idle, because the **deadline check** expects no call to finish in time. Its estimate changes only when a call finishes, so raise the timeout or relax the check.',
+          text:
+            'C is idle, because the **deadline check** expects no call to finish in time. ' +
+            'Its estimate changes only when a call finishes, so raise the timeout or relax the check.',
         }
       : {
           tone: 'caution',
