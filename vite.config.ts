@@ -6,6 +6,7 @@ import { chunks } from './src/tooling/chunks.mjs'
 import { drawings } from './src/tooling/drawings.mjs'
 import { listFiles } from './src/tooling/fingerprint.mjs'
 import { firstFiles } from './src/tooling/first-files.mjs'
+import { icons } from './src/tooling/icons.mjs'
 import { lessonGoal } from './src/tooling/lesson-goal.mjs'
 import { licences } from './src/tooling/licences.mjs'
 import { markdown } from './src/tooling/markdown.mjs'
@@ -135,6 +136,7 @@ export default defineConfig({
     drawings(),
     withoutMermaidElk(),
     shareWorkerChunks(),
+    icons(),
     chunks(),
     firstFiles(),
     contentSecurityPolicy(),

@@ -22,14 +22,18 @@ const FIRST_TIERS = [
  * @type {readonly Tier[]}
  */
 const LATER_TIERS = [
-  { name: 'lesson', roots: /\/src\/app\/(shell\/workbench\/StepColumns\.tsx|state\/lesson\/lesson-route\.ts)$/ },
+  { name: 'steps', roots: /\/src\/app\/(shell\/workbench\/StepColumns\.tsx|state\/lesson\/lesson-route\.ts)$/ },
   { name: 'showcase', roots: /\/src\/app\/shell\/pages\/Showcase\.tsx$/ },
   { name: 'diagram', roots: /\/src\/app\/diagram\/Diagram\.tsx$/ },
   { name: 'jobs', roots: /\/src\/(worker\/job|labs\/task-catalog)\.ts$/ },
   { name: 'charts', roots: /\/src\/app\/charts\/Charts\.tsx$/ },
-  { name: 'workbench', roots: /\/src\/app\/.*\/(SettingsColumn|ResultsColumn|Timeline|PracticeTab)\.tsx$/ },
+  {
+    name: 'workbench',
+    roots: /\/src\/app\/.*\/(SettingsColumn|ResultsColumn|Timeline|PracticeTab|ComparedViews|DiagramChooser)\.tsx$/,
+  },
   // `main.tsx` preloads these when the page is idle.
   { name: 'panels', roots: /\/(CommandPalette|HelpDialog|ShareDialog|WhyPanel|EventLog|Challenges)\.tsx$/ },
+  { name: 'icons', roots: /\/lucide-react\// },
 ]
 
 /** The modules that a lab's lesson starts from. The group is the lab's ID. */

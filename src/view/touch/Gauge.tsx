@@ -32,7 +32,11 @@ export function Gauge({ label, level, noun, param, zero }: GaugeProps) {
       {(level !== undefined || !controls.hasSliders) && (
         <div>
           <i style={{ width: `${place(level ?? value) * 100}%` }} />
-          <Grip param={param} label={label} place={place} />
+          {controls.hasSliders ? (
+            <span className="gauge-limit" style={{ left: `${place(value) * 100}%` }} />
+          ) : (
+            <Grip param={param} label={label} place={place} />
+          )}
         </div>
       )}
     </div>

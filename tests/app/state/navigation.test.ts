@@ -21,6 +21,8 @@ async function page() {
   const { useSession } = await import('../../../src/app/state/session/session.ts')
   const { useProgress } = await import('../../../src/app/state/storage/progress.ts')
   const { fetchLab } = await import('../../../src/app/state/session/loaded-labs.ts')
+  const tabs = await import('../../../src/app/state/routing/lab-tabs.ts')
+  const { useLesson } = await import('../../../src/app/state/session/lesson.ts')
   const labs: AnyLab[] = []
   let id = 0
   const connect = () => {
@@ -51,6 +53,8 @@ async function page() {
   return {
     ...address,
     ...places,
+    ...tabs,
+    step: () => useLesson.getState().active?.index,
     ...run,
     ...connection,
     ...time,
@@ -262,4 +266,54 @@ test('a run too long for a link warns once, survives a reload and resumes from t
   follow('#/')
   again.resumeRun(lab, { run: link, playing: false, speed: 1 })
   await until(() => expect(again.run()).toEqual(before))
+})
+
+test('Play and the lesson each keep their place, and a step’s run can be taken into Play', async () => {
+  const here = await busy('#/circuit-breaker/play')
+  const lab = here.state().lab as AnyLab
+  const opened = (step: number | undefined) =>
+    until(() => expect([here.step(), here.getPendingOpenCommand()]).toEqual([step, undefined]))
+  here.pause()
+  const played = here.run()
+  expect(here.resumeTab(lab, 'lesson')).toBe(false)
+  follow('#/circuit-breaker?lesson=2')
+  await opened(1)
+  await here.pauseAndWait()
+  const taught = here.run()
+  here.resumeTab(lab, 'play')
+  await opened(undefined)
+  expect(here.run()).toEqual(played)
+  here.resumeTab(lab, 'lesson')
+  await opened(1)
+  expect(here.run()).toEqual(taught)
+  here.continueInPlay()
+  expect([here.step(), here.run()]).toEqual([undefined, taught])
+  expect(location.hash).not.toContain('lesson')
+  history.back()
+  await opened(1)
+})
+
+test('a remembered workbench opens Play at a bare address, and the lesson stays within reach', async () => {
+  history.pushState(null, '', '#/about')
+  const here = await page()
+  const { setPreferences } = await import('../../../src/app/state/storage/preferences.ts')
+  const { lessonLink } = await import('../../../src/app/state/page/lab-links.ts')
+  setPreferences({ fullWorkbench: true })
+  follow('#/circuit-breaker')
+  await until(() => expect(here.state().preset).toBe('play'))
+  follow(lessonLink('circuit-breaker'))
+  await until(() => expect(here.step()).toBe(0))
+})
+
+test('a setting that is changed before the first frame reaches the run and its address', async () => {
+  history.pushState(null, '', '#/about')
+  const here = await page()
+  const { useSession } = await import('../../../src/app/state/session/session.ts')
+  const shown = new Promise((resolve) => useSession.subscribe(({ lab }) => lab && resolve(lab)))
+  follow('#/circuit-breaker/play')
+  await shown
+  expect(here.state().frame).toBeUndefined()
+  here.setParam('arrivalRate', 17)
+  await until(() => expect(here.state().frame?.params['arrivalRate']).toBe(17))
+  await until(() => expect(location.hash).toContain('arrivalRate'))
 })

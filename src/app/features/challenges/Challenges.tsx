@@ -1,3 +1,4 @@
+import './challenges.css'
 import type { Challenge } from '../../../contract/challenge.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { toChallengeTask } from '../../../course/model/challenge-task.ts'

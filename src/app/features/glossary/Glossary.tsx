@@ -1,3 +1,4 @@
+import './glossary.css'
 import { useState } from 'react'
 import { getHashQuery } from '../../state/routing/navigation.ts'
 import { listLabs } from '../catalog/lab-list.ts'

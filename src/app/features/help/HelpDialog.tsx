@@ -1,3 +1,4 @@
+import './help.css'
 import { useSession } from '../../state/session/session.ts'
 import { setPreferences, usePreferences } from '../../state/storage/preferences.ts'
 import { SwitchControl } from '../../ui/controls/SwitchControl.tsx'

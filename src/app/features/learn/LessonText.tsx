@@ -1,3 +1,4 @@
+import './learn.css'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { type GlossaryTerm, glossaryTerms } from '../glossary/glossary-terms.ts'
 import { linkGlossaryTerms } from './glossary-links.ts'

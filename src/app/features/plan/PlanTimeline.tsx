@@ -1,3 +1,4 @@
+import './plan-timeline.css'
 import { memo, useRef, useState } from 'react'
 import { formatTimestamp, type Millis } from '../../../base/units.ts'
 import { describeAct } from '../../../contract/display/text.ts'

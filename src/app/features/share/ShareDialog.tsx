@@ -1,3 +1,4 @@
+import './share.css'
 import { FileDown, FileUp } from 'lucide-react'
 import { useEffect, useId, useRef, useState } from 'react'
 import { formatTimestamp } from '../../../base/units.ts'

@@ -4,7 +4,7 @@ import { useSession } from '../../state/session/session.ts'
 import { ChoiceControl } from '../../ui/controls/ChoiceControl.tsx'
 
 /** Selects the node or client that a diagram follows, if the diagram declares a selector. */
-export function DiagramChooser({ lab, diagram }: { readonly lab: AnyLab; readonly diagram: string }) {
+export default function DiagramChooser({ lab, diagram }: { readonly lab: AnyLab; readonly diagram: string }) {
   const name = lab.diagrams.find(({ key }) => key === diagram)?.chooser
   const value = useSession(({ frame }) => name && frame?.params[name])
   if (!name || typeof value !== 'string') return null

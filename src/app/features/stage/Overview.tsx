@@ -75,10 +75,13 @@ function fitPicture(
   spare: number,
 ): { pictureHeight: number; pictureStyle: React.CSSProperties } {
   const scale = Math.max(1, Math.min(width / PICTURE_WIDTH, 1 + spare / 2 / systemHeight, MAX_PICTURE_SCALE))
-  // The system view takes half of the spare height, and its content grows by at most a half.
-  const pictureHeight = Math.floor(Math.min(systemHeight + spare / 2, 1.5 * scale * systemHeight))
+  // The system view takes half of the spare height. Its content grows by at most a quarter, and the rest surrounds it.
+  const content = Math.min(systemHeight + spare / 2, 1.25 * scale * systemHeight)
+  const margin = Math.floor((systemHeight + spare / 2 - content) / 3)
+  const pictureHeight = Math.floor(content) + 2 * margin
   const pictureStyle = {
-    height: Math.floor(pictureHeight / scale),
+    top: margin,
+    height: Math.floor(content / scale),
     ...(scale > 1 && { width: width / scale, scale: String(scale) }),
   }
   return { pictureHeight, pictureStyle }

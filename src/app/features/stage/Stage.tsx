@@ -8,16 +8,18 @@ import { useComparison } from '../../state/run/compare.ts'
 import { useSelectedTab, useViewData } from '../../state/run/use-view-tab.ts'
 import { useSession } from '../../state/session/session.ts'
 import { selectView, usePreferences } from '../../state/storage/preferences.ts'
+import { lazyComponent } from '../../ui/lazy.tsx'
 import { Tabs } from '../../ui/Tabs.tsx'
 import { useMediaQuery } from '../../ui/use-media.ts'
 import { usePinned } from '../../ui/use-pinned.ts'
-import { ComparedRuns } from '../compare/Comparison.tsx'
 import { WhyButton } from '../inspect/WhyButton.tsx'
 import { SharedCaption } from '../summary/Headline.tsx'
 import { CaptionBar } from './CaptionBar.tsx'
 import { FittedCharts } from './ChartArea.tsx'
 import { AllViewsMenu, ViewOptionsMenu } from './ViewMenus.tsx'
 import { PHONE_WIDTH, TabView } from './Views.tsx'
+
+const ComparedViews = lazyComponent('The comparison', () => import('./ComparedViews.tsx'))
 
 /** The largest part of a small window's height that the stage may cover while the settings scroll below it. */
 const MAX_PINNED_SHARE = 0.72
@@ -93,27 +95,6 @@ export function Stage({ lab, stacked }: { readonly lab: AnyLab; readonly stacked
       </div>
       {!comparing && !inlineCaption && caption}
     </section>
-  )
-}
-
-function ComparedViews({
-  lab,
-  tab,
-  stacked,
-}: {
-  readonly lab: AnyLab
-  readonly tab: ViewTab
-  readonly stacked: boolean
-}) {
-  return (
-    <ComparedRuns lab={lab}>
-      {(runLab) => (
-        <>
-          <TabView lab={runLab} tab={tab} natural={stacked || tab.kind === 'diagram'} compact />
-          <CaptionBar tab={tab} />
-        </>
-      )}
-    </ComparedRuns>
   )
 }
 

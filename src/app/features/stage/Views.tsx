@@ -12,12 +12,12 @@ import { DisplayedRunContext, useDisplayedRun } from '../../state/session/displa
 import { useSession } from '../../state/session/session.ts'
 import { YAML_VIEW } from '../../state/session/system.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
-import { DiagramChooser } from './DiagramChooser.tsx'
 import { LabView } from './LabView.tsx'
 import { OutcomeCurveView, SweepMapView } from './MapView.tsx'
 import { Overview } from './Overview.tsx'
 
 const CodePanel = lazyComponent('The code', () => import('../code/CodePanel.tsx'))
+const DiagramChooser = lazyComponent('The selector', () => import('./DiagramChooser.tsx'))
 const DesignPanel = lazyComponent('The editor', () => import('../design/DesignPanel.tsx'))
 const SystemOverview = lazyComponent('The graph', () => import('../system/SystemOverview.tsx'), {
   fallback: <div className="diagram-wait picture-wait" />,

@@ -1,3 +1,4 @@
+import './theory.css'
 import { useId } from 'react'
 import { formatNumber, formatSignificant } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'

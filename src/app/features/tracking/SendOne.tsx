@@ -1,4 +1,3 @@
-import './tracking.css'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { sendOne } from './send.ts'
 

@@ -1,4 +1,3 @@
-import './tracking.css'
 import { useEffect, useLayoutEffect, useRef } from 'react'
 import type { TrackedStop } from '../../../contract/play.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
