@@ -41,6 +41,15 @@ export const acts = {
     },
     event: ({ factor = 3, lasts = 60_000 }) => ({ type: 'surge', factor, lasts }),
   },
+  sendOne: {
+    label: 'Send one request',
+    help: 'Adds one request to the next batch and follows it.',
+    group: 'load',
+    icon: 'step-forward',
+    key: 'o',
+    flag: 'one request',
+    event: () => ({ type: 'sendOne' }),
+  },
   setByHand: {
     label: 'Scale manually',
     help: 'Sets the instance count, ignoring the limits. Scaling to 0 disables the HPA.',

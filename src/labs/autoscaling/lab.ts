@@ -16,11 +16,23 @@ import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { overdue } from './overdue.ts'
 import { params } from './params/index.ts'
+import { play } from './play.ts'
 import { presets, sweepMaps } from './presets.ts'
 import { probes, SAMPLE_INTERVAL } from './probes.ts'
 import { solutions } from './solution/index.ts'
 import { scalingTheory } from './theory/index.ts'
 import { views } from './view/data/index.ts'
+
+/** The decision flowchart's edges carry the selected policy's conditions. */
+const policyDiagrams = {
+  thresholds: 'machine',
+  predictive: 'machine',
+  matrix: 'decision',
+  steps: 'decision',
+  tracking: 'decision',
+  scheduled: 'decision',
+  hpa: 'hpa',
+} as const
 
 const lab = defineLab({
   id: 'autoscaling',
@@ -42,15 +54,28 @@ const lab = defineLab({
   charts,
   metrics,
   layout: {
-    mainSettings: ['policy', 'upper', 'lower', 'cooldownUp', 'target', 'hpaCpu', 'hpaDownWindow'],
-    overviewDiagram: ({ policy }) => (policy === 'hpa' ? 'hpa' : 'machine'),
+    mainSettings: [
+      'policy',
+      'upper',
+      'lower',
+      'heavyCpu',
+      'highAlarm',
+      'lowAlarm',
+      'perInstance',
+      'cooldownUp',
+      'target',
+      'hpaCpu',
+      'hpaDownWindow',
+    ],
+    overviewDiagram: ({ policy }) => policyDiagrams[policy],
     systemHeight: 184,
     inactive: {
       matrix: { when: ({ policy }) => policy !== 'matrix', preset: 'morning', set: { policy: 'matrix' } },
       hpa: { when: ({ policy }) => policy !== 'hpa', preset: 'hpa' },
     },
   },
-  dials: ['rate', 'startUp'],
+  play,
+  dials: ['rate', 'crashRate'],
   sampleInterval: SAMPLE_INTERVAL,
   caption,
   evidence,

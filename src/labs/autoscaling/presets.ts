@@ -1,5 +1,6 @@
 import type { Preset } from '../../contract/lesson.ts'
 import type { SweepMap } from '../../contract/map.ts'
+import { PLAY } from '../../contract/play.ts'
 import type { params } from './params/index.ts'
 
 /** Built-in scenarios. The first is the default. */
@@ -179,6 +180,38 @@ export const presets: readonly Preset<typeof params>[] = [
     seed: 6,
     speed: 100,
     shows: { by: 3_600_000, parts: { 'machine.exceeds': 10, 'machine.underuses': 10, 'decision.above': 20 } },
+  },
+  {
+    key: PLAY,
+    title: 'Play',
+    watch: 'Raise the request rate and watch the instances follow.',
+    description:
+      'Three instances serve a steady load. The autoscaler adds or removes two at a time, and each takes 15 s to start.',
+    params: {
+      loadShape: 'steady',
+      rate: 480,
+      startInstances: 3,
+      minInstances: 2,
+      evaluatePeriod: 5000,
+      metricPeriod: 5000,
+      startUp: 15_000,
+      termination: 10_000,
+      cooldownUp: 22_000,
+      cooldownDown: 18_000,
+      addStep: 2,
+      removeStep: 2,
+      lower: 0.35,
+      target: 0.7,
+      hpaCpu: 0.65,
+      hpaDownWindow: 60_000,
+      lead: 20_000,
+    },
+    acts: [],
+    seed: 1,
+    speed: 10,
+    from: 30_000,
+    fault: ['outage'],
+    shows: { by: 60_000, parts: { 'decision.between': 10 } },
   },
 ]
 

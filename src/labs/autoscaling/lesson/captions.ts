@@ -21,8 +21,18 @@ type ScalingRunState = RunState<typeof params, ScalingWorld>
 
 const instances = (count: number): string => formatQuantity(count, 'instances')
 
-/** Describes the most important current condition or recent scaling action. */
+/** Describes the autoscaler, after any crash whose replacement is still starting. */
 export function caption(runState: ScalingRunState): Caption {
+  const { fleet, marks } = runState.world
+  const { text, tone } = describeScaling(runState)
+  const isReplacing = fleet.instances.some(({ phase, since }) => phase === 'starting' && since === marks.crashAt)
+  return isReplacing
+    ? { tone: tone === 'failed' ? tone : 'caution', text: `A crash has reduced capacity. ${text}` }
+    : { tone, text }
+}
+
+/** Describes the most important current condition or recent scaling action. */
+function describeScaling(runState: ScalingRunState): Caption {
   return (
     metricFaultCaption(runState) ??
     flapping(runState) ??
@@ -210,6 +220,8 @@ export function describeEvent(event: ScalingEvent): string | undefined {
       return 'An instance crashed'
     case 'surge':
       return `The load was multiplied by ${formatNumber(event.factor)} for ${formatDuration(event.lasts)}`
+    case 'sendOne':
+      return 'One request was sent manually'
     case 'kill':
       return '1 instance was lost'
     case 'outage':

@@ -8,6 +8,7 @@ export type ScalingEvent =
   | TimerTick<'sample' | 'evaluate' | 'crash'>
   /** An instance phase change, cooldown expiry, or the user killing an instance. */
   | { readonly type: 'stage' | 'timer' | 'kill' }
+  | { readonly type: 'sendOne' }
   | { readonly type: 'surge'; readonly factor: number; readonly lasts: Millis }
   /** Crashes a fraction of the instances. */
   | { readonly type: 'outage'; readonly share: number }

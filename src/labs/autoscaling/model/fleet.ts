@@ -36,6 +36,7 @@ export function crashInstances(world: ScalingWorld, ctx: ScalingContext, amount:
     const candidates = serving.length > 0 ? serving : fleet.instances.filter(({ phase }) => phase === 'starting')
     const victim = candidates[candidates.length > 0 ? ctx.random.victims.below(candidates.length) : 0]
     if (!victim) break
+    world.marks.crashAt = ctx.now
     markCrashed(instanceHistory, victim.id)
     crashInstance(fleet, fleetConfig(ctx.params), victim.id, ctx.now, ctx.random.startUps)
   }

@@ -9,6 +9,7 @@ import { type RandomStreamName, type ScalingEvent, streams } from './events.ts'
 import { advanceFleet, crashInstances, finishAction, rescale } from './fleet.ts'
 import { collectMetrics } from './metrics.ts'
 import { processTraffic, updateCapacity } from './service.ts'
+import { sendOne } from './tracking.ts'
 import { TRAFFIC_TICK, updateUtilization } from './traffic.ts'
 import { recordTransitions } from './transitions.ts'
 import { createWorld, NEVER, parseLoadTrace, type ScalingContext, type ScalingWorld } from './world.ts'
@@ -61,6 +62,7 @@ const handle = createDispatcher<ScalingWorld, ScalingEvent, ScalingContext>({
     world.surge.until = ctx.now + lasts
     world.marks.surge = ctx.number
   },
+  sendOne: (world, _, { now }) => sendOne(world, now),
   kill: (world, _, ctx) => crashInstances(world, ctx, 1),
   outage: (world, { share }, ctx) => crashInstances(world, ctx, Math.round(world.fleet.instances.length * share)),
   byHand(world, { instances }, ctx) {

@@ -4,6 +4,7 @@ import { poisson } from '../../../kits/poisson.ts'
 import type { ScalingParams } from '../params/index.ts'
 import { recordLatencies } from './latency.ts'
 import { rateAt } from './load.ts'
+import { trackAdmission, trackDeparture } from './tracking.ts'
 import { type BatchQueue, MAX_BATCHES, type Traffic } from './traffic.ts'
 import type { ScalingContext, ScalingWorld } from './world.ts'
 
@@ -28,12 +29,17 @@ export function processTraffic(world: ScalingWorld, ctx: ScalingContext): void {
   const from = traffic.until
   traffic.until = now
   expireQueued(traffic, now - params.patience)
-  const arrived = arrivals(world, ctx, from + span / 2, span)
+  trackDeparture(world, 'expired')
+  const arrived = arrivals(world, ctx, from + span / 2, span) + traffic.manual
+  traffic.manual = 0
   traffic.arrived += arrived
   const serviceRate = traffic.capacity * params.burstCpu
   traffic.credit += serviceRate * span
+  const { refused } = traffic
   admit(traffic, params, from, span, arrived)
+  trackAdmission(world, traffic.refused > refused)
   serve(world, params, from, serviceRate)
+  trackDeparture(world, 'served')
   traffic.availableWork += traffic.capacity * span
 }
 

@@ -34,6 +34,8 @@ export interface Traffic {
   /** Time up to which traffic has been processed. */
   until: Millis
   ticks: number
+  /** Requests that the user has sent by hand since the last batch. */
+  manual: number
   /** Fractional arrivals carried over between ticks. `credit` does the same for service capacity. */
   owed: number
   credit: number
@@ -58,6 +60,7 @@ export const createTraffic = (now: Millis): Traffic => ({
   queue: createBatchQueue(),
   until: now,
   ticks: 0,
+  manual: 0,
   owed: 0,
   credit: 0,
   arrived: 0,

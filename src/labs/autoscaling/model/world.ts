@@ -9,6 +9,7 @@ import type { MetricSpec } from '../../../engines/autoscaling/hpa/spec.ts'
 import type { MetricReading } from '../../../engines/autoscaling/reading.ts'
 import { createReadingLog } from '../../../kits/control/readings.ts'
 import { createTimerState, type HasTimers } from '../../../kits/control/timer.ts'
+import { createTracking, type Tracking } from '../../../kits/tracking.ts'
 import type { SimContext } from '../../../sim/model.ts'
 import type { ScalingParams } from '../params/index.ts'
 import { RETAINED_SAMPLES } from '../params/metrics.ts'
@@ -42,6 +43,8 @@ export interface ScalingEventRefs {
   manualIndex: number
   /** Time of the last loss of instances. */
   lossAt: Millis
+  /** Time of the last crash. */
+  crashAt: Millis
   /** Due time of the scheduled phase change event. */
   stage: Millis
   /** Due time of the scheduled cooldown timer. */
@@ -115,6 +118,8 @@ export interface ScalingWorld extends HasTimers<'sample' | 'evaluate' | 'crash'>
   readonly fleet: Fleet
   readonly instanceHistory: InstanceHistory
   readonly traffic: Traffic
+  /** Its id is the request's number among all that have entered the queue, or `NOT_QUEUED`. */
+  readonly tracking: Tracking
   readonly latency: LatencyHistogram
   readonly meter: MetricSamples
   readonly history: MetricHistory
@@ -139,6 +144,7 @@ const marks = (): ScalingEventRefs => ({
   decisionIndex: 0,
   manualIndex: -1,
   lossAt: NEVER,
+  crashAt: NEVER,
   stage: NEVER,
   timer: NEVER,
 })
@@ -162,6 +168,7 @@ export function createWorld(params: ScalingParams, now: Millis): ScalingWorld {
     fleet,
     instanceHistory: createInstanceHistory(fleet),
     traffic: createTraffic(now),
+    tracking: createTracking(),
     latency: createLatencyHistogram(),
     meter: meter(now),
     history: createMetricHistory(),

@@ -99,13 +99,12 @@ export const instanceParams = group('faults', {
   crashRate: numberParam(
     0,
     '',
-    'Crash rate',
+    'Crashes per hour',
     'Average number of random crashes per hour. Crashed instances are replaced.',
     {
       min: 0,
       max: 600,
-      scale: 'log',
-      advanced: true,
+      step: 10,
     },
   ),
 })

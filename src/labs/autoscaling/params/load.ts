@@ -22,8 +22,8 @@ export const loadParams = group('load', {
   ),
   rate: numberParam(390, '/s', 'Request rate', 'Requests per second outside of peaks.', {
     min: 0,
-    max: 10_000,
-    scale: 'log',
+    max: 3000,
+    step: 10,
     shownWhen: (params: ParamValues) => !traced(params),
   }),
   peakFactor: numberParam(4, 'x', 'Peak multiplier', 'Peak load as a multiple of the request rate.', {

@@ -18,10 +18,10 @@ export function describeAutoscaler(system: ScalingSystemData): readonly [status:
 }
 
 /** The autoscaler, with a step line of the instance count that it has asked for. */
-export function AutoscalerBox({ system }: { readonly system: ScalingSystemData }) {
+export function AutoscalerBox({ compact, system }: { readonly compact: boolean; readonly system: ScalingSystemData }) {
   const { cooldown, history, isFlapping } = system
   const [status, tone, note] = describeAutoscaler(system)
-  const hasGauge = usePictureControls().number('cooldownUp') !== undefined && cooldown >= 0
+  const hasGauge = usePictureControls().number('cooldownUp') !== undefined && cooldown >= 0 && compact
   const least = Math.min(...history)
   const most = Math.max(...history)
   const line = history.map((count, step) => `${step === 0 ? 'M0 ' : 'V'}${most - count}h1`).join('')

@@ -30,7 +30,7 @@ function describeCapacity({ capacity, isOverloaded, load }: ScalingSystemData): 
 }
 
 /** Draws the load, the queue with its failed requests, the instances by phase, and the autoscaler if it can act. */
-export function ScalingSystem({ data, params, speed }: LabViewProps) {
+export function ScalingSystem({ compact, data, params, speed }: LabViewProps) {
   const system = data as ScalingSystemData
   const { canScale, capacity, change, counts, desired, failed, isOverloaded, late, load, now, queued, startupLeft } =
     system
@@ -54,7 +54,7 @@ export function ScalingSystem({ data, params, speed }: LabViewProps) {
   return (
     <SystemLayout className="scaling" summary={summary} dense>
       <ServiceBox title="Users" note={`send ${system.isSteady ? 'a steady ' : ''}${formatRate(load)}`} object="users">
-        <Gauge param="rate" label="Base load" />
+        {compact && <Gauge param="rate" label="Base load" />}
         <Crowd count={Math.ceil(load)} capacity={FULL_CROWD} />
       </ServiceBox>
       <Lane markers={markers} idle={load === 0} />
@@ -104,7 +104,7 @@ export function ScalingSystem({ data, params, speed }: LabViewProps) {
               {change !== 0 && <b>{change > 0 ? `+${change}` : `−${-change}`}</b>}
             </Lane>
           </div>
-          <AutoscalerBox system={system} />
+          <AutoscalerBox system={system} compact={compact === true} />
         </>
       )}
     </SystemLayout>

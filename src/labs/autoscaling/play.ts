@@ -1,0 +1,25 @@
+import type { Playground } from '../../contract/play.ts'
+import type { ScalingWorld } from './model/world.ts'
+import type { params } from './params/index.ts'
+import { canScale } from './view/data/system.ts'
+
+export const play: Playground<typeof params, ScalingWorld> = {
+  buttons: [['surge']],
+  charts: ['instances', 'requests'],
+  metrics: ['slowShare', 'instanceHours'],
+  sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracking }) => tracking.stops },
+  off(values) {
+    if (!canScale(values))
+      return {
+        text: 'The minimum equals the maximum, so the autoscaler never scales.',
+        label: 'Allow scaling',
+        set: { minInstances: 1, maxInstances: Math.max(20, values.maxInstances) },
+      }
+    if (values.policy !== 'scheduled' || values.beneath) return undefined
+    return {
+      text: 'A schedule follows the clock and ignores the load.',
+      label: 'Add thresholds',
+      set: { beneath: true },
+    }
+  },
+}
