@@ -35,6 +35,15 @@ export const acts = {
     }),
     event: ({ requests = 0 }) => ({ type: 'burst', requests }),
   },
+  sendOne: {
+    label: 'Send one request',
+    help: 'Sends one request and follows it.',
+    group: 'load',
+    icon: 'step-forward',
+    key: 'o',
+    flag: 'one request',
+    event: () => ({ type: 'sendOne' }),
+  },
   cacheDown: {
     label: 'Take cache down',
     help: 'Takes down the cache, which is a non-critical dependency by default.',
@@ -147,7 +156,7 @@ export const acts = {
     icon: 'wrench',
     key: 'w',
     flag: 'healed',
-    sets: { db: 'up', api: 'up', cache: 'up', queue: 'up', probeLoss: 0, checkErrors: 0 },
+    sets: { db: 'up', api: 'up', cache: 'up', queue: 'up', probeLoss: 0, checkErrors: 0, hungShare: 0 },
     event: () => ({ type: 'heal' }),
   },
 } as const satisfies Readonly<Record<string, HealthAct>>

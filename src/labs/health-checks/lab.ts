@@ -15,6 +15,7 @@ import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { overdue } from './overdue.ts'
 import { params } from './params/index.ts'
+import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes, SAMPLE_INTERVAL } from './probes.ts'
 import { solutions } from './solution/index.ts'
@@ -41,12 +42,13 @@ const lab = defineLab({
   layout: {
     mainSettings: ({ checkMode }) =>
       checkMode === 'background'
-        ? ['liveReads', 'readyReads', 'liveFall']
+        ? ['readyReads', 'readyFall', 'liveReads', 'liveFall']
         : ['liveTimeout', 'liveFall', 'liveReads', 'readyReads', 'checkMode'],
     overviewDiagram: () => 'container',
     systemHeight: 200,
   },
-  dials: ['arrivalRate', 'startTime'],
+  play,
+  dials: ['arrivalRate', 'hungShare'],
   sampleInterval: SAMPLE_INTERVAL,
   caption,
   evidence,
@@ -63,6 +65,7 @@ const lab = defineLab({
     'The dashboard always shows the results of background checks, even if probes run their own. A probe that waits ' +
       'for a dependency occupies no request thread.',
     'User requests have no network latency or packet loss. Only probes can be lost.',
+    'A probe that shares the request threads and finds none free times out. It does not wait for the next free one.',
     'Users do not retry, and errors do not affect the arrival rate.',
     'All replicas have the same settings. Rollouts of new versions are not modeled.',
     'The orchestrator detects process exits immediately. Node failures are not modeled.',

@@ -1,4 +1,5 @@
 import type { Preset } from '../../contract/lesson.ts'
+import { PLAY } from '../../contract/play.ts'
 import type { HealthParams, params } from './params/index.ts'
 
 type HealthPreset = Preset<typeof params>
@@ -180,5 +181,34 @@ export const presets: readonly HealthPreset[] = [
     ],
     baseline: { title: 'with a liveness timeout of 10 s', set: { liveTimeout: 10_000 } },
     shows: { by: 60_000, parts: { 'flow.silent': 27, 'container.livenessKills': 9 } },
+  },
+  {
+    key: PLAY,
+    title: 'Play',
+    watch: 'Raise the share of hung pods and watch the probes find them.',
+    description:
+      'Three services have two pods each. Readiness probes take a failing pod out of rotation, and liveness probes ' +
+      'restart it. Probes share the request threads.',
+    params: {
+      replicas: 2,
+      arrivalRate: 4,
+      serviceTime: 300,
+      capacity: 4,
+      patience: 4000,
+      sharedThreads: true,
+      dbInterval: 2000,
+      readyPeriod: 2000,
+      readyFall: 2,
+      livePeriod: 2000,
+      liveFall: 4,
+      startTime: 3000,
+      backOffFirst: 2000,
+      backOffLongest: 8000,
+    },
+    acts: [],
+    seed: 1,
+    speed: 2,
+    fault: ['hang'],
+    shows: { by: 20_000, parts: { 'flow.passes': 100 } },
   },
 ]

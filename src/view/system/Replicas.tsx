@@ -11,6 +11,8 @@ export interface ReplicaStatus {
   readonly key: string | number
   /** Shown above the column. Give all replicas a name, or none. */
   readonly name?: string
+  /** The column's `data-object` names, separated by spaces. */
+  readonly object?: string
   readonly actual: Status
   readonly believed: Status
   /** Outlines a replica about which the belief is wrong. */
@@ -43,36 +45,38 @@ export function Replicas({ headings = [], object = 'replicas', observer, replica
           <span key={heading}>{heading}</span>
         ))}
       </div>
-      {replicas.map(({ actual, believed, control, details = [], key, mistaken = false, name, traffic }) => (
-        <div
-          key={key}
-          data-object={mistaken ? 'mistaken' : undefined}
-          data-traffic={traffic}
-          data-mistaken={mistaken || undefined}
-          data-notable={mistaken || actual[0] !== 'fine' || undefined}
-        >
-          {isNamed && <small>{name}</small>}
-          <b data-tone={actual[0]}>
-            <ToneShape tone={actual[0]} /> <span>{actual[1]}</span>
-            {control}
-          </b>
-          <em data-tone={believed[0]}>
-            <ToneShape tone={believed[0]} /> <span>{believed[1]}</span>
-          </em>
-          {details.map(([tone, word, history], row) => (
-            <small key={headings[row]} data-tone={tone}>
-              {history && (
-                <span>
-                  {[...history.entries()].map(([position, result]) => (
-                    <ToneShape key={position} tone={result} />
-                  ))}
-                </span>
-              )}
-              {word}
-            </small>
-          ))}
-        </div>
-      ))}
+      {replicas.map(
+        ({ actual, believed, control, details = [], key, mistaken = false, name, object: names, traffic }) => (
+          <div
+            key={key}
+            data-object={mistaken ? `mistaken ${names ?? ''}`.trim() : names}
+            data-traffic={traffic}
+            data-mistaken={mistaken || undefined}
+            data-notable={mistaken || actual[0] !== 'fine' || undefined}
+          >
+            {isNamed && <small>{name}</small>}
+            <b data-tone={actual[0]}>
+              <ToneShape tone={actual[0]} /> <span>{actual[1]}</span>
+              {control}
+            </b>
+            <em data-tone={believed[0]}>
+              <ToneShape tone={believed[0]} /> <span>{believed[1]}</span>
+            </em>
+            {details.map(([tone, word, history], row) => (
+              <small key={headings[row]} data-tone={tone}>
+                {history && (
+                  <span>
+                    {[...history.entries()].map(([position, result]) => (
+                      <ToneShape key={position} tone={result} />
+                    ))}
+                  </span>
+                )}
+                {word}
+              </small>
+            ))}
+          </div>
+        ),
+      )}
     </div>
   )
 }

@@ -10,7 +10,7 @@ import {
 import type { Caption, DecisionEvidence, RunState } from '../../../contract/lab.ts'
 import type { CheckScope } from '../../../engines/health/endpoint.ts'
 import type { Rotation } from '../../../engines/health/rotation.ts'
-import { addFailureNotice } from '../../../kits/failure-notice.ts'
+import { addFailureNotice, isRecentFailure } from '../../../kits/failure-notice.ts'
 import type { Part } from '../../../machine/part.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { HealthEvent } from '../model/events.ts'
@@ -51,10 +51,19 @@ export function caption(run: HealthRunState): Caption {
     ejectionLimitCaption(run) ??
     faultCaption(run) ??
     statusCaption(run)
-  const summary = explainProbeTimeouts(event, run)
+  const summary = explainCause(explainProbeTimeouts(event, run), run)
   const { dependency, refused, replica } = run.world.totals
   const notice = `${formatCount(dependency + refused + replica, 'requests')} failed so far.`
   return addFailureNotice(summary, run.now - run.world.failedAt, notice)
+}
+
+/** Starts with the lasting fault behind the latest event. */
+function explainCause(summary: Caption, { now, params: values, world }: HealthRunState): Caption {
+  const tone = summary.tone === 'fine' ? 'caution' : summary.tone
+  if (values.hungShare > 0) return { tone, text: `Pods keep hanging, even if restarted. ${summary.text}` }
+  if (values.sharedThreads && isRecentFailure(now - world.overloadedAt))
+    return { tone, text: `Overloaded pods have no thread free for probes. ${summary.text}` }
+  return summary
 }
 
 /** Adds the reason if probes that query a slow dependency themselves are timing out. */
@@ -290,6 +299,7 @@ const checkName = (source: number): string => `${checkLabels[source] ?? 'health'
 export function describeEvent(event: HealthEvent): string | undefined {
   switch (event.type) {
     case 'request':
+    case 'sendOne':
       return 'A user sent a request'
     case 'reply':
       return `A request to ${replicaName(event.host)} completed`

@@ -7,6 +7,7 @@ import { recordStep, stepValue } from '../../../machine/trail.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { selectedReplica, startChecks, stopChecks, trackInFlight } from './checks.ts'
 import type { ContainerExit, ContainerStart } from './events.ts'
+import { applyHungShare } from './hung-pods.ts'
 import { nextResponseId, recordDetection, recordResultCauses, setHostHealth, setReplicaFault } from './rotation.ts'
 import { LIVENESS_PROBE, READINESS_PROBE, STARTUP_PROBE } from './topology.ts'
 import { getCheckState, type HealthContext, type HealthWorld, NOT_FAULTY, type Replica, sourceIndex } from './world.ts'
@@ -57,6 +58,7 @@ function onStarted(world: HealthWorld, ctx: HealthContext, host: number): void {
   replica.fault = NOT_FAULTY
   replica.faultEvent = 0
   replica.inFlight = 0
+  applyHungShare(world, ctx, replica)
   startChecks(world, ctx, host)
 }
 

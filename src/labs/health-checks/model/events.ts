@@ -14,7 +14,7 @@ export type HealthEvent =
   | ReplicaFault
   | DependencyPartition
   | { readonly type: 'burst'; readonly requests: number }
-  | { readonly type: 'restartAll' | 'heal' }
+  | { readonly type: 'restartAll' | 'heal' | 'sendOne' }
 
 /** A user sends a request. */
 export interface RequestArrival {
@@ -26,6 +26,8 @@ export interface RequestArrival {
 /** A request completes. */
 export interface RequestCompletion {
   readonly type: 'reply'
+  /** The request's sequence number. */
+  readonly request: number
   readonly host: number
   /** Identifies the container run that received the request, so that a restart in the meantime can be detected. */
   readonly generation: number

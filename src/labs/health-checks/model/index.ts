@@ -4,16 +4,18 @@ import { handleCheckDue, handleCheckResponse, handleCheckTimeout } from './check
 import { handleContainerExit, handleContainerStart } from './containers.ts'
 import { type HealthEvent, type RandomStreamName, streams } from './events.ts'
 import { clearFaults, injectReplicaFault, partitionDependency, restartAllReplicas } from './faults.ts'
+import { applyHungShare } from './hung-pods.ts'
 import { createWorld } from './initial-state.ts'
 import { handleImmediateReadiness, handleProbeDue, handleProbeResponse, handleProbeTimeout } from './kubelet-probes.ts'
 import { handleDashboardPoll, startDashboardPolling } from './observation.ts'
 import { applyParamChanges } from './reconfiguration.ts'
-import { handleRequestArrival, handleRequestCompletion, scheduleRequest, sendBurst } from './requests.ts'
+import { handleRequestArrival, handleRequestCompletion, scheduleRequest, sendBurst, sendOne } from './requests.ts'
 import { handleEjectionSweep, startEjectionSweeps } from './rotation.ts'
 import type { HealthContext, HealthWorld } from './world.ts'
 
 function start(ctx: HealthContext): HealthWorld {
   const world = createWorld(ctx)
+  for (const replica of world.replicas) applyHungShare(world, ctx, replica)
   if (ctx.params.outliers) startEjectionSweeps(world, ctx)
   startDashboardPolling(world, ctx)
   scheduleRequest(world, ctx)
@@ -76,6 +78,9 @@ function handleRareEvent(world: HealthWorld, event: HealthEvent, ctx: HealthCont
       break
     case 'heal':
       clearFaults(world)
+      break
+    case 'sendOne':
+      sendOne(world, ctx)
       break
     case 'burst':
       sendBurst(world, ctx, event.requests)

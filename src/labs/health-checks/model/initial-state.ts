@@ -7,6 +7,7 @@ import { createOutlierDetector } from '../../../engines/health/outlier.ts'
 import { createRotation } from '../../../engines/health/rotation.ts'
 import { createActivityLog } from '../../../kits/activity-log.ts'
 import { createLatencies } from '../../../kits/latencies.ts'
+import { createTracking } from '../../../kits/tracking.ts'
 import { scheduleTick } from './checks.ts'
 import { buildHealthConfig, type HealthConfig } from './config.ts'
 import { createLongRequests } from './long-requests.ts'
@@ -71,6 +72,8 @@ export function createWorld(ctx: HealthContext): HealthWorld {
     },
     subjects: 0,
     failedAt: NaN,
+    overloadedAt: NaN,
+    tracking: createTracking(),
     requests: 0,
     loadGeneration: 0,
     sweepGeneration: 0,

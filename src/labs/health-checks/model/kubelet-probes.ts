@@ -84,6 +84,11 @@ function send(world: HealthWorld, ctx: HealthContext, host: number, source: numb
     ctx.after(CONNECTION_REFUSED_LATENCY, { type: 'probed', host, source, run, outcome: REFUSED, subject })
     return
   }
+  if (params.sharedThreads && replica.inFlight >= params.capacity) {
+    world.overloadedAt = now
+    ctx.after(timeout, { type: 'probeTimer', host, source, run, subject })
+    return
+  }
   const endpoint = endpointOf(source)
   const direct = params.checkMode === 'background' ? undefined : runDirectChecks(world, ctx, host, endpoint)
   const responseTime = ROUND_TRIP + (direct?.duration ?? 0)

@@ -6,6 +6,7 @@ import type { HealthParams } from '../params/index.ts'
 import { scheduleTick, trackInFlight } from './checks.ts'
 import { buildHealthConfig, type HealthConfig } from './config.ts'
 import { applyContainerTransitions } from './containers.ts'
+import { applyHungShare } from './hung-pods.ts'
 import { startDashboardPolling } from './observation.ts'
 import { scheduleRequest } from './requests.ts'
 import { nextResponseId, startEjectionSweeps, updateServiceRotation } from './rotation.ts'
@@ -41,6 +42,7 @@ export function applyParamChanges(world: HealthWorld, before: HealthParams, ctx:
   if (differs('outliers') || differs('panicThreshold')) {
     for (let service = 0; service < SERVICE_COUNT; service += 1) updateServiceRotation(world, ctx, service, 0)
   }
+  if (differs('hungShare')) for (const replica of world.replicas) applyHungShare(world, ctx, replica)
   if (differs('watchPeriod')) startDashboardPolling(world, ctx)
   if (differs('arrivalRate')) {
     world.loadGeneration += 1

@@ -3,12 +3,13 @@ import type { OutlierDetector } from '../../../engines/health/outlier.ts'
 import { nextHost, type Rotation } from '../../../engines/health/rotation.ts'
 import { recordActivity } from '../../../kits/activity-log.ts'
 import { overdueAge } from '../../../kits/overdue.ts'
+import { recordStop, startTracking } from '../../../kits/tracking.ts'
 import type { HealthParams } from '../params/index.ts'
 import { CONNECTION_REFUSED_LATENCY, callDependency, dependencyResponse, isDependencyUsable } from './dependencies.ts'
 import type { RequestArrival, RequestCompletion } from './events.ts'
 import { noteRequest } from './long-requests.ts'
 import { detectOutlier } from './rotation.ts'
-import { API, CACHE, DB, getHostId, SERVICE_COUNT } from './topology.ts'
+import { API, CACHE, DB, getHostId, hostName, SERVICE_COUNT, serviceNames } from './topology.ts'
 import {
   GRAY_FAILURE,
   type HealthContext,
@@ -26,6 +27,12 @@ import {
 const SERVED = 0
 const DEPENDENCY = 1
 const REPLICA = 2
+/** The end of a tracked request's path, by outcome. */
+const endings = [
+  { text: 'was served', outcome: 'fine' },
+  { text: 'failed at a dependency', outcome: 'failed' },
+  { text: 'failed at the pod', outcome: 'failed' },
+] as const
 
 /** How long a request keeps a dependency busy. */
 const COST: Millis = 1
@@ -61,6 +68,10 @@ export function routeRequest(world: HealthWorld, ctx: HealthContext): void {
     world.failedAt = ctx.now
     recordActivity(world.passing, REQUEST_FAILED, ctx.now)
     if (possible) world.totals.needless += 1
+    if (world.tracking.id === world.requests) {
+      const text = `was rejected because ${serviceNames[service]} has no pod in rotation`
+      recordStop(world.tracking, { at: ctx.now, object: 'balancer', parts: [], text, outcome: 'refused' })
+    }
     return
   }
   const host = getHostId(service, index)
@@ -68,10 +79,18 @@ export function routeRequest(world: HealthWorld, ctx: HealthContext): void {
   const replica = world.replicas[host] as Replica
   world.audit.requestsInFlight += 1
   replica.inFlight += 1
+  if (world.tracking.id === world.requests) trackRouting(world, ctx, replica)
   const outcome = work(world, ctx, replica, cached, needsApi)
   const avoidable = outcome !== SERVED && possible
   noteRequest(world.longRequests, ctx.now, spent.time, overdueAge(params.serviceTime))
-  ctx.after(spent.time, { type: 'reply', host, generation: replica.container.generation, outcome, avoidable })
+  ctx.after(spent.time, {
+    type: 'reply',
+    request: world.requests,
+    host,
+    generation: replica.container.generation,
+    outcome,
+    avoidable,
+  })
 }
 
 const allowed = ({ outliers, rotations }: HealthWorld, params: HealthParams, service: number, index: number) =>
@@ -90,7 +109,11 @@ function work(world: HealthWorld, ctx: HealthContext, replica: Replica, cached: 
     return REPLICA
   }
   spent.time = CONNECTION_REFUSED_LATENCY
-  if (!hasBooted(replica, now) || replica.inFlight > params.capacity) return REPLICA
+  if (!hasBooted(replica, now)) return REPLICA
+  if (replica.inFlight > params.capacity) {
+    world.overloadedAt = now
+    return REPLICA
+  }
   spent.time = Math.min(own, params.patience)
   if (replica.fault === LEAKING || replica.fault === GRAY_FAILURE || own >= params.patience) return REPLICA
   let outcome = SERVED
@@ -127,9 +150,25 @@ export function handleRequestCompletion(world: HealthWorld, event: RequestComple
   else totals.replica += 1
   if (outcome !== SERVED) world.failedAt = ctx.now
   if (avoidable) totals.needless += 1
+  if (world.tracking.id === event.request)
+    recordStop(world.tracking, { at: ctx.now, object: 'users', parts: [], ...endings[outcome]! })
   if (params.outliers) detectOutlier(world, ctx, host, outcome === SERVED)
 }
 
 export function sendBurst(world: HealthWorld, ctx: HealthContext, count: number): void {
   for (let i = 0; i < count && !ctx.excess; i += 1) routeRequest(world, ctx)
+}
+
+/** Sends one request and follows it. */
+export function sendOne(world: HealthWorld, ctx: HealthContext): void {
+  startTracking(world.tracking, world.requests + 1, { at: ctx.now, object: 'users', parts: [], text: 'was sent' })
+  routeRequest(world, ctx)
+}
+
+function trackRouting({ tracking }: HealthWorld, { now: at, params }: HealthContext, replica: Replica): void {
+  const name = hostName(replica.host)
+  const pod =
+    replica.fault === HUNG ? 'a hung pod' : replica.inFlight > params.capacity ? 'an overloaded pod' : 'the pod'
+  recordStop(tracking, { at, object: 'balancer', parts: [], text: `was routed to ${name}` })
+  recordStop(tracking, { at, object: name, parts: [], text: `reached ${pod}` })
 }

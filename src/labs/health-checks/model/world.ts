@@ -6,6 +6,7 @@ import type { OutlierDetector } from '../../../engines/health/outlier.ts'
 import type { Rotation } from '../../../engines/health/rotation.ts'
 import type { ActivityLog } from '../../../kits/activity-log.ts'
 import type { Latencies } from '../../../kits/latencies.ts'
+import type { Tracking } from '../../../kits/tracking.ts'
 import type { SimContext } from '../../../sim/model.ts'
 import type { HealthParams } from '../params/index.ts'
 import type { HealthConfig } from './config.ts'
@@ -128,6 +129,7 @@ export interface HealthWorld extends HasDesignSlot {
   readonly checkLatencies: readonly Latencies[]
   /** Recent requests and responses, animated in the System view. */
   readonly passing: ActivityLog
+  readonly tracking: Tracking
   readonly longRequests: LongRequests
   readonly detections: Latencies
   maxDetectionTime: Millis
@@ -136,6 +138,8 @@ export interface HealthWorld extends HasDesignSlot {
   readonly totals: HealthTotals
   /** When a request last failed, or NaN if none has. */
   failedAt: Millis
+  /** When a request or probe last found a replica at its concurrency limit, or NaN if none has. */
+  overloadedAt: Millis
   readonly audit: InvariantCounters
   readonly causes: HealthCauses
   /** Last allocated response id. */

@@ -21,6 +21,12 @@ const dependency = (label: string) =>
   )
 
 export const faultParams = group('faults', {
+  hungShare: ratioParam(
+    0,
+    'Hung pods',
+    'Percentage of pods that hang, rounded up. They hang again at each restart until you lower it.',
+    { step: 0.05 },
+  ),
   db: { ...dependency('Database'), label: 'Database' },
   api: { ...dependency('API'), help: 'State of the API for all services.' },
   cache: dependency('Cache'),

@@ -1,4 +1,4 @@
-import { durationParam, group, numberParam, ratioParam } from '../../../contract/declare.ts'
+import { durationParam, group, numberParam, ratioParam, toggle } from '../../../contract/declare.ts'
 
 /** Request load and service capacity settings. */
 export const loadParams = group('load', {
@@ -37,6 +37,12 @@ export const loadParams = group('load', {
     'Service time',
     'Mean processing time per request on a replica, exponentially distributed.',
     { min: 1, max: 1000, advanced: true },
+  ),
+  sharedThreads: toggle(
+    false,
+    'Probes share request threads',
+    'Probes time out on a replica at its concurrency limit. When off, they have threads of their own.',
+    { advanced: true },
   ),
   capacity: numberParam(
     40,

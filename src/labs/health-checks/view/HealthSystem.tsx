@@ -47,12 +47,14 @@ export function HealthSystem({ compact = false, data, params, speed }: LabViewPr
   return (
     <SystemLayout className="health" summary={summary} ref={root}>
       <div className="health-traffic" data-object="requests">
-        <b>Users</b>
+        <b data-object="users">Users</b>
         <div>
           <Lane markers={there} />
           <Lane direction="back" markers={back} />
         </div>
-        <b className="health-balancer">Load balancer</b>
+        <b className="health-balancer" data-object="balancer">
+          Load balancer
+        </b>
         {failed === 0 && <span data-tone="fine">No request failed</span>}
         <DroppedWork count={failed} label={`${pluralize(failed, 'request', 'requests')} failed`} object="failed" />
       </div>

@@ -8,6 +8,7 @@ const conditions: Readonly<Record<PodCondition, Status>> = {
   hung: ['failed', 'hung'],
   leaking: ['failed', 'OOM'],
   gray: ['failed', 'faulty'],
+  full: ['caution', 'full'],
   booting: ['caution', 'booting'],
   down: ['idle', 'down'],
 }
@@ -44,6 +45,7 @@ function toColumn(pods: readonly [Pod, ...Pod[]], showsRestarts: boolean): PodCo
   return {
     key: name,
     pod: first,
+    object: pods.map((pod) => pod.name).join(' '),
     traffic: trafficOf(first)[0],
     name: pods.length === 1 ? name : `${formatNumber(pods.length)} pods`,
     actual: conditions[condition],

@@ -29,7 +29,7 @@ import {
 import type { HealthParams } from '../../params/index.ts'
 
 /** What is true of a pod's process, whatever its probes say. */
-export type PodCondition = 'healthy' | 'hung' | 'leaking' | 'gray' | 'booting' | 'down'
+export type PodCondition = 'healthy' | 'hung' | 'leaking' | 'gray' | 'full' | 'booting' | 'down'
 
 /** One pod in the System view. */
 export interface Pod {
@@ -87,9 +87,10 @@ function listProbes({ rules }: HealthWorld, { liveReads, readyReads, rotationBy 
 
 const faults: Readonly<Record<number, PodCondition>> = { [HUNG]: 'hung', [LEAKING]: 'leaking', [GRAY_FAILURE]: 'gray' }
 
-function conditionOf(replica: Replica, now: Millis): PodCondition {
+function conditionOf(replica: Replica, { capacity, sharedThreads }: HealthParams, now: Millis): PodCondition {
   if (replica.container.state === 'waiting') return 'down'
-  return faults[replica.fault] ?? (hasBooted(replica, now) ? 'healthy' : 'booting')
+  const running = sharedThreads && replica.inFlight >= capacity ? 'full' : 'healthy'
+  return faults[replica.fault] ?? (hasBooted(replica, now) ? running : 'booting')
 }
 
 function countFailures({ results, rules }: HealthWorld, replica: Replica, source: number): number | undefined {
@@ -116,7 +117,7 @@ export function readSystemFrame(world: HealthWorld, params: HealthParams, now: M
       .map((replica) => ({
         host: replica.host,
         name: hostName(replica.host),
-        condition: conditionOf(replica, now),
+        condition: conditionOf(replica, params, now),
         state: replica.container.state,
         serves: rotations[getServiceIndex(replica.host)]?.panic === true || isAvailable(world, replica.host),
         restarts: replica.container.restarts,

@@ -1,0 +1,31 @@
+import type { Playground } from '../../contract/play.ts'
+import type { HealthWorld } from './model/world.ts'
+import type { params } from './params/index.ts'
+
+export const play: Playground<typeof params, HealthWorld> = {
+  buttons: [['dbDown', 'heal']],
+  charts: ['rotation', 'requests'],
+  metrics: ['failed', 'restarts'],
+  sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracking }) => tracking.stops },
+  off({ liveReads, readyReads, rotationBy }) {
+    const lacksReadiness = readyReads === 'none' && rotationBy === 'readiness'
+    if (lacksReadiness && liveReads === 'none')
+      return {
+        text: 'Both probes are off, so a hung pod goes unnoticed.',
+        label: 'Enable probes',
+        set: { readyReads: 'own', liveReads: 'own' },
+      }
+    if (lacksReadiness)
+      return {
+        text: 'The readiness probe is off, so a hung pod keeps receiving requests.',
+        label: 'Enable readiness probe',
+        set: { readyReads: 'own' },
+      }
+    if (liveReads !== 'none') return undefined
+    return {
+      text: 'The liveness probe is off, so a hung pod is never restarted.',
+      label: 'Enable liveness probe',
+      set: { liveReads: 'own' },
+    }
+  },
+}

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest'
+import { healthChecks as lab } from '../../../src/labs/health-checks/lab.ts'
+import { watchPlay } from '../watch-play.ts'
+
+test('hung pods hang again after each restart, and a restart cures them once the share is lowered', () => {
+  const at = watchPlay(lab, {}, { at: 1000, set: { hungShare: 0.5 } }, { at: 40_000, set: { hungShare: 0 } })
+  expect(['auth', 'orders', 'search'].map(at(39).probe)).toEqual([1, 1, 1])
+  expect(at(39).probe('restarts')).toBeGreaterThan(3)
+  expect(['auth', 'orders', 'search'].map(at(80).probe)).toEqual([2, 2, 2])
+})
+
+test.each([true, false])('overload fails probes only if they share the request threads (%s)', (sharedThreads) => {
+  expect(watchPlay(lab, { arrivalRate: 150, sharedThreads })(10).probe('removals') > 0).toBe(sharedThreads)
+})
+
+test.each([
+  [100, 'failed'],
+  [6000, 'refused'],
+])('with every pod hung, a request at %d ms ends as %s', (at, outcome) => {
+  expect(watchPlay(lab, { hungShare: 1 }, { at, do: 'sendOne' })(12).ending?.outcome).toBe(outcome)
+})
