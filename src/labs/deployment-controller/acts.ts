@@ -39,6 +39,24 @@ export const acts: Readonly<Record<string, ReleaseAct>> = {
     },
     event: ({ weight = 0 }) => ({ type: 'command', verb: 'weigh', weight: percent(weight) }),
   }),
+  sendOne: act('load', 'Send one request', 'Adds one request to the current second and follows it.', {
+    icon: 'step-forward',
+    key: 'o',
+    flag: 'one request',
+    event: () => ({ type: 'sendOne' }),
+  }),
+  breakVersion: act('faults', 'Break version 2', 'Makes version 2 fail 30% of its requests.', {
+    icon: 'bomb',
+    key: 'x',
+    flag: 'version 2 broken',
+    sets: { newErrors: 0.3 },
+  }),
+  fixVersion: act('faults', 'Fix version 2', 'Sets the error rate of version 2 to zero.', {
+    icon: 'wrench',
+    key: 'f',
+    flag: 'version 2 fixed',
+    sets: { newErrors: 0 },
+  }),
   kill: act('faults', 'Kill pods', 'Kills random ready pods. Their replica sets replace them.', {
     icon: 'skull',
     key: 'k',

@@ -15,6 +15,7 @@ import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { TICK_INTERVAL } from './model/world.ts'
 import { hasCanaryAnalysis, params } from './params/index.ts'
+import { play } from './play.ts'
 import { presets, rollbackProbabilityCurve } from './presets.ts'
 import { probes } from './probes.ts'
 import { theory } from './theory.ts'
@@ -38,14 +39,20 @@ const lab = defineLab({
   charts,
   metrics,
   layout: {
-    mainSettings: ({ endpointLag }) =>
+    mainSettings: ({ endpointLag, strategy }) =>
       endpointLag > 0
         ? ['preStop', 'grace', 'endpointLag', 'strategy']
-        : ['strategy', 'surge', 'unavailable', 'pause', 'limit', 'failureLimit'],
+        : [
+            'strategy',
+            ...(strategy === 'rolling' ? (['surge', 'unavailable'] as const) : (['pause'] as const)),
+            'limit',
+            'failureLimit',
+          ],
     overviewDiagram: () => 'machine',
     systemHeight: 205,
     inactive: { judge: { when: (values) => !hasCanaryAnalysis(values), preset: 'caught' } },
   },
+  play,
   dials: ['arrivalRate', 'newErrors'],
   sampleInterval: TICK_INTERVAL,
   caption,
@@ -61,7 +68,8 @@ const lab = defineLab({
   omissions: [
     'Every release is reversible: there are no schema changes, sticky sessions or additional clusters.',
     'Requests are aggregated per second, one per user. Clients do not retry, and the analysis does not see ' +
-      'rejected requests.',
+      'rejected requests unless it is set to count them.',
+    'With repeated releases, a promoted version keeps its error rate as version 1, but none of its other faults.',
     'Pods have no warm-up effects, so the stable version serves as the baseline. Cluster capacity is unlimited.',
     'A process stops accepting requests at SIGTERM and always finishes those in flight. ' +
       'New endpoints are added without lag.',

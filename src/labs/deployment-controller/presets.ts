@@ -1,5 +1,6 @@
 import type { Preset } from '../../contract/lesson.ts'
 import type { OutcomeCurve } from '../../contract/map.ts'
+import { PLAY } from '../../contract/play.ts'
 import { getRolloutSteps } from '../../engines/rollout/rollout.ts'
 import { type params, toRolloutConfig } from './params/index.ts'
 
@@ -160,6 +161,40 @@ export const presets: readonly Preset<typeof params>[] = [
         'reduces this to {against.badGateway}.',
     ],
     baseline: { title: 'with a preStop hook of 25 s', set: { preStop: 25_000 } },
+  },
+  {
+    key: PLAY,
+    title: 'Play',
+    watch: 'Raise the version 2 error rate and watch the rollback.',
+    description:
+      'A pipeline releases one healthy version after another as a canary. Each promoted version becomes version 1 ' +
+      'for the next release.',
+    params: {
+      releaseGap: 25_000,
+      countsRejections: true,
+      arrivalRate: 30,
+      replicas: 4,
+      capacity: 25,
+      oldErrors: 0,
+      newErrors: 0,
+      weight1: 0.25,
+      weight2: 0.5,
+      weight3: 0.75,
+      pause: 30_000,
+      preview: 10_000,
+      limit: 0.01,
+      interval: 5000,
+      failureLimit: 1,
+      startUp: 5000,
+      abortDelay: 5000,
+      scaleDownDelay: 0,
+    },
+    acts: [],
+    seed: 1,
+    speed: 10,
+    from: 20_000,
+    fault: ['breakVersion', 'fixVersion'],
+    shows: { by: 300_000, parts: { 'machine.completes': 2 } },
   },
 ]
 

@@ -46,7 +46,7 @@ export const probes: Readonly<Record<string, Probe<typeof params, ReleaseWorld>>
   share: gauge('Traffic to version 2', 'share', (world) => getTrafficShare(world, 2)),
   errors1: gauge('Measured error rate of version 1', 'share', (world) => measured(world, 1)),
   errors2: gauge('Measured error rate of version 2', 'share', (world) => measured(world, 2)),
-  true1: gauge('True error rate of version 1', 'share', (_, set) => set.oldErrors),
+  true1: gauge('True error rate of version 1', 'share', (world, set, now) => trueErrorRate(world, set, 1, now)),
   true2: gauge('True error rate of version 2', 'share', (world, set, now) => trueErrorRate(world, set, 2, now)),
   evidence: gauge('Evidence against the release', '', ({ judge }, set) =>
     set.judge === 'cusum' ? judge.cusum : logLikelihoodRatio(judge.cumulative.canary, set, exact),

@@ -30,12 +30,12 @@ export const diagrams: readonly Diagram<typeof params, ReleaseWorld>[] = [
   {
     key: 'machine',
     tab: 'State machine',
-    highlight(world, _, now) {
+    highlight(world, { releaseGap }, now) {
       const { since, state } = world.rollout
       return {
         current: [state],
         since,
-        act: nextAct(world),
+        ...(releaseGap === 0 && { act: nextAct(world) }),
         notes: state === 'progressing.watching' ? { [state]: formatStep(world, now) } : {},
       }
     },

@@ -3,7 +3,13 @@ import type { Caption, DecisionEvidence, RunState } from '../../../contract/lab.
 import { getRolloutSteps } from '../../../engines/rollout/rollout.ts'
 import { countStaleEndpoints, errorWindow } from '../../../engines/rollout/termination.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import { getTrafficShare, type ReleaseEvent, type ReleaseWorld, trueErrorRate } from '../model/world.ts'
+import {
+  getOverloadRatio,
+  getTrafficShare,
+  type ReleaseEvent,
+  type ReleaseWorld,
+  trueErrorRate,
+} from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { describeCheck } from '../view/data.ts'
 import { explainRollback } from './causes.ts'
@@ -15,13 +21,32 @@ const UNHEALTHY_ERROR_RATE = 0.05
 export function caption(state: RunState<typeof params, ReleaseWorld>): Caption {
   const { now, params: set, world } = state
   const { calls, rollout, seconds } = world
-  const summary = describeStaleEndpoints(state) ?? describeRelease(state)
+  const summary = describeStaleEndpoints(state) ?? explainHarm(describeRelease(state), state)
   const isFaulty = calls.failed > 0 && trueErrorRate(world, set, rollout.stable.version, now) >= UNHEALTHY_ERROR_RATE
   const isAffectingUsers = calls.hurt > (seconds.at(-4)?.hurt ?? 0)
   if (summary.tone !== 'fine' || !(isFaulty || isAffectingUsers)) return summary
   const failed = `${formatNumber(calls.failed + calls.refused)} of ${formatCount(calls.offered, 'requests')}`
   return { tone: 'caution', text: `${summary.text} ${failed} failed so far.` }
 }
+
+/** Names the failures that a rollback cannot end. */
+function explainHarm(summary: Caption, { now, params: set, world }: RunState<typeof params, ReleaseWorld>): Caption {
+  if (([1, 2] as const).some((version) => getOverloadRatio(world, set, version, now) > 0))
+    return { tone: 'failed', text: `The load exceeds the pods’ capacity. ${summary.text}` }
+  if ((world.inheritedErrors ?? 0) > set.oldErrors)
+    return { tone: 'failed', text: `A faulty release got through, and only a healthy one can fix it. ${summary.text}` }
+  return summary
+}
+
+function describeAffected({ params: set, world: { calls } }: RunState<typeof params, ReleaseWorld>): string {
+  // The count covers all releases so far.
+  if (set.releaseGap > 0) return 'Another release will follow.'
+  return calls.hurt > 0 ? `The release affected ${formatCount(calls.hurt, 'users')}.` : 'No user was affected.'
+}
+
+/** Whether version 2 is at least as good as version 1 in every respect. */
+const isHealthyRelease = ({ now, params: set, world }: RunState<typeof params, ReleaseWorld>): boolean =>
+  trueErrorRate(world, set, 2, now) <= set.oldErrors && !set.neverReady && set.crashAfter === 0 && set.slowdown === 1
 
 /** Explains the 502s while the load balancer sends requests to pods that have stopped. */
 function describeStaleEndpoints({
@@ -64,10 +89,12 @@ function describeRelease(run: RunState<typeof params, ReleaseWorld>): Caption {
   const { calls, checks, config, release, rollout } = world
   const { analysis, canary, stable, state } = rollout
   const version = `Version ${canary.version}`
-  const hurt = calls.hurt > 0 ? `The release affected ${formatCount(calls.hurt, 'users')}.` : 'No user was affected.'
+  const hurt = describeAffected(run)
   const share = `${formatQuantity(getTrafficShare(world, canary.version), 'share')} of the traffic`
   const last = checks.at(-1)
   if (state === 'stable' && Number.isNaN(release.at)) return { tone: 'fine', text: '**Version 1** serves all traffic.' }
+  if (state === 'stable' && set.releaseGap > 0)
+    return { tone: 'fine', text: 'The release was **promoted**, and takes the old version’s place for the next one.' }
   if (state === 'stable' && calls.badGateway > 0)
     return {
       tone: 'caution',
@@ -108,12 +135,17 @@ function describeRelease(run: RunState<typeof params, ReleaseWorld>): Caption {
     return { tone: 'caution', text: `${version} failed a check (**${describeCheck(last, set).label}**). ${next}` }
   }
   return {
-    tone: 'caution',
+    tone: isHealthyRelease(run) ? 'fine' : 'caution',
     text: `${version} has **${share}**, on ${formatCount(canary.available, 'available pods')}.${explainRounding(world)}`,
   }
 }
 
-const eventDescriptions = { tick: undefined, command: 'An operator issued a command', kill: 'Pods were killed' }
+const eventDescriptions = {
+  tick: undefined,
+  sendOne: 'One request was sent manually',
+  command: 'An operator issued a command',
+  kill: 'Pods were killed',
+}
 
 /** Describes an event for the log. */
 export const describeEvent = ({ type }: ReleaseEvent): string | undefined => eventDescriptions[type]

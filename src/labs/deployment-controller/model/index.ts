@@ -4,7 +4,7 @@ import { evaluateHpa } from '../../../engines/autoscaling/hpa/hpa.ts'
 import { defaultControllerFlags, defaultHpaBehavior } from '../../../engines/autoscaling/hpa/spec.ts'
 import { createJudge } from '../../../engines/canary-analysis/judge.ts'
 import { advancePods, type PodsConfig, syncPods } from '../../../engines/rollout/pods.ts'
-import { applyCommand, reconcile } from '../../../engines/rollout/rollout.ts'
+import { applyCommand, type RolloutCommand, reconcile } from '../../../engines/rollout/rollout.ts'
 import type { ReplicaSet } from '../../../engines/rollout/state.ts'
 import { timeUntilExit, timeUntilSigterm } from '../../../engines/rollout/termination.ts'
 import { createDispatcher } from '../../../kits/events.ts'
@@ -14,6 +14,8 @@ import { restorePlannedSteps, runUserCanaryJudge } from '../design/driver.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { maxAutoscaledReplicas } from '../params/environment.ts'
 import type { ReleaseParams } from '../params/index.ts'
+import { adoptPromotedVersion, isReleaseDue } from './pipeline.ts'
+import { sendOne } from './tracking.ts'
 import { runAnalysisCheck, serveRequests, traceCheck } from './traffic.ts'
 import {
   type AnalysisCheckRecord,
@@ -185,6 +187,13 @@ function kill(world: ReleaseWorld, count: number, among: readonly Version[], ctx
   }
 }
 
+function runCommand(world: ReleaseWorld, command: RolloutCommand, ctx: ReleaseContext): void {
+  const { analysis } = world.rollout
+  applyCommand(world.rollout, world.config, command, ctx.now)
+  recordEdges(world, world.rollout.analysis !== analysis, ctx)
+  control(world, ctx)
+}
+
 /** Simulates user traffic, two versions of a service and the rollout controller. */
 export const model: Model<ReleaseParams, ReleaseWorld, ReleaseEvent, (typeof streams)[number]> = {
   streams,
@@ -198,14 +207,14 @@ export const model: Model<ReleaseParams, ReleaseWorld, ReleaseEvent, (typeof str
       removeStaleEndpoints(world, ctx.now)
       if (ctx.params.autoscaler && ctx.now % defaultControllerFlags.syncPeriod === 0) autoscale(world, ctx)
       control(world, ctx)
+      if (ctx.params.releaseGap > 0) {
+        adoptPromotedVersion(world, ctx)
+        if (isReleaseDue(world, ctx)) runCommand(world, { verb: 'release', version: 2 }, ctx)
+      }
       ctx.after(TICK_INTERVAL, event)
     },
-    command(world, command, ctx) {
-      const { analysis } = world.rollout
-      applyCommand(world.rollout, world.config, command, ctx.now)
-      recordEdges(world, world.rollout.analysis !== analysis, ctx)
-      control(world, ctx)
-    },
+    command: runCommand,
+    sendOne: (world, _, ctx) => sendOne(world, ctx),
     kill(world, { pods, version }, ctx) {
       updatePods(world, ctx)
       kill(world, pods, version === 1 || version === 2 ? [version] : versions, ctx)

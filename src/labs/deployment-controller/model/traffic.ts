@@ -17,6 +17,7 @@ import * as exact from '../../../sim/exact.ts'
 import type { Random } from '../../../sim/random.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { ReleaseParams } from '../params/index.ts'
+import { trackOutcome } from './tracking.ts'
 import {
   type AnalysisCheckRecord,
   getReplicaSet,
@@ -54,7 +55,10 @@ const retainedSeconds = ({ initialDelay, interval, metricsLate, scrapeInterval, 
 /** Serves the requests of the second that has just ended. */
 export function serveRequests(world: ReleaseWorld, ctx: ReleaseContext): void {
   const { now, params, random } = ctx
-  const offered = poisson(meanRate(params, now - TICK_INTERVAL, now), random.load)
+  const offered = poisson(meanRate(params, now - TICK_INTERVAL, now), random.load) + world.manualRequests
+  // The requests of one second are interchangeable, so the tracked one takes a random position among them.
+  if (world.manualRequests > 0) world.tracking.id = random.tracking.below(offered)
+  world.manualRequests = 0
   const share = getTrafficShare(world, 2)
   const toNew = binomial(offered, share, random.answers)
   const old = serveVersion(world, 1, offered - toNew, ctx)
@@ -92,13 +96,16 @@ function serveVersion(
   calls.badGateway += badGateway
   calls.hurt += offered - served + binomial(failed, excess / errors, random.answers)
   calls.expectedHurt += offered - served + served * excess
+  if (world.tracking.id !== undefined)
+    trackOutcome(world, version, { badGateway, rejected: arrived - served, failed, succeeded: served - failed }, now)
   const previews = params.strategy === 'blueGreen' && isReleasing(rollout) && rollout.weight === 0
   const tests = previews && version === rollout.canary.version && ready > 0 ? params.testCalls : 0
-  const total = served + tests
+  const rejections = params.countsRejections ? offered - served : 0
+  const total = served + tests + rejections
   const mean = RESPONSE_TIME * (version === 2 ? params.slowdown : 1)
   return {
     total,
-    failed: failed + binomial(tests, errors, random.answers),
+    failed: failed + rejections + binomial(tests, errors, random.answers),
     time: total && total * random.answers.lognormal(mean, 0.5 / Math.sqrt(total)),
     pods: fleet.desired,
     available: getReplicaSet(world, version).available,

@@ -12,10 +12,12 @@ import { createPods, type Pods } from '../../../engines/rollout/pods.ts'
 import { canaryShare, isRouted, type RolloutCommand } from '../../../engines/rollout/rollout.ts'
 import { createRollout, type Rollout, type RolloutConfig } from '../../../engines/rollout/state.ts'
 import { countStaleEndpoints, type StaleEndpoints } from '../../../engines/rollout/termination.ts'
+import { meanRate } from '../../../kits/load.ts'
+import { createTracking, type Tracking } from '../../../kits/tracking.ts'
 import type { SimContext } from '../../../sim/model.ts'
 import { type ReleaseParams, toRolloutConfig } from '../params/index.ts'
 
-export const streams = ['load', 'answers', 'pods', 'faults'] as const
+export const streams = ['load', 'answers', 'pods', 'faults', 'tracking'] as const
 /** Interval at which requests are aggregated and the controller runs. */
 export const TICK_INTERVAL: Millis = 1000
 
@@ -23,6 +25,7 @@ export type Version = 1 | 2
 
 export type ReleaseEvent =
   | { readonly type: 'tick' }
+  | { readonly type: 'sendOne' }
   | ({ readonly type: 'command' } & RolloutCommand)
   /** Version 0 selects both versions. */
   | { readonly type: 'kill'; readonly pods: number; readonly version: number }
@@ -52,7 +55,7 @@ export interface ReleaseWorld extends HasDesignSlot {
   /** Effective configuration, including the autoscaler's replica count. */
   readonly config: RolloutConfig
   readonly rollout: Rollout
-  readonly pods: Readonly<Record<Version, Pods>>
+  readonly pods: Record<Version, Pods>
   /** Pods that are no longer ready but still receive traffic, because of the endpoint removal lag. */
   readonly staleEndpoints: Record<Version, readonly StaleEndpoints[]>
   readonly hpa: Hpa
@@ -68,6 +71,11 @@ export interface ReleaseWorld extends HasDesignSlot {
   release: Record<'at' | 'undone' | 'promoted', Millis>
   /** Randomly drawn quality of version 2, used when the `surprise` parameter is on. */
   surprise: Quality | undefined
+  /** The error rate that version 1 took over from a promoted release, if it differs from `oldErrors`. */
+  inheritedErrors: number | undefined
+  /** Requests that the user has sent by hand in the current second. */
+  manualRequests: number
+  readonly tracking: Tracking
   /** `refused` includes the `badGateway` requests, which were routed to a stopped pod. */
   readonly calls: Record<
     'offered' | 'good1' | 'good2' | 'failed' | 'refused' | 'badGateway' | 'hurt' | 'expectedHurt',
@@ -102,6 +110,9 @@ export function createWorld(params: ReleaseParams): ReleaseWorld {
     checks: [],
     release: { at: NaN, undone: NaN, promoted: NaN },
     surprise: undefined,
+    inheritedErrors: undefined,
+    manualRequests: 0,
+    tracking: createTracking(),
     calls: { offered: 0, good1: 0, good2: 0, failed: 0, refused: 0, badGateway: 0, hurt: 0, expectedHurt: 0 },
     totals: { passes: 0, good: 0, bad: 0, unclear: 0, mostPods: params.replicas, extraPods: 0 },
     statusBefore: getRolloutStatus(rollout),
@@ -149,10 +160,16 @@ export function getTrafficShare(world: ReleaseWorld, version: Version): number {
 
 /** The true error rate of a version at a time. The controller never sees it. */
 export function trueErrorRate(world: ReleaseWorld, params: ReleaseParams, version: Version, now: Millis): number {
-  if (version === 1) return params.oldErrors
+  if (version === 1) return world.inheritedErrors ?? params.oldErrors
   const { leakAfter, leakTo, newErrors } = (params.surprise && world.surprise) || params
   return leakAfter > 0 && now - world.release.at > leakAfter ? leakTo : newErrors
 }
 
 /** Whether max surge and max unavailable limit the pods. */
 export const hasRollingLimits = (set: ReleaseParams): boolean => !isRouted(set) && set.strategy !== 'recreate'
+
+/** Fraction of a version's requests that exceed the capacity of its pods. */
+export function getOverloadRatio(world: ReleaseWorld, params: ReleaseParams, version: Version, now: Millis): number {
+  const rate = meanRate(params, now, now + TICK_INTERVAL) * getTrafficShare(world, version)
+  return rate > 0 ? Math.max(0, 1 - (countEndpoints(world, version) * params.capacity) / rate) : 0
+}

@@ -42,6 +42,18 @@ export const environmentParams = {
         advanced: true,
       },
     ),
+    releaseGap: durationParam(
+      0,
+      'Time between releases',
+      'A pipeline releases a new version 2 this long after each promotion or rollback. A promoted version becomes version 1.',
+      { ...secondsRange(0, 600), valueNames: { 0: 'Manual' }, advanced: true },
+    ),
+    countsRejections: toggle(
+      false,
+      'Rejections count as errors',
+      'Metrics come from the proxy instead of the pods, so the analysis also sees rejected requests.',
+      { advanced: true },
+    ),
     autoscaler: toggle(
       false,
       'Autoscaler',

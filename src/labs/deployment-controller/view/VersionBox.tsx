@@ -17,13 +17,17 @@ const MAX_TILES = 20
 
 /** Draws a version's pods and its true error rate. Ready pods of a faulty version are crossed. */
 export function VersionBox({ system, pods, compact }: VersionBoxProps) {
-  const { answers: responses, isRolledBack, replicas, versions } = system
-  const { available, badGateway, desired, errors, present, share, version } = pods
-  const isFaulty = errors > versions[0].errors
+  const { answers: responses, isRolledBack, replicas } = system
+  const { available, badGateway, desired, errors, isFaulty, overload, present, share, version } = pods
   const isUnused = available > 0 || (version === 2 && isRolledBack)
-  const tone = share === 0 ? (isUnused ? 'caution' : 'idle') : badGateway > 0 || isFaulty ? 'failed' : 'fine'
+  const tone =
+    share === 0 ? (isUnused ? 'caution' : 'idle') : badGateway > 0 || overload > 0 || isFaulty ? 'failed' : 'fine'
   const status =
-    badGateway > 0 ? `502: ${formatQuantity(badGateway, 'share')}` : `${formatQuantity(errors, 'share')} fail`
+    badGateway > 0
+      ? `502: ${formatQuantity(badGateway, 'share')}`
+      : overload > 0
+        ? 'overloaded'
+        : `${formatQuantity(errors, 'share')} fail`
   const ready = formatCount(available, share === 0 && available > 0 ? 'idle pods' : 'ready pods')
   const verdict = isFaulty ? 'faulty, rolled back' : 'healthy, yet rolled back'
   const tiles = (

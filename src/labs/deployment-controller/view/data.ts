@@ -10,6 +10,7 @@ import { partRegistry } from '../diagrams/parts.ts'
 import {
   type AnalysisCheckRecord,
   getBadGatewayRatio,
+  getOverloadRatio,
   getReplicaSet,
   getTrafficShare,
   type ReleaseWorld,
@@ -91,17 +92,20 @@ function describeDuration({ release: { at, promoted, undone } }: ReleaseWorld, n
   return { words, time: wholeSeconds(end - at), fraction: (end - at) / (now - at) || 0 }
 }
 
+const readVersion = (world: ReleaseWorld, set: ReleaseParams, version: Version, now: Millis) => ({
+  ...getReplicaSet(world, version),
+  share: getTrafficShare(world, version),
+  errors: trueErrorRate(world, set, version, now),
+  isFaulty: trueErrorRate(world, set, version, now) > set.oldErrors,
+  overload: getOverloadRatio(world, set, version, now),
+  badGateway: getTrafficShare(world, version) > 0 ? getBadGatewayRatio(world, version, now) : 0,
+})
+
 /** Returns the data for the System view. */
 export function readSystemView(world: ReleaseWorld, set: ReleaseParams, now: Millis) {
   const { config, rollout } = world
   const { label, tone } = partRegistry.diagrams.machine.states[topLevelState(rollout.state)]!
-  const versionOf = (version: Version) => ({
-    ...getReplicaSet(world, version),
-    share: getTrafficShare(world, version),
-    errors: trueErrorRate(world, set, version, now),
-    badGateway: getTrafficShare(world, version) > 0 ? getBadGatewayRatio(world, version, now) : 0,
-  })
-  const versions = [versionOf(1), versionOf(2)] as const
+  const versions = [readVersion(world, set, 1, now), readVersion(world, set, 2, now)] as const
   const badGateway = sum(versions.map((version) => version.share * version.badGateway))
   const progressing = topLevelState(rollout.state) === 'progressing'
   return {
@@ -117,8 +121,16 @@ export function readSystemView(world: ReleaseWorld, set: ReleaseParams, now: Mil
     },
     rate: meanRate(set, now, now + TICK_INTERVAL),
     hurt: world.calls.hurt,
-    /** Fraction of all requests that fail because of the release, beyond version 1's normal errors. */
-    excessErrors: badGateway + versions[1].share * Math.max(0, versions[1].errors - versions[0].errors),
+    /** Fraction of all requests that are rejected or fail, beyond version 1's normal errors. */
+    excessErrors: Math.min(
+      1,
+      badGateway +
+        sum(
+          versions.map(
+            ({ errors, overload, share }) => share * (overload + (1 - overload) * Math.max(0, errors - set.oldErrors)),
+          ),
+        ),
+    ),
     isRolledBack: rollout.state === 'degraded' && rollout.canary.version === 2,
     duration: describeDuration(world, now),
     extraPods: world.totals.extraPods,

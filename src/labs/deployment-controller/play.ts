@@ -1,0 +1,18 @@
+import type { Playground } from '../../contract/play.ts'
+import { isDeployment } from '../../engines/rollout/rollout.ts'
+import type { ReleaseWorld } from './model/world.ts'
+import { hasCanaryAnalysis, type params } from './params/index.ts'
+
+export const play: Playground<typeof params, ReleaseWorld> = {
+  charts: ['share', 'answers'],
+  metrics: ['hurt', 'untilBack'],
+  sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracking }) => tracking.stops },
+  off(values) {
+    if (hasCanaryAnalysis(values)) return undefined
+    return {
+      text: 'Only readiness is checked, so a version that returns errors is never rolled back.',
+      label: 'Enable analysis',
+      set: isDeployment(values) ? { pipeline: true } : { analysis: true },
+    }
+  },
+}
