@@ -28,13 +28,13 @@ function describeResponses({ answered, expired }: LoopViewData, errors: number):
 }
 
 /** Draws the clients, the queue and the service, with the loop that leads from failures back to the load. */
-export default function View({ data, params, speed }: LabViewProps) {
+export default function View({ compact, data, params, speed }: LabViewProps) {
   const system = data as LoopViewData
   const settings = params as FeedbackParams
   const { answered, capacity, expired, failed, held, now, queued, repeated, users, work } = system
   const { errors, room } = settings
   const phase = computeStreamPhase(now, speed, useReducedMotion())
-  const hasDemandGauge = usePictureControls().number('arrivalRate') !== undefined
+  const hasDemandGauge = usePictureControls().number('arrivalRate') !== undefined && compact
   const attempts = users - held + repeated
   const sent = [{ rate: users - held }, { rate: repeated, retry: true }]
   const failures = expired > 0 ? Math.max(1, attempts - answered) : attempts * errors
@@ -53,7 +53,7 @@ export default function View({ data, params, speed }: LabViewProps) {
   return (
     <SystemLayout className="loops" summary={summary} dense>
       <ServiceBox title="Clients" note={`Goodput ${formatNumber(answered)}/s`} object="clients">
-        <Gauge param="arrivalRate" label="Demand" />
+        {hasDemandGauge && <Gauge param="arrivalRate" label="Demand" />}
         {!hasDemandGauge && <span>Demand {formatNumber(users)}/s</span>}
         <Crowd count={failed} capacity={FULL_CROWD} tone="failed" />
         <b data-object="failed">{failed > 0 && `${formatNumber(failed)} failed`}</b>

@@ -24,6 +24,12 @@ export const acts: Readonly<Record<string, Act<typeof params, FeedbackEvent>>> =
     flag: 'queue emptied',
     event: () => ({ type: 'empties', lasts: 0 }),
   }),
+  sendOne: act('load', 'Send one request', 'Sends one request and follows it through its retries.', {
+    icon: 'step-forward',
+    key: 'o',
+    flag: 'one request',
+    event: () => ({ type: 'sendOne' }),
+  }),
   surge: act('load', 'Add load surge', 'Doubles the request rate for 5 s.', {
     icon: 'zap',
     key: 's',

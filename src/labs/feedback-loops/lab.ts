@@ -11,6 +11,7 @@ import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { overdue } from './overdue.ts'
 import { params } from './params.ts'
+import { play } from './play.ts'
 import { presets, recoverySweepMap } from './presets.ts'
 import { probes } from './probes.ts'
 import { theory } from './theory.ts'
@@ -40,6 +41,7 @@ export const feedbackLoops = defineLab({
     overviewDiagram: () => 'call',
     systemHeight: 200,
   },
+  play,
   dials: ['arrivalRate', 'errors'],
   sampleInterval: 500,
   caption,

@@ -6,8 +6,13 @@ import { CONTROL_PERIOD } from '../../kits/control/loop.ts'
 const hasRetries = when('late', 'again')
 const moves = when('waiting', 'added', 'taken')
 
+const load = loadParams(200, { max: 600, step: 5 })
+// A linear slider puts the service's capacity in the middle of the track.
+const { scale: _, ...arrivalRate } = load.arrivalRate
+
 export const params = defineParams({
-  ...loadParams(200, { max: 400 }),
+  ...load,
+  arrivalRate,
   ...group('mechanism', {
     late: choice(
       'again',
@@ -91,7 +96,7 @@ export const params = defineParams({
     }),
   }),
   ...group('faults', {
-    errors: ratioParam(0, 'Error rate', 'Percentage of attempts that fail at random.', { max: 0.2 }),
+    errors: ratioParam(0, 'Error rate', 'Percentage of attempts that fail at random.'),
   }),
 })
 

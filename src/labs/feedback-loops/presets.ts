@@ -1,5 +1,6 @@
 import type { PlannedAct, Preset } from '../../contract/lesson.ts'
 import type { SweepMap } from '../../contract/map.ts'
+import { PLAY } from '../../contract/play.ts'
 import { NOMINAL_CAPACITY } from './model/index.ts'
 import type { params } from './params.ts'
 
@@ -120,5 +121,17 @@ export const presets: readonly Preset<typeof params>[] = [
     seed: 1,
     speed: 10,
     shows: { by: 120_000, parts: { 'condition.collapses': 1, 'condition.recovers': 1 } },
+  },
+  {
+    key: PLAY,
+    title: 'Play',
+    watch: 'Raise the arrival rate until requests time out, then lower it again.',
+    description: 'The service runs at less than half of its capacity, and clients retry a failed request twice.',
+    params: { arrivalRate: 140, tries: 2, room: 600, actsAfter: 1000 },
+    acts: [],
+    seed: 1,
+    from: 2000,
+    fault: ['pause'],
+    shows: { by: 10_000, parts: { 'call.answers': 1000 } },
   },
 ]

@@ -32,7 +32,7 @@ export const lesson: Lesson<P> = {
       scenario: { preset: 'storm', set: { late: 'none' }, keepActs: false },
       pauseAt: { at: 5000 },
       screen: { diagram: false, metrics: ['share', queuedWork], chart: 'users' },
-      controls: ['arrivalRate'],
+      controls: [{ param: 'arrivalRate', max: 400 }],
       result:
         '**Every completed request succeeded.** The service uses about two thirds of its capacity, so the queue ' +
         'stays almost empty. That looks like a comfortable safety margin.',

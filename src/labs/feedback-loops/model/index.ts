@@ -16,13 +16,15 @@ import { CONTROL_PERIOD, createControlLoop, defineControlLoop, type EvaluateEven
 import { createDispatcher } from '../../../kits/events.ts'
 import { OK, type Outcome, REFUSED, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
 import { nextArrival } from '../../../kits/load.ts'
-import { createRequests, USER } from '../../../kits/requests/calls.ts'
+import { createRequests, nextCallNumber, USER } from '../../../kits/requests/calls.ts'
 import type { RequestEvent } from '../../../kits/requests/hooks.ts'
 import { RequestKit } from '../../../kits/requests/kit.ts'
 import { MAX_PENDING_RETRIES } from '../../../kits/retries.ts'
+import { createTracking, startTracking } from '../../../kits/tracking.ts'
 import type { Model, SimContext } from '../../../sim/model.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { FeedbackParams } from '../params.ts'
+import { trackEdge } from './tracking.ts'
 
 /** Nominal service capacity, in requests per second. */
 export const NOMINAL_CAPACITY = 300
@@ -47,6 +49,7 @@ const budgetOf = ({ budget }: FeedbackParams): RetryBudgetPolicy => ({
 
 const createWorld = (now: Millis) => ({
   requests: createRequests(1, {}),
+  tracking: createTracking(),
   /** Cumulative counters at each evaluation. */
   loop: createControlLoop({
     users: new Int32Array(),
@@ -84,7 +87,7 @@ interface UserEvent {
   readonly lasts: Millis
 }
 
-export type FeedbackEvent = RequestEvent | EvaluateEvent | UserEvent
+export type FeedbackEvent = RequestEvent | EvaluateEvent | UserEvent | { readonly type: 'sendOne' }
 type Streams = 'arrivals' | 'sensor' | 'callers'
 type FeedbackContext = SimContext<FeedbackParams, FeedbackEvent, Streams>
 
@@ -103,6 +106,12 @@ const kit: RequestKit<FeedbackWorld, FeedbackContext> = new RequestKit<FeedbackW
   onComplete: onAttemptEnd,
 })
 
+/** Returns the number that the next attempt will have. */
+function reserveNumber({ requests }: FeedbackWorld): number {
+  requests.reservedNumber = nextCallNumber(requests)
+  return requests.reservedNumber
+}
+
 function sendAttempt(world: FeedbackWorld, attempt: number, ctx: FeedbackContext): void {
   const { now, params, random } = ctx
   if (attempt === 1) {
@@ -112,11 +121,13 @@ function sendAttempt(world: FeedbackWorld, attempt: number, ctx: FeedbackContext
       world.held += 1
       world.lost += 1
       ctx.recordPart(call.holds, world.requests.reservedNumber)
+      trackEdge(world.tracking, world.requests.reservedNumber, 'holds', now)
       return
     }
   } else world.repeated += 1
   const row = kit.call(world, USER, attempt, ctx)
   ctx.recordPart(attempt === 1 ? call.sends : call.again, world.requests.calls.number[row])
+  trackEdge(world.tracking, world.requests.calls.number[row]!, attempt === 1 ? 'sends' : 'again', now)
   kit.send(world, row, 0, now + params.timeout, ctx)
 }
 
@@ -128,10 +139,12 @@ function onAttemptEnd(world: FeedbackWorld, row: number, outcome: Outcome, ctx: 
   if (outcome === OK) {
     world.answered += 1
     ctx.recordPart(call.answers, number, now - calls.sentAt[row]!)
+    trackEdge(world.tracking, number, 'answers', now)
     if (params.late === 'less') recordAccepted(world.throttle, throttling, now)
     return
   }
   ctx.recordPart(outcome === TIMEOUT ? call.expires : call.fails, number)
+  trackEdge(world.tracking, number, outcome === TIMEOUT ? 'expires' : 'fails', now)
   const canRetry = params.late === 'again' && attempt <= params.tries && pendingRetries < MAX_PENDING_RETRIES
   if (canRetry && (params.budget === 0 || acquireRetry(world.budget, budgetOf(params), true, 0, now) > 0)) {
     const wait = params.tryAfter * 2 * random.callers.uniform()
@@ -139,6 +152,7 @@ function onAttemptEnd(world: FeedbackWorld, row: number, outcome: Outcome, ctx: 
   } else {
     world.lost += 1
     ctx.recordPart(call.leaves, number)
+    trackEdge(world.tracking, number, 'leaves', now)
   }
 }
 
@@ -221,6 +235,19 @@ export const model: Model<FeedbackParams, FeedbackWorld, FeedbackEvent, Streams>
   handle: createDispatcher<FeedbackWorld, FeedbackEvent, FeedbackContext>({
     ...kit.handlers,
     ...loop.handlers,
+    sendOne(world, _, ctx) {
+      startTracking(world.tracking, reserveNumber(world), {
+        at: ctx.now,
+        object: 'clients',
+        parts: [],
+        text: 'was created',
+      })
+      sendAttempt(world, 1, ctx)
+    },
+    again(world, event, ctx) {
+      if (event.call === world.tracking.id) world.tracking.id = reserveNumber(world)
+      kit.handlers.again(world, event, ctx)
+    },
     pauses(world, { lasts }, { now }) {
       world.resumeAt = Math.max(world.resumeAt, now + lasts)
     },

@@ -1,0 +1,17 @@
+import type { Playground } from '../../contract/play.ts'
+import type { FeedbackWorld } from './model/index.ts'
+import type { params } from './params.ts'
+
+export const play: Playground<typeof params, FeedbackWorld> = {
+  charts: ['calls', 'users'],
+  metrics: ['late', 'repeated'],
+  sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracking }) => tracking.stops },
+  off({ late, tries, waiting }) {
+    if (waiting !== 'fixed' || late === 'less' || (late === 'again' && tries > 0)) return undefined
+    return {
+      text: 'There is no feedback loop: failures change neither the load nor the capacity.',
+      label: 'Enable retries',
+      set: { late: 'again', tries: Math.max(1, tries) },
+    }
+  },
+}

@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest'
+import { feedbackLoops as lab } from '../../../src/labs/feedback-loops/lab.ts'
+import { watchPlay } from '../watch-play.ts'
+
+test('a tracked request is followed through its own retries', () => {
+  const { ending, parts } = watchPlay(lab, { errors: 1, tries: 1, tryAfter: 200 }, { at: 500, do: 'sendOne' })(3)
+  expect(parts).toEqual(['call.sends', 'call.fails', 'call.again', 'call.fails', 'call.leaves'])
+  expect(ending?.outcome).toBe('failed')
+})
+
+test('the caption tells errors from a retry storm', () => {
+  expect(watchPlay(lab, { errors: 0.9, late: 'none' })(4).caption.text).toContain('returns errors')
+  expect(watchPlay(lab, {}, { at: 0, do: 'pause' })(8).caption.text).toContain('Only the retries')
+})
