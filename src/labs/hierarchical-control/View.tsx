@@ -32,7 +32,7 @@ export default function View({ compact, compared, data, onSet, params }: LabView
   const { alone, budget, rate, reportEvery, way } = params as BudgetParams
   const drawn = [...cells, ...((compared as AllocationData | undefined)?.cells ?? [])]
   const scale = Math.max(MIN_SCALE_RATIO * budget, ...drawn.map(({ demand, limit = 0 }) => Math.max(demand, limit)))
-  const hasGauge = usePictureControls().number('reportEvery') !== undefined
+  const hasGauge = usePictureControls().number('reportEvery') !== undefined && compact
   const role = {
     handed: hasGauge ? 'leases quotas' : `leases quotas every ${formatQuantity(reportEvery, 'ms')}`,
     own: 'sets equal, fixed quotas',
@@ -49,7 +49,7 @@ export default function View({ compact, compared, data, onSet, params }: LabView
             {...(isParentDown ? { act: 'heal', label: 'Restore' } : { act: 'cutAll', label: 'Take down' })}
           />
         </p>
-        {way === 'handed' && <Gauge param="reportEvery" label="Renews every" />}
+        {way === 'handed' && hasGauge && <Gauge param="reportEvery" label="Renews every" />}
       </div>
       <ol data-object="cells">
         {cells.map((cell, index) => (
@@ -129,7 +129,11 @@ function Cell(props: CellProps) {
   return (
     <li data-connected={isConnected} data-sending={admitted > 0}>
       <p className="hierarchy-link">
-        {isConnected ? isOutdated && <span data-tone="caution">outdated quota</span> : <span>{link}</span>}
+        {isConnected && !isExpired ? (
+          isOutdated && <span data-tone="caution">outdated quota</span>
+        ) : (
+          <span>{link}</span>
+        )}
         {number === 1 && !isParentDown && (
           <span className="press-row">
             <Press

@@ -11,6 +11,17 @@ export const acts: Readonly<Record<string, Act<typeof params, BudgetEvent>>> = {
     flag: 'hotspot moves',
     event: () => ({ type: 'moved' }),
   }),
+  sendOne: act(
+    'load',
+    'Send one message',
+    'Follows one demand report of the busiest cell or, without leases, one of its requests.',
+    {
+      icon: 'step-forward',
+      key: 'o',
+      flag: 'one message',
+      event: () => ({ type: 'sendOne' }),
+    },
+  ),
   cut: act('faults', 'Partition cell 1', 'Disconnects cell 1 from the parent. Its requests still reach the database.', {
     icon: 'unlink',
     key: 'x',

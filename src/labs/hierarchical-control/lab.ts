@@ -10,6 +10,7 @@ import { warnings } from './lesson/warnings.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { type BudgetParams, params } from './params.ts'
+import { play } from './play.ts'
 import { presets, rebalancingSweepMap } from './presets.ts'
 import { probes } from './probes.ts'
 import { theory } from './theory.ts'
@@ -36,13 +37,14 @@ export const hierarchicalControl = defineLab({
   charts,
   metrics,
   layout: {
-    mainSettings: ['way', 'reportEvery', 'lease'],
+    mainSettings: ({ way }) => (way === 'handed' ? ['way', 'reportEvery', 'lease'] : ['way']),
     overviewDiagram: ({ way }) => (way === 'handed' ? 'report' : 'call'),
     systemHeight: 240,
     statusOnly: ['budget'],
     inactive: { budget: leasedOnly, lease: leasedOnly, report: leasedOnly },
   },
-  dials: ['crowd', 'moveEvery'],
+  play,
+  dials: ['crowd', 'loss'],
   sampleInterval: 100,
   caption,
   presets,
@@ -53,6 +55,7 @@ export const hierarchicalControl = defineLab({
   exporters,
   omissions: [
     'Messages have no latency. In practice, centralized limiting adds a round trip to every request.',
+    'Only messages to the parent are lost, never its responses. A lost message is not sent again.',
     'The parent never loses its state. A restarted parent would have to relearn the outstanding leases.',
     'There are two levels and four cells. All requests have the same cost.',
     'Clients do not retry. An overloaded database rejects requests instead of slowing down.',

@@ -73,6 +73,11 @@ export const params = defineParams({
     extra: ratioParam(0, 'Headroom', 'Extra quota that a cell requests on top of its measured rate.', { step: 0.01 }),
   }),
   ...group('faults', {
+    loss: ratioParam(
+      0,
+      'Message loss',
+      'Percentage of reports and centralized limit checks that never reach the parent.',
+    ),
     alone: choice(
       'goOn',
       'Lease expiry fallback',

@@ -1,5 +1,6 @@
 import type { PlannedAct, Preset } from '../../contract/lesson.ts'
 import type { SweepMap } from '../../contract/map.ts'
+import { PLAY } from '../../contract/play.ts'
 import type { params } from './params.ts'
 
 /** Sweeps report interval and hotspot duration to show when leases outperform static quotas. */
@@ -104,5 +105,19 @@ export const presets: readonly Preset<typeof params>[] = [
     seed: 1,
     speed: 5,
     shows: { by: 70_000, parts: { 'lease.expires': 4, 'lease.returns': 4, 'call.parentNo': 15_000 } },
+  },
+  {
+    key: PLAY,
+    title: 'Play',
+    watch: 'Raise the hotspot multiplier and watch the quota follow the load.',
+    description:
+      'Four lightly loaded cells each ask for twice their demand, which absorbs a small moving hotspot. A cell ' +
+      'without a lease rejects its requests.',
+    params: { rate: 30, crowd: 1.5, extra: 1, alone: 'stop' },
+    acts: [],
+    seed: 1,
+    from: 2000,
+    fault: ['cutAll', 'heal'],
+    shows: { by: 30_000, parts: { 'report.yes': 100, 'budget.follows': 2 } },
   },
 ]

@@ -19,7 +19,8 @@ export const diagrams: readonly Diagram<typeof params, BudgetWorld>[] = [
       current: [],
       notes: {
         free: `${formatQuantity(unallocatedBudget(world, values), '/s')} unallocated`,
-        lost: formatCount(world.cut, 'cells'),
+        lost:
+          world.cut === 0 && values.loss > 0 ? formatQuantity(values.loss, 'share') : formatCount(world.cut, 'cells'),
       },
     }),
   },

@@ -35,12 +35,15 @@ function describeCells({ params: values, world }: RunState<typeof params, Budget
       : { tone: 'caution', text: `${hotspot} Its static quota cannot grow.` }
   }
   if (values.way === 'central')
-    return world.cut > 0
-      ? { tone: 'failed', text: `${hotspot} Cells that cannot reach the parent reject every request.` }
+    return world.cut > 0 || values.loss > 0
+      ? { tone: 'failed', text: `${hotspot} Cells reject every request whose check does not reach the parent.` }
       : { tone: 'fine', text: `${hotspot} The parent checks every request against the budget.` }
   const text = isEven ? hotspot : `${hotspot} The parent has leased it a quota of ${limit}.`
   const alone = states.filter((state) => state === 'alone').length
-  if (alone === 0) return { tone: behind ? 'caution' : 'fine', text }
+  if (alone === 0 && (world.cut > 0 || values.loss > 0))
+    return { tone: 'caution', text: '**Reports to the parent are being lost**, but every lease is still valid.' }
+  const lacksQuota = behind && leases[hotspotCell]!.limit < cellArrivalRate(hotspotCell, hotspotCell, values)
+  if (alone === 0) return { tone: lacksQuota ? 'caution' : 'fine', text }
   const cells = `${alone} ${pluralize(alone, 'cell has', 'cells have')} no lease`
   return { tone: 'failed', text: `**${cells}**, because no renewal from the parent arrived in time.` }
 }
@@ -50,6 +53,8 @@ export function describeEvent(event: BudgetEvent): string | undefined {
   switch (event.type) {
     case 'call':
       return 'A request arrived'
+    case 'sendOne':
+      return 'One message was sent manually'
     case 'report':
       return `Cell ${event.cell + 1}’s demand report was due`
     case 'expires':

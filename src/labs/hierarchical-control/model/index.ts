@@ -1,5 +1,6 @@
 import { createCircularLog, push } from '../../../base/circular-log.ts'
 import type { Millis } from '../../../base/units.ts'
+import type { TrackedStop } from '../../../contract/play.ts'
 import { expireLease, fairShares, type Lease, renewLease } from '../../../engines/leasing-budget.ts'
 import {
   type TokenBucket,
@@ -12,9 +13,11 @@ import { createDispatcher } from '../../../kits/events.ts'
 import type { Model, SimContext } from '../../../sim/model.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { BudgetParams } from '../params.ts'
+import { type Admission, type Grant, listReportStops, listRequestStops } from './tracking.ts'
 
 export type BudgetEvent =
   | { readonly type: 'call' }
+  | { readonly type: 'sendOne' }
   | { readonly type: 'report'; readonly cell: number; readonly generation: number }
   | { readonly type: 'expires'; readonly cell: number; readonly until: Millis }
   /** The hotspot moves on a timer (`moves`) or by user action (`moved`). */
@@ -23,7 +26,7 @@ export type BudgetEvent =
   /** Partitions the first `cells` cells from the parent. 0 heals the partition. */
   | { readonly type: 'cuts'; readonly cells: number }
 
-type BudgetContext = SimContext<BudgetParams, BudgetEvent, 'calls' | 'cells'>
+type BudgetContext = SimContext<BudgetParams, BudgetEvent, 'calls' | 'cells' | 'loss'>
 
 /** Number of cells that share the budget. */
 export const CELL_COUNT = 4
@@ -74,6 +77,10 @@ function createWorld({ budget: all, lease, rate, reportEvery }: BudgetParams) {
     seen: cells.map(() => 0),
     used: cells.map(() => 0),
     reportedAt: cells.map(() => 0),
+    /** The demand in each cell's last report, whether or not it arrived. */
+    demands: cells.map(() => rate),
+    /** The path of the latest message that the user sent by hand. */
+    stops: [] as readonly TrackedStop[],
     buckets: {
       leased: cells.map(() => full(quarter)),
       own: cells.map(() => full(quarter)),
@@ -100,8 +107,11 @@ function createWorld({ budget: all, lease, rate, reportEvery }: BudgetParams) {
 
 export type BudgetWorld = ReturnType<typeof createWorld>
 
+const reachesParent = ({ cut }: BudgetWorld, cell: number, { params, random }: BudgetContext): boolean =>
+  cell >= cut && !(params.loss > 0 && random.loss.bernoulli(params.loss))
+
 /** Runs one request through all three admission strategies. */
-function decide(world: BudgetWorld, cell: number, ctx: BudgetContext): void {
+function decide(world: BudgetWorld, cell: number, ctx: BudgetContext): Admission {
   const { now, params } = ctx
   const { buckets, seconds, served } = world
   while (seconds.total * 1000 <= now) {
@@ -128,9 +138,11 @@ function decide(world: BudgetWorld, cell: number, ctx: BudgetContext): void {
   ctx.recordPart(own ? callEdges.quarterYes : callEdges.quarterNo, world.calls)
 
   ctx.recordPart(callEdges.asksParent, world.calls)
-  const central = cell >= world.cut && tryAcquire(params.budget, buckets.central, now)
+  const reachedParent = reachesParent(world, cell, ctx)
+  const central = reachedParent && tryAcquire(params.budget, buckets.central, now)
   if (central) served.central += 1
   ctx.recordPart(central ? callEdges.parentYes : callEdges.parentNo, world.calls)
+  return { own, central, reachedParent }
 }
 
 /** Applies a new limit to a cell's bucket, retaining existing tokens up to the new capacity. */
@@ -142,12 +154,13 @@ function resizeBucket(world: BudgetWorld, cell: number, before: number, now: Mil
 }
 
 /** Reports a cell's demand and renews its lease if the parent is reachable. */
-function requestLease(world: BudgetWorld, cell: number, wants: number, ctx: BudgetContext): void {
+function requestLease(world: BudgetWorld, cell: number, wants: number, ctx: BudgetContext): Grant | undefined {
   const { now, params } = ctx
   world.reports += 1
-  if (cell < world.cut) {
+  world.demands[cell] = wants
+  if (!reachesParent(world, cell, ctx)) {
     ctx.recordPart(reportEdges.unheard, world.reports)
-    return
+    return undefined
   }
   const lease = world.leases[cell]!
   const before = lease.limit
@@ -168,6 +181,7 @@ function requestLease(world: BudgetWorld, cell: number, wants: number, ctx: Budg
   if (waits && world.states[cell] === 'held') setLeaseState(world, cell, 'waiting', leased.waits, ctx)
   if (!waits && world.states[cell] === 'waiting') setLeaseState(world, cell, 'held', leased.grows, ctx)
   checkRebalanced(world, ctx)
+  return { share, limit: lease.limit }
 }
 
 function setLeaseState(
@@ -217,8 +231,8 @@ function move(world: BudgetWorld, ctx: BudgetContext): void {
 const moves = defineTimer('moves', ({ params }) => params.moveEvery, move)
 
 /** Simulates four cells that share a budget, running all three strategies on the same traffic. */
-export const model: Model<BudgetParams, BudgetWorld, BudgetEvent, 'calls' | 'cells'> = {
-  streams: ['calls', 'cells'],
+export const model: Model<BudgetParams, BudgetWorld, BudgetEvent, 'calls' | 'cells' | 'loss'> = {
+  streams: ['calls', 'cells', 'loss'],
   start(ctx) {
     const world = createWorld(ctx.params)
     for (const [cell, { until }] of world.leases.entries()) ctx.at(until, { type: 'expires', cell, until })
@@ -255,6 +269,14 @@ export const model: Model<BudgetParams, BudgetWorld, BudgetEvent, 'calls' | 'cel
       resizeBucket(world, cell, before, ctx.now)
       if (alone === 'goOn') world.usedExpiredLease = true
       setLeaseState(world, cell, 'alone', leased.expires, ctx)
+    },
+    sendOne(world, _, ctx) {
+      const { way } = ctx.params
+      const cell = world.hotspotCell
+      world.stops =
+        way === 'handed'
+          ? listReportStops(cell, requestLease(world, cell, world.demands[cell]!, ctx), ctx.now)
+          : listRequestStops(cell, way, decide(world, cell, ctx), ctx.now)
     },
     moves: moves.handle,
     moved(world, _, ctx) {

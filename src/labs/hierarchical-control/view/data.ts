@@ -36,7 +36,7 @@ export const unallocatedBudget = ({ leases }: BudgetWorld, { budget }: BudgetPar
 /** Returns each cell's load and the part of it that the selected strategy admits. */
 export function listCells(world: BudgetWorld, values: BudgetParams): readonly CellAllocation[] {
   const demands = world.leases.map((_, cell) => cellArrivalRate(cell, world.hotspotCell, values))
-  const centralRatio = Math.min(1, values.budget / sum(demands.slice(world.cut)))
+  const centralRatio = Math.min(1 - values.loss, values.budget / sum(demands.slice(world.cut)))
   const isBehind = values.way === 'handed' && values.crowd > 1 && world.behind
   const previous = (world.hotspotCell + CELL_COUNT - 1) % CELL_COUNT
   return demands.map((demand, cell) => {

@@ -1,0 +1,17 @@
+import type { Playground } from '../../contract/play.ts'
+import type { BudgetWorld } from './model/index.ts'
+import type { params } from './params.ts'
+
+export const play: Playground<typeof params, BudgetWorld> = {
+  charts: ['limits', 'leasedLoad', 'staticLoad', 'centralLoad', 'served'],
+  metrics: ['missed', 'messages'],
+  sendOne: { act: 'sendOne', noun: 'message', stops: ({ stops }) => stops },
+  off: ({ way }) =>
+    way === 'own'
+      ? {
+          text: 'Quotas are static, so the parent never rebalances them.',
+          label: 'Lease quotas',
+          set: { way: 'handed' },
+        }
+      : undefined,
+}
