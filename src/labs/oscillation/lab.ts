@@ -11,6 +11,7 @@ import { warnings } from './lesson/warnings.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { params } from './params.ts'
+import { play } from './play.ts'
 import { presets, stabilityMap } from './presets.ts'
 import { probes } from './probes.ts'
 import { theory } from './theory.ts'
@@ -36,10 +37,11 @@ export const oscillation = defineLab({
   metrics,
   layout: {
     mainSettings: ['rule', 'gain', 'step', 'band', 'cure'],
-    overviewDiagram: () => 'loop',
+    overviewDiagram: () => 'balance',
     systemHeight: 205,
     inactive: { map: { when: ({ rule }) => rule === 'hand', preset: 'late' } },
   },
+  play,
   dials: ['load', 'delay'],
   sampleInterval: CONTROL_PERIOD,
   caption,

@@ -1,6 +1,7 @@
 import { formatNumber } from '../../base/units.ts'
 import type { PlannedAct, Preset } from '../../contract/lesson.ts'
 import type { MapBoundary, SweepMap } from '../../contract/map.ts'
+import { PLAY } from '../../contract/play.ts'
 import { gainLimit, maxGainWithoutOvershoot } from '../../kits/control/delay-theory.ts'
 import { CONTROL_PERIOD } from '../../kits/control/loop.ts'
 import type { params } from './params.ts'
@@ -117,6 +118,20 @@ export const presets: readonly Preset<typeof params>[] = [
     acts: [{ at: 45_000, set: { blind: false } }],
     seed: 1,
     shows: { by: 60_000, parts: { 'balance.lacks': 1, 'balance.overshoots': 1, 'balance.undershoots': 1 } },
+  },
+  {
+    key: PLAY,
+    title: 'Play',
+    watch: 'Raise the metric delay until the instance count swings.',
+    description:
+      'The controller sees fresh metrics and follows the load. With a delay, a little noise is enough to start an oscillation.',
+    params: { delay: 0, gain: 0.8, noise: 0.3, derivativeTime: 0.5 },
+    acts: [],
+    seed: 1,
+    speed: 5,
+    from: 20_000,
+    fault: ['more', 'usual'],
+    shows: { by: 30_000, parts: { 'loop.looks': 60 } },
   },
 ]
 

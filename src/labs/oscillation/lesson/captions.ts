@@ -36,10 +36,13 @@ export function caption({ now, params, world }: LoopRunState): Caption {
   const shortfall = requiredInstances(params, now) - ready
   const demand = `The load needs ${formatQuantity(needed, 'instances')}.`
   if (state !== 'enough' && isSwinging(rows.map((at) => history.needed[at]! - history.ready[at]!))) {
+    const isUncompensated =
+      params.delay > 0 && params.rule !== 'hand' && (params.cure === 'none' || params.cure === 'averages')
+    const cause = isUncompensated ? ' Old metrics make the controller repeat its corrections.' : ''
     const counts = [ready, ...rows.map((at) => history.ready[at]!)].map(Math.round)
     return {
       tone: state === 'few' ? 'failed' : 'caution',
-      text: `${demand} The count has **swung between ${Math.min(...counts)} and ${Math.max(...counts)}**.`,
+      text: `${demand} The count has **swung between ${Math.min(...counts)} and ${Math.max(...counts)}**.${cause}`,
     }
   }
   if (shortfall > SETTLING_TOLERANCE)

@@ -24,7 +24,7 @@ export const lesson: Lesson<typeof params> = {
       scenario: { preset: 'late', set: { delay: 0 } },
       pauseAt: { at: 10_000 },
       speed: 2,
-      screen: { pictureHeight: 250, aboutDiagram: true, metrics: ['recovery'] },
+      screen: { pictureHeight: 250, diagram: 'loop', aboutDiagram: true, metrics: ['recovery'] },
       result:
         'Each correction halved the error, so the count reached {needed} instances in **{recovery}**. It counts as ' +
         '**settled**, and the timeline turns green, once it has stayed there for about 5 s.',

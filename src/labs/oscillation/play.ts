@@ -1,0 +1,16 @@
+import type { Playground } from '../../contract/play.ts'
+import type { LoopWorld } from './model/index.ts'
+import type { params } from './params.ts'
+
+export const play: Playground<typeof params, LoopWorld> = {
+  charts: ['instances', 'picture', 'requests'],
+  metrics: ['good', 'waste'],
+  off: ({ rule }) =>
+    rule === 'hand'
+      ? {
+          text: 'The controller is off, so only you change the instance count.',
+          label: 'Enable controller',
+          set: { rule: 'share' },
+        }
+      : undefined,
+}
