@@ -5,13 +5,13 @@ import type { params } from './params.ts'
 
 /** Actions that the user can trigger during a run. */
 export const acts: Readonly<Record<string, Act<typeof params, SwitchingEvent>>> = {
-  fills: act('load', 'Raise load', 'Sets utilization to 90%, so the spare pool is needed.', {
+  fills: act('load', 'Raise load', 'Sets utilization to 90%.', {
     icon: 'zap',
     key: '1',
     flag: 'load raised',
     sets: { level: 0.9 },
   }),
-  empties: act('load', 'Lower load', 'Sets utilization to 70%, so the spare pool is not needed.', {
+  empties: act('load', 'Lower load', 'Sets utilization to 70%.', {
     icon: 'rotate-ccw',
     key: '2',
     flag: 'load lowered',

@@ -11,6 +11,7 @@ import { warnings } from './lesson/warnings.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { params } from './params.ts'
+import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { theory } from './theory/index.ts'
@@ -38,6 +39,7 @@ export const hysteresis = defineLab({
     overviewDiagram: () => 'own',
     systemHeight: 232,
   },
+  play,
   dials: ['level', 'noise'],
   sampleInterval: CONTROL_PERIOD,
   caption,

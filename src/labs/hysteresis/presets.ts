@@ -1,5 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { PlannedAct, Preset } from '../../contract/lesson.ts'
+import { PLAY } from '../../contract/play.ts'
 import type { params } from './params.ts'
 
 /** Schedules a sequence of utilization levels at a fixed interval. */
@@ -114,5 +115,18 @@ export const presets: readonly Preset<typeof params>[] = [
     seed: 1,
     speed: 2,
     shows: { by: 45_000, parts: { 'own.turnsOn': 1, 'own.turnsOff': 1 } },
+  },
+  {
+    key: PLAY,
+    title: 'Play',
+    watch: 'Raise the noise and compare how often the two switches flap.',
+    description: 'The spare pool is needed above 60% utilization. Your switch turns it on above 68% and off below 52%.',
+    params: { threshold: 0.6, band: 0.08, level: 0.54, noise: 0.03 },
+    acts: [],
+    seed: 1,
+    speed: 2,
+    from: 10_000,
+    fault: ['wild'],
+    shows: { by: 30_000, parts: { 'reading.between': 60 } },
   },
 ]

@@ -7,12 +7,19 @@ import type { params } from '../params.ts'
 
 type SwitchingRunState = RunState<typeof params, SwitchingWorld>
 
+function explainWrongState({ late, switch: { changeCount, consecutiveBreaches } }: SwitchingWorld['own']): string {
+  if (consecutiveBreaches > 0) return 'the change is still pending'
+  return late || changeCount === 0
+    ? 'its threshold has not been crossed yet'
+    : 'a misleading reading crossed its threshold'
+}
+
 /** Reports whether the user's switch is in the correct state and how often each switch has changed. */
 export function caption({ params, world: { own, single } }: SwitchingRunState): Caption {
   const wrong = own.switch.on !== isSparePoolNeeded(params)
   const demand = isSparePoolNeeded(params) ? 'needed' : 'not needed'
   const { changeCount, on } = own.switch
-  const state = `The spare pool is **${on ? 'on' : 'off'} ${wrong ? 'but' : 'and'} ${demand}**.`
+  const state = `The spare pool is **${on ? 'on' : 'off'} ${wrong ? 'but' : 'and'} ${demand}**${wrong ? `, because ${explainWrongState(own)}` : ''}.`
   const changes =
     changeCount === 0
       ? 'not changed state'

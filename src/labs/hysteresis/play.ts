@@ -1,0 +1,16 @@
+import type { Playground } from '../../contract/play.ts'
+import type { SwitchingWorld } from './model/index.ts'
+import type { params } from './params.ts'
+
+export const play: Playground<typeof params, SwitchingWorld> = {
+  charts: ['changes', 'reading'],
+  metrics: ['changes', 'wrong'],
+  off({ averaged, band, hold, inARow }) {
+    if (band > 0 || hold > 0 || inARow > 1 || averaged > 1) return undefined
+    return {
+      text: 'Your switch has a single threshold, so nothing keeps it from flapping.',
+      label: 'Add hysteresis',
+      set: { band: 0.1 },
+    }
+  },
+}
