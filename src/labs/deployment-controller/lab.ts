@@ -66,10 +66,10 @@ const lab = defineLab({
   theory,
   exporters,
   omissions: [
-    'Every release is reversible: there are no schema changes, sticky sessions or additional clusters.',
+    'Every release is reversible: there are no schema changes, sticky sessions or additional clusters. ' +
+      'With repeated releases, a promoted version keeps its error rate as version 1, but none of its other faults.',
     'Requests are aggregated per second, one per user. Clients do not retry, and the analysis does not see ' +
       'rejected requests unless it is set to count them.',
-    'With repeated releases, a promoted version keeps its error rate as version 1, but none of its other faults.',
     'Pods have no warm-up effects, so the stable version serves as the baseline. Cluster capacity is unlimited.',
     'A process stops accepting requests at SIGTERM and always finishes those in flight. ' +
       'New endpoints are added without lag.',

@@ -123,7 +123,7 @@ export const presets: readonly Preset<typeof params>[] = [
     description: 'The spare pool is needed above 60% utilization. Your switch turns it on above 68% and off below 52%.',
     params: { threshold: 0.6, band: 0.08, level: 0.54, noise: 0.03 },
     acts: [],
-    seed: 1,
+    seed: 2,
     speed: 2,
     from: 10_000,
     fault: ['wild'],

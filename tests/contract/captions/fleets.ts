@@ -42,14 +42,20 @@ export const healthClaims: readonly CaptionClaim[] = [
   [/fewer than (\S+) of the replicas/, (run) => [formatRatio(run.setting('panicThreshold'))]],
   [
     /(\S+) of (\S+) replicas are down or terminating/,
-    (run) => [run.countInStates('container', ['waiting', 'stopping']), 3 * run.setting('replicas')],
+    (run) => {
+      // The diagram has no totals while it follows one replica.
+      const down = (run.world as HealthWorld).replicas.filter(({ container }) =>
+        ['waiting', 'stopping'].includes(container.state),
+      )
+      return [down.length, 3 * run.setting('replicas')]
+    },
   ],
   [
     /probes have killed (\S+) process(?:es)?(?:, (\S+) of them healthy)?/,
     (run) => [run.times('flow.kills'), run.probe('falseRestarts')],
   ],
   [
-    /^Replica (\S+) (?:is|has)/,
+    /Replica (\S+) (?:is|has)/,
     (run, [name]) => {
       const faulty = (run.world as HealthWorld).replicas.filter(({ fault }) => fault !== NOT_FAULTY)
       return [faulty.map((replica) => hostName(replica.host)).find((other) => other === name) ?? 'another replica']
@@ -111,7 +117,9 @@ export const scalingClaims: readonly CaptionClaim[] = [
   [/keeps (\S+) instances?,/, (run) => [serving(run)]],
   [/, above (\S+?%)(?=([:,.].*))/, (run, [, rest = '']) => [threshold(run, 'upper', rest), rest]],
   [/, below (\S+?%)(?=([:,.].*))/, (run, [, rest = '']) => [threshold(run, 'lower', rest), rest]],
-  [/\(target (\S+)\)/, (run) => [formatRatio(run.setting('hpaCpu'))]],
+  [/(?<=CPU \S+ )\(target (\S+%)\)/, (run) => [formatRatio(run.setting('hpaCpu'))]],
+  [/(?<=emory \S+ )\(target (\S+%)\)/, (run) => [formatRatio(run.setting('hpaMemory'))]],
+  [/\(target (\S+)\/s\)/, (run) => [run.setting('hpaRequests')]],
   [
     /the cooldown after scaling from (\S+) to (\S+) has (.*?) left/,
     (run) => {

@@ -32,9 +32,12 @@ export function caption(state: RunState<typeof params, ReleaseWorld>): Caption {
 /** Names the failures that a rollback cannot end. */
 function explainHarm(summary: Caption, { now, params: set, world }: RunState<typeof params, ReleaseWorld>): Caption {
   if (([1, 2] as const).some((version) => getOverloadRatio(world, set, version, now) > 0))
-    return { tone: 'failed', text: `The load exceeds the pods’ capacity. ${summary.text}` }
+    return { tone: 'failed', text: `${summary.text} The pods are overloaded and reject requests.` }
   if ((world.inheritedErrors ?? 0) > set.oldErrors)
-    return { tone: 'failed', text: `A faulty release got through, and only a healthy one can fix it. ${summary.text}` }
+    return {
+      tone: 'failed',
+      text: `${summary.text} A faulty release got through, and only a healthy one can replace it.`,
+    }
   return summary
 }
 

@@ -19,7 +19,8 @@ export function caption({ params, world: { own, single } }: SwitchingRunState): 
   const wrong = own.switch.on !== isSparePoolNeeded(params)
   const demand = isSparePoolNeeded(params) ? 'needed' : 'not needed'
   const { changeCount, on } = own.switch
-  const state = `The spare pool is **${on ? 'on' : 'off'} ${wrong ? 'but' : 'and'} ${demand}**${wrong ? `, because ${explainWrongState(own)}` : ''}.`
+  const cause = wrong ? `, because ${explainWrongState(own)}` : ''
+  const state = `The spare pool is **${on ? 'on' : 'off'} ${wrong ? 'but' : 'and'} ${demand}**${cause}.`
   const changes =
     changeCount === 0
       ? 'not changed state'
