@@ -26,6 +26,7 @@ export const acts = {
         default: 100,
       },
     },
+    targetArgs: ({ capacity }) => ({ items: Math.min(100, capacity) }),
     event: ({ items = 0 }) => ({ type: 'burst', items }),
   },
   slow: {
@@ -53,7 +54,7 @@ export const acts = {
     icon: 'power',
     key: 'h',
     flag: 'faults cleared',
-    sets: { consumerState: 'up', disobedient: 0, signalLoss: 0 },
+    sets: { consumerState: 'up', slowdown: 1, disobedient: 0, signalLoss: 0 },
   },
   defy: {
     label: 'Ignore backpressure',
@@ -63,5 +64,14 @@ export const acts = {
     key: 'd',
     flag: 'rogue producer',
     sets: { disobedient: 1, excess: 3 },
+  },
+  sendOne: {
+    label: 'Send one',
+    help: 'The first producer sends one item as soon as flow control allows it.',
+    group: 'load',
+    icon: 'step-forward',
+    key: '2',
+    flag: 'one item',
+    event: () => ({ type: 'sendOne' }),
   },
 } as const satisfies Readonly<Record<string, PressureAct>>

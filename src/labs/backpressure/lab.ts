@@ -15,6 +15,7 @@ import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { overdue } from './overdue.ts'
 import { params } from './params/index.ts'
+import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { solutions } from './solution/index.ts'
@@ -40,17 +41,21 @@ const lab = defineLab({
   charts,
   metrics,
   layout: {
-    mainSettings: ['capacity', 'high', 'low', 'reaction'],
-    overviewDiagram: ({ overflow }) => (overflow === 'codel' ? 'codel' : 'machine'),
+    mainSettings: ({ reaction }) =>
+      reaction === 'credit' ? ['reaction', 'capacity', 'prefetch'] : ['reaction', 'capacity', 'high', 'low'],
+    overviewDiagram: ({ overflow, reaction }) =>
+      overflow === 'codel' ? 'codel' : reaction === 'credit' ? 'credit' : 'machine',
     systemHeight: 204,
     inactive: {
+      credit: { when: ({ reaction }) => reaction !== 'credit', preset: 'credit' },
       pipeline: { when: ({ system }) => system === 'queue', preset: 'cascade' },
       codel: { when: ({ overflow }) => overflow !== 'codel', preset: 'bufferbloat', set: { overflow: 'codel' } },
       outbound: { when: ({ system }) => system !== 'outbound', preset: 'cascade' },
       inbound: { when: ({ system }) => system !== 'inbound', preset: 'window' },
     },
   },
-  dials: ['offered', 'slowFactor'],
+  play,
+  dials: ['offered', 'slowdown'],
   sampleInterval: 100,
   caption,
   evidence,

@@ -1,4 +1,5 @@
 import type { Preset } from '../../contract/lesson.ts'
+import { PLAY } from '../../contract/play.ts'
 import type { params } from './params/index.ts'
 
 /** The lab's scenarios. The first one is the default. */
@@ -154,5 +155,29 @@ export const presets: readonly Preset<typeof params>[] = [
       by: 25_000,
       parts: { 'inbound.applicationSignals': 2, 'inbound.window': 2, 'machine.presses': 1, 'flow.hearsFirst': 2 },
     },
+  },
+  {
+    key: PLAY,
+    title: 'Playground',
+    watch: 'Raise the consumer slowdown until the queue pauses the producers.',
+    description: 'Two producers use half of the consumer’s capacity. The queue pauses them above its high watermark.',
+    params: {
+      offered: 5,
+      producers: 2,
+      serviceTime: 100,
+      serviceDistribution: 'constant',
+      capacity: 20,
+      high: 0.5,
+      low: 0.2,
+      feedbackDelay: 300,
+      slowFactor: 4,
+      prefetch: 5,
+      addedDelay: 1000,
+      increase: 0.5,
+    },
+    acts: [],
+    seed: 4,
+    fault: ['stop', 'heal'],
+    shows: { by: 20_000, parts: { 'flow.finishes': 80 } },
   },
 ]

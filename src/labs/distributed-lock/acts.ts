@@ -199,4 +199,13 @@ export const acts = {
     flag: 'service restarted',
     event: () => ({ type: 'forget' }),
   },
+  sendOne: {
+    label: 'Send one',
+    help: 'An idle client requests the lock for a write. If none is idle, follows a request in progress.',
+    group: 'load',
+    icon: 'step-forward',
+    key: '2',
+    flag: 'one request',
+    event: () => ({ type: 'sendOne' }),
+  },
 } as const satisfies Readonly<Record<string, LockAct>>

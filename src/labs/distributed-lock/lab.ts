@@ -17,6 +17,7 @@ import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { overdue } from './overdue.ts'
 import { params } from './params/index.ts'
+import { play } from './play.ts'
 import { presets, violationSearches } from './presets.ts'
 import { probes, SAMPLE_INTERVAL } from './probes.ts'
 import { solutions } from './solution/index.ts'
@@ -52,6 +53,7 @@ const lab = defineLab({
       holding: { when: ({ service }) => service === 'election', preset: 'contention' },
     },
   },
+  play,
   dials: ['workTime', 'pauseRate'],
   sampleInterval: SAMPLE_INTERVAL,
   caption,

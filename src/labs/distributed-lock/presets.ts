@@ -1,4 +1,5 @@
 import type { Preset, Search } from '../../contract/lesson.ts'
+import { PLAY } from '../../contract/play.ts'
 import type { LockParams, params } from './params/index.ts'
 
 /** Constant work time and a FIFO queue make a pause hit the same point of the work on every run. */
@@ -220,6 +221,25 @@ export const presets: readonly Preset<typeof params>[] = [
       by: 130_000,
       parts: { 'election.replaced': 4, 'election.stops': 2, 'storage.conflicts': 3, 'storage.rejects': 3 },
     },
+  },
+  {
+    key: PLAY,
+    title: 'Playground',
+    watch: 'Raise the pause rate until a holder outlasts its TTL.',
+    description: 'Three clients share one lock. Heartbeats renew it, and the storage checks fencing tokens.',
+    params: {
+      ...steady,
+      workTime: 800,
+      thinkTime: 1500,
+      heartbeat: 500,
+      fencing: 'stamped',
+      latency: 40,
+      pauseTime: 2500,
+    },
+    acts: [],
+    seed: 5,
+    fault: ['pause'],
+    shows: { by: 20_000, parts: { 'life.acquires': 10, 'life.extends': 10, 'life.releases': 10 } },
   },
 ]
 

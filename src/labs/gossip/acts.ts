@@ -14,4 +14,10 @@ export const acts: Readonly<Record<string, Act<typeof params, GossipEvent>>> = {
     event: ({ node = -1 }) => ({ type: 'rumor', node }),
   }),
   ...replicaActs,
+  sendOne: act('load', 'Send one', 'Starts a rumor at a random node, and follows one chain of nodes that pass it on.', {
+    icon: 'step-forward',
+    key: '2',
+    flag: 'one rumor',
+    event: () => ({ type: 'sendOne' }),
+  }),
 }

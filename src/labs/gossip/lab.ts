@@ -14,6 +14,7 @@ import { corrections } from './model/corrections.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { params } from './params/index.ts'
+import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { solutions } from './solution/index.ts'
@@ -40,13 +41,14 @@ const lab = defineLab({
   layout: {
     mainSettings: ({ rumors }) =>
       rumors
-        ? ['way', 'fanout', 'roundPeriod']
+        ? ['way', 'fanout', 'roundPeriod', 'k']
         : ['watch', 'probeInterval', 'suspicionMultiplier', 'heartbeatInterval', 'suspectAfter', 'phiThreshold'],
     overviewDiagram: ({ rumors }) => (rumors ? 'rumor' : 'members'),
     systemHeight: 220,
     inactive: { rumor: { when: ({ rumors }) => !rumors, preset: 'rumor' } },
   },
-  dials: ['latency', 'loss'],
+  play,
+  dials: ['rumorRate', 'loss'],
   sampleInterval: 50,
   caption,
   evidence,

@@ -1,4 +1,5 @@
 import type { PlannedAct, Preset } from '../../contract/lesson.ts'
+import { PLAY } from '../../contract/play.ts'
 import type { params } from './params/index.ts'
 
 type GossipPreset = Preset<typeof params>
@@ -149,5 +150,31 @@ export const presets: readonly GossipPreset[] = [
     ],
     seed: 1,
     shows: { by: 25_000, parts: { 'members.quiets': 1, 'members.expires': 1, 'rumor.falls': 1 } },
+  },
+  {
+    key: PLAY,
+    title: 'Playground',
+    watch: 'Raise the message loss until a rumor misses a node.',
+    description:
+      'Twelve nodes spread a new rumor every 6 s. Each sends it ten times and then stops, while SWIM detects failures.',
+    params: {
+      nodes: 12,
+      rumorEvery: 0,
+      rumorRate: 10,
+      fanout: 2,
+      roundPeriod: 500,
+      interest: 'counter',
+      response: 'blind',
+      k: 10,
+      latency: 200,
+      loss: 0,
+      observer: 0,
+      suspicionMultiplier: 3,
+      exchangeInterval: 5000,
+    },
+    acts: [],
+    seed: 1,
+    fault: ['crash', 'restart'],
+    shows: { by: 17_000, parts: { 'rumor.begins': 3, 'rumor.hears': 33, 'rumor.tires': 24 } },
   },
 ]

@@ -10,7 +10,7 @@ import {
 } from '../../../engines/backpressure/watermarks.ts'
 import { total } from '../../../kits/flows/counter.ts'
 import { currentSignal } from '../design/driver.ts'
-import { effectiveCapacity, queueConfigOf } from '../model/config.ts'
+import { effectiveCapacity, isCompliant, queueConfigOf } from '../model/config.ts'
 import { rateAt } from '../model/producers.ts'
 import { type PressureWorld, totalLost } from '../model/world.ts'
 import type { PressureParams, params } from '../params/index.ts'
@@ -18,6 +18,11 @@ import type { PressureParams, params } from '../params/index.ts'
 const machineHighlight = ({ queue }: PressureWorld): Highlight => ({ current: [queue.state], since: queue.since })
 
 const codelHighlight = ({ queue }: PressureWorld): Highlight => ({ current: [queue.codel.state] })
+
+function creditHighlight({ producers, queue }: PressureWorld, params: PressureParams): Highlight {
+  const isWaiting = producers.some(({ demand }, index) => demand < 1 && isCompliant(params, index))
+  return { current: isWaiting ? ['waiting'] : [], notes: { queue: `${formatNumber(queue.fifo.size)} queued` } }
+}
 
 const producerNodes = ['first', 'second', 'third'] as const
 
@@ -155,4 +160,5 @@ export const diagrams: readonly Diagram<typeof params, PressureWorld>[] = [
   { key: 'codel', tab: 'CoDel', highlight: codelHighlight, labels: codelLabels },
   { key: 'outbound', tab: 'Sending side', highlight: outboundHighlight, omits: rejectionOmits },
   { key: 'inbound', tab: 'Receiving side', highlight: inboundHighlight, omits: rejectionOmits },
+  { key: 'credit', tab: 'Credit', highlight: creditHighlight },
 ]

@@ -4,6 +4,7 @@ import { codelMachine } from '../../../engines/backpressure/codel-machine.ts'
 import { queueMachine } from '../../../engines/backpressure/machine.ts'
 import { defineFlow } from '../../../machine/flow.ts'
 import { createPartRegistry } from '../../../machine/part.ts'
+import { creditFlow } from './credit-flow.ts'
 import { itemEdges } from './item-edges.ts'
 import { pressureNodes } from './pressure-nodes.ts'
 import { signalEdges } from './signal-edges.ts'
@@ -24,4 +25,5 @@ export const partRegistry = createPartRegistry({
   codel: codelMachine,
   outbound: outboundFlow,
   inbound: inboundFlow,
+  credit: creditFlow,
 })

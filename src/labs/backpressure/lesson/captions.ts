@@ -16,7 +16,14 @@ import { addFailureNotice } from '../../../kits/failure-notice.ts'
 import { total } from '../../../kits/flows/counter.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import { effectiveCapacity, isCompliant, limitConfigOf } from '../model/config.ts'
+import {
+  effectiveCapacity,
+  isCompliant,
+  limitConfigOf,
+  serviceRateOf,
+  totalBaseRate,
+  totalSlowdown,
+} from '../model/config.ts'
 import type { PressureEvent } from '../model/events.ts'
 import { ACCEPTED, BLOCKED, recentIndices } from '../model/history.ts'
 import { rateAt } from '../model/producers.ts'
@@ -30,8 +37,23 @@ const { flow, machine } = partRegistry.parts
 const items = (count: number): string => formatCount(count, 'items')
 const wait = (count: number): string => `${items(count)} ${pluralize(count, 'is queued', 'are queued')}`
 
-/** Describes the current state of the queue. */
+/** Describes the current state of the queue, and the overload behind it. */
 export function caption(state: PressureRunState): Caption {
+  const { tone, text } = describeQueue(state)
+  const cause = describeOverload(state)
+  return cause ? { tone: tone === 'fine' ? 'caution' : tone, text: `${text} ${cause}` } : { tone, text }
+}
+
+function describeOverload({ params }: PressureRunState): string | undefined {
+  const consumers = pluralize(params.consumers, 'consumer', 'consumers')
+  if (params.consumerState === 'stopped') return `The ${consumers} stopped.`
+  if (totalBaseRate(params) <= serviceRateOf(params)) return undefined
+  return totalSlowdown(params) > 1
+    ? `The slow ${consumers} cannot keep up.`
+    : `The load is too high for the ${consumers}.`
+}
+
+function describeQueue(state: PressureRunState): Caption {
   const { params, world } = state
   if (!params.bounded && world.queue.fifo.size > params.capacity) return unbounded(state)
   const buffers = params.system === 'queue' ? undefined : bufferCaption(state)
@@ -234,6 +256,8 @@ export function describeEvent(event: PressureEvent): string | undefined {
       return `The block timeout for item ${event.item} expired`
     case 'carry':
       return 'The network transmitted an item'
+    case 'sendOne':
+      return 'One item was sent by hand'
     case 'burst':
       return `A burst of ${formatCount(event.items, 'items')} arrived`
     case 'swing':

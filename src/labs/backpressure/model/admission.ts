@@ -1,5 +1,6 @@
 import { bufferedCount } from '../../../engines/backpressure/chain/chain.ts'
 import { abandon, ackDelay } from '../../../engines/backpressure/operations.ts'
+import { recordStop } from '../../../kits/tracking.ts'
 import { currentSignal } from '../design/driver.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { accumulateAverages } from './averages.ts'
@@ -8,7 +9,7 @@ import { dispatchToConsumers, recordDrops, unblockAdmitted } from './consumers.t
 import { ACCEPTED, BLOCKED, REJECTED, REPLACED_OLDEST, recordArrival } from './history.ts'
 import { offerToQueue, reconfigureQueue } from './operations.ts'
 import { recordLoss } from './rejections.ts'
-import { recordTransitions } from './transitions.ts'
+import { listLatestTransitions, recordTransitions } from './transitions.ts'
 import { type PressureContext, type PressureWorld, producerOf, totalLost } from './world.ts'
 
 const { flow } = partRegistry.parts
@@ -27,6 +28,15 @@ export function offerItem(world: PressureWorld, ctx: PressureContext, item: numb
   ctx.recordPart(level, item, depth)
   audit.offered += 1
   recordTransitions(world, ctx, item)
+  if (world.tracked.id === item) {
+    const text = answer === 'accepted' ? `joined the queue at position ${queue.fifo.size}` : 'found the queue full'
+    recordStop(world.tracked, {
+      at: ctx.now,
+      object: 'queue',
+      parts: [flow.first, flow.checks, level, ...listLatestTransitions(world)],
+      text,
+    })
+  }
   if (answer === 'accepted') {
     audit.accepted += 1
     recordArrival(world.recent, index, evicted ? REPLACED_OLDEST : ACCEPTED, ctx.number)

@@ -84,6 +84,14 @@ export function totalBaseRate(params: PressureParams): number {
   return sum
 }
 
+/** Returns the factor by which faults lengthen the service time. */
+export const totalSlowdown = ({ consumerState, slowdown, slowFactor }: PressureParams): number =>
+  slowdown * (consumerState === 'slow' ? slowFactor : 1)
+
+/** Returns the items per second that the consumers can process, ignoring contention. */
+export const serviceRateOf = (params: PressureParams): number =>
+  params.consumerState === 'stopped' ? 0 : (1000 * params.consumers) / (params.serviceTime * totalSlowdown(params))
+
 /** Whether a producer respects backpressure. */
 export const isCompliant = ({ disobedient, producers }: PressureParams, index: number): boolean =>
   index < producers - disobedient

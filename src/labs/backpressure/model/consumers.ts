@@ -5,16 +5,18 @@ import { add } from '../../../kits/flows/counter.ts'
 import { transmit } from '../../../kits/flows/kit.ts'
 import { recordLatency } from '../../../kits/latencies.ts'
 import { drawServiceTime } from '../../../kits/service-time.ts'
+import { recordStop } from '../../../kits/tracking.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { accumulateAverages } from './averages.ts'
 import { enterBuffers, leaveBuffers } from './buffer-chain.ts'
+import { totalSlowdown } from './config.ts'
 import type { WorkItem } from './events.ts'
 import { takeFromQueue } from './operations.ts'
 import { recordLoss, spendCredit } from './rejections.ts'
-import { recordTransitions } from './transitions.ts'
+import { listLatestTransitions, recordTransitions } from './transitions.ts'
 import { type PressureContext, type PressureWorld, producerOf } from './world.ts'
 
-const { flow } = partRegistry.parts
+const { credit, flow } = partRegistry.parts
 
 /** Whether a consumer may take an item now. */
 function canTake(world: PressureWorld, { params }: PressureContext): boolean {
@@ -39,6 +41,12 @@ function takeOne(world: PressureWorld, ctx: PressureContext): void {
   recordDrops(world, ctx)
   unblockAdmitted(world, ctx)
   ctx.recordPart(flow.takes, item, waited, queue.fifo.size)
+  const usesCredit = ctx.params.reaction === 'credit'
+  if (usesCredit) ctx.recordPart(credit.takes, item)
+  if (world.tracked.id === item) {
+    const parts = [flow.takes, ...(usesCredit ? [credit.takes] : []), ...listLatestTransitions(world)]
+    recordStop(world.tracked, { at: now, object: 'consumer', parts, text: 'was taken by a consumer' })
+  }
   accumulateBusyTime(world, now)
   world.busy += 1
   audit.inService += 1
@@ -78,7 +86,7 @@ export function unblockAdmitted(world: PressureWorld, ctx: PressureContext): voi
 /** Draws a service time, scaled for slow consumers, core sharing and contention. */
 function drawProcessingTime({ busy }: PressureWorld, { params, random }: PressureContext): number {
   const drawn = drawServiceTime(params, random.service)
-  const slow = params.consumerState === 'slow' ? params.slowFactor : 1
+  const slow = totalSlowdown(params)
   const beyond = busy - params.cores
   if (beyond <= 0) return drawn * slow
   return drawn * slow * (busy / params.cores) * (1 + params.contention * beyond)
@@ -126,6 +134,14 @@ function end(world: PressureWorld, ctx: PressureContext, work: WorkItem, served:
   recordLatency(world.latencies, now, now - since)
   add(world.flows.delivered, producerOf(world, item), 1, now)
   ctx.recordPart(flow.finishes, item, now - since)
+  if (world.tracked.id === item)
+    recordStop(world.tracked, {
+      at: now,
+      object: 'served',
+      parts: [flow.finishes],
+      text: 'was served',
+      outcome: 'fine',
+    })
   spendCredit(world, ctx, item)
 }
 

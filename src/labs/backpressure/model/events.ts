@@ -27,6 +27,7 @@ export type PressureEvent =
   | { readonly type: 'refuse' | 'freed'; readonly index: number }
   | { readonly type: 'period'; readonly generation: number }
   | { readonly type: 'giveUp'; readonly item: number }
+  | { readonly type: 'sendOne' }
   | { readonly type: 'burst'; readonly items: number }
 
 /** Random streams. Up to eight producers have their own, so throttling one does not change the others' arrivals. */

@@ -15,7 +15,7 @@ import {
 } from './config.ts'
 import { accumulateBusyTime, dispatchToConsumers, handleWorkDone, startTransmission } from './consumers.ts'
 import { type PressureEvent, type RandomStreamName, streams } from './events.ts'
-import { beginSending, desiredRateAt, flowKit, resumeProducer, sendBurst } from './producers.ts'
+import { beginSending, desiredRateAt, flowKit, resumeProducer, sendBurst, sendTrackedItem } from './producers.ts'
 import {
   broadcastSignal,
   deliverRejection,
@@ -49,6 +49,7 @@ const handle = createDispatcher<PressureWorld, PressureEvent, PressureContext>({
   freed: (world, { index }, ctx) => unblockProducer(world, ctx, index),
   giveUp: (world, { item }, ctx) => timeOutBlocked(world, ctx, item),
   burst: (world, { items }, ctx) => sendBurst(world, ctx, items),
+  sendOne: (world, _, ctx) => sendTrackedItem(world, ctx),
   swing(world, { peak, generation, round }, ctx) {
     if (generation === world.generations.swing) changeWavePhase(world, ctx, peak, round)
   },
@@ -121,6 +122,7 @@ function recordCause(world: PressureWorld, before: PressureParams, { number, par
     params.excess > before.excess ||
     params.consumers < before.consumers ||
     params.serviceTime > before.serviceTime ||
+    params.slowdown > before.slowdown ||
     params.networkRate < before.networkRate ||
     params.capacity < before.capacity ||
     effectiveCapacity(params) < effectiveCapacity(before) ||

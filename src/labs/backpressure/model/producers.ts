@@ -2,6 +2,7 @@ import { consumeDemand } from '../../../engines/backpressure/credit.ts'
 import { type ProducerConfig, sendingRate } from '../../../engines/backpressure/producer.ts'
 import { add } from '../../../kits/flows/counter.ts'
 import { FlowKit } from '../../../kits/flows/kit.ts'
+import { recordStop, startTracking } from '../../../kits/tracking.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { PressureParams } from '../params/index.ts'
 import { drainInbound, offerItem } from './admission.ts'
@@ -11,7 +12,10 @@ import { handleTransmitted } from './consumers.ts'
 import { producerStreams } from './events.ts'
 import type { PressureContext, PressureWorld } from './world.ts'
 
-const { flow } = partRegistry.parts
+const { credit, flow } = partRegistry.parts
+
+/** Stands for the tracked item's ID until its producer may send it. */
+const UNSENT = -1
 
 const sends = [flow.first, flow.second, flow.third] as const
 
@@ -55,12 +59,20 @@ function send(world: PressureWorld, ctx: PressureContext, index: number): void {
   const { flows, producers } = world
   const producer = producers[index]
   if (!producer) return
-  if (producerConfigAt(world, ctx.params, index).reaction === 'credit' && !consumeDemand(producer)) return
+  const usesCredit = producerConfigAt(world, ctx.params, index).reaction === 'credit'
+  if (usesCredit && !consumeDemand(producer)) return
   const item = world.sentCount * producers.length + index
   world.sentCount += 1
   world.newest = item
   add(flows.offered, index, 1, ctx.now)
   ctx.recordPart(sends[index] ?? flow.others, item)
+  if (usesCredit) ctx.recordPart(credit.spends, item)
+  if (usesCredit && producer.demand < 1) ctx.recordPart(credit.runsOut, item)
+  if (index === 0 && world.tracked.id === UNSENT) {
+    world.tracked.id = item
+    if (usesCredit)
+      recordStop(world.tracked, { at: ctx.now, object: 'producers', parts: [credit.spends], text: 'used a credit' })
+  }
   if (ctx.params.system === 'inbound') {
     enterBuffers(world, ctx, item)
     drainInbound(world, ctx)
@@ -95,4 +107,12 @@ export function sendBurst(world: PressureWorld, ctx: PressureContext, count: num
     senders.pending[index] = (senders.pending[index] as number) + 1
     resumeProducer(world, ctx, index)
   }
+}
+
+/** Gives the first producer one more item, and tracks the next one that it sends. */
+export function sendTrackedItem(world: PressureWorld, ctx: PressureContext): void {
+  const text = canBurst(world, ctx, 0) ? 'left producer 1' : 'was held back at producer 1'
+  startTracking(world.tracked, UNSENT, { at: ctx.now, object: 'producers', parts: [], text })
+  world.senders.pending[0]! += 1
+  resumeProducer(world, ctx, 0)
 }

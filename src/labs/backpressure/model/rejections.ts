@@ -1,11 +1,12 @@
 import { recordConsumed } from '../../../engines/backpressure/credit.ts'
 import { add } from '../../../kits/flows/counter.ts'
+import { recordStop } from '../../../kits/tracking.ts'
 import { blameDesignForLoss } from '../design/driver.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { isCompliant } from './config.ts'
 import { type PressureContext, type PressureWorld, producerOf } from './world.ts'
 
-const { flow } = partRegistry.parts
+const { credit, flow } = partRegistry.parts
 
 /** Consumes an item's credit and requests more once the replenish threshold is reached. */
 export function spendCredit(world: PressureWorld, ctx: PressureContext, item: number): void {
@@ -16,6 +17,7 @@ export function spendCredit(world: PressureWorld, ctx: PressureContext, item: nu
   const amount = subscription ? recordConsumed(subscription, world.credit) : 0
   if (amount === 0) return
   ctx.recordPart(flow.asks, item, index + 1, amount)
+  ctx.recordPart(credit.grants, item)
   ctx.after(params.feedbackDelay, { type: 'ask', index, generation: world.generations.credit, amount, item })
 }
 
@@ -25,6 +27,8 @@ export function recordLoss(world: PressureWorld, ctx: PressureContext, item: num
   spendCredit(world, ctx, item)
   const index = producerOf(world, item)
   world.lostAt = ctx.now
+  if (world.tracked.id === item)
+    recordStop(world.tracked, { at: ctx.now, object: 'lost', parts: [], text: 'was lost', outcome: 'failed' })
   blameDesignForLoss(world, ctx)
   add(world.flows.dropped, index, 1, ctx.now)
   if (params.reaction !== 'aimd' || !isCompliant(params, index)) return

@@ -32,6 +32,10 @@ export function recordTransitions(world: PressureWorld, ctx: PressureContext, it
   else if (queue.generation !== world.generations.announced) sendSignal(world, ctx, item, queue.generation)
 }
 
+/** Returns the parts of the state machine that the last queue operation recorded. */
+export const listLatestTransitions = ({ designSlot, queue: { trail } }: PressureWorld): readonly number[] =>
+  designSlot ? [] : trail.edges.slice(0, trail.count).map((edge) => machine[edge])
+
 /** Sends the signal of the learner's design if it has changed. */
 export function updateDesignSignal(world: PressureWorld, ctx: PressureContext, item: number): void {
   if (evaluateDesign(world, ctx, item)) sendSignal(world, ctx, item, world.generations.announced + 1)

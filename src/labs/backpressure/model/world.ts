@@ -9,6 +9,7 @@ import { createProducer, type Producer, type ProducerConfig } from '../../../eng
 import { type BoundedQueue, createQueue, type QueueConfig } from '../../../engines/backpressure/queue.ts'
 import { createFlows, type Flows } from '../../../kits/flows/kit.ts'
 import { createLatencies, type Latencies } from '../../../kits/latencies.ts'
+import { createTracking, type Tracking } from '../../../kits/tracking.ts'
 import type { SimContext } from '../../../sim/model.ts'
 import type { PressureParams } from '../params/index.ts'
 import { type Averages, createAverages } from './averages.ts'
@@ -95,6 +96,7 @@ export interface PressureWorld extends HasDesignSlot {
   readonly flows: Flows
   readonly recent: RecentArrivals
   readonly signalLog: SignalLog
+  readonly tracked: Tracking
   averages: Averages
   readonly totals: Totals
   /** When an item was last lost, or NaN if none has been. */
@@ -150,6 +152,7 @@ export function createWorld(params: PressureParams, now: Millis, draw: number): 
     flows: createFlows(params.producers, params.producers, { span: 500, spans: 20 }),
     recent: createRecentArrivals(),
     signalLog: createSignalLog(),
+    tracked: createTracking(),
     averages: createAverages(now, 0, 0),
     totals: totals(),
     lostAt: NaN,

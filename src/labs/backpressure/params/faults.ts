@@ -13,11 +13,24 @@ export const faultParams = group('faults', {
     },
     { as: 'segments' },
   ),
-  slowFactor: numberParam(2, 'x', 'Slowdown factor', 'Service time multiplier while consumers are slow.', {
-    min: 1,
-    max: 20,
-    step: 0.5,
-  }),
+  slowFactor: numberParam(
+    2,
+    'x',
+    'Slowdown factor',
+    'Further multiplies the service time while the consumer state is Slow.',
+    {
+      min: 1,
+      max: 20,
+      step: 0.5,
+    },
+  ),
+  slowdown: numberParam(
+    1,
+    'x',
+    'Consumer slowdown',
+    'Multiplies the service time in every consumer state, as a slow database would.',
+    { min: 1, max: 10, step: 0.5 },
+  ),
   disobedient: numberParam(
     0,
     '',

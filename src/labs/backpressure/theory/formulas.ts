@@ -1,6 +1,6 @@
 import { rejectThreshold } from '../../../engines/backpressure/watermarks.ts'
 import { power } from '../../../sim/exact.ts'
-import { queueConfigOf, totalBaseRate } from '../model/config.ts'
+import { queueConfigOf, totalBaseRate, totalSlowdown } from '../model/config.ts'
 import type { PressureParams } from '../params/index.ts'
 
 /** Erlang B (1917): blocking probability for `servers` at offered `load`, using the numerically stable recursion. */
@@ -51,7 +51,7 @@ export function mm1kOf(params: PressureParams): { readonly load: number; readonl
   const poisson = params.arrivals === 'poisson' && params.loadShape === 'steady'
   const single = params.consumers === 1 && params.limiter === 'none' && params.consumerState !== 'stopped'
   if (!(open && plain && poisson && single && params.serviceDistribution === 'exponential')) return undefined
-  const slow = params.consumerState === 'slow' ? params.slowFactor : 1
+  const slow = totalSlowdown(params)
   const load = (totalBaseRate(params) * params.serviceTime * slow) / 1000
   return { load, capacity: rejectThreshold(queueConfigOf(params)) + 1 }
 }

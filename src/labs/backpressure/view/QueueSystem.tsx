@@ -137,7 +137,9 @@ function ConsumersBox({ scale, view }: { readonly scale: number; readonly view: 
         name="Consumer"
         {...(consumerState === 'up'
           ? { act: 'slow', label: 'Slow down' }
-          : { param: 'consumerState', value: 'up', label: 'Restore' })}
+          : view.hasSlowdown
+            ? { act: 'heal', label: 'Restore' }
+            : { param: 'consumerState', value: 'up', label: 'Restore' })}
       />
     </ServiceBox>
   )

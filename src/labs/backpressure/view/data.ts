@@ -8,7 +8,14 @@ import { arrivalTimeAt } from '../../../engines/backpressure/timed-queue.ts'
 import { pressureThreshold, rejectThreshold, resumeThreshold } from '../../../engines/backpressure/watermarks.ts'
 import { total } from '../../../kits/flows/counter.ts'
 import { currentSignal, type DesignThreshold, listDesignThresholds } from '../design/driver.ts'
-import { baseRateOf, effectiveCapacity, isCompliant, isSignalDriven, totalBaseRate } from '../model/config.ts'
+import {
+  baseRateOf,
+  effectiveCapacity,
+  isCompliant,
+  isSignalDriven,
+  serviceRateOf,
+  totalBaseRate,
+} from '../model/config.ts'
 import { type SignalInTransit, signalsInTransit } from '../model/in-flight.ts'
 import { desiredRateAt, rateAt } from '../model/producers.ts'
 import { type PressureWorld, totalLost } from '../model/world.ts'
@@ -77,6 +84,8 @@ export interface QueueViewData {
   /** Concurrency limit, or NaN if there is none. */
   readonly limit: number
   readonly consumerState: PressureParams['consumerState']
+  /** Whether the consumers stay slow even in the state `up`. */
+  readonly hasSlowdown: boolean
   /** Buffers in data-flow order. */
   readonly buffers: readonly BufferViewData[]
   readonly networkRate: number
@@ -98,12 +107,11 @@ function countLate({ queue: { fifo } }: PressureWorld, now: Millis): number {
 }
 
 function readConsumerLoad(world: PressureWorld, params: PressureParams, now: Millis) {
-  const { consumers, consumerState, reaction, serviceTime, slowFactor } = params
-  const slowdown = { up: 1, slow: slowFactor, stopped: Infinity }[consumerState]
-  const serviceRate = (1000 * consumers) / (serviceTime * slowdown)
+  const { consumerState, reaction, slowdown } = params
+  const serviceRate = serviceRateOf(params)
   const utilization = probes.utilisation.read(world, params, now)
   const possible = Math.min(1, totalBaseRate(params) / serviceRate)
-  const isShort = reaction === 'credit' && consumerState === 'up' && now > 1000
+  const isShort = reaction === 'credit' && consumerState === 'up' && slowdown === 1 && now > 1000
   return { serviceRate, utilization, isStarved: isShort && utilization < STARVED_BELOW * possible }
 }
 
@@ -142,7 +150,8 @@ export function readQueueView(world: PressureWorld, params: PressureParams, now:
     busy: world.busy,
     consumers: params.consumers,
     limit: max < Infinity ? max : NaN,
-    consumerState: params.consumerState,
+    consumerState: params.consumerState === 'up' && params.slowdown > 1 ? 'slow' : params.consumerState,
+    hasSlowdown: params.slowdown > 1,
     buffers: params.system === 'queue' ? [] : layersOf(world.chainConfig.direction).map(readBuffer(world, params)),
     networkRate: params.networkRate,
     windowClosed: params.system === 'inbound' && advertisedWindow(world.chain, world.chainConfig) < 1,

@@ -170,6 +170,7 @@ const globalEventTexts: Readonly<Partial<Record<LockEvent['type'], string>>> = {
   pausing: 'A random client pauses',
   crashing: 'A random client crashes',
   everybody: 'All idle clients request a lock',
+  sendOne: 'One request was sent by hand',
   forget: 'The service restarted',
   elected: 'etcd elected a new leader',
   heal: 'The network partition healed',

@@ -1,4 +1,13 @@
-import { beginAcquire, giveUp, handleDenial, markQueued, scheduleRetry } from '../../../engines/lock/client.ts'
+import {
+  beginAcquire,
+  giveUp,
+  handleDenial,
+  isAcquiring,
+  isHolding,
+  markQueued,
+  scheduleRetry,
+} from '../../../engines/lock/client.ts'
+import { recordStop, startTracking } from '../../../kits/tracking.ts'
 import { recordClientTransitions } from './client-transitions.ts'
 import type { ResponseTimeout, StateTimer } from './events.ts'
 import { createMessage, type Message } from './message.ts'
@@ -27,7 +36,7 @@ export function startAcquisition(world: LockWorld, event: StateTimer, ctx: LockC
   const resource = ctx.random.wishes.below(world.unfenced.length)
   const now = clientTime(world, ctx, lock.number)
   beginAcquire(lock, world.config.client, resource, world.groundTruth.lastOwnerId, now)
-  recordClientTransitions(lock, ctx)
+  recordClientTransitions(world, lock, ctx)
   actor.requestedAt = ctx.now
   actor.openSpans[WAITING] = openSpan(world.spans, WAITING, lock.number, resource, 0, ctx.now)
   sendAcquire(world, ctx, actor, ACQUIRE)
@@ -39,6 +48,26 @@ export function startAllAcquisitions(world: LockWorld, ctx: LockContext): void {
     if (lock.state !== 'idle' || ctx.now < pausedUntil) continue
     startAcquisition(world, { type: 'want', client: lock.number, generation: lock.generation }, ctx)
   }
+}
+
+/** Starts and tracks an acquisition. A client makes one at a time, so without an idle client it tracks a current one. */
+export function startTrackedAcquisition(world: LockWorld, ctx: LockContext): void {
+  const { actors, tracked } = world
+  const isElection = ctx.params.service === 'election'
+  const idle = actors.find(({ lock, pausedUntil }) => !isElection && lock.state === 'idle' && ctx.now >= pausedUntil)
+  const waiting = actors.find(({ lock }) => !isElection && isAcquiring(lock))
+  const lock = (idle ?? waiting ?? actors.find((actor) => isHolding(actor.lock)))?.lock
+  const stop = { at: ctx.now, object: lock ? `client-${lock.number}` : 'clients', parts: [] }
+  if (!lock) {
+    startTracking(tracked, 0, { ...stop, text: 'needed a client' })
+    recordStop(tracked, { ...stop, text: 'found none that could write', outcome: 'failed' })
+    return
+  }
+  startTracking(tracked, lock.number, {
+    ...stop,
+    text: `${idle ? 'started' : 'was in progress'} at client ${lock.number}`,
+  })
+  if (idle) startAcquisition(world, { type: 'want', client: lock.number, generation: lock.generation }, ctx)
 }
 
 /** Sends an acquire request and starts its timeout. */
@@ -80,7 +109,7 @@ export function backOffOrGiveUp(
   const { lock } = actor
   const randomValue = ctx.random.backoff.uniform()
   const result = handleDenial(lock, world.config.client, reason, randomValue, clientTime(world, ctx, lock.number))
-  recordClientTransitions(lock, ctx)
+  recordClientTransitions(world, lock, ctx)
   if (result === 'waits') ctx.after(lock.wait, { type: 'retry', client: lock.number, generation: lock.generation })
   else recordGiveUp(world, ctx, actor)
 }
@@ -117,7 +146,7 @@ export function handleBackoffEnd(world: LockWorld, event: StateTimer, ctx: LockC
 
 function retryAcquire(world: LockWorld, ctx: LockContext, actor: ClientActor): void {
   scheduleRetry(actor.lock, clientTime(world, ctx, actor.lock.number))
-  recordClientTransitions(actor.lock, ctx)
+  recordClientTransitions(world, actor.lock, ctx)
   sendAcquire(world, ctx, actor, RETRY)
 }
 
@@ -126,7 +155,7 @@ export function handleQueued(world: LockWorld, event: Message, ctx: LockContext,
   if (!isCurrentAttempt(actor, event)) return
   const { lock } = actor
   markQueued(lock)
-  recordClientTransitions(lock, ctx)
+  recordClientTransitions(world, lock, ctx)
   const due = toSimulationTime(world, ctx, clientNode(lock.number), lock.giveUpAt)
   ctx.at(due, { type: 'acquireTimeout', client: lock.number, generation: lock.generation })
   if (ctx.params.service === 'lease') scheduleKeepAlive(ctx, actor)
@@ -166,7 +195,7 @@ export function handleAcquireTimeout(world: LockWorld, event: StateTimer, ctx: L
   if (event.generation !== lock.generation || lock.state !== 'waiting.queued') return
   const { owner, resource } = lock
   giveUp(lock, clientTime(world, ctx, lock.number))
-  recordClientTransitions(lock, ctx)
+  recordClientTransitions(world, lock, ctx)
   sendToServer(world, ctx, createMessage({ client: lock.number, kind: LEAVE, resource, owner }))
   recordGiveUp(world, ctx, actor)
 }

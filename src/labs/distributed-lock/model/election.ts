@@ -43,7 +43,7 @@ export function joinElection(world: LockWorld, ctx: LockContext, actor: ClientAc
   world.totals.started += 1
   const now = localNow(world, ctx, lock.number)
   beginAcquire(lock, { ...world.config.client, acquireTimeout: Infinity }, 0, world.groundTruth.lastOwnerId, now)
-  recordClientTransitions(lock, ctx)
+  recordClientTransitions(world, lock, ctx)
   actor.requestedAt = ctx.now
   actor.openSpans[WAITING] = openSpan(world.spans, WAITING, lock.number, 0, 0, ctx.now)
   performAction(world, ctx, actor, startCandidate(candidate, world.groundTruth.lastOwnerId, now))
@@ -134,18 +134,18 @@ function syncClientWithCandidate(world: LockWorld, ctx: LockContext, actor: Clie
   if (isLeader(candidate) && isAcquiring(lock)) {
     const config = { ...world.config.client, margin: 0 }
     acceptGrant(lock, config, lock.owner, candidate.observed.transitions, renewDeadline, now, now)
-    recordClientTransitions(lock, ctx)
+    recordClientTransitions(world, lock, ctx)
     startHolding(world, ctx, actor)
   } else if (!isLeader(candidate) && isHolding(lock)) {
     world.totals.lost += 1
     markLost(lock, 'lapses', now)
-    recordClientTransitions(lock, ctx)
+    recordClientTransitions(world, lock, ctx)
     closeSpan(world.spans, actor.openSpans[ASSUMED_HELD] as number, ctx.now)
   }
   if (candidate.state === 'ended' && lock.state !== 'idle' && lock.state !== 'down') {
     closeSpan(world.spans, actor.openSpans[WAITING] as number, ctx.now)
     stopWork(lock)
-    recordClientTransitions(lock, ctx)
+    recordClientTransitions(world, lock, ctx)
   }
 }
 
@@ -183,7 +183,7 @@ export function injectShutdown(world: LockWorld, event: ClientFault, ctx: LockCo
   }
   const { candidate, lock, openSpans } = actor
   finishWork(lock, localNow(world, ctx, lock.number))
-  recordClientTransitions(lock, ctx)
+  recordClientTransitions(world, lock, ctx)
   closeSpan(world.spans, openSpans[ASSUMED_HELD] as number, ctx.now)
   performAction(world, ctx, actor, shutDown(candidate, world.config.election))
 }

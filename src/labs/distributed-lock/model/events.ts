@@ -17,6 +17,7 @@ export type LockEvent =
   | MessageFault
   | ClockStep
   | ClusterAction
+  | { readonly type: 'sendOne' }
 
 /** A timer that runs in a client's process. */
 export type ClientTimer = StateTimer | HolderTimer | ResponseTimeout | CandidateTimer | RenewDeadline

@@ -87,7 +87,7 @@ function crashProcess(world: LockWorld, ctx: LockContext, actor: ClientActor): v
   }
   totals.crashes += 1
   crashClient(lock)
-  recordClientTransitions(lock, ctx)
+  recordClientTransitions(world, lock, ctx)
   notifyClientDesign(world, ctx, lock, 'crashed')
   crashCandidate(actor.candidate)
   recordCandidateTransitions(actor.candidate, ctx)
@@ -104,7 +104,7 @@ export function handleClientRestart(world: LockWorld, event: ClientRestart, ctx:
   const { lock, openSpans } = actorOf(world, event.client)
   if (lock.state !== 'down' || event.generation !== lock.generation) return false
   restartClient(lock)
-  recordClientTransitions(lock, ctx)
+  recordClientTransitions(world, lock, ctx)
   closeSpan(world.spans, openSpans[DOWN] as number, ctx.now)
   return true
 }

@@ -8,6 +8,7 @@ import { isDesignedLock } from '../design/driver.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { NEVER } from './counters.ts'
 import { closeSpan, GRANTED, openSpan } from './spans.ts'
+import { trackLock } from './tracking.ts'
 import { actorOf, type LockContext, type LockWorld } from './world.ts'
 
 const { life } = partRegistry.parts
@@ -48,7 +49,9 @@ export function recordLockTransitions(
     if (edge === 'expires' || edge === 'invalid') totals.expired += 1
     if (edge === 'releases' || edge === 'snatches') totals.released += 1
     if (edge === 'snatches') totals.releasedByNonOwner += 1
-    if (lock === 1 && !isDesignedLock(world)) recordStep(trail, i, life[edge], ctx)
+    const isDrawn = lock === 1 && !isDesignedLock(world)
+    if (isDrawn) recordStep(trail, i, life[edge], ctx)
+    if (world.tracked.id === a) trackLock(world, edge, isDrawn, ctx)
   }
 }
 

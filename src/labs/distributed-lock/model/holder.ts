@@ -46,7 +46,7 @@ export function handleGrant(world: LockWorld, grant: Message, ctx: LockContext, 
   if (owner === lock.owner && isHolding(lock)) return
   const now = clientTime(world, ctx, lock.number)
   const result = acceptGrant(lock, world.config.client, owner, token, ttl, ttlStartTime(world, grant, ctx), now)
-  recordClientTransitions(lock, ctx)
+  recordClientTransitions(world, lock, ctx)
   if (result === 'holds') startHolding(world, ctx, actor)
   else sendToServer(world, ctx, createFollowUpMessage(grant, RELEASE))
 }
@@ -113,7 +113,7 @@ export function sendHeartbeat(world: LockWorld, event: HolderTimer, ctx: LockCon
   if (params.heartbeat > 0) ctx.after(params.heartbeat, event.delayedBy ? { ...event, delayedBy: 0 } : event)
   const sentAt = clientTime(world, ctx, lock.number)
   if (!beginRenewal(lock, sentAt)) return
-  recordClientTransitions(lock, ctx)
+  recordClientTransitions(world, lock, ctx)
   const { number: client, owner, resource, token, generation } = lock
   const request = createMessage({ client, kind: EXTEND, resource, owner, token, generation, sentAt, ttl: params.ttl })
   if (params.service === 'quorum') broadcastRequest(world, ctx, actor, request)
@@ -133,7 +133,7 @@ export function extendValidity(
   const { lock } = actor
   const config = ctx.params.service === 'quorum' ? world.config.quorumClient : world.config.client
   completeRenewal(lock, config, owner, ttl, from, clientTime(world, ctx, lock.number))
-  recordClientTransitions(lock, ctx)
+  recordClientTransitions(world, lock, ctx)
   if (isHolding(lock) && owner === lock.owner) notifyClientDesign(world, ctx, lock, 'renewed')
 }
 
@@ -147,7 +147,7 @@ export function handleHeartbeatTimeout(
   if (!isCurrentAcquisition(actor, event) || event.generation !== lock.generation) return
   if (ctx.params.service === 'quorum') failOpenRound(world, ctx, actor, EXTEND)
   failRenewal(lock, clientTime(world, ctx, lock.number))
-  recordClientTransitions(lock, ctx)
+  recordClientTransitions(world, lock, ctx)
   notifyClientDesign(world, ctx, lock, 'no answer')
 }
 
@@ -171,7 +171,7 @@ export function abortWork(world: LockWorld, ctx: LockContext, actor: ClientActor
   const { lock } = actor
   world.totals.lost += 1
   markLost(lock, reason, clientTime(world, ctx, lock.number))
-  recordClientTransitions(lock, ctx)
+  recordClientTransitions(world, lock, ctx)
   closeSpan(world.spans, actor.openSpans[ASSUMED_HELD] as number, ctx.now)
   notifyClientDesign(world, ctx, lock, 'refused')
   ctx.after(ABORT_TIME, { type: 'stop', client: lock.number, generation: lock.generation })
@@ -181,7 +181,7 @@ export function completeAbort(world: LockWorld, event: StateTimer, ctx: LockCont
   const actor = actorOf(world, event.client)
   if (event.generation !== actor.lock.generation || actor.lock.state !== 'lost') return
   stopWork(actor.lock)
-  recordClientTransitions(actor.lock, ctx)
+  recordClientTransitions(world, actor.lock, ctx)
   scheduleAcquisition(ctx, actor)
 }
 
@@ -190,7 +190,7 @@ export function releaseLock(world: LockWorld, ctx: LockContext, actor: ClientAct
   const { lock } = actor
   const { number: client, owner, resource, token } = lock
   finishWork(lock, clientTime(world, ctx, client))
-  recordClientTransitions(lock, ctx)
+  recordClientTransitions(world, lock, ctx)
   closeSpan(world.spans, actor.openSpans[ASSUMED_HELD] as number, ctx.now)
   notifyClientDesign(world, ctx, lock, 'released')
   if (ctx.params.service === 'quorum') broadcastRelease(world, ctx, actor)

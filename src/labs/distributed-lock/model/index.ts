@@ -9,6 +9,7 @@ import {
   scheduleAcquisition,
   startAcquisition,
   startAllAcquisitions,
+  startTrackedAcquisition,
 } from './acquisition.ts'
 import { receiveAtCodedNode } from './coded-node.ts'
 import { hasTokenRegistration } from './config.ts'
@@ -196,6 +197,9 @@ function handleSystemEvent(world: LockWorld, event: LockEvent, ctx: LockContext)
 
 function handleUserAction(world: LockWorld, event: LockEvent, ctx: LockContext): void {
   switch (event.type) {
+    case 'sendOne':
+      startTrackedAcquisition(world, ctx)
+      break
     case 'pause':
       injectPause(world, event, ctx)
       break

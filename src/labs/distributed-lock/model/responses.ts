@@ -123,7 +123,7 @@ function completeRound(world: LockWorld, ctx: LockContext, actor: ClientActor, r
   const now = clientTime(world, ctx, lock.number)
   const ttl = round.validUntil - round.startedAt
   acceptGrant(lock, world.config.quorumClient, lock.owner, 0, ttl, round.startedAt, now)
-  recordClientTransitions(lock, ctx)
+  recordClientTransitions(world, lock, ctx)
   if (!isHolding(lock)) return
   recordRedlockGrant(world, ctx, lock.number)
   startHolding(world, ctx, actor)

@@ -7,6 +7,7 @@ import { createFollowUpMessage, type Message } from './message.ts'
 import { ACCEPTED, PUBLISH, PUBLISHED, REGISTER_TOKEN, REJECTED, TOKEN_REGISTERED } from './message-kinds.ts'
 import { sendFromStorage, sendTokenPublication } from './network.ts'
 import { ACCEPTED_FENCED, ACCEPTED_UNFENCED, logWrite, STALE, STORED } from './spans.ts'
+import { trackWrite } from './tracking.ts'
 import { actorOf, type LockContext, type LockWorld } from './world.ts'
 
 const { storage } = partRegistry.parts
@@ -56,6 +57,8 @@ function handleWrite(world: LockWorld, event: Message, ctx: LockContext): void {
     if (!harmless) clientDriver.blame(world, ctx, 'overwrites')
   }
   recordFlow(world, event, ctx, accepted, highest)
+  if (world.tracked.id === client && actorOf(world, client).lock.owner === owner)
+    trackWrite(world, !accepted ? 'rejects' : harmless ? 'harmless' : 'conflicts', ctx)
   if (accepted && !harmless) recordConflict(world, event, ctx)
   sendFromStorage(world, ctx, createFollowUpMessage(event, accepted ? ACCEPTED : REJECTED))
 }

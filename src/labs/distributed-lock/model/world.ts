@@ -12,6 +12,7 @@ import { type Clocks, createClocks } from '../../../kits/clocks.ts'
 import { createLatencies, type Latencies } from '../../../kits/latencies.ts'
 import { createNetwork, type Network } from '../../../kits/network.ts'
 import { createMessageTraceLog, type MessageTraceLog } from '../../../kits/tracing.ts'
+import { createTracking, type Tracking } from '../../../kits/tracking.ts'
 import type { SimContext } from '../../../sim/model.ts'
 import type { LockParams } from '../params/index.ts'
 import { clientConfigOf, electionConfigOf, leaseConfigOf, lockConfigOf, quorumConfigOf } from './config.ts'
@@ -98,6 +99,8 @@ export interface LockWorld extends HasDesignSlot {
   readonly totals: LockTotals
   readonly groundTruth: GroundTruth
   readonly tracking: FaultAndCauseState
+  /** The request that the user sent, identified by its client. */
+  readonly tracked: Tracking
 }
 
 /** Engine configurations derived from the current parameters. */
@@ -181,6 +184,7 @@ export function createWorld(params: LockParams): LockWorld {
     writes: createWriteLog(),
     waits: createLatencies(),
     totals: createTotals(),
+    tracked: createTracking(),
     groundTruth: createGroundTruth(count > 0 ? count : 1, resources, params),
     tracking: createFaultAndCauseState(clients, resources),
   }

@@ -26,7 +26,8 @@ export const acquisitionParams = group('mechanism', {
       lease: ['etcd leases', 'Each client creates a key attached to a lease. The key’s revision is the fencing token.'],
       election: [
         'Leader election',
-        'Kubernetes candidates poll a Lease and time its expiry on their own clocks. leaderTransitions is the token.',
+        'Kubernetes candidates poll a Lease and time its expiry on their own clocks. client-go provides no ' +
+          'fencing, so this lab uses leaderTransitions as a token.',
       ],
     },
     { as: 'menu', restarts: true },

@@ -58,7 +58,7 @@ export const faultParams = group('faults', {
     '/s',
     'Pause rate',
     'How often each client pauses, as in garbage collection. It handles messages after it resumes.',
-    { min: 0, max: 2, step: 0.01, limits: rareEvents },
+    { min: 0, max: 0.5, step: 0.01, limits: rareEvents },
   ),
   pauseTime: durationParam(1500, 'Pause duration', 'The mean duration of a pause, exponentially distributed.', {
     min: 10,

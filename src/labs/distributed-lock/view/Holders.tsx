@@ -163,6 +163,7 @@ function Chart({ hasKey, layout: { bar, clientsTop, row, top, width, x }, timeli
           <TimelineRow
             key={client}
             name={`Client ${client}`}
+            object={`client-${client}`}
             y={clientsTop + index * row}
             bar={bar}
             x={x}

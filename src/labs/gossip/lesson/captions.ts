@@ -39,6 +39,7 @@ export const caption = (run: GossipRunState): Caption =>
 function describeCluster(run: GossipRunState): Caption {
   const { complete, number: rumors, rumor } = run.world
   if (complete === NEVER && rumor.infective > 0) return roundCaption(run)
+  if (complete === NEVER && rumors > 0 && describeObstacle(run)) return residueCaption(run)
   const change = stateChangeCaption(run)
   if (change) return change
   if (rumors === 0) return membershipCaption(run)
@@ -66,11 +67,27 @@ function membershipCaption({ world: { detector, replicas, stats }, params }: Gos
   }
 }
 
-function roundCaption({ world, params: { way, fanout } }: GossipRunState): Caption {
+/** From this rate on, message loss slows a rumor noticeably. */
+const HEAVY_LOSS = 0.25
+
+/** Names what keeps rumors from reaching every node, if anything does. */
+function describeObstacle({ params, world }: GossipRunState): string | undefined {
+  if (world.replicas.partitioned) return 'Messages cannot cross the partition.'
+  if (params.loss >= HEAVY_LOSS) return 'The network drops many of the messages.'
+  return world.isOvertaking && world.rumor.infective > 0
+    ? 'This rumor replaced the previous one before that reached every node.'
+    : undefined
+}
+
+function roundCaption(run: GossipRunState): Caption {
+  const { world } = run
+  const { fanout, way } = run.params
   const { replicas, round, rumor, source } = world
   const share =
     `**${formatNumber(rumor.informed)} of ${formatNumber(replicas.up)}** ` +
     `${pluralize(rumor.informed, 'is', 'are')} informed`
+  const obstacle = describeObstacle(run)
+  if (obstacle) return { tone: 'caution', text: `So far, ${share}. ${obstacle}` }
   if (round.number === 0) return { tone: 'idle', text: `A rumor begins at ${name(source)}: ${share}.` }
   const peers = fanout === 1 ? 'one peer' : `${formatNumber(fanout)} peers`
   const each = round.callers === 1 ? '' : ' each'
@@ -88,15 +105,15 @@ function convergedCaption({ world }: GossipRunState): Caption {
   }
 }
 
-function residueCaption({ world }: GossipRunState): Caption {
-  const { replicas, rumor } = world
+function residueCaption(run: GossipRunState): Caption {
+  const { replicas, rumor } = run.world
   const { up } = replicas
   const missed = up - rumor.informed
   return {
     tone: 'caution',
     text:
       'No node is spreading the rumor any more, ' +
-      `and **${nodes(missed)}** ${pluralize(missed, 'has', 'have')} not received it.`,
+      `and **${nodes(missed)}** ${pluralize(missed, 'has', 'have')} not received it. ${describeObstacle(run) ?? ''}`.trimEnd(),
   }
 }
 
@@ -260,6 +277,7 @@ export function describeEvent(event: GossipEvent): string | undefined {
     case 'announcement':
       return `Node ${event.from} sent a membership update to node ${event.node}`
     case 'rumor':
+    case 'sendOne':
     case 'next':
       return 'A new rumor began'
     default:

@@ -15,6 +15,7 @@ import { partRegistry } from '../diagrams/parts.ts'
 import type { GossipEventOfType, RumorMessage } from './events.ts'
 import { resetPrediction } from './prediction.ts'
 import { beginRounds } from './rounds.ts'
+import { checkTrackedRumor, endTracking, trackHop } from './tracking.ts'
 import {
   createRoundStats,
   DUPLICATE_DELIVERY,
@@ -30,6 +31,9 @@ const { rumor: parts } = partRegistry.parts
 
 /** Starts a new rumor at a running node, replacing the previous rumor. */
 export function beginRumor(world: GossipWorld, ctx: GossipContext, node: number): void {
+  endTracking(world, 'was replaced before it reached every node', 'caution', ctx)
+  world.isOvertaking = world.complete === NEVER && world.rumor.infective > 0
+  world.totalsBefore = { ...world.totals }
   world.number += 1
   world.rumor = createRumor(world.replicas.capacity)
   world.source = node
@@ -53,6 +57,7 @@ export function checkRumorConvergence(world: GossipWorld, ctx: GossipContext): v
   if (world.number === 0 || world.complete !== NEVER || world.rumor.informed < up || up === 0) return
   world.complete = ctx.now
   world.rounds = world.round.number
+  checkTrackedRumor(world, ctx)
 }
 
 /** Runs one node's round: pushes to or pulls from `fanout` peers. */
@@ -154,6 +159,7 @@ function learn(world: GossipWorld, ctx: GossipContext, node: number, from: numbe
   world.learnt += 1
   round.news += 1
   ctx.recordPart(parts.hears, node, from, round.number, rumor.informed)
+  if (world.tracked.id === from) trackHop(world, node, ctx)
   checkRumorConvergence(world, ctx)
   return true
 }
@@ -212,6 +218,7 @@ export function handleAntiEntropy(world: GossipWorld, event: GossipEventOfType<'
 /** Schedules the next automatic rumor, invalidating any pending one. */
 export function scheduleNextRumor(world: GossipWorld, ctx: GossipContext): void {
   world.rumorGeneration += 1
-  const { rumorEvery, rumors } = ctx.params
-  if (rumors && rumorEvery > 0) ctx.after(rumorEvery, { type: 'next', generation: world.rumorGeneration })
+  const { rumorEvery, rumorRate, rumors } = ctx.params
+  const interval = rumorRate > 0 ? 60_000 / rumorRate : rumorEvery
+  if (rumors && interval > 0) ctx.after(interval, { type: 'next', generation: world.rumorGeneration })
 }

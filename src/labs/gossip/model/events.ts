@@ -28,6 +28,7 @@ export type GossipEvent =
   | { readonly type: 'turn'; readonly node: number; readonly generation: number }
   /** Starts a rumor at `node`, or at a random node if it is −1. */
   | { readonly type: 'rumor'; readonly node: number }
+  | { readonly type: 'sendOne' }
   | RumorMessage
   /** A SWIM message arrives. `slot` is its index in the message pool. */
   | (Arrival & { readonly type: 'mail'; readonly slot: number })

@@ -32,6 +32,7 @@ import {
   stopMember,
 } from './membership.ts'
 import { advanceRound, beginRounds, scheduleAntiEntropy, startNodeRounds } from './rounds.ts'
+import { checkTrackedRumor, trackRumor } from './tracking.ts'
 import { createWorld, type GossipContext, type GossipWorld, toRumorConfig } from './world.ts'
 
 const { rumor: parts } = partRegistry.parts
@@ -90,6 +91,7 @@ function round(world: GossipWorld, event: GossipEventOfType<'round'>, ctx: Gossi
   const { params } = ctx
   ctx.after(params.roundPeriod, event)
   advanceRound(world, ctx)
+  checkTrackedRumor(world, ctx)
   if (params.clocks === 'own') return
   for (let node = 0; node < world.replicas.nodes.used; node += 1) contactPeers(world, ctx, node)
 }
@@ -116,7 +118,7 @@ function changed(world: GossipWorld, before: GossipParams, ctx: GossipContext): 
   kit.changed(world, before, ctx)
   if (differs('roundPeriod') || differs('clocks')) beginRounds(world, ctx)
   if (differs('antiEntropy')) scheduleAntiEntropy(world, ctx)
-  if (differs('rumorEvery')) scheduleNextRumor(world, ctx)
+  if (differs('rumorEvery') || differs('rumorRate')) scheduleNextRumor(world, ctx)
   if (differs('observer')) selectObserver(world, ctx)
   reconfigureSwim(world, ctx)
 }
@@ -144,6 +146,12 @@ export const model: Model<GossipParams, GossipWorld, GossipEvent, RandomStreamNa
       if (event.generation !== world.rumorGeneration) return
       scheduleNextRumor(world, ctx)
       spread(world, -1, ctx)
+    },
+    sendOne(world, _, ctx) {
+      if (world.replicas.up === 0) return
+      scheduleNextRumor(world, ctx)
+      spread(world, -1, ctx)
+      trackRumor(world, ctx)
     },
     ...kit.handlers,
   }),

@@ -3,6 +3,7 @@ import type { HasDesignSlot } from '../../../design/driver.ts'
 import { createRumor, type Rumor, type RumorConfig } from '../../../engines/gossip/rumor.ts'
 import type { Swim } from '../../../engines/gossip/swim.ts'
 import { createReplicas, type Replicas } from '../../../kits/replicas/nodes.ts'
+import { createTracking, type Tracking } from '../../../kits/tracking.ts'
 import type { SimContext } from '../../../sim/model.ts'
 import type { GossipParams } from '../params/index.ts'
 import { createDetectionStats, type DetectionStats } from './detection-stats.ts'
@@ -89,6 +90,12 @@ export interface GossipWorld extends HasDesignSlot {
   readonly heartbeats: HeartbeatState | undefined
   readonly stats: DetectionStats
   readonly totals: RumorTotals
+  /** The totals when the current rumor began. */
+  totalsBefore: RumorTotals
+  /** Whether the previous rumor was replaced while it was still spreading to uninformed nodes. */
+  isOvertaking: boolean
+  /** The rumor that the user sent, identified by the latest node in its chain. */
+  readonly tracked: Tracking
   /** Generation counters, incremented to invalidate pending timers. */
   roundGeneration: number
   compareGeneration: number
@@ -150,6 +157,9 @@ export function createWorld(params: GossipParams, now: Millis, swim: Swim | unde
     heartbeats: detector === 'heartbeat' || detector === 'phi' ? createHeartbeatState(capacity) : undefined,
     stats: createDetectionStats(capacity),
     totals: totals(),
+    totalsBefore: totals(),
+    isOvertaking: false,
+    tracked: createTracking(),
     roundGeneration: 0,
     compareGeneration: 0,
     rumorGeneration: 0,

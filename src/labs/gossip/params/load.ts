@@ -32,6 +32,18 @@ export const loadParams = group('load', {
       min: 0,
       max: 3_600_000,
       step: 500,
+      shownWhen: (params: ParamValues) => params['rumors'] === true && params['rumorRate'] === 0,
+    },
+  ),
+  rumorRate: numberParam(
+    0,
+    '',
+    'Rumors per minute',
+    'Each new rumor replaces the previous one, like a newer version of a value. At 0, the rumor interval applies.',
+    {
+      min: 0,
+      max: 60,
+      limits: { max: 6000, reason: 'every rumor resets all nodes' },
       shownWhen: (params: ParamValues) => params['rumors'] === true,
     },
   ),

@@ -132,6 +132,23 @@ export function PropagationView({ compact = false, data, params }: LabViewProps)
   )
 }
 
+/** Gives each node on the canvas an element, at which the page can place the marker of a tracked rumor. */
+function NodeAnchors({ layout: { radius, x, y } }: { readonly layout: NodeLayout }) {
+  return [...x.keys()].map((node) => (
+    <i
+      key={node}
+      data-object={`n${node}`}
+      style={{
+        position: 'absolute',
+        left: x[node]! - radius,
+        top: y[node]! - radius,
+        width: 2 * radius,
+        height: 2 * radius,
+      }}
+    />
+  ))
+}
+
 /** Canvas that draws the nodes and the messages between them. */
 function Nodes({ children, frame }: { readonly children: ReactNode; readonly frame: PropagationFrame }) {
   const { containerRef, width, height, theme } = useSizeAndTheme()
@@ -158,6 +175,7 @@ function Nodes({ children, frame }: { readonly children: ReactNode; readonly fra
       onPointerLeave={() => setPointed(-1)}
     >
       <canvas ref={canvas} aria-hidden />
+      {layout.circle && <NodeAnchors layout={layout} />}
       {width > 0 && <NodeButtons frame={frame} layout={layout} pointed={node} />}
       <div className="gossip-side">
         <NodeLegend frame={frame} asPixels={layout.radius < MIN_ARC_RADIUS} />

@@ -5,7 +5,7 @@ import { viewOf } from '../../../../engines/gossip/swim.ts'
 import { DEPARTED, RUNNING } from '../../../../kits/replicas/nodes.ts'
 import { LOST } from '../../../../kits/tracing.ts'
 import { MAX_CIRCLE_NODES } from '../../model/geometry.ts'
-import { type GossipWorld, LOST_MESSAGE, NEVER } from '../../model/world.ts'
+import { type GossipWorld, LOST_MESSAGE, NEVER, type RumorTotals } from '../../model/world.ts'
 import type { GossipParams } from '../../params/index.ts'
 
 /**
@@ -47,9 +47,9 @@ export interface PropagationFrame {
   /** The rounds that the rumor took to reach every node, or 0 if it has not. */
   readonly convergedIn: number
   readonly up: number
-  /** The rumor messages of the run so far, by outcome. */
+  /** The messages of the current rumor, by outcome. */
   readonly deliveries: { readonly news: number; readonly known: number; readonly lost: number }
-  /** The anti-entropy messages of the run so far. */
+  /** The anti-entropy messages since the current rumor began. */
   readonly comparisons: number
   /** Sender and receiver of each message, interleaved. */
   readonly pairs: Int32Array
@@ -64,6 +64,7 @@ export function readPropagationFrame(world: GossipWorld, { cutShare }: GossipPar
   const { partitioned, nodes, up } = world.replicas
   const flags = new Uint8Array(nodes.used)
   const counts = nodeStatuses.map(() => 0)
+  const count = (key: keyof RumorTotals): number => world.totals[key] - world.totalsBefore[key]
   let slow = 0
   let suspected = 0
   let condemned = 0
@@ -89,8 +90,8 @@ export function readPropagationFrame(world: GossipWorld, { cutShare }: GossipPar
     round: world.round.number,
     convergedIn: world.complete === NEVER ? 0 : world.rounds,
     up,
-    deliveries: { news: world.totals.news, known: world.totals.known, lost: world.totals.lost },
-    comparisons: world.totals.comparisons,
+    deliveries: { news: count('news'), known: count('known'), lost: count('lost') },
+    comparisons: count('comparisons'),
     cutShare: partitioned ? cutShare : 0,
     ...messages(world, now),
   }

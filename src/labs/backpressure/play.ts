@@ -1,0 +1,18 @@
+import type { Playground } from '../../contract/play.ts'
+import type { PressureWorld } from './model/world.ts'
+import type { params } from './params/index.ts'
+
+export const play: Playground<typeof params, PressureWorld> = {
+  buttons: [['burst']],
+  charts: ['depth', 'depthByLaw', 'items'],
+  metrics: ['p99', 'lost'],
+  off: ({ overflow, reaction }) =>
+    reaction === 'ignore' && overflow !== 'block' && overflow !== 'codel'
+      ? {
+          text: 'The producers ignore backpressure, so nothing slows them down.',
+          label: 'Enable backpressure',
+          set: { reaction: 'pause' },
+        }
+      : undefined,
+  sendOne: { act: 'sendOne', noun: 'item', stops: ({ tracked }) => tracked.stops },
+}

@@ -1,0 +1,29 @@
+import type { Millis } from '../../base/units.ts'
+import type { Playground } from '../../contract/play.ts'
+import { hasTokens } from './model/config.ts'
+import type { LockWorld } from './model/world.ts'
+import type { params } from './params/index.ts'
+
+/** A lock with this TTL does not expire while a user watches. */
+const ENDLESS_TTL: Millis = 600_000
+
+export const play: Playground<typeof params, LockWorld> = {
+  buttons: [['crash']],
+  charts: ['clients', 'writes'],
+  metrics: ['rejected', 'conflictsSoFar'],
+  off(values) {
+    if (values.service !== 'election' && values.ttl >= ENDLESS_TTL)
+      return {
+        text: 'The TTL is so long that a crashed holder blocks every other client.',
+        label: 'Shorten TTL',
+        set: { ttl: 1500, heartbeat: 500 },
+      }
+    if (values.fencing !== 'none' || !hasTokens(values)) return undefined
+    return {
+      text: 'Fencing is off, so the storage accepts stale writes.',
+      label: 'Enable fencing',
+      set: { fencing: 'stamped' },
+    }
+  },
+  sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracked }) => tracked.stops },
+}

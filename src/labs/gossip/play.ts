@@ -1,0 +1,14 @@
+import type { Playground } from '../../contract/play.ts'
+import type { GossipWorld } from './model/world.ts'
+import type { params } from './params/index.ts'
+
+export const play: Playground<typeof params, GossipWorld> = {
+  buttons: [['partition', 'heal']],
+  charts: ['informed', 'members'],
+  metrics: ['informed', 'timeToAll'],
+  off: ({ rumors, watch }) =>
+    !rumors && watch === 'off'
+      ? { text: 'Failure detection is off, so no node notices a crash.', label: 'Enable SWIM', set: { watch: 'swim' } }
+      : undefined,
+  sendOne: { act: 'sendOne', noun: 'rumor', stops: ({ tracked }) => tracked.stops },
+}
