@@ -39,7 +39,12 @@ export const packetFlow = defineFlow({
       label: 'yes',
       description: 'The bucket has enough tokens, either immediately or after a delay.',
     },
-    chosen: { from: 'queue', to: 'turn', description: 'The scheduler selects the packet from the head of its queue.' },
+    chosen: {
+      from: 'queue',
+      to: 'turn',
+      label: 'selected<br/>packet',
+      description: 'The scheduler selects the packet from the head of its queue.',
+    },
     shaped: { from: 'turn', to: 'bucket', description: 'The packet needs a token for each of its bytes.' },
     held: {
       from: 'bucket',

@@ -31,7 +31,7 @@ export default function View({ compact, data, onSet, params, speed }: LabViewPro
     <ViewFrame className="steering">
       <div className="press-row">
         <p className="steering-wanted">
-          <b>Desired: {formatCount(desiredWorkers, 'workers')}</b> on{' '}
+          <b data-object="controller">Desired: {formatCount(desiredWorkers, 'workers')}</b> on{' '}
           {agents === 1 ? '1 agent' : `each of ${formatNumber(agents)} agents`}
           {controller === 'down' && <em>The controller is down</em>}
           {isPartitioned && <em>Half are partitioned</em>}
@@ -47,6 +47,7 @@ export default function View({ compact, data, onSet, params, speed }: LabViewPro
           return (
             <StrategyCard
               key={way}
+              object={`agents-${way}`}
               title={labels[way][0]}
               rule={way === 'watch' && params['resyncEvery'] === 0 ? 'streams, no resync' : labels[way][1]}
               choice={{ chosen: params['way'] === way, choose: () => onSet('way', way) }}

@@ -51,4 +51,10 @@ export const acts: Readonly<Record<string, Act<typeof params, FleetEvent>>> = {
     flag: 'agent restarts',
     event: () => ({ type: 'agentRestart' }),
   }),
+  sendOne: act('load', 'Send one', 'Changes the desired worker count, and follows the change to the last agent.', {
+    icon: 'step-forward',
+    key: '3',
+    flag: 'one change',
+    event: () => ({ type: 'sendOne' }),
+  }),
 }

@@ -10,6 +10,7 @@ import { warnings } from './lesson/warnings.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { params } from './params.ts'
+import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { theory } from './theory.ts'
@@ -34,11 +35,18 @@ export const pushOrPull = defineLab({
   metrics,
   firstSweep: { param: 'loss', probe: 'wrongShare' },
   layout: {
-    mainSettings: ['way', 'commands', 'pullEvery', 'resyncEvery'],
+    mainSettings({ lifetime, way }) {
+      if (way === 'push') return ['way', 'commands']
+      if (way === 'ack') return ['way', 'commands', 'retryEvery']
+      if (way === 'pull') return ['way', 'pullEvery']
+      // A resync repairs only dead workers.
+      return lifetime > 0 ? ['way', 'spread', 'resyncEvery'] : ['way', 'spread']
+    },
     overviewDiagram: ({ way }) => (way === 'pull' ? 'reconcile' : way),
     systemHeight: 254,
     statusOnly: ['controller'],
   },
+  play,
   dials: ['changes', 'loss'],
   sampleInterval: 100,
   caption,

@@ -19,7 +19,7 @@ const load = group('load', {
     'How often the desired worker count randomly goes up or down by one.',
     {
       min: 0,
-      max: 30,
+      max: 120,
     },
   ),
 })

@@ -1,4 +1,5 @@
 import type { PlannedAct, Preset } from '../../contract/lesson.ts'
+import { PLAY } from '../../contract/play.ts'
 import type { FleetParams, params } from './params.ts'
 
 export const addWorkerAt = (at: number): PlannedAct => ({ at, do: 'more' })
@@ -94,5 +95,17 @@ export const presets: readonly Preset<typeof params>[] = [
     acts: [stopControllerAt(5000), addWorkerAt(7000)],
     seed: 1,
     shows: { by: 15_000, parts: { 'watch.refused': 5000, 'watch.resumes': 1000 } },
+  },
+  {
+    key: PLAY,
+    title: 'Playground',
+    watch: 'Raise the message loss and compare which strategies catch up.',
+    description: 'The desired state of twenty agents changes every few seconds. No message is lost and no worker dies.',
+    params: { ...noWorkerFailures, agents: 20, changes: 20, way: 'watch', loss: 0, latency: 300, pullEvery: 2000 },
+    acts: [],
+    seed: 1,
+    speed: 2,
+    fault: ['away'],
+    shows: { by: 30_000, parts: { 'controller.changes': 4, 'watch.told': 80 } },
   },
 ]

@@ -68,4 +68,10 @@ export const acts: Readonly<Record<string, Act<typeof params, ClusterEvent>>> = 
       event: ({ duration = 0, node = -1 }) => ({ type: 'stall', node, duration }),
     },
   ),
+  sendOne: act('load', 'Send one', 'A client sends one write to a random node.', {
+    icon: 'step-forward',
+    key: '2',
+    flag: 'one write',
+    event: () => ({ type: 'sendOne' }),
+  }),
 }

@@ -13,6 +13,7 @@ import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { overdue } from './overdue.ts'
 import { params } from './params.ts'
+import { play } from './play.ts'
 import { presets, sweepMaps, violationSearches } from './presets.ts'
 import { probes } from './probes.ts'
 import { theory } from './theory/index.ts'
@@ -44,6 +45,7 @@ export const splitBrain = defineLab({
     systemHeight: 212,
     statusOnly: ['leaders'],
   },
+  play,
   dials: ['writeRate', 'loss'],
   sampleInterval: 200,
   caption,
@@ -58,7 +60,8 @@ export const splitBrain = defineLab({
   exporters,
   omissions: [
     'Membership is fixed. Learners, leadership transfer and Byzantine faults are not modelled.',
-    'Disks take no time unless they are stalled. A stall blocks the whole node, including its heartbeats.',
+    'Disks take no time unless they are stalled. A stall blocks the whole node, including its heartbeats. ' +
+      'The disk throughput limits only the leader.',
     'Storage access, forwarding queued writes and responding to clients take no time. Clients do not retry.',
     'A write has an ID but no payload. The leader rejects writes while 512 are uncommitted.',
     'A write that times out before it reaches a leader is discarded. Real etcd can still store it.',

@@ -173,6 +173,13 @@ export const params = defineParams({
   latencyDistribution: { ...travel.latencyDistribution, default: 'lognormal' },
   latencyVariation: { ...travel.latencyVariation, default: 0.3 },
   ...group('faults', {
+    diskRate: numberParam(
+      0,
+      '/s',
+      'Disk throughput',
+      'Writes per second that the leader’s disk sustains. Once it is 2.5 s behind, it stalls until it has caught up. 0 is unlimited.',
+      { ...rate, valueNames: { 0: 'Unlimited' }, advanced: true },
+    ),
     clockDrift: ratioParam(0, 'Clock drift', 'The maximum percentage by which each clock runs fast or slow.', {
       max: 0.5,
       advanced: true,

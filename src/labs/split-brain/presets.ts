@@ -1,5 +1,6 @@
 import type { PlannedAct, Preset, Search } from '../../contract/lesson.ts'
 import type { SweepMap } from '../../contract/map.ts'
+import { PLAY } from '../../contract/play.ts'
 import { raftProfiles } from '../../engines/raft/profiles.ts'
 import { Random, seededStreams } from '../../sim/random.ts'
 import type { params } from './params.ts'
@@ -152,6 +153,17 @@ export const presets: readonly Preset<typeof params>[] = [
     seed: 5,
     fault: ['stall'],
     shows: { by: 20_000, parts: { 'roles.wins': 1, 'leaders.rival': 1 } },
+  },
+  {
+    key: PLAY,
+    title: 'Playground',
+    watch: 'Partition the network, or raise the message loss until the leader steps down.',
+    description: 'Five nodes with majority quorums commit a few writes per second. The leader’s disk can sustain 15.',
+    params: { writeRate: 3, readRate: 0, latency: 50, heartbeat: 200, diskRate: 15 },
+    acts: [],
+    seed: 5,
+    fault: ['part', 'heal'],
+    shows: { by: 20_000, parts: { 'decision.decides': 40 } },
   },
 ]
 

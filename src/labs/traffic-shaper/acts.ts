@@ -48,4 +48,10 @@ export const acts: Readonly<Record<string, Act<typeof params, ShaperEvent>>> = {
     'Restores full link speed and stops mislabelled traffic.',
     sets('f', 'wrench', 'faults cleared', healthy),
   ),
+  sendOne: act('load', 'Send one', 'Sends one voice packet through the router.', {
+    icon: 'step-forward',
+    key: '2',
+    flag: 'one packet',
+    event: () => ({ type: 'sendOne' }),
+  }),
 }

@@ -12,6 +12,7 @@ import { corrections } from './model/corrections.ts'
 import { model, SAMPLE_INTERVAL } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
 import { params, usesFqCodel } from './params.ts'
+import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { theory } from './theory.ts'
@@ -36,10 +37,14 @@ export const trafficShaper = defineLab({
   charts,
   metrics,
   layout: {
-    mainSettings: ({ scheduler, shapedTo }) =>
-      scheduler === 'htb' && shapedTo > 0
-        ? ['scheduler', 'room', 'shapedTo', 'rootBurst', 'rootCburst']
-        : ['scheduler', 'room', 'target', 'shapedTo', 'shaperBurst'],
+    mainSettings(values) {
+      const queue = usesFqCodel(values) ? 'target' : 'room'
+      // The smaller root bucket limits a burst, so neither has an effect while the other is at its minimum.
+      const hasRootBurst = Math.max(values.rootBurst, values.rootCburst) > params.rootBurst.min
+      return values.scheduler === 'htb' && values.shapedTo > 0 && hasRootBurst
+        ? ['scheduler', queue, 'shapedTo', 'rootBurst', 'rootCburst']
+        : ['scheduler', queue, 'shapedTo', 'shaperBurst']
+    },
     overviewDiagram: ({ scheduler }) => (scheduler === 'htb' ? 'htb' : scheduler === 'fqCodel' ? 'fq' : 'packet'),
     systemHeight: 225,
     statusOnly: ['calls'],
@@ -49,6 +54,7 @@ export const trafficShaper = defineLab({
       codel: { when: (values) => !usesFqCodel(values), preset: 'modem' },
     },
   },
+  play,
   dials: ['uploads', 'lostOnWay'],
   sampleInterval: SAMPLE_INTERVAL,
   caption,

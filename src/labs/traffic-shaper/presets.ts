@@ -1,4 +1,5 @@
 import type { Preset } from '../../contract/lesson.ts'
+import { PLAY } from '../../contract/play.ts'
 import type { params } from './params.ts'
 
 const quiet = { calls: 0, films: 0, pages: 0 }
@@ -173,5 +174,29 @@ export const presets: readonly Preset<typeof params>[] = [
     acts: [],
     seed: 1,
     shows: { by: 10_000, parts: { 'packet.held': 1000 } },
+  },
+  {
+    key: PLAY,
+    title: 'Playground',
+    watch: 'Raise the uploads, then switch the scheduler to FIFO.',
+    description: 'Two calls and a video share a shaped 4 Mbit/s link. Strict priority sends voice packets first.',
+    params: {
+      lineRate: 4,
+      calls: 2,
+      pages: 0,
+      uploads: 0,
+      scheduler: 'priority',
+      room: 100,
+      shapedTo: 0.9,
+      callsRate: 0.3,
+      filmRate: 2.3,
+      webRate: 0.3,
+      uploadsRate: 0.5,
+    },
+    acts: [],
+    seed: 1,
+    speed: 0.5,
+    fault: ['mislabel', 'repair'],
+    shows: { by: 5000, parts: { 'packet.shapedToLine': 1000 } },
   },
 ]

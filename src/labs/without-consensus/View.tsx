@@ -93,6 +93,7 @@ function LocalValues({ column, shops }: { readonly column: StrategyColumn; reado
           key={shopName(shop)}
           data-open={shops.open[shop] === true && !Number.isNaN(value)}
           data-cut={shop === shops.together}
+          data-object={`${column.way}-${shopName(shop)}`}
         >
           {shopName(shop)}
           <b>{formatNumber(value)}</b>

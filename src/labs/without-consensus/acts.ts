@@ -31,4 +31,10 @@ export const acts: Readonly<Record<string, Act<typeof params, ShopEvent>>> = {
     help: 'The most recently closed shop restarts with its saved data.',
     args: { node: letterArgument('shops', 'Shop', 'Which shop opens.', 'the last to close') },
   },
+  sendOne: act('load', 'Send one', 'One purchase, like, basket update or price read arrives at a random shop.', {
+    icon: 'step-forward',
+    key: '2',
+    flag: 'one request',
+    event: () => ({ type: 'sendOne' }),
+  }),
 }

@@ -9,7 +9,9 @@ import { challenges } from './lesson/challenges.ts'
 import { warnings } from './lesson/warnings.ts'
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
+import { selectedStrategy } from './model/world.ts'
 import { params } from './params.ts'
+import { play } from './play.ts'
 import { presets, violationSearches } from './presets.ts'
 import { probes } from './probes.ts'
 import { theory } from './theory.ts'
@@ -33,7 +35,10 @@ export const withoutConsensus = defineLab({
   charts,
   metrics,
   layout: {
-    mainSettings: ['shared', 'way', 'gossipEvery', 'writeAnswers', 'readAnswers'],
+    mainSettings: (values) =>
+      selectedStrategy(values) === 'majority'
+        ? ['shared', 'way']
+        : ['shared', 'way', 'gossipEvery', 'writeAnswers', 'readAnswers'],
     overviewDiagram,
     systemHeight: 250,
     inactive: {
@@ -46,6 +51,7 @@ export const withoutConsensus = defineLab({
     },
     statusOnly: ['line'],
   },
+  play,
   dials: ['rate', 'loss'],
   sampleInterval: 100,
   caption,
@@ -60,6 +66,7 @@ export const withoutConsensus = defineLab({
     'The majority strategy reaches consensus instantly. The split brain lab models the protocol.',
     'Metadata about removed items and departed replicas is never compacted, as it would be in real systems.',
     'Oversold tickets are only counted. Payments and refunds are not modelled.',
+    'Message loss affects gossip and quota transfers, but not majority approval or price quorums.',
     'Only shop A’s clock can be skewed.',
     'A shop that closes during a price read still responds to that read.',
   ],

@@ -36,6 +36,20 @@ const load = group('load', {
     restarts: true,
     shownWhen: tickets,
   }),
+  saleEvery: durationParam(
+    0,
+    'Sale duration',
+    'After this long, a new sale starts with a full stock and all counts at zero. With 0, there is only one sale.',
+    {
+      valueNames: { 0: 'Unlimited' },
+      min: 0,
+      max: 600_000,
+      step: 1000,
+      advanced: true,
+      restarts: true,
+      shownWhen: tickets,
+    },
+  ),
   shops: numberParam(5, '', 'Shops', 'The number of shops. Each holds its own replica.', {
     min: 3,
     max: 9,

@@ -1,4 +1,5 @@
 import type { PlannedAct, Preset, Search } from '../../contract/lesson.ts'
+import { PLAY } from '../../contract/play.ts'
 import type { params, ShopParams } from './params.ts'
 
 export const partitionBetween = (from: number, until: number): readonly PlannedAct[] => [
@@ -91,6 +92,17 @@ export const presets: readonly Preset<typeof params>[] = [
     seed: 1,
     speed: 2,
     shows: { by: 60_000, parts: { 'buyer.answersNo': 50, 'buyer.answersOld': 50 } },
+  },
+  {
+    key: PLAY,
+    title: 'Playground',
+    watch: 'Raise the request rate until the tickets sell out.',
+    description: 'Five shops start a new sale of 60 tickets every 15 s. Demand is too low to sell them all.',
+    params: { rate: 2, saleEvery: 15_000, latency: 50 },
+    acts: [],
+    seed: 1,
+    fault: ['cut', 'heal'],
+    shows: { by: 20_000, parts: { 'replica.accepts': 25, 'replica.merges': 100 } },
   },
 ]
 

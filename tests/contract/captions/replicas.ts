@@ -8,8 +8,13 @@ import type { CaptionClaim, RunRecorder } from './run-recorder.ts'
 
 const ITEM_COUNT = 12
 
+const saleStart = (run: RunRecorder): number => run.now - (run.now % (run.setting('saleEvery') || Infinity))
+
 export const shopClaims: readonly CaptionClaim[] = [
-  [/(\S+) of (\S+) tickets? (?:has|have) been sold/, (run) => [run.times('buyer.copyYes'), run.setting('stock')]],
+  [
+    /(\S+) of (\S+) tickets? (?:has|have) been sold/,
+    (run) => [run.times('buyer.copyYes', saleStart(run)), run.setting('stock')],
+  ],
   [/thinks it can still sell (\S+)\./, (run) => [run.probe('most')]],
   [
     /have counted (\S+) likes?/,

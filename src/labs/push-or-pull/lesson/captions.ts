@@ -1,6 +1,7 @@
 import { formatCount, formatNumber, pluralize } from '../../../base/units.ts'
 import type { Caption, RunState } from '../../../contract/lab.ts'
-import { ACK, type FleetEvent, type FleetWorld, PULL } from '../model/world.ts'
+import { WATCHING } from '../../../engines/reconciliation/watch.ts'
+import { ACK, type FleetEvent, type FleetWorld, PULL, WATCH } from '../model/world.ts'
 import type { params } from '../params.ts'
 import { selectedStrategy } from '../probes.ts'
 
@@ -13,7 +14,7 @@ const captionPrefixes = {
 } as const
 
 /** Summarizes how many agents are in sync under the selected strategy. */
-export function caption({ params: values, world }: RunState<typeof params, FleetWorld>): Caption {
+export function caption({ now, params: values, world }: RunState<typeof params, FleetWorld>): Caption {
   const { desired, fleets, unacked } = world
   const way = selectedStrategy(values)
   const { outOfSync: count } = fleets[way]!
@@ -21,14 +22,30 @@ export function caption({ params: values, world }: RunState<typeof params, Fleet
   const all = formatCount(unacked.length, 'agents')
   const workers = formatCount(desired.workers, 'workers')
   const inSync = pluralize(unacked.length, '**the agent** runs', `**all ${all}** run`)
+  if (count === 0 && world.controllerDown)
+    return { tone: 'caution', text: `${prefix}, ${inSync} ${workers}, but the controller is down.` }
   if (count === 0) return { tone: 'fine', text: `${prefix}, ${inSync} ${workers}.` }
   const are = pluralize(count, 'is', 'are')
   const text = `${prefix}, **${formatNumber(count)} of ${all}** ${are} not running the desired ${workers}`
+  const isDisturbed = values.loss > 0 || world.partitioned || world.controllerDown
+  const disconnected = way === WATCH && world.stream.some((state) => state !== WATCHING)
+  if (way !== PULL && now < world.changeArrivesAt && !disconnected)
+    return { tone: isDisturbed ? 'caution' : 'idle', text: `${text}. The change is still on its way.` }
+  if (way >= PULL && world.controllerDown)
+    return { tone: 'caution', text: `${text}. They cannot fetch changes while the controller is down.` }
   if (values.way === 'watch' && values.resyncEvery === 0)
     return {
       tone: 'failed',
       text: `${text}. Without a resync, an agent reconciles only when the stream delivers an event.`,
     }
+  if (disconnected) {
+    const cause = world.partitioned
+      ? 'The partition broke'
+      : values.loss > 0
+        ? 'Lost messages break'
+        : 'An outage broke'
+    return { tone: 'caution', text: `${text}. ${cause} watch streams, and agents catch up when they reconnect.` }
+  }
   if (way >= PULL) return { tone: 'caution', text: `${text}. The next reconciliation will correct this.` }
   const repeats = way === ACK ? unacked.filter((bits) => bits !== 0).length : 0
   if (repeats > 0)
@@ -38,6 +55,7 @@ export function caption({ params: values, world }: RunState<typeof params, Fleet
 
 const eventTexts: Readonly<Record<FleetEvent['type'], string>> = {
   change: 'The desired worker count changed',
+  sendOne: 'One change was sent by hand',
   command: 'A command arrived',
   retryTimer: 'A command’s retry timer fired',
   acknowledged: 'An acknowledgement arrived',

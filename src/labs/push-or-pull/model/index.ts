@@ -4,9 +4,11 @@ import { restartConvergence, setAgentWorkers } from '../../../engines/reconcilia
 import { DISCONNECTED, LISTING, WATCHING } from '../../../engines/reconciliation/watch.ts'
 import { createDispatcher } from '../../../kits/events.ts'
 import { healNetwork, type NetworkConfig, partitionNetwork, sendDatagram } from '../../../kits/network.ts'
+import { startTracking } from '../../../kits/tracking.ts'
 import type { Model } from '../../../sim/model.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { FleetParams } from '../params.ts'
+import { isTracked, trackAtController, trackDelivery } from './tracking.ts'
 import {
   ACK,
   createWorld,
@@ -93,6 +95,8 @@ function disconnect(world: FleetWorld, agent: number, part: number, ctx: FleetCo
   world.stream[agent] = DISCONNECTED
   world.streamId[agent]! += 1
   ctx.recordPart(part, agent)
+  if (isTracked(world, WATCH, agent, world.desired.revision, ctx))
+    trackAtController(world, [part], 'waited for the agent to reconnect', ctx)
   const wait = MIN_RECONNECT_DELAY + ctx.params.spread * ctx.random.watch.uniform()
   ctx.after(wait, { type: 'reconnect', agent, streamId: world.streamId[agent]! })
 }
@@ -116,11 +120,15 @@ function broadcastChange(world: FleetWorld, delta: number, ctx: FleetContext): v
   const { desired, unacked, stream } = world
   const { revision, workers: desiredWorkers } = desired
   const bit = 1 << (revision % REVISION_BITS)
+  world.changeArrivesAt = ctx.now + ctx.params.latency
   for (let agent = 0; agent < unacked.length; agent += 1) {
     const change = { agent, delta, desiredWorkers, revision }
     ctx.recordPart(messages.command)
-    if (!transmit(world, PUSH, agent, false, { type: 'command', strategy: PUSH, ...change }, ctx))
+    if (!transmit(world, PUSH, agent, false, { type: 'command', strategy: PUSH, ...change }, ctx)) {
       ctx.recordPart(push.lost, agent)
+      if (isTracked(world, PUSH, agent, revision, ctx) && revision === world.tracked.id)
+        trackAtController(world, [push.lost], 'was lost and never retried', ctx, 'failed')
+    }
     // An absolute command supersedes earlier ones, but every delta must be delivered.
     unacked[agent] = ctx.params.commands === 'state' ? bit : unacked[agent]! | bit
     sendWithRetry(world, change, ctx)
@@ -131,13 +139,28 @@ function broadcastChange(world: FleetWorld, delta: number, ctx: FleetContext): v
   }
 }
 
+function changeDesiredState(world: FleetWorld, delta: number, ctx: FleetContext): void {
+  const { now } = ctx
+  const workers = Math.min(MAX_WORKERS, Math.max(1, world.desired.workers + delta))
+  const change = workers - world.desired.workers
+  if (change === 0) return
+  setDesiredWorkers(world.desired, workers, now)
+  for (const fleet of world.fleets) restartConvergence(fleet, workers, now)
+  world.changedAt = now
+  world.disturbedAt = now
+  ctx.recordPart(world.controllerDown ? controller.unheard : controller.changes, workers)
+  if (!world.controllerDown) broadcastChange(world, change, ctx)
+}
+
 type Change = Omit<Extract<FleetEvent, { type: 'retryTimer' }>, 'type'>
 
 /** Sends a command that needs an acknowledgement and starts its retry timer. */
 function sendWithRetry(world: FleetWorld, change: Change, ctx: FleetContext): void {
   ctx.recordPart(messages.order)
-  if (!transmit(world, ACK, change.agent, false, { type: 'command', strategy: ACK, ...change }, ctx))
+  if (!transmit(world, ACK, change.agent, false, { type: 'command', strategy: ACK, ...change }, ctx)) {
     ctx.recordPart(ack.lost, change.agent)
+    if (isTracked(world, ACK, change.agent, change.revision, ctx)) trackAtController(world, [ack.lost], 'was lost', ctx)
+  }
   ctx.after(ctx.params.retryEvery, { type: 'retryTimer', ...change })
 }
 
@@ -194,9 +217,14 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
       countRequest(world, PULL, ctx.now)
       if (world.controllerDown) return
       ctx.recordPart(messages.answer)
-      transmit(world, PULL, agent, false, { type: 'pollResponse', agent, desiredWorkers: world.desired.workers }, ctx)
+      const { revision, workers } = world.desired
+      transmit(world, PULL, agent, false, { type: 'pollResponse', agent, revision, desiredWorkers: workers }, ctx)
     },
-    pollResponse(world, { agent, desiredWorkers }, ctx) {
+    pollResponse(world, { agent, desiredWorkers, revision }, ctx) {
+      if (isTracked(world, PULL, agent, revision, ctx)) {
+        const result = world.fleets[PULL]!.workers[agent] === desiredWorkers ? reconcile.same : reconcile.differs
+        trackDelivery(world, [reconcile.heard, result], 'reached the last agent when it polled', ctx)
+      }
       reconcileAgent(world, PULL, agent, desiredWorkers, true, ctx)
     },
     resync(world, event, ctx) {
@@ -209,7 +237,10 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
     command(world, { agent, delta, revision, desiredWorkers, strategy }, ctx) {
       const target = ctx.params.commands === 'state' ? desiredWorkers : world.fleets[strategy]!.workers[agent]! + delta
       setWorkers(world, strategy, agent, Math.max(0, target), ctx.now)
-      ctx.recordPart(strategy === PUSH ? push.delivered : ack.delivered, agent)
+      const delivered = strategy === PUSH ? push.delivered : ack.delivered
+      ctx.recordPart(delivered, agent)
+      if (isTracked(world, strategy, agent, revision, ctx))
+        trackDelivery(world, [delivered], 'reached the last agent as a command', ctx)
       if (strategy === PUSH) return
       ctx.recordPart(messages.done)
       if (!transmit(world, ACK, agent, true, { type: 'acknowledged', agent, revision }, ctx))
@@ -222,6 +253,8 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
       const open = (world.unacked[change.agent]! >> (change.revision % REVISION_BITS)) & 1
       if (open === 0 || world.desired.revision - change.revision >= REVISION_BITS) return
       ctx.recordPart(ack.retries, change.agent)
+      if (isTracked(world, ACK, change.agent, change.revision, ctx))
+        trackAtController(world, [ack.retries], 'was retried', ctx)
       sendWithRetry(world, change, ctx)
     },
     reconnect(world, { agent, streamId }, ctx) {
@@ -246,7 +279,10 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
         world.fleets[WATCH]!.messages += 2
         ctx.after(2 * ctx.params.latency, { type: 'watchRequest', agent, streamId })
       } else {
-        ctx.recordPart(stream[agent] === LISTING ? watch.listed : watch.resumes, agent)
+        const reopened = stream[agent] === LISTING ? watch.listed : watch.resumes
+        ctx.recordPart(reopened, agent)
+        if (isTracked(world, WATCH, agent, desired.revision, ctx))
+          trackAtController(world, [reopened], 'was sent on a new stream', ctx)
         stream[agent] = WATCHING
         if (!transmit(world, WATCH, agent, false, createWatchEvent(world, agent), ctx))
           disconnect(world, agent, watch.breaks, ctx)
@@ -258,21 +294,26 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
       world.cachedRevision[agent] = revision
       world.cachedWorkers[agent] = desiredWorkers
       ctx.recordPart(watch.told, agent)
+      if (isTracked(world, WATCH, agent, revision, ctx))
+        trackDelivery(world, [watch.told], 'reached the last agent on its watch stream', ctx)
       reconcileAgent(world, WATCH, agent, desiredWorkers, true, ctx)
     },
     change(world, { delta, generation }, ctx) {
       if (generation !== undefined && generation !== world.generations.changes) return
       if (generation !== undefined) scheduleChange(world, ctx)
-      const { now } = ctx
-      const workers = Math.min(MAX_WORKERS, Math.max(1, world.desired.workers + delta))
-      const change = workers - world.desired.workers
-      if (change === 0) return
-      setDesiredWorkers(world.desired, workers, now)
-      for (const fleet of world.fleets) restartConvergence(fleet, workers, now)
-      world.changedAt = now
-      world.disturbedAt = now
-      ctx.recordPart(world.controllerDown ? controller.unheard : controller.changes, workers)
-      if (!world.controllerDown) broadcastChange(world, change, ctx)
+      changeDesiredState(world, delta, ctx)
+    },
+    sendOne(world, _, ctx) {
+      const { controllerDown, desired, tracked } = world
+      startTracking(tracked, desired.revision + 1, {
+        at: ctx.now,
+        object: 'controller',
+        parts: [],
+        text: 'updated the desired state',
+      })
+      changeDesiredState(world, desired.workers < MAX_WORKERS ? 1 : -1, ctx)
+      if (controllerDown && strategies.indexOf(ctx.params.way) < PULL)
+        trackAtController(world, [controller.unheard], 'was never sent because the controller was down', ctx, 'failed')
     },
     workerFailure(world, { generation }, ctx) {
       if (generation !== world.generations.deaths) return
@@ -305,6 +346,8 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
       world.controllerDown = true
       ctx.recordPart(controller.crashes, unacked.filter((bits) => bits !== 0).length)
       unacked.fill(0)
+      if (world.tracked.id !== undefined && world.tracked.stops.at(-1)!.parts.includes(ack.lost))
+        trackAtController(world, [], 'lost its retry when the controller crashed', ctx, 'failed')
       for (let agent = 0; agent < stream.length; agent += 1)
         if (stream[agent] !== DISCONNECTED) disconnect(world, agent, watch.breaks, ctx)
     },

@@ -3,6 +3,7 @@ import { createDesiredState } from '../../../engines/reconciliation/desired.ts'
 import { createFleet } from '../../../engines/reconciliation/fleet.ts'
 import { WATCHING } from '../../../engines/reconciliation/watch.ts'
 import { createNetwork } from '../../../kits/network.ts'
+import { createTracking } from '../../../kits/tracking.ts'
 import type { SimContext } from '../../../sim/model.ts'
 import type { FleetParams } from '../params.ts'
 
@@ -33,7 +34,12 @@ export type FleetEvent =
   /** An agent's poll timer fires. */
   | { readonly type: 'poll'; readonly agent: number; readonly generation: number }
   | { readonly type: 'pollRequest'; readonly agent: number }
-  | { readonly type: 'pollResponse'; readonly agent: number; readonly desiredWorkers: number }
+  | {
+      readonly type: 'pollResponse'
+      readonly agent: number
+      readonly revision: number
+      readonly desiredWorkers: number
+    }
   /** An agent sends a watch request, or the controller receives it. `streamId` identifies the connection. */
   | { readonly type: 'reconnect' | 'watchRequest'; readonly agent: number; readonly streamId: number }
   | {
@@ -45,7 +51,7 @@ export type FleetEvent =
     }
   | { readonly type: 'resync'; readonly agent: number; readonly generation: number }
   | { readonly type: 'workerFailure'; readonly generation: number }
-  | { readonly type: 'agentRestart' }
+  | { readonly type: 'agentRestart' | 'sendOne' }
   | { readonly type: 'controllerCrash' | 'partition'; readonly duration: Millis }
   | { readonly type: 'controllerRestart' | 'heal'; readonly generation: number }
 
@@ -60,6 +66,10 @@ export function createWorld({ agents }: FleetParams) {
   return {
     desired: createDesiredState(INITIAL_WORKERS),
     changedAt: 0,
+    /** When the messages of the latest change arrive, unless they are lost. */
+    changeArrivesAt: 0,
+    /** The change that the user sent, identified by its revision. */
+    tracked: createTracking(),
     fleets: strategies.map(() => createFleet(agents, INITIAL_WORKERS)),
     /** Agents are nodes 0 to n − 1, and the controller is node n. */
     network: createNetwork(agents + 1),

@@ -33,12 +33,22 @@ export interface FleetViewData {
 }
 
 function read(
-  { changedAt, controllerDown, desired, fleets, generations, partitioned, unacked, stream }: FleetWorld,
+  {
+    changeArrivesAt,
+    changedAt,
+    controllerDown,
+    desired,
+    fleets,
+    generations,
+    partitioned,
+    unacked,
+    stream,
+  }: FleetWorld,
   { resyncEvery, way }: FleetParams,
   now: number,
 ): FleetViewData {
   const willRecover = [
-    () => false,
+    () => now < changeArrivesAt,
     (agent: number) => unacked[agent] !== 0,
     () => true,
     (agent: number) => resyncEvery > 0 || stream[agent] !== WATCHING,

@@ -9,8 +9,23 @@ import { remainingStall } from '../model/stalls.ts'
 import { type ClusterEvent, type ClusterWorld, findLeaders } from '../model/world.ts'
 import type { params } from '../params.ts'
 
+/** From this rate on, message loss disturbs heartbeats and forwarded requests noticeably. */
+const HEAVY_LOSS = 0.1
+
+/** Describes the cluster and, during trouble, the load or message loss behind it. */
+export function caption(run: RunState<typeof params, ClusterWorld>): Caption {
+  const { diskRate, loss, writeRate } = run.params
+  const { tone, text } = describeLeaders(run)
+  if (diskRate > 0 && writeRate > diskRate)
+    return {
+      tone: tone === 'fine' ? 'caution' : tone,
+      text: `${text} Writes arrive faster than a disk can store them.`,
+    }
+  return { tone, text: tone !== 'fine' && loss >= HEAVY_LOSS ? `${text} The network is dropping messages.` : text }
+}
+
 /** Describes the current leaders and whether they can safely commit writes. */
-export function caption({ now, params: values, world }: RunState<typeof params, ClusterWorld>): Caption {
+function describeLeaders({ now, params: values, world }: RunState<typeof params, ClusterWorld>): Caption {
   const [leader, old, third] = findLeaders(world)
   const { lost } = world.ledger.population
   if (!leader)
@@ -100,6 +115,7 @@ export function describeEvent(event: ClusterEvent): string {
     case 'timer':
       return `The Raft timer on ${nodeLetter(event.node)} fired`
     case 'arrival':
+    case 'sendOne':
       return 'A client sent a request'
     case 'forwarded':
       return `A request was forwarded to ${nodeLetter(event.to)}`

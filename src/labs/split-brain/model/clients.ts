@@ -1,4 +1,6 @@
 import { addRow, removeRow } from '../../../base/table.ts'
+import { nodeLetter } from '../../../base/units.ts'
+import type { TrackedStop } from '../../../contract/play.ts'
 import { isLeader, NO_NODE, type RaftEffects, type RaftNode } from '../../../engines/raft/node.ts'
 import { canPropose, canServeRead, propose, sendHeartbeats } from '../../../engines/raft/raft.ts'
 import { recordActivity } from '../../../kits/activity-log.ts'
@@ -6,10 +8,12 @@ import { monotonicTime } from '../../../kits/clocks.ts'
 import { recordLatency } from '../../../kits/latencies.ts'
 import { canConnect, isInMinority } from '../../../kits/network.ts'
 import { sendMessage, UNTRACED } from '../../../kits/replicas/nodes.ts'
+import { recordStop, startTracking } from '../../../kits/tracking.ts'
+import type { Tone } from '../../../machine/part.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { PARTITION_SIDE_COUNT } from '../params.ts'
 import { isMissingCommit, recordProposal } from './ledger.ts'
-import { deferIfStalled, remainingStall } from './stalls.ts'
+import { deferIfStalled, remainingStall, writeToDisk } from './stalls.ts'
 import {
   type ClusterContext,
   type ClusterWorld,
@@ -39,12 +43,26 @@ export function recordMessage({ ctx, world }: StepContext, message: number, node
     ctx.recordPart(message, node)
 }
 
-/** Generates a request at a random node, which forwards it to its known leader. */
-export function handleArrival(step: StepContext): void {
+const writeOutcomes: Partial<Record<keyof OutcomeCounts, readonly [text: string, tone: Tone]>> = {
+  decided: ['was committed by a write quorum', 'fine'],
+  refused: ['was rejected', 'refused'],
+  unanswered: ['timed out without a commit', 'failed'],
+  queued: ['was queued for the next leader', 'caution'],
+}
+
+const createStop = ({ ctx }: StepContext, message: number, node: number, text: string): TrackedStop => ({
+  at: ctx.now,
+  object: `node-${nodeLetter(node)}`,
+  parts: ctx.params.watched === 'all' ? [message] : [],
+  text,
+})
+
+/** Generates a request at a random node, which forwards it to its known leader. A tracked one is a write. */
+export function handleArrival(step: StepContext, isTracked = false): void {
   const { ctx, world } = step
   const { ledger, replicas, requests } = world
   const { now, params, random } = ctx
-  const write = random.users.uniform() * (params.writeRate + params.readRate) < params.writeRate
+  const write = isTracked || random.users.uniform() * (params.writeRate + params.readRate) < params.writeRate
   const node = world.nodes[random.users.below(world.nodes.length)]!
   const row = addRow(requests)
   const generation = requests.generation[row]!
@@ -59,6 +77,8 @@ export function handleArrival(step: StepContext): void {
   world[write ? 'writes' : 'reads'].asked += 1
   if (write) recordActivity(world.passing, replicas.network.side[node.id]!, now)
   recordMessage(step, parts.asks, node.id)
+  if (isTracked)
+    startTracking(world.tracked, row, createStop(step, parts.asks, node.id, `arrived at ${nodeLetter(node.id)}`))
   if (node.role === 'down') completeRequest(step, handle, 'refused')
   else if (!write && params.reads === 'any') read(step, handle, node)
   else routeRequest(step, handle, node)
@@ -117,7 +137,14 @@ export function resumeBlockedRequests(step: StepContext, node: RaftNode): void {
 
 function append(step: StepContext, { generation, row }: RequestHandle, leader: RaftNode): void {
   recordMessage(step, parts.appends, leader.id)
-  propose(leader, recordProposal(step.world.ledger, leader, row, generation), step.world.config, step)
+  const { ctx, world } = step
+  if (world.tracked.id === row && isOpen(world, { generation, row }))
+    recordStop(
+      world.tracked,
+      createStop(step, parts.appends, leader.id, `was appended by leader ${nodeLetter(leader.id)}`),
+    )
+  propose(leader, recordProposal(world.ledger, leader, row, generation), world.config, step)
+  writeToDisk(world, leader.id, ctx)
 }
 
 /** Completes a node's pending reads in order, stopping at the first that must still wait. */
@@ -182,5 +209,9 @@ export function completeRequest(step: StepContext, handle: RequestHandle, outcom
     recordActivity(world.passing, 2 * PARTITION_SIDE_COUNT + side, now)
   else if (outcome === 'fresh' || outcome === 'stale') recordLatency(world.readTimes, now, now - requests.at[row]!)
   recordMessage(step, parts[outcome], requests.node[row]!)
+  if (world.tracked.id === row) {
+    const [text, tone] = writeOutcomes[outcome]!
+    recordStop(world.tracked, { ...createStop(step, parts[outcome], requests.node[row]!, text), outcome: tone })
+  }
   removeRow(requests, row)
 }

@@ -146,6 +146,7 @@ export const model: Model<ClusterParams, ClusterWorld, ClusterEvent, (typeof str
       if (isLeader(node)) world.faultAt = ctx.now
       stallDisk(world, node.id, duration, ctx.now)
     },
+    sendOne: (world, _, ctx) => handleArrival(new ClusterEffects(world, ctx), true),
     ...kit.handlers,
     crash(world, { node: named }, ctx) {
       const node = named < 0 ? findLeaders(world)[0]?.id : named

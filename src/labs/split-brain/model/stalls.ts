@@ -29,3 +29,16 @@ export function deferIfStalled(world: ClusterWorld, node: number, event: Cluster
   if (event.type === 'timer' || stall.buffered <= RECEIVE_BUFFER) ctx.at(stall.until, event)
   return true
 }
+
+/** How far a disk can fall behind before its write buffer is full. */
+const MAX_DISK_BACKLOG: Millis = 2500
+
+/** Adds one write to a disk's backlog. A full buffer stalls the node until it is flushed. */
+export function writeToDisk(world: ClusterWorld, node: number, { now, params }: ClusterContext): void {
+  if (params.diskRate === 0) return
+  const disk = world.stalls[node]!
+  disk.flushedAt = Math.max(disk.flushedAt, now) + 1000 / params.diskRate
+  if (disk.flushedAt - now <= MAX_DISK_BACKLOG) return
+  world.faultAt = now
+  stallDisk(world, node, disk.flushedAt - now, now)
+}

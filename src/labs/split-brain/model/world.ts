@@ -7,6 +7,7 @@ import { createActivityLog } from '../../../kits/activity-log.ts'
 import { createLatencies } from '../../../kits/latencies.ts'
 import type { ReplicaEvent } from '../../../kits/replicas/hooks.ts'
 import { createReplicas } from '../../../kits/replicas/nodes.ts'
+import { createTracking } from '../../../kits/tracking.ts'
 import type { SimContext } from '../../../sim/model.ts'
 import { type ClusterParams, PARTITION_SIDE_COUNT } from '../params.ts'
 import { createWriteLedger, LOG_SIZE } from './ledger.ts'
@@ -25,6 +26,7 @@ export type ClusterEvent =
   | { readonly type: 'stall'; readonly node: number; readonly duration: Millis }
   | ({ readonly type: 'forwarded' | 'resumed'; readonly to: number } & RequestHandle)
   | ({ readonly type: 'timeout' } & RequestHandle)
+  | { readonly type: 'sendOne' }
   | ReplicaEvent
 
 /** The random streams. Client requests have their own, so traffic stays the same when other settings change. */
@@ -90,6 +92,8 @@ export function createWorld({ params, random }: ClusterContext) {
     stalls: Array.from({ length: nodes }, () => ({
       until: 0,
       buffered: 0,
+      /** When the disk will have flushed the writes so far. */
+      flushedAt: 0,
       before: { writes: { asked: 0, ...createOutcomeCounts() }, reads: { asked: 0, ...createOutcomeCounts() } },
     })),
     writes: { asked: 0, ...createOutcomeCounts() },
@@ -100,6 +104,8 @@ export function createWorld({ params, random }: ClusterContext) {
     writeTimes: createLatencies(),
     readTimes: createLatencies(),
     passing: createActivityLog(),
+    /** The write that the user sent, identified by its row in `requests`. */
+    tracked: createTracking(),
     /** The current leader count, when it last changed, and the total leaderless time before then. */
     leaders: { count: 1, since: 0, without: 0 },
     /** The time of the latest fault not yet followed by an election, or NaN. */

@@ -293,6 +293,7 @@ function Member(props: MemberProps) {
         ref={button}
         type="button"
         className="partition-node"
+        data-object={`node-${nodeLetter(node.id)}`}
         data-state={node.tone}
         data-hint={
           open || translate

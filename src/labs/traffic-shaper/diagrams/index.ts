@@ -52,12 +52,29 @@ function htbHighlight({ router: { queue } }: ShaperWorld, values: ShaperParams, 
   return { ...population('htb', modes), notes: Object.fromEntries(modes.map((mode) => [mode, names(mode).join(', ')])) }
 }
 
+/** How each scheduler selects the next packet. */
+const selectionRules: Readonly<Record<ShaperParams['scheduler'], string>> = {
+  fifo: 'oldest<br/>packet',
+  priority: 'highest<br/>priority',
+  roundRobin: 'next<br/>queue',
+  drr: 'within<br/>deficit',
+  wfq: 'earliest<br/>finish',
+  htb: 'has<br/>tokens',
+  fqCodel: 'next<br/>flow',
+}
+
 const listNotes = { idle: 'no packets', new: 'served first', old: 'take turns' }
 const lists = (world: ShaperWorld) => flowsIn(world).map(({ list }) => list)
 const codelStates = (world: ShaperWorld) => flowsIn(world).map(({ codel }) => codel?.state ?? 'below')
 
 export const diagrams: readonly Diagram<typeof params, ShaperWorld>[] = [
-  { key: 'packet', tab: 'Packet flow', highlight: packetHighlight, omits },
+  {
+    key: 'packet',
+    tab: 'Packet flow',
+    highlight: packetHighlight,
+    labels: ({ scheduler }) => ({ chosen: selectionRules[scheduler] }),
+    omits,
+  },
   { key: 'htb', tab: 'HTB', highlight: htbHighlight },
   { key: 'fq', tab: 'fq_codel', highlight: (world) => ({ ...population('fq', lists(world)), notes: listNotes }) },
   { key: 'codel', tab: 'CoDel', highlight: (world) => population('codel', codelStates(world)) },

@@ -11,6 +11,7 @@ import {
   CALLS,
   drainSpeed,
   FULL_PACKET_BYTES,
+  getClassifierField,
   linkSpeed,
   MBIT,
   MODEM_OVERHEAD,
@@ -64,8 +65,19 @@ function isWindowLimited(world: ShaperWorld, values: ShaperParams): boolean {
   return isAtMaximum && maxRate < drainSpeed(values) && routerDelay(world, values) < values.roundTrip / 10
 }
 
+/** Describes the link, and how the scheduler treats traffic that competes with the calls. */
+export function caption(run: RunState<typeof params, ShaperWorld>): Caption {
+  const { tone, text } = describeLink(run)
+  const { calls, mislabelled, uploads } = run.params
+  const field = getClassifierField(run.params)
+  if (tone !== 'fine' && mislabelled !== 'none' && field === 'mark')
+    return { tone, text: `Mislabelled traffic counts as voice. ${text}` }
+  const isProtected = tone === 'fine' && field !== undefined && calls > 0 && uploads > 0
+  return { tone, text: isProtected ? `The uploads queue separately from the calls. ${text}` : text }
+}
+
 /** Describes the most serious current problem, or the throughput if there is none. */
-export function caption({ now, params: values, world }: RunState<typeof params, ShaperWorld>): Caption {
+function describeLink({ now, params: values, world }: RunState<typeof params, ShaperWorld>): Caption {
   const { state, wait: waited } = world.calls
   const say = (text: string, tone: Caption['tone'] = state === 'good' ? 'caution' : 'failed') => ({ tone, text })
   // Packets that wait for a per-type rate limit are not ahead of the voice packets.
@@ -115,6 +127,7 @@ const eventDescriptions: Readonly<Record<ShaperEvent['type'], string>> = {
   wake: 'A token bucket refilled',
   judge: 'Call quality was measured',
   page: 'A page was opened',
+  sendOne: 'One voice packet was sent by hand',
   burst: 'A burst arrived',
 }
 

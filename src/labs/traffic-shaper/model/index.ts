@@ -27,10 +27,12 @@ import { createDispatcher } from '../../../kits/events.ts'
 import { add, rateOf } from '../../../kits/flows/counter.ts'
 import { type FlowEvent, FlowKit, transmit } from '../../../kits/flows/kit.ts'
 import { percentile, recordLatency } from '../../../kits/latencies.ts'
+import { startTracking } from '../../../kits/tracking.ts'
 import { exp, log } from '../../../sim/exact.ts'
 import type { Model, SimContext } from '../../../sim/model.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { ShaperParams } from '../params.ts'
+import { trackDelivery, trackEdge } from './tracking.ts'
 import {
   CALLS,
   connections,
@@ -60,7 +62,7 @@ export type ShaperEvent =
   | FlowEvent
   | ({ readonly type: 'ack' } & Pick<Packet, 'id' | 'connection' | 'sequence' | 'arrived'>)
   | { readonly type: 'timer'; readonly connection: number }
-  | { readonly type: 'begin' | 'wake' | 'judge' | 'page' | 'burst' }
+  | { readonly type: 'begin' | 'wake' | 'judge' | 'page' | 'burst' | 'sendOne' }
 
 type ShaperContext = SimContext<ShaperParams, ShaperEvent, (typeof streams)[number]>
 
@@ -69,12 +71,14 @@ export const linkHistory = (params: ShaperParams): Millis => 60 * viewTimeScale(
 export const SAMPLE_INTERVAL: Millis = 100
 /** Mean page size, and the size of a burst, in bytes. */
 const PAGE = 100_000
+const VOICE_PACKET_BYTES = 200
 
 const contextOf = (world: ShaperWorld, ctx: ShaperContext): RouterContext => ({
   now: ctx.now,
   drops: 0,
   onEdge(edge, a, b, c) {
     ctx.recordPart(edges[edge], a, b, c)
+    if (world.tracked.id !== undefined) trackEdge(world, edge, a, ctx.now)
   },
   onDrop(packet, reason) {
     world.packets[reason] += 1
@@ -147,6 +151,7 @@ function handleTransmitted(world: ShaperWorld, ctx: ShaperContext): void {
   if (random.loss.bernoulli(params.lostOnWay)) drop(packet, 'lost', contextOf(world, ctx))
   else {
     world.packets.delivered += 1
+    if (world.tracked.id === id) trackDelivery(world, arrived, now)
     if (id < world.lastDelivered[connection]!) world.packets.reordered += 1
     world.lastDelivered[connection] = id
     add(world.flows.delivered, getTrafficType(packet), packet.bytes, now)
@@ -195,7 +200,7 @@ const kit = new FlowKit<ShaperWorld, ShaperContext>({
   onSend(world, source, ctx) {
     const { params, random } = ctx
     const { kind } = connections[source]!
-    if (kind === 'call') offer(world, source, 200, ctx)
+    if (kind === 'call') offer(world, source, VOICE_PACKET_BYTES, ctx)
     else if (kind === 'film') offerBurst(world, source, 5467 + random.film.below(5733), ctx)
     else if (kind === 'camera') offer(world, source, 500 + random.camera.below(1001), ctx)
     else openPage(world, params.evenPages ? PAGE : random.pages.exponential(PAGE), ctx)
@@ -240,6 +245,7 @@ function measureCallQuality({ calls, changed, flows, waits }: ShaperWorld, _even
   ctx.recordPart(partRegistry.parts.calls[edge], calls.wait, calls.quality)
 }
 
+const callConnection = connections.findIndex(({ kind }) => kind === 'call')
 const burstConnection = connections.findIndex(({ kind }) => kind === 'burst')
 
 export const model: Model<ShaperParams, ShaperWorld, ShaperEvent, (typeof streams)[number]> = {
@@ -272,6 +278,15 @@ export const model: Model<ShaperParams, ShaperWorld, ShaperEvent, (typeof stream
       fillWindow(world, connection, ctx)
     },
     judge: measureCallQuality,
+    sendOne(world, _event, ctx) {
+      startTracking(world.tracked, world.packets.sent + 1, {
+        at: ctx.now,
+        object: 'voice',
+        parts: [],
+        text: 'left a voice call',
+      })
+      offer(world, callConnection, VOICE_PACKET_BYTES, ctx)
+    },
     begin: (world, _event, ctx) => adjustSenders(world, ctx),
     page: (world, _event, ctx) => openPage(world, PAGE, ctx),
     burst: (world, _event, ctx) => offerBurst(world, burstConnection, PAGE, ctx),

@@ -7,6 +7,7 @@ import type { WindowSender } from '../../../engines/window-sender.ts'
 import { createFlowCounter } from '../../../kits/flows/counter.ts'
 import { createFlows } from '../../../kits/flows/kit.ts'
 import { createLatencies } from '../../../kits/latencies.ts'
+import { createTracking } from '../../../kits/tracking.ts'
 import {
   classLabels,
   households,
@@ -182,6 +183,7 @@ export const createWorld = (values: ShaperParams) => ({
   lastDelivered: [] as number[],
   waits: [createLatencies(4096), createLatencies()],
   pageTimes: createLatencies(),
+  tracked: createTracking(),
   /** Latest call quality measurement. `recovery` is the length of the last degraded period. */
   calls: { state: callQualityMachine.initial, since: 0, wait: NaN, quality: NaN, recovery: NaN },
   /** The event that last changed a setting. */

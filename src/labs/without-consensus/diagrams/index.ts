@@ -44,7 +44,13 @@ export const diagrams: readonly Diagram<typeof params, ShopWorld>[] = [
     omits: ({ shared }) => (shared === 'tickets' ? [] : ['rejects', 'oversells']),
     reserves: ['rejects', 'oversells'],
   },
-  { key: 'buyer', tab: 'Request path', highlight: () => ({ current: [] }), omits: unusedRequestEdges },
+  {
+    key: 'buyer',
+    tab: 'Request path',
+    highlight: () => ({ current: [] }),
+    omits: unusedRequestEdges,
+    unselected: (values) => (selectedStrategy(values) === 'majority' ? ['asksCopy', 'copyYes', ...ticketEdges] : []),
+  },
   { key: 'meet', tab: 'Gossip', highlight: () => ({ current: [] }) },
   { key: 'rights', tab: 'Quota', highlight: (world) => countByState(['inHand', 'asking', 'out'], statesOf(world)) },
   {

@@ -18,6 +18,12 @@ export const replicationFlow = defineFlow({
       tone: 'fine',
     },
     peer: { label: 'Random peer', description: 'The other shop in a gossip exchange.', shape: 'step' },
+    unheard: {
+      label: 'Peer stays stale',
+      description: 'The peer misses these updates until a later exchange.',
+      shape: 'end',
+      tone: 'caution',
+    },
     soldOut: { label: 'Sold out', description: 'The shop rejects the buyer.', shape: 'end', tone: 'idle' },
     oversold: { label: 'Oversold', description: 'More tickets were sold than exist.', shape: 'end', tone: 'failed' },
   },
@@ -43,6 +49,13 @@ export const replicationFlow = defineFlow({
       label: 'replica was stale',
       description: 'The stock was already sold, but this shop’s replica did not include all sales.',
       tone: 'failed',
+    },
+    lost: {
+      from: 'local',
+      to: 'unheard',
+      label: 'gossip lost',
+      description: 'The network drops the message, or a partition blocks it.',
+      tone: 'caution',
     },
   },
 })

@@ -4,6 +4,7 @@ import { describeReplicaEvent } from '../../../kits/replicas/observability.ts'
 import {
   evaluateStrategy,
   localValue,
+  optimisticStrategy,
   type ReplicationStrategy,
   type ShopEvent,
   type ShopWorld,
@@ -25,8 +26,25 @@ export const shopName = (shop: number): string => String.fromCharCode(65 + shop)
 
 type ShopRunState = RunState<typeof params, ShopWorld>
 
+/** From this rate on, message loss delays gossip noticeably. */
+const HEAVY_LOSS = 0.25
+
+/** Summarizes the results, and says why the replicas of a sale are stale. */
+export function caption(run: ShopRunState): Caption {
+  const { tone, text } = describeResults(run)
+  const cause = describeStaleness(run)
+  return cause ? { tone: tone === 'fine' ? 'caution' : tone, text: `${text} ${cause}` } : { tone, text }
+}
+
+function describeStaleness({ params, world }: ShopRunState): string | undefined {
+  if (params.shared !== 'tickets' || selectedStrategy(params) !== optimisticStrategy(params)) return undefined
+  if (world.wasPartitioned) return 'The partition hides each side’s sales from the other.'
+  if (params.loss >= HEAVY_LOSS) return 'Lost gossip keeps the replicas out of date.'
+  return selectedResult(world, params).incorrect > 0 ? 'Shops oversold because their replicas were stale.' : undefined
+}
+
 /** Summarizes the results so far for the selected data type and strategy. */
-export function caption({ params, world }: ShopRunState): Caption {
+function describeResults({ params, world }: ShopRunState): Caption {
   const { shared, stock } = params
   const { incorrect, correct, rejected } = selectedResult(world, params)
   const tone = incorrect > 0 ? 'failed' : rejected > 0 ? 'caution' : 'fine'
@@ -74,6 +92,9 @@ export function caption({ params, world }: ShopRunState): Caption {
 /** Describes an event for the log. */
 export function describeEvent(event: ShopEvent): string | undefined {
   switch (event.type) {
+    case 'nextSale':
+      return 'A new sale started with a full stock'
+    case 'sendOne':
     case 'arrival':
       return 'A request arrived at a shop'
     case 'gossipTimer':

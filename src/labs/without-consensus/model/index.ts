@@ -17,6 +17,7 @@ import type { Model } from '../../../sim/model.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { ShopParams } from '../params.ts'
 import { canReach, QuorumKit } from './quorum.ts'
+import { hasTrackedUpdate, trackAtShop, trackDecision, trackMerge, trackPriceRead, trackRequest } from './tracking.ts'
 import {
   canReachMajority,
   createWorld,
@@ -58,7 +59,9 @@ const kit: ReplicaKit<ShopWorld, ShopContext> = new ReplicaKit<ShopWorld, ShopCo
   },
 })
 
-const prices = new QuorumKit<ShopWorld, ShopContext>(({ buyers }, outcome, sloppy, ctx) => {
+const prices = new QuorumKit<ShopWorld, ShopContext>((world, outcome, sloppy, ctx, readFrom) => {
+  const { buyers, tracked } = world
+  if (!sloppy && tracked.id !== undefined && readFrom === tracked.stops[0]!.at) trackPriceRead(world, outcome, ctx)
   // The flowchart shows the outcomes of the strict quorum, plus stale reads from either quorum type.
   if (outcome === 'stale') ctx.recordPart(buyer.answersOld, buyers)
   else if (!sloppy) ctx.recordPart(outcome === 'refused' ? buyer.answersNo : buyer.answersYes, buyers)
@@ -178,6 +181,45 @@ function handlePriceRequest(world: ShopWorld, shop: number, ctx: ShopContext): v
   prices.request(world, shop, ctx.random.things.bernoulli(WRITE_RATIO) ? world.buyers : undefined, ctx)
 }
 
+/** Sends one request to a random open shop, and follows it. A price request is always a read. */
+function sendTrackedRequest(world: ShopWorld, ctx: ShopContext): void {
+  const shop = pickShop(world, ctx)
+  trackRequest(world, Math.max(0, shop), ctx)
+  if (shop < 0) {
+    trackAtShop(world, ctx, [], 'found every shop closed', 'failed')
+    return
+  }
+  world.buyers += 1
+  if (ctx.params.shared === 'price') {
+    ctx.recordPart(buyer.asksHomes, world.buyers)
+    prices.request(world, shop, undefined, ctx)
+  } else if (ctx.params.shared === 'basket') {
+    handleBasketRequest(world, shop, ctx)
+    trackAtShop(world, ctx, [replica.accepts], 'updated the local replica', 'fine')
+  } else {
+    const strategy = selectedStrategy(ctx.params)
+    const before = world.accepted[strategy]
+    handleCounterRequest(world, shop, ctx)
+    trackDecision(world, shop, world.accepted[strategy] > before, ctx)
+  }
+}
+
+/** Gives every shop a fresh replica for a new stock. Network faults and closed shops stay as they are. */
+function startNextSale(world: ShopWorld, event: ShopEvent, ctx: ShopContext): void {
+  const { accepted, convergenceTime, pendingRequest, rejected, states } = createWorld(ctx.params)
+  Object.assign(world, { accepted, convergenceTime, pendingRequest, rejected, states })
+  world.sale += 1
+  world.earlierQuotaRequests = world.quotaRequests
+  trackAtShop(world, ctx, [], 'had not reached every shop when the sale ended', 'caution')
+  ctx.after(ctx.params.saleEvery, event)
+}
+
+function sendGossip(world: ShopWorld, from: number, to: number, isResponse: boolean, ctx: ShopContext): void {
+  const event = { type: 'gossip', from, to, copy: world.states[from]!, isResponse, sale: world.sale } as const
+  if (sendMessage(world.replicas, ctx, event, from, to, UNTRACED, ctx.random.travel) === 0)
+    ctx.recordPart(replica.lost, from + 1)
+}
+
 /** Requests quota from the reachable shop with the largest known quota. */
 function requestQuota(world: ShopWorld, shop: number, ctx: ShopContext): void {
   if (world.pendingRequest[shop] !== 0) return
@@ -227,7 +269,9 @@ function mergeReceived(world: ShopWorld, shop: number, copy: ShopState, ctx: Sho
   const both = mergeShopStates(own, copy)
   if (!isDeepEqual(mergeShopStates(copy, own), both) || !isDeepEqual(mergeShopStates(both, copy), both))
     world.mergeViolations += 1
+  const hadUpdate = hasTrackedUpdate(world, shop)
   setState(world, shop, both, ctx)
+  if (!hadUpdate && hasTrackedUpdate(world, shop)) trackMerge(world, shop, ctx)
   if (world.convergenceTime >= 0) return
   const { basket, counter } = both
   if (!world.states.every((state) => isDeepEqual(state.counter, counter) && isDeepEqual(state.basket, basket))) return
@@ -243,6 +287,8 @@ export const model: Model<ShopParams, ShopWorld, ShopEvent, (typeof streams)[num
     scheduleArrival(world, ctx)
     if (ctx.params.shared === 'price') ctx.after(0, { type: 'hintedHandoff' })
     else startGossip(world, ctx)
+    if (ctx.params.shared === 'tickets' && ctx.params.saleEvery > 0)
+      ctx.after(ctx.params.saleEvery, { type: 'nextSale' })
     return world
   },
   handle: createDispatcher<ShopWorld, ShopEvent, ShopContext>({
@@ -257,15 +303,14 @@ export const model: Model<ShopParams, ShopWorld, ShopEvent, (typeof streams)[num
       else if (shared === 'basket') handleBasketRequest(world, shop, ctx)
       else handleCounterRequest(world, shop, ctx)
     },
-    gossip(world, { isResponse, copy, from, to }, ctx) {
-      if (!isRunning(world.replicas, to)) return
+    gossip(world, { isResponse, copy, from, sale, to }, ctx) {
+      if (sale !== world.sale || !isRunning(world.replicas, to)) return
       ctx.recordPart(isResponse ? meet.takes : meet.merges)
       ctx.recordPart(replica.merges, to + 1)
       mergeReceived(world, to, copy, ctx)
       if (isResponse) return
       ctx.recordPart(meet.answers)
-      const event = { type: 'gossip', from: to, to: from, copy: world.states[to]!, isResponse: true } as const
-      sendMessage(world.replicas, ctx, event, to, from, UNTRACED, ctx.random.travel)
+      sendGossip(world, to, from, true, ctx)
     },
     gossipTimer(world, event, ctx) {
       const { generation, shop } = event
@@ -275,12 +320,11 @@ export const model: Model<ShopParams, ShopWorld, ShopEvent, (typeof streams)[num
       const to = randomIndexExcept(world.states.length, shop, ctx.random.partners)
       ctx.recordPart(meet.tells)
       ctx.recordPart(replica.gossips, shop + 1)
-      const copy = { type: 'gossip', from: shop, to, copy: world.states[shop]!, isResponse: false } as const
-      sendMessage(world.replicas, ctx, copy, shop, to, UNTRACED, ctx.random.travel)
+      sendGossip(world, shop, to, false, ctx)
     },
     quotaRequest(world, { from, requestId, to }, ctx) {
       const copy = world.states[to]!
-      if (!isRunning(world.replicas, to)) return
+      if (requestId <= world.earlierQuotaRequests || !isRunning(world.replicas, to)) return
       const transfer = transferHalf(copy.rights, to, from)
       if (transfer !== copy.rights) {
         world.states[to] = { ...copy, rights: transfer }
@@ -297,7 +341,7 @@ export const model: Model<ShopParams, ShopWorld, ShopEvent, (typeof streams)[num
       )
     },
     quotaResponse(world, { requestId, rights: transfer, to }, ctx) {
-      if (!isRunning(world.replicas, to)) return
+      if (requestId <= world.earlierQuotaRequests || !isRunning(world.replicas, to)) return
       const copy = world.states[to]!
       setState(world, to, { ...copy, rights: mergeQuotas(copy.rights, transfer) }, ctx)
       if (world.pendingRequest[to] === requestId) completeQuotaRequest(world, to, ctx)
@@ -305,6 +349,8 @@ export const model: Model<ShopParams, ShopWorld, ShopEvent, (typeof streams)[num
     quotaTimeout(world, { requestId, shop }, ctx) {
       if (world.pendingRequest[shop] === requestId) completeQuotaRequest(world, shop, ctx)
     },
+    nextSale: startNextSale,
+    sendOne: (world, _, ctx) => sendTrackedRequest(world, ctx),
     ...prices.handlers,
     ...kit.handlers,
   }),

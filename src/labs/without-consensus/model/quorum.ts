@@ -66,6 +66,7 @@ export type QuorumEvent =
   | {
       readonly type: 'read'
       readonly kind: QuorumKind
+      readonly from: Millis
       readonly newest: number
       readonly needed: number
       readonly age: Millis
@@ -121,10 +122,10 @@ export const canReach = (replicas: Replicas, from: number, to: number): boolean 
  * with the same delays. All state lives in `world.registers`.
  */
 export class QuorumKit<World extends HasRegisters, M extends QuorumContext> {
-  readonly #onComplete: (world: World, outcome: QuorumOutcome, sloppy: boolean, ctx: M) => void
+  readonly #onComplete: (world: World, outcome: QuorumOutcome, sloppy: boolean, ctx: M, readFrom?: Millis) => void
   readonly handlers: Handlers<World, QuorumEvent, M>
 
-  constructor(onComplete: (world: World, outcome: QuorumOutcome, sloppy: boolean, ctx: M) => void) {
+  constructor(onComplete: (world: World, outcome: QuorumOutcome, sloppy: boolean, ctx: M, readFrom?: Millis) => void) {
     this.#onComplete = onComplete
     this.handlers = {
       replicaRead({ registers }, event, ctx) {
@@ -133,9 +134,9 @@ export class QuorumKit<World extends HasRegisters, M extends QuorumContext> {
         const newest = Math.max(event.newest, registers[kind]!.versions[node * PRIMARY_COUNT + primary]!)
         const [next] = rest
         if (next) ctx.at(next.arrivesAt, { ...event, requests: rest, newest })
-        else ctx.at(due, { type: 'read', kind, newest, needed, age, latency: due - from })
+        else ctx.at(due, { type: 'read', kind, newest, needed, age, from, latency: due - from })
       },
-      read(world, { age, kind, needed, newest, latency }, ctx) {
+      read(world, { age, from, kind, needed, newest, latency }, ctx) {
         const register = world.registers[kind]!
         const outcome = newest >= needed ? 'fresh' : 'stale'
         register.reads += 1
@@ -143,7 +144,7 @@ export class QuorumKit<World extends HasRegisters, M extends QuorumContext> {
         register[outcome] += 1
         if (needed > 0 && age < AGE_BUCKET_COUNT * AGE_BUCKET_WIDTH)
           register.byAge[outcome][Math.floor(age / AGE_BUCKET_WIDTH)]! += 1
-        onComplete(world, outcome, kind === 1, ctx)
+        onComplete(world, outcome, kind === 1, ctx, from)
       },
       replicaWrite({ registers, replicas }, { primary, kind, node, version }) {
         const { versions } = registers[kind]!
@@ -184,7 +185,7 @@ export class QuorumKit<World extends HasRegisters, M extends QuorumContext> {
       )
       if (reachable.length < needed) {
         register.rejected += 1
-        this.#onComplete(world, 'refused', kind === 1, ctx)
+        this.#onComplete(world, 'refused', kind === 1, ctx, writes ? undefined : now)
         continue
       }
       const requests = reachable

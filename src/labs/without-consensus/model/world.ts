@@ -10,6 +10,7 @@ import { createORSet, hasElement, merge as mergeSets, type ORSet } from '../../.
 import { type LWWRegister, merge as mergeRegisters } from '../../../engines/crdt/register.ts'
 import type { ReplicaEvent } from '../../../kits/replicas/hooks.ts'
 import { createReplicas } from '../../../kits/replicas/nodes.ts'
+import { createTracking } from '../../../kits/tracking.ts'
 import type { SimContext } from '../../../sim/model.ts'
 import type { ShopParams } from '../params.ts'
 import { canReach, createRegisters, latestVersionAt, type QuorumEvent } from './quorum.ts'
@@ -67,6 +68,7 @@ export const selectedStrategy = ({ shared, way }: ShopParams): ReplicationStrate
 export type ShopEvent =
   | ReplicaEvent
   | QuorumEvent
+  | { readonly type: 'sendOne' | 'nextSale' }
   /** A request arrives. It is ignored if the arrival rate has changed since it was scheduled. */
   | { readonly type: 'arrival'; readonly generation: number }
   /** A shop's gossip timer fires. */
@@ -77,6 +79,7 @@ export type ShopEvent =
       readonly to: number
       readonly copy: ShopState
       readonly isResponse: boolean
+      readonly sale: number
     }
   /** A quota request reaches a peer. */
   | { readonly type: 'quotaRequest'; readonly from: number; readonly to: number; readonly requestId: number }
@@ -135,6 +138,13 @@ export function createWorld(params: ShopParams) {
     rateGeneration: 0,
     gossipGeneration: 0,
     buyers: 0,
+    /** Counts the finished sales. Messages of an earlier sale are ignored. */
+    sale: 0,
+    /** The number of quota requests before the current sale. */
+    earlierQuotaRequests: 0,
+    /** The request that the user sent, identified by its shop. `trackedCount` is that shop's counter after it. */
+    tracked: createTracking(),
+    trackedCount: 0,
     /** Accepted requests and avoidable rejections, per strategy. */
     accepted: zeroCounts(),
     rejected: zeroCounts(),

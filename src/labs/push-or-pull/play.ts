@@ -1,0 +1,17 @@
+import type { Playground } from '../../contract/play.ts'
+import type { FleetWorld } from './model/world.ts'
+import type { params } from './params.ts'
+
+export const play: Playground<typeof params, FleetWorld> = {
+  charts: ['wrong', 'messages'],
+  metrics: ['wrong', 'messageRate'],
+  off: ({ resyncEvery, way }) =>
+    way === 'watch' && resyncEvery === 0
+      ? {
+          text: 'Resync is off, so a dead worker is not replaced until the next change.',
+          label: 'Enable resync',
+          set: { resyncEvery: 5000 },
+        }
+      : undefined,
+  sendOne: { act: 'sendOne', noun: 'change', stops: ({ tracked }) => tracked.stops },
+}

@@ -1,0 +1,20 @@
+import type { Playground } from '../../contract/play.ts'
+import { hasSafeQuorums } from '../../engines/raft/quorums.ts'
+import type { ClusterWorld } from './model/world.ts'
+import type { params } from './params.ts'
+
+export const play: Playground<typeof params, ClusterWorld> = {
+  buttons: [['crash', 'restart']],
+  charts: ['leaders', 'decisions'],
+  metrics: ['decided', 'lost'],
+  off(values) {
+    if (hasSafeQuorums(values)) return undefined
+    const majority = Math.floor(values.nodes / 2) + 1
+    return {
+      text: 'The quorums need not overlap, so nothing prevents split brain.',
+      label: 'Use majority quorums',
+      set: { votesNeeded: majority, copiesNeeded: majority },
+    }
+  },
+  sendOne: { act: 'sendOne', noun: 'write', stops: ({ tracked }) => tracked.stops },
+}

@@ -1,0 +1,17 @@
+import type { Playground } from '../../contract/play.ts'
+import type { ShaperWorld } from './model/world.ts'
+import type { params } from './params.ts'
+
+export const play: Playground<typeof params, ShaperWorld> = {
+  charts: ['rates', 'waits'],
+  metrics: ['callP99', 'dropped'],
+  off: (values) =>
+    values.scheduler === 'fifo' && values.calls > 0
+      ? {
+          text: 'All traffic shares one queue, so nothing protects the calls.',
+          label: 'Use fair queueing',
+          set: { scheduler: 'fqCodel' },
+        }
+      : undefined,
+  sendOne: { act: 'sendOne', noun: 'packet', stops: ({ tracked }) => tracked.stops },
+}

@@ -1,0 +1,9 @@
+import type { Playground } from '../../contract/play.ts'
+import type { ShopWorld } from './model/world.ts'
+import type { params } from './params.ts'
+
+export const play: Playground<typeof params, ShopWorld> = {
+  charts: ['sold', 'counted', 'things', 'stale', 'beliefs'],
+  metrics: ['bad', 'refused'],
+  sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracked }) => tracked.stops },
+}
