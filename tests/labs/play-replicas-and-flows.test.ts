@@ -9,7 +9,9 @@ type Script = Readonly<Record<number, string | ParamValues>>
 
 async function play(id: string, set: ParamValues, script: Script, seconds: number) {
   const lab = (await loadLab(id))!
-  const gestures = Object.entries(script).map(([at, step]) => [Number(at), typeof step === 'string' ? press(lab, step) : { name: '', set: step }] as const)
+  const gestures = Object.entries(script).map(
+    ([at, step]) => [Number(at), typeof step === 'string' ? press(lab, step) : { name: '', set: step }] as const,
+  )
   const run = playUntil(lab, openPlay(lab, set, ...gestures), seconds)
   return {
     path: lab.play!.sendOne!.stops(run.world),
@@ -24,7 +26,12 @@ test.each<[string, string, ParamValues, Script]>([
   ['distributed-lock', 'timed out', { loss: 1 }, {}],
   ['distributed-lock', 'client crashed', { thinkTime: 600_000 }, { 2.5: 'crash' }],
   ['distributed-lock', 'stale token', { thinkTime: 600_000, heartbeat: 0 }, { 2.5: 'pause', 3: 'everybody' }],
-  ['distributed-lock', 'stale data', { thinkTime: 600_000, heartbeat: 0, fencing: 'none' }, { 2.5: 'pause', 3: 'everybody' }],
+  [
+    'distributed-lock',
+    'stale data',
+    { thinkTime: 600_000, heartbeat: 0, fencing: 'none' },
+    { 2.5: 'pause', 3: 'everybody' },
+  ],
   ['distributed-lock', 'wrote to the storage', { service: 'election' }, {}],
   ['gossip', 'died out', { rumorRate: 0 }, { 1: 'partition' }],
   ['gossip', 'was replaced', { rumorRate: 60 }, {}],

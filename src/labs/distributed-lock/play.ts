@@ -22,7 +22,7 @@ export const play: Playground<typeof params, LockWorld> = {
     return {
       text: 'Fencing is off, so the storage accepts stale writes.',
       label: 'Enable fencing',
-      set: { fencing: 'stamped' },
+      set: { fencing: 'published' },
     }
   },
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracked }) => tracked.stops },

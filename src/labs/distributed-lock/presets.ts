@@ -232,7 +232,7 @@ export const presets: readonly Preset<typeof params>[] = [
       workTime: 800,
       thinkTime: 1500,
       heartbeat: 500,
-      fencing: 'stamped',
+      fencing: 'published',
       latency: 40,
       pauseTime: 2500,
     },

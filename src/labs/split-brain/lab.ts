@@ -40,7 +40,7 @@ export const splitBrain = defineLab({
   charts,
   metrics,
   layout: {
-    mainSettings: ['votesNeeded', 'copiesNeeded', 'electionTimeout'],
+    mainSettings: ['votesNeeded', 'copiesNeeded', 'electionTimeout', 'checkQuorum'],
     overviewDiagram: () => 'roles',
     systemHeight: 212,
     statusOnly: ['leaders'],

@@ -190,6 +190,8 @@ export const presets: readonly Preset<typeof params>[] = [
       shapedTo: 0.9,
       callsRate: 0.3,
       filmRate: 2.3,
+      filmBurst: 30_000,
+      filmCburst: 30_000,
       webRate: 0.3,
       uploadsRate: 0.5,
     },

@@ -36,7 +36,11 @@ export function caption(run: LockRunState): Caption {
   }
   const summary = conflict(run) ?? paused(run) ?? rejection(run) ?? expiry(run) ?? currentState(run)
   const { gaveUp, gaveUpAt } = run.world.totals
-  return addFailureNotice(summary, run.now - gaveUpAt, `${formatCount(gaveUp, 'acquisitions')} failed so far.`)
+  return addFailureNotice(
+    summary,
+    run.now - gaveUpAt,
+    `${formatCount(gaveUp, 'acquisitions')} failed so far, after waiting too long.`,
+  )
 }
 
 function conflict(run: LockRunState): Caption | undefined {

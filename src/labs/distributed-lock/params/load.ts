@@ -36,7 +36,7 @@ export const loadParams = group('load', {
     400,
     'Work time',
     'The mean time that a client works while holding the lock, excluding network latency.',
-    { min: 10, max: 600_000, step: 10 },
+    { min: 100, max: 20_000, step: 10 },
   ),
   workDistribution: choice(
     'exponential',

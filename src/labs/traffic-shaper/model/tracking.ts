@@ -1,4 +1,4 @@
-import { formatRounded, type Millis } from '../../../base/units.ts'
+import { formatDuration, type Millis } from '../../../base/units.ts'
 import type { RouterEdge } from '../../../engines/scheduling/packet.ts'
 import type { PacketEdge } from '../../../engines/scheduling/packet-flow.ts'
 import { recordStop } from '../../../kits/tracking.ts'
@@ -43,7 +43,7 @@ export function trackDelivery({ tracked }: ShaperWorld, arrived: Millis, now: Mi
     at: now,
     object: 'link',
     parts: [],
-    text: `was delivered after ${formatRounded(now - arrived)}`,
+    text: `was delivered after ${formatDuration(now - arrived)}`,
     outcome: 'fine',
   })
 }
