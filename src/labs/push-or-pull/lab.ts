@@ -43,7 +43,7 @@ export const pushOrPull = defineLab({
       return lifetime > 0 ? ['way', 'spread', 'resyncEvery'] : ['way', 'spread']
     },
     overviewDiagram: ({ way }) => (way === 'pull' ? 'reconcile' : way),
-    systemHeight: 254,
+    systemHeight: 250,
     statusOnly: ['controller'],
   },
   play,

@@ -177,7 +177,7 @@ export const params = defineParams({
       0,
       '/s',
       'Disk throughput',
-      'Writes per second that the leader’s disk sustains. Once it is 2.5 s behind, it stalls until it has caught up. 0 is unlimited.',
+      'Writes per second that the leader’s disk sustains. Once it is 2.5 s behind, it stalls until it has caught up.',
       { ...rate, valueNames: { 0: 'Unlimited' }, advanced: true },
     ),
     clockDrift: ratioParam(0, 'Clock drift', 'The maximum percentage by which each clock runs fast or slow.', {
