@@ -40,6 +40,7 @@ const STRIP_HEIGHT = 18
 const TITLE_HEIGHT = 18
 /** A legend's entries are buttons, so they have the minimum target size of WCAG 2.2. */
 const LEGEND_LINE_HEIGHT = 24
+const LEGEND_GAP = 6
 const PADDING = 12
 const ROW_GAP = 10
 const MIN_PLOT_HEIGHT = 24
@@ -59,7 +60,7 @@ function headerHeight({ series }: Chart, width: number): number {
     }
     remaining -= entry
   }
-  return TITLE_HEIGHT + lines * LEGEND_LINE_HEIGHT + ROW_GAP
+  return TITLE_HEIGHT + lines * LEGEND_LINE_HEIGHT + LEGEND_GAP
 }
 
 /** The charts that apply with the given parameters, which default to the lab's defaults. `only` selects and orders them. */

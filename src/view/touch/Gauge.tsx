@@ -29,14 +29,17 @@ export function Gauge({ label, level, noun, param, zero }: GaugeProps) {
       <span aria-hidden>
         {label} <b data-longest={longest}>{(value === 0 && zero) || text}</b>
       </span>
-      {(level !== undefined || !controls.hasSliders) && (
+      {controls.hasSliders ? (
+        level !== undefined &&
+        value > 0 && (
+          <div>
+            <i style={{ width: `${Math.min(1, level / value) * 100}%` }} />
+          </div>
+        )
+      ) : (
         <div>
           <i style={{ width: `${place(level ?? value) * 100}%` }} />
-          {controls.hasSliders ? (
-            <span className="gauge-limit" style={{ left: `${place(value) * 100}%` }} />
-          ) : (
-            <Grip param={param} label={label} place={place} />
-          )}
+          <Grip param={param} label={label} place={place} />
         </div>
       )}
     </div>

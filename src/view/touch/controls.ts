@@ -35,7 +35,7 @@ export interface PictureAction {
 
 /** Decides which objects of a picture are controls. Play offers all, and a lesson step only its own moves. */
 export interface PictureControls {
-  /** The settings have sliders beside the picture, which a gauge does not repeat. */
+  /** The settings have sliders beside the picture, so a gauge only shows how close its level is to the setting. */
   readonly hasSliders?: boolean
   number(param: string): PictureNumber | undefined
   action(request: PressRequest): PictureAction | undefined

@@ -59,7 +59,7 @@ test('each chart starts below the time axis of the previous one', () => {
 test('the header grows by a line for each wrapped line of the legend', () => {
   const many = { ...latency, series: Array.from({ length: 6 }, (_, i) => ({ probe: `p${i}`, label: `p${i}` })) }
   const header = (width: number) => layoutChartColumn(lab(undefined), [many], { width }).rows[0]!.header
-  expect(header(340) - header(800)).toBe(18)
+  expect(header(340) - header(800)).toBe(24)
 })
 
 test('a fitted chart fills its height, and only a lab with a main machine has a state strip', () => {

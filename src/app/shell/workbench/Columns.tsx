@@ -9,10 +9,10 @@ const MIN_SIDE_WIDTH = 280
 const MAX_SIDE_SHARE = 0.32
 const KEY_STEP = 40
 
-/** `open` and `width` name the preferences that store each column's state. */
+/** `open` and `width` name the preferences that store each column's state. Until it is resized, it has at least its `share`. */
 const sides = {
-  left: { label: 'Settings', open: 'controlsOpen', width: 'leftWidth' },
-  right: { label: 'Results', open: 'guideOpen', width: 'rightWidth' },
+  left: { label: 'Settings', open: 'controlsOpen', width: 'leftWidth', share: 0.17 },
+  right: { label: 'Results', open: 'guideOpen', width: 'rightWidth', share: 0.24 },
 } as const
 
 type Side = keyof typeof sides
@@ -31,7 +31,9 @@ export function Columns({ left, centre, right }: Readonly<Record<Side | 'centre'
 function SideColumn({ id, children }: { readonly id: Side; readonly children: ReactNode }) {
   const side = sides[id]
   const open = usePreferences((state) => state[side.open])
-  const width = usePreferences((state) => (open ? Math.max(MIN_SIDE_WIDTH, state[side.width]) : COLLAPSED_WIDTH))
+  const stored = usePreferences((state) => state[side.width])
+  const share = stored === usePreferences.getInitialState()[side.width] ? side.share : 0
+  const width = open ? Math.max(MIN_SIDE_WIDTH, stored, Math.round(innerWidth * share)) : COLLAPSED_WIDTH
   return (
     <div id={id} className="side-column" style={{ width, maxWidth: `${MAX_SIDE_SHARE * 100}%` }}>
       {open ? (

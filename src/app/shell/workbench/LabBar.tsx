@@ -1,4 +1,4 @@
-import { ChevronDown } from 'lucide-react'
+import { ChevronDown, ChevronLeft } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { Brand } from '../../features/navigation/Brand.tsx'
@@ -63,19 +63,22 @@ export function LabBar({
 }: LabBarProps) {
   usePreferences((state) => state.theme)
   const theme = { key: 'theme', label: isDarkTheme() ? 'Light theme' : 'Dark theme', onSelect: switchTheme }
+  const course = `#/course?item=${place?.kind === 'task' ? place.key : lab.id}`
+  const inCourse = tab !== 'play'
   const items = [
     ...(compact ? [...buttons, ...tools, theme] : tools),
-    {
-      key: 'course',
-      label: 'Course',
-      onSelect: () => location.assign(`#/course?item=${place?.kind === 'task' ? place.key : lab.id}`),
-    },
+    ...(inCourse ? [] : [{ key: 'course', label: 'Course', onSelect: () => location.assign(course) }]),
     { key: 'help', label: 'Help', onSelect: () => openDialog({ shown: 'help' }) },
   ]
   return (
     <header className="top-bar lab-bar">
       <div className="lab-bar-start">
-        <Brand />
+        {!(inCourse && compact) && <Brand />}
+        {inCourse && (
+          <a className={compact ? 'icon-button' : 'button plain'} href={course} aria-label="Course">
+            {compact ? <ChevronLeft size={20} strokeWidth={1.75} aria-hidden /> : 'Course'}
+          </a>
+        )}
         <SwitcherButton number={lab.derive ? undefined : lab.number} title={lab.title} />
         {!compact && beside}
       </div>

@@ -29,7 +29,7 @@ const lessons = import.meta.glob<Lesson>('../../../{labs/*,system}/lesson/steps.
 
 /** Loads a lab's lesson. Resolves to undefined for an unknown lab. */
 export function fetchLesson(id: string): Promise<Lesson | undefined> {
-  const load = lessons[`../../${labFolder(id)}/lesson/steps.ts`]
+  const load = lessons[`../../../${labFolder(id)}/lesson/steps.ts`]
   return load ? loadModule(load) : Promise.resolve(undefined)
 }
 

@@ -1,10 +1,11 @@
 import { PLAY } from '../../../contract/play.ts'
+import { labIds } from '../../../labs/catalog.ts'
 import { SYSTEM } from '../session/system.ts'
 import { usePreferences } from '../storage/preferences.ts'
 import { selectLabProgress, useProgress } from '../storage/progress.ts'
 
-/** The address of a lab's Play tab, or of the builder. */
-export const playLink = (lab: string): string => (lab === SYSTEM ? `#/${lab}` : `#/${lab}/${PLAY}`)
+/** The address of a lab's Play tab. The builder and the reflection page have no such preset. */
+export const playLink = (lab: string): string => (labIds.includes(lab) ? `#/${lab}/${PLAY}` : `#/${lab}`)
 
 /** The address of a lesson at its saved step. It names the step where the lab's bare address would open Play. */
 export function lessonLink(lab: string): string {

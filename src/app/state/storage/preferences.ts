@@ -40,7 +40,7 @@ export const usePreferences = create<Preferences>()(() => ({
   controlsOpen: true,
   guideOpen: true,
   leftWidth: 290,
-  rightWidth: 310,
+  rightWidth: 350,
   guideTab: 'learn',
   sideBySide: false,
   counts: false,

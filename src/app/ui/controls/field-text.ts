@@ -60,7 +60,7 @@ export function formatFieldValue(param: NumberParam, value: number): string {
   const name = param.valueNames?.[value]
   if (name !== undefined) return name
   const { factor } = displayUnit(param, value)
-  const digits = decimals(value / factor, 6)
+  const digits = decimals(value / factor, roundToGrid(param, value) === value && !isFineDuration(param) ? 3 : 6)
   const [whole = '', fraction] = (value / factor).toFixed(digits).split('.')
   const grouped = whole.replace(/\B(?=(\d{3})+(?!\d))/g, ',')
   return fraction === undefined ? grouped : `${grouped}.${fraction}`

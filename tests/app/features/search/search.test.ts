@@ -90,7 +90,9 @@ const pairs = [...Object.entries(queries), ...Object.entries(looseQueries)].flat
 
 test.each(pairs)('“%s” finds %s first', (query, address) => {
   const found = search(query)
-  expect([found.entries[0]?.target, found.nearest].join()).toBe(`#/${address},false`)
+  expect([found.entries[0]?.target, found.nearest].join()).toBe(
+    `#/${address}${labs.some(({ id }) => id === address) ? '/play' : ''},false`,
+  )
 })
 
 test.each([
@@ -117,7 +119,7 @@ test.each([
 ])('“%s” finds the scenario %s right after its lab', (query, address) => {
   for (const find of [search, palette]) {
     const targets = find(query).entries.map(({ target }) => target)
-    expect(targets.slice(0, 2)).toEqual([`#/${address.split('/')[0]}`, `#/${address}`])
+    expect(targets.slice(0, 2)).toEqual([`#/${address.split('/')[0]}/play`, `#/${address}`])
   }
 })
 

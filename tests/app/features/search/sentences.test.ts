@@ -18,7 +18,11 @@ const search = createSearch(entries)
 function firstHit(query: string): string {
   const { entries: hits, nearest } = search(query)
   if (nearest) return 'not covered'
-  return hits[0]?.setting ? `${hits[0].lab?.id}/${hits[0].setting}` : String(hits[0]?.target).slice(2)
+  return hits[0]?.setting
+    ? `${hits[0].lab?.id}/${hits[0].setting}`
+    : String(hits[0]?.target)
+        .slice(2)
+        .replace(/\/play$/, '')
 }
 
 test.each([
@@ -92,7 +96,7 @@ test.each([['sticky sessions', 'session affinity', 'api-gateway']])(
     expect(search(query)).toMatchObject({
       nearest: true,
       gap: { topic: expect.stringContaining(topic) },
-      entries: [{ kind: 'Lab', target: `#/${lab}` }],
+      entries: [{ kind: 'Lab', target: `#/${lab}/play` }],
     })
   },
 )

@@ -21,7 +21,7 @@ const memory: NumberParam = { ...common, unit: 'MiB', min: 1, max: 1000, step: 1
 const nodes: NumberParam = { ...common, unit: 'nodes', min: 0, max: 10_000, step: 1 }
 
 test.each([
-  [recovery, 5000, '5.0', 's'],
+  [recovery, 5000, '5', 's'],
   [latency, 250, '250', 'ms'],
   [share, 0.015, '1.5', '%'],
   [nodes, 1000, '1,000', 'nodes'],
