@@ -1,7 +1,6 @@
 import { CODE } from '../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { defaults, type Params } from '../../../contract/param.ts'
-import { PLAY } from '../../../contract/play.ts'
 import { presetLink } from '../../../scenario/sharing/codec.ts'
 import { playLink } from '../../state/page/lab-links.ts'
 import { symptomKeys, symptomTitles } from '../../state/routing/symptom-routes.ts'
@@ -58,18 +57,15 @@ const topicNames = new Set([...Object.values(labKeywords), ...Object.values(symp
 function partsOf(lab: AnyLab): readonly SearchEntry[] {
   const { id, title, presets, params } = lab
   return [
-    // The lab's own entry opens Play.
-    ...presets
-      .filter(({ key }) => key !== PLAY)
-      .map(
-        (preset): SearchEntry => ({
-          kind: 'Scenario',
-          title: preset.title,
-          note: `${title} · ${preset.description}`,
-          lab,
-          target: `#${presetLink(id, preset.key)}`,
-        }),
-      ),
+    ...presets.map(
+      (preset): SearchEntry => ({
+        kind: 'Scenario',
+        title: preset.title,
+        note: `${title} · ${preset.description}`,
+        lab,
+        target: `#${presetLink(id, preset.key)}`,
+      }),
+    ),
     ...Object.entries(params as Params).map(
       ([name, { label, help }]): SearchEntry => ({
         kind: 'Setting',

@@ -1,6 +1,6 @@
 import { type ParsedInput, parseQuantity } from '../../../base/quantity-text.ts'
 import { capitalize, formatSetting, singular, type Unit } from '../../../base/units.ts'
-import type { NumberParam } from '../../../contract/param.ts'
+import { type NumberParam, roundToGrid } from '../../../contract/param.ts'
 import { describeLimit, roundToValid } from '../../../contract/range.ts'
 
 /** Durations whose maximum is at least this many milliseconds are shown in seconds. */
