@@ -69,14 +69,18 @@ function diagramReacts(lab: AnyLab, set: ParamValues, gesture: Gesture, at: numb
   })
 }
 
-/** Whether the two ends of a slider give different figures while a stress comes and goes. */
+/** Whether a slider changes the figures while a stress comes and goes. Both ends can mean “off”, so the middle counts too. */
 function sliderMatters(lab: AnyLab, set: ParamValues, slider: string, stress: Gesture): boolean {
-  const [low, high] = [0, 1].map((end) => {
-    const moved = { ...set, ...drag(lab, slider, end, playParams(lab, set)).set }
+  const outcomeAt = (position: number) => {
+    const moved = { ...set, ...drag(lab, slider, position, playParams(lab, set)).set }
     const run = openPlay(lab, moved, [FIRST_MOMENT, stress], [OUTCOME_TIME / 2, undo(lab, stress)])
     return watchOutcome(lab, run, OUTCOME_TIME)
+  }
+  const low = [...outcomeAt(0)]
+  return [1, 0.5].some((position) => {
+    const other = outcomeAt(position)
+    return low.some(([probe, sum]) => Math.abs(sum - (other.get(probe) ?? sum)) > NOTICEABLE * Math.abs(sum))
   })
-  return [...low!].some(([probe, sum]) => Math.abs(sum - (high!.get(probe) ?? sum)) > NOTICEABLE * Math.abs(sum))
 }
 
 /** Moves a slider back, or presses the button that reverts a fault. */
