@@ -44,10 +44,11 @@ test('settings beyond the code are named, and one button loads matching ones', a
   await expect(page.getByLabel('Auto-scroll')).not.toBeChecked()
 })
 
+// Two labs stand for all, one in each theme. `tests/app/features/code` checks the highlights of every solution.
 const themes = catalog
   .filter(({ solutions }) => solutions)
   .flatMap((lab, i) =>
-    (['light', 'dark'] as const).map((colorScheme, j) => ({ lab, colorScheme, isRepeat: i % 2 !== j })),
+    (['light', 'dark'] as const).map((colorScheme, j) => ({ lab, colorScheme, isRepeat: i > 1 || i !== j })),
   )
 
 for (const { lab, colorScheme, isRepeat } of themes) {

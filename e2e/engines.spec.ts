@@ -118,23 +118,20 @@ async function compareCodeDigest(evaluate: Evaluate): Promise<void> {
   expect(await evaluate(digestsOf, [findWorkerScript(), JSON.stringify([run])])).toEqual([digest])
 }
 
-test('a user’s code has the same digest in Chromium as in Node', extended, async ({ page }) => {
+test('every lab and a user’s code have the same digest in Chromium as in Node', extended, async ({ page }) => {
   await page.goto('./#/about')
-  await compareCodeDigest((callback, values) => page.evaluate(callback, values))
+  const evaluate: Evaluate = (callback, values) => page.evaluate(callback, values)
+  await compareCodeDigest(evaluate)
+  await compareDigests(evaluate, 1)
+  await compareShownDigests(evaluate, labs.slice(0, 1))
 })
 
-test('every preset has the same digest in Chromium as in Node', extended, async ({ page }) => {
+test('every preset has the same digest in Chromium as in Node', release, async ({ page }) => {
   test.setTimeout(600_000)
   await page.goto('./#/about')
   const evaluate: Evaluate = (callback, values) => page.evaluate(callback, values)
   await compareDigests(evaluate)
-  await compareShownDigests(evaluate, labs.slice(0, 1))
-})
-
-test('Share shows Node’s digest for every lab in Chromium', release, async ({ page }) => {
-  test.setTimeout(600_000)
-  await page.goto('./#/about')
-  await compareShownDigests((callback, values) => page.evaluate(callback, values), labs)
+  await compareShownDigests(evaluate, labs)
 })
 
 /** Matches any clock reading after zero. */

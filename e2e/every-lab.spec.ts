@@ -165,10 +165,10 @@ async function checkAccessibility(page: Page, lab: Lab, theme: 'light' | 'dark')
   await setTheme(page, theme)
   await button(page, 'Read more').click()
   await expect(page.getByRole('heading', { name: 'Model limits' })).toBeVisible()
-  const violations = await listViolations(page, 'lesson', '#learning')
+  const violations = await listViolations(page, 'side columns', '#learning, .metrics, #results')
   for (const label of customViews(lab)) {
     await showCustomView(page, label)
-    violations.push(...(await listViolations(page, `${theme} ${label}`, '.stage, .metrics, #results')))
+    violations.push(...(await listViolations(page, `${theme} ${label}`, '.stage')))
   }
   expect(violations).toEqual([])
 }

@@ -19,7 +19,8 @@ import {
   waitForResult,
   waitForSuccess,
 } from './lesson-page.ts'
-import { button, catalog, collectErrors, eventOf, expectAccessible, extended } from './page.ts'
+import { openWithinBudget } from './loading-budget.ts'
+import { button, catalog, collectErrors, eventOf, expectAccessible, extended, release } from './page.ts'
 import {
   dragHandleTo,
   fingerOf,
@@ -111,24 +112,25 @@ test('a learner causes a failure and fixes it with the mouse, and the link keeps
   expect(errors).toEqual([])
 })
 
-test(
-  'the mouse finishes a lesson on the picture, which follows a handle while it is held',
-  extended,
-  async ({ page }) => {
-    await page.goto(addressOf('parts'))
-    const mouse = mouseOf(page)
-    await dragHandleTo(mouse, page.getByRole('slider', { name: 'Load' }), 400)
-    await expect(page.locator('[data-object="backend"]')).toContainText('overloaded')
-    await mouse.up()
-    await expect(page.getByRole('textbox', { name: 'Arrival rate' })).toHaveValue('400')
-    for (const step of steps.slice(1)) {
-      await button(page, 'Next').click()
-      await expect(card(page)).toHaveAttribute('data-step', step.key)
-      await (step.turn ? solveWithPointer(page, mouse, step.turn) : skipToResult(page, step))
-      if (step.turn) await expect(verdict(page)).toContainText('Goal met')
-    }
-  },
-)
+test('the picture follows a handle while the mouse holds it', extended, async ({ page }) => {
+  await page.goto(addressOf('parts'))
+  const mouse = mouseOf(page)
+  await dragHandleTo(mouse, page.getByRole('slider', { name: 'Load' }), 400)
+  await expect(page.locator('[data-object="backend"]')).toContainText('overloaded')
+  await mouse.up()
+  await expect(page.getByRole('textbox', { name: 'Arrival rate' })).toHaveValue('400')
+})
+
+test('the mouse finishes a lesson on the picture', release, async ({ page }) => {
+  await page.goto(addressOf('parts'))
+  const mouse = mouseOf(page)
+  for (const step of steps.slice(1)) {
+    await button(page, 'Next').click()
+    await expect(card(page)).toHaveAttribute('data-step', step.key)
+    await (step.turn ? solveWithPointer(page, mouse, step.turn) : skipToResult(page, step))
+    if (step.turn) await expect(verdict(page)).toContainText('Goal met')
+  }
+})
 
 /** Meets a goal by dragging a vertical handle, down in one lab and up in another. */
 async function dragVerticalHandles(page: Page, pointer: Pointer): Promise<void> {
@@ -329,26 +331,47 @@ test('a saved step beyond the end of the lesson opens its last step', extended, 
   await expect(button(page, `Step ${steps.length} of ${steps.length}`)).toBeVisible()
 })
 
+async function openLesson(page: Page, lab: AnyLab): Promise<readonly LessonStep[]> {
+  const lesson = await loadLesson(lab.id)
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await openWithinBudget(page, `#/${lab.id}`)
+  return lesson.steps
+}
+
+async function expectResultToFit(page: Page, lab: AnyLab, step: LessonStep): Promise<void> {
+  await expectResult(page, lab, step, step.turn?.solution)
+  await expect
+    .configure({ soft: true })
+    .poll(() => findLayoutFaults(page), { message: step.key, timeout: 3000 })
+    .toEqual([])
+}
+
 for (const lab of catalog) {
-  test(`${lab.id}: every step fits a laptop and shows the headless runner’s result`, extended, async ({ page }) => {
+  // `tests/lessons` checks the results of the other steps without a browser.
+  test(`${lab.id}: loads within its budget, and a goal is met on the picture`, extended, async ({ page }) => {
     const errors = collectErrors(page)
-    const lesson = await loadLesson(lab.id)
-    await page.setViewportSize({ width: 1366, height: 768 })
-    await page.goto(`./#/${lab.id}`)
+    const all = await openLesson(page, lab)
     let wasTouched = false
-    for (const step of lesson.steps) {
-      await expect(card(page)).toHaveAttribute('data-step', step.key)
-      if (!step.turn || !wasTouched) await skipToResult(page, step)
-      if (step.turn && wasTouched) await showSolution(page)
-      else if (step.turn) wasTouched = await solveGoal(page, step.turn)
-      await expectResult(page, lab, step, step.turn?.solution)
-      await expect
-        .configure({ soft: true })
-        .poll(() => findLayoutFaults(page), { message: step.key, timeout: 3000 })
-        .toEqual([])
-      if (step !== lesson.steps.at(-1)) await button(page, 'Next').click()
+    for (const step of all) {
+      if (!step.turn || wasTouched) continue
+      if (step !== all[0]) await goToStep(page, step)
+      await skipToResult(page, step)
+      wasTouched = await solveGoal(page, step.turn)
+      await expectResultToFit(page, lab, step)
     }
     expect(wasTouched, 'a goal can be met on the picture').toBe(true)
+    expect(errors).toEqual([])
+  })
+
+  test(`${lab.id}: every step fits a laptop and shows the headless runner’s result`, release, async ({ page }) => {
+    const errors = collectErrors(page)
+    const all = await openLesson(page, lab)
+    for (const step of all) {
+      await expect(card(page)).toHaveAttribute('data-step', step.key)
+      await (step.turn ? showSolution(page) : skipToResult(page, step))
+      await expectResultToFit(page, lab, step)
+      if (step !== all.at(-1)) await button(page, 'Next').click()
+    }
     expect(errors).toEqual([])
   })
 }

@@ -1,20 +1,12 @@
 import { expect, test } from '@playwright/test'
-import { labIds } from '../src/labs/catalog.ts'
-import { measureFirstPictures } from '../src/tooling/size.mjs'
-import { openFirstPicture } from './first-picture.ts'
+import { openWithinBudget } from './loading-budget.ts'
 import { button, collectErrors } from './page.ts'
-import { dist } from './site.ts'
 
-let budgeted: ReturnType<typeof measureFirstPictures> | undefined
-
-for (const route of ['', 'system', ...labIds].map((id) => `#/${id}`)) {
+// Each lab's journey checks the budget of the route that it opens.
+for (const route of ['#/', '#/system']) {
   test(`${route} requests only the files of its budget before its first picture`, async ({ page }) => {
-    budgeted ??= measureFirstPictures(dist)
-    const allowed = budgeted.find((entry) => entry.route === route)?.files ?? []
     const errors = collectErrors(page)
-    const { files } = await openFirstPicture(page, `./${route}`)
-    expect(files.filter((file) => !allowed.includes(file))).toEqual([])
-    await expect(page.locator('body')).toHaveCSS('font-family', /Inter/)
+    await openWithinBudget(page, route)
     expect(errors).toEqual([])
   })
 }

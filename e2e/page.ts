@@ -10,8 +10,8 @@ export const extended = { tag: '@extended' }
 /** Test details for a repetition on another screen, theme, browser or install method: `npm run test:release` runs it. */
 export const release = { tag: '@release' }
 
-/** A journey runs on a laptop and a phone. The other screens are repeated before a release. */
-export const suiteFor = (screen: string): TestDetails => (['laptop', 'phone'].includes(screen) ? extended : release)
+/** A journey runs on its main screen. The other screens are repeated before a release. */
+export const suiteFor = (screen: string, main = 'phone'): TestDetails => (screen === main ? extended : release)
 
 /** The viewport matrix of the main journeys. */
 export const screens = Object.entries({

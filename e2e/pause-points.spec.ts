@@ -53,10 +53,14 @@ for (const [screen, size] of screens) {
 
 test('a scenario does not pause once it has been seen or changed', async ({ page }) => {
   await page.goto('./#/rate-limiting/token-bucket')
+  await waitForLab(page)
+  await page.getByLabel('Speed').selectOption('5')
   await expect(page.getByRole('button', { name: 'Try it yourself' })).toBeVisible({ timeout: 30_000 })
   await page.reload()
   await page.goto('./#/')
   await page.goto('./#/rate-limiting/token-bucket')
+  await waitForLab(page)
+  await page.getByLabel('Speed').selectOption('5')
   await expect.poll(() => clockOf(page), { timeout: 30_000 }).toBeGreaterThan(7000)
   await page.goto(`./#/backpressure/${backpressure.presets[0]?.key}`)
   await expect.poll(() => clockOf(page)).toBeGreaterThan(500)
@@ -69,6 +73,7 @@ test('after the user takes control, the caption names the action that continues 
   await page.goto('./#/circuit-breaker/outage')
   await expect(page.getByText('key moment').first()).toBeAttached()
   await page.keyboard.press('1')
+  await page.getByLabel('Speed').selectOption('5')
   await expect(page.locator('.caption')).toContainText(/To continue the scenario, press .*backend/, { timeout: 30_000 })
 })
 
@@ -79,6 +84,7 @@ test('changing a setting before the pause point keeps the scenario’s fault', a
   await page.keyboard.press('Home')
   await expect.poll(() => clockOf(page)).toBe(0)
   await page.getByRole('slider', { name: 'Failures to open' }).press('ArrowRight')
+  await page.getByLabel('Speed').selectOption('5')
   await button(page, 'Play').click()
   await expect(page.locator('.fault-button:visible')).toHaveText('Restore backend', { timeout: 30_000 })
 })

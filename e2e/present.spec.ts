@@ -59,7 +59,7 @@ async function scan(page: Page): Promise<string> {
 for (const [device, { width, height }] of screens) {
   test(
     `on a ${device} a teacher presents two bookmarks, and the QR code opens the same run for a student`,
-    suiteFor(device),
+    suiteFor(device, 'laptop'),
     async ({ page, browser }) => {
       const errors = collectErrors(page)
       await page.setViewportSize({ width, height })

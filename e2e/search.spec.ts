@@ -15,37 +15,41 @@ async function expectSettingFocused(page: Page, param: string): Promise<void> {
 }
 
 for (const [screen, size] of screens) {
-  test(`on a ${screen} Ctrl-K finds settings, a scenario and a command`, suiteFor(screen), async ({ page }) => {
-    const errors = collectErrors(page)
-    await page.setViewportSize(size)
-    await openAt(page, '/circuit-breaker', 5000)
+  test(
+    `on a ${screen} Ctrl-K finds settings, a scenario and a command`,
+    suiteFor(screen, 'laptop'),
+    async ({ page }) => {
+      const errors = collectErrors(page)
+      await page.setViewportSize(size)
+      await openAt(page, '/circuit-breaker', 5000)
 
-    await test.step('a collapsed setting receives focus without changing the run', async () => {
-      await expect(page.getByLabel('Count connection errors')).toHaveCount(0)
-      await find(page, 'Count connection errors')
-      await expect(page.getByLabel('Count connection errors')).toBeFocused()
-      await expect(page.getByLabel('Count connection errors')).toBeInViewport()
-      expect(await clockOf(page)).toBe(5000)
-    })
+      await test.step('a collapsed setting receives focus without changing the run', async () => {
+        await expect(page.getByLabel('Count connection errors')).toHaveCount(0)
+        await find(page, 'Count connection errors')
+        await expect(page.getByLabel('Count connection errors')).toBeFocused()
+        await expect(page.getByLabel('Count connection errors')).toBeInViewport()
+        expect(await clockOf(page)).toBe(5000)
+      })
 
-    await test.step('a hidden setting of another lab leads to the setting that reveals it', async () => {
-      await find(page, 'Scale-down stabilization')
-      await expect(page.getByText(/It appears when .* is “.*HPA”/)).toBeVisible()
-      await expectSettingFocused(page, 'policy')
-    })
+      await test.step('a hidden setting of another lab leads to the setting that reveals it', async () => {
+        await find(page, 'Scale-down stabilization')
+        await expect(page.getByText(/It appears when .* is “.*HPA”/)).toBeVisible()
+        await expectSettingFocused(page, 'policy')
+      })
 
-    await test.step('a scenario that has been seen plays past its pause point', async () => {
-      await find(page, 'Slow consumer')
-      await expect(page).toHaveTitle(/Backpressure/)
-      await expect(page.getByRole('region', { name: 'Settings', exact: true })).toBeVisible()
-      await page.getByLabel('Speed').selectOption('10')
-      await expect.poll(() => clockOf(page)).toBeGreaterThan(25_000)
-    })
+      await test.step('a scenario that has been seen plays past its pause point', async () => {
+        await find(page, 'Slow consumer')
+        await expect(page).toHaveTitle(/Backpressure/)
+        await expect(page.getByRole('region', { name: 'Settings', exact: true })).toBeVisible()
+        await page.getByLabel('Speed').selectOption('10')
+        await expect.poll(() => clockOf(page)).toBeGreaterThan(25_000)
+      })
 
-    await find(page, 'Export')
-    await expect(page.getByRole('dialog', { name: 'Export' })).toBeVisible()
-    expect(errors).toEqual([])
-  })
+      await find(page, 'Export')
+      await expect(page.getByRole('dialog', { name: 'Export' })).toBeVisible()
+      expect(errors).toEqual([])
+    },
+  )
 }
 
 test('a pasted log line finds its lab, and an unmodelled topic is named as such', async ({ page }) => {

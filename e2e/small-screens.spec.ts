@@ -1,5 +1,12 @@
 import { expect, type Page, test } from '@playwright/test'
-import { button, collectErrors, extended, openAt, openLab } from './page.ts'
+import { button, collectErrors, openAt, openLab } from './page.ts'
+
+const SMALL_WINDOWS = [
+  { width: 320, height: 640 },
+  { width: 320, height: 256 },
+  { width: 720, height: 450 },
+  { width: 1024, height: 768 },
+]
 
 /** Returns the page's horizontal overflow in pixels. */
 const overflow = (page: Page): Promise<number> =>
@@ -8,7 +15,9 @@ const overflow = (page: Page): Promise<number> =>
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 
-  test('the timeline, settings and log are reachable without horizontal scrolling', async ({ page }) => {
+  test('the timeline, settings and log are reachable without horizontal scrolling, with targets of 44 pixels', async ({
+    page,
+  }) => {
     const errors = collectErrors(page)
     await openLab(page)
     expect(await overflow(page)).toBe(0)
@@ -16,16 +25,12 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('slider', { name: 'Arrival rate' })).toBeVisible()
     await page.getByRole('tab', { name: 'Log' }).tap()
     await expect(page.getByRole('searchbox', { name: 'Filter the log' })).toBeVisible()
-    expect(errors).toEqual([])
-  })
-
-  test('touch targets are 44 pixels high', async ({ page }) => {
-    await openLab(page)
     const sizes = await page
       .locator('.playback button, .playback select, .top-bar .icon-button, .column-head button')
       .evaluateAll((elements) => elements.map((element) => element.getBoundingClientRect().height))
     expect(sizes.length).toBeGreaterThan(8)
     expect(sizes.filter((height) => height < 43)).toEqual([])
+    expect(errors).toEqual([])
   })
 
   test('a menu opens the other views, and the page scrolls to the last chart', async ({ page }) => {
@@ -63,38 +68,28 @@ test.describe('on a phone', () => {
   })
 })
 
-for (const [width, height] of [
-  [320, 640],
-  [320, 256],
-  [720, 450],
-  [1024, 768],
-] as const) {
-  test(`at ${width} by ${height} nothing is cut off and the run can be paused`, extended, async ({ page }) => {
-    await page.setViewportSize({ width, height })
-    await openLab(page)
-    expect(await overflow(page)).toBe(0)
+test('nothing is cut off in small windows, and the run can be paused', async ({ page }) => {
+  await openAt(page, '/circuit-breaker', 1000)
+  for (const size of SMALL_WINDOWS) {
+    await page.setViewportSize(size)
+    await button(page, 'Play').click()
     await button(page, 'Pause').click()
     await expect(button(page, 'Play')).toBeVisible()
-    await page.goto('./#/')
-    await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
-    expect(await overflow(page)).toBe(0)
-  })
-}
-
-test('every page fits a window of 320 pixels', async ({ page }) => {
-  await page.setViewportSize({ width: 320, height: 640 })
-  for (const address of ['./#/', './#/course', './#/glossary', './#/about', './#/no-such-lab']) {
-    await page.goto(address)
-    await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
-    expect(await overflow(page), address).toBe(0)
+    expect(await overflow(page), `${size.width} by ${size.height}`).toBe(0)
   }
-})
-
-test('all three columns fit a window of 1024 pixels', async ({ page }) => {
-  await page.setViewportSize({ width: 1024, height: 768 })
-  await openLab(page)
+  // The last window has room for all columns.
   for (const name of ['Lesson', 'Overview', 'Charts']) {
     await expect(page.getByRole('tab', { name, exact: true })).toBeInViewport()
   }
-  expect(await overflow(page)).toBe(0)
+})
+
+test('every page fits small windows', async ({ page }) => {
+  for (const address of ['./#/', './#/course', './#/glossary', './#/about', './#/no-such-lab']) {
+    await page.goto(address)
+    await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
+    for (const size of SMALL_WINDOWS) {
+      await page.setViewportSize(size)
+      await expect.poll(() => overflow(page), `${address} at ${size.width} by ${size.height}`).toBe(0)
+    }
+  }
 })

@@ -13,12 +13,11 @@ import {
   collectErrors,
   comparedRun,
   expectAccessible,
-  extended,
   openAt,
   openTab,
   openTool,
-  release,
   screens,
+  suiteFor,
 } from './page.ts'
 
 const scenario = specScenario(shop)
@@ -99,17 +98,13 @@ test('Compare, Sweep and goals use the keys of the system', async ({ page }) => 
 })
 
 for (const [screen, viewport] of [...screens, ['narrow', { width: 320, height: 640 }] as const]) {
-  test(
-    `weak points are accessible on the ${screen} screen`,
-    screen === 'phone' ? extended : release,
-    async ({ page }) => {
-      await page.setViewportSize(viewport)
-      await page.emulateMedia({ colorScheme: screen === 'laptop' ? 'dark' : 'light' })
-      await openShop(page)
-      await startSearch(page, 10)
-      await expect(page.getByText(/Without a fault/)).toBeVisible({ timeout: 30_000 })
-      await expectAccessible(page)
-      expect(await page.getByRole('dialog').evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0)
-    },
-  )
+  test(`weak points are accessible on the ${screen} screen`, suiteFor(screen), async ({ page }) => {
+    await page.setViewportSize(viewport)
+    await page.emulateMedia({ colorScheme: screen === 'laptop' ? 'dark' : 'light' })
+    await openShop(page)
+    await startSearch(page, 10)
+    await expect(page.getByText(/Without a fault/)).toBeVisible({ timeout: 30_000 })
+    await expectAccessible(page)
+    expect(await page.getByRole('dialog').evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0)
+  })
 }
