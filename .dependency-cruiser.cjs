@@ -5,7 +5,7 @@ const { parseFileSync } = swc
 swc.parseFileSync = (path, options) => parseFileSync(path, { ...options, tsx: path.endsWith('.tsx') })
 
 /** The builder's searches run systems through sweeps, so the page and the API can load them without the model. */
-const systemSearches = 'system/analysis/(weak-points|fixes)'
+const systemSearches = 'system/analysis/(weak-points|fixes|judge)'
 
 /**
  * What each folder of src may import; docs/contributing/architecture.md explains the layers. Some of these imports must be
@@ -34,7 +34,7 @@ const layers = {
     'course/model',
     'system/lab.ts',
   ],
-  system: ['base', 'machine', 'sim', 'engines', 'contract', 'formats', 'kits', 'scenario'],
+  system: ['base', 'machine', 'sim', 'engines', 'contract', 'formats', 'kits', 'scenario', 'experiment/sweep.ts'],
   scenario: ['base', 'sim', 'contract', 'formats/syntax'],
   experiment: ['base', 'sim', 'contract', 'scenario', 'course/model'],
   course: ['base', 'sim', 'contract', 'scenario', 'experiment'],
@@ -190,9 +190,10 @@ const systemLayers = {
     uses: ['format', 'model', 'export'],
   },
   declarations: { files: ['declarations/'], uses: ['format', 'model', 'export', 'mechanisms'] },
+  judge: { files: ['analysis/judge/', 'analysis/weak-points/recovery[.]ts$'], uses: [] },
   analysis: { files: ['analysis/'], uses: ['format', 'model', 'mechanisms', 'declarations'] },
-  // Drills test the analysis against a known answer, so neither may import the other.
-  drills: { files: ['drills/'], uses: ['format'] },
+  // Drills test the analysis against a known answer, so they share only the judge with it.
+  drills: { files: ['drills/'], uses: ['format', 'judge'] },
   examples: { files: ['examples/', 'lesson/'], uses: ['format', 'declarations'] },
 }
 

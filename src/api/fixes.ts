@@ -1,9 +1,9 @@
 import type { AnyLab } from '../contract/lab.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Sweep } from '../scenario/sweep/sweep.ts'
-import type { FixReport } from '../system/analysis/fixes/report.ts'
+import type { Fix, FixReport } from '../system/analysis/fixes/report.ts'
 import { type FixOptions, searchFixes } from '../system/analysis/fixes/search.ts'
-import { describeCosts, describeGain, summarizeFixes } from '../system/analysis/fixes/text.ts'
+import { describeAssumption, describeCosts, describeGain, summarizeFixes } from '../system/analysis/fixes/text.ts'
 import { runBatch } from './batch.ts'
 import type { Execution } from './execution.ts'
 import { countRuns } from './worker-protocol.ts'
@@ -32,6 +32,11 @@ export async function findFixes(lab: AnyLab, scenario: Scenario, options: FixOpt
   }
 }
 
+const withSummary = (fix: Fix, report: FixReport) => ({
+  ...fix,
+  summary: [...describeAssumption(fix), describeGain(fix, report), ...describeCosts(fix)].join(' '),
+})
+
 export const toFixesJson = ({ id, semantics }: AnyLab, report: FixReport) => ({
   lab: id,
   semantics,
@@ -44,9 +49,7 @@ export const toFixesJson = ({ id, semantics }: AnyLab, report: FixReport) => ({
   incident: report.incident,
   unobserved: report.unobserved,
   unservable: report.unservable,
-  fixes: report.fixes.map((fix) => ({
-    ...fix,
-    summary: [describeGain(fix, report), ...describeCosts(fix)].join(' '),
-  })),
+  fixes: report.fixes.map((fix) => withSummary(fix, report)),
+  ...(report.fallback && { fallback: withSummary(report.fallback, report) }),
   warnings: report.notices,
 })

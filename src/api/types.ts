@@ -313,9 +313,14 @@ export interface IncidentOutcome {
   /** Null unless the system recovered on every seed. */
   readonly recoveryTime: number | null
   readonly replicas: number | null
-  /** The work that was done in time, and the work that was lost. Verdicts and the order of fixes rest on these. */
+  /** The work that was done in time, and the work that was lost. */
   readonly usefulWork: number
   readonly lostWork: number
+  /** `lostWork` without the messages that were only late, and with all of `waitingMessages`. */
+  readonly undoneWork: number
+  /** Messages that were processed late, and the backlog that is left at the end. */
+  readonly lateMessages: number
+  readonly waitingMessages: number
   /** The lost requests that kept their clients waiting instead of failing. */
   readonly hung: number
   /** Replicas that a stalled rollout has not replaced at the end. */
@@ -342,6 +347,10 @@ export interface Fix {
   readonly protects: readonly string[]
   /** What it makes worse, as sentences. */
   readonly worse: readonly string[]
+  /** What each changed mechanism trades for what, as sentences. */
+  readonly tradeOffs: readonly string[]
+  /** For a fallback, what you must confirm: "web can give a useful response without ads". */
+  readonly assumes?: string
   /** The number of single faults under which it has been compared with the unchanged system. */
   readonly checkedFaults: number
   readonly summary: string
@@ -367,5 +376,7 @@ export interface FixResult {
   readonly unservable: readonly string[]
   /** Best first. Empty if nothing is wrong or nothing helps. */
   readonly fixes: readonly Fix[]
+  /** For a dependency that is wholly down: a change to the application. Confirm its `assumes` before you use it. */
+  readonly fallback?: Fix
   readonly warnings: readonly string[]
 }

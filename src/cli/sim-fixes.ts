@@ -3,7 +3,13 @@ import { findFixes, toFixesJson } from '../api/fixes.ts'
 import type { RunRequest } from '../api/request.ts'
 import type { WrittenValue } from '../contract/system/remedies.ts'
 import type { Fix, FixReport } from '../system/analysis/fixes/report.ts'
-import { describeCosts, describeFixMethod, describeGain, summarizeFixes } from '../system/analysis/fixes/text.ts'
+import {
+  describeAssumption,
+  describeCosts,
+  describeFixMethod,
+  describeGain,
+  summarizeFixes,
+} from '../system/analysis/fixes/text.ts'
 import { type CliArguments, UsageError } from './sim-arguments.ts'
 import type { CliReport } from './sim-report.ts'
 
@@ -36,22 +42,25 @@ function formatValue(value: WrittenValue): string {
   return `{ ${pairs.join(', ')} }`
 }
 
-function describeFix(fix: Fix, index: number, report: FixReport): string {
+function describeFix(fix: Fix, marker: string, report: FixReport): string {
   const details = [
+    ...describeAssumption(fix),
     describeGain(fix, report),
     fix.reason,
     ...describeCosts(fix),
+    ...fix.tradeOffs.map((text) => `Trade-off: ${text}`),
     ...Object.entries(fix.set).map(([key, value]) => `  ${key}: ${value === null ? '(removed)' : formatValue(value)}`),
   ]
-  return [`${index + 1}. ${fix.label}${fix.verdict === 'improves' ? ' (partial fix)' : ''}`, ...details].join('\n   ')
+  return [`${marker} ${fix.label}${fix.verdict === 'improves' ? ' (partial fix)' : ''}`, ...details].join('\n   ')
 }
 
 function toText(report: FixReport): string {
-  const { fixes, notices, stage } = report
+  const { fallback, fixes, notices, stage } = report
   const paragraphs = [
     [stage === 'done' ? summarizeFixes(report) : 'The search is incomplete.', ...notices].join(' '),
-    ...fixes.map((fix, index) => describeFix(fix, index, report)),
-    ...(fixes.length > 0 ? [`${describeFixMethod(report)} --json has the complete YAML of each fix.`] : []),
+    ...fixes.map((fix, index) => describeFix(fix, `${index + 1}.`, report)),
+    ...(fallback ? [describeFix(fallback, 'To confirm:', report)] : []),
+    ...(fixes.length > 0 || fallback ? [`${describeFixMethod(report)} --json has the complete YAML of each fix.`] : []),
   ]
   return `${paragraphs.join('\n\n')}\n`
 }

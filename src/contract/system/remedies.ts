@@ -14,9 +14,27 @@ export interface Remedy {
   readonly reason: string
   /** The values to write, by parameter key. Null removes a mechanism. */
   readonly set: Readonly<Record<string, WrittenValue | null>>
+  /** For a change to the application: what the user must confirm, because no simulation can tell. */
+  readonly assumes?: string
   /** Returns the same change with its value multiplied, or undefined if that makes no sense. */
   readonly scale?: (factor: number) => Remedy | undefined
 }
+
+/** Joins remedies into one change. Scaling it scales those from the index `scaledFrom` on. */
+export const combineRemedies = (remedies: readonly Remedy[], scaledFrom = 0): Remedy => ({
+  label: remedies
+    .map(({ label }, i) => (i === 0 ? label : label.charAt(0).toLowerCase() + label.slice(1)))
+    .join(', and '),
+  reason: [...new Set(remedies.map(({ reason }) => reason))].join(' '),
+  set: Object.assign({}, ...remedies.map(({ set }) => set)),
+  scale(factor) {
+    const scaled = remedies.map((remedy, i) => (i < scaledFrom ? remedy : remedy.scale?.(factor)))
+    return scaled.every((remedy) => remedy !== undefined) ? combineRemedies(scaled, scaledFrom) : undefined
+  },
+})
+
+/** Whether two parameter keys are equal, or one is a mechanism that contains the other. */
+export const overlaps = (a: string, b: string): boolean => `${a}.`.startsWith(`${b}.`) || `${b}.`.startsWith(`${a}.`)
 
 /** The sampled probes of a system with and without its faults. */
 export interface Observations {
@@ -27,19 +45,45 @@ export interface Observations {
 
 /** A resource that a change needs more of. */
 export interface Growth {
+  /** The key of its setting: `api.workers`. */
+  readonly key: string
   /** Its name within a sentence: "workers of api". */
   readonly resource: string
   readonly factor: number
-  /** Its price relative to a replica, from 0 to 1. */
-  readonly weight: number
+  /** Whether it must be paid for, unlike a limit that only permits more load. */
+  readonly isHardware: boolean
+}
+
+/** A fault that a mechanism exists to handle, or that it can make worse. */
+export interface OppositeFault {
+  /** Within a sentence: "when db is overloaded". */
+  readonly condition: string
+  /** The key of its act, and the act's arguments. */
+  readonly act: string
+  readonly with?: Readonly<Record<string, number>>
+  /** How long the mechanism needs to react to it, if that can be long. */
+  readonly lasts?: Millis
+}
+
+/** A mechanism at one place whose settings a change touches. */
+export interface ChangedMechanism {
+  /** Different forms of one remedy have the same ID: "admission control at db". */
+  readonly id: string
+  /** What the mechanism trades for what, as a sentence. */
+  readonly tradeOff: string
+  /** `rates` are the requests per second that each service gets on a normal day. */
+  readonly listFaults: (rates: readonly number[]) => readonly OppositeFault[]
 }
 
 /** A valid specification after a change. */
-export interface Edit {
+export interface Change {
   readonly spec: string
   readonly growth: readonly Growth[]
-  /** How far it moves a number, in doublings or halvings. */
-  readonly distance: number
+  readonly mechanisms: readonly ChangedMechanism[]
+}
+
+/** The change that a remedy makes. */
+export interface Edit extends Change {
   /** Whether it declares a setting that the system did not have. */
   readonly addsMechanism: boolean
   /** Whether it ends a warning by changing a setting that the warning names. */
@@ -62,17 +106,17 @@ export interface Inspection {
   readonly outages: readonly Outage[]
   /** The keys of the traffic sources that send at a given rate. */
   readonly openSources: readonly string[]
-  /** The probes that count replicas, the outdated ones among them, restarts and retries. */
-  readonly replicas: readonly string[]
-  readonly outdated: readonly string[]
-  readonly restarts: readonly string[]
-  readonly retries: readonly string[]
+  /** The names of the services and of the message queues. */
+  readonly services: readonly string[]
+  readonly messageQueues: readonly string[]
+  /** The traffic sources and calls, each with its name within a sentence: "calls from web to db". */
+  readonly calls: readonly { readonly key: string; readonly name: string }[]
   /** The probes that `propose` reads. */
   readonly evidence: readonly string[]
   /** Lists remedies along the path to the cause, most promising first. None removes a fault, traffic or a required call. */
   readonly propose: (observations: Observations) => readonly Remedy[]
-  /** Lists the scopes whose faults a change acts on directly. */
-  readonly scopesNear: (set: Remedy['set']) => readonly string[]
+  /** Makes the required calls to a dependency that is wholly down optional, if there are any. */
+  readonly proposeFallback: (observations: Observations) => Remedy | undefined
 }
 
 /** The rules by which a derived lab proposes fixes. Every text must be a valid specification. */
@@ -85,6 +129,8 @@ export interface RemedyRules {
     acts: readonly PlannedAct[],
   ) => { readonly spec: string; readonly notices: readonly string[] }
   readonly inspect: (text: string) => Inspection
-  /** Returns undefined if the result would be invalid, be the same system, have a new warning or evade a fault. */
+  /** Describes how `changed` differs from `text`. Both must have the same services, calls and queues. */
+  readonly compare: (text: string, changed: string) => Change
+  /** Returns undefined if the result is invalid, unchanged or not deployable, has a new warning or evades a fault. */
   readonly apply: (text: string, set: Remedy['set']) => Edit | undefined
 }

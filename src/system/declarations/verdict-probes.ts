@@ -35,10 +35,20 @@ export function createVerdictProbes({ planOf, spec, topology: { edges, queues, s
       ...edges.slice(0, sources).flatMap(({ index, key, scope, title }) =>
         scoped<Probe<Params, SystemWorld>>(key, scope, {
           ...workProbes(title, 'requests', index),
+          stalledWork: gauge(`${title}: stalled work`, 'requests', ({ ledgers }) => {
+            const { ended, lost, stalled } = ledgers[index]!
+            const hanging = Math.max(0, lost - ended.lost)
+            return stalled + hanging
+          }),
           latencyBound: gauge(`${title}: latency bound`, 'ms', (_, params) => latencyBound(planOf(params), index)),
         }),
       ),
-      ...queues.flatMap(({ index, name, title }) => scoped(name, name, workProbes(title, 'messages', sources + index))),
+      ...queues.flatMap(({ index, name, title }) =>
+        scoped<Probe<Params, SystemWorld>>(name, name, {
+          ...workProbes(title, 'messages', sources + index),
+          stalledWork: gauge(`${title}: stalled work`, 'messages', ({ ledgers }) => ledgers[sources + index]!.stalled),
+        }),
+      ),
       ...[...services, ...queues].flatMap(({ name, title }, node) =>
         scoped(
           name,

@@ -29,6 +29,10 @@ export interface NumberField extends Common {
   readonly default?: number
   /** The value that imports and new systems get, where it differs from what an absent key means. */
   readonly recommended?: number
+  /** The range that operators use. A suggested fix stays within it. */
+  readonly usual?: readonly [min: number, max: number]
+  /** Marks the setting as capacity. More `hardware` must be paid for, whereas a higher `limit` only permits more load. */
+  readonly capacity?: readonly [kind: 'hardware' | 'limit', noun: string]
   /** What an error message asks for, where the kind does not say enough. */
   readonly expected?: string
   /** Words for the values that mean no limit. */

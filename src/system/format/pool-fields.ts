@@ -8,6 +8,8 @@ export const poolSection: Section = {
     size: integer('Pool size', 'The maximum number of connections per replica.', {
       default: 10,
       max: MAX_POOL_SIZE,
+      usual: [1, 200],
+      capacity: ['limit', 'pooled connections'],
       realKey: 'maximumPoolSize',
     }),
     timeout: duration('Pool timeout', 'How long an attempt waits for a free connection. 0 means no limit.', {
@@ -31,6 +33,8 @@ export const serverFields = {
       'Leave out reserved slots: 3 by default in PostgreSQL.',
     {
       max: UNLIMITED,
+      usual: [10, 5000],
+      capacity: ['limit', 'connections'],
       realKey: 'max_connections',
     },
   ),

@@ -11,7 +11,7 @@ import { outlierRemedies } from './outlier-detection/remedies.ts'
 import { poolRemedies } from './pool/remedies.ts'
 import { queueRemedies } from './queue/remedies.ts'
 import { rateLimitRemedies } from './rate-limit/remedies.ts'
-import type { Remedies, RemedyEvidence } from './remedy.ts'
+import type { Remedies, RemedyEvidence, TradeOff } from './remedy.ts'
 import { capacityRemedies } from './replicas/remedies.ts'
 import { retryRemedies } from './retry/remedies.ts'
 import { rollingUpdateRemedies } from './rolling-update/remedies.ts'
@@ -40,6 +40,10 @@ const protections: readonly Remedies[] = [
   breakerRemedies,
 ]
 
+const capacities: readonly Remedies[] = [autoscalerRemedies, capacityRemedies]
+
+export const tradeOffs: readonly TradeOff[] = [...protections, ...capacities].flatMap((remedies) => remedies.tradeOffs)
+
 /** Lists the remedies for the whole path, and then those of each service and its callers, from the cause outwards. */
 function listRemedies(all: readonly Remedies[], evidence: RemedyEvidence): readonly Remedy[] {
   const local = evidence.services.flatMap((node) => [
@@ -53,5 +57,4 @@ function listRemedies(all: readonly Remedies[], evidence: RemedyEvidence): reado
 
 export const listProtections = (evidence: RemedyEvidence): readonly Remedy[] => listRemedies(protections, evidence)
 
-export const listCapacityRemedies = (evidence: RemedyEvidence): readonly Remedy[] =>
-  listRemedies([autoscalerRemedies, capacityRemedies], evidence)
+export const listCapacityRemedies = (evidence: RemedyEvidence): readonly Remedy[] => listRemedies(capacities, evidence)

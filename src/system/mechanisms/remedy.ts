@@ -1,6 +1,7 @@
-import type { Millis } from '../../base/units.ts'
-import type { Remedy } from '../../contract/system/remedies.ts'
+import { formatDuration, type Millis } from '../../base/units.ts'
+import type { OppositeFault, Remedy } from '../../contract/system/remedies.ts'
 import { clientTimeout } from '../format/client-timeout.ts'
+import { inferKinds } from '../format/kinds.ts'
 import { UNLIMITED } from '../format/limits.ts'
 import type { FaultSpec } from '../format/types.ts'
 import { expectedLatencies, operationLatency } from '../model/expected.ts'
@@ -33,8 +34,28 @@ export interface RemedyEvidence {
 /** A rule returns `false` in place of a remedy that does not apply. */
 export type Proposals = readonly (Remedy | false)[]
 
+/** Where a setting has changed. For a call, pool or queue, `service` is the one that does the work. */
+export interface Site {
+  readonly plan: Plan
+  /** The requests per second that each service gets on a normal day. */
+  readonly rates: readonly number[]
+  readonly service: ServicePlan
+  readonly edge?: EdgePlan | undefined
+}
+
+/** The two sides of some settings. The judge runs the faults whenever one of them changes, in either direction. */
+export interface TradeOff {
+  /** Different forms of one remedy share a name. */
+  readonly name: string
+  /** The first step of each key within its service, call or queue, such as `retry`. A pool's settings are `pools`. */
+  readonly settings: readonly string[]
+  readonly text: string
+  readonly faults: readonly ((site: Site) => OppositeFault | false)[]
+}
+
 /** A mechanism's remedies. Its functions are called for the parts on the path, whether or not they have the mechanism. */
 export interface Remedies {
+  readonly tradeOffs: readonly TradeOff[]
   /** Changes to several calls at once. */
   readonly path?: (evidence: RemedyEvidence) => Proposals
   readonly service?: (evidence: RemedyEvidence, service: ServicePlan) => Proposals
@@ -92,6 +113,19 @@ export function safeTimeout(evidence: RemedyEvidence, edge: EdgePlan): Millis {
   const caller = evidence.plan.operations[edge.fromOperation]
   const longest = caller ? CLIENT_SHARE * clientTimeout(evidence.plan.spec, caller.key) : Infinity
   return tidy(Math.min(longest, Math.max(MIN_TIMEOUT, TIMEOUT_FACTOR * usual)))
+}
+
+/**
+ * Names and sets a call's timeout. A database keeps running a query that its client has abandoned, so there the timeout
+ * must cancel it.
+ */
+export function limitTime(plan: Plan, { key, to }: EdgePlan, timeout: Millis) {
+  const isStatement = inferKinds(plan.spec)[to] === 'database'
+  return {
+    isStatement,
+    noun: `a ${isStatement ? 'statement ' : ''}timeout of ${formatDuration(timeout)}`,
+    set: { [`${key}.timeout`]: duration(timeout), ...(isStatement && { [`${key}.cancelOnTimeout`]: true }) },
+  }
 }
 
 /** How long a request holds a worker in the healthy run, by Little's law. */

@@ -21,7 +21,7 @@ export interface ExpectedLatency {
  * Coefficients of the `slow` and `longest` bounds. `service` multiplies the service time, and `queue` multiplies the
  * time between two completions on a saturated replica.
  */
-const SLOW = { service: 5, queue: 15 }
+export const SLOW = { service: 5, queue: 15 }
 const OVERDUE = { service: TAIL_FACTOR, queue: 60 }
 
 function ownLatency({ cores, workers }: ServicePlan, { spec, timing }: OperationPlan): ExpectedLatency {

@@ -6,8 +6,9 @@ import type { ServiceSpec } from '../format/types.ts'
 import { MIN_CYCLE } from '../mechanisms/closed-loop/settings.ts'
 import type { QueueState } from '../mechanisms/queue/state.ts'
 import { isActive } from './controllers/pool.ts'
-import type { Ledger } from './ledger.ts'
-import { lateAfter } from './overdue.ts'
+import { SLOW } from './expected.ts'
+import { type Ledger, rateWait } from './ledger.ts'
+import { lateAfter, MIN_OVERDUE_AGE } from './overdue.ts'
 import type { Plan } from './plan.ts'
 import type { SystemWorld } from './world.ts'
 
@@ -78,10 +79,19 @@ function weigh({ health }: SystemWorld, { spec }: Plan, source: number, took: Mi
   return cycle(took) / cycle(health.expected[source]!.usual)
 }
 
+/** A stall begins beyond the latency of a healthy system, and is complete once the request is overdue or times out. */
+function rateStall({ health }: SystemWorld, plan: Plan, source: number, took: Millis): number {
+  const normal = Math.max(MIN_SLOW_LATENCY, SLOW.service * health.expected[source]!.usual)
+  const worst = Math.min(plan.edges[source]!.timeout, Math.max(MIN_OVERDUE_AGE, 2 * normal))
+  return rateWait(took + MIN_CYCLE, normal, worst)
+}
+
 /** Counts a client request that has ended. */
 export function countRequest(world: SystemWorld, plan: Plan, source: number, isSuccess: boolean, took: Millis): void {
-  const { ended } = world.ledgers[source]!
+  const ledger = world.ledgers[source]!
+  const { ended } = ledger
   const isSlow = took > MIN_SLOW_LATENCY
+  if (isSlow) ledger.stalled += rateStall(world, plan, source, took)
   // A response that arrives at the moment of the timeout can seem later by a rounding error.
   if (!isSuccess || (isSlow && took > latencyBound(plan, source) + MIN_CYCLE)) {
     ended.lost += weigh(world, plan, source, took)

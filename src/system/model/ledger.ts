@@ -9,6 +9,8 @@ import type { Plan } from './plan.ts'
 export interface Ledger extends Work {
   /** Totals for completed requests, updated as each request ends. Unused for a queue, which keeps its own counts. */
   readonly ended: Work
+  /** The completed requests or messages, each weighted by `rateWait`. */
+  stalled: number
   readonly lastSecond: Work
   /** Decaying sums of recent outcomes. See `MEMORY` in `harm.ts`. */
   readonly latest: Work
@@ -27,8 +29,15 @@ export const createLedgers = ({ queues, spec }: Plan): readonly Ledger[] =>
   [...spec.traffic, ...queues].map(() => ({
     ...noWork(),
     ended: noWork(),
+    stalled: 0,
     lastSecond: noWork(),
     latest: noWork(),
     latestAt: 0,
     series: { losses: 0, spacing: 0, since: 0 },
   }))
+
+/** Rates a wait from 0, up to `normal`, to 1, from `worst`. The curve is quadratic, because a short delay is barely noticed. */
+export function rateWait(wait: Millis, normal: Millis, worst: Millis): number {
+  const share = wait >= worst ? 1 : wait > normal ? (wait - normal) / (worst - normal) : 0
+  return share * share
+}

@@ -25,7 +25,8 @@ const MAX_TIME: Millis = 24 * 3_600_000
 interface Rates {
   /** The rate of each traffic source, followed by the rate of each queue. */
   readonly workloads: readonly number[]
-  /** The sum of the arrival rates of all operations. */
+  /** The rate of each operation, and their sum. */
+  readonly operations: readonly number[]
   readonly visits: number
 }
 
@@ -61,6 +62,7 @@ export function ratesOf(plan: Plan): Rates {
 
   const rates = {
     workloads: [...sources, ...queues.map(({ index }) => ofQueue(index))],
+    operations: operations.map(({ index }) => ofOperation(index)),
     visits: sum(operations.map(({ index }) => ofOperation(index))),
   }
   knownRates.set(plan, rates)

@@ -80,9 +80,9 @@ test('a pool timeout protects the operation that needs no database, without more
   expect(report.fixes[0]).toMatchObject({ verdict: 'improves', needs: [], protects: ['requests to web (page)'] })
 })
 
-test('outlier detection that ejects every replica gets a higher threshold', async () => {
+test('outlier detection that ejects every replica gets panic mode, which also survives a longer fault', async () => {
   const { fixes, incident } = await search(cases.eagerEjection, 40)
-  expect(fixes[0]).toMatchObject({ verdict: 'resolves', set: { 'traffic.outlierDetection.consecutiveErrors': 5 } })
+  expect(fixes[0]).toMatchObject({ verdict: 'resolves', set: { 'traffic.outlierDetection.panicThreshold': '50%' } })
   expect(fixes[0]!.outcome.failed).toBeLessThan(0.05 * incident!.failed)
 })
 
@@ -94,7 +94,7 @@ test('a breaker that opens on occasional errors gets a higher threshold', async 
 
 test('a call that hangs gets a timeout, not a longer queue', async () => {
   const report = await search(cases.hangingCall, 75)
-  expect(Object.keys(report.fixes[0]!.set)).toEqual(['web.calls.db.timeout'])
+  expect(Object.keys(report.fixes[0]!.set)).toEqual(['web.calls.db.timeout', 'web.calls.db.cancelOnTimeout'])
   expect(verdictsOf(report)).not.toContain('resolves')
   expect(describeGain(report.fixes[0]!, report)).toMatch(/Requests that hang: 0 instead of 1\d\d\./)
 })

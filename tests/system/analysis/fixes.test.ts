@@ -3,10 +3,10 @@ import type { PlannedAct } from '../../../src/contract/lesson.ts'
 import { readAllProbes, startRun } from '../../../src/experiment/condition.ts'
 import { type Scenario, specScenario } from '../../../src/scenario/scenario.ts'
 import type { Sweep } from '../../../src/scenario/sweep/sweep.ts'
-import { describeIncident } from '../../../src/system/analysis/fixes/incident.ts'
 import type { FixReport } from '../../../src/system/analysis/fixes/report.ts'
 import { type FixOptions, searchFixes } from '../../../src/system/analysis/fixes/search.ts'
 import { describeGain, summarizeFixes } from '../../../src/system/analysis/fixes/text.ts'
+import { describeIncident } from '../../../src/system/analysis/judge/incident.ts'
 import { createWeakPointSearch } from '../../../src/system/analysis/weak-points/search.ts'
 import { parseSystem } from '../../../src/system/format/parse.ts'
 import { derive, system } from '../shop.ts'
@@ -95,7 +95,7 @@ services:
 faults: [{ at: 5s, for: 10s, spike: 10 }]`,
     { fixed: ['api.replicas', 'api.workers', 'api.memory', 'api.queue', 'api.rateLimit'] },
   )
-  expect(fixes[0]).toMatchObject({ set: { 'api.loadShedding': { policy: 'max-wait' } }, checkedFaults: 5 })
+  expect(fixes[0]).toMatchObject({ set: { 'api.loadShedding': { policy: 'max-wait' } }, checkedFaults: 6 })
   expect(fixes[0]?.worse).toContainEqual(
     expect.stringMatching(/^Under “3× traffic”, \d+ requests fail instead of 0\.$/),
   )
@@ -143,15 +143,12 @@ faults: [{ at: 2s, service: db, slow: 10 }]`,
   expect(fix).toMatchObject({ verdict: 'resolves', set: { 'db.workers': 20 }, outcome: { unfinished: 0 } })
 })
 
-test('with `screen`, a fix is checked only under the faults of the parts that it changes', async () => {
+test('with `screen`, a fix is checked only under the opposite faults of its mechanism', async () => {
   const text = `traffic: { to: web, rate: 4, timeout: 2s }
 services: { web: { calls: [db, mail] }, db: { errorRate: 20% }, mail: {} }`
   const { fixes } = await search(text, { screen: true, until: 20_000 })
-  const { faults } = createWeakPointSearch(system, scenarioOf(text), { seeds: 1 })
   expect(Object.keys(fixes[0]!.set)).toEqual(['web.calls.db.retry'])
-  expect(fixes[0]!.checkedFaults).toBe(
-    faults.filter(({ target }) => ['', 'db', 'web.calls.db'].includes(target)).length,
-  )
+  expect(fixes[0]).toMatchObject({ checkedFaults: 2, tradeOffs: [expect.stringMatching(/^Retries hide/)] })
 })
 
 const shop = `traffic:

@@ -1,9 +1,10 @@
 import type { Curves } from '../../../contract/system/fault-response.ts'
-import type { Edit, Remedy } from '../../../contract/system/remedies.ts'
-import { type Comparison, hasRecovered, judge, rankOf, remainingHarm, scoreOf } from './judge.ts'
-import { type Measured, measure, type Yardstick } from './measure.ts'
+import { combineRemedies, type Edit, overlaps, type Remedy } from '../../../contract/system/remedies.ts'
+import { type Measured, measure, type Yardstick } from '../judge/measure.ts'
+import { POINTS, type Simulate } from '../judge/runs.ts'
+import { type Comparison, hasRecovered, remainingHarm, verdictOf } from '../judge/verdict.ts'
 import { findHorizon, type Observation } from './observe.ts'
-import { POINTS, type Simulate } from './runs.ts'
+import { rankOf, scoreOf } from './rank.ts'
 
 // These limits bound the number of screening runs.
 /** Single changes are simulated in up to `BATCHES` batches of `BATCH`, stopping early if one is good enough. */
@@ -39,31 +40,20 @@ export interface Screening extends Observation {
   readonly pause: (() => Promise<void>) | undefined
 }
 
-const overlaps = (a: string, b: string): boolean => `${a}.`.startsWith(`${b}.`) || `${b}.`.startsWith(`${a}.`)
-const touches = ({ set }: Remedy, keys: readonly string[]): boolean =>
+export const touches = ({ set }: Remedy, keys: readonly string[]): boolean =>
   Object.keys(set).some((key) => keys.some((other) => overlaps(key, other)))
 
 /** Identifies a remedy by the keys that it sets, so remedies that differ only in their values have the same name. */
-const nameOf = ({ set }: Remedy): string => Object.keys(set).toSorted().join()
+export const nameOf = ({ set }: Remedy): string => Object.keys(set).toSorted().join()
 
 /** Keeps the first of the candidates that differ only in their values. */
-export const distinct = (candidates: readonly Candidate[]): readonly Candidate[] =>
+const distinct = (candidates: readonly Candidate[]): readonly Candidate[] =>
   candidates.filter(({ remedy }, i) => candidates.findIndex((other) => nameOf(other.remedy) === nameOf(remedy)) === i)
-
-const combine = (first: Remedy, second: Remedy): Remedy => ({
-  label: `${first.label}, and ${second.label.charAt(0).toLowerCase()}${second.label.slice(1)}`,
-  reason: first.reason.includes(second.reason) ? first.reason : `${first.reason} ${second.reason}`,
-  set: { ...first.set, ...second.set },
-  scale(factor) {
-    const scaled = second.scale?.(factor)
-    return scaled && combine(first, scaled)
-  },
-})
 
 const byScore = (a: Candidate, b: Candidate): number => a.score - b.score
 const byHarm = (a: Candidate, b: Candidate): number => remainingHarm(a) - remainingHarm(b)
-const resolves = (candidate: Candidate): boolean => judge(candidate) === 'resolves'
-const rank = (candidate: Candidate): number => rankOf(candidate.score, judge(candidate))
+const resolves = (candidate: Candidate): boolean => verdictOf(candidate) === 'resolves'
+const rank = (candidate: Candidate): number => rankOf(candidate.score, verdictOf(candidate))
 const isEnough = (candidate: Candidate): boolean => resolves(candidate) && candidate.score <= ENOUGH
 
 /** Simulates remedies on one seed, up to the moment at which the incident has shown its harm. */
@@ -93,7 +83,9 @@ class Screen {
 
   /** The candidates that help, best first. */
   get helpful(): readonly Candidate[] {
-    return this.candidates.filter((candidate) => judge(candidate) !== undefined).toSorted((a, b) => rank(a) - rank(b))
+    return this.candidates
+      .filter((candidate) => verdictOf(candidate) !== undefined)
+      .toSorted((a, b) => rank(a) - rank(b))
   }
 
   #simulate(specs: readonly string[], probes: readonly string[] = []): Promise<readonly Curves[]> {
@@ -176,7 +168,7 @@ class Screen {
       .filter((remedy) => !touches(remedy, Object.keys(base.remedy.set)))
       .toSorted((a, b) => alone(a) - alone(b))
     await this.try(
-      partners.map((partner) => combine(base.remedy, partner)),
+      partners.map((partner) => combineRemedies([base.remedy, partner], 1)),
       PARTNERS,
     )
   }
@@ -207,7 +199,7 @@ export async function screenRemedies(screening: Screening) {
   const [strongest] = promising.toSorted(byHarm)
   const ordered = promising.toSorted(byScore)
   await screen.adjust(distinct(strongest ? [ordered[0]!, strongest, ...ordered] : []).slice(0, ADJUSTED))
-  if (!candidates.some((candidate) => resolves(candidate) && remainingHarm(candidate) <= ENOUGH)) {
+  if (!candidates.some(isEnough)) {
     const singles = candidates.length
     for (const base of distinct(candidates.toSorted(byScore)).slice(0, PAIR_BASES)) await screen.pair(base, remedies)
     const pairs = candidates.slice(singles).filter((pair) => !isPadded(pair, candidates))

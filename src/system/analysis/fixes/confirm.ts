@@ -1,98 +1,159 @@
-import { formatNumber } from '../../../base/units.ts'
-import type { Curves } from '../../../contract/system/fault-response.ts'
-import { type Candidate, distinct } from './candidates.ts'
+import { capitalize, formatNumber } from '../../../base/units.ts'
+import type { Edit } from '../../../contract/system/remedies.ts'
+import { type Judge, listTradeOffs } from '../judge/judge.ts'
+import { MIN_LOSS, toOutcome } from '../judge/measure.ts'
+import { costOf } from '../judge/toll.ts'
+import { planIncident, planNormalDay, planVaried, STRETCH } from '../judge/trials.ts'
 import {
-  describeHarm,
-  describeSacrifices,
-  judge,
-  listProtected,
-  losesMore,
-  rankOf,
+  type Comparison,
+  describeCost,
+  describeToll,
+  findRegression,
+  isClearlyWorse,
+  isNoticeablyWorse,
+  NEGLIGIBLE,
+  NOTICEABLE,
+  PREVENTED,
   remainingHarm,
-  scoreOf,
-} from './judge.ts'
-import { average, measure, toOutcome } from './measure.ts'
-import type { Observation } from './observe.ts'
-import type { Fix, FixReport } from './report.ts'
-import type { Simulate } from './runs.ts'
+  verdictOf,
+} from '../judge/verdict.ts'
+import { type Candidate, nameOf } from './candidates.ts'
+import { highestPrice, rankOf, scoreOf } from './rank.ts'
+import type { Fix } from './report.ts'
 
 export const MAX_FIXES = 3
-/** The maximum number of candidates to confirm. It exceeds `MAX_FIXES` because some do not help on other seeds. */
-const MAX_FINALISTS = 5
-/** A candidate is promoted if its remaining harm is below this fraction of the leading candidates' lowest. */
-const FAR_LESS = 0.25
+/** The maximum number of candidates to confirm. It exceeds `MAX_FIXES` because some fail on other runs. */
+const MAX_FINALISTS = 6
 
-/** The most runs that `confirmFixes` needs. */
-export const countConfirmations = (seeds: number): number => 2 * seeds + MAX_FINALISTS * (seeds + 1)
+/** The most runs that confirming the finalists and a fallback needs. */
+export const countConfirmations = (seeds: number): number => 2 * (seeds + 1) + (MAX_FINALISTS + 1) * (seeds + 2)
 
-/**
- * Simulates the unchanged system on `seeds` as a baseline. The returned `confirm` evaluates a candidate on the same
- * seeds, and also runs it without faults to detect regressions.
- */
-async function createJudge({ healthy, incident, seed }: Observation, seeds: readonly number[], simulate: Simulate) {
-  const { acts } = incident
-  const plansOf = (spec: string) => seeds.map((other) => ({ spec, seed: other, acts }))
-  const unchanged = await simulate(plansOf(incident.spec))
-  const calmPlans = plansOf(incident.spec).map((plan) => ({ ...plan, acts: [] }))
-  const calmRuns = acts.length > 0 ? await simulate(calmPlans) : unchanged
-  const read = (runs: readonly Curves[]) => average(runs.map((run, i) => measure(incident, run, calmRuns[i]!)))
-  const before = read(unchanged)
-  const calmBefore = measure(incident, healthy, healthy)
-  async function confirm({ edit, remedy }: Candidate) {
-    const { spec } = edit
-    const runs = await simulate([...plansOf(spec), ...(acts.length > 0 ? [{ spec, seed, acts: [] }] : [])])
-    const comparison = { run: read(runs.slice(0, seeds.length)), before }
-    const verdict = judge(comparison)
-    if (!verdict) return undefined
-    const calm = acts.length > 0 ? measure(incident, runs.at(-1)!, healthy) : calmBefore
-    const harm = describeHarm(calm, calmBefore)
-    const fix: Fix = {
-      label: remedy.label,
-      reason: remedy.reason,
-      spec,
-      set: remedy.set,
-      verdict: losesMore(calm, calmBefore) ? 'improves' : verdict,
-      outcome: toOutcome(comparison.run),
-      addedReplicas: Math.round(10 * (comparison.run.replicas - before.replicas)) / 10 || 0,
-      needs: edit.growth.map(
-        ({ factor, resource }) => `${formatNumber(Number(factor.toPrecision(2)))}× the ${resource}`,
-      ),
-      protects: listProtected(comparison),
-      worse: [...(harm ? [`Without a fault, ${harm}.`] : []), ...describeSacrifices(comparison), ...edit.risks],
-      checkedFaults: 0,
-    }
-    return { fix, score: rankOf(scoreOf(remedy, edit, comparison), fix.verdict) }
+/** What decides whether a change deserves a place in the list. */
+interface Standing {
+  readonly edit: Edit
+  readonly isResolved: boolean
+  readonly remaining: number
+  readonly rank: number
+}
+
+interface Confirmed extends Standing {
+  readonly fix: Fix
+}
+
+/** Names the workloads whose harm a fix prevents. The list is empty if that applies to all harmed workloads. */
+function listProtected({ before, run }: Comparison): readonly string[] {
+  const harmed = before.tolls.flatMap((then, i) => {
+    const { late, name, undone } = run.tolls[i]!
+    return costOf(then) >= MIN_LOSS ? { name, isRescued: undone + late <= PREVENTED * costOf(then) } : []
+  })
+  const rescued = harmed.filter(({ isRescued }) => isRescued)
+  return rescued.length < harmed.length ? [...new Set(rescued.map(({ name }) => name))] : []
+}
+
+/** Describes the workloads of which more is never done with the fix than without it, as when it fails fast. */
+const describeSacrifices = ({ before, run }: Comparison): readonly string[] =>
+  before.tolls.flatMap((then, i) => {
+    const [own, other] = [run.tolls[i]!, then].map((toll) => ({ ...toll, late: 0 }))
+    const isSacrificed = NOTICEABLE * own!.undone > then.undone && own!.undone - then.undone >= MIN_LOSS
+    return isSacrificed ? `In the incident, ${describeToll(own!, other!)}.` : []
+  })
+
+/** Says so if a change stops working when the incident varies. Harm that only grows in step with the fault is no relapse. */
+async function findRelapse(judge: Judge, spec: string): Promise<string | undefined> {
+  const { incident } = judge
+  const trial = planVaried(incident)
+  const run = await judge.measure(spec, trial)
+  const original = await judge.measure(spec, planIncident(incident))
+  const relapse = findRegression(trial.kind, run, original, (own, { late, undone }) =>
+    isClearlyWorse(own, { ...own, late: STRETCH * late, undone: STRETCH * undone }),
+  )
+  if (!relapse || verdictOf({ run, before: await judge.measure(incident.spec, trial) }) === 'resolves') return undefined
+  return `${capitalize(trial.condition)}, the incident returns: ${relapse}.`
+}
+
+/** Judges a change in the incident, on a normal day and in the varied incident. Returns undefined if it does not help. */
+export async function confirm(
+  judge: Judge,
+  { edit: proposed, remedy }: Pick<Candidate, 'edit' | 'remedy'>,
+): Promise<Confirmed | undefined> {
+  const { incident, seeds } = judge
+  const { spec } = proposed
+  const comparison = await judge.compare(spec, planIncident(incident), seeds)
+  const verdict = verdictOf(comparison)
+  if (!verdict) return undefined
+  const normalDay = planNormalDay(incident)
+  const normal = await judge.compare(spec, normalDay)
+  const losesNormally = findRegression('normal', normal.run, normal.before, isNoticeablyWorse) !== undefined
+  const relapse = verdict === 'resolves' ? await findRelapse(judge, spec) : undefined
+  const edit = { ...proposed, growth: await judge.measureGrowth(proposed) }
+  const fix: Fix = {
+    label: remedy.label,
+    reason: remedy.reason,
+    ...(remedy.assumes && { assumes: remedy.assumes }),
+    spec,
+    set: remedy.set,
+    verdict: losesNormally || relapse ? 'improves' : verdict,
+    outcome: toOutcome(comparison.run),
+    addedReplicas: Math.round(10 * (comparison.run.replicas - comparison.before.replicas)) / 10 || 0,
+    needs: edit.growth.map(({ factor, resource }) => `${formatNumber(Number(factor.toPrecision(2)))}× the ${resource}`),
+    protects: listProtected(comparison),
+    worse: [relapse ?? [], describeCost(normalDay, normal), describeSacrifices(comparison), edit.risks].flat(),
+    tradeOffs: listTradeOffs(edit),
+    checkedFaults: 0,
   }
-  return { before: toOutcome(before), confirm }
+  const rank = rankOf(scoreOf(remedy, edit, comparison), fix.verdict)
+  return { fix, edit, rank, isResolved: fix.verdict === 'resolves', remaining: remainingHarm(comparison) }
+}
+
+const doesFarLessHarm = (own: Standing, other: Standing): boolean =>
+  own.remaining + NEGLIGIBLE < PREVENTED * other.remaining
+
+/**
+ * Whether a change would only pad a list that has a better one: it is another form of the same remedy, or the better one
+ * resolves the incident and this one costs more, or resolves nothing for the same price.
+ */
+function isOutdone(own: Standing, better: Standing): boolean {
+  if (better.rank > own.rank) return false
+  const [ids, otherIds] = [own, better].map(({ edit }) => edit.mechanisms.map(({ id }) => id))
+  const [price, otherPrice] = [own, better].map(({ edit }) => highestPrice(edit.growth))
+  if (own.isResolved && (!better.isResolved || doesFarLessHarm(own, better))) return false
+  if (price! < otherPrice!) return false
+  return ids!.some((id) => otherIds!.includes(id)) || (better.isResolved && (!own.isResolved || price! > otherPrice!))
+}
+
+/** Picks the best of different remedies. One that does far less harm than the leaders gets the last place, at any cost. */
+function shortlist<Entry extends Standing>(entries: readonly Entry[]): readonly Entry[] {
+  const kept: Entry[] = []
+  for (const entry of entries.toSorted((a, b) => a.rank - b.rank))
+    if (!kept.some((better) => isOutdone(entry, better))) kept.push(entry)
+  const leading = kept.slice(0, MAX_FIXES - 1)
+  const strongest = kept.filter((entry) => leading.every((leader) => doesFarLessHarm(entry, leader)))
+  return [...new Set([...leading, ...strongest, ...kept])].slice(0, MAX_FIXES)
 }
 
 /**
- * Keeps the best of the candidates that differ only in their values. One that does far less harm than the leading ones
- * gets the last place among the fixes, whatever it costs, so that the user sees that option too.
+ * Confirms the candidates on the shortlist, on seeds that did not select them. Each result replaces the estimate from
+ * screening, which can give another candidate a place. Yields the fixes so far, best first.
  */
-function pickFinalists(candidates: readonly Candidate[]): readonly Candidate[] {
-  const different = distinct(candidates)
-  const leading = different.slice(0, MAX_FIXES - 1)
-  const least = Math.min(...leading.map(remainingHarm))
-  const strongest = different.filter((candidate) => remainingHarm(candidate) < FAR_LESS * least).slice(0, 1)
-  return [...new Set([...leading, ...strongest, ...different])].slice(0, MAX_FINALISTS)
-}
-
-/** Validates the best candidates on seeds that were not used to select them. Yields the fixes so far, best first. */
-export async function* confirmFixes(
-  observation: Observation,
-  candidates: readonly Candidate[],
-  seeds: readonly number[],
-  simulate: Simulate,
-): AsyncGenerator<Pick<FixReport, 'incident' | 'fixes'>> {
-  const { before, confirm } = await createJudge(observation, seeds, simulate)
-  const confirmed: { readonly fix: Fix; readonly score: number }[] = []
-  for (const candidate of pickFinalists(candidates)) {
-    if (confirmed.length >= MAX_FIXES && (confirmed[0]!.fix.verdict === 'resolves' || judge(candidate) !== 'resolves'))
-      return
-    const judged = await confirm(candidate)
+export async function* confirmFixes(judge: Judge, candidates: readonly Candidate[]): AsyncGenerator<readonly Fix[]> {
+  const confirmed: Confirmed[] = []
+  let waiting = candidates.map((candidate) => {
+    const verdict = verdictOf(candidate)
+    return {
+      ...candidate,
+      rank: rankOf(candidate.score, verdict),
+      isResolved: verdict === 'resolves',
+      remaining: remainingHarm(candidate),
+    }
+  })
+  for (let count = 0; count < MAX_FINALISTS; count += 1) {
+    const next = shortlist([...confirmed, ...waiting]).find((entry) => 'remedy' in entry)
+    if (!next) return
+    const judged = await confirm(judge, next)
+    // Other values of the same settings get a turn only if this one disappoints.
+    const isSettled = judged !== undefined && judged.isResolved >= next.isResolved
+    waiting = waiting.filter((other) => other !== next && !(isSettled && nameOf(other.remedy) === nameOf(next.remedy)))
     if (judged) confirmed.push(judged)
-    confirmed.sort((a, b) => a.score - b.score)
-    yield { incident: before, fixes: confirmed.slice(0, MAX_FIXES).map(({ fix }) => fix) }
+    yield shortlist(confirmed).map(({ fix }) => fix)
   }
 }

@@ -1,9 +1,10 @@
 import type { Millis } from '../../../base/units.ts'
 import type { Curves } from '../../../contract/system/fault-response.ts'
-import type { Incident } from './incident.ts'
-import { hasRecovered, isProblem } from './judge.ts'
-import { countOutdated, type Measured, MIN_LOSS, measure, readHarmBetween } from './measure.ts'
-import { POINTS, type Simulate } from './runs.ts'
+import type { Incident } from '../judge/incident.ts'
+import { countStuck, type Measured, MIN_LOSS, measure, readHarmBetween } from '../judge/measure.ts'
+import { POINTS, type Simulate } from '../judge/runs.ts'
+import { STRETCH, wholeSeconds } from '../judge/trials.ts'
+import { hasRecovered, NEGLIGIBLE } from '../judge/verdict.ts'
 
 /**
  * Screening runs continue for `MARGIN` after the harm has ended. If the system does not recover, they continue for at
@@ -20,6 +21,13 @@ const NEARLY_ALL = 0.95
 /** The fewest requests and messages, useful or lost, that show whether a change prevents the harm or only delays it. */
 const MIN_WORK = 100
 
+/** A workload that loses less than this fraction of its work counts as unaffected. */
+const MIN_LOSS_RATIO = 0.001
+
+export const isProblem = ({ harm, stalledReplicas }: Measured): boolean =>
+  stalledReplicas > 0 ||
+  harm.workloads.some(({ lost, share }) => share >= (lost >= MIN_LOSS ? MIN_LOSS_RATIO : NEGLIGIBLE))
+
 /** The unchanged system on one seed, with and without its faults. */
 export interface Observation {
   readonly incident: Incident
@@ -30,8 +38,22 @@ export interface Observation {
 }
 
 /**
+ * Returns a run length that shows the recovery from a backlog, from how fast it fell in the second half of the time after
+ * the fault. One that would take several times as long as the run is counted as it stands.
+ */
+function estimateDrain({ faultEnd, until }: Incident, run: Curves): Millis | undefined {
+  const stored = run('messagesStored')
+  const from = Math.floor((POINTS * (faultEnd + until)) / 2 / until)
+  const pace = (stored[from]! - stored[POINTS]!) / (until * (1 - from / POINTS))
+  const left = stored[POINTS]! / pace
+  if (!(left > 0 && left <= STRETCH * until)) return undefined
+  const drainedAt = until + left
+  return wholeSeconds(drainedAt + (drainedAt - faultEnd) / 2)
+}
+
+/**
  * Simulates the unchanged system with and without its faults. If the result is inconclusive and `mayExtend` is set, the
- * runs are repeated up to `longerUntil`.
+ * runs are repeated up to `longerUntil`, or until a backlog has drained.
  */
 export async function observe(
   incident: Incident,
@@ -45,11 +67,13 @@ export async function observe(
   const healthy = runs[0]!
   const observed = runs.at(-1)!
   const before = measure(incident, observed, healthy)
-  const { lost, stalledReplicas, unobserved, useful } = before.harm
+  const { lost, unobserved, useful } = before.harm
   const isConclusive = isProblem(before) && unobserved.length === 0 && lost + useful >= MIN_WORK
   if (mayExtend && longerUntil !== undefined && !isConclusive)
     return observe({ ...incident, until: longerUntil, longerUntil: undefined }, seed, simulateFor, false)
-  const stuckReplicas = (stalledReplicas > 0 && countOutdated(incident, observed, POINTS)) || undefined
+  const drainedAt = mayExtend && before.waitingMessages > 0 && estimateDrain(incident, observed)
+  if (drainedAt) return observe({ ...incident, until: drainedAt, longerUntil: undefined }, seed, simulateFor, false)
+  const stuckReplicas = countStuck(incident, observed)
   return { incident: { ...incident, stuckReplicas }, seed, healthy, observed, before }
 }
 
@@ -64,9 +88,10 @@ export function findHorizon({ before, healthy, incident, observed }: Observation
     ? faultEnd + Math.max(MIN_WATCH, (until - faultEnd) / 2)
     : Math.max(harmEnd, faultEnd + before.recoveryTime) + MARGIN
   const horizon = Math.min(POINTS, Math.ceil(end / interval))
-  // Harm that is rare or comes late needs the whole run.
+  // Harm that is rare or comes late needs the whole run, and so do messages that wait for another delivery.
   const early = readHarmBetween(incident, observed, 0, horizon)
   return before.stalledReplicas === 0 &&
+    before.tolls.every(({ isQueue, late, undone }) => !isQueue || late + undone === 0) &&
     early.lost >= Math.max(MIN_LOSS, before.lostWork / 4) &&
     early.unobserved.length === 0
     ? horizon

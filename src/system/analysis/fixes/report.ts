@@ -1,34 +1,8 @@
 import type { Millis } from '../../../base/units.ts'
 import type { Remedy } from '../../../contract/system/remedies.ts'
+import type { Outcome } from '../judge/outcome.ts'
 
 // The field names of these types appear in the CLI's JSON and in the API.
-
-/** How a system fares in the incident. Counts are means over seeds, and each message counts as a request. */
-export interface Outcome {
-  readonly requests: number
-  /** Includes rejected requests and dead-lettered messages. */
-  readonly failed: number
-  /** Requests that were overdue or still queued at the end, or that blocked clients never sent. */
-  readonly unfinished: number
-  /** Requests that succeeded only after they were overdue. */
-  readonly late: number
-  readonly meanLatency: Millis
-  /** The longest time from the last fault event to recovery. NaN unless the system recovered on every seed. */
-  readonly recoveryTime: Millis
-  /** The number of replicas of all services, averaged over the run. */
-  readonly replicas: number
-  /** The work that was done in time, and the work that was lost. Verdicts and the order of fixes rest on these. */
-  readonly usefulWork: number
-  readonly lostWork: number
-  /** The lost requests that kept their clients waiting instead of failing. */
-  readonly hung: number
-  /** Replicas that a stalled rollout has not replaced at the end. */
-  readonly stalledReplicas: number
-  /** Container restarts, over all services. */
-  readonly restarts: number
-  /** Whether a traffic source or queue still loses work at the end, on any seed, even if the throughput has recovered. */
-  readonly harmedAtEnd: boolean
-}
 
 export interface Fix {
   /** An instruction: "Limit the queue of database to 20". */
@@ -38,7 +12,7 @@ export interface Fix {
   readonly spec: string
   /** The change alone, by parameter key. `writeValues` applies it to another text of the same system. */
   readonly set: Remedy['set']
-  /** With `resolves`, the system recovers and loses far less work, without more hangs or any loss when healthy. */
+  /** With `resolves`, the system recovers and loses far less work, also in a longer fault, and loses none when healthy. */
   readonly verdict: 'resolves' | 'improves'
   readonly outcome: Outcome
   readonly addedReplicas: number
@@ -48,6 +22,10 @@ export interface Fix {
   readonly protects: readonly string[]
   /** What it makes worse in the incident, without a fault and under other faults, as sentences. */
   readonly worse: readonly string[]
+  /** What each changed mechanism trades for what, as sentences. */
+  readonly tradeOffs: readonly string[]
+  /** For a change to the application, what the user must confirm: "web can give a useful response without ads". */
+  readonly assumes?: string
   /** The number of single faults under which it has been compared with the unchanged system. */
   readonly checkedFaults: number
 }
@@ -80,6 +58,10 @@ export interface FixReport {
   readonly tried: number
   /** Best first. */
   readonly fixes: readonly Fix[]
+  /** A change to the application, for a dependency that is wholly down. It is kept apart because it needs confirming. */
+  readonly fallback?: Fix | undefined
   /** Caveats about the result, such as its dependence on guessed values. */
   readonly notices: readonly string[]
 }
+
+export const listOffered = ({ fallback, fixes }: FixReport): readonly Fix[] => (fallback ? [...fixes, fallback] : fixes)

@@ -1,26 +1,27 @@
 import type { Millis } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import { MAX_TRIALS, screenRemedies } from './candidates.ts'
-import { confirmFixes, countConfirmations, MAX_FIXES } from './confirm.ts'
-import { describeIncident, type Incident } from './incident.ts'
-import { isProblem } from './judge.ts'
-import { toOutcome } from './measure.ts'
-import { listUnservable, observe } from './observe.ts'
-import type { FixReport } from './report.ts'
-import { createSimulate, type SweepRunner } from './runs.ts'
-import { createFaultCheck, planChecks, selectFaults } from './side-effects.ts'
+import { describeIncident, type Incident } from '../judge/incident.ts'
+import { Judge } from '../judge/judge.ts'
+import { toOutcome } from '../judge/measure.ts'
+import { createSimulate, type SweepRunner } from '../judge/runs.ts'
+import { planIncident, type Trial } from '../judge/trials.ts'
+import { MAX_TRIALS, screenRemedies, touches } from './candidates.ts'
+import { confirm, confirmFixes, countConfirmations, MAX_FIXES } from './confirm.ts'
+import { isProblem, listUnservable, type Observation, observe } from './observe.ts'
+import { type Fix, type FixReport, listOffered } from './report.ts'
+import { addSideEffects, joinTrials, planSingleFaults } from './side-effects.ts'
 
 const DEFAULT_SEEDS = 3
-/** The estimated number of faults checked per fix with `screen`. It is used only for the progress total. */
-const NEAR_FAULTS = 10
+/** The estimated number of opposite faults per fix. It is used only for the progress total. */
+const OPPOSITE_FAULTS = 4
 
 export interface FixOptions {
   /** The number of seeds used to validate fixes. They follow the scenario's seed, which is used to select the fixes. */
   readonly seeds?: number | undefined
   /** The length of an incident run, which also caps the side-effect checks. Default: long enough for recovery. */
   readonly until?: Millis | undefined
-  /** Checks each fix only under the faults of the parts that it changes, instead of under every single fault. */
+  /** Checks each fix only under the opposite faults of its mechanisms, and not also under every single fault. */
   readonly screen?: boolean | undefined
   /** Parameters that no fix may set, such as those that a challenge locks. */
   readonly fixed?: readonly string[] | undefined
@@ -37,6 +38,16 @@ function createReport({ notices, spec, until, workloads }: Incident, seed: numbe
   const work = sources === workloads.length ? 'requests' : sources === 0 ? 'messages' : 'both'
   const findings = { incident: undefined, hasProblem: undefined, unobserved: [], unservable: [], tried: 0, fixes: [] }
   return { stage: 'observing', completed: 0, total: 0, spec, until, seed, seeds, work, notices, ...findings }
+}
+
+async function findFallback(
+  judge: Judge,
+  { healthy, incident, observed }: Observation,
+  fixed: readonly string[],
+): Promise<Fix | undefined> {
+  const remedy = incident.inspection.proposeFallback({ healthy, incident: observed, until: incident.until })
+  const edit = remedy && !touches(remedy, fixed) && incident.rules.apply(incident.spec, remedy.set)
+  return edit ? (await confirm(judge, { edit, remedy }))?.fix : undefined
 }
 
 /**
@@ -60,10 +71,10 @@ export async function searchFixes(
   const { seed, seeds } = report
   const simulateFor = (incident: Incident) =>
     createSimulate(incident, runSweep, () => update({ completed: report.completed + 1 }))
-  const checks = planChecks(described, seeds[0]!, until)
-  const all = checks.faults.length
-  const each = screen ? Math.min(all, NEAR_FAULTS) : all
-  const judging = countConfirmations(count) + 1 + Math.min(all, MAX_FIXES * each) + MAX_FIXES * each
+  const singles = screen ? [] : planSingleFaults(described, until)
+  /** Each fix runs every trial. The unchanged system runs each opposite one with and without its fault. */
+  const countChecks = (fixes: number, opposite: number): number => 1 + (fixes + 1) * singles.length + 3 * opposite
+  const judging = countConfirmations(count) + countChecks(MAX_FIXES + 1, MAX_FIXES * OPPOSITE_FAULTS)
 
   update({}, 4 + MAX_TRIALS + judging)
   const observation = await observe(described, seed, simulateFor, until === undefined)
@@ -75,20 +86,26 @@ export async function searchFixes(
   update({ stage: 'trying', ...seen, hasProblem: true })
   const { candidates, runs, tried } = await screenRemedies({ ...observation, simulate, fixed, pause })
   const unservable = listUnservable(observation, runs)
-  if (candidates.length === 0) return update({ stage: 'done', tried, unservable }, 0)
 
   update({ stage: 'confirming', tried, unservable }, judging)
-  for await (const confirmed of confirmFixes(observation, candidates, seeds, simulate)) update(confirmed)
-  const { fixes } = report
-  if (fixes.length === 0) return update({ stage: 'done' }, 0)
+  const judge = new Judge(incident, seeds, simulate)
+  const measureUnchanged = async () => toOutcome(await judge.measure(incident.spec, planIncident(incident), seeds))
+  for await (const fixes of confirmFixes(judge, candidates)) update({ incident: await measureUnchanged(), fixes })
+  // A queue that keeps its messages until the dependency is back needs no fallback either.
+  const isResolved = report.fixes.some(
+    ({ outcome, verdict }) => verdict === 'resolves' || (outcome.lateMessages > 0 && outcome.undoneWork === 0),
+  )
+  const fallback = isResolved ? undefined : await findFallback(judge, observation, fixed)
+  if (fallback) update({ incident: await measureUnchanged(), fallback })
 
-  const selected = fixes.map((fix) => selectFaults(incident, checks, fix, screen))
-  const needed = [...new Set(selected.flat())]
-  update({ stage: 'checking' }, 1 + needed.length + selected.flat().length)
-  const listHarms = await createFaultCheck(incident, checks, needed, simulate)
-  for (const [i, fix] of fixes.entries()) {
-    const worse = [...fix.worse, ...(await listHarms(fix.spec, selected[i]!))]
-    update({ fixes: report.fixes.with(i, { ...fix, worse, checkedFaults: selected[i]!.length }) })
+  const offered = listOffered(report)
+  const opposites: (readonly Trial[])[] = []
+  for (const { spec } of offered)
+    opposites.push(await judge.planOpposites(incident.rules.compare(incident.spec, spec).mechanisms, until))
+  if (offered.length > 0) update({ stage: 'checking' }, countChecks(offered.length, opposites.flat().length))
+  for (const [i, fix] of offered.entries()) {
+    const checked = await addSideEffects(judge, fix, joinTrials(incident, opposites[i]!, singles))
+    update(fix === fallback ? { fallback: checked } : { fixes: report.fixes.with(i, checked) })
   }
   return update({ stage: 'done' }, 0)
 }

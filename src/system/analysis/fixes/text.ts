@@ -6,11 +6,13 @@ import {
   formatPercent,
   type Millis,
 } from '../../../base/units.ts'
-import { MIN_LOSS } from './measure.ts'
-import type { Fix, FixReport, Outcome } from './report.ts'
+import { MIN_LOSS } from '../judge/measure.ts'
+import type { Outcome } from '../judge/outcome.ts'
+import type { Fix, FixReport } from './report.ts'
 
 const whole = (count: number): string => formatNumber(Math.round(count))
 const seconds = (time: Millis): string => formatDuration(Math.ceil(time / 1000) * 1000)
+const roughly = (time: Millis): string => formatDuration(Number(time.toPrecision(2)))
 const list = (names: readonly string[]): string =>
   names.length > 1 ? `${names.slice(0, -1).join(', ')} and ${names.at(-1)}` : names[0]!
 
@@ -32,14 +34,17 @@ function describeRecovery({ harmedAtEnd, recoveryTime }: Outcome): string {
 const describeStall = ({ late, lostWork }: Outcome): string | false =>
   late - lostWork >= MIN_LOSS && `${whole(late)} requests stall before they succeed.`
 
-function describeSaving({ lostWork }: Outcome, before: Outcome, noun: string): string | false {
-  const saved = 1 - lostWork / before.lostWork
-  const counts = `${whole(lostWork)} instead of ${whole(before.lostWork)}`
-  if (whole(lostWork) === whole(before.lostWork)) return lostWork >= 0.5 && `As many ${noun} are lost.`
+function describeSaving({ undoneWork }: Outcome, before: Outcome, noun: string): string | false {
+  const saved = 1 - undoneWork / before.undoneWork
+  const counts = `${whole(undoneWork)} instead of ${whole(before.undoneWork)}`
+  if (whole(undoneWork) === whole(before.undoneWork)) return undoneWork >= 0.5 && `As many ${noun} are lost.`
   // Rounding must not claim that nothing is lost.
-  const percentage = formatPercent(lostWork >= 0.5 ? Math.min(0.99, saved) : saved)
+  const percentage = formatPercent(undoneWork >= 0.5 ? Math.min(0.99, saved) : saved)
   return saved < 0.01 ? `Lost ${noun}: ${counts}.` : `${percentage} fewer lost ${noun}: ${counts}.`
 }
+
+const describeCount = (label: string, now: number, then: number): string | false =>
+  now >= 0.5 && `${label}: ${whole(now)}${whole(now) === whole(then) ? ', as before' : ` instead of ${whole(then)}`}.`
 
 /** States what a fix achieves: "Recovers in 4 s. 71% fewer lost requests: 290 instead of 1,000." */
 export function describeGain({ addedReplicas, needs, outcome, protects }: Fix, { incident, work }: FixReport): string {
@@ -55,6 +60,11 @@ export function describeGain({ addedReplicas, needs, outcome, protects }: Fix, {
     outcome.lostWork >= 0.5 &&
       whole(outcome.hung) !== whole(before.hung) &&
       `Requests that hang: ${whole(outcome.hung)} instead of ${whole(before.hung)}.`,
+    describeCount('Of those, messages still waiting at the end', outcome.waitingMessages, before.waitingMessages),
+    describeCount('Messages processed late', outcome.lateMessages, before.lateMessages),
+    outcome.lostWork >= 0.5 &&
+      2 * outcome.meanLatency < before.meanLatency &&
+      `The mean latency falls from ${roughly(before.meanLatency)} to ${roughly(outcome.meanLatency)}.`,
     describeStall(outcome),
     needs.length > 0 && `Needs ${list(needs)}.`,
     needs.length === 0 &&
@@ -69,13 +79,17 @@ export function describeGain({ addedReplicas, needs, outcome, protects }: Fix, {
 export function describeCosts({ checkedFaults, worse }: Fix): readonly string[] {
   if (checkedFaults === 0)
     return [
-      ...(worse.length > 0 ? worse : ['Makes nothing worse without a fault.']),
+      ...(worse.length > 0 ? worse : ['No side effect showed without a fault.']),
       'Not yet tested under other faults.',
     ]
   return worse.length > 0
     ? worse
-    : [`Makes nothing worse without a fault, or with any of ${formatCount(checkedFaults, 'single faults')}.`]
+    : [`No side effect showed without a fault, or under ${formatCount(checkedFaults, 'other faults')}.`]
 }
+
+/** Says what the user must confirm before using a change to the application. */
+export const describeAssumption = ({ assumes }: Fix): readonly string[] =>
+  assumes ? [`This changes the application. Use it only if ${assumes}.`] : []
 
 const activities = {
   observing: 'Running the system with and without its faults.',
@@ -111,11 +125,11 @@ export function summarizeFixes(report: FixReport): string {
     `Without a change, ${incident.lostWork >= 0.5 ? `${loss}, and ` : ''}${ending}.`,
     tooLittle,
     unservable.length > 0 && `Nothing can serve ${list(unservable)}.`,
-    fixes.length === 0 &&
-      `${attempt} The search never removes a fault, reduces the traffic or makes a required call optional.`,
+    fixes.length === 0 && `${attempt} The search never removes a fault or reduces the traffic.`,
     fixes.length > 0 &&
       fixes.every(({ verdict }) => verdict === 'improves') &&
-      'No change that was tried resolves this, but some limit the harm.',
+      'No setting that was tried resolves this, but some limit the harm.',
+    report.fallback && 'A fallback would help, if the application allows one.',
   ]
     .filter(Boolean)
     .join(' ')
@@ -124,4 +138,4 @@ export function summarizeFixes(report: FixReport): string {
 /** Explains how the fixes were chosen and judged. */
 export const describeFixMethod = ({ seed, seeds, tried }: FixReport): string =>
   `Chosen from ${formatCount(tried, 'changes')} on seed ${seed}, and tested on ${formatCount(seeds.length, 'other seeds')} ` +
-  'against this incident. The runs without a fault and under other faults use one seed.'
+  'against this incident. The runs with a longer fault, without a fault and under other faults use one seed.'

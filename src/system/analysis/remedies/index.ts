@@ -1,19 +1,16 @@
 import type { Inspection, Observations, Remedy, RemedyRules } from '../../../contract/system/remedies.ts'
 import { planFaults } from '../../declarations/acts.ts'
-import { parseSystem } from '../../format/parse.ts'
 import { writeParams } from '../../format/write.ts'
+import { linkName } from '../../mechanisms/names.ts'
 import { listCapacityRemedies, listProtections } from '../../mechanisms/remedies.ts'
 import type { Plan } from '../../model/plan.ts'
-import { createSystem } from '../../model/system.ts'
 import { CLIENTS } from '../../model/topology.ts'
 import { applyRemedy } from './apply.ts'
-import { listOutages } from './outages.ts'
-import { listScopesNear } from './path.ts'
+import { compareSystems, planOf } from './change.ts'
+import { listOutages, proposeFallback } from './outages.ts'
 import { listEvidenceProbes, readEvidence } from './readings.ts'
 import { listTunings } from './tuning.ts'
 import { writeActs } from './write-acts.ts'
-
-const planOf = (text: string): Plan => createSystem(parseSystem(text).spec!).planOf({})
 
 /**
  * Interleaves the kinds of remedy, so that each kind is tried even if the path to the cause is long. Changes to
@@ -43,13 +40,12 @@ function inspect(text: string): Inspection {
     openSources: plan.edges.flatMap(({ from, index, key }) =>
       from === CLIENTS && 'rate' in traffic[index]! ? key : [],
     ),
-    replicas: plan.services.map(({ name }) => `${name}.replicas`),
-    outdated: plan.services.map(({ name }) => `${name}.outdated`),
-    restarts: plan.services.map(({ name }) => `${name}.restarts`),
-    retries: plan.edges.map(({ key }) => `${key}.retries`),
+    services: plan.services.map(({ name }) => name),
+    messageQueues: plan.queues.map(({ name }) => name),
+    calls: plan.edges.map((edge) => ({ key: edge.key, name: `calls ${linkName(plan, edge)}` })),
     evidence: listEvidenceProbes(plan),
     propose: (observations) => propose(plan, observations),
-    scopesNear: (set) => listScopesNear(plan, Object.keys(set)),
+    proposeFallback: (observations) => proposeFallback(readEvidence(plan, observations)),
   }
 }
 
@@ -59,5 +55,6 @@ export const remedyRules: RemedyRules = {
     return writeActs(written, planOf(written), acts)
   },
   inspect,
+  compare: compareSystems,
   apply: applyRemedy,
 }

@@ -1,5 +1,7 @@
-import type { Outage } from '../../../contract/system/remedies.ts'
+import type { Outage, Remedy } from '../../../contract/system/remedies.ts'
 import type { FaultSpec } from '../../format/types.ts'
+import { linkName } from '../../mechanisms/names.ts'
+import { isCall, limitTime, type RemedyEvidence, safeTimeout } from '../../mechanisms/remedy.ts'
 import type { Plan } from '../../model/plan.ts'
 import { plainTitle } from '../../model/titles.ts'
 
@@ -20,3 +22,27 @@ export const listOutages = (plan: Plan): readonly Outage[] =>
     const condition = describeOutage(plan, fault)
     return condition ? { from: fault.at, to: fault.at + (fault.for ?? Infinity), condition } : []
   })
+
+/** Lets the callers of a dependency that is wholly down fail fast, and respond without it. */
+export function proposeFallback(evidence: RemedyEvidence): Remedy | undefined {
+  const { plan } = evidence
+  const down = plan.spec.faults.flatMap((fault) => (describeOutage(plan, fault) ? fault.targets : []))
+  const calls = plan.edges.filter((edge) => {
+    const places = [edge.key, plan.services[edge.to]!.name, plan.operations[edge.operation]!.key]
+    return isCall(edge) && !edge.optional && places.some((key) => down.includes(key))
+  })
+  if (calls.length === 0) return undefined
+  const listServices = (end: 'from' | 'to'): string =>
+    [...new Set(calls.map((edge) => plainTitle(plan.services[edge[end]]!)))].join(' and ')
+  const sets = calls.map((edge) => {
+    const timeout = safeTimeout(evidence, edge)
+    return { [`${edge.key}.optional`]: true, ...(timeout < edge.timeout && limitTime(plan, edge, timeout).set) }
+  })
+  return {
+    label: `Add a fallback for calls ${calls.length === 1 ? linkName(plan, calls[0]!) : `to ${listServices('to')}`}`,
+    reason:
+      'The caller fails fast and uses a default or cached result. That suits recommendations, but not a payment or a write.',
+    assumes: `${listServices('from')} can give a useful response without ${listServices('to')}`,
+    set: Object.assign({}, ...sets),
+  }
+}

@@ -1,5 +1,3 @@
-import { ownerOf, parseKey } from '../../format/address.ts'
-import { queueNames } from '../../format/operations.ts'
 import type { FaultSpec } from '../../format/types.ts'
 import type { Readings, RemedyEvidence } from '../../mechanisms/remedy.ts'
 import type { EdgePlan, Plan } from '../../model/plan.ts'
@@ -55,22 +53,4 @@ export function readPath(plan: Plan, incident: Readings): Pick<RemedyEvidence, '
   // Include unaffected callers too, because they can be the source of a service's overload.
   const path = spread(start, (service) => callers(service, () => true))
   return { services: path.map((index) => services[index]!), edges: path.flatMap(inbound) }
-}
-
-/** Lists the scopes that own these settings, plus the target of each call or pool and the consumer of each queue. */
-export function listScopesNear({ edges, queues, services, spec }: Plan, keys: readonly string[]): readonly string[] {
-  const scopes = keys.flatMap((key) => {
-    const { address } = parseKey(key, queueNames(spec))
-    const call = edges.find((edge) =>
-      address.kind === 'traffic' ? edge.index === address.index : key.startsWith(`${edge.key}.`),
-    )
-    if (call) return [call.scope, services[call.to]!.name]
-    const queue = queues.find(({ name }) => key.startsWith(`${name}.`))
-    const service = queue ? services[queue.consumer]! : services.find(({ name }) => name === ownerOf(address))!
-    const calls = service.edges
-      .map((index) => edges[index]!)
-      .filter(({ to }) => address.kind === 'pool' && services[to]!.name === address.target)
-    return [queue?.name ?? [], service.name, ...calls.flatMap(({ scope, to }) => [scope, services[to]!.name])].flat()
-  })
-  return [...new Set(scopes)]
 }

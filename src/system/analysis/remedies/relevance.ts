@@ -74,7 +74,8 @@ const conditions: Readonly<Record<Address['kind'], Conditions>> = {
     ],
     queue: [saw('rejected'), saturated],
     cores: [saturated, never],
-    cpuRequest: [either(saturated, replaced)],
+    // A lower request is a lower utilisation target in disguise, and lets the scheduler overcommit the node.
+    cpuRequest: [either(saturated, replaced), never],
     autoscaler: [either(saturated, replaced)],
     rateLimit: [saw('rejected'), either(saturated, callsSaturated)],
     loadShedding: [saw('rejected'), saturated],

@@ -14,7 +14,7 @@ import { type Direction, mayMatter, type Place } from './relevance.ts'
 
 // Remedies that come from the format's field table: each setting on the path to the cause, in both directions.
 
-/** A number first moves by this factor, or to its default. The search then adjusts those that help. */
+/** A number first moves by this factor, or to its default, within its usual range. The search then adjusts those that help. */
 const STEP = 10
 
 /** Returns the parts of the system that have settings, from the cause outwards. */
@@ -84,8 +84,9 @@ function tuneNumber(setting: SpecSetting, field: NumberField, title: string, dir
   // Skip special values such as "unlimited", except that a disabled timeout can be lowered to a finite one.
   if (field.valueNames?.[Number(setting.value)] !== undefined && (direction === 'up' || present < Infinity))
     return false
+  const [min, max] = field.usual ?? [field.min, field.max]
   const round = (value: number): number =>
-    Math.min(field.max, Math.max(field.min, field.kind === 'integer' ? tidyCount(value) : tidy(value)))
+    Math.min(max, Math.max(min, field.kind === 'integer' ? tidyCount(value) : tidy(value)))
   const verb = direction === 'up' ? 'Raise' : 'Lower'
   const from = describeValue(field, Number(setting.value))
   return adjustable(

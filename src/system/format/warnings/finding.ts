@@ -1,5 +1,11 @@
+/** Identifies a warning that is about more than a setting without effect. `keys` are the settings that it advises. */
+interface Advice {
+  readonly kind: string
+  readonly keys: readonly string[]
+}
+
 /** A setting's key within its service, call or fault, and why it has no effect. Anything falsy stands for no finding. */
-export type Finding = readonly [key: string, message: string] | false | undefined
+export type Finding = readonly [key: string, message: string, advice?: Advice] | false | undefined
 
 export const NEVER_QUEUED = 'with unlimited workers, no request waits in the queue. Set “workers”.'
 

@@ -31,7 +31,13 @@ export interface SpecWarning extends SpecDiagnostic {
   readonly scope: string | undefined
 }
 
-type Unlocated = Pick<SpecWarning, 'message' | 'scope'> & { readonly path: Path }
+interface Unlocated extends Pick<SpecWarning, 'message' | 'scope'> {
+  readonly path: Path
+  /** With `path`, this identifies the warning whatever its wording. Absent means that the setting has no effect. */
+  readonly kind?: string | undefined
+  /** The parameter keys that it advises changing. */
+  readonly keys?: readonly string[]
+}
 
 /** The value with which a fault changes nothing. */
 const neutralValues: Partial<Record<FaultSpec['kind'], number>> = { slow: 1, errors: 0, spike: 1 }
@@ -49,11 +55,13 @@ function describeFault({ faults, services }: SystemSpec, fault: FaultSpec): stri
 }
 
 const toWarnings = (spec: SystemSpec, prefix: string, scope: string, findings: readonly Finding[]): Unlocated[] =>
-  findings.flatMap((finding) =>
-    finding
-      ? { path: pathOf(`${prefix}.${finding[0]}`, queueNames(spec)), scope, message: `${prefix}: ${finding[1]}` }
-      : [],
-  )
+  findings.flatMap((finding) => {
+    if (!finding) return []
+    const [key, message, advice] = finding
+    const keys = (advice?.keys ?? [key]).map((advised) => `${prefix}.${advised}`)
+    const path = pathOf(`${prefix}.${key}`, queueNames(spec))
+    return { path, scope, message: `${prefix}: ${message}`, kind: advice?.kind, keys }
+  })
 
 function findInQueuesAndFaults(spec: SystemSpec): Unlocated[] {
   const operations = indexOperations(spec)
@@ -70,7 +78,8 @@ function findInQueuesAndFaults(spec: SystemSpec): Unlocated[] {
 const checksDependencies = ({ livenessProbe, readinessProbe, startupProbe }: ServiceSpec): boolean =>
   [startupProbe || undefined, readinessProbe, livenessProbe].some((probe) => probe?.checkDependencies)
 
-function findIneffective(spec: SystemSpec): Unlocated[] {
+/** Lists a system's warnings without their positions in the text. */
+export function findWarnings(spec: SystemSpec): Unlocated[] {
   const inboundOf = createInbound(spec)
   const operations = indexOperations(spec)
   const towards = (client: ClientSpec) => {
@@ -154,7 +163,7 @@ function createLocator(text: string): (path: Path) => Pick<SpecDiagnostic, 'line
 
 /** Lists the settings of `spec` that cannot have an effect, in the order of their lines in `text`. */
 export function listWarnings(text: string, spec: SystemSpec): readonly SpecWarning[] {
-  const found = findIneffective(spec)
+  const found = findWarnings(spec)
   if (found.length === 0) return []
   const locate = createLocator(text)
   return found

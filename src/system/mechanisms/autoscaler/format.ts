@@ -24,6 +24,7 @@ const hpaSection: SectionOf<AutoscalerSpec> = {
     max: integer('Maximum replicas', 'The autoscaler never goes above this number.', {
       ...replicas,
       required: true,
+      capacity: ['limit', 'maximum replicas'],
       realKey: 'maxReplicas',
     }),
     metric: oneOf('Scaling metric', 'The utilisation that the autoscaler keeps near its target.', {
@@ -37,23 +38,37 @@ const hpaSection: SectionOf<AutoscalerSpec> = {
     target: ratio('Target utilisation', 'The autoscaler adds replicas above this utilisation and removes them below.', {
       default: 0.6,
       min: 0.01,
+      usual: [0.4, 0.9],
       realKey: 'averageUtilization',
     }),
     period: duration('Sync period', 'The time between evaluations. Utilisation is averaged over this period.', {
       default: defaultControllerFlags.syncPeriod,
       min: 1000,
       advanced: true,
+      usual: [10_000, 60_000],
       realKey: '--horizontal-pod-autoscaler-sync-period',
     }),
     scaleDownWindow: duration(
       'Scale-down stabilization',
       'The autoscaler keeps the highest replica count that it has recommended within this time.',
-      { default: defaultControllerFlags.downscaleStabilization, max: 3_600_000, realKey: 'stabilizationWindowSeconds' },
+      {
+        default: defaultControllerFlags.downscaleStabilization,
+        max: 3_600_000,
+        usual: [30_000, 1_800_000],
+        realKey: 'stabilizationWindowSeconds',
+      },
     ),
     metricDelay: duration(
       'Metric delay',
       'The age of the CPU or worker utilisation that the autoscaler sees. Defaults to none.',
-      { max: 600_000, step: 1000, advanced: true, recommended: TYPICAL_METRIC_DELAY, realKey: '--metric-resolution' },
+      {
+        max: 600_000,
+        step: 1000,
+        advanced: true,
+        recommended: TYPICAL_METRIC_DELAY,
+        usual: [15_000, 60_000],
+        realKey: '--metric-resolution',
+      },
     ),
   },
 }
@@ -78,6 +93,7 @@ const backlogSection: SectionOf<Omit<AutoscalerSpec, 'metricDelay'> & BacklogSca
       default: 5,
       max: MAX_MESSAGES,
       expected: 'a number of messages per replica, such as 50',
+      usual: [1, 10_000],
       realKey: 'queueLength',
     }),
     period: {

@@ -1,8 +1,10 @@
 import { formatCount } from '../../../base/units.ts'
-import type { Remedy } from '../../../contract/system/remedies.ts'
+import type { OppositeFault, Remedy } from '../../../contract/system/remedies.ts'
 import type { ServicePlan } from '../../model/plan.ts'
 import { plainTitle } from '../../model/titles.ts'
-import { hasWorkerLimit, isBlocked, type Remedies } from '../remedy.ts'
+import { CYCLES } from '../curves.ts'
+import { trafficPeak } from '../opposite-faults.ts'
+import { hasWorkerLimit, isBlocked, type Remedies, type Site } from '../remedy.ts'
 
 /** A consumer scales on its backlog, and any other service on whichever of its CPU and workers has a limit. */
 function addAutoscaler(service: ServicePlan): Remedy | false {
@@ -21,12 +23,26 @@ function addAutoscaler(service: ServicePlan): Remedy | false {
   )
 }
 
+/** A peak that lasts until new replicas serve it. */
+const lastingPeak = ({ service: { spec } }: Site): OppositeFault => ({
+  ...trafficPeak(),
+  lasts: CYCLES * (spec.startupTime + (spec.autoscaler?.period ?? 0)),
+})
+
 export const autoscalerRemedies: Remedies = {
+  tradeOffs: [
+    {
+      name: 'autoscaler',
+      settings: ['autoscaler', 'cpuRequest'],
+      text: 'Eager scaling pays for idle replicas and passes more load on, and cautious scaling falls behind a traffic peak.',
+      faults: [lastingPeak],
+    },
+  ],
   service(evidence, service) {
     const { name, spec } = service
     const { autoscaler } = spec
     if (!evidence.isSaturated(service)) return []
-    if (!autoscaler) return [spec.kind !== 'database' && spec.kind !== 'cache' && addAutoscaler(service)]
+    if (!autoscaler) return [addAutoscaler(service)]
     const title = plainTitle(service)
     const peak = evidence.incident.peak(`${name}.replicas`)
     const usual = Math.max(1, autoscaler.min, Math.ceil(evidence.healthy.peak(`${name}.replicas`)))

@@ -1,8 +1,17 @@
 import { edgeSpec } from '../../model/topology.ts'
 import { linkName, serviceName } from '../names.ts'
+import { failingReplica, slowReplica } from '../opposite-faults.ts'
 import type { Remedies } from '../remedy.ts'
 
 export const balancerRemedies: Remedies = {
+  tradeOffs: [
+    {
+      name: 'load balancing',
+      settings: ['balancer', 'balancePer'],
+      text: 'Balancing by load avoids a slow replica, but favours one that fails quickly.',
+      faults: [slowReplica, failingReplica],
+    },
+  ],
   service({ incident, plan }, { index, name }) {
     const calls = plan.edges.filter(({ balancesConnections, to }) => balancesConnections && to === index)
     return [

@@ -30,16 +30,19 @@ const section: SectionOf<BreakerSpec> = {
     },
     failureRate: ratio('Failure rate threshold', 'The failure rate in the window at which the breaker opens.', {
       min: 0.01,
+      usual: [0.1, 0.8],
       realKey: 'failureRateThreshold',
     }),
     failures: integer('Consecutive failures', 'The breaker opens after more consecutive failures than this.', {
       unit: 'calls',
+      usual: [3, 20],
       realKey: 'ReadyToTrip',
     }),
     minimumCalls: integer('Minimum calls', 'The breaker stays closed while the window has fewer calls.', {
       unit: 'calls',
       min: 0,
       max: 10_000,
+      usual: [5, 100],
       realKey: 'minimumNumberOfCalls',
     }),
     window: duration(
@@ -48,21 +51,25 @@ const section: SectionOf<BreakerSpec> = {
       {
         min: 500,
         max: 600_000,
+        usual: [5000, 120_000],
         realKey: 'rollingCountTimeout',
       },
     ),
     windowCalls: integer('Window size', 'The number of recent calls over which the failure rate is measured.', {
       unit: 'calls',
       max: 10_000,
+      usual: [10, 200],
       realKey: 'slidingWindowSize',
     }),
     openWait: duration('Open duration', 'How long an open breaker rejects calls before it allows a probe.', {
       min: 1,
+      usual: [1000, 120_000],
       realKey: 'waitDurationInOpenState',
     }),
     probes: integer('Half-open probes', 'The number of calls that a half-open breaker allows.', {
       unit: 'calls',
       max: 100,
+      usual: [1, 10],
       realKey: 'permittedNumberOfCallsInHalfOpenState',
     }),
   },
@@ -100,6 +107,7 @@ function warnings(call: CallSpec, { caller, inbound }: CallSurroundings): Findin
         'breaker',
         `The breaker never counts a call that hangs. The ${profile} profile does not apply its library’s ` +
           `default timeout, so set “timeout: ${libraryTimeout / 1000}s” on the call.`,
+        { kind: 'missesHangs', keys: ['timeout'] },
       ],
     calls > 0 &&
       calls + CHANCE * Math.sqrt(calls) < minimumCalls && [

@@ -1,21 +1,29 @@
-import { formatDuration } from '../../../base/units.ts'
 import { linkName } from '../names.ts'
-import { duration, isCall, type Remedies, safeTimeout } from '../remedy.ts'
+import { hang, occasionalErrors } from '../opposite-faults.ts'
+import { isCall, limitTime, type Remedies, safeTimeout } from '../remedy.ts'
 
 export const breakerRemedies: Remedies = {
+  tradeOffs: [
+    {
+      name: 'circuit breaker',
+      settings: ['breaker'],
+      text: 'A sensitive breaker turns occasional errors into an outage, and a tolerant one keeps callers waiting in a real one.',
+      faults: [hang, occasionalErrors],
+    },
+  ],
   edge(evidence, edge) {
     const { incident, plan } = evidence
     const { key } = edge
     if (!isCall(edge) || edge.breaker) return []
     const link = linkName(plan, edge)
     // A breaker never counts a call that hangs, so add a timeout if the call has none.
-    const timeout = edge.timeout === Infinity ? safeTimeout(evidence, edge) : undefined
+    const timeout = edge.timeout === Infinity ? limitTime(plan, edge, safeTimeout(evidence, edge)) : undefined
     return [
       (timeout !== undefined || incident.total(`${key}.failed`) > 0) && {
-        label: `Add a circuit breaker${timeout ? ` and a timeout of ${formatDuration(timeout)}` : ''} ${link}`,
+        label: `Add a circuit breaker${timeout ? ` and ${timeout.noun}` : ''} ${link}`,
         reason:
           'While most calls fail, the caller stops waiting for them and the service gets time to drain its queue.',
-        set: { ...(timeout && { [`${key}.timeout`]: duration(timeout) }), [`${key}.breaker`]: { profile: 'hystrix' } },
+        set: { ...timeout?.set, [`${key}.breaker`]: { profile: 'hystrix' } },
       },
     ]
   },

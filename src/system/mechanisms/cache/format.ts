@@ -18,6 +18,7 @@ const section: SectionOf<CacheSettings> = {
     ttl: duration('Cache TTL', 'Time to live: how long a stored response is used.', {
       required: true,
       min: 1,
+      usual: [1000, 3_600_000],
       realKey: 'proxy_cache_valid',
     }),
     keys: integer('Cache keys', 'The number of distinct keys. Each call reads one of them at random.', {

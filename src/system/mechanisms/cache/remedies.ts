@@ -1,8 +1,24 @@
 import { formatDuration } from '../../../base/units.ts'
+import type { OppositeFault } from '../../../contract/system/remedies.ts'
 import { linkName } from '../names.ts'
-import { duration, type Remedies, safeTimeout } from '../remedy.ts'
+import { slowdown } from '../opposite-faults.ts'
+import { duration, type Remedies, type Site, safeTimeout } from '../remedy.ts'
+
+const flush = ({ edge, plan }: Site): OppositeFault | false =>
+  edge?.cache !== undefined && {
+    condition: `when the cache ${linkName(plan, edge)} is flushed`,
+    act: `${edge.key}.flush`,
+  }
 
 export const cacheRemedies: Remedies = {
+  tradeOffs: [
+    {
+      name: 'cache',
+      settings: ['cache'],
+      text: 'A cache that absorbs more load serves older data, and the service behind it gets that load back when it is empty.',
+      faults: [flush, slowdown],
+    },
+  ],
   edge(evidence, edge) {
     const { key } = edge
     const link = linkName(evidence.plan, edge)

@@ -1,9 +1,18 @@
 import { formatDuration } from '../../../base/units.ts'
 import { linkName } from '../names.ts'
+import { outage } from '../opposite-faults.ts'
 import { duration, type Remedies } from '../remedy.ts'
 import { canSynchronize } from './describe.ts'
 
 export const closedLoopRemedies: Remedies = {
+  tradeOffs: [
+    {
+      name: 'jitter',
+      settings: ['thinkJitter'],
+      text: 'Jitter spreads clients out, but some of them wait longer before their next request.',
+      faults: [outage],
+    },
+  ],
   path: ({ edges, plan }) =>
     edges.map((edge) => {
       const source = plan.spec.traffic[edge.index]

@@ -1,7 +1,16 @@
 import { linkName } from '../names.ts'
+import { overload } from '../opposite-faults.ts'
 import type { Remedies } from '../remedy.ts'
 
 export const deadlineRemedies: Remedies = {
+  tradeOffs: [
+    {
+      name: 'deadlines',
+      settings: ['propagateDeadline'],
+      text: 'A deadline saves work for callers that have given up, but also drops work that could have filled a cache.',
+      faults: [overload],
+    },
+  ],
   path({ edges, incident, plan }) {
     const calls = edges.filter(({ lookupFor }) => lookupFor === undefined)
     const expired = calls.filter(({ key }) => incident.total(`${key}.timeouts`) > 0)

@@ -8,28 +8,37 @@ import type { ProbeSpec, ServiceSpec } from '../../format/types.ts'
 import type { Finding } from '../../format/warnings/finding.ts'
 import type { ServiceFormat } from '../format.ts'
 
-const probe = <Extra extends Section['fields']>(label: string, help: string, extraFields: Extra) => ({
+const probe = <Extra extends Section['fields']>(
+  label: string,
+  help: string,
+  extraFields: Extra,
+  mostFailures = 10,
+) => ({
   label,
   help,
   fields: {
     period: duration(`${label} period`, 'The time between probes.', {
       default: probeDefaults.period,
       min: 1000,
+      usual: [2000, 30_000],
       realKey: 'periodSeconds',
     }),
     timeout: duration(`${label} timeout`, 'A probe fails if it has no response after this time.', {
       default: probeDefaults.timeout,
       min: 1,
+      usual: [1000, 10_000],
       realKey: 'timeoutSeconds',
     }),
     failureThreshold: integer(`${label} failure threshold`, 'Consecutive failed probes before Kubernetes acts.', {
       default: probeDefaults.failureThreshold,
+      usual: [2, mostFailures],
       realKey: 'failureThreshold',
     }),
     ...extraFields,
     initialDelay: duration(`${label} initial delay`, 'How long after a container starts the probe is suspended.', {
       default: probeDefaults.initialDelay,
       advanced: true,
+      usual: [0, 300_000],
       realKey: 'initialDelaySeconds',
     }),
     checkDependencies: flag(
@@ -51,6 +60,7 @@ const successThreshold = integer(
     default: probeDefaults.successThreshold,
     max: 100,
     advanced: true,
+    usual: [1, 3],
     realKey: 'successThreshold',
   },
 )
@@ -70,6 +80,7 @@ function checkStartupKill({ startupTime, ...service }: ServiceSpec, key: ProbeKe
       key,
       `${outcome}: this probe kills a container after ${formatDuration(earliest)} to ` +
         `${formatDuration(earliest + probe.period)}, but startup takes ${formatDuration(startupTime)}. ${fix}`,
+      { kind: 'killsStartup', keys: ['startupProbe'] },
     ]
   )
 }
@@ -119,6 +130,8 @@ export const startupFormat: ServiceFormat<Omit<ProbeSpec, 'successThreshold'>> =
       'The other probes wait until this one passes, and a replica that fails it is restarted. ' +
         'If `startupProbe` is omitted, they wait for exactly the startup time.',
       {},
+      // The threshold must cover the whole startup.
+      1000,
     ),
     whenFalse: 'There is no startup probe, so the other probes run while a replica starts, as in Kubernetes.',
   },

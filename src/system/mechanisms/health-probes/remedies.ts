@@ -1,6 +1,7 @@
 import { formatDuration } from '../../../base/units.ts'
 import { UNLIMITED } from '../../format/limits.ts'
 import { plainTitle } from '../../model/titles.ts'
+import { brokenRelease, overload, release, slowReplica } from '../opposite-faults.ts'
 import type { Remedies } from '../remedy.ts'
 
 const kinds = ['readinessProbe', 'livenessProbe', 'startupProbe'] as const
@@ -8,6 +9,20 @@ const kinds = ['readinessProbe', 'livenessProbe', 'startupProbe'] as const
 const STARTUP_PERIOD = 2
 
 export const probeRemedies: Remedies = {
+  tradeOffs: [
+    {
+      name: 'probes',
+      settings: ['readinessProbe'],
+      text: 'A strict readiness probe removes replicas that are only busy, and a lax one sends traffic to broken ones.',
+      faults: [brokenRelease, overload],
+    },
+    {
+      name: 'probes',
+      settings: ['livenessProbe', 'startupProbe'],
+      text: 'A strict probe restarts replicas that are only busy or starting, and a lax one leaves a stuck replica running.',
+      faults: [slowReplica, overload, release],
+    },
+  ],
   service({ faultsOf, incident }, service) {
     const { name, spec } = service
     const title = plainTitle(service)

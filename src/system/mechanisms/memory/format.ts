@@ -12,6 +12,7 @@ const section: SectionOf<MemorySpec> = {
       required: true,
       min: 1,
       recommended: 512,
+      capacity: ['hardware', 'memory'],
       realKey: 'resources.limits.memory',
     }),
     perRequest: size('Memory per request', 'What a request holds from its arrival at a replica until its response.', {

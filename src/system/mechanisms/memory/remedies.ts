@@ -1,11 +1,20 @@
 import { formatNumber } from '../../../base/units.ts'
 import { plainTitle } from '../../model/titles.ts'
+import { overload } from '../opposite-faults.ts'
 import type { Remedies } from '../remedy.ts'
 
 /** The fraction of the memory above `base` that queued and running requests may use. */
 const FILL = 0.9
 
 export const memoryRemedies: Remedies = {
+  tradeOffs: [
+    {
+      name: 'memory',
+      settings: ['memory'],
+      text: 'More memory costs money, and only postpones the kill while nothing limits the queue.',
+      faults: [overload],
+    },
+  ],
   service({ incident }, service) {
     const { name, spec } = service
     if (!spec.memory || incident.total(`${name}.oomKills`) === 0) return []

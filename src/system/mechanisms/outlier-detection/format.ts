@@ -12,13 +12,14 @@ const section: SectionOf<OutlierDetectionSpec> = {
     consecutiveErrors: integer(
       'Consecutive errors',
       'A replica is ejected after this many errors or timeouts in a row. A 429 is not an error.',
-      { default: outlierDefaults.errorsInRow, realKey: 'consecutive_5xx' },
+      { default: outlierDefaults.errorsInRow, usual: [3, 20], realKey: 'consecutive_5xx' },
     ),
     maxEjectionPercent: ratio(
       'Maximum ejected',
       'The percentage of the replicas that may be ejected at the same time.',
       {
         default: outlierDefaults.maxEjectionRatio,
+        usual: [0.1, 0.5],
         realKey: 'max_ejection_percent',
       },
     ),
@@ -28,23 +29,31 @@ const section: SectionOf<OutlierDetectionSpec> = {
     baseEjectionTime: duration('Base ejection time', 'The nth ejection of a replica lasts n times this long.', {
       default: outlierDefaults.baseEjection,
       min: 1,
+      usual: [5000, 300_000],
       realKey: 'base_ejection_time',
     }),
     maxEjectionTime: duration(
       'Maximum ejection time',
       'The upper limit on an ejection, unless the base ejection time is longer.',
-      { default: outlierDefaults.maxEjectionTime, min: 1, advanced: true, realKey: 'max_ejection_time' },
+      {
+        default: outlierDefaults.maxEjectionTime,
+        min: 1,
+        advanced: true,
+        usual: [30_000, 600_000],
+        realKey: 'max_ejection_time',
+      },
     ),
     interval: duration('Sweep interval', 'The time between the checks that end expired ejections.', {
       default: outlierDefaults.interval,
       min: 100,
       advanced: true,
+      usual: [1000, 30_000],
       realKey: 'interval',
     }),
     panicThreshold: ratio(
       'Panic threshold',
       'Ejections are ignored while fewer than this percentage of the replicas remain. Istio’s default is 0.',
-      { default: 0.5, advanced: true, realKey: 'healthy_panic_threshold' },
+      { default: 0.5, advanced: true, usual: [0, 0.5], realKey: 'healthy_panic_threshold' },
     ),
   },
 }

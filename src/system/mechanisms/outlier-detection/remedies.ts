@@ -1,7 +1,16 @@
 import { linkName } from '../names.ts'
+import { failingReplica, occasionalErrors } from '../opposite-faults.ts'
 import type { Remedies } from '../remedy.ts'
 
 export const outlierRemedies: Remedies = {
+  tradeOffs: [
+    {
+      name: 'outlier detection',
+      settings: ['outlierDetection'],
+      text: 'Ejection avoids a failing replica, but removes capacity when all replicas fail now and then.',
+      faults: [failingReplica, occasionalErrors],
+    },
+  ],
   edge({ faultsOf, plan }, edge) {
     const service = plan.services[edge.to]!
     const isPartial = faultsOf(service).some(({ kind, replicas }) => replicas !== undefined || kind === 'crash')

@@ -2,6 +2,7 @@ import { formatCount, formatDuration } from '../../../base/units.ts'
 import { poolKey } from '../../format/settings.ts'
 import type { EdgePlan, ServicePlan } from '../../model/plan.ts'
 import { plainTitle } from '../../model/titles.ts'
+import { overload, slowdown, trafficPeak } from '../opposite-faults.ts'
 import {
   adjustable,
   duration,
@@ -122,6 +123,14 @@ function timePool(evidence: RemedyEvidence, edge: EdgePlan, pool: PoolPlan): Pro
 }
 
 export const poolRemedies: Remedies = {
+  tradeOffs: [
+    {
+      name: 'connections',
+      settings: ['pools', 'maxConnections', 'idleTimeout'],
+      text: 'Few connections make calls wait when the server slows down, and many let callers overload it.',
+      faults: [overload, slowdown, trafficPeak],
+    },
+  ],
   service: fitConnectionLimit,
   edge: (evidence, edge) => [
     ...(edge.pool ? timePool(evidence, edge, edge.pool) : []),

@@ -3,6 +3,7 @@ import { CONNECTION_ERROR, OK, type Outcome } from '../../../kits/faults.ts'
 import { MONITOR } from '../../../kits/requests/calls.ts'
 import type { SystemContext } from '../../model/context.ts'
 import { createRow } from '../../model/create-row.ts'
+import { rateWait } from '../../model/ledger.ts'
 import type { QueuePlan, ServicePlan } from '../../model/plan.ts'
 import { ADMISSION_LIMIT, DELIVERY, NO_ROW } from '../../model/rows.ts'
 import type { SystemWorld } from '../../model/world.ts'
@@ -143,6 +144,9 @@ export function completeDelivery(world: SystemWorld, row: number, outcome: Outco
     state.latency += age
     state.lastProcessedAt = ctx.now
     if (age > overdueAge(ctx.plan, queue, messages.deliveries[message]! > 1)) state.late += 1
+    // Unlike `late`, this grants no extra time to a message whose delivery failed.
+    const due = overdueAge(ctx.plan, queue, false)
+    world.ledgers[ctx.plan.spec.traffic.length + queue.index]!.stalled += rateWait(age, due, 2 * due)
     ctx.recordStep(
       isDelivered ? queue.parts.acknowledges : queue.parts.acknowledgesLate,
       row,

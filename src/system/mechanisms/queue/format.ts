@@ -35,12 +35,13 @@ export const queueSection: Section = {
     visibilityTimeout: duration(
       'Visibility timeout',
       'A message returns to the queue this long after its delivery began, unless a worker has acknowledged it.',
-      { default: 30_000, min: 1, realKey: 'VisibilityTimeout' },
+      { default: 30_000, min: 1, usual: [5000, 43_200_000], realKey: 'VisibilityTimeout' },
     ),
     maxDeliveries: integer(
       'Maximum deliveries',
       'A message is dead-lettered after this many deliveries. Defaults to no limit.',
       {
+        usual: [2, 100],
         realKey: 'maxReceiveCount',
       },
     ),
@@ -50,6 +51,7 @@ export const queueSection: Section = {
       {
         unit: 'messages',
         max: MAX_MESSAGES,
+        capacity: ['limit', 'capacity'],
         realKey: 'x-max-length',
       },
     ),
@@ -58,6 +60,7 @@ export const queueSection: Section = {
       'The most deliveries that run at once, however many workers are free. Defaults to no limit.',
       {
         max: 10_000,
+        capacity: ['limit', 'partitions'],
         realKey: 'num.partitions',
       },
     ),

@@ -37,6 +37,8 @@ export function queueProbes({ index, title }: QueueNode): Probes {
     duplicates: count('processed again', ({ duplicates }) => duplicates),
     killed: count('killed while being processed', ({ killed }) => killed),
     deadLettered: count('dead-lettered', ({ deadLettered }) => deadLettered),
+    late: count('processed late', ({ late }) => late),
+    stranded: level('overdue or bound to be', 'messages', ({ stranded }) => stranded),
     backlog: level('backlog', 'messages', ({ broker }) => broker.waiting),
     inFlight: level('in flight', 'messages', (state) => storedIn(state) - state.broker.waiting),
     overdue: level('overdue', 'messages', ({ overdue }) => overdue),

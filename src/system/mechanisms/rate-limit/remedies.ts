@@ -2,6 +2,7 @@ import { formatNumber } from '../../../base/units.ts'
 import { operationLatency } from '../../model/expected.ts'
 import type { ServicePlan } from '../../model/plan.ts'
 import { operationTitle, plainTitle } from '../../model/titles.ts'
+import { trafficPeak, trafficSurge } from '../opposite-faults.ts'
 import {
   edgesTo,
   hasWorkerLimit,
@@ -36,6 +37,14 @@ function limitOperations({ healthy, incident, plan }: RemedyEvidence, service: S
 }
 
 export const rateLimitRemedies: Remedies = {
+  tradeOffs: [
+    {
+      name: 'admission control',
+      settings: ['rateLimit'],
+      text: 'A low rate limit rejects peaks that the service could serve, and a high one lets a surge overload it.',
+      faults: [trafficSurge, trafficPeak],
+    },
+  ],
   service(evidence, service) {
     const { name, spec } = service
     if (!evidence.isSaturated(service) || edgesTo(evidence.plan, service).length === 0) return []

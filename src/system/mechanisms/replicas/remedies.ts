@@ -2,6 +2,7 @@ import { formatCount, formatNumber } from '../../../base/units.ts'
 import type { Remedy } from '../../../contract/system/remedies.ts'
 import type { ServicePlan } from '../../model/plan.ts'
 import { plainTitle } from '../../model/titles.ts'
+import { crash, trafficPeak } from '../opposite-faults.ts'
 import {
   adjustable,
   hasWorkerLimit,
@@ -81,6 +82,14 @@ function neededWorkers(evidence: RemedyEvidence, service: ServicePlan): number {
 }
 
 export const capacityRemedies: Remedies = {
+  tradeOffs: [
+    {
+      name: 'capacity',
+      settings: ['replicas', 'workers', 'cores'],
+      text: 'More capacity costs money and passes more load to dependencies, and less leaves no room for a peak or a crash.',
+      faults: [trafficPeak, crash],
+    },
+  ],
   service(evidence, service) {
     const { name, spec, workers } = service
     const present = Math.max(1, spec.replicas)

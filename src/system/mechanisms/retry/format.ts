@@ -12,10 +12,12 @@ const section: SectionOf<RetrySpec> = {
     attempts: integer('Attempts', 'The maximum number of attempts, including the first.', {
       default: 3,
       max: 100,
+      usual: [1, 5],
       realKey: 'maxAttempts',
     }),
     backoff: duration('Backoff', 'The delay before the first retry. It doubles with each further retry.', {
       default: 0,
+      usual: [10, 30_000],
       realKey: 'initialBackoff',
     }),
     maxBackoff: duration(
@@ -24,6 +26,7 @@ const section: SectionOf<RetrySpec> = {
       {
         default: DEFAULT_MAX_BACKOFF,
         advanced: true,
+        usual: [100, 300_000],
         realKey: 'maxBackoff',
       },
     ),
@@ -36,6 +39,7 @@ const section: SectionOf<RetrySpec> = {
       'Retry budget',
       'Limits each calling replica’s retries to this percentage of its first attempts in the last 10 s.',
       {
+        usual: [0.1, 0.5],
         realKey: 'percentCanRetry',
       },
     ),

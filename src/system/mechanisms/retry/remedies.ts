@@ -1,11 +1,14 @@
 import { formatDuration, type Millis } from '../../../base/units.ts'
+import { combineRemedies, type Remedy } from '../../../contract/system/remedies.ts'
 import type { EdgePlan } from '../../model/plan.ts'
 import { edgeSpec } from '../../model/topology.ts'
 import { linkName } from '../names.ts'
+import { hang, occasionalErrors, overload, slowdown } from '../opposite-faults.ts'
 import {
   adjustable,
   duration,
   isCall,
+  limitTime,
   type Proposals,
   type Remedies,
   type RemedyEvidence,
@@ -42,14 +45,31 @@ function proposeForLayers(evidence: RemedyEvidence): Proposals {
   ]
 }
 
+const firstBackoff = (evidence: RemedyEvidence, edge: EdgePlan): Millis =>
+  tidy(Math.max(MIN_BACKOFF, 2 * usualLatency(evidence, edge)))
+
+function proposeAttempts(evidence: RemedyEvidence, edge: EdgePlan): Remedy | false {
+  const { incident, plan } = evidence
+  const { key } = edge
+  const hasFailed = incident.total(`${key}.failed`) + incident.total(`${key}.rejected`) > 0 && !edge.optional
+  return (
+    hasFailed &&
+    isCall(edge) &&
+    edge.attempts === 1 && {
+      label: `Make up to 3 attempts ${linkName(plan, edge)}`,
+      reason: 'Another attempt can succeed or reach another replica. This is safe only if the call is idempotent.',
+      set: { [`${key}.retry`]: { attempts: 3, backoff: duration(firstBackoff(evidence, edge)), jitter: 'full' } },
+    }
+  )
+}
+
 function proposeRetries(evidence: RemedyEvidence, edge: EdgePlan): Proposals {
   const { incident, plan } = evidence
   const { key } = edge
   const link = linkName(plan, edge)
   const { retry } = edgeSpec(plan.spec, edge)
-  const backoff = tidy(Math.max(MIN_BACKOFF, 2 * usualLatency(evidence, edge)))
+  const backoff = firstBackoff(evidence, edge)
   const hasRetried = incident.total(`${key}.retries`) > 0
-  const hasFailed = incident.total(`${key}.failed`) + incident.total(`${key}.rejected`) > 0 && !edge.optional
   return [
     hasRetried &&
       (retry?.budget ?? 1) > 0.1 && {
@@ -74,41 +94,56 @@ function proposeRetries(evidence: RemedyEvidence, edge: EdgePlan): Proposals {
         reason: 'Each retry adds to the load of a service that is already overloaded.',
         set: { [`${key}.retry`]: null },
       },
-    hasFailed &&
-      isCall(edge) &&
-      edge.attempts === 1 && {
-        label: `Make up to 3 attempts ${link}`,
-        reason: 'Another attempt can succeed or reach another replica. This is safe only if the call is idempotent.',
-        set: { [`${key}.retry`]: { attempts: 3, backoff: duration(backoff), jitter: 'full' } },
-      },
+    proposeAttempts(evidence, edge),
   ]
 }
 
 /** The clients' own timeout defines what a failure is, so no remedy changes it. */
-function proposeTimeouts(evidence: RemedyEvidence, edge: EdgePlan): Proposals {
-  const { key, timeout } = edge
+function proposeTimeout(evidence: RemedyEvidence, edge: EdgePlan): Remedy | false {
   const link = linkName(evidence.plan, edge)
   const safe = safeTimeout(evidence, edge)
   const usual = formatDuration(tidy(usualLatency(evidence, edge)))
-  return [
-    adjustable(
-      safe,
-      tidy,
-      (shorter) =>
-        shorter >= safe / 2 &&
-        shorter < timeout && {
-          label: `Time out after ${formatDuration(shorter)} ${link}`,
-          reason: `The call usually takes ${usual}. A timeout frees the caller’s worker when it takes far longer.`,
-          set: { [`${key}.timeout`]: duration(shorter) },
-        },
-    ),
-  ]
+  return adjustable(safe, tidy, (shorter) => {
+    if (!isCall(edge) || shorter < safe / 2 || shorter >= edge.timeout) return false
+    const { isStatement, noun, set } = limitTime(evidence.plan, edge, shorter)
+    const effect = isStatement
+      ? 'The database cancels a query that takes far longer (statement_timeout), which frees its connection and the caller.'
+      : 'When it takes far longer, a timeout fails it fast and frees the caller’s worker.'
+    return {
+      label: isStatement ? `Set ${noun} ${link}` : `Time out after ${formatDuration(shorter)} ${link}`,
+      reason: `The call usually takes ${usual}. ${effect}`,
+      set,
+    }
+  })
+}
+
+/** One remedy on every call to a faulty service, for incidents in which no single call decides. */
+function proposeForAll(evidence: RemedyEvidence, propose: typeof proposeTimeout): Remedy | false {
+  const { edges, faultsOf, plan } = evidence
+  const affected = edges.filter(({ to }) => faultsOf(plan.services[to]!).length > 0)
+  const remedies = affected.flatMap((edge) => propose(evidence, edge) || [])
+  return remedies.length > 1 && combineRemedies(remedies)
 }
 
 export const retryRemedies: Remedies = {
-  path: proposeForLayers,
-  edge: (evidence, edge) => [
-    ...proposeRetries(evidence, edge),
-    ...(isCall(edge) ? proposeTimeouts(evidence, edge) : []),
+  tradeOffs: [
+    {
+      name: 'retries',
+      settings: ['retry', 'rateLimitResponse'],
+      text: 'Retries hide occasional errors, but multiply the load on a service that is overloaded.',
+      faults: [overload, occasionalErrors],
+    },
+    {
+      name: 'timeout',
+      settings: ['timeout', 'cancelOnTimeout', 'optional'],
+      text: 'A short timeout fails calls that are only slow, and a long one holds the caller’s workers while a call hangs.',
+      faults: [hang, slowdown],
+    },
   ],
+  path: (evidence) => [
+    ...proposeForLayers(evidence),
+    proposeForAll(evidence, proposeTimeout),
+    proposeForAll(evidence, proposeAttempts),
+  ],
+  edge: (evidence, edge) => [...proposeRetries(evidence, edge), proposeTimeout(evidence, edge)],
 }

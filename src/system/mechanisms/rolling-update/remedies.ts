@@ -1,7 +1,16 @@
 import { plainTitle } from '../../model/titles.ts'
+import { brokenRelease, release } from '../opposite-faults.ts'
 import type { Remedies } from '../remedy.ts'
 
 export const rollingUpdateRemedies: Remedies = {
+  tradeOffs: [
+    {
+      name: 'rolling update',
+      settings: ['rollingUpdate'],
+      text: 'A cautious rollout takes longer and needs spare replicas, and a fast one spreads a broken release sooner.',
+      faults: [brokenRelease, release],
+    },
+  ],
   service: ({ faultsOf }, service) => [
     faultsOf(service).some(({ kind }) => kind === 'deploy' || kind === 'badRelease') && {
       label: `Release ${plainTitle(service)} one extra replica at a time`,

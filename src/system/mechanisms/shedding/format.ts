@@ -22,7 +22,7 @@ const section: SectionOf<LoadSheddingSpec> = {
       },
       { structural: true },
     ),
-    target: duration('Target wait', 'The acceptable time in the queue.', { default: 100, min: 1 }),
+    target: duration('Target wait', 'The acceptable time in the queue.', { usual: [5, 30_000], default: 100, min: 1 }),
     interval: duration('CoDel interval', 'How long the wait must exceed the target before CoDel rejects.', {
       default: 100,
       min: 1,

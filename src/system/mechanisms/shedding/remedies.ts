@@ -1,6 +1,7 @@
 import { formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
 import type { ServicePlan } from '../../model/plan.ts'
 import { plainTitle } from '../../model/titles.ts'
+import { overload, trafficPeak } from '../opposite-faults.ts'
 import {
   adjustable,
   duration,
@@ -27,6 +28,14 @@ const acceptableWait = (evidence: RemedyEvidence, service: ServicePlan): Millis 
 }
 
 export const sheddingRemedies: Remedies = {
+  tradeOffs: [
+    {
+      name: 'admission control',
+      settings: ['queue', 'loadShedding'],
+      text: 'A short queue rejects bursts that the service could absorb, and a long one fills with requests that will time out.',
+      faults: [overload, trafficPeak],
+    },
+  ],
   service(evidence, service) {
     const { incident, plan } = evidence
     const { name, queue } = service

@@ -15,12 +15,18 @@ export const terminationFields = {
   preStop: duration(
     'Pre-stop sleep',
     'How long a replica keeps accepting requests before it gets SIGTERM. It counts towards the grace period.',
-    { advanced: true, step: 100, recommended: 5000, realKey: 'lifecycle.preStop.sleep.seconds' },
+    { advanced: true, step: 100, recommended: 5000, usual: [0, 120_000], realKey: 'lifecycle.preStop.sleep.seconds' },
   ),
   terminationGracePeriod: duration(
     'Termination grace period',
     'How long a stopping replica may finish its work. Defaults to 30 s when it is removed, and to none after a failed probe.',
-    { advanced: true, step: 1000, recommended: DEFAULT_GRACE_PERIOD, realKey: 'terminationGracePeriodSeconds' },
+    {
+      advanced: true,
+      step: 1000,
+      recommended: DEFAULT_GRACE_PERIOD,
+      usual: [5000, 7_200_000],
+      realKey: 'terminationGracePeriodSeconds',
+    },
   ),
 }
 

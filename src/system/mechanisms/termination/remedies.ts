@@ -1,6 +1,7 @@
 import { formatDuration, type Millis } from '../../../base/units.ts'
 import { operationLatency } from '../../model/expected.ts'
 import { plainTitle } from '../../model/titles.ts'
+import { release } from '../opposite-faults.ts'
 import { duration, type Remedies, tidy } from '../remedy.ts'
 import { DEFAULT_GRACE_PERIOD } from './settings.ts'
 
@@ -9,6 +10,14 @@ const MARGIN: Millis = 1000
 const DRAIN_FACTOR = 6
 
 export const terminationRemedies: Remedies = {
+  tradeOffs: [
+    {
+      name: 'termination',
+      settings: ['preStop', 'terminationGracePeriod'],
+      text: 'A longer shutdown lets work finish, but the old replica keeps its resources and connections meanwhile.',
+      faults: [release],
+    },
+  ],
   service({ plan }, service) {
     const { name, operations, spec } = service
     const { endpointDelay = 0, preStop = 0, terminationGracePeriod = DEFAULT_GRACE_PERIOD } = spec

@@ -1,6 +1,7 @@
 import type { Remedy } from '../../../contract/system/remedies.ts'
 import type { EdgePlan } from '../../model/plan.ts'
 import { operationName, serviceName } from '../names.ts'
+import { overload } from '../opposite-faults.ts'
 import type { Remedies, RemedyEvidence } from '../remedy.ts'
 import { listAwaited, listEdgesWithin } from './plan.ts'
 
@@ -25,6 +26,14 @@ function splitTransaction({ incident, plan }: RemedyEvidence, begin: EdgePlan): 
 }
 
 export const transactionRemedies: Remedies = {
+  tradeOffs: [
+    {
+      name: 'transaction',
+      settings: ['transaction'],
+      text: 'Separate statements free the connection sooner, but no longer commit together.',
+      faults: [overload],
+    },
+  ],
   service: (evidence, { edges }) =>
     edges
       .map((index) => evidence.plan.edges[index]!)

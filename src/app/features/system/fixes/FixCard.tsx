@@ -1,4 +1,4 @@
-import { useMemo } from 'react'
+import { useMemo, useState } from 'react'
 import type { Fix, FixReport } from '../../../../system/analysis/fixes/report.ts'
 import { describeCosts, describeGain } from '../../../../system/analysis/fixes/text.ts'
 import { writeValues } from '../../../../system/format/write.ts'
@@ -44,6 +44,7 @@ function Costs({ fix }: Pick<FixCardProps, 'fix'>) {
 export function FixCard({ fix, report, text, onApplied }: FixCardProps) {
   const lines = useMemo(() => diffLines(text, writeValues(text, fix.set)), [text, fix.set])
   const { tone, label } = verdicts[fix.verdict]
+  const [isConfirmed, setConfirmed] = useState(false)
   const apply = (): void => {
     applyFix(fix)
     onApplied()
@@ -59,15 +60,31 @@ export function FixCard({ fix, report, text, onApplied }: FixCardProps) {
       </p>
       <Costs fix={fix} />
       <details>
-        <summary>YAML diff</summary>
+        <summary>YAML diff and trade-off</summary>
         <Diff lines={lines} label={fix.label} />
         <p className="note">{fix.reason}</p>
+        <p className="note">
+          <b>Trade-off:</b> {fix.tradeOffs.join(' ')}
+        </p>
       </details>
+      {fix.assumes && (
+        <label className="fix-assumption">
+          <input type="checkbox" checked={isConfirmed} onChange={({ target }) => setConfirmed(target.checked)} />
+          <span>
+            <b>This changes the application.</b> I confirm that {fix.assumes}.
+          </span>
+        </label>
+      )}
       <div className="builder-tools">
         <button type="button" className="button" onClick={() => compareFix(fix, report)}>
           Compare
         </button>
-        <button type="button" className={fix === report.fixes[0] ? 'button primary' : 'button'} onClick={apply}>
+        <button
+          type="button"
+          className={fix === report.fixes[0] ? 'button primary' : 'button'}
+          disabled={fix.assumes !== undefined && !isConfirmed}
+          onClick={apply}
+        >
           Apply
         </button>
       </div>

@@ -5,7 +5,7 @@ import { formatTimeRemaining } from '../../../../base/time-remaining.ts'
 import { formatCount } from '../../../../base/units.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { isSameScenario } from '../../../../course/model/step-move.ts'
-import type { FixReport } from '../../../../system/analysis/fixes/report.ts'
+import { type FixReport, listOffered } from '../../../../system/analysis/fixes/report.ts'
 import { describeFixMethod, summarizeFixes } from '../../../../system/analysis/fixes/text.ts'
 import { useFixSearch } from '../../../state/jobs/fix-search.ts'
 import { finishStep } from '../../../state/page/journey.ts'
@@ -56,7 +56,8 @@ export function SuggestedFixes({ lab }: { readonly lab: AnyLab }) {
   useEffect(() => {
     if (!isCurrent) useFixSearch.getState().cancel()
   }, [isCurrent])
-  const hasFixes = (report?.fixes.length ?? 0) > 0
+  const offered = report ? listOffered(report) : []
+  const hasFixes = offered.length > 0
   useEffect(() => {
     if (isRunning) section.current?.scrollIntoView({ block: hasFixes ? 'start' : 'nearest' })
   }, [isRunning, hasFixes])
@@ -93,9 +94,8 @@ export function SuggestedFixes({ lab }: { readonly lab: AnyLab }) {
             {notice}
           </p>
         ))}
-      {report?.fixes.map((fix) => (
-        <FixCard key={fix.label} fix={fix} report={report} text={text} onApplied={finish} />
-      ))}
+      {report &&
+        offered.map((fix) => <FixCard key={fix.label} fix={fix} report={report} text={text} onApplied={finish} />)}
       {report && hasFixes && <p className="note">{describeFixMethod(report)}</p>}
     </section>
   )

@@ -3,7 +3,7 @@ import { labOf, specOfLab } from '../../../contract/derive.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { PlannedAct } from '../../../contract/lesson.ts'
 import { defaults, type Params } from '../../../contract/param.ts'
-import type { Inspection, RemedyRules } from '../../../contract/system/remedies.ts'
+import type { RemedyRules } from '../../../contract/system/remedies.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { trialScenario } from '../../../scenario/sweep/trial.ts'
 import { MAX_RUN_DURATION } from '../../../scenario/valid-values.ts'
@@ -20,7 +20,8 @@ export interface Incident extends Yardstick {
   readonly rules: RemedyRules
   readonly spec: string
   readonly acts: readonly PlannedAct[]
-  readonly inspection: Inspection
+  /** How long a fault must last for every workload to show its harm. */
+  readonly observationTime: Millis
   /** The run length needed to observe infrequent or long-running work, if that exceeds `until`. */
   readonly longerUntil: Millis | undefined
   readonly notices: readonly string[]
@@ -57,11 +58,7 @@ export async function describeIncident(
     inspection,
     acts: inspection.acts,
     workloads: response.workloads,
-    openSources: inspection.openSources,
-    replicas: inspection.replicas,
-    outdated: inspection.outdated,
-    restarts: inspection.restarts,
-    retries: inspection.retries,
+    observationTime: response.observationTime,
     longerUntil: needed > until ? needed : undefined,
     queues: response.queues,
     ...(response.addends && { addends: response.addends }),

@@ -3,7 +3,8 @@ import type { Curves, FaultResponse } from '../../../contract/system/fault-respo
 import { HARMED_FROM, type Harm, harmProbes, readHarm } from '../../../contract/system/harm.ts'
 import type { Inspection } from '../../../contract/system/remedies.ts'
 import { exceedsNoise, measureRecovery, recoveryProbes } from '../weak-points/recovery.ts'
-import type { Outcome } from './report.ts'
+import type { Outcome } from './outcome.ts'
+import { readTolls, type Toll, tollProbes } from './toll.ts'
 
 /** The time after the fault is divided into this many equal intervals, and recovery is assessed in the last one. */
 const PARTS = 4
@@ -11,9 +12,8 @@ const PARTS = 4
 export const MIN_LOSS = 3
 
 /** The probe keys, workloads and times needed to measure the runs of one system and its variants. */
-export interface Yardstick
-  extends Pick<Inspection, 'openSources' | 'replicas' | 'outdated' | 'restarts' | 'retries'>,
-    Pick<FaultResponse, 'workloads' | 'queues' | 'addends'> {
+export interface Yardstick extends Pick<FaultResponse, 'workloads' | 'queues' | 'addends'> {
+  readonly inspection: Inspection
   readonly faultEnd: Millis
   readonly until: Millis
   /**
@@ -23,20 +23,20 @@ export interface Yardstick
 }
 
 export interface Measured extends Outcome {
-  readonly retries: number
   readonly harm: Harm
+  /** The gradual harm to each workload. Verdicts and the order of fixes rest on it. */
+  readonly tolls: readonly Toll[]
+  readonly retries: number
+  /** Whether the run exceeded a limit of the simulation. */
+  readonly isStopped: boolean
+  /** Whether a release has replaced none of a service's replicas. */
+  readonly isHeldBack: boolean
+  readonly replicasByService: readonly number[]
+  /** For each of the inspection's calls, how many failed after all attempts. Only a run without faults has these. */
+  readonly calls: readonly Toll[]
 }
 
-export const listMeasuredProbes = ({
-  addends = {},
-  openSources,
-  outdated,
-  queues,
-  replicas,
-  restarts,
-  retries,
-  workloads,
-}: Yardstick): readonly string[] => [
+export const listMeasuredProbes = ({ addends = {}, inspection, queues, workloads }: Yardstick): readonly string[] => [
   ...recoveryProbes,
   'failed',
   'late',
@@ -44,12 +44,17 @@ export const listMeasuredProbes = ({
   'meanLatency',
   ...Object.values(addends),
   ...queues,
-  ...replicas,
-  ...outdated,
-  ...restarts,
-  ...retries,
+  ...inspection.services.flatMap((name) => [`${name}.replicas`, `${name}.outdated`, `${name}.restarts`]),
+  ...inspection.calls.map(({ key }) => `${key}.retries`),
   ...harmProbes(workloads),
-  ...openSources.flatMap((key) => [`${key}.failed`, `${key}.rejected`]),
+  ...tollProbes(workloads),
+  ...inspection.openSources.flatMap((key) => [`${key}.failed`, `${key}.rejected`]),
+]
+
+/** The further probes of a run without faults. */
+export const listNormalProbes = ({ calls, services }: Inspection): readonly string[] => [
+  ...services.map((name) => `${name}.requests`),
+  ...calls.flatMap(({ key }) => [`${key}.succeeded`, `${key}.failed`, `${key}.rejected`]),
 ]
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
@@ -70,8 +75,12 @@ function createTarget(run: Curves, healthy: Curves): Curves {
   }
 }
 
-export const countOutdated = ({ outdated }: Yardstick, run: Curves, at: number): number =>
-  sum(outdated.map((probe) => run(probe)[at] || 0))
+const countOutdated = ({ inspection }: Yardstick, run: Curves, at: number): number =>
+  sum(inspection.services.map((name) => run(`${name}.outdated`)[at] || 0))
+
+/** Returns `Yardstick.stuckReplicas` from a run of the unchanged system. */
+export const countStuck = (yardstick: Yardstick, run: Curves): number | undefined =>
+  (run('stalledReplicas').at(-1)! > 0 && countOutdated(yardstick, run, run('requests').length - 1)) || undefined
 
 /** Reads the harm that was done between two samples. */
 export function readHarmBetween(yardstick: Yardstick, run: Curves, from: number, to: number): Harm {
@@ -101,7 +110,8 @@ function isStillHarmed(yardstick: Yardstick, run: Curves, healthy: Curves): bool
 
 /** Measures a run against the unchanged system without a fault. A run that could not finish loses everything. */
 export function measure(yardstick: Yardstick, run: Curves, healthy: Curves): Measured {
-  const { openSources, queues, until, workloads } = yardstick
+  const { inspection, queues, until, workloads } = yardstick
+  const { calls, openSources, services } = inspection
   const baseline = createTarget(run, healthy)
   const final = (probe: string): number => run(probe).at(-1)!
   const usual = (probe: string): number => baseline(probe).at(-1)!
@@ -116,6 +126,8 @@ export function measure(yardstick: Yardstick, run: Curves, healthy: Curves): Mea
   const backlog = Number.isNaN(recovery) ? excess(final('inFlight'), usual('inFlight')) : 0
   const stuck = Math.max(final('overdue'), backlog)
   const failedOf = (key: string): number => final(`${key}.failed`) + final(`${key}.rejected`) - final(`${key}.retries`)
+  const tolls = readTolls(harm, inspection.messageQueues, run, healthy)
+  const replicasByService = services.map((name) => mean([...run(`${name}.replicas`)]))
   return {
     requests: isStopped ? usual('requests') : final('requests'),
     failed: final('failed') || 0,
@@ -123,45 +135,46 @@ export function measure(yardstick: Yardstick, run: Curves, healthy: Curves): Mea
     late: final('late') || 0,
     meanLatency: final('meanLatency'),
     recoveryTime: recovery,
-    replicas: sum(yardstick.replicas.map((probe) => mean([...run(probe)]))),
+    replicas: sum(replicasByService),
     usefulWork: harm.useful,
     lostWork: harm.lost,
+    undoneWork: sum(tolls.map(({ undone }) => undone)),
+    lateMessages: sum(inspection.messageQueues.map((name) => final(`${name}.late`) || 0)),
+    waitingMessages: sum(tolls.map(({ waiting }) => waiting)),
     hung: isStopped ? harm.lost : sum(openSources.map((key) => Math.max(0, final(`${key}.lostWork`) - failedOf(key)))),
     stalledReplicas: harm.stalledReplicas,
     harmedAtEnd: isStopped || isStillHarmed(yardstick, run, healthy),
-    restarts: sum(yardstick.restarts.map(final)) || 0,
-    retries: sum(yardstick.retries.map(final)) || 0,
+    restarts: sum(services.map((name) => final(`${name}.restarts`) || 0)),
+    retries: sum(calls.map(({ key }) => final(`${key}.retries`))) || 0,
     harm,
+    tolls,
+    isStopped,
+    isHeldBack: services.some((name) => final(`${name}.outdated`) >= Math.max(1, run(`${name}.replicas`)[0]!)),
+    replicasByService,
+    calls: calls.map(({ key, name }) => {
+      const undone = failedOf(key)
+      return { name, isQueue: false, total: undone + final(`${key}.succeeded`), undone, late: 0, waiting: 0 }
+    }),
   }
 }
 
-export function average(runs: readonly Measured[]): Measured {
-  const of = (read: (run: Measured) => number): number => mean(runs.map(read))
-  const { workloads } = runs[0]!.harm
-  const stalledReplicas = of((run) => run.stalledReplicas)
-  const work = new Map(
-    workloads.flatMap(({ key }, i) => [
-      [`${key}.usefulWork`, of(({ harm }) => harm.workloads[i]!.useful)],
-      [`${key}.lostWork`, of(({ harm }) => harm.workloads[i]!.lost)],
-    ]),
-  )
-  return {
-    requests: of(({ requests }) => requests),
-    failed: of(({ failed }) => failed),
-    unfinished: of(({ unfinished }) => unfinished),
-    late: of(({ late }) => late),
-    meanLatency: of(({ meanLatency }) => meanLatency),
-    recoveryTime: Math.max(...runs.map(({ recoveryTime }) => recoveryTime)),
-    replicas: of(({ replicas }) => replicas),
-    usefulWork: of(({ usefulWork }) => usefulWork),
-    lostWork: of(({ lostWork }) => lostWork),
-    hung: of(({ hung }) => hung),
-    stalledReplicas,
-    harmedAtEnd: runs.some(({ harmedAtEnd }) => harmedAtEnd),
-    restarts: of(({ restarts }) => restarts),
-    retries: of(({ retries }) => retries),
-    harm: readHarm(workloads, (probe) => work.get(probe) ?? stalledReplicas),
-  }
+/** Merges values of one shape: numbers by their mean, and flags by whether any is set. */
+function blend<Value>(values: readonly Value[]): Value {
+  const first = values[0]!
+  if (typeof first === 'number') return mean(values as readonly number[]) as Value
+  if (typeof first === 'boolean') return values.some(Boolean) as Value
+  if (typeof first !== 'object') return first
+  const entries = Object.keys(first).map((key) => [key, blend(values.map((value) => value[key as keyof Value]))])
+  return Array.isArray(first) ? (entries.map(([, value]) => value) as Value) : Object.fromEntries(entries)
 }
 
-export const toOutcome = ({ harm: _harm, retries: _retries, ...outcome }: Measured): Outcome => outcome
+/** Averages runs over their seeds. The recovery time is the longest. */
+export const average = (runs: readonly Measured[]): Measured => ({
+  ...blend(runs),
+  recoveryTime: Math.max(...runs.map(({ recoveryTime }) => recoveryTime)),
+})
+
+export function toOutcome(run: Measured): Outcome {
+  const { calls, harm, isHeldBack, isStopped, replicasByService, retries, tolls, ...outcome } = run
+  return outcome
+}

@@ -1,0 +1,117 @@
+import type { Millis } from '../../../base/units.ts'
+import type { Curves } from '../../../contract/system/fault-response.ts'
+import type { Change, ChangedMechanism, Growth } from '../../../contract/system/remedies.ts'
+import type { Incident } from './incident.ts'
+import { average, countStuck, listNormalProbes, type Measured, measure } from './measure.ts'
+import type { Simulate } from './runs.ts'
+import { planIncident, planNormalDay, planOpposite, type Trial } from './trials.ts'
+import type { Comparison } from './verdict.ts'
+
+interface Run extends Pick<Trial, 'acts' | 'until'> {
+  readonly spec: string
+  readonly seed: number
+}
+
+/** Finished runs, by the text of their system and then by `keyOf`. */
+export type RunCache = Map<string, Map<string, Curves>>
+
+const keyOf = ({ acts, seed, until }: Run): string => JSON.stringify([seed, until, acts])
+
+export const listTradeOffs = ({ mechanisms }: Change): readonly string[] => [
+  ...new Set(mechanisms.map(({ tradeOff }) => tradeOff)),
+]
+
+/** Runs versions of one system through trials, for suggested fixes, drills and challenges. It repeats no run. */
+export class Judge {
+  readonly incident: Incident
+  readonly seeds: readonly number[]
+  readonly #simulate: Simulate
+  readonly #cache: RunCache
+
+  constructor(incident: Incident, seeds: readonly number[], simulate: Simulate, cache: RunCache = new Map()) {
+    this.incident = incident
+    this.seeds = seeds
+    this.#simulate = simulate
+    this.#cache = cache
+  }
+
+  #curves(run: Run): Curves | undefined {
+    return this.#cache.get(run.spec)?.get(keyOf(run))
+  }
+
+  /** Makes the missing runs. Those of one length form a batch, which can use several cores. */
+  async #complete(runs: readonly Run[]): Promise<void> {
+    const missing = [
+      ...new Map(runs.filter((run) => !this.#curves(run)).map((run) => [keyOf(run) + run.spec, run])).values(),
+    ]
+    for (const until of new Set(missing.map((run) => run.until))) {
+      const batch = missing.filter((run) => run.until === until)
+      const probes = batch.some(({ acts }) => acts.length === 0) ? listNormalProbes(this.incident.inspection) : []
+      const results = await this.#simulate(batch, { until, probes })
+      for (const [i, run] of batch.entries())
+        this.#cache.set(run.spec, (this.#cache.get(run.spec) ?? new Map()).set(keyOf(run), results[i]!))
+    }
+  }
+
+  /** Measures a version in each trial. Every run is compared with the unchanged system's healthy run of its own seed. */
+  async measureAll(
+    spec: string,
+    trials: readonly Trial[],
+    seeds = this.seeds.slice(0, 1),
+  ): Promise<readonly Measured[]> {
+    const { incident } = this
+    const runsOf = (trial: Trial, seed: number): readonly Run[] => [
+      { ...trial, spec, seed },
+      { ...planNormalDay(trial), spec: incident.spec, seed },
+      ...(trial.kind === 'incident' || trial.kind === 'varied'
+        ? [{ ...planIncident(incident), spec: incident.spec, seed }]
+        : []),
+    ]
+    await this.#complete(trials.flatMap((trial) => seeds.flatMap((seed) => runsOf(trial, seed))))
+    const measureOn = (trial: Trial, seed: number): Measured => {
+      const { acts, until } = trial
+      const [run, healthy, unchanged] = runsOf(trial, seed).map((planned) => this.#curves(planned))
+      const faultEnd = Math.min(until, acts.at(-1)?.at ?? 0)
+      const stuckReplicas = unchanged && countStuck(incident, unchanged)
+      return measure({ ...incident, faultEnd, until, stuckReplicas }, run!, healthy!)
+    }
+    return trials.map((trial) => average(seeds.map((seed) => measureOn(trial, seed))))
+  }
+
+  /** Like `measureAll`, for one trial. Both use only the first seed by default. */
+  async measure(spec: string, trial: Trial, seeds?: readonly number[]): Promise<Measured> {
+    return (await this.measureAll(spec, [trial], seeds))[0]!
+  }
+
+  /** Measures a version beside the unchanged system. */
+  async compare(spec: string, trial: Trial, seeds?: readonly number[]): Promise<Comparison> {
+    return { run: await this.measure(spec, trial, seeds), before: await this.measure(this.incident.spec, trial, seeds) }
+  }
+
+  /** Plans the opposite faults of some mechanisms, each once, at strengths that suit the load of a normal day. */
+  async planOpposites(mechanisms: readonly ChangedMechanism[], limit: Millis = Infinity): Promise<readonly Trial[]> {
+    const { inspection, spec, until } = this.incident
+    const normal = { spec, seed: this.seeds[0]!, acts: [], until }
+    await this.#complete([normal])
+    const rates = inspection.services.map((name) => (1000 * this.#curves(normal)!(`${name}.requests`).at(-1)!) / until)
+    const trials = mechanisms
+      .flatMap(({ listFaults }) => listFaults(rates))
+      .map((fault) => planOpposite(this.incident, fault, limit))
+    return [...new Map(trials.map((trial) => [JSON.stringify(trial.acts), trial])).values()]
+  }
+
+  /** The capacity that a change declares, and the replicas that it adds on a normal day through any other setting. */
+  async measureGrowth({ growth, spec }: Change): Promise<readonly Growth[]> {
+    const trial = planNormalDay(this.incident)
+    const before = (await this.measure(this.incident.spec, trial)).replicasByService
+    const after = (await this.measure(spec, trial)).replicasByService
+    const idle = this.incident.inspection.services.flatMap((name, i) => {
+      const key = `${name}.replicas`
+      const factor = after[i]! / Math.max(1, before[i]!)
+      const declared = growth.find((other) => other.key === key)?.factor ?? 1
+      const isAdded = after[i]! >= declared * before[i]! + 1 && factor > declared
+      return isAdded ? { key, resource: `replicas of ${name}`, factor, isHardware: true } : []
+    })
+    return [...idle, ...growth.filter(({ key }) => idle.every((other) => other.key !== key))]
+  }
+}

@@ -1,0 +1,167 @@
+import type { Millis } from '../../../base/units.ts'
+import type { AnyLab } from '../../../contract/lab.ts'
+import type { Change, Growth } from '../../../contract/system/remedies.ts'
+import { measureRun } from '../../../experiment/sweep.ts'
+import { specScenario } from '../../../scenario/scenario.ts'
+import { listRunIndexes, type SweepRunResult } from '../../../scenario/sweep/sweep.ts'
+import { BUDGET_CHECK_INTERVAL } from '../../../sim/budget.ts'
+import { describeIncident } from './incident.ts'
+import { Judge, listTradeOffs, type RunCache } from './judge.ts'
+import type { Measured } from './measure.ts'
+import { createSimulate, type SweepRunner } from './runs.ts'
+import { burdenOf, shareOf, type Toll } from './toll.ts'
+import { planIncident, planNormalDay, planVaried, type Trial } from './trials.ts'
+import { describeCost, exceedsTolerance, findRegression, isClearlyWorse, remainingHarm, verdictOf } from './verdict.ts'
+
+/** Ends a runaway retry storm after a few seconds. It counts events, so that every machine gives the same verdict. */
+const MAX_EVENTS = 3_000_000
+
+/** A learner's answer to a drill or challenge. The three texts are valid, and differ only in their settings. */
+export interface Submission {
+  /** The unchanged system, with the incident's faults. */
+  readonly spec: string
+  readonly reference: string
+  readonly answer: string
+  readonly until: Millis
+  readonly seeds: readonly number[]
+  /** Receives the share of the trials that are done, and is awaited after each run. To cancel, it throws. */
+  readonly onProgress?: ((share: number) => void | Promise<void>) | undefined
+}
+
+/** The first trial that an answer fails. Its acts and seed replay it on the answer's system. */
+export interface Failure extends Trial {
+  readonly seed: number
+  readonly text: string
+}
+
+export interface Judgement {
+  /** Whether the reference helps in the incident. Otherwise, no answer can be judged. */
+  readonly isFit: boolean
+  readonly incident: Readonly<Record<'before' | 'answer' | 'reference', Measured>>
+  readonly failure?: Failure | undefined
+  readonly growth: readonly Growth[]
+  /** What the answer does worse than the unchanged system without failing, and what its mechanisms trade, as sentences. */
+  readonly costs: readonly string[]
+  readonly tradeOffs: readonly string[]
+}
+
+const runInThisThread =
+  (lab: AnyLab, afterRun: () => void | Promise<void>): SweepRunner =>
+  async (sweep) => {
+    const results: SweepRunResult[] = []
+    for (const run of listRunIndexes(sweep)) {
+      let checks = 0
+      const expired = (): boolean => ++checks * BUDGET_CHECK_INTERVAL > MAX_EVENTS
+      results.push(measureRun(lab, sweep, run, { events: Infinity, expired }))
+      await afterRun()
+    }
+    return results
+  }
+
+/** Every answer is compared with the same runs, which are kept for as long as the compiled system is. */
+const caches = new WeakMap<AnyLab, RunCache>()
+
+async function createJudge(
+  lab: AnyLab,
+  { reference, seeds, spec, until }: Submission,
+  afterRun: () => void | Promise<void>,
+) {
+  const system = lab.derive!(spec).lab!
+  const incident = { ...(await describeIncident(system, specScenario(system), until)), spec }
+  const cache: RunCache = new Map([spec, reference].map((text) => [text, caches.get(system)?.get(text) ?? new Map()]))
+  caches.set(system, cache)
+  return new Judge(
+    incident,
+    seeds,
+    createSimulate(incident, runInThisThread(system, afterRun), () => undefined),
+    cache,
+  )
+}
+
+/** Leaves out the arguments that the answer's system lacks, such as a failed readiness probe if it has none. */
+function toFailure({ incident, seeds }: Judge, answer: string, trial: Trial, text: string): Failure {
+  const declared = incident.lab.derive!(answer).lab!.acts
+  const acts = trial.acts.map((act) => {
+    const known = Object.entries(act.with ?? {}).filter(([name]) => declared[act.do!]?.args?.[name])
+    return { ...act, with: Object.fromEntries(known) }
+  })
+  return { ...trial, acts, seed: seeds[0]!, text }
+}
+
+/** In the incident, an answer must be within the tolerance of the reference, and nearer to it than to no change. */
+function findShortfall({ answer, before, reference }: Judgement['incident']): string | undefined {
+  const isNearer = 2 * burdenOf(answer) < burdenOf(before) + burdenOf(reference)
+  const isBehind = (own: Toll, other: Toll): boolean => shareOf(own) > shareOf(other)
+  return (
+    findRegression('incident', answer, reference, exceedsTolerance) ??
+    (isNearer ? undefined : findRegression('incident', answer, reference, isBehind))
+  )
+}
+
+/** Plans the runs beyond the incident, each with the systems that an answer must be clearly worse than to fail. */
+async function planTrials(judge: Judge, { reference, spec }: Submission, { mechanisms }: Change) {
+  const { incident } = judge
+  const intended = incident.rules.compare(spec, reference).mechanisms.map(({ id }) => id)
+  const planOpposites = (isIntended: boolean) =>
+    judge.planOpposites(mechanisms.filter(({ id }) => intended.includes(id) === isIntended))
+  return [
+    { trial: planNormalDay(incident), rivals: [reference, spec] },
+    ...(await planOpposites(true)).map((trial) => ({ trial, rivals: [reference] })),
+    // An answer that takes another route is not blamed for a weakness that the system already had.
+    ...(await planOpposites(false)).map((trial) => ({ trial, rivals: [reference, spec] })),
+    { trial: planVaried(incident), rivals: [reference] },
+  ]
+}
+
+/** Says how an answer is clearly worse than the first rival, if it is worse than all: on the first seed, and over all seeds. */
+async function findDefeat(judge: Judge, answer: string, trial: Trial, rivals: readonly string[]) {
+  const found: string[] = []
+  for (const seeds of [judge.seeds.slice(0, 1), judge.seeds])
+    for (const rival of rivals) {
+      const own = await judge.measure(answer, trial, seeds)
+      const regression = findRegression(trial.kind, own, await judge.measure(rival, trial, seeds), isClearlyWorse)
+      if (!regression) return undefined
+      if (own.isStopped) return regression
+      found.push(regression)
+    }
+  return found[0]
+}
+
+/** Judges whether an answer does about as well as a reference solution. `lab` is any lab of the builder. */
+export async function judgeAgainstReference(lab: AnyLab, submission: Submission): Promise<Judgement> {
+  const { answer, onProgress, reference, seeds, spec } = submission
+  let progress = 0
+  const judge = await createJudge(lab, submission, () => onProgress?.(progress))
+  const change = judge.incident.rules.compare(spec, answer)
+  const main = planIncident(judge.incident)
+  const incident = {
+    before: await judge.measure(spec, main, seeds),
+    reference: await judge.measure(reference, main, seeds),
+    answer: await judge.measure(answer, main, seeds),
+  }
+  const gain = { run: incident.reference, before: incident.before }
+  const isFit = verdictOf(gain) !== undefined && remainingHarm(gain) < 1
+  const costs: string[] = []
+  const judgement = { isFit, incident, growth: change.growth, costs, tradeOffs: listTradeOffs(change) }
+  const fail = (trial: Trial, text: string): Judgement => ({
+    ...judgement,
+    failure: toFailure(judge, answer, trial, text),
+  })
+  if (!isFit) return judgement
+  const shortfall = findShortfall(incident)
+  if (shortfall) return fail(main, `The outage is not over. Compared with the reference solution, ${shortfall}.`)
+
+  const trials = await planTrials(judge, submission, change)
+  for (const [index, { rivals, trial }] of trials.entries()) {
+    progress = (index + 1) / (trials.length + 1)
+    const defeat = await findDefeat(judge, answer, trial, rivals)
+    if (defeat)
+      return fail(
+        trial,
+        `This ends the incident, but does worse than the reference solution ${trial.condition}: ${defeat}.`,
+      )
+  }
+  for (const { trial } of trials.filter((planned) => planned.trial.kind !== 'varied'))
+    costs.push(...describeCost(trial, await judge.compare(answer, trial)))
+  return { ...judgement, costs: [...new Set(costs)], growth: await judge.measureGrowth(change) }
+}

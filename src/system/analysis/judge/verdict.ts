@@ -1,0 +1,107 @@
+import { capitalize, formatDuration, formatNumber } from '../../../base/units.ts'
+import { HARMED_FROM } from '../../../contract/system/harm.ts'
+import { exceedsNoise } from '../weak-points/recovery.ts'
+import { type Measured, MIN_LOSS } from './measure.ts'
+import type { Outcome } from './outcome.ts'
+import { burdenOf, costOf, shareOf, type Toll } from './toll.ts'
+import type { Trial } from './trials.ts'
+
+/** Harm differs noticeably if the smaller is at most this fraction of the larger. */
+export const NOTICEABLE = 0.9
+/** A change does about as well as another while its harm, or its latency, is within this factor. */
+const TOLERANCE = 1.5
+/** Harm is prevented if at most this fraction remains, or `ENDS_OUTAGE` of an outage that would never have ended. */
+export const PREVENTED = 0.2
+const ENDS_OUTAGE = 0.5
+/** Harm to this share of a run's work fails no change. A fault lasts for about half of a run, hence the half. */
+export const NEGLIGIBLE = HARMED_FROM / 2
+
+/** A run with a change, beside that of the unchanged system. */
+export interface Comparison {
+  readonly run: Measured
+  readonly before: Measured
+  /** The fraction of the incident's lost work that falls within these runs, if they end before the incident does. */
+  readonly coverage?: number
+}
+
+export type Verdict = 'resolves' | 'improves'
+
+export const hasRecovered = ({ harmedAtEnd, recoveryTime }: Outcome): boolean =>
+  !harmedAtEnd && !Number.isNaN(recoveryTime)
+
+/** The harm with the change, as a fraction of that without it. A shortened run that has recovered loses no more. */
+export const remainingHarm = ({ before, coverage = 1, run }: Comparison): number =>
+  ((hasRecovered(run) ? coverage : 1) * burdenOf(run)) / burdenOf(before)
+
+type Test = (own: Toll, other: Toll) => boolean
+
+export const isNoticeablyWorse: Test = (own, other) =>
+  NOTICEABLE * costOf(own) > costOf(other) && exceedsNoise(costOf(own), costOf(other))
+
+/** The second condition decides under a fault so severe that both systems lose most of their work. */
+export const exceedsTolerance: Test = (own, other) =>
+  shareOf(own) > TOLERANCE * shareOf(other) + NEGLIGIBLE ||
+  1 - shareOf(other) > TOLERANCE * (1 - own.undone / (own.total || 1)) + NEGLIGIBLE
+
+export const isClearlyWorse: Test = (own, other) =>
+  exceedsTolerance(own, other) && exceedsNoise(costOf(own), costOf(other))
+
+const whole = (count: number): string => formatNumber(Math.round(count))
+
+export function describeToll(own: Toll, other: Toll): string {
+  const { isQueue, name, undone } = own
+  const isMostlyUndone = 2 * (undone - other.undone) >= costOf(own) - costOf(other)
+  return isMostlyUndone
+    ? `${whole(undone)} ${name} ${isQueue ? 'are lost, repeated or left waiting' : 'fail'} instead of ${whole(other.undone)}`
+    : `${name} wait much longer`
+}
+
+/** Says how a run is worse than another by `test`, as a clause. On a normal day, optional calls count too. */
+export function findRegression(kind: Trial['kind'], run: Measured, other: Measured, test: Test): string | undefined {
+  if (other.isStopped) return undefined
+  if (run.isStopped) return 'the load grows beyond the limits of the simulation'
+  if (run.stalledReplicas > 0 && other.stalledReplicas === 0) return 'the release stalls'
+  if (kind === 'incident' && run.isHeldBack && !other.isHeldBack) return 'the release replaces no replica'
+  const [own, others] = [run, other].map(({ calls, tolls }) => (kind === 'normal' ? [...tolls, ...calls] : tolls))
+  const index = own!.findIndex((toll, i) => test(toll, others![i]!))
+  if (index < 0) return undefined
+  const isStorm = run.retries > run.requests && run.retries > TOLERANCE * other.retries
+  return `${isStorm ? 'a retry storm starts, and ' : ''}${describeToll(own![index]!, others![index]!)}`
+}
+
+const losesMore = (run: Measured, other: Measured): boolean =>
+  run.tolls.some((toll, i) => isNoticeablyWorse(toll, other.tolls[i]!))
+
+function describeSlowdown({ before, run }: Comparison): string | undefined {
+  // Successes can take longer than prompt failures, so neither matters if less work is lost.
+  if (losesMore(before, run)) return undefined
+  if (hasRecovered(before) && !hasRecovered(run)) return 'the system no longer recovers before the run ends'
+  const [now, then] = [run, before].map(({ meanLatency }) => formatDuration(Number(meanLatency.toPrecision(2))))
+  return run.meanLatency > TOLERANCE * before.meanLatency ? `the mean latency is ${now} instead of ${then}` : undefined
+}
+
+/** States what a change gives up in a trial, if anything. */
+export function describeCost({ condition, kind }: Trial, comparison: Comparison): readonly string[] {
+  const cost =
+    findRegression(kind, comparison.run, comparison.before, isNoticeablyWorse) ?? describeSlowdown(comparison)
+  return cost ? [`${capitalize(condition)}, ${cost}.`] : []
+}
+
+/** Returns undefined if a change does not help. One that only ends hangs or restarts can help, but resolves nothing. */
+export function verdictOf(comparison: Comparison): Verdict | undefined {
+  const { before, run } = comparison
+  if (run.isStopped || (run.isHeldBack && !before.isHeldBack)) return undefined
+  const remaining = remainingHarm(comparison)
+  // Failing faster lowers the harm, but resolves nothing unless most of the lost work is saved too.
+  const savesWork = (comparison.coverage ?? 1) * run.undoneWork <= Math.max(MIN_LOSS, ENDS_OUTAGE * before.lostWork)
+  const isEnough = savesWork && remaining <= (hasRecovered(before) ? PREVENTED : ENDS_OUTAGE)
+  const hangsMore = run.hung > before.hung && run.hung >= MIN_LOSS
+  // Users who wait for a long client timeout would not say that the incident is over, even if they get a response.
+  const stalled = run.late - run.lateMessages
+  const stalls = stalled >= MIN_LOSS && stalled > PREVENTED * Math.max(before.lostWork, before.late)
+  if (isEnough && hasRecovered(run) && run.unfinished < MIN_LOSS && !hangsMore && !stalls) return 'resolves'
+  const endsRestarts = before.restarts > 1 && run.restarts === 0 && hasRecovered(run) && !losesMore(run, before)
+  const waits = ({ tolls }: Measured): number => tolls.reduce((sum, { isQueue, late }) => sum + (isQueue ? 0 : late), 0)
+  const failsFast = 2 * waits(before) >= Math.max(MIN_LOSS, run.lostWork) && waits(run) <= PREVENTED * waits(before)
+  return remaining <= NOTICEABLE || endsRestarts || (failsFast && remaining <= TOLERANCE) ? 'improves' : undefined
+}

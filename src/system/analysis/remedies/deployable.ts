@@ -1,0 +1,37 @@
+import { inferKinds } from '../../format/kinds.ts'
+import { UNLIMITED } from '../../format/limits.ts'
+import { listSettings } from '../../format/settings.ts'
+import type { ServiceSpec, SystemSpec } from '../../format/types.ts'
+
+/** Which of the mechanisms that only application servers and proxies offer a service has. */
+const listApplicationFeatures = (service: ServiceSpec): readonly boolean[] => [
+  service.queue < UNLIMITED,
+  service.loadShedding !== undefined,
+  service.autoscaler !== undefined,
+  ...[service, ...(service.operations ?? [])].map(({ rateLimit }) => rateLimit !== undefined),
+]
+
+/**
+ * Whether a change gives a database or cache a setting that such servers lack. One that the system declares, for example
+ * for a proxy in front of the server, may be tuned. A cache server's threads are fixed, as in Redis.
+ */
+const misconfiguresStore = (before: SystemSpec, after: SystemSpec): boolean =>
+  inferKinds(before).some((kind, index) => {
+    const then = before.services[index]!
+    const now = after.services[index]!
+    const had = listApplicationFeatures(then)
+    const gainsFeature = listApplicationFeatures(now).some((has, i) => has && !had[i])
+    return kind !== 'service' && (gainsFeature || (kind === 'cache' && now.workers !== then.workers))
+  })
+
+function hasUnusualValue(before: SystemSpec, after: SystemSpec): boolean {
+  const values = new Map(listSettings(before).map(({ key, value }) => [key, value]))
+  return listSettings(after).some(({ field, key, value }) => {
+    if (!('usual' in field) || value === values.get(key) || value === field.default) return false
+    return Number(value) < field.usual[0] || Number(value) > field.usual[1]
+  })
+}
+
+/** Whether an operator could make this change to a real system. */
+export const isDeployable = (before: SystemSpec, after: SystemSpec): boolean =>
+  !misconfiguresStore(before, after) && !hasUnusualValue(before, after)

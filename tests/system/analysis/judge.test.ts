@@ -1,0 +1,111 @@
+import { expect, test } from 'vitest'
+import type { Remedy } from '../../../src/contract/system/remedies.ts'
+import { specScenario } from '../../../src/scenario/scenario.ts'
+import { judgeAgainstReference } from '../../../src/system/analysis/judge/reference.ts'
+import { countPoints, listGrowth } from '../../../src/system/format/capacity.ts'
+import { callSection, serviceSection } from '../../../src/system/format/fields.ts'
+import { parseSystem } from '../../../src/system/format/parse.ts'
+import { writeValues } from '../../../src/system/format/write.ts'
+import { tradeOffs } from '../../../src/system/mechanisms/remedies.ts'
+import { derive, system } from '../shop.ts'
+import { runSweep } from './first-fix.ts'
+import * as cases from './operator-cases.ts'
+
+type Values = Remedy['set']
+
+const judge = (spec: string, reference: Values, answer: Values, until = 60_000) =>
+  judgeAgainstReference(system, {
+    spec,
+    reference: writeValues(spec, reference),
+    answer: writeValues(spec, answer),
+    until,
+    seeds: [1, 2],
+  })
+
+const shop = `traffic: { to: web, rate: 10, timeout: 3s }
+services:
+  web:
+    replicas: 2
+    readinessProbe: {}
+    calls:
+      ads: { optional: true, timeout: 500ms }
+      stock: { timeout: 1s, outlierDetection: { maxEjectionPercent: 50% } }
+      db: { timeout: 500ms }
+  ads: { serviceTime: 50ms }
+  stock: { replicas: 2, workers: 1, serviceTime: 50ms, rateLimit: { rate: 30, burst: 10 } }
+  db: { workers: 1, serviceTime: 20ms }
+faults: [{ at: 10s, for: 30s, service: db, errors: 25% }]`
+
+const retry = { 'web.calls.db.retry': { attempts: 3, budget: '50%' } }
+
+test.each<[string, Values]>([
+  ['the reference', retry],
+  ['another sensible fix', { 'web.calls.db.retry': { attempts: 4, backoff: '50ms', jitter: 'full', budget: '50%' } }],
+])('%s passes', async (_, answer) => {
+  const { failure, isFit, tradeOffs: risks } = await judge(shop, retry, answer)
+  expect([isFit, failure]).toEqual([true, undefined])
+  expect(risks).toEqual([expect.stringMatching(/^Retries/)])
+})
+
+test.each<[string, Values, string, RegExp]>([
+  ['no change', {}, 'incident', /not over/],
+  ['ten attempts', { 'web.calls.db.retry': { attempts: 10 } }, 'opposite', /db is .*slower: a retry storm/],
+  ['a starved optional call', { ...retry, 'web.calls.ads.timeout': '10ms' }, 'normal', /calls from web to ads fail/],
+  ['no readiness probe', { ...retry, 'web.readinessProbe': null }, 'opposite', /broken release/],
+  ['no outlier detection', { ...retry, 'web.calls.stock.outlierDetection': null }, 'opposite', /one failing replica/],
+  ['no rate limit', { ...retry, 'stock.rateLimit': null }, 'opposite', /× traffic/],
+  ['no timeout', { ...retry, 'web.calls.ads.timeout': 0 }, 'opposite', /to ads hang/],
+])('an answer with %s fails', async (_, answer, kind, text) => {
+  expect((await judge(shop, retry, answer)).failure).toMatchObject({ kind, text: expect.stringMatching(text) })
+})
+
+test('the failing run can be replayed, and shows the stated loss', async () => {
+  const answer = { ...retry, 'web.readinessProbe': null }
+  const { acts, seed, text, until } = (await judge(shop, retry, answer)).failure!
+  const scenarios = [{ ...specScenario(derive(writeValues(shop, answer))), acts, seed }]
+  const [run] = runSweep({ scenarios, cells: [{}], until, probes: ['lostWork'], goals: [] })
+  expect(text).toContain(`${run!.values[0]} requests to web fail`)
+})
+
+test('a probe that only outwaits the fault fails in a longer one', async () => {
+  const reference = { 'web.readinessProbe.checkDependencies': false }
+  const { failure } = await judge(cases.deepReadiness, reference, { 'web.readinessProbe.period': '100s' }, 180_000)
+  expect(failure?.kind).toBe('varied')
+})
+
+test('idle replicas are capacity, whichever setting adds them', async () => {
+  const reference = { 'api.replicas': 5 }
+  const { growth } = await judge(
+    cases.shortSpike.replace('1m', '20s'),
+    reference,
+    { 'api.autoscaler.target': '7%' },
+    220_000,
+  )
+  expect(growth).toMatchObject([{ key: 'api.replicas', isHardware: true }])
+  expect(growth[0]!.factor).toBeGreaterThan(3)
+})
+
+test('a reference that does not help makes the task unfit', async () => {
+  expect((await judge(shop, { 'ads.replicas': 2 }, retry)).isFit).toBe(false)
+})
+
+test.each<[Values, number]>([
+  [{ 'db.workers': 12 }, 2],
+  [{ 'db.workers': 1 }, 0],
+  [{ 'api.autoscaler.min': 4 }, 1],
+  [{ 'api.replicas': 4, 'api.autoscaler.max': 16 }, 1],
+  [{ 'api.autoscaler': null }, 0],
+  [{ 'api.pools': null }, 11],
+])('%o costs %i points of capacity', (values, points) => {
+  const text = `traffic: { to: api, rate: 1 }
+services:
+  api: { replicas: 2, cores: 1, autoscaler: { max: 8 }, pools: { db: { size: 40 } }, calls: [db] }
+  db: { workers: 4 }`
+  expect(countPoints(listGrowth(parseSystem(text).spec!, parseSystem(writeValues(text, values)).spec!))).toBe(points)
+})
+
+test('every mechanism that an operator controls declares its opposite faults', () => {
+  const covered = tradeOffs.flatMap(({ faults, settings }) => (faults.length > 0 ? settings : []))
+  const mechanisms = Object.keys({ ...serviceSection.sections, ...callSection.sections })
+  expect(mechanisms.filter((name) => !covered.includes(name))).toEqual(['warmup'])
+})
