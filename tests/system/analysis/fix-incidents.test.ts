@@ -18,7 +18,8 @@ test.each(system.challenges.map((challenge) => [challenge.key, challenge] as con
       seeds: 1,
       until: Math.max(until, acts.at(-1)!.at + 50_000),
     })
-    expect(fix?.verdict).toBe('resolves')
+    // Users who still wait for a slow dependency would not say that the incident is over.
+    expect(fix?.verdict).toBe(key in outOfReach ? 'improves' : 'resolves')
     expect(Object.keys(fix!.set).filter((setting) => setting in fixed)).toEqual([])
     expect(warningsOf(fix!.spec)).toEqual(warningsOf(String(fixed['spec'])))
     expect(listMissedGoals(fix!.spec, goals, until, [7])).toEqual(outOfReach[key] ?? [])

@@ -74,10 +74,15 @@ test('more replicas leave the autoscaler room, and a change that adds a warning 
   expect(remedyRules.apply(cases.slowAutoscaler, { 'api.replicas': 6, 'api.autoscaler.min': 6 })).toBeUndefined()
 })
 
-test('a pool timeout protects the operation that needs no database, without more capacity', async () => {
+test('a statement or pool timeout protects the operation that needs no database, without more capacity', async () => {
   const report = await search(cases.sharedWorkers.replace('60s', '30s'), 60)
-  expect(Object.keys(report.fixes[0]!.set)).toContain('web.pools.db.timeout')
-  expect(report.fixes[0]).toMatchObject({ verdict: 'improves', needs: [], protects: ['requests to web (page)'] })
+  const best = report.fixes.slice(0, 2)
+  expect(best.map(({ set }) => Object.keys(set)[0])).toEqual([
+    'web.operations.query.calls.db.timeout',
+    'web.pools.db.timeout',
+  ])
+  for (const fix of best)
+    expect(fix).toMatchObject({ verdict: 'improves', needs: [], protects: ['requests to web (page)'] })
 })
 
 test('outlier detection that ejects every replica gets panic mode, which also survives a longer fault', async () => {

@@ -57,7 +57,7 @@ export class Judge {
   async measureAll(
     spec: string,
     trials: readonly Trial[],
-    seeds = this.seeds.slice(0, 1),
+    seeds: readonly number[] = this.seeds.slice(0, 1),
   ): Promise<readonly Measured[]> {
     const { incident } = this
     const runsOf = (trial: Trial, seed: number): readonly Run[] => [

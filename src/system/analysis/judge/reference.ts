@@ -142,7 +142,13 @@ export async function judgeAgainstReference(lab: AnyLab, submission: Submission)
   const gain = { run: incident.reference, before: incident.before }
   const isFit = verdictOf(gain) !== undefined && remainingHarm(gain) < 1
   const costs: string[] = []
-  const judgement = { isFit, incident, growth: change.growth, costs, tradeOffs: listTradeOffs(change) }
+  const judgement = {
+    isFit,
+    incident,
+    growth: await judge.measureGrowth(change),
+    costs,
+    tradeOffs: listTradeOffs(change),
+  }
   const fail = (trial: Trial, text: string): Judgement => ({
     ...judgement,
     failure: toFailure(judge, answer, trial, text),
@@ -163,5 +169,5 @@ export async function judgeAgainstReference(lab: AnyLab, submission: Submission)
   }
   for (const { trial } of trials.filter((planned) => planned.trial.kind !== 'varied'))
     costs.push(...describeCost(trial, await judge.compare(answer, trial)))
-  return { ...judgement, costs: [...new Set(costs)], growth: await judge.measureGrowth(change) }
+  return { ...judgement, costs: [...new Set(costs)] }
 }
