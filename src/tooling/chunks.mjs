@@ -29,7 +29,8 @@ const LATER_TIERS = [
   { name: 'charts', roots: /\/src\/app\/charts\/Charts\.tsx$/ },
   {
     name: 'workbench',
-    roots: /\/src\/app\/.*\/(SettingsColumn|ResultsColumn|Timeline|PracticeTab|ComparedViews|DiagramChooser)\.tsx$/,
+    roots:
+      /\/src\/app\/.*\/(SettingsColumn|ResultsColumn|Timeline|PracticeTab|ComparedViews|DiagramChooser|OffNotice)\.tsx$/,
   },
   // `main.tsx` preloads these when the page is idle.
   { name: 'panels', roots: /\/(CommandPalette|HelpDialog|ShareDialog|WhyPanel|EventLog|Challenges)\.tsx$/ },

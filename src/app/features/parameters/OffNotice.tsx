@@ -9,7 +9,7 @@ import { useSession } from '../../state/session/session.ts'
 import { useSettings } from './use-settings.ts'
 
 /** Says that the lab's mechanism is off, with a button that turns it on. */
-export function OffNotice({ lab }: { readonly lab: AnyLab }) {
+export default function OffNotice({ lab }: { readonly lab: AnyLab }) {
   const { values } = useSettings(lab)
   const editsRunB = useComparison(({ on, editing }) => on && editing === 'second')
   const state = useSession(({ frame }) => frame?.highlight[lab.main ?? '']?.current[0]?.split('.')[0])
@@ -32,7 +32,7 @@ export function OffNotice({ lab }: { readonly lab: AnyLab }) {
       <p role="status">
         <ToneShape tone="caution" /> {off.text}
       </p>
-      <button type="button" className="button primary" onClick={turnOn}>
+      <button type="button" className="button small primary" onClick={turnOn}>
         {off.label}
       </button>
     </div>

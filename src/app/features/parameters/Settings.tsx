@@ -4,7 +4,6 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import { FaultButtons } from '../playback/FaultButton.tsx'
 import { SendOne } from '../tracking/SendOne.tsx'
 import { AllSettings } from './AllSettings.tsx'
-import { OffNotice } from './OffNotice.tsx'
 import { Scenarios } from './Scenarios.tsx'
 import { SettingsGroup } from './SettingsGroup.tsx'
 import { useSettings } from './use-settings.ts'
@@ -46,8 +45,6 @@ export function Settings({ lab, featured }: SettingsProps) {
         </div>
       </SettingsGroup>
       <SettingsGroup lab={lab} title={lab.title} params={main} />
-      {/* Below the sliders, so that it never moves one that is being dragged. */}
-      <OffNotice lab={lab} />
       <AllSettings lab={lab} listed={[...params, ...main, ...load]} />
       <Scenarios lab={lab} />
     </section>

@@ -31,8 +31,15 @@ const FIGURES = [
   { key: 'chart', label: 'Chart' },
 ] as const
 
+interface StageProps {
+  readonly lab: AnyLab
+  readonly stacked: boolean
+  /** A notice above the view. */
+  readonly children: React.ReactNode
+}
+
 /** The centre column: view tabs, the selected view and the caption. */
-export function Stage({ lab, stacked }: { readonly lab: AnyLab; readonly stacked: boolean }) {
+export function Stage({ lab, stacked, children }: StageProps) {
   const tab = useSelectedTab(lab)
   const params = useSession((state) => state.frame?.params)
   const comparing = useComparison((state) => state.on)
@@ -42,7 +49,7 @@ export function Stage({ lab, stacked }: { readonly lab: AnyLab; readonly stacked
   const root = useRef<HTMLElement>(null)
   const isOverview = tab.kind === 'overview' && !showAll && !comparing
   const pinned = usePinned(root, stacked && isOverview && !lab.derive ? MAX_PINNED_SHARE : 0)
-  const isPhone = useMediaQuery(`(max-width: ${PHONE_WIDTH - 1}px)`)
+  const isPhone = useMediaQuery(`(max-width: ${PHONE_WIDTH - 1}px), (max-height: 479px)`)
   const [chosen, setFigure] = useState<(typeof FIGURES)[number]['key']>('picture')
   const figure = isPhone && isOverview && !lab.derive ? chosen : undefined
   const [chart] = figure === 'chart' && params ? listFirstCharts(lab, params) : []
@@ -85,6 +92,7 @@ export function Stage({ lab, stacked }: { readonly lab: AnyLab; readonly stacked
         <ViewOptionsMenu />
       </header>
       <SharedCaption />
+      {children}
       <div id="view" className="stage-body" role="tabpanel" aria-label={tab.label}>
         {comparing && <ComparedViews lab={lab} tab={tab} stacked={stacked} />}
         {!comparing && showAll && (

@@ -1,3 +1,4 @@
+import { useEffect } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { Stage } from '../../features/stage/Stage.tsx'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
@@ -5,14 +6,22 @@ import { lazyComponent } from '../../ui/lazy.tsx'
 import { Columns } from './Columns.tsx'
 import { ResultsColumn, SettingsColumn } from './lazy-columns.tsx'
 
+const OffNotice = lazyComponent('The notice', () =>
+  afterFirstPicture(() => import('../../features/parameters/OffNotice.tsx')),
+)
 const JourneyBar = lazyComponent('The steps', () =>
   afterFirstPicture(() => import('../../features/system/journey/JourneyBar.tsx')),
 )
 
 /** The three columns of Play, side by side or stacked. A system has its steps above them. */
 export function PlayColumns({ lab, stacked }: { readonly lab: AnyLab; readonly stacked: boolean }) {
+  useEffect(() => void scrollTo(0, 0), [])
   const left = <SettingsColumn lab={lab} />
-  const centre = <Stage lab={lab} stacked={stacked} />
+  const centre = (
+    <Stage lab={lab} stacked={stacked}>
+      {lab.play?.off && <OffNotice lab={lab} />}
+    </Stage>
+  )
   const right = <ResultsColumn lab={lab} />
   const columns = stacked ? (
     <div className="column-stack">

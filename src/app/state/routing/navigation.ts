@@ -33,7 +33,7 @@ import { EMBED_PREFIX, isEmbedded, isEmbedUrl } from '../session/embedded.ts'
 import { fetchLab, fetchLabs, useLoadedLabs } from '../session/loaded-labs.ts'
 import { showNotice, showTextNotice, useSession } from '../session/session.ts'
 import { SYSTEM } from '../session/system.ts'
-import { selectView, usePreferences } from '../storage/preferences.ts'
+import { selectView, setPreferences, usePreferences } from '../storage/preferences.ts'
 import { updateProgress } from '../storage/progress.ts'
 import { type SymptomKey, symptomKeys } from './symptom-routes.ts'
 
@@ -138,6 +138,7 @@ export async function showCurrentRoute(): Promise<void> {
     if (isPlay && !saved && !link.includes('?')) {
       selectView(lab, '')
       closeSideTool()
+      setPreferences({ resultsTab: 'charts' })
     }
     void showLab(opened, saved?.playing, false, isPlay ? PLAY : undefined).then(activate)
     applyDisplayOptions({ ...parseDisplayOptions(link), ...(saved && { speed: saved.speed }) })

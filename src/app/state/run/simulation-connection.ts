@@ -1,6 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import { specOf, specOfLab } from '../../../contract/derive.ts'
 import { designOf } from '../../../contract/design/design-slot.ts'
+import { PLAY } from '../../../contract/play.ts'
 import { neededRunLength } from '../../../scenario/run-length.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import type { Command, Frame, Job, JobProgress } from '../../../worker/protocol.ts'
@@ -18,6 +19,8 @@ import { withWatchdog } from './watchdog.ts'
 const PLAY_BUDGET: Millis = 32
 /** The worker is not restarted after this many consecutive failures. */
 const MAX_FAILURES = 3
+/** Play's charts start with room for this much playback, so that their axis holds still at first. */
+const PLAY_AXIS: Millis = 20_000
 const NOT_STARTED = 'The simulation could not be started.'
 
 let scheduler: FrameScheduler | undefined
@@ -137,7 +140,8 @@ function viewAt({ position, end, underway, params }: Frame, before: Session): Se
     Math.max(Math.min(speed, slow), getPresetSpeed(before)),
     neededRunLength(lab, params),
   )
-  const all = elapsedRange(Math.max(now, end.time), lab.sampleInterval)
+  const least = before.preset === PLAY ? PLAY_AXIS * getPresetSpeed(before) : 0
+  const all = elapsedRange(Math.max(now, end.time, least), lab.sampleInterval)
   const next = underway || whole || all.to <= span ? all : slidingRange(view, now, span)
   return next.from === view.from && next.to === view.to ? view : next
 }
