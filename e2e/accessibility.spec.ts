@@ -8,6 +8,7 @@ import {
   openAt,
   openLab,
   openTab,
+  openTool,
   playPast,
   release,
   waitForLab,
@@ -48,8 +49,8 @@ for (const colorScheme of ['light', 'dark'] as const) {
     test('a lab and all of its side tabs have no violation', async ({ page }) => {
       await openLab(page)
       await playPast(page, 13_000)
-      for (const name of ['Lesson', 'Challenges', 'Notes', 'Run details', 'Why', 'Log']) {
-        await openTab(page, name)
+      for (const name of ['Charts', 'Goals', 'Notes', 'Run details', 'Why', 'Log']) {
+        await (['Goals', 'Notes'].includes(name) ? openTool : openTab)(page, name)
         await expect(page.getByText('Loading…')).toHaveCount(0)
         expect(await findViolations(page)).toEqual([])
       }
@@ -69,7 +70,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
         expect(await findViolations(page, '.stage')).toEqual([])
       }
       await page.setViewportSize({ width: 390, height: 844 })
-      await expect(button(page, 'More')).toBeVisible()
+      await expect(page.getByRole('tab', { name: 'Picture' })).toBeVisible()
       await expect(page.getByRole('slider').first()).toBeVisible()
       expect(await findViolations(page)).toEqual([])
     })
@@ -78,7 +79,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await openLab(page)
       await playPast(page, 1000, '2')
       for (const name of ['Share', 'Export', 'Help']) {
-        await page.getByRole('button', { name, exact: true }).click()
+        await openTool(page, name)
         await expect(page.getByRole('dialog')).toBeVisible()
         expect(await findViolations(page)).toEqual([])
         await page.keyboard.press('Escape')
@@ -99,10 +100,9 @@ test('a keyboard user can find a lab, pause, step, change speed, act and read Wh
   await page.keyboard.type('circuit')
   await page.keyboard.press('Enter')
   await waitForLab(page)
-  await button(page, 'Open the full workbench').press('Enter')
-  await button(page, 'Scenario: Lesson step 1').press('Enter')
-  await page.getByRole('menuitemradio', { name: '30 s outage' }).press('Enter')
-  await expect(button(page, 'Resume lesson')).toBeVisible()
+  await button(page, 'Scenarios').press('Enter')
+  await button(page, /^30 s outage/).press('Enter')
+  await expect(button(page, 'Scenarios 30 s outage')).toBeFocused()
   await page.locator('#main').focus()
 
   await expect.poll(() => clockOf(page)).toBeGreaterThan(200)
@@ -140,7 +140,7 @@ test('a keyboard user can find a lab, pause, step, change speed, act and read Wh
 
 test('single-key shortcuts can be turned off and stay off after a reload', async ({ page }) => {
   await openLab(page)
-  await button(page, 'Help').click()
+  await openTool(page, 'Help')
   await page.getByRole('switch', { name: 'Single-key shortcuts' }).uncheck()
   await page.keyboard.press('Escape')
   await page.reload()

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { collectErrors, findViolations, openAt } from './page.ts'
+import { collectErrors, findViolations, openAt, openView } from './page.ts'
 
 test('a request trace lists each filter with the reason for its decision', async ({ page }) => {
   const errors = collectErrors(page)
@@ -11,7 +11,7 @@ test('a request trace lists each filter with the reason for its decision', async
   await page.keyboard.press('Enter')
   await expect(follow).toBeFocused()
 
-  await page.getByRole('tab', { name: 'Requests', exact: true }).click()
+  await openView(page, 'Requests')
   await page.getByRole('button', { name: /^200 / }).first().click()
   await expect(path.getByRole('listitem')).toHaveText([
     /Token claims and signature are valid/,

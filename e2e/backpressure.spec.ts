@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { collectErrors, openAt, openTab } from './page.ts'
+import { collectErrors, openAt, openTab, openView } from './page.ts'
 
 test('a slow consumer triggers backpressure, and Why traces it to the slowdown', async ({ page }) => {
   const errors = collectErrors(page)
@@ -25,7 +25,7 @@ test('backpressure from a slow network propagates through the buffers', async ({
   await openAt(page, '/backpressure?preset=cascade', 9000)
   const buffers = page.getByRole('region', { name: 'Buffers' })
   await expect(buffers.getByText('backpressure').first()).toBeVisible()
-  await page.getByRole('tab', { name: 'Sending side' }).click()
+  await openView(page, 'Sending side')
   await expect(page.getByText('TCP').first()).toBeVisible()
   await expect(page.getByText(/% full/).first()).toBeAttached()
   expect(errors).toEqual([])

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { clockOf, collectErrors, openAt } from './page.ts'
+import { clockOf, collectErrors, openAt, openView } from './page.ts'
 import { readHandle } from './picture-moves.ts'
 
 test('each span of the waterfall is described and opens its explanation in Why', async ({ page }) => {
@@ -35,7 +35,7 @@ test('selecting a worker or a service changes what is traced without moving the 
   await workers.press('Enter')
   await expect(shown).toHaveText(`Request ${request}.`)
 
-  await page.getByRole('tab', { name: 'Calls' }).click()
+  await openView(page, 'Calls')
   const calling = page.locator('[data-state]', { hasText: 'Calling' }).locator('.d-note-text, .d-header-note').first()
   await expect(calling).toHaveText('0')
   await page.locator('#view').getByRole('radio', { name: 'A', exact: true }).press('Space')

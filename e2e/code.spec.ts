@@ -1,6 +1,16 @@
 import { readFileSync } from 'node:fs'
 import { expect, type Page, test } from '@playwright/test'
-import { button, catalog, collectErrors, expectAccessible, extended, openAt, openLab, release } from './page.ts'
+import {
+  button,
+  catalog,
+  collectErrors,
+  expectAccessible,
+  extended,
+  openAt,
+  openLab,
+  openView,
+  release,
+} from './page.ts'
 
 const highlighted = (page: Page, text?: string) => page.locator('.listing mark', text ? { hasText: text } : {})
 const notice = (page: Page) => page.locator('.code-panel .inactive-notice')
@@ -9,7 +19,7 @@ test('stepping highlights the lines of a transition, and Copy gives the source f
   const errors = collectErrors(page)
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await openAt(page, '/circuit-breaker/outage', 1000)
-  await page.getByRole('tab', { name: 'Code' }).click()
+  await openView(page, 'Code')
   await page.getByRole('region', { name: 'circuit-breaker.ts' }).focus()
   for (const [state, line] of [
     ['Open', "this.enter('open', now) // Trip."],

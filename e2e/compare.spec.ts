@@ -1,10 +1,10 @@
 import { expect, test } from '@playwright/test'
-import { button, clockOf, collectErrors, comparedRun, openAt, openLab } from './page.ts'
+import { button, clockOf, collectErrors, comparedRun, openAt, openLab, openTool } from './page.ts'
 
 test('two runs share their traffic and chart scales, and run B can be kept', async ({ page }) => {
   const errors = collectErrors(page)
   await openLab(page)
-  await page.getByRole('button', { name: 'Compare' }).click()
+  await openTool(page, 'Compare')
   const second = comparedRun(page, 'B')
   await expect(second.getByText('Same as A')).toBeVisible()
   await expect(page.getByRole('button', { name: 'Run B' })).toHaveAttribute('aria-pressed', 'true')

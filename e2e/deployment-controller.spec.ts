@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { button, collectErrors, findViolations, openAllSettings, openAt, openTab, playPast } from './page.ts'
+import { button, collectErrors, findViolations, openAllSettings, openAt, openTab, openView, playPast } from './page.ts'
 
 test('a bad version is rolled back automatically, and Why lists the failed checks', async ({ page }) => {
   const errors = collectErrors(page)
@@ -30,7 +30,7 @@ test('changing the weight pauses the release, and the Verdicts tab plots measure
   await expect(system.getByRole('heading', { name: 'Paused' })).toBeVisible()
   await expect(system).toContainText('Version 2 has 10% of the traffic.')
 
-  await page.getByRole('tab', { name: 'Verdicts' }).click()
+  await openView(page, 'Verdicts')
   await expect(page.getByText(/roll back [\d.]+% of good releases/)).toBeVisible()
   await expect(page.locator('.outcomes .recharts-line-curve')).toHaveCount(2)
   expect(await findViolations(page, '.outcomes')).toEqual([])

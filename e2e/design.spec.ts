@@ -1,6 +1,6 @@
 import { expect, type Page, type Route, test } from '@playwright/test'
 import { drawn, fillIn, finish } from './drawing.ts'
-import { button, catalog, clockOf, collectErrors, comparedRun, findViolations, openAt } from './page.ts'
+import { button, catalog, clockOf, collectErrors, comparedRun, findViolations, openAt, openView } from './page.ts'
 
 const { empty, tasks } = catalog[0]!.designSlot!
 
@@ -10,7 +10,7 @@ const withDesign = (text: string): string => `/circuit-breaker?design=${encodeUR
 test('a breaker design is typed, fails a task, is fixed and passes', async ({ page }) => {
   const errors = collectErrors(page)
   await openAt(page, '/circuit-breaker', 1000)
-  await page.getByRole('tab', { name: 'Your design' }).press('Enter')
+  await openView(page, 'Your design')
   await editorOf(page).press('ControlOrMeta+End')
   await page.keyboard.type(
     '\nClosed --> Open : failure [failures in a row >= 3]\nOpen : call / reject\nOpen --> Closed : after 5',
@@ -113,7 +113,7 @@ test('a design link shows the first difference and a comparison, and renders its
   await expect(page.getByText(/Decides “reject” for call/)).toBeVisible()
   await expect(comparedRun(page, 'B').locator('.d-drawing')).toContainText(/Half-open/i)
   await page.goto('./#/circuit-breaker')
-  await button(page, 'Open the full workbench').click()
+  await button(page, 'Open in Play').click()
   await expect(page.getByRole('tabpanel', { name: 'Overview' })).toBeVisible()
   expect(errors).toEqual([])
 })

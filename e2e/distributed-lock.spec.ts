@@ -1,10 +1,10 @@
 import { expect, test } from '@playwright/test'
-import { button, clockOf, collectErrors, openAt, openLab, openTab, playPast } from './page.ts'
+import { button, clockOf, collectErrors, openAt, openLab, openTab, openTool, openView, playPast } from './page.ts'
 
 test('a paused holder causes a write conflict, and Why traces it to the pause', async ({ page }) => {
   const errors = collectErrors(page)
   await openAt(page, '/distributed-lock?preset=pause', 9500)
-  await page.getByRole('tab', { name: 'Fencing' }).click()
+  await openView(page, 'Fencing')
   await expect(page.getByText('stale write accepted', { exact: true })).toBeVisible()
   await expect(page.getByText('stale write rejected', { exact: true })).toBeVisible()
 
@@ -28,7 +28,7 @@ test('pressing P pauses the holder, and every view renders', async ({ page }) =>
   await button(page, 'Play').click()
   await expect(page.getByText(/is paused for another/).first()).toBeVisible()
   for (const tab of ['Overview', 'Fencing', 'Acquisition', 'Holding', 'Life cycle', 'Clients', 'Storage', 'Messages']) {
-    await page.getByRole('tab', { name: tab, exact: true }).click()
+    await openView(page, tab)
     await expect(page.locator('#view svg').first()).toBeVisible()
   }
   expect(errors).toEqual([])
@@ -39,7 +39,7 @@ test('the search finds and opens a violation without fencing, and finds none wit
   const errors = collectErrors(page)
   await openLab(page, '/distributed-lock?preset=contention')
   await playPast(page, 500, '1')
-  await openTab(page, 'Challenges')
+  await openTool(page, 'Goals')
   const card = page.getByRole('article', { name: 'Find a violation' })
   await card.getByRole('button', { name: 'Search with these settings' }).click()
   await expect(card.getByText(/Found in run \d+, seed \d+/)).toBeVisible({ timeout: 60_000 })
@@ -50,7 +50,7 @@ test('the search finds and opens a violation without fencing, and finds none wit
   await expect(page).toHaveURL(/#\/distributed-lock\/.*at=/)
 
   await page.getByLabel('Fencing token check').selectOption('published')
-  await openTab(page, 'Challenges')
+  await openTool(page, 'Goals')
   await card.getByLabel('Number of runs').fill('60')
   await card.getByRole('button', { name: 'Search with these settings' }).click()
   await expect(card.getByText(/No violation found in 60 runs. This is not a proof/)).toBeVisible({ timeout: 60_000 })
@@ -60,7 +60,7 @@ test('the search finds and opens a violation without fencing, and finds none wit
 test('the sequence diagram highlights the current message and branch, and marks lost requests', async ({ page }) => {
   const errors = collectErrors(page)
   await openLab(page, '/distributed-lock?preset=contention')
-  await page.getByRole('tab', { name: 'Acquisition', exact: true }).click()
+  await openView(page, 'Acquisition')
   const view = page.locator('#view')
   await expect(view.locator('.d-edge.d-last').first()).toBeAttached()
   await expect(view.locator('.d-branch.d-on').first()).toBeAttached()

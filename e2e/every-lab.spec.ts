@@ -10,6 +10,7 @@ import {
   extended,
   findViolations,
   openAllSettings,
+  openTool,
   openView,
   release,
   showSystemView,
@@ -75,11 +76,17 @@ async function expectDiagramVisible(page: Page, lab: Lab, where: string): Promis
 async function checkViewport(page: Page, lab: Lab, [width, height]: Size, elements: readonly Locator[]): Promise<void> {
   await page.setViewportSize({ width, height })
   const where = `at ${width}x${height}`
-  const playback = ['Play', 'Step', 'Step back'].map((name) => button(page, name))
+  const playback = ['Play', 'Previous transition', 'Next transition'].map((name) => button(page, name))
   for (const element of [...playback, ...elements]) await expect(element, where).toBeInViewport({ ratio: 1 })
   await expectDiagramVisible(page, lab, where)
   await expect.poll(() => findTextBelow(page, 10.9), `small text ${where}`).toEqual([])
   expect(await horizontalOverflow(page), where).toBe(0)
+}
+
+/** A phone starts with the picture. */
+async function showDiagramOn(page: Page, [width, height]: Size): Promise<void> {
+  await page.setViewportSize({ width, height })
+  await page.getByRole('tab', { name: 'Diagram' }).click()
 }
 
 const firstChart = (page: Page): Locator => page.locator('.chart-row[data-chart]').first()
@@ -87,7 +94,7 @@ const firstChart = (page: Page): Locator => page.locator('.chart-row[data-chart]
 /** The controls that must be on screen on a desktop and in an embed. */
 const mainControls = (page: Page, lab: Lab): readonly Locator[] => [
   button(page, 'Share'),
-  page.locator('.fault-button:visible'),
+  page.locator('.fault-button').first(),
   page.locator(`[data-param="${lab.dials[1]}"]`).getByRole('slider'),
 ]
 
@@ -163,7 +170,7 @@ async function setTheme(page: Page, colorScheme: 'light' | 'dark'): Promise<void
 
 async function checkAccessibility(page: Page, lab: Lab, theme: 'light' | 'dark'): Promise<void> {
   await setTheme(page, theme)
-  await button(page, 'Read more').click()
+  await openTool(page, 'About this lab')
   await expect(page.getByRole('heading', { name: 'Model limits' })).toBeVisible()
   const violations = await listViolations(page, 'side columns', '#learning, .metrics, #results')
   for (const label of customViews(lab)) {
@@ -198,6 +205,7 @@ for (const [index, lab] of catalog.entries()) {
     await checkViewport(page, lab, LAPTOP, [...mainControls(page, lab), firstChart(page)])
     await checkGeometry(page, 'Overview', LAPTOP)
     // The phone layout scrolls, so only the diagram and playback are on screen at first.
+    await showDiagramOn(page, PHONE)
     await checkViewport(page, lab, PHONE, [])
     await checkGeometry(page, 'Overview', PHONE)
     await openAllSettings(page)
@@ -221,6 +229,7 @@ for (const [index, lab] of catalog.entries()) {
     const errors = collectErrors(page)
     await openAtResult(page, lab, DESKTOP)
     await checkViewport(page, lab, DESKTOP, [...mainControls(page, lab), firstChart(page)])
+    await showDiagramOn(page, LANDSCAPE_PHONE)
     await checkViewport(page, lab, LANDSCAPE_PHONE, [])
     await checkGeometry(page, 'Overview', SHORT_LAPTOP)
     await checkDiagrams(page, lab, DESKTOP)

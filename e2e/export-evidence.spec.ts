@@ -1,10 +1,10 @@
 import { expect, test } from '@playwright/test'
-import { catalog, findViolations, openAt, openTool } from './page.ts'
+import { button, catalog, findViolations, openAt, openTool } from './page.ts'
 
 test('Export keeps the imported name and states its run, evidence and limitations', async ({ page }) => {
   const importer = catalog.find(({ id }) => id === 'circuit-breaker')!.importers![0]!
   await openAt(page, '/circuit-breaker', 1000)
-  await openTool(page, 'Import')
+  await button(page, 'Tools').click()
   await page.getByText(importer.label).first().click()
   await page.getByLabel('Text to import').fill(importer.example)
   await page.getByRole('button', { name: /^Start a run/ }).click()

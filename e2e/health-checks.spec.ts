@@ -1,10 +1,10 @@
 import { expect, test } from '@playwright/test'
-import { clockOf, collectErrors, eventOf, openAt, openTab } from './page.ts'
+import { clockOf, collectErrors, eventOf, openAt, openTab, openView } from './page.ts'
 
 test('the dashboard shows degraded services, and endpoint responses follow a rewind', async ({ page }) => {
   const errors = collectErrors(page)
   await openAt(page, '/health-checks?preset=cache-down', 21_000)
-  await page.getByRole('tab', { name: 'Dashboard' }).click()
+  await openView(page, 'Dashboard')
   const dashboard = page.getByRole('table', { name: 'Service health matrix' })
   await expect(dashboard.getByRole('row', { name: /^Auth/ })).toContainText('OK')
   await expect(dashboard.getByRole('row', { name: /^Orders/ })).toContainText('FAIL')
@@ -29,7 +29,7 @@ test('the dashboard shows degraded services, and endpoint responses follow a rew
 test('a liveness probe that checks the database kills replicas, and Why traces it to the outage', async ({ page }) => {
   const errors = collectErrors(page)
   await openAt(page, '/health-checks?preset=restart-storm', 18_000)
-  await page.getByRole('tab', { name: 'Container' }).click()
+  await openView(page, 'Container')
   await openTab(page, 'Log')
   await page
     .getByRole('button', { name: /is killed: 3 liveness failures in a row/ })

@@ -1,8 +1,8 @@
 import { expect, type Page, test } from '@playwright/test'
-import { button, collectErrors, findViolations, openAllSettings, openAt, openLab, openTool, playPast } from './page.ts'
+import { button, collectErrors, findViolations, openAllSettings, openAt, openLab, playPast } from './page.ts'
 
 async function openImporter(page: Page, name: string): Promise<void> {
-  await openTool(page, 'Import')
+  await button(page, 'Tools').click()
   await page.getByRole('menuitem', { name }).click()
 }
 
@@ -58,7 +58,7 @@ test('probes are imported from a file, and unsupported fields are reported', asy
   await expect(dialog.getByText('7 s', { exact: true })).toBeVisible()
   await dialog.getByRole('button', { name: /^Start a run/ }).click()
   await openAllSettings(page)
-  await expect(page.getByLabel('Liveness period in s')).toHaveValue('7.0')
+  await expect(page.getByLabel('Liveness period in s')).toHaveValue('7')
   expect(errors).toEqual([])
 })
 

@@ -28,13 +28,13 @@ async function holdSliderAt(page: Page, param: string, fraction: number): Promis
 test('columns resize and collapse by keyboard and are restored after a reload', async ({ page }) => {
   const errors = collectErrors(page)
   await openAt(page, '/circuit-breaker', 9000)
-  await page.getByRole('separator', { name: 'Resize lesson and settings' }).press('ArrowRight')
+  await page.getByRole('separator', { name: 'Resize settings' }).press('ArrowRight')
   await expect.poll(() => leftWidth(page)).toBeGreaterThan(320)
   const resized = await leftWidth(page)
   await page.keyboard.press('v')
   await expect.poll(() => leftWidth(page)).toBe(36)
   await page.reload()
-  await page.getByRole('button', { name: 'Expand lesson and settings' }).click()
+  await page.getByRole('button', { name: 'Expand settings' }).click()
   await expect.poll(() => leftWidth(page)).toBe(resized)
   await expect(page.getByRole('button', { name: 'Expand results' })).toBeVisible()
   expect(errors).toEqual([])
@@ -148,4 +148,13 @@ test('the speed menu is wide enough for its longest option', async ({ page }) =>
     })
     expect(spare).toBeGreaterThanOrEqual(0)
   }
+})
+
+test('Play says when a step’s mechanism is off, turns it on and explains the transition', async ({ page }) => {
+  await page.goto('./#/circuit-breaker?lesson=1')
+  await button(page, 'Open in Play').click()
+  await button(page, 'Enable breaker').click()
+  await expect(page.locator('.off-notice')).toBeHidden()
+  await button(page, 'Why?').click()
+  await expect(page.getByText(/^Occurred/)).toBeVisible()
 })

@@ -20,7 +20,17 @@ import {
   waitForSuccess,
 } from './lesson-page.ts'
 import { openWithinBudget } from './loading-budget.ts'
-import { button, catalog, collectErrors, eventOf, expectAccessible, extended, release } from './page.ts'
+import {
+  button,
+  catalog,
+  clockOf,
+  collectErrors,
+  eventOf,
+  expectAccessible,
+  extended,
+  labTab,
+  release,
+} from './page.ts'
 import {
   dragHandleTo,
   fingerOf,
@@ -170,40 +180,37 @@ test('on a slow device, a result appears only with the pictures that it describe
   expect(seen).toEqual(['00:09.500', '00:09.500'])
 })
 
-test('the full workbench keeps the run, is remembered and can be left', async ({ page }) => {
+test('a step’s run opens in Play, and each tab keeps its place', async ({ page }) => {
   const step = stepOf('threshold')
   await page.goto(addressOf(step.key))
   await showSolution(page)
-  await button(page, 'Open the full workbench').click()
-  await expectResult(page, circuitBreaker, { ...step, screen: { metrics: ['failed'] } }, step.turn?.solution)
-  await page
-    .getByRole('region', { name: 'Settings', exact: true })
-    .getByRole('slider', { name: 'Arrival rate' })
-    .press('ArrowRight')
-  await expect(verdict(page)).toBeHidden()
-  // The reload comes before the worker can return the resumed run.
-  const reloaded = page.waitForEvent('load')
-  await button(page, 'Resume lesson').evaluate((resume: HTMLElement) => {
-    resume.click()
-    dispatchEvent(new Event('pagehide'))
-    // Only what was saved at this instant counts, however long the page takes to unload.
-    Storage.prototype.setItem = () => undefined
-    location.reload()
-  })
-  await reloaded
   await expect(verdict(page)).toContainText('Goal met')
-  await button(page, 'Back to lesson').click()
-  await expect(button(page, 'Open the full workbench')).toBeFocused()
+  const time = await clockOf(page)
+  await button(page, 'Open in Play').click()
+  await expect(labTab(page, 'Play')).toBeFocused()
+  expect(await clockOf(page)).toBe(time)
+  const rate = page.getByLabel('Arrival rate in')
+  await rate.fill('33')
+  await rate.press('Enter')
+  await expect(page).toHaveURL(/arrivalRate=33/)
+  await labTab(page, 'Practice').click()
+  await expect(page).toHaveTitle(/^Task 1.1/)
+  await labTab(page, 'Play').click()
+  await expect(rate).toHaveValue('33')
+  await page.reload()
+  await labTab(page, 'Lesson').click()
   await expectResult(page, circuitBreaker, step, step.turn?.solution)
 })
 
 test('a new user follows a whole lesson by keyboard and opens the first task', extended, async ({ page }) => {
   const errors = collectErrors(page)
   await page.goto('./#/circuit-breaker/outage')
-  await button(page, 'Start lesson').press('Enter')
+  await labTab(page, 'Lesson').press('Enter')
+  await expect(title(page)).toBeVisible()
+  await expect(labTab(page, 'Lesson')).toBeFocused()
   for (const step of steps) {
     await expect(title(page)).toContainText(step.title)
-    await expect(title(page)).toBeFocused()
+    if (step !== steps[0]) await expect(title(page)).toBeFocused()
     if (step.prediction) {
       await expect(page.locator('.caption')).toBeEmpty()
       await pressWithKeyboard(page, options(page).first())
@@ -228,7 +235,7 @@ test('a new user follows a whole lesson by keyboard and opens the first task', e
     await pressWithKeyboard(page, next(page, step))
   }
   await expect(page.getByRole('heading', { name: 'Task 1.1:' })).toBeFocused()
-  await expect(button(page, /^Lab: 1 of/)).toBeVisible()
+  await expect(page.getByLabel(/^Practice 1 of/)).toBeVisible()
   expect(errors).toEqual([])
 })
 

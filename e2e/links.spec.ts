@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { button, collectErrors, openLab, openTab, waitForLab } from './page.ts'
+import { button, collectErrors, openLab, openTab, unfoldPlayback, waitForLab } from './page.ts'
 
 test('a partly invalid link applies its valid values and reports the rest', async ({ page }) => {
   const errors = collectErrors(page)
@@ -39,8 +39,8 @@ test('the home page searches, offers symptoms when nothing matches, and opens a 
   await page.getByRole('link', { name: 'Circuit breaker' }).click()
   // The last run is saved only after it has opened.
   await waitForLab(page)
-  await button(page, 'Open the full workbench').click()
   await button(page, 'Take backend down').click()
+  await unfoldPlayback(page)
   await button(page, 'Step').click()
   await expect(page).toHaveURL(/at=/)
   await page.goBack()

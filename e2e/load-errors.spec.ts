@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import { button, clockOf, openAllSettings, openLab } from './page.ts'
+import { clockOf, openAllSettings, openLab, openTool } from './page.ts'
 
 /** Responds with 404 for matching files, as a server does after a new deployment. Returns a function that restores them. */
 async function blockFiles(page: Page, files: string): Promise<() => Promise<void>> {
@@ -24,7 +24,7 @@ test('a failed lazy load is reported in place while the run continues, and retry
   expect(styles.filter((href) => /View-[^/]*css$/.test(href))).toHaveLength(1)
 
   const restoreExport = await blockFiles(page, '**/ExportDialog-*.js')
-  await page.getByRole('button', { name: 'Export', exact: true }).click()
+  await openTool(page, 'Export')
   await expect(failure).toContainText('The export could not be loaded.')
   await expect(again).toHaveCount(0)
   const before = await clockOf(page)
@@ -33,7 +33,7 @@ test('a failed lazy load is reported in place while the run continues, and retry
   await failure.getByRole('button', { name: 'Reload and keep the run' }).click()
   await expect(failure).toHaveCount(0)
   await expect.poll(() => clockOf(page)).toBeGreaterThan(before)
-  await page.getByRole('button', { name: 'Export', exact: true }).click()
+  await openTool(page, 'Export')
   await expect(page.getByRole('dialog', { name: 'Export' })).toBeVisible()
 })
 
@@ -42,7 +42,7 @@ test('a worker that fails to load is reported, and a reload restores the run wit
   await openAllSettings(page)
   await page.getByRole('button', { name: /^Burst/ }).click()
   await expect(page.getByText('burst of 50')).not.toHaveCount(0)
-  await page.getByRole('tab', { name: /Challenges/ }).click()
+  await openTool(page, 'Goals')
   const restoreWorker = await blockFiles(page, '**/entry-*.js')
   const card = page.getByRole('article', { name: 'Your goals' })
   await card.getByRole('button', { name: 'Check goals' }).click()
@@ -67,10 +67,9 @@ test('a worker that fails to load is reported, and a reload restores the run wit
 
 test('a lesson or importer that fails to load is reported as a load error', async ({ page }) => {
   await openLab(page, '/rate-limiting?at=1000')
-  // The lesson player's files match too, but the workbench has already loaded them.
   await blockFiles(page, '**/{lesson,read}-*.js')
-  await button(page, 'Read more').click()
-  await expect(page.getByRole('alert')).toContainText('The lesson could not be loaded.')
+  await openTool(page, 'About this lab')
+  await expect(page.getByRole('alert')).toContainText('The text could not be loaded.')
   const dataTransfer = await page.evaluateHandle(() => {
     const transfer = new DataTransfer()
     transfer.items.add(new File(['limit_req_zone $host zone=a:1m rate=7r/s;'], 'nginx.conf'))

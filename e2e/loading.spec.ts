@@ -11,6 +11,12 @@ for (const route of ['#/', '#/system']) {
   })
 }
 
+test('Play draws its diagram from the first download, before the fonts', async ({ page }) => {
+  await page.route(/\.woff2$|\.machine-.*\.json$/, () => undefined)
+  await openWithinBudget(page, '#/circuit-breaker/play')
+  await expect(page.locator('.overview-diagram .d-current')).toBeVisible()
+})
+
 test('the frame appears in the user’s theme before the scripts, and reports if they fail', async ({ page }) => {
   const held: (() => Promise<void>)[] = []
   await page.route('**/assets/index-*.js', (route) => held.push(() => route.abort()))

@@ -21,7 +21,7 @@ test('with the server stopped, the page reloads and an unvisited lab plays, draw
   const errors = collectErrors(page)
   await page.goto(`${address}#/autoscaling`)
   await page.reload()
-  await page.getByRole('button', { name: 'Open the full workbench' }).click()
+  await page.getByRole('button', { name: 'Open in Play' }).click()
   await expect(page.getByRole('button', { name: '5 · Autoscaling' })).toBeVisible()
   await expect.poll(() => clockOf(page)).toBeGreaterThan(0)
   await expect(page.locator('.overview-diagram .d-drawing')).toBeVisible()

@@ -26,24 +26,37 @@ export const button = (page: Page, name: string | RegExp): Locator => page.getBy
 export const comparedRun = (page: Page, run: 'A' | 'B'): Locator =>
   page.getByRole('region', { name: `Run ${run}`, exact: true })
 
-/** Opens a tab of the left or right column. */
+/** Opens a tab of the right column. */
 export function openTab(page: Page, name: string): Promise<void> {
   return page.locator('.column').getByRole('tab', { name }).click()
 }
 
 /** Opens a view of the centre column, including an inactive one. */
 export async function openView(page: Page, name: string): Promise<void> {
-  await page.getByRole('button', { name: 'All views' }).click()
+  await page.getByRole('button', { name: 'More views' }).click()
   await page.getByRole('menuitemradio').getByText(name, { exact: true }).click()
 }
 
-/** Clicks a top bar tool such as Export, which the stacked layout lists in its More menu. */
+/** Clicks a tool such as Export, in the top bar or its Tools menu. */
 export async function openTool(page: Page, name: string): Promise<void> {
   const bar = page.locator('.workbench > .top-bar')
-  const more = bar.getByRole('button', { name: 'More', exact: true })
+  const tool = bar.getByText(name, { exact: true })
   await bar.waitFor()
-  if (await more.isVisible()) await more.click()
-  await bar.getByText(name, { exact: true }).click()
+  if (!(await tool.isVisible())) await button(page, 'Tools').click()
+  await tool.click()
+}
+
+/** The link to Play, Lesson or Practice. */
+export const labTab = (page: Page, name: string): Locator =>
+  page.getByRole('navigation', { name: 'Lab' }).getByRole('link', { name })
+
+/** Unfolds Step, Restart and Schedule, and on a phone the speed. */
+export const unfoldPlayback = (page: Page): Promise<void> => expand(button(page, 'Step, restart and schedule'))
+
+export async function selectSpeed(page: Page, speed: string): Promise<void> {
+  await page.locator('.play-button').waitFor()
+  if (!(await page.getByLabel('Speed').isVisible())) await unfoldPlayback(page)
+  await page.getByLabel('Speed').selectOption(speed)
 }
 
 /** Opens the builder's smallest system. */
@@ -61,7 +74,7 @@ export const openAllSettings = (page: Page): Promise<void> => expand(page.getByR
 /** Expands the Overview's system view if it has collapsed to make space for the diagram. */
 export async function showSystemView(page: Page): Promise<void> {
   await page.locator('.overview-diagram .d-drawing').waitFor()
-  await expand(page.locator('.overview-system > .disclosure'))
+  for (const toggle of await page.locator('.overview-system > .disclosure').all()) await expand(toggle)
 }
 
 /** Collects console errors and uncaught exceptions. Tests expect the list to stay empty. */
@@ -119,7 +132,7 @@ export async function eventOf(page: Page): Promise<number> {
 
 /** Plays until the clock passes a virtual time, then pauses. The overshoot depends on machine speed. */
 export async function playPast(page: Page, time: number, speed = '10'): Promise<void> {
-  await page.getByLabel('Speed').selectOption(speed)
+  await selectSpeed(page, speed)
   await expect.poll(() => clockOf(page), { timeout: 20_000 }).toBeGreaterThan(time)
   await page.getByRole('button', { name: 'Pause', exact: true }).click()
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()

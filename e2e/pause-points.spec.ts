@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test'
 import { backpressure } from '../src/labs/backpressure/lab.ts'
-import { button, clockOf, collectErrors, openTab, screens, suiteFor, waitForLab } from './page.ts'
+import { button, clockOf, collectErrors, openTool, screens, selectSpeed, suiteFor, waitForLab } from './page.ts'
 
 for (const [screen, size] of screens) {
   test(
@@ -10,8 +10,8 @@ for (const [screen, size] of screens) {
       const errors = collectErrors(page)
       const again = page.getByRole('button', { name: 'Watch again' })
       const takeOver = page.getByRole('button', { name: 'Try it yourself' })
-      const fault = page.locator('.fault-button:visible')
-      const speedUp = () => page.getByLabel('Speed').selectOption('20')
+      const fault = page.locator('.fault-button').first()
+      const speedUp = () => selectSpeed(page, '20')
       await page.setViewportSize(size)
       await page.goto('./')
       await button(page, 'Take down (Backend)').click()
@@ -44,7 +44,7 @@ for (const [screen, size] of screens) {
       await expect(fault).toHaveText('Restore backend')
       await button(page, 'Pause').click()
 
-      await openTab(page, 'Challenges')
+      await openTool(page, 'Goals')
       await expect(page.getByRole('button', { name: 'Check my settings' }).first()).toBeVisible()
       expect(errors).toEqual([])
     },
@@ -54,18 +54,18 @@ for (const [screen, size] of screens) {
 test('a scenario does not pause once it has been seen or changed', async ({ page }) => {
   await page.goto('./#/rate-limiting/token-bucket')
   await waitForLab(page)
-  await page.getByLabel('Speed').selectOption('5')
+  await selectSpeed(page, '5')
   await expect(page.getByRole('button', { name: 'Try it yourself' })).toBeVisible({ timeout: 30_000 })
   await page.reload()
   await page.goto('./#/')
   await page.goto('./#/rate-limiting/token-bucket')
   await waitForLab(page)
-  await page.getByLabel('Speed').selectOption('5')
+  await selectSpeed(page, '5')
   await expect.poll(() => clockOf(page), { timeout: 30_000 }).toBeGreaterThan(7000)
   await page.goto(`./#/backpressure/${backpressure.presets[0]?.key}`)
   await expect.poll(() => clockOf(page)).toBeGreaterThan(500)
-  await page.locator('.fault-button:visible').click()
-  await page.getByLabel('Speed').selectOption('10')
+  await page.locator('.fault-button').first().click()
+  await selectSpeed(page, '10')
   await expect.poll(() => clockOf(page), { timeout: 30_000 }).toBeGreaterThan(20_000)
 })
 
@@ -73,7 +73,7 @@ test('after the user takes control, the caption names the action that continues 
   await page.goto('./#/circuit-breaker/outage')
   await expect(page.getByText('key moment').first()).toBeAttached()
   await page.keyboard.press('1')
-  await page.getByLabel('Speed').selectOption('5')
+  await selectSpeed(page, '5')
   await expect(page.locator('.caption')).toContainText(/To continue the scenario, press .*backend/, { timeout: 30_000 })
 })
 
@@ -84,7 +84,7 @@ test('changing a setting before the pause point keeps the scenario’s fault', a
   await page.keyboard.press('Home')
   await expect.poll(() => clockOf(page)).toBe(0)
   await page.getByRole('slider', { name: 'Failures to open' }).press('ArrowRight')
-  await page.getByLabel('Speed').selectOption('5')
+  await selectSpeed(page, '5')
   await button(page, 'Play').click()
-  await expect(page.locator('.fault-button:visible')).toHaveText('Restore backend', { timeout: 30_000 })
+  await expect(page.locator('.fault-button').first()).toHaveText('Restore backend', { timeout: 30_000 })
 })

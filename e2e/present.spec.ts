@@ -169,7 +169,7 @@ test('a sequence survives a reload, is deleted with all other data, and is resto
   await openPaused(page, 'circuit-breaker', 1000)
   await addBookmark(page, 'All is well.')
   await page.reload()
-  await button(page, 'Present').click()
+  await openTool(page, 'Present')
   await button(page, 'Remove bookmark 1').click()
   await button(page, 'Undo').click()
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as file').click()])
@@ -178,7 +178,7 @@ test('a sequence survives a reload, is deleted with all other data, and is resto
   // Escape does this in a headed browser.
   await page.evaluate(() => document.exitFullscreen())
   await page.evaluate(() => localStorage.setItem('setpoint.progress /another-copy/', '{}'))
-  await button(page, 'Help').click()
+  await openTool(page, 'Help')
   await button(page, 'Clear all data').click()
   await Promise.all([
     page.waitForEvent('load'),
@@ -195,11 +195,11 @@ test('a sequence survives a reload, is deleted with all other data, and is resto
   await expect(page.getByLabel('1 · Circuit breaker')).toHaveValue('All is well.')
 })
 
-test('a phone in landscape shows the diagram and scrolls to the lesson', async ({ page }) => {
+test('a phone in landscape shows the diagram beside the sliders', async ({ page }) => {
   await page.setViewportSize({ width: 844, height: 390 })
   await openPaused(page, 'circuit-breaker', 9000)
+  await page.getByRole('tab', { name: 'Diagram' }).click()
+  await page.getByRole('slider', { name: 'Connection errors' }).click()
   await expect(page.locator('.overview-diagram .d-drawing')).toBeInViewport()
-  await openTab(page, 'Lesson')
-  await expect(page.getByRole('tabpanel', { name: 'Lesson' })).toBeInViewport()
   await expectAccessible(page)
 })

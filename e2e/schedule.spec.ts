@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { button, clockOf, collectErrors, findViolations, openAllSettings, openAt } from './page.ts'
+import { button, clockOf, collectErrors, findViolations, openAllSettings, openAt, unfoldPlayback } from './page.ts'
 
 test('a burst is configured before it is sent, and an outage is scheduled with a duration', async ({ page }) => {
   const errors = collectErrors(page)
@@ -14,6 +14,7 @@ test('a burst is configured before it is sent, and an outage is scheduled with a
     await page.keyboard.press('Enter')
   }
   await expect(page).toHaveURL(/acts=2000:burst\(calls=200\)&/)
+  await unfoldPlayback(page)
   await button(page, 'Schedule a fault').click()
   await dialog.getByLabel('When').fill('4')
   await dialog.getByLabel('Duration').fill('2 MB')
@@ -35,7 +36,7 @@ test('actions are added to the timeline, moved and removed by mouse and keyboard
   await openAt(page, '/circuit-breaker/outage', 10_000)
   const timeline = page.getByRole('slider', { name: 'Position in the run' })
   const marker = (time: string) => page.getByRole('button', { name: `Action at ${time}` })
-  const fault = page.locator('.fault-button:visible')
+  const fault = page.locator('.fault-button').first()
   await expect(fault).toHaveText('Restore backend')
   await openAllSettings(page)
   await page.getByRole('button', { name: 'Burst of calls' }).dragTo(timeline)
@@ -57,6 +58,7 @@ test('actions are added to the timeline, moved and removed by mouse and keyboard
 test('nodes are selected by the letters shown in the view', async ({ page }) => {
   await openAt(page, '/split-brain/document?acts=', 1000)
   const dialog = page.getByRole('dialog')
+  await unfoldPlayback(page)
   const plan = button(page, 'Schedule a fault')
   await plan.click()
   await expect(dialog.getByRole('checkbox')).toHaveCount(5)

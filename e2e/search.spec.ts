@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import { clockOf, collectErrors, openAt, screens, suiteFor } from './page.ts'
+import { clockOf, collectErrors, openAt, screens, selectSpeed, suiteFor } from './page.ts'
 
 /** Searches with Ctrl-K and selects the first result once it has the given title. */
 async function find(page: Page, title: string): Promise<void> {
@@ -41,7 +41,7 @@ for (const [screen, size] of screens) {
         await find(page, 'Slow consumer')
         await expect(page).toHaveTitle(/Backpressure/)
         await expect(page.getByRole('region', { name: 'Settings', exact: true })).toBeVisible()
-        await page.getByLabel('Speed').selectOption('10')
+        await selectSpeed(page, '10')
         await expect.poll(() => clockOf(page)).toBeGreaterThan(25_000)
       })
 

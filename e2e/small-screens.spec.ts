@@ -35,7 +35,7 @@ test.describe('on a phone', () => {
 
   test('a menu opens the other views, and the page scrolls to the last chart', async ({ page }) => {
     await openLab(page, '/gossip')
-    await page.getByRole('button', { name: 'All views' }).tap()
+    await page.getByRole('button', { name: 'More views' }).tap()
     await page.getByRole('menuitemradio', { name: 'Merge' }).tap()
     await expect(page.getByRole('tabpanel', { name: 'Merge' })).toBeVisible()
     const lastChart = page.locator('.chart-row[data-chart]').last()
@@ -45,6 +45,7 @@ test.describe('on a phone', () => {
 
   test('pinching zooms a diagram', async ({ page }) => {
     await openAt(page, '/circuit-breaker', 5000)
+    await page.getByRole('tab', { name: 'Diagram' }).tap()
     const drawing = page.locator('.diagram-window svg.d-drawing').first()
     const before = await drawing.boundingBox()
     const box = await page.locator('.diagram-window').first().boundingBox()
@@ -59,6 +60,18 @@ test.describe('on a phone', () => {
     }
     await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
     await expect.poll(async () => (await drawing.boundingBox())?.width).toBeGreaterThan(before.width * 1.5)
+  })
+
+  test('a slider stays in view with the picture and with the diagram', async ({ page }) => {
+    await openAt(page, '/circuit-breaker/play', 3000)
+    for (const [tab, figure, name] of [
+      ['Picture', '.overview-system', 'Connection errors'],
+      ['Diagram', '.d-drawing', 'Probes to close'],
+    ] as const) {
+      await page.getByRole('tab', { name: tab }).tap()
+      await page.getByRole('slider', { name }).tap()
+      await expect(page.locator(figure)).toBeInViewport({ ratio: 0.99 })
+    }
   })
 
   test('the home page fits', async ({ page }) => {
@@ -78,7 +91,7 @@ test('nothing is cut off in small windows, and the run can be paused', async ({ 
     expect(await overflow(page), `${size.width} by ${size.height}`).toBe(0)
   }
   // The last window has room for all columns.
-  for (const name of ['Lesson', 'Overview', 'Charts']) {
+  for (const name of ['Overview', 'Charts']) {
     await expect(page.getByRole('tab', { name, exact: true })).toBeInViewport()
   }
 })

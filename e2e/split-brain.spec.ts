@@ -37,7 +37,7 @@ test('the fault button heals an active partition', async ({ page }) => {
   await openAt(page, '/split-brain', 5000)
   await page.locator('.fault-button:visible', { hasText: 'Heal the network' }).click()
   await expect(page.getByText('5 of 5: has quorum')).toBeVisible()
-  await expect(page.locator('.fault-button:visible')).toHaveText('Partition the network')
+  await expect(page.locator('.fault-button').first()).toHaveText('Partition the network')
 })
 
 test('the state strip above the charts follows the selected node', async ({ page }) => {

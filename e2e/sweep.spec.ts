@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test'
 import { simulate } from '../src/cli/sim-run.ts'
-import { button, catalog, clockOf, collectErrors, findViolations, openAt, openTab, openTool } from './page.ts'
+import { button, catalog, clockOf, collectErrors, findViolations, openAt, openTool } from './page.ts'
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 
@@ -13,7 +13,7 @@ async function copyAs(page: Page, format: string): Promise<string> {
 test('a sweep matches the CLI results, and a cell opens its run', async ({ page }) => {
   const errors = collectErrors(page)
   await openAt(page, '/circuit-breaker?trial=seeds=3;until=50000', 1000)
-  await button(page, 'Sweep').click()
+  await openTool(page, 'Sweep')
   await page.getByLabel('Vary', { exact: true }).selectOption('openWait')
   await button(page, 'Start 24 runs').click()
   await expect(page.getByText('24 runs done')).toBeVisible()
@@ -24,14 +24,15 @@ test('a sweep matches the CLI results, and a cell opens its run', async ({ page 
   await page.locator('.band-cell').first().click()
   await expect.poll(() => clockOf(page)).toBe(50_000)
   await expect(page.locator('.metric strong').nth(1)).toHaveText(rows[1]?.split(',')[3] ?? '')
-  await button(page, 'Sweep').click()
+  await openTool(page, 'Sweep')
   await expect(page.getByText('24 runs done')).toBeVisible()
   expect(errors).toEqual([])
 })
 
 test('a two-parameter sweep works by keyboard and shows the pass/fail boundary', async ({ page }) => {
   await openAt(page, '/circuit-breaker?goals=failed:atMost:15&trial=seeds=1;until=40000', 1000)
-  await button(page, 'Sweep').press('Enter')
+  await button(page, 'Tools').press('Enter')
+  await page.getByRole('menuitem', { name: 'Sweep' }).press('Enter')
   await page.getByLabel('Also vary').pressSequentially('Arr')
   await button(page, /^Start \d+ runs/).press('Enter')
   await expect(page.getByText(/runs done/)).toBeVisible()
@@ -56,7 +57,7 @@ test('on a phone a long sweep can be cancelled and its partial results shown as 
 
 test('a custom goal appears in its chart, survives a reload and is checked over several seeds', async ({ page }) => {
   await openAt(page, '/circuit-breaker', 9000)
-  await openTab(page, 'Challenges')
+  await openTool(page, 'Goals')
   const card = page.getByRole('article', { name: 'Your goals' })
   await card.getByLabel('Goal', { exact: true }).selectOption('failures')
   await card.getByLabel('Value').fill('3')
@@ -84,7 +85,7 @@ test('a logarithmic theory chart has curves, measured error bars and a keyboard 
   const results = catalog.flatMap(({ id, theory }) => theory.map((result) => ({ id, ...result })))
   const { id, title, curves, x } = results.find(({ y }) => y.log)!
   await openAt(page, `/${id}`, 1000)
-  await button(page, 'Read more').click()
+  await openTool(page, 'About this lab')
   await button(page, title).click()
   const dialog = page.getByRole('dialog')
   await expect(dialog.locator('.recharts-line-curve')).toHaveCount(curves.length)

@@ -27,7 +27,7 @@ test('the last step leads to the workbench, whose table lists the cause first an
   await page.setViewportSize({ width: 1366, height: 768 })
   await page.goto('./#/system?lesson=7')
   await skipToResult(page, lesson.steps[6]!)
-  await card(page).getByRole('button', { name: 'Open the full workbench' }).click()
+  await card(page).getByRole('button', { name: 'Open in the builder' }).click()
   await expect(page.getByRole('button', { name: 'Suggest fixes', exact: true })).toBeInViewport()
   const first = page.getByRole('table', { name: 'Services, bottleneck first' }).getByRole('button').first()
   await expect(first).toHaveText('database (cause)')

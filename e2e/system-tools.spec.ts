@@ -14,7 +14,6 @@ import {
   comparedRun,
   expectAccessible,
   openAt,
-  openTab,
   openTool,
   screens,
   suiteFor,
@@ -91,7 +90,7 @@ test('Compare, Sweep and goals use the keys of the system', async ({ page }) => 
   await expect(page.getByText(/^\d+ runs done/)).toBeVisible()
   await page.keyboard.press('Escape')
 
-  await openTab(page, 'Challenges')
+  await openTool(page, 'Goals')
   await button(page, 'Check goals').click()
   await expect(page.getByText('Met on 2 of 2 seeds')).toBeVisible()
   expect(errors).toEqual([])

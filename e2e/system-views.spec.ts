@@ -5,12 +5,12 @@ test.use({ viewport: { width: 1366, height: 768 } })
 
 test('the token bucket preset shows its flow and chart, and a query keeps the default scenario', async ({ page }) => {
   await page.goto('./#/rate-limiting/token-bucket')
-  await expect(page.getByRole('button', { name: 'Scenario: Token bucket under a burst' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Scenarios Token bucket under a burst' })).toBeVisible()
   await expect(page.locator('.overview-diagram [data-diagram="bucket"]')).toBeVisible()
   await expect(page.locator('.chart-row[data-chart]').first()).toHaveAttribute('data-chart', 'tokens')
   await expect(page.locator('[data-param="refill"]')).toBeVisible()
   await page.goto('./#/rate-limiting?at=1000')
-  await expect(page.getByRole('button', { name: 'Scenario: Burst across the boundary' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Scenarios Burst across the boundary' })).toBeVisible()
   await expect(page.locator('[data-param="limit"]')).toBeVisible()
 })
 

@@ -194,7 +194,7 @@ test('an incident’s challenge grades a mechanism that the user adds', extended
   await page.getByRole('link', { name: 'Fix this incident' }).click()
   await button(page, 'Check').click()
   await expect(page.locator('.task-verdict')).toContainText('database is overloaded', { timeout: 60_000 })
-  await button(page, 'Open the full workbench').click()
+  await button(page, 'Open in the builder').click()
   await expect(button(page, 'Check my settings')).toBeVisible()
   await part(page, 'Service database').click()
   await button(page, 'Add mechanism').click()
@@ -202,7 +202,7 @@ test('an incident’s challenge grades a mechanism that the user adds', extended
   await page.getByRole('menuitem', { name: /^Load shedding/ }).click()
   await button(page, 'Check my settings').click()
   await expect(page.locator('.task-verdict')).toContainText('Solved', { timeout: 60_000 })
-  await expect(page.getByText('From the workbench: with load shedding on database.')).toBeVisible()
+  await expect(page.getByText('From the builder: with load shedding on database.')).toBeVisible()
 })
 
 test('the builder explains unreached services and set-aside YAML, and suggests a valid call', async ({ page }) => {

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { button, clockOf, collectErrors, openAllSettings, openAt, playPast } from './page.ts'
+import { button, clockOf, collectErrors, openAllSettings, openAt, openView, playPast } from './page.ts'
 
 test('request coalescing reduces an expiry to one query', async ({ page }) => {
   const errors = collectErrors(page)
@@ -7,7 +7,7 @@ test('request coalescing reduces an expiry to one query', async ({ page }) => {
   await page.getByRole('combobox', { name: 'Request coalescing' }).selectOption('shared')
   await button(page, 'Play').click()
   await playPast(page, 5300, '1')
-  await page.getByRole('tab', { name: 'Query timeline' }).click()
+  await openView(page, 'Query timeline')
   await expect(page.getByText(/^1 query, /)).toBeVisible()
   expect(errors).toEqual([])
 })
@@ -25,7 +25,7 @@ test('a database cell names its read, and Why stays pinned to that query during 
 
 test('a key selected in the grid is followed without moving the clock and can be purged', async ({ page }) => {
   await openAt(page, '/thundering-herd?preset=together', 1000)
-  await page.getByRole('tab', { name: 'All keys' }).click()
+  await openView(page, 'All keys')
   for (const key of ['End', 'ArrowLeft', 'Enter']) await page.getByRole('listbox', { name: 'Keys' }).press(key)
   await expect(page.getByText('Key 499 is fresh. The diagrams follow it.')).toBeVisible()
   await expect.poll(() => clockOf(page)).toBe(1000)

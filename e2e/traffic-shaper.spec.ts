@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { collectErrors, openAt } from './page.ts'
+import { collectErrors, openAt, openView } from './page.ts'
 
 test('fair queueing splits the queue by connection, and a selected packet explains why it was sent', async ({
   page,
@@ -12,7 +12,7 @@ test('fair queueing splits the queue by connection, and a selected packet explai
   await expect(details).toContainText(/Voice: arrived at .* behind \d{3} packets/)
   await page.keyboard.press('q')
   await expect(lanes.filter({ hasText: 'Upload' })).toHaveCount(4)
-  await page.getByRole('tab', { name: 'Packet detail' }).click()
+  await openView(page, 'Packet detail')
   await lanes.filter({ hasText: 'Link' }).click()
   await expect(details).toContainText(/sent after \d{3} ms: it was the oldest/)
   const clicked = (await details.textContent()) ?? ''

@@ -36,7 +36,7 @@ test('a coding task names the broken rule and its calls, and a link keeps the sa
   await button(page, 'Back to my answer').click()
   await expect(editor(page)).toContainText('// mine')
   await page.reload()
-  await button(page, 'More').click()
+  await button(page, 'Tools').click()
   await page.getByRole('menuitem', { name: 'Earlier versions' }).click()
   await button(page, /^Restore version 1: Edited but not kept/).click()
   await expect(editor(page)).toContainText('// theirs')

@@ -117,7 +117,7 @@ async function measureLargeRun(browser: Browser, address: string, title: string)
   ])
 }
 
-/** Measures a lesson step that draws two runs, and the same run alone in the full workbench. */
+/** Measures a lesson step that draws two runs, and the same run alone in Play. */
 async function measureLesson(browser: Browser, address: string): Promise<void> {
   const context = await createContext(browser)
   const page = await context.newPage()
@@ -126,13 +126,13 @@ async function measureLesson(browser: Browser, address: string): Promise<void> {
   await page.locator('.lesson-step[data-phase="at"]').waitFor()
   await page.getByRole('button', { name: 'Play', exact: true }).click()
   const both = await countFrames(page)
-  await page.getByRole('button', { name: 'Open the full workbench' }).click()
+  await page.getByRole('button', { name: 'Open in Play' }).click()
   const alone = await countFrames(page)
   await context.close()
   printTable('A lesson step', [
     ['what', 'measured', 'goal'],
     ...frameRows(both, 'two runs'),
-    ...frameRows(alone, 'one run in the full workbench'),
+    ...frameRows(alone, 'one run in Play'),
   ])
 }
 

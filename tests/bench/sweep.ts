@@ -12,7 +12,8 @@ export const reportSweep = (): Promise<void> =>
       return page.getByRole('table').textContent()
     }
     await page.goto(`${site}#/circuit-breaker?trial=seeds=50;until=60000&at=0`)
-    await press('Sweep')
+    await press('Tools')
+    await page.getByRole('menuitem', { name: 'Sweep' }).click()
     await page.getByLabel('Vary', { exact: true }).selectOption('openWait')
     const began = performance.now()
     await press('Start 400 runs')
