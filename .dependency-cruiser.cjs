@@ -37,7 +37,7 @@ const layers = {
   system: ['base', 'machine', 'sim', 'engines', 'contract', 'formats', 'kits', 'scenario', 'experiment/sweep.ts'],
   scenario: ['base', 'sim', 'contract', 'formats/syntax'],
   experiment: ['base', 'sim', 'contract', 'scenario', 'course/model'],
-  course: ['base', 'sim', 'contract', 'scenario', 'experiment'],
+  course: ['base', 'sim', 'contract', 'scenario', 'experiment', 'system/drills/link.ts'],
   worker: [
     'base',
     'machine',
@@ -93,7 +93,7 @@ const layers = {
     'formats',
     'scenario',
     'experiment',
-    'course/answers',
+    'course/(model|answers|submissions)',
     'worker',
     'labs/catalog.ts',
     systemSearches,
@@ -116,7 +116,7 @@ const appLayers = {
 const stateLayers = ['session', 'storage', 'page', 'run', 'jobs', 'lesson', 'routing']
 
 /** The folders of src/course, in the same order. */
-const courseLayers = ['model', 'answers', 'check']
+const courseLayers = ['model', 'answers', 'check', 'submissions']
 
 const stacked = (folders) => Object.fromEntries(folders.map((folder, index) => [folder, folders.slice(0, index)]))
 
@@ -168,7 +168,7 @@ const libraryImporters = {
   'lucide-react': '^src/app/',
   '@fontsource-variable': '^src/app/',
   'react-dom': '^src/app/',
-  valibot: '^src/((api|app|base|course/answers|scenario)/|system/drills/link[.]ts$)',
+  valibot: '^src/((api|app|base|course/(answers|submissions)|scenario)/|system/drills/link[.]ts$)',
   yaml: '^src/(formats/syntax/yaml[.]ts$|system/(format|import)/)',
   react: '^src/(app/|view/|labs/[^/]+/(View[.]tsx$|view/(?!data[./])))',
 }
@@ -224,6 +224,12 @@ const rules = [
     comment: 'The page loads the course’s model and answers, so only its checkers may run simulations',
     from: { path: '^src/course/(?!check/)' },
     to: { path: '^src/experiment/' },
+  },
+  {
+    name: 'no-system-in-course',
+    comment: 'The builder loads on demand, so only the readers of submissions may import it',
+    from: { path: '^src/course/(?!submissions/)' },
+    to: { path: '^src/system/' },
   },
   {
     name: 'scenario-folders',

@@ -1,5 +1,5 @@
 import { availableParallelism, cpus } from 'node:os'
-import { type LabTask, loadCourse } from '../../src/api/answers/course.ts'
+import { loadCourse } from '../../src/api/answers/course.ts'
 import { checkAnswers } from '../../src/api/index.ts'
 import { designOf } from '../../src/contract/design/design-slot.ts'
 import type { Param, ParamValue } from '../../src/contract/param.ts'
@@ -8,6 +8,7 @@ import { getTaskParam } from '../../src/course/answers/task-link.ts'
 import { solveTable } from '../../src/course/check/table-check.ts'
 import type { TaskAnswer } from '../../src/course/model/course-task.ts'
 import { formatAnswer, listInputCells } from '../../src/course/model/table-cells.ts'
+import type { LabTask } from '../../src/course/model/task-kinds.ts'
 import { plain, printTable } from './table.ts'
 
 const CLASS_SIZE = 30

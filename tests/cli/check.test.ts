@@ -218,6 +218,28 @@ describe('a file of links', () => {
     expect(await checkText(text, ['1.3'])).toMatchObject([ada, { name: 'Bea', task: '1.3', verdict: 'unanswered' }])
   })
 
+  test('looks for a named learner’s missing answers across files', async () => {
+    const code = `#${encodeAnswerLink('rate-limiting', 'code', bucket.task.reference)}`
+    const files = [
+      save('week1.txt', `Ada ${link}\nBea ${link}`),
+      save('week2.txt', `Ada ${code}\nBea`),
+      save('ada.json', backup('ada', { answer: wrong })),
+    ]
+    const { stdout } = await sim('--check', ...files, '--task', '1.3,rate-limiting/code', '--json')
+    expect(JSON.parse(stdout).map(({ name, task, verdict }: CheckedAnswer) => `${name} ${task} ${verdict}`)).toEqual([
+      'Ada 1.3 solved',
+      'Bea 1.3 solved',
+      'Ada code solved',
+      'Bea code unanswered',
+    ])
+  })
+
+  test('does not take two files without names for one learner', async () => {
+    const files = [link, backup('', { answer: wrong })].map((text) => ({ name: 'file', text }))
+    const rows = await checkAnswers(files, { tasks: ['1.3', '6.2'], jobs: 1 })
+    expect(rows.map(({ verdict }) => verdict)).toEqual(['solved', 'unanswered', 'unanswered', 'unanswered'])
+  })
+
   test('reports each wrong link by its line, and each learner’s missing answer', async () => {
     const text = `A ${link.slice(0, -20)}\nB https://example.org/#/gossip?task=6.2\nC https://example.org/#/gossip/rumor`
     const rows = await checkText(text, ['1.3', '6.2'])

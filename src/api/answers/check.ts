@@ -1,25 +1,26 @@
 import { setTimeout } from 'node:timers/promises'
-import { DESIGN, designOf } from '../../contract/design/design-slot.ts'
 import { MAX_NAME_LENGTH } from '../../course/answers/task-work.ts'
+import type { Course } from '../../course/model/task-kinds.ts'
+import { type Assignment, applyAssignment } from '../../course/submissions/assignment.ts'
+import { readBackup } from '../../course/submissions/backup.ts'
+import { readLink, readLinks } from '../../course/submissions/links.ts'
+import {
+  createCopyFinder,
+  DRILL,
+  readWrittenAnswer,
+  type Submission,
+  unreadable,
+} from '../../course/submissions/submission.ts'
 import type { AnswerFile, AnswerSource, CheckedAnswer, CheckOptions } from '../answer-types.ts'
 import { POLL_INTERVAL, WorkerTeam } from '../batch.ts'
 import type { Execution } from '../execution.ts'
 import { claimRun, shareWork } from '../worker-protocol.ts'
-import { readBackup } from './backup.ts'
-import { type Course, requireTask, selectLab, selectTasks } from './course.ts'
+import { requireTask, selectLab, selectTasks } from './course.ts'
 import { type Check, type CheckOutcome, executeCheck } from './judge.ts'
-import { readLink, readLinks } from './links.ts'
-import { type Candidate, DRILL, readWrittenAnswer, type Submission, unreadable } from './submission.ts'
 
 /** A file that its caller could not read. It keeps its place among the results. */
 export interface UnreadableFile extends Pick<AnswerFile, 'name'> {
   readonly problem: string
-}
-
-/** The tasks to check, and those of them that every learner must answer. */
-interface Assignment {
-  readonly checked: Course
-  readonly required: Course
 }
 
 function resolveAssignment(course: Course, { lab, tasks = [] }: CheckOptions): Assignment {
@@ -40,21 +41,9 @@ function readSource(course: Course, source: AnswerSource | UnreadableFile, label
   if ('problem' in source) return [unreadable(origin, source.problem)]
   if ('task' in source) return [readWrittenAnswer(requireTask(course, source.lab, source.task), label, source.answer)]
   // A rich-text file also starts with a brace.
-  return /^\s*\{(?!\\)/.test(source.text) ? readBackup(course, source) : readLinks(course, source)
-}
-
-/** Drops the answers to other tasks, and adds one without candidates for each task that a learner left out. */
-function applyAssignment(all: readonly Submission[], source: string, { checked, required }: Assignment): Submission[] {
-  const kept = all.filter(({ about, isUnreadable }) =>
-    about ? checked.includes(about) : isUnreadable || required.length === 0,
-  )
-  const learners = new Set(all.flatMap(({ name, about, isUnreadable }) => (isUnreadable && !about ? [] : name)))
-  const missing = [...learners].flatMap((name) =>
-    required
-      .filter((about) => !kept.some((each) => each.name === name && each.about === about))
-      .map((about) => ({ source, name, about, candidates: [], note: 'There is no answer to this task.' })),
-  )
-  return [...kept, ...missing]
+  return /^\s*\{(?!\\)/.test(source.text)
+    ? readBackup(course, label, source.text)
+    : readLinks(course, label, source.text)
 }
 
 /** Executes checks on the calling thread and, if they turn out to be long, on worker threads too. */
@@ -82,21 +71,6 @@ async function executeAll(checks: readonly Check[], execution: Execution): Promi
 /** Puts a learner's text on one line, without the control characters that could redraw or reorder a terminal's output. */
 const toPlainText = (text: string): string => text.replace(/[\p{Cc}\p{Bidi_Control}\s]+/gu, ' ').trim()
 
-/** Returns a function that names an earlier source of the same diagram or code. Only spacing may differ. */
-function createCopyFinder(): (submission: Submission, candidate: Candidate) => string {
-  const firsts = new Map<string, string>()
-  const compact = (design: string): string => design.replace(/%% setpoint: \d|\s+/g, '')
-  return ({ about, source }, { answer }) => {
-    if (!about || answer[DESIGN] === undefined) return ''
-    const text = compact(designOf(answer))
-    if (text === compact(designOf(about.task.reference))) return 'reference'
-    const key = `${about.lab.id} ${about.task.key} ${text}`
-    const first = firsts.get(key)
-    if (first === undefined) firsts.set(key, source)
-    return first ?? ''
-  }
-}
-
 /** Explains a verdict that differs from what the learner's page shows. */
 function describeMark({ candidates }: Submission, { verdict, answer }: CheckOutcome): string {
   if (!candidates[0]?.isMarked) return ''
@@ -114,13 +88,12 @@ export async function checkSources(
   execution: Execution,
 ): Promise<CheckedAnswer[]> {
   const assignment = resolveAssignment(course, options)
-  const submissions = sources.flatMap((source, index) => {
+  const read = sources.map((source, index) => {
     const label = nameSource(source, index)
-    // A link or a written answer is about one task, so it leaves out no other.
     const isFile = typeof source !== 'string' && 'text' in source
-    const expected = isFile || assignment.required.length === 1 ? assignment : { ...assignment, required: [] }
-    return applyAssignment(readSource(course, source, label), label, expected)
+    return { source: label, isFile, submissions: readSource(course, source, label) }
   })
+  const submissions = applyAssignment(read, assignment)
   const keys = submissions.map(({ about, candidates, drill }) =>
     drill?.packed
       ? JSON.stringify({ drill: drill.packed })

@@ -1,19 +1,11 @@
 import type { AnyLab } from '../../contract/lab.ts'
 import { withDesignChallenges } from '../../course/model/design-challenge.ts'
-import type { CourseTask } from '../../course/model/task-kinds.ts'
+import type { Course, LabTask } from '../../course/model/task-kinds.ts'
 import { loadLabs } from '../../labs/catalog.ts'
 import { loadAllTasks } from '../../labs/task-catalog.ts'
 import { quoteUntrusted } from '../../scenario/notice.ts'
 import { SetpointError } from '../error.ts'
 import { suggestionSuffix } from '../notation.ts'
-
-export interface LabTask {
-  readonly lab: AnyLab
-  readonly task: CourseTask
-}
-
-/** Every task and design challenge, in the order of the course. */
-export type Course = readonly LabTask[]
 
 export const loadLabTasks = async (lab: AnyLab): Promise<Course> =>
   withDesignChallenges(lab, await loadAllTasks(lab.id)).map((task) => ({ lab, task }))

@@ -1,13 +1,13 @@
 import { loadSandboxFor } from '../../contract/design/code-slot.ts'
-import { DESIGN, designOf } from '../../contract/design/design-slot.ts'
-import { asCode } from '../../contract/param.ts'
 import { checkTask } from '../../course/check/task-check.ts'
 import type { TaskAnswer } from '../../course/model/course-task.ts'
+import type { LabTask } from '../../course/model/task-kinds.ts'
+import { toRunnable } from '../../course/model/task-run.ts'
 import { ResourceLimitError } from '../../experiment/limit-diagnosis.ts'
 import { loadLab, loadSystemLab } from '../../labs/catalog.ts'
 import type { CheckedAnswer } from '../answer-types.ts'
 import type { SharedWork } from '../worker-protocol.ts'
-import { type LabTask, loadLabTasks } from './course.ts'
+import { loadLabTasks } from './course.ts'
 
 /** The answers of one learner to one task. They are checked up to the first that passes. */
 interface TaskCheck {
@@ -38,7 +38,7 @@ function toFailure(error: unknown): Pick<CheckOutcome, 'verdict' | 'reason'> {
 }
 
 async function judge({ lab, task }: LabTask, given: TaskAnswer): Promise<Pick<CheckOutcome, 'verdict' | 'reason'>> {
-  const answer = task.kind === 'code' ? { [DESIGN]: asCode(designOf(given)) } : given
+  const answer = toRunnable(task, given)
   await loadSandboxFor([lab], answer)
   try {
     const { passed, text, failed = -1 } = checkTask(lab, task, answer)

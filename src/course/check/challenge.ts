@@ -1,3 +1,4 @@
+import type { Millis } from '../../base/units.ts'
 import type { Challenge } from '../../contract/challenge.ts'
 import type { Measurement } from '../../contract/condition.ts'
 import { labOf } from '../../contract/derive.ts'
@@ -6,15 +7,21 @@ import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import { type AnyRun, startRun, watchGoals } from '../../experiment/condition.ts'
 import { advanceOrThrow } from '../../experiment/limit-diagnosis.ts'
+import type { Scenario } from '../../scenario/scenario.ts'
 import { challengeScenario } from '../answers/challenge-answer.ts'
 
-/** The result of a challenge on one seed. */
+/** The result of one test run of a challenge or a design. */
 export interface ChallengeResult {
   readonly seed: number
   readonly passed: boolean
   readonly goals: readonly Measurement[]
   /** The label of an invariant that a design violated. */
   readonly broken?: string | undefined
+  readonly scenario: Scenario
+  /** The design's infinite loop, or why it missed its first missed goal, in its own state names, if the lab knows. */
+  readonly cause?: string
+  /** When `cause` first shows. Without one, the time from which a goal was missed, or the end of a passing run. */
+  readonly failsAt?: Millis
 }
 
 /** Returns the label of the first invariant that is violated at the current position. */
@@ -42,6 +49,5 @@ export function runChallenge(
   advanceOrThrow(lab, scenario, run, { time: challenge.until, event: Infinity })
   const goals = measured()
   const broken = designOf(params) === '' ? undefined : findViolatedInvariant(lab, run)
-  if (broken !== undefined) return { seed, passed: false, goals, broken }
-  return { seed, passed: goals.every((goal) => goal.passed), goals }
+  return { seed, scenario, passed: broken === undefined && goals.every((goal) => goal.passed), goals, broken }
 }

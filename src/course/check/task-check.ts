@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, formatQuantity, formatTimestamp, type Millis } from '../../base/units.ts'
+import { formatCount, formatQuantity, formatTimestamp, type Millis } from '../../base/units.ts'
 import { describeBounds, formatMeasurement } from '../../contract/condition.ts'
 import { labOf } from '../../contract/derive.ts'
 import {
@@ -10,11 +10,11 @@ import {
 } from '../../contract/design/design-slot.ts'
 import type { TaskMiss } from '../../contract/design/task-miss.ts'
 import type { AnyLab } from '../../contract/lab.ts'
+import type { Goal } from '../../contract/lesson.ts'
 import { type AnyRun, readProbe, runToCondition, startRun } from '../../experiment/condition.ts'
 import { takeReadings } from '../../experiment/demonstration.ts'
 import { advanceOrThrow } from '../../experiment/limit-diagnosis.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
-import { LAST_EVENT } from '../../scenario/valid-values.ts'
 import { claimHolds, type DemonstrationResult, fillResultText } from '../model/claim.ts'
 import type {
   DiagramRequirement,
@@ -26,8 +26,9 @@ import type {
 import { buildScenario } from '../model/recipe.ts'
 import type { CourseTask } from '../model/task-kinds.ts'
 import { recipeWithAnswer, type TaskVerdict, toRunnableDiagram } from '../model/task-run.ts'
-import { checkChallenge, describeMiss, describeResults } from './challenge-check.ts'
+import { checkChallenge } from './challenge-check.ts'
 import { checkCode } from './code-check.ts'
+import { checkGoals, type Explanation, endOf } from './goal-check.ts'
 import { checkScript } from './script-check.ts'
 import { checkTable } from './table-check.ts'
 import { type DesignTaskResult, runDesignTask, taskScenario } from './task.ts'
@@ -42,8 +43,6 @@ interface Trial {
   readonly run?: NonNullable<TaskVerdict['run']>
   readonly cause?: string
 }
-
-const endOf = (time: Millis) => ({ time, event: LAST_EVENT })
 
 function runUntil(lab: AnyLab, scenario: Scenario, time: Millis): AnyRun {
   const run = startRun(lab, scenario)
@@ -174,37 +173,19 @@ function judge(requirements: readonly Iterable<Trial>[]): TaskVerdict {
   return { passed: true, text, ...shown }
 }
 
-/** Judges each goal of a design challenge on all test runs. The goal that most of them miss decides. */
-function judgeGoals(base: AnyLab, requirement: DiagramRequirement, answer: TaskAnswer): TaskVerdict {
+/** Judges each goal of a design challenge on all test runs. */
+function checkDesignChallenge(base: AnyLab, requirement: DiagramRequirement, answer: TaskAnswer): TaskVerdict {
   const { goals, runs = DEFAULT_RUNS, until } = requirement
   const lab = labOf(base, answer)
   const test = toDesignTask(requirement, answer)
   const results = Array.from({ length: runs }, (_, index) => runDesignTask(base, test, answer, index))
-  const runOf = ({ failsAt, scenario }: DesignTaskResult) => ({ scenario, position: endOf(failsAt), end: until })
-  const broken = results.find((result) => result.broken !== undefined)
-  if (broken) return { passed: false, text: describeMissedGoal(lab, requirement, broken), run: runOf(broken) }
-  const counts = goals.map((_, index) => results.filter((result) => !result.goals[index]!.passed).length)
-  const met = counts.map((count) => count === 0)
-  const measured = describeResults(lab, goals, results)
-  const worst = Math.max(...counts)
-  if (worst === 0) {
-    const run = { scenario: results.at(-1)!.scenario, position: endOf(until) }
-    return { passed: true, text: `Your design met every goal in all ${runs} test runs.`, met, measured, run }
+  const explain = (goal: Goal, index: number): Explanation => {
+    // A result explains its first missed goal, so the deciding run is repeated with only this one.
+    const result = runDesignTask(base, { ...test, goals: [goal] }, answer, index)
+    const { cause = result.cause, run } = explainResult(lab, requirement, result) ?? {}
+    return { text: cause, position: run?.position ?? endOf(result.failsAt), statesValue: run !== undefined }
   }
-  const index = counts.indexOf(worst)
-  const goal = goals[index]!
-  // A result explains its first missed goal, so the deciding run is repeated with only this one.
-  const first = results.findIndex((result) => !result.goals[index]!.passed)
-  const deciding = runDesignTask(base, { ...test, goals: [goal] }, answer, first)
-  const explained = explainResult(lab, requirement, deciding)
-  const run = explained?.run ?? runOf(deciding)
-  const cause = explained?.cause ?? deciding.cause
-  // A miss of the task's own states its values.
-  const miss = explained ? '' : describeMiss(lab, goal, deciding.goals[0]!)
-  const count = `${worst} of ${runs} test runs missed this goal, including the one shown.`
-  const judged = run.position.time < until ? ` Goals are judged at ${formatDuration(until)}.` : ''
-  const evidence = `${cause && miss ? `${miss} ` : ''}${count}${judged}`
-  return { passed: false, text: cause ?? miss, met, measured, evidence, run }
+  return checkGoals(lab, { subject: 'design', goals, until, results, explain })
 }
 
 /** Leads a verdict with the first line that did not run. A cause would describe another diagram than the learner drew. */
@@ -226,7 +207,7 @@ function checkDiagram(lab: AnyLab, task: DiagramTask, answer: TaskAnswer): TaskV
   if (runs) {
     const runnable = toRunnableDiagram(lab, answer)
     const verdict = task.goalTitles
-      ? judgeGoals(lab, task.requirements[0]!, runnable)
+      ? checkDesignChallenge(lab, task.requirements[0]!, runnable)
       : judge(task.requirements.map((requirement) => tryDiagram(lab, requirement, runnable)))
     return leadWithIgnoredLine(verdict, diagnostics)
   }

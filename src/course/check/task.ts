@@ -17,13 +17,7 @@ import { Random, seededStreams } from '../../sim/random.ts'
 import { type ChallengeResult, findViolatedInvariant } from './challenge.ts'
 
 /** A design's result in one test scenario. */
-export interface DesignTaskResult extends ChallengeResult {
-  readonly scenario: Scenario
-  /** The design's infinite loop, or why it missed its first missed goal, in its own state names, if the lab knows. */
-  readonly cause?: string
-  /** When `cause` first shows. Without one, the time from which a goal was missed, or the end of a passing run. */
-  readonly failsAt: Millis
-}
+export type DesignTaskResult = ChallengeResult & { readonly failsAt: Millis }
 
 /**
  * Generates one test scenario. Its seed depends only on the task and `scenarioIndex`, so every design meets the same

@@ -47,3 +47,21 @@ export function withDesignChallenges(lab: AnyLab, tasks: readonly CourseTask[]):
   )
   return [...tasks, ...challenges]
 }
+
+/** Lists the tasks that a task's starter solves. A design challenge starts from the solution of the one before it. */
+export function listRevealedTasks(
+  lab: AnyLab,
+  tasks: readonly CourseTask[],
+  { starter }: CourseTask,
+): readonly string[] {
+  const design = starter[DESIGN]
+  if (design === undefined) return []
+  // A slot's tasks build on each other, so a solution also solves those before it.
+  const solved = (lab.designSlot?.all() ?? []).flatMap((slot) =>
+    slot.tasks.slice(0, slot.tasks.findIndex(({ solution }) => solution === design) + 1),
+  )
+  const isRevealed = (task: CourseTask): boolean =>
+    task.reference[DESIGN] === design ||
+    (task.kind === 'diagram' && task.requirements.some(({ key }) => solved.some((each) => each.key === key)))
+  return tasks.filter((task) => task.starter !== starter && isRevealed(task)).map(({ key }) => key)
+}

@@ -1,3 +1,4 @@
+import type { AnyLab } from '../../contract/lab.ts'
 import type { Params } from '../../contract/param.ts'
 import type { ChallengeTask } from './challenge-task.ts'
 import type { CodingTask } from './coding-task.ts'
@@ -11,3 +12,11 @@ export type CourseTask<P extends Params = Params> =
   | TableTask<P>
   | CodingTask<P>
   | ChallengeTask
+
+export interface LabTask {
+  readonly lab: AnyLab
+  readonly task: CourseTask
+}
+
+/** Every task and design challenge, in the order of the course. */
+export type Course = readonly LabTask[]

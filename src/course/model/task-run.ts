@@ -7,6 +7,7 @@ import { type Scenario, withDesign } from '../../scenario/scenario.ts'
 import type { DiagramTask, SettingsRequirement, SettingsTask, TaskAnswer, Verdict } from './course-task.ts'
 import { buildScenario } from './recipe.ts'
 import { recipeAfterMove } from './step-move.ts'
+import type { CourseTask } from './task-kinds.ts'
 
 /** The verdict on one answer to a task. */
 export type TaskVerdict = Verdict<Scenario>
@@ -36,3 +37,7 @@ export function diagramScenario(lab: AnyLab, { requirements: [first] }: DiagramT
 /** Returns one of a coding task's scenarios with the learner's code installed. */
 export const codeScenario = (lab: AnyLab, recipe: ScenarioRecipe, answer: TaskAnswer): Scenario =>
   withDesign(lab, buildScenario(lab, recipe), asCode(designOf(answer)))
+
+/** Marks any text of a coding task as code, so that the worker loads the sandbox for it. */
+export const toRunnable = (task: CourseTask, answer: TaskAnswer): TaskAnswer =>
+  task.kind === 'code' ? { [DESIGN]: asCode(designOf(answer)) } : answer

@@ -1,5 +1,4 @@
 import { summarizeProblems } from '../../../../base/salvage.ts'
-import { DESIGN } from '../../../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { isSameAnswer } from '../../../../course/answers/same-answer.ts'
 import { readOwnAnswer } from '../../../../course/answers/saved-answer.ts'
@@ -7,7 +6,7 @@ import { decodeAnswer, isAfterReference } from '../../../../course/answers/task-
 import { challengeTaskKey } from '../../../../course/model/challenge-key.ts'
 import { findChallengeTask } from '../../../../course/model/challenge-task.ts'
 import type { TaskAnswer } from '../../../../course/model/course-task.ts'
-import { withDesignChallenges } from '../../../../course/model/design-challenge.ts'
+import { listRevealedTasks, withDesignChallenges } from '../../../../course/model/design-challenge.ts'
 import type { CourseTask } from '../../../../course/model/task-kinds.ts'
 import { loadAllTasks } from '../../../../labs/task-catalog.ts'
 import { stopComparing } from '../../../state/run/compare.ts'
@@ -30,20 +29,6 @@ export interface OpenedTask {
   readonly shared: TaskAnswer | undefined
   /** Whether the link asks for the answer to be checked at once. */
   readonly checks: boolean
-}
-
-/** Lists the tasks that a task's starter solves. A design challenge starts from the solution of the one before it. */
-function listRevealedTasks(lab: AnyLab, tasks: readonly CourseTask[], { starter }: CourseTask): readonly string[] {
-  const design = starter[DESIGN]
-  if (design === undefined) return []
-  // A slot's tasks build on each other, so a solution also solves those before it.
-  const solved = (lab.designSlot?.all() ?? []).flatMap((slot) =>
-    slot.tasks.slice(0, slot.tasks.findIndex(({ solution }) => solution === design) + 1),
-  )
-  const isRevealed = (task: CourseTask): boolean =>
-    task.reference[DESIGN] === design ||
-    (task.kind === 'diagram' && task.requirements.some(({ key }) => solved.some((each) => each.key === key)))
-  return tasks.filter((task) => task.starter !== starter && isRevealed(task)).map(({ key }) => key)
 }
 
 async function loadTask(lab: AnyLab, query: URLSearchParams): Promise<CourseTask | undefined> {

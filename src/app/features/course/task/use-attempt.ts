@@ -1,12 +1,11 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Millis } from '../../../../base/units.ts'
-import { DESIGN, designOf } from '../../../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { asCode } from '../../../../contract/param.ts'
 import { readOwnAnswer } from '../../../../course/answers/saved-answer.ts'
 import type { TaskAnswer } from '../../../../course/model/course-task.ts'
 import type { CourseTask } from '../../../../course/model/task-kinds.ts'
 import type { TaskVerdict } from '../../../../course/model/task-run.ts'
+import { toRunnable } from '../../../../course/model/task-run.ts'
 import { type JobState, useBackgroundJob } from '../../../state/jobs/use-job.ts'
 import { saveEdited } from '../../../state/storage/earlier-versions.ts'
 import { recordShownReferences, useProgress } from '../../../state/storage/progress.ts'
@@ -59,10 +58,6 @@ export interface Attempt {
   /** Like `replace`, and checks the answer, so that its verdict returns with it. */
   readonly restore: (answer: TaskAnswer) => void
 }
-
-/** Marks any text of a coding task as code, so that the worker loads the sandbox for it. */
-const toRunnable = (task: CourseTask, answer: TaskAnswer): TaskAnswer =>
-  task.kind === 'code' ? { [DESIGN]: asCode(designOf(answer)) } : answer
 
 function useOwnAnswer(lab: AnyLab, task: CourseTask): TaskAnswer {
   const saved = useProgress(({ labs }) => labs[lab.id])

@@ -1,7 +1,6 @@
-import { decodeAnswer, isAfterReference } from '../../course/answers/task-link.ts'
-import { MAX_NAME_LENGTH } from '../../course/answers/task-work.ts'
-import type { AnswerFile } from '../answer-types.ts'
-import type { Course } from './course.ts'
+import { decodeAnswer, isAfterReference } from '../answers/task-link.ts'
+import { MAX_NAME_LENGTH } from '../answers/task-work.ts'
+import type { Course } from '../model/task-kinds.ts'
 import { readDrill } from './drills.ts'
 import { DRILL, describeUnknownTask, type Origin, type Submission, unreadable } from './submission.ts'
 
@@ -97,7 +96,7 @@ function countRowLines(lines: readonly string[], index: number): number {
 }
 
 /** Reads every link in a text, and every learner without one. Names are in the columns of a header, or else start the line. */
-export function readLinks(course: Course, { name: file, text }: AnswerFile): readonly Submission[] {
+export function readLinks(course: Course, file: string, text: string): readonly Submission[] {
   const submissions: Submission[] = []
   const absent = new Set<Submission>()
   let readName: ReturnType<typeof readHeader>

@@ -1,12 +1,11 @@
-import { DESIGN, declaredVersionOf, VERSION_MARKER } from '../../contract/design/design-slot.ts'
-import { readSavedValues } from '../../course/answers/saved-answer.ts'
-import type { TaskAnswer } from '../../course/model/course-task.ts'
+import { DESIGN, declaredVersionOf, designOf, VERSION_MARKER } from '../../contract/design/design-slot.ts'
 import { quoteUntrusted } from '../../scenario/notice.ts'
-import type { CheckedAnswer } from '../answer-types.ts'
-import type { LabTask } from './course.ts'
+import { readSavedValues } from '../answers/saved-answer.ts'
+import type { TaskAnswer } from '../model/course-task.ts'
+import type { LabTask } from '../model/task-kinds.ts'
 
 /** Where an answer came from, and whose it is. */
-export type Origin = Pick<CheckedAnswer, 'source' | 'name'>
+export type Origin = Readonly<Record<'source' | 'name', string>>
 
 export interface Candidate {
   readonly answer: TaskAnswer
@@ -55,4 +54,19 @@ export function readWrittenAnswer(about: LabTask, source: string, values: TaskAn
   const { answer, problems } = readSavedValues(about.lab, about.task, pasted)
   if (!answer || problems.length > 0) return unreadable({ source, name: '' }, problems.join(' '), about)
   return { source, name: '', about, candidates: [{ answer, afterReference: undefined }] }
+}
+
+/** Returns a function that names an earlier source of the same diagram or code. Only spacing may differ. */
+export function createCopyFinder(): (submission: Submission, candidate: Candidate) => string {
+  const firsts = new Map<string, string>()
+  const compact = (design: string): string => design.replace(/%% setpoint: \d|\s+/g, '')
+  return ({ about, source }, { answer }) => {
+    if (!about || answer[DESIGN] === undefined) return ''
+    const text = compact(designOf(answer))
+    if (text === compact(designOf(about.task.reference))) return 'reference'
+    const key = `${about.lab.id} ${about.task.key} ${text}`
+    const first = firsts.get(key)
+    if (first === undefined) firsts.set(key, source)
+    return first ?? ''
+  }
 }

@@ -1,12 +1,11 @@
 import * as v from 'valibot'
 import { dictionary, salvage, summarizeProblems } from '../../base/salvage.ts'
-import { DRILL_WORK_VERSION, type DrillWork, drillWorkSchema } from '../../course/answers/drill-work.ts'
-import { isSameAnswer } from '../../course/answers/same-answer.ts'
-import { readOwnAnswer, readSavedValues, type SavedAnswers } from '../../course/answers/saved-answer.ts'
-import { BACKUP_VERSION, TASK_WORK_VERSION, taskWorkSchema } from '../../course/answers/task-work.ts'
-import { isChallengeTaskKey } from '../../course/model/challenge-key.ts'
-import type { AnswerFile } from '../answer-types.ts'
-import type { Course, LabTask } from './course.ts'
+import { DRILL_WORK_VERSION, type DrillWork, drillWorkSchema } from '../answers/drill-work.ts'
+import { isSameAnswer } from '../answers/same-answer.ts'
+import { readOwnAnswer, readSavedValues, type SavedAnswers } from '../answers/saved-answer.ts'
+import { BACKUP_VERSION, TASK_WORK_VERSION, taskWorkSchema } from '../answers/task-work.ts'
+import { isChallengeTaskKey } from '../model/challenge-key.ts'
+import type { Course, LabTask } from '../model/task-kinds.ts'
 import { readDrill } from './drills.ts'
 import { type Candidate, describeUnknownTask, type Origin, type Submission, unreadable } from './submission.ts'
 
@@ -55,7 +54,7 @@ function readDrills(origin: Origin, work: DrillWork | undefined): readonly Submi
 }
 
 /** Returns a backup's answers in the order of the course, then its drills, and then whatever could not be read. */
-export function readBackup(course: Course, { name: source, text }: AnswerFile): readonly Submission[] {
+export function readBackup(course: Course, source: string, text: string): readonly Submission[] {
   const file = parseJson(text.trim())
   const fail = (note: string): readonly Submission[] => [unreadable({ source, name: '' }, note)]
   if (!file) return fail('This file is not valid JSON. It may be a backup that was cut off or edited.')
