@@ -24,6 +24,9 @@ const own = (task: CourseTask) => readOwnAnswer(lab, task, selectLabProgress(use
 const doneIn = (id: string): readonly string[] =>
   listSequence(id, useProgress.getState()).flatMap(({ kind, key, done }) => (done ? [`${kind} ${key}`.trim()] : []))
 
+const restoreReleased = (id: string, stored: object) =>
+  restoreBackup(JSON.stringify({ setpointBackup: 1, progress: { labs: { [id]: stored } } }))
+
 beforeEach(clear)
 
 test.each([storage2, storage3])(
@@ -41,7 +44,7 @@ test.each<ReleasedNames>([names2, names3])('whatever was solved in a release is 
   expect(labs[lab.id]?.designTasks).toContain('backoff')
   for (const [id, { designTasks = [], challenges = [] }] of Object.entries(labs)) {
     if (!labIds.includes(id)) continue
-    updateProgress(id, {
+    restoreReleased(id, {
       designs: Object.fromEntries(designTasks.map((key) => [key, 'a design'])),
       solved: Object.fromEntries(challenges.map((key) => [key, {}])),
     })
@@ -52,10 +55,10 @@ test.each<ReleasedNames>([names2, names3])('whatever was solved in a release is 
 })
 
 test('a design that passed part of a task becomes its answer, and passing all parts solves it', () => {
-  updateProgress(lab.id, { designs: { stop: 'first', return: 'second' } })
+  restoreReleased(lab.id, { designs: { stop: 'first', return: 'second' } })
   expect(own(machine)).toEqual({ design: 'second' })
   expect(doneIn(lab.id)).toEqual([])
-  updateProgress(lab.id, { designs: { stop: 'first', return: 'second', probe: 'third' } })
+  restoreReleased(lab.id, { designs: { stop: 'first', return: 'second', probe: 'third' } })
   expect(doneIn(lab.id)).toEqual(['task 1.1'])
 })
 
@@ -73,7 +76,7 @@ test('a backup restores answers and solutions, and never replaces an answer', ()
   clear()
   saveAnswer(lab.id, machine, { design: 'mine' })
   expect(restoreBackup(backup)).toMatchObject({
-    done: expect.stringMatching(/^Restored 1 task answer\. Where this browser has its own work/),
+    done: 'Restored 1 task answer and 1 earlier version.',
   })
   expect([own(machine), own(threads)]).toEqual([{ design: 'mine' }, { ...threads.reference, threads: 3 }])
   expect(doneIn(lab.id)).toEqual(['task 1.3'])

@@ -1,9 +1,11 @@
 // These samples use the application's types. Renaming a field forces the same rename here, and the tests then fail
 // unless the serialised name is preserved. Add values for new fields, but do not change existing values.
+
 import type { Note } from '../../src/app/features/notebook/notebook.ts'
 import type { SavedRun } from '../../src/app/state/page/history.ts'
 import type { Preferences } from '../../src/app/state/storage/preferences.ts'
-import type { LabProgress, Progress } from '../../src/app/state/storage/progress.ts'
+import type { LabProgress, Progress } from '../../src/course/answers/progress.ts'
+import type { TaskAnswer } from '../../src/course/model/course-task.ts'
 import type { Bookmark, DisplayOptions } from '../../src/scenario/sharing/bookmark.ts'
 import type { Sequence } from '../../src/scenario/sharing/sequence.ts'
 
@@ -24,13 +26,17 @@ export const sampleNote: Note = {
   changed: 1_700_000_060_000,
 }
 
+const solvedBy = (answer: TaskAnswer) => ({ version: 1, answer, solution: answer })
+
 export const sampleProgress: Partial<LabProgress> = {
   opened: true,
-  solved: { recovery: { openWait: 2000, fallback: true, trip: 'count' } },
+  tasks: {
+    'challenge-recovery': solvedBy({ openWait: 2000, fallback: true, trip: 'count' }),
+    first: solvedBy({ design: 'stateDiagram-v2\n  [*] --> Solved' }),
+  },
   tourStep: 2,
   tourDone: true,
   seen: { outage: true },
-  designs: { first: 'stateDiagram-v2\n  [*] --> Solved' },
   draft: 'stateDiagram-v2\n  [*] --> Draft',
   draftOver: 'stateDiagram-v2\n  [*] --> Running',
   drafts: { 'Your breaker': 'stateDiagram-v2\n  [*] --> Saved' },

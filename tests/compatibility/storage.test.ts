@@ -57,6 +57,28 @@ async function writeSamples(historyState?: unknown): Promise<BrowserData & { bac
   }
 }
 
+/** States where `solved`, `designs` and `drills` of releases up to 0.5.0 are now, independently of the application. */
+const asConverted = (data: object): object =>
+  JSON.parse(JSON.stringify(data), (key, progress) => {
+    if (!key.includes('progress')) return progress
+    const { drills, ...rest } = progress
+    const add = (lab: string, task: string, work: object): void => {
+      const { tasks = {}, ...others } = rest.labs[lab] ?? {}
+      rest.labs[lab] = { ...others, tasks: { ...tasks, [task]: { version: 1, ...work, ...tasks[task] } } }
+    }
+    for (const id of Object.keys(rest.labs)) {
+      const { solved = {}, designs = {}, ...others } = rest.labs[id]
+      rest.labs[id] = others
+      for (const [name, answer] of Object.entries(solved)) add(id, `challenge-${name}`, { answer, solution: answer })
+      for (const [name, design] of Object.entries(designs)) add(id, name, { answer: { design }, solution: { design } })
+    }
+    for (const id of Object.keys(drills?.records ?? {})) {
+      const { packed, time, solved } = drills.records[id]
+      add('drill', id, { answer: { packed }, time, ...(solved && { solution: { packed }, topic: solved }) })
+    }
+    return rest
+  })
+
 /** Drops the random tab ids from the version vectors of notes. */
 const withoutTabIds = (data: object): unknown =>
   JSON.parse(JSON.stringify(data), (key, value) => (key === 'edits' ? Object.values(value) : value))
@@ -64,9 +86,9 @@ const withoutTabIds = (data: object): unknown =>
 describe.each(await loadFixtures('storage', writeSamples))('user data of %s', (_, { markdown, ...released }) => {
   const common = { lastRun: sampleLastRun, sequences: [sampleSequence], notes: [sampleNote] }
 
-  test('storage and backups are written with the same keys and fields', async () => {
+  test('storage and backups are written with the same keys and fields, or their conversions', async () => {
     const current = await writeSamples(released.historyState)
-    expect(missingLeaves(withoutTabIds(released), withoutTabIds(current))).toEqual([])
+    expect(missingLeaves(withoutTabIds(asConverted(released)), withoutTabIds(current))).toEqual([])
   })
 
   test('every storage record is loaded', async () => {
@@ -155,12 +177,14 @@ describe.each(await loadFixtures('class-work', writeClassWork))(
   'name, drills, earlier versions and node positions of %s',
   (_, released) => {
     test('they are loaded from storage', async () => {
-      expect((await loadPage(released)).exportBackupFile()).toMatchObject(released.backup)
+      expect((await loadPage(released)).exportBackupFile()).toMatchObject(asConverted(released.backup))
     })
 
     test('they are restored from a backup, and survive a reload', async () => {
       expect((await loadPage()).importBackupFile(released.backup)).not.toHaveProperty('skipped')
-      expect((await loadPage({ local: dump(localStorage) })).exportBackupFile()).toMatchObject(released.backup)
+      expect((await loadPage({ local: dump(localStorage) })).exportBackupFile()).toMatchObject(
+        asConverted(released.backup),
+      )
     })
   },
 )
@@ -168,5 +192,5 @@ describe.each(await loadFixtures('class-work', writeClassWork))(
 test('records of cfa346f, whose keys have no site path, are loaded', async () => {
   const page = await loadPage({ local: legacy })
   expect(page.loadedData()).toMatchObject({ preferences: samplePreferences, lastRun: sampleLastRun })
-  expect(page.exportBackupFile()).toMatchObject({ progress: legacy['setpoint.progress'] })
+  expect(page.exportBackupFile()).toMatchObject(asConverted({ progress: legacy['setpoint.progress'] }))
 })

@@ -1,4 +1,5 @@
 // Importing this module starts the application's stores from browser storage, as a page load does.
+import { recordDrill } from '../../src/app/features/drill/progress.ts'
 import { notebookToMarkdown, parseMarkdownNotes } from '../../src/app/features/notebook/notebook-text.ts'
 import { importNotes, useNotes } from '../../src/app/features/notebook/store.ts'
 import { editSequence, useSequences } from '../../src/app/features/present/store.ts'
@@ -8,7 +9,6 @@ import { getHistoryEntryId, getSavedRun, saveRunForEntry } from '../../src/app/s
 import { persistPreferences, setPreferences, usePreferences } from '../../src/app/state/storage/preferences.ts'
 import {
   persistProgress,
-  recordDrill,
   recordLastRun,
   recordShownReferences,
   selectLabProgress,

@@ -1,4 +1,5 @@
 import { setTimeout } from 'node:timers/promises'
+import { DRILL } from '../../course/answers/drill-work.ts'
 import { MAX_NAME_LENGTH } from '../../course/answers/task-work.ts'
 import type { Course } from '../../course/model/task-kinds.ts'
 import { type Assignment, applyAssignment } from '../../course/submissions/assignment.ts'
@@ -6,7 +7,6 @@ import { readBackup } from '../../course/submissions/backup.ts'
 import { readLink, readLinks } from '../../course/submissions/links.ts'
 import {
   createCopyFinder,
-  DRILL,
   readWrittenAnswer,
   type Submission,
   unreadable,

@@ -1,27 +1,36 @@
-import * as v from 'valibot'
-import { dictionary } from '../../base/salvage.ts'
+import { isRecord, tryParseJson } from '../../base/json.ts'
+import { decompressText } from '../../scenario/sharing/packing.ts'
+import { TASK_WORK_VERSION, type TaskWork } from './task-work.ts'
 
-/** The format of `DrillWork` that this release writes. */
-export const DRILL_WORK_VERSION = 1
+/** The route of drills, and their lab in saved progress, in results and for `--lab`. */
+export const DRILL = 'drill'
 
-/** The user's work on one drill. Field names are part of the storage format. */
+/** One state of a drill. `packed` is the `d` of its answer link, and `solved` its topic once it is solved. */
 export interface DrillRecord {
-  /** The drill and its answer, as in the `d` of a link. */
   readonly packed: string
-  /** Time of the last change, in milliseconds since the epoch. */
   readonly time: number
-  /** The topic of the weakness. It would reveal the answer, so it is stored only once the drill is solved. */
   readonly solved?: string | undefined
 }
 
-export interface DrillWork {
-  readonly version: number
-  /** By the drill's ID. */
-  readonly records: Readonly<Record<string, DrillRecord>>
+export const toDrillWork = ({ packed, time, solved }: DrillRecord, version = TASK_WORK_VERSION): TaskWork => ({
+  version,
+  answer: { packed },
+  time,
+  ...(solved && { solution: { packed }, topic: solved }),
+})
+
+/** Returns the `d` of a saved drill's answer link. It is empty for other work. */
+export const packedOf = (work: Pick<TaskWork, 'answer'> | undefined): string => String(work?.answer['packed'] ?? '')
+
+/** Reads a packed answer without validating its drill, which would load the builder. */
+export function peekDrillAnswer(work: Pick<TaskWork, 'answer'>): Readonly<Record<string, unknown>> {
+  const content = tryParseJson(decompressText(packedOf(work).split('.')[1] ?? '').text)
+  return isRecord(content) && isRecord(content['answer']) ? content['answer'] : {}
 }
 
-/** Drills in browser storage and in backups. */
-export const drillWorkSchema: v.GenericSchema<unknown, DrillWork> = v.looseObject({
-  version: v.number(),
-  records: dictionary(v.looseObject({ packed: v.string(), time: v.number(), solved: v.optional(v.string()) })),
-})
+/** How far a drill has come. Before the fix, hints and wrong guesses break a tie, so that a merge does not forget them. */
+export function rankDrill(work: TaskWork): number {
+  const { origin, culprit, fix, gaveUp, hintsUsed, wrongGuesses } = peekDrillAnswer(work)
+  const step = [origin, culprit, fix, gaveUp, work.solution].findLastIndex(Boolean)
+  return fix ? step : step - 1 / (2 + (Number(hintsUsed) + Number(wrongGuesses) || 0))
+}

@@ -1,3 +1,4 @@
+import { isRecord, tryParseJson } from '../../base/json.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { StepControl } from '../../contract/lesson-step.ts'
 import { MAX_DESIGN_LENGTH, type Param, validValue } from '../../contract/param.ts'
@@ -67,21 +68,12 @@ export function isAfterReference(query: URLSearchParams): boolean | undefined {
   return value === '1' || (value === '0' ? false : undefined)
 }
 
-function parseObject(text: string): object | undefined {
-  try {
-    const value: unknown = JSON.parse(text)
-    return typeof value === 'object' && value !== null && !Array.isArray(value) ? value : undefined
-  } catch {
-    return undefined
-  }
-}
-
 /** Reads the `answer` value of a link. Never throws. */
 export function decodeAnswer(lab: AnyLab, task: CourseTask, value: string): ReadAnswer {
   const [version = '', packed = ''] = value.split('.')
   if (version !== ANSWER_VERSION && /^\d+$/.test(version) && packed !== '')
     return { answer: undefined, problems: ['It is from another version of Setpoint.'] }
   const { text, whole } = decompressText(packed)
-  const raw = whole && version === ANSWER_VERSION ? parseObject(text) : undefined
-  return raw ? validateAnswer(lab, task, raw) : { answer: undefined, problems: ['It is damaged or cut off.'] }
+  const raw = whole && version === ANSWER_VERSION ? tryParseJson(text) : undefined
+  return isRecord(raw) ? validateAnswer(lab, task, raw) : { answer: undefined, problems: ['It is damaged or cut off.'] }
 }

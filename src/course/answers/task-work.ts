@@ -11,7 +11,7 @@ export const TASK_WORK_VERSION = 1
 /** The longest name of a learner, in characters. */
 export const MAX_NAME_LENGTH = 80
 
-/** The user's work on one task or design challenge. Field names are part of the storage format. */
+/** The user's work on one task, challenge, design challenge or drill. Field names are part of the storage format. */
 export interface TaskWork {
   readonly version: number
   readonly answer: TaskAnswer
@@ -21,6 +21,10 @@ export interface TaskWork {
   readonly afterReference?: boolean | undefined
   /** The same for `solution`. */
   readonly solutionAfterReference?: boolean | undefined
+  /** Drills only: time of the last change, in milliseconds since the epoch. */
+  readonly time?: number | undefined
+  /** Drills only: the topic of the weakness. It would reveal the answer, so it is stored only with a solution. */
+  readonly topic?: string | undefined
 }
 
 /** An answer, or other settings, in browser storage and in backups. */
@@ -34,5 +38,7 @@ export const taskWorkSchema = dictionary<TaskWork>(
     solution: v.optional(valuesSchema),
     afterReference: v.optional(v.boolean()),
     solutionAfterReference: v.optional(v.boolean()),
+    time: v.optional(v.number()),
+    topic: v.optional(v.string()),
   }),
 )

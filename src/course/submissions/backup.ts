@@ -1,43 +1,28 @@
 import * as v from 'valibot'
-import { dictionary, salvage, summarizeProblems } from '../../base/salvage.ts'
-import { DRILL_WORK_VERSION, type DrillWork, drillWorkSchema } from '../answers/drill-work.ts'
+import { isRecord, tryParseJson } from '../../base/json.ts'
+import { salvage, summarizeProblems } from '../../base/salvage.ts'
+import { DRILL, packedOf } from '../answers/drill-work.ts'
+import type { LabProgress } from '../answers/progress.ts'
 import { isSameAnswer } from '../answers/same-answer.ts'
-import { readOwnAnswer, readSavedValues, type SavedAnswers } from '../answers/saved-answer.ts'
-import { BACKUP_VERSION, TASK_WORK_VERSION, taskWorkSchema } from '../answers/task-work.ts'
+import { readOwnAnswer, readPassingAnswer } from '../answers/saved-answer.ts'
+import { answersSchema } from '../answers/stored-progress.ts'
+import { BACKUP_VERSION, TASK_WORK_VERSION, type TaskWork } from '../answers/task-work.ts'
 import { isChallengeTaskKey } from '../model/challenge-key.ts'
 import type { Course, LabTask } from '../model/task-kinds.ts'
 import { readDrill } from './drills.ts'
 import { type Candidate, describeUnknownTask, type Origin, type Submission, unreadable } from './submission.ts'
 
 /** The part of a backup that holds answers. Damage elsewhere, such as in a note, does not matter here. */
-const backupSchema = v.object({
-  name: v.optional(v.string(), ''),
-  progress: v.optional(
-    v.object({
-      labs: v.optional(
-        dictionary(v.object({ tasks: v.optional(taskWorkSchema), designs: v.optional(dictionary(v.string())) })),
-      ),
-      drills: v.optional(drillWorkSchema),
-    }),
-  ),
-})
-
-function parseJson(text: string): Readonly<Record<string, unknown>> | undefined {
-  try {
-    return JSON.parse(text) as Readonly<Record<string, unknown>>
-  } catch {
-    return undefined
-  }
-}
+const backupSchema = v.object({ name: v.optional(v.string(), ''), progress: v.optional(answersSchema) })
 
 /** A solved task stays solved, so the answer that passed is checked first, and then the latest. */
-function readTask(origin: Origin, about: LabTask, saved: SavedAnswers): readonly Submission[] {
+function readTask(origin: Origin, about: LabTask, saved: Partial<LabProgress>): readonly Submission[] {
   const { lab, task } = about
   const work = saved.tasks?.[task.key]
   if (work && work.version !== TASK_WORK_VERSION)
     return [unreadable(origin, 'This answer is from another version of Setpoint.', about)]
   const latest = readOwnAnswer(lab, task, saved)
-  const solution = work?.solution && readSavedValues(lab, task, work.solution).answer
+  const solution = readPassingAnswer(lab, task, saved)
   const isNew = ![task.starter, solution ?? task.starter].some((known) => isSameAnswer(latest, known))
   const candidates: readonly Candidate[] = [
     ...(solution ? [{ answer: solution, afterReference: work?.solutionAfterReference, isMarked: true }] : []),
@@ -47,31 +32,34 @@ function readTask(origin: Origin, about: LabTask, saved: SavedAnswers): readonly
   return work ? [{ ...origin, about, candidates, note: 'The answer is still the task’s starting point.' }] : []
 }
 
-function readDrills(origin: Origin, work: DrillWork | undefined): readonly Submission[] {
-  if (work && work.version !== DRILL_WORK_VERSION)
-    return [unreadable(origin, 'The drills in this backup are from another version of Setpoint.')]
-  return Object.values(work?.records ?? {}).map(({ packed }) => readDrill(origin, packed))
-}
+const readDrillWork = (origin: Origin, work: TaskWork): Submission =>
+  work.version === TASK_WORK_VERSION
+    ? readDrill(origin, packedOf(work))
+    : unreadable(origin, 'This drill is from another version of Setpoint.')
+
+/** Whether saved work belongs to a task, or to a design that passed one of its requirements. */
+const hasKey = ({ task }: LabTask, key: string): boolean =>
+  task.key === key || (task.kind === 'diagram' && task.requirements.some((each) => each.key === key))
 
 /** Returns a backup's answers in the order of the course, then its drills, and then whatever could not be read. */
 export function readBackup(course: Course, source: string, text: string): readonly Submission[] {
-  const file = parseJson(text.trim())
+  const file = tryParseJson(text.trim())
   const fail = (note: string): readonly Submission[] => [unreadable({ source, name: '' }, note)]
-  if (!file) return fail('This file is not valid JSON. It may be a backup that was cut off or edited.')
+  if (!isRecord(file)) return fail('This file is not valid JSON. It may be a backup that was cut off or edited.')
   if (file['setpointBackup'] === undefined) return fail('This file is not a Setpoint backup.')
   if (file['setpointBackup'] !== BACKUP_VERSION) return fail('This backup is from another version of Setpoint.')
   const { value, problems } = salvage(backupSchema, file)
   const origin = { source, name: value?.name ?? '' }
-  const labs = value?.progress?.labs ?? {}
+  const { [DRILL]: drills, ...labs } = value?.progress?.labs ?? {}
   const unknown = Object.entries(labs).flatMap(([id, { tasks = {} }]) =>
     Object.keys(tasks)
-      .filter((key) => !isChallengeTaskKey(key) && !course.some(({ lab, task }) => lab.id === id && task.key === key))
+      .filter((key) => !isChallengeTaskKey(key) && !course.some((about) => about.lab.id === id && hasKey(about, key)))
       .map((key) => describeUnknownTask(id, key)),
   )
   const skipped = summarizeProblems([...problems, ...unknown]).join(' ')
   const submissions = [
     ...course.flatMap((about) => readTask(origin, about, labs[about.lab.id] ?? {})),
-    ...readDrills(origin, value?.progress?.drills),
+    ...Object.values(drills?.tasks ?? {}).map((work) => readDrillWork(origin, work)),
     ...(skipped ? [unreadable(origin, `Part of this backup was skipped. ${skipped}`)] : []),
   ]
   return submissions.length > 0 ? submissions : [{ ...origin, candidates: [], note: 'This backup has no answers.' }]

@@ -1,8 +1,9 @@
+import { DRILL } from '../answers/drill-work.ts'
 import { decodeAnswer, isAfterReference } from '../answers/task-link.ts'
 import { MAX_NAME_LENGTH } from '../answers/task-work.ts'
 import type { Course } from '../model/task-kinds.ts'
 import { readDrill } from './drills.ts'
-import { DRILL, describeUnknownTask, type Origin, type Submission, unreadable } from './submission.ts'
+import { describeUnknownTask, type Origin, type Submission, unreadable } from './submission.ts'
 
 /** A link ends at a space, or at the punctuation of a sentence, a spreadsheet, Markdown or HTML. */
 const WORD = /[^\s"'“”<>()[\],;|]+/g

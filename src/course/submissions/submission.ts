@@ -27,9 +27,6 @@ export interface Submission extends Origin {
   readonly isUnreadable?: boolean
 }
 
-/** The route of drills, and what the results and `--lab` call them. */
-export const DRILL = 'drill'
-
 export const unreadable = (origin: Origin, note: string, about?: LabTask): Submission => ({
   ...origin,
   about,

@@ -1,3 +1,4 @@
+import { tryParseJson } from '../../base/json.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { editDistance } from '../../contract/similar-names.ts'
 import { describeJsonError } from '../../formats/syntax/json-error.ts'
@@ -117,11 +118,3 @@ const unreadable = (reason: string): FileReadResult => ({
   kind: 'unreadable',
   notice: `${reason} Nothing was changed.`,
 })
-
-function tryParseJson(text: string): unknown {
-  try {
-    return JSON.parse(text) as unknown
-  } catch {
-    return undefined
-  }
-}

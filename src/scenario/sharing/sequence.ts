@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { tryParseJson } from '../../base/json.ts'
 import { type Bookmark, bookmarkSchema, isBookmark } from './bookmark.ts'
 import { compressText, decompressText } from './packing.ts'
 
@@ -41,14 +42,6 @@ export function parseSequence(value: unknown): SequenceReadResult | undefined {
   if (moments.length > MAX_BOOKMARKS) errors.push(`Only the first ${MAX_BOOKMARKS} bookmarks were read.`)
   if (!hasTitle) errors.push('The title is damaged and was replaced.')
   return { sequence: { title: hasTitle ? title : UNTITLED, moments: read.filter(isBookmark) }, errors }
-}
-
-function tryParseJson(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
 }
 
 /** A sequence as a JSON file. */

@@ -1,5 +1,7 @@
 // @vitest-environment happy-dom
+
 import { beforeEach, describe, expect, test } from 'vitest'
+import { recordDrill } from '../../../src/app/features/drill/progress.ts'
 import '../../../src/app/features/system/saved/autosave.ts'
 import { restoreBackup, serializeBackup } from '../../../src/app/features/backup/backup-file.ts'
 import { showDrillRun } from '../../../src/app/features/drill/drill-run.ts'
@@ -9,7 +11,7 @@ import { usePage } from '../../../src/app/state/routing/navigation.ts'
 import { setParam } from '../../../src/app/state/run/run.ts'
 import { connectSimulation, sendCommand } from '../../../src/app/state/run/simulation-connection.ts'
 import { useSession } from '../../../src/app/state/session/session.ts'
-import { recordDrill, useProgress } from '../../../src/app/state/storage/progress.ts'
+import { useProgress } from '../../../src/app/state/storage/progress.ts'
 import type { Exercise } from '../../../src/system/drills/exercise.ts'
 import { drillId, encodeDrill } from '../../../src/system/drills/link.ts'
 import { system } from '../../../src/system/lab.ts'

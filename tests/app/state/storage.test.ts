@@ -8,12 +8,19 @@ async function tab() {
   const progress = await import('../../../src/app/state/storage/progress.ts')
   const preferences = await import('../../../src/app/state/storage/preferences.ts')
   const { useSession } = await import('../../../src/app/state/session/session.ts')
+  const { replaceWork } = await import('../../../src/app/state/storage/earlier-versions.ts')
   preferences.persistPreferences()
   progress.persistProgress()
   return {
     ...progress,
     ...preferences,
-    lab: (id: string) => progress.selectLabProgress(progress.useProgress.getState(), id),
+    solve: (lab: string, key: string, answer: Record<string, number>) =>
+      replaceWork(lab, `challenge-${key}`, { version: 1, answer, solution: answer }),
+    lab(id: string) {
+      const { tasks = {}, ...rest } = progress.selectLabProgress(progress.useProgress.getState(), id)
+      const solutions = Object.entries(tasks).map(([key, { solution }]) => [key.replace('challenge-', ''), solution])
+      return { ...rest, solved: Object.fromEntries(solutions) }
+    },
     noticeLines: () => useSession.getState().notices.flatMap(({ lines }) => lines),
     notices: () => useSession.getState().notices.map(({ title }) => title),
   }
@@ -35,10 +42,10 @@ afterEach(() => vi.restoreAllMocks())
 test('persists challenges solved in two tabs', async () => {
   const one = await tab()
   const other = await tab()
-  one.recordSolvedChallenge('gossip', 'quiet', { fanout: 3 })
+  one.solve('gossip', 'quiet', { fanout: 3 })
   other.updateProgress('gossip', { opened: true })
-  other.recordSolvedChallenge('gossip', 'fast', { fanout: 5 })
-  other.recordSolvedChallenge('backpressure', 'steady', { limit: 8 })
+  other.solve('gossip', 'fast', { fanout: 5 })
+  other.solve('backpressure', 'steady', { limit: 8 })
   const next = await tab()
   expect(Object.keys(next.lab('gossip').solved)).toEqual(['quiet', 'fast'])
   expect(next.lab('gossip').opened).toBe(true)
@@ -50,7 +57,7 @@ test('syncs solved challenges between tabs, but not the lesson step', async () =
   const other = await tab()
   one.updateProgress('gossip', { tourStep: 2 })
   other.updateProgress('gossip', { tourStep: 4 })
-  other.recordSolvedChallenge('gossip', 'fast', { fanout: 5 })
+  other.solve('gossip', 'fast', { fanout: 5 })
   notifyTabs(progressKey)
   expect(Object.keys(one.lab('gossip').solved)).toEqual(['fast'])
   expect(one.lab('gossip').tourStep).toBe(2)
@@ -72,7 +79,7 @@ test('two deployments on one origin have separate data, and both migrate legacy 
   location.href = 'https://host.test/first/index.html#/gossip'
   const first = await tab()
   expect(first.lab('gossip').opened).toBe(true)
-  first.recordSolvedChallenge('gossip', 'fast', { fanout: 5 })
+  first.solve('gossip', 'fast', { fanout: 5 })
   location.href = 'https://host.test/second/'
   const second = await tab()
   expect(second.lab('gossip')).toMatchObject({ opened: true, solved: {} })
@@ -125,7 +132,7 @@ test('no stored text prevents startup', async () => {
         expect(page.guideTabs).toContain(guideTab)
         expect(typeof diagram['gossip']).toMatch(/string|undefined/)
         expect(page.useProgress.getState().left.link).toBeTypeOf('string')
-        page.recordSolvedChallenge('gossip', 'fast', { fanout: 5 })
+        page.solve('gossip', 'fast', { fanout: 5 })
         expect((await tab()).lab('gossip').solved).toMatchObject({ fast: { fanout: 5 } })
       },
     ),
@@ -140,9 +147,9 @@ test('works without storage, and warns that a solved challenge was not saved', a
   const page = await tab()
   page.updateProgress('gossip', { opened: true })
   expect(page.notices()).toEqual([])
-  page.recordSolvedChallenge('gossip', 'fast', { fanout: 5 })
+  page.solve('gossip', 'fast', { fanout: 5 })
   expect(page.lab('gossip')).toMatchObject({ opened: true, solved: { fast: { fanout: 5 } } })
-  expect(page.notices()).toEqual(['Solved, but your progress could not be saved.'])
+  expect(page.notices()).toEqual(['Your answer could not be saved.'])
 })
 
 test('retries a failed write with the next change', async () => {
@@ -155,7 +162,7 @@ test('retries a failed write with the next change', async () => {
       throw new DOMException('full', 'QuotaExceededError')
     },
   })
-  page.recordSolvedChallenge('gossip', 'fast', { fanout: 5 })
+  page.solve('gossip', 'fast', { fanout: 5 })
   expect(localStorage.getItem(progressKey)).toBeNull()
   full.mockRestore()
   page.updateProgress('autoscaling', { opened: true })

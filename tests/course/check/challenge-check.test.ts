@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { salvage } from '../../../src/base/salvage.ts'
 import { formatQuantity } from '../../../src/base/units.ts'
 import { formatResultRange } from '../../../src/contract/condition.ts'
 import { labOf, specOf } from '../../../src/contract/derive.ts'
@@ -6,6 +7,7 @@ import type { AnyLab } from '../../../src/contract/lab.ts'
 import { defaults, type ParamValues } from '../../../src/contract/param.ts'
 import { toChallengeAnswer } from '../../../src/course/answers/challenge-answer.ts'
 import { readOwnAnswer } from '../../../src/course/answers/saved-answer.ts'
+import { progressSchema } from '../../../src/course/answers/stored-progress.ts'
 import { validateAnswer } from '../../../src/course/answers/task-link.ts'
 import { runChallenge } from '../../../src/course/check/challenge.ts'
 import { checkTask } from '../../../src/course/check/task-check.ts'
@@ -93,7 +95,9 @@ test('a miss with other settings than the controls quotes the run instead of the
 test('a stored solution opens whole, including settings that have no control', () => {
   const { lab, task, check } = open('circuit-breaker', 'outage')
   const own = { ...task.reference, windowCalls: 12 }
-  const answer = readOwnAnswer(lab, task, { solved: { outage: { ...(defaults(lab.params) as ParamValues), ...own } } })
+  const solved = { outage: { ...(defaults(lab.params) as ParamValues), ...own } }
+  const { value } = salvage(progressSchema, { labs: { [lab.id]: { solved } } })
+  const answer = readOwnAnswer(lab, task, value!.labs![lab.id]!)
   expect(answer).toEqual(own)
   expect(check(answer).passed).toBe(true)
 })

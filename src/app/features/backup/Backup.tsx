@@ -27,7 +27,8 @@ export function Backup() {
       <h2>Back up your work</h2>
       <p>
         A backup contains your systems, progress, designs, notes, bookmarks, sequences and last run. Restoring it merges
-        them with the data in this browser and overwrites nothing.
+        them with the data in this browser and loses nothing: where two answers differ, the other one is listed under
+        Earlier versions.
       </p>
       <label className="backup-name">
         Name on the backup (optional)

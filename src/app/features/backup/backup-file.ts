@@ -1,22 +1,27 @@
 import * as v from 'valibot'
+import { tryParseJson } from '../../../base/json.ts'
 import { salvage } from '../../../base/salvage.ts'
 import { formatCount } from '../../../base/units.ts'
-import { BACKUP_VERSION } from '../../../course/answers/task-work.ts'
+import { DRILL } from '../../../course/answers/drill-work.ts'
+import { mergeProgress } from '../../../course/answers/merge.ts'
+import type { Progress } from '../../../course/answers/progress.ts'
+import { progressSchema } from '../../../course/answers/stored-progress.ts'
+import { BACKUP_VERSION, TASK_WORK_VERSION } from '../../../course/answers/task-work.ts'
 import { withDesignChallenges } from '../../../course/model/design-challenge.ts'
 import { loadAllTasks } from '../../../labs/task-catalog.ts'
 import { sequenceSchema } from '../../../scenario/sharing/sequence.ts'
 import { fetchLab } from '../../state/session/loaded-labs.ts'
-import { isProgressSaved, type Progress, progressSchema, useProgress } from '../../state/storage/progress.ts'
-import { tryParseJson } from '../../state/storage/storage.ts'
+import { isProgressSaved, useProgress } from '../../state/storage/progress.ts'
 import { isBlankNote } from '../notebook/notebook.ts'
 import { notebookSchema, serializeNotebook } from '../notebook/notebook-json.ts'
 import { importNotes, previewImport, useNotes } from '../notebook/store.ts'
 import { areSequencesSaved, saveSequence, useSequences } from '../present/store.ts'
 import { splitLegacySystems } from '../system/saved/legacy.ts'
 import { loadSystems, mergeSystem, savedSystemSchema, useSavedSystems } from '../system/store.ts'
-import { mergeProgress, type Starters } from './merge-progress.ts'
+import { countAdditions } from './additions.ts'
 
-const NOTHING_NEW = 'The backup has nothing new for this browser.'
+/** The work that each task opens with. It is what a backup and this browser have in common. */
+type Starters = Progress['labs']
 
 const backupSchema = v.object({
   name: v.optional(v.string()),
@@ -58,24 +63,25 @@ const createFailure = (reason: string): RestoreOutcome => ({ failed: `${reason} 
 function describeAdditions(counts: readonly (readonly [count: number, noun: string])[], hasLastRun: boolean): string {
   const items = counts.filter(([count]) => count > 0).map(([count, noun]) => formatCount(count, noun))
   if (hasLastRun) items.push('the last run')
-  if (items.length === 0) return NOTHING_NEW
+  if (items.length === 0) return 'The backup has nothing new for this browser.'
   return `Restored ${new Intl.ListFormat('en-GB').format(items)}.`
 }
 
 /** Loads the starters of the labs in which this browser has answers. A lab that cannot be loaded is left out. */
 export async function loadStarters(): Promise<Starters> {
-  const answered = Object.entries(useProgress.getState().labs).filter(([, { tasks }]) => tasks)
+  const answered = Object.entries(useProgress.getState().labs).filter(([id, { tasks }]) => tasks && id !== DRILL)
   const loaded = await Promise.allSettled(
     answered.map(async ([id]) => {
       const lab = await fetchLab(id)
       const tasks = lab ? withDesignChallenges(lab, await loadAllTasks(id)) : []
-      return [id, Object.fromEntries(tasks.map(({ key, starter }) => [key, starter]))] as const
+      const work = tasks.map(({ key, starter }) => [key, { version: TASK_WORK_VERSION, answer: starter }])
+      return [id, { tasks: Object.fromEntries(work) }] as const
     }),
   )
   return Object.fromEntries(loaded.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : [])))
 }
 
-/** Merges every usable record of a backup into this browser's data. Only an answer that is one of `starters` is replaced. */
+/** Merges every usable record of a backup into this browser's data. */
 export function restoreBackup(text: string, starters: Starters = {}): RestoreOutcome {
   const file = (tryParseJson(text) ?? {}) as Readonly<Record<string, unknown>>
   if (file['setpointBackup'] === undefined)
@@ -91,31 +97,23 @@ export function restoreBackup(text: string, starters: Starters = {}): RestoreOut
   const added = fits ? preview.added : []
   const skipped = fits ? problems : ['notebook: the notes would exceed the 2 MB limit.', ...problems]
   const { labs, systems: legacySystems } = splitLegacySystems(progress.labs ?? {})
-  const counts = mergeProgress({ ...useProgress.getState(), ...progress, labs }, starters)
+  const before = useProgress.getState()
+  const base = { ...useProgress.getInitialState(), labs: starters }
+  useProgress.setState(mergeProgress({ reason: 'backup', time: Date.now() }, before, { ...progress, labs }, base))
+  const after = useProgress.getState()
   const done = describeAdditions(
     [
       [[...systems, ...legacySystems].filter(mergeSystem).length, 'systems'],
-      [counts.lessons, 'lessons'],
-      [counts.solved, 'solved challenges'],
-      [counts.answers, 'task answers'],
-      [counts.drills, 'drills'],
-      [counts.designs, 'designs'],
-      [counts.versions, 'earlier versions'],
+      ...countAdditions(before, after),
       [added.length, 'notes'],
       [added.flatMap((entry) => entry.moments).length, 'bookmarks'],
       [sequences.filter(saveSequence).length, 'sequences'],
     ],
-    counts.lastRuns > 0,
+    after.left.link !== before.left.link,
   )
-  const rivals =
-    counts.rivals > 0
-      ? ` Where this browser has its own work, the backup’s is under Earlier versions: ${formatCount(counts.rivals, 'versions')}.`
-      : ''
   const isStored = isProgressSaved() && areSequencesSaved() && useSavedSystems.getState().unstored.length === 0
   return {
-    done:
-      (counts.rivals > 0 && done === NOTHING_NEW ? rivals.trim() : done + rivals) +
-      (isStored ? '' : ' Browser storage is full or disabled, so keep the backup file.'),
+    done: done + (isStored ? '' : ' Browser storage is full or disabled, so keep the backup file.'),
     ...(progress.left?.link && { left: progress.left }),
     ...(skipped.length > 0 && { skipped }),
   }

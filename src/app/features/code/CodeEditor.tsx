@@ -1,3 +1,4 @@
+import type { EarlierVersion } from '../../../course/answers/progress.ts'
 import './code-editor.css'
 import { Play } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
@@ -6,7 +7,7 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import type { CodingTask } from '../../../course/model/coding-task.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import { selectEarlierVersions } from '../../state/storage/earlier-versions.ts'
-import { type EarlierVersion, useProgress } from '../../state/storage/progress.ts'
+import { useProgress } from '../../state/storage/progress.ts'
 import { createTypeScriptEditor, type EditorCallbacks, type TypeScriptEditor } from './code-mirror.ts'
 import { type CodeProblem, isTooLong, useCodeProblem } from './problems.ts'
 

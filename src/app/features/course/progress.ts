@@ -1,4 +1,5 @@
-import { type Progress, selectLabProgress } from '../../state/storage/progress.ts'
+import type { Progress } from '../../../course/answers/progress.ts'
+import { selectLabProgress } from '../../state/storage/progress.ts'
 import { entriesForQuestion, NOTEBOOK_HEADINGS, type Notebook } from '../notebook/notebook.ts'
 import { describeSequence, isRequired, listSequence, type SequenceItem } from '../sequence/sequence.ts'
 

@@ -119,7 +119,7 @@ function TemplateMenu({ lab, designSlot, text }: TemplateMenuProps) {
   )
   const running = useSession((state) => state.design)
   const draft = useProgress((state) => selectLabProgress(state, lab.id).draft)
-  const designs = useProgress((state) => selectLabProgress(state, lab.id).designs)
+  const tasks = useProgress((state) => selectLabProgress(state, lab.id).tasks)
   const templates = Object.entries({
     'Blank design': withVersionMarker(designSlot.empty),
     'Blank flowchart': createBlankFlowchart(designSlot),
@@ -127,7 +127,9 @@ function TemplateMenu({ lab, designSlot, text }: TemplateMenuProps) {
     'Starter diagram': designSlot.exercise && withVersionMarker(designSlot.exercise),
     'Running design': running,
     'Your last draft': draft === running ? undefined : draft,
-    ...Object.fromEntries(designSlot.tasks.map(({ key, title }) => [`Your solution to “${title}”`, designs[key]])),
+    ...Object.fromEntries(
+      designSlot.tasks.map(({ key, title }) => [`Your solution to “${title}”`, designOf(tasks?.[key]?.solution ?? {})]),
+    ),
   })
   const items = templates.flatMap(([label, template]) =>
     template ? [{ key: label, label, onSelect: () => replaceDraft(lab, template) }] : [],

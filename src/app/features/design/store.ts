@@ -1,6 +1,7 @@
 import { DESIGN, type DesignSlot, designOf, withVersionMarker } from '../../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { isCode } from '../../../contract/param.ts'
+import type { Progress } from '../../../course/answers/progress.ts'
 import { type Scenario, withDesign, withSettings } from '../../../scenario/scenario.ts'
 import { openScenario } from '../../state/run/run.ts'
 import { SecondaryRun } from '../../state/run/secondary-run.ts'
@@ -9,13 +10,7 @@ import { useReferenceRun } from '../../state/session/reference.ts'
 import { reportReplacedSettings } from '../../state/session/replaced-settings.ts'
 import { showNotice, useSession } from '../../state/session/session.ts'
 import { saveReplaced } from '../../state/storage/earlier-versions.ts'
-import {
-  type Progress,
-  recordShownReferences,
-  selectLabProgress,
-  updateProgress,
-  useProgress,
-} from '../../state/storage/progress.ts'
+import { recordShownReferences, saveWork, selectLabProgress, useProgress } from '../../state/storage/progress.ts'
 import { listSequence } from '../sequence/sequence.ts'
 
 /**
@@ -57,14 +52,14 @@ export function useDesignDraft(lab: AnyLab): string {
 function setAside(lab: AnyLab, draft: string | undefined): void {
   const templates = lab.designSlot?.all().flatMap(({ empty, reference, exercise = '' }) => [empty, reference, exercise])
   if (draft && !templates?.some((template) => draft === template || draft === withVersionMarker(template)))
-    saveReplaced(lab.id, DESIGN, { answer: { [DESIGN]: draft } })
+    saveReplaced(lab.id, DESIGN, { [DESIGN]: draft })
 }
 
 /** Puts a text in place of the saved draft, which becomes an earlier version. `draftOver` is the running design. */
 export function replaceDraft(lab: AnyLab, text: string, draftOver = useSession.getState().design): void {
   const { draft } = selectLabProgress(useProgress.getState(), lab.id)
   if (draft !== text) setAside(lab, draft)
-  updateProgress(lab.id, { draft: text, draftOver })
+  saveWork(lab.id, { draft: text, draftOver })
   // A component's reference design solves its tasks, or nearly so.
   const shown = lab.designSlot?.all().find(({ reference }) => reference === text)
   const tasks = shown ? listSequence(lab.id, useProgress.getState()).filter(({ slot }) => slot === shown.title) : []
@@ -79,7 +74,7 @@ export function editDraft(lab: AnyLab, text: string): void {
   const progress = useProgress.getState()
   const running = useSession.getState().design
   if (selectShownText(lab, progress, running) !== selectLabProgress(progress, lab.id).draft) replaceDraft(lab, text)
-  else updateProgress(lab.id, { draft: text, draftOver: running })
+  else saveWork(lab.id, { draft: text, draftOver: running })
 }
 
 /** Restarts the run with this design and the same seed and actions. An empty string restores the reference. */
@@ -102,6 +97,6 @@ export function chooseDesignSlot(lab: AnyLab, designSlot: DesignSlot<AnyLab>, te
   if (draft !== text) setAside(lab, draft)
   if (drafts[title] !== text) setAside(lab, drafts[title])
   const { [designSlot.title]: next = withVersionMarker(designSlot.empty), ...others } = drafts
-  updateProgress(lab.id, { drafts: { ...others, [title]: text }, draft: next, draftOver: '' })
+  saveWork(lab.id, { drafts: { ...others, [title]: text }, draft: next, draftOver: '' })
   if (lab.main === DESIGN) runDesign('')
 }

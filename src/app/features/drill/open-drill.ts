@@ -1,8 +1,10 @@
+import { DRILL, packedOf } from '../../../course/answers/drill-work.ts'
+import type { Progress } from '../../../course/answers/progress.ts'
 import { type DrillAnswer, type DrillLevel, drillLevels, type Exercise } from '../../../system/drills/exercise.ts'
 import { decodeDrill, drillId } from '../../../system/drills/link.ts'
 import type { DrillJob } from '../../../worker/protocol.ts'
 import { showNotice } from '../../state/session/session.ts'
-import { type Progress, useProgress } from '../../state/storage/progress.ts'
+import { useProgress } from '../../state/storage/progress.ts'
 import { findSystem } from '../system/store.ts'
 import { findLatestRecord, listSolvedTopics } from './progress.ts'
 
@@ -34,11 +36,16 @@ const suggestLevel = (progress: Progress): DrillLevel =>
 
 /** Adds the user's saved answer to a drill. */
 export function withSavedAnswer(exercise: Exercise): OpenedDrill {
-  const record = useProgress.getState().drills?.records[drillId(exercise)]
-  const saved = record && decodeDrill(record.packed)
+  const record = useProgress.getState().labs[DRILL]?.tasks?.[drillId(exercise)]
+  const saved = record && decodeDrill(packedOf(record))
   if (saved?.problem) showNotice('Your saved answer to this drill cannot be read.', [saved.problem])
   const answer = saved?.answer
-  return { exercise, answer: answer ?? NO_ANSWER, isSolved: answer !== undefined && !!record?.solved, isShared: false }
+  return {
+    exercise,
+    answer: answer ?? NO_ANSWER,
+    isSolved: answer !== undefined && !!record?.solution,
+    isShared: false,
+  }
 }
 
 function readPacked(packed: string): DrillTarget {
@@ -51,7 +58,7 @@ function readPacked(packed: string): DrillTarget {
 
 function findUnfinished(progress: Progress): OpenedDrill | undefined {
   const record = findLatestRecord(progress)
-  const target = record && !record.solved ? readPacked(record.packed) : undefined
+  const target = record && !record.solution ? readPacked(packedOf(record)) : undefined
   return target && 'opened' in target && !target.opened.answer.gaveUp ? target.opened : undefined
 }
 

@@ -1,16 +1,22 @@
-import type { DrillRecord } from '../../../course/answers/drill-work.ts'
+import { DRILL, type DrillRecord, toDrillWork } from '../../../course/answers/drill-work.ts'
+import type { Progress } from '../../../course/answers/progress.ts'
+import type { TaskWork } from '../../../course/answers/task-work.ts'
 import { type DrillLevel, topicIds } from '../../../system/drills/exercise.ts'
-import type { Progress } from '../../state/storage/progress.ts'
+import { replaceWork } from '../../state/storage/earlier-versions.ts'
 
-const listRecords = ({ drills }: Progress): readonly DrillRecord[] => Object.values(drills?.records ?? {})
+/** Saves the work on a drill, unless the saved work is further. `edited` is the packed answer that it continues. */
+export const recordDrill = (id: string, record: DrillRecord, edited?: string): void =>
+  replaceWork(DRILL, id, toDrillWork(record), edited ? { packed: edited } : undefined)
+
+const listRecords = ({ labs }: Progress): readonly TaskWork[] => Object.values(labs[DRILL]?.tasks ?? {})
 
 /** The topic of each solved drill. */
 export const listSolvedTopics = (progress: Progress): readonly string[] =>
-  listRecords(progress).flatMap(({ solved }) => solved ?? [])
+  listRecords(progress).flatMap(({ topic }) => topic ?? [])
 
 /** The drill that the user worked on last. */
-export const findLatestRecord = (progress: Progress): DrillRecord | undefined =>
-  listRecords(progress).toSorted((a, b) => b.time - a.time)[0]
+export const findLatestRecord = (progress: Progress): TaskWork | undefined =>
+  listRecords(progress).toSorted((a, b) => (b.time ?? 0) - (a.time ?? 0))[0]
 
 export function describeTopics(progress: Progress): string {
   const solved = listSolvedTopics(progress)

@@ -4,11 +4,11 @@ import type { DrillAnswer, Exercise, PlaceQuestion } from '../../../system/drill
 import { drillId, encodeDrill } from '../../../system/drills/link.ts'
 import { type JobState, useBackgroundJob } from '../../state/jobs/use-job.ts'
 import { selectScope } from '../../state/page/scope.ts'
-import { showNotice, useSession } from '../../state/session/session.ts'
-import { isProgressSaved, recordDrill } from '../../state/storage/progress.ts'
+import { useSession } from '../../state/session/session.ts'
 import { getCurrentRun, toSystemText } from '../system/system-text.ts'
 import { showDrillRun } from './drill-run.ts'
 import type { OpenedDrill } from './open-drill.ts'
+import { recordDrill } from './progress.ts'
 
 export type DrillStep = PlaceQuestion | 'fix' | 'debrief'
 
@@ -46,11 +46,8 @@ function findStep({ answer, isSolved }: Pick<OpenedDrill, 'answer' | 'isSolved'>
 }
 
 function save(exercise: Exercise, answer: DrillAnswer, isSolved: boolean): void {
-  const wasSaved = isProgressSaved()
   const packed = encodeDrill(exercise, answer)
   recordDrill(drillId(exercise), { packed, time: Date.now(), ...(isSolved && { solved: exercise.topic }) })
-  if (wasSaved && !isProgressSaved())
-    showNotice('Your work on this drill could not be saved.', ['Browser storage is full or disabled.'])
 }
 
 function readRunningText(): string | undefined {

@@ -1,7 +1,9 @@
 // The texts that were typed or pasted into an import dialog. They are kept in session storage, which survives a reload
 // but is in no backup, because manifests and configuration files can contain secrets.
+
 import * as v from 'valibot'
-import { readStoredText, storeText, toScopedKey, tryParseJson } from '../../state/storage/storage.ts'
+import { tryParseJson } from '../../../base/json.ts'
+import { readStoredText, storeText, toScopedKey } from '../../state/storage/storage.ts'
 
 /** With these limits, one dialog takes at most a fifth of a tab's quota of about 5 million characters. */
 const MAX_TEXTS = 5

@@ -1,7 +1,7 @@
 import * as v from 'valibot'
+import { tryParseJson } from '../../../base/json.ts'
 import { dictionary, type Salvaged, salvage } from '../../../base/salvage.ts'
 import { bookmarkSchema } from '../../../scenario/sharing/bookmark.ts'
-import { tryParseJson } from '../../state/storage/storage.ts'
 import { NO_QUESTION, NOTEBOOK_HEADINGS, type Notebook } from './notebook.ts'
 
 const VERSION = 1

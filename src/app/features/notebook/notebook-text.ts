@@ -1,3 +1,4 @@
+import { tryParseJson } from '../../../base/json.ts'
 import {
   dataComment,
   escapeHtml,
@@ -10,7 +11,6 @@ import {
 import { salvage } from '../../../base/salvage.ts'
 import type { Millis } from '../../../base/units.ts'
 import { type Bookmark, isBookmark } from '../../../scenario/sharing/bookmark.ts'
-import { tryParseJson } from '../../state/storage/storage.ts'
 import {
   entriesForQuestion,
   isBlankNote,

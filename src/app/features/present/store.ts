@@ -22,7 +22,7 @@ export const areSequencesSaved = persistStore(
   useSequences,
   'setpoint.sequences',
   optionalFields<Sequences>({ all: dictionary(sequenceSchema), chosen: v.string() }),
-  (_, stored) => stored,
+  { follow: (mine, merged) => ({ ...mine, ...merged }) },
 )
 
 /** Returns the selected sequence, or an empty one if there is none. */

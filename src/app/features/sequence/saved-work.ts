@@ -1,20 +1,12 @@
-import { designOf } from '../../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
+import type { LabProgress } from '../../../course/answers/progress.ts'
 import { isSameAnswer } from '../../../course/answers/same-answer.ts'
 import { readOwnAnswer } from '../../../course/answers/saved-answer.ts'
-import { TASK_WORK_VERSION, type TaskWork } from '../../../course/answers/task-work.ts'
+import { TASK_WORK_VERSION } from '../../../course/answers/task-work.ts'
 import type { TaskAnswer } from '../../../course/model/course-task.ts'
 import type { CourseTask } from '../../../course/model/task-kinds.ts'
-import { showNotice } from '../../state/session/session.ts'
-import { saveReplaced } from '../../state/storage/earlier-versions.ts'
-import {
-  isProgressSaved,
-  type LabProgress,
-  recordSolvedChallenge,
-  selectLabProgress,
-  updateProgress,
-  useProgress,
-} from '../../state/storage/progress.ts'
+import { replaceWork } from '../../state/storage/earlier-versions.ts'
+import { saveWork, selectLabProgress, useProgress } from '../../state/storage/progress.ts'
 
 const isReferenceShown = (lab: string, task: CourseTask): boolean =>
   useProgress.getState().labs[lab]?.referenceShown?.[task.key] === true
@@ -29,46 +21,31 @@ export function wasReferenceShownFirst(lab: string, task: CourseTask, answer: Ta
   return version?.afterReference ?? isReferenceShown(lab, task)
 }
 
-function updateWork(
-  lab: string,
-  task: CourseTask,
-  change: (work: TaskWork | undefined) => Omit<TaskWork, 'version'>,
-): void {
-  const { tasks } = selectLabProgress(useProgress.getState(), lab)
-  updateProgress(lab, { tasks: { ...tasks, [task.key]: { ...change(tasks?.[task.key]), version: TASK_WORK_VERSION } } })
-  if (!isProgressSaved())
-    showNotice('Your answer could not be saved.', [
-      'Browser storage is full or disabled. Use Share to keep it as a link.',
-    ])
-}
+const version = TASK_WORK_VERSION
 
-/** Saves the learner's current answer. A task that they have solved stays solved. */
-export const saveAnswer = (lab: string, task: CourseTask, answer: TaskAnswer): void =>
-  updateWork(lab, task, (work) => ({ ...work, answer, afterReference: isReferenceShown(lab, task) }))
+/** Saves an edit of the learner's answer. A task that they have solved stays solved. */
+export function saveAnswer(lab: string, task: CourseTask, answer: TaskAnswer): void {
+  const { tasks } = selectLabProgress(useProgress.getState(), lab)
+  const work = { ...tasks?.[task.key], version, answer, afterReference: isReferenceShown(lab, task) }
+  saveWork(lab, { tasks: { ...tasks, [task.key]: work } })
+}
 
 /** Puts another answer in place of the learner's own, which becomes an earlier version. */
 export function replaceAnswer(lab: AnyLab, task: CourseTask, answer: TaskAnswer): void {
   const progress = selectLabProgress(useProgress.getState(), lab.id)
   const own = readOwnAnswer(lab, task, progress)
-  if (!isSameAnswer(own, task.starter) && !isSameAnswer(own, answer))
-    saveReplaced(lab.id, task.key, { answer: own, afterReference: wasReferenceShownFirst(lab.id, task, own) })
-  const afterReference = wasReferenceShownFirst(lab.id, task, answer)
-  updateWork(lab.id, task, (work) => ({ ...work, answer, afterReference }))
+  const isStarter = isSameAnswer(own, task.starter)
+  // An answer that comes from a passed requirement has no record of its own yet.
+  if (!isStarter && !progress.tasks?.[task.key]) saveAnswer(lab.id, task, own)
+  const work = { version, answer, afterReference: wasReferenceShownFirst(lab.id, task, answer) }
+  replaceWork(lab.id, task.key, work, isStarter ? task.starter : undefined)
 }
 
-/** Saves an answer that passed. The solution of a design challenge also becomes a template of the lab's design editor. */
+/** Saves an answer that passed. The one that passed before becomes an earlier version. */
 export function saveSolution(lab: AnyLab, task: CourseTask, solution: TaskAnswer): void {
   const afterReference = wasReferenceShownFirst(lab.id, task, solution)
-  updateWork(lab.id, task, (work) => ({
-    ...(work ?? { answer: solution, afterReference }),
-    solution,
-    solutionAfterReference: afterReference,
-  }))
-  if (task.kind === 'challenge') recordSolvedChallenge(lab.id, task.challenge.key, solution)
-  // Numbered tasks can share requirements, so recording those would solve one task with the answer to another.
-  if (!lab.designSlot?.all().some(({ tasks }) => tasks.some(({ key }) => key === task.key))) return
-  const { designs } = selectLabProgress(useProgress.getState(), lab.id)
-  updateProgress(lab.id, { designs: { ...designs, [task.key]: designOf(solution) } })
+  const work = useProgress.getState().labs[lab.id]?.tasks?.[task.key] ?? { answer: solution, afterReference }
+  replaceWork(lab.id, task.key, { ...work, version, solution, solutionAfterReference: afterReference })
 }
 
 /** An answer that the learner can return to. */
@@ -77,7 +54,12 @@ export interface OfferedVersion {
   readonly answer: TaskAnswer
 }
 
-const reasons = { replaced: 'Replaced', edited: 'Edited but not kept', backup: 'Restored from a backup' } as const
+const reasons = {
+  replaced: 'Replaced',
+  edited: 'Edited but not kept',
+  backup: 'Restored from a backup',
+  tab: 'Written in two tabs',
+} as const
 
 /** Lists a task's passing answer and an editor's earlier versions, without repeats and without the current answer. */
 export function listOtherVersions(
@@ -85,12 +67,12 @@ export function listOtherVersions(
   editor: string,
   current: TaskAnswer,
 ): readonly OfferedVersion[] {
-  const solution = tasks?.[editor]?.solution
+  const { answer: own = {}, solution } = tasks?.[editor] ?? {}
   const all: readonly OfferedVersion[] = [
-    ...(solution ? [{ label: 'Your passing answer', answer: solution }] : []),
+    ...(solution && !isSameAnswer(solution, own) ? [{ label: 'Your passing answer', answer: solution }] : []),
     ...(earlier?.[editor] ?? []).map(({ answer, time, reason }) => {
       const when = new Date(time).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' })
-      return { label: `${reasons[reason]}, ${when}`, answer }
+      return { label: time > 0 ? `${reasons[reason]}, ${when}` : reasons[reason], answer }
     }),
   ]
   return all.filter(

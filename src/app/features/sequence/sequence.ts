@@ -1,8 +1,9 @@
+import { isLessonDone, type LabProgress, type Progress } from '../../../course/answers/progress.ts'
 import { challengeTaskKey, toTaskQuery } from '../../../course/model/challenge-key.ts'
 import { labIds } from '../../../labs/catalog.ts'
 import { lessonLink } from '../../state/page/lab-links.ts'
 import { SYSTEM } from '../../state/session/system.ts'
-import { isLessonDone, type LabProgress, type Progress, selectLabProgress } from '../../state/storage/progress.ts'
+import { selectLabProgress } from '../../state/storage/progress.ts'
 import recorded from './outline.json' with { type: 'json' }
 
 /** A task or challenge of a lab. The outline is recorded from the labs, so that listing it loads none of them. */
@@ -65,24 +66,18 @@ const headings: Readonly<Record<string, string>> = {
   code: WRITE_THE_CODE,
 }
 
-function toItem(lab: string, { solved, designs, tasks }: LabProgress, entry: OutlineEntry): SequenceItem {
+function toItem(lab: string, { tasks }: LabProgress, entry: OutlineEntry): SequenceItem {
   const { kind, key, title } = entry
   const heading = headings[kind] ?? `Task ${key}`
-  const named = { ...entry, heading, label: `${heading}: ${title}` }
-  if (kind === 'challenge')
-    return {
-      ...named,
-      link: taskLink(lab, challengeTaskKey(key)),
-      done: key in solved,
-      started: tasks?.[challengeTaskKey(key)] !== undefined,
-    }
-  const wasPassed = entry.designs?.split(' ').every((each) => each in designs) ?? false
-  const work = tasks?.[key]
+  const task = kind === 'challenge' ? challengeTaskKey(key) : key
+  const isSolved = (each: string): boolean => tasks?.[each]?.solution !== undefined
   return {
-    ...named,
-    link: taskLink(lab, key),
-    done: wasPassed || work?.solution !== undefined,
-    started: work !== undefined,
+    ...entry,
+    heading,
+    label: `${heading}: ${title}`,
+    link: taskLink(lab, task),
+    done: isSolved(task) || (entry.designs?.split(' ').every(isSolved) ?? false),
+    started: tasks?.[task] !== undefined,
   }
 }
 

@@ -1,9 +1,10 @@
 import * as v from 'valibot'
 import { create } from 'zustand'
+import { tryParseJson } from '../../../base/json.ts'
 import { salvage } from '../../../base/salvage.ts'
 import { isEmbedded } from '../../state/session/embedded.ts'
 import { useProgress } from '../../state/storage/progress.ts'
-import { readStoredText, storeText, toScopedKey, tryParseJson } from '../../state/storage/storage.ts'
+import { readStoredText, storeText, toScopedKey } from '../../state/storage/storage.ts'
 import { DEFAULT_NAME, splitLegacySystems } from './saved/legacy.ts'
 
 /** What the YAML tab shows. Field names are part of the storage format. */

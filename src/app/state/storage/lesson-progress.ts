@@ -1,31 +1,20 @@
 import type { Lesson } from '../../../contract/lesson-step.ts'
-import { isLessonDone, type LabProgress, selectLabProgress, updateProgress, useProgress } from './progress.ts'
+import { deriveLessonState, type LabProgress } from '../../../course/answers/progress.ts'
+import { selectLabProgress, updateProgress, useProgress } from './progress.ts'
 
-/**
- * Returns the index of the first step whose goal is not met, or -1. A finished lesson has none, even if it has gained a
- * goal since.
- */
-const findOpenGoal = (steps: Lesson['steps'], progress: LabProgress): number =>
-  isLessonDone(progress) ? -1 : steps.findIndex(({ key, turn }) => turn && !progress.goalsMet?.[key])
+function record(lab: string, lesson: Lesson, change: Partial<LabProgress>): void {
+  const steps = lesson.steps.map(({ key, turn }) => ({ key, hasGoal: turn !== undefined }))
+  updateProgress(lab, deriveLessonState({ ...useProgress.getState().labs[lab], ...change, steps }))
+}
 
 /** Records that the goal of a step has been met. */
-export function recordGoalMet(lab: string, { steps }: Lesson, step: string): void {
-  const progress = selectLabProgress(useProgress.getState(), lab)
-  const goalsMet = { ...progress.goalsMet, [step]: true }
-  updateProgress(lab, { goalsMet, openGoal: findOpenGoal(steps, { ...progress, goalsMet }) })
+export function recordGoalMet(lab: string, lesson: Lesson, step: string): void {
+  record(lab, lesson, { goalsMet: { ...useProgress.getState().labs[lab]?.goalsMet, [step]: true } })
 }
 
 /** Records a visit to a step. */
-export function recordStepVisit(lab: string, { steps }: Lesson, index: number): void {
-  const progress = selectLabProgress(useProgress.getState(), lab)
-  const { tourStep, tourDone, visited: known } = progress
-  const isVisited = (key: string, i: number): boolean => i === index || (known ? known[key] === true : i <= tourStep)
-  const keys = steps.map(({ key }) => key).filter(isVisited)
-  updateProgress(lab, {
-    opened: true,
-    tourStep: index,
-    openGoal: findOpenGoal(steps, progress),
-    visited: { ...known, ...Object.fromEntries(keys.map((key) => [key, true])) },
-    ...(!tourDone && keys.length === steps.length && { tourDone: true }),
-  })
+export function recordStepVisit(lab: string, lesson: Lesson, index: number): void {
+  const { tourStep, visited: known } = selectLabProgress(useProgress.getState(), lab)
+  const added = lesson.steps.filter((_, i) => i === index || (!known && i <= tourStep)).map(({ key }) => [key, true])
+  record(lab, lesson, { opened: true, tourStep: index, visited: { ...known, ...Object.fromEntries(added) } })
 }

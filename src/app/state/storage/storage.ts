@@ -1,14 +1,10 @@
 import type { GenericSchema } from 'valibot'
 import type { StoreApi } from 'zustand'
+import { isSameJson, mergeFields, tryParseJson } from '../../../base/json.ts'
 import { salvage, summarizeProblems } from '../../../base/salvage.ts'
 import { downloadText } from '../../ui/clipboard.ts'
 import { isEmbedded } from '../session/embedded.ts'
 import { showNotice } from '../session/session.ts'
-
-type Entries = Readonly<Record<string, unknown>>
-
-const isRecord = (value: unknown): value is Entries =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** Scopes a storage key to the site's path, because several deployments can share one origin. */
 export const toScopedKey = (key: string): string => `${key} ${new URL('.', document.baseURI).pathname}`
@@ -73,53 +69,61 @@ export function storeText(name: string, text: string, storage = local): boolean 
   }
 }
 
-/** Parses JSON. Returns undefined if it is invalid. */
-export function tryParseJson(text: string): unknown {
-  try {
-    return JSON.parse(text) as unknown
-  } catch {
-    return undefined
-  }
+/** How a store shares its record with other tabs. */
+interface Sharing<T> {
+  /** Combines this tab's state with the stored one. `base` is what they last had in common. */
+  readonly merge?: (mine: Partial<T>, stored: Partial<T>, base: Partial<T>) => Partial<T>
+  /** Returns the state with what this tab takes over from the others. By default, that is nothing. */
+  readonly follow?: (mine: T, merged: Partial<T>) => T
 }
 
 /**
- * Loads the valid stored data into a store and persists later changes, without overwriting other tabs' changes. If
- * `follow` is set, it merges their changes into this tab as they happen. Returns a function that reports whether the
- * current state is saved.
+ * Loads the valid stored data into a store, and merges each later change with whatever other tabs have stored. A write
+ * that fails is retried with the next change in any tab. Returns a function that reports whether the state is saved.
  */
 export function persistStore<T extends object>(
   store: StoreApi<T>,
   key: string,
   schema: GenericSchema<unknown, Partial<T>>,
-  follow?: (mine: T, stored: Partial<T>) => Partial<T>,
+  { merge = mergeFields, follow = (mine) => mine }: Sharing<T> = {},
 ): () => boolean {
   const name = toScopedKey(key)
-  // Fall back to the unscoped key that earlier releases used.
-  const found = readStoredText(name) ?? readStoredText(key)
-  const { value = {}, problems } = salvage(schema, tryParseJson(found ?? '{}'))
-  // Damaged data is overwritten only after it has been copied.
-  const canOverwrite = (): boolean => found === undefined || problems.length === 0 || quarantine(name, found)
-  if (found !== undefined) {
-    store.setState(value)
-    if (canOverwrite()) storeText(name, JSON.stringify(value))
-    if (problems.length > 0) reportDamage(key, found, problems)
+  let stored: { text: string | undefined; value: Partial<T>; isDamaged?: boolean } = { text: undefined, value: {} }
+  const read = (): Partial<T> => {
+    // Fall back to the unscoped key that earlier releases used.
+    const text = readStoredText(name) ?? readStoredText(key)
+    if (text === stored.text) return stored.value
+    const { value = {}, problems } = salvage(schema, tryParseJson(text ?? '{}'))
+    stored = { text, value, isDamaged: problems.length > 0 }
+    if (stored.isDamaged) reportDamage(key, text ?? '', problems)
+    return value
   }
-  let written = store.getState()
-  store.subscribe((state) => {
-    if (state === written || !canOverwrite()) return
-    const stored = tryParseJson(readStoredText(name) ?? '{}')
-    if (storeText(name, JSON.stringify(applyDiff(stored, written, state)))) written = state
-  })
-  addEventListener('storage', (event) => {
-    if (event.key !== name || event.newValue === null) return
-    const stored = salvage(schema, tryParseJson(event.newValue)).value
-    if (!stored || !follow || isEmbedded) return
+  const write = (value: Partial<T>): boolean => {
+    const text = JSON.stringify(value)
+    // Damaged data is overwritten only after it has been copied.
+    const isWritten = (!stored.isDamaged || quarantine(name, stored.text ?? '')) && storeText(name, text)
+    if (isWritten) stored = { text, value }
+    return isWritten
+  }
+  store.setState(read())
+  if (stored.text !== undefined) write(stored.value)
+  let base = store.getState()
+  let synced = base
+  const sync = (): void => {
     const mine = store.getState()
-    // Mark the state as written, or the tabs would echo it back and forth.
-    written = { ...mine, ...follow(mine, stored) }
-    store.setState(written, true)
-  })
-  return () => written === store.getState()
+    const theirs = read()
+    // What a missing or damaged record lacks was not deleted by the user.
+    if (stored.text === undefined || stored.isDamaged) base = store.getInitialState()
+    const merged = merge(mine, theirs, base)
+    const next = follow(mine, merged)
+    synced = isSameJson(next, mine) ? mine : next
+    // A tab without changes of its own does not write, or the tabs would echo each other.
+    base = mine === base || write(merged) ? synced : follow(base, theirs)
+    store.setState(synced, true)
+  }
+  store.subscribe(() => store.getState() !== synced && sync())
+  addEventListener('storage', (event) => event.key === name && event.newValue !== null && sync())
+  return () => base === store.getState()
 }
 
 /** Copies damaged data to a key of its own, next to any earlier copies. Returns false if storage is full. */
@@ -136,15 +140,4 @@ function reportDamage(key: string, original: string, problems: readonly string[]
     [...summarizeProblems(problems), 'Everything else was loaded. The original data stays in this browser.'],
     [{ label: 'Download original data', run: () => downloadText(`${key}.damaged.txt`, original) }],
   )
-}
-
-/** Applies the difference between `before` and `after` to the stored value. */
-function applyDiff(stored: unknown, before: unknown, after: unknown): unknown {
-  if (!isRecord(stored) || !isRecord(after)) return after
-  const was: Entries = isRecord(before) ? before : {}
-  const names = Object.keys({ ...was, ...after }).filter((name) => was[name] !== after[name])
-  return {
-    ...stored,
-    ...Object.fromEntries(names.map((name) => [name, applyDiff(stored[name], was[name], after[name])])),
-  }
 }

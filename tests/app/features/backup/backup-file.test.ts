@@ -5,16 +5,15 @@ import { createBlankEntry } from '../../../../src/app/features/notebook/notebook
 import { editEntry, useNotes } from '../../../../src/app/features/notebook/store.ts'
 import { saveSequence, useSequences } from '../../../../src/app/features/present/store.ts'
 import { addSystem, deleteSystem, loadSystems, writeSystem } from '../../../../src/app/features/system/store.ts'
-import {
-  recordLastRun,
-  recordSolvedChallenge,
-  updateProgress,
-  useProgress,
-} from '../../../../src/app/state/storage/progress.ts'
+import { recordLastRun, updateProgress, useProgress } from '../../../../src/app/state/storage/progress.ts'
 
 const moment = { link: '/gossip?at=500', title: 'Gossip', caption: 'All know.', speed: 1 }
 const left = { lab: 'gossip', link: '/gossip?at=900', at: 900 }
 let file = ''
+
+const solvedWith = (fanout: number) => ({
+  tasks: { 'challenge-fast': { version: 1, answer: {}, solution: { fanout } } },
+})
 
 function newBrowser(): void {
   for (const { id } of loadSystems()) deleteSystem(id)
@@ -25,7 +24,7 @@ function newBrowser(): void {
 
 beforeEach(() => {
   newBrowser()
-  recordSolvedChallenge('gossip', 'fast', { fanout: 3 })
+  updateProgress('gossip', solvedWith(3))
   recordLastRun(left)
   editEntry(createBlankEntry([], 1), { text: 'theirs', moments: [moment] })
   editEntry(createBlankEntry([], 2), { text: 'regretted', removed: true })
@@ -39,19 +38,19 @@ test('restores progress, notes, bookmarks and the last run once, without deleted
     left,
   })
   expect(restoreBackup(file)).toMatchObject({ done: 'The backup has nothing new for this browser.' })
-  expect(useProgress.getState()).toMatchObject({ left, labs: { gossip: { solved: { fast: { fanout: 3 } } } } })
+  expect(useProgress.getState()).toMatchObject({ left, labs: { gossip: solvedWith(3) } })
   expect(useNotes.getState().notebook).toMatchObject([{ text: 'theirs', moments: [moment] }])
   expect(file).not.toContain('regretted')
 })
 
 test('does not overwrite existing data', () => {
-  recordSolvedChallenge('gossip', 'fast', { fanout: 5 })
+  updateProgress('gossip', solvedWith(5))
   recordLastRun({ ...left, at: 1 })
   editEntry(createBlankEntry([], 1), { text: 'mine' })
   restoreBackup(file)
   expect(useProgress.getState()).toMatchObject({
     left: { at: 1 },
-    labs: { gossip: { solved: { fast: { fanout: 5 } } } },
+    labs: { gossip: solvedWith(5) },
   })
   expect(
     useNotes
@@ -84,15 +83,15 @@ test('merges sequences without duplicates', () => {
 
 test.each([
   [
-    '"solved"',
-    '"opened": 1, "solved"',
+    '"tasks"',
+    '"opened": 1, "tasks"',
     'progress.labs.gossip.opened: expected boolean, found 1.',
     '1 solved challenge, 1 note, 1 bookmark',
   ],
   [
     '"fanout": 3',
     '"fanout": []',
-    'progress.labs.gossip.solved.fast.fanout: expected',
+    'progress.labs.gossip.tasks.challenge-fast.solution.fanout: expected',
     '1 solved challenge, 1 note, 1 bookmark',
   ],
   [
@@ -103,7 +102,7 @@ test.each([
   ],
   ['"caption"', '"other"', 'notebook.entries[0].moments[0].caption: missing.', '1 solved challenge, 1 note'],
   ['"theirs"', '7', 'notebook.entries[0].text: expected string, found 7.', '1 solved challenge'],
-  ['"version": 1', '"version": 2', 'notebook.version: expected 1, found 2.', '1 solved challenge'],
+  [/(?<="notebook"[^[]*)"version": 1/, '"version": 2', 'notebook.version: expected 1, found 2.', '1 solved challenge'],
   [
     '"sequences": [',
     '"sequences": [null, {"title": "A", "moments": []}',
@@ -126,7 +125,7 @@ test('notes that exceed the size limit do not block progress', () => {
 })
 
 test('restores saved design drafts', () => {
-  restoreBackup(file.replace('"solved"', '"drafts": {"Member": "A --> B"}, "solved"'))
+  restoreBackup(file.replace('"tasks"', '"drafts": {"Member": "A --> B"}, "tasks"'))
   expect(useProgress.getState().labs['gossip']?.drafts).toEqual({ Member: 'A --> B' })
 })
 
@@ -162,7 +161,7 @@ test('a later lesson step and a design draft are kept, and the backup’s draft 
   updateProgress('gossip', { tourStep: 1, draft: 'theirs' })
   const text = serializeBackup()
   updateProgress('gossip', { tourStep: 3, draft: 'mine' })
-  expect(restoreBackup(text)).toEqual({ done: expect.stringContaining('under Earlier versions: 1 version.') })
+  expect(restoreBackup(text)).toEqual({ done: 'Restored 1 earlier version.' })
   expect(useProgress.getState().labs['gossip']).toMatchObject({
     tourStep: 3,
     draft: 'mine',

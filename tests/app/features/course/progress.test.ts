@@ -4,7 +4,8 @@ import { getLabStatus } from '../../../../src/app/features/course/progress.ts'
 import { createBlankEntry } from '../../../../src/app/features/notebook/notebook.ts'
 import { findNextStep, listSequence } from '../../../../src/app/features/sequence/sequence.ts'
 import { recordGoalMet, recordStepVisit } from '../../../../src/app/state/storage/lesson-progress.ts'
-import { type LabProgress, type Progress, useProgress } from '../../../../src/app/state/storage/progress.ts'
+import { useProgress } from '../../../../src/app/state/storage/progress.ts'
+import type { LabProgress, Progress } from '../../../../src/course/answers/progress.ts'
 import { labIds } from '../../../../src/labs/catalog.ts'
 import { loadLesson } from '../../../lessons/load.ts'
 
@@ -21,7 +22,7 @@ test.each([
   [{}, 'new', /^Not started$/],
   [{ opened: true, tasks: { '1.1': work } }, 'started', /^0 of \d+ done$/],
   [{ tourStep: 2 }, 'started', /^0 of/],
-  [{ tourDone: true, solved: { removed: {} } }, 'started', /^1 of/],
+  [{ tourDone: true, tasks: { 'challenge-removed': passed } }, 'started', /^1 of/],
   [{ tasks: allTasks }, 'started', /^3 of/],
   [{ tourDone: true, tasks: allTasks }, 'finished', /^4 of/],
 ])('stored progress %j is %s', (stored, stage, label) => {
@@ -64,12 +65,12 @@ test('the next step is the next open item, then a skipped one, and then the next
   const nextAfter = (key: string, stored: Partial<LabProgress>) =>
     findNextStep('circuit-breaker', progressOf(stored), { kind: 'task', key }).link
   const items = listSequence('circuit-breaker', progressOf({}))
-  const solved = Object.fromEntries(items.map(({ key }) => [key, {}]))
-  const challenges = { solved, tasks: Object.fromEntries(items.slice(4).map(({ key }) => [key, passed])) }
+  const solved = Object.fromEntries(items.map(({ key }) => [`challenge-${key}`, passed]))
+  const challenges = { tasks: { ...solved, ...Object.fromEntries(items.slice(4).map(({ key }) => [key, passed])) } }
   expect(nextAfter('1.1', { tasks: { '1.2': passed } })).toBe('#/circuit-breaker?task=1.3')
   expect(nextAfter('1.3', {})).toMatch(/^#\/circuit-breaker\?challenge=/)
   expect(nextAfter('1.3', challenges)).toBe('#/circuit-breaker?task=1.1')
-  expect(nextAfter('1.3', { solved, tasks: { ...challenges.tasks, ...allTasks } })).toBe('#/rate-limiting')
+  expect(nextAfter('1.3', { tasks: { ...challenges.tasks, ...allTasks } })).toBe('#/rate-limiting')
 })
 
 test('the reflection is finished when all four questions have text', () => {

@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+
 import { beforeEach, describe, expect, test } from 'vitest'
 import {
   getBackupFileName,
@@ -19,13 +20,13 @@ import { useSession } from '../../../../src/app/state/session/session.ts'
 import { saveEdited } from '../../../../src/app/state/storage/earlier-versions.ts'
 import {
   persistProgress,
-  progressSchema,
   recordShownReferences,
   selectLabProgress,
   useProgress,
 } from '../../../../src/app/state/storage/progress.ts'
 import { salvage } from '../../../../src/base/salvage.ts'
 import { readOwnAnswer } from '../../../../src/course/answers/saved-answer.ts'
+import { progressSchema } from '../../../../src/course/answers/stored-progress.ts'
 import { encodeAnswerLink } from '../../../../src/course/answers/task-link.ts'
 import { circuitBreaker } from '../../../../src/labs/circuit-breaker/lab.ts'
 import { distributedLock as lab } from '../../../../src/labs/distributed-lock/lab.ts'
@@ -107,7 +108,7 @@ test('a backup carries earlier versions, and its answer and solution join them o
   clear()
   saveSolution(lab, code, { design: 'mine' })
   expect(restoreBackup(backup)).toMatchObject({
-    done: expect.stringMatching(/^Restored 1 earlier version\..*2 versions/),
+    done: 'Restored 3 earlier versions.',
   })
   expect(restoreBackup(backup)).toEqual({ done: 'The backup has nothing new for this browser.' })
   expect(offered(code.key, 'mine').sort()).toEqual(['their first', 'their second', 'their solution'])

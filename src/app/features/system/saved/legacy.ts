@@ -1,5 +1,5 @@
+import type { Progress } from '../../../../course/answers/progress.ts'
 import { SYSTEM } from '../../../state/session/system.ts'
-import type { Progress } from '../../../state/storage/progress.ts'
 
 /** The name of a system that has no title. */
 export const DEFAULT_NAME = 'My system'
