@@ -126,7 +126,7 @@ const featureImports = {
   challenges: ['sequence', 'sweep'],
   code: ['design', 'inspect', 'sequence'],
   compare: ['sweep'],
-  course: ['catalog', 'drill', 'learn', 'navigation', 'notebook', 'parameters', 'sequence'],
+  course: ['backup', 'catalog', 'drill', 'learn', 'navigation', 'notebook', 'parameters', 'sequence'],
   design: ['sequence'],
   drill: ['catalog', 'navigation', 'parameters', 'stage', 'system', 'traces'],
   embed: ['parameters', 'playback', 'stage', 'summary'],

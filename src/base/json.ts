@@ -32,8 +32,7 @@ export function mergeFields<T>(
   if (!isRecord(mine) || !isRecord(theirs)) return pickChanged(mine, theirs, base) ?? theirs
   const entries = Object.keys({ ...theirs, ...mine }).map((key) => {
     const read = (copy: unknown) => (isRecord(copy) && Object.hasOwn(copy, key) ? copy[key] : undefined) as never
-    const [a, b, was] = [read(mine), read(theirs), read(base)]
-    return [key, isSameJson(b, was) ? a : merge(a, b, was)]
+    return [key, isSameJson(read(theirs), read(base)) ? read(mine) : merge(read(mine), read(theirs), read(base))]
   })
   return Object.fromEntries(entries.filter(([, value]) => value !== undefined))
 }

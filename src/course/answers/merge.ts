@@ -28,7 +28,7 @@ function mergeWork(mine: TaskWork, theirs: TaskWork, base?: TaskWork): readonly 
   const hasOwnFix = (version: Version): boolean =>
     ![undefined, peekDrillAnswer(kept)['fix']].some((fix) => isSameJson(peekDrillAnswer(version)['fix'], fix))
   const displaced = [
-    ...setAside(other.answer, other.afterReference, kept.answer, lead === 0 && base?.answer),
+    ...setAside(other.answer, other.afterReference, kept.answer, base?.answer),
     ...setAside(rival.solution, rival.solutionAfterReference, solution, base?.solution),
   ]
   return [{ ...kept, solution, solutionAfterReference }, isDrill ? displaced.filter(hasOwnFix) : displaced]
@@ -42,6 +42,7 @@ type Versions = readonly EarlierVersion[]
 
 /** Lists the versions of both copies once, newest first, except those that either has dropped since `base`. */
 function mergeVersions(mine: Versions = [], theirs: Versions = [], base: Versions = []): Versions {
+  if (isSameJson(mine, base)) return theirs
   const identify = (version: EarlierVersion): string => version.time + identifyVersion(version)
   const [inMine, inTheirs, inBase] = [mine, theirs, base].map((versions) => new Set(versions.map(identify)))
   const unique = new Map<string, EarlierVersion>()

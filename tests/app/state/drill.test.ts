@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 
 import { beforeEach, describe, expect, test } from 'vitest'
-import { recordDrill } from '../../../src/app/features/drill/progress.ts'
+import { listSolvedTopics, recordDrill } from '../../../src/app/features/drill/progress.ts'
 import '../../../src/app/features/system/saved/autosave.ts'
 import { restoreBackup, serializeBackup } from '../../../src/app/features/backup/backup-file.ts'
 import { showDrillRun } from '../../../src/app/features/drill/drill-run.ts'
@@ -176,9 +176,6 @@ describe('the address of a drill', () => {
     useProgress.setState(useProgress.getInitialState(), true)
     save(slow, 'capacity')
     expect(restoreBackup(backup)).toMatchObject({ done: 'Restored 1 drill.' })
-    expect(Object.values(useProgress.getState().drills.records).map(({ solved }) => solved)).toEqual([
-      'capacity',
-      'pools',
-    ])
+    expect(listSolvedTopics(useProgress.getState())).toEqual(['capacity', 'pools'])
   })
 })

@@ -1,6 +1,6 @@
 import './backup.css'
 import { Download, Upload } from 'lucide-react'
-import { useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { summarizeProblems } from '../../../base/salvage.ts'
 import { MAX_NAME_LENGTH } from '../../../course/answers/task-work.ts'
 import { resumeRun } from '../../state/routing/navigation.ts'
@@ -40,13 +40,7 @@ export function Backup() {
         />
       </label>
       <div className="dialog-buttons">
-        <button
-          type="button"
-          className="button"
-          onClick={() => downloadText(getBackupFileName(), serializeBackup(), 'application/json')}
-        >
-          <Download size={16} strokeWidth={1.75} aria-hidden /> Save a backup
-        </button>
+        <SaveButton />
         <button type="button" className="button" onClick={() => field.current?.click()}>
           <Upload size={16} strokeWidth={1.75} aria-hidden /> Restore a backup
         </button>
@@ -70,6 +64,37 @@ export function Backup() {
       </div>
       <p role="status">{result && <RestoreResult result={result} />}</p>
     </>
+  )
+}
+
+function SaveButton() {
+  return (
+    <button
+      type="button"
+      className="button"
+      onClick={() => downloadText(getBackupFileName(), serializeBackup(), 'application/json')}
+    >
+      <Download size={16} strokeWidth={1.75} aria-hidden /> Save a backup
+    </button>
+  )
+}
+
+/** Offers a backup, unless the browser has promised not to evict this site's storage. */
+export function BackupOffer() {
+  const [isEvictable, setIsEvictable] = useState(false)
+  useEffect(() => {
+    const persisted = Promise.resolve(navigator.storage?.persisted?.()).catch(() => false)
+    void persisted.then((isPersistent) => setIsEvictable(!isPersistent))
+  }, [])
+  if (!isEvictable) return null
+  return (
+    <div className="card backup-offer">
+      <p>
+        <strong>This browser may delete your saved work</strong> when disk space is low. Safari also deletes it after
+        seven days without a visit. You can restore a backup on the <a href="#/about">About page</a>.
+      </p>
+      <SaveButton />
+    </div>
   )
 }
 

@@ -1,3 +1,4 @@
+import { BackupOffer } from '../backup/Backup.tsx'
 import './course.css'
 import { ArrowRight } from 'lucide-react'
 import { useEffect } from 'react'
@@ -38,6 +39,7 @@ export default function CoursePage() {
           your work is saved in this browser.
         </p>
         <Overview statusOf={statusOf} />
+        {Object.keys(progress.labs).length > 0 && <BackupOffer />}
         <nav className="chips" aria-label="Chapters">
           {chapters.map(({ key, title }) => (
             <button key={key} type="button" className="button" onClick={() => revealCourseItem(key)}>

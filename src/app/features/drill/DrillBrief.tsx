@@ -3,6 +3,7 @@ import { useEffect, useMemo, useRef } from 'react'
 import { formatTimestamp, type Millis } from '../../../base/units.ts'
 import { listReleased } from '../../../system/drills/places.ts'
 import { parseSystem } from '../../../system/format/parse.ts'
+import { OtherAnswers } from './OtherAnswers.tsx'
 import type { Drill, DrillStep } from './use-drill.ts'
 
 export interface DrillProps {
@@ -30,7 +31,8 @@ const steps: Readonly<Record<DrillStep, { readonly title: string; readonly text:
 const formatTime = (at: Millis): string => formatTimestamp(at).replace(/\.0+$/, '')
 
 /** The alert and the current question. */
-export function DrillBrief({ drill: { exercise, isShared, step } }: DrillProps) {
+export function DrillBrief({ drill }: DrillProps) {
+  const { exercise, step } = drill
   const heading = useRef<HTMLHeadingElement>(null)
   const { title, text } = steps[step]
   const released = useMemo(() => listReleased(parseSystem(exercise.spec).spec!), [exercise])
@@ -43,7 +45,7 @@ export function DrillBrief({ drill: { exercise, isShared, step } }: DrillProps) 
   }, [step])
   return (
     <div className="task-brief">
-      {isShared && <p className="note">This answer came with the link. Changes to it are not saved.</p>}
+      <OtherAnswers drill={drill} />
       <p className="drill-alert" data-tone="failed">
         <Siren size={18} strokeWidth={1.75} aria-hidden />
         <span>

@@ -1,14 +1,13 @@
 import { useEffect, useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
-import type { DrillAnswer, Exercise, PlaceQuestion } from '../../../system/drills/exercise.ts'
-import { drillId, encodeDrill } from '../../../system/drills/link.ts'
+import type { DrillAnswer, PlaceQuestion } from '../../../system/drills/exercise.ts'
 import { type JobState, useBackgroundJob } from '../../state/jobs/use-job.ts'
 import { selectScope } from '../../state/page/scope.ts'
 import { useSession } from '../../state/session/session.ts'
 import { getCurrentRun, toSystemText } from '../system/system-text.ts'
 import { showDrillRun } from './drill-run.ts'
 import type { OpenedDrill } from './open-drill.ts'
-import { recordDrill } from './progress.ts'
+import { useSavedDrill } from './use-saved-drill.ts'
 
 export type DrillStep = PlaceQuestion | 'fix' | 'debrief'
 
@@ -34,6 +33,8 @@ export interface Drill extends DrillState {
   next(): void
   showHint(): void
   giveUp(): void
+  /** Merges the answer of a link into the learner's own. */
+  keep(): void
   /** Saves the fix as it is edited. */
   editFix(text: string): void
   /** Opens a version of the system at the alert. */
@@ -45,11 +46,6 @@ function findStep({ answer, isSolved }: Pick<OpenedDrill, 'answer' | 'isSolved'>
   return answer.origin === undefined ? 'origin' : answer.culprit === undefined ? 'culprit' : 'fix'
 }
 
-function save(exercise: Exercise, answer: DrillAnswer, isSolved: boolean): void {
-  const packed = encodeDrill(exercise, answer)
-  recordDrill(drillId(exercise), { packed, time: Date.now(), ...(isSolved && { solved: exercise.topic }) })
-}
-
 function readRunningText(): string | undefined {
   const session = useSession.getState()
   return session.lab && toSystemText(session.lab, getCurrentRun(session))
@@ -58,15 +54,19 @@ function readRunningText(): string | undefined {
 /** Runs a drill from its alert to its debrief. `builder` is any lab of the builder. */
 export function useDrill(builder: AnyLab, opened: OpenedDrill): Drill {
   const [state, setState] = useState<DrillState>({ ...opened, step: findStep(opened), hints: 0, verdict: undefined })
-  const { answer, exercise, hints, isShared, isSolved, step } = state
+  const { answer, exercise, hints, isSolved, step } = state
   const job = useBackgroundJob()
   const update = (change: Partial<DrillAnswer>, rest: Partial<DrillState> = {}): void =>
     setState((before) => ({ ...before, ...rest, answer: { ...before.answer, ...change } }))
   const show = (text: string): void => showDrillRun(builder, exercise, { text, isRevealed: step === 'debrief' })
 
-  useEffect(() => {
-    if (!isShared && answer !== opened.answer) save(exercise, answer, isSolved)
-  }, [answer, exercise, isShared, isSolved, opened])
+  const { keep, isEdit } = useSavedDrill(state, readRunningText, (saved) => {
+    const next = findStep(saved)
+    const text = (next !== 'debrief' && saved.answer.fix) || exercise.spec
+    job.cancel()
+    setState({ ...saved, step: next, hints: next === step ? hints : 0, verdict: undefined })
+    if (next !== 'debrief' && text !== readRunningText()) show(text)
+  })
   const isDebrief = step === 'debrief'
   // biome-ignore lint/correctness/useExhaustiveDependencies: later changes to the fix edit the open run
   useEffect(() => show((!isDebrief && answer.fix) || exercise.spec), [isDebrief])
@@ -97,11 +97,13 @@ export function useDrill(builder: AnyLab, opened: OpenedDrill): Drill {
     ...state,
     job,
     show,
+    keep,
     check: (subject) => (step === 'origin' || step === 'culprit' ? checkPlace(step, subject) : checkFix(subject)),
     next: () => enter(findStep(state)),
     showHint: () => update({ hintsUsed: answer.hintsUsed + 1 }, { hints: hints + 1 }),
     giveUp: () => enter('debrief', { gaveUp: true }),
     // A fix that has passed stays the answer until another one passes.
-    editFix: (text) => void (isSolved || text === (answer.fix ?? exercise.spec) || update({ fix: text })),
+    editFix: (text) =>
+      void (!isEdit(text) || isSolved || text === (answer.fix ?? exercise.spec) || update({ fix: text })),
   }
 }
