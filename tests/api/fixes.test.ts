@@ -47,6 +47,22 @@ test('the command lists each fix with its settings, and says when it ran out of 
   })
 })
 
+test('a fallback is kept apart from the fixes, and says what to confirm', async () => {
+  const down = await toLink({
+    system: `traffic: { to: web, rate: 5 }
+services: { web: { calls: [ads] }, ads: {} }
+faults: [{ at: 5s, service: ads, errors: 100% }]`,
+  })
+  const warning = 'This changes the application. Use it only if web can give a useful response without ads.'
+  expect(await suggestFixes(down, { ...quick, until: 20_000 })).toMatchObject({
+    fixes: [],
+    fallback: { set: { 'web.calls.ads.optional': true }, summary: expect.stringContaining(warning) },
+  })
+  expect((await cli(down, '--suggest-fixes', '--until=20s')).stdout).toContain(
+    `To confirm: Add a fallback for calls from web to ads\n   ${warning}`,
+  )
+})
+
 test.each([findWeakPoints, suggestFixes])('%o can be cancelled, and needs a system', async (search) => {
   const controller = new AbortController()
   const onProgress = ({ completed }: Progress) => completed >= 2 && controller.abort()

@@ -102,6 +102,6 @@ export function verdictOf(comparison: Comparison): Verdict | undefined {
   if (isEnough && hasRecovered(run) && run.unfinished < MIN_LOSS && !hangsMore && !stalls) return 'resolves'
   const endsRestarts = before.restarts > 1 && run.restarts === 0 && hasRecovered(run) && !losesMore(run, before)
   const waits = ({ tolls }: Measured): number => tolls.reduce((sum, { isQueue, late }) => sum + (isQueue ? 0 : late), 0)
-  const failsFast = 2 * waits(before) >= Math.max(MIN_LOSS, run.lostWork) && waits(run) <= PREVENTED * waits(before)
+  const failsFast = 2 * waits(before) >= Math.max(MIN_LOSS, run.undoneWork) && waits(run) <= PREVENTED * waits(before)
   return remaining <= NOTICEABLE || endsRestarts || (failsFast && remaining <= TOLERANCE) ? 'improves' : undefined
 }

@@ -1,0 +1,134 @@
+import { expect, test } from 'vitest'
+import type { Remedy } from '../../../src/contract/system/remedies.ts'
+import { specScenario } from '../../../src/scenario/scenario.ts'
+import { confirm } from '../../../src/system/analysis/fixes/confirm.ts'
+import type { Fix } from '../../../src/system/analysis/fixes/report.ts'
+import { describeGain } from '../../../src/system/analysis/fixes/text.ts'
+import { describeIncident } from '../../../src/system/analysis/judge/incident.ts'
+import { Judge } from '../../../src/system/analysis/judge/judge.ts'
+import { createSimulate } from '../../../src/system/analysis/judge/runs.ts'
+import { remedyRules } from '../../../src/system/analysis/remedies/index.ts'
+import { derive, system } from '../shop.ts'
+import { findFixes, runSweep } from './first-fix.ts'
+import { stalledRollout } from './fix-cases.ts'
+import * as cases from './operator-cases.ts'
+
+const search = (spec: string) => findFixes(spec, { seeds: 1, screen: true })
+const keysOf = (fixes: readonly Fix[]): readonly string[] => fixes.flatMap(({ set }) => Object.keys(set))
+
+/** Judges a change that the search would not put first. */
+async function judgeChange(spec: string, set: Remedy['set']): Promise<Fix | undefined> {
+  const incident = await describeIncident(system, specScenario(derive(spec)), undefined)
+  const simulate = createSimulate(
+    incident,
+    (sweep) => Promise.resolve(runSweep(sweep)),
+    () => undefined,
+  )
+  const change = { edit: remedyRules.apply(spec, set)!, remedy: { label: '', reason: '', set } }
+  return (await confirm(new Judge(incident, [2], simulate), change))?.fix
+}
+
+test('a burst of messages gets fewer consumers, and is watched until it has drained', async () => {
+  expect((await search(cases.messageBurst)).fixes[0]).toMatchObject({
+    set: { 'worker.workers': 5 },
+    outcome: { undoneWork: 0, lateMessages: 937, waitingMessages: 0 },
+  })
+})
+
+test('postponing messages beyond the end of the run is no fix', async () => {
+  expect(
+    await judgeChange(cases.messageBurst.replace('workers: 2,', 'workers: 2, queue: 5000,'), { 'db.queue': 7 }),
+  ).toBeUndefined()
+})
+
+test('a timeout comes before a stall, and a stalled operation is not protected', async () => {
+  expect((await search(cases.stalledPages)).fixes[0]).toMatchObject({
+    set: { 'web.operations.embed.calls.partner.timeout': '1.2s' },
+    protects: ['requests to web (page)'],
+  })
+  expect((await judgeChange(cases.stalledPages, { 'traffic.1.cancelOnTimeout': true }))?.protects).toEqual([])
+})
+
+test('a hung dependency gets a timeout with its cost, and a fallback to confirm', async () => {
+  const report = await search(cases.hungDependency)
+  const first = report.fixes[0]!
+  expect(first).toMatchObject({ verdict: 'improves', set: { 'api.calls.pay.timeout': '1.2s' } })
+  expect(first.worse).toContain('In the incident, 590 requests to api fail instead of 495.')
+  expect(describeGain(first, report)).toContain('The mean latency falls from 16 s to 760 ms.')
+  expect(keysOf(report.fixes)).not.toContain('api.calls.pay.optional')
+  expect(report.fallback).toMatchObject({
+    verdict: 'resolves',
+    set: { 'api.calls.pay.optional': true },
+    assumes: 'api can give a useful response without pay',
+  })
+})
+
+test('late messages are reported apart from dead letters', async () => {
+  const report = await search(cases.deadLetters)
+  expect(report.fixes[0]!.set).toEqual({ 'mail.maxDeliveries': 30 })
+  expect(describeGain(report.fixes[0]!, report)).toContain(
+    '0 instead of 537. Messages processed late: 467 instead of 0.',
+  )
+  expect(report.fallback).toBeUndefined()
+})
+
+test.each<[Remedy['set'], string]>([
+  [{ 'api.autoscaler.target': '7%' }, cases.shortSpike],
+  [{ 'web.readinessProbe.period': '100s' }, cases.deepReadiness],
+  [{ 'redis.queue': 8 }, cases.busyCache],
+  [{ 'redis.workers': 4 }, cases.busyCache],
+  [{ 'redis.rateLimit.rate': 30 }, cases.busyCache],
+  [{ 'db.loadShedding': { target: '100ms' } }, cases.busyCache],
+])('%o is not deployable', (set, spec) => {
+  expect(remedyRules.apply(spec, set)).toBeUndefined()
+})
+
+test('a spike that outruns the autoscaler gets capacity, and the fix says so', async () => {
+  const { fixes } = await findFixes(cases.shortSpike, { seeds: 1, until: 330_000 })
+  expect(fixes[0]).toMatchObject({ verdict: 'resolves', needs: [expect.stringMatching(/(cores|replicas) of api/)] })
+  expect(keysOf(fixes)).not.toContain('api.autoscaler.target')
+})
+
+test('a probe that outwaits the fault resolves nothing', async () => {
+  const set = { 'web.readinessProbe.period': '30s', 'web.readinessProbe.failureThreshold': 6 }
+  expect(await judgeChange(cases.deepReadiness, set)).toMatchObject({
+    verdict: 'improves',
+    worse: [expect.stringContaining('lasts 3× as long, the incident returns')],
+  })
+})
+
+test('a release with one sensible fix gets a list of one', async () => {
+  expect(keysOf((await search(cases.recreatedReplica)).fixes)).toEqual(['api.rollingUpdate'])
+})
+
+test('a timeout on a database cancels its queries', async () => {
+  const { label, spec } = (await search(cases.slowQueries)).fixes[0]!
+  const [run] = runSweep({
+    scenarios: [specScenario(derive(spec))],
+    cells: [{}],
+    until: 100_000,
+    probes: ['db.busy'],
+    goals: [],
+  })
+  expect(label).toMatch(/^Set a statement timeout/)
+  expect(run!.values[0]).toBeLessThanOrEqual(3)
+})
+
+test('an overloaded cache server gets a second replica', async () => {
+  const { fixes } = await search(cases.busyCache)
+  expect(fixes[0]).toMatchObject({ set: { 'redis.replicas': 2 }, outcome: { lostWork: 0 } })
+  expect(keysOf(fixes).filter((key) => key.startsWith('redis.'))).toEqual(['redis.replicas'])
+})
+
+test('two slow calls get a timeout each, before more workers', async () => {
+  expect((await search(cases.twoSlowCalls)).fixes[0]!.set).toEqual({
+    'web.calls.ads.timeout': '30ms',
+    'web.calls.reviews.timeout': '30ms',
+  })
+})
+
+test('a change follows a warning only if it sets a key that the warning advises', () => {
+  const follows = (set: Remedy['set']) => remedyRules.apply(stalledRollout, set)!.followsWarning
+  expect(follows({ 'api.startupProbe': { failureThreshold: 10 } })).toBe(true)
+  expect(follows({ 'api.livenessProbe.failureThreshold': 10 })).toBe(false)
+})
