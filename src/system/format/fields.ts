@@ -242,6 +242,7 @@ export const serviceSection: Section = {
         min: 0.01,
         max: 128,
         step: 0.01,
+        usual: [0.1, 64],
         capacity: ['hardware', 'cores'],
         realKey: 'resources.limits.cpu',
       },
