@@ -40,7 +40,7 @@ export const apiGateway = defineLab({
   metrics,
   layout: {
     mainSettings: ({ longLived }) =>
-      longLived ? ['longLived', 'maxConnectionAge', 'backends', 'balance'] : ['balance', 'guard', 'tries'],
+      longLived ? ['longLived', 'maxConnectionAge', 'backends', 'balance'] : ['balance', 'guard', 'tries', 'userRate'],
     overviewDiagram,
     systemHeight: 205,
     statusOnly: ['users'],

@@ -22,7 +22,7 @@ const FULL_CROWD = 200
 type Responses = readonly (LaneTraffic & { readonly label: string })[]
 
 /** Draws the users, the breaker unless it is disabled, and the backend with its queue. */
-export default function View({ data, speed }: LabViewProps) {
+export default function View({ compact = false, data, speed }: LabViewProps) {
   const system = data as SystemViewData
   const { callers, expired, now, queued, rate, state, traffic, waits } = system
   const phase = computeStreamPhase(now, speed, useReducedMotion())
@@ -74,7 +74,7 @@ export default function View({ data, speed }: LabViewProps) {
       </div>
       {hasBreaker && (
         <>
-          <BreakerBox system={system} />
+          <BreakerBox compact={compact} system={system} />
           <div className="breaker-lanes">
             <Lane markers={calls(traffic.sent)} idle={traffic.sent === 0} />
             <Lane direction="back" markers={mix(fromBackend)} idle={fromBackend.every((kind) => kind.rate === 0)} />

@@ -1,6 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
-import { Backend } from '../../../src/labs/circuit-breaker/view/Backend.tsx'
+import { Backend, describeBackend } from '../../../src/labs/circuit-breaker/view/Backend.tsx'
 import { readSystem } from '../../../src/labs/circuit-breaker/view/data.ts'
 import { play } from './run.ts'
 
@@ -17,4 +17,13 @@ test('each worker has its own square', () => {
 
 test('a larger pool says how many workers a square stands for', () => {
   expect(draw(200, 50)).toEqual({ works: 10, idle: 30, key: '5 per square' })
+})
+
+test.each([
+  [{}, 'up'],
+  [{ connectionErrors: 0.5 }, 'failing'],
+  [{ arrivalRate: 1000 }, 'overloaded'],
+])('a backend with %j is drawn as %s', (set, status) => {
+  const { world, params, now } = play(120, set)
+  expect(describeBackend(readSystem(world, params, now))[1]).toBe(status)
 })

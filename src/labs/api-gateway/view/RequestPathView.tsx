@@ -238,10 +238,12 @@ export function RequestPathView(props: Props) {
         )}{' '}
         <span>share of traffic</span>
       </p>
-      <div className="gauge-row" data-object="rules">
-        <Gauge param="userRate" label="Each user may send" zero="any" />
-        <Gauge param="tries" label="Attempts per request" />
-      </div>
+      {compact && (
+        <div className="gauge-row" data-object="rules">
+          <Gauge param="userRate" label="Each user may send" zero="any" />
+          <Gauge param="tries" label="Attempts per request" />
+        </div>
+      )}
       {chosen && <RequestTrace key={chosen.number} request={chosen} onClose={() => choose(undefined)} />}
     </SystemLayout>
   )

@@ -182,7 +182,7 @@ function LastService(props: Props & { readonly load: ServiceLoad }) {
           too late
         </QueueKey>
         <DroppedWork count={chain.rejectedAtC} label="rejected" tone="caution" object="rejected" />
-        <Gauge param="queueRoom" label="Holds" />
+        {props.compact && <Gauge param="queueRoom" label="Holds" />}
       </div>
       <ServiceBox title="C" state={describeStatus(props, load)} note={describeWork(chain, load)} object="last">
         <Workers {...load} total={workers} down={service === 'stopped' && countBusy(load) === 0} />

@@ -62,6 +62,7 @@ export function readChain(world: ChainWorld, params: ChainParams, now: Millis) {
     }
   })
   let longestWait: Millis = 0
+  let longestWork = workAtC
   for (let row = 0; row < calls.generation.length; row += 1) {
     if ((calls.held[row]! & HELD_BY_SERVICE) === 0) continue
     const load = loads[calls.service[row]!]!
@@ -71,6 +72,8 @@ export function readChain(world: ChainWorld, params: ChainParams, now: Millis) {
     if (phase === QUEUED) load[isAbandoned ? 'abandoned' : now + workAtC > deadline ? 'late' : 'waiting'] += 1
     if (phase === QUEUED && calls.service[row] === last) longestWait = Math.max(longestWait, now - calls.sentAt[row]!)
     if (phase === PROCESSING) load[isAbandoned || calls.responseAt[row]! > deadline ? 'wasted' : 'working'] += 1
+    if (phase === PROCESSING && params.slowShare > 0 && calls.service[row] === last)
+      longestWork = Math.max(longestWork, Math.round(calls.responseAt[row]! - calls.startedAt[row]!))
     if (phase === PROCESSING && isAbandoned) load.abandonedAtWork += 1
     if (phase === HOLDING_WORKER) load[isAbandoned ? 'wasted' : 'blocked'] += 1
   }
@@ -81,7 +84,8 @@ export function readChain(world: ChainWorld, params: ChainParams, now: Millis) {
     loads,
     /** How long the oldest call in C's queue has waited. */
     longestWait,
-    workAtC,
+    /** The usual work of a call, or that of a slow call in progress. */
+    workAtC: longestWork,
     served: { ...served },
     rejectedAtC: services.rejected[last]!,
     isFailing: params.errorShare >= FAILING_ERROR_RATE,

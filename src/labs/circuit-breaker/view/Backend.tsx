@@ -8,12 +8,16 @@ import type { SystemViewData } from './data.ts'
 
 /** Up to this many workers have a tile each. */
 const MAX_TILES = 40
+/** Lower error rates are a healthy backend's background noise. */
+const FAILING_FROM = 0.1
 
-/** Returns the backend's status. A backend that runs at full speed is still overloaded while its queue holds expired calls. */
-export function describeBackend({ backend, expired, wasted }: SystemViewData): readonly [Tone, string] {
+/** Returns the backend's status. It is overloaded while its queue holds expired calls or is more than half full. */
+export function describeBackend(system: SystemViewData): readonly [Tone, string] {
+  const { backend, errorRate, expired, queueCapacity, queued, wasted } = system
   if (backend === 'down') return ['failed', 'down']
   if (backend === 'slow') return [expired > 0 ? 'failed' : 'caution', 'slow']
-  return expired > 0 && wasted > 0 ? ['failed', 'overloaded'] : ['fine', 'up']
+  if ((expired > 0 && wasted > 0) || queued > queueCapacity / 2) return ['failed', 'overloaded']
+  return errorRate >= FAILING_FROM ? ['failed', 'failing'] : ['fine', 'up']
 }
 
 function describeWork({ backend, busy, wasted, workers }: SystemViewData): string {

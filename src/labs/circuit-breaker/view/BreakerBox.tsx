@@ -14,7 +14,7 @@ export const breakerStates: Readonly<Record<SystemViewData['state'], readonly [w
 }
 
 /** Draws the breaker as a switch, above what its next transition depends on: recent results or the recovery timer. */
-export function BreakerBox({ system }: { readonly system: SystemViewData }) {
+export function BreakerBox({ compact, system }: { readonly compact: boolean; readonly system: SystemViewData }) {
   const { failures, hasBackoff, isDesigned, leaks, results, state, waited, waits } = system
   const [word, tone] = breakerStates[state]
   return (
@@ -33,7 +33,7 @@ export function BreakerBox({ system }: { readonly system: SystemViewData }) {
           <ToneShape key={place} tone={result} />
         ))}
       </div>
-      {!isDesigned && (
+      {compact && !isDesigned && (
         <div className="breaker-settings">
           <Gauge param="failuresToOpen" label="Opens at" noun="failures" level={failures} />
           <Gauge param="openWait" label={hasBackoff ? 'First wait' : 'Stays open'} />

@@ -35,6 +35,8 @@ export interface SystemViewData extends WastedWork {
   readonly workers: number
   readonly queued: number
   readonly queueCapacity: number
+  /** The share of calls that fail although the backend is up. */
+  readonly errorRate: number
   /** Callers that are waiting for a response. */
   readonly callers: number
   readonly traffic: Traffic
@@ -64,6 +66,7 @@ export function readSystem(world: BreakerWorld, params: BreakerParams, now: Mill
     workers: params.workers,
     queued: requests.services.waiting[0]!,
     queueCapacity: params.queueRoom,
+    errorRate: params.connectionErrors + params.lostAnswers + params.serverErrors,
     callers: audit.inFlight,
     ...countWastedWork(world),
     traffic: measureTraffic(world, now),

@@ -55,7 +55,6 @@ export function LimiterBox({ compact, system }: LimiterBoxProps) {
           ))}
         </ul>
       )}
-      {!compact && gauges.length === 1 && refill > 0 && <Gauge param="capacity" label="Holds" level={charted.level} />}
     </MechanismBox>
   )
 }

@@ -47,9 +47,7 @@ function describeCache({ now, world }: RunState<typeof params, HerdWorld>): Capt
   if (state === 'fresh' && trace.history.at(-2)?.state === 'absent' && now - from < REFILL_NOTICE)
     return {
       tone,
-      text:
-        `The key was missing, and **${trace.herd.size > 1 ? 'duplicate queries' : 'one query'}** refilled it. ` +
-        'Every read is a hit again.',
+      text: `The key was missing, and **${trace.herd.size > 1 ? 'duplicate queries' : 'one query'}** refilled it.`,
     }
   const hint = rules.ttl > params.ttl.max ? ' The TTL is long: use “Expire the key” to see the expiry now.' : ''
   if (state === 'fresh' && rules.early !== 'never')
