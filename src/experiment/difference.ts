@@ -2,6 +2,7 @@ import type { Millis } from '../base/units.ts'
 import { formatQuantity } from '../base/units.ts'
 import { labOf, SPEC } from '../contract/derive.ts'
 import { DESIGN, type DesignReport, DIFFERS, designOf } from '../contract/design/design-slot.ts'
+import { isTabInactive } from '../contract/display/layout.ts'
 import { formatParams, partMessage, partTextFor } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { type Scenario, withSettings } from '../scenario/scenario.ts'
@@ -44,11 +45,21 @@ interface PartOccurrence {
   readonly numbers: readonly number[]
 }
 
+/** The parts of diagrams in which the runs select different alternatives. Equal decisions take different parts there. */
+function findIncomparableParts(lab: AnyLab, a: Scenario, b: Scenario): ReadonlySet<number> {
+  const differing = lab.diagrams.filter(({ key, unselected }) => {
+    const selectionOf = ({ params }: Scenario) =>
+      isTabInactive(lab, key, params) || unselected?.(params as never).join()
+    return unselected && selectionOf(a) !== selectionOf(b)
+  })
+  return new Set(differing.flatMap(({ key }) => Object.values<number>(lab.partRegistry.parts[key]!)))
+}
+
 /** Starts a run that advances one timestamp at a time and reports the transitions fired at each. */
-function stepper(lab: AnyLab, scenario: Scenario) {
+function stepper(lab: AnyLab, scenario: Scenario, ignored: ReadonlySet<number>) {
   const run = startRun(lab, scenario)
   let occurrences: PartOccurrence[] = []
-  run.observer = { onPart: (part, ...numbers) => occurrences.push({ part, numbers }) }
+  run.observer = { onPart: (part, ...numbers) => ignored.has(part) || occurrences.push({ part, numbers }) }
   return {
     run,
     occurrencesAt(time: Millis): readonly PartOccurrence[] {
@@ -97,8 +108,10 @@ function* firstDecision(
   until: Millis,
   expired: () => boolean,
 ): Resumable<RunDifference | undefined> {
-  const first = stepper(lab, scenario)
-  const second = stepper(lab, withSettings(scenario, versus))
+  const other = withSettings(scenario, versus)
+  const ignored = findIncomparableParts(lab, scenario, other)
+  const first = stepper(lab, scenario, ignored)
+  const second = stepper(lab, other, ignored)
   for (let time = 0; time <= until; time = Math.min(first.run.next, second.run.next)) {
     if (expired() && (yield)) break
     const inA = first.occurrencesAt(time)

@@ -29,14 +29,17 @@ test('two runs have taken the same parts until their first difference, and not a
   )
 })
 
-test('a decision that no diagram draws is found by its effect', () => {
-  const { decision } = findDifferences(
-    rateLimiting,
-    { scenario: presetScenario(rateLimiting), versus: { limit: 20 } },
-    12_000,
-  )
-  expect([decision?.a?.name, decision?.a?.says === decision?.b?.says]).toEqual(['admitted', false])
-})
+test.each(['slidingLog', 'tokenBucket'])(
+  'a fixed window and %s share no diagram, so they differ at the first effect',
+  (focus) => {
+    const { decision } = findDifferences(
+      rateLimiting,
+      { scenario: presetScenario(rateLimiting), versus: { focus } },
+      12_000,
+    )
+    expect([decision?.a?.name, decision?.a?.says === decision?.b?.says]).toEqual(['admitted', false])
+  },
+)
 
 test('fencing decides differently at the first write, and has an effect only after a pause', () => {
   const pair = { scenario: presetScenario(distributedLock), versus: { fencing: 'maxSeen' } }

@@ -100,7 +100,7 @@ function describeService({ now, params, world }: ChainRunState): Caption {
         }
   if (recent.length === 0)
     return {
-      tone: 'idle',
+      tone: isRecentFailure(now - world.stats.failedAt) ? 'failed' : 'idle',
       text: `C is processing **${calls(busy.at(-1)!)}** and finished none in the last ${last}.`,
     }
   const freed = wasted.length > 0 && world.rules.cancels ? ' Cancellation frees the workers of abandoned calls.' : ''
