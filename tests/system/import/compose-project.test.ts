@@ -105,3 +105,18 @@ test('lines may end with CR, and a file of variables may have its extension in c
     'web>api',
   ])
 })
+
+test.each([
+  ['the project’s variable', 'TARGET=primary', 'web>primary'],
+  ['an earlier line if the project lacks the variable', 'OTHER=1', 'web>standby'],
+])('a reference in an env_file reads %s', async (_, project, call) => {
+  const { calls } = await read({
+    'compose.yaml': `services:
+  web: { build: ., ports: ["80"], env_file: web.env, environment: { TARGET: none } }
+  primary: { image: postgres }
+  standby: { image: postgres }`,
+    'web.env': 'TARGET=standby\nDB_URL=postgres://$TARGET/shop',
+    '.env': project,
+  })
+  expect(calls).toEqual([call])
+})

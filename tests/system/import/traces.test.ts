@@ -193,6 +193,19 @@ describe('queues', () => {
     expect(only('worker').serviceTime).toBe(20)
   })
 
+  test('a batch divides all of its calls among its messages, including the remainder', async () => {
+    const children = [0, 10, 20].map((at) => call('db', at, 5))
+    const { only } = await traced(2, (index) =>
+      index === 0
+        ? [1, 2].map((id) => web(10, span('producer', 'web send', 1, 1, { id, tags: topic })))
+        : span('consumer', 'worker process', 0, 40, { links: [1, 2], linkedTrace: 1, children }),
+    )
+    expect(only('worker')).toMatchObject({
+      patterns: [0.5, 0.5],
+      calls: [{ to: 'db', counts: { byPattern: [1, 2], mean: 1.5 } }],
+    })
+  })
+
   test('messages that only some requests publish become the queue’s rate', async () => {
     const send = span('producer', 'web send', 1, 1, {
       tags: topic,

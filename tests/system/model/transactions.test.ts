@@ -59,3 +59,12 @@ test('an attempt that timed out in a transaction is not repeated on another conn
   const run = start(shop({ calls }, {}, { rate: 1 })).until(1900)
   expect([run.read('api.calls.db.requests'), run.read('api.calls.db.rejected')]).toEqual([1, 2])
 })
+
+test.each([
+  ['closes its connection after an attempt timed out', '5ms', 0],
+  ['leaves its connection open after a commit', '50ms', 1],
+])('a transaction %s', (_, timeout, open) => {
+  const api = { pools: { db: { size: 5, idleTimeout: '1m' } }, calls: { begin, db: { timeout }, commit } }
+  const run = start(shop(api, {}, { rate: 1 }))
+  expect([1005, 1900].map((time) => run.until(time).read('db.connections'))).toEqual([1, open])
+})
