@@ -6,7 +6,12 @@ permissions:
   pages: read
 concurrency: pages
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+    with:
+      release: true
   build:
+    needs: test
     runs-on: ubuntu-latest
     timeout-minutes: 15
     steps:

@@ -1,27 +1,53 @@
-# Runs the core, extended and release suites in parallel on every pull request.
+# Runs the core suite on each system with the oldest and the newest Node.js, and the extended suite on Linux.
 name: Test
 on:
+  push:
   pull_request:
   workflow_dispatch:
+    inputs:
+      release:
+        description: Also run the release suite
+        type: boolean
+  workflow_call:
+    inputs:
+      release:
+        type: boolean
 permissions:
   contents: read
 concurrency:
-  group: test-${{ github.ref }}
+  group: test-${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: true
 jobs:
-  test:
-    name: npm run ${{ matrix.script }}
+  core:
+    name: npm test (${{ matrix.os }}, Node.js ${{ matrix.node }})
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, windows-latest, macos-latest]
+        node: ["20.19", latest]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: ${{ matrix.node }}
+          cache: npm
+      - run: npm test
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: core-results-${{ strategy.job-index }}
+          path: test-results
+  suites:
+    name: npm run test:${{ matrix.suite }} (${{ matrix.shard }} of 2)
     runs-on: ubuntu-latest
     timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
-        script:
-          - test
-          - test:extended -- --shard=1/2
-          - test:extended -- --shard=2/2
-          - test:release -- --shard=1/2
-          - test:release -- --shard=2/2
+        suite: ${{ fromJSON(inputs.release && '["extended", "release"]' || '["extended"]') }}
+        shard: [1, 2]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
@@ -29,9 +55,8 @@ jobs:
           node-version: 22
           cache: npm
       - name: Install WebKit
-        if: matrix.script != 'test'
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends webkit2gtk-driver xvfb
-      - run: npm run ${{ matrix.script }}
+      - run: npm run test:${{ matrix.suite }} -- --shard=${{ matrix.shard }}/2
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
