@@ -1,8 +1,11 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { ensureInstalled } from './install.mjs'
+import { run, runTool } from './tool.mjs'
 
 const catalog = 'src/labs/catalog.ts'
+const labList = 'src/app/features/catalog/lab-list.ts'
 /** Page routes, which cannot be used as lab ids. A test compares them with the router's. */
 const pages = ['about', 'course', 'drill', 'embed', 'glossary', 'present', 'reflection', 'why']
 
@@ -10,8 +13,8 @@ const pages = ['about', 'course', 'drill', 'embed', 'glossary', 'present', 'refl
 const template = 'tests/tooling/lab-template'
 
 /**
- * Returns the files to write, by path: the new lab, its contract test and the updated catalog. Throws if the id is
- * a page's route.
+ * Returns the files to write, by path: the new lab, its contract test, and the updated catalog and home page list.
+ * Throws if the id is a page's route.
  *
  * @param {string} id lowercase letters, digits and hyphens
  * @returns {Readonly<Record<string, string>>}
@@ -37,6 +40,8 @@ export function labFiles(id) {
   })
   const key = /-/.test(id) ? `'${id}'` : id
   const line = `  ${key}: async () => (await import('./${id}/lab.ts')).${name},\n`
+  const question = /^ {2}question: (.+),$/m.exec(readFileSync(join(template, 'lab.ts'), 'utf8'))?.[1]
+  const card = `  { id: '${id}', group: 'more', title: '${title}', question: ${question} },\n`
   return {
     ...Object.fromEntries(files),
     [`tests/labs/${id}/contract.test.ts`]: `import { testLabContract } from '../../contract/contract.ts'
@@ -44,33 +49,60 @@ export function labFiles(id) {
 await testLabContract('${id}')
 `,
     [catalog]: known.replace('} as const satisfies', `${line}} as const satisfies`),
+    [labList]: readFileSync(labList, 'utf8').replace(/(const builtInLabs\b.*?\n)\]/s, `$1${card}]`),
   }
 }
 
-function main() {
+/**
+ * Formats the new files and writes the generated ones that `npm test` expects. Throws with the commands that failed.
+ *
+ * @param {string} id
+ * @param {readonly string[]} paths
+ */
+async function generateFiles(id, paths) {
+  const golden = ['run', 'tests/golden.test.ts', 'tests/log.test.ts', '-t', id]
+  const reference = ['run', 'tests/labs/reference-page', '--update']
+  const steps = {
+    'npm run format': () => runTool('@biomejs/biome biome', ['check', '--write', ...paths]),
+    [`npm run diagrams ${id}`]: () =>
+      run(process.execPath, ['--import', './src/tooling/source-hook.mjs', 'src/tooling/diagrams.ts', id]),
+    [`UPDATE_GOLDEN=${id} npx vitest ${golden.join(' ')}`]: () =>
+      runTool('vitest', golden, { env: { UPDATE_GOLDEN: id } }),
+    [`npx vitest ${reference.join(' ')}`]: () => runTool('vitest', reference),
+  }
+  /** @type {string[]} */
+  const failed = []
+  for (const [command, step] of Object.entries(steps)) {
+    console.log(`\n── ${command}`)
+    if ((await step()).code !== 0) failed.push(command)
+  }
+  if (failed.length > 0)
+    throw new Error(
+      `src/labs/${id}/ was created, but is incomplete. Fix the errors above, then run:\n${failed.join('\n')}`,
+    )
+}
+
+async function main() {
   const id = process.argv[2] ?? ''
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(id)) {
     throw new Error('Usage: npm run new-lab -- <id>. Use lowercase letters, digits and hyphens, as in leader-election')
   }
   if (existsSync(join('src/labs', id))) throw new Error(`The lab ${id} already exists. Choose another id.`)
   const files = labFiles(id)
+  await ensureInstalled()
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(path), { recursive: true })
     writeFileSync(path, text)
   }
-  console.log(`Created src/labs/${id}/ with a working example. See docs/contributing/adding-a-lab.md for the next steps.
-Check it against the lab contract:
-  npx vitest run tests/labs/${id}/contract
-Before running npm test, add its title and question to src/app/features/catalog/lab-list.ts.
-Then render its diagrams, record its golden runs and add it to the lab pages in docs:
-  npm run diagrams ${id}
-  UPDATE_GOLDEN=${id} npx vitest run tests/golden.test.ts tests/log.test.ts -t ${id}
-  npx vitest run tests/labs/reference-page --update`)
+  await generateFiles(id, Object.keys(files))
+  console.log(
+    `Created src/labs/${id}/ with a working example. See docs/contributing/adding-a-lab.md for the next steps.`,
+  )
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
   try {
-    main()
+    await main()
   } catch (error) {
     console.error(error instanceof Error ? error.message : error)
     process.exitCode = 2

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { posix } from 'node:path'
 import { expect, test } from 'vitest'
 import { listLabs } from '../../src/app/features/catalog/lab-list.ts'
 import { EMBED_PREFIX } from '../../src/app/state/session/embedded.ts'
@@ -15,10 +15,13 @@ test('a new lab is registered in the catalog, its imports resolve and no placeho
   expect(files['src/labs/catalog.ts']).toContain("'made-up': async () => (await import('./made-up/lab.ts')).madeUpLab,")
   expect(files['src/labs/made-up/lab.ts']).toContain('export const madeUpLab = defineLab({')
   expect(files['src/labs/made-up/lab.ts']).toContain(`number: ${listLabs([]).length + 1},`)
+  expect(files['src/app/features/catalog/lab-list.ts']).toContain(
+    `},\n  { id: 'made-up', group: 'more', title: 'Made up', question: '${templateLab.question}' },\n]`,
+  )
   for (const [path, text] of Object.entries(files)) {
     expect(text, path).not.toMatch(/template/i)
     for (const [, imported = ''] of text.matchAll(/from '(\.[^']+)'/g)) {
-      const target = join(dirname(path), imported)
+      const target = posix.join(posix.dirname(path), imported)
       expect(target in files || existsSync(target), `${path} imports ${imported}`).toBe(true)
     }
   }
