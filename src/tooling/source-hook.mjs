@@ -1,21 +1,31 @@
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
-import { createRequire, register } from 'node:module'
+import nodeModule from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { isMainThread, threadId } from 'node:worker_threads'
+import { markdownModule } from './markdown.mjs'
+import { quickJsModule } from './quickjs.mjs'
 
 // Preloaded with `--import`, so that Node runs the sources as the bundler would. Sucrase only removes types, so stack
 // traces keep their line numbers without source maps, and the code runs as fast as in a bundle.
-if (isMainThread) register(import.meta.url)
 
-const require = createRequire(import.meta.url)
+const require = nodeModule.createRequire(import.meta.url)
 const { version } = require('sucrase/package.json')
 const cacheFolder = fileURLToPath(new URL(`../../node_modules/.cache/sucrase-${version}`, import.meta.url))
 
+if (isMainThread) registerSourceHook()
+
+/** Applies the hook to the calling thread. Node.js 20 lacks `registerHooks`, and Node.js 26 deprecates `register`. */
+export function registerSourceHook() {
+  const registerHooks = Reflect.get(nodeModule, 'registerHooks')
+  if (registerHooks) registerHooks({ load })
+  else nodeModule.register(import.meta.url)
+}
+
 /** @type {import('node:module').LoadHook} */
-export async function load(url, context, nextLoad) {
-  const source = url.startsWith('file:') ? await moduleSource(url) : undefined
+export function load(url, context, nextLoad) {
+  const source = url.startsWith('file:') ? moduleSource(url) : undefined
   return source === undefined ? nextLoad(url, context) : { format: 'module', source, shortCircuit: true }
 }
 
@@ -24,14 +34,14 @@ export async function load(url, context, nextLoad) {
  *
  * @param {string} url
  */
-async function moduleSource(url) {
+function moduleSource(url) {
   const path = fileURLToPath(url)
   if (url.endsWith('?raw')) return `export default ${JSON.stringify(readFileSync(path, 'utf8'))}`
   // Playwright compiles its test files, and maps their errors with its own source maps.
   if (path.endsWith('.spec.ts')) return undefined
   if (path.endsWith('.ts')) return compileOnce(path)
-  if (path.endsWith('.md')) return (await import('./markdown.mjs')).markdownModule(readFileSync(path, 'utf8'))
-  return path.endsWith('.wasm') ? (await import('./quickjs.mjs')).quickJsModule(path) : undefined
+  if (path.endsWith('.md')) return markdownModule(readFileSync(path, 'utf8'))
+  return path.endsWith('.wasm') ? quickJsModule(path) : undefined
 }
 
 /** @param {string} filePath */
@@ -44,7 +54,12 @@ function compileOnce(filePath) {
   const partial = `${cached}.${process.pid}.${threadId}`
   mkdirSync(cacheFolder, { recursive: true })
   writeFileSync(partial, code)
-  renameSync(partial, cached)
+  try {
+    renameSync(partial, cached)
+  } catch (error) {
+    // Windows cannot replace a file that another process has just cached and is reading.
+    if (!existsSync(cached)) throw error
+  }
   return code
 }
 

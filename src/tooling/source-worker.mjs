@@ -1,5 +1,5 @@
-import { register } from 'node:module'
+import { registerSourceHook } from './source-hook.mjs'
 
 // Starts a worker thread from a checkout. Threads do not inherit the loader of their process.
-register('./source-hook.mjs', import.meta.url)
+registerSourceHook()
 await import('../api/worker.ts')

@@ -1,4 +1,4 @@
-import { dirname, join } from 'node:path'
+import { posix } from 'node:path'
 
 /** The expression from which Vite would start a separate build for a worker. */
 const WORKER_URL = /(?<=new Worker\()new URL\('([^']+)', import\.meta\.url\)/
@@ -23,7 +23,11 @@ export function shareWorkerChunks() {
         const [expression, path] = WORKER_URL.exec(code) ?? []
         if (expression === undefined || path === undefined || id.includes('node_modules')) return undefined
         // A strict signature moves the code that the entry shares with other chunks into separate files.
-        const chunk = this.emitFile({ type: 'chunk', id: join(dirname(id), path), preserveSignature: 'strict' })
+        const chunk = this.emitFile({
+          type: 'chunk',
+          id: posix.join(posix.dirname(id), path),
+          preserveSignature: 'strict',
+        })
         return { code: code.replace(expression, `import.meta.ROLLUP_FILE_URL_${chunk}`), map: null }
       },
     },

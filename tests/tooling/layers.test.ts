@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, join, posix } from 'node:path'
@@ -100,7 +100,8 @@ function projectWithImport(from: string, to: string): Record<string, string> {
 
 /** Checks a temporary project with these files and returns its violations as sorted "rule: file" strings. */
 async function violations(files: Readonly<Record<string, string>>): Promise<readonly string[]> {
-  const baseDir = mkdtempSync(join(tmpdir(), 'setpoint-layers-'))
+  // The temporary folder of macOS is behind a symbolic link, which the resolver would follow out of `baseDir`.
+  const baseDir = realpathSync(mkdtempSync(join(tmpdir(), 'setpoint-layers-')))
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(join(baseDir, dirname(path)), { recursive: true })
     writeFileSync(join(baseDir, path), text)

@@ -43,7 +43,10 @@ function runRedisScript(cached: string, recompute: string) {
   return [status, stderr.trim().replaceAll('\n', ' ')]
 }
 
-test.each([
+// On Windows, `bash` is missing or starts WSL, which expands the script's variables before it runs.
+const hasBash = process.platform !== 'win32' && spawnSync('bash', ['--version']).status === 0
+
+test.runIf(hasBash).each([
   ['skips the query if the value appeared before it got the lock', 'new', 'echo new', 0, 'GET SET GET EVAL'],
   ['recomputes a missing value once', '', 'echo new', 0, 'GET SET GET recompute SET EVAL'],
   ['releases the lock and stops if the query fails', '', 'false', 1, 'GET SET GET recompute EVAL'],
