@@ -4,7 +4,7 @@ import type { params } from './params/index.ts'
 
 export const play: Playground<typeof params, GossipWorld> = {
   buttons: [['partition', 'heal']],
-  charts: ['informed', 'members'],
+  charts: ['informed', 'tellings'],
   metrics: ['informed', 'timeToAll'],
   off: ({ rumors, watch }) =>
     !rumors && watch === 'off'

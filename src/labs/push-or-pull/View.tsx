@@ -26,7 +26,7 @@ export default function View({ compact, data, onSet, params, speed }: LabViewPro
   const { controller, desiredWorkers, isPartitioned, summaries } = fleet
   const agents = summaries[0]?.signs.length ?? 0
   // Make each grid about twice as wide as it is tall.
-  const row = Math.max(15, Math.ceil(Math.sqrt(agents * 2)))
+  const row = Math.max(10, Math.ceil(Math.sqrt(agents * 2)))
   return (
     <ViewFrame className="steering">
       <div className="press-row">
@@ -37,7 +37,7 @@ export default function View({ compact, data, onSet, params, speed }: LabViewPro
           {isPartitioned && <em>Half are partitioned</em>}
         </p>
         <Press name="Desired state" act="more" label="Raise" />
-        <Press name="Controller" act="away" label="Crash controller" />
+
         <Press name="Half of the fleet" act="cut" label="Cut links" />
       </div>
       <StrategyGroup>

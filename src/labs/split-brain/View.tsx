@@ -36,7 +36,11 @@ export default function View({ compact, data, params, speed, view, ...page }: La
   const deciding: Tone = cluster.sides.filter(({ canCommit }) => canCommit).length > 1 ? 'caution' : 'fine'
   const regions = cluster.sides.map((side) => ({
     ...side,
-    tone: side.canCommit ? deciding : ('failed' as const),
+    tone: side.canCommit
+      ? side.recent.failed > side.recent.committed + side.recent.read
+        ? 'caution'
+        : deciding
+      : ('failed' as const),
     title: `${side.running.length} of ${cluster.nodes.length}: ${side.canCommit ? 'has' : 'no'} quorum`,
     note: outcomesOf(side),
     // In a larger cluster, the rows of followers leave no space for the lanes.

@@ -79,11 +79,13 @@ export default function View(props: LabViewProps) {
       <Senders viewData={viewData} values={values} compact={compact} />
       {compact ? <Devices viewData={viewData} /> : <Queues detailed={false} viewData={viewData} />}
       <Link detailed={false} viewData={viewData} values={values} compact={compact} />
-      <div className="gauge-row" data-object="rules">
-        <Gauge param="room" label="Queue holds" />
-        <Gauge param="shapedTo" label="Router sends at" zero="any rate" />
-        {compact && <Gauge param="overhead" label="Extra per packet" />}
-      </div>
+      {compact && (
+        <div className="gauge-row" data-object="rules">
+          <Gauge param="room" label="Queue holds" />
+          <Gauge param="shapedTo" label="Router sends at" zero="any rate" />
+          <Gauge param="overhead" label="Extra per packet" />
+        </div>
+      )}
     </SystemLayout>
   )
 }

@@ -9,7 +9,7 @@ import { ViewFrame } from '../../view/ViewFrame.tsx'
 import { shopName } from './lesson/captions.ts'
 import type { ShopParams } from './params.ts'
 import type { ShopsViewData, StrategyColumn } from './view/data.ts'
-import { LinkPress, Shops } from './view/Shops.tsx'
+import { Shops } from './view/Shops.tsx'
 import './view/view.css'
 
 const labels: Readonly<Record<StrategyColumn['way'], readonly [title: string, rule: string]>> = {
@@ -73,13 +73,10 @@ export default function View({ compact, data, onSet, params, view }: LabViewProp
         })}
       </StrategyGroup>
 
-      <div className="press-row">
-        <LinkPress isCut={shops.together < shops.open.length} />
-        <Legend
-          note={`Boxes: ${localValueLabels[shared]}`}
-          items={signs.map((sign, i) => [<ToneShape key={sign} tone={tones[i] ?? 'idle'} />, sign])}
-        />
-      </div>
+      <Legend
+        note={`Boxes: ${localValueLabels[shared]}`}
+        items={signs.map((sign, i) => [<ToneShape key={sign} tone={tones[i] ?? 'idle'} />, sign])}
+      />
     </ViewFrame>
   )
 }

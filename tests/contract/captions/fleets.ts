@@ -160,7 +160,7 @@ export const gossipClaims: readonly CaptionClaim[] = [
   ],
   [/(\S+) nodes? (?:sent the rumor to|contacted)/, (run) => [(run.world as GossipWorld).round.callers]],
   [/(\S+) nodes? (?:has|have) not received/, (run) => [up(run) - informed(run)]],
-  [/and (\S+) of (\S+) (?:is|are) informed\./, (run) => [informed(run), up(run)]],
+  [/(?:and|So far,) (\S+) of (\S+) (?:is|are) informed\./, (run) => [informed(run), up(run)]],
   [
     /has been down for (.*?)[.;](?!\d)/,
     (run) => {
@@ -180,5 +180,6 @@ export const gossipClaims: readonly CaptionClaim[] = [
   [/no heartbeat came for (.*?)\.(?!\d)/, (run) => [formatDuration(latestChangeValue(run, 'silent'))]],
   [/(\S+) dead\. Actually, (\S+) of (\S+) nodes/, (run) => [run.probe('dead'), up(run), run.setting('nodes')]],
   [/(\S+) suspect,/, (run) => [run.probe('suspected')]],
-  [/All (\S+) nodes were informed/, (run) => [up(run)]],
+  [/All (\S+) nodes were/, (run) => [up(run)]],
+  [/(\S+) peers/, (run) => [run.setting('fanout')]],
 ]

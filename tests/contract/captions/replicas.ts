@@ -8,12 +8,19 @@ import type { CaptionClaim, RunRecorder } from './run-recorder.ts'
 
 const ITEM_COUNT = 12
 
+const saleParts: Readonly<Record<string, string>> = {
+  overwrite: 'replica.accepts',
+  merge: 'buyer.copyYes',
+  rights: 'buyer.rightYes',
+  majority: 'buyer.majorityYes',
+}
+
 const saleStart = (run: RunRecorder): number => run.now - (run.now % (run.setting('saleEvery') || Infinity))
 
 export const shopClaims: readonly CaptionClaim[] = [
   [
     /(\S+) of (\S+) tickets? (?:has|have) been sold/,
-    (run) => [run.times('buyer.copyYes', saleStart(run)), run.setting('stock')],
+    (run) => [run.times(saleParts[run.setting('way')]!, saleStart(run)), run.setting('stock')],
   ],
   [/thinks it can still sell (\S+)\./, (run) => [run.probe('most')]],
   [
@@ -120,7 +127,7 @@ export const raftClaims: readonly CaptionClaim[] = [
       return [increases.find((increase) => formatQuantity(increase, '') === shown) ?? NaN, nodeLetter(node)]
     },
   ],
-  [/election timeout is (.+)\./, (run) => [formatQuantity(run.setting('electionTimeout'), 'ms')]],
+  [/election timeout is (.+?)\.(?!\d)/, (run) => [formatQuantity(run.setting('electionTimeout'), 'ms')]],
   [/a candidate needs (\d+)/, (run) => [run.setting('votesNeeded')]],
   [/once it is on (\d+)/, (run) => [run.setting('copiesNeeded')]],
   [/cluster has lost (\S+)/, (run) => [run.times('decision.loses')]],

@@ -140,8 +140,9 @@ export const timeoutClaims: readonly CaptionClaim[] = [
 /** Arrival time of the oldest queued item. */
 const oldestArrival = (run: RunRecorder): Millis => arrivalTimeAt((run.world as PressureWorld).queue.fifo, 0)
 
+/** The combined rate at which the producers' next items are scheduled. */
 const rates = (run: RunRecorder): number =>
-  Math.round(10 * [1, 2, 3, 4].reduce((sum, producer) => sum + (run.probe(`rate${producer}`) || 0), 0)) / 10
+  Math.round(10 * (run.world as PressureWorld).flows.sources.rate.reduce((sum, rate) => sum + rate, 0)) / 10
 
 export const backpressureClaims: readonly CaptionClaim[] = [
   [/(\S+) items? (?:is|are) queued/i, (run) => [run.probe('depth')]],

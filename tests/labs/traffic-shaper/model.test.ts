@@ -16,6 +16,11 @@ const lab: AnyLab = trafficShaper
 type Reading = readonly [second: number, probe: string, least: number, most: number]
 
 const shown: Readonly<Record<string, readonly Reading[]>> = {
+  // Voice waits for at most one video packet's tokens and transmission.
+  play: [
+    [3, 'callP99', 0, 6],
+    [3, 'dropped', 0, 0],
+  ],
   upload: [
     [1.9, 'callP50', 0, 0.5],
     [4, 'callP99', 500, 600],

@@ -14,7 +14,8 @@ export const sumRates = ({ producers }: QueueViewData): readonly [rate: number, 
   producers.reduce((sum, { desiredRate }) => sum + desiredRate, 0),
 ]
 
-export const formatRate = (rate: number): string => `${formatNumber(rate < 1 ? rate : Math.round(rate))}/s`
+export const formatRate = (rate: number): string =>
+  `${formatNumber(rate < 10 ? Number(rate.toPrecision(2)) : Math.round(rate))}/s`
 
 function describeProducers(view: QueueViewData): readonly [Tone, string] | undefined {
   const [rate, desired] = sumRates(view)

@@ -60,6 +60,8 @@ export function advancePrediction(
   const pushed = way === 'pull' ? 1 : exp(-fanout * reached * infective * others)
   const asked = way === 'push' ? 1 : power(1 - reached * reached * Math.min(1, infective * others), fanout)
   const susceptible = prediction.susceptible * pushed * asked
+  // Duplicated messages can push `reached` above 1, where the recurrence may diverge.
+  if (!(susceptible >= 0 && susceptible <= 1)) prediction.valid = false
   const newlyInformed = prediction.susceptible - susceptible
   prediction.susceptible = susceptible
   const arriving = fanout * reached * infective

@@ -29,8 +29,7 @@ export function trackHop(world: GossipWorld, node: number, { now }: GossipContex
 
 export function endTracking(world: GossipWorld, text: string, outcome: Tone, { now }: GossipContext): void {
   const { tracked } = world
-  if (tracked.id !== undefined)
-    recordStop(tracked, { at: now, object: objectOf(world, tracked.id), parts: [], text, outcome })
+  if (tracked.id !== undefined) recordStop(tracked, { at: now, object: 'cluster', parts: [], text, outcome })
 }
 
 /** Ends the path if the rumor has converged, or if nothing can spread it any further. */

@@ -5,7 +5,7 @@ import { PARTITIONED_FLAG, type PropagationFrame } from './data/propagation.ts'
 const GAP = 14
 const TURN = 2 * Math.PI
 /** Below this width, the cluster is right-aligned to leave space for the legend. */
-const NARROW = 560
+export const NARROW = 560
 /** From this height, the bars also move to the left, so that the cluster can grow. */
 const TALL = 300
 const LEGEND_WIDTH = 176

@@ -1,7 +1,7 @@
 import type { NodeStatus, PropagationFrame } from './data/propagation.ts'
 import { DECLARED_DEAD_FLAG, nodeStatuses, SLOW_FLAG, STATUS_MASK, SUSPECTED_FLAG } from './data/propagation.ts'
 import { drawNodesAsPixels, MIN_ARC_RADIUS } from './dots.ts'
-import type { ColorResolver, NodeLayout } from './layout.ts'
+import { type ColorResolver, NARROW, type NodeLayout } from './layout.ts'
 
 const tokens: Readonly<Record<NodeStatus, string>> = {
   ignorant: '--line-strong',
@@ -234,11 +234,15 @@ function drawName(
   const { x, y, radius, middle } = layout
   const a = x[node] as number
   const b = y[node] as number
-  const text = node === source && rumor > 0 ? `n${node}, source` : `n${node}`
+  // A small ring has no space for a long name, or for any name beside its top and bottom nodes.
+  const isTight = layout.circle && layout.width < NARROW
+  const text = node === source && rumor > 0 && !isTight ? `n${node}, source` : `n${node}`
   const left = layout.circle && a < middle - 1
   const shift = radius * 1.5 + 4
   const wide = context.measureText(text).width
   const start = left ? a - shift - wide : a + shift
   context.fillStyle = color('--ink')
-  context.fillText(text, start, b)
+  if (isTight && Math.abs(a - middle) < radius)
+    context.fillText(text, a - wide / 2, b + (b < layout.height / 2 ? 1 : -1) * (shift + 2))
+  else context.fillText(text, start, b)
 }

@@ -42,9 +42,9 @@ export function caption({ now, params: values, world }: RunState<typeof params, 
     const cause = world.partitioned
       ? 'The partition broke'
       : values.loss > 0
-        ? 'Lost messages break'
+        ? 'Lost messages broke'
         : 'An outage broke'
-    return { tone: 'caution', text: `${text}. ${cause} watch streams, and agents catch up when they reconnect.` }
+    return { tone: 'caution', text: `${text}. ${cause} their streams, so they must reconnect.` }
   }
   if (way >= PULL) return { tone: 'caution', text: `${text}. The next reconciliation will correct this.` }
   const repeats = way === ACK ? unacked.filter((bits) => bits !== 0).length : 0

@@ -62,7 +62,7 @@ const listQuota = (sold: number, left: number): readonly ColumnPart[] => [
 ]
 
 /** A button that cuts or restores the link between the two sides. */
-export function LinkPress({ isCut }: { readonly isCut: boolean }) {
+function LinkPress({ isCut }: { readonly isCut: boolean }) {
   return (
     <Press
       object="partition"
