@@ -37,7 +37,7 @@ const layers = {
   system: ['base', 'machine', 'sim', 'engines', 'contract', 'formats', 'kits', 'scenario', 'experiment/sweep.ts'],
   scenario: ['base', 'sim', 'contract', 'formats/syntax'],
   experiment: ['base', 'sim', 'contract', 'scenario', 'course/model'],
-  course: ['base', 'sim', 'contract', 'scenario', 'experiment', 'system/drills/link.ts'],
+  course: ['base', 'sim', 'contract', 'scenario', 'experiment', 'system/analysis/judge', 'system/drills/link.ts'],
   worker: [
     'base',
     'machine',

@@ -63,9 +63,10 @@ const isDrillJob = (job: Job): job is DrillJob => 'exercise' in job || job.kind 
 
 async function runLabJob(job: Exclude<Job, DrillJob>): Promise<void> {
   const code = Promise.all([import('./job.ts'), import('../labs/task-catalog.ts')]).catch(failToLoad)
-  const [[{ executeJob }, { loadAllTasks }]] = await Promise.all([code, fetchLab(job.lab)])
+  const [[{ executeCheck, executeJob }, { loadAllTasks }]] = await Promise.all([code, fetchLab(job.lab)])
   await fetchSandbox(job)
   const tasks = 'task' in job ? await loadAllTasks(job.lab) : []
+  if (job.kind === 'check') return answer(await executeCheck(labs, job, tasks))
   for (const progress of executeJob(labs, job, tasks)) answer(progress satisfies JobProgress)
 }
 

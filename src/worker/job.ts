@@ -2,8 +2,8 @@ import { labOf } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Warning } from '../contract/lesson.ts'
 import type { Params } from '../contract/param.ts'
+import { checkAnswer } from '../course/check/answer-check.ts'
 import { solveTable } from '../course/check/table-check.ts'
-import { checkTask } from '../course/check/task-check.ts'
 import { findChallengeTask } from '../course/model/challenge-task.ts'
 import { withDesignChallenges } from '../course/model/design-challenge.ts'
 import type { CourseTask } from '../course/model/task-kinds.ts'
@@ -19,20 +19,33 @@ import type { DrillJob, Job, JobProgress } from './protocol.ts'
 /** Number of search runs between progress updates. */
 const PROGRESS_INTERVAL = 10
 
+type CheckJob = Extract<Job, { kind: 'check' }>
+
+function findLab(labs: readonly AnyLab[], id: string): AnyLab {
+  const lab = labs.find((candidate) => candidate.id === id)
+  if (!lab) throw new Error(`Unknown lab ${id}`)
+  return lab
+}
+
+/** Unlike other jobs, a check can load further code. */
+export async function executeCheck(
+  labs: readonly AnyLab[],
+  job: CheckJob,
+  tasks: readonly CourseTask[],
+): Promise<JobProgress> {
+  const lab = findLab(labs, job.lab)
+  const task = findChallengeTask(lab, job.task) ?? findByKey(lab, 'task', withDesignChallenges(lab, tasks), job.task)
+  return completed({ kind: 'check', verdict: await checkAnswer(lab, task, job.answer) })
+}
+
 /** Executes a job and yields progress with partial results. `tasks` are those of its lab, if it names one. */
 export function* executeJob(
   labs: readonly AnyLab[],
-  job: Exclude<Job, DrillJob>,
+  job: Exclude<Job, DrillJob | CheckJob>,
   tasks: readonly CourseTask[] = [],
 ): Generator<JobProgress> {
-  const lab = labs.find((candidate) => candidate.id === job.lab)
-  if (!lab) throw new Error(`Unknown lab ${job.lab}`)
+  const lab = findLab(labs, job.lab)
   switch (job.kind) {
-    case 'check': {
-      const task =
-        findChallengeTask(lab, job.task) ?? findByKey(lab, 'task', withDesignChallenges(lab, tasks), job.task)
-      return yield completed({ kind: 'check', verdict: checkTask(lab, task, job.answer) })
-    }
     case 'table': {
       const tables = tasks.filter((task) => task.kind === 'table')
       return yield completed({ kind: 'table', table: solveTable(lab, findByKey(lab, 'table', tables, job.task).table) })

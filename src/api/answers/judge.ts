@@ -1,5 +1,5 @@
 import { loadSandboxFor } from '../../contract/design/code-slot.ts'
-import { checkTask } from '../../course/check/task-check.ts'
+import { checkAnswer } from '../../course/check/answer-check.ts'
 import type { TaskAnswer } from '../../course/model/course-task.ts'
 import type { LabTask } from '../../course/model/task-kinds.ts'
 import { toRunnable } from '../../course/model/task-run.ts'
@@ -41,7 +41,7 @@ async function judge({ lab, task }: LabTask, given: TaskAnswer): Promise<Pick<Ch
   const answer = toRunnable(task, given)
   await loadSandboxFor([lab], answer)
   try {
-    const { passed, text, failed = -1 } = checkTask(lab, task, answer)
+    const { passed, text, failed = -1 } = await checkAnswer(lab, task, answer)
     const missed = 'requirements' in task ? task.requirements[failed] : undefined
     return { verdict: passed ? 'solved' : 'failed', reason: missed ? `Missed “${missed.title}”. ${text}` : text }
   } catch (error) {

@@ -110,7 +110,7 @@ export interface Inspection {
   readonly services: readonly string[]
   readonly messageQueues: readonly string[]
   /** The traffic sources and calls, each with its name within a sentence: "calls from web to db". */
-  readonly calls: readonly { readonly key: string; readonly name: string }[]
+  readonly calls: readonly { readonly key: string; readonly name: string; readonly isOptional: boolean }[]
   /** The probes that `propose` reads. */
   readonly evidence: readonly string[]
   /** Lists remedies along the path to the cause, most promising first. None removes a fault, traffic or a required call. */

@@ -14,8 +14,13 @@ export interface ChallengeTask extends TaskBase {
   readonly kind: 'challenge'
   readonly challenge: Challenge<never>
   readonly controls: readonly StepControl[]
-  /** One for each goal. */
+  /** One for each goal, and in the builder one for the runs beyond the incident. */
   readonly requirements: readonly { readonly key: string; readonly title: string }[]
+}
+
+const BEYOND_INCIDENT = {
+  key: 'beyond-incident',
+  title: 'About as good as the reference on a normal day, in a longer incident and under other faults',
 }
 
 const MAX_METRICS = 3
@@ -38,10 +43,14 @@ export function toChallengeTask(base: AnyLab, challenge: Challenge<never>): Chal
     problem: challenge.text,
     starter,
     controls: controls.map((param) => ({ param })),
-    requirements: goals.map((goal) => {
-      const period = goal.for === until ? ' throughout' : goal.for ? ` from ${formatDuration(until - goal.for)} on` : ''
-      return { key: goal.probe, title: describeGoalBriefly(lab, goal) + period }
-    }),
+    requirements: [
+      ...goals.map((goal) => {
+        const period =
+          goal.for === until ? ' throughout' : goal.for ? ` from ${formatDuration(until - goal.for)} on` : ''
+        return { key: goal.probe, title: describeGoalBriefly(lab, goal) + period }
+      }),
+      ...(lab.derive ? [BEYOND_INCIDENT] : []),
+    ],
     hints: [challenge.hint],
     reference: { ...starter, ...(solution as ParamValues) },
     explanation: '',

@@ -3,13 +3,12 @@ import type { Edit } from '../../../contract/system/remedies.ts'
 import { type Judge, listTradeOffs } from '../judge/judge.ts'
 import { MIN_LOSS, toOutcome } from '../judge/measure.ts'
 import { costOf } from '../judge/toll.ts'
-import { planIncident, planNormalDay, planVaried, STRETCH } from '../judge/trials.ts'
+import { planIncident, planNormalDay, planVaried } from '../judge/trials.ts'
 import {
   type Comparison,
   describeCost,
   describeToll,
   findRegression,
-  isClearlyWorse,
   isNoticeablyWorse,
   NEGLIGIBLE,
   NOTICEABLE,
@@ -58,16 +57,11 @@ const describeSacrifices = ({ before, run }: Comparison): readonly string[] =>
     return isSacrificed ? `In the incident, ${describeToll(own!, other!)}.` : []
   })
 
-/** Says so if a change stops working when the incident varies. Harm that only grows in step with the fault is no relapse. */
-async function findRelapse(judge: Judge, spec: string): Promise<string | undefined> {
-  const { incident } = judge
-  const trial = planVaried(incident)
-  const run = await judge.measure(spec, trial)
-  const original = await judge.measure(spec, planIncident(incident))
-  const relapse = findRegression(trial.kind, run, original, (own, { late, undone }) =>
-    isClearlyWorse(own, { ...own, late: STRETCH * late, undone: STRETCH * undone }),
-  )
-  if (!relapse || verdictOf({ run, before: await judge.measure(incident.spec, trial) }) === 'resolves') return undefined
+/** Says so if a change no longer resolves the incident when that varies. */
+async function describeRelapse(judge: Judge, spec: string): Promise<string | undefined> {
+  const trial = planVaried(judge.incident)
+  const relapse = await judge.findRelapse(spec)
+  if (!relapse || verdictOf(await judge.compare(spec, trial)) === 'resolves') return undefined
   return `${capitalize(trial.condition)}, the incident returns: ${relapse}.`
 }
 
@@ -84,7 +78,7 @@ export async function confirm(
   const normalDay = planNormalDay(incident)
   const normal = await judge.compare(spec, normalDay)
   const losesNormally = findRegression('normal', normal.run, normal.before, isNoticeablyWorse) !== undefined
-  const relapse = verdict === 'resolves' ? await findRelapse(judge, spec) : undefined
+  const relapse = verdict === 'resolves' ? await describeRelapse(judge, spec) : undefined
   const edit = { ...proposed, growth: await judge.measureGrowth(proposed) }
   const fix: Fix = {
     label: remedy.label,

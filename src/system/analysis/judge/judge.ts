@@ -4,8 +4,8 @@ import type { Change, ChangedMechanism, Growth } from '../../../contract/system/
 import type { Incident } from './incident.ts'
 import { average, countStuck, listNormalProbes, type Measured, measure } from './measure.ts'
 import type { Simulate } from './runs.ts'
-import { planIncident, planNormalDay, planOpposite, type Trial } from './trials.ts'
-import type { Comparison } from './verdict.ts'
+import { planIncident, planNormalDay, planOpposite, planVaried, STRETCH, type Trial } from './trials.ts'
+import { type Comparison, findRegression, isClearlyWorse } from './verdict.ts'
 
 interface Run extends Pick<Trial, 'acts' | 'until'> {
   readonly spec: string
@@ -68,12 +68,14 @@ export class Judge {
         : []),
     ]
     await this.#complete(trials.flatMap((trial) => seeds.flatMap((seed) => runsOf(trial, seed))))
+    // A version can make further calls optional.
+    const inspection = { ...incident.inspection, calls: incident.rules.inspect(spec).calls }
     const measureOn = (trial: Trial, seed: number): Measured => {
       const { acts, until } = trial
       const [run, healthy, unchanged] = runsOf(trial, seed).map((planned) => this.#curves(planned))
       const faultEnd = Math.min(until, acts.at(-1)?.at ?? 0)
       const stuckReplicas = unchanged && countStuck(incident, unchanged)
-      return measure({ ...incident, faultEnd, until, stuckReplicas }, run!, healthy!)
+      return measure({ ...incident, inspection, faultEnd, until, stuckReplicas }, run!, healthy!)
     }
     return trials.map((trial) => average(seeds.map((seed) => measureOn(trial, seed))))
   }
@@ -86,6 +88,14 @@ export class Judge {
   /** Measures a version beside the unchanged system. */
   async compare(spec: string, trial: Trial, seeds?: readonly number[]): Promise<Comparison> {
     return { run: await this.measure(spec, trial, seeds), before: await this.measure(this.incident.spec, trial, seeds) }
+  }
+
+  /** Says how a version stops working in the varied incident. Harm that only grows in step with the fault is no relapse. */
+  async findRelapse(spec: string): Promise<string | undefined> {
+    const [varied, original] = await this.measureAll(spec, [planVaried(this.incident), planIncident(this.incident)])
+    return findRegression('varied', varied!, original!, (own, { late, undone }) =>
+      isClearlyWorse(own, { ...own, late: STRETCH * late, undone: STRETCH * undone }),
+    )
   }
 
   /** Plans the opposite faults of some mechanisms, each once, at strengths that suit the load of a normal day. */

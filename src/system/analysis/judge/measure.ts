@@ -33,7 +33,7 @@ export interface Measured extends Outcome {
   readonly isHeldBack: boolean
   readonly replicasByService: readonly number[]
   /** For each of the inspection's calls, how many failed after all attempts. Only a run without faults has these. */
-  readonly calls: readonly Toll[]
+  readonly calls: readonly (Toll & { readonly key: string; readonly isOptional: boolean })[]
 }
 
 export const listMeasuredProbes = ({ addends = {}, inspection, queues, workloads }: Yardstick): readonly string[] => [
@@ -151,9 +151,18 @@ export function measure(yardstick: Yardstick, run: Curves, healthy: Curves): Mea
     isStopped,
     isHeldBack: services.some((name) => final(`${name}.outdated`) >= Math.max(1, run(`${name}.replicas`)[0]!)),
     replicasByService,
-    calls: calls.map(({ key, name }) => {
+    calls: calls.map(({ isOptional, key, name }) => {
       const undone = failedOf(key)
-      return { name, isQueue: false, total: undone + final(`${key}.succeeded`), undone, late: 0, waiting: 0 }
+      return {
+        key,
+        isOptional,
+        name,
+        isQueue: false,
+        total: undone + final(`${key}.succeeded`),
+        undone,
+        late: 0,
+        waiting: 0,
+      }
     }),
   }
 }

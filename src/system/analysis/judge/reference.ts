@@ -127,6 +127,23 @@ async function findDefeat(judge: Judge, answer: string, trial: Trial, rivals: re
   return found[0]
 }
 
+async function findFailure(
+  judge: Judge,
+  submission: Submission,
+  onTrial?: (share: number) => void,
+): Promise<Failure | undefined> {
+  const { answer, spec } = submission
+  const trials = await planTrials(judge, submission, judge.incident.rules.compare(spec, answer))
+  for (const [index, { rivals, trial }] of trials.entries()) {
+    onTrial?.((index + 1) / (trials.length + 1))
+    if (trial.kind === 'varied' && !(await judge.findRelapse(answer))) continue
+    const defeat = await findDefeat(judge, answer, trial, rivals)
+    const text = `This ends the incident, but does worse than the reference solution ${trial.condition}: ${defeat}.`
+    if (defeat) return toFailure(judge, answer, trial, text)
+  }
+  return undefined
+}
+
 /** Judges whether an answer does about as well as a reference solution. `lab` is any lab of the builder. */
 export async function judgeAgainstReference(lab: AnyLab, submission: Submission): Promise<Judgement> {
   const { answer, onProgress, reference, seeds, spec } = submission
@@ -149,25 +166,21 @@ export async function judgeAgainstReference(lab: AnyLab, submission: Submission)
     costs,
     tradeOffs: listTradeOffs(change),
   }
-  const fail = (trial: Trial, text: string): Judgement => ({
-    ...judgement,
-    failure: toFailure(judge, answer, trial, text),
-  })
   if (!isFit) return judgement
   const shortfall = findShortfall(incident)
-  if (shortfall) return fail(main, `The outage is not over. Compared with the reference solution, ${shortfall}.`)
-
-  const trials = await planTrials(judge, submission, change)
-  for (const [index, { rivals, trial }] of trials.entries()) {
-    progress = (index + 1) / (trials.length + 1)
-    const defeat = await findDefeat(judge, answer, trial, rivals)
-    if (defeat)
-      return fail(
-        trial,
-        `This ends the incident, but does worse than the reference solution ${trial.condition}: ${defeat}.`,
-      )
+  if (shortfall) {
+    const text = `The outage is not over. Compared with the reference solution, ${shortfall}.`
+    return { ...judgement, failure: toFailure(judge, answer, main, text) }
   }
-  for (const { trial } of trials.filter((planned) => planned.trial.kind !== 'varied'))
+  const failure = await findFailure(judge, submission, (share) => {
+    progress = share
+  })
+  if (failure) return { ...judgement, failure }
+  for (const trial of [planNormalDay(main), ...(await judge.planOpposites(change.mechanisms))])
     costs.push(...describeCost(trial, await judge.compare(answer, trial)))
-  return { ...judgement, costs: [...new Set(costs)] }
+  return judgement
 }
+
+/** Judges only the runs beyond the incident, for a challenge, whose own goals judge the incident. */
+export const judgeBeyondIncident = async (lab: AnyLab, submission: Submission): Promise<Failure | undefined> =>
+  findFailure(await createJudge(lab, submission, () => undefined), submission)

@@ -62,11 +62,14 @@ export function findRegression(kind: Trial['kind'], run: Measured, other: Measur
   if (run.isStopped) return 'the load grows beyond the limits of the simulation'
   if (run.stalledReplicas > 0 && other.stalledReplicas === 0) return 'the release stalls'
   if (kind === 'incident' && run.isHeldBack && !other.isHeldBack) return 'the release replaces no replica'
-  const [own, others] = [run, other].map(({ calls, tolls }) => (kind === 'normal' ? [...tolls, ...calls] : tolls))
-  const index = own!.findIndex((toll, i) => test(toll, others![i]!))
-  if (index < 0) return undefined
+  const optional = kind === 'normal' ? run.calls.filter(({ isOptional }) => isOptional) : []
+  const worse = [
+    ...run.tolls.map((toll, i) => [toll, other.tolls[i]!] as const),
+    ...optional.map((call) => [call, other.calls.find(({ key }) => key === call.key) ?? call] as const),
+  ].find(([own, then]) => test(own, then))
+  if (!worse) return undefined
   const isStorm = run.retries > run.requests && run.retries > TOLERANCE * other.retries
-  return `${isStorm ? 'a retry storm starts, and ' : ''}${describeToll(own![index]!, others![index]!)}`
+  return `${isStorm ? 'a retry storm starts, and ' : ''}${describeToll(worse[0], worse[1])}`
 }
 
 const losesMore = (run: Measured, other: Measured): boolean =>

@@ -42,7 +42,11 @@ function inspect(text: string): Inspection {
     ),
     services: plan.services.map(({ name }) => name),
     messageQueues: plan.queues.map(({ name }) => name),
-    calls: plan.edges.map((edge) => ({ key: edge.key, name: `calls ${linkName(plan, edge)}` })),
+    calls: plan.edges.map((edge) => ({
+      key: edge.key,
+      name: `calls ${linkName(plan, edge)}`,
+      isOptional: edge.optional,
+    })),
     evidence: listEvidenceProbes(plan),
     propose: (observations) => propose(plan, observations),
     proposeFallback: (observations) => proposeFallback(readEvidence(plan, observations)),

@@ -1,12 +1,22 @@
 import { formatDuration, type Millis } from '../../../base/units.ts'
+import type { OppositeFault } from '../../../contract/system/remedies.ts'
 import { operationLatency } from '../../model/expected.ts'
 import { plainTitle } from '../../model/titles.ts'
-import { occasionalErrors, overload, trafficSurge } from '../opposite-faults.ts'
-import { adjustable, duration, type Remedies, tidy } from '../remedy.ts'
+import { CYCLES } from '../curves.ts'
+import { occasionalErrors, slowdown, trafficSurge } from '../opposite-faults.ts'
+import { adjustable, duration, type Remedies, type Site, tidy } from '../remedy.ts'
+import { overdueAge } from './health.ts'
 
 /** A visibility timeout is this multiple of the mean processing time, so that it seldom expires during a delivery. */
 const VISIBILITY_FACTOR = 4
 const MIN_VISIBILITY: Millis = 10_000
+
+/** The run leaves time for the failed messages to return. */
+const failedDeliveries = (site: Site): OppositeFault => ({
+  ...occasionalErrors(site),
+  lasts:
+    CYCLES * Math.max(...site.service.consumes.map((queue) => overdueAge(site.plan, site.plan.queues[queue]!, false))),
+})
 
 export const queueRemedies: Remedies = {
   tradeOffs: [
@@ -14,7 +24,7 @@ export const queueRemedies: Remedies = {
       name: 'redelivery',
       settings: ['visibilityTimeout', 'maxDeliveries'],
       text: 'Early and repeated redelivery rescues failed messages, but repeats the work of a consumer that is only slow.',
-      faults: [overload, occasionalErrors],
+      faults: [slowdown, failedDeliveries],
     },
     {
       name: 'backlog',

@@ -45,7 +45,7 @@ function Requirements({ attempt: { task, verdict } }: AttemptProps) {
   if (!('requirements' in task)) return null
   const titles = (task.kind === 'diagram' && task.goalTitles) || task.requirements.map(({ title }) => title)
   const toneOf = (index: number): keyof typeof outcomes => {
-    if (verdict?.met) return verdict.met[index] ? 'fine' : 'failed'
+    if (verdict?.met && index < verdict.met.length) return verdict.met[index] ? 'fine' : 'failed'
     return verdict?.passed || index < (verdict?.failed ?? 0) ? 'fine' : index === verdict?.failed ? 'failed' : 'idle'
   }
   return (
