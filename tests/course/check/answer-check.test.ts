@@ -16,7 +16,6 @@ test.each<[string, ParamValues]>([
   ['retry-amplification', { 'gateway.calls.orders.retry.attempts': 1, 'inventory.calls.database.retry.attempts': 1 }],
   ['cold-cache', { 'database.queue': 10 }],
   ['redelivery-backlog', { 'worker.workers': 10 }],
-  ['redelivery-backlog', { 'invoices.visibilityTimeout': 30_000 }],
   ['redelivery-backlog', { 'invoices.visibilityTimeout': 120_000 }],
 ])('%s accepts the sensible alternative %o', async (key, changes) => {
   expect(await check(key, changes)).toMatchObject({ passed: true, text: expect.stringContaining('met every goal') })
@@ -30,6 +29,8 @@ test.each<[string, ParamValues, string, string | undefined]>([
     undefined,
   ],
   ['redelivery-backlog', { 'invoices.visibilityTimeout': 3_600_000 }, 'when worker fails', 'worker.errors'],
+  // Once all 160 workers are busy, a job takes 40 s on the slow database.
+  ['redelivery-backlog', { 'invoices.visibilityTimeout': 30_000 }, 'lasts 3× as long', 'database.slow'],
 ])('%s rejects %o, which meets its goals, and shows the run', async (key, changes, condition, act) => {
   const { met, passed, run, text } = await check(key, changes)
   expect([passed, met]).toEqual([false, [true, true, true, false]])

@@ -108,6 +108,22 @@ function isStillHarmed(yardstick: Yardstick, run: Curves, healthy: Curves): bool
   )
 }
 
+const countFailedCalls = (run: Curves, key: string): number =>
+  run(`${key}.failed`).at(-1)! + run(`${key}.rejected`).at(-1)! - run(`${key}.retries`).at(-1)!
+
+const readCalls = ({ calls }: Inspection, run: Curves): Measured['calls'] =>
+  calls.map((call) => {
+    const undone = countFailedCalls(run, call.key)
+    return {
+      ...call,
+      isQueue: false,
+      total: undone + run(`${call.key}.succeeded`).at(-1)!,
+      undone,
+      late: 0,
+      waiting: 0,
+    }
+  })
+
 /** Measures a run against the unchanged system without a fault. A run that could not finish loses everything. */
 export function measure(yardstick: Yardstick, run: Curves, healthy: Curves): Measured {
   const { inspection, queues, until, workloads } = yardstick
@@ -125,7 +141,6 @@ export function measure(yardstick: Yardstick, run: Curves, healthy: Curves): Mea
   // A system that has recovered has no backlog, even if a lasting slowdown keeps more requests in progress.
   const backlog = Number.isNaN(recovery) ? excess(final('inFlight'), usual('inFlight')) : 0
   const stuck = Math.max(final('overdue'), backlog)
-  const failedOf = (key: string): number => final(`${key}.failed`) + final(`${key}.rejected`) - final(`${key}.retries`)
   const tolls = readTolls(harm, inspection.messageQueues, run, healthy)
   const replicasByService = services.map((name) => mean([...run(`${name}.replicas`)]))
   return {
@@ -141,7 +156,9 @@ export function measure(yardstick: Yardstick, run: Curves, healthy: Curves): Mea
     undoneWork: sum(tolls.map(({ undone }) => undone)),
     lateMessages: sum(inspection.messageQueues.map((name) => final(`${name}.late`) || 0)),
     waitingMessages: sum(tolls.map(({ waiting }) => waiting)),
-    hung: isStopped ? harm.lost : sum(openSources.map((key) => Math.max(0, final(`${key}.lostWork`) - failedOf(key)))),
+    hung: isStopped
+      ? harm.lost
+      : sum(openSources.map((key) => Math.max(0, final(`${key}.lostWork`) - countFailedCalls(run, key)))),
     stalledReplicas: harm.stalledReplicas,
     harmedAtEnd: isStopped || isStillHarmed(yardstick, run, healthy),
     restarts: sum(services.map((name) => final(`${name}.restarts`) || 0)),
@@ -151,19 +168,7 @@ export function measure(yardstick: Yardstick, run: Curves, healthy: Curves): Mea
     isStopped,
     isHeldBack: services.some((name) => final(`${name}.outdated`) >= Math.max(1, run(`${name}.replicas`)[0]!)),
     replicasByService,
-    calls: calls.map(({ isOptional, key, name }) => {
-      const undone = failedOf(key)
-      return {
-        key,
-        isOptional,
-        name,
-        isQueue: false,
-        total: undone + final(`${key}.succeeded`),
-        undone,
-        late: 0,
-        waiting: 0,
-      }
-    }),
+    calls: readCalls(inspection, run),
   }
 }
 
