@@ -11,11 +11,11 @@ const preview = 'node node_modules/vite/bin/vite.js preview --mode e2e'
 const executablePath = installedBrowser()
 
 /**
- * `npm test` runs the tests of these three files, except those tagged `@extended`. All other tests belong to
+ * `npm test` runs the tests of these four files, except those tagged `@extended`. All other tests belong to
  * `npm run test:extended`, or to `npm run test:release` if they are tagged `@release`.
  * Playwright matches the pattern against a test's file name, title and tags.
  */
-const extended = /@extended|^(?!.* (journey|lesson|system)\.spec\.ts )/
+const extended = /@extended|^(?!.* (journey|lesson|play|system)\.spec\.ts )/
 const release = /@release/
 
 /**

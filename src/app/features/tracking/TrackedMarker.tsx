@@ -32,7 +32,9 @@ export function TrackedMarker({ noun }: { readonly noun: string }) {
 /** Sets the bounds of the stop's object as percentages, which also hold on a scaled slide. */
 function placeMarker(layer: HTMLElement, { object }: TrackedStop): void {
   const area = layer.getBoundingClientRect()
-  const box = layer.parentElement?.querySelector(`[data-object~="${object}"]`)?.getBoundingClientRect() ?? area
+  const found = layer.parentElement?.querySelector(`[data-object~="${object}"]`)?.getBoundingClientRect()
+  // A phone hides some objects.
+  const box = found?.width ? found : area
   const shares = {
     left: (box.left - area.left) / area.width,
     top: (box.top - area.top) / area.height,

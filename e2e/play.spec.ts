@@ -1,0 +1,101 @@
+import { expect, type Page, test } from '@playwright/test'
+import type { AnyLab } from '../src/contract/lab.ts'
+import { runDigest } from '../src/experiment/run-digest.ts'
+import { readLink } from '../src/scenario/sharing/codec.ts'
+import { drag, openPlay, watchDiagram } from '../tests/contract/play-session.ts'
+import { startRun } from '../tests/contract/running.ts'
+import { button, catalog, clockOf, collectErrors, eventOf, extended, openAt, waitForLab } from './page.ts'
+
+test.use({ viewport: { width: 1366, height: 768 } })
+
+/** The labs of the seven exercises come first in the catalog. */
+const EXERCISES = 7
+/** How far a slider is dragged along its track. */
+const FAR = 0.8
+
+/** Finds a slider that lights arrows which stay dark while the lab is left alone. */
+function findReaction(lab: AnyLab) {
+  const calm = watchDiagram(lab, openPlay(lab), 0.01, 30)
+  const reactions = lab.dials.toReversed().map((dial) => {
+    const stressed = watchDiagram(lab, openPlay(lab, {}, [2, drag(lab, dial, FAR)]), 2, 7)
+    return { dial, parts: [...stressed.keys()].filter((key) => !calm.has(key) && !key.startsWith('state ')) }
+  })
+  const reaction = reactions.find(({ parts }) => parts.length > 0)
+  if (!reaction) throw new Error(`No slider of ${lab.id} lights a new arrow.`)
+  return reaction
+}
+
+async function dragSlider(page: Page, name: string): Promise<void> {
+  const { x, y, width, height } = (await page.locator(`[data-param="${name}"]`).getByRole('slider').boundingBox())!
+  await page.mouse.move(x + width * 0.3, y + height / 2)
+  await page.mouse.down()
+  await page.mouse.move(x + width * FAR, y + height / 2, { steps: 3 })
+  await page.mouse.up()
+}
+
+function readAddress(page: Page) {
+  const read = readLink(new URL(page.url()).hash, catalog)
+  return read.kind === 'lab' ? read.shared : undefined
+}
+
+async function digestOf(page: Page): Promise<string | null> {
+  await button(page, 'Share').click()
+  await expect(page.getByTestId('digest')).toHaveText(/^[0-9a-f]{16}$/)
+  return page.getByTestId('digest').textContent()
+}
+
+for (const lab of catalog) {
+  const suite = lab.number <= EXERCISES ? {} : extended
+  test(
+    `${lab.id}: opens from its card, reacts to a slider, steps back and reopens`,
+    suite,
+    async ({ context, page }) => {
+      const errors = collectErrors(page)
+      const { dial, parts } = findReaction(lab)
+      const arrows = parts.map((name) => `[data-part="${name.split('.')[1]}"]`)
+      const lit = page.locator(`.overview-diagram .d-taken:is(${arrows.join()})`)
+      await page.goto('./')
+      await page.locator(`a[href="#/${lab.id}/play"]`).last().click()
+      await waitForLab(page)
+      await expect(page.locator('.overview-diagram .d-drawing')).toBeInViewport()
+      await expect(lit).toHaveCount(0)
+
+      await dragSlider(page, dial)
+      await expect(lit.first()).toBeAttached({ timeout: 60_000 })
+      await expect.poll(() => readAddress(page)?.scenario.acts.at(-1)?.set).toHaveProperty(dial)
+      await button(page, 'Pause').click()
+      await button(page, 'Next transition').click()
+      await digestOf(page)
+      await page.keyboard.press('Escape')
+      const before = await eventOf(page)
+      await button(page, 'Previous transition').click()
+      await expect.poll(() => eventOf(page)).toBeLessThan(before)
+      const digest = await digestOf(page)
+      await expect
+        .poll(() => {
+          const { scenario, position } = readAddress(page)!
+          const run = startRun(lab, scenario)
+          run.advance(position!)
+          return runDigest(lab, run)
+        })
+        .toBe(digest)
+
+      const reopened = await context.newPage()
+      await reopened.goto(page.url())
+      await expect.poll(() => eventOf(reopened)).toBe(await eventOf(page))
+      expect(await digestOf(reopened)).toBe(digest)
+      expect(errors).toEqual([])
+    },
+  )
+}
+
+test('one call sent while paused is followed to its outcome, and rewinding takes it back', async ({ page }) => {
+  await openAt(page, '/circuit-breaker/play', 3000)
+  await button(page, 'Send one call').click()
+  await expect(page.locator('.tracked-marker')).toHaveAttribute('data-outcome', 'fine')
+  await expect(page.locator('.overview-diagram .d-tracked')).toHaveText(/Closed/)
+  await expect(button(page, 'Play')).toBeVisible()
+  expect(await clockOf(page)).toBeGreaterThan(3000)
+  await page.keyboard.press('Home')
+  await expect(page.locator('.tracked-marker, .d-tracked')).toHaveCount(0)
+})
