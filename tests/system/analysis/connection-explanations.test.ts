@@ -25,7 +25,7 @@ test('pool timeouts are blamed on the pool while the database has no queue', () 
 test('refused connections are traced to the idle pools of a rolling update', () => {
   const text = incident('connection-exhaustion')
   expect(caption(text, 17_000)).toMatch(
-    /refused connections at its limit of 237. Service api holds 237 with 20 replicas/,
+    /refused connections at its limit of 237. In a release, api holds 237 with 20 replicas/,
   )
   const path = why(text, 17_000, 'api-database-call.refused')
   expect(path.slice(1)).toEqual([

@@ -1,4 +1,4 @@
-import { formatDuration, formatNumber, formatPercent, formatQuantity } from '../../../base/units.ts'
+import { formatDuration, formatNumber, formatPercent, formatQuantity, type Millis } from '../../../base/units.ts'
 import { findFallback, findFlushedCache } from '../../mechanisms/cache/server.ts'
 import { describeHerd } from '../../mechanisms/closed-loop/describe.ts'
 import { edgeMechanismsOf, serviceMechanismsOf } from '../../mechanisms/index.ts'
@@ -20,6 +20,44 @@ const linkOf = ({ plan }: Observed, edge: EdgePlan): string => linkName(plan, ed
 export const pickHighest = <T>(...ranked: readonly (readonly [rank: number, value: T])[]): T =>
   ranked.reduce((highest, next) => (next[0] > highest[0] ? next : highest))[1]
 
+/** A replica that a controller removes can stop this long afterwards, in addition to a declared grace period. */
+const STOP_DELAY: Millis = 60_000
+
+/** Names the controller that has recently removed replicas of a service, unless a crash or a probe has stopped one since. */
+export function findStoppingController(run: Observed, service: number): 'release' | 'autoscaler' | undefined {
+  const { last, now, plan, world } = run
+  const { parts, spec } = plan.services[service]!
+  const { workload } = world.services[service]!
+  const { autoscaler, pods } = parts
+  const failedAt = [last(pods.livenessKills), last(pods.startupKills), last(pods.crashes), workload.outOfMemoryAt]
+  const oldest = now - STOP_DELAY - (spec.terminationGracePeriod ?? 0)
+  const { rollout } = workload
+  if (isRolling(rollout)) return failedAt.some((at) => at >= Math.max(oldest, rollout.since)) ? undefined : 'release'
+  return pickHighest<'release' | 'autoscaler' | undefined>(
+    [Math.max(0, oldest), undefined],
+    ...failedAt.map((at) => [at, undefined] as const),
+    [rollout.since, 'release'],
+    // Scaling up leaves a pod that was created at that moment.
+    [
+      autoscaler && !workload.pods.some((pod) => pod?.createdAt === last(autoscaler.applies))
+        ? last(autoscaler.applies)
+        : NaN,
+      'autoscaler',
+    ],
+  )
+}
+
+const stopReasons = {
+  release: ', because a release replaced them',
+  autoscaler: ', because the autoscaler removed them',
+}
+
+/** Returns a ", because …" clause if a controller has stopped replicas of a service. */
+function explainStop(run: Observed, service: number): string | undefined {
+  const controller = findStoppingController(run, service)
+  return controller && stopReasons[controller]
+}
+
 /** Returns a ", because …" clause if a service lost replicas to a probe, an OOM kill or a crash, and otherwise "". */
 export function explainLostReplicas({ last, plan, world }: Observed, service: number): string {
   const { autoscaler, pods } = plan.services[service]!.parts
@@ -37,13 +75,18 @@ export function explainLostReplicas({ last, plan, world }: Observed, service: nu
   )
 }
 
+/** Whether callers select a replica that has not started yet. */
+export const hasEarlyTraffic = ({ world }: Observed, service: number): boolean =>
+  countReplicas(world.services[service]!.pool, ({ phase, ready }) => ready && phase === 'starting') > 0
+
 export function describeLostConnections(run: Observed, service: number): string {
   const { abortedInCalls, abortedInProcessing, abortedInQueue, down } = run.plan.services[service]!.parts.request
   const replicas = `Replicas of ${nameOf(run, service)}`
   const wereAborted = [abortedInQueue, abortedInProcessing, abortedInCalls].some((part) => isRecent(run, part))
-  return isRecent(run, down) && !wereAborted
-    ? `${replicas} refused connections.`
-    : `${replicas} stopped before they could respond${explainLostReplicas(run, service)}.`
+  const stop = explainStop(run, service)
+  if (!isRecent(run, down) || wereAborted)
+    return `${replicas} stopped before they could respond${stop ?? explainLostReplicas(run, service)}.`
+  return `${replicas} refused connections${hasEarlyTraffic(run, service) ? '' : (stop ?? '')}.`
 }
 
 export function describeErrors({ plan, world }: Observed, service: number, operation = service): string {
@@ -64,7 +107,12 @@ export function describeUnready(run: Observed, service: number): string | undefi
   if (workload.desired === 0) return undefined
   if (ready > 0 && (ready >= workload.desired || isRolling(workload.rollout))) return undefined
   const count = ready === 0 ? 'no ready replica' : `${ready} of ${workload.desired} replicas ready`
-  return `Service ${nameOf(run, service)} has ${count}${explainLostReplicas(run, service)}.`
+  const wereAllStopped = countReplicas(pool, ({ phase }) => phase === 'running') === 0
+  const reason = explainLostReplicas(run, service)
+  const isReleased =
+    isRolling(workload.rollout) && findStoppingController(run, service) === 'release' && (wereAllStopped || !reason)
+  const release = `, because a release stopped the old ${workload.desired === 1 ? 'one' : 'ones'} before a new one was ready`
+  return `Service ${nameOf(run, service)} has ${count}${isReleased ? release : reason}.`
 }
 
 /** Describes a service that is out of CPU, with the new replicas that are still starting. */

@@ -3,6 +3,7 @@ import { describeImbalance, findImbalance } from '../../mechanisms/balancer/why.
 import { describeLimit } from '../../mechanisms/connection-limit/index.ts'
 import { linkName, serviceName } from '../../mechanisms/names.ts'
 import type { Observed } from '../../mechanisms/observed.ts'
+import { describeExhaustion } from '../../mechanisms/pool/index.ts'
 import { isRefusing } from '../../mechanisms/pool/state.ts'
 import { outlastsTimeout } from '../../mechanisms/queue/describe.ts'
 import { describeIdleTransactions, findIdleTransactions } from '../../mechanisms/transaction/why.ts'
@@ -12,7 +13,6 @@ import { countStalled } from '../../model/harm.ts'
 import type { EdgePlan } from '../../model/plan.ts'
 import { findBlockingCall, listDraining } from '../../model/symptoms.ts'
 import { plainTitle } from '../../model/titles.ts'
-import { CLIENTS } from '../../model/topology.ts'
 import { findTrigger, listCauses } from '../diagnosis/index.ts'
 import { listWorstSteps } from '../diagnosis/worst-steps.ts'
 import {
@@ -27,8 +27,10 @@ import {
   describeSlowdown,
   describeUnready,
   explainCrowding,
+  findStoppingController,
   withCallers,
 } from './conditions.ts'
+import { describeRelease, describeScaling } from './controllers.ts'
 import { describeFailures, describeRateLimit, explainUnsent } from './failures.ts'
 
 function describeOverload(run: Observed, service: number): string {
@@ -67,7 +69,11 @@ function describePool(run: Observed, service: number): string | undefined {
   const rejecting = plan.edges.find(
     ({ from, index, pool }) => from === service && pool && world.health.edges[index]!.recent.rejected > 0,
   )
-  return rejecting ? explainUnsent(run, rejecting) : describeMechanisms(run, service)
+  if (rejecting) return explainUnsent(run, rejecting)
+  const [busiest] = plan.pools
+    .filter(({ from }) => from === service)
+    .sort((a, b) => world.pools[b.index]!.waiting - world.pools[a.index]!.waiting)
+  return busiest && describeExhaustion(run, busiest)
 }
 
 /** Describes transactions that exhaust connections, if they run in the diagnosed service or wait for a call to it. */
@@ -93,9 +99,15 @@ function describeDraining({ plan, world }: Observed, service: number): string {
   )
 }
 
-function describeKills({ plan, world }: Observed, service: number): string {
+function describeKills(run: Observed, service: number): string {
+  const { plan, world } = run
   const killed = plan.services[service]!.consumes.reduce((sum, queue) => sum + world.messaging.queues[queue]!.killed, 0)
-  return `Replicas of ${serviceName(plan, service)} stopped while working, which killed ${formatCount(killed, 'jobs')}.`
+  const name = serviceName(plan, service)
+  const controller = findStoppingController(run, service)
+  const stopped = controller
+    ? `${controller === 'release' ? 'A release' : 'The autoscaler'} stopped busy replicas of ${name}`
+    : `Replicas of ${name} stopped while working`
+  return `${stopped}, which killed ${formatCount(killed, 'jobs')}.`
 }
 
 function describeStall({ now, plan, world }: Observed, service: number): string | undefined {
@@ -172,26 +184,6 @@ function describeBlocked({ plan, world }: Observed, { node, steps }: Cause): str
   return `Requests queue because ${workers} wait for ${serviceName(plan, step.to)}.`
 }
 
-/** Names an autoscaler that adds callers of an overloaded service, or that has removed the service's own replicas. */
-function describeScaling({ plan, world }: Observed, { kind, node, steps }: Cause): string | undefined {
-  if (!['slow', 'overloaded', 'outOfCpu'].includes(kind)) return undefined
-  const changeOf = (service: number): number => {
-    const { autoscaler, replicas } = plan.services[service]?.spec ?? {}
-    return autoscaler ? world.services[service]!.workload.desired - replicas! : 0
-  }
-  const callers = steps.filter(({ edge, from }) => edge !== undefined && from !== CLIENTS).map(({ from }) => from)
-  const scaled = [node, ...callers].find(
-    (service) =>
-      changeOf(service) < 0 || (service !== node && changeOf(service) > 0 && world.services[node]!.queued > 0),
-  )
-  if (scaled === undefined) return undefined
-  const replicas = formatCount(world.services[scaled]!.workload.desired, 'replicas')
-  const subject = `The autoscaler has scaled ${serviceName(plan, scaled)}`
-  return changeOf(scaled) < 0
-    ? `${subject} down to ${replicas}.`
-    : `${subject} up to ${replicas}, which send more calls.`
-}
-
 function describeRedeliveries({ plan, world }: Observed, { kind, steps }: Cause): string | undefined {
   const repeats = ({ from }: Cause['steps'][number]): boolean => {
     const queue = world.messaging.queues[from - plan.services.length]
@@ -231,6 +223,8 @@ export interface Account {
   /** How the requests fail. */
   readonly mechanism?: string | undefined
   readonly cause?: string | undefined
+  /** What an autoscaler contributes. It is also one of the factors. */
+  readonly scaling?: string | undefined
   readonly otherCauses?: readonly (string | undefined)[]
   /** What sustains the failure or adds to it, the most important first. */
   readonly factors?: readonly (string | undefined)[]
@@ -245,7 +239,9 @@ export function describeDiagnosis(run: Observed): Account | undefined {
   if (!first || calmSeconds > 0) return undefined
   const failures =
     run.world.clients.recent.failed > 0 && first.kind !== 'draining' ? describeFailures(run, first) : undefined
+  const scaling = describeScaling(run, first)
   return {
+    scaling,
     mechanism: failures,
     cause: describeCause(run, first) ?? failures,
     otherCauses: [
@@ -258,8 +254,9 @@ export function describeDiagnosis(run: Observed): Account | undefined {
       first.kind === 'idleInTransaction' ? undefined : describeTransactions(run, first),
       describeRefill(run, first),
       describeRedeliveries(run, first),
+      describeRelease(run, first),
       describeExtraLoad(run, first),
-      describeScaling(run, first),
+      scaling,
       describeBlocked(run, first),
       describeTrigger(run),
     ],

@@ -108,7 +108,7 @@ export function createCaption({ planOf }: System): (run: RunState<Params, System
     const troubled = listTroubledQueues(world, run.plan, now)
     const [queue] = troubled
     const account: Account = describeDiagnosis(run) ?? { cause: describeCondition(run) }
-    const { cause, factors = [], mechanism, otherCauses = [] } = account
+    const { cause, factors = [], mechanism, otherCauses = [], scaling } = account
     const isUnknown = shownStatus(world) === 'unknown'
     const unseen = isUnknown ? 'Too little work has completed to judge the system.' : describeUnseenSource(run)
     const advice = isUnknown && 'Let it run for longer.'
@@ -130,6 +130,7 @@ export function createCaption({ planOf }: System): (run: RunState<Params, System
         limit,
         otherCauses[0],
         factor,
+        scaling,
         ...(queue ? backlog : [growth]),
         mechanism,
         ...otherCauses,

@@ -33,10 +33,11 @@ export function describeLimit({ plan, world }: Observed, server: number): string
     return `${refused}, but some have closed since, and it now has ${formatNumber(total)} open.`
   const { from, idle, index, open, running } = holder
   const terminating = countTerminating(world, index, from)
+  const versions = new Set(world.services[from]!.workload.pods.flatMap((pod) => pod?.release.version ?? []))
   const sentences = [
     `${refused}.`,
-    `Service ${serviceName(plan, from)} holds ${formatNumber(open)} with ${formatCount(running, 'replicas')}, ` +
-      `${formatNumber(idle)} of them idle.`,
+    `${versions.size > 1 ? 'In a release,' : 'Service'} ${serviceName(plan, from)} holds ${formatNumber(open)} ` +
+      `with ${formatCount(running, 'replicas')}, ${formatNumber(idle)} of them idle.`,
     terminating > 0 && `Its terminating replicas still hold ${formatNumber(terminating)}.`,
     total > open && `Other callers hold ${formatNumber(total - open)}.`,
   ]

@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, pluralize } from '../../../base/units.ts'
 import type { Chart, Probe } from '../../../contract/chart.ts'
 import { bars, counter, gauge, lines, series } from '../../../contract/declare.ts'
 import type { Params } from '../../../contract/param.ts'
@@ -49,11 +49,16 @@ function poolCharts({ spec, topology }: System, { key, to }: PoolNode): readonly
   ]
 }
 
-/** Describes an exhausted pool once the number of waiting calls reaches the pool size, and is at least 10. */
-function describeExhaustion({ plan, world }: Observed, pool: PoolPlan): string | undefined {
+export function describeExhaustion({ plan, world }: Observed, pool: PoolPlan): string {
+  const { waiting } = world.pools[pool.index]!
+  const calls = `, and ${formatCount(waiting, 'calls')} ${pluralize(waiting, 'waits', 'wait')} for it`
+  return `The ${poolName(plan, pool)} is exhausted${waiting > 0 ? calls : ''}.`
+}
+
+/** Whether a pool is worth mentioning without a diagnosis: as many calls wait as it has connections, and at least 10. */
+function isCrowded({ world }: Observed, pool: PoolPlan): boolean {
   const { processes, waiting } = world.pools[pool.index]!
-  if (waiting < Math.max(10, pool.size) || !processes.some(({ permits }) => permits >= pool.size)) return undefined
-  return `The ${poolName(plan, pool)} is exhausted, and ${formatCount(waiting, 'calls')} wait for it.`
+  return waiting >= Math.max(10, pool.size) && processes.some(({ permits }) => permits >= pool.size)
 }
 
 const timeoutEffect = (plan: Plan, pool: PoolPlan): SideEffect => ({
@@ -100,8 +105,8 @@ export const connectionPools: ServiceMechanism = {
   },
   problem: (run, service) =>
     plannedPools(run.plan, service)
-      .map((pool) => describeExhaustion(run, pool))
-      .find((text) => text !== undefined),
+      .filter((pool) => isCrowded(run, pool))
+      .map((pool) => describeExhaustion(run, pool))[0],
   reactions: (plan, service) =>
     plannedPools(plan, service).map((pool) => [
       pool.timeout < Infinity ? CYCLES * pool.timeout : 0,

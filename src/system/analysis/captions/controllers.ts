@@ -1,0 +1,80 @@
+import { formatCount, formatDuration, formatPercent } from '../../../base/units.ts'
+import { serviceName } from '../../mechanisms/names.ts'
+import type { Observed } from '../../mechanisms/observed.ts'
+import { isRolling } from '../../model/controllers/deployment.ts'
+import { countReplicas, isActive } from '../../model/controllers/pool.ts'
+import type { Cause, CauseKind } from '../../model/diagnosis-state.ts'
+import { CLIENTS } from '../../model/topology.ts'
+import { findStoppingController, hasEarlyTraffic } from './conditions.ts'
+
+// Sentences about the release or the autoscaler that is responsible for a diagnosed cause.
+
+const SHORTAGES: readonly CauseKind[] = ['slow', 'overloaded', 'outOfCpu']
+
+const listCallers = ({ steps }: Cause): readonly number[] =>
+  steps.filter(({ edge, from }) => edge !== undefined && from !== CLIENTS).map(({ from }) => from)
+
+/** Names a release that has taken capacity from the diagnosed service. */
+export function describeRelease(run: Observed, cause: Cause): string | undefined {
+  const { world } = run
+  const { kind, node } = cause
+  if (kind === 'unreachableReplicas' && hasEarlyTraffic(run, node) && findStoppingController(run, node) === 'release')
+    return 'A release has replaced the old replicas.'
+  if (!SHORTAGES.includes(kind)) return undefined
+  const { pool, workload } = world.services[node]!
+  const ready = pool.readySlots.length
+  return isRolling(workload.rollout) && ready < workload.desired
+    ? `During its release, only ${ready} of ${workload.desired} replicas are ready.`
+    : undefined
+}
+
+/** Names an autoscaler that adds callers of an overloaded service, or that has removed the service's own replicas. */
+function describeChange({ plan, world }: Observed, cause: Cause): string | undefined {
+  const { node } = cause
+  const changeOf = (service: number): number => {
+    const { autoscaler, replicas } = plan.services[service]?.spec ?? {}
+    return autoscaler ? world.services[service]!.workload.desired - replicas! : 0
+  }
+  const scaled = [node, ...listCallers(cause)].find(
+    (service) =>
+      changeOf(service) < 0 || (service !== node && changeOf(service) > 0 && world.services[node]!.queued > 0),
+  )
+  if (scaled === undefined) return undefined
+  const replicas = formatCount(world.services[scaled]!.workload.desired, 'replicas')
+  const subject = `The autoscaler has scaled ${serviceName(plan, scaled)}`
+  return changeOf(scaled) < 0
+    ? `${subject} down to ${replicas}.`
+    : `${subject} up to ${replicas}, which send more calls.`
+}
+
+/** The HPA ignores a metric within 10% of its target, so a saturated service never exceeds a target above this. */
+const HIGHEST_TARGET = 1 / 1.1
+
+/** Says why the autoscaler of a service that is short of capacity has not relieved it. */
+function explainInaction({ plan, world }: Observed, service: number, isOutOfCpu: boolean): string | undefined {
+  const { autoscaler, cpuRequest } = plan.services[service]!.spec
+  if (!autoscaler) return undefined
+  const { max, metric, period, target } = autoscaler
+  const { cpu, pool, workload } = world.services[service]!
+  const subject = `The autoscaler of ${serviceName(plan, service)}`
+  const isStarting = countReplicas(pool, (replica) => isActive(replica) && replica.phase === 'starting') > 0
+  if (isStarting)
+    return isOutOfCpu || isRolling(workload.rollout) ? undefined : `${subject} waits for new replicas to start.`
+  if (workload.desired >= max) return `${subject} is at its maximum of ${formatCount(max, 'replicas')}.`
+  if (metric === 'cpu' && !isOutOfCpu && cpu < target && !(workload.utilisation >= target))
+    return `${subject} does not react, because it watches the CPU.`
+  if (metric !== 'backlog' && cpuRequest === undefined && target > HIGHEST_TARGET)
+    return `${subject} does not react, because full load is too close to its ${formatPercent(target)} target.`
+  return `${subject} reacts only every ${formatDuration(period)}.`
+}
+
+export function describeScaling(run: Observed, cause: Cause): string | undefined {
+  const { kind, node } = cause
+  if (!SHORTAGES.includes(kind)) return undefined
+  // If a slow service keeps up, the shortage is in a caller whose workers wait for it.
+  const short =
+    kind === 'slow' ? [node, ...listCallers(cause).toReversed()].find((it) => run.world.services[it]!.queued > 0) : node
+  return (
+    describeChange(run, cause) ?? (short === undefined ? undefined : explainInaction(run, short, kind === 'outOfCpu'))
+  )
+}
