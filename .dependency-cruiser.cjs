@@ -191,9 +191,11 @@ const systemLayers = {
   },
   declarations: { files: ['declarations/'], uses: ['format', 'model', 'export', 'mechanisms'] },
   judge: { files: ['analysis/judge/', 'analysis/weak-points/recovery[.]ts$'], uses: [] },
+  fixes: { files: ['analysis/fixes/'], uses: ['analysis'] },
   analysis: { files: ['analysis/'], uses: ['format', 'model', 'mechanisms', 'declarations'] },
-  // Drills test the analysis against a known answer, so they share only the judge with it.
-  drills: { files: ['drills/'], uses: ['format', 'judge'] },
+  // Drills test the analysis against a known answer, so it may not import them. They use its judge, and its search for
+  // the reference fix of a weakness that a user's system already has.
+  drills: { files: ['drills/'], uses: ['format', 'judge', 'fixes'] },
   examples: { files: ['examples/', 'lesson/'], uses: ['format', 'declarations'] },
 }
 

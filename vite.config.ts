@@ -100,7 +100,7 @@ const slow = [
   'tests/labs/*/design.test.ts',
   'tests/labs/production-values.test.ts',
   'tests/system/analysis/{fix-incidents,fix-verdicts,weak-point-timing}.test.ts',
-  'tests/system/drills/exercise.test.ts',
+  'tests/system/drills/{exercise,outages,own-system}.test.ts',
   'tests/system/examples/incidents.test.ts',
   'tests/system/format/effects.test.ts',
   'tests/system/model/{random-concepts,random-controllers,random-systems,theory}.test.ts',

@@ -1,20 +1,18 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { createExercise } from '../src/system/drills/create-exercise.ts'
+import { Dice } from '../src/system/drills/dice.ts'
 import { decodeDrill, drillId, encodeDrill } from '../src/system/drills/link.ts'
+import { choosePatterns } from '../src/system/drills/outages/plant.ts'
 import { system } from '../src/system/lab.ts'
 import { button, collectErrors, expectAccessible } from './page.ts'
 
-/** Finds a small drill that one number solves, so that the journeys do not depend on the generator's details. */
+/** Finds a small drill whose pool is too small, so that the journeys do not depend on the generator's details. */
 async function findDrill() {
-  for (let seed = 1; ; seed += 1) {
-    const { exercise } = await createExercise(system, { seed, level: 1 })
-    const [key = '', ...others] = Object.keys(exercise?.weakness.set ?? {})
-    const [broken, fixed] = [exercise?.spec, exercise?.solution].map(
-      (text) => text && system.derive!(text).lab?.params[key],
-    )
-    if (exercise && others.length === 0 && broken && fixed?.kind === 'number' && !fixed.advanced && fixed.unit === '')
-      return { exercise, key, seed, value: String(fixed.default) }
-  }
+  let seed = 1
+  while (choosePatterns(new Dice(seed, 'exercise 1'), seed, 1)[0]!.name !== 'pools.size') seed += 1
+  const exercise = (await createExercise(system, { seed, level: 1 })).exercise!
+  const key = Object.keys(exercise.weakness.set)[0]!
+  return { exercise, key, seed, value: String(system.derive!(exercise.solution).lab!.params[key]!.default) }
 }
 
 const verdict = (page: Page) => page.locator('.task-verdict')
@@ -37,8 +35,8 @@ test('a learner completes a generated drill with the keyboard, and only evidence
     await tabTo(page, button(page, name))
     await page.keyboard.press('Enter')
   }
-  const select = async (scope: string) => {
-    const menu = page.getByLabel('Selection', { exact: true })
+  const select = async (scope: string, label = 'Selection') => {
+    const menu = page.getByLabel(label, { exact: true })
     await tabTo(page, menu)
     await page.keyboard.press('Home')
     while ((await menu.inputValue()) !== scope) await page.keyboard.press('ArrowDown')
@@ -53,6 +51,7 @@ test('a learner completes a generated drill with the keyboard, and only evidence
 
   for (const scope of [exercise.origins[0]!, exercise.culprits[0]!]) {
     await select(scope)
+    if (scope === exercise.culprits[0]) await select(exercise.topic, 'Kind of setting')
     await press(/^Check: /)
     await expect(verdict(page)).toContainText('Right')
     await press(/^Next: /)
@@ -71,6 +70,7 @@ test('a learner completes a generated drill with the keyboard, and only evidence
 
   await page.reload()
   await expect(page.getByRole('region', { name: 'Your fix' })).toContainText(`to ${value}`)
+  await expect(page.getByRole('region', { name: 'Your fix' })).toContainText(/What it risks.*pool/)
   await page.getByRole('link', { name: 'Course', exact: true }).click()
   await expect(page.getByRole('region', { name: 'On-call drills' })).toContainText(/1 of \d+ kinds of weakness solved/)
   expect(errors).toEqual([])
@@ -88,12 +88,15 @@ test.describe('on a phone', () => {
     }
     await page.goto(`./#/drill?d=${encodeDrill(exercise)}`)
     await node(page, 'Clients').tap()
-    await answer(exercise.origins.includes('traffic') ? 'Right' : 'Not yet')
+    await expect(page.locator('.drill-facts dt').first()).toBeInViewport()
+    await button(page, 'Charts').tap()
+    await expect(page.getByRole('region', { name: 'Run results' })).toBeInViewport()
+    await button(page, 'Settings').tap()
+    await answer('Not yet')
     for (const scope of [exercise.origins[0]!, exercise.culprits[0]!]) {
-      if (scope !== 'traffic') {
-        await page.getByLabel('Selection', { exact: true }).selectOption(scope)
-        await answer('Right')
-      }
+      await page.getByLabel('Selection', { exact: true }).selectOption(scope)
+      if (scope === exercise.culprits[0]) await page.getByLabel('Kind of setting').selectOption(exercise.topic)
+      await answer('Right')
       await button(page, /^Next: /).tap()
     }
     await page.locator(`[data-param="${key}"]`).getByRole('textbox').fill(value)
@@ -106,6 +109,9 @@ test.describe('on a phone', () => {
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
     await button(page, 'Share').tap()
     const link = await page.getByRole('textbox', { name: 'Answer link' }).inputValue()
-    expect(decodeDrill(link.split('d=')[1]!).answer).toMatchObject({ culprit: exercise.culprits[0] })
+    expect(decodeDrill(link.split('d=')[1]!).answer).toMatchObject({
+      culprit: exercise.culprits[0],
+      mechanism: 'pools',
+    })
   })
 })

@@ -5,7 +5,7 @@ import { resolveSite } from '../api/site.ts'
 import { formatDuration, formatPercent } from '../base/units.ts'
 import { specOfLab } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import { specScenario } from '../scenario/scenario.ts'
+import { isSameAct, specScenario } from '../scenario/scenario.ts'
 import { MAX_LINK_LENGTH } from '../scenario/sharing/link-text.ts'
 import type { DrillLevel, Exercise } from '../system/drills/exercise.ts'
 import type { Drill } from '../system/drills/index.ts'
@@ -39,8 +39,8 @@ export async function reportDrill(
     const link = linkTo(site, system, { scenario: specScenario(system), breakpoints: [] }) ?? null
     return {
       text: args.format ? `${JSON.stringify({ seed, ...content, link }, undefined, 2)}\n` : toText(link),
-      notices: own?.plannedActs?.length
-        ? ['The system’s own faults are left out, because a drill has one trigger.']
+      notices: own?.plannedActs?.some((act) => !system.plannedActs?.some((kept) => isSameAct(act, kept)))
+        ? ['The system’s own faults are left out, apart from one that serves as the drill’s trigger.']
         : [],
       stopped: [],
     }

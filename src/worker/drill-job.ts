@@ -1,6 +1,7 @@
 import type { AnyLab } from '../contract/lab.ts'
 import { createExercise } from '../system/drills/create-exercise.ts'
-import { judgeFix, judgePlace } from '../system/drills/judge.ts'
+import { judgePlace } from '../system/drills/judge.ts'
+import { judgeFix } from '../system/drills/judge-fix.ts'
 import type { DrillJob, JobProgress, JobResult } from './protocol.ts'
 
 const STEPS = 100
@@ -10,7 +11,10 @@ function runDrillJob(lab: AnyLab, job: DrillJob, onProgress: (share: number) => 
     case 'drill':
       return createExercise(lab, job.options, onProgress).then((result) => ({ kind: job.kind, ...result }))
     case 'drill-place':
-      return judgePlace(lab, job.exercise, job.question, job.scope).then((verdict) => ({ kind: job.kind, verdict }))
+      return judgePlace(lab, job.exercise, job.question, job.scope, job.mechanism).then((verdict) => ({
+        kind: job.kind,
+        verdict,
+      }))
     case 'drill-fix':
       return judgeFix(lab, job.exercise, job.text, onProgress).then((verdict) => ({ kind: job.kind, verdict }))
   }

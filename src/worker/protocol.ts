@@ -25,7 +25,14 @@ import type { Scenario } from '../scenario/scenario.ts'
 import type { Sweep, SweepRunResult } from '../scenario/sweep/sweep.ts'
 import type { Position } from '../sim/model.ts'
 import type { ExerciseOptions } from '../system/drills/create-exercise.ts'
-import type { Exercise, ExerciseResult, FixVerdict, PlaceQuestion, PlaceVerdict } from '../system/drills/exercise.ts'
+import type {
+  Exercise,
+  ExerciseResult,
+  FixVerdict,
+  PlaceQuestion,
+  PlaceVerdict,
+  WeaknessTopic,
+} from '../system/drills/exercise.ts'
 
 export type { CausalChainEntry } from '../contract/system/tracing.ts'
 export type { RunDifference, RunPair } from '../experiment/difference.ts'
@@ -297,6 +304,7 @@ export type DrillJob = { readonly lab: string } & (
       readonly exercise: Exercise
       readonly question: PlaceQuestion
       readonly scope: string
+      readonly mechanism?: WeaknessTopic | undefined
     }
   | { readonly kind: 'drill-fix'; readonly exercise: Exercise; readonly text: string }
 )

@@ -1,15 +1,16 @@
 import { cpus } from 'node:os'
 import { createExercise } from '../../src/system/drills/create-exercise.ts'
 import { drillLevels, type Exercise } from '../../src/system/drills/exercise.ts'
-import { judgeFix } from '../../src/system/drills/judge.ts'
+import { judgeFix } from '../../src/system/drills/judge-fix.ts'
 import { encodeDrill } from '../../src/system/drills/link.ts'
 import { system } from '../../src/system/lab.ts'
-import { nonFixes, stockFixes } from '../system/drills/attempts.ts'
+import { blindEdits, nonFixes } from '../system/drills/attempts.ts'
+import { isLoudestVictim } from '../system/drills/loudest.ts'
 import { keep, parseSeeds } from './planted.ts'
 import { plain, printTable } from './table.ts'
 
 const PLANTED = 'the planted solution'
-const attempts = { [PLANTED]: ({ solution }: Exercise) => solution, ...nonFixes, ...stockFixes }
+const attempts = { [PLANTED]: ({ solution }: Exercise) => solution, ...nonFixes, ...blindEdits }
 
 function tally(values: readonly string[]): string {
   const counts = [...new Set(values)].map((value) => [value, values.filter((it) => it === value).length] as const)
@@ -27,7 +28,13 @@ const spread = (values: readonly number[]): string =>
 
 /** Makes a drill for each seed, at each level in turn, and judges its solution and fixes that need no diagnosis. */
 export async function reportDrills(seeds: string, folder?: string): Promise<void> {
-  const cases: { exercise: Exercise; passed: readonly string[]; making: number; judging: number }[] = []
+  const cases: {
+    exercise: Exercise
+    passed: readonly string[]
+    making: number
+    judging: number
+    isMisleading: boolean
+  }[] = []
   for (const seed of parseSeeds(seeds)) {
     const level = drillLevels[seed % drillLevels.length]!
     const { result, seconds: making } = await keep(folder, `${seed}.exercise`, () =>
@@ -46,11 +53,11 @@ export async function reportDrills(seeds: string, folder?: string): Promise<void
       if (verdict.result.passed) passed.push(name)
       if (name === PLANTED) judging = verdict.seconds
     }
-    cases.push({ exercise, passed, making, judging })
+    cases.push({ exercise, passed, making, judging, isMisleading: isLoudestVictim(exercise) })
     const isRight = passed.includes(PLANTED) && !passed.some((name) => name in nonFixes)
     if (!isRight) process.exitCode = 1
     console.log(
-      `${isRight ? 'ok  ' : 'MISS'} Seed ${seed}, level ${level}, ${exercise.topic}. Passed: ${passed.join(', ')}`,
+      `${isRight ? 'ok  ' : 'MISS'} Seed ${seed}, level ${level}, ${exercise.weakness.kind}. Passed: ${passed.join(', ')}`,
     )
   }
   const groups = [...drillLevels.map((level) => cases.filter(({ exercise }) => exercise.level === level)), cases]
@@ -68,11 +75,13 @@ export async function reportDrills(seeds: string, folder?: string): Promise<void
       'One place answers both questions',
       (some) => some.filter(({ exercise: it }) => it.origins.some((scope) => it.culprits.includes(scope))).length,
     ),
+    row('The loudest service is only a victim', (some) => some.filter(({ isMisleading }) => isMisleading).length),
     row('CPU seconds to make', (some) => spread(some.map(({ making }) => making))),
     row('CPU seconds to judge the solution', (some) => spread(some.map(({ judging }) => judging))),
     row('Characters in the link', (some) => spread(some.map(({ exercise }) => encodeDrill(exercise).length))),
   ])
   console.log(`\nTopics: ${tally(cases.map(({ exercise }) => exercise.topic))}`)
+  console.log(`Outages: ${tally(cases.map(({ exercise }) => exercise.outage ?? 'other'))}`)
   console.log(`Weaknesses: ${tally(cases.map(({ exercise }) => exercise.weakness.kind))}`)
   console.log(`Triggers: ${tally(cases.map(({ exercise }) => exercise.trigger.kind))}`)
 }

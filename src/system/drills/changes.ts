@@ -1,15 +1,16 @@
 import { formatSetting } from '../../base/units.ts'
 import { formatKey, parseKey } from '../format/address.ts'
+import { countPoints, listGrowth } from '../format/capacity.ts'
 import type { Field, Section } from '../format/field.ts'
 import { callSection, serviceSection } from '../format/fields.ts'
-import { UNLIMITED } from '../format/limits.ts'
 import { callsOf, operationsOf, queueNames, targetKey } from '../format/operations.ts'
 import { parseSystem } from '../format/parse.ts'
 import { poolSection } from '../format/pool-fields.ts'
 import { listSettings, type SpecSetting } from '../format/settings.ts'
-import type { ServiceSpec, SystemSpec } from '../format/types.ts'
+import type { SystemSpec } from '../format/types.ts'
 import type { FieldValue } from '../format/values.ts'
 import { toYamlValue } from '../format/write.ts'
+import { topicIds, type WeaknessTopic } from './exercise.ts'
 import { titleOfScope } from './places.ts'
 
 // Static checks of a fix: which settings it changes, whether those changes are allowed, and their capacity cost.
@@ -34,6 +35,26 @@ export function isFixable(key: string): boolean {
   const kind = rest.join('.')
   // The clients' own settings define what counts as harm.
   return address.kind !== 'traffic' && !isFact(kind) && !APPLICATION.includes(kind)
+}
+
+/** The settings and mechanisms of each topic. All others count as capacity. */
+const TOPIC_KEYS: Readonly<Partial<Record<WeaknessTopic, readonly string[]>>> = {
+  timeouts: ['timeout', 'cancelOnTimeout', 'propagateDeadline'],
+  retries: ['retry', 'rateLimitResponse'],
+  breakers: ['breaker', 'outlierDetection', 'balancer', 'balancePer'],
+  rateLimits: ['rateLimit', 'loadShedding', 'queue'],
+  pools: ['maxConnections', 'idleTimeout'],
+  healthChecks: ['startupProbe', 'readinessProbe', 'livenessProbe'],
+  releases: ['rollingUpdate', 'preStop', 'terminationGracePeriod'],
+  queues: ['visibilityTimeout', 'maxDeliveries', 'partitions', 'capacity'],
+  caches: ['cache'],
+}
+
+export function topicOf(key: string): WeaknessTopic {
+  const { address, rest } = parseKey(key)
+  return address.kind === 'pool'
+    ? 'pools'
+    : (topicIds.find((topic) => TOPIC_KEYS[topic]?.includes(rest[0]!)) ?? 'capacity')
 }
 
 export function formatValue(field: Field, value: FieldValue): string {
@@ -142,6 +163,9 @@ export function listChanges(fromText: string, toText: string): readonly string[]
   return from && to ? findChanges(from, to).map(describeChange) : []
 }
 
+export const describeChanges = (fromText: string, toText: string): string =>
+  `${listChanges(fromText, toText).join('. ')}.`
+
 /** Everything about the work that is not a setting: who calls whom, in which order, and who consumes each queue. */
 const structureOf = ({ queues = [], services, traffic }: SystemSpec): string =>
   JSON.stringify([
@@ -185,49 +209,9 @@ export function findObjection(spec: SystemSpec, solution: SystemSpec, fix: Syste
  */
 export const CAPACITY_BUDGET = 3
 
-/** The amounts of capacity by place and kind. A missing limit is an unlimited one. */
-function listCapacities({ queues = [], services }: SystemSpec): ReadonlyMap<string, readonly number[]> {
-  const ofService = (service: ServiceSpec): Readonly<Record<string, readonly number[]>> => ({
-    replicas: [service.autoscaler?.min ?? 0, service.autoscaler?.max ?? 0].map((n) => Math.max(n, service.replicas)),
-    workers: [service.workers],
-    queue: [service.queue],
-    cores: [service.cores ?? UNLIMITED],
-    memory: [service.memory?.limit ?? UNLIMITED],
-    connections: [service.maxConnections ?? UNLIMITED],
-    ...Object.fromEntries((service.pools ?? []).map(({ size, to }) => [`pools.${to}`, [size]])),
-  })
-  return new Map([
-    ...services.flatMap((service) =>
-      Object.entries(ofService(service)).map(([kind, amounts]) => [`${service.name}.${kind}`, amounts] as const),
-    ),
-    ...queues.flatMap(({ capacity = UNLIMITED, name, partitions = UNLIMITED }) => [
-      [`${name}.capacity`, [capacity]] as const,
-      [`${name}.partitions`, [partitions]] as const,
-    ]),
-  ])
-}
-
-/** Returns how many times `from` must be doubled to reach at least `to`. */
-export function countDoublings(from: number, to: number): number {
-  if (from >= to) return 0
-  return 1 + countDoublings(from === 0 ? 1 : 2 * from, to)
-}
-
-export function countCapacity(from: SystemSpec, to: SystemSpec): number {
-  const after = listCapacities(to)
-  let points = 0
-  for (const [key, amounts] of listCapacities(from))
-    points += Math.max(...amounts.map((amount, index) => countDoublings(amount, after.get(key)?.[index] ?? UNLIMITED)))
-  return points
-}
-
-/**
- * Returns the capacity points that a fix spends, or 0 for invalid YAML. Each doubling, rounded up, costs one point.
- * This applies to a service's replicas, workers, cores, memory, queue, connection limit and pools, and to a message
- * queue's capacity and partitions. Reductions are not refunded.
- */
+/** Returns the capacity points that a fix declares, or 0 for invalid YAML. */
 export function capacityOf({ spec }: { readonly spec: string }, text: string): number {
   const from = parseSystem(spec).spec
   const to = parseSystem(text).spec
-  return from && to ? countCapacity(from, to) : 0
+  return from && to ? countPoints(listGrowth(from, to)) : 0
 }

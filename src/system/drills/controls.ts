@@ -7,6 +7,8 @@ import { HARMED_FROM, type Harm, MIN_OUTCOMES, readHarm } from '../../contract/s
 import { simulationSetup, toInterventions } from '../../scenario/run.ts'
 import { specScenario } from '../../scenario/scenario.ts'
 import { Simulation } from '../../sim/simulation.ts'
+import type { Dice } from './dice.ts'
+import type { Exercise } from './exercise.ts'
 
 /** A control run must be clearly on one side of the threshold of harm, so that other seeds are likely to agree. */
 const WELL_UP_TO = HARMED_FROM / 4
@@ -21,6 +23,15 @@ const isHarmed = ({ worst }: Harm): boolean => worst > WELL_UP_TO
 
 export const suffers = ({ stalledReplicas, workloads }: Harm): boolean =>
   stalledReplicas > 0 || workloads.some(({ lost, share }) => share >= SUFFERS_FROM && lost >= MIN_OUTCOMES)
+
+/** From this share of a workload's work over a whole run, a loss is obvious in per-second metrics. */
+const OUTAGE_FROM = 0.11
+
+export const isOutage = (harm: Harm): boolean => suffers(harm) && harm.worst >= OUTAGE_FROM
+
+/** Whether a fix saves most of the lost work. Some triggers, such as a spike beyond capacity, cost any system something. */
+export const isRelieved = (before: Harm, after: Harm): boolean =>
+  after.worst <= 0.4 * before.worst && after.unobserved.length === 0
 
 const responses = new WeakMap<AnyLab, FaultResponse>()
 
@@ -68,6 +79,11 @@ export class Controls {
     return Math.min(1, this.#spent / this.#budget)
   }
 
+  /** Calls the listener, which may cancel the search. */
+  async report(): Promise<void> {
+    await this.#listener?.(this.used)
+  }
+
   /** Returns the harm in one run, or undefined if the run exceeds its budget or a limit of the simulation. */
   async run({ harmBy, isCalm, params, seed, system, until, watch }: ControlRun): Promise<Harm | undefined> {
     const { queues, workloads } = responseOf(system)
@@ -84,7 +100,7 @@ export class Controls {
       const ending = run.advance({ time, event: Infinity }, { events: EVENTS_PER_REPORT })
       const work = run.number + (queues.length * COSTS.second * run.now) / 1000
       this.#spent = before + work
-      await this.#listener?.(this.used)
+      await this.report()
       if (ending === 'outgrown' || work > RUN_SHARE * this.#budget) return undefined
       if (ending !== 'arrived') continue
       watch?.sample(readProbe)
@@ -92,4 +108,41 @@ export class Controls {
       time = watch ? Math.min(until, time + watch.interval) : until
     }
   }
+}
+
+export interface Search {
+  /** Any lab of the builder. */
+  readonly lab: AnyLab
+  readonly controls: Controls
+  readonly dice: Dice
+}
+
+/** Returns the harm in a run if it passes the check. */
+export async function expect({ controls }: Search, check: (harm: Harm) => boolean, run: ControlRun) {
+  const harm = await controls.run(run)
+  return harm && check(harm) ? harm : undefined
+}
+
+/**
+ * Returns the share of lost work in each control run on the first seed, if the incident is an outage that its solution
+ * relieves, and the weakness alone does no harm. `calm` replaces the system without faults in that last run.
+ */
+export async function confirmIncident(
+  search: Search,
+  { solution, spec, until }: Pick<Exercise, 'spec' | 'solution' | 'until'>,
+  calm?: string,
+) {
+  const compile = (text: string): AnyLab => search.lab.derive!(text).lab!
+  const system = compile(spec)
+  const solved = compile(solution)
+  const shares: { triggerAlone: number; both: number }[] = []
+  for (const seed of CONTROL_SEEDS) {
+    const both = await expect(search, isOutage, { system, seed, until })
+    const alone = both && (await expect(search, (harm) => isRelieved(both, harm), { system: solved, seed, until }))
+    if (!(both && alone)) return undefined
+    shares.push({ triggerAlone: alone.worst, both: both.worst })
+  }
+  const untriggered = calm ? { system: compile(calm) } : { system, isCalm: true }
+  const weak = await expect(search, isWell, { ...untriggered, seed: CONTROL_SEEDS[0]!, until })
+  return weak && { weaknessAlone: weak.worst, ...shares[0]! }
 }

@@ -23,7 +23,8 @@ export interface Figures {
 
 const PROBES = new RegExp(
   '[.](requests|succeeded|failed|rejected|latency|responseTime|queue|busy|blocked|ready|restarts|published|backlog|' +
-    'oldestAge|deadLettered|duplicates|killed|openBreakers|usefulWork|lostWork)$|^(requests|stalledReplicas)$',
+    'oldestAge|deadLettered|duplicates|killed|openBreakers|retries|cacheHits|cacheMisses|oomKills|probeFailures|' +
+    'replicas|utilisation|cpu|wasted|refusedConnections|redelivered|processed|usefulWork|lostWork)$|^(requests|stalledReplicas)$',
 )
 /** A longer run is sampled less often than once per second. */
 const MAX_SAMPLES = 200

@@ -13,11 +13,8 @@ const HEADROOM = 6
 /** The target for requests per second, summed over all services. It is low because creating a drill takes many runs. */
 const VISITS = 25
 const RARE_RATE = 1
-/**
- * Request rates per second for learners' drills, which need more traffic to keep per-second metrics readable. `visits`
- * replaces `VISITS`, and `min` and `max` bound the rate at the entry service.
- */
-const READABLE = { visits: 80, min: 8, max: 20 }
+/** The bounds of the request rate at the entry service. The lower one is also the rate of external messages. */
+const RATE = { min: 3, max: 10 }
 const CACHE_MISSES = 0.2
 
 interface Load {
@@ -156,7 +153,7 @@ function writeService(draft: Draft, node: Node): Entry {
   const load = loads.get(node)!
   const count = replicas.get(node)!
   const isConsumer = role === 'consumer'
-  const workers = roundUp(Math.max(isConsumer ? 2 : vary([4, 1, 2, 2, 8]), peakOf(load) / count))
+  const workers = roundUp(Math.max(isConsumer ? 2 : vary([4, 8, 20, 100, 200]), peakOf(load) / count))
   const writeCalls = (some: readonly Link[]): Entry => ({
     ...(node.parallel && some.length > 1 && { parallel: true }),
     ...(some.length > 0 && { calls: Object.fromEntries(some.map((it) => [it.to.name, writeCall(draft, node, it)])) }),
@@ -231,36 +228,53 @@ export interface GeneratedSystem {
   readonly slice: (focus: string) => string
 }
 
-/**
- * Generates a system with `size` services that is meant to be healthy. Only a run can confirm that. One for a learner has
- * more traffic, and settings that vary as they do between teams, so that a changed one does not stand out.
- */
-export function generateSystem(dice: Dice, shape: Shape, size: number, isForLearner = false): GeneratedSystem {
-  const vary: Draft['vary'] = (items) => (isForLearner ? dice.pick(items) : items[0]!)
-  const domain = dice.pick(domains)
-  const topology = createTopology(dice, domain, shape, size)
-  const { nodes, queue } = topology
-  const visits = [...estimateLoads(topology, 1, 0).values()].reduce((sum, { rate }) => sum + rate, 0)
-  const { max, min, visits: wanted } = isForLearner ? READABLE : { visits: VISITS, min: 3, max: 10 }
-  const loads =
-    shape === 'longJobs'
-      ? estimateLoads(topology, 0.1, dice.between(6, 10) / 60)
-      : estimateLoads(topology, Math.min(max, roundUp(Math.max(min, wanted / visits))), min)
+function createDraft(base: Omit<Draft, 'replicas' | 'pools'>): Draft {
+  const { dice, loads, nodes, vary } = base
   const isRedundant = ({ role }: Node): boolean => role === 'service' || role === 'consumer'
   const replicas = new Map(
     nodes.map((node) => [node, isRedundant(node) ? dice.pick([2, 2, 3, 4]) : dice.pick([1, 1, 2])]),
   )
   const pooled = nodes.filter(({ role }) => role === 'database' && dice.chance(0.6))
-  const pools = new Map(pooled.map((node) => [node, roundUp(Math.max(vary([4, 2, 1]), peakOf(loads.get(node)!) / 2))]))
-  const draft: Draft = { ...topology, dice, domain, shape, vary, loads, replicas, pools }
-  const traffic = writeTraffic(draft).map((source) => `  - ${writeInline(source)}\n`)
-  const parts = {
-    services: Object.fromEntries(nodes.map((node) => [node.name, writeService(draft, node)])),
-    ...(queue && { queues: { [queue.name]: writeQueue(draft, queue) } }),
-  }
-  const write = (some: Parts): string =>
-    `title: ${domain.title}\ntraffic:\n${traffic.join('')}${writeBlock({ ...some }, '', 2)}`
+  const pools = new Map(
+    pooled.map((node) => [node, roundUp(Math.max(vary([4, 10, 20]), peakOf(loads.get(node)!) / 2))]),
+  )
+  return { ...base, replicas, pools }
+}
+
+const writeParts = (draft: Draft): Parts => ({
+  services: Object.fromEntries(draft.nodes.map((node) => [node.name, writeService(draft, node)])),
+  ...(draft.queue && { queues: { [draft.queue.name]: writeQueue(draft, draft.queue) } }),
+})
+
+export function writeSystem({ title }: Domain, traffic: readonly Entry[], parts: Parts): string {
+  const sources = traffic.map((source) => `  - ${writeInline(source)}\n`)
+  return `title: ${title}\ntraffic:\n${sources.join('')}${writeBlock({ ...parts }, '', 2)}`
+}
+
+/** Sizes a topology for a request rate. Its settings vary as they do between teams, so that a weak one does not stand out. */
+export function generateParts(dice: Dice, domain: Domain, topology: Topology, rate: number): Parts {
+  const loads = estimateLoads(topology, rate, RATE.min)
+  return writeParts(
+    createDraft({ ...topology, dice, domain, shape: 'ordinary', loads, vary: (items) => dice.pick(items) }),
+  )
+}
+
+/** Generates a system with `size` services that is meant to be healthy. Only a run can confirm that. */
+export function generateSystem(dice: Dice, shape: Shape, size: number): GeneratedSystem {
+  const domain = dice.pick(domains)
+  const topology = createTopology(dice, domain, shape, size)
+  const visits = [...estimateLoads(topology, 1, 0).values()].reduce((sum, { rate }) => sum + rate, 0)
+  const loads =
+    shape === 'longJobs'
+      ? estimateLoads(topology, 0.1, dice.between(6, 10) / 60)
+      : estimateLoads(topology, Math.min(RATE.max, roundUp(Math.max(RATE.min, VISITS / visits))), RATE.min)
+  const draft = createDraft({ ...topology, dice, domain, shape, loads, vary: (items) => items[0]! })
+  const traffic = writeTraffic(draft)
+  const parts = writeParts(draft)
   const timeOf = ({ cache, probability, to }: Link): Millis =>
     probability * (cache ? CACHE_MISSES : 1) * loads.get(to)!.latency
-  return { text: write(parts), slice: (focus) => write(sliceParts(parts, topology, focus, timeOf)) }
+  return {
+    text: writeSystem(domain, traffic, parts),
+    slice: (focus) => writeSystem(domain, traffic, sliceParts(parts, topology, focus, timeOf)),
+  }
 }

@@ -8,15 +8,18 @@ import type { SystemSpec } from '../format/types.ts'
 import { writeValues } from '../format/write.ts'
 import {
   CONTROL_SEEDS,
-  type ControlRun,
   Controls,
   type DrillListener,
+  expect,
   isWell,
   responseOf,
+  type Search,
   suffers,
 } from './controls.ts'
 import { Dice } from './dice.ts'
+import { drillLevels, type OutageKind } from './exercise.ts'
 import { type GeneratedSystem, generateSystem } from './generate.ts'
+import { choosePatterns, plantOutages } from './outages/plant.ts'
 import { STUB } from './slice.ts'
 import { MAX_SERVICES, MIN_SERVICES, type Shape, shapes } from './topology.ts'
 import { listTriggers, suitsShape, type Timing, type Trigger, type TriggerSeries, withTrigger } from './triggers.ts'
@@ -27,6 +30,8 @@ import { ANY_WEAKNESS, type Choice, chooseWeaknesses, listWeaknesses, type Weakn
 export interface Drill {
   /** Absent if the user's system is the base. */
   readonly shape?: Shape
+  /** Present if the incident is of a well-known kind. */
+  readonly outage?: OutageKind
   /** The YAML with the weakness and the trigger, and the same with the weakness undone. */
   readonly spec: string
   readonly solution: string
@@ -53,17 +58,8 @@ const TRIED_IN_OWN = 40
 /** The trigger's start time, its duration and the minimum run length, all in paces (see `choosePace`). */
 const PACES = { at: 10, duration: 30, until: 80 }
 
-export interface Search {
-  /** Any lab of the builder. */
-  readonly lab: AnyLab
-  readonly controls: Controls
-  readonly dice: Dice
-  /** The shortest length of a run with a trigger, in paces. */
-  readonly paces?: number
-}
-
 /** A system with a trigger that it survives. */
-export interface Survived {
+interface Survived {
   readonly solution: string
   readonly system: AnyLab
   readonly trigger: Trigger
@@ -75,7 +71,7 @@ export interface Survived {
  * Returns the pace, which is the time unit of a drill's schedule. It is one second, or longer in a system with long
  * jobs, slow startup or a low `rate` of requests and messages per second.
  */
-export function choosePace({ services }: SystemSpec, rate = Infinity): Millis {
+function choosePace({ services }: SystemSpec, rate = Infinity): Millis {
   const times = services.flatMap((service) => [
     service.startupTime / 20,
     ...operationsOf(service).map(({ serviceTime }) => serviceTime / 10),
@@ -85,16 +81,10 @@ export function choosePace({ services }: SystemSpec, rate = Infinity): Millis {
 
 export const timingOf = (pace: Millis): Timing => ({ at: PACES.at * pace, duration: PACES.duration * pace })
 
-const lengthOf = (system: AnyLab, pace: Millis, paces = PACES.until): Millis =>
-  Math.max(paces * pace, PACES.at * pace + responseOf(system).observationTime)
+export const lengthOf = (system: AnyLab, pace: Millis): Millis =>
+  Math.max(PACES.until * pace, PACES.at * pace + responseOf(system).observationTime)
 
 export const kindOf = ({ strengths }: TriggerSeries): string => strengths[0]!.kind
-
-/** Returns the harm in a run if it passes the check. */
-export async function expect({ controls }: Search, check: (harm: Harm) => boolean, run: ControlRun) {
-  const harm = await controls.run(run)
-  return harm && check(harm) ? harm : undefined
-}
 
 /** Finds the strongest form of a trigger that the system survives. */
 export async function findSurvived(search: Search, base: string, pace: Millis, { strengths }: TriggerSeries) {
@@ -102,7 +92,7 @@ export async function findSurvived(search: Search, base: string, pace: Millis, {
     const solution = withTrigger(base, trigger)
     const system = search.lab.derive!(solution).lab
     if (!system) continue
-    const until = lengthOf(system, pace, search.paces)
+    const until = lengthOf(system, pace)
     const harmBy = trigger.kind === 'deploy' ? until : (PACES.at + PACES.duration) * pace
     if (await expect(search, isWell, { system, seed: CONTROL_SEEDS[0]!, until }))
       return { solution, system, trigger, until, harmBy } satisfies Survived
@@ -240,6 +230,15 @@ async function plantInGenerated(search: Search, { slice, text }: GeneratedSystem
   return undefined
 }
 
+/** Plants one of the well-known kinds of outage. */
+async function plantKnown(search: Search, seed: number): Promise<DrillResult> {
+  const level = search.dice.pick(drillLevels)
+  const known = choosePatterns(search.dice, seed, level).filter(({ outage }) => outage)
+  const { done, value } = await plantOutages(search, known, level).next()
+  if (done) return { reason: value }
+  return { drill: { shape: 'ordinary', outage: value.outage!, ...value.incident, controls: value.controls } }
+}
+
 export interface DrillOptions {
   /** A valid system to plant the incident in, instead of a generated one. Its own faults are left out. */
   readonly base?: string | undefined
@@ -256,6 +255,11 @@ export async function createDrill(
   const controls = new Controls(base === undefined ? BUDGETS.generated : BUDGETS.own, onProgress)
   const search = { lab, controls, dice }
   if (base !== undefined) return plantInOwn(search, withTrigger(base))
+  function withNewBudget(): Search {
+    const spent = controls.used
+    return { lab, dice, controls: new Controls(BUDGETS.own, (used) => onProgress?.(spent + used * (1 - spent))) }
+  }
+  if (new Dice(seed, 'known outage').chance(0.5)) return plantKnown(withNewBudget(), seed)
   // Choose these once, before any attempt, so that retrying does not bias drills towards easily planted incidents.
   const shape = dice.pick(['ordinary', ...shapes] as const)
   const size = dice.between(MIN_SERVICES, shape === 'longJobs' ? 6 : dice.pick([7, 12, MAX_SERVICES]))
@@ -265,5 +269,5 @@ export async function createDrill(
     const drill = await plantInGenerated(search, system, shape, preferred)
     if (drill) return { drill }
   }
-  return { reason: 'The control runs agreed for none of the generated systems. Try another seed.' }
+  return plantKnown(withNewBudget(), seed)
 }

@@ -1,203 +1,37 @@
 import { formatCount, formatDuration, formatPercent, type Millis } from '../../base/units.ts'
-import { describeDiagnostic, specOfLab } from '../../contract/derive.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import { HARMED_FROM, type Harm } from '../../contract/system/harm.ts'
-import { UNLIMITED } from '../format/limits.ts'
 import { callsOf, queueNames } from '../format/operations.ts'
 import { parseSystem } from '../format/parse.ts'
-import type { CallSpec, SystemSpec } from '../format/types.ts'
+import type { SystemSpec } from '../format/types.ts'
 import { quote } from '../format/values.ts'
 import { writeValues } from '../format/write.ts'
-import { compare, type Incident, periodOf, symptomsAt } from './briefing.ts'
-import { CAPACITY_BUDGET, countCapacity, describeChange, findChanges, findObjection } from './changes.ts'
-import { CONTROL_SEEDS, Controls, type DrillListener, responseOf } from './controls.ts'
+import { compare, type Incident, periodOf, symptomsAt, triggerPeriod } from './briefing.ts'
+import { findChanges, topicOf } from './changes.ts'
+import { CONTROL_SEEDS, Controls, isRelieved } from './controls.ts'
 import { describeHealthy, joinWith, observe, roundRate } from './evidence.ts'
-import type { DrillAnswer, Exercise, FixVerdict, PlaceQuestion, PlaceVerdict } from './exercise.ts'
+import type { DrillAnswer, FixVerdict, PlaceQuestion, PlaceVerdict, WeaknessTopic } from './exercise.ts'
 import { BUDGETS } from './index.ts'
-import { listCulprits, listOrigins, listScopes, nodeOf, TRAFFIC, titleOfScope } from './places.ts'
-import { writeTime } from './values.ts'
-import type { Weakness } from './weaknesses.ts'
+import { type Judged, judgeFix } from './judge-fix.ts'
+import { listCulprits, listOrigins, listScopes, TRAFFIC, titleOfScope } from './places.ts'
+import { listUsualChanges, type UsualChange } from './usual-changes.ts'
 
-// Verdicts depend only on an exercise's two systems and run length, so editing a link's answer key has no effect.
-
-type Judged = Pick<Exercise, 'spec' | 'solution' | 'until'> & Partial<Pick<Exercise, 'trigger'>>
-
-/**
- * An outage counts as fixed if at most this share of the run's work is lost. The threshold is halved because a trigger
- * lasts for about half of the run.
- */
-const OVER_UP_TO = HARMED_FROM / 2
-/**
- * A fix must pass on this many of `JUDGING_SEEDS`, none of which was used to generate the exercise. The spare seeds
- * replace those on which there is no outage or the reference solution fails too.
- */
-const RUNS = 2
-const JUDGING_SEEDS = [101, 102, 103, 104, 105]
-/** Without a client timeout, the settings decide when a response is late. A fix may raise that bound by this factor. */
-const MAX_BOUND_FACTOR = 2
+// Judges a learner's diagnosis, and a whole answer.
 
 /** A verdict lists up to this many changes individually. Beyond that, it gives only their number. */
 const MAX_LISTED = 3
-const UNFIT = 'This drill cannot be judged, because it has no outage that its own solution ends.'
 
-const isOver = (harm: Harm | undefined): boolean =>
-  harm !== undefined && harm.worst <= OVER_UP_TO && harm.unobserved.length === 0
+/** The measured run of each compiled system, because every answer is compared with the same one. */
+const observations = new WeakMap<AnyLab, { readonly until: Millis; readonly run: ReturnType<typeof observe> }>()
 
-/** The result of one run. */
-interface Outcome {
-  readonly harm: Harm | undefined
-  /** Whether the trigger is a release that replaced no replica. */
-  readonly isHeldBack: boolean
-}
-
-const results = new WeakMap<AnyLab, Map<string, unknown>>()
-
-/** Caches a result for the lifetime of a compiled system, because every answer is compared with the same runs. */
-async function remember<Result>(system: AnyLab, name: string, work: () => Promise<Result>): Promise<Result> {
-  const known = results.get(system) ?? new Map<string, unknown>()
-  results.set(system, known)
-  if (!known.has(name)) known.set(name, await work())
-  return known.get(name) as Result
-}
-
-const run = (system: AnyLab, seed: number, until: Millis, listener?: DrillListener): Promise<Outcome> =>
-  remember(system, `${seed} ${until}`, async () => {
-    const { faults, services } = parseSystem(specOfLab(system)).spec!
-    const released = services.find(({ name }) => faults[0]?.kind === 'deploy' && faults[0].service === name)
-    let isHeldBack = false
-    const sample = (read: (probe: string) => number): void => {
-      isHeldBack = released !== undefined && read(`${released.name}.outdated`) >= Math.max(1, released.replicas)
-    }
-    const harm = await new Controls(BUDGETS.own, listener).run({
-      system,
-      seed,
-      until,
-      watch: { interval: until, sample },
-    })
-    return { harm, isHeldBack }
-  })
-
-function describeLoss(before: Harm, { harm, isHeldBack }: Outcome, isChanged: boolean): string {
-  if (!harm) return 'With this change, the run grows beyond the limits of the simulation. Look for a retry storm.'
-  if (harm.stalledReplicas > 0) return 'The release still stalls.'
-  const { name, share, key } = harm.workloads.reduce((worst, next) => (next.share > worst.share ? next : worst))
-  if (share <= OVER_UP_TO)
-    return isHeldBack
-      ? 'With this change, the release replaces no replica before the run ends. It must go ahead.'
-      : `With this change, too few ${harm.unobserved[0]} are completed.`
-  const earlier = before.workloads.find((workload) => workload.key === key)!.share
-  const loss = `${formatPercent(share)} of the ${name} fail or are late`
-  return isChanged
-    ? `The outage is not over: ${loss}, against ${formatPercent(earlier)} without your change.`
-    : `Nothing has been changed, so ${loss}.`
-}
-
-/** Judges a learner's version of the system by the harm in runs on new seeds. `lab` is any lab of the builder. */
-export async function judgeFix(
+async function endsOutage(
   lab: AnyLab,
-  exercise: Judged,
-  text: string,
-  onProgress?: DrillListener,
-): Promise<FixVerdict> {
-  const { diagnostics, lab: fixed } = lab.derive!(text)
-  const spec = parseSystem(exercise.spec).spec!
-  const solution = parseSystem(exercise.solution).spec!
-  const fix = fixed && parseSystem(text).spec!
-  const changes = fix ? findChanges(spec, fix).map(describeChange) : []
-  const capacity = { used: fix ? countCapacity(spec, fix) : 0, budget: CAPACITY_BUDGET }
-  const fail = (reason: string): FixVerdict => ({ passed: false, text: reason, changes, capacity })
-  if (!(fixed && fix)) return fail(`The system is invalid: ${describeDiagnostic(diagnostics[0]!)}`)
-  if (findObjection(spec, solution, solution)) return fail(UNFIT)
-  const objection = findObjection(spec, solution, fix)
-  if (objection) return fail(objection)
-  if (capacity.used > capacity.budget)
-    return fail(
-      `This adds ${formatCount(capacity.used, 'points')} of capacity, and the budget is ${capacity.budget}. ` +
-        'Each doubling of a limit costs one point. Add less, and only where there is a shortage.',
-    )
-  const broken = lab.derive!(exercise.spec).lab!
-  const solved = lab.derive!(exercise.solution).lab!
-  const boundOf = (system: AnyLab, index: number): number => responseOf(system).workloads[index]!.bound
-  const slowed = responseOf(fixed).workloads.find(
-    ({ bound }, index) => bound > MAX_BOUND_FACTOR * Math.max(boundOf(broken, index), boundOf(solved, index)),
-  )
-  if (slowed) return fail(`With this change, the ${slowed.name} can take far longer than before, even without a fault.`)
-
-  let passes = 0
-  let verdict: FixVerdict | undefined
-  for (const seed of JUDGING_SEEDS) {
-    const runOf = (system: AnyLab, step: number): Promise<Outcome> =>
-      run(system, seed, exercise.until, () => onProgress?.((2 * passes + step) / (2 * RUNS)))
-    const { harm: before } = await runOf(broken, 0)
-    if (!before || before.worst < HARMED_FROM) continue
-    const after = await runOf(fixed, 1)
-    const passed = isOver(after.harm) && !after.isHeldBack
-    // Skip a seed on which the reference solution fails too.
-    if (!passed && !isOver((await runOf(solved, 1)).harm)) continue
-    const measured = { seed, before: before.worst, after: after.harm?.worst ?? 1 }
-    if (!passed) return { ...fail(describeLoss(before, after, changes.length > 0)), run: measured }
-    const effect =
-      before.stalledReplicas > 0
-        ? 'The release goes ahead.'
-        : 'Over the whole run, the share of work that failed or was late fell from ' +
-          `${formatPercent(before.worst)} to ${formatPercent(measured.after)}.`
-    if (before.worst > (verdict?.run?.before ?? 0))
-      verdict = { passed, text: `The outage is over. ${effect}`, run: measured, changes, capacity }
-    passes += 1
-    if (passes === RUNS) break
-  }
-  return verdict ?? fail(UNFIT)
-}
-
-interface Remedy {
-  /** Within a sentence: "more capacity". */
-  readonly title: string
-  readonly values: Weakness['set']
-}
-
-/** An optional call gets at most this timeout, and a required one a multiple of its own. */
-const OPTIONAL_TIMEOUT: Millis = 500
-
-/** Lists the usual changes to a call, a service with its calls, or a queue. Each stays within the budget. */
-function listRemedies(spec: SystemSpec, scope: string): readonly Remedy[] {
-  const within = (key: string, values: Remedy['values']): Remedy['values'] =>
-    Object.fromEntries(Object.entries(values).map(([name, value]) => [`${key}.${name}`, value]))
-  const queue = spec.queues?.find(({ name }) => name === scope)
-  if (queue) {
-    const values = within(scope, { visibilityTimeout: writeTime(8 * queue.visibilityTimeout), maxDeliveries: null })
-    return [{ title: 'more time and more deliveries for its messages', values }]
-  }
-  const service = spec.services.find(({ name }) => name === nodeOf(scope))!
-  const { autoscaler, replicas, workers } = service
-  const capacity = within(scope, {
-    replicas: 2 * replicas,
-    workers: Math.min(UNLIMITED, 4 * workers),
-    ...(autoscaler && { 'autoscaler.max': 2 * autoscaler.max }),
-  })
-  const calls = callsOf(service).filter(({ key }) => `${key}.`.startsWith(`${scope}.`))
-  const onCalls = (title: string, change: (call: CallSpec) => Remedy['values']): readonly Remedy[] =>
-    calls.length > 0
-      ? [{ title, values: Object.assign({}, ...calls.map(({ call, key }) => within(key, change(call)))) }]
-      : []
-  return [
-    ...(scope === service.name ? [{ title: 'more capacity', values: capacity }] : []),
-    ...onCalls('retries', ({ breaker, outlierDetection }) => ({
-      retry: { attempts: 4 },
-      ...(breaker && { breaker: null }),
-      ...(outlierDetection && { outlierDetection: null }),
-    })),
-    ...onCalls('other timeouts', ({ optional, timeout }) => ({
-      timeout: writeTime(optional ? Math.min(timeout || Infinity, OPTIONAL_TIMEOUT) : 4 * timeout),
-    })),
-  ]
-}
-
-async function endsOutage(lab: AnyLab, exercise: Judged, values: Remedy['values']): Promise<boolean> {
-  const text = writeValues(exercise.spec, values)
-  const system = lab.derive!(text).lab
-  // Most remedies do nothing, which one run shows.
-  const helps = system !== undefined && isOver((await run(system, CONTROL_SEEDS[0]!, exercise.until)).harm)
-  return helps && (await judgeFix(lab, exercise, text)).passed
+  { spec, until }: Judged,
+  { harm }: Incident,
+  { values }: UsualChange,
+): Promise<boolean> {
+  const system = lab.derive!(writeValues(spec, values)).lab
+  const after = system && (await new Controls(BUDGETS.own).run({ system, seed: CONTROL_SEEDS[0]!, until }))
+  return after !== undefined && isRelieved(harm, after)
 }
 
 const isCall = ({ services }: SystemSpec, scope: string): boolean =>
@@ -231,8 +65,7 @@ const mainSymptoms = (incident: Incident, scope: string): string =>
   joinWith('and', symptomsAt(incident, scope).slice(0, 2))
 
 /** States the period that a verdict's figures cover, because they differ from the graph's per-second figures. */
-const describePeriod = (incident: Incident): string =>
-  `Over the whole incident, from ${periodOf(incident).map(formatDuration).join(' to ')}`
+const describePeriod = (incident: Incident): string => `From ${periodOf(incident).map(formatDuration).join(' to ')}`
 
 /** Describes a scope's symptoms, with a trailing space for concatenation. Returns "" if it stayed healthy. */
 function describeAffected(incident: Incident, scope: string): string {
@@ -247,7 +80,7 @@ function judgeOrigin({ trigger }: Judged, incident: Incident, scope: string): Pl
   const { evidence, spec } = incident
   const origins = listOrigins(spec)
   if (scope === TRAFFIC) {
-    const [start, end] = periodOf(incident)
+    const [start, end] = triggerPeriod(incident)
     const rate = (from: Millis, to: Millis): string =>
       roundRate((1000 * evidence.increase('requests', from, to)) / (to - from))
     const rates = `Their request rate was ${rate(0, start)} before the incident, and ${rate(start, end)} during it.`
@@ -264,45 +97,63 @@ function judgeOrigin({ trigger }: Judged, incident: Incident, scope: string): Pl
   return affected ? wrong(affected + explainVictim(incident, scope)) : rejectHealthy(incident, scope)
 }
 
-async function judgeCulprit(lab: AnyLab, exercise: Judged, incident: Incident, scope: string): Promise<PlaceVerdict> {
+async function judgeCulprit(
+  lab: AnyLab,
+  exercise: Judged,
+  incident: Incident,
+  scope: string,
+  mechanism?: WeaknessTopic,
+): Promise<PlaceVerdict> {
   const { spec } = incident
   if (scope === TRAFFIC)
-    return wrong('The clients are not under your control. A well-configured system serves this traffic.')
-  const culprits = listCulprits(spec, findChanges(spec, parseSystem(exercise.solution).spec!))
-  if (culprits.includes(scope))
+    return wrong('The clients are not under your control. A well-configured system copes with this traffic.')
+  const isNamed = (key: string): boolean => mechanism === undefined || topicOf(key) === mechanism
+  const planted = findChanges(spec, parseSystem(exercise.solution).spec!).filter((change) =>
+    listCulprits(spec, [change]).includes(scope),
+  )
+  const found = planted.find(({ key }) => isNamed(key))?.scope
+  if (found !== undefined)
     return right(
-      `${describeAffected(incident, culprits[0]!)}A setting of ${titleOfScope(spec, culprits[0]!)} made the trouble an outage.`,
+      `${describeAffected(incident, found)}A setting of ${titleOfScope(spec, found)} made the trouble an outage.`,
     )
   const affected = describeAffected(incident, scope)
-  if (!(affected || listOrigins(spec).includes(scope))) return rejectHealthy(incident, scope)
-  const remedies = listRemedies(spec, scope)
-  for (const { values } of remedies)
-    if (await endsOutage(lab, exercise, values)) return right(`${affected}A change to its settings can end the outage.`)
+  if (!(affected || planted.length > 0 || listOrigins(spec).includes(scope))) return rejectHealthy(incident, scope)
+  const remedies = listUsualChanges(spec, scope).filter(({ values }) => isNamed(Object.keys(values)[0]!))
+  for (const remedy of remedies)
+    if (await endsOutage(lab, exercise, incident, remedy))
+      return right(`${affected}A change to its settings can prevent most of the outage.`)
+  if (planted.length > 0)
+    return wrong('This is the right place, but another kind of setting made the trouble an outage.')
   const tried = joinWith(
     'or',
     remedies.map(({ title }) => title),
   )
   return wrong(
     affected +
-      (tried ? `The outage continues in runs with ${tried} there.` : 'It has no setting that could cause this.'),
+      (tried ? `The outage continues in runs with ${tried} there.` : 'The weakness is not among these settings.'),
   )
 }
 
-/** Judges where a learner says that the trouble started, or what made it an outage. */
+/** Judges where a learner says that the trouble started, or which place and `mechanism` made it an outage. */
 export async function judgePlace(
   lab: AnyLab,
   exercise: Judged,
   question: PlaceQuestion,
   scope: string,
+  mechanism?: WeaknessTopic,
 ): Promise<PlaceVerdict> {
   const { until } = exercise
   const spec = parseSystem(exercise.spec).spec!
   if (!listScopes(spec).includes(scope)) return wrong(`The system has no part named ${quote(scope)}.`)
   const system = lab.derive!(exercise.spec).lab!
-  const observed = await remember(system, `evidence ${until}`, () => observe(new Controls(BUDGETS.own), system, until))
+  if (observations.get(system)?.until !== until)
+    observations.set(system, { until, run: observe(new Controls(BUDGETS.own), system, until) })
+  const observed = await observations.get(system)!.run
   if (!observed) return wrong('This drill cannot be judged, because its run exceeds the limits of the simulation.')
   const incident = { ...observed, spec, until }
-  return question === 'origin' ? judgeOrigin(exercise, incident, scope) : judgeCulprit(lab, exercise, incident, scope)
+  return question === 'origin'
+    ? judgeOrigin(exercise, incident, scope)
+    : judgeCulprit(lab, exercise, incident, scope, mechanism)
 }
 
 /** Judges a whole answer again, and says what it lacks. */
@@ -316,7 +167,7 @@ export async function judgeAnswer(
   for (const question of ['origin', 'culprit'] as const) {
     const scope = answer[question]
     if (scope === undefined) return { passed: false, text: `The answer does not say ${questions[question]}.` }
-    const { isRight, text } = await judgePlace(lab, exercise, question, scope)
+    const { isRight, text } = await judgePlace(lab, exercise, question, scope, answer.mechanism)
     if (!isRight) return { passed: false, text: `${quote(scope)} is not ${questions[question]}. ${text}` }
   }
   if (answer.fix === undefined) return { passed: false, text: 'The diagnosis is right, but the answer has no fix.' }

@@ -4,7 +4,7 @@ import { compressText, decompressText } from '../../scenario/sharing/packing.ts'
 import { hashText } from '../../sim/random.ts'
 import { MAX_DURATION } from '../format/limits.ts'
 import { parseSystem } from '../format/parse.ts'
-import { type DrillAnswer, drillLevels, type Exercise, topicIds } from './exercise.ts'
+import { type DrillAnswer, drillLevels, type Exercise, outageKinds, topicIds } from './exercise.ts'
 
 // The value of `d` in `#/drill?d=…`: a version, a dot, and compressed JSON. It carries the whole exercise, so a shared
 // drill does not change with the generator. Compression hides the answer from a glance, but it is no encryption.
@@ -37,12 +37,13 @@ const contentSchema = v.object({
     }),
     weakness: v.object({ kind: text, scopes: texts, description: text, set: v.record(text, v.nullable(value)) }),
     topic: v.picklist(topicIds),
+    outage: v.exactOptional(v.picklist(outageKinds)),
     startsAt: time,
     until: time,
     alert: v.object({ text, at: time }),
     origins: texts,
     culprits: texts,
-    chain: v.array(v.object({ scope: text, text })),
+    chain: v.array(v.object({ scope: text, text, through: v.exactOptional(texts) })),
     hints: v.object({ origin: texts, culprit: texts, fix: texts }),
     budget: count,
   }),
@@ -50,6 +51,7 @@ const contentSchema = v.object({
     v.object({
       origin: v.optional(text),
       culprit: v.optional(text),
+      mechanism: v.optional(v.picklist(topicIds)),
       fix: v.optional(differenceSchema),
       wrongGuesses: count,
       hintsUsed: count,

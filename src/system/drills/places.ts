@@ -1,6 +1,6 @@
 import { ownerOf, parseKey } from '../format/address.ts'
 import { callsOf, operationsOf, outgoingOf, titleOf } from '../format/operations.ts'
-import type { SystemSpec } from '../format/types.ts'
+import type { FaultKind, SystemSpec } from '../format/types.ts'
 
 // The parts of a system that a learner can point at, and how they are connected.
 
@@ -84,6 +84,11 @@ export function listCulprits(spec: SystemSpec, changes: readonly { key: string; 
   return [...new Set([...changes.map(({ scope }) => scope), ...related])]
 }
 
+export const isRelease = ({ kind }: { readonly kind: FaultKind }): boolean => kind === 'deploy' || kind === 'badRelease'
+
 /** The titles of the released services, in alphabetical order, so that the trigger's is not always the first. */
 export const listReleased = (spec: SystemSpec): readonly string[] =>
-  spec.faults.flatMap(({ kind, service }) => (kind === 'deploy' && service ? titleOfScope(spec, service) : [])).sort()
+  spec.faults
+    .filter(isRelease)
+    .map(({ service }) => titleOfScope(spec, service!))
+    .sort()

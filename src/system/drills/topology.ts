@@ -67,11 +67,17 @@ function connect(from: Node, to: Node, options: Partial<Link> = {}): void {
     from.links.push({ to, probability: 1, optional: false, isRare: false, ...options })
 }
 
-/** Creates a graph of exactly `size` services. */
-export function createTopology(dice: Dice, domain: Domain, shape: Shape, size: number): Topology {
+/** Creates a graph of exactly `size` services, whose service times are divided by `speedup`. */
+export function createTopology(dice: Dice, domain: Domain, shape: Shape, size: number, speedup = 1): Topology {
   const nodes: Node[] = []
   function add(name: string, role: Node['role'], times = serviceTimes[role]): Node {
-    nodes.push({ name, role, serviceTime: dice.pick(times), parallel: dice.chance(0.3), links: [] })
+    nodes.push({
+      name,
+      role,
+      serviceTime: Math.ceil(dice.pick(times) / speedup),
+      parallel: dice.chance(0.3),
+      links: [],
+    })
     return nodes.at(-1)!
   }
   const hasQueue = shape === 'longJobs' || (size > 4 && dice.chance(0.35))

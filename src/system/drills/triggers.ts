@@ -1,4 +1,4 @@
-import { formatCount, formatPercent, type Millis } from '../../base/units.ts'
+import { formatCount, type Millis } from '../../base/units.ts'
 import { edit, mapAt, removeItems, setPair } from '../format/edit.ts'
 import { callsOf, operationsOf, outgoingOf } from '../format/operations.ts'
 import type { FaultKind, ServiceSpec, SystemSpec } from '../format/types.ts'
@@ -32,85 +32,82 @@ export interface TriggerSeries {
 
 const ONCE: readonly FaultKind[] = ['flush', 'deploy', 'burst']
 
-type Variant = readonly [description: string, fault: Entry]
+/** A sentence for each kind of fault. `place` names the service with its operation, and is empty for all traffic. */
+const descriptions: Readonly<Record<FaultKind, (place: string, fault: Entry) => string>> = {
+  slow: (place, { slow }) => `${place} becomes ${slow}× slower.`,
+  errors: (place, { errors }) => `${place} fails ${errors === '100%' ? 'every request' : `${errors} of its requests`}.`,
+  crash: (place, { crash }) => `${place} loses ${formatCount(Number(crash), 'replicas')} in a crash.`,
+  deploy: (place) => `A healthy version of ${place} is released.`,
+  badRelease: (place) => `A faulty version of ${place} is released.`,
+  cut: (place, { cut }) => `The link from ${place} to ${cut} is cut.`,
+  flush: (place, { flush }) => `The cache of ${place} for ${flush} is emptied.`,
+  spike: (place, { spike }) => `The traffic${place && ` to ${place}`} rises to ${spike}× its usual level.`,
+  burst: (place, { burst }) => `${burst} messages arrive in ${place} at once.`,
+}
 
-function createSeries(
-  { at, duration }: Timing,
-  place: Pick<Trigger, 'kind' | 'target' | 'callee'>,
-  variants: readonly Variant[],
-  isOutage = false,
-): TriggerSeries {
-  const times = { at: writeTime(at), ...(!ONCE.includes(place.kind) && { for: writeTime(duration) }) }
+const kindOfFault = (fault: Entry): FaultKind => (Object.keys(descriptions) as FaultKind[]).find((kind) => fault[kind])!
+
+/** Describes a valid entry of `faults`. */
+export function createTrigger(fault: Entry): Trigger {
+  const { cut, flush, operation, queue, replicas, service } = fault
+  const kind = kindOfFault(fault)
+  const name = String(service ?? queue ?? '')
+  const callee = cut ?? flush
+  const extent = replicas === undefined ? '' : replicas === 1 ? 'One replica of ' : `Each of ${replicas} replicas of `
   return {
-    isOutage,
-    strengths: variants.map(([description, fault]) => ({ ...place, description, fault: { ...times, ...fault } })),
+    kind,
+    target: kind === 'spike' ? 'traffic' : name,
+    ...(callee !== undefined && { callee: String(callee) }),
+    description: descriptions[kind](`${extent}${name}${operation === undefined ? '' : ` (${operation})`}`, fault),
+    fault,
   }
+}
+
+function createSeries({ at, duration }: Timing, faults: readonly Entry[], isOutage = false): TriggerSeries {
+  const times = { at: writeTime(at), ...(!ONCE.includes(kindOfFault(faults[0]!)) && { for: writeTime(duration) }) }
+  return { isOutage, strengths: faults.map((fault) => createTrigger({ ...times, ...fault })) }
 }
 
 function listServiceTriggers(timing: Timing, spec: ServiceSpec): readonly TriggerSeries[] {
   const { name: service, replicas } = spec
-  const series = (kind: FaultKind, variants: readonly Variant[], isOutage = false): TriggerSeries =>
+  const series = (...faults: readonly Entry[]): TriggerSeries =>
     createSeries(
       timing,
-      { kind, target: service },
-      variants.map(([description, fault]) => [description, { service, ...fault }]),
-      isOutage,
+      faults.map((fault) => ({ service, ...fault })),
     )
-  const link = (kind: 'cut' | 'flush', callee: string, description: string): TriggerSeries =>
-    createSeries(
-      timing,
-      { kind, target: service, callee },
-      [[description, { service, [kind]: callee }]],
-      kind === 'cut',
-    )
-  const slow = (factor: number): Variant => [`${service} becomes ${factor}× slower.`, { slow: factor }]
-  const errors = (rate: number): Variant => [
-    `${service} fails ${formatPercent(rate)} of its requests.`,
-    { errors: `${100 * rate}%` },
-  ]
-  const crash = (count: number): Variant => [
-    `${service} loses ${formatCount(count, 'replicas')} in a crash.`,
-    { crash: count },
-  ]
-  const partial = [
-    series('crash', [crash(Math.floor(replicas / 2))]),
-    series('errors', [[`One replica of ${service} fails every request.`, { errors: '100%', replicas: 1 }]]),
-  ]
+  const outage = (fault: Entry): TriggerSeries => createSeries(timing, [{ service, ...fault }], true)
   const callees = new Set(outgoingOf(spec).map(({ call }) => call.to))
   const cached = new Set(callsOf(spec).flatMap(({ call }) => (call.cache ? call.to : [])))
   return [
-    series('slow', [5, 2].map(slow)),
-    series('errors', [0.3, 0.1].map(errors)),
-    series('errors', [errors(1)], true),
-    series('deploy', [[`A healthy version of ${service} is released.`, { deploy: true }]]),
-    ...(replicas > 0 ? [series('crash', [[`${service} crashes completely.`, { crash: replicas }]], true)] : []),
-    ...(replicas > 1 ? partial : []),
-    ...[...callees].map((callee) => link('cut', callee, `The link from ${service} to ${callee} is cut.`)),
-    ...[...cached].map((callee) => link('flush', callee, `The cache of ${service} for ${callee} is emptied.`)),
+    series({ slow: 5 }, { slow: 2 }),
+    series({ errors: '30%' }, { errors: '10%' }),
+    outage({ errors: '100%' }),
+    series({ deploy: true }),
+    ...(replicas > 0 ? [outage({ crash: replicas })] : []),
+    ...(replicas > 1 ? [series({ crash: Math.floor(replicas / 2) }), series({ errors: '100%', replicas: 1 })] : []),
+    ...[...callees].map((cut) => outage({ cut })),
+    ...[...cached].map((flush) => series({ flush })),
   ]
 }
 
 function listLoadTriggers(timing: Timing, { queues = [], traffic }: SystemSpec): readonly TriggerSeries[] {
-  const spike = (what: string, place: Entry, factors: readonly number[]): TriggerSeries =>
+  const spikes = (place: Entry, factors: readonly number[]): TriggerSeries =>
     createSeries(
       timing,
-      { kind: 'spike', target: 'traffic' },
-      factors.map((factor) => [`${what} rises to ${factor}× its usual level.`, { ...place, spike: factor }]),
+      factors.map((spike) => ({ ...place, spike })),
     )
   const bursts = queues.map(({ name, rate }) => {
     const usual = Math.max(5, (rate * timing.duration) / 1000)
-    const sizes = [4, 1].map((factor) => Math.min(100_000, Math.round(factor * usual)))
     return createSeries(
       timing,
-      { kind: 'burst', target: name },
-      sizes.map((burst) => [`${burst} messages arrive in ${name} at once.`, { queue: name, burst }]),
+      [4, 1].map((factor) => ({ queue: name, burst: Math.min(100_000, Math.round(factor * usual)) })),
     )
   })
   const named = traffic.length > 1 ? traffic : []
   return [
-    ...(traffic.length > 0 ? [spike('The traffic', {}, [4, 2])] : []),
+    ...(traffic.length > 0 ? [spikes({}, [4, 2])] : []),
     ...named.flatMap(({ operation, to }) =>
-      operation === undefined ? [] : spike(`The traffic to ${to} (${operation})`, { service: to, operation }, [6, 3]),
+      operation === undefined ? [] : spikes({ service: to, operation }, [6, 3]),
     ),
     ...bursts,
   ]

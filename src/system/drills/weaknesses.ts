@@ -27,7 +27,7 @@ export interface Weakness {
 export interface Candidate extends Weakness {
   /** The same change as a parameter value, if it is one. A run with it needs no other text to be compiled. */
   readonly params?: ParamValues
-  /** Whether it raises or removes a number or mechanism. */
+  /** True if it raises a limit or removes a mechanism, such as a longer timeout or no retry. False if it lowers one. */
   readonly loosens?: boolean
 }
 
@@ -158,7 +158,7 @@ export function listFieldWeaknesses(
 }
 
 /** Lists the combinations that recur in public incident reports. */
-export function listKnownWeaknesses(spec: SystemSpec, path: ReadonlySet<string>): readonly WeaknessSeries[] {
+function listKnownWeaknesses(spec: SystemSpec, path: ReadonlySet<string>): readonly WeaknessSeries[] {
   const services = spec.services.filter(({ name }) => path.has(name))
   const calls = services.flatMap(callsOf).filter(({ call }) => path.has(call.to))
   const timed = calls.filter(({ call }) => call.timeout > 0)

@@ -77,6 +77,10 @@ export function edit(text: string, change: (document: Document) => void): string
   return document.toString({ lineWidth: 0 })
 }
 
+/** Returns the entries of a valid system's `faults`, as they are written. */
+export const readFaults = (text: string): readonly Readonly<Record<string, Value>>[] =>
+  [parseDocument(text).toJS({ maxAliasCount: -1 }).faults ?? []].flat()
+
 /** Whether YAML reads a value back unchanged when it is written without quotes. */
 const isPlain = (value: Value): value is string | number | boolean =>
   typeof value !== 'object' && /^[\w.%-]+$/.test(String(value)) && parseDocument(String(value)).toJS() === value

@@ -112,6 +112,21 @@ describe('the run of a drill', () => {
     expect(await readEvidence(plant('crash', 'service: db, crash: 1'), false)).toContain('"crashed":1')
   })
 
+  test('is replaced by the run that a fix fails, which further changes replay', async () => {
+    const acts = [
+      { at: 1000, do: 'spike', with: { factor: 3 } },
+      { at: 4000, do: 'endSpike' },
+    ]
+    showDrillRun(system, slow, { text: slow.spec, other: { acts, condition: 'at 3× traffic', until: 6000 } })
+    await settle()
+    setParam('db.workers', 40)
+    await settle()
+    expect(useSession.getState()).toMatchObject({
+      drill: { condition: 'at 3× traffic' },
+      frame: { position: { time: 3999 }, scenario: { params: { 'db.workers': 40 }, acts } },
+    })
+  })
+
   test('applies a setting from time 0, saves no system, and is gone on the next page', async () => {
     showDrillRun(system, slow, { text: slow.spec })
     await settle()

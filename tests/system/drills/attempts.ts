@@ -5,12 +5,13 @@ import type { Weakness } from '../../../src/system/drills/weaknesses.ts'
 import { UNLIMITED } from '../../../src/system/format/limits.ts'
 import { callsOf, type LocatedCall } from '../../../src/system/format/operations.ts'
 import { parseSystem } from '../../../src/system/format/parse.ts'
+import { listSettings } from '../../../src/system/format/settings.ts'
 import type { ServiceSpec } from '../../../src/system/format/types.ts'
 import { writeValues } from '../../../src/system/format/write.ts'
 
 // Fixes that need no diagnosis. Each returns the whole YAML.
 
-type Attempt = (exercise: Exercise) => string
+type Attempt = (exercise: Pick<Exercise, 'spec'>) => string
 
 const within = (key: string, values: Weakness['set']) =>
   Object.entries(values).map(([name, value]) => [`${key}.${name}`, value] as const)
@@ -43,10 +44,25 @@ export const nonFixes: Readonly<Record<string, Attempt>> = {
   'one more replica everywhere': onServices((service) => scaled(service.replicas + 1, service)),
 }
 
-/** Each is right for a few drills, and should not be for most. */
-export const stockFixes: Readonly<Record<string, Attempt>> = {
-  'retries everywhere': onCalls(() => ({ retry: { attempts: 4, backoff: '20ms', jitter: 'full' } })),
+const PROTECTIONS =
+  /^.*?\.(rateLimit|loadShedding|breaker|outlierDetection|livenessProbe|readinessProbe|rollingUpdate|maxDeliveries)\b/
+
+const deleteProtections: Attempt = ({ spec }) => {
+  const keys = listSettings(parseSystem(spec).spec!).flatMap(({ key }) => PROTECTIONS.exec(key)?.[0] ?? [])
+  return writeValues(spec, Object.fromEntries(keys.map((key) => [key, null])))
+}
+
+const retryHard = onCalls(({ cache, optional }) => ({
+  ...(optional ? { timeout: '200ms' } : { retry: { attempts: 10 } }),
+  ...(cache && { 'cache.ttl': '2m' }),
+}))
+
+/** Each ends some incidents, and should pass few drills. */
+export const blindEdits = {
   'four times the timeouts everywhere': onCalls(({ timeout }) =>
     timeout > 0 ? { timeout: writeTime(4 * timeout) } : {},
   ),
-}
+  'ten attempts everywhere': onCalls(({ optional }) => (optional ? {} : { retry: { attempts: 10 } })),
+  'no protections': deleteProtections,
+  'no protections and ten attempts': (exercise) => retryHard({ spec: deleteProtections(exercise) }),
+} satisfies Readonly<Record<string, Attempt>>

@@ -3,7 +3,8 @@ import { compressText, decompressText } from '../../../src/scenario/sharing/pack
 import { capacityOf, isFixable, listChanges } from '../../../src/system/drills/changes.ts'
 import { createExercise, type ExerciseOptions } from '../../../src/system/drills/create-exercise.ts'
 import { type Exercise, topicIds } from '../../../src/system/drills/exercise.ts'
-import { judgeFix, judgePlace } from '../../../src/system/drills/judge.ts'
+import { judgePlace } from '../../../src/system/drills/judge.ts'
+import { judgeFix } from '../../../src/system/drills/judge-fix.ts'
 import { decodeDrill, drillId, encodeDrill } from '../../../src/system/drills/link.ts'
 import { listReleased } from '../../../src/system/drills/places.ts'
 import { normalizeSystem } from '../../../src/system/format/normalize.ts'
@@ -52,25 +53,22 @@ describe('a generated exercise', () => {
       for (const [name, attempt] of Object.entries(nonFixes))
         expect((await judgeFix(system, exercise, attempt(exercise))).passed, name).toBe(false)
       expect(decodeDrill(encodeDrill(exercise))).toEqual({ exercise })
-      if (topic === 'healthChecks') expect(spec.match(/checkDependencies/g)!.length).toBeGreaterThan(1)
     },
     60_000,
   )
 })
 
-test('a harmful release comes with a harmless one, and its debrief names the breaker that stays open', async () => {
-  const exercise = await make({ seed: 9201, level: 1 })
-  const { chain, spec } = exercise
-  expect(listReleased(parseSystem(spec).spec!)).toEqual(['api', 'sessions'])
-  expect(await judgePlace(system, exercise, 'origin', 'api')).toEqual({
+test('a harmful release comes with a harmless one', async () => {
+  const exercise = await make({ seed: 1, level: 1, solvedTopics: allBut('releases') })
+  const released = listReleased(parseSystem(exercise.spec).spec!)
+  expect(released).toHaveLength(2)
+  expect(
+    await judgePlace(system, exercise, 'origin', released.find((name) => name !== exercise.trigger.target)!),
+  ).toEqual({
     isRight: false,
     text: expect.stringContaining('released too'),
   })
-  expect(decodeDrill(encodeDrill(exercise))).toEqual({ exercise })
-  expect(chain.filter(({ text }) => /circuit breaker .* is open/.test(text))).toMatchObject([
-    { scope: 'consents.calls.sessions' },
-  ])
-}, 60_000)
+})
 
 describe('an exercise on a user’s system', () => {
   const base = `# Keep the timeout of reviews short.
@@ -91,7 +89,7 @@ positions: { web: [10, 20], reviews: [300, 20] }
 
   test.each([
     ['{ errorRate: 50% }', /already loses/],
-    ['{}', /Declare its limits/],
+    ['{ replicas: 2 }', /No setting .* prevents the outage after this fault: .*web/],
   ])('says why there is none for the service %s', async (web, reason) => {
     const options = { seed: 1, level: 1, base: `traffic: { to: web, rate: 4 }\nservices: { web: ${web} }` } as const
     expect(await createExercise(system, options)).toEqual({ reason: expect.stringMatching(reason) })
@@ -126,7 +124,7 @@ describe('a place', () => {
       'origin',
       'web',
       false,
-      /^web was affected\. .*from 5 s to 25 s, \d+% of the requests to it failed.*waiting for calls/,
+      /^web was affected\. .*From 5 s to 25 s, \d+% of the requests to it failed.*waiting for calls/,
     ],
     ['origin', 'traffic', false, /request rate was/],
     ['origin', 'nowhere', false, /no part named “nowhere”/],
@@ -136,6 +134,14 @@ describe('a place', () => {
     ['culprit', 'web', false, /continues/],
   ] as const)('as the %s, %s is right: %s', async (question, scope, isRight, text) => {
     expect(await judgePlace(system, drill, question, scope)).toEqual({ isRight, text: expect.stringMatching(text) })
+  })
+
+  test('needs the right kind of setting too', async () => {
+    expect((await judgePlace(system, drill, 'culprit', 'orders', 'pools')).isRight).toBe(true)
+    expect(await judgePlace(system, drill, 'culprit', 'orders', 'retries')).toEqual({
+      isRight: false,
+      text: expect.stringContaining('right place, but another kind of setting'),
+    })
   })
 
   test('is also the culprit if a usual change there ends the outage', async () => {
@@ -163,7 +169,7 @@ describe('a fix', () => {
   })
 
   test.each([
-    [{ 'orders.pools.db.size': 2 }, /not over: \d+% of the requests to web/],
+    [{ 'orders.pools.db.size': 2 }, /not over.*\d+ requests to web/],
     [{ 'web.rateLimit.rate': 3 }, /not over/],
     [{ 'orders.queue': 0, 'orders.workers': 1 }, /not over/],
     [{ 'orders.pools.db': null }, /budget is 3/],
@@ -184,7 +190,7 @@ describe('a fix', () => {
   })
 
   test('that changes nothing is told so', async () => {
-    expect((await judgeFix(system, drill, spec)).text).toMatch(/^Nothing has been changed, so \d+%/)
+    expect((await judgeFix(system, drill, spec)).text).toMatch(/^Nothing has been changed, so the outage continues/)
   })
 
   test('may not weaken the trigger', async () => {
@@ -254,7 +260,14 @@ describe('a link', () => {
     `1.${compressText(decompressText(packed.slice(2)).text.replace(from, to))}`
 
   test('carries the answer, keeps the ID, and shows no name', () => {
-    const answer = { origin: 'db', culprit: 'orders', fix: `# 🙂\n${solution}`, wrongGuesses: 2, hintsUsed: 1 }
+    const answer = {
+      origin: 'db',
+      culprit: 'orders',
+      mechanism: 'pools' as const,
+      fix: `# 🙂\n${solution}`,
+      wrongGuesses: 2,
+      hintsUsed: 1,
+    }
     const decoded = decodeDrill(encodeDrill(exercise, answer))
     expect(decoded).toEqual({ exercise, answer })
     expect(drillId(decoded.exercise!)).toBe(drillId(exercise))

@@ -17,12 +17,12 @@ const steps: Readonly<Record<DrillStep, { readonly title: string; readonly text:
   },
   culprit: {
     title: 'What made it an outage?',
-    text: 'A well-configured system would have survived this. Select the service, call or queue whose settings let it do harm.',
+    text: 'A well-configured system would have coped. Select the service, call or queue that did not, and the kind of setting.',
   },
   fix: {
     title: 'Fix the system',
     text:
-      'The same trouble will return. Change the settings so that it no longer causes this alert. ' +
+      'The same trouble will return. Change the settings so that the system copes with it, and with other faults. ' +
       'Extra capacity has a budget.',
   },
   debrief: { title: 'Debrief', text: '' },

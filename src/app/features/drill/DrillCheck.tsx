@@ -1,3 +1,4 @@
+import { topicIds, type WeaknessTopic, weaknessTopics } from '../../../system/drills/exercise.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import { LoadError } from '../../ui/LoadError.tsx'
 import type { DrillProps } from './DrillBrief.tsx'
@@ -35,6 +36,26 @@ interface DrillCheckProps extends SubjectProps {
   readonly children: React.ReactNode
 }
 
+function MechanismMenu({ drill: { chooseMechanism, mechanism } }: DrillProps) {
+  return (
+    <select
+      className="menu drill-mechanism"
+      aria-label="Kind of setting"
+      value={mechanism ?? ''}
+      onChange={({ target }) => chooseMechanism(target.value as WeaknessTopic)}
+    >
+      <option value="" disabled>
+        Which kind of setting is wrong or missing?
+      </option>
+      {topicIds.map((topic) => (
+        <option key={topic} value={topic}>
+          {weaknessTopics[topic].settings}
+        </option>
+      ))}
+    </select>
+  )
+}
+
 const nextLabels = { origin: 'Next: What made it an outage?', culprit: 'Next: Fix the system', fix: 'Next: Debrief' }
 
 /** The one action that comes next, below `children`. Its button stays in place, so that it keeps the focus. */
@@ -56,6 +77,7 @@ export function DrillCheck({ drill, label, subject, children }: DrillCheckProps)
     <div className="task-check">
       {children}
       {job.failure !== undefined && <LoadError what="The check" failure={job.failure} onRetry={job.retry} />}
+      {step === 'culprit' && !isRight && <MechanismMenu drill={drill} />}
       <div className="task-actions">
         <button type="button" className="button primary" aria-disabled={!act} onClick={act}>
           {name}

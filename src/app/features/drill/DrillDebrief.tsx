@@ -1,19 +1,21 @@
 import { specOfLab } from '../../../contract/derive.ts'
-import { weaknessTopics } from '../../../system/drills/exercise.ts'
+import { findLesson, weaknessTopics } from '../../../system/drills/exercise.ts'
 import { selectScope } from '../../state/page/scope.ts'
 import { useSession } from '../../state/session/session.ts'
 import { listLabs } from '../catalog/lab-list.ts'
 import type { DrillProps } from './DrillBrief.tsx'
 import { ChangeList } from './DrillChanges.tsx'
+import { DrillRisks } from './DrillRisks.tsx'
 
 /** The chain from the trigger to the symptom, both fixes, and the lesson that teaches the mechanism. */
 export function DrillDebrief({ drill: { answer, exercise, isSolved, show } }: DrillProps) {
   const { chain, solution, spec, topic } = exercise
   const running = useSession(({ lab }) => lab && specOfLab(lab))
-  const { lab, title } = weaknessTopics[topic]
+  const { title } = weaknessTopics[topic]
+  const lab = findLesson(exercise)
   const fixes = [
-    ...(isSolved && answer.fix !== undefined ? [{ name: 'Your fix', text: answer.fix }] : []),
-    { name: 'Reference fix', text: solution },
+    ...(isSolved && answer.fix !== undefined ? [{ name: 'Your fix', text: answer.fix, isOwn: true }] : []),
+    { name: 'Reference fix', text: solution, isOwn: false },
   ]
   const showButton = (name: string, text: string) => (
     <button
@@ -43,13 +45,14 @@ export function DrillDebrief({ drill: { answer, exercise, isSolved, show } }: Dr
           ))}
         </ol>
       </section>
-      {fixes.map(({ name, text }) => (
+      {fixes.map(({ isOwn, name, text }) => (
         <section key={name} className="drill-section" aria-label={name}>
           <header>
             <h3>{name}</h3>
             {showButton(name, text)}
           </header>
           <ChangeList from={spec} to={text} />
+          {isOwn && <DrillRisks exercise={exercise} text={text} />}
         </section>
       ))}
       <p className="drill-section">

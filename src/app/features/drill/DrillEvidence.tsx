@@ -30,15 +30,21 @@ interface DrillStageProps {
   /** Highlights the path from the trigger to the symptom. */
   readonly showsChain: boolean
   readonly natural: boolean
+  /** Returns to the incident from another run. */
+  readonly onReturn: () => void
   /** Shown below the evidence. */
   readonly children: React.ReactNode
 }
 
 /** The graph, the table of services and the traces, with a way to compare the incident with the time before it. */
-export function DrillStage({ exercise, showsChain, natural, children }: DrillStageProps) {
+export function DrillStage({ exercise, showsChain, natural, onReturn, children }: DrillStageProps) {
+  const condition = useSession(({ drill }) => drill?.condition)
   const [tab, setTab] = useState<(typeof tabs)[number]['key']>('graph')
   const options = useMemo(
-    () => ({ isLocked: true, ...(showsChain && { chain: exercise.chain.map(({ scope }) => scope) }) }),
+    () => ({
+      isLocked: true,
+      ...(showsChain && { chain: exercise.chain.flatMap(({ scope, through = [] }) => [scope, ...through]) }),
+    }),
     [exercise, showsChain],
   )
   useEffect(() => {
@@ -52,8 +58,26 @@ export function DrillStage({ exercise, showsChain, natural, children }: DrillSta
     <section id="main" className="stage step-stage drill-stage" aria-label="Evidence" tabIndex={-1}>
       <header className="column-head">
         <Tabs label="Evidence" panel="view" tabs={tabs} selected={tab} onSelect={setTab} />
-        <Moments exercise={exercise} />
+        {condition === undefined ? (
+          <Moments exercise={exercise} />
+        ) : (
+          <button
+            type="button"
+            className="button small"
+            onClick={({ currentTarget }) => {
+              currentTarget.closest('section')?.focus({ preventScroll: true })
+              onReturn()
+            }}
+          >
+            Return to the incident
+          </button>
+        )}
       </header>
+      {condition !== undefined && (
+        <p className="drill-condition" data-tone="caution">
+          This run shows your system {condition}.
+        </p>
+      )}
       <div
         id="view"
         className={natural ? 'tab-view phone' : 'tab-view'}
@@ -98,7 +122,7 @@ function Moments({ exercise }: Pick<DrillStageProps, 'exercise'>) {
 }
 
 /** The charts of the selected part, or of the clients, below `children`. */
-export function DrillCharts({ lab, children }: { readonly lab: AnyLab; readonly children: React.ReactNode }) {
+export function DrillCharts({ lab, children }: { readonly lab: AnyLab; readonly children?: React.ReactNode }) {
   const scope = useSelectedScope()
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard

@@ -1,5 +1,6 @@
 import type { RequestTrace } from '../../../contract/system/tracing.ts'
 import type { Exercise } from '../../../system/drills/exercise.ts'
+import { isRelease } from '../../../system/drills/places.ts'
 import type { GraphData } from '../../../system/view-data.ts'
 import type { Frame, TimelineMarker } from '../../../worker/protocol.ts'
 
@@ -48,7 +49,7 @@ export function concealFrame({ trigger }: Exercise, frame: Frame): Frame {
   return {
     ...frame,
     ...(view && { view: { ...view, data: concealGraph(view.data as GraphData) } }),
-    ...(detail && { detail: { ...detail, flags: trigger.kind === 'deploy' ? releases : [] } }),
+    ...(detail && { detail: { ...detail, flags: isRelease(trigger) ? releases : [] } }),
     ...(trace && 'trace' in trace && { trace: { ...trace, trace: concealTrace(trace.trace) } }),
   }
 }

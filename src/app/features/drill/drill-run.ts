@@ -2,7 +2,7 @@ import type { Millis } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { specScenario } from '../../../scenario/scenario.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
-import type { Exercise } from '../../../system/drills/exercise.ts'
+import type { Exercise, OtherRun } from '../../../system/drills/exercise.ts'
 import type { Frame } from '../../../worker/protocol.ts'
 import { selectScope } from '../../state/page/scope.ts'
 import { usePage } from '../../state/routing/navigation.ts'
@@ -27,22 +27,36 @@ interface DrillRun {
   readonly isRevealed?: boolean
   /** Runs to the end first, so that the charts also show what follows the alert. */
   readonly isWhole?: boolean
+  /** Replaces the drill's trigger. Such a run has no alert, and nothing to conceal. */
+  readonly other?: OtherRun | undefined
+}
+
+/** Returns the last moment of a run's fault, or the end of the run if the fault has no end. */
+function findPeak({ acts, until }: OtherRun): Millis {
+  const times = acts.map(({ at }) => at)
+  return new Set(times).size > 1 ? Math.min(until, Math.max(...times) - 1) : until
 }
 
 /** Opens a system with the drill's trigger, paused at the alert. */
-export function showDrillRun(builder: AnyLab, exercise: Exercise, { text, seed, isRevealed, isWhole }: DrillRun): void {
+export function showDrillRun(
+  builder: AnyLab,
+  exercise: Exercise,
+  { text, seed, isRevealed, isWhole, other }: DrillRun,
+): void {
   const { lab } = builder.derive!(text)
   if (!lab) throw new Error('the system of the drill is invalid')
-  const filter = (frame: Frame): Frame => withAlert(exercise, isRevealed ? frame : concealFrame(exercise, frame))
+  const filter = (frame: Frame): Frame =>
+    other ? frame : withAlert(exercise, isRevealed ? frame : concealFrame(exercise, frame))
   leaveLesson()
   stopComparing()
   clearExplanation()
-  useSession.setState({ drill: { filter }, study: {} })
-  const scenario = { ...specScenario(lab), ...(seed !== undefined && { seed }) }
-  const time = isWhole ? exercise.until : exercise.alert.at
+  useSession.setState({ drill: { filter, condition: other?.condition }, study: {} })
+  const scenario = { ...specScenario(lab), ...(seed !== undefined && { seed }), ...(other && { acts: other.acts }) }
+  const moment = other ? findPeak(other) : exercise.alert.at
+  const time = isWhole ? (other ?? exercise).until : moment
   const opening = openSession({ lab, scenario, position: { time, event: LAST_EVENT }, play: false })
   const { opened } = useSession.getState()
-  void opening.then(() => isWhole && useSession.getState().opened === opened && seek(exercise.alert.at))
+  void opening.then(() => isWhole && useSession.getState().opened === opened && seek(moment))
   setSpeed(
     PLAYBACK_SPEEDS.find((speed) => speed >= 1 && exercise.until / speed <= PLAYING_TIME) ?? PLAYBACK_SPEEDS.at(-1)!,
   )

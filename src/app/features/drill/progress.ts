@@ -26,5 +26,5 @@ export function describeTopics(progress: Progress): string {
 export const levelNotes: Readonly<Record<DrillLevel, string>> = {
   1: 'A small system, with the cause close to the symptom',
   2: 'Up to 12 services, with the cause further away',
-  3: 'Up to 25 services, with settings that only look wrong',
+  3: 'Up to 25 services, with two settings that interact',
 }

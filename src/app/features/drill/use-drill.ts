@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
-import type { DrillAnswer, PlaceQuestion } from '../../../system/drills/exercise.ts'
+import type { DrillAnswer, PlaceQuestion, WeaknessTopic } from '../../../system/drills/exercise.ts'
 import { type JobState, useBackgroundJob } from '../../state/jobs/use-job.ts'
 import { selectScope } from '../../state/page/scope.ts'
 import { useSession } from '../../state/session/session.ts'
@@ -23,6 +23,8 @@ interface DrillState extends OpenedDrill {
   /** The number of this step's hints that are shown. */
   readonly hints: number
   readonly verdict: DrillVerdict | undefined
+  /** The kind of setting that is chosen in the step `culprit`. */
+  readonly mechanism?: WeaknessTopic
 }
 
 /** A drill on the page, with the learner's actions. */
@@ -30,6 +32,7 @@ export interface Drill extends DrillState {
   readonly job: JobState
   /** Judges the selected scope, or in the step `fix` the system's text. */
   check(subject: string): void
+  chooseMechanism(mechanism: WeaknessTopic): void
   next(): void
   showHint(): void
   giveUp(): void
@@ -72,21 +75,26 @@ export function useDrill(builder: AnyLab, opened: OpenedDrill): Drill {
   useEffect(() => show((!isDebrief && answer.fix) || exercise.spec), [isDebrief])
 
   const checkPlace = (question: PlaceQuestion, scope: string): void =>
-    job.start({ kind: 'drill-place', lab: builder.id, exercise, question, scope }, (result) => {
-      if (result.kind !== 'drill-place') return
-      const change = result.verdict.isRight ? { [question]: scope } : { wrongGuesses: answer.wrongGuesses + 1 }
-      update(change, { verdict: { ...result.verdict, subject: scope } })
-    })
+    job.start(
+      { kind: 'drill-place', lab: builder.id, exercise, question, scope, mechanism: state.mechanism },
+      (result) => {
+        if (result.kind !== 'drill-place') return
+        const change = result.verdict.isRight
+          ? { [question]: scope, ...(state.mechanism && { mechanism: state.mechanism }) }
+          : { wrongGuesses: answer.wrongGuesses + 1 }
+        update(change, { verdict: { ...result.verdict, subject: scope } })
+      },
+    )
   const checkFix = (text: string): void =>
     job.start({ kind: 'drill-fix', lab: builder.id, exercise, text }, (result) => {
       const running = readRunningText()
       if (result.kind !== 'drill-fix' || running === undefined) return
       // An edit reaches the run a moment after it is made, so it can still be pending when the check starts.
       if (running !== text) return checkFix(running)
-      const { passed, run } = result.verdict
+      const { otherRun, passed, run } = result.verdict
       const verdict = { isRight: passed, text: result.verdict.text, subject: text }
       update(passed ? { fix: text } : {}, { verdict, ...(passed && { isSolved: true }) })
-      if (run) showDrillRun(builder, exercise, { text, seed: run.seed, isWhole: true })
+      if (run) showDrillRun(builder, exercise, { text, seed: run.seed, isWhole: true, other: otherRun })
     })
   const enter = (next: DrillStep, change: Partial<DrillAnswer> = {}): void => {
     job.cancel()
@@ -99,6 +107,10 @@ export function useDrill(builder: AnyLab, opened: OpenedDrill): Drill {
     show,
     keep,
     check: (subject) => (step === 'origin' || step === 'culprit' ? checkPlace(step, subject) : checkFix(subject)),
+    chooseMechanism(chosen) {
+      job.cancel()
+      setState((before) => ({ ...before, mechanism: chosen, verdict: undefined }))
+    },
     next: () => enter(findStep(state)),
     showHint: () => update({ hintsUsed: answer.hintsUsed + 1 }, { hints: hints + 1 }),
     giveUp: () => enter('debrief', { gaveUp: true }),

@@ -19,7 +19,7 @@ interface Subject {
 }
 
 /** Reads the learner's current answer from the selection and the running system, and saves a fix as it is edited. */
-export function useSubject({ editFix, step }: Drill, lab: AnyLab): Subject {
+export function useSubject({ editFix, mechanism, step }: Drill, lab: AnyLab): Subject {
   const scope = useSelectedScope()
   const spec = useMemo(() => parseSystem(specOfLab(lab)).spec!, [lab])
   const text = useSystemText(lab)
@@ -27,5 +27,7 @@ export function useSubject({ editFix, step }: Drill, lab: AnyLab): Subject {
     if (step === 'fix') editFix(text)
   })
   if (step === 'fix') return { spec, text, subject: text, label: 'Check fix' }
+  if (step === 'culprit' && scope && !mechanism)
+    return { spec, text, subject: undefined, label: 'Choose a setting first' }
   return { spec, text, subject: scope, label: scope ? `Check: ${titleOfScope(spec, scope)}` : 'Select a part first' }
 }

@@ -9,6 +9,7 @@ import { DrillCheck, DrillStatus } from '../../features/drill/DrillCheck.tsx'
 import { DrillDebrief } from '../../features/drill/DrillDebrief.tsx'
 import { DrillCharts, DrillStage } from '../../features/drill/DrillEvidence.tsx'
 import { DrillPart } from '../../features/drill/DrillPart.tsx'
+import { DrillSheet } from '../../features/drill/DrillSheet.tsx'
 import { useSubject } from '../../features/drill/use-subject.ts'
 
 interface DrillColumnsProps extends DrillProps {
@@ -30,7 +31,6 @@ export function DrillColumns({ drill, lab, stacked }: DrillColumnsProps) {
   const { exercise, step } = drill
   const { label, spec, subject, text } = useSubject(drill, lab)
   const isFixing = step === 'fix'
-  const isDiagnosing = step === 'origin' || step === 'culprit'
   // Below the question, a verdict would cover the settings that it asks the learner to change.
   const isBelowRun = isFixing && !stacked
   const status = <DrillStatus drill={drill} subject={subject} />
@@ -52,7 +52,7 @@ export function DrillColumns({ drill, lab, stacked }: DrillColumnsProps) {
       </DrillCheck>
     )
   const stage = (
-    <DrillStage exercise={exercise} showsChain={step === 'debrief'} natural={stacked}>
+    <DrillStage exercise={exercise} showsChain={step === 'debrief'} natural={stacked} onReturn={() => drill.show(text)}>
       {isBelowRun && status}
     </DrillStage>
   )
@@ -60,11 +60,17 @@ export function DrillColumns({ drill, lab, stacked }: DrillColumnsProps) {
     return (
       <div className="task-stack step-stack">
         {brief}
-        {!isDiagnosing && work}
+        {step === 'debrief' && work}
         {stage}
-        {isDiagnosing && work}
-        <DrillCharts lab={lab}>{changes}</DrillCharts>
-        {actions}
+        {changes}
+        {step === 'debrief' ? (
+          <>
+            <DrillCharts lab={lab} />
+            {actions}
+          </>
+        ) : (
+          <DrillSheet settings={work} charts={<DrillCharts lab={lab} />} actions={actions} />
+        )}
       </div>
     )
   return (

@@ -64,7 +64,13 @@ export interface Session {
   /** In the builder, the ID under which edits are saved. `opened` has it too if the run was opened by an edit. */
   readonly system?: string
   /** Set while the run belongs to a drill. It is not saved, its settings apply from time 0, and its frames pass `filter`. */
-  readonly drill?: { readonly filter: (frame: Frame) => Frame } | undefined
+  readonly drill?:
+    | {
+        readonly filter: (frame: Frame) => Frame
+        /** Describes the faults of a run other than the incident. */
+        readonly condition?: string | undefined
+      }
+    | undefined
   /** The settings that the user changed last, before the simulation has confirmed them. */
   readonly requested?: ParamValues
   /** The time range of the charts. */

@@ -45,7 +45,7 @@ export interface Judgement {
   readonly tradeOffs: readonly string[]
 }
 
-const runInThisThread =
+export const runInThisThread =
   (lab: AnyLab, afterRun: () => void | Promise<void>): SweepRunner =>
   async (sweep) => {
     const results: SweepRunResult[] = []
