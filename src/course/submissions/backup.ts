@@ -1,9 +1,8 @@
 import * as v from 'valibot'
-import { isRecord, tryParseJson } from '../../base/json.ts'
+import { isRecord, isSameJson, tryParseJson } from '../../base/json.ts'
 import { salvage, summarizeProblems } from '../../base/salvage.ts'
 import { DRILL, packedOf } from '../answers/drill-work.ts'
 import type { LabProgress } from '../answers/progress.ts'
-import { isSameAnswer } from '../answers/same-answer.ts'
 import { readOwnAnswer, readPassingAnswer } from '../answers/saved-answer.ts'
 import { answersSchema } from '../answers/stored-progress.ts'
 import { BACKUP_VERSION, TASK_WORK_VERSION, type TaskWork } from '../answers/task-work.ts'
@@ -23,7 +22,7 @@ function readTask(origin: Origin, about: LabTask, saved: Partial<LabProgress>): 
     return [unreadable(origin, 'This answer is from another version of Setpoint.', about)]
   const latest = readOwnAnswer(lab, task, saved)
   const solution = readPassingAnswer(lab, task, saved)
-  const isNew = ![task.starter, solution ?? task.starter].some((known) => isSameAnswer(latest, known))
+  const isNew = ![task.starter, solution ?? task.starter].some((known) => isSameJson(latest, known))
   const candidates: readonly Candidate[] = [
     ...(solution ? [{ answer: solution, afterReference: work?.solutionAfterReference, isMarked: true }] : []),
     ...(isNew ? [{ answer: latest, afterReference: work?.afterReference }] : []),

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { tryParseJson } from '../../base/json.ts'
 import { MAX_LINK_LENGTH } from '../../scenario/sharing/link-text.ts'
 import { compressText, decompressText } from '../../scenario/sharing/packing.ts'
 import { hashText } from '../../sim/random.ts'
@@ -94,14 +95,6 @@ export type DecodedDrill =
   | { readonly exercise: Exercise; readonly answer?: DrillAnswer; readonly problem?: undefined }
   | { readonly exercise?: undefined; readonly answer?: undefined; readonly problem: string }
 
-function parseJson(json: string): unknown {
-  try {
-    return JSON.parse(json)
-  } catch {
-    return undefined
-  }
-}
-
 /** The inverse of `encodeDrill`, for untrusted input. Never throws. */
 export function decodeDrill(packed: string): DecodedDrill {
   if (packed.length > MAX_LINK_LENGTH)
@@ -110,7 +103,7 @@ export function decodeDrill(packed: string): DecodedDrill {
   if (rest === undefined) return { problem: 'This link has no drill. Copy it again from Share on the drill’s page.' }
   if (version !== VERSION) return { problem: 'This drill is from another version of Setpoint. Open it with that one.' }
   const { text: json, whole } = decompressText(rest)
-  const content = whole ? parseJson(json) : undefined
+  const content = whole ? tryParseJson(json) : undefined
   if (content === undefined) return { problem: 'This drill is damaged or was cut off. Copy the whole link again.' }
   const damaged = (what: string): DecodedDrill => ({ problem: `This drill is damaged: ${what}` })
   const parsed = v.safeParse(contentSchema, content, { abortEarly: true })

@@ -1,6 +1,6 @@
+import { isSameJson } from '../../../base/json.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { LabProgress } from '../../../course/answers/progress.ts'
-import { isSameAnswer } from '../../../course/answers/same-answer.ts'
 import { readOwnAnswer } from '../../../course/answers/saved-answer.ts'
 import { TASK_WORK_VERSION } from '../../../course/answers/task-work.ts'
 import type { TaskAnswer } from '../../../course/model/course-task.ts'
@@ -15,9 +15,9 @@ const isReferenceShown = (lab: string, task: CourseTask): boolean =>
 export function wasReferenceShownFirst(lab: string, task: CourseTask, answer: TaskAnswer): boolean | undefined {
   const { tasks, earlier } = selectLabProgress(useProgress.getState(), lab)
   const work = tasks?.[task.key]
-  if (work?.solution && isSameAnswer(work.solution, answer)) return work.solutionAfterReference
-  if (work && isSameAnswer(work.answer, answer)) return work.afterReference
-  const version = earlier?.[task.key]?.find((each) => isSameAnswer(each.answer, answer))
+  if (work?.solution && isSameJson(work.solution, answer)) return work.solutionAfterReference
+  if (work && isSameJson(work.answer, answer)) return work.afterReference
+  const version = earlier?.[task.key]?.find((each) => isSameJson(each.answer, answer))
   return version?.afterReference ?? isReferenceShown(lab, task)
 }
 
@@ -34,7 +34,7 @@ export function saveAnswer(lab: string, task: CourseTask, answer: TaskAnswer): v
 export function replaceAnswer(lab: AnyLab, task: CourseTask, answer: TaskAnswer): void {
   const progress = selectLabProgress(useProgress.getState(), lab.id)
   const own = readOwnAnswer(lab, task, progress)
-  const isStarter = isSameAnswer(own, task.starter)
+  const isStarter = isSameJson(own, task.starter)
   // An answer that comes from a passed requirement has no record of its own yet.
   if (!isStarter && !progress.tasks?.[task.key]) saveAnswer(lab.id, task, own)
   const work = { version, answer, afterReference: wasReferenceShownFirst(lab.id, task, answer) }
@@ -69,7 +69,7 @@ export function listOtherVersions(
 ): readonly OfferedVersion[] {
   const { answer: own = {}, solution } = tasks?.[editor] ?? {}
   const all: readonly OfferedVersion[] = [
-    ...(solution && !isSameAnswer(solution, own) ? [{ label: 'Your passing answer', answer: solution }] : []),
+    ...(solution && !isSameJson(solution, own) ? [{ label: 'Your passing answer', answer: solution }] : []),
     ...(earlier?.[editor] ?? []).map(({ answer, time, reason }) => {
       const when = new Date(time).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' })
       return { label: time > 0 ? `${reasons[reason]}, ${when}` : reasons[reason], answer }
@@ -77,6 +77,6 @@ export function listOtherVersions(
   ]
   return all.filter(
     ({ answer }, index) =>
-      !isSameAnswer(answer, current) && index === all.findIndex((other) => isSameAnswer(other.answer, answer)),
+      !isSameJson(answer, current) && index === all.findIndex((other) => isSameJson(other.answer, answer)),
   )
 }

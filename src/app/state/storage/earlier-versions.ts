@@ -1,8 +1,8 @@
 // Whatever replaces an answer or a design first saves it here, so that it survives a reload and is part of backups.
 
+import { isSameJson } from '../../../base/json.ts'
 import { mergeLab } from '../../../course/answers/merge.ts'
 import type { EarlierVersion, LabProgress, Progress } from '../../../course/answers/progress.ts'
-import { isSameAnswer } from '../../../course/answers/same-answer.ts'
 import type { TaskWork } from '../../../course/answers/task-work.ts'
 import type { TaskAnswer } from '../../../course/model/course-task.ts'
 import { saveWork, selectLabProgress, useProgress } from './progress.ts'
@@ -33,7 +33,7 @@ export function replaceWork(lab: string, key: string, work: TaskWork, edited?: T
 /** Saves a design that is about to be replaced. */
 export function saveReplaced(lab: string, editor: string, answer: TaskAnswer): void {
   const others = selectEarlierVersions(useProgress.getState(), lab, editor).filter(
-    (each) => !isSameAnswer(each.answer, answer),
+    (each) => !isSameJson(each.answer, answer),
   )
   saveWithinLimit(lab, editor, { earlier: { [editor]: [{ answer, time: Date.now(), reason: 'replaced' }, ...others] } })
 }
@@ -41,7 +41,7 @@ export function saveReplaced(lab: string, editor: string, answer: TaskAnswer): v
 /** Saves an edit of an answer that is not the user's own. It takes the place of `before`, if that is the latest edit. */
 export function saveEdited(lab: string, editor: string, before: TaskAnswer, answer: TaskAnswer): void {
   const all = selectEarlierVersions(useProgress.getState(), lab, editor)
-  const continues = all[0]?.reason === 'edited' && isSameAnswer(all[0].answer, before)
+  const continues = all[0]?.reason === 'edited' && isSameJson(all[0].answer, before)
   const versions = [{ answer, time: Date.now(), reason: 'edited' } as const, ...all.slice(continues ? 1 : 0)]
   saveWithinLimit(lab, editor, { earlier: { [editor]: versions } })
 }

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
+import { isSameJson } from '../../../../base/json.ts'
 import { formatTimestamp, type Millis } from '../../../../base/units.ts'
-import { isSameAnswer } from '../../../../course/answers/same-answer.ts'
 import { readPassingAnswer } from '../../../../course/answers/saved-answer.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import { STACKED_LAYOUT_QUERY } from '../../../state/page/panels.ts'
@@ -77,7 +77,7 @@ const focusCheck = ({ currentTarget }: React.MouseEvent): void =>
 /** The way back after a solved task has been edited. */
 function PassingAnswerButton({ attempt: { lab, task, answer, source, restore } }: AttemptProps) {
   const solution = readPassingAnswer(lab, task, useProgress(({ labs }) => labs[lab.id]) ?? {})
-  if (!solution || source !== 'own' || isSameAnswer(solution, answer)) return null
+  if (!solution || source !== 'own' || isSameJson(solution, answer)) return null
   const onClick = (event: React.MouseEvent): void => {
     focusCheck(event)
     restore(solution)

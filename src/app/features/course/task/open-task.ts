@@ -1,6 +1,6 @@
+import { isSameJson } from '../../../../base/json.ts'
 import { summarizeProblems } from '../../../../base/salvage.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { isSameAnswer } from '../../../../course/answers/same-answer.ts'
 import { readOwnAnswer } from '../../../../course/answers/saved-answer.ts'
 import { decodeAnswer, isAfterReference } from '../../../../course/answers/task-link.ts'
 import { challengeTaskKey } from '../../../../course/model/challenge-key.ts'
@@ -58,8 +58,8 @@ export async function openTask(lab: AnyLab, query: URLSearchParams): Promise<Ope
   }
   const own = readOwnAnswer(lab, task, selectLabProgress(useProgress.getState(), lab.id))
   // A table's reference comes from its run.
-  const isReference = answer !== undefined && task.kind !== 'table' && isSameAnswer(answer, task.reference)
-  if (answer && !isSameAnswer(answer, own) && (isAfterReference(query) ?? isReference))
+  const isReference = answer !== undefined && task.kind !== 'table' && isSameJson(answer, task.reference)
+  if (answer && !isSameJson(answer, own) && (isAfterReference(query) ?? isReference))
     recordShownReferences(lab.id, [task.key])
   return { task, shared: answer, checks }
 }
