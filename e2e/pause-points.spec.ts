@@ -73,7 +73,6 @@ test('after the user takes control, the caption names the action that continues 
   await page.goto('./#/circuit-breaker/outage')
   await expect(page.getByText('key moment').first()).toBeAttached()
   await page.keyboard.press('1')
-  await selectSpeed(page, '5')
   await expect(page.locator('.caption')).toContainText(/To continue the scenario, press .*backend/, { timeout: 30_000 })
 })
 
