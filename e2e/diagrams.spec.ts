@@ -50,7 +50,7 @@ test('a diagram is one tab stop with arrow-key navigation, B for breakpoints and
 })
 
 test('the accessible name of an arrow contains the current parameter value', async ({ page }) => {
-  await openLab(page, '/oscillation/late?delay=3000')
+  await openLab(page, '/oscillation/late?delay=3000&picture=loop')
   await expect(page.getByRole('button', { name: /: metrics, 3 s old$/ })).toBeVisible()
   await expect(page.locator('svg [aria-label*="{"]')).toHaveCount(0)
 })

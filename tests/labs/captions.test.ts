@@ -40,7 +40,7 @@ test('uploads that get the whole shaped rate are not starved', async () => {
 })
 
 test('a canary without a router explains why its traffic differs from its weight', async () => {
-  const query = 'weight1=0.05&newErrors=0&acts=1000:release&at=40000'
+  const query = 'arrivalRate=30&weight1=0.05&newErrors=0&acts=1000:release&at=40000'
   const readText = async (settings: string) => (await readCaption('deployment-controller', `${settings}&${query}`)).text
   expect(await readText('router=false&replicas=3')).toMatch(
     /has 25% of the traffic.* Its weight is 5%, .* whole pods\.$/,

@@ -5,7 +5,7 @@ import { hasCanaryAnalysis, type params } from './params/index.ts'
 
 export const play: Playground<typeof params, ReleaseWorld> = {
   charts: ['share', 'answers'],
-  metrics: ['hurt', 'untilBack'],
+  metrics: ['hurt', 'good'],
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracking }) => tracking.stops },
   off(values) {
     if (hasCanaryAnalysis(values)) return undefined

@@ -125,13 +125,13 @@ export const presets: readonly Preset<typeof params>[] = [
   {
     key: PLAY,
     title: 'Play',
-    watch: 'Raise the arrival rate until requests time out, then lower it again.',
-    description: 'The service runs at less than half of its capacity, and clients retry a failed request twice.',
-    params: { arrivalRate: 140, tries: 2, room: 600, actsAfter: 1000 },
+    watch: 'Raise the arrival rate until requests time out, then find how far it must fall.',
+    description: 'The service runs at less than a third of its capacity, and clients retry a failed request twice.',
+    params: { arrivalRate: 85, tries: 2, room: 500, actsAfter: 1000 },
     acts: [],
     seed: 1,
     from: 2000,
     fault: ['pause'],
-    shows: { by: 10_000, parts: { 'call.answers': 1000 } },
+    shows: { by: 10_000, parts: { 'call.answers': 500 } },
   },
 ]

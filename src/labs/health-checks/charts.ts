@@ -23,7 +23,7 @@ export const charts: readonly Chart<typeof params>[] = [
     '',
     'No replica yet.',
     [series('auth', 'Auth', 'solid'), series('orders', 'Orders', 'dashed'), series('search', 'Search', 'dotted')],
-    { stepped: true, floor: 3, marks: [referenceLine('all', ({ replicas }) => replicas)] },
+    { stepped: true, floor: 4, marks: [referenceLine('all', ({ replicas }) => replicas)] },
   ),
   bars(
     'requests',
@@ -36,7 +36,7 @@ export const charts: readonly Chart<typeof params>[] = [
       series('replicaErrors', 'failed at a replica', 'failed'),
       series('refused', 'no replica in rotation', 'refused'),
     ],
-    { tall: true, floor: 40 },
+    { tall: true, floor: 10 },
   ),
   lines(
     'restarts',

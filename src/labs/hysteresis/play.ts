@@ -3,7 +3,7 @@ import type { SwitchingWorld } from './model/index.ts'
 import type { params } from './params.ts'
 
 export const play: Playground<typeof params, SwitchingWorld> = {
-  charts: ['changes', 'reading'],
+  charts: ['reading', 'changes'],
   metrics: ['changes', 'wrong'],
   off({ averaged, band, hold, inARow }) {
     if (band > 0 || hold > 0 || inARow > 1 || averaged > 1) return undefined

@@ -125,7 +125,8 @@ export const scalingClaims: readonly CaptionClaim[] = [
     (run) => {
       const [from = 0, to = 0] = change(run)
       const cooldown = run.setting(to > from ? 'cooldownUp' : 'cooldownDown')
-      return [from, to, formatDuration(Math.ceil((run.last(lastAct(run)) + cooldown - run.now) / 1000) * 1000)]
+      const start = run.last(to > from ? 'machine.added' : 'machine.removed')
+      return [from, to, formatDuration(Math.ceil((start + cooldown - run.now) / 1000) * 1000)]
     },
   ],
   [

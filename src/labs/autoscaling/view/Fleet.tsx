@@ -63,7 +63,7 @@ export function Fleet({ params, phases, system: { canScale, capacity, cpu, isDes
         <div key={param} className="scaling-threshold" data-object={param}>
           <div style={{ bottom: toHeight(params[param] / full) }}>
             <span>
-              {label} {text}
+              <span>{label}</span> {text}
             </span>
           </div>
           <Grip param={param} label={label} place={(value) => value / full / FULL_SCALE} vertical />

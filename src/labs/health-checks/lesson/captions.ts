@@ -61,7 +61,7 @@ export function caption(run: HealthRunState): Caption {
 function explainCause(summary: Caption, { now, params: values, world }: HealthRunState): Caption {
   const tone = summary.tone === 'fine' ? 'caution' : summary.tone
   if (values.hungShare > 0) return { tone, text: `Pods keep hanging, even if restarted. ${summary.text}` }
-  if (values.sharedThreads && isRecentFailure(now - world.overloadedAt))
+  if (values.sharedThreads && world.replicas.some(({ overloadedAt }) => isRecentFailure(now - overloadedAt)))
     return { tone, text: `Overloaded pods have no thread free for probes. ${summary.text}` }
   return summary
 }

@@ -72,7 +72,6 @@ export function createWorld(ctx: HealthContext): HealthWorld {
     },
     subjects: 0,
     failedAt: NaN,
-    overloadedAt: NaN,
     tracking: createTracking(),
     requests: 0,
     loadGeneration: 0,
@@ -106,6 +105,7 @@ function replicaOf(host: number, rules: HealthConfig, ctx: HealthContext): Repli
     faultSince: NEVER,
     faultEvent: 0,
     undetected: false,
+    overloadedAt: NaN,
     inFlight: 0,
   }
   startContainer(replica.container, rules.container, startedAt)

@@ -85,7 +85,7 @@ function send(world: HealthWorld, ctx: HealthContext, host: number, source: numb
     return
   }
   if (params.sharedThreads && replica.inFlight >= params.capacity) {
-    world.overloadedAt = now
+    replica.overloadedAt = now
     ctx.after(timeout, { type: 'probeTimer', host, source, run, subject })
     return
   }

@@ -111,7 +111,7 @@ function work(world: HealthWorld, ctx: HealthContext, replica: Replica, cached: 
   spent.time = CONNECTION_REFUSED_LATENCY
   if (!hasBooted(replica, now)) return REPLICA
   if (replica.inFlight > params.capacity) {
-    world.overloadedAt = now
+    replica.overloadedAt = now
     return REPLICA
   }
   spent.time = Math.min(own, params.patience)

@@ -46,6 +46,8 @@ export interface Replica {
   faultEvent: number
   /** True while the replica is faulty or crashed but still in rotation. */
   undetected: boolean
+  /** When a request or probe last found it at its concurrency limit, or NaN if none has. */
+  overloadedAt: Millis
   /** Number of requests in flight. */
   inFlight: number
 }
@@ -138,8 +140,6 @@ export interface HealthWorld extends HasDesignSlot {
   readonly totals: HealthTotals
   /** When a request last failed, or NaN if none has. */
   failedAt: Millis
-  /** When a request or probe last found a replica at its concurrency limit, or NaN if none has. */
-  overloadedAt: Millis
   readonly audit: InvariantCounters
   readonly causes: HealthCauses
   /** Last allocated response id. */

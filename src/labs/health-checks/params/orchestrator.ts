@@ -27,13 +27,13 @@ const timeout = (what: string) =>
     { min: 100, max: 5 * MINUTE, step: 100, advanced: true },
   )
 
-const failures = (what: string, effect: string) =>
+const failures = (what: string, effect: string, max = 20) =>
   numberParam(
     3,
     '',
     `${what} failure threshold`,
     `Consecutive ${what.toLowerCase()} probe failures that ${effect} (failureThreshold).`,
-    { min: 1, max: 1000, scale: 'log' },
+    { min: 1, max, scale: 'log' },
   )
 
 const delay = (what: string) =>
@@ -77,7 +77,7 @@ const startup = group(
   'mechanism',
   {
     startupPeriod: period('Startup'),
-    startupFall: failures('Startup', 'restart the container'),
+    startupFall: failures('Startup', 'restart the container', 1000),
     startupTimeout: timeout('Startup'),
     startupDelay: delay('Startup'),
   },

@@ -105,7 +105,11 @@ function Conditions({ compact, frame }: { readonly compact: boolean; readonly fr
           />
         </li>
       ))}
-      {probesOfDependencies.length > 0 && <li>Dependencies checked by {probesOfDependencies.join(' and ')}</li>}
+      {probesOfDependencies.length > 0 && (
+        <li className={compact ? undefined : 'health-scopes'}>
+          Dependencies checked by {probesOfDependencies.join(' and ')}
+        </li>
+      )}
       {probeLoss > 0 && (
         <li data-tone="caution">
           <b>The network loses {formatQuantity(probeLoss, 'share')} of probes</b>

@@ -84,7 +84,7 @@ export function Instances({ delay, height, other, run, width }: InstancesProps) 
         <>
           <rect className="loop-unseen" x={242} y={3} width={10} height={10} />
           <text x={256} y={8}>
-            not observed yet
+            {width < 360 ? 'unobserved' : 'not observed yet'}
           </text>
         </>
       )}

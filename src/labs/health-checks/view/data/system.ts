@@ -68,6 +68,8 @@ export interface HealthSystemFrame {
 }
 
 const RESULTS_SHOWN = 4
+/** Threads free up many times a second, so the instantaneous status would flicker. */
+const FULL_SHOWN_FOR: Millis = 1000
 
 interface ProbeRow {
   readonly name: string
@@ -87,9 +89,9 @@ function listProbes({ rules }: HealthWorld, { liveReads, readyReads, rotationBy 
 
 const faults: Readonly<Record<number, PodCondition>> = { [HUNG]: 'hung', [LEAKING]: 'leaking', [GRAY_FAILURE]: 'gray' }
 
-function conditionOf(replica: Replica, { capacity, sharedThreads }: HealthParams, now: Millis): PodCondition {
+function conditionOf(replica: Replica, { sharedThreads }: HealthParams, now: Millis): PodCondition {
   if (replica.container.state === 'waiting') return 'down'
-  const running = sharedThreads && replica.inFlight >= capacity ? 'full' : 'healthy'
+  const running = sharedThreads && now - replica.overloadedAt < FULL_SHOWN_FOR ? 'full' : 'healthy'
   return faults[replica.fault] ?? (hasBooted(replica, now) ? running : 'booting')
 }
 
