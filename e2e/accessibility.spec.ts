@@ -70,7 +70,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
         expect(await findViolations(page, '.stage')).toEqual([])
       }
       await page.setViewportSize({ width: 390, height: 844 })
-      await expect(page.getByRole('tab', { name: 'Picture' })).toBeVisible()
+      await expect(page.locator('.stacked')).toBeVisible()
       await expect(page.getByRole('slider').first()).toBeVisible()
       expect(await findViolations(page)).toEqual([])
     })

@@ -10,6 +10,7 @@ import {
   openTool,
   openView,
   showSystemView,
+  unfoldPlayback,
 } from './page.ts'
 
 test.use({ viewport: { width: 1366, height: 768 }, serviceWorkers: 'block' })
@@ -120,10 +121,10 @@ test('Compare marks the edited run, and Export uses its settings', async ({ page
   expect((await download).suggestedFilename()).toBe('circuit-breaker-charts.csv')
 })
 
-test('a phone shows the diagram first and pins playback while the page scrolls', async ({ page }) => {
+test('a phone shows the picture first and pins playback while the page scrolls', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 700 })
   await openAt(page, '/circuit-breaker', 9000)
-  await expect(page.locator('.overview-diagram .d-drawing')).toBeInViewport({ ratio: 0.99 })
+  await expect(page.locator('.overview-system')).toBeInViewport({ ratio: 0.99 })
   await openTab(page, 'Run details')
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeInViewport({ ratio: 1 })
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320)
@@ -132,6 +133,7 @@ test('a phone shows the diagram first and pins playback while the page scrolls',
 
 test('the speed menu is wide enough for its longest option', async ({ page }) => {
   await openAt(page, '/circuit-breaker', 1000)
+  await unfoldPlayback(page)
   const menu = page.getByLabel('Speed')
   await menu.selectOption('3600')
   for (const width of [1366, 390, 320]) {

@@ -22,7 +22,7 @@ const FIRST_TIERS = [
  * @type {readonly Tier[]}
  */
 const LATER_TIERS = [
-  { name: 'steps', roots: /\/src\/app\/(shell\/workbench\/StepColumns\.tsx|state\/lesson\/lesson-route\.ts)$/ },
+  { name: 'player', roots: /\/src\/app\/(shell\/workbench\/StepColumns\.tsx|state\/lesson\/lesson-route\.ts)$/ },
   { name: 'showcase', roots: /\/src\/app\/shell\/pages\/Showcase\.tsx$/ },
   { name: 'diagram', roots: /\/src\/app\/diagram\/Diagram\.tsx$/ },
   { name: 'jobs', roots: /\/src\/(worker\/job|labs\/task-catalog)\.ts$/ },

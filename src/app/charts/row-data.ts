@@ -51,7 +51,9 @@ export function prepareRowData(input: Input, before: AxisRange | undefined, at: 
 /** Converts samples to points or bars. */
 function toRows({ chart, view }: Input, samples: Samples | undefined, probes: readonly string[]) {
   if (!samples) return { rows: [], bars: undefined }
-  const min = (view.to - view.from) / MAX_BARS
+  const shortest = (view.to - view.from) / MAX_BARS
+  // In bars of 0.8 s, a steady two requests per second would look uneven.
+  const min = shortest > 500 ? Math.ceil(shortest / 1000) * 1000 : shortest
   const bars = chart.kind === 'bars' ? samplesToBars(samples, probes, min) : undefined
   const margin = bars ? bars.span / 2 : getSampleInterval(samples)
   const rows = (bars ? bars.rows : samplesToPoints(samples, probes)).filter(
