@@ -15,7 +15,7 @@ import type { ServiceSpec } from '../../../src/system/format/types.ts'
 import { system } from '../../../src/system/lab.ts'
 import type { SystemWorld } from '../../../src/system/model/world.ts'
 import type { GraphData } from '../../../src/system/view-data.ts'
-import { findFirstFix } from '../analysis/first-fix.ts'
+import { findFixes } from '../analysis/first-fix.ts'
 import { compile, start } from '../run.ts'
 
 // Compares the builder's verdicts with the known answer of a planted incident.
@@ -141,9 +141,16 @@ export function listExcessCapacity({ solution, spec }: Pick<Drill, 'spec' | 'sol
 const JUDGING_SEEDS = [101, 102]
 const ENOUGH = 0.8
 
-/** The first fix must win back 80% of what undoing the weakness does, without more capacity than that takes. */
-export async function scoreFix(drill: Drill): Promise<Score> {
-  const fix = await findFirstFix(drill.spec)
+const searches = new WeakMap<Drill, ReturnType<typeof findFixes>>()
+
+/**
+ * The first fix must win back 80% of what undoing the weakness does, without more capacity than that takes. With
+ * `acceptsFallback`, a user confirms the fallback where the weakness is that the application lacks one.
+ */
+export async function scoreFix(drill: Drill, acceptsFallback = false): Promise<Score> {
+  if (!searches.has(drill)) searches.set(drill, findFixes(drill.spec))
+  const { fallback, fixes } = await searches.get(drill)!
+  const fix = (acceptsFallback && drill.weakness.kind === 'optional' && fallback) || fixes[0]
   if (!fix) return { isRight: false, note: 'It suggests nothing.' }
   async function harmOf(text: string): Promise<number> {
     let sum = 0
@@ -165,5 +172,6 @@ export const scorers = {
   diagnosis: (drill: Drill) => scoreDiagnosis(drill),
   'current-cause': (drill: Drill) => scoreDiagnosis(drill, true),
   'weak-points': scoreWeakPoints,
-  fix: scoreFix,
+  fix: (drill: Drill) => scoreFix(drill),
+  'fix-or-fallback': (drill: Drill) => scoreFix(drill, true),
 }

@@ -95,6 +95,20 @@ function sizePool(evidence: RemedyEvidence, edge: EdgePlan): Proposals {
   ]
 }
 
+/** Calls wait for a connection although the server has room for them. */
+function enlargePool({ incident, isSaturated, plan }: RemedyEvidence, edge: EdgePlan, pool: PoolPlan): Proposals {
+  const server = plan.services[edge.to]!
+  if (incident.peak(`${pool.key}.waiting`) === 0 || isSaturated(server)) return []
+  const link = `from ${plainTitle(plan.services[edge.from]!)} to ${plainTitle(server)}`
+  return [
+    adjustable(2 * pool.size, tidyCount, (size) => size > pool.size && {
+      label: `Enlarge the pool ${link} to ${formatCount(size, 'connections')}`,
+      reason: 'Calls wait for a connection while the server has free workers. Each call in progress needs one.',
+      set: { [`${pool.key}.size`]: size },
+    }),
+  ]
+}
+
 function timePool(evidence: RemedyEvidence, edge: EdgePlan, pool: PoolPlan): Proposals {
   const { incident, plan } = evidence
   const { key } = pool
@@ -133,7 +147,7 @@ export const poolRemedies: Remedies = {
   ],
   service: fitConnectionLimit,
   edge: (evidence, edge) => [
-    ...(edge.pool ? timePool(evidence, edge, edge.pool) : []),
+    ...(edge.pool ? [...enlargePool(evidence, edge, edge.pool), ...timePool(evidence, edge, edge.pool)] : []),
     ...(isCall(edge) ? sizePool(evidence, edge) : []),
   ],
 }
