@@ -132,3 +132,13 @@ test('a change follows a warning only if it sets a key that the warning advises'
   expect(follows({ 'api.startupProbe': { failureThreshold: 10 } })).toBe(true)
   expect(follows({ 'api.livenessProbe.failureThreshold': 10 })).toBe(false)
 })
+
+test.each([
+  ['pools: { db: { size: 2 } }', { 'api.pools.db.size': 4 }],
+  ['workers: 2, queue: 2, cores: 1, autoscaler: { max: 4 }', { 'api.autoscaler.metric': 'workers' }],
+])('a service with “%s” that waits for an idle dependency gets %o', async (settings, set) => {
+  const spec = `traffic: { to: api, rate: 5, arrivals: constant, timeout: 2s }
+services: { api: { calls: [db], ${settings} }, db: { serviceTime: 100ms, distribution: constant } }
+faults: [{ at: 10s, for: 2m, service: db, slow: 7 }]`
+  expect((await findFixes(spec, { seeds: 1, until: 150_000 })).fixes[0]!.set).toEqual(set)
+})

@@ -97,7 +97,7 @@ faults: [{ at: 5s, for: 10s, spike: 10 }]`,
   )
   expect(fixes[0]).toMatchObject({ set: { 'api.loadShedding': { policy: 'max-wait' } }, checkedFaults: 6 })
   expect(fixes[0]?.worse).toContainEqual(
-    expect.stringMatching(/^Under “3× traffic”, \d+ requests fail instead of 0\.$/),
+    expect.stringMatching(/^Under “3× traffic”, \d+ requests to api fail instead of 0\.$/),
   )
 })
 

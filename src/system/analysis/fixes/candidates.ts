@@ -24,7 +24,7 @@ const MARGIN = 0.05
  * The search stops early if a change resolves the incident with at most this score. Adding replicas, cores, memory or
  * workers always costs more than this.
  */
-const ENOUGH = 0.18
+const ENOUGH = 0.2
 
 /** A remedy or a pair of them, applied and simulated on the seed of the incident. */
 export interface Candidate extends Comparison {

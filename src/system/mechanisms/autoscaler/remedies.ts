@@ -48,11 +48,16 @@ export const autoscalerRemedies: Remedies = {
     const usual = Math.max(1, autoscaler.min, Math.ceil(evidence.healthy.peak(`${name}.replicas`)))
     const max = Math.max(autoscaler.max, 2 * usual)
     return [
-      isBlocked(evidence, service) && autoscaler.metric === 'cpu' && {
-        label: `Scale ${title} on busy workers, up to ${formatCount(max, 'replicas')}`,
-        reason: 'Workers that wait for other services use no CPU, so an autoscaler that watches the CPU sees no load.',
-        set: { [`${name}.autoscaler.metric`]: 'workers', ...(max > autoscaler.max && { [`${name}.autoscaler.max`]: max }) },
-      },
+      isBlocked(evidence, service) &&
+        autoscaler.metric === 'cpu' && {
+          label: `Scale ${title} on busy workers, up to ${formatCount(max, 'replicas')}`,
+          reason:
+            'Workers that wait for other services use no CPU, so an autoscaler that watches the CPU sees no load.',
+          set: {
+            [`${name}.autoscaler.metric`]: 'workers',
+            ...(max > autoscaler.max && { [`${name}.autoscaler.max`]: max }),
+          },
+        },
       isBlocked(evidence, service) &&
         peak > usual && {
           label: `Stop ${title} from scaling beyond ${formatCount(usual, 'replicas')}`,

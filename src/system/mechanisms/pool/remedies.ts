@@ -101,11 +101,16 @@ function enlargePool({ incident, isSaturated, plan }: RemedyEvidence, edge: Edge
   if (incident.peak(`${pool.key}.waiting`) === 0 || isSaturated(server)) return []
   const link = `from ${plainTitle(plan.services[edge.from]!)} to ${plainTitle(server)}`
   return [
-    adjustable(2 * pool.size, tidyCount, (size) => size > pool.size && {
-      label: `Enlarge the pool ${link} to ${formatCount(size, 'connections')}`,
-      reason: 'Calls wait for a connection while the server has free workers. Each call in progress needs one.',
-      set: { [`${pool.key}.size`]: size },
-    }),
+    adjustable(
+      2 * pool.size,
+      tidyCount,
+      (size) =>
+        size > pool.size && {
+          label: `Enlarge the pool ${link} to ${formatCount(size, 'connections')}`,
+          reason: 'Calls wait for a connection while the server has free workers. Each call in progress needs one.',
+          set: { [`${pool.key}.size`]: size },
+        },
+    ),
   ]
 }
 
