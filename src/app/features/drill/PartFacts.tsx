@@ -21,7 +21,7 @@ export function PartFacts({ lab, spec, part }: PartFactsProps) {
       {listMechanisms(spec, part).map((mechanism) => (
         <section key={mechanism.key} aria-label={mechanism.title}>
           <h4>{mechanism.title}</h4>
-          <Facts lab={lab} part={mechanism} />
+          <Facts lab={lab} part={mechanism} listsSwitches />
         </section>
       ))}
       {absent.length > 0 && <p className="note">Not configured: {absent.map(({ title }) => title).join(', ')}.</p>}
@@ -29,14 +29,15 @@ export function PartFacts({ lab, spec, part }: PartFactsProps) {
   )
 }
 
-/** An advanced setting is listed only if it differs from its default. */
-function Facts({ lab, part }: Omit<PartFactsProps, 'spec'>) {
+/** An advanced setting is listed only if it differs from its default. A mechanism's switch can be the weakness when off. */
+function Facts({ lab, part, listsSwitches }: Omit<PartFactsProps, 'spec'> & { readonly listsSwitches?: true }) {
   const params = lab.params as Params
   const values = defaults(params)
   const format = (name: string, field: Field): string | undefined => {
     const key = `${part.key}.${name}`
     const value = readValue(part, name)
-    if (field.advanced && JSON.stringify(value) === JSON.stringify(field.default)) return undefined
+    const isMinor = field.advanced && !(listsSwitches && field.kind === 'switch')
+    if (isMinor && JSON.stringify(value) === JSON.stringify(field.default)) return undefined
     if (field.kind === 'choice' && field.structural) return field.options[String(value)]?.[0]
     return isSettingVisible(lab, key, values) ? formatParamValue(params[key]!, params[key]!.default) : undefined
   }
