@@ -75,7 +75,7 @@ test.each([
   ['mechanisms/retry/remedies', 'analysis/remedies/index', 'system-mechanisms'],
   ['declarations/acts', 'analysis/captions/index', 'system-declarations'],
   ['analysis/captions/index', 'examples/presets', 'system-analysis'],
-  ['analysis/fixes/search', 'model/plan', 'no-model-in-system-searches'],
+  ['analysis/weak-points/search', 'model/plan', 'no-model-in-system-searches'],
   ['other/new', 'model/plan', 'system-unlisted'],
 ])('in the builder, %s may not import %s', async (from, to, rule) => {
   const project = {
