@@ -26,7 +26,7 @@ const lab = defineLab({
   number: 6,
   title: 'Gossip membership',
   question: 'How does an update reach every node without a leader?',
-  semantics: 8,
+  semantics: 9,
   corrections,
   params,
   acts,

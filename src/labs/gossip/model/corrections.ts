@@ -40,4 +40,9 @@ export const corrections: readonly Correction<typeof params>[] = [
     affects: (run) => run.ever(({ nodes, watch }) => (watch === 'heartbeat' || watch === 'phi') && nodes > 48),
   },
   codeCorrection(8, ['suspicionMultiplier', 'suspicionStretch', 'probeInterval']),
+  {
+    semantics: 9,
+    description: 'The predicted curve now ends where duplicated messages made it diverge.',
+    affects: (run) => run.ever(({ duplication }) => duplication > 0),
+  },
 ]
