@@ -11,8 +11,9 @@ import { startPrivateServer } from './site.ts'
 const OUTPUT = 'docs/recording.gif'
 /** Milliseconds per frame, which is the most that the page plays in one animation frame. */
 const FRAME = 100
-/** Ends a scene whose text never appears. */
+/** Ends a scene whose state never appears. */
 const MAX_SCENE_FRAMES = 200
+const DRAG_FRAMES = 6
 
 declare global {
   interface Window {
@@ -58,37 +59,35 @@ function installClock(): void {
   }
 }
 
-/** Screenshots have no pointer, so a ring marks the press. */
-const PRESS_MARK = `.press:active::after { content: ""; position: absolute; inset: 0; width: 56px; height: 56px; margin: auto;
-  border: 4px solid var(--accent); border-radius: 50%; background: color-mix(in srgb, var(--accent) 35%, transparent) }`
-
-/** Takes the backend down and restores it. Returns the paths of the frames. */
+/** Raises the connection errors and lowers them again. Returns the paths of the frames. */
 async function record(page: Page, folder: string): Promise<readonly string[]> {
   const frames: string[] = []
   const advance = (millis: number) => page.evaluate((step) => window.advance(step), millis)
-  const clip = (await page.locator('.showcase').boundingBox())!
   const film = async (count: number, speed = 1): Promise<void> => {
     for (let frame = 0; frame < count; frame += 1) {
       for (let step = 0; step < speed; step += 1) await advance(FRAME)
       const path = join(folder, `${frames.length}.png`)
       frames.push(path)
-      await page.screenshot({ path, clip })
+      await page.screenshot({ path })
     }
   }
-  const filmUntil = async (text: string, speed = 1): Promise<void> => {
-    for (let frame = 0; !(await page.getByText(text).isVisible()); frame += 1) {
-      if (frame === MAX_SCENE_FRAMES) throw new Error(`The home page never showed “${text}”.`)
+  const filmUntil = async (state: string, speed = 1): Promise<void> => {
+    for (let frame = 0; !(await page.locator(`.d-current[data-state="${state}"]`).isVisible()); frame += 1) {
+      if (frame === MAX_SCENE_FRAMES) throw new Error(`The breaker never reached the state ${state}.`)
       await film(1, speed)
     }
   }
-  const pressBackend = async (): Promise<void> => {
-    await page.locator('[data-press="backend"]').hover()
-    await page.mouse.down()
-    await film(4)
+  const dragErrors = async (from: number, to: number): Promise<void> => {
+    const track = (await page.locator('[data-param="connectionErrors"]').getByRole('slider').boundingBox())!
+    for (let frame = 0; frame <= DRAG_FRAMES; frame += 1) {
+      const share = from + ((to - from) * frame) / DRAG_FRAMES
+      await page.mouse.move(track.x + track.width * share, track.y + track.height / 2)
+      if (frame === 0) await page.mouse.down()
+      await film(1)
+    }
     await page.mouse.up()
     await page.mouse.move(0, 0)
   }
-  await page.addStyleTag({ content: PRESS_MARK })
   await page.waitForFunction(
     () => {
       void window.advance(0)
@@ -98,11 +97,11 @@ async function record(page: Page, folder: string): Promise<readonly string[]> {
     { polling: 200 },
   )
   await film(12)
-  await pressBackend()
-  await filmUntil('Press the backend again')
+  await dragErrors(0.01, 0.9)
+  await filmUntil('open')
   await film(20)
-  await pressBackend()
-  await filmUntil('Calls succeed again', 2)
+  await dragErrors(0.9, 0.01)
+  await filmUntil('closed', 2)
   await film(18)
   return frames
 }
@@ -116,7 +115,7 @@ const browser = await chromium.launch({ ...(executablePath && { executablePath }
 try {
   const page = await browser.newPage({ viewport: { width: 1280, height: 740 }, serviceWorkers: 'block' })
   await page.addInitScript(installClock)
-  await page.goto(server.resolvedUrls?.local[0] ?? '')
+  await page.goto(`${server.resolvedUrls?.local[0]}#/circuit-breaker/play`)
   const frames = await record(page, folder)
   // With one palette and no dithering, each frame stores only the pixels that changed.
   const palette = join(folder, 'palette.png')

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
 import type { CommandResult } from '../../src/cli/sim-run.ts'
-import { lesson } from '../../src/labs/circuit-breaker/lesson/steps.ts'
+import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
 
 const guide = readFileSync('docs/guides/getting-started.md', 'utf8')
 const folder = mkdtempSync(join(tmpdir(), 'setpoint-guide-'))
@@ -24,10 +24,8 @@ test('the commands of Getting started miss the goal, and meet it after the fix',
   expect(results[2]?.stdout.match(/calls passed/g)).toHaveLength(5)
 })
 
-test('Getting started names the steps of the lesson and their solutions', () => {
-  const [storm, open, threshold] = lesson.steps.slice(2)
-  for (const label of [storm?.title, open?.title, open?.why?.question, threshold?.title])
+test('Getting started names the controls of Play', () => {
+  const { dials, params, play, title } = circuitBreaker
+  for (const label of [title, params[dials[1]].label, params.failuresToOpen.label, `Send one ${play?.sendOne?.noun}`])
     expect(guide).toContain(`**${label}**`)
-  expect(guide).toContain(`up to ${storm?.turn?.solution.set?.arrivalRate} calls`)
-  expect(guide).toContain(`down to ${threshold?.turn?.solution.set?.failuresToOpen}.`)
 })
