@@ -177,7 +177,7 @@ export function writeHints(dice: Dice, incident: Incident, key: Key): Exercise['
       shortlist(origins),
     ],
     culprit: [
-      'A well-configured system loses little or nothing to this trigger. Look for the place where a small problem becomes a large one.',
+      'A well-configured system copes with this trigger. Look for the place where a small problem becomes a large one.',
       culpritHint,
       shortlist(culprits),
     ],

@@ -64,7 +64,8 @@ export async function judgeFix(
   const effect =
     before.stalledReplicas > 0
       ? 'The release goes ahead.'
-      : `Over the whole run, the share of work that failed or was late fell from ${formatPercent(run.before)} to ${formatPercent(run.after)}.`
+      : 'Over the whole run, the share of work that failed or was late fell from ' +
+        `${formatPercent(run.before)} to ${formatPercent(run.after)}.`
   const capacity = { used, budget: CAPACITY_BUDGET }
   return {
     passed: true,

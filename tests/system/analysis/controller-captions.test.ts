@@ -53,6 +53,7 @@ test.each([
 queues: { jobs: { consumer: api, rate: 0.3, arrivals: constant, visibilityTimeout: 10m } }\n${release}`,
     55,
   ],
+  ['sees its metric 1 min late', api(30, `${busy}, autoscaler: { max: 9, metricDelay: 1m }`), 40],
   ['reacts only every 2 min', api(30, `${busy}, autoscaler: { max: 9, period: 2m }`), 40],
 ])('the caption names the controller: %s', (expected, spec, seconds) => {
   expect(caption(spec, 1000 * seconds)).toContain(expected)

@@ -97,6 +97,12 @@ describe('a fix', () => {
     expect(text).toContain(otherRun!.condition)
   })
 
+  test('of a slow autoscaler by a higher minimum passes', async () => {
+    const { incident } = await plant('autoscaler.metricDelay')
+    const fix = writeValues(incident.spec, { [`${incident.weakness.scopes[0]}.autoscaler.min`]: 6 })
+    expect(await judgeFix(system, incident, fix)).toMatchObject({ passed: true })
+  })
+
   test('of a retry storm by a short queue passes, and learns what it risks', async () => {
     const { incident } = await plant('unbudgetedRetries')
     const database = incident.weakness.scopes[0]!.split('.').at(-1)

@@ -54,7 +54,7 @@ const HIGHEST_TARGET = 1 / 1.1
 function explainInaction({ plan, world }: Observed, service: number, isOutOfCpu: boolean): string | undefined {
   const { autoscaler, cpuRequest } = plan.services[service]!.spec
   if (!autoscaler) return undefined
-  const { max, metric, period, target } = autoscaler
+  const { max, metric, metricDelay = 0, period, target } = autoscaler
   const { cpu, pool, workload } = world.services[service]!
   const subject = `The autoscaler of ${serviceName(plan, service)}`
   const isStarting = countReplicas(pool, (replica) => isActive(replica) && replica.phase === 'starting') > 0
@@ -65,6 +65,7 @@ function explainInaction({ plan, world }: Observed, service: number, isOutOfCpu:
     return `${subject} does not react, because it watches the CPU.`
   if (metric !== 'backlog' && cpuRequest === undefined && target > HIGHEST_TARGET)
     return `${subject} does not react, because full load is too close to its ${formatPercent(target)} target.`
+  if (metricDelay >= period) return `${subject} sees its metric ${formatDuration(metricDelay)} late.`
   return `${subject} reacts only every ${formatDuration(period)}.`
 }
 

@@ -166,7 +166,7 @@ export const controllerPatterns: readonly Pattern[] = [
     ],
   },
   {
-    name: 'autoscaler.period',
+    name: 'autoscaler.metricDelay',
     outage: 'slowAutoscaler',
     topic: 'capacity',
     dependency: 'database',
@@ -179,15 +179,15 @@ export const controllerPatterns: readonly Pattern[] = [
         cores: 1,
         serviceTime: time(90),
         startupTime: '5s',
-        autoscaler: { max: 10, target: '60%' },
+        autoscaler: { max: 10, target: '60%', metricDelay: 0 },
       },
       triggers: [{ for: '80s', spike: 3 }],
-      flaw: { part: 'service', set: { 'autoscaler.period': '2m' } },
+      flaw: { part: 'service', set: { 'autoscaler.metricDelay': '60s' } },
     }),
-    effect: 'has an autoscaler that evaluates its metric so rarely that the spike is over before it adds a replica',
+    effect: 'has an autoscaler whose metric is a minute old, so the spike is almost over before it adds a replica',
     hints: [
       'Look for a service that is out of CPU, and at when its number of replicas changes.',
-      'New capacity arrives after the autoscaler’s period plus the startup time. Shorten that, or keep more in reserve.',
+      'New capacity arrives after the metric delay, the sync period and the startup time. Shorten those, or keep a reserve.',
     ],
   },
 ]
