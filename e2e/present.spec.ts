@@ -7,7 +7,6 @@ import {
   collectErrors,
   comparedRun,
   expectAccessible,
-  openTab,
   openTool,
   screens,
   suiteFor,
@@ -83,8 +82,8 @@ for (const [device, { width, height }] of screens) {
       await expect.poll(() => clockOf(student)).toBe(9000)
       expect(await share(student)).toBe(digest)
       await button(student, 'Close').click()
-      await openTab(student, 'Challenges')
-      await expect(student.getByRole('tabpanel', { name: /^Challenges/ })).toBeVisible()
+      await openTool(student, 'Goals')
+      await expect(button(student, 'Check my settings')).toBeVisible()
       await expect(student.getByText('Why is it still open?')).toBeVisible()
       if (device === 'phone') await expectAccessible(student)
       await student.context().close()

@@ -66,6 +66,7 @@ test('a custom goal appears in its chart, survives a reload and is checked over 
   await expect(page).toHaveURL(/goals=failures:atMost:3:for:45000/)
   await page.reload()
   await expect(page.locator('.chart-mark-text', { hasText: 'goal:' })).toBeVisible()
+  await openTool(page, 'Goals')
   await button(page, 'Check goals').click()
   await expect(card.getByText('Met on 0 of 10 seeds')).toBeVisible()
   expect(await findViolations(page, '.challenges')).toEqual([])
@@ -98,6 +99,7 @@ test('a logarithmic theory chart has curves, measured error bars and a keyboard 
 
 test('a breaker that has not closed is unfinished in the metrics and in a sweep', async ({ page }) => {
   await openAt(page, '/circuit-breaker?openWait=54000&trial=seeds=3;until=50000', 50_000)
+  await button(page, 'All charts and metrics').click()
   await expect(page.locator('.metrics')).toContainText('unfinished')
   await openTool(page, 'Sweep')
   await page.getByLabel('Vary', { exact: true }).selectOption('openWait')

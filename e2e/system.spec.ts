@@ -50,9 +50,7 @@ async function setNumber(page: Page, name: RegExp, value: string): Promise<void>
 
 async function openFile(page: Page, text: string): Promise<void> {
   const chooser = page.waitForEvent('filechooser')
-  await button(page, /^(Import|More)$/)
-    .first()
-    .click()
+  await button(page, 'Tools').click()
   await page.getByRole('menuitem', { name: 'Open a file' }).click()
   await (await chooser).setFiles({ name: 'system.yaml', mimeType: 'text/yaml', buffer: Buffer.from(text) })
 }
@@ -210,7 +208,8 @@ test('the builder explains unreached services and set-aside YAML, and suggests a
   await expect(page.getByRole('link', { name: 'Fix this incident' })).toBeVisible()
   await openYaml(page)
   const text = 'title: A cold cache cannot refill\ntraffic: { to: a, rate: 5 }\nservices: { a: {}, b: {} }\n'
-  await editor(page).fill(text)
+  await editor(page).press('ControlOrMeta+a')
+  await page.keyboard.insertText(text)
   await expect(page.getByText('No traffic reaches b.')).toBeVisible()
   await expect(page.getByText(/^(Fix this incident|Check your fix)$/)).toBeHidden()
 

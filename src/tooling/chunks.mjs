@@ -16,6 +16,8 @@ const FIRST_TIERS = [
   },
 ]
 
+const DIAGRAM_ROOT = /\/src\/app\/diagram\/Diagram\.tsx$/
+
 /**
  * What follows the labs, in the order in which a visit needs it.
  *
@@ -24,7 +26,7 @@ const FIRST_TIERS = [
 const LATER_TIERS = [
   { name: 'player', roots: /\/src\/app\/(shell\/workbench\/StepColumns\.tsx|state\/lesson\/lesson-route\.ts)$/ },
   { name: 'showcase', roots: /\/src\/app\/shell\/pages\/Showcase\.tsx$/ },
-  { name: 'diagram', roots: /\/src\/app\/diagram\/Diagram\.tsx$/ },
+  { name: 'diagram', roots: DIAGRAM_ROOT },
   { name: 'jobs', roots: /\/src\/(worker\/job|labs\/task-catalog)\.ts$/ },
   { name: 'charts', roots: /\/src\/app\/charts\/Charts\.tsx$/ },
   {
@@ -85,6 +87,9 @@ function assignChunks(graph, ids) {
   const assign = (/** @type {string} */ id, /** @type {string} */ name) =>
     names.has(id) || names.set(id, inWorker.has(id) ? `${name}-shared` : name)
   for (const { name, roots } of FIRST_TIERS) for (const id of reachable(graph, matching(roots), false)) assign(id, name)
+  // Play loads the diagram with every lab, so the diagram must not import a chunk of some labs.
+  const inLabs = reachable(graph, matching(LAB_ROOT), false)
+  for (const id of reachable(graph, matching(DIAGRAM_ROOT), false)) if (inLabs.has(id)) assign(id, 'stage')
   const inBuilder = reachable(graph, matching(new RegExp(`/src/(${BUILDER_ROOTS.join('|')})$`)), false)
   for (const [id, name] of groupByLabs(graph, matching(LAB_ROOT), new Set(names.keys()), inBuilder))
     assign(id, inWorker.has(id) ? name : name.replace(/^lab-/, 'View-'))

@@ -1,7 +1,8 @@
 // Prints, as JSON by lab ID, the pre-rendered drawings with which each lab's Play opens. `first-files.mjs` runs it.
 import { readFileSync } from 'node:fs'
+import { listHiddenEdges } from '../app/diagram/hidden-edges.ts'
 import { type PrerenderedDrawing, selectPrerendered } from '../app/diagram/layouts.ts'
-import { getDrawingName, listHiddenEdges } from '../app/diagram/source.ts'
+import { getDrawingName } from '../app/diagram/source.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { PLAY } from '../contract/play.ts'
 import { loadLabs } from '../labs/catalog.ts'

@@ -7,7 +7,7 @@ import { build, isBuilt } from '../../src/tooling/build.mjs'
 import { gzippedSize } from '../../src/tooling/size.mjs'
 import { median, plain, printTable } from './table.ts'
 
-const ROUTES = ['', 'circuit-breaker?lesson=1', 'distributed-lock?lesson=1', 'system']
+const ROUTES = ['', 'circuit-breaker?lesson=1', 'distributed-lock?lesson=1', 'distributed-lock/play', 'system']
 /** 1.6 Mbit/s down and 750 kbit/s up in bytes per second, with 150 ms of latency. */
 const NETWORK = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 93_750 }
 

@@ -1,4 +1,5 @@
-import { diagramSource, listHiddenEdges } from '../../src/app/diagram/source.ts'
+import { listHiddenEdges } from '../../src/app/diagram/hidden-edges.ts'
+import { diagramSource } from '../../src/app/diagram/source.ts'
 import { isTabInactive } from '../../src/contract/display/layout.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { LessonStep } from '../../src/contract/lesson-step.ts'

@@ -15,7 +15,7 @@ import { afterFirstPicture, getFirstDrawingUrl } from '../ui/first-picture.ts'
 import { lazyComponent } from '../ui/lazy.tsx'
 import type { DiagramProps } from './diagram-props.ts'
 import type { DiagramHeights } from './fit.ts'
-import { listHiddenEdgesAt } from './source.ts'
+import { listHiddenEdgesAt } from './hidden-edges.ts'
 
 const waiting = <div className="diagram-wait" />
 const load = () => import('./Diagram.tsx')

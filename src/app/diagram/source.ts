@@ -3,7 +3,6 @@ import { PLACEHOLDER } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Param, ParamValues } from '../../contract/param.ts'
 import { type DiagramDefinition, type MermaidOptions, type MermaidSource, toMermaid } from '../../machine/mermaid.ts'
-import type { Frame } from '../../worker/protocol.ts'
 import { fingerprint, MERMAID_VERSION, RENDERER_REVISION } from './drawing-options.ts'
 
 export type LabDiagram = AnyLab['diagrams'][number]
@@ -21,31 +20,6 @@ export const getDiagramDefinition = (lab: AnyLab, diagram: LabDiagram): DiagramD
  */
 export const getDrawingName = (lab: AnyLab, { key }: LabDiagram): string =>
   `${lab.id}.${lab.derive ? key.split('-').at(-1) : key}`
-
-/** Returns the keys of the transitions to hide: those that do not apply with these settings and have never fired. */
-export const listHiddenEdges = (
-  diagram: LabDiagram,
-  values: DiagramParamValues,
-  taken: (part: string) => boolean,
-  inStep = false,
-): readonly string[] => [
-  ...(diagram.omits?.(values as never, taken, inStep) ?? []).filter((part) => !taken(part)),
-  ...(diagram.unselected?.(values as never) ?? []),
-]
-
-/** Returns the keys of the transitions to hide at a frame's position in the run. */
-export const listHiddenEdgesAt = (
-  lab: AnyLab,
-  diagram: LabDiagram,
-  { counts, params }: Frame,
-  inStep = false,
-): readonly string[] =>
-  listHiddenEdges(
-    diagram,
-    params,
-    (part) => (counts[lab.partRegistry.names.indexOf(`${diagram.key}.${part}`)] ?? 0) > 0,
-    inStep,
-  )
 
 /** The Mermaid source, with the lab's default parameter values in its labels. */
 export const diagramSource = (

@@ -185,7 +185,8 @@ const titles: Readonly<Record<Page['kind'], string>> = {
 }
 
 function useTitle(page: Page): void {
-  const lab = useSession((state) => state.lab)
+  // A task sets its own title, which a new run must not replace.
+  const lab = useSession((state) => (page.kind === 'lab' ? state.lab : undefined))
   useEffect(() => {
     const own = page.kind === 'lab' ? lab?.title : page.kind === 'symptom' && page.name && symptomTitles[page.name]
     document.title = own ? `${own} · Setpoint` : titles[page.kind]

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { listHiddenEdges } from '../../../src/app/diagram/source.ts'
+import { listHiddenEdges } from '../../../src/app/diagram/hidden-edges.ts'
 import { hierarchicalControl as lab } from '../../../src/labs/hierarchical-control/lab.ts'
 import { presetScenario, withSettings } from '../../../src/scenario/scenario.ts'
 import { startRun } from '../../contract/running.ts'

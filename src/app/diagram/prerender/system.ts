@@ -1,6 +1,7 @@
 import { SPEC } from '../../../contract/derive.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import { type DiagramVariant, getDefaultParams, getDrawingName, type LabDiagram, listHiddenEdges } from '../source.ts'
+import { listHiddenEdges } from '../hidden-edges.ts'
+import { type DiagramVariant, getDefaultParams, getDrawingName, type LabDiagram } from '../source.ts'
 
 /** A system with every kind of diagram, each with the usual combinations of mechanisms. */
 const SAMPLE = `traffic: { to: a, rate: 200 }

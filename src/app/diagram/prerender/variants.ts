@@ -1,13 +1,7 @@
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Param, ParamValues } from '../../../contract/param.ts'
-import {
-  type DiagramVariant,
-  getDefaultParams,
-  getDiagramDefinition,
-  type LabDiagram,
-  listHiddenEdges,
-  variantKey,
-} from '../source.ts'
+import { listHiddenEdges } from '../hidden-edges.ts'
+import { type DiagramVariant, getDefaultParams, getDiagramDefinition, type LabDiagram, variantKey } from '../source.ts'
 
 /** Maximum number of transitions that may be hidden in order to reuse a larger prerendered drawing. */
 const MAX_HIDDEN_PARTS = 8

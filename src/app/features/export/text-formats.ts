@@ -6,7 +6,8 @@ import { topLevelState } from '../../../machine/machine.ts'
 import { toMermaid } from '../../../machine/mermaid.ts'
 import { formatCsv } from '../../../scenario/csv.ts'
 import type { Frame } from '../../../worker/protocol.ts'
-import { formatEdgeLabels, getDiagramDefinition, type LabDiagram, listHiddenEdgesAt } from '../../diagram/source.ts'
+import { listHiddenEdgesAt } from '../../diagram/hidden-edges.ts'
+import { formatEdgeLabels, getDiagramDefinition, type LabDiagram } from '../../diagram/source.ts'
 
 /** Maximum number of recent actions listed in Markdown. The link contains all of them. */
 const MAX_LISTED = 20

@@ -35,6 +35,8 @@ interface LabBarProps {
   readonly place?: SequencePlace
   /** Follows the lab's name. */
   readonly beside?: ReactNode
+  /** Precedes the tools. */
+  readonly history?: ReactNode
   /** Tools with a button of their own, where there is space. */
   readonly buttons?: readonly MenuItem[]
   readonly tools?: readonly MenuItem[]
@@ -57,6 +59,7 @@ export function LabBar({
   compact,
   place,
   beside,
+  history,
   buttons = [],
   tools = [],
   onShare = shareRun,
@@ -92,6 +95,7 @@ export function LabBar({
         <PracticeTab lab={lab.id} place={place} />
       </nav>
       <div className="lab-bar-end">
+        {history}
         {!compact &&
           buttons.map(({ key, label, checked, onSelect }) => (
             <button key={key} type="button" className="button plain" aria-pressed={checked} onClick={onSelect}>

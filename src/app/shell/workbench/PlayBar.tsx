@@ -38,16 +38,8 @@ export function PlayBar({ lab, compact }: { readonly lab: AnyLab; readonly compa
       lab={lab}
       tab="play"
       compact={compact}
-      beside={
-        lab.derive ? (
-          <>
-            <SystemMenu lab={lab} />
-            {undoButtons}
-          </>
-        ) : (
-          undoButtons
-        )
-      }
+      beside={lab.derive && <SystemMenu lab={lab} />}
+      history={undoButtons}
       buttons={tools.filter(({ checked }) => checked)}
       tools={[...(compact ? history : []), ...tools.filter(({ checked }) => !checked), ...listImports(lab)]}
     />

@@ -1,7 +1,8 @@
 // @vitest-environment happy-dom
 import mermaid from 'mermaid'
 import { expect, test } from 'vitest'
-import { formatEdgeLabels, getDiagramDefinition, listHiddenEdgesAt } from '../../../../src/app/diagram/source.ts'
+import { listHiddenEdgesAt } from '../../../../src/app/diagram/hidden-edges.ts'
+import { formatEdgeLabels, getDiagramDefinition } from '../../../../src/app/diagram/source.ts'
 import { frameToMarkdown, frameToMermaid, logToCsv } from '../../../../src/app/features/export/text-formats.ts'
 import type { AnyLab } from '../../../../src/contract/lab.ts'
 import { loadLabs } from '../../../../src/labs/catalog.ts'
