@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import serveStatic from 'serve-static'
 import manifest from '../../package.json' with { type: 'json' }
+import { stripControls } from './terminal.ts'
 
 const HOST = '127.0.0.1'
 /** Browser storage is per origin, so a stable port preserves notes and progress. */
@@ -42,7 +43,7 @@ export async function serveCommand(args: readonly string[], siteFolder: string):
   try {
     options = parseOptions(args)
   } catch (error) {
-    return { status: 2, message: `${(error as Error).message}\nRun setpoint --help for usage.` }
+    return { status: 2, message: `${stripControls((error as Error).message)}\nRun setpoint --help for usage.` }
   }
   if (options.help) return { status: 0, message: USAGE }
   if (options.version) return { status: 0, message: manifest.version }

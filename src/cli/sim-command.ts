@@ -17,6 +17,7 @@ import { listLabKeys, listLabs } from './sim-list.ts'
 import type { ProgressListener } from './sim-progress.ts'
 import { type CommandResult, errorResult, simulate } from './sim-run.ts'
 import { loadSandboxForArguments, requestOf } from './sim-scenario.ts'
+import { escapeControlsInJson, stripControls } from './terminal.ts'
 
 const success = (stdout: string): CommandResult => ({ stdout, stderr: '', status: 0 })
 
@@ -31,35 +32,52 @@ export async function runSimCommand(
 ): Promise<CommandResult> {
   try {
     const args = parseArguments(argv)
-    if (args.help) return success(usage)
-    if (args.checks ?? args.task) return await (await import('./sim-check.ts')).checkAnswerFiles(args, onProgress)
-    if (args.shows === 'version') return success(`${manifest.version}\n`)
-    const labs = given ?? (await loadLabsOfCommand(args))
-    if (args.drill !== undefined) return await simulate(argv, labs, undefined, {}, onProgress)
-    if (args.shows === 'schema') return success(`${JSON.stringify(scenarioSchema(labs))}\n`)
-    // An end time spares the trial run that would choose one.
-    const withoutEstimate = { ...args, until: args.until ?? 0 }
-    if (args.shows === 'list') {
-      if (!(args.lab ?? args.source ?? args.system)) return success(listLabs(labs))
-      const { lab } = requestOf(withoutEstimate, labs)
-      // --system cannot be combined with --preset.
-      return success(listLabKeys(args.system === undefined ? lab : { ...lab, presets: [] }))
-    }
-    const { settings, resourceName, importNotices: messages } = await importAll(args, labs, given)
-    if (args.shows) await loadSandboxForArguments(args, labs, settings)
-    const request = requestOf(args.shows ? args : withoutEstimate, labs, settings)
-    const { shared, notices } = request
-    let ended: CommandResult
-    if (args.export !== undefined) ended = exportConfiguration(request, args.export, resourceName)
-    else if (args.shows === 'save') ended = success(serializeScenarioFile(shared))
-    else if (args.shows === 'yaml') ended = success(specOfLab(request.lab))
-    else if (args.shows === 'link') ended = success(`${linkOf(request, args)}\n`)
-    else ended = await simulate(argv, labs, undefined, settings, onProgress)
-    const lines = [...messages, ...listActiveWarnings(request), ...(args.shows ? notices : [])]
-    return { ...ended, stderr: lines.map((line) => `${line}\n`).join('') + ended.stderr }
+    return withoutControls(await execute(argv, args, given, onProgress), args)
   } catch (error) {
-    return errorResult(error)
+    return withoutControls(errorResult(error))
   }
+}
+
+/** Strips control characters from reports and messages. JSON keeps its values, and CSV and exported files their bytes. */
+function withoutControls(result: CommandResult, { format, shows }: Partial<CliArguments> = {}): CommandResult {
+  const stderr = stripControls(result.stderr)
+  if (format === 'csv' || shows === 'export' || shows === 'yaml') return { ...result, stderr }
+  const isJson = shows ? shows === 'save' : format !== undefined
+  return { ...result, stderr, stdout: isJson ? escapeControlsInJson(result.stdout) : stripControls(result.stdout) }
+}
+
+async function execute(
+  argv: readonly string[],
+  args: CliArguments,
+  given?: readonly AnyLab[],
+  onProgress?: ProgressListener,
+): Promise<CommandResult> {
+  if (args.help) return success(usage)
+  if (args.checks ?? args.task) return await (await import('./sim-check.ts')).checkAnswerFiles(args, onProgress)
+  if (args.shows === 'version') return success(`${manifest.version}\n`)
+  const labs = given ?? (await loadLabsOfCommand(args))
+  if (args.drill !== undefined) return await simulate(argv, labs, undefined, {}, onProgress)
+  if (args.shows === 'schema') return success(`${JSON.stringify(scenarioSchema(labs))}\n`)
+  // An end time spares the trial run that would choose one.
+  const withoutEstimate = { ...args, until: args.until ?? 0 }
+  if (args.shows === 'list') {
+    if (!(args.lab ?? args.source ?? args.system)) return success(listLabs(labs))
+    const { lab } = requestOf(withoutEstimate, labs)
+    // --system cannot be combined with --preset.
+    return success(listLabKeys(args.system === undefined ? lab : { ...lab, presets: [] }))
+  }
+  const { settings, resourceName, importNotices: messages } = await importAll(args, labs, given)
+  if (args.shows) await loadSandboxForArguments(args, labs, settings)
+  const request = requestOf(args.shows ? args : withoutEstimate, labs, settings)
+  const { shared, notices } = request
+  let ended: CommandResult
+  if (args.export !== undefined) ended = exportConfiguration(request, args.export, resourceName)
+  else if (args.shows === 'save') ended = success(serializeScenarioFile(shared))
+  else if (args.shows === 'yaml') ended = success(specOfLab(request.lab))
+  else if (args.shows === 'link') ended = success(`${linkOf(request, args)}\n`)
+  else ended = await simulate(argv, labs, undefined, settings, onProgress)
+  const lines = [...messages, ...listActiveWarnings(request), ...(args.shows ? notices : [])]
+  return { ...ended, stderr: lines.map((line) => `${line}\n`).join('') + ended.stderr }
 }
 
 function linkOf({ lab, shared, site }: RunRequest, args: CliArguments): string {
